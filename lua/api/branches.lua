@@ -1,4 +1,5 @@
--- Two branches of a lesson, side by side: periods of the run, each with the figure that was in force (viz/scene/branches.h).
+-- This module shows two branches of a lesson side by side. A branch is a period of the run, with the figure that was selected during it
+-- (viz/scene/branches.h).
 local core = require "core"
 local check, errors, narration = require "base.check", require "base.errors", require "narration"
 local fail, shown, cell = errors.fail, errors.shown, narration.cell
@@ -33,7 +34,7 @@ function branches.branch(spec)
   check.options(spec, { "any", note = "any", harm = "any", result = "any" }, "branch")
   if spec.harm and spec.result then fail "branch takes either harm or result; remove one" end
   local rows = { "branch\t" .. cell(spec[1], "branch: the title") }
-  for _, name in ipairs { "note", "harm", "result" } do -- a chart has rows named harm
+  for _, name in ipairs { "note", "harm", "result" } do -- `harm` is written as "failure", because a chart has rows named harm
     if spec[name] then rows[#rows + 1] = (name == "harm" and "failure" or name) .. "\t" .. cell(spec[name], "branch: " .. name) end
   end
   record(rows)

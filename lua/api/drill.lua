@@ -12,7 +12,7 @@ local POLL_INTERVAL, OUTAGE_MAX = duration.SECOND // 5, 60 * duration.SECOND -- 
 local DURATION_MAX = 3600 * duration.SECOND
 local CAUSES_SIZE_MAX = 1800 -- bytes, so that they fit into one record
 local SLOT_COUNT = 16384
-local KEY_SEARCH_MAX = 16 * SLOT_COUNT -- so many numbered keys reach every slot
+local KEY_SEARCH_MAX = 16 * SLOT_COUNT -- this many numbered keys are enough to reach every slot
 
 local function is_running(node) return node:status() == "running" end
 
@@ -80,7 +80,7 @@ end
 
 local function host_name(host) return registry.by_host[host].name end
 
--- The weak place of a primary without a usable replica: it had none, or they crashed with it.
+-- Returns the weak place (the drill's name for a cause) of a primary without a usable replica: it had none, or they crashed with it.
 local function place_without_replica(state, reason)
   for i = 2, #reason do
     if state.is_victim[registry.by_host[reason[i]]] then return (state.fault:match "^zone " or state.fault:match "^machine " or "shard ") .. host_name(reason[1]) end
@@ -88,17 +88,17 @@ local function place_without_replica(state, reason)
   return "alone " .. host_name(reason[1]) .. (reason[2] and " " .. host_name(reason[#reason]) or "")
 end
 
--- Only the first sentence, because runs are grouped by these words and the second one can contain a time.
+-- Returns only the first sentence of a reason, because runs are grouped by this text and the second sentence can contain a time.
 local function first_sentence(reason) return (reason.text:gsub("%.%s.*", ""):gsub("%.$", "")) end
 
--- Only the first cause of each replica: one that cannot take over also becomes stale.
+-- Keeps only the first cause for each replica, because a replica that cannot take over later also becomes stale.
 local function stuck_replica(state, reason)
   local replica = reason[1]
   state.stuck[replica] = state.stuck[replica] or format("stuck %s %s %s", host_name(reason[2]), host_name(replica), first_sentence(reason))
   return state.stuck[replica]
 end
 
--- Which replica loses depends on the seed, so all such runs are one weak place.
+-- All lost elections are one weak place, because the replica that loses depends on the seed.
 local function lost_election() return "election" end
 
 -- The weak place for each cause of the diagnosis (docs/reference/causes.md). Those marked `explains_all` make the others irrelevant.
@@ -160,7 +160,7 @@ local function await_acceptance(state, limit)
   return core.now() - start, found
 end
 
-local stops_all = { power = true, restart = true, addresses = true } -- only the disks keep the data
+local stops_all = { power = true, restart = true, addresses = true } -- faults after which only the disks have the data
 
 local function find_causes(state)
   local gaps, holes = core.losses(state.hosts)
@@ -218,7 +218,7 @@ local function load_of(cluster)
   return cluster:client { name = name, rate = rate, keys = format("%s:{1..%d}", name, rate), in_order = true }, rate
 end
 
--- The keys of that workload miss some shards. Each such shard that loses a node gets a client, or its outage would go unnoticed.
+-- Adds a client for each shard that loses a node but has no key of the main workload. Its outage would otherwise go unnoticed.
 local function cover_victims(cluster, load, key_count, victims)
   local clients, uncovered, count = { load }, {}, 0
   for _, node in ipairs(victims) do
@@ -287,10 +287,10 @@ function drill.fault()
   local hosts, has_others = core.drilled()
   local nodes = tables.map(hosts, function(host) return registry.by_host[host] end)
   local running = tables.filter(nodes, is_running)
-  if fault then read_fault(nodes, fault, running) end -- an invalid one is refused at once
+  if fault then read_fault(nodes, fault, running) end -- rejects an invalid fault before the warm-up
   local load, key_count = load_of(cluster)
   core.warm_up()
-  fault = core.setting "fault" -- slotscope drill chooses it only now, so that all faults share the warm-up
+  fault = core.setting "fault" -- read again: slotscope drill sets it only now, so that all faults share the warm-up
   local state = { fault = fault, hosts = has_others and hosts or nil, is_victim = {}, stuck = {}, refusals = {} }
   local victims, what, begin = read_fault(nodes, fault, running)
   local clients = cover_victims(cluster, load, key_count, victims)

@@ -111,7 +111,7 @@ local function add_rows(rows, source)
   end
 end
 
----Reads the sources in their order.
+---Runs the sources of an evidence figure in order, and returns its rows and the full output of each source.
 ---@param options FigureSpec
 ---@param count integer of its entries, including the kind
 ---@param backstage fun(fn: function)

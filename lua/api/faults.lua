@@ -12,7 +12,7 @@ local INTERACTIVE = 1000000 -- the number of the first fault that the user makes
 local HEALED_KEPT = 1000 -- older healed faults are forgotten, so that a served cluster can run for days
 local made, made_count = {}, 0 -- number -> fault
 local active = {} -- the faults of `made` that are not healed, in the order of creation
-local healed, healed_count = {}, 0 -- a ring of those healed last
+local healed, healed_count = {}, 0 -- a ring buffer of the most recently healed faults
 local is_healed = {}  -- fault -> true
 local rule_of = {}    -- fault -> number
 
@@ -51,7 +51,8 @@ local function group_of(value, what)
   return hosts
 end
 
--- A partition cuts real clients off only if it names them. A degraded link of a node reaches them, too.
+-- Returns the default other side of a fault: all remaining hosts. Real clients are included only for a degraded link of a node, so a partition cuts them off only if it
+-- names them.
 local function everybody_but(hosts, what)
   local listed, rest = {}, {}
   for _, host in ipairs(hosts) do listed[host] = true end
@@ -220,7 +221,7 @@ function fault_methods.heal(self)
   if not rule and core.meta(self) ~= Fault then fail("heal expects a fault, as in partition:heal(); heal() ends all faults") end
   if faults.is_healed(self) then fail("the fault is already healed") end
   note_healed(self)
-  core.rule_remove(rule) -- refused, harmlessly, if the user has healed it interactively
+  core.rule_remove(rule) -- fails harmlessly if the user has already healed the fault in the window
 end
 
 ---@param fault Fault?

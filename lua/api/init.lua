@@ -32,7 +32,7 @@ local LAB_FUNCTIONS = { "assume", "continue", "evidence", "failed", "miss", "pro
 local DEFERRED_METHODS = { -- of clusters
   { modules = { "admin.membership" }, "add_node", "check", "create", "del_node", "info", "operation" },
   { modules = { "admin.fix", "admin.reconcile", "admin.replace", "admin.reshard", "admin.restart", "admin.scale",
-      "admin.zones" }, -- together, because they add actions to admin.executor
+      "admin.zones" }, -- loaded together, because they add actions to admin.executor
     "drain", "fix", "move_slot", "rebalance", "reconcile", "replace", "reshard", "resize", "rolling_restart", "scale",
     "spread_zones" },
   { modules = { "guarantees.check" }, "guarantees" },
@@ -58,7 +58,7 @@ local REMOVED = { ["math.randomseed"] = "set the seed with --seed", ["string.dum
 
 -- The built-in names have a table of their own, so that an assignment to one of them can be refused.
 ---@type table<string, any>
-local builtins = { picture = require "picture" } -- the host adds `seed`
+local builtins = { picture = require "picture" } -- lua/host adds the global `seed`
 for name, value in next, scenario do builtins[name], scenario[name] = value, nil end
 for _, entry in ipairs(MODULES) do
   local module = require(entry[1])
@@ -73,7 +73,7 @@ local cluster_methods = require("hosts.registry").Cluster.methods
 for _, entry in ipairs(DEFERRED_METHODS) do
   for _, name in ipairs(entry) do
     cluster_methods[name] = function(...)
-      for _, module in ipairs(entry.modules) do require(module) end -- one of them replaces this function
+      for _, module in ipairs(entry.modules) do require(module) end -- one of the modules replaces this stub with the real method
       return cluster_methods[name](...)
     end
   end

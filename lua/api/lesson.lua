@@ -20,7 +20,7 @@ function lesson.beat(text, ...)
   if not text:find "%S" then fail "beat expects a sentence, not an empty string" end
   narration.check_on_stage "beat"
   if state.caption then return narration.begin_scene(text) end
-  if not narration.is_lesson() then core.note("backstage", 0, "") end -- the scan of the source has missed this call
+  if not narration.is_lesson() then core.note("backstage", 0, "") end -- the scan of the source did not recognise a lesson
   state.has_begun = true
   narration.end_motion()
   core.note("beat", 0, "")
@@ -68,7 +68,7 @@ local function add_hosts(hosts, actor, what)
   end
 end
 
----The number of entries without a name, including those that are nil.
+---Returns the number of positional entries in `options`, including those that are nil.
 ---@param options table
 ---@return integer
 local function entry_count(options)
@@ -81,7 +81,7 @@ end
 
 -- Figures.
 
-for _, kind in ipairs(figures) do -- drawn around any figure
+for _, kind in ipairs(figures) do -- these options apply to every kind of figure
   kind.options.clock, kind.options.loop, kind.options.steps, kind.options.current = "boolean", "texts", "texts", "integer"
 end
 
@@ -112,7 +112,7 @@ function CELLS.boolean(value, what)
   if type(value) ~= "boolean" then fail("%s must be true or false, not %s", what, shown(value)) end
   return tostring(value)
 end
--- `slotscope run TRACE --lua` writes the host number.
+-- A node may also be given as a host number, as `slotscope run TRACE --lua` writes it.
 function CELLS.node(value, what) return registry.host_of(registry.by_host[value] or value, what) end
 
 ---@param kind table a row of figures.lua
@@ -187,7 +187,7 @@ local function add_disk(rows, host, keys)
   rows[#rows + 1] = "disk slots\t" .. slots
 end
 
----Appends the nodes that have the slot's not-claiming bit now. No record of the trace has it.
+---Appends a row for each node that has the slot's not-claiming bit set now, because no trace record contains that bit.
 ---@param rows string[]
 ---@param nodes integer[]
 ---@param slot integer

@@ -42,7 +42,8 @@ end
 
 local times = { "p50", "p99", "without_service", "outage" }
 
--- A row for scenarios. Reading a field that its kind or the trace level lacks raises an error that says so.
+-- Converts a row of metrics for a scenario. Reading a field that this kind of row or the trace level lacks raises an error that
+-- says so.
 local function measures_of(row, recorded, kind)
   for _, name in ipairs(times) do row[name] = duration.from_ns(row[name]) end
   row.number = nil
@@ -94,7 +95,7 @@ function cluster_methods.measures(self, options)
   return measures_of(all, recorded, "cluster")
 end
 
--- Real clients are measured at all nodes. The program "" stands for all of them.
+-- The key in `measured` for real clients, which are measured at all nodes. The program "" stands for all programs.
 local REAL = {}
 local function measure_program(program, from, to)
   if not measured[REAL] then measured[REAL], measured_count = measured_count, measured_count + 1 end
@@ -107,7 +108,7 @@ local function measure_program(program, from, to)
     if row.program == program then return measures_of(row, {}, "client") end
   end
   if program == "" then return measures_of(core.measured(number, from, to), {}, "client") end
-  return measures_of(core.measured(number, from, from), {}, "client") -- it has sent nothing: all zero
+  return measures_of(core.measured(number, from, from), {}, "client") -- the program has sent nothing: all zero
 end
 
 ---@param self Client

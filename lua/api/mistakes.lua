@@ -1,5 +1,4 @@
--- Warnings about values that are accepted, but are probably not what the scenario means.
--- lua/syntax/mistakes.h has those that the source text shows.
+-- Warnings about values that are accepted, but are probably not what the scenario means. lua/syntax/mistakes.h has the warnings that need only the source text.
 local core = require "core"
 local errors, scheduler, tables = require "base.errors", require "base.scheduler", require "base.tables"
 local shown, format = errors.shown, string.format
@@ -37,7 +36,7 @@ function mistakes.nil_side(what)
   warn(format("the second side of %s is nil, which means all other hosts", what), "check that the node exists, or omit the argument")
 end
 
----Pairs such as {2024-12} and {7:42} are plausible hash tags.
+---Warns about a key pattern with a mistyped range, such as {1-100}. Pairs such as {2024-12} and {7:42} are accepted as plausible hash tags.
 ---@param keys string
 function mistakes.check_key_pattern(keys)
   local first, sign, last = keys:match "{%s*(%d+)%s*([-.,:]+)%s*(%d+)%s*}"
@@ -49,7 +48,7 @@ function mistakes.function_as_condition()
   warn("the condition of wait_until returned a function, which counts as true", "call it, as in return c:converged()")
 end
 
----A chart may precede its results, so the names are checked when the scenario ends.
+---Warns if a chart names an unknown value. The check runs when the scenario ends, because a chart may precede its results.
 ---@param names string[]
 ---@param known table<string, boolean> the names that report has got
 ---@param measures string[]

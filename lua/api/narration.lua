@@ -38,7 +38,7 @@ end
 ---@param ... any
 function narration.title(text, ...) core.note("title", 0, narration.format("title", text, ...)) end
 
--- Stars and backticks are markup in narration. Those in a reply or another table are data.
+-- Escapes asterisks and backticks in replies and other tables, so that narration does not read them as markup.
 local function escaped(...)
   local values, count = { ... }, select("#", ...)
   for i = 1, count do
@@ -49,7 +49,7 @@ local function escaped(...)
   return table.unpack(values, 1, count)
 end
 
----The text of say or beat.
+---Formats the arguments of say or beat.
 ---@param what string
 ---@param ... any
 ---@return string
@@ -58,7 +58,7 @@ function narration.sentence(what, ...) return narration.format(what, escaped(...
 ---@param ... any
 function narration.say(...) core.note("say", 0, narration.sentence("say", ...)) end
 
----At most `most` bytes, ending at a line break if possible and never inside a character.
+---Returns a prefix of at most `most` bytes, which ends at a line break if possible and never inside a character.
 ---@param text string
 ---@param most integer
 ---@return string
@@ -82,11 +82,11 @@ function narration.print(...)
   until text == ""
 end
 
--- For grading (questions/grader.lua): the number of fixed answer keys, and that number when each setting was first read.
+-- For grading (questions/grader.lua): how many answer keys have been determined, and what that count was when each setting was first read.
 narration.answer_keys = { fixed = 0, fixed_at_read = {} }
 
--- In a scenario that calls reveal(), each answer waits for its own call or for the end. Otherwise it is shown at the next later step,
--- or at the end, and only an answer that a function computes needs a record. In a lesson, it is shown when the motion of its question ends.
+-- The handle of a prediction. If the scenario calls reveal(), each answer is shown at its own call or at the end. Otherwise it is shown at the next step at a
+-- later time, or at the end, and only a computed answer needs a record. In a lesson, it is shown when the beat of its question ends.
 local Question = object.class("question")
 local asked, waiting = {}, {} -- question -> its state; the questions that are not revealed yet
 
@@ -110,8 +110,8 @@ local function judge_all()
   for _, question in ipairs(due) do judge(question) end
 end
 
--- Set by lesson.lua: whether beat has been called, and the number of calls of backstage that are in progress. While a try is played
--- (turns.lua), `caption` is that of its present scene.
+-- State that lesson.lua sets: whether beat has been called, and how many calls of backstage are in progress. During a learner's try (turns.lua), `caption` is
+-- that of the current scene.
 narration.lesson = { has_begun = false, backstage_depth = 0 }
 
 ---@param caption string
@@ -120,7 +120,7 @@ function narration.begin_scene(caption)
   core.note("scene", 0, caption)
 end
 
----In a try, shows what follows with the present caption.
+---During a learner's try, resumes the current scene with the same caption.
 function narration.continue_scene()
   local lesson = narration.lesson
   if lesson.caption and lesson.backstage_depth == 0 then core.note("scene", 1, lesson.caption) end
@@ -131,7 +131,7 @@ function narration.check_outside_try(what)
   if narration.lesson.caption then fail("%s cannot be called inside a knob, a challenge or an exercise; move it before or after that call", what) end
 end
 
----A cell of a record with rows (sim/trace/narration/picture.h).
+---Validates a value and returns it as one cell of a record with rows (sim/trace/narration/picture.h).
 ---@param value any
 ---@param what string
 ---@return string
@@ -145,7 +145,7 @@ end
 ---@return boolean
 function narration.is_lesson() return narration.lesson.has_begun or core.has_beats() end
 
----Ends the motion of the current beat, and with it an open question.
+---Ends the animated part (motion) of the current beat, and reveals the answers to open questions.
 function narration.end_motion()
   if narration.is_lesson() and not core.reveals() then judge_all() end
 end
@@ -155,7 +155,7 @@ function narration.check_on_stage(what)
   if narration.lesson.backstage_depth > 0 then fail("%s cannot be called inside backstage; move it before or after that call", what) end
 end
 
--- A step at the same virtual time only introduces the question.
+-- Reveals the open answers before a step, unless no time has passed since the question: such a step only introduces it.
 local function judge_before_step()
   local last = waiting[#waiting]
   if last and core.now() > asked[last].time and not core.reveals() then judge_all() end

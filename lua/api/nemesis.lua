@@ -7,7 +7,7 @@ local faults = require "faults"
 local fail, shown, format = errors.fail, errors.shown, string.format
 
 local nemesis = {}
-local KINDS = {} -- name -> function(state) that injects a fault; returns its Lua line, the line that heals it, and a function that does
+local KINDS = {} -- name -> function(state) that injects a fault, and returns its Lua source, the source that heals it, and a function that heals it
 
 -- A number from 1 to `most`, derived from the seed but independent of math.random.
 local function draw(state, most)
@@ -47,7 +47,7 @@ local function nodes_and_words(hosts)
   return nodes, #words == 1 and words[1] or "{ " .. table.concat(words, ", ") .. " }"
 end
 
--- The process may have changed in the meantime; a refusal is then ignored.
+-- Starts, kills, freezes or thaws a process. A refusal is ignored, because the process may have changed in the meantime.
 local function act(what, host)
   if core.process(what, host) == nil then registry.expected_status[host] = processes.status_after[what] or registry.expected_status[host] end
 end
@@ -76,7 +76,7 @@ function KINDS.restart(state)
   return core.word(host) .. ":restart()"
 end
 
--- Faults of a machine, which outlast its process.
+-- Returns the injector for a fault of a machine, such as a full disk, which outlasts a restart of its process.
 local function breaks_machine(begin, heal)
   return function(state)
     local host = pick(state, hosts_of(state, function(host) return not state.hit[host] end))
@@ -161,7 +161,7 @@ function KINDS.reshard(state)
   return format("%s:reshard { slots = %d, from = %s, to = %s }", core.cluster_word(), slots, core.word(from), core.word(to))
 end
 
--- One operator moves a few slots, so a migration never begins during another operation.
+-- Returns the injector that migrates a few slots. Like a single operator, it starts no migration during another operation.
 local function migrates(atomic)
   return function(state)
     local cluster = registry.first_cluster
@@ -182,7 +182,7 @@ local function migrates(atomic)
 end
 KINDS.migration, KINDS.atomic_migration = migrates(false), migrates(true)
 
--- A further default kind would change the faults that a seed of an existing scenario selects.
+-- These kinds are not used by default, because another default kind would change the faults that each seed selects in existing scenarios.
 local ONLY_IF_LISTED = { slow_disk = true, migration = true, atomic_migration = true }
 
 local instead = { partition = "cut", split = "cut", crash = "kill", stop = "kill", pause = "freeze", hang = "freeze", power = "power_off",
@@ -238,7 +238,7 @@ local function read_durations(value, what)
   return tables.map(is_list and value or { value }, function(each) return duration.to_ns(each, what) end)
 end
 
--- A single duration uses no random number.
+-- Picks one of the durations. A list of one does not consume a random number.
 local function pick_duration(state, list) return list[2] and pick(state, list) or list[1] end
 
 local function heal_one(state, number)

@@ -18,7 +18,7 @@ local function cell(value, what)
   return narration.format(what, text)
 end
 
--- A lesson shows figures only. For each kind of picture, the figure that replaces it.
+-- Lessons cannot show pictures. For each kind of picture, this is the figure that the error message suggests instead.
 local FIGURE_FOR = {
   key = 'figure { "slots", c, keys = "foo" }',
   bars = 'report and figure { "chart", show = { "its name" } }',

@@ -1,4 +1,4 @@
--- Real clients of `slotscope serve` in faults. A client machine stands for all of them, or for those of one program.
+-- This module lets faults affect the real clients of `slotscope serve`. One client machine represents all of them, or those of one program.
 local core = require "core"
 local check, errors = require "base.check", require "base.errors"
 local clients, registry = require "hosts.clients", require "hosts.registry"

@@ -4,7 +4,7 @@ local format = string.format
 
 local rounding = {}
 
----Two significant digits; below 3 at most `decimals` decimals, and from 3 on none.
+---Rounds to two significant digits, with at most `decimals` decimals for values below 3, and with none from 3 on.
 ---@param value number not negative
 ---@param decimals integer
 ---@return number

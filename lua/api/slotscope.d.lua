@@ -136,12 +136,12 @@ function exercise(options) end
 
 -- Lessons
 
----Starts a beat: one sentence, followed by the statements that move while it is shown. Takes the arguments of `say`.
+---Starts a beat: one sentence of a lesson, which is shown while the following statements are animated. Takes the arguments of `say`.
 ---@param text string
 ---@param ... any
 function beat(text, ...) end
 
----Runs a function unseen, in virtual time, and returns its results.
+---Runs a function without showing it in the lesson, and returns its results. Virtual time passes as usual.
 ---@param fn function
 ---@return any ...
 function backstage(fn) end
@@ -179,7 +179,7 @@ function figure(options) end
 ---@field result? string A good outcome, below the figure.
 ---@field harm? string A bad one.
 
----Captures the figure in force, from its `figure` call until now, for `figure { "branches", left, right }`.
+---Captures the current figure, from its `figure` call until now, for `figure { "branches", left, right }`.
 ---@param spec string|BranchSpec
 ---@return integer
 function branch(spec) end
@@ -257,7 +257,7 @@ function about(value) end
 ---@field reply? any
 ---@field error string Empty if there was none.
 
----A line that has finished, with the fields of its last request.
+---A command line that has finished, with the fields of its last request.
 ---@class LabLine: LabRequest
 ---@field text string
 ---@field output string
@@ -303,26 +303,26 @@ lab = {}
 ---@param spec GoalSpec
 function goal(spec) end
 
----The verdict on a mistake that the learner can correct.
+---Returns the verdict for a mistake that the learner can correct.
 ---@param text string
 ---@param ... any
 ---@return LabVerdict
 function lab.miss(text, ...) end
 
----The verdict on a correct step.
+---Returns the verdict for a correct step that does not meet the goal yet.
 ---@param text string
 ---@param ... any
 ---@return LabVerdict
 function lab.progress(text, ...) end
 
----The verdict while only time has to pass.
+---Returns the verdict that the learner only has to wait.
 ---@param time DurationLike
 ---@param text string
 ---@param ... any
 ---@return LabVerdict
 function lab.waiting(time, text, ...) end
 
----The verdict on a dead end.
+---Returns the verdict that the goal can no longer be met.
 ---@param text string
 ---@param ... any
 ---@return LabVerdict
@@ -483,7 +483,7 @@ function profile(options) end
 ---@field fsync_time? DurationLike
 ---@field price? number Per hour.
 
----Unlimited resources are nil.
+---The hardware of a node. Unlimited resources are nil.
 ---@class Machine
 ---@field core_speed number
 ---@field cores? integer
@@ -1298,7 +1298,7 @@ function client(options) end
 ---@return Client
 function Cluster:client(options) end
 
----The counters require a workload.
+---A client host. Its counters exist only if it has a workload.
 ---@class Client
 ---@field name string
 ---@field zone string
@@ -1557,11 +1557,11 @@ function nemesis(options) end
 ---@class Guarantees
 local Guarantees = {}
 
----Begins to write keys that WAIT confirms.
+---Starts writing keys that WAIT confirms, so that check() can later verify that none was lost.
 ---@return Guarantees
 function Cluster:guarantees() end
 
----The slots of those keys.
+---The slots of the keys that are written.
 ---@return integer[]
 function Guarantees:slots() end
 

@@ -1,4 +1,4 @@
--- What a try is judged by besides its goal: the measures of a knob's curve, and the learner's forecast.
+-- This module handles the results of a learner's try other than its goal: the measures on a knob's curve, and the learner's forecast.
 local core = require "core"
 local check, duration, errors, tables = require "base.check", require "base.duration", require "base.errors", require "base.tables"
 local fail, shown, format = errors.fail, errors.shown, string.format

@@ -140,7 +140,8 @@ function turns.knob(options)
   local measures = add_curve(rows, options, values)
   add_forecast(rows, forecast)
   local asked = { kind = "knob", type = "try", name = name, text = options[2], most = 1, label = options.label, values = values, forecast = forecast }
-  local given = narration.answer_keys.fixed_at_read[name] == nil and core.setting(name) or nil -- a setting of the lesson reaches it as `start`
+  -- if the lesson has read this setting itself, it passes it as `start`
+  local given = narration.answer_keys.fixed_at_read[name] == nil and core.setting(name) or nil
   local try = given and tries.read(asked, given, "--set " .. name) or { setting = values.start, value = values.text(values.start), forecast = forecast }
   add_row(rows, "label", options.label or name)
   add_row(rows, "control", values.control)

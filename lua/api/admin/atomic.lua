@@ -27,7 +27,7 @@ local function groups_from(moves, first)
   return groups, i
 end
 
--- The migrations of a node as tables of fields, newest first.
+-- Returns the migrations that a node lists, newest first, each as a table of fields.
 local function migrations(state, member, line)
   local list = try(state, member, line or "CLUSTER GETSLOTMIGRATIONS")
   for i, flat in ipairs(list) do
@@ -39,7 +39,8 @@ local function migrations(state, member, line)
 end
 local function with_name(list, name) return tables.find(list, function(each) return each.name == name end) end
 
--- A source that has lost its last slot becomes a replica of the target and clears its list, so both nodes are asked.
+-- wait_for polls until a migration is in one of these final states. It asks both nodes, because a source that has lost its last slot becomes a replica of the target and
+-- clears its list.
 local over = { success = true, failed = true, cancelled = true }
 local function wait_for(state, from, to, name)
   while true do
@@ -98,7 +99,7 @@ local function fetch(state, from, to, group)
     task = task_at(state, to, id)
   end
   if task.state == "canceled" then return "cancelled", task.last_error end
-  while task_at(state, from, id).state == "stream-eof" do core.sleep(POLL_INTERVAL) end -- until then the source accepts no other task
+  while task_at(state, from, id).state == "stream-eof" do core.sleep(POLL_INTERVAL) end -- until that state ends, the source accepts no other task
   return "success"
 end
 

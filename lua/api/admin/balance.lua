@@ -9,7 +9,7 @@ local fail, shown, format, put = errors.fail, errors.shown, string.format, opera
 
 local balance = {}
 
--- Each function returns the weights by slot; a missing weight is 0.
+-- One function for each value of `by`. Each returns a table from slot to weight; a missing weight is 0.
 local weigh = {}
 function weigh.keys(state, owner)
   local weights = {}
@@ -38,7 +38,7 @@ function weigh.operations(state)
   return weights
 end
 
--- Moves the heaviest slots first, to minimize their number. A slot that is heavier than the excess of its node stays.
+-- Chooses the slots to move, heaviest first, so that few are needed. A slot stays if it weighs more than its node's excess load.
 local function choose_moves(slots, loads, rows, wants)
   local moves = {}
   for _, row in ipairs(rows) do

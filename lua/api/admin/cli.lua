@@ -1,5 +1,5 @@
--- What all subcommands of redis-cli --cluster share (docs/protocol.md §9.9 to §9.14). Like redis-cli, it loads the cluster through one node,
--- keeps a connection to each, sends the same commands in the same order, and prints the same text.
+-- This module has the code that all subcommands of redis-cli --cluster share (docs/protocol.md §9.9 to §9.14). Like redis-cli, it loads the cluster
+-- through one node, keeps a connection to each node, sends the same commands in the same order, and prints the same text.
 local core = require "core"
 local duration, errors, object = require "base.duration", require "base.errors", require "base.object"
 local resp, tables = require "base.resp", require "base.tables"
@@ -15,12 +15,12 @@ local REPLY_TIMEOUT = 600 * duration.SECOND -- redis-cli has no timeout
 ---@return string address as it was typed, if it was
 function admin.address(state, node) return state.console and state.console.addresses[node] or node.ip .. ":" .. node.port end
 
----A member as redis-cli keeps it: its node, its connection, and what it reports about itself.
+---Connects to a node, and returns a `member` table like that of redis-cli: the node, its connection, and what it reports about itself.
 ---@param state table
 ---@param node Node
 ---@return table member
 function admin.connect(state, node)
-  local host, login = registry.node_hosts[node], state.login -- a typed address may have no host
+  local host, login = registry.node_hosts[node], state.login -- no host may have an address that the user typed
   if not state.console then machines.await_boot(node) end
   local conn = host and core.connect(host, nil, not state.console)
   state.conns[#state.conns + 1] = conn
@@ -80,7 +80,7 @@ function admin.ask(state, member, line, timeout)
   if not status and not state.over then status, reply = core.call(timeout or REPLY_TIMEOUT, line, nil, member.conn) end
   if state.over then error({ failure = state.err }, 0) end
   if status == "done" then return reply end
-  if status == "error" and reply:find "^NOPERM" and not state.console then -- no method can do without the command
+  if status == "error" and reply:find "^NOPERM" and not state.console then -- a missing permission ends a scenario's operation
     admin.print_error(state, member, reply)
     operation.stop(format("%s replied \"%s\"", member.node.name, reply))
   end
@@ -147,7 +147,7 @@ local function node_at(ip, port)
   return host and registry.by_host[host] or registry.published[ip .. ":" .. port]
 end
 
--- Skips a node that is unreachable or flagged as failing.
+-- Adds the node of a CLUSTER NODES line to the members, unless it is unreachable or flagged as failing.
 local function load_peer(state, line)
   local ip, port, flags = line:match "^%S+ ([^@%s]*):(%d+)@%S* (%S+)"
   local node = node_at(ip, port)
@@ -174,7 +174,7 @@ function admin.member_with(state, id)
   return tables.find(state.members, function(member) return member.id == id end)
 end
 
----Loads all members that this one knows.
+---Loads the cluster through `member`: connects to every node that it lists.
 ---@param state table
 ---@param member table
 function admin.load_from(state, member)
@@ -298,7 +298,7 @@ local function covers_all_slots(state)
   return covered == 16384
 end
 
--- Repairs slots until one fails, and returns that failure. The check then continues.
+-- Repairs open slots until one repair fails, and returns that failure so that the check can continue.
 local function repair_open(state, slots, repair)
   for _, slot in ipairs(slots) do
     local ok, failure = pcall(repair, state, slot)
@@ -309,7 +309,7 @@ local function repair_open(state, slots, repair)
   end
 end
 
----The check of redis-cli. `repair` has the handlers of fix for each kind of problem.
+---Performs redis-cli --cluster check. For fix, `repair` has a handler for each kind of problem.
 ---@param state table
 ---@param quiet boolean?
 ---@param repair table?

@@ -8,8 +8,8 @@ local fail, format, put = errors.fail, string.format, operation.put
 
 local executor = {}
 
--- A step is { kind, node, other = node, slots = {...} }, as in sim/trace/narration/steps.h. With `again`, a replica is reset and rejoins.
--- Consecutive steps of one kind with `together` are all started before the first is awaited.
+-- The text for each kind of step. A step is { kind, node, other = node, slots = {...} }, as in sim/trace/narration/steps.h. With `again`, a replica
+-- is reset and rejoins. Consecutive steps of one kind with `together` are all started before the first is awaited.
 
 local labels = {
   restart = function(step) return format("%s restarts", step[2]) end,
@@ -43,14 +43,14 @@ local function record_steps(state, rest)
 end
 
 executor.actions = {} -- kind -> function(state, step, view); restart.lua and replace.lua define them
-executor.starts = {} -- the same for the commands that precede an action, if it has such a part
+executor.starts = {} -- kind -> function that sends the first commands of a step, before its action; optional
 
 local function start_step(state, step, view)
   local start = executor.starts[step[1]]
   if start then start(state, step, view) end
 end
 
--- The first step, and those that run together with it.
+-- Returns the first step, and the following steps that run together with it.
 local function first_batch(steps)
   local count = 1
   while steps[count].together and steps[count + 1] and steps[count + 1].together do
@@ -71,7 +71,7 @@ local function do_batch(state, batch, view)
   end
 end
 
--- A node that was reset by an operation that was then killed must rejoin first.
+-- Puts an "add" step first if an earlier operation was killed after resetting a node, because that node must rejoin.
 local function with_joining(state, view, rest)
   local node = executor.notes(state.cluster).joining
   if node and view.of[node] and (not rest[1] or rest[1][1] ~= "add" or rest[1][2] ~= node) then
@@ -80,7 +80,7 @@ local function with_joining(state, view, rest)
   return rest
 end
 
----`plan` returns the remaining steps. With `once`, only the first is performed.
+---Performs steps until none is left, calling `plan` for the remaining steps each time. With `once`, only the first is performed.
 ---@param state table
 ---@param plan fun(look: table): table[]
 ---@param once boolean?
@@ -113,7 +113,7 @@ function executor.execute(state, plan, once)
   return state.done
 end
 
----Progress that outlives a killed operation, so that the next one can continue.
+---Returns the cluster's table of progress notes. It outlives a killed operation, so that the next operation can continue.
 ---@param self Cluster
 ---@return table
 function executor.notes(self)
@@ -121,7 +121,7 @@ function executor.notes(self)
   return registry.members[self].notes
 end
 
----operation.run() for a step-wise operation.
+---Like operation.run(), but also prepares the state that a step-wise operation needs.
 ---@param self Cluster
 ---@param name string
 ---@param options table

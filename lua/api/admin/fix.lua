@@ -95,7 +95,7 @@ local function find_marks(state, slot, owner)
   return migrating, importing
 end
 
--- Keeps one owner; the others become importing.
+-- Makes the primary with the most keys the only owner of the slot. The other owners then import it.
 local function settle_owner(state, slot, owners, migrating, importing)
   put(state, ">>> No single clear owner for the slot, selecting an owner by # of keys...\n")
   local owner = with_most_keys(state, admin.primaries(state), slot)
@@ -118,7 +118,7 @@ local function settle_owner(state, slot, owners, migrating, importing)
   return owner
 end
 
--- Only importing nodes: their keys move to the owner.
+-- Case 2 of fix: nodes import the slot, but none migrates it. Their keys move to the owner.
 local function collect(state, slot, owner, importing)
   put(state, ">>> Case 2: Moving all the %d slot keys to its owner %s\n", slot, owner.address)
   for _, member in ipairs(importing) do
@@ -133,7 +133,7 @@ local function collect(state, slot, owner, importing)
   end
 end
 
--- One migrating and several importing nodes without keys: the declared target gets the slot, if it is one of them.
+-- Case 3 of fix: one node migrates the slot, and several import it without keys. If the source's target is among them, it gets the slot.
 local function choose_target(state, slot, source, importing)
   local target
   for _, member in ipairs(importing) do
@@ -154,7 +154,7 @@ local function choose_target(state, slot, source, importing)
   return true
 end
 
--- Only a migrating node, which is the owner or has no keys: no key has moved.
+-- Case 4 of fix: a node migrates the slot, but none imports it. If that node is the owner or has no keys, the slot is closed.
 local function close_source(state, slot, source, owner)
   if source ~= owner and lists_keys(state, source, slot, 10) then return false end
   put(state, ">>> Case 4: Closing slot %d on %s\n", slot, source.address)
@@ -162,7 +162,7 @@ local function close_source(state, slot, source, owner)
   return true
 end
 
--- The source, if the slot has exactly the marks and the owner of an unfinished migration.
+-- Returns the source of an interrupted migration: it still owns the slot, and migrates it to the only importing node. Otherwise returns nil.
 ---@param slot integer
 ---@param migrating table[]
 ---@param importing table[]
@@ -197,7 +197,7 @@ local function fix_open(state, slot)
   state.fixed.open = state.fixed.open + 1
 end
 
--- Several nodes hold keys in the slot: the one with the most receives the rest.
+-- Assigns an uncovered slot in which several nodes hold keys to the node with the most, and moves the other keys there.
 local function gather_at(state, slot, holders)
   local target = with_most_keys(state, holders, slot)
   put(state, ">>> Covering slot %d moving keys to %s\n", slot, target.address)

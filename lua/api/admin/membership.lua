@@ -82,14 +82,15 @@ local function wait_for_join(state)
   put(state, "\n")
 end
 
--- redis-cli ends when all nodes know the owners; a scenario continues when they also know each other.
+-- Waits until all nodes know each other. redis-cli itself waits only until they agree about the slots.
 local function await_known(state, nodes)
   local function is_behind(node) return core.known(registry.node_hosts[node]) < #nodes end
   if scheduler.wait_until(function() return not tables.find(nodes, is_behind) end, duration.from_ns(JOIN_TIMEOUT)) then return end
   core.warn(state.line, state.method .. " is incomplete", "the nodes do not all know each other after 10 min")
 end
 
----Like redis-cli, takes the replicas in turn from the nodes after the primaries, the first of them last.
+---Prints the planned slots and replicas. Like redis-cli, it takes the replicas in turn from the nodes after the primaries, the first of those nodes
+---last.
 ---@param state table
 ---@param plan table[]
 ---@param replicas integer?
@@ -141,7 +142,7 @@ function membership.form(state, plan)
     else ask(state, all[i], "CLUSTER REPLICATE " .. all[part.primary].id) end
   end
   put(state, ">>> Nodes configuration updated\n>>> Assign a different config epoch to each node\n")
-  -- The reply is ignored: a node keeps an epoch from an earlier cluster.
+  -- Errors are ignored, because a node that was in an earlier cluster refuses the command and keeps its epoch.
   for i, part in ipairs(plan) do ask(state, all[i], format("CLUSTER SET-CONFIG-EPOCH %d", part.epoch)) end
   put(state, ">>> Sending CLUSTER MEET messages to join the cluster\n")
   for i = 2, #all do meet_first(state, all[i]) end
@@ -173,7 +174,7 @@ function cluster_methods.create(self, options)
   options = operation.check_options(options or {}, { replicas = "number" }, "create")
   local replicas = check.integer(options.replicas or registry.members[self].replicas, 0, 20, "create: replicas")
   if registry.members[self].formed then
-    if replicas == registry.members[self].replicas then return end -- so that a scenario only needs to add `formed = true`
+    if replicas == registry.members[self].replicas then return end -- a no-op, so that adding `formed = true` breaks no scenario
     fail("create: the cluster is already formed, with %d replicas per primary", registry.members[self].replicas)
   end
   local plan = clusters.plan(nodes, replicas, "create")

@@ -16,7 +16,8 @@ function migration.sum_databases(state, member, visit)
   return databases.sum(member.node, function(line) try(state, member, line) end, visit)
 end
 
--- A typed reshard or rebalance reports an error in the format `state.move_error`.
+-- Sends a command after the delay of the option `pace`. A reshard or rebalance from the terminal reports an error in the format
+-- `state.move_error`.
 local function paced(state, member, line)
   if state.pace then core.sleep(state.pace) end
   if not state.move_error then return try(state, member, line) end
@@ -29,7 +30,7 @@ local function migrate(state, from, to, names, database, replace)
   return ask(state, from, credentials.migrate_line(to.node, names, state.login, replace, database, state.timeout_ms))
 end
 
--- The keys exist on the target. Equal values are replaced; different ones only with the option `replace`.
+-- Handles a BUSYKEY error of MIGRATE. Keys with equal values may be replaced; different values abort the operation unless `replace` is set.
 local function must_replace(state, from, to, names, database, how)
   put(state, "\n*** Target key exists\n")
   if not how.replace then
@@ -92,8 +93,9 @@ local function move_keys(state, from, to, slot, database, how)
   end
 end
 
--- A primary that has lost its last slot may already be a replica, and then refuses SETSLOT. In Valkey that can happen
--- while it waits for its replicas, or they may leave first. The target's claim reaches it anyway, so valkey-cli goes on, too.
+-- Sends SETSLOT NODE to the source, and like valkey-cli ignores the errors of a role change. A primary that has lost its last slot may
+-- already be a replica. In Valkey it can become one while SETSLOT waits for its replicas, or those may leave first. The target's claim
+-- reaches the source anyway.
 local function assign_at_source(state, from, line)
   if state.pace then core.sleep(state.pace) end
   local reply, err = ask(state, from, line)
@@ -102,7 +104,7 @@ local function assign_at_source(state, from, line)
   operation.stop(resp.describe_error(from.node.name, err, "CLUSTER SETSLOT"))
 end
 
----`how`: quiet (no output), cold (move only the keys), pipeline, replace, fix.
+---Migrates one slot. The fields of `how` are quiet (no output), cold (move only the keys), pipeline, replace and fix.
 ---@param state table
 ---@param from table
 ---@param to table

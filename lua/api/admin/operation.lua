@@ -101,10 +101,10 @@ end
 ---@return string
 function operation.text(state) return table.concat(state.printed) end
 
--- The size of one narration record, in bytes.
+-- The most bytes of output in one narration record.
 local PIECE_MAX = 1900
 
----Narrates pending output, if the option `show` is set.
+---Adds the output that has not been shown yet to the narration, if the option `show` is set.
 ---@param state table
 function operation.flush(state)
   local text = state.unseen
@@ -128,7 +128,7 @@ function operation.put(state, text, ...)
   if state.show then state.unseen = state.unseen .. text end
 end
 
----Names the kind of the following output for the terminal.
+---Sets the kind of the following output, such as "error", if the operation runs in the terminal.
 ---@param state table
 ---@param ... any
 function operation.section(state, ...)
@@ -164,7 +164,7 @@ function operation.stop(why) error({ failure = why }, 0) end
 
 local common_options = { background = "boolean", show = "boolean", dies_after = "number" }
 
----Also accepts the options that all operations have.
+---Validates the options of an operation against `allowed`, and against the options that all operations have.
 ---@param given any
 ---@param allowed table<string, string>
 ---@param what string
@@ -180,7 +180,7 @@ function operation.check_options(given, allowed, what)
   return given
 end
 
----`moves` is a flat list of triples: slot, index of the source, index of the target.
+---Formats a plan as ranges such as "0-99=FROM>TO". `moves` is a flat list of triples: slot, index of the source, index of the target.
 ---@param state table
 ---@param moves integer[]
 ---@param name fun(member: table): any
@@ -198,7 +198,7 @@ function operation.plan_text(state, moves, name)
   return table.concat(words, " ")
 end
 
----Records the start, once. A typed operation starts only with its first change, after its checks and questions.
+---Records the start of the operation, once. An operation from the terminal starts only with its first change, after its checks and prompts.
 ---@param state table
 function operation.begin(state)
   if state.name and not state.number then state.number = core.operation(0, 0, state.name) end
@@ -229,7 +229,7 @@ local function run(state, work)
     if type(result) ~= "table" or not result.failure then error(result, 0) end
     result, err = nil, result.failure
   end
-  if not state.over then -- else it was killed deliberately
+  if not state.over then -- otherwise the operation was killed deliberately
     state.over, state.result, state.err = true, result, err
     local is_reported = state.raises or state.console
     if result == nil and err and not is_reported then core.warn(state.line, state.method .. " failed", err, state.name ~= nil, state.show) end
@@ -246,7 +246,8 @@ local function handle_of(state)
   return state.handle
 end
 
----A background operation returns its handle. A failure is also a warning. With `only_reads` the trace has no records of it.
+---Runs `work` as an operation, or with `background` starts it and returns its handle. A failure also raises a warning. With `only_reads`, the trace
+---does not record the operation.
 ---@param method string
 ---@param options table
 ---@param work fun(state: table): any, any

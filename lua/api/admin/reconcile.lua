@@ -28,7 +28,7 @@ local function snapshot_of(view)
   return object.strict(snapshot, "the view")
 end
 
--- The actions of a user's function. They run immediately, without the safety checks of the step-wise operations.
+-- The actions that a scenario's own function may return. They run immediately, without the safety checks of the step-wise operations.
 local actions = {
   restart = function(_, node)
     node:restart()

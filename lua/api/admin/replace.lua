@@ -14,7 +14,7 @@ local START_TIMEOUT, JOIN_TIMEOUT = 600 * duration.SECOND, 120 * duration.SECOND
 local FORGET_TIMEOUT = 50 * duration.SECOND -- gossip brings a forgotten node back after 60 s
 local REDIRECT_TIME = 5 * duration.SECOND
 
--- "n7" after "n6": one more than the highest number in use.
+-- Returns the next free name with the prefix of `like`: "n7" if "n6" is the highest in use.
 local function next_name(like)
   local prefix, highest = like.name:match "^(.-)%d*$", 0
   for host = 0, registry.host_count - 1 do
@@ -30,7 +30,7 @@ end
 ---@param what string
 ---@return Node
 function replace.new_node(like, zone, what)
-  -- A name that `like` announces as its IP still resolves to that node.
+  -- Do not copy a host name in cluster-announce-ip, because it still resolves to `like`.
   local conf = registry.files.conf[registry.node_hosts[like]]:gsub("cluster%-announce%-ip +(%S+)", function(ip)
     return core.parse_ip(ip) == "name" and 'cluster-announce-ip ""'
   end)
@@ -97,7 +97,7 @@ function executor.actions.add(state, step, view)
   local node, id = step[2], step.id
   session.await(state, format("all nodes know %s", node), JOIN_TIMEOUT,
     format("Not all nodes know %s after %s. Check that they can reach it.", node, duration.from_ns(JOIN_TIMEOUT)), function() return all_know(state, node, id) end)
-  -- The other nodes remember it with the epoch of its old primary, which is higher than its own.
+  -- The other nodes remember a reset replica with the epoch of its old primary, so its own epoch must rise above that.
   if view.of[node] then session.command(state, node, "CLUSTER BUMPEPOCH") end
   join_list(state, node)
   executor.notes(state.cluster).joining = nil
@@ -121,7 +121,7 @@ end
 ---@param step table
 function executor.actions.follow(state, step) topology.await_sync(state, step[2], step.other) end
 
--- The owner is down and had no replica: the new owner claims the slots without their keys, and bumps its epoch.
+-- Takes over the slots of a dead owner without replicas: the new owner claims them without their keys, and bumps its epoch.
 local function adopt(state, step)
   local words = tables.map(tables.ranges(step.slots), function(range) return table.concat(range, " ") end)
   put(state, "  %s is unreachable and has no replica: its keys are lost.\n", step[2])
@@ -161,7 +161,7 @@ function executor.actions.move(state, step, view)
   end
 end
 
--- The slot maps of clients still lead to the former primaries, which must redirect them for a while.
+-- Waits until clients have had time to be redirected, because their slot maps still point to the former primaries.
 local function await_clients(state)
   local since = executor.notes(state.cluster).handed_over_at
   local remaining = since and since + REDIRECT_TIME - core.now() or 0
@@ -169,8 +169,8 @@ local function await_clients(state)
   session.poll(state, "clients have been redirected", remaining, function() return state.over end)
 end
 
--- Every node must forget the node within 60 s, or gossip brings it back. With `graceful`, it redirects clients first.
--- SHUTDOWN is not used, because clients count each idle connection that it closes as an error.
+-- Removes a node. All others must forget it within 60 s, or gossip brings it back. With `graceful`, it first gets time to redirect clients. SHUTDOWN is not used, because clients
+-- count each idle connection that it closes as an error.
 ---@param state table
 ---@param step table
 ---@param view table
@@ -248,7 +248,7 @@ local function plan_replace(view, old, new)
   return steps
 end
 
--- The zone of the old node. If that is unknown (the twin of a node without an address), a zone other than its primary's.
+-- Returns the zone for a replacement: that of the old node, or if that is unknown (in a twin, for a node without an address), a zone other than its primary's.
 local function zone_for(nodes, node)
   if node.zone ~= "" then return node.zone end
   local belief
@@ -270,7 +270,7 @@ function cluster_methods.replace(self, node, options)
   local nodes = registry.nodes_of(self, "replace")
   registry.host_of(node, "replace: the node")
   local notes, key = executor.notes(self), "replace " .. node.name
-  if not notes[key] then executor.check_member(nodes, node, "replace") end -- else an operation was killed after the node had left
+  if not notes[key] then executor.check_member(nodes, node, "replace") end -- a killed operation may have removed the node already
   options = operation.check_options(options or {}, { pace = "any" }, "replace")
   return executor.run(self, "replace", options, function(state)
     notes[key] = notes[key] or replace.new_node(node, zone_for(nodes, node), "replace")

@@ -48,7 +48,7 @@ local function forecast(state, moves, how)
     local source, target = registry.node_hosts[state.members[from].node], registry.node_hosts[state.members[to].node]
     local keys, migrates, bytes, leaving, arriving, longest = core.slot_cost(source, target, slot, how.pipeline)
     local way = 2 * core.way(source, target)
-    -- IMPORTING and MIGRATING, NODE at all primaries, and GETKEYSINSLOT once more than MIGRATE
+    -- The commands for one slot: SETSLOT IMPORTING and MIGRATING, SETSLOT NODE at all primaries, and one more GETKEYSINSLOT than MIGRATEs.
     commands = commands + all + call[to] + (2 * migrates + 2) * call[from]
     sum.commands = sum.commands + #admin.primaries(state) + 3 + 2 * migrates
     ways, work = ways + migrates * way, work + leaving + arriving
@@ -118,7 +118,7 @@ local function owner_places(state, first, last)
   local list = {}
   first, last = first or 0, last or 16383
   for slot = first, last do list[slot + 1] = 0 end
-  for place = #state.members, 1, -1 do -- of several that claim a slot, the first counts
+  for place = #state.members, 1, -1 do -- if several members claim a slot, the first one wins
     for _, range in ipairs(state.members[place].ranges) do
       for slot = math.max(first, range[1]), math.min(last, range[2]) do list[slot + 1] = place end
     end
@@ -183,7 +183,7 @@ function resharding.other_primaries(state, target)
   return sources
 end
 
----Plans a reshard, and prints the plan. Nodes are indices of members.
+---Plans a reshard, and prints the plan. `sources` and `target` are indices in state.members.
 ---@param state table
 ---@param slots integer
 ---@param sources integer[]
@@ -213,7 +213,7 @@ local function plan_range(owners, first, last, target)
   return moves, sources
 end
 
--- A count, or a range such as "100-199".
+-- Parses the option `slots`: a count, or a range such as "100-199". Returns the count, and for a range also its first and last slot.
 local function read_slots(options)
   if type(options.slots) ~= "string" then return check.integer(options.slots, 1, 16384, "reshard: slots") end
   local first, last = options.slots:match "^(%d+)%-(%d+)$"
@@ -260,7 +260,7 @@ function cluster_methods.reshard(self, options)
   end, options.plan)
 end
 
--- The size of each run of moves with the same source and target, by its first index.
+-- Groups consecutive moves with the same source and target. Returns a table from the first index of each group to its size.
 local function groups_of(moves)
   local counts, first = {}, 1
   for i = 1, #moves, 3 do

@@ -19,7 +19,8 @@ local function role_of(state, node)
   return info and info.role, info and info.master_host
 end
 
--- A primary votes only for a known replica, over its own link to it. After a restart or a role change, that takes time to propagate.
+-- Waits until all primaries know `node` as a connected replica of `old`, because they vote only for such a replica. After a restart or a role change, that takes time to
+-- propagate.
 local function await_voters(state, node, old)
   local view = topology.inspect(state)
   local id, role = view.of[node].id, "slave " .. view.of[old].id
@@ -35,7 +36,7 @@ local function await_voters(state, node, old)
   end)
 end
 
--- OK from CLUSTER FAILOVER only means accepted; the roles of both nodes show completion.
+-- Promotes a replica. The OK of CLUSTER FAILOVER only means that it was accepted, so the roles of both nodes are polled.
 ---@param state table
 ---@param step table
 function executor.actions.promote(state, step)
@@ -57,7 +58,7 @@ function executor.actions.promote(state, step)
   executor.notes(state.cluster).handed_over_at = core.now()
 end
 
----Prefers the zone with the fewest primaries. `primaries` has the counts by zone and is updated.
+---Chooses the replica to promote, preferring the zone with the fewest primaries. `primaries` has the counts by zone, and is updated.
 ---@param shard table
 ---@param primaries table<string, integer>
 ---@return table? row
@@ -96,10 +97,10 @@ function restart.await_others(state, view, row)
   end
 end
 
--- A node that sees the old primary return as a replica before it knows the new one has uncovered slots.
+-- Waits until all nodes know the new primary. A node that saw the old primary return as a replica before that would have uncovered slots.
 local function await_owner_known(state, view, primary)
   local function is_outdated(text)
-    local at = text and ("\n" .. text):find("\n" .. primary.id .. " ", 1, true) -- a pattern would be tried at each byte
+    local at = text and ("\n" .. text):find("\n" .. primary.id .. " ", 1, true) -- a plain search, because a pattern is much slower
     local flags = at and text:match("^%S* %S+ (%S+)", at)
     return flags and flags:find("slave", 1, true)
   end
@@ -110,7 +111,7 @@ local function await_owner_known(state, view, primary)
   end)
 end
 
--- An unreachable node is killed.
+-- Stops a node with SHUTDOWN, or kills it if it is unreachable.
 local function stop(state, row, alone)
   local node, host = row.node, registry.node_hosts[row.node]
   if row.answers then
@@ -166,7 +167,7 @@ function executor.actions.restart(state, step, view)
   local on_timeout = format("%s is still unreachable %s after its start.", node, duration.from_ns(START_TIMEOUT))
   session.await(state, format("%s is reachable again", node), START_TIMEOUT, on_timeout, function()
     if core.ended_badly(registry.node_hosts[node]) then
-      notes.started = nil -- the next attempt starts it again
+      notes.started = nil -- the next operation will start the node again
       operation.abort(state, "%s exited with an error during startup. See its log.", node)
     end
     return session.info(state, node, "server")
@@ -187,7 +188,7 @@ local function in_order(view)
   return list
 end
 
--- For the pending nodes of each shard: first unreachable replicas, then the other replicas, then the primary.
+-- Plans the restarts of the nodes in `pending`, shard by shard: first unreachable replicas, then the other replicas, then the primary.
 local function plan_restarts(view, pending)
   local steps, primaries = {}, restart.primaries_by_zone(view)
   local function add_restart(row) steps[#steps + 1] = { "restart", row.node } end

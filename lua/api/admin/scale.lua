@@ -66,7 +66,7 @@ local function share_out(view, keep, leaving)
   return steps
 end
 
--- Takes from the pool the node whose zone has the fewest of the `taken` nodes.
+-- Removes from the pool, and returns, the node whose zone has the fewest of the `taken` nodes.
 local function pick(pool, taken)
   local best, fewest
   for _, row in ipairs(pool) do
@@ -115,7 +115,8 @@ local function must_answer(state, view)
   end
 end
 
--- An emptied primary and its replicas follow the node that took its last slot. Later plans must still know them.
+-- Notes the nodes of the shards that are dissolved. Later plans could not identify them, because an emptied primary and its replicas become replicas
+-- of the node that took its last slot.
 local function note_retiring(notes, view, keep, leaving)
   notes.retiring = notes.retiring or {}
   for _, row in ipairs(keep) do notes.retiring[row.node] = nil end
@@ -125,7 +126,7 @@ local function note_retiring(notes, view, keep, leaving)
   end
 end
 
--- Nodes of a dissolved shard that are still needed as replicas have begun a full synchronization.
+-- Waits for the full synchronization of the nodes of a dissolved shard that are kept as replicas.
 local function await_reused(state, notes, view)
   for _, row in ipairs(view.rows) do
     if notes.retiring[row.node] and row.primary then topology.await_sync(state, row.node, row.primary.node) end
@@ -157,7 +158,7 @@ function scale.plan(state, view, primaries, replicas)
     return { node = node, slots = 0, is_new = true, answers = true }
   end
 
-  -- Surplus replicas: first those of a dissolved shard, then those in a zone where their shard has another node.
+  -- Choose the surplus replicas: first those from a dissolved shard, then those in a zone where their shard has another node.
   local followers, surplus = {}, {}
   local function dismiss(row, list)
     while #list > replicas do

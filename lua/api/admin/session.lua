@@ -7,7 +7,8 @@ local put, ask = operation.put, admin.ask
 local session = {}
 local REPLY_TIMEOUT = 5 * duration.SECOND -- a slower node counts as unreachable
 
----Reconnects to a restarted process. With `once`, the command is not repeated and has no short timeout.
+---Sends a request, and repeats it on a new connection if the process has restarted. With `once`, it is not repeated and has no
+---short timeout.
 ---@param state table
 ---@param node Node
 ---@param line string

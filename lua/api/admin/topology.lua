@@ -1,5 +1,5 @@
--- The cluster as its nodes report it; an operation has no other information. Each node is asked about itself. For unreachable nodes,
--- the report of the node that reaches the most others is used.
+-- This module builds an operation's view of the cluster, only from what the nodes report. Each node is asked about itself. Unreachable nodes are described by the
+-- `speaker`, the node that flags the fewest others as failing.
 local core = require "core"
 local duration, resp, tables = require "base.duration", require "base.resp", require "base.tables"
 local addresses, credentials = require "hosts.addresses", require "hosts.credentials"
@@ -47,7 +47,7 @@ local function are_apart(rows)
   return true
 end
 
----Of several nodes that claim a slot, the one with the highest epoch owns it.
+---Returns a table from slot to the row of its owner. If several nodes claim a slot, the one with the highest epoch owns it.
 ---@param rows table[]
 ---@return table by_slot
 function topology.slot_owners(rows)
@@ -72,7 +72,7 @@ local function count_slots(rows)
   for _, row in pairs(topology.slot_owners(rows)) do row.slots = row.slots + 1 end
 end
 
----Each row has the fields of admin.parse_member(), plus `answers` and `primary` (a row; nil for a primary).
+---Queries all nodes, and returns a view with one row for each. A row has the fields of admin.parse_member(), plus `answers` and `primary` (a row; nil for a primary).
 ---@param state table
 ---@return table view
 function topology.inspect(state)
@@ -106,7 +106,7 @@ function topology.inspect(state)
   return view
 end
 
----How the reporting node flags a node: "fail", "fail?" or "".
+---Returns the failure flag that view.speaker reports for a node: "fail", "fail?" or "".
 ---@param view table
 ---@param row table
 ---@return string
@@ -155,7 +155,7 @@ function topology.shards(view)
   return list
 end
 
--- An unreachable primary with a reachable replica. It must not be restarted, possibly without data, before the failover.
+-- Returns an unreachable primary that has a reachable replica, if any. It must not be restarted before the failover, because it may have lost its data.
 local function is_vacant(view)
   for _, row in ipairs(view.rows) do
     if row.slots > 0 and not row.answers and tables.find(topology.replicas(view, row), function(replica) return replica.answers end) then return row end
@@ -180,7 +180,7 @@ function topology.await_stable(state)
   return view
 end
 
----A node must know the epoch of a slot's owner before it takes the slot. Otherwise its new epoch is too low.
+---Waits until `node` knows the epoch of `owner`. If it took a slot from the owner before that, its new epoch would be too low.
 ---@param state table
 ---@param node Node
 ---@param owner Node

@@ -37,7 +37,7 @@ local function impossible(shards, zones)
   if replicas < #shards then return format("%s has no replica, so its slots are lost with its zone.", alone) end
 end
 
--- The candidate for primary in each zone; the current primary has priority.
+-- Returns a table from zone to the node of this shard that could be its primary there. The current primary has priority.
 local function places_of(shard)
   local places = { [shard.primary.node.zone] = shard.primary }
   for _, row in ipairs(shard.replicas) do
@@ -46,7 +46,7 @@ local function places_of(shard)
   return places
 end
 
--- Finds the cheapest chain of failovers from an overfull zone to one with room. Returning a shard to its current zone saves a step.
+-- Finds the shortest chain of failovers that moves a primary from an overfull zone to a zone with room. Undoing a planned failover counts as -1.
 local function relieve(zone, zones, shards, at, counts, most)
   local cost, from = { [zone] = 0 }, {}
   for _ = 1, #zones do
@@ -103,7 +103,8 @@ local function has_all_in_one(shard)
   return true
 end
 
--- The cost of a layout: 1000 for each shard within one zone, plus the failovers needed, or 500 if they are not enough.
+-- Returns the cost of a layout: 1000 for each shard that lies within one zone, plus the number of failovers needed, or plus 500 if failovers cannot
+-- balance the zones.
 local function badness(shards, zones)
   local sum = 0
   for _, shard in ipairs(shards) do

@@ -26,7 +26,7 @@ function check.integer(value, low, high, what)
   return value | 0
 end
 
----Accepts 0.1 and "10%".
+---Converts a fraction such as 0.1 or "10%" to parts per million.
 ---@param value any
 ---@param what string
 ---@return integer ppm
@@ -76,7 +76,7 @@ function check.options(given, allowed, what, kind)
   end
 end
 
----Checks only the types, for options that may also be directives of redis.conf.
+---Checks the types of the known options, and accepts other names, which may be directives of redis.conf.
 ---@param options table
 ---@param allowed table<string, string>
 ---@param what string

@@ -69,7 +69,7 @@ end
 local KNOWN_MAX, KNOWN_SIZE_MAX = 256, 32
 local known, known_count = {}, 0 -- text -> ns; loops pass the same few texts again and again
 
----Accepts a string such as "5s", or a duration value.
+---Converts a string such as "5s", or a duration value, to nanoseconds.
 ---@param value any
 ---@param what string
 ---@return integer
@@ -85,14 +85,14 @@ function duration.to_ns(value, what)
   end
   if type(value) == "number" then
     if not (value >= 0 and value < 1e12) then fail("%s must be a duration such as \"5s\", not %s", what, shown(value)) end
-    -- Redis and its client libraries count timeouts and latencies in milliseconds.
+    -- Guess the intended unit for the error message. Redis and its client libraries give timeouts and latencies in milliseconds.
     local is_ms = what:find "latency$" or what:find "jitter$" or value >= 100 and what:find "timeout$" or value >= 1000 and value % 500 == 0
     fail("%s: %s has no unit; write a duration such as " .. (is_ms and "\"%sms\"" or "\"%ss\" or \"%sms\""), what, value, value, value < 100 and 500 or value)
   end
   fail("%s must be a duration such as \"5s\", not %s", what, shown(value))
 end
 
----Rounds to three digits; report() writes the exact value.
+---Formats a duration with at most three digits. (report() writes the exact value instead.)
 ---@param ns integer
 ---@return string
 function duration.format(ns)

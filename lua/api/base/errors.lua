@@ -5,9 +5,9 @@ local format = string.format
 
 local errors = {}
 local DEPTH_MAX = 4
-local SORTED_MAX = 1000 -- sorting more keys would use too many of the script's steps
+local SORTED_MAX = 1000 -- sorting more keys would use too much of the script's instruction budget
 local STRING_MAX = 100 -- bytes of one string
-local LIST_MAX = 400 -- bytes; a message has 512
+local LIST_MAX = 400 -- bytes in a list of names; a whole message has 512
 local NEAREST_COUNT = 8
 
 ---Raises an error. With further arguments, `text` is a format.
@@ -18,7 +18,7 @@ function errors.fail(text, ...)
   core.fail(select("#", ...) > 0 and format(text, ...) or text)
 end
 
----At most `most` bytes of a text, without splitting a UTF-8 character.
+---Truncates a text to `most` bytes and appends "...", without splitting a UTF-8 character.
 ---@param text string
 ---@param most integer
 ---@return string
@@ -29,7 +29,7 @@ function errors.shortened(text, most)
   return text:sub(1, stop) .. "..."
 end
 
----Returns the keys that are shown, in order, and the number of all keys. Tables and functions as keys have no order.
+---Returns the keys to show, sorted, and the total number of keys. Keys that are plain tables or functions are omitted, because they have no order.
 ---@param t table
 ---@param most integer
 ---@return any[], integer
@@ -61,7 +61,7 @@ local function text_of(value, room, open, depth)
   if next(value) == nil then return "{}" end
   if open[value] or depth > DEPTH_MAX then return "{...}" end
   local parts, keys, count = {}, keys_of(value, math.max(room // 2, 0))
-  open[value], room = true, room - 20 -- for the braces, and the number of entries that are left out
+  open[value], room = true, room - 20 -- reserve room for the braces and the count of omitted entries
   for i, key in ipairs(keys) do
     local name = key == i and "" or (type(key) == "string" and core.lua_key(errors.shortened(key, STRING_MAX)) or "[" .. tostring(key) .. "]") .. " = "
     local reserved = key == i and 0 or math.min(room // 2, 20 * (#keys - i)) -- a large field must not hide the fields after it
@@ -75,7 +75,7 @@ local function text_of(value, room, open, depth)
 end
 
 local function contents_of(value, room) return core.shows_contents() and text_of(value, room, {}, 1) or nil end
-core.table_text(function(value) return contents_of(value, 600) or "table" end) -- say has room for three of these
+core.table_text(function(value) return contents_of(value, 600) or "table" end) -- three such texts fit into one say()
 
 ---A value as an error message shows it.
 ---@param value any
@@ -103,7 +103,7 @@ end
 ---@param names string[]
 ---@return string
 function errors.hint(word, names)
-  names = tables.filter(names, function(name) return name ~= "" end) -- as the zone of a node without one
+  names = tables.filter(names, function(name) return name ~= "" end) -- a node without a zone has the zone ""
   local near = type(word) == "string" and core.nearest(word, names)
   if near then return format("; did you mean \"%s\"?", near) end
   local scores, plain = {}, type(word) == "string" and word:sub(1, 40):lower() or ""

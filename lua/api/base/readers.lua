@@ -1,5 +1,6 @@
--- The C functions that change nothing, with what they read of the simulator. wait_until skips calls of a condition that
--- uses no others (lua/host/poll.h). Never list one that reads the clock, an offset, a counter or a random number.
+-- This module lists the C functions that change nothing, by the part of the simulator that they read. wait_until need
+-- not call a condition that uses only these until that part changes (lua/host/poll.h). Never list a function that reads
+-- the clock, an offset, a counter or a random number.
 local core = require "core"
 
 local NOTHING, OWN, AGREEMENT, BELIEFS = 0, 1, 2, 3 -- RevisionScope of sim/world/query/revision.h

@@ -1,4 +1,4 @@
--- Command lines, and replies as Lua values.
+-- This module builds the command lines that scenarios send, and converts replies to Lua values.
 local core = require "core"
 local duration, errors, tables = require "base.duration", require "base.errors", require "base.tables"
 local fail, shown, format = errors.fail, errors.shown, string.format
@@ -31,7 +31,7 @@ local function element_lines(list, indent)
   end
   return lines
 end
--- A RESP3 map has keys in place of indices.
+-- Formats a RESP3 map as redis-cli does, with one "key => value" entry on each line.
 local function pair_lines(map, indent)
   local lines, keys = {}, tables.sorted_keys(map)
   local width = #tostring(#keys)
@@ -53,7 +53,7 @@ end
 resp.Reply.__tostring = function(self) return lines_of(self, 0) end
 resp.Reply.__concat = function(a, b) return tostring(a) .. tostring(b) end
 
----Converts the results of core.call().
+---Converts the status and reply of core.call() to the reply, or to nil and an error.
 ---@param status string
 ---@param reply any
 ---@return any reply
@@ -73,7 +73,7 @@ function resp.quoted(word)
   return "\"" .. word:gsub(bytes, function(c) return ("\\x%02x"):format(c:byte()) end) .. "\""
 end
 
----One argument is the whole line; several are quoted where necessary.
+---Builds a command line. A single argument is the whole line; several arguments are joined, and quoted where necessary.
 ---@param what string
 ---@param ... any
 ---@return string

@@ -1,5 +1,5 @@
--- Replacements for pairs and for functions of the table library. They are deterministic, and their work counts as steps: Lua's own
--- insert, remove and move can be made to loop forever in C.
+-- Replacements for pairs and for functions of the table library. They are deterministic, and their work counts against the script's
+-- instruction budget: Lua's own insert, remove and move can be made to loop forever in C.
 local core = require "core"
 local check, duration = require "base.check", require "base.duration"
 local errors, tables = require "base.errors", require "base.tables"

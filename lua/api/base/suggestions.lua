@@ -1,4 +1,4 @@
--- Names that users commonly try, each with an example of the correct call.
+-- This module maps wrong names that users commonly try to an example of the correct call, for error messages.
 local errors = require "base.errors"
 
 local suggestions = {}
@@ -99,7 +99,7 @@ local instead = {
   },
 }
 
----An example of the correct call, or else errors.hint(). An option is suggested only where it is valid.
+---Returns the end of an error message: an example of the correct call, or else errors.hint(). An option is suggested only where it is valid.
 ---@param kind string
 ---@param word any
 ---@param names string[]

@@ -6,7 +6,7 @@ local format = string.format
 local tables = {}
 tables.creation_order = {} -- handle -> its position in the order of creation
 
----Merge sort: stable, and `before` may wait.
+---Sorts a list with a stable merge sort. Unlike with table.sort, the comparison `before` may yield, as wait() does.
 ---@param list any[]
 ---@param before (fun(a, b): boolean)?
 function tables.sort(list, before)

@@ -1,5 +1,5 @@
--- `slotscope serve --chaos`: one fault at a time, each repaired before the next (docs/reference/slotscope-command.md).
--- The seed and the number of a fault select its kind and a slot. It hits whichever node is the primary of that slot by then.
+-- `slotscope serve --chaos`: one fault at a time, each repaired before the next (docs/reference/slotscope-command.md). The seed
+-- and the number of a fault select its kind and a slot. The fault hits the node that is the primary of that slot at the time.
 local core = require "core"
 local duration, tables = require "base.duration", require "base.tables"
 local health, selection = require "control.health", require "control.selection"
@@ -8,13 +8,14 @@ local MS, SECOND = duration.MILLISECOND, duration.SECOND
 local announce, await = task.announce, task.await
 
 local chaos = {}
-local STANDALONE_TIMEOUT = 2 * SECOND -- sets the pace where there is no node timeout
-local RECENT = 10 * SECOND -- a slot is in use for so long after a request, plus two node timeouts
+local STANDALONE_TIMEOUT = 2 * SECOND -- replaces the node timeout for a server without cluster mode
+local RECENT = 10 * SECOND -- a slot counts as in use for this time plus two node timeouts after a request
 local FIRST_KEY_TIMEOUT = 5 * SECOND
-local RETURN_TIMEOUT, RETURN_PAUSE = 10 * SECOND, 300 * MS -- for clients to come back after a failover, and to go on
+-- the wait for clients to return after a failover, and the pause after that
+local RETURN_TIMEOUT, RETURN_PAUSE = 10 * SECOND, 300 * MS
 local SLOTS_EXAMINED = 200
-local DRAWS_EACH = 8 -- of one fault
-local STREAM_FAULT, STREAM_KIND, STREAM_SHARD = -1, -2, -3 -- of core.draw; nemesis has the positive ones
+local DRAWS_EACH = 8 -- random numbers reserved for each fault
+local STREAM_FAULT, STREAM_KIND, STREAM_SHARD = -1, -2, -3 -- random streams of core.draw; nemesis uses the positive ones
 local DEFAULT_KINDS = { "kill", "power", "failover", "reshard", "latency", "lost-reply" }
 local LAST_RANK = 3
 local selected, entry -- the names of --faults, or nil; the node of REDIS_URL
@@ -22,7 +23,7 @@ local state = { faults = 0, tried = {}, skipped = {}, is_repairing = false, is_o
 
 -- The schedule --
 
--- The card at `index` (from 0) of an endless series of shuffled decks with the cards 1 to `size`.
+-- Returns element `index` (from 0) of an endless series of random permutations of 1 to `size`.
 local function card(stream, index, size)
   local deck, base = {}, index - index % size
   for i = 1, size do table.insert(deck, core.draw(stream, base + i, i), i) end
@@ -40,13 +41,13 @@ local function first_round()
   return round
 end
 
--- Even a short test meets the first fault, so that one is a crash.
+-- Returns the kind of fault `number`. By default the first fault is a crash, because even a short test sees that one.
 local function kind_of(number)
   if selected then return first_round()[number + 1] or selected[card(STREAM_KIND, number, #selected)] end
   return number == 0 and "kill" or DEFAULT_KINDS[card(STREAM_KIND, number - 1, #DEFAULT_KINDS)]
 end
 
--- The shards take turns; with --faults, separately for each kind.
+-- Returns the shard for a fault. Each shard is hit once before any is repeated; with --faults, this holds for each kind.
 local function shard_of(number, name, shards)
   if not selected then return card(STREAM_SHARD, number, shards) end
   return card(STREAM_SHARD - tables.index_of(selected, name), number // #selected, shards)
@@ -58,7 +59,7 @@ local function pause_before(number, timeout)
   return math.max(timeout, SECOND) // 2000 * (1000 + permille)
 end
 
--- Moves a fault that would miss the application to the next slot in use.
+-- Moves the fault to the next slot that the application uses, if it would otherwise not affect the application.
 local function aim(fault, kind)
   local since = math.max(core.now() - RECENT - 2 * fault.timeout, 0)
   local written = kind.needs_writes and core.used_slot(fault.slot, since, true)
@@ -97,7 +98,8 @@ local function is_in_use(slot)
   return false
 end
 
--- A client that backs off would otherwise see several failovers of its shard as one outage, which outlasts its retries.
+-- Waits until clients use the interrupted shard again. Otherwise a client that backs off would see several failovers as one
+-- outage, which outlasts its retries.
 local function await_clients()
   local slot = state.interrupted_slot
   state.interrupted_slot = nil
@@ -156,7 +158,7 @@ function chaos.begin(names)
   core.spawn(true, repair.watch)
 end
 
----Lets no further fault begin.
+---Prevents further faults from starting.
 ---@return boolean is_repairing
 function chaos.stop()
   task.is_stopped = true

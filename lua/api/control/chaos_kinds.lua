@@ -28,7 +28,7 @@ local announce, await, hold = task.announce, task.await, task.hold
 ---@type table<string, ChaosKind>
 local kinds = {}
 local RESHARD_SLOTS, RESHARD_PAUSE = 200, 100 * MS
-local REPLACEMENTS_MAX = 1000 -- each takes a host of the run, and a port
+local REPLACEMENTS_MAX = 1000 -- each replacement uses up a host and a port
 local replacements = 0
 
 local function target(fault)
@@ -57,7 +57,8 @@ end
 
 local function await_agreement(fault) await(function() return not health.problem() end, fault.timeout + 5 * SECOND) end
 
--- Only after its replica has taken over: without its data, the node would otherwise empty that replica.
+-- Restarts the crashed primary, but only after its replica has taken over. Otherwise it would return without data and empty that
+-- replica.
 local function start_again(fault)
   await_agreement(fault)
   if fault.node:status() ~= "dead" then return end
@@ -85,7 +86,7 @@ kinds.partition = { obstacle = no_election, interrupts = true, needs_writes = tr
   heal(partition)
 end }
 
--- Latency would lose nothing: what is in flight arrives before the takeover.
+-- Replication is cut, not delayed: delayed writes would still arrive before the failover, and none would be lost.
 kinds.lag = { obstacle = no_election, interrupts = true, needs_writes = true, rank = 2, inject = function(fault)
   announce("stall the replication of %s for 1 s, and then kill it", target(fault))
   local stall = faults.cut(fault.node, selection.replicas_of(fault.node))
@@ -104,7 +105,7 @@ local function no_replacement(fault)
   return no_election(fault) or replacements == REPLACEMENTS_MAX and REPLACEMENTS_MAX .. " nodes have been replaced" or nil
 end
 
--- An application that knows only REDIS_URL could not start again without that node.
+-- Fails over so that the fault hits another node than that of REDIS_URL, without which an application could not connect again.
 local function spare_entry(fault)
   local replica = operations.successor(fault.node)
   announce("fail over from %s to %s, because the node of REDIS_URL is never replaced", fault.node.name, replica.name)
@@ -158,8 +159,9 @@ kinds.reshard = { obstacle = no_reshard, substitute = "latency", slots = RESHARD
   if to == fault.node then to = other_primary(fault) end
   announce("move slots %d-%d from %s to %s", fault.slot, last, fault.node.name, to.name)
   if last > fault.slot then operations.reshard(fault.slot, last - 1, to, MS // 2) end
-  -- After a quick series, nodes can keep a stale not-claiming bit, with which a failover deletes the keys of that slot
-  -- (docs/reference/known-defects.md). A later change of the target's slots clears such bits.
+  -- Pause, and move the last slot separately. After a quick series of migrations, nodes can keep a stale not-claiming bit, with
+  -- which a failover deletes the keys of that slot (docs/reference/known-defects.md). A later change of the target's slots clears
+  -- such bits.
   core.sleep(RESHARD_PAUSE)
   operations.reshard(last, last, to, MS // 2)
 end }

@@ -5,9 +5,10 @@ local health, selection, task = require "control.health", require "control.selec
 local MS, SECOND = duration.MILLISECOND, duration.SECOND
 
 local repair = {}
-repair.done = {} -- a text for each
-local ATTEMPTS_MAX = 3 -- until the cluster has healed
--- Stopped nodes, network faults and settings are not among them: the test or its scenario may want those.
+repair.done = {} -- a description of each repair that was made
+local ATTEMPTS_MAX = 3 -- the count restarts when the cluster has healed
+-- The causes that are repaired. Stopped nodes, network faults and settings are left alone, because the test or its scenario may
+-- intend them.
 local REPAIRED_CAUSES = { ["uncovered-slots"] = true, ["two-owners"] = true, ["import-blocked"] = true }
 local attempts, is_requested, may_close_slots = 0, false, false
 
@@ -51,7 +52,8 @@ local function needs_attempt()
   return is_needed
 end
 
----The task that watches the cluster. It acts on what it has seen twice, since messages may be in flight.
+---The task that watches the cluster. It repairs only a problem that two checks in a row have found, because messages in flight
+---may resolve it.
 function repair.watch()
   local interval, was_needed = math.max(250, 5 * #selection.nodes()) * MS, false
   while true do
@@ -73,7 +75,8 @@ function repair.request(has_fault_failed) is_requested, may_close_slots = true, 
 ---@return boolean
 function repair.is_pending() return is_requested end
 
----Why the cluster does not serve all slots, if it will not do so by itself. With `is_overdue`, no forecast excuses it.
+---Returns why the cluster does not serve all slots, or nil if it does or is expected to recover by itself. With `is_overdue`, an
+---expected recovery is ignored.
 ---@param is_overdue boolean
 ---@return string?
 function repair.failure(is_overdue)

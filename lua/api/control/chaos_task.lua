@@ -1,4 +1,4 @@
--- What the tasks of `serve --chaos` share: their output, and their waits.
+-- This module has the functions for output and waiting that the tasks of `serve --chaos` share.
 local core = require "core"
 local duration, narration = require "base.duration", require "narration"
 
@@ -9,7 +9,7 @@ local POLL = 20 * duration.MILLISECOND
 ---@param ... any
 function task.announce(text, ...) narration.say("%s", "chaos: " .. text:format(...)) end
 
----Returns the last value of the condition.
+---Polls until the condition holds or `limit` has passed, and returns the condition's last value.
 ---@param condition fun(): any
 ---@param limit integer ns
 ---@return any
@@ -19,7 +19,7 @@ function task.await(condition, limit)
   return condition()
 end
 
----Waits, but not beyond the end of the command.
+---Waits for `span`, or until the chaos is stopped.
 ---@param span integer ns
 function task.hold(span) task.await(function() return task.is_stopped end, span) end
 

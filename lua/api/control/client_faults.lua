@@ -6,7 +6,7 @@ local client_faults = {}
 local latencies = {} -- node -> its link fault
 local losing = {} -- the nodes that may still have replies to lose
 
----Replaces the node's latency; 0 ends it.
+---Sets the delay of the node's replies to real clients. 0 ends it.
 ---@param node Node
 ---@param delay integer ns
 function client_faults.set_latency(node, delay)
@@ -15,7 +15,7 @@ function client_faults.set_latency(node, delay)
   if old and not faults.is_healed(old) then old:heal() end
 end
 
----A count of 0 cancels what is pending.
+---Drops the node's next `count` replies to real clients. A count of 0 cancels the remaining drops.
 ---@param node Node
 ---@param count integer
 ---@param writes_only boolean?
@@ -24,7 +24,7 @@ function client_faults.lose_replies(node, count, writes_only)
   if not tables.index_of(losing, node) then losing[#losing + 1] = node end
 end
 
----Cancels the lost replies; latencies are network faults, which heal() ends.
+---Cancels all remaining drops of replies. Latencies are network faults, which the global heal() ends.
 function client_faults.heal()
   for _, node in ipairs(losing) do real.drop_reply { from = node, count = 0 } end
   losing = {}

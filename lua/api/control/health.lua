@@ -38,7 +38,8 @@ local function node_problem(node)
   return format(node:role() == "replica" and "%s is not in sync with its primary" or "%s does not serve yet", node.name)
 end
 
----The first reason why the cluster has not healed, or nil. A node that is down is no reason once it has been replaced.
+---Returns the first reason why the cluster has not healed, or nil. A node that is down does not count once it has been
+---replaced.
 ---@return string?
 function health.problem()
   local problem = transient_problem() or #selection.nodes(selection.in_cluster) > 0 and cluster_problem() or nil

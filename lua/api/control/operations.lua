@@ -26,7 +26,7 @@ function operations.successor(node)
   return tables.find(replicas, function(replica) return replica:replication() == "connected" end) or replicas[1]
 end
 
----Returns when the replica is a primary.
+---Performs a manual failover, and returns when the replica has become a primary.
 ---@param replica Node
 ---@param mode "force"|"takeover"|nil
 function operations.failover(replica, mode)
@@ -48,7 +48,7 @@ end
 ---@param pace integer? ns before each command
 function operations.reshard(first, last, to, pace)
   in_progress("reshard", function()
-    local cluster = object.new(registry.Cluster) -- nodes that redis-cli has joined are no cluster of the scenario
+    local cluster = object.new(registry.Cluster) -- a temporary cluster object: the scenario has none for nodes joined by redis-cli
     registry.members[cluster] = { nodes = { to }, names = {} }
     local options = { slots = first .. "-" .. last, to = to, pace = pace and duration.from_ns(pace) }
     local result, err = cluster:reshard(options)
@@ -57,7 +57,8 @@ function operations.reshard(first, last, to, pace)
   end)
 end
 
--- A process whose port another program has taken ends at once.
+-- Starts a node that is configured like `old`. It tries several ports, because a process exits at once if another program has taken its
+-- port.
 local function start_like(old)
   for _ = 1, PORTS_TRIED do
     local node = require("admin.replace").new_node(old, old.zone, "replace")
@@ -68,7 +69,8 @@ local function start_like(old)
   return fail("no new node has started on %d ports; use --port 0", PORTS_TRIED)
 end
 
--- The members are those that `primary` knows: the scenario does not list those that redis-cli has joined.
+-- Makes the cluster forget `old_id`, and adds `new` as a replica. The members are taken from `primary`, because the scenario does not list
+-- nodes that redis-cli has joined.
 local function exchange(old_id, new, primary)
   local executor, cluster = require "admin.executor", object.new(registry.Cluster)
   local steps = { { "add", new }, { "follow", new, other = primary } }

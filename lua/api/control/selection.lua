@@ -6,7 +6,7 @@ local fail, shown, host_of = errors.fail, errors.shown, registry.node_hosts
 
 local selection = {}
 selection.EXAMPLES = "n2, 7001, PRIMARY OF cart:mia or REPLICAS"
-selection.replaced = {} -- node -> true if --chaos has taken it out of the cluster; no verb sees it
+selection.replaced = {} -- node -> true if --chaos has removed it from the cluster; SLOTSCOPE then ignores it
 
 ---@class Words The words of a request; `at` is the index of the next one.
 ---@field at integer
@@ -98,7 +98,7 @@ local function node_named(name)
   return registry.is_node(machine) and machine or nil
 end
 
--- What follows OF: a node's name, a key, KEY key or SLOT number.
+-- Reads the argument of OF (a node's name, a key, KEY key or SLOT number), and returns the primary of that shard.
 local function read_shard(words)
   local kind = words[words.at + 1] and selection.keyword(words, "key", "slot")
   local word = selection.word(words, "OF must be followed by a key, a node or SLOT n, as in PRIMARY OF cart:mia")
@@ -138,7 +138,7 @@ local ROLES = { primary = "primary", master = "primary", primaries = "primaries"
   replica = "replica", replicas = "replicas" }
 local STATES = { all = true, running = true, frozen = true, dead = true }
 
----Takes one selector. A name has priority over a keyword, and may be that of a client.
+---Reads one selector, such as a name or a role. A name has priority over a keyword, and may be that of a client.
 ---@param words Words
 ---@return (Node|Client)[]
 ---@return boolean? is_group such as ALL or REPLICAS
@@ -156,7 +156,8 @@ function selection.read_one(words)
     or "give a name, port, role or key, as in " .. selection.EXAMPLES)
 end
 
----Takes selectors until the words end. Each node appears once. A group leaves out those with a status in `skips`.
+---Reads selectors until the words end, and returns each node once. A group such as ALL omits the nodes whose status is in
+---`skips`.
 ---@param words Words
 ---@param options { accepts_clients: boolean?, skips: table<string, boolean>? }?
 ---@return Node[]

@@ -11,8 +11,8 @@ local verbs = {}
 local NODES = "<node> [<node> ...]"
 local in_order, by_name = {}, {}
 
--- A verb is { name, syntax, summary }. `least` (default 0) and `most` limit the words behind the name. `run` gets the
--- words and the ticket, and returns what verbs.run does.
+-- Registers a verb: { name, syntax, summary }. `least` (default 0) and `most` limit the number of its arguments. `run`
+-- has the parameters and results of verbs.run.
 local function define(verb)
   verb.usage = verb[1] .. (verb[2] ~= "" and " " .. verb[2] or "")
   in_order[#in_order + 1], by_name[verb[1]] = verb, verb
@@ -42,7 +42,8 @@ end
 local DEAD, STOPPED = { dead = true }, { dead = true, frozen = true }
 local NOT_FROZEN, UP = { dead = true, running = true }, { running = true, frozen = true }
 
--- `skips` has the states to which the verb does not apply.
+-- Defines a verb that applies `act` to each selected node. `skips` has the process states to which the verb does not
+-- apply.
 local function for_each_node(name, skips, act, summary)
   define { name, NODES, summary, least = 1, run = function(words)
     for _, node in ipairs(selection.read_all(words, { skips = skips })) do act(node) end
@@ -107,7 +108,7 @@ end }
 
 -- Operations: the reply comes when they have ended --
 
-local RESULTS_KEPT = 1000 -- a client that has gone does not fetch its result
+local RESULTS_KEPT = 1000 -- a client that has disconnected never fetches its result
 local results, last_ticket = {}, 0 -- ticket -> false while the task runs, then true or the error
 
 local function begin_task(work, ...)
@@ -178,7 +179,7 @@ define { "RESHARD", "<key>|SLOTS <first>[-<last>] [TO <node>]",
     return begin_task(operations.reshard, first, last, to)
   end }
 
--- The ticket is the time at which the request came, plus 1.
+-- For WAIT, the ticket (see verbs.run) is the arrival time of the request plus 1.
 define { "WAIT", "HEALED [<timeout>]",
   "Reply when every slot is served, the running nodes agree and their replicas are in sync.", least = 1, most = 2,
   run = function(words, ticket)
@@ -257,14 +258,14 @@ end }
 local function find_verb(word, next_word)
   local name = (word or ""):upper()
   if by_name[name] then return by_name[name] end
-  local joined = name .. (next_word or ""):upper() -- POWER OFF
+  local joined = name .. (next_word or ""):upper() -- so that POWER OFF gets the suggestion POWEROFF
   local near = by_name[joined] and joined or word and core.nearest(name, tables.names_of(by_name))
   return fail("expected SLOTSCOPE KILL, TERMINATE or another verb%s; %sSLOTSCOPE HELP lists them",
     word and ", not " .. shown(word) or "", near and "did you mean " .. near .. "? " or "")
 end
 
----Carries out a request. The result is nil for OK, a text, a list of texts (with true: of status lines), or a ticket,
----with which the request is to be repeated later. A refusal is an error.
+---Executes a request. It returns nil for OK, a string, a list of strings (and true if they are status lines), or an
+---integer ticket, with which the caller must repeat the request later. A refused request raises an error.
 ---@param words Words without SLOTSCOPE
 ---@param ticket integer?
 ---@return string|string[]|integer|nil

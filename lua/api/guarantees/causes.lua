@@ -1,5 +1,5 @@
--- Names the cause of a violation, but only on evidence in the past of its own slot, key or node. docs/internals/search.md
--- describes each cause.
+-- This module names the cause of a violation. It uses only evidence from the history of the violation's own slot, key or node.
+-- docs/internals/search.md describes each cause.
 local core = require "core"
 local tables = require "base.tables"
 local registry = require "hosts.registry"
@@ -105,7 +105,8 @@ end
 local BY_SYMPTOM = { open = of_open_slot, unassigned = of_slot_map, ["wrong-owner"] = of_slot_map, ["misplaced-key"] = of_misplaced_key,
   ["lost-key"] = of_lost_key, chain = of_chain, disagreement = of_disagreement }
 
----Only one defect violates an invariant: a node of Redis 8.6 takes its own epoch from the heartbeat of a new replica.
+---Returns the cause of a violated invariant. Only one defect is known to do that: a node of Redis 8.6 takes its own epoch from the heartbeat of a new
+---replica.
 ---@param violation table
 ---@param past table
 ---@return string?

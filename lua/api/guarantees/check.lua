@@ -12,7 +12,7 @@ local narration = require "narration"
 local Guarantees = object.class("guarantees")
 local states = {}
 local STABLE_S, LIMIT_S = 3, 80 -- the limit outlasts repl-timeout, and the timeout of MIGRATE
-local MANUAL_FAILOVER_S = 5 -- one can still begin during this time
+local MANUAL_FAILOVER_S = 5 -- a manual failover can still begin during this time
 
 ---@param self Cluster
 ---@return Guarantees

@@ -107,8 +107,8 @@ function READERS.OPERATION_ENDED(past, event)
   if event.why:find("NOREPLICAS.*SETSLOT " .. past.slot .. " ") then past.has_partial_setslot = true end
 end
 
--- The keeper is the primary that is responsible for the key. The key is lost when the keeper deletes it, or gets a successor
--- without it.
+-- Tracks the key's `keeper`, the primary that is responsible for it. The key is lost when the keeper deletes it, or is succeeded by a node without
+-- it.
 function READERS.KEY_CHANGED(past, event, node)
   if event.change == "loaded" and keyslot.slot_of(event.key) == past.slot then node.loaded = event.time end
   if event.key ~= past.key then return end

@@ -1,5 +1,5 @@
--- What a cluster without faults must not show. It reads the present state and the invariants, and knows no cause.
--- A violation has a `symptom` and a `text`, and names what it concerns in `node`, `other`, `slot` and `key`.
+-- This module finds violations: states that a cluster must not have once its faults have ended. It reads the current state and the invariants;
+-- causes.lua finds the causes. A violation has a `symptom` and a `text`, and names what it concerns in `node`, `other`, `slot` and `key`.
 local core = require "core"
 local tables = require "base.tables"
 local registry = require "hosts.registry"
@@ -12,7 +12,7 @@ local violations = {}
 ---@return boolean
 function violations.holds(node, key) return core.stored(registry.node_hosts[node], key.name) ~= nil end
 
----The first slot of each range in which no node's table changes.
+---Divides the slots into ranges within which every node lists one owner, and returns the first slot of each.
 ---@param nodes Node[]
 ---@return integer[]
 local function range_starts(nodes)
@@ -55,7 +55,7 @@ local function find_in_replication(cluster, found)
   end
 end
 
----Violations that the nodes may still correct by themselves.
+---Returns the violations in slot maps and replication, which the nodes may still correct by themselves.
 ---@param cluster Cluster
 ---@return table[]
 function violations.of_topology(cluster)
@@ -87,7 +87,7 @@ end
 ---@return table?
 local function key_violation(cluster, key)
   local owner = cluster:owner(key.slot)
-  if not owner then return nil end -- reported for the slot
+  if not owner then return nil end -- the missing owner is reported as a violation of the slot
   if not violations.holds(owner, key) then
     local holder = tables.find(cluster:primaries(), function(node) return violations.holds(node, key) end)
     return { symptom = holder and "misplaced-key" or "lost-key", node = owner, other = holder,
@@ -120,7 +120,7 @@ function violations.add_invariants(found)
   end
 end
 
----Sends a write to the owner of each key's slot.
+---Sends a write to the owner of each key's slot, and adds a violation for each error reply.
 ---@param cluster Cluster
 ---@param keys table[]
 ---@param found table[]

@@ -16,7 +16,7 @@ local function check_ip(ip, what)
     kind == "name" and "; a node announces a name with the directive cluster-announce-ip" or "; an IPv6 address is also accepted")
 end
 
----The address that the options give, if any. Bus port 0 means that the port and redis.conf determine it.
+---Returns the address that the options give, or nil. A bus port of 0 means that the port and redis.conf determine it.
 ---@param node table
 ---@param options table
 ---@param what string
@@ -31,7 +31,7 @@ function addresses.from_options(node, options, what)
   return { ip = check_ip(options.ip == nil and node.ip or options.ip, what), port = port, bus_port = bus_port }
 end
 
----With the option `ip`, nodes share that address and have consecutive ports.
+---Returns the address of node `index` if the option `ip` is set: all nodes then share that IP, with consecutive ports.
 ---@param options table
 ---@param index integer
 ---@param what string
@@ -72,7 +72,7 @@ local function move(node, place, what)
   registry.fields[node].ip, registry.fields[node].port = registry.ip_text(place.ip), place.port
 end
 
----The node must be down. Another stopped node at that address is given a new one.
+---Gives a stopped node a new address. If another stopped node has that address, it is moved to an unused one.
 ---@param node Node
 ---@param place table
 ---@param what string

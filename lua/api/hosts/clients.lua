@@ -108,7 +108,7 @@ local function value_sizes(size)
   return least, check.integer(most, least, 1048576, "client: value_size")
 end
 
--- The arguments of core.workload_add(), all integers. A policy supplies its own timeouts.
+-- Converts the options of a workload to the integer arguments of core.workload_add(). With a `policy`, omitted timeouts are those of the policy.
 local function workload_numbers(options)
   local mix, own = options.mix or { set = 1 }, options.policy ~= nil
   check.options(mix, commands, "client: mix", "client: mix")
@@ -230,7 +230,7 @@ function client_methods.get(self, key)
   return client_call(self, resp.command_line("get", "GET", key))
 end
 
--- c:call() uses a client host of the cluster, created on first use.
+-- c:call() sends its commands from one client host for each cluster, which user_of creates on first use.
 local users = {} -- cluster -> client
 local function user_of(self, method)
   registry.nodes_of(self, method)
@@ -274,7 +274,7 @@ end
 
 local function margin() return 50000000 + 4 * links.longest_delay end
 
--- The writes of one real program, or of all, to these hosts, or to all.
+-- Adds the writes of real clients to the ledger. `hosts` and `program` restrict them, unless they are nil.
 local function add_real_writes(ledger, hosts, program)
   local acked, writes = core.real_ledger(margin(), hosts, program)
   ledger.acked = ledger.acked + acked

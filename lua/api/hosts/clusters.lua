@@ -33,7 +33,7 @@ end
 local cluster_options = { primaries = "number", replicas = "number", zones = "any", link = "table", zone_link = "table",
   name = "string", prefix = "string", conf = "string", files = "table", nodes = "table", formed = "boolean", machine = "table", ip = "string", profile = "string",
   keys = "any" }
--- The names of the zones. A list with one name for each node may repeat names.
+-- Converts the option `zones` to a list of names. Names may repeat only if the list has one entry for each node.
 local function zones_of(zones, count)
   local list = {}
   if type(zones) == "number" then
@@ -144,8 +144,8 @@ local function form(nodes, replicas, keys)
   if err then fail("cluster: formed: %s", err) end
 end
 
--- Places the nodes of a shard in different zones, following redis-cli's assignment of replicas (give_replicas in sim/plan/plan_create.c).
--- With a spare zone, n4 is also apart from n1, for scenarios that assign replicas themselves.
+-- Places the nodes of a shard in different zones, following redis-cli's assignment of replicas (give_replicas in sim/plan/plan_create.c). If there is a spare zone, n4 is also
+-- placed in another zone than n1, for scenarios that assign replicas themselves.
 local function zone_place(index, primaries, replicas, zones)
   if index < primaries then return index end
   local turn = (index - primaries - 1) % (primaries * replicas)
@@ -225,7 +225,7 @@ end
 ---@param name string|integer
 ---@return Node[]
 function cluster_methods.zone(self, name)
-  if type(name) == "number" then name = "zone " .. name end -- as zones = 3 names them
+  if type(name) == "number" then name = "zone " .. name end -- the option zones = 3 creates such names
   local list = chosen(self, "zone", function(each) return each.zone == name end)
   if #list == 0 then fail("no node is in zone %s%s", shown(name), errors.hint(name, registry.zone_names)) end
   registry.zone_lists[list] = { name = name, count = #list }

@@ -48,7 +48,7 @@ local function files_of(files, path)
   return found
 end
 
----The file as a node gets it: under `serve --announce NAME`, with a last line that announces the name.
+---Returns the redis.conf that a node gets. Under `serve --announce NAME`, a cluster-announce-ip line is appended.
 ---@param text string
 ---@return string
 function redis_conf.with_real_name(text)
@@ -105,7 +105,7 @@ function redis_conf.locate_error(err, conf)
   return err
 end
 
----With `ip`, the option `port` is the port of the first node. Beside `tls_port` it is the directive.
+---Returns the option `port` if it means the port of the first node, as it does with `ip`. Together with `tls_port`, it is the directive instead.
 ---@param options table
 ---@return any
 function redis_conf.first_port(options)

@@ -61,9 +61,9 @@ end
 local Conn = object.class("connection")
 local conn_methods, conn_numbers, conn_nodes = Conn.methods, {}, {}
 
-local other_ports = {} -- connection -> its port, if that is the second one of the node
+local other_ports = {} -- connection -> its port, if it uses the node's second (plain or TLS) port
 
----Connects from a client host, or from the node's own.
+---Opens a connection to a node, from a client host or else from the node's own host.
 ---@param node Node
 ---@param client integer?
 ---@param to_other_port boolean?
@@ -94,7 +94,7 @@ local function conn_number(self, method)
   if number == false then fail("the connection is closed") end
   return number
 end
--- A connection is closed after a timeout.
+-- The connections on which a request has timed out. They count as closed.
 local timed_out = {}
 local function send_on(conn, number, line, as_text)
   if timed_out[conn] then return "lost" end
@@ -121,7 +121,7 @@ end
 
 local Message = object.strict_class("a message", { pattern = true, payload = true })
 
--- The oldest unread message. Without one: nil, and the error if the connection has ended.
+-- Returns the oldest unread Pub/Sub message. If there is none, it returns nil, and an error if the connection has ended.
 ---@return Message? message
 ---@return string? error
 local function next_message(conn, method)

@@ -1,4 +1,4 @@
--- Users and passwords for operations: those of the options, like --user and -a of redis-cli, or else the node's own.
+-- This module supplies the user and password for an operation: those in its options, like --user and -a of redis-cli, or else the node's own.
 local core = require "core"
 local errors, resp = require "base.errors", require "base.resp"
 local registry = require "hosts.registry"
@@ -56,7 +56,7 @@ function credentials.migrate_line(target, keys, login, replace, database, timeou
     replace and "REPLACE " or "", auth, table.concat(keys, " "))
 end
 
----What to do when a MIGRATE without given credentials has failed; "" when credentials are not the cause.
+---Returns advice to append to the error of a MIGRATE without explicit credentials, or "" if credentials are not the cause.
 ---@param target table
 ---@return string
 function credentials.migrate_advice(target)
@@ -64,7 +64,7 @@ function credentials.migrate_advice(target)
   return format("; no password is known for a user that may restore keys on %s: set the options user and password", target)
 end
 
----What to do when a node cannot log in to another one as a replica; "" when it has a password for that or needs none.
+---Returns advice to append to an error if `node` lacks the password to replicate `primary`, otherwise "".
 ---@param node table
 ---@param primary table
 ---@return string

@@ -9,7 +9,7 @@ local links = {}
 local link_options = { latency = "any", jitter = "any", bandwidth = "any", loss = "any" }
 links.longest_delay = 0 -- the largest latency plus jitter that was configured
 
----The arguments `latency` and `jitter` are the defaults.
+---Validates and converts the options of a link. The arguments `latency` and `jitter` are the defaults.
 ---@param link table
 ---@param what string
 ---@param latency integer

@@ -7,7 +7,7 @@ local fail, shown, format = errors.fail, errors.shown, string.format
 
 local servers = {}
 
--- The address for real clients: the port in real_port, or the next free one. nil if the run has no gateway.
+-- Returns the address at which real clients reach a node: the port `wanted`, or the next free one. Returns nil if the run has no gateway.
 local function real_place(number, wanted, what)
   local place, taken = core.real_place(number), {}
   if not place then return nil end
@@ -43,7 +43,7 @@ function servers.profile(options)
   if err then fail("profile: %s", err) end
 end
 
----`coming` is the size of its cluster; `place` has ip, port, bus_port and real_port; `rules` names a profile.
+---Creates a node. `coming` is the size of its future cluster; `place` has ip, port, bus_port and real_port; `rules` names a profile.
 ---@param name string
 ---@param zone string
 ---@param conf string

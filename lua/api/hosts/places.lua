@@ -1,15 +1,16 @@
--- Where the nodes of cluster { like = text } listen, and the directives that give them the addresses of the text.
+-- This module chooses the addresses on which the nodes of cluster { like = text } listen, and the directives that make
+-- them announce the addresses in the text.
 local core = require "core"
 local registry = require "hosts.registry"
 local format = string.format
 
 local places = {}
-local FIRST_NAMED_IP = 0x0A030001 -- of the machines that the text knows only by name
+local FIRST_NAMED_IP = 0x0A030001 -- the first IP for machines that the text gives only by name
 
 local function is_named(row) return row.ip == "" or core.parse_ip(row.ip) == "name" end
 
----A place for each row; false if the text gives no address or an earlier node has it. Nodes with the same IP or name
----share a machine.
+---Returns an address for each row, or false if the text gives none or an earlier node has the same. Nodes with the same
+---IP or name share a machine.
 ---@param rows table[]
 ---@return (table|false)[]
 function places.assign(rows)
@@ -29,7 +30,8 @@ function places.assign(rows)
   return list
 end
 
----The lines that follow the node's other directives `conf`. lua/codegen/like.c recognises them by the comment.
+---Returns the address directives to append to the node's redis.conf, `conf`. lua/codegen/like.c recognises them by
+---their comment line.
 ---@param row table
 ---@param is_placed boolean
 ---@param conf string

@@ -10,7 +10,7 @@ local processes = {}
 
 processes.status_after = { start = "running", kill = "dead", power_off = "dead", freeze = "frozen", thaw = "running" }
 
----A refusal is an error of the scenario, unless the user has changed the process interactively in the meantime.
+---Starts, kills, freezes or thaws a process. If that is impossible, the scenario fails, unless the user has changed the process interactively in the meantime.
 ---@param what string
 ---@param host integer
 function processes.control(what, host)

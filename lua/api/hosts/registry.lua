@@ -7,7 +7,7 @@ local fail, shown, format = errors.fail, errors.shown, string.format
 local registry = {}
 registry.node_hosts = {} -- node -> host number
 registry.client_hosts = {} -- client -> host number
-registry.real_programs = {} -- host number of a client that stands for real clients -> their program; "" is all
+registry.real_programs = {} -- host number of a client that represents real clients -> their program; "" is all programs
 registry.by_host = {} -- host number -> node or client
 registry.fields = {} -- node -> its readable fields: name, zone, ip, port
 registry.expected_status = {} -- host number -> the state in which the scenario left its process
@@ -21,7 +21,7 @@ registry.zone_lists = {} -- result of c:zone(name) -> { name, count }; as a side
 registry.members = {} -- cluster -> { nodes = list, names = name -> node, replicas = for create }
 registry.cluster_count = 0
 registry.first_cluster = nil -- the cluster of drills and of interactive commands
-registry.is_sampling = false -- a figure watches heartbeats or load, which the next core.watch would end
+registry.is_sampling = false -- a figure is recording heartbeats or load; another core.watch would end that
 
 registry.Cluster = object.class("cluster")
 
@@ -33,7 +33,7 @@ local function fail_unknown_field(self, key)
   for _, name in ipairs(tables.names_of(registry.fields[self])) do names[#names + 1] = name end
   fail("a node has no %s%s", shown(key), suggestions.hint("node", key, names))
 end
--- Functions that conditions of wait_until call should contain no assignment to a table or an upvalue (lua/host/poll.h).
+-- Conditions of wait_until call this, so it should not assign to a table or an upvalue (lua/host/poll.h).
 registry.Node.__index = function(self, key) return node_methods[key] or registry.fields[self][key] or fail_unknown_field(self, key) end
 
 ---@param value any

@@ -70,7 +70,7 @@ local function check_node_names(node_options, names)
   end
 end
 
--- The lines of one node for sim/world/form_plan.h.
+-- Appends the lines that describe one node in the plan of a formed cluster (sim/world/form_plan.h).
 local function plan_lines(lines, row, host, hosts, is_placed, keys)
   local function put(...) lines[#lines + 1] = format(...) end
   if row.follows then put("%d %d follows %d", host, row.epoch, hosts[row.follows])

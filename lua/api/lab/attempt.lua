@@ -11,7 +11,7 @@ local CHECK_PERIOD = SECOND // 4
 local WAIT_MARGIN = 70 * SECOND -- longer than the ban after CLUSTER FORGET
 local SOLUTION_TIMEOUT = 600 * SECOND
 
----Records the rows unless they are those in force.
+---Writes a LAB record, unless the last one of this kind had the same rows.
 ---@param self table
 ---@param kind string
 ---@param rows string
@@ -28,7 +28,8 @@ local function begin_task(self, index)
   show(self, "task", "text\t" .. task.text .. (task.is_evidence and "\nevidence\ttrue" or "") .. (task.is_concealed and "\nconcealed\ttrue" or ""))
 end
 
----The rule of the whole lab comes first. A repair counts even if its evidence was skipped; its first step may destroy that evidence.
+---Judges the current state, first by the rule of the whole lab. A repair counts even if the learner skipped the evidence tasks, because its first step may
+---destroy that evidence.
 ---@param self table
 ---@return table verdict
 local function judge(self)
@@ -80,7 +81,7 @@ local function judge_evidence(self, line)
   for i = #self.input.lines, self.earlier_lines + 1, -1 do
     if self.input.lines[i].output:find(printed, 1, true) then
       local result = self.task.check(line, self.input.lines[i]) or verdicts.miss "This line does not show it. Try another line, or another command."
-      return verdicts.of(type(result) == "string" or result) -- the result of line:match
+      return verdicts.of(type(result) == "string" or result) -- a check may return the string from line:match
     end
   end
   if not session.prompt() then return verdicts.miss "End the running command with Ctrl+C, then select the line again." end
@@ -101,7 +102,7 @@ local function take_evidence(self)
   if self.index < #self.tasks then begin_task(self, self.index + 1) else self.is_proven = true end
 end
 
----Enters the solution, unless it is the one that was entered last.
+---Types the solution of the current task, unless the same lines were typed last time.
 ---@param self table
 local function solve(self)
   local lines = hints.solution(self.task, self.verdict, self.input)
@@ -124,7 +125,7 @@ local function fail_unsolved(self)
     or "correct solution or check (the last output was " .. errors.shown(self.input.last.output:sub(-200):match "([^\n]*)%s*$") .. ")")
 end
 
----Judges only between commands, because a tool passes through states that mean nothing.
+---Updates the verdict, but only between commands, because the intermediate states of a running tool must not be judged.
 ---@param self table
 ---@param has_new_line boolean
 local function refresh(self, has_new_line)
@@ -139,7 +140,7 @@ end
 ---@return boolean is_met
 ---@return string text the explanation, or the reason of the failure
 function attempt.run(self)
-  if self.tasks[1].is_concealed then self.skipped = #session.history end -- those lines preceded the fault
+  if self.tasks[1].is_concealed then self.skipped = #session.history end -- ignore the lines that were typed before the fault
   self.input, self.earlier_lines = typed.ahead(self.skipped), #session.history - self.skipped
   if self.tasks[1].is_concealed and session.history[1] then transcript.note("--- " .. self.name .. ": the output above is out of date ---") end
   begin_task(self, 1)

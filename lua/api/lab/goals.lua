@@ -107,15 +107,15 @@ end
 ---@param rows string?
 local function begin_goal(is_concealed, rows)
   number = number + 1
-  if number == 1 or not is_concealed then core.record_settings() end -- a setting may be the fault to find
+  if number == 1 or not is_concealed then core.record_settings() end -- hide the settings if one of them may be the fault to find
   core.note("lab", 0, "goal", "number\t" .. number .. (rows or ""))
 end
 
----Never returns: the cluster runs on until the view replays the lab.
+---Reports that the goal can no longer be met, and never returns: the cluster runs on until the view restarts the goal.
 ---@param reason string
 local function dead_end(reason)
   if not has_learner() then fail("goal %s fails with the lab's own solution: %s", shown(names[number]), reason) end
-  local has_diagnosed = current and current.index == 2 and not current.task.is_evidence -- further proofs may be conditions of the repair
+  local has_diagnosed = current and current.index == 2 and not current.task.is_evidence -- with more evidence tasks, the repair may depend on them
   core.note("lab", 0, "failed", "text\t" .. reason .. " Use Restart goal" .. (has_diagnosed and ", then go straight to the repair." or "."))
   while true do core.sleep(3600 * duration.SECOND) end
 end

@@ -1,4 +1,4 @@
--- The three hints of a task. The third has the lines that lead on from the present state and prompt.
+-- This module builds the three hints of a lab task. The third hint has the command lines that solve it from the current state and prompt.
 local errors, narration, session, typed = require "base.errors", require "narration", require "terminal.session", require "lab.typed"
 
 local hints = {}
@@ -13,7 +13,7 @@ function hints.resolve(value, input)
   return value
 end
 
----The lines for the shell's prompt; none while the goal only waits.
+---Returns the solution as lines for the shell prompt, or no lines while the goal only needs time to pass.
 ---@param task table
 ---@param verdict table
 ---@param input LabTyped

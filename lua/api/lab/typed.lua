@@ -40,7 +40,8 @@ function typed.update(self, skipped)
   return #self.lines > before
 end
 
----Lines that were typed before the goal began can meet it, but none of them is `last`, so they get no feedback.
+---Returns the input with the lines that were typed before the goal began. They can meet the goal, but none of them is `last`, so they get no
+---feedback.
 ---@param skipped integer
 ---@return LabTyped
 function typed.ahead(skipped)
@@ -51,7 +52,7 @@ function typed.ahead(skipped)
   return self
 end
 
----How many of the first `lines` were the last ones typed.
+---Returns the length of the longest prefix of `lines` that matches the most recently typed lines.
 ---@param self LabTyped
 ---@param lines string[]
 ---@return integer

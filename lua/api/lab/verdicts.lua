@@ -1,4 +1,4 @@
--- What the check of a goal returns while the goal is not met.
+-- This module defines the verdicts that the check of a goal returns while the goal is not met: miss, progress, waiting and failed.
 local duration, errors, narration = require "base.duration", require "base.errors", require "narration"
 
 local verdicts = {}
@@ -8,7 +8,7 @@ local Verdict = {}
 ---@param ... any a format and its values
 ---@return table
 local function new(kind, ...)
-  local text = narration.sentence("lab." .. kind, ...):gsub("%c", " ") -- it may quote the learner
+  local text = narration.sentence("lab." .. kind, ...):gsub("%c", " ") -- the text may quote the learner's input
   return setmetatable({ kind = kind, text = text }, Verdict)
 end
 
@@ -38,7 +38,7 @@ function verdicts.waiting(time, text, ...)
   return verdict
 end
 
----Converts the results of a check. The kind is also "met", or "open" if there is nothing to say.
+---Converts the results of a check to a verdict. A true result has the kind "met", and a false one the kind "open".
 ---@param result any
 ---@param lines any what to type next, instead of the solution
 ---@return table

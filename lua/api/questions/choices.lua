@@ -33,12 +33,12 @@ function choices.texts(offered, picks)
     tables.map(picks, function(pick) return offered.labels[pick] or "-" end)
 end
 
--- Unlike in a folded text, punctuation counts: "< 5" is not "> 5".
+-- Normalizes a text for exact comparison. Unlike core.fold_words, it keeps punctuation: "< 5" is not "> 5".
 local function exact(text) return (words.tidy(text):gsub("[%s*`\\]", "")) end
 
 local function leading_number(label) return (label .. " "):match "^(%d+),?[ %a]" end
 
----Where most labels are numbers such as 1, 3 and 6, the answer 2 is not a button.
+---Returns whether an answer may be a button number. It may not if most labels are themselves numbers, such as 1, 3 and 6.
 ---@param offered Choices
 ---@return boolean
 function choices.takes_numbers(offered)
@@ -69,13 +69,13 @@ local function index_of(offered)
     if index.marks[number] and leading_number(offered.labels[index.marks[number]]) ~= number then index.marks[number] = nil end
   end
   index.exact[""], index.folded[""] = false, false
-  index.marks["0"] = index.marks["10"] -- its key
+  index.marks["0"] = index.marks["10"] -- button 10 has the keyboard key 0
   index.marks.yes, index.marks.no = index.marks.n and index.marks.y, index.marks.y and index.marks.n
   offered.index = index
   return index
 end
 
----"The other", "b", "(2)" or "b) the other".
+---Returns the number of the choice that an answer names, as in "The other", "b", "(2)" or "b) the other".
 ---@param offered Choices
 ---@param given string
 ---@return integer?
@@ -91,7 +91,7 @@ end
 
 -- Sequences. Each reader returns the numbers of the choices, or nil if the text does not have its form.
 
----"vam", "1 2-3" and "1. no 2. yes".
+---Reads a sequence with one character for each choice, as in "vam", "1 2-3" or "1. no 2. yes".
 ---@param offered Choices
 ---@param text string
 ---@return integer[]?
@@ -107,7 +107,7 @@ local function read_characters(offered, text)
   return picks
 end
 
----"1. ASK 3. MOVED" leaves the second card blank.
+---Reads a sequence whose items are numbered by card. "1. ASK 3. MOVED" leaves the second card blank.
 ---@param offered Choices
 ---@param text string
 ---@param count integer
@@ -125,7 +125,7 @@ local function read_numbered(offered, text, count)
   return picks
 end
 
----The longest label that begins with this piece, since a label can contain the separator.
+---Reads the longest label that begins at piece `first`. It may span several pieces, because a label can contain the separator.
 ---@param offered Choices
 ---@param pieces string[]
 ---@param first integer
@@ -144,7 +144,7 @@ local function read_item(offered, pieces, first, separator)
   return pick, last
 end
 
----"The value, , ASK".
+---Reads a sequence of labels with separators, as in "The value, , ASK". An empty item is a blank card.
 ---@param offered Choices
 ---@param text string
 ---@param separator string

@@ -18,7 +18,7 @@ function grader.names_predictions() return narration.names_predictions end
 ---@return Grade
 function grader.read(number, given) return judge.read(list.all[number], given) end
 
----Only --set may omit a forecast, since it earns no points.
+---Grades an answer. A missing forecast is refused here; only --set may omit it, since it earns no points.
 ---@param number integer
 ---@param given string
 ---@return Grade
@@ -42,7 +42,7 @@ function grader.judge_choice(number, card, pick)
   return judge.card(asked, card, pick)
 end
 
----AnswerKey of lua/host/grade.h.
+---Returns the answer key of a question, in the form of AnswerKey in lua/host/grade.h.
 ---@param number integer of a prediction or an exercise
 ---@return { key: string, right: string, other: string, is_guessed: boolean? }
 function grader.describe(number)
@@ -68,7 +68,7 @@ function grader.check_solvable(number, size_max)
     or is_blank and "its key is blank; give it an answer" or "its key is not a valid answer; correct it")
 end
 
--- Has the scenario read an answer with setting() while a key was still to be fixed?
+-- Returns whether the scenario read an answer with setting() before all answer keys were determined, so that a key may depend on it.
 function grader.reads_answers()
   for _, asked in ipairs(list.all) do
     if asked.kind == "exercise" and (narration.answer_keys.fixed_at_read[asked.name] or math.huge) < narration.answer_keys.fixed then return true end

@@ -1,4 +1,4 @@
--- Judges an answer to any question, for the window, --set and `slotscope grade`. Nothing that it writes contains the key.
+-- Judges an answer to any question, for the window, --set and `slotscope grade`. Its messages never reveal the correct answer.
 local errors, tables = require "base.errors", require "base.tables"
 local choices, keys, quantities = require "questions.choices", require "questions.keys", require "questions.quantities"
 local tries, words = require "questions.tries", require "questions.words"
@@ -53,7 +53,7 @@ local function form_of(offered)
     choices.letters(offered):gsub(".", ", %0"):sub(3))
 end
 
----The choice `pick` for one card. A question of the type "choice" has one card.
+---Grades the choice `pick` for one card. A question of the type "choice" has one card.
 ---@param asked Asked
 ---@param card integer
 ---@param pick integer
@@ -105,7 +105,8 @@ TYPES.order = TYPES.cards
 
 -- Quantities and words.
 
----An answer with two readings is right if one of them is: they are a factor of 1000 apart. A key is also right as it is printed.
+---Grades a number or a duration. An ambiguous answer such as "2,731" is right if either reading is, since they differ by a factor of 1000. The key is also accepted in
+---its rounded, printed form.
 ---@param asked Asked
 ---@param readings any[]
 ---@return Grade
@@ -128,7 +129,7 @@ function TYPES.duration(asked, given)
   return judge_range(asked, readings)
 end
 
--- Spreadsheets turn a range such as 3-12 into a date. That is an error to report, not a wrong answer.
+-- Grades a word. Spreadsheets turn a range such as 3-12 into a date, which is reported as an error instead of a wrong answer.
 function TYPES.word(asked, given)
   local key, readable = asked.key or "", words.tidy(given):gsub("%s+", " ")
   local text, right = words.plain(readable), words.plain(words.tidy(key))
@@ -156,13 +157,13 @@ function TYPES.try(asked, given)
   return { try = try, plainest = tries.text_of(try), readable = try.readable }
 end
 
----Like judge.answer, but a try is not played.
+---Like judge.answer, but does not run the simulation for the answer to a knob or a challenge.
 ---@param asked Asked
 ---@param given string
 ---@return Grade
 function judge.read(asked, given) return TYPES[asked.type](asked, given) end
 
----Raises an error for an answer of the wrong form.
+---Grades an answer. Raises an error if it has the wrong form.
 ---@param asked Asked
 ---@param given string
 ---@return Grade

@@ -6,7 +6,7 @@ local fail, shown, format = errors.fail, errors.shown, string.format
 
 local keys = {}
 
--- Without the option `type`.
+-- Inferring the type of an exercise that lacks the option `type`.
 
 ---The letters that stand alone in a question, as in "Up (u) or out (o)?".
 ---@param question string
@@ -17,7 +17,7 @@ function keys.letters_named(question)
   return letters
 end
 
----"nyn", "cab" and "fssf" are series of letters; "MOVED" and "no" are words.
+---Returns whether an answer key has one letter for each choice, like "nyn", "cab" and "fssf", instead of being a word like "MOVED" or "no".
 ---@param options ExerciseOptions
 ---@param answer string
 ---@return boolean
@@ -138,7 +138,8 @@ function TYPES.duration(asked, options)
   asked.key = type(options.answer) == "string" and options.answer or nil
 end
 
----Without `type`, cards and choices that do not fit are an error only where they are shown.
+---Builds a question from the options of an exercise. Without `type`, cards and choices that do not fit the key are returned as a problem, which is an error
+---only if they are shown.
 ---@param options ExerciseOptions
 ---@return Asked
 ---@return string? problem
@@ -156,7 +157,7 @@ function keys.read(options)
   return asked, problem
 end
 
----An exercise with the name of a challenge is not shown, so the student has seen the moves of that challenge.
+---Gives an exercise the moves of the challenge with the same name as its choices, because the student has seen only that challenge.
 ---@param asked Asked
 ---@param moves Choices
 function keys.offer_moves(asked, moves)
@@ -164,7 +165,7 @@ function keys.offer_moves(asked, moves)
   if has_letters and not asked.choices and not asked.key:find("[^" .. choices.letters(moves) .. "]") then asked.choices = moves end
 end
 
----As the window shows it. A range of durations shrinks to two significant digits, so all of it is still correct.
+---Returns the answer key as the window shows it. A range of durations is rounded inwards to two significant digits, so that all of it is still correct.
 ---@param asked Asked
 ---@return string
 function keys.text(asked)

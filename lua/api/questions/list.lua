@@ -40,7 +40,7 @@ function list.add(asked)
   return #list.all
 end
 
----Gives a prediction its key, and with it a point.
+---Sets the correct choice of a prediction, which then is worth one point.
 ---@param number integer
 ---@param choice integer
 function list.settle(number, choice)

@@ -20,7 +20,7 @@ local TIME_UNITS = { sec = "s", secs = "s", second = "s", seconds = "s", sek = "
   microseconds = "us", ["\u{B5}s"] = "us", ["\u{3BC}s"] = "us", mins = "min", minute = "min", minutes = "min", minuten = "min",
   hour = "h", hours = "h" }
 
--- The values that digits with separators can mean, as Lua writes numbers. "2,731" has two: locales disagree about the comma.
+-- Returns the values that digits with separators can mean, as Lua numerals. "2,731" has two, because locales disagree about the comma.
 ---@param digits string
 ---@return string[]
 local function readings_of(digits)
@@ -38,7 +38,7 @@ local function readings_of(digits)
   return readings
 end
 
--- "about 2,731 slots" is { "2.731", "2731" } and "slots".
+-- Splits an answer into its possible values and its unit: "about 2,731 slots" gives { "2.731", "2731" } and "slots".
 ---@param given string
 ---@return string[] readings
 ---@return string unit
@@ -55,7 +55,7 @@ local function read_quantity(given)
   return readings, unit:sub(#exponent + 1):match "^%s*(.*)$"
 end
 
--- A number may carry the unit that the question names. Any other unit could change its value.
+-- Returns whether the question names this unit. Any other unit is refused, because it could change the value.
 ---@param question string in lower case
 ---@param unit string
 ---@return boolean
@@ -99,7 +99,7 @@ function quantities.numbers(given, question, is_share)
   return found, readings[1] ~= nil
 end
 
----A text that is read as exactly this value.
+---Formats a value so that parsing the text gives exactly that value.
 ---@param value any a number or a duration
 ---@return string
 function quantities.text(value)

@@ -16,7 +16,7 @@ local tries = {}
 ---@return string as --set gives it
 function tries.text_of(try) return try.value .. (try.letter and "@" .. try.letter or "") end
 
----"A, C; d" and "134" are "acd".
+---Parses the moves of a challenge into letters: "A, C; d" and "134" both give "acd".
 ---@param asked Asked
 ---@param given string
 ---@param what string
@@ -34,7 +34,7 @@ function tries.read_moves(asked, given, what)
   return letters, labels
 end
 
----"ab@c" is "ab" and 3. The value of a text field can contain @ itself.
+---Splits an answer into its value and its forecast: "ab@c" gives "ab" and 3. The value of a text field can itself contain @.
 ---@param forecast TurnForecast
 ---@param given string
 ---@param what string

@@ -1,4 +1,4 @@
--- Finds the node that a typed address or folder means, and words the errors of wrong ones.
+-- This module finds the node for an address or a folder that the user has typed, and writes the error messages for wrong ones.
 local core = require "core"
 local errors, tables = require "base.errors", require "base.tables"
 local registry = require "hosts.registry"
@@ -15,7 +15,7 @@ function addresses.nodes()
   return nodes
 end
 
----A frozen process also accepts connections.
+---Returns whether the node accepts connections, which a frozen process also does.
 ---@param node Node
 ---@return boolean
 function addresses.listens(node) return node:status() == "running" or node:status() == "frozen" end
@@ -27,7 +27,7 @@ local function named(name)
   return registry.is_node(node) and node or nil
 end
 
----Also finds a stopped node.
+---Returns the node at this host and port, even if it is stopped.
 ---@param host string? an IP address, a host name, or the name of a node
 ---@param port integer? by default that of the named node, or 6379
 ---@return Node?
@@ -39,7 +39,7 @@ function addresses.find(host, port)
   return registry.by_host[core.look_up(ip, port)] or tables.find(addresses.nodes(), function(each) return each.ip == ip and each.port == port end)
 end
 
----The nodes that a folder can mean: it is a name or a port.
+---Returns the nodes whose name or port equals the name of the folder.
 ---@param folder string
 ---@return Node[]
 function addresses.in_folder(folder)
@@ -50,12 +50,13 @@ end
 ---@return string
 function addresses.folder(node) return node.ip == addresses.LOOPBACK and tostring(node.port) or node.name end
 
----Every simulated server has the process ID 1. The terminal shows them on one machine, with this ID in ps, INFO and the log.
+---Returns the process ID that ps, INFO and the log show in the terminal. Internally every server has the ID 1, but the terminal presents them as one
+---machine.
 ---@param node Node
 ---@return integer
 function addresses.pid(node) return addresses.FIRST_PID + registry.node_hosts[node] end
 
----How commands refer to a node, by default to the first one that runs.
+---Returns the ways to refer to a node in example commands. The default is the first running node.
 ---@param node Node?
 ---@return { name: string, address: string, folder: string, options: string }
 function addresses.example(node)
@@ -79,7 +80,7 @@ function addresses.refusal(program, host, port)
     resolves and "Connection refused" or "Name or service not known")
 end
 
----What to do about an address at which no server listens.
+---Returns advice for a user who has given an address at which no server listens.
 ---@param host string
 ---@param port integer
 ---@param is_at_prompt boolean? of redis-cli

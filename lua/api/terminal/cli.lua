@@ -17,7 +17,7 @@ This is the prompt of redis-cli. Examples:
 connect HOST PORT changes the node.
 exit returns to the shell.]]
 local SUBSCRIPTIONS = { SUBSCRIBE = true, PSUBSCRIBE = true, SSUBSCRIBE = true }
-local MESSAGE_TIME = 1000 -- ns to print one, so that a burst does not use up the steps of one moment
+local MESSAGE_TIME = 1000 -- ns to print one Pub/Sub message, so that a burst does not exhaust the instruction budget of one instant
 
 local function print_message(state, message)
   local parts = tables.map(message, function(part) return type(part) == "string" and errors.shortened(part, limits.piece_bytes) or part or "" end)
@@ -44,7 +44,8 @@ local function print_messages(state)
   end
 end
 
--- A call has one reply, so each channel gets a request of its own, unless the server will refuse the command.
+-- Splits a subscription into one request for each channel, because core.call returns a single reply. A command that the server will refuse is not
+-- split.
 local function subscriptions_of(request)
   local list = {}
   for i = 2, #request.words do
@@ -69,7 +70,7 @@ local function subscribe(state, request)
   client.connect(state)
 end
 
--- Returns the last reply; nil after a failure.
+-- Sends a command `count` times. Returns the last reply, or nil after a failure.
 local function issue(state, arguments, count)
   local process, request, reply = state.process, client.request(arguments), {}
   if request.name == "HELP" or request.name == "?" then return reply, process.note(HELP) end
@@ -111,7 +112,7 @@ local function prompt_of(state)
     state.in_multi and "(TX)" or "")
 end
 
--- In valkey-cli, a word goes on after a closing quote.
+-- Splits a line as valkey-cli does, where a word continues after a closing quote.
 local function split_as_valkey(line)
   local arguments, at = {}, line:find "%S"
   while at do
@@ -130,7 +131,7 @@ local function split_as_valkey(line)
   return arguments
 end
 
--- True if the line ends the program.
+-- Executes a line at the prompt of redis-cli. Returns true if it ends the program.
 local function interpret(state, line)
   local process, arguments = state.process, core.split_line(line) or state.options.program == "valkey-cli" and split_as_valkey(line)
   if not arguments then

@@ -8,7 +8,7 @@ local addresses, limits, transcript = require "terminal.addresses", require "ter
 local format = string.format
 
 local client = { CLOSED = require("hosts.connections").CLOSED .. "\n" }
-local REPLY_TIMEOUT = 24 * 3600 * duration.SECOND -- redis-cli has none
+local REPLY_TIMEOUT = 24 * 3600 * duration.SECOND -- redis-cli has no timeout
 local SECTIONS = { ["CLUSTER NODES"] = "nodes", ["CLUSTER REPLICAS"] = "nodes", ["CLUSTER SLAVES"] = "nodes",
   ["CLUSTER INFO"] = "cluster-info", INFO = "info" }
 
@@ -34,8 +34,8 @@ local function label(text, most) return (errors.shortened(text, most):gsub(utf8.
 ---@return table request
 function client.request(words)
   local line = table.concat(tables.map(words, resp.quoted), " ")
-  local facts = { core.describe_request(line) }
-  return { words = words, line = line, name = facts[1] or label(words[1]:upper(), 16), slot = facts[2] or "", keys = { table.unpack(facts, 3) } }
+  local description = { core.describe_request(line) }
+  return { words = words, line = line, name = description[1] or label(words[1]:upper(), 16), slot = description[2] or "", keys = { table.unpack(description, 3) } }
 end
 
 local function call(state, line)
@@ -57,7 +57,7 @@ local watched = {} -- keys whose changes are recorded, so that the figure can sh
 
 local function watch(key)
   if #watched == limits.watched_keys or registry.is_sampling or tables.index_of(watched, key) then return end
-  if pcall(core.watch, key, nil, {}, false, false) then watched[#watched + 1] = key end -- a run watches few keys
+  if pcall(core.watch, key, nil, {}, false, false) then watched[#watched + 1] = key end -- fails once the run watches too many keys
 end
 
 local function record_request(state, request)
@@ -133,7 +133,7 @@ local function redirect_of(state, reply)
   return { kind = kind, slot = slot, host = host ~= "" and host or state.host, port = math.tointeger(port) }
 end
 
--- The reply after all redirects; nil if the reason for none has been printed.
+-- Sends a request and follows redirects. Returns the final reply, or nil after printing why there is none.
 local function exchange(state, request)
   local process, redirect = state.process, nil
   for _ = 0, limits.redirects do
@@ -152,7 +152,7 @@ local function exchange(state, request)
   process.note("Stopped after %d redirects: the nodes disagree about this slot; compare their CLUSTER NODES.", limits.redirects)
 end
 
--- Follows the state of the connection that the prompt shows.
+-- Tracks the transaction and the selected database, which the prompt shows.
 local function track(state, request, reply)
   local name = request.name
   if state.in_multi and (name == "EXEC" or name == "DISCARD" and not reply.error) then

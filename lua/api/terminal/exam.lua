@@ -1,5 +1,5 @@
--- What a line of redis-cli means in the exam (lua/classroom/exam/translate.h). Nothing runs here: a line becomes the exam's own
--- inspection or statement, which has its rules and its cost. Nodes are numbers from 1.
+-- This module translates a line of redis-cli for the exam (lua/classroom/exam/translate.h). It executes nothing: a line becomes
+-- one of the exam's own inspections or statements, which have rules and costs. Nodes are numbered from 1.
 local core = require "core"
 local options, words = require "terminal.options", require "terminal.words"
 
@@ -18,8 +18,8 @@ local function node_number(word)
   return number and number <= NODES and number or nil
 end
 
--- In lower case. The exam has no shell, so quoting is that of the prompt of redis-cli.
--- A wrong quote is reported when the command runs.
+-- Splits a line into lower-case words, with the quoting rules of the redis-cli prompt, because the exam has no shell. An
+-- unbalanced quote is reported later, when the command runs.
 local function split(line)
   return core.split_line(line:lower()) or core.split_line((line:lower():gsub("[\"']", "?")))
 end
@@ -33,7 +33,8 @@ local function typed_from(line, first)
   return ""
 end
 
--- Many commands have the name of a variable or a function of Lua.
+-- Returns whether the line is a Redis command without "redis-cli", and not Lua. Many commands are also the names of Lua variables
+-- or functions.
 local function is_bare_command(line)
   local name, following = line:match "^%s*(%S*)%s*(%S*)"
   if not name:find "^%a[%a_-]*$" or not core.describe_request(name) or is_among(name:lower(), "function wait") then
@@ -43,8 +44,8 @@ local function is_bare_command(line)
   return following:find "^%w" ~= nil and not is_among(following:lower(), "and or then do end")
 end
 
--- Returns { node, words, text }, with `is_fix` for the tool.
--- Nothing if it is no line of redis-cli; nil and a sentence if it has no equivalent.
+-- Parses a line of redis-cli into { node, words, text }, with `is_fix` for --cluster fix. Returns nil for any other line, and nil
+-- and a message if the exam has no equivalent.
 local function read_request(line, all, node)
   if is_bare_command(line) then return { node = node, words = all, text = typed_from(line, 1) } end
   if not is_among(words.program(line:match "%S+" or ""), "redis-cli valkey-cli") then return nil end
@@ -59,7 +60,7 @@ local function read_request(line, all, node)
   return { node = node, words = parsed.command, text = typed_from(line, #all - #parsed.command + 1) }
 end
 
--- The exam shows names in place of node IDs, so some subcommands take a name.
+-- Returns the Lua method call for a request. The exam shows names instead of node IDs, so some subcommands take a name.
 local function method_of(request)
   local list = request.words
   local other = list[1] == "cluster" and node_number(list[#list])
@@ -73,7 +74,7 @@ local function method_of(request)
   return "call " .. core.lua_literal(request.text)
 end
 
----A line of a repair.
+---Translates one line of a repair to a Lua statement.
 ---@param line string
 ---@param node integer gets a command without -h
 ---@return string? statement
@@ -96,7 +97,7 @@ local function inspection_of(list)
     and is_among(list[2] or "default", "all default server memory persistence replication cluster") and "info"
 end
 
----A line at the prompt of the exam.
+---Translates a line at the prompt of the exam to one of the exam's commands.
 ---@param line string
 ---@param node integer gets a command without -h
 ---@return string? command

@@ -9,7 +9,7 @@ local files = {}
 local FOLLOW_INTERVAL = 100 * duration.MILLISECOND
 local NAMES = { "nodes.conf", "redis.conf", "redis.log" }
 
----Reads 7000/redis.conf, ./n1/valkey.log, /var/log/redis-7000.log and the like.
+---Splits a path such as 7000/redis.conf, ./n1/valkey.log or /var/log/redis-7000.log into a node's folder and a standard file name.
 ---@param path string
 ---@return string? folder
 ---@return string? name one of NAMES
@@ -62,7 +62,7 @@ function files.list(process, arguments)
   process.write(table.concat(names, process.is_piped and "\n" or "  ") .. "\n")
 end
 
--- A virtual node has its port and cluster mode without these directives, but a real server needs them.
+-- Adds `port` and `cluster-enabled` to a displayed redis.conf if they are missing. A virtual node does not need them, but a real server does.
 ---@param node Node
 ---@param text string
 ---@return string

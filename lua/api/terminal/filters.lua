@@ -10,7 +10,8 @@ local LONG_OPTIONS = { ["ignore-case"] = "i", ["invert-match"] = "v", count = "c
   ["word-regexp"] = "w", ["extended-regexp"] = "E", ["fixed-strings"] = "F", quiet = "q", regexp = "e", ["max-count"] = "m",
   context = "C", lines = "n", follow = "f" }
 
--- The letters of an option, and its value if that is attached. -5 is short for the last of the `valued` options.
+-- Converts an option to its short letters, followed by its value if that is attached. A number such as -5 is the value of the last option
+-- in `valued`.
 local function short_form(word, valued)
   local long, value = word:match "^%-%-([^=]*)=?(.*)"
   if long == "color" or long == "line-buffered" then return "" end
@@ -46,7 +47,7 @@ local function count_of(name, value)
   return value:find "^%+?%d+$" and math.tointeger(tonumber(value)) or refuse("%s expects a number of lines, not %s.", name, shown(value))
 end
 
--- Keeps the last lines.
+-- Returns a buffer that keeps the last `size` lines.
 local function new_window(name, size)
   if size > limits.kept_lines then refuse("%s keeps at most %d lines.", name, limits.kept_lines) end
   local window, items, first, last, bytes = {}, {}, 1, 0, 0
@@ -94,7 +95,7 @@ end
 function filters.tail(arguments)
   local given, files = read_options("tail", arguments, "fF", "n")
   local count, number = count_of("tail", given.n or "10"), 0
-  local first = given.n and given.n:find "^%+" and count -- the line from which all pass
+  local first = given.n and given.n:find "^%+" and count -- with -n +N, the first line to print
   local filter, window = { files = files, follows = given.f or given.F }, new_window("tail", first and 0 or count)
   function filter.take(line, section)
     number = number + 1

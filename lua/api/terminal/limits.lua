@@ -1,4 +1,5 @@
--- What one typed line may cost (docs/reference/terminal.md). These keep the terminal below the limits of a scenario.
+-- These limits bound what one typed line may cost (docs/reference/terminal.md), so that the terminal stays within the
+-- limits of a scenario.
 local KIB, MIB = 1 << 10, 1 << 20
 
 return {
@@ -17,7 +18,7 @@ return {
   directives = 100, -- in the arguments of redis-server
   created_bytes = 16 * MIB, -- by one line, as terminal/sizes.lua estimates them
   output_bytes = 4 * MIB, -- of one line
-  run_output_bytes = 64 * MIB, -- after these, a line prints at most `piece_bytes`
+  run_output_bytes = 64 * MIB, -- of the whole run; beyond it, a line prints at most `piece_bytes`
   piece_bytes = 64 * KIB, -- of a record, a line in a pipe, a Pub/Sub message, and the output in the history
   kept_lines = 10000, -- by tail and grep -B
   filter_work = 200000000, -- of a pipeline, in steps of a regular expression

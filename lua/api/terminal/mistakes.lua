@@ -7,7 +7,7 @@ local mistakes = {}
 local TOOL_ONLY = { "create", "check", "fix", "reshard", "rebalance", "add-node", "del-node", "call" }
 
 local function at_prompt(state, line, arguments)
-  local shell = require "terminal.shell" -- which requires this module
+  local shell = require "terminal.shell" -- loaded late, because it requires this module
   local program, filter = state.options.program, line:match "^.*|(.*)"
   if shell.is_program(line) or arguments[1] == "--cluster" then
     return format("This is the prompt of %s, and that line is for the shell; type exit first.", program)

@@ -36,7 +36,7 @@ end
 
 local function decoded(text) return (text:gsub("%%(%x%x)", function(hex) return string.char(tonumber(hex, 16)) end)) end
 
--- Each stores the value of an option, or returns a sentence and the error of the real program.
+-- Each setter stores the value of an option. For an invalid value, it returns an explanation and the error of the real program.
 local setters = {}
 for option, field in pairs { ["-h"] = "host", ["-a"] = "password", ["--pass"] = "password", ["--user"] = "user" } do
   setters[option] = function(parsed, value) parsed[field] = value end

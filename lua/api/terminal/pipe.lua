@@ -1,10 +1,12 @@
--- Passes the output of a command through filters, line by line. Each line keeps its section.
+-- This module passes the output of a command through filters, line by line. Each line keeps its section (its kind of output, such
+-- as "error").
 local duration = require "base.duration"
 local limits, transcript = require "terminal.limits", require "terminal.transcript"
 
 local pipe = {}
 local LINE_WORK = 100 -- of one line in one filter
-local TURN_WORK = 500000 -- after which virtual time passes: the view stays responsive, and the steps are counted anew
+-- after this much work, virtual time passes, so that the view stays responsive and the instruction budget is renewed
+local TURN_WORK = 500000
 
 -- The end of the pipe, which joins lines of one section into one record.
 local function new_sink()
@@ -28,7 +30,7 @@ function pipe.new(process, filters)
   local work, next_turn, rest, rest_section = 0, TURN_WORK, "", nil
   local has_cut = false
 
-  -- False when the pipeline has used up its work.
+  -- Counts work against the limit of the pipeline. Returns false when the limit is exceeded.
   local function charge(amount)
     work = work + amount
     if work > limits.filter_work then
@@ -56,7 +58,7 @@ function pipe.new(process, filters)
     local at = 1
     text, rest, rest_section = rest .. text, "", section
     while not process.is_closed() do
-      local stop = text:match("^[^\n]*()", at) -- a plain find would count all the rest as steps
+      local stop = text:match("^[^\n]*()", at) -- a plain find would charge the whole rest to the instruction budget
       local line = text:sub(at, math.min(stop - 1, at + limits.piece_bytes - 1))
       if stop - at > #line and not has_cut then
         has_cut = true

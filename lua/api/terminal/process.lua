@@ -1,4 +1,4 @@
--- What a command gets from the terminal: its input, its output, time and Ctrl-C.
+-- A process gives a running command its access to the terminal: input, output, time and Ctrl-C.
 local core = require "core"
 local transcript = require "terminal.transcript"
 
@@ -58,7 +58,7 @@ function processes.new(read)
     process.check_interrupt()
   end
 
-  -- Calls a function that may wait for ever, so that a scenario can stop waiting for it.
+  -- Calls a function that may block forever, and notes since when, so that a scenario can stop waiting for the command.
   function process.block(fn, ...)
     process.check_interrupt()
     local outer = process.blocked_since

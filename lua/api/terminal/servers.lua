@@ -136,7 +136,7 @@ local function read_signal(arguments, flags)
   return action, operands
 end
 
--- The processes whose command line matches, or the one of the named node.
+-- Returns the running nodes whose command line matches the pattern, or whose name equals it.
 local function matching(process, operands)
   local regex = #operands == 1 and core.regex(operands[1], "E")
   if not regex then refuse("Give one pattern for the command line of a server, as in -f %s.", addresses.example().address) end

@@ -1,10 +1,4 @@
--- The terminal of a run: the global `terminal`, the queue of typed lines, and the task that executes them.
---
---   words, shell      a line of the shell, and its commands    options, cli, client   redis-cli
---   pipe, filters     grep, head, tail and wc                  tool                   redis-cli --cluster
---   servers, files    processes of nodes, and their files      addresses              the node that a word means
---   process           input and output of one command          transcript, limits     records and history
---   mistakes, sizes   notes on wrong and oversized commands    exam                   redis-cli in the exam
+-- This module is the terminal of a run: the global `terminal`, the queue of typed lines, and the task that executes them.
 local core = require "core"
 local check, errors, resp = require "base.check", require "base.errors", require "base.resp"
 local nodes, registry, tables = require "hosts.nodes", require "hosts.registry", require "base.tables"
@@ -14,14 +8,14 @@ local fail, shown = errors.fail, errors.shown
 
 local session = { history = transcript.history }
 local INTERRUPT, END_OF_INPUT = "^C", "^D"
-local LINE_TIME = 1000 -- ns; the steps of a scenario are limited for each moment, so no two lines share one
+local LINE_TIME = 1000 -- ns for each line; the instruction budget applies to each instant, so no two lines share one
 
 local queue, queued_bytes = {}, 0 -- inputs: { line, is_users, node, waiters }
 local current -- the input that runs
 local worker, process
 local prompt, prompt_kind = shell.PROMPT, "shell" ---@type string?, string?
 local status, tool -- of the command that has just ended
-local implicit_node -- that redis-cli was started for, because of a bare command
+local implicit_node -- the node for which a bare Redis command has started redis-cli
 
 ---@return string? prompt nil while a command runs
 ---@return string? kind "shell", "cli" or "question"
@@ -32,7 +26,7 @@ local function complete(input)
   for _, task in ipairs(input.waiters or {}) do core.wake(task) end
 end
 
--- The line that must come first, so that a bare Redis command reaches the selected node.
+-- Returns a line to run before this input, such as "redis-cli -h ..." or "exit", so that a bare Redis command reaches the selected node.
 local function line_before(input)
   local node = input.node
   if prompt == shell.PROMPT then implicit_node = nil end
@@ -51,7 +45,7 @@ local function take_input()
   return table.remove(queue, 1)
 end
 
--- Ends the present line with a prompt, and waits for the next one. nil after Ctrl-C and Ctrl-D.
+-- Completes the current line, prints a prompt, and waits for the next line. Returns nil after Ctrl-C or Ctrl-D.
 local function read(text, kind)
   if current then
     core.sleep(LINE_TIME)
@@ -102,7 +96,7 @@ local function enter(line, node)
   return queue[#queue]
 end
 
--- False if a command has blocked for too long.
+-- Waits until an input has been executed. Returns false if a command has blocked for too long.
 local function await(input)
   input.waiters = input.waiters or {}
   table.insert(input.waiters, core.task())

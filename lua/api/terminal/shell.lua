@@ -139,7 +139,7 @@ function shell.run(process)
   local ok, result = core.protect(execute, process) ---@type boolean, any
   if process.is_interrupted then return INTERRUPTED end
   if ok then return result end
-  process.interrupt() -- closes its connections
+  process.interrupt() -- closes the connections of the command
   local refusal = type(result) == "table" and (result.refusal or result.failure)
   process.note(refusal or ("The command could not be completed: " .. tostring(result)))
   return refusal and shell.REFUSED or FAILED

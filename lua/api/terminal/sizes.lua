@@ -1,10 +1,10 @@
--- Estimates the data that a command creates from a count or an offset, because a short line could fill the memory of a page.
+-- Estimates the data that a command creates from a count or an offset, because a short line could fill the memory of a browser tab.
 local limits = require "terminal.limits"
 
 local sizes = {}
 local KEY_BYTES = 100 -- of a key, without its name and its value
 
--- A float, so that no product overflows. The server rejects any other word.
+-- Parses a count as a float, so that no product overflows. Any other word gives 0, because the server rejects it.
 local function number(word) return word and word:find "^%d+$" and math.min(tonumber(word), 2.0 ^ 64) + 0.0 or 0 end
 
 local estimates = {}
@@ -28,7 +28,7 @@ function estimates.bitfield(words)
   return bits / 8
 end
 
----The note that refuses a command, if it is too large.
+---Returns a message that refuses the command if it would create too much data, otherwise nil.
 ---@param words string[]
 ---@param count integer how often it would be sent
 ---@return string?

@@ -45,7 +45,8 @@ local function help(state)
   return false
 end
 
--- `least` and `most` count operands. With `loads` they are the address of a member. `records` is the operation's name in the trace.
+-- `least` and `most` limit the number of operands. With `loads`, the operands are the address of a cluster node. `records` is the
+-- operation's name in the trace.
 local SUBCOMMANDS = {
   create = { run = tool_nodes.create, least = 1, records = "create" },
   check = { run = check, least = 1, loads = true },
@@ -58,7 +59,7 @@ local SUBCOMMANDS = {
   call = { run = call, least = 2 },
   help = { run = help, least = 0 },
 }
-local NOT_SIMULATED = { -- and what to do instead
+local NOT_SIMULATED = { -- subcommand -> what to do instead
   backup = "save each node with --cluster call HOST:PORT bgsave",
   import = "write the keys with redis-cli -c",
   ["set-timeout"] = "use --cluster call HOST:PORT config set cluster-node-timeout MILLISECONDS",

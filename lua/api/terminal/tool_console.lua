@@ -17,7 +17,7 @@ function consoles.new(process, program, subcommand)
   local console = { write = process.write, section = process.section, read = process.read, is_valkey = program == "valkey-cli",
     addresses = {} } -- node -> its address as it was typed
 
-  -- Only for the tool's own text: the flags in a list of nodes keep the old words.
+  -- Converts the tool's own text to the terms of valkey-cli. It is not applied to node flags, which keep "master" and "slave".
   function console.worded(text) return console.is_valkey and text:gsub("%a+", VALKEY_WORDS) or text end
 
   function console.accepts(prompt) return (process.read(prompt) or ""):sub(1, 3) == "yes" end
@@ -35,7 +35,7 @@ function consoles.new(process, program, subcommand)
     operation.stop(text)
   end
 
-  -- Ends the operation with a sentence that the real tool does not have.
+  -- Ends the operation with a note from Slotscope, which the real tool would not print.
   function console.decline(text, ...)
     process.note(text, ...)
     operation.stop(text:format(...))
@@ -48,7 +48,7 @@ function consoles.new(process, program, subcommand)
   return console
 end
 
----The node at a typed address. Where there is none, a placeholder that refuses connections.
+---Returns the node at a typed address, or a placeholder that refuses connections if there is none.
 ---@param state table
 ---@param address string
 ---@param complaint string? for a malformed address

@@ -13,7 +13,7 @@ local AFFINITY_LINES = { -- by Affinity (sim/plan/create_steps.h)
   "[WARNING] Some slaves are in the same host as their master\n",
 }
 
--- Keeps the scenario's cluster objects current: those that have the node through which the tool has loaded the cluster.
+-- Adds or removes a node in each of the scenario's cluster objects that contains the tool's entry node.
 local function set_listed(state, node, is_member)
   for cluster, own in pairs(registry.members) do
     if tables.index_of(own.nodes, state.members[1].node) then membership.set_listed(cluster, node, is_member) end

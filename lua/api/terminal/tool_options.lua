@@ -52,7 +52,7 @@ function tool_options.parse(words, is_valkey)
     if is_operand(words[i]) then
       local operands
       operands, i = take_while(words, i, is_operand)
-      if #arguments.operands == 0 then arguments.operands = operands end -- redis-cli ignores later ones
+      if #arguments.operands == 0 then arguments.operands = operands end -- redis-cli ignores later groups of operands
     elseif name == "weight" and words[i + 1] then
       if arguments.weights then return nil, REPEATED_WEIGHT end
       arguments.weights, i = take_while(words, i + 1, is_weight)

@@ -8,7 +8,7 @@ local format, put = string.format, operation.put
 local tool_slots = {}
 local MOVE_ERROR = "clusterManagerMoveSlot failed: %s"
 
--- Like redis-cli, asks again after Ctrl-D.
+-- Reads the answer to a prompt. Like redis-cli, it asks again after Ctrl-D.
 local function answer(state, question)
   while true do
     local line = state.console.read(question)
@@ -67,7 +67,7 @@ function tool_slots.reshard(state, arguments)
   return true
 end
 
--- Each word is the beginning of an ID, "=" and a number.
+-- Parses the arguments of --cluster-weight, each of the form ID-PREFIX=NUMBER, into a table from node to weight.
 local function weights_of(state, words)
   local weights = {}
   for _, word in ipairs(words) do

@@ -26,7 +26,7 @@ local function end_line()
   if is_line_open then append(section, "\n") end
 end
 
----Prints a sentence that no real program prints.
+---Prints a note from Slotscope, which is marked as distinct from the output of real programs.
 ---@param text string
 function transcript.note(text)
   end_line()

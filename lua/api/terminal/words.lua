@@ -1,4 +1,4 @@
--- Splits a line into words as a POSIX shell does. Of its operators only | exists; the others get a sentence.
+-- This module splits a line into words as a POSIX shell does. The only supported operator is |; the others get an error message.
 local errors, limits = require "base.errors", require "terminal.limits"
 
 local words = {}
@@ -14,7 +14,7 @@ local TYPOGRAPHIC = { ["\u{201C}"] = '"', ["\u{201D}"] = '"', ["\u{201E}"] = '"'
 
 words.CORRECTED = "Typographic quotes, dashes or spaces were read as plain ones; a real terminal does not correct them."
 
----Undoes the typography of phones and word processors, except inside plain quotes and in apostrophes.
+---Replaces the typographic quotes, dashes and spaces of phones and word processors, except inside plain quotes and in apostrophes.
 ---@param line string
 ---@return string
 function words.corrected(line)
@@ -35,7 +35,7 @@ function words.corrected(line)
   end))
 end
 
----The sentence about a placeholder such as <node-id> at this position, if there is one.
+---Returns an error message if a placeholder such as <node-id> is at this position.
 ---@param line string
 ---@param at integer
 ---@return string?
@@ -68,7 +68,7 @@ local function unclosed(line, at)
   return ("The quote at %s is not closed; add the closing %s."):format(errors.shortened(line:sub(at), 20), line:sub(at, at))
 end
 
--- Each reader returns a part of a word and the position after it, or nil and a sentence.
+-- Each of the following readers returns a part of a word and the position after it, or nil and an error message.
 local function read_double_quoted(line, first)
   local parts, at = {}, first + 1
   while true do
@@ -100,7 +100,7 @@ local function read_part(line, at)
   return line:match("^(.[^%s\"'\\$`;&<>(){|]*)()", at)
 end
 
----Appends a word to the stage; with a range such as {7000..7005}, one word for each number. Returns the next position, or nil and a sentence.
+---Appends a word to the stage; with a range such as {7000..7005}, one word for each number. Returns the next position, or nil and an error message.
 ---@return integer?, string?
 local function read_word(line, at, stage)
   local parts, range = {}, nil
@@ -158,7 +158,7 @@ function words.before_continuation(line)
   return not is_in_comment and line:sub(1, -#blanks - 2) or nil
 end
 
----The program that a first word names: ./src/redis-cli, and Redis-cli from a phone, are redis-cli.
+---Returns the program that a first word names. Both ./src/redis-cli and Redis-cli (as a phone types it) give redis-cli.
 ---@param word string
 ---@return string
 function words.program(word) return (word:match "^.*/(.+)" or word):lower() end
