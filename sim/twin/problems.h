@@ -34,8 +34,7 @@ struct TwinProblem {
 };
 
 void twin_add_problem(Twin *twin, const TwinProblem *problem);
-bool twin_has_problem(const Twin *twin,
-                      TwinProblemKind kind); /* ignores problems that have ended */
+bool twin_has_problem(const Twin *twin, TwinProblemKind kind); /* ignores ended ones */
 const char *twin_problem_meaning(TwinProblemKind kind);
 /* Normalises an address from a node list or a prompt to "host:port". The result is empty if it is invalid or has no
  * host. */

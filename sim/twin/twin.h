@@ -65,8 +65,7 @@ typedef struct TwinSetting {
 } TwinSetting;
 
 typedef struct TwinZone {
-    char name[TWIN_NAME_SIZE],
-        pattern[TWIN_NAME_SIZE]; /* pattern is "" if its nodes are listed by name */
+    char name[TWIN_NAME_SIZE], pattern[TWIN_NAME_SIZE]; /* pattern "": nodes listed by name */
 } TwinZone;
 
 typedef struct TwinView TwinView;           /* view.h */

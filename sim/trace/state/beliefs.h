@@ -12,8 +12,7 @@
 /* The earlier rows against which the next row can be encoded. */
 typedef struct References {
     HostId hosts[REFERENCES_MAX];
-    uint32_t count,
-        last; /* last: the index of the most recently used row, which is likely to fit again */
+    uint32_t count, last; /* last: index of the row used last, which is likely to fit again */
     bool may_have_columns;
 } References;
 

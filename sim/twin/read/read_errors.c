@@ -37,8 +37,7 @@ static bool append_silence(Reading *reading, Slice line, Text *out)
     if (!scan_starts(line, "Could not connect") && !scan_starts(line, "Error: ") &&
         !scan_starts(line, "I/O error"))
         return false;
-    if (reading->asked ==
-        ASKED_UNKNOWN) { /* no known command precedes the line, so its text is not quoted */
+    if (reading->asked == ASKED_UNKNOWN) { /* not a reply, so its text is not quoted */
         text_append(out, "no answer");
         return true;
     }
