@@ -1,20 +1,22 @@
-/* condition.h -- "lost > 0 and failover > 5s": a question about the numbers of a run (sim/analysis/sweep/numbers.h).
+/* condition.h -- This module evaluates conditions on the numbers of a run (sim/analysis/sweep/numbers.h), such as "lost
+ * > 0 and failover > 5s".
  *
- *   condition  = part { "or" part }        part = test { "and" test }
- *   test       = "not" test | "(" condition ")" | value [ sign value ]
- *   sign       = ">" | ">=" | "<" | "<=" | "=" | "==" | "!=" | "~="
- *   value      = name | "a name in quotes" | 12 | 1.5s | 20% | a text: winner = n5
+ *     condition = part { "or" part }       part = test { "and" test }
+ *     test = "not" test | "(" condition ")" | value [ sign value ]
+ *     sign = ">" | ">=" | "<" | "<=" | "=" | "==" | "!=" | "~="
+ *     value = name | "a name in quotes" | 12 | 1.5s | 20% | a text: winner = n5
  *
- * A value alone holds when it is not 0. What a run does not have holds nothing. Durations are seconds. */
+ * A value alone is true if it is not 0. A test of a number that the run lacks is false. Durations are in seconds. */
 #ifndef ANALYSIS_BRANCH_CONDITION_H
 #define ANALYSIS_BRANCH_CONDITION_H
 
 #include "sim/analysis/sweep/numbers.h"
 #include "sim/base/error.h"
 
-/* False and *err when `text` is no condition, or asks for a number that `known` lacks (NULL: any name will do). */
+/* Returns false and sets *err if `text` is not a valid condition, or names a number that is not in `known`. If `known`
+ * is NULL, any name is accepted. */
 bool condition_check(const char *text, const RunNumbers *known, Error *err);
-/* Of a text that condition_check has allowed. */
+/* Evaluates a condition that condition_check has accepted. */
 bool condition_holds(const char *text, const RunNumbers *numbers);
 
 #endif

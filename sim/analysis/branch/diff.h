@@ -1,4 +1,5 @@
-/* diff.h -- two futures of one past, side by side: the numbers of each, and which of them differ. */
+/* diff.h -- A BranchDiff compares two branches of one run: it lists the numbers of both side by side, and marks those
+ * that differ. */
 #ifndef ANALYSIS_BRANCH_DIFF_H
 #define ANALYSIS_BRANCH_DIFF_H
 
@@ -7,7 +8,7 @@
 
 typedef struct BranchDiffRow {
     const char *name;
-    const RunNumber *first, *second; /* NULL: that run has none */
+    const RunNumber *first, *second; /* NULL if that branch lacks the number */
     bool differs;
 } BranchDiffRow;
 
@@ -16,11 +17,11 @@ typedef struct BranchDiff {
     ARRAY_OF(BranchDiffRow) rows; /* reports before measures; both in the order of the first run */
 } BranchDiff;
 
-/* Two runs that stand at the same time. */
-void diff_read(BranchDiff *parting, const Sim *first, const Sim *second);
-/* The same in steps, since each takes a while in a large run: *parting is all zero, ending_numbers fills
- * `first` and `second`, and this makes the rows. */
-void diff_compare(BranchDiff *parting);
-void diff_deinit(BranchDiff *parting);
+/* Compares two simulators that have run to the same time. */
+void diff_read(BranchDiff *diff, const Sim *first, const Sim *second);
+/* Builds the rows from `first` and `second`, which the caller has filled with ending_numbers in a zero-initialized
+ * BranchDiff. This splits diff_read into steps, since each takes a while in a large run. */
+void diff_compare(BranchDiff *diff);
+void diff_deinit(BranchDiff *diff);
 
 #endif

@@ -1,13 +1,14 @@
-/* ending.h -- what the numbers of a run need besides its trace (sim/analysis/sweep/numbers.h). */
+/* ending.h -- These functions get the results of a run that need the simulator or a checker, and not only the trace
+ * (see RunEnd in sim/analysis/sweep/numbers.h). */
 #ifndef ANALYSIS_BRANCH_ENDING_H
 #define ANALYSIS_BRANCH_ENDING_H
 
 #include "sim/analysis/sweep/numbers.h"
 #include "sim/world/sim.h"
 
-/* Reads the whole run: lost writes, broken rules. */
+/* Reads the whole run to count its lost writes and its violations of the protocol's invariants. */
 RunEnd ending_read(const Sim *sim);
-/* The numbers of a run that stands at its end; *numbers is all zero at first. */
+/* Fills *numbers, which must be zero-initialized, with the numbers of a finished run. */
 void ending_numbers(const Sim *sim, RunNumbers *numbers);
 
 #endif

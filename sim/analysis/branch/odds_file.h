@@ -1,4 +1,4 @@
-/* odds_file.h -- odds.json, which `slotscope odds -o FOLDER` writes: read again, for the picture of it
+/* odds_file.h -- This module reads the odds.json that `slotscope odds -o FOLDER` writes, so that its curve can be drawn
  * (docs/howto/branches.md). */
 #ifndef ANALYSIS_BRANCH_ODDS_FILE_H
 #define ANALYSIS_BRANCH_ODDS_FILE_H
@@ -8,14 +8,14 @@
 
 typedef struct OddsFile {
     char scenario[256];
-    char when[256]; /* the end that was asked for */
-    bool holds;     /* the run itself ended so */
+    char when[256]; /* the condition that defines the outcome */
+    bool holds;     /* the original run had that outcome */
     uint64_t seed;
-    Odds odds;                  /* only moments that were played */
-    ARRAY_OF(uint64_t) records; /* by step: what happened there */
+    Odds odds;                  /* only moments whose branches were run */
+    ARRAY_OF(uint64_t) records; /* by step: the number of its record */
 } OddsFile;
 
-/* False and *err for anything that such a file is not. */
+/* Returns false and sets *err if `json` is not a valid odds.json. */
 bool odds_file_read(OddsFile *file, const char *json, Error *err);
 void odds_file_deinit(OddsFile *file);
 
