@@ -1,18 +1,16 @@
-/* check.h -- what must never happen, watched over the records of a trace (protocol.md §16,
- * invariants 2-4, 6, 8).
+/* check.h -- A Check watches the records of a trace for violations of the protocol's invariants (protocol.md §16,
+ * invariants 2-4, 6, 8). It reads only records, so it judges a live run and a trace file alike. It checks that:
  *
- *   votes    a voter gives at most one vote in an epoch (§6.6, rules 2 and 3)
- *   winners  an epoch has at most one winner (§4.8)
- *   epochs   within the life of a process currentEpoch, lastVoteEpoch and the own configEpoch never
- * fall; across a restart from disk lastVoteEpoch and the own configEpoch do not either (§2.6)
- *   owners   no two processes hold themselves for primary of one slot with one configEpoch, which both have by votes
- *   tables   in one node's table no slot has two owners
- *   failures a node is marked as failing on enough reports, each of them noted before
- *   state    who says cluster_state:ok reaches a majority of the primaries
- *   told     who marks a node as failing sends a FAIL message, if it has a link to anybody
- *   claims   a node that has won an election is promoted with that epoch
- *
- * A checker reads records only, so it judges a live run and a file alike. */
+ * - a voter gives at most one vote in an epoch (§6.6, rules 2 and 3);
+ * - an epoch has at most one winner (§4.8);
+ * - currentEpoch, lastVoteEpoch and a node's own configEpoch never decrease while its process runs, and the last two do
+ *   not decrease across a restart from disk either (§2.6);
+ * - no two processes claim a slot with the same configEpoch, if both won that epoch in an election;
+ * - no slot has two owners in one node's table;
+ * - a node is marked FAIL only on enough failure reports, each of which was recorded before;
+ * - a node that reports cluster_state:ok reaches a majority of the primaries;
+ * - a node that marks another as FAIL sends a FAIL message, if it has any link;
+ * - the winner of an election is promoted with the epoch that it has won. */
 #ifndef ANALYSIS_CHECK_CHECK_H
 #define ANALYSIS_CHECK_CHECK_H
 
@@ -30,28 +28,26 @@ typedef enum CheckRule {
 
 const char *check_rule_name(CheckRule rule);
 const char *check_rule_what(CheckRule rule);
-const char *check_rule_section(CheckRule rule); /* of docs/protocol.md */
+const char *check_rule_section(CheckRule rule); /* a section of docs/protocol.md */
 
-/* How a rule was broken the first time. */
+/* The first violation of a rule. */
 typedef struct CheckFinding {
-    uint64_t seq;     /* of the record that broke it; 0: nothing has */
-    uint64_t earlier; /* of the record that it contradicts; 0: there is no such one */
-    const char *text; /* one line, not ended by a NUL; it lives until the next record */
+    uint64_t seq;     /* the record that broke the rule; 0 if it is unbroken */
+    uint64_t earlier; /* the earlier record that `seq` contradicts, or 0 */
+    const char *text; /* one line without a terminating NUL; valid until the next record is read */
     uint32_t size;
 } CheckFinding;
 
 Check *check_create(Mem *mem);
 void check_destroy(Check *check);
 
-/* Takes the next record. Returns false when a rule is broken by it (the first time each, see
- * check_text). */
+/* Checks the next record. Returns false if the record breaks a rule; check_text describes the violation. */
 bool check_record(Check *check, const TraceRecord *record);
-/* Takes all records of `trace` from where the check stands; returns how many violations there are
- * in all. */
+/* Checks the records of `trace` that have not been checked yet, and returns the total number of violations. */
 uint32_t check_trace(Check *check, const Trace *trace);
 
 uint32_t check_count(const Check *check);   /* violations so far */
-const char *check_text(const Check *check); /* one line each; "" when none */
+const char *check_text(const Check *check); /* one line for each violation; "" if none */
 CheckFinding check_finding(const Check *check, CheckRule rule);
 
 #endif

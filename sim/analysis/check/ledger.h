@@ -1,17 +1,16 @@
-/* ledger.h -- the book of acknowledged writes: which of them are lost in the end, and through which
- * of the windows that the protocol leaves open (protocol.md §10.5).
+/* ledger.h -- A Ledger finds the acknowledged writes that a run has lost in the end, and the *window* through which
+ * each was lost: one of the cases in which the protocol permits a loss (protocol.md §10.5).
  *
  *     Ledger *ledger = ledger_create(NULL, 50 * SIM_MS);
- *     ledger_read(ledger, trace);                    every WRITE_ENDED of the run so far
- *     for (i...) ledger_set_final(ledger, i, ...)    what the owners of the slots hold now
+ *     ledger_read(ledger, trace);                      every WRITE_ENDED of the run so far
+ *     for (i...) ledger_set_final(ledger, i, ...)      what the owners of the slots hold now
  *     ledger_judge(ledger, trace);
  *
- * A write is lost when its key's final value is not its own and was not written later: the write of
- * the final value had ended before this one was sent. (Values are unique.) A lost write is then
- * followed through the records: who holds it for certain, and who owns the slot. The step at which
- * the slot goes to somebody who does not hold it for certain is where it was lost, and how that
- * step came about names the window. A loss that no window explains is a finding: a fault of the
- * simulator or of the protocol. */
+ * Every write has a unique value. A write is lost if the final value of its key is older: the write of that value had
+ * ended before this one was sent. The ledger then follows the lost write through the records, tracking which nodes
+ * certainly have it and which node owns the slot. The write was lost at the step at which the slot went to a node that
+ * does not certainly have it, and the kind of that step gives the window. A loss that no window explains is
+ * LOSS_FINDING, a defect of the simulator or of the protocol. */
 #ifndef ANALYSIS_CHECK_LEDGER_H
 #define ANALYSIS_CHECK_LEDGER_H
 
@@ -19,14 +18,14 @@
 #include "sim/trace/trace.h"
 
 typedef enum LossWindow {
-    LOSS_FINDING,     /* none of them */
-    LOSS_ASYNC,       /* 1: the primary died before the bytes had reached the promoted replica */
-    LOSS_MINORITY,    /* 2: acknowledged by a primary that was cut off */
-    LOSS_OVERLAP,     /* 3: ... when its successor was already there */
-    LOSS_RETURN,      /* 4: ... when it had come back and did not know yet */
-    LOSS_RESUMED,     /* 5: ... when it had been stopped and resumed */
-    LOSS_FORCED,      /* 6: FORCE or TAKEOVER */
-    LOSS_TWO_OWNERS,  /* 7: the slot went to another owner by its epoch */
+    LOSS_FINDING,  /* no known window explains the loss */
+    LOSS_ASYNC,    /* 1: the primary died before the bytes had reached the promoted replica */
+    LOSS_MINORITY, /* 2: acknowledged by a primary that was cut off */
+    LOSS_OVERLAP,  /* 3: acknowledged by a cut-off primary that had been replaced already */
+    LOSS_RETURN,   /* 4: acknowledged by a primary that had returned, unaware of its replacement */
+    LOSS_RESUMED,  /* 5: acknowledged by a primary that had been stopped and resumed */
+    LOSS_FORCED,   /* 6: a failover with FORCE or TAKEOVER */
+    LOSS_TWO_OWNERS,  /* 7: another owner with a higher epoch took the slot */
     LOSS_EMPTY_START, /* 8: the primary restarted without its data */
     LOSS_RANK,        /* 9: a replica was promoted that was behind another one */
     LOSS_MIGRATION,   /* 10: the target of a migration died, or refused the keys */
@@ -37,31 +36,31 @@ typedef enum LossWindow {
 const char *loss_word(LossWindow window); /* "minority", "finding" */
 
 typedef struct LostWrite {
-    uint32_t key; /* its number in the ledger */
+    uint32_t key; /* the index of the key in the ledger */
     uint64_t value;
-    uint32_t number;   /* its client's first acknowledged write is 1 */
-    HostId client, by; /* who wrote, who acknowledged it */
+    uint32_t number;   /* counts the acknowledged writes of its client, from 1 */
+    HostId client, by; /* the client that wrote, and the node that acknowledged */
     SimTime sent, acked;
     LossWindow window;
-    SimTime step; /* when the slot went to somebody without it ... */
-    HostId to;    /* ... and to whom; HOST_NONE: it stayed, and `step` is when it was emptied */
-    HostId from;  /* who owned the slot before that step */
+    SimTime step; /* when the slot went to a node that lacks the write */
+    HostId to;    /* the new owner; HOST_NONE if the owner stayed and lost its data at `step` */
+    HostId from;  /* the owner of the slot before `step` */
 } LostWrite;
 
 typedef struct Ledger Ledger; /* opaque; sim/analysis/check/ledger.c */
 
-/* margin: so long after it was acknowledged a write is surely on every replica whose connection to
- * its primary nothing hinders; more than a round trip of the path. */
+/* Creates a ledger. `margin` is the time after its acknowledgement by which a write has certainly reached every replica
+ * with an undisturbed connection to the primary. It must exceed one round trip. */
 Ledger *ledger_create(Mem *mem, SimSpan margin);
 void ledger_destroy(Ledger *ledger);
-/* Only what these clients write counts, a bit each: those of one cluster of several. Before the first
- * ledger_read. */
+/* Counts only the writes of the clients in this bit set, such as those of one of several clusters. Call it before the
+ * first ledger_read. */
 void ledger_limit(Ledger *ledger, const uint64_t *clients);
-/* Takes the writes of all records from where it stands. */
+/* Reads the writes in the records that the ledger has not read yet. */
 void ledger_read(Ledger *ledger, const Trace *trace);
 uint32_t ledger_key_count(const Ledger *ledger);
 const char *ledger_key(const Ledger *ledger, uint32_t key);
-/* What the owner of the key's slot holds now; `exists` false: nothing, or no owner. */
+/* Sets the value that the owner of the key's slot has now. `exists` is false if the key or the owner is missing. */
 void ledger_set_final(Ledger *ledger, uint32_t key, uint16_t slot, bool exists, uint64_t value);
 void ledger_judge(Ledger *ledger, const Trace *trace);
 
@@ -70,8 +69,8 @@ uint32_t ledger_lost_count(const Ledger *ledger);
 const LostWrite *ledger_lost(const Ledger *ledger, uint32_t index); /* in the order acknowledged */
 uint32_t ledger_count(const Ledger *ledger, LossWindow window);
 
-/* Names the windows of writes that are known to be lost: those of real clients, whose values are not unique. `writes`
- * are in the order of `acked`, and have `by`, `sent` and `acked`; `key` is the slot. */
+/* Finds the LossWindow of writes that are already known to be lost. This is for real clients, whose values are not
+ * unique. `writes` must be sorted by `acked`, with `by`, `sent` and `acked` set, and with the slot in `key`. */
 void ledger_explain(const Trace *trace, SimSpan margin, LostWrite *writes, uint32_t count);
 
 #endif
