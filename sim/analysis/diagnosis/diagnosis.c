@@ -1,4 +1,4 @@
-/* diagnosis.c -- from the facts to a diagnosis (diagnosis.h): facts.h reads the state, survey.h
+/* diagnosis.c -- This file runs the stages of a diagnosis (diagnosis.h): the folder input reads the state, survey.h
  * applies the rules of the protocol to it, and findings.h puts the result into words. */
 #include "sim/analysis/diagnosis/diagnosis.h"
 
@@ -27,8 +27,8 @@ const char *cause_rule(CauseKind kind)
 void cause_append_plain(const Cause *cause, Text *out)
 {
     for (uint32_t i = 0; i < cause->text.size; i++) {
-        char letter = cause->text.chars[i];
-        if (letter != '*' && letter != '`') text_append_bytes(out, &letter, 1);
+        char character = cause->text.chars[i];
+        if (character != '*' && character != '`') text_append_bytes(out, &character, 1);
     }
 }
 
@@ -92,7 +92,7 @@ void findings_collect(Diagnosis *out, const Survey *survey, const uint64_t *host
     } else if (!survey->facts->has_beliefs) {
         diagnose_without_beliefs(&findings);
     } else {
-        /* The first two find out which nodes are involved in an outage. */
+        /* The first two calls must come first: they mark the nodes that are involved in an outage. */
         find_failover_causes(&findings);
         find_slot_causes(&findings);
         find_network_causes(&findings);

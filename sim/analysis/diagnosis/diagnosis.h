@@ -1,4 +1,4 @@
-/* diagnosis.h -- explains the state of a cluster: what clients experience, why, whether it will
+/* diagnosis.h -- A Diagnosis explains the state of a cluster: what clients experience, why, whether the cluster will
  * recover by itself, and what would help (docs/howto/explain.md).
  *
  * Sentences use the markup of narration: *n1* is a node, and `x` is a key or a command. */
@@ -28,20 +28,21 @@ typedef ARRAY_OF(HostId) Hosts;
 
 typedef struct Cause {
     CauseKind kind;
-    Hosts hosts;      /* the nodes that it is about, the subject first (causes.def) */
+    Hosts hosts;      /* the nodes concerned, the subject first; see causes.def */
     Text text;        /* one or two short sentences */
     bool is_decisive; /* requests fail because of it, or it prevents or delays a recovery */
-    bool lasts;       /* it does not pass by itself */
-    uint32_t more;    /* so many hosts at the end are the subjects of further cases */
-    uint16_t slot;    /* of CAUSE_OPEN_SLOT and CAUSE_IMPORT_BLOCKED */
+    bool lasts;       /* the cause does not end without intervention */
+    /* This many `hosts` at the end are subjects of omitted causes of the same kind. */
+    uint32_t more;
+    uint16_t slot; /* for CAUSE_OPEN_SLOT and CAUSE_IMPORT_BLOCKED */
 
-    DefectKind defect; /* that has led to it, or that endangers its repair */
+    DefectKind defect; /* the known defect that has led to the cause, or endangers its repair */
     Text defect_text;  /* names that defect, and gives the evidence */
 } Cause;
 
 typedef enum Impact {
     IMPACT_NONE,     /* every request succeeds, although there may be causes */
-    IMPACT_DEGRADED, /* some slots, some clients, or writes only */
+    IMPACT_DEGRADED, /* requests fail for some slots, for some clients, or only for writes */
     IMPACT_DOWN      /* every request fails */
 } Impact;
 
@@ -55,21 +56,21 @@ typedef enum Impact {
 typedef enum Outlook {
     OUTLOOK_HEALTHY,  /* there is no cause */
     OUTLOOK_RECOVERS, /* every slot will be served; recovers_in is 0 if that is so already */
-    OUTLOOK_STAYS,    /* some slot will not be served, even if it still is */
+    OUTLOOK_STAYS,    /* some slot will not be served, even if it still is now */
     OUTLOOK_UNKNOWN
 } Outlook;
 
-/* The primaries with slots, when their number matters to a cause. */
+/* The primaries with slots, divided by whether they can vote. Set only if a cause depends on their number. */
 typedef struct Quorum {
     Hosts able, unable;
-    uint32_t needed; /* 0: it does not matter */
+    uint32_t needed; /* votes needed; 0 if no cause depends on them */
 } Quorum;
 
-/* A caller gives the lines of all steps to script_do at one moment, in order. The line of a later step
- * waits for its time by itself. No step contains a password. */
+/* One step of a repair. To apply a repair, pass the `lua` of all its steps to script_do at once, in order; the line of
+ * a later step waits for its own time. No step contains a password. */
 typedef struct RepairStep {
     SimSpan after; /* since the start of the repair */
-    HostId host;   /* HOST_NONE: the network */
+    HostId host;   /* HOST_NONE for a change to the network */
     Text command;  /* as an operator types it: "redis-cli -h 10.0.0.5 CLUSTER FAILOVER TAKEOVER" */
     Text lua;      /* the line that does the same in a scenario, valid for script_do */
 } RepairStep;
@@ -77,14 +78,14 @@ typedef struct RepairStep {
 typedef struct Repair {
     Text title; /* for a button: "Restart *n1*" */
     ARRAY_OF(RepairStep) steps;
-    Text commands; /* of the steps, with the pauses between them */
-    Text lua;      /* the same as lines of a scenario; empty for a real cluster */
-    Text script;   /* for a shell: the steps with their checks, which stops at the first failure */
-    bool calls_redis; /* the script does, so it needs the operator's credentials */
-    bool is_tested;   /* it has worked on a branch of the run */
-    bool had_keys;    /* without keys, that branch proves nothing about loss */
-    SimSpan takes;    /* on that branch */
-    Text loss;        /* a sentence about what it would lose; empty: nothing */
+    Text commands;    /* the commands of all steps, with the pauses between them */
+    Text lua;         /* the steps as lines of a scenario; empty for a real cluster */
+    Text script;      /* a shell script of the steps and their checks; stops at the first failure */
+    bool calls_redis; /* the script connects to Redis, so it needs the operator's credentials */
+    bool is_tested;   /* the repair has worked on a branch of the run */
+    bool had_keys;    /* that branch had keys; otherwise it proves nothing about loss */
+    SimSpan takes;    /* how long the repair took on that branch */
+    Text loss;        /* a sentence about what the repair would lose; empty if nothing */
     Text warning;     /* what to check before it is applied; may be empty */
 } Repair;
 
@@ -95,33 +96,33 @@ typedef struct Diagnosis {
     ARRAY_OF(Cause) causes; /* the most important first; none if the cluster is healthy */
     Quorum quorum;
     Outlook outlook;
-    SimSpan recovers_in; /* OUTLOOK_RECOVERS: an estimate */
+    SimSpan recovers_in; /* an estimate; only for OUTLOOK_RECOVERS */
     bool needs_repair;   /* a cause will remain, whether or not clients notice it */
-    bool is_at_risk;     /* a cause will get a primary that serves suspected, at a random time */
+    bool is_at_risk;     /* a serving primary will be suspected at some random time */
     /* A primary that serves reports its old address, so a new client that asks it misses its slots. */
     bool has_misleading_owner;
     Text forecast;            /* "This cluster will not recover by itself." */
     ARRAY_OF(Repair) repairs; /* alternatives, the least harmful first; each is enough by itself */
 } Diagnosis;
 
-/* `hosts` has a bit for each node of one cluster among several; NULL: all nodes, of which the
- * cluster with the most slots is diagnosed. These two read the state and simulate nothing. They
- * replace *out, which must be zeroed or hold an earlier result, and leave `repairs` empty.
- * diagnose_trace takes the state after record `seq`, at a `time` before the next record. */
+/* These two diagnose the state without simulating anything. The bit set `hosts` selects one of several clusters; if it
+ * is NULL, the cluster with the most slots is diagnosed. They replace *out, which must be zeroed or hold an earlier
+ * result, and leave `repairs` empty. diagnose_trace uses the state after record `seq`, at a `time` before the next
+ * record. */
 void diagnose_sim(Diagnosis *out, Sim *sim, const uint64_t *hosts);
 void diagnose_trace(Diagnosis *out, const Trace *trace, uint64_t seq, SimTime time,
                     const uint64_t *hosts);
-/* Those two list at most three causes of a kind (Cause.more); this one lists each. */
+/* Like diagnose_sim, but lists every cause instead of at most three of each kind (see Cause.more). */
 void diagnose_sim_in_full(Diagnosis *out, Sim *sim, const uint64_t *hosts);
 
-/* repairs.c: tries repairs on branches of the run, and adds those that work. The simulator and its
- * trace end as they were. */
+/* Tries repairs on branches of the run, and adds those that work. The simulator and its trace are restored
+ * afterwards. */
 void diagnosis_test_repairs(Diagnosis *diagnosis, Sim *sim, const uint64_t *hosts);
-/* Where no branch is possible: adds the likely repairs, marked as untested. */
+/* Adds the likely repairs, marked as untested. Use it when there is no simulator to branch from. */
 void diagnosis_suggest_repairs(Diagnosis *diagnosis, const Trace *trace, uint64_t seq,
                                const uint64_t *hosts);
 
-/* Completes a diagnosis for a lasting cause that was added to it, and that fails no request. */
+/* Updates the outlook after the caller has added a lasting cause that makes no request fail. */
 void summarize_lasting_cause(Diagnosis *out);
 
 bool diagnosis_is_healthy(const Diagnosis *diagnosis);

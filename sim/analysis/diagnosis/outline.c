@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define NAMES_MAX    8  /* of one cause; the others are counted */
-#define COMMANDS_MAX 16 /* lines of one repair for real servers; its script has all */
+#define NAMES_MAX    8  /* hosts named for one cause; the others are only counted */
+#define COMMANDS_MAX 16 /* lines shown of a repair for real servers; its script has all */
 #define MARGIN       "  "
 #define IN_ITEM      "     "
 
@@ -81,7 +81,7 @@ static void add_steps(Outline *outline, const Repair *repair, RepairForm form)
                 count - COMMANDS_MAX + 1);
 }
 
-/* The risks stand before the commands, so that they are read first. */
+/* Adds one repair. Its risks are printed before its commands, so that they are read first. */
 static void add_repair(Outline *outline, uint32_t index, const Repair *repair, RepairForm form)
 {
     add_item(outline, index, &repair->title);

@@ -1,4 +1,5 @@
-/* outline.h -- a whole diagnosis in words, as `slotscope explain` and `c:explain()` present it. */
+/* outline.h -- These functions lay out a whole diagnosis as headings, paragraphs and commands, so that `slotscope
+ * explain` and `c:explain()` present the same text. */
 #ifndef DIAGNOSIS_OUTLINE_H
 #define DIAGNOSIS_OUTLINE_H
 
@@ -19,22 +20,22 @@ typedef ARRAY_OF(OutlineLine) Outline;
 
 /* How the steps of a repair are shown. */
 typedef enum RepairForm {
-    REPAIRS_FOR_SERVERS,  /* as commands; outline_write_scripts follows */
+    REPAIRS_FOR_SERVERS,  /* as commands; call outline_write_scripts afterwards */
     REPAIRS_FOR_SCENARIO, /* as Lua */
     REPAIRS_FOR_MESSAGE   /* as commands, in a message of a scenario */
 } RepairForm;
 
 /* Appends the lines of the diagnosis of a run. `names` has the name of each host. */
 void outline_write(Outline *outline, const Diagnosis *diagnosis, const char *const *names);
-/* Its two parts. */
+/* The two parts of outline_write: the state with its causes and forecast, and the repairs. */
 void outline_write_state(Outline *outline, const Diagnosis *diagnosis, const char *const *names);
 void outline_write_repairs(Outline *outline, const Diagnosis *diagnosis, RepairForm form);
-/* The checked script of each repair that has one. */
+/* Appends the checked shell script of each repair that has one. */
 void outline_write_scripts(Outline *outline, const Diagnosis *diagnosis);
 void outline_add_commands(Outline *outline, const char *margin, const Text *lines);
 void outline_deinit(Outline *outline);
 
-/* The words for scripts and JSON: "degraded", "recovers". */
+/* These return the identifiers used in scripts and JSON, such as "degraded" and "recovers". */
 const char *impact_id(Impact impact);
 const char *outlook_id(Outlook outlook);
 

@@ -4,8 +4,8 @@
 
 #include <inttypes.h>
 
-/* Adds an event for the slots that the host's last claim has taken from it, and begins its text. `among` may be NULL.
- * Returns NULL if there are no such slots. */
+/* Adds an event for the slots (limited to `among`, unless that is NULL) that the last accepted claim has taken from the
+ * host. Returns the beginning of its text, or NULL if there are no such slots. */
 static Text *add_release(DefectScan *scan, DefectKind defect, HostId number, const uint64_t *among)
 {
     const DefectHost *host = &scan->hosts[number];
@@ -24,8 +24,8 @@ static Text *add_release(DefectScan *scan, DefectKind defect, HostId number, con
     return text;
 }
 
-/* A claim with a lower epoch wins only through a not-claiming bit (protocol.md §6.10). The versions that clear that
- * bit have it on a slot of their own only on purpose, in an atomic migration. */
+/* Detects lost-slot. A claim with a lower epoch wins only through a not-claiming bit (protocol.md §6.10). Versions
+ * that clear that bit are excluded: they set it on an own slot only on purpose, in an atomic migration. */
 static void check_lost_slot(DefectScan *scan, const TraceRecord *record)
 {
     const DefectHost *host = &scan->hosts[record->host];
@@ -52,7 +52,8 @@ static void add_newer_slots(const TraceState *state, HostId host, uint64_t epoch
     }
 }
 
-/* A voter refuses a request for a slot whose owner has a higher epoch, unless its not-claiming bit is set (§6.6). */
+/* Finds the slots that the winner requested although a voter knew an owner with a higher epoch. A voter refuses such a
+ * request, unless the slot's not-claiming bit is set (§6.6). */
 static void examine_votes(const DefectScan *scan, HostId winner, WonElection *won)
 {
     TraceState state;
@@ -90,7 +91,7 @@ static void check_stale_vote(DefectScan *scan, HostId number)
                 name_of(scan, winner));
 }
 
-/* The last claim of `peer` that the host has accepted before record `seq`; false if there is none. */
+/* Finds the last claim of `peer` that the host accepted before record `seq`. Returns false if there is none. */
 static bool find_claim(const Trace *trace, uint64_t seq, HostId host, NodeId peer,
                        TraceRecord *claim)
 {
@@ -103,7 +104,8 @@ static bool find_claim(const Trace *trace, uint64_t seq, HostId host, NodeId pee
     return false;
 }
 
-/* The demotion of a primary has given its slots to the host (§13.2). The record before removes them from that node. */
+/* Notes which outdated slots the host inherits when the demotion of a primary gives it that primary's slots (§13.2).
+ * The previous record removed them from the primary, which is therefore `changed_peer`. */
 static void examine_handover(DefectScan *scan, const TraceRecord *record)
 {
     DefectHost *host = &scan->hosts[record->host];
@@ -141,7 +143,8 @@ static bool has_lost_slot(const DefectScan *scan, HostId host)
     return false;
 }
 
-/* The claim was sent before its sender gave these slots away. After a lost slot, that is part of the same defect. */
+/* Detects a claim that was sent before its sender gave the slots away, and so leaves them without an owner. After a
+ * lost-slot event at the sender, that counts as part of the same defect. */
 static void check_abandoned_slot(DefectScan *scan, HostId number)
 {
     uint64_t unclaimed[SLOT_WORDS];
@@ -214,7 +217,7 @@ void defect_take_own_slots(DefectScan *scan, const TraceRecord *record)
     check_late_takeover(scan, record->host);
 }
 
-/* `fix` names the new owner before it moves the keys (protocol.md §9.14). */
+/* Detects keys that are deleted because `fix` names the new owner before it moves them (protocol.md §9.14). */
 void defect_check_dropped_keys(DefectScan *scan, const TraceRecord *record)
 {
     const DefectHost *host = &scan->hosts[record->host];

@@ -24,7 +24,7 @@ void defect_check_stale_role(DefectScan *scan, const TraceRecord *record)
 
 /* --- unelected-primary --- */
 
-/* Every regular promotion also ends the replication. */
+/* Detects a replica that flags itself as a primary but keeps replicating, which no regular promotion does. */
 void defect_take_own_flags(DefectScan *scan, const TraceRecord *record)
 {
     DefectHost *host = &scan->hosts[record->host];
@@ -62,8 +62,8 @@ bool defect_list_replica_slots(const Facts *facts, HostId observer, NodeId repli
     return bitset_count(slots, SLOT_WORDS) > 0;
 }
 
-/* Most such entries last only until the next claim. So each is judged at its last record, `seq`.
- * Returns NULL if it was harmless. */
+/* Adds an event if a replica is listed with slots for good. Most such entries last only until the next claim, so each
+ * is judged at its last record, `seq`. Returns NULL if the entry was harmless. */
 static DefectEvent *judge_demotion(DefectScan *scan, const TraceRecord *demotion, uint64_t seq)
 {
     NodeId replica = demotion->u.PEER_PRIMARY.peer;
@@ -86,7 +86,7 @@ static DefectEvent *judge_demotion(DefectScan *scan, const TraceRecord *demotion
     return &events[at];
 }
 
-/* Its index, or else their count. */
+/* Returns the index in scan->demotions, or their count if there is no such entry. */
 static uint32_t find_demotion(const DefectScan *scan, HostId observer, NodeId peer)
 {
     for (uint32_t i = 0; i < scan->demotions.count; i++) {

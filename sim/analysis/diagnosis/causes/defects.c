@@ -37,7 +37,8 @@ Text *defect_add_event(DefectScan *scan, DefectKind defect, const TraceRecord *r
     return &scan->events.items[scan->events.count - 1].text;
 }
 
-/* An event that ends in the instant in which it began had no effect. Nor had a stale role that heartbeats corrected. */
+/* Marks the matching events as over. An event is deleted instead if it had no effect: it ends at the time at which it
+ * began, or it is a stale role that heartbeats have corrected. */
 static void end_events(DefectScan *scan, DefectKind defect, const TraceRecord *record,
                        uint32_t slot)
 {
@@ -55,7 +56,7 @@ static void end_events(DefectScan *scan, DefectKind defect, const TraceRecord *r
 
 /* --- after a failover --- */
 
-/* Otherwise only CLUSTER RESET lowers a node's own epoch, and then to 0. */
+/* Detects a node that lowers its own epoch. Apart from this defect, only CLUSTER RESET does that, and then to 0. */
 static void take_own_epoch(DefectScan *scan, const TraceRecord *record)
 {
     DefectHost *host = &scan->hosts[record->host];
@@ -68,7 +69,8 @@ static void take_own_epoch(DefectScan *scan, const TraceRecord *record)
     host->epoch = epoch;
 }
 
-/* The heartbeat of its demoted primary has moved the slots, so no claim of the successor will (protocol.md §13.2). */
+/* Detects sub-replica: a heartbeat of the host's demoted primary has already moved the slots, so no claim of the
+ * successor will make the host follow that successor (protocol.md §13.2). */
 static void take_primary(DefectScan *scan, const TraceRecord *record)
 {
     DefectHost *host = &scan->hosts[record->host];
@@ -116,7 +118,8 @@ static bool was_open_since(const DefectScan *scan, uint64_t seq, const TraceReco
     return was_open;
 }
 
-/* The marks of a replica are recorded when it is promoted. */
+/* Detects a stale IMPORTING or MIGRATING mark that a replica has inherited. Such marks are recorded at its
+ * promotion. */
 static void check_inherited_mark(DefectScan *scan, const TraceRecord *record)
 {
     const DefectHost *host = &scan->hosts[record->host];
@@ -138,8 +141,8 @@ static void check_inherited_mark(DefectScan *scan, const TraceRecord *record)
                 slot);
 }
 
-/* A promoted Valkey replica deletes its keys in the slots of others, unless it has their IMPORTING mark.
- * One of Redis 8.6 never inherits the mark, and deletes them at its next start. */
+/* Detects dropped-import. A promoted Valkey replica deletes its keys in the slots of others, unless it has their
+ * IMPORTING mark. A replica of Redis 8.6 never inherits the mark, and deletes those keys at its next start. */
 static void check_dropped_import(DefectScan *scan, const TraceRecord *record)
 {
     const DefectHost *host = &scan->hosts[record->host];
@@ -194,7 +197,8 @@ static void take_slot_keys(DefectScan *scan, const TraceRecord *record)
     else bitset_remove(exported->returned, slot);
 }
 
-/* A promoted Redis replica trims the slots of its primary's last export, unless it owns them. A trim has no record. */
+/* Detects keys lost because a promoted Redis replica trims the slots of its primary's last atomic export, unless it
+ * owns them. The trim has no record, so it is inferred. */
 static void check_trimmed_import(DefectScan *scan, const TraceRecord *record)
 {
     const DefectHost *host = &scan->hosts[record->host];
@@ -218,7 +222,8 @@ static void check_trimmed_import(DefectScan *scan, const TraceRecord *record)
     facts_deinit(&facts);
 }
 
-/* Redis 7.0 deletes the keys of lost slots without advancing its offset (protocol.md §6.10). */
+/* Detects emptied-replica: Redis 7.0 deletes the keys of lost slots without advancing its offset, so a partial
+ * resynchronization does not restore them (protocol.md §6.10). */
 static void take_sync(DefectScan *scan, const TraceRecord *record)
 {
     DefectHost *host = &scan->hosts[record->host];
@@ -233,7 +238,8 @@ static void take_sync(DefectScan *scan, const TraceRecord *record)
     host->has_dropped_keys = host->awaits_sync = false;
 }
 
-/* A manual failover waits for equal offsets, but does not compare the replication IDs (protocol.md §7). */
+/* Detects a manual failover before the first synchronization. A manual failover waits for equal offsets, but does not
+ * compare the replication IDs (protocol.md §7). */
 static void check_unsynced_promotion(DefectScan *scan, const TraceRecord *record)
 {
     const DefectHost *host = &scan->hosts[record->host];

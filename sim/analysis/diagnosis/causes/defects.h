@@ -1,6 +1,6 @@
-/* defects.h -- finds the moments at which a defect of defects.def has struck in a run.
- *
- * Each rests on the record of the faulty step, so a trace of level 0 has none. */
+/* defects.h -- This module finds the moments at which a known defect of the servers (defects.def) has occurred in a
+ * run, so that a diagnosis can name it. It needs the record of the faulty step, so it finds none in a trace of level
+ * 0. */
 #ifndef DIAGNOSIS_DEFECTS_H
 #define DIAGNOSIS_DEFECTS_H
 
@@ -12,26 +12,26 @@ typedef struct DefectEvent {
     DefectKind defect;
     SimTime time;
     HostId host;
-    uint16_t slot; /* the first that the host has lost, or the open one; SLOT_COUNT: none */
+    uint16_t slot; /* the first slot that the host has lost, or the open slot; else SLOT_COUNT */
     bool is_over;  /* the host has since claimed or closed that slot, or has left its primary */
     Text text;     /* what happened, as a sentence */
 } DefectEvent;
 typedef ARRAY_OF(DefectEvent) DefectEvents;
 
-/* Those up to record `seq`, in order. It reads all these records. */
+/* Returns the defect events up to record `seq`, in order. It reads every record up to there. */
 DefectEvents defect_events_find(const Trace *trace, uint64_t seq);
 void defect_events_deinit(DefectEvents *events);
 
-/* why_defects.c: adds the cause that the state does not show, if the event has left a replica without its keys. */
+/* Adds a cause if the event has left a replica without its keys, which the state of the cluster does not show. */
 void defect_add_hidden_cause(Diagnosis *out, const DefectEvent *event, const TraceState *state);
 
-/* Sets `slots` to those that the observer assigns to a replica, at an epoch that no present claim exceeds
- * (protocol.md §6.10). False if there are none. */
+/* defect_list_replica_slots sets `slots` to those that the observer assigns to a replica, at an epoch that no present
+ * claim exceeds (protocol.md §6.10). It returns false if there are none. */
 struct Facts;
 bool defect_list_replica_slots(const struct Facts *facts, HostId observer, NodeId replica,
                                uint64_t *slots);
 
-/* "the known defect `lost-slot` of Redis 7.0.13 to 7.2.3" */
+/* Appends a phrase such as "the known defect `lost-slot` of Redis 7.0.13 to 7.2.3". */
 void defect_append_name(DefectKind defect, Text *out);
 
 #endif

@@ -71,7 +71,8 @@ void findings_sort(Findings *findings)
     out->causes.items = sorted;
 }
 
-/* A host is named once. One that the cause names in another role moves to the subjects at the end. */
+/* Appends the subject of an omitted cause to cause->hosts. If the host is there in another role, it moves to the end,
+ * so that it appears once. */
 static void add_subject(Cause *cause, HostId subject)
 {
     for (uint32_t i = 0; i < cause->hosts.count; i++) {

@@ -1,16 +1,5 @@
-/* findings.h -- turns a survey into the causes and sentences of a diagnosis.
- *
- *   findings.c         adding a cause; names and numbers in sentences
- *   why_failover.c     why no replica takes over, or not yet
- *   why_slots.c        owners, open slots, refused writes
- *   why_network.c      partitions, firewalls, addresses
- *   why_nodes.c        processes, replication, membership
- *   why_lists.c        what only the node lists of a real cluster have
- *   why_list_writes.c  refused and paused writes in a real cluster
- *   why_list_members.c its nodes that do not know the others
- *   why_defects.c      known defects of the servers
- *   standalone.c       servers without cluster mode
- *   summary.c          impact and outlook */
+/* findings.h -- These functions turn a Survey into the causes and sentences of a diagnosis. Each find_ function looks
+ * for one group of causes and adds them to a Findings; summarize then derives the impact and the outlook. */
 #ifndef DIAGNOSIS_FINDINGS_H
 #define DIAGNOSIS_FINDINGS_H
 
@@ -23,23 +12,23 @@ typedef struct Findings {
     /* Nodes whose faults prevent a failover or a write: causes about them are decisive. */
     uint64_t involved[BITSET_WORDS(NODES_MAX)];
     bool is_uncertain;   /* a fault makes the outcome a matter of chance */
-    bool has_obstacle;   /* a decisive cause lasts */
+    bool has_obstacle;   /* some cause is both decisive and lasting */
     bool misses_replica; /* a client cannot reach a replica from which it reads */
     bool loses_keys;     /* a replica is about to copy a primary that restarted empty */
 } Findings;
 
-enum { PASSES = 0, LASTS = 1, DECISIVE = 2 }; /* of a cause; bits */
+enum { PASSES = 0, LASTS = 1, DECISIVE = 2 }; /* bits of the `weight` of a cause */
 
-/* The nodes of a cause, in place: NODES(replica, primary). */
+/* Builds a temporary list of nodes for findings_add, as in NODES(replica, primary). */
 #define NODES(...)                                                                                 \
     (&(Nodes){.items = (NodeId[]){__VA_ARGS__},                                                    \
               .count = sizeof((NodeId[]){__VA_ARGS__}) / sizeof(NodeId)})
 
-/* `nodes` may be NULL. The result is valid until the next call. */
+/* Adds a cause with a formatted sentence; `nodes` may be NULL. The returned pointer is valid until the next call. */
 Cause *findings_add(Findings *findings, CauseKind kind, unsigned weight, const Nodes *nodes,
                     const char *format, ...) __attribute__((format(printf, 5, 6)));
 bool findings_have(const Findings *findings, CauseKind kind);
-/* DECISIVE if one of the nodes is involved. */
+/* Returns DECISIVE if one of the nodes is in Findings.involved, and otherwise 0. */
 unsigned findings_weight(const Findings *findings, const Nodes *nodes);
 void findings_sort(Findings *findings);
 
@@ -51,29 +40,30 @@ void find_slot_causes(Findings *findings);
 bool some_table_has_gap(const Survey *survey);
 void find_network_causes(Findings *findings);
 void find_node_causes(Findings *findings);
-/* Hosts that do not run. `needed` has those whose absence clients notice. */
+/* Adds causes for the hosts that do not run. The bit set `needed` has the hosts whose absence clients notice. */
 void find_downtimes(Findings *findings, const uint64_t *hosts, const uint64_t *needed);
-/* The same for node lists, which show only that a node does not answer. */
+/* Like find_downtimes, for node lists, which show only that a node does not answer. */
 void find_silent_nodes(Findings *findings, const uint64_t *needed);
-/* False unless the input omits nodes that can own these slots. */
+/* Adds a cause and returns true if the input omits nodes that may own these slots. */
 bool find_unreached_owners(Findings *findings, const uint64_t *slots);
 void find_failed_persistence(Findings *findings, NodeId node);
 void find_reported_pause(Findings *findings, NodeId node);
-/* For a replica that only a repair can promote, and a primary whose replicas lag. */
+/* Adds a cause if the node lacks the replicas for min-replicas-to-write. It is called for a replica that only a repair
+ * can promote, and for a primary whose replicas lag. */
 void find_missing_replicas(Findings *findings, NodeId node);
 void findings_add_sub_replica(Findings *findings, NodeId replica);
 void find_unmet_nodes(Findings *findings);
 void find_list_causes(Findings *findings);
-void find_unexplained_disagreement(Findings *findings); /* after all other causes */
+void find_unexplained_disagreement(Findings *findings); /* call after all other causes */
 void find_standalone(Findings *findings, const uint64_t *hosts);
-/* Last, because it depends on what else was found. */
+/* Adds the causes that only delay a recovery. Call it late, because it depends on the causes found so far. */
 void find_delays(Findings *findings);
-void find_defects(Findings *findings); /* adds no cause */
+void find_defects(Findings *findings); /* names defects in existing causes; adds none */
 void summarize(Findings *findings);
-/* A run whose chosen hosts have no cluster node. */
+/* Diagnoses a run in which none of the chosen hosts is a cluster node. */
 void diagnose_standalone(Findings *findings, const uint64_t *hosts);
 
-/* Keeps three causes of a kind; the subjects of the others are added to the third. */
+/* Keeps three causes of each kind, and adds the subjects of the others to the third. */
 void diagnosis_shorten(Diagnosis *diagnosis);
 
 /* --- parts of sentences; a result can be an argument of findings_add --- */
@@ -83,7 +73,8 @@ typedef struct Words {
 } Words;
 
 Words words_host(const Survey *survey, HostId host); /* "*n1*" */
-Words words_node(const Survey *survey, NodeId node); /* its host; "node 500d81aa" if it is absent */
+/* Its host's name, or "node 500d81aa" if it is absent. */
+Words words_node(const Survey *survey, NodeId node);
 Words words_hosts(const Survey *survey, const Hosts *hosts); /* "*n1*, *n2* and 5 more" */
 Words words_nodes(const Survey *survey, const Nodes *nodes);
 Words words_number(uint32_t number);      /* "two", "13" */
@@ -94,7 +85,7 @@ Words words_about(SimSpan span); /* "6 s" */
 
 #define NAME(survey, node) (words_node((survey), (node)).chars)
 #define LIST(survey, list) (words_nodes((survey), (list)).chars)
-/* The form of a verb for a list. */
+/* Chooses the singular or the plural form of a verb by the length of a list. */
 #define VERB(list, one, many) ((list)->count == 1 ? (one) : (many))
 
 #endif

@@ -42,7 +42,7 @@ static bool is_cut_from_a_client(const Survey *survey, HostId server, HostId *cl
     return false;
 }
 
-/* True if requests to this running server fail. */
+/* Adds a cause and returns true if requests to this running server fail. */
 static bool find_server_fault(Findings *findings, HostId server)
 {
     const Survey *survey = findings->survey;

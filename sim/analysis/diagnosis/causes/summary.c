@@ -4,7 +4,8 @@
 
 #define FAULT_REMAINS "Every slot is served, but the fault remains until it is repaired."
 
-#define GOSSIP_RESOLUTION SIM_SEC /* of the times in a gossip entry (protocol.md §3.9) */
+/* Resolution of the times in a gossip entry (protocol.md §3.9). */
+#define GOSSIP_RESOLUTION SIM_SEC
 
 static bool is_complete(const uint64_t *slots)
 {
@@ -20,7 +21,8 @@ static const Cause *find_decisive(const Diagnosis *diagnosis, CauseKind kind)
     return NULL;
 }
 
-/* "the slots of *n1*" if all of its slots are missing from `served`, and else their numbers. */
+/* Names the slots that are missing from `served`: as "the slots of *n1*" if they are whole shards, or else by
+ * number. */
 static void append_missing(const Survey *survey, const uint64_t *served, Text *out)
 {
     uint64_t missing[SLOT_WORDS], seen[BITSET_WORDS(NODES_MAX)] = {0};
@@ -40,7 +42,8 @@ static void append_missing(const Survey *survey, const uint64_t *served, Text *o
     array_deinit(NULL, &owners);
 }
 
-/* " (`OOM`)": the errors with which primaries refuse requests; nothing if they only do not answer. */
+/* Appends the errors with which primaries refuse requests, as in " (`OOM`)". Appends nothing if they are only
+ * silent. */
 static void append_errors(const Survey *survey, Text *out)
 {
     enum { IS_DOWN = REFUSES_REPLICAS << 1, REDIRECTS = IS_DOWN << 1 };
@@ -89,7 +92,8 @@ static void describe_outage(const Survey *survey, const Cause *cut, Text *out)
     array_deinit(NULL, &refusing);
 }
 
-/* A node in the client's slot map that cannot redirect it; HOST_NONE. */
+/* Returns the result of the first entry in the client's slot map that leads to no service. Its host is HOST_NONE if
+ * there is no such entry. */
 static SlotResult find_stale_entry(const TraceState *state, HostId client)
 {
     const ClientMap *map = &state->hosts.items[client].client_map;
@@ -101,7 +105,7 @@ static SlotResult find_stale_entry(const TraceState *state, HostId client)
     return (SlotResult){RESULT_SERVED, HOST_NONE};
 }
 
-/* A client without a slot map may use any cluster. */
+/* Returns whether the client's slot map names a member of this cluster. A client without a map may use any cluster. */
 static bool uses_cluster(const Survey *survey, HostId client)
 {
     const ClientMap *map = &facts_host(survey->facts, client)->client_map;
@@ -114,12 +118,13 @@ static bool uses_cluster(const Survey *survey, HostId client)
     return map->count == 0;
 }
 
-/* The cluster serves every slot, but a client may not benefit from that. False: all do. */
+/* Describes a client whose requests wait or fail although the cluster serves every slot. Returns false if there is
+ * none. */
 static bool describe_affected_client(const Survey *survey, Text *out)
 {
     const Facts *facts = survey->facts;
     TraceState state = facts->state;
-    state.slots = (BitPool *)(uintptr_t)facts->slots; /* it is only read */
+    state.slots = (BitPool *)(uintptr_t)facts->slots; /* the cast is safe: the pool is only read */
     HostId client = HOST_NONE;
     SlotResult stale = {RESULT_SERVED, HOST_NONE};
     uint32_t count = 0;
@@ -128,7 +133,7 @@ static bool describe_affected_client(const Survey *survey, Text *out)
             continue;
         if (!uses_cluster(survey, (HostId)i)) continue;
         count++;
-        if (stale.host != HOST_NONE) continue; /* a client with a lasting cause is named first */
+        if (stale.host != HOST_NONE) continue; /* keep the first client with a stale slot map */
         client = (HostId)i;
         stale = find_stale_entry(&state, client);
     }
@@ -156,7 +161,8 @@ static void describe_service(const Survey *survey, Text *out)
             "Every slot has a running primary. This old trace does not record whether it replies.");
 }
 
-/* In an open slot only some requests fail, unless its owner takes no writes at all. */
+/* Describes the slots whose writes fail. In an open slot only some requests fail, unless its owner refuses all
+ * writes. */
 static void describe_failing_writes(const Findings *findings, Text *out)
 {
     const Survey *survey = findings->survey;
@@ -248,14 +254,14 @@ static bool expects_failover(const Survey *survey)
 static NodeId find_primary_at_risk(const Survey *survey)
 {
     for (EACH_NODE(node, &survey->voters)) {
-        NodeId heir = survey_heir(survey, node, SLOTS_EMPTY);
-        if (survey_is_at_risk(survey, heir)) return heir;
+        NodeId future_owner = survey_heir(survey, node, SLOTS_EMPTY);
+        if (survey_is_at_risk(survey, future_owner)) return future_owner;
     }
     return NODE_NONE;
 }
 
-/* A ping is due after half the timeout, and is late only if gossip postpones it for the other half.
- * That is rare unless the half spans two steps of the times in gossip. */
+/* Returns whether pings are likely to be late. A ping is due after half the node timeout, and is late only if gossip
+ * postpones it for the other half. That is rare unless the half is at least twice GOSSIP_RESOLUTION. */
 static bool has_late_pings(const Survey *survey)
 {
     return survey_timeout(survey, survey->witness) / 2 >= 2 * GOSSIP_RESOLUTION;
@@ -301,8 +307,8 @@ void summarize_lasting_cause(Diagnosis *out)
     text_append(&out->forecast, FAULT_REMAINS);
 }
 
-/* Nobody has a link to a primary that announces a wrong address, so only its own pings keep it from
- * being suspected. Gossip can postpone those for longer than the node timeout (protocol.md §3.9). */
+/* Returns whether a primary that announces a wrong address may be replaced by chance. No node has a link to it, so only
+ * its own pings prevent a suspicion, and gossip can postpone those beyond the node timeout (protocol.md §3.9). */
 static bool may_fail_over_by_chance(const Survey *survey, NodeId primary)
 {
     const Member *member = &survey->nodes[primary];
@@ -317,7 +323,7 @@ static bool may_fail_over_by_chance(const Survey *survey, NodeId primary)
     return false;
 }
 
-/* Such failovers would end the outage. */
+/* Returns whether the failovers that may_fail_over_by_chance allows would end the outage. */
 static bool may_recover_by_chance(const Findings *findings)
 {
     const Survey *survey = findings->survey;

@@ -1,7 +1,8 @@
-/* why_defects.c -- names the defects of defects.def that have led to a cause, or endanger its repair (findings.h).
+/* why_defects.c -- This file names the known defects (defects.def) that have led to a cause, or endanger its repair
+ * (findings.h).
  *
- * An origin needs an event of the run (defects.h). Node lists have no history, so their state can only be
- * consistent with a defect. */
+ * A defect is stated as the origin only if the run has an event for it (defects.h). Node lists have no history, so
+ * their state is only called consistent with a defect. */
 #include "sim/analysis/diagnosis/causes/defects.h"
 #include "sim/analysis/diagnosis/lists/lists.h"
 #include "sim/base/text/scan.h"
@@ -9,7 +10,7 @@
 
 #define RELEASE(major, minor, patch) (((major)*1000 + (minor)) * 1000 + (patch))
 
-/* Returns the text, to which the caller appends the evidence. */
+/* Attributes the cause to a defect, and returns the text to which the caller appends the evidence. */
 static Text *name_defect(Cause *cause, const char *opening, DefectKind defect)
 {
     cause->defect = defect;
@@ -19,7 +20,7 @@ static Text *name_defect(Cause *cause, const char *opening, DefectKind defect)
     return &cause->defect_text;
 }
 
-/* The events of a run, which are read when they are first needed. */
+/* The defect events of a run, which are read when they are first needed. */
 typedef struct History {
     const Facts *facts;
     bool is_read;
@@ -41,7 +42,8 @@ static void name_event(History *history, Cause *cause, DefectKind defect, HostId
     }
 }
 
-/* `release` as from reported_release. */
+/* Like name_defect, for a state that is only consistent with the defect. `release` is the result of
+ * reported_release. */
 static Text *name_suspect(Cause *cause, DefectKind defect, uint32_t release)
 {
     Text *text = name_defect(cause, "This is consistent with", defect);
@@ -49,7 +51,7 @@ static Text *name_suspect(Cause *cause, DefectKind defect, uint32_t release)
     return text;
 }
 
-/* The redis_version of the node, or else the first in the input; 0: there is none. */
+/* Returns the node's redis_version in the form of RELEASE, or else the first version in the input, or else 0. */
 static uint32_t reported_release(const Lists *lists, NodeId node)
 {
     Slice text;
@@ -67,7 +69,7 @@ static uint32_t reported_release(const Lists *lists, NodeId node)
     return release;
 }
 
-/* Primaries have different epochs, so that of a promotion is at least their number. */
+/* Primaries have different epochs, so a promotion gives an epoch of at least the number of primaries. */
 static bool may_have_been_promoted(const Survey *survey, NodeId node)
 {
     return survey->nodes[node].owned > 0 && survey->nodes[node].epoch >= survey->voters.count;
@@ -90,7 +92,8 @@ static bool list_released(const Survey *survey, NodeId node, uint64_t *slots)
     return bitset_count(slots, SLOT_WORDS) > 0;
 }
 
-/* The node was promoted, and its former primary is now its replica. */
+/* Suspects lost-slot in node lists if the node seems to have been promoted and has a replica, perhaps its former
+ * primary. */
 static void find_lost_slot_in_lists(const Survey *survey, Cause *cause, NodeId node,
                                     const uint64_t *slots)
 {
@@ -124,7 +127,8 @@ static void find_lost_slot(const Survey *survey, History *history, Cause *cause)
 
 /* --- fix-deletes-keys: the tool gives an open slot to its target before the keys (protocol.md §9.14) --- */
 
-/* The tool chooses the node with most keys, which lists do not show. One with the highest epoch announces nothing. */
+/* Warns if `--cluster fix` could delete keys. The tool gives the slot to the node with the most keys, which node lists
+ * do not show. A target that already has the highest epoch is safe, since it announces nothing. */
 static void find_unsafe_fix(const Survey *survey, Cause *cause)
 {
     if (cause->hosts.count < 2) return;
@@ -151,7 +155,7 @@ static void find_unsafe_fix(const Survey *survey, Cause *cause)
 
 /* --- stale-open-slot: a promoted replica has the mark of a finished migration --- */
 
-/* Then it imports a slot that it owns, or migrates one that it does not. */
+/* Detects a node that imports a slot that it owns, or migrates one that it does not own. */
 static void find_stale_mark(const Survey *survey, History *history, Cause *cause)
 {
     const Lists *lists = survey->facts->lists;
@@ -175,7 +179,8 @@ static void find_stale_mark(const Survey *survey, History *history, Cause *cause
 
 /* --- sub-replica and stale-role: a replica follows its demoted primary --- */
 
-/* The range of releases also excludes Valkey, whose redis_version is 7.2.4. */
+/* Names the defect that left a replica following another replica. The range of releases also excludes Valkey, whose
+ * redis_version is 7.2.4. */
 static void find_sub_replica(const Survey *survey, History *history, Cause *cause)
 {
     const Lists *lists = survey->facts->lists;
@@ -207,7 +212,7 @@ static void find_unelected(const Survey *survey, History *history, Cause *cause)
 
 /* --- slot-on-replica --- */
 
-/* Lists show a replica with the epoch of its primary, so they cannot prove that the entry lasts. */
+/* Node lists show a replica with the epoch of its primary, so for them this defect can only be suspected. */
 static void find_slot_on_replica(const Survey *survey, History *history, Cause *cause)
 {
     HostId host = cause->hosts.items[0];

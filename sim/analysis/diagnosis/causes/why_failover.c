@@ -67,7 +67,8 @@ static bool find_too_few_voters(Findings *findings)
     return are_too_few;
 }
 
-/* A voter that needs much longer than the node timeout has a clock that was set back. */
+/* Returns whether the voter would take far longer than the node timeout to suspect the primary, as when its clock was
+ * set back. */
 static bool is_blind(const Survey *survey, NodeId voter, NodeId primary)
 {
     return survey_suspects_in(survey, voter, primary) > 2 * survey_timeout(survey, voter) + SIM_SEC;
@@ -106,7 +107,7 @@ static bool find_undetected(Findings *findings, NodeId primary)
     return is_undetected;
 }
 
-/* Its FAIL makes a primary that has a majority refuse requests (§5.6). */
+/* Returns whether the FAIL of this primary makes another primary, which has a majority, refuse requests (§5.6). */
 static bool stops_other_primaries(const Survey *survey, NodeId primary)
 {
     for (EACH_NODE(voter, &survey->voters)) {
@@ -197,7 +198,7 @@ static void find_bars(Findings *findings, NodeId replica, NodeId primary, bool i
     }
 }
 
-/* The node that has asked for votes in the same epoch; NODE_NONE. */
+/* Returns another node that has asked for votes in the same epoch as the replica, or NODE_NONE. */
 static NodeId find_rival(const Survey *survey, NodeId replica)
 {
     const HostState *own = survey_state(survey, replica);
@@ -267,8 +268,8 @@ static void find_wait(Findings *findings, NodeId primary)
     }
 }
 
-/* A voter without a link of its own hears a primary only by that one's pings, which gossip can make
- * rare (§3.9). If other voters suspect it for good, one such silence can complete the quorum. */
+/* Returns whether one late ping could complete the quorum against a primary that other voters already suspect. A voter
+ * without its own link hears only the primary's pings, which gossip can make rare (§3.9). */
 static bool may_fail_by_chance(const Survey *survey, NodeId primary)
 {
     uint32_t suspecting = 0, unlinked = 0;
@@ -305,12 +306,13 @@ void find_failover_causes(Findings *findings)
             find_bars(findings, replica, primary, is_detected);
     }
     if (bitset_count(findings->involved, BITSET_WORDS(NODES_MAX)) > 0) return;
-    /* No shard is lost, yet a primary will not serve: its own links are at fault. */
+    /* No shard is lost, so a primary that will not serve has a fault in its own links. */
     for (EACH_NODE(primary, &survey->voters)) {
-        NodeId heir = survey_heir(survey, primary, SLOTS_EMPTY);
-        if (!survey->nodes[heir].will_serve && survey->nodes[heir].blocked_slot == SLOT_COUNT &&
+        NodeId future_owner = survey_heir(survey, primary, SLOTS_EMPTY);
+        if (!survey->nodes[future_owner].will_serve &&
+            survey->nodes[future_owner].blocked_slot == SLOT_COUNT &&
             survey->assigned == SLOT_COUNT)
-            bitset_add(findings->involved, heir);
+            bitset_add(findings->involved, future_owner);
     }
 }
 
@@ -329,8 +331,8 @@ static bool is_still_marked(const Survey *survey, NodeId primary)
     return false;
 }
 
-/* Has it the flags, the role or the slots of a node wrong, although they are connected? */
-static bool lacks_news(const Survey *survey, NodeId node)
+/* Returns whether the node's table is out of date in a way that its working links will correct. */
+static bool has_outdated_table(const Survey *survey, NodeId node)
 {
     const HostState *state = survey_state(survey, node);
     for (uint32_t i = 0; i < state->handshakes.count; i++) {
@@ -374,7 +376,8 @@ void find_delays(Findings *findings)
         is_explained |= findings->out->causes.items[i].is_decisive;
     for (EACH_NODE(node, &survey->members)) {
         const Member *member = &survey->nodes[node];
-        if (!is_explained && member->runs && member->has_process && lacks_news(survey, node))
+        if (!is_explained && member->runs && member->has_process &&
+            has_outdated_table(survey, node))
             array_push(NULL, &behind, node);
     }
     if (behind.count > 0) {

@@ -1,4 +1,5 @@
-/* why_list_members.c -- nodes of a real cluster that do not know the others (findings.h, lists.h). */
+/* why_list_members.c -- This file finds the nodes of a real cluster that do not know the other nodes (findings.h,
+ * lists.h). */
 #include "sim/analysis/diagnosis/lists/list_problems.h"
 
 #include <string.h>
@@ -10,7 +11,7 @@ static void find_lone_node(Findings *findings)
     if (survey->members.count > 1 || survey->outsiders.count > 0 ||
         survey->assigned == SLOT_COUNT || lists->twin->missing_nodes > 0)
         return;
-    /* The other formats omit failed nodes. */
+    /* Formats other than CLUSTER NODES and nodes.conf omit failed nodes, so the node may not be alone. */
     if (lists->merged.rows.count > 0 &&
         (survey->assigned > 0 || twin_has_problem(lists->twin, PROBLEM_NO_CONNECTION)))
         return;
@@ -40,7 +41,8 @@ static bool lists_same_slots(const Survey *survey, NodeId node)
     return true;
 }
 
-/* The first outsider that claims slots of a node which it does not know, and that node; false if there is none. */
+/* Finds the first outsider that claims slots of a node which it does not know, and that node. Returns false if there is
+ * no such pair. */
 static bool find_rivals(const Survey *survey, NodeId *outsider, NodeId *rival)
 {
     NodeId *owners = mem_alloc(NULL, SLOT_COUNT * sizeof(*owners));
@@ -99,7 +101,8 @@ static void find_other_groups(Findings *findings)
                  NAME(survey, survey->witness));
 }
 
-/* It answers the pings of the others, but ignores their gossip (protocol.md §4.4). */
+/* Detects a node that knows no other node, as after CLUSTER RESET. It answers their pings, but ignores their gossip
+ * (protocol.md §4.4). */
 static void find_reset(Findings *findings, NodeId node)
 {
     const Survey *survey = findings->survey;
@@ -113,7 +116,8 @@ static void find_reset(Findings *findings, NodeId node)
                  NAME(survey, node));
 }
 
-/* The same for an owner of slots. A MEET is safe only if the others attribute exactly these slots to it. */
+/* Detects an owner of slots that knows none of the running nodes. The others must list exactly these slots for it,
+ * since only then is a MEET safe. */
 static void find_old_table(Findings *findings, NodeId node)
 {
     const Survey *survey = findings->survey;

@@ -1,5 +1,5 @@
-/* why_lists.c -- the causes of a real cluster that differ from those of a run, because a node list shows only
- * symptoms (findings.h, lists.h). */
+/* why_lists.c -- This file finds the causes that are specific to a real cluster, whose node lists show only symptoms
+ * (findings.h, lists.h). */
 #include "sim/analysis/diagnosis/lists/list_problems.h"
 
 /* --- nodes that do not answer --- */
@@ -12,7 +12,8 @@ typedef enum Symptom {
     SYMPTOM_COUNT
 } Symptom;
 
-/* The link to a crashed process is `connected` for a moment in each attempt, so one `disconnected` decides. */
+/* A link to a crashed process shows as `connected` for a moment in each attempt, so one list with `disconnected` is
+ * enough for SYMPTOM_CLOSED. */
 static Symptom symptom_of(const Lists *lists, NodeId node)
 {
     if (lists->twin->nodes.items[node].is_omitted) return SYMPTOM_OMITTED;
@@ -122,8 +123,8 @@ static void find_broken_replica(Findings *findings, NodeId node)
     }
 }
 
-/* The slots that `node` attributes to a node which does not claim them, and whose epoch is not lower than that of their
- * owner (protocol.md §6.10); false if there are none. */
+/* Finds the slots that `node` attributes to a node which does not claim them, and whose epoch is not lower than that of
+ * the real owner (protocol.md §6.10). Returns false if there are none. */
 static bool list_wrong_owners(const Survey *survey, NodeId node, uint64_t *slots)
 {
     bool has_any = false;
@@ -172,7 +173,8 @@ static void find_lone_marks(Findings *findings)
 
 /* --- certainty --- */
 
-/* Lists cannot show whether a majority will agree on FAIL, or whether an election is under way. */
+/* Returns whether the outcome depends on a failover that may still happen. Node lists cannot show whether a majority
+ * will agree on FAIL, or whether an election is under way. */
 static bool depends_on_failover(const Survey *survey, NodeId primary)
 {
     const Lists *lists = survey->facts->lists;
@@ -196,13 +198,14 @@ static void find_uncertainty(Findings *findings)
         else is_stuck = true;
     }
     findings->is_uncertain |= is_open && !is_stuck && !has_gap;
-    /* The owners of the missing slots may be the nodes that it is meeting. */
+    /* The owners of the missing slots may be the nodes in the unfinished handshakes. */
     findings->is_uncertain |= has_gap && !is_stuck &&
                               findings_have(findings, CAUSE_STUCK_HANDSHAKE) &&
                               !lists_are_complete(survey);
 }
 
-/* Beside a lasting outage, the report is taken to be a later stage of it. */
+/* Reports the nodes whose cluster_state:fail contradicts their table. If there is a lasting outage anyway, that state
+ * is assumed to be a later stage of the outage. */
 static void find_contradiction(Findings *findings)
 {
     const Survey *survey = findings->survey;

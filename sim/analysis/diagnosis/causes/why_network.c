@@ -3,9 +3,9 @@
 
 #include "sim/base/text/duration.h"
 
-#define SEVERE_LOSS_PPM 100000 /* retransmissions can then exceed a node timeout */
+#define SEVERE_LOSS_PPM 100000 /* from this loss rate, retransmissions can exceed a node timeout */
 
-/* The members among these hosts. The caller frees the list. */
+/* Returns the members that are on these hosts. The caller frees the list. */
 static Nodes members_among(const Survey *survey, const uint64_t *hosts)
 {
     Nodes nodes = {0};
@@ -16,7 +16,7 @@ static Nodes members_among(const Survey *survey, const uint64_t *hosts)
     return nodes;
 }
 
-/* Requests for its slots fail, or will, because a client cannot reach it. */
+/* Returns whether requests for the node's slots fail, or will, because a client cannot reach the node. */
 static bool is_unserved(const Survey *survey, NodeId node)
 {
     const Member *member = &survey->nodes[node];
@@ -66,7 +66,7 @@ static void find_minority(Findings *findings)
     array_deinit(NULL, &nodes);
 }
 
-/* Keeps the nodes that run and that share a side with a node of the other end. */
+/* Removes from `nodes` those that do not run, or that share no side with a node of `others`. */
 static void keep_connected(const Survey *survey, Nodes *nodes, const Nodes *others)
 {
     uint64_t sides[BITSET_WORDS(NODES_MAX)] = {0};
@@ -81,7 +81,7 @@ static void keep_connected(const Survey *survey, Nodes *nodes, const Nodes *othe
     nodes->count = kept;
 }
 
-/* A full cut that separates sides is named by find_minority. */
+/* Reports a one-way or partial cut. A full cut that separates sides is reported by find_minority. */
 static void find_cut(Findings *findings, const NetRuleState *rule)
 {
     const Survey *survey = findings->survey;
@@ -135,7 +135,8 @@ static void find_degraded(Findings *findings, const NetRuleState *rule)
     array_deinit(NULL, &to);
 }
 
-/* A cut that a client shares with the majority side is part of the partition, and not named here. */
+/* Reports the nodes that a client needs and cannot reach. A cut that the client shares with the majority side is part
+ * of the partition, and is not reported here. */
 static void find_cut_client(Findings *findings, HostId client)
 {
     const Survey *survey = findings->survey;
@@ -218,7 +219,7 @@ static bool announces_wrongly(const Survey *survey, NodeId node, ServerPort port
     return false;
 }
 
-/* A node could reach it, but has an old address and will not learn the new one. */
+/* Returns whether another node could reach this one, but has its old address and will not learn the new one. */
 static bool is_not_found(const Survey *survey, NodeId node)
 {
     HostId host = survey->nodes[node].host;

@@ -1,4 +1,4 @@
-/* why_nodes.c -- processes, clocks, replication and membership (findings.h). */
+/* why_nodes.c -- This file finds the causes in processes, clocks, replication and membership (findings.h). */
 #include "sim/analysis/diagnosis/causes/findings.h"
 #include "sim/base/text/count.h"
 
@@ -63,7 +63,7 @@ void find_downtimes(Findings *findings, const uint64_t *hosts, const uint64_t *n
             if (!bitset_has(hosts, host) || downtime_of(survey, (HostId)host) != downtime) continue;
             array_push(NULL, &down, (HostId)host);
             is_decisive |= bitset_has(needed, host);
-            /* The prediction takes a machine that boots slowly to be down. */
+            /* The prediction treats a machine that is still booting as down, so it may be wrong. */
             findings->is_uncertain |=
                 survey->facts->details[host].starts_in > 0 && !survey->majority_serves;
         }
@@ -124,7 +124,8 @@ void findings_add_sub_replica(Findings *findings, NodeId replica)
                  NAME(survey, replica), NAME(survey, primary));
 }
 
-/* Only news about roles or slots makes a replica leave a chain (protocol.md §6.10), and it has heard all of them. */
+/* Returns whether the node will keep replicating another replica. Only a change of roles or slots makes it leave such a
+ * chain (protocol.md §6.10), so it stays once its table is up to date. */
 static bool stays_sub_replica(const Survey *survey, NodeId replica)
 {
     NodeId middle = survey->nodes[replica].primary, top = survey->nodes[middle].primary;
@@ -206,7 +207,8 @@ static void find_replicating_primary(Findings *findings, NodeId node)
         NAME(survey, node), NAME(survey, source));
 }
 
-/* A node with epoch 0 is most likely new, and has never had slots. */
+/* Returns whether the primary may have replaced a node that is absent. A node with epoch 0 is most likely new, and has
+ * never had slots. */
 static bool may_have_replaced_any(const Survey *survey, NodeId primary)
 {
     for (EACH_NODE(node, &survey->members)) {

@@ -54,7 +54,7 @@ static void find_uncovered(Findings *findings)
     array_deinit(NULL, &former);
 }
 
-/* A running primary claims slots for which another node has a newer claim. */
+/* Reports a running primary that claims slots for which another node has a newer claim. */
 static void find_two_owners(Findings *findings, NodeId loser)
 {
     const Survey *survey = findings->survey;
@@ -103,13 +103,14 @@ static void find_blocked_import(Findings *findings, NodeId node)
     cause->slot = slot;
 }
 
-/* The marks of a replica are copies of those of its primary. */
+/* Returns the primary to which a node's IMPORTING and MIGRATING marks belong; a replica only has copies of them. */
 static NodeId marked_by(const Survey *survey, NodeId node)
 {
     return survey->nodes[node].primary == NODE_NONE ? node : survey->nodes[node].primary;
 }
 
-/* As after a second attempt with another target. The source redirects no request to them. */
+/* Adds the other nodes that import the slot, as after a second attempt with another target. The source redirects no
+ * request to them. */
 static void add_other_importers(const Survey *survey, NodeId source, NodeId target, Cause *cause)
 {
     Nodes others = {0};
@@ -203,7 +204,7 @@ static void find_few_replicas(Findings *findings, NodeId node)
     }
     bitset_add(findings->involved, node);
     for (EACH_REPLICA(replica, survey, node)) bitset_add(findings->involved, replica);
-    /* A primary that it has replaced would come back as its replica. */
+    /* A former primary that this node has replaced would return as its replica. */
     for (EACH_NODE(former, &survey->members)) {
         if (survey_may_have_replaced(survey, node, former)) bitset_add(findings->involved, former);
     }
@@ -228,7 +229,7 @@ static void find_full_disk(Findings *findings, NodeId node)
         result = "It cannot persist writes, so it refuses them.";
     else if (refuses) result = "It will refuse writes as soon as it cannot persist one.";
     else if (!member->is_primary) result = "It cannot store a copy of the data of its primary.";
-    /* Whether it exits depends on the writes that clients send. */
+    /* Whether the server exits depends on the writes that clients send. */
     bool is_needed = config->min_replicas_to_write > 0 || refuses;
     findings->is_uncertain |= exits && member->runs && is_needed;
     findings_add(findings, CAUSE_DISK_FULL,

@@ -10,8 +10,8 @@
 #include <stdlib.h>
 
 #define TICK         (100 * SIM_MS)
-#define VOTES_DUE_MS 300     /* votes that have not come by then were refused */
-#define REPORT_DELAY SIM_SEC /* reports travel with the next heartbeats */
+#define VOTES_DUE_MS 300     /* votes that have not arrived by then were refused */
+#define REPORT_DELAY SIM_SEC /* failure reports travel with the next heartbeats */
 
 static SimSpan until_ms(const Survey *survey, NodeId node, uint64_t clock_ms)
 {
@@ -23,7 +23,8 @@ static bool is_flagged(const Survey *survey, NodeId observer, NodeId node, uint1
     return (survey_belief(survey, observer, node)->flags & flags) != 0;
 }
 
-/* Another node answers at its address, so the observer drops the address and stops pinging (§4.2). */
+/* Returns whether another node answers at the node's address, so that the observer drops the address and stops pinging
+ * (§4.2). */
 static bool loses_address(const Survey *survey, NodeId observer, NodeId node)
 {
     const Belief *belief = survey_belief(survey, observer, node);
@@ -39,7 +40,7 @@ bool survey_will_suspect(const Survey *survey, NodeId observer, NodeId node)
 {
     if (observer == node || matrix_has(&survey->links, observer, node)) return false;
     if (!survey->nodes[observer].has_process) return !matrix_has(&survey->hears, observer, node);
-    /* Only a pong on its own link clears a flag, but any packet prevents one. */
+    /* Only a pong on the observer's own link clears a flag, but any packet from the node prevents a new flag. */
     if (is_flagged(survey, observer, node, FLAG_PFAIL | FLAG_FAIL)) return true;
     return survey_belief(survey, observer, node)->known &&
            !matrix_has(&survey->hears, observer, node) && !loses_address(survey, observer, node);
@@ -122,7 +123,8 @@ static bool counts_quorum(const Survey *survey, NodeId observer, const uint64_t 
     return count >= survey->quorum;
 }
 
-/* Valkey needs no reports if it finds another node at the address, which it does with its next link (§13.8). */
+/* Returns whether the observer will mark the node FAIL without reports. Valkey does so if its next link finds another
+ * node at the address (§13.8). */
 static bool finds_replaced(const Survey *survey, NodeId observer, NodeId node)
 {
     return rule_on(&survey_details(survey, observer)->rules, RULE_NOADDR_FAILS) &&
@@ -131,7 +133,7 @@ static bool finds_replaced(const Survey *survey, NodeId observer, NodeId node)
            loses_address(survey, observer, node);
 }
 
-/* A node that marks it by its own count tells all to which it has a link. */
+/* Predicts which nodes will mark `node` FAIL. A node that counts enough reports sends FAIL on all its links. */
 static void predict_marks(Survey *survey, NodeId node)
 {
     uint64_t reporters[BITSET_WORDS(NODES_MAX)] = {0}, *marks = matrix_row(&survey->marks, node);
@@ -153,8 +155,8 @@ static void predict_marks(Survey *survey, NodeId node)
         if (!is_replaced && !is_counted) continue;
         has_replaced |= is_replaced;
         bitset_add(marks, observer);
-        const uint64_t *told = matrix_row(&survey->links, observer);
-        for (uint32_t i = 0; i < survey->marks.words; i++) marks[i] |= told[i];
+        const uint64_t *recipients = matrix_row(&survey->links, observer);
+        for (uint32_t i = 0; i < survey->marks.words; i++) marks[i] |= recipients[i];
         if (is_counted)
             member->failed_in =
                 suspected_in + span_min(survey_timeout(survey, observer) / 8, REPORT_DELAY);
@@ -165,9 +167,9 @@ static void predict_marks(Survey *survey, NodeId node)
         member->failed_in = 0;
 }
 
-/* A voter without a link of its own hears a node only by that one's pings, which gossip can postpone
- * for longer than the node timeout (§3.9), and it never clears the resulting flag. Then a
- * quorum marks the node FAIL, or a voter that needs it for its majority stops. */
+/* A voter without its own link to a node hears only that node's pings. Gossip can postpone those beyond the node
+ * timeout (§3.9), and the voter never clears the resulting flag. Then a quorum marks the node FAIL, or a voter that
+ * needs the node for its majority stops serving. */
 bool survey_is_at_risk(const Survey *survey, NodeId node)
 {
     uint32_t others = 0, unlinked = 0;
@@ -193,7 +195,7 @@ bool survey_is_stale(const Survey *survey, NodeId replica, SimSpan later)
     if (link.repl_link_up) {
         uint32_t timed_out_s = link.repl_last_io_s + details->config.repl_timeout_s + 1;
         if (survey_sync_problem(survey, replica, member->primary) == SYNC_WORKS) return false;
-        /* The age starts anew when the replica gives up a silent link. */
+        /* The age of the data restarts when the replica closes a silent link. */
         if (then_ms / 1000 >= timed_out_s) link = (NodeFacts){.repl_down_since_s = timed_out_s};
     }
     return election_is_data_too_old(&details->config, &link, then_ms);
@@ -213,7 +215,7 @@ static uint32_t count_votes(const Survey *survey, NodeId replica, NodeId primary
     return votes;
 }
 
-/* When the replica will next ask for votes. */
+/* Returns the time until the replica next asks for votes. */
 static SimSpan asks_in(Survey *survey, NodeId replica, SimSpan failed_in)
 {
     const HostState *state = survey_state(survey, replica);
@@ -234,7 +236,7 @@ static SimSpan asks_in(Survey *survey, NodeId replica, SimSpan failed_in)
     return span_max(retry_in, failed_in) + delay;
 }
 
-/* Sets its bars, and returns when it would win. */
+/* Sets the reasons that bar the replica from promotion, and returns the time until it would win its election. */
 static SimSpan judge_replica(Survey *survey, NodeId replica, NodeId primary)
 {
     Member *member = &survey->nodes[replica];
@@ -260,7 +262,7 @@ static SimSpan judge_replica(Survey *survey, NodeId replica, NodeId primary)
     return wins_in;
 }
 
-/* True if it has found a successor. */
+/* Chooses the replica that will replace the primary first. Returns false if none will. */
 static bool predict_election(Survey *survey, NodeId primary)
 {
     Member *member = &survey->nodes[primary];
@@ -269,7 +271,7 @@ static bool predict_election(Survey *survey, NodeId primary)
         SimSpan wins_in = judge_replica(survey, replica, primary);
         if (survey->nodes[replica].bars != 0) continue;
         if (member->successor != NODE_NONE && member->replaced_in <= wins_in) continue;
-        /* A primary that is back loses its FAIL, perhaps before the election. */
+        /* The FAIL flag of a primary that has returned is cleared, perhaps before the election. */
         bool is_back = !member->is_lost && matrix_has(&survey->links, replica, primary);
         if (is_back && survey_clears_in(survey, replica, primary) < wins_in) continue;
         member->successor = replica;
@@ -302,8 +304,8 @@ void survey_predict_failovers(Survey *survey)
         has_changed = false;
         for (EACH_NODE(node, &survey->voters)) {
             const Member *member = &survey->nodes[node];
-            bool is_in_trouble = member->is_lost || member->failed_in != SPAN_NEVER;
-            if (is_in_trouble && member->successor == NODE_NONE)
+            bool is_failing = member->is_lost || member->failed_in != SPAN_NEVER;
+            if (is_failing && member->successor == NODE_NONE)
                 has_changed |= predict_election(survey, node);
         }
     }

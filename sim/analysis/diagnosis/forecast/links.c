@@ -1,12 +1,12 @@
-/* links.c -- the links of the cluster bus that will stand, and the sides that they form (survey.h).
+/* links.c -- This file predicts which links of the cluster bus will work, and the sides that they form (survey.h).
  *
- * A node learns an address from a ping of the node that has it, and from gossip about a node that
- * it does not know or cannot reach (protocol.md §4.4, §4.5). */
+ * A node learns an address from a ping of the node that has it, and from gossip about a node that it does not know or
+ * cannot reach (protocol.md §4.4, §4.5). */
 #include "sim/analysis/diagnosis/forecast/survey.h"
 
 #include "sim/config/rule.h"
 
-#define LEARNING_ROUNDS 6 /* each doubles the distance over which an address has spread */
+#define LEARNING_ROUNDS 6 /* each round doubles the distance over which an address has spread */
 
 NodeId survey_handshake_partner(const Survey *survey, NodeId node, const HandshakeState *handshake)
 {
@@ -24,7 +24,8 @@ static void set_link(Survey *survey, NodeId from, NodeId to)
     bitset_add(matrix_row(&survey->hears, to), from);
 }
 
-/* With the address that `from` has now. A node that is starting is taken to know all addresses. */
+/* Returns whether the link works with the address that `from` has now. A starting node is assumed to know all
+ * addresses. */
 static bool has_link(const Survey *survey, NodeId from, NodeId to)
 {
     HostId a = survey->nodes[from].host, b = survey->nodes[to].host;
@@ -126,7 +127,8 @@ void survey_find_links(Survey *survey)
     array_deinit(NULL, &queue);
 }
 
-/* The main side has the most primaries with slots, then the most nodes, then the fewest cuts. */
+/* Chooses a node of the main side, which has the most primaries with slots, and then the most nodes. Within the side,
+ * it prefers an owner of slots, then more links, then fewer cuts. */
 void survey_find_witness(Survey *survey)
 {
     uint64_t *weight = mem_alloc(NULL, survey->node_count * sizeof(*weight)), best = 0;

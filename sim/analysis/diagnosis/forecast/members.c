@@ -74,7 +74,7 @@ static void join_acquainted(const Survey *survey, NodeId *parent, NodeId node)
     }
 }
 
-/* The group of a chosen process whose table has the most slots, and then the most nodes. */
+/* Returns the group of the process in `hosts` whose table has the most slots, and then the most nodes. */
 static NodeId choose_group(const Survey *survey, NodeId *parent, const uint64_t *hosts)
 {
     NodeId best = NODE_NONE;
@@ -108,8 +108,8 @@ static bool has_slots(const Survey *survey, NodeId *parent, NodeId group)
     return false;
 }
 
-/* A node that is down belongs to the cluster as long as a member lists it. If no process has a
- * table of slots, nothing tells which ones did, and all of them count. */
+/* A node that is down belongs to the cluster as long as a member lists it. If no process lists any slots, membership
+ * cannot be inferred, and all nodes that are down count. */
 void survey_find_members(Survey *survey, const uint64_t *hosts)
 {
     NodeId *parent = mem_alloc(NULL, survey->node_count * sizeof(*parent));
@@ -135,7 +135,8 @@ void survey_find_members(Survey *survey, const uint64_t *hosts)
 
 /* --- roles and slots --- */
 
-/* The newest belief of one side about a node, and the witness's among equals. NODE_NONE: of all. */
+/* Returns the table entry for `node` with the highest epoch on one side (NODE_NONE: on any side). The entry of the
+ * witness wins a tie. */
 static const Belief *recall(const Survey *survey, NodeId side, NodeId node)
 {
     const Belief *best = NULL;
@@ -151,7 +152,7 @@ static const Belief *recall(const Survey *survey, NodeId side, NodeId node)
     return best;
 }
 
-/* Of equal epochs, the claim that is made first stays. */
+/* Enters a claim in `table` wherever it beats the present one. Of claims with equal epochs, the first stays. */
 static void claim_slots(const Survey *survey, NodeId *table, uint64_t *epochs, NodeId node,
                         SlotsId set, uint64_t epoch)
 {
@@ -167,7 +168,8 @@ static void claim_slots(const Survey *survey, NodeId *table, uint64_t *epochs, N
     }
 }
 
-/* The majority side has the word of its own nodes, and its memory of the others. */
+/* Fills `owner` and `newest`. `owner` uses the own claims of the nodes on the majority side, and that side's table
+ * entries for the other nodes. */
 static void fill_tables(Survey *survey)
 {
     NodeId side = survey->witness == NODE_NONE ? NODE_NONE : survey->nodes[survey->witness].side;

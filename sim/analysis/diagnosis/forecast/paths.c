@@ -65,7 +65,8 @@ void survey_find_paths(Survey *survey)
     }
 }
 
-/* `direct` is the host that listens at the address, if no published port has it. */
+/* Returns the host that a connection to the address reaches, given the published ports. `direct` is the host that
+ * listens at the address itself. */
 static HostId route_to(const Survey *survey, HostId from, const AddrState *at, ServerPort port,
                        HostId direct)
 {

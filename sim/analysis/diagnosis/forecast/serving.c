@@ -18,7 +18,7 @@ const OpenSlotState *survey_open_slot(const Survey *survey, NodeId node, uint16_
     return NULL;
 }
 
-/* Both nodes answer TRYAGAIN if they lack one of the keys of a request, wherever that key is (§9.4). */
+/* Source and target both reply TRYAGAIN if they lack one of the keys of a request, wherever that key is (§9.4). */
 bool survey_is_slot_split(const Survey *survey, NodeId source, const OpenSlotState *open)
 {
     NodeId owner = survey->owner[open->slot];
@@ -51,7 +51,7 @@ bool survey_client_reaches(const Survey *survey, HostId client, NodeId node)
            survey_stays_connected(survey, client, host, PORT_CLIENTS);
 }
 
-/* `refuses` also has what begins with the server's next tick. */
+/* Member.refuses is checked too, since it includes refusals that begin only with the server's next tick. */
 bool survey_accepts_writes(const Survey *survey, NodeId node)
 {
     const Member *member = &survey->nodes[node];
@@ -104,7 +104,7 @@ static void serve_client(const Survey *survey, HostId client, SlotService *prese
     }
 }
 
-/* A node that misses the new owner of a slot never redirects clients to it. */
+/* Counts a slot as unserved if a node ignores its new owner, since that node never redirects clients there. */
 static void remove_blocked_slots(Survey *survey)
 {
     for (EACH_NODE(node, &survey->members)) {

@@ -29,7 +29,7 @@ void survey_add_adopted(const Survey *survey, NodeId node, uint64_t *slots)
 
 /* --- nodes.conf on a full disk --- */
 
-/* Until it must save a new FAIL flag, which ends it; SPAN_NEVER. */
+/* Returns the time until the node exits because it cannot save a new FAIL flag to its full disk, or SPAN_NEVER. */
 static SimSpan exits_in(const Survey *survey, NodeId node)
 {
     const HostDetails *details = survey_details(survey, node);
@@ -45,7 +45,7 @@ static SimSpan exits_in(const Survey *survey, NodeId node)
     return first;
 }
 
-/* Surveys the same cluster without the process of this node. */
+/* Returns the time until all slots would be served if this node's process exited now, or SPAN_NEVER. */
 static SimSpan served_without(const Survey *survey, NodeId node)
 {
     Facts facts = *survey->facts; /* shares everything but the list of hosts */
@@ -68,7 +68,7 @@ static SimSpan served_without(const Survey *survey, NodeId node)
 
 NodeId survey_find_ending_exit(const Survey *survey, SimSpan *served_in)
 {
-    if (survey->facts->lists) return NODE_NONE; /* they do not show that a disk is full */
+    if (survey->facts->lists) return NODE_NONE; /* node lists do not show a full disk */
     for (EACH_NODE(node, &survey->voters)) {
         SimSpan exit_in = exits_in(survey, node);
         if (exit_in == SPAN_NEVER) continue;

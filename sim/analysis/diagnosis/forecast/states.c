@@ -4,7 +4,7 @@
 #include "sim/cluster/clusterstate.h"
 #include "sim/config/rule.h"
 
-#define NEWS_DELAY (200 * SIM_MS) /* until a change of the state has reached all nodes */
+#define PROPAGATION_DELAY (200 * SIM_MS) /* until all nodes see a change of the state */
 
 /* --- who takes whose place --- */
 
@@ -24,15 +24,15 @@ bool survey_may_have_replaced(const Survey *survey, NodeId node, NodeId former)
            member->epoch < survey->nodes[node].epoch;
 }
 
-/* A claim comes from its owner. A node with an outdated claim of its own gets an UPDATE from any
- * node that knows better (§6.11). */
-bool survey_learns_of(const Survey *survey, NodeId node, NodeId heir, bool is_own_claim)
+/* A node normally learns a claim from its owner. A node with an outdated claim of its own also gets an UPDATE from any
+ * node that knows the newer one (§6.11). */
+bool survey_learns_of(const Survey *survey, NodeId node, NodeId future_owner, bool is_own_claim)
 {
-    if (node == heir || matrix_has(&survey->hears, node, heir)) return true;
+    if (node == future_owner || matrix_has(&survey->hears, node, future_owner)) return true;
     for (EACH_NODE(other, &survey->members)) {
         if (!is_own_claim || !matrix_has(&survey->links, other, node)) continue;
-        if (matrix_has(&survey->hears, other, heir) ||
-            survey_belief(survey, other, heir)->slots != SLOTS_EMPTY)
+        if (matrix_has(&survey->hears, other, future_owner) ||
+            survey_belief(survey, other, future_owner)->slots != SLOTS_EMPTY)
             return true;
     }
     return false;
@@ -65,14 +65,16 @@ static void read_table(const Survey *survey, NodeId node, View *view)
             continue;
         }
         view->listed += bitpool_members(survey->facts->slots, slots);
-        NodeId heir = survey_heir(survey, other, slots);
-        if (heir != other && !survey_learns_of(survey, node, heir, false)) heir = other;
-        bitset_add(view->owners, heir);
-        if (heir != other) view->complete_in = span_max(view->complete_in, member->replaced_in);
+        NodeId future_owner = survey_heir(survey, other, slots);
+        if (future_owner != other && !survey_learns_of(survey, node, future_owner, false))
+            future_owner = other;
+        bitset_add(view->owners, future_owner);
+        if (future_owner != other)
+            view->complete_in = span_max(view->complete_in, member->replaced_in);
     }
 }
 
-/* Will the slots that its table lacks be claimed by nodes that it hears? */
+/* Returns whether the slots that the node's table lacks will be claimed by nodes that it hears. */
 static bool will_cover(const Survey *survey, NodeId node, View *view)
 {
     if (view->listed == SLOT_COUNT) return true;
@@ -85,7 +87,7 @@ static bool will_cover(const Survey *survey, NodeId node, View *view)
         SlotsId listed = survey_belief(survey, table_of(survey, node), other)->slots;
         SlotsId claimed = survey->nodes[other].slots;
         if (listed != SLOTS_EMPTY) slots_add(view->covered, facts_slots(survey->facts, listed));
-        /* It ignores the claims of a node that it has forgotten. */
+        /* A node ignores the claims of a node that it has forgotten. */
         bool is_heeded = survey_belief(survey, table_of(survey, node), other)->known ||
                          matrix_has(&survey->links, node, other);
         if (claimed != SLOTS_EMPTY && is_heeded &&
@@ -109,7 +111,8 @@ static bool lists_unelected_primary(const Survey *survey, NodeId node, uint16_t 
     return false;
 }
 
-/* An importing node ignores all claims of the slot, so it misses a failover of the source (§9.8). */
+/* Returns an imported slot whose new owner the node misses, or SLOT_COUNT. An importing node ignores all claims of the
+ * slot, so it misses a failover of the source (§9.8). */
 static uint32_t find_blocked_slot(const Survey *survey, NodeId node)
 {
     const OpenSlotStates *open = &survey_state(survey, node)->open_slots;
@@ -191,14 +194,16 @@ void survey_predict_service(Survey *survey)
         const Member *member = &survey->nodes[node];
         if (survey->witness == NODE_NONE) break;
         bool claims = member->runs && member->slots != SLOTS_EMPTY;
-        NodeId heir = survey_heir(survey, node, member->slots);
+        NodeId future_owner = survey_heir(survey, node, member->slots);
         if (claims) survey_find_refusals(survey, node, node);
-        if (claims && (heir == node || !survey_learns_of(survey, node, heir, true))) {
+        if (claims &&
+            (future_owner == node || !survey_learns_of(survey, node, future_owner, true))) {
             SimSpan writes_in = member->serves_in;
             predict_state(survey, node);
             survey->nodes[node].serves_in = span_max(member->serves_in, writes_in);
         }
-        /* No branch shows what the repair of a real cluster leads to, so each promotion is predicted. */
+        /* A repair of a real cluster cannot be tried on a branch, so predict the refusals of each replica that it may
+         * promote. */
         bool is_stuck = survey->facts->lists && member->is_lost && member->successor == NODE_NONE;
         for (EACH_REPLICA(replica, survey, node)) {
             if (is_stuck && survey_is_on_main_side(survey, replica))
@@ -213,7 +218,7 @@ void survey_predict_service(Survey *survey)
     for (EACH_NODE(node, &survey->members)) {
         if (survey->nodes[node].will_serve)
             survey->served_in =
-                span_max(survey->served_in, survey->nodes[node].serves_in + NEWS_DELAY);
+                span_max(survey->served_in, survey->nodes[node].serves_in + PROPAGATION_DELAY);
     }
     survey_serve_clients(survey);
 }

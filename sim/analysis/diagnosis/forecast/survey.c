@@ -1,4 +1,4 @@
-/* survey.c -- the life of a survey (survey.h). */
+/* survey.c -- This file creates and frees a Survey (survey.h). */
 #include "sim/analysis/diagnosis/forecast/survey.h"
 
 Matrix matrix_create(uint32_t size)

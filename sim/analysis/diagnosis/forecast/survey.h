@@ -1,17 +1,9 @@
-/* survey.h -- what follows from the facts: who belongs to the cluster, who reaches whom, which
- * failovers will succeed, and which slots are served. Causes and repairs are read from it.
+/* survey.h -- A Survey applies the rules of the protocol to the input of a diagnosis. It finds which nodes belong to
+ * the cluster, which reach each other, which failovers will succeed, and which slots are served. Causes and repairs are
+ * derived from it.
  *
- * Everything is by NodeId. The links are those that will stand once the nodes have reconnected and
- * exchanged addresses, and "will" always means: without intervention.
- *
- *   paths.c     addresses, cuts and firewalls
- *   members.c   the nodes of the cluster, and the owner of each slot
- *   links.c     bus links and sides
- *   failover.c  failure detection and elections
- *   side_effects.c  failures and promotions that end another fault
- *   states.c    cluster states
- *   writes.c    replication, and refused writes
- *   serving.c   served slots */
+ * Arrays are indexed by NodeId unless noted. The links are those that will exist once the nodes have reconnected and
+ * exchanged addresses, and "will" always means: without intervention. */
 #ifndef DIAGNOSIS_SURVEY_H
 #define DIAGNOSIS_SURVEY_H
 
@@ -23,12 +15,12 @@
 
 typedef ARRAY_OF(NodeId) Nodes;
 
-typedef struct Matrix { /* of bits */
+typedef struct Matrix { /* a square matrix of bits */
     uint64_t *bits;
     uint32_t rows, words;
 } Matrix;
 
-/* Why a replica will not replace its primary: a bit each. */
+/* The bits of Member.bars: the reasons why a replica will not replace its primary. */
 enum {
     BAR_NO_FAILOVER = 1,
     BAR_NEVER_SYNCED = 2,
@@ -37,7 +29,7 @@ enum {
     BAR_UNSEEN = 16 /* a reason that node lists do not show */
 };
 
-/* Why a primary refuses writes until it is repaired: a bit each. */
+/* The bits of Member.refuses: the reasons why a primary refuses writes until it is repaired. */
 enum { REFUSES_MEMORY = 1, REFUSES_DISK = 2, REFUSES_REPLICAS = 4 };
 
 typedef enum SyncProblem {
@@ -51,41 +43,42 @@ typedef enum SyncProblem {
 } SyncProblem;
 
 typedef struct Member {
-    HostId host; /* where it runs, or ran */
+    HostId host; /* the host on which the node runs, or last ran */
     bool is_member;
     bool is_replaced; /* its host has another node ID now */
-    bool has_process; /* running or frozen: it has beliefs */
+    bool has_process; /* it is running or frozen, so it has a node table */
     bool runs;        /* it is running, or about to */
-    bool is_primary;  /* this and the next three: its own word, or else that of the others */
+    bool is_primary; /* this and the next three: from its own table, or else from those of others */
     NodeId primary;
     SlotsId slots;
     uint64_t epoch;
     SlotsId listed;                /* its slots as the majority side knows them */
-    uint32_t owned;                /* of these, those that no newer claim has taken */
-    NodeId first_replica, sibling; /* its replicas, as a list */
-    NodeId side; /* if it runs: the first of the nodes that it is connected with */
+    uint32_t owned;                /* the number of `listed` slots that no newer claim has taken */
+    NodeId first_replica, sibling; /* a linked list of its replicas; see EACH_REPLICA */
+    NodeId side;                   /* if it runs: the first node of its side of the network */
 
-    /* Of a primary with slots: */
-    bool is_lost;      /* the majority side cannot use it */
-    SimSpan failed_in; /* until it is marked FAIL; SPAN_NEVER */
-    NodeId successor;  /* the replica that will replace it; NODE_NONE */
+    /* The next four fields are for a primary with slots. */
+    bool is_lost;      /* the majority side cannot use this primary */
+    SimSpan failed_in; /* time until it is marked FAIL, or SPAN_NEVER */
+    NodeId successor;  /* the replica that will replace it, or NODE_NONE */
     SimSpan replaced_in;
-    /* Of a replica whose primary is in trouble: */
+    /* The next three fields are for a replica whose primary is lost or will be marked FAIL. */
     uint8_t bars;
-    uint32_t votes;  /* that it can get */
-    bool must_retry; /* its election has failed */
-    /* Of a primary with slots, or a successor: */
+    uint32_t votes;  /* votes that it can get */
+    bool must_retry; /* its election has failed, and it must wait to retry */
+    /* The remaining fields are for a primary with slots, or a successor. */
     bool will_serve; /* it will keep its slots, in cluster_state:ok */
     SimSpan serves_in;
     uint8_t refuses, will_refuse;
-    uint32_t good_replicas; /* that it will have */
-    uint32_t blocked_slot;  /* that it imports, and so keeps at a former owner; else SLOT_COUNT */
-    bool misroutes_slot;    /* that one: its redirections do not lead to the owner */
+    uint32_t good_replicas; /* number of working replicas that it will have */
+    /* A slot that it imports, and so still lists at a former owner; or SLOT_COUNT. */
+    uint32_t blocked_slot;
+    bool misroutes_slot; /* its redirects for blocked_slot do not lead to the owner */
 } Member;
 
 typedef struct SlotService {
-    uint64_t readable[SLOT_WORDS], writable[SLOT_WORDS]; /* by every client */
-    uint64_t by_any[SLOT_WORDS];                         /* readable by some client */
+    uint64_t readable[SLOT_WORDS], writable[SLOT_WORDS]; /* slots usable by every client */
+    uint64_t by_any[SLOT_WORDS];                         /* slots readable by at least one client */
 } SlotService;
 
 typedef struct Survey {
@@ -95,27 +88,29 @@ typedef struct Survey {
     Nodes members;
     Nodes outsiders;   /* running nodes of the chosen hosts that have not met the members */
     Nodes voters;      /* the members that own slots */
-    NodeId witness;    /* a well connected node of the majority side; NODE_NONE: none runs */
-    NodeId *owner;     /* by slot: the newest claim that the majority side knows; NODE_NONE */
-    NodeId *newest;    /* the same among all claims */
+    NodeId witness;    /* a well connected node of the majority side; NODE_NONE if none runs */
+    NodeId *owner;     /* by slot: the newest claimant that the majority side knows, or NODE_NONE */
+    NodeId *newest;    /* by slot: the newest claimant on any side */
     uint32_t assigned; /* slots with an owner */
     uint32_t quorum;
 
-    HostId *listener[PORT_COUNT]; /* by AddrId */
+    HostId *listener[PORT_COUNT]; /* by AddrId: the host that listens there */
     Matrix cut;                   /* by HostId: packets are dropped in at least one direction */
-    Matrix closed[PORT_COUNT];    /* by HostId: a firewall refuses new connections of the row */
-    Matrix dropped[PORT_COUNT];   /* the same, and it drops established ones too */
-    uint64_t closed_to_all[BITSET_WORDS_HOSTS]; /* a firewall blocks their client port for all */
+    /* By HostId: a firewall refuses new connections from row to column. */
+    Matrix closed[PORT_COUNT];
+    Matrix dropped[PORT_COUNT]; /* like `closed`, but established connections are dropped too */
+    /* Hosts whose client port is blocked for everyone. */
+    uint64_t closed_to_all[BITSET_WORDS_HOSTS];
     Matrix links; /* the row's outbound bus link to the column works */
     Matrix hears; /* a link works in either direction */
     Matrix marks; /* the column has marked the row FAIL, or will */
 
     SlotService present, future;
     bool majority_serves; /* a client on the majority side will be served on every slot */
-    SimSpan served_in;    /* until the future */
+    SimSpan served_in;    /* time until `future` is reached */
 } Survey;
 
-/* `hosts` as in diagnose_sim. The survey borrows the facts. */
+/* Computes the survey, which borrows its input. `hosts` is as for diagnose_sim. */
 void survey_init(Survey *survey, const Facts *facts, const uint64_t *hosts);
 void survey_deinit(Survey *survey);
 
@@ -130,60 +125,62 @@ void survey_predict_service(Survey *survey);
 
 /* --- paths.c and links.c --- */
 
-/* Whom a connection from `from` to this address reaches; HOST_NONE. */
+/* Returns the host that a connection from `from` to this address reaches, or HOST_NONE. */
 HostId survey_route(const Survey *survey, HostId from, AddrId addr, ServerPort port);
 bool survey_finds_announced(const Survey *survey, HostId from, HostId to, ServerPort port);
-/* No cut or firewall prevents a new connection. */
+/* Returns whether no cut or firewall prevents a new connection. */
 bool survey_can_connect(const Survey *survey, HostId from, HostId to, ServerPort port);
-/* Nor do they break an established one. */
+/* Returns whether no cut or firewall breaks an established connection. */
 bool survey_stays_connected(const Survey *survey, HostId from, HostId to, ServerPort port);
-/* The node that will answer a handshake; NODE_NONE. */
+/* Returns the node that will answer a handshake, or NODE_NONE. */
 NodeId survey_handshake_partner(const Survey *survey, NodeId node, const HandshakeState *handshake);
 bool survey_is_on_main_side(const Survey *survey, NodeId node);
 
 /* --- failover.c --- */
 
-/* Will the observer flag the node PFAIL or FAIL for good, and when? SPAN_NEVER if not. */
+/* These return whether the observer will keep the node flagged PFAIL or FAIL, and in how long (SPAN_NEVER if never). */
 bool survey_will_suspect(const Survey *survey, NodeId observer, NodeId node);
 SimSpan survey_suspects_in(const Survey *survey, NodeId observer, NodeId node);
-/* Until a quorum of primaries suspects it; SPAN_NEVER. */
+/* Returns the time until a quorum of primaries suspects the node, or SPAN_NEVER. */
 SimSpan survey_quorum_suspects_in(const Survey *survey, NodeId node);
-/* It serves, or will, but so many voters lack a link to it that its late pings will end that. */
+/* Returns whether the node serves, or will, but so many voters lack a link to it that a late ping of its own will end
+ * that. */
 bool survey_is_at_risk(const Survey *survey, NodeId node);
-/* The replica cannot be promoted `later` from now, because its data will be too old (§6.2). */
+/* Returns whether the replica's data will be too old for a promotion `later` from now (§6.2). */
 bool survey_is_stale(const Survey *survey, NodeId replica, SimSpan later);
-/* Until the observer clears the FAIL of a primary that is back (§5.5). */
+/* Returns the time until the observer clears the FAIL flag of a primary that has returned (§5.5). */
 SimSpan survey_clears_in(const Survey *survey, NodeId observer, NodeId node);
 
 /* --- side_effects.c --- */
 
-/* It will be promoted, and then claims each slot without an owner in which it has keys. */
+/* Returns whether the node will be promoted and will then claim each unowned slot in which it has keys. */
 bool survey_may_adopt(const Survey *survey, NodeId node);
-/* Adds those slots. Only a simulator knows the keys. */
+/* Adds the unowned slots that the node will claim on its promotion. Only a simulator knows the keys that this needs. */
 void survey_add_adopted(const Survey *survey, NodeId node, uint64_t *slots);
-/* A primary that will exit on its full disk, and whose failover ends the outage; NODE_NONE. */
+/* Returns a primary that will exit because of its full disk, and whose failover will end the outage; or NODE_NONE. */
 NodeId survey_find_ending_exit(const Survey *survey, SimSpan *served_in);
 
 /* --- states.c, writes.c and serving.c --- */
 
-/* `node` is the primary of the shard of `old`, or will be. */
+/* Finds why `node` refuses writes, or will. It is the primary of the shard of `old`, or will be. */
 void survey_find_refusals(Survey *survey, NodeId node, NodeId old);
 void survey_serve_clients(Survey *survey);
 SyncProblem survey_sync_problem(const Survey *survey, NodeId replica, NodeId primary);
-/* The node that will own what `slots` of `node` are now: itself, or one that replaces it. */
+/* Returns the node that will own `slots`, which are listed for `node` now: that node itself, or its successor. */
 NodeId survey_heir(const Survey *survey, NodeId node, SlotsId slots);
-/* `former` is an absent primary that has lost its slots, and `node` has a newer epoch. */
+/* Returns whether `former` is an absent primary that has lost its slots, and `node` has a higher epoch. */
 bool survey_may_have_replaced(const Survey *survey, NodeId node, NodeId former);
-/* Will the node learn that `heir` has taken slots over: its own ones, or those of a third node? */
-bool survey_learns_of(const Survey *survey, NodeId node, NodeId heir, bool is_own_claim);
-/* Until a primary has waited out the delays of §5.7. */
+/* Returns whether `node` will learn that `future_owner` has taken over slots: its own (is_own_claim), or a third
+ * node's. */
+bool survey_learns_of(const Survey *survey, NodeId node, NodeId future_owner, bool is_own_claim);
+/* Returns the time until a primary has waited out the delays after a start or a partition (§5.7). */
 SimSpan survey_rejoins_in(const Survey *survey, NodeId node);
 bool survey_accepts_writes(const Survey *survey, NodeId node); /* now */
-/* `client` HOST_NONE: one that is beside the witness. */
+/* Returns whether the client reaches the node. HOST_NONE stands for a client next to Survey.witness. */
 bool survey_client_reaches(const Survey *survey, HostId client, NodeId node);
 const OpenSlotState *survey_open_slot(const Survey *survey, NodeId node, uint16_t slot,
                                       bool importing);
-/* Some requests for a slot that `source` migrates fail. */
+/* Returns whether some requests fail for a slot that `source` is migrating. */
 bool survey_is_slot_split(const Survey *survey, NodeId source, const OpenSlotState *open);
 
 /* --- small questions --- */
@@ -211,13 +208,13 @@ static inline const HostDetails *survey_details(const Survey *survey, NodeId nod
     return &survey->facts->details[survey->nodes[node].host];
 }
 
-/* Blank unless the observer has a process. */
+/* Returns the observer's table entry for the node, which is blank if the observer has no process. */
 static inline const Belief *survey_belief(const Survey *survey, NodeId observer, NodeId node)
 {
     return state_belief(&survey->facts->state, survey->nodes[observer].host, node);
 }
 
-/* Of a primary, or of a successor. */
+/* Returns the slots of a primary, or those that a replica would take over from its primary. */
 static inline SlotsId survey_future_slots(const Survey *survey, NodeId node)
 {
     const Member *member = &survey->nodes[node];
@@ -236,7 +233,7 @@ static inline SimSpan survey_timeout(const Survey *survey, NodeId node)
     return survey_details(survey, node)->config.node_timeout_ms * SIM_MS;
 }
 
-/* One command or script keeps it from answering for a time that clients notice. */
+/* Returns whether a command or script keeps the node from answering for long enough that clients notice. */
 static inline bool survey_is_busy(const Survey *survey, NodeId node)
 {
     const HostDetails *details = survey_details(survey, node);
@@ -259,7 +256,7 @@ static inline SimSpan span_min(SimSpan a, SimSpan b)
     return a < b ? a : b;
 }
 
-/* `for (EACH_NODE(node, &survey->members))` */
+/* Usage: for (EACH_NODE(node, &survey->members)) */
 #define EACH_NODE(node, list)                                                                      \
     NodeId node##_at = 0, node = 0;                                                                \
     node##_at < (list)->count && (node = (list)->items[node##_at], true);                          \

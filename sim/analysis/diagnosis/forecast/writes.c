@@ -6,7 +6,7 @@
 #include "sim/rdb/rdb_version.h"
 
 #define MIGRATION_DELAY                                                                            \
-    (6 * SIM_SEC) /* until a spare replica moves to an orphaned primary (§8.3) */
+    (6 * SIM_SEC) /* time until a spare replica moves to an orphaned primary (§8.3) */
 
 /* --- replication --- */
 
@@ -108,7 +108,7 @@ void survey_find_refusals(Survey *survey, NodeId node, NodeId old)
     if (details->server.has_save_error || (is_full && details->server.has_disk_error))
         member->refuses |= REFUSES_DISK;
     member->will_refuse = member->refuses;
-    /* The append-only file takes writes until its last block is full. */
+    /* The append-only file accepts writes until its last block is full, so on a full disk the refusal comes later. */
     if (is_full && details->config.appendonly) member->will_refuse |= REFUSES_DISK;
     if (details->config.min_replicas_to_write > 0 && details->config.min_replicas_max_lag_s > 0)
         count_replicas(survey, node, old);

@@ -1,4 +1,5 @@
-/* facts.c -- the facts of a simulator, and what they share with those of a trace (facts.h). */
+/* facts.c -- This file reads the input of a diagnosis from a simulator, and has the parts that traces share
+ * (facts.h). */
 #include "sim/analysis/diagnosis/input/facts.h"
 
 #include "sim/base/bitset.h"
@@ -104,8 +105,8 @@ NodeMs facts_clock(const Facts *facts, HostId host, SimSpan later)
     return clock_at(facts->now + later, facts_host(facts, host)->clock_ms);
 }
 
-/* A trace does not record every packet, so the last one is taken to have come when the node stopped
- * or a network rule began. */
+/* Estimates the PeerTimes of a trace, which does not record every packet. The last packet is assumed to have arrived
+ * when the node stopped or a network rule began. */
 static PeerTimes estimate_times(const Facts *facts, HostId observer, NodeId node)
 {
     HostId host = facts->state.nodes.items[node].host;

@@ -28,7 +28,7 @@ typedef struct Reader {
     Facts *facts;
     HostSettings *hosts;
     uint32_t added;
-    Rules rules; /* of hosts that are added later */
+    Rules rules; /* for hosts that are added later */
     Slices words;
     Text scratch;
 } Reader;
@@ -52,7 +52,7 @@ static void set_directive(Settings *settings, Slice name, Slice value)
     }
 }
 
-/* The version may be changed after the file is written, so any version may accept it. */
+/* Reads a redis.conf. The version of the host may change after the file is written, so every version is tried. */
 static void read_file(Settings *settings, Slice text, Profile version)
 {
     ConfProblem problem;

@@ -8,8 +8,7 @@
 void facts_apply_condition(HostDetails *details, uint16_t condition)
 {
     ServerCondition *server = &details->server;
-    if (server->pause ==
-        PAUSE_OFF) /* no command says how long it lasts, so it is that of a handover */
+    if (server->pause == PAUSE_OFF) /* no command gave the duration, so assume that of a handover */
         server->pause_ends_in = 2 * SIM_MS * details->config.manual_failover_ms;
     server->pause = condition & CONDITION_ALL_PAUSED      ? PAUSE_ALL
                     : condition & CONDITION_WRITES_PAUSED ? PAUSE_WRITES
@@ -20,7 +19,7 @@ void facts_apply_condition(HostDetails *details, uint16_t condition)
     server->is_in_script = condition & CONDITION_BUSY;
 }
 
-/* The part of a condition that commands, replies or INFO imply. */
+/* Returns the condition flags that follow from commands, replies or INFO. */
 static uint16_t implied_condition(const HostDetails *details)
 {
     uint16_t condition = 0;

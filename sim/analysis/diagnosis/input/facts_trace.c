@@ -1,5 +1,5 @@
-/* facts_trace.c -- the facts of a trace: its state at one record, and the details that earlier
- * records imply (facts.h). */
+/* facts_trace.c -- This file reads the input of a diagnosis from a trace: its state at one record, and the details that
+ * earlier records imply (facts.h). */
 #include "sim/analysis/diagnosis/input/facts.h"
 
 #include "sim/base/bitset.h"
@@ -12,31 +12,31 @@
 #include <string.h>
 
 #define RECONNECT_TIME                                                                             \
-    (2 * SIM_SEC) /* from a new address to the sync, without the diskless delay */
+    (2 * SIM_SEC) /* time from a new address to the sync, without the diskless delay */
 
 typedef struct HostScan {
     int32_t clock_ms;
     bool is_state_ok, is_linked;
-    uint32_t down_since_s; /* as NodeFacts */
-    SimTime refused_at;    /* its last write was refused in cluster_state:ok; 0: it was not */
-    SimTime oom_at;        /* it last replied OOM; 0: a write has succeeded since */
-    SimTime paused_at;     /* an atomic migration pauses its writes; 0: none */
+    uint32_t down_since_s; /* as NodeFacts.repl_down_since_s */
+    SimTime refused_at;    /* when its last write was refused despite cluster_state:ok, or 0 */
+    SimTime oom_at;        /* when it last replied OOM; 0 if a write has succeeded since */
+    SimTime paused_at;     /* when an atomic migration paused its writes, or 0 */
     SimTime started_at;
     SimTime learned_at; /* when flags or slots in its table last changed */
-    SimTime
-        cleared_at; /* it last cleared a PFAIL in this spell of cluster_state:fail; 0: it has not */
-    AddrId listed_addr, old_addr; /* of its primary; the old one until it has connected since */
+    SimTime cleared_at; /* when it last cleared a PFAIL during this cluster_state:fail, or 0 */
+    /* Its primary's address, and the previous one until it reconnects. */
+    AddrId listed_addr, old_addr;
     SimTime readdressed_at;
-    SimTime gave_up_at;   /* its last attempt to connect to its primary has failed */
-    OpenSlotStates marks; /* of its present or last process */
+    SimTime gave_up_at;   /* when its last attempt to connect to its primary failed, or 0 */
+    OpenSlotStates marks; /* the open slots of its present or last process */
 } HostScan;
 
 typedef struct Scan {
     Facts *facts;
     HostScan *hosts;
-    HostId *owners; /* by slot; NULL: no host has maxmemory */
+    HostId *owners; /* by slot; NULL if no host has maxmemory */
     const Trace *trace;
-    TraceState earlier; /* read when it is first needed */
+    TraceState earlier; /* the state one rejoin delay ago; read on first use */
 } Scan;
 
 static bool begins_with(TraceText text, const char *start)
@@ -199,7 +199,7 @@ static void take_own_record(const Scan *scan, const TraceRecord *record)
     }
 }
 
-/* A replica hears from its primary at least once in each ping period, until one of them is cut off. */
+/* Estimates when a replica last heard from its primary: now, unless the primary is down or cut off from it. */
 static uint32_t last_io_s(const Facts *facts, HostId replica)
 {
     NodeId primary = facts_host(facts, replica)->repl_primary;
@@ -212,7 +212,7 @@ static uint32_t last_io_s(const Facts *facts, HostId replica)
     return last_ms / 1000;
 }
 
-/* Without observations, this goes by the replies to writes. */
+/* Guesses from the replies to writes whether the host is out of memory, for a trace without observation records. */
 static bool seems_out_of_memory(const HostDetails *details, const HostScan *host,
                                 SimTime limit_set_at)
 {
@@ -225,8 +225,8 @@ static bool seems_out_of_memory(const HostDetails *details, const HostScan *host
            config->min_replicas_to_write == 0 && !details->server.has_disk_error;
 }
 
-/* Did it miss the majority one rejoin delay ago (protocol.md §5.7)? The nodes of a run nearly always
- * have the same delay, so one earlier state serves all. */
+/* Returns whether the host lacked a majority one rejoin delay ago (protocol.md §5.7). The nodes of a run nearly always
+ * have the same delay, so the same earlier state is used for all. */
 static bool was_in_minority(Scan *scan, HostId host)
 {
     const Facts *facts = scan->facts;
@@ -244,7 +244,7 @@ static bool was_in_minority(Scan *scan, HostId host)
     return size > 0 && reachable < clusterstate_quorum_of(size);
 }
 
-/* The last attempt to connect has failed, although the primary had long been listening. */
+/* Returns whether the replica's last attempt to connect failed although its primary had long been listening. */
 static bool is_turned_away(const Scan *scan, HostId replica)
 {
     const Facts *facts = scan->facts;
@@ -260,8 +260,9 @@ static void finish_host(Scan *scan, HostId number)
     const Facts *facts = scan->facts;
     const HostScan *host = &scan->hosts[number];
     HostDetails *details = &facts->details[number];
+    /* A process that exited in the instant of its start has refused to start. */
     if (details->ended_badly && host->started_at == facts_host(facts, number)->since)
-        details->is_starting = false; /* that start was refused */
+        details->is_starting = false;
     if (details->is_starting) details->ended_badly = false;
     if (!facts_has_process(facts, number)) {
         details->server = (ServerCondition){0};
@@ -281,7 +282,7 @@ static void finish_host(Scan *scan, HostId number)
         details->minority_ms =
             facts_clock(facts, number, 0) - (NodeMs)((facts->now - ended) / SIM_MS);
     }
-    /* All passwords read as empty then, so any other value differs. */
+    /* With ACL users all passwords are stored as 0, so any other value represents a wrong masterauth. */
     if (facts->has_acl_users && is_turned_away(scan, number)) details->server.masterauth = 1;
     SimTime pause_end = host->paused_at + 2 * SIM_MS * details->config.manual_failover_ms;
     if (host->paused_at > 0 && details->server.pause == PAUSE_OFF) {
@@ -291,7 +292,7 @@ static void finish_host(Scan *scan, HostId number)
     if (!facts->has_conditions) return;
     const HostState *state = facts_host(facts, number);
     facts_apply_condition(details, state->observed.condition);
-    /* A replica that loads the copy of its primary is not starting. */
+    /* A replica that is loading the data of its primary also reports LOADING, but is not starting. */
     details->is_starting =
         state->observed.condition & CONDITION_LOADING && state->repl != REPL_SYNC;
 }
@@ -361,7 +362,7 @@ void facts_of_trace(Facts *facts, const Trace *trace, uint64_t seq, SimTime time
     facts->copied_marks = mem_alloc(NULL, facts->state.hosts.count * sizeof(*facts->copied_marks));
     facts->history = mem_alloc(NULL, facts->state.hosts.count * sizeof(*facts->history));
 
-    /* Commands have times, not record numbers. Those of this instant count once its records do. */
+    /* Commands have times but no record numbers, so those at `now` count only if all records at `now` are included. */
     bool is_mid_instant = seq < trace_last_at(trace, facts->now) && facts->now > 0;
     SimTime until = is_mid_instant ? facts->now - 1 : facts->now;
     facts_read_commands(facts, trace, until);

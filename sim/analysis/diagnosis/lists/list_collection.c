@@ -10,8 +10,9 @@
 #define OUTPUT_FILE "cluster-state.txt"
 #define LINE_WIDTH  70
 
-/* It runs in a shell of its own, because zsh does not split $command and an interactive shell reports each job.
- * macOS has no `timeout`, and redis-cli waits for a frozen server without a limit. */
+/* The loop that queries each node. It runs in its own sh, because zsh does not split $command and an interactive shell
+ * reports each job. It has its own timer, because macOS lacks `timeout` and redis-cli waits forever for a frozen
+ * server. */
 #define LOOP                                                                                       \
     "sh -fc 'for node do\n"                                                                        \
     "  for command in \"cluster nodes\" info \"config get cluster-*\" \"config get "               \

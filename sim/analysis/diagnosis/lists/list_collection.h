@@ -1,4 +1,5 @@
-/* list_collection.h -- the read-only commands that collect what an input lacks (docs/howto/explain.md). */
+/* list_collection.h -- This module writes the read-only shell commands with which an operator can collect what the
+ * input of a diagnosis lacks (docs/howto/explain.md). */
 #ifndef DIAGNOSIS_LIST_COLLECTION_H
 #define DIAGNOSIS_LIST_COLLECTION_H
 

@@ -101,7 +101,8 @@ static void diagnose_lists(ListDiagnosis *out, const Twin *twin)
     lists_deinit(&lists);
 }
 
-/* The plan of `create` is no state, and a part of `check` would show the missing lines as faults. */
+/* Returns whether the input has a node list that can be diagnosed. The plan that `--cluster create` prints is not a
+ * state, and in partial output of `--cluster check` the missing lines would look like faults. */
 static bool has_usable_list(const Twin *twin)
 {
     bool has_gap = false;

@@ -1,4 +1,4 @@
-/* list_diagnosis.h -- the diagnosis of a real cluster from its node lists (docs/howto/explain.md).
+/* list_diagnosis.h -- This module diagnoses a real cluster from its node lists (docs/howto/explain.md).
  *
  * It describes the state that the lists show and runs no simulation. Its sentences name a node by its address, and its
  * commands use the real addresses and node IDs. */
@@ -22,24 +22,24 @@ typedef struct NamedNode {
     bool answers;  /* it has a list, or another node reaches it */
 } NamedNode;
 
-/* What to collect next; empty if the input suffices. */
+/* What the operator should collect next; empty if the input is sufficient. */
 typedef struct Collection {
     Text text;     /* in the markup of narration */
     Text commands; /* lines for a shell */
 } Collection;
 
 typedef struct ListDiagnosis {
-    bool is_unknown; /* the input cannot decide, so the impact means nothing */
+    bool is_unknown; /* the input is inconclusive, so diagnosis.impact is meaningless */
     Collection collection;
     Diagnosis diagnosis;       /* its repairs are untested and have no Lua */
     ARRAY_OF(NamedNode) nodes; /* by HostId; none if the input has no usable node list */
     Remarks disagreements;     /* between the lists of several nodes */
-    Remarks risks;             /* that do not make the cluster unhealthy */
+    Remarks risks;             /* weaknesses that do not make the cluster unhealthy */
     Remarks limits;            /* what was assumed, and what the input cannot show */
 } ListDiagnosis;
 
-/* `twin` has read all texts, and is finished here. The result does not borrow from it. False and *err if the texts
- * are damaged; *out then needs no deinit. */
+/* Diagnoses the texts that `twin` has read, and calls twin_finish if they have a node list. The result does not borrow
+ * from the twin. Returns false and sets *err if the texts are damaged; *out then needs no deinit. */
 bool list_diagnosis_init(ListDiagnosis *out, Twin *twin, Error *err);
 void list_diagnosis_deinit(ListDiagnosis *diagnosis);
 

@@ -21,7 +21,7 @@ NodeId list_problems_node(const Lists *lists, const TwinProblem *problem)
 
 /* --- whether the node lists explain a problem --- */
 
-/* The cause that a problem proves by itself. */
+/* Returns the cause that a problem proves by itself. */
 static CauseKind cause_of(TwinProblemKind kind)
 {
     static const struct {
@@ -55,7 +55,7 @@ static CauseKind cause_of(TwinProblemKind kind)
     return CAUSE_REPORTED_ERROR;
 }
 
-/* `node` NODE_NONE: about any node. */
+/* Returns whether the diagnosis has a cause of this kind about the node, or about any node for NODE_NONE. */
 static bool has_cause(const Diagnosis *diagnosis, CauseKind kind, NodeId node)
 {
     for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
@@ -76,7 +76,8 @@ static bool has_node_in_state_fail(const Lists *lists)
     return false;
 }
 
-/* As after NOAUTH, when the command is repeated with a password. */
+/* Returns whether the same address gave a list later in the file, as when a command is repeated with a password after
+ * NOAUTH. */
 static bool has_later_list(const Lists *lists, const TwinProblem *problem)
 {
     for (EACH_LIST(list, lists)) {
@@ -89,8 +90,8 @@ static bool has_later_list(const Lists *lists, const TwinProblem *problem)
     return false;
 }
 
-/* Whether an address that no list has cannot be another way to a listed node that runs: each of those has its own
- * list, or the nodes are asked at the IPs that they list. */
+/* Returns whether an unlisted address is certainly not another address of a running node. That holds if every running
+ * node has its own list, or if the nodes were queried at the IPs that the lists show. */
 static bool is_foreign_address(const Lists *lists, const char *address)
 {
     TwinNode asked = {0};
@@ -107,7 +108,8 @@ static bool is_foreign_address(const Lists *lists, const char *address)
     return has_all || (is_direct && (kind == IP_V4 || kind == IP_V6));
 }
 
-/* As when the same loop collects the lists again after CLUSTER FORGET. */
+/* Returns whether the problem is a failed connection to a node that is in no list any more, as when the same loop
+ * collects the lists again after CLUSTER FORGET. */
 static bool is_about_removed_node(const Lists *lists, const TwinProblem *problem)
 {
     return problem->kind == PROBLEM_NO_CONNECTION && problem->is_probe &&
@@ -144,7 +146,7 @@ static bool is_explained(const Lists *lists, const TwinProblem *problem)
                (has_node_in_state_fail(lists) || diagnosis_has(diagnosis, CAUSE_UNCOVERED_SLOTS) ||
                 (diagnosis->impact != IMPACT_NONE && diagnosis_has(diagnosis, CAUSE_UNREACHABLE)) ||
                 (node != NODE_NONE && lists->nodes[node].own));
-    /* The rules have read the state of this link, or its primary does not answer. */
+    /* A link that is down is explained if the diagnosis has read its state, or if a primary does not answer. */
     if (kind == PROBLEM_LINK_DOWN)
         return node != NODE_NONE ? has_fault
                                  : diagnosis_has(diagnosis, CAUSE_UNREACHABLE) ||
@@ -154,13 +156,14 @@ static bool is_explained(const Lists *lists, const TwinProblem *problem)
     if (kind == PROBLEM_LOOPBACK)
         return diagnosis_has(diagnosis, CAUSE_WRONG_ADDRESS) ||
                diagnosis_has(diagnosis, CAUSE_OLD_OWN_ADDRESS);
-    if (kind == PROBLEM_UNKNOWN_PRIMARY) node = NODE_NONE; /* its address is that of the replica */
+    /* The problem has the replica's address. */
+    if (kind == PROBLEM_UNKNOWN_PRIMARY) node = NODE_NONE;
     return has_cause(diagnosis, cause_of(kind), node);
 }
 
 /* --- causes and remarks --- */
 
-/* "line 3 of a.txt (10.0.0.1:6379)" */
+/* Appends the place of a problem, as in "line 3 of a.txt (10.0.0.1:6379)". */
 static void append_place(const Twin *twin, const TwinProblem *problem, Text *out)
 {
     if (problem->place.view != TWIN_NO_VIEW) text_append(out, "the output from ");
@@ -169,7 +172,8 @@ static void append_place(const Twin *twin, const TwinProblem *problem, Text *out
     else if (problem->address.chars[0]) text_append(out, " (%s)", problem->address.chars);
 }
 
-/* Its text is empty if no problem of this kind is open. `lists` may be NULL. */
+/* Returns a cause for the unexplained problems of this kind; its text is empty if there are none. `lists` may be
+ * NULL. */
 static Cause describe_kind(const Twin *twin, const Lists *lists, TwinProblemKind kind)
 {
     Cause cause = {.kind = cause_of(kind)};
@@ -194,7 +198,8 @@ static Cause describe_kind(const Twin *twin, const Lists *lists, TwinProblemKind
     return cause;
 }
 
-/* Returns whether it has added any. They are added last, so that none of them explains another problem. */
+/* Adds causes for the unexplained problems, and returns whether there are any. They are all added at the end, so that
+ * none of them counts as the explanation of another problem. */
 static bool add_causes(ListDiagnosis *out, const Twin *twin, const Lists *lists)
 {
     Cause causes[PROBLEM_KIND_COUNT] = {0};

@@ -1,4 +1,5 @@
-/* list_problems.h -- what a diagnosis makes of the problems that its input reports (sim/twin/problems.h). */
+/* list_problems.h -- These functions add to a diagnosis the errors that appear in its input, such as error replies and
+ * log lines (sim/twin/problems.h), so that an error which the node lists do not explain is still reported. */
 #ifndef DIAGNOSIS_LIST_PROBLEMS_H
 #define DIAGNOSIS_LIST_PROBLEMS_H
 
@@ -6,14 +7,14 @@
 #include "sim/twin/problems.h"
 
 /* Adds a cause for each kind of problem that the causes so far do not explain, and withdraws the claim that requests
- * succeed. The new causes need not have a node, so this follows the repairs. */
+ * succeed. Call it after the repairs are found, since the new causes need not have a node. */
 void list_problems_review(const Lists *lists);
-/* The whole diagnosis of an input that has no usable node list. */
+/* Makes the whole diagnosis of an input that has no usable node list. */
 void list_problems_diagnose(ListDiagnosis *out, const Twin *twin);
-/* The node that a problem is about; NODE_NONE. */
+/* Returns the node that a problem is about, or NODE_NONE. */
 NodeId list_problems_node(const Lists *lists, const TwinProblem *problem);
 
-/* `for (EACH_PROBLEM(problem, twin))` */
+/* Usage: for (EACH_PROBLEM(problem, twin)) */
 #define EACH_PROBLEM(problem, twin)                                                                \
     const TwinProblem *problem = (twin)->problems.items;                                           \
     (problem) && (problem) < (twin)->problems.items + (twin)->problems.count;                      \

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #define LISTS_NOW    (86400 * SIM_SEC) /* late enough for any age that matters to a rule */
-#define PING_LATE_MS 2000              /* a node that needs longer does not answer */
+#define PING_LATE_MS 2000 /* a node whose ping is unanswered for longer counts as silent */
 
 /* --- choosing --- */
 
@@ -19,7 +19,7 @@ static uint64_t newest_time(const TwinView *view)
     return newest;
 }
 
-/* Of several lists of one node, the newest counts. */
+/* Adds a list. If its node has one already, only the newer is kept. */
 static void add_list(Lists *lists, const TwinView *view)
 {
     NodeList list = {.view = view,
@@ -35,7 +35,8 @@ static void add_list(Lists *lists, const TwinView *view)
     if (lists->items.count < TWIN_NODES_MAX) array_push(NULL, &lists->items, list);
 }
 
-/* A twin cannot start with half a migration, but a diagnosis must name it. */
+/* Restores the open slots that the twin has dropped. A twin cannot start with only one end of a migration, but a
+ * diagnosis must report it. */
 static void add_dropped_moves(Lists *lists)
 {
     const Twin *twin = lists->twin;
@@ -50,7 +51,7 @@ static void add_dropped_moves(Lists *lists)
     }
 }
 
-/* The other formats lack epochs or nodes, which the twin has filled in. */
+/* Builds one list from the twin's nodes, for input formats that lack epochs or nodes, which the twin has filled in. */
 static void merge_views(Lists *lists)
 {
     const Twin *twin = lists->twin;
@@ -70,7 +71,7 @@ static void merge_views(Lists *lists)
     text_deinit(&line);
 }
 
-/* Further down in the same text, its node no longer answers. */
+/* Returns whether the same file shows, further down, that the node of this list no longer answers. */
 static bool is_outdated(const Twin *twin, const TwinView *view)
 {
     TwinEndpoint address = twin_endpoint(slice_of(view->address));
@@ -83,7 +84,7 @@ static bool is_outdated(const Twin *twin, const TwinView *view)
     return false;
 }
 
-/* The lists of such nodes count only if there is no other one. */
+/* Drops the lists of nodes that no longer answer, but keeps at least one list. */
 static void drop_outdated_lists(Lists *lists)
 {
     for (uint32_t i = lists->items.count; i-- > 0 && lists->items.count > 1;) {
@@ -91,7 +92,7 @@ static void drop_outdated_lists(Lists *lists)
     }
 }
 
-/* A nodes.conf does not show that its node runs, so it gives way to CLUSTER NODES. */
+/* Chooses the lists to use. CLUSTER NODES is preferred, because a nodes.conf does not show that its node runs. */
 static void choose_lists(Lists *lists)
 {
     static const TwinList kinds[] = {LIST_NODES, LIST_NODES_CONF};
@@ -190,7 +191,8 @@ static uint32_t standing_of(const Lists *lists, const NodeList *list)
     return bitset_count(lists->nodes[list->reporter].reached_by, BITSET_WORDS(TWIN_NODES_MAX));
 }
 
-/* The list of a node that the others have forgotten or cannot reach is the least typical. */
+/* Chooses for each node without a list the list that represents it: that of the reporter which most lists reach. A
+ * reporter that the others have forgotten or cannot reach is the least typical. */
 static void find_sources(Lists *lists)
 {
     for (EACH_LIST(list, lists)) {
@@ -263,7 +265,7 @@ bool lists_use(const Lists *lists, const TwinView *view)
     return false;
 }
 
-/* INFO without a prompt, beside the only list, is from the same node. */
+/* Returns whether the output is from this node. If there is only one list, INFO without a prompt is from its node. */
 static bool is_about(const Lists *lists, const TwinView *view, NodeId node)
 {
     return view->node == node || (view->node == TWIN_NO_NODE && lists->items.count == 1 &&
@@ -281,7 +283,7 @@ bool lists_field(const Lists *lists, NodeId node, const char *name, Slice *value
 
 bool lists_keys(const Lists *lists, NodeId node, uint64_t *keys)
 {
-    if (lists_field_is(lists, node, "loading", "1")) return false; /* its disk has more */
+    if (lists_field_is(lists, node, "loading", "1")) return false; /* the count is incomplete */
     for (uint32_t i = lists->twin->views.count; i-- > 0;) {
         const TwinView *view = &lists->twin->views.items[i];
         if (view->node != node || view->keys_line == 0) continue;

@@ -1,23 +1,9 @@
-/* lists.h -- node lists as a source of facts; the inside of list_diagnosis.h.
+/* lists.h -- This module turns the node lists of a real cluster into the input of a diagnosis. It is internal to
+ * list_diagnosis.h.
  *
  * A list shows what one node believes. Everything else is inferred: a node runs if it has a list or another node
  * reaches it, and the network has a fault wherever a node does not reach one that runs. Each node has a host of its
- * own, so its HostId, its NodeId and its index in the twin are equal.
- *
- *   lists.c                 chooses one list for each reporting node, and reads its rows
- *   lists_addresses.c       where each node listens, and what it announces
- *   lists_facts.c           processes, and the tables of nodes without a list
- *   lists_open_slots.c      open slots
- *   lists_network.c         network faults
- *   lists_disagreements.c   where the lists differ
- *   lists_complete.c        whether the input shows the whole cluster
- *   lists_risks.c           risks
- *   lists_remarks.c         assumptions and limits
- *   why_lists.c             the causes that only lists have, with why_list_writes.c and why_list_members.c
- *   repair_lists.c          repairs, which repair_proposal.c puts into words
- *   list_problems.c         errors in the input that the lists do not explain
- *   list_collection.c       the commands that collect what is missing
- *   list_diagnosis.c        all of these in order, and the names in the result */
+ * own, so its HostId, its NodeId and its index in the twin are equal. */
 #ifndef DIAGNOSIS_LISTS_H
 #define DIAGNOSIS_LISTS_H
 
@@ -25,8 +11,8 @@
 #include "sim/analysis/diagnosis/lists/list_diagnosis.h"
 #include "sim/twin/view.h"
 
-/* The name of a host is its number between two of these, until list_diagnosis.c replaces it. Real names can be longer
- * than the buffers of sentences. */
+/* A host's name is its number between two NAME_MARKs, until list_diagnosis.c inserts the real name. Real names can be
+ * too long for the fixed buffers in which sentences are built. */
 #define NAME_MARK '\x1F'
 
 /* What a list says about its link to a node. */
@@ -39,28 +25,28 @@ typedef enum Contact {
 } Contact;
 
 typedef struct ListEntry {
-    const TwinRow *row; /* NULL: unlisted */
+    const TwinRow *row; /* NULL if the list does not have the node */
     Belief belief;
     Contact contact;
 } ListEntry;
 
 typedef struct NodeList {
     const TwinView *view;
-    NodeId reporter;    /* NODE_NONE: no node answers */
+    NodeId reporter;    /* the node whose list this is; NODE_NONE if no node answers */
     bool is_anonymous;  /* the input does not name the reporter, so an answering node stands in */
-    uint64_t newest_ms; /* the latest ping or pong: about when the list was taken; 0: unknown */
+    uint64_t newest_ms; /* the latest ping or pong, about when the list was taken; 0 if unknown */
     ListEntry *entries; /* by NodeId */
 } NodeList;
 
 typedef struct ListedNode {
-    const NodeList *own; /* NULL: it has no list */
-    const NodeList
-        *source; /* `own`, or else the best list that reaches it; NULL: it does not run */
+    const NodeList *own; /* its own list, or NULL */
+    /* `own`, or else the best list that reaches it; NULL if it does not run. */
+    const NodeList *source;
     uint64_t reached_by[BITSET_WORDS(TWIN_NODES_MAX)]; /* the lists in which it answers */
     uint64_t silent_ms;                                /* the age of its oldest unanswered ping */
-    AddrId prompt;                                     /* where its list was read; ADDR_NONE */
-    bool is_replaced;                                  /* another node ID answers at its address */
-    bool is_at_prompt;                                 /* no list has its present address */
+    AddrId prompt;     /* the address at which its list was read, or ADDR_NONE */
+    bool is_replaced;  /* another node ID answers at its address */
+    bool is_at_prompt; /* its address is taken from the prompt, since no list has it */
     bool has_guessed_bus_port;
     bool contradicts_table; /* it reports cluster_state:fail, but its table implies ok */
 } ListedNode;
@@ -72,8 +58,8 @@ typedef struct Lists {
     ListedNode *nodes; /* by NodeId */
     NodeId node_count;
     TwinView merged; /* the only list if the input has neither CLUSTER NODES nor a nodes.conf */
-    OpenSlotStates
-        lone_marks; /* whose other end is unknown; `peer` is the node that has the mark */
+    /* Open slots whose other end is unknown; `peer` is the node with the mark. */
+    OpenSlotStates lone_marks;
     bool knows_timeout;
     bool has_guessed_min_replicas;
     ListDiagnosis *out;
@@ -82,18 +68,19 @@ typedef struct Lists {
 void lists_init(Lists *lists, const Twin *twin, ListDiagnosis *out);
 void lists_deinit(Lists *lists);
 bool lists_use(const Lists *lists, const TwinView *view);
-/* A field of INFO or CLUSTER INFO of a node; false if the input has none. */
+/* Finds a field of a node's INFO or CLUSTER INFO. Returns false if the input does not have it. */
 bool lists_field(const Lists *lists, NodeId node, const char *name, Slice *value);
 bool lists_field_is(const Lists *lists, NodeId node, const char *name, const char *value);
 bool lists_number(const Lists *lists, NodeId node, const char *name, int64_t *number);
-/* The number of keys that the node itself reports, in all databases; false if the input has none. */
+/* Gets the number of keys that the node reports in all its databases. Returns false if the input does not show it. */
 bool lists_keys(const Lists *lists, NodeId node, uint64_t *keys);
-/* The entry with the highest epoch; NULL if no list has the node. */
+/* Returns the node's entry with the highest epoch in any list, or NULL if no list has the node. */
 const ListEntry *lists_newest(const Lists *lists, NodeId node);
-/* The flags that any list has for the node. */
+/* Returns the union of the flags that the lists have for the node. */
 uint16_t lists_flags(const Lists *lists, NodeId node);
 
-/* "10.0.0.1:6379@16379"; ADDR_NONE for ":0@0" and for a text that is no address. `node` may be NODE_NONE. */
+/* Parses an address such as "10.0.0.1:6379@16379". Returns ADDR_NONE for ":0@0" and for a text that is not an address.
+ * `node` may be NODE_NONE. */
 AddrId lists_read_address(Lists *lists, const char *text, NodeId node);
 void lists_find_addresses(Lists *lists);
 /* Why clients may not reach a node at the address in its own line. */
@@ -104,11 +91,11 @@ typedef enum AddressDoubt {
 } AddressDoubt;
 AddressDoubt lists_doubt_own_address(const Lists *lists, NodeId node);
 bool lists_has_ip(const Lists *lists, AddrId addr);
-/* In this order. */
+/* The steps that infer the state from the lists; call them in this order. */
 void lists_infer_facts(Lists *lists);
 void lists_infer_open_slots(Lists *lists);
 void lists_infer_network(Lists *lists);
-/* What a node that runs believes about itself. */
+/* Returns the table entry that a running node has for itself. */
 Belief lists_own_belief(const Lists *lists, NodeId node);
 
 /* Whether the input shows the whole cluster, so that what it lacks does not exist: each node that answers has its own
@@ -116,14 +103,14 @@ Belief lists_own_belief(const Lists *lists, NodeId node);
 bool lists_are_complete(const Survey *survey);
 
 void lists_find_disagreements(const Survey *survey);
-/* why_defects.c: a sentence, if the node's own epoch is lower than in another list. */
+/* Appends a sentence about the defect lowered-epoch if the node's own epoch is lower than in another list. */
 void lists_append_lowered_epoch(const Lists *lists, NodeId node, Text *out);
 void lists_find_risks(const Survey *survey);
 void lists_find_remarks(const Survey *survey);
 /* Returns the text of the new remark, which is valid until the next one is added. */
 Text *remarks_add(Remarks *remarks, const char *id, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
-/* "*n1*", or "line 3 of nodes.txt" for an anonymous list. */
+/* Appends the name of a list: "*n1*", or its place in the input if the list is anonymous. */
 void lists_append_source(const Survey *survey, const NodeList *list, Text *out);
 void lists_append_line(const Twin *twin, uint32_t file, uint32_t line, Text *out);
 void lists_append_place(const Lists *lists, const TwinView *view, Text *out);
@@ -155,7 +142,7 @@ static inline bool list_reaches(const NodeList *list, NodeId node)
     return list->entries[node].contact == CONTACT_ANSWERS;
 }
 
-/* `for (EACH_LIST(list, lists))` */
+/* Usage: for (EACH_LIST(list, lists)) */
 #define EACH_LIST(list, lists)                                                                     \
     const NodeList *list = (lists)->items.items;                                                   \
     list < (lists)->items.items + (lists)->items.count;                                            \

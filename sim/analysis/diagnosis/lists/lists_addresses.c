@@ -13,7 +13,7 @@
 
 /* --- the table of addresses --- */
 
-/* Equal texts get equal numbers. */
+/* Returns the ID of an address, and adds it to the table if it is new. Equal IP texts get the same `ip` number. */
 static AddrId intern(Lists *lists, const char *ip, uint16_t port, uint16_t bus_port)
 {
     TraceState *state = &lists->facts.state;
@@ -56,7 +56,7 @@ static bool is_loopback(const Lists *lists, AddrId addr)
 
 /* --- evidence --- */
 
-/* The address that another node lists for it; ADDR_NONE. */
+/* Returns the address that another node lists for this node, or ADDR_NONE. */
 static AddrId listed_by_others(const Lists *lists, NodeId node, bool must_answer)
 {
     for (EACH_LIST(list, lists)) {
@@ -76,7 +76,8 @@ static bool reaches_any(const Lists *lists, const NodeList *list)
     return false;
 }
 
-/* A name, a tunnel or a shell on the node's machine says nothing about its IP. */
+/* Returns whether the prompt shows the node's real IP. A host name, a tunnel or a shell on the node's machine does
+ * not. */
 static bool is_prompt_usable(const Lists *lists, NodeId node, AddrId listed)
 {
     AddrId prompt = lists->nodes[node].prompt;
@@ -92,7 +93,7 @@ static bool is_prompt_usable(const Lists *lists, NodeId node, AddrId listed)
     return true;
 }
 
-/* The distance from the client port to the bus port, if all nodes that are reached agree on it; else 0. */
+/* Returns the offset from the client port to the bus port if all reachable nodes agree on it, and otherwise 0. */
 static int32_t usual_bus_offset(const Lists *lists)
 {
     int32_t usual = 0;
@@ -118,7 +119,7 @@ static AddrId self_reported(Lists *lists, NodeId node)
                       lists_addr(lists, own)->bus_port);
 }
 
-/* Where a node listens that has a list, but that no other list reaches. */
+/* Infers the address of a node that has a list of its own, but that no other list reaches. */
 static AddrId locate(Lists *lists, NodeId node, AddrId reported, int32_t bus_offset)
 {
     ListedNode *listed = &lists->nodes[node];
@@ -147,7 +148,7 @@ static void place_running(Lists *lists, NodeId node, int32_t bus_offset)
     if (actual == ADDR_NONE && own) {
         AddrId reported = self_reported(lists, node);
         actual = locate(lists, node, reported, bus_offset);
-        /* Its pings would have corrected an address that it does not announce. */
+        /* If it reaches others, its pings have given them what it announces, so that is the reported address. */
         announced = reaches_any(lists, own) && lists_has_ip(lists, reported) ? reported : actual;
     }
     if (actual == ADDR_NONE) actual = announced = intern(lists, "", 6379, 16379);
@@ -177,7 +178,7 @@ static void place_silent(Lists *lists, NodeId node)
     lists->facts.details[node].announced = *lists_addr(lists, addr);
 }
 
-/* The first byte of an IPv4 address in a private range; 0 for any other IPv4 address; -1 for the rest. */
+/* Returns the first byte of a private IPv4 address, 0 for any other IPv4 address, and -1 if the address is not IPv4. */
 static int private_range(const Lists *lists, AddrId addr)
 {
     uint32_t ip;
@@ -186,7 +187,7 @@ static int private_range(const Lists *lists, AddrId addr)
     return is_private ? (int)(ip >> 24) : 0;
 }
 
-/* Its own IP is private, and all the peers that it reaches are in one other range. */
+/* Returns whether the reporter's own IP is private, and all the peers that it reaches are in one other range. */
 static bool is_outlier(const Lists *lists, const NodeList *list, AddrId own)
 {
     int own_range = private_range(lists, own), range = own_range;

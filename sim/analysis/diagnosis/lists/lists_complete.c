@@ -32,7 +32,8 @@ static bool has_reply_without_list(const Lists *lists)
     return false;
 }
 
-/* If one node has a new address, the silent ones may run at new addresses too. */
+/* Returns whether a connection to each silent node was tried and has failed. That proves nothing if any node has a new
+ * address, since the silent ones may then have moved too. */
 static bool are_silent_nodes_down(const Lists *lists)
 {
     for (NodeId node = 0; node < lists->node_count; node++) {

@@ -7,7 +7,7 @@
 #define SOURCES_SHOWN 3
 #define NO_OPINION    UINT64_MAX
 
-/* One question, and the answer of each list as a number. */
+/* One question about the cluster, and the answer of each list to it as a number. */
 typedef struct Comparison {
     const Survey *survey;
     const Lists *lists;
@@ -27,7 +27,7 @@ static bool is_disputed(const Comparison *comparison)
     return false;
 }
 
-/* Names the lists that give this answer, and clears it. */
+/* Appends the names of the lists that give this answer, and resets their answers to NO_OPINION. */
 static void take_sources(const Comparison *comparison, uint64_t answer, Text *out)
 {
     const Lists *lists = comparison->lists;
@@ -44,7 +44,7 @@ static void take_sources(const Comparison *comparison, uint64_t answer, Text *ou
     if (shown < count) text_append(out, " and %u more", count - shown);
 }
 
-/* " `fail` according to *n2* and *n3*; working according to *n4*." */
+/* Appends the answers, as in " `fail` according to *n2* and *n3*; working according to *n4*." */
 static void append_answers(const Comparison *comparison, AnswerWriter *write, Text *out)
 {
     const char *joint = " ";
@@ -110,7 +110,7 @@ static void write_role(const Survey *survey, uint64_t answer, Text *out)
     else text_append(out, "a replica of %s", NAME(survey, (NodeId)answer));
 }
 
-/* Only the epoch of an owner has an effect. */
+/* Only the epoch of an owner of slots has an effect, so other epochs are not compared. */
 static uint64_t ask_epoch(const Lists *lists, const ListEntry *entry)
 {
     (void)lists;
@@ -166,7 +166,7 @@ static void write_owner(const Survey *survey, uint64_t answer, Text *out)
     text_append(out, "%s", answer == NODE_NONE ? "missing" : NAME(survey, (NodeId)answer));
 }
 
-/* A row for each slot, with the owner in each list. */
+/* Returns a table with a row for each slot, which has the owner according to each list. The caller frees it. */
 static NodeId *read_owners(const Lists *lists)
 {
     uint32_t count = lists->items.count;
@@ -204,7 +204,7 @@ static void compare_owners(const Comparison *comparison)
     mem_free(NULL, owners, SLOT_COUNT * count * sizeof(*owners));
 }
 
-/* A failure must not go unnoticed because it is in a list that was set aside. */
+/* Reports the failure flags that appear only in a list that was not used, so that they do not go unnoticed. */
 static void compare_unused(const Survey *survey, const TwinView *view)
 {
     const Lists *lists = survey->facts->lists;
@@ -220,7 +220,8 @@ static void compare_unused(const Survey *survey, const TwinView *view)
     }
 }
 
-/* Whether a list that is used has the role and the slots of this row. A filter can have cut off slots. */
+/* Returns whether a list in use has the role and the slots of this row. The row may have fewer, if a filter cut it
+ * off. */
 static bool is_confirmed(const Lists *lists, const TwinView *view, const TwinRow *row)
 {
     uint64_t slots[SLOT_WORDS];

@@ -1,4 +1,5 @@
-/* lists_facts.c -- what the lists imply: the processes, and the tables of nodes without a list (lists.h). */
+/* lists_facts.c -- This file infers the processes from the lists, and the tables of the nodes that have no list
+ * (lists.h). */
 #include "sim/analysis/diagnosis/lists/list_problems.h"
 #include "sim/cluster/clusterstate.h"
 
@@ -15,8 +16,8 @@ static bool share_a_list(const ListedNode *a, const ListedNode *b)
     return false;
 }
 
-/* Whether `node`, which has no list, reaches `other`, which runs. Links are taken to be symmetric, unless the one
- * between its source and `other` is not. */
+/* Returns whether `node`, which has no list, is assumed to reach the running node `other`. Links are assumed to be
+ * symmetric, unless the link between `other` and the reporter of node's source list is not. */
 static bool is_taken_to_reach(const Lists *lists, NodeId node, NodeId other)
 {
     const NodeList *source = lists->nodes[node].source, *theirs = lists->nodes[other].own;
@@ -36,7 +37,7 @@ Belief lists_own_belief(const Lists *lists, NodeId node)
     return belief;
 }
 
-/* A node without a list is taken to believe what its source does, except about its own links. */
+/* A node without a list is assumed to have the table of its source list, except for the state of its own links. */
 static Belief belief_of(const Lists *lists, NodeId node, NodeId other)
 {
     const ListedNode *listed = &lists->nodes[node];
@@ -52,7 +53,7 @@ static Belief belief_of(const Lists *lists, NodeId node, NodeId other)
     return belief;
 }
 
-/* cluster_state as the table implies it (protocol.md §5.6), unless CLUSTER INFO gives it. */
+/* Sets cluster_state as the table implies it (protocol.md §5.6), or to fail if CLUSTER INFO reports that. */
 static void find_state(Lists *lists, NodeId node)
 {
     Facts *facts = &lists->facts;
@@ -104,11 +105,11 @@ static void find_replication(Lists *lists, NodeId node, NodeId primary)
     lists_host(lists, node)->repl_primary = primary;
     *link = (NodeFacts){.repl_link_up = true, .repl_last_io_s = now_s};
     if (!lists_number(lists, node, "master_link_down_since_seconds", &down_s)) return;
-    *link = (NodeFacts){0}; /* -1: it has never been connected */
+    *link = (NodeFacts){0}; /* down_s is -1 if it has never been connected */
     if (down_s >= 0) link->repl_down_since_s = down_s < now_s ? now_s - (uint32_t)down_s : 1;
 }
 
-/* INFO has this count only with `min-replicas-to-write`, so it shows that directive too. */
+/* INFO has min_slaves_good_slaves only if `min-replicas-to-write` is set, so the field also reveals that setting. */
 static void find_good_replicas(Lists *lists, NodeId node)
 {
     NodeConfig *config = &lists->facts.details[node].config;
@@ -147,7 +148,7 @@ static void find_process(Lists *lists, NodeId node, bool has_tolerance)
     find_good_replicas(lists, node);
 }
 
-/* Full memory, failed persistence and pauses, as the INFO of a primary shows them. */
+/* Reads full memory, failed persistence and pauses from the INFO of a primary. */
 static void find_refusal(Lists *lists, const TwinProblem *problem)
 {
     if (problem->place.view == TWIN_NO_VIEW) return;

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-/* Both run and `from` has the right address, but it gets no answer. */
+/* Returns whether `from` gets no answer from `to`, although both run and `from` has the right address. */
 static bool is_blocked(const Lists *lists, NodeId from, NodeId to)
 {
     if (from == to || !lists_runs(lists, from) || !lists_runs(lists, to)) return false;
@@ -40,7 +40,7 @@ static bool is_subset(const uint64_t *part, const uint64_t *hosts)
     return true;
 }
 
-/* Each cut was added from both of its ends. */
+/* Removes duplicate cuts, since each was added from both of its ends. */
 static void drop_repeated_cuts(TraceState *state)
 {
     for (uint32_t i = state->rules.count; i-- > 0;) {

@@ -16,7 +16,8 @@ static void add_mark(Lists *lists, NodeId node, OpenSlotState mark)
     if (lists_runs(lists, node)) array_push(NULL, &lists_host(lists, node)->open_slots, mark);
 }
 
-/* A node lists only its own open slots. The other end is taken to have its mark, unless it has a list. */
+/* Adds an open slot. A node lists only its own marks, so the other end is assumed to have the matching mark, unless it
+ * has a list of its own. */
 static void read_move(Lists *lists, const TwinMove *move)
 {
     uint32_t node = twin_find(lists->twin, move->id);
@@ -57,7 +58,7 @@ void lists_infer_open_slots(Lists *lists)
         for (uint32_t i = 0; i < list->view->moves.count; i++)
             read_move(lists, &list->view->moves.items[i]);
     }
-    /* A partial list has the open slots of its node, but gives way to a whole one. */
+    /* Use the open slots in a partial list only if its node has no complete list. */
     for (uint32_t v = 0; v < lists->twin->views.count; v++) {
         const TwinView *view = &lists->twin->views.items[v];
         if (!view->is_partial || view->node == TWIN_NO_NODE || lists->nodes[view->node].own)

@@ -22,13 +22,13 @@ Text *remarks_add(Remarks *remarks, const char *id, const char *format, ...)
     return text;
 }
 
-/* Text of the user must not act as markup. */
+/* Appends text from the user's input, escaped so that it does not act as markup. */
 static void append_literal(Text *out, Slice text)
 {
     for (uint32_t i = 0; i < text.size; i++) {
-        char letter = text.chars[i];
-        if (letter == '*' || letter == '`' || letter == '\\') text_append(out, "\\");
-        text_append(out, "%c", letter == NAME_MARK ? '?' : letter);
+        char character = text.chars[i];
+        if (character == '*' || character == '`' || character == '\\') text_append(out, "\\");
+        text_append(out, "%c", character == NAME_MARK ? '?' : character);
     }
 }
 
@@ -101,7 +101,8 @@ static void note_sources(const Survey *survey, Remarks *limits)
     array_deinit(NULL, &unheard);
 }
 
-/* The times of a node that reaches no other one have stopped, so they do not date its list. */
+/* Adds a remark if the lists were taken far apart. A node that reaches no other node is skipped, since its ping times
+ * have stopped. */
 static void note_time_span(const Survey *survey, Remarks *limits)
 {
     const Lists *lists = survey->facts->lists;

@@ -28,7 +28,7 @@ static Exposure exposure_of(const Survey *survey, NodeId primary)
     return least;
 }
 
-/* That is a cause, and is not repeated as a risk. */
+/* Returns whether the lost replica is a cause already, which is then not repeated as a risk. */
 static bool has_lost_replica(const Survey *survey, NodeId primary)
 {
     const Diagnosis *diagnosis = &survey->facts->lists->out->diagnosis;
@@ -87,7 +87,7 @@ static void find_fragile_majority(const Survey *survey, Remarks *risks)
     }
 }
 
-/* Unless a cause says so already: the lists then contradict the address. */
+/* Reports doubtful own addresses as a risk. If the lists contradict the address, it is a cause instead. */
 static void find_doubtful_addresses(const Survey *survey, Remarks *risks, AddressDoubt doubt)
 {
     const Lists *lists = survey->facts->lists;

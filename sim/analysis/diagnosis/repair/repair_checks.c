@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-#define RANGES_SIZE_MAX 400 /* of the slots in a pattern; terminals limit the length of a line */
+#define RANGES_SIZE_MAX 400 /* of slot ranges in a pattern; terminals limit the line length */
 
 /* --- nodes --- */
 
@@ -49,7 +49,8 @@ static void wait_until_slotless(RepairScript *script, HostId observer, NodeId no
                 checks_id_of(script, node));
 }
 
-/* The line is left open for an alternative to the command's success. A password is not shown. */
+/* Begins the line of a command; the caller appends what happens if it fails. A command with a password is not
+ * echoed. */
 static Text *begin_command(RepairScript *script, const Action *action)
 {
     Text *out =
@@ -79,7 +80,7 @@ static void announce_checks(RepairScript *script)
         text_append(shell_line(&script->shell), "echo 'Checking the nodes before any change'");
 }
 
-/* It has the ID, the role and the slots that the diagnosis is based on. */
+/* Writes a check that the node still has the ID, the role and the slots on which the diagnosis is based. */
 static void check_unchanged(RepairScript *script, HostId host)
 {
     NodeId node = checks_node_at(script, host);
@@ -144,8 +145,8 @@ static void ask_about_loss(RepairScript *script, const Overwrite *overwrite)
     text_deinit(&sentence);
 }
 
-/* The erased copy is that of a primary which this step replaces, or of a node that it brings back. Nothing can show
- * that a successor has received all writes of a primary. */
+/* Writes the check for an erased copy whose node does not answer: a primary that this step replaces, or a node that it
+ * brings back. No check can show that a successor has all writes of a primary, so the operator is asked then. */
 static void check_absent_copy(RepairScript *script, const Overwrite *overwrite)
 {
     CopyComparison copies = overwrite->copies;
@@ -210,7 +211,8 @@ static void confirm_shard_down(RepairScript *script, HostId host, NodeId primary
     for (EACH_REPLICA(other, script->survey, primary)) checks_confirm_down(script, other, host);
 }
 
-/* One promotion can restore the majority, which then elects the replicas of other shards. */
+/* Writes a failover. An earlier promotion can restore the majority, which may then elect a replica of this shard by
+ * itself, so the script checks for that first. */
 static void write_failover(RepairScript *script, const Action *action)
 {
     NodeId primary = script->survey->nodes[checks_node_at(script, action->host)].primary;
@@ -242,7 +244,8 @@ static void await_primary(RepairScript *script, const Action *action)
                     checks_id_of(script, primary));
 }
 
-/* A replica discards its keys, and there may be no primary to compare them with. */
+/* Writes a check before REPLICATE or RESET makes a replica discard its keys, if no primary answers to compare them
+ * with. */
 static void check_departure(RepairScript *script, const Action *action)
 {
     NodeId node = checks_node_at(script, action->host),
@@ -262,7 +265,7 @@ static void check_forget(RepairScript *script, const Remedy *remedy, const Actio
     if (node == NODE_NONE || node == script->forgotten) return;
     script->forgotten = node;
     checks_confirm_down(script, node, action->host);
-    /* An outdated table can keep slots at a node that owns none. */
+    /* An outdated table can keep listing slots for a node that owns none, so do not wait for that to change. */
     bool is_outdated =
         script->survey->nodes[node].owned == 0 &&
         state_belief(&script->survey->facts->state, action->host, node)->slots != SLOTS_EMPTY;
@@ -272,7 +275,8 @@ static void check_forget(RepairScript *script, const Remedy *remedy, const Actio
 
 /* --- the interface --- */
 
-/* FORGET names its node by ID, so it does nothing in another cluster. */
+/* Returns whether the script must check the node's identity first. FORGET names a node by ID, so it does nothing in
+ * another cluster. */
 static bool needs_identity(const Action *action)
 {
     return action_calls_redis(action) && !action_sends(action, "CLUSTER FORGET") &&
@@ -285,7 +289,8 @@ static bool has_peer(const Action *action)
            action_sends(action, "CLUSTER MEET");
 }
 
-/* Returns false at a step that repairs the network: later nodes may be unreachable until then. */
+/* Writes check_unchanged for the nodes of the plan. Stops and returns false at a step that repairs the network, since
+ * later nodes may be unreachable until then. */
 static bool check_all_unchanged(RepairScript *script)
 {
     const Remedies *remedies = &script->plan->remedies;
@@ -349,8 +354,8 @@ void checks_write_action(RepairScript *script, const Remedy *remedy, const Actio
     else write_outside_redis(script, action);
 }
 
-/* A promoted replica of Redis has no marks, so nothing else shows the keys that its primary had moved. While slots are
- * uncovered, their keys are no surprise. */
+/* Writes a final search for stray keys. A promoted replica of Redis has no marks, so nothing else shows the keys that
+ * its primary had moved. The search is skipped while slots stay uncovered, since stray keys are expected then. */
 void checks_write_end(RepairScript *script)
 {
     if (!script->has_changed_owners ||

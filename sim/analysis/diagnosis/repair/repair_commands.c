@@ -1,5 +1,5 @@
-/* repair_commands.c -- an action of a repair as the command that an operator types. What no command
- * does is a comment. */
+/* repair_commands.c -- This file writes an action of a repair as the command that an operator types. An action that no
+ * command performs becomes a shell comment. */
 #include "sim/analysis/diagnosis/lists/lists.h"
 #include "sim/analysis/diagnosis/repair/repair.h"
 #include "sim/trace/host_address.h"
@@ -66,7 +66,7 @@ static void append_ssh(Text *out, const TraceState *state, HostId host, const ch
     text_append(out, " %s", command);
 }
 
-/* Several servers on one machine are instances of a unit, named by their ports. */
+/* A server on another port than 6379 is assumed to be a systemd instance that is named by its port. */
 static void append_systemctl(Text *out, const TraceState *state, HostId host, const char *verb)
 {
     append_ssh(out, state, host, "systemctl");
@@ -75,7 +75,7 @@ static void append_systemctl(Text *out, const TraceState *state, HostId host, co
         text_append(out, "@%u", host_address(state, host)->port);
 }
 
-/* "n1", "{n1, n2}", or "{n1, n2, n3, n4, ...}" */
+/* Appends a set of hosts as "n1", "{n1, n2}" or "{n1, n2, n3, n4, ...}". */
 static void append_group(Text *out, const TraceState *state, const uint64_t *hosts)
 {
     uint32_t count = 0;
@@ -100,7 +100,7 @@ static void append_open_port(Text *out, const TraceState *state, const NetRuleSt
     }
 }
 
-/* Node lists do not show what blocks a port. */
+/* Appends an instruction instead of a command, because node lists do not show what blocks a port. */
 static void append_closed_ports(Text *out, const TraceState *state, const NetRuleState *rule)
 {
     const char *joint = "# let the other nodes connect to";
@@ -195,7 +195,8 @@ void action_append_command(Text *out, const Action *action, const Facts *facts)
     }
 }
 
-/* People and programs run these commands one by one, and go on after a failed MIGRATE. */
+/* The guard is needed because people and programs run these commands one by one, and continue after a failed
+ * MIGRATE. */
 void action_append_guarded_command(Text *out, const Action *action, const Facts *facts)
 {
     if (action->slot_step == SLOT_STEP_HANDOVER || action->slot_step == SLOT_STEP_RELEASE) {

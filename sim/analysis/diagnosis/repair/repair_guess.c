@@ -1,7 +1,8 @@
 /* repair_guess.c -- the likely repairs, where no branch can test them. */
 #include "sim/analysis/diagnosis/repair/repair.h"
 
-/* An outage ends either with its failed nodes or without them, so a guess does not mix the two. */
+/* Returns whether the remedy fits the plan. An outage ends either with its failed nodes or without them, so a guess
+ * does not mix restarts and promotions. */
 static bool suits(const Diagnosis *diagnosis, const Plan *plan, const Remedy *remedy)
 {
     if (!is_lasting_outage(diagnosis)) return remedy->harm < HARM_FORCE;
@@ -41,7 +42,7 @@ static void guess_times(Plan *plan)
     }
 }
 
-/* The host that a remedy gives the slots of `owner` to; HOST_NONE. */
+/* Returns the host to which a remedy gives the slots of `owner`, or HOST_NONE. */
 static HostId successor_by(const Diagnosis *diagnosis, const Survey *survey, const Remedy *remedy,
                            NodeId owner)
 {

@@ -5,7 +5,7 @@
 #include "sim/analysis/diagnosis/repair/repair_overwrites.h"
 #include "sim/analysis/diagnosis/repair/repair_proposal.h"
 
-#define GOSSIP_WAIT_MS 3000 /* until a node that was met has completed its handshakes */
+#define GOSSIP_WAIT_MS 3000 /* time for a node that was met to complete its handshakes */
 
 /* --- by cause --- */
 
@@ -22,7 +22,7 @@ static void restore_network(Proposal *proposal)
             (Action){.kind = ACTION_HEAL, .host = HOST_NONE, .number = state->rules.items[i].rule});
 }
 
-/* The first working primary without a replica; NODE_NONE. */
+/* Returns the first working primary without a running replica, or NODE_NONE. */
 static NodeId find_orphan(const Survey *survey)
 {
     for (EACH_NODE(primary, &survey->voters)) {
@@ -63,7 +63,7 @@ static bool may_assign_slots(const Proposal *proposal)
            !diagnosis_has(diagnosis, CAUSE_SEPARATE_CLUSTERS);
 }
 
-/* One running primary has given up all uncovered slots, as the list of another node still shows. */
+/* Returns whether one running primary has given up all uncovered slots, as the list of another node still shows. */
 static bool has_former_owner(const Survey *survey, const Cause *cause)
 {
     if (cause->hosts.count != 1) return false;
@@ -77,8 +77,8 @@ static bool has_former_owner(const Survey *survey, const Cause *cause)
     return survey->nodes[former].runs && survey->nodes[former].is_primary;
 }
 
-/* `--cluster fix` gives each slot to the primary that has its keys, which no list shows. It must reach all
- * primaries, must find no open slot (protocol.md §9.14), and waits for ever for a frozen node. */
+/* Adds `--cluster fix` if it can work. It gives each slot to the primary that has its keys, which no list shows. But it
+ * must reach all primaries, must find no open slot (protocol.md §9.14), and waits forever for a frozen node. */
 static bool fix_coverage(Proposal *proposal)
 {
     const Survey *survey = proposal->survey;
@@ -111,7 +111,8 @@ static bool add_replica(Proposal *proposal)
     return true;
 }
 
-/* False if the remedy for a run applies. */
+/* Handles the causes that need another remedy in a real cluster. Returns false if the remedy for a simulated run
+ * applies. */
 static bool treat_for_lists(Proposal *proposal, const Cause *cause)
 {
     const Survey *survey = proposal->survey;
@@ -120,7 +121,7 @@ static bool treat_for_lists(Proposal *proposal, const Cause *cause)
     if (cause->kind == CAUSE_NOT_MET) return add_replica(proposal);
     if (cause->kind != CAUSE_REPLICA_DISCONNECTED) return false;
     NodeId subject = cause->hosts.items[0], primary = survey->nodes[subject].primary;
-    /* A link that is down is repaired with the network, or for a reason that only its log has. */
+    /* A link that is merely down gets no remedy: it returns with the network, or only the log shows the reason. */
     if (primary == NODE_NONE && (!proposal->sees_all || survey->assigned < SLOT_COUNT)) return true;
     if (primary == NODE_NONE) attach(proposal, subject, find_orphan(survey), 0);
     else if (!survey->nodes[primary].is_primary)
@@ -141,7 +142,7 @@ static bool will_be_primary(const Proposal *proposal, NodeId node)
     return primary == NODE_NONE || proposal->survey->nodes[primary].successor == node;
 }
 
-/* Whether a remedy for a run is one that the functions above do not replace. */
+/* Returns whether a remedy that was written for a simulated run may also be used for a real cluster. */
 static bool is_adopted(const Proposal *proposal, const Remedy *remedy)
 {
     CauseKind kind = proposal->planner.diagnosis->causes.items[remedy->cause].kind;
@@ -205,7 +206,8 @@ static bool may_refuse_setslot(const Proposal *proposal, NodeId primary)
     return false;
 }
 
-/* A node that is met again is known only after its handshake. */
+/* Returns whether the action names a node that its receiver does not know. After a MEET, it is known only once the
+ * handshake is complete. */
 static bool names_forgotten_node(const Survey *survey, const Action *action)
 {
     NodeId named = action->kind == ACTION_CALL ? overwrites_operand(survey, action) : NODE_NONE;
@@ -213,7 +215,7 @@ static bool names_forgotten_node(const Survey *survey, const Action *action)
            !survey_belief(survey, action->host, named)->known;
 }
 
-/* Last, because keys move only while the cluster is up. */
+/* Adds the remedy for open slots. It must come last, because keys can move only while the cluster is up. */
 static void close_open_slots(Proposal *proposal)
 {
     const Diagnosis *diagnosis = proposal->planner.diagnosis;
@@ -279,7 +281,8 @@ static bool is_worth_offering(const Proposal *proposal, const Plans *earlier)
     return true;
 }
 
-/* By the keys at risk; of equals, a whole repair comes first, and then the earlier approach. */
+/* Inserts the repair in the order of the keys at risk. Of equals, a complete repair comes first, then the earlier
+ * approach. */
 static void insert_repair(Diagnosis *diagnosis, Proposal *proposal, uint64_t *risks)
 {
     uint64_t keys;

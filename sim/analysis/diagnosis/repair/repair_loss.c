@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define LEDGER_RECORDS_MOST 500000 /* the ledger reads the whole trace */
+#define LEDGER_RECORDS_MOST 500000 /* limits the ledger, which reads the whole trace */
 
 static int by_hash(const void *a, const void *b)
 {
@@ -62,7 +62,7 @@ static void remove_deleted(KeyMarks *keys, uint32_t first, const Sim *sim)
     keys->count = kept;
 }
 
-/* The memory of a node that has crashed counts as long as clients are sent there. */
+/* Adds the keys of one node. The memory of a crashed node counts as long as clients are still sent to it. */
 static void read_node(Holdings *holdings, NodeId node)
 {
     const Survey *survey = holdings->survey;
@@ -73,7 +73,7 @@ static void read_node(Holdings *holdings, NodeId node)
     bool is_needed = member->owned > 0 || survey->witness == NODE_NONE ||
                      (!member->has_process && is_migration_target(survey, node));
     if (member->has_process || is_needed) sim_mark_keys(sim, member->host, NULL, &holdings->keys);
-    /* An owner can have a key that a client has deleted at an outdated primary. */
+    /* Keep an owner's keys despite tombstones: a client may have deleted them only at an outdated primary. */
     if (member->owned > 0 && !is_stale) first = holdings->keys.count;
     if (!member->has_process) sim_mark_saved_keys(sim, member->host, NULL, &holdings->keys);
     remove_deleted(&holdings->keys, first, sim);
@@ -107,8 +107,8 @@ static void read_created(const Trial *trial, HostId host, KeyMarks *created)
     sort_keys(created);
 }
 
-/* The keys that clients find: at the owner of their slot, or by ASK. A request that was pending can
- * create a lost key again, so keys that were created on the branch are left out. */
+/* Lists the keys that clients can find, at the owner of their slot or by ASK. Keys that were created on the branch are
+ * left out, since a pending request can create a lost key again. */
 static void read_served(const Trial *trial, const Service *service, KeyMarks *served)
 {
     KeyMarks keys = {0}, created = {0};
@@ -128,7 +128,8 @@ static void read_served(const Trial *trial, const Service *service, KeyMarks *se
     array_deinit(NULL, &keys);
 }
 
-/* The node whose data the slot has now. An owner that restarts can be copied, and then replaced. */
+/* Returns the host from whose data the slot is served now. That is the former owner if it has restarted, since a
+ * replica can copy it and then replace it. */
 static HostId source_of(const Trial *trial, const Holdings *holdings, const Service *service,
                         uint16_t slot)
 {
@@ -138,7 +139,7 @@ static HostId source_of(const Trial *trial, const Holdings *holdings, const Serv
                                                                           : service->owner[slot];
 }
 
-/* A replica of the node, or the one that has replaced it. */
+/* Returns a replica of the node, or the node that has replaced it, or HOST_NONE. */
 static HostId find_replica(const Trial *trial, HostId primary)
 {
     Belief own;
@@ -155,7 +156,7 @@ static HostId find_replica(const Trial *trial, HostId primary)
     return HOST_NONE;
 }
 
-/* Sets `keys`, and what a restart has to do with them; and the slots of the outcome. */
+/* Counts the lost keys, finds the restart that explains them, and fills the per-slot fields of *outcome. */
 static void count_keys(const Trial *trial, const Holdings *holdings, Loss *loss, Outcome *outcome)
 {
     const KeyMarks *before = &holdings->keys;
@@ -182,7 +183,7 @@ static void count_keys(const Trial *trial, const Holdings *holdings, Loss *loss,
         if (owner != HOST_NONE) bitset_add(is_lost ? losing : keeping, owner);
     }
     HostId owner = (HostId)bitset_next(losing, HOSTS_MAX, 0);
-    /* If its successor has some of the keys, that node may just have been behind. */
+    /* Blame the restart unless the successor has some of the keys, in which case it may just have been behind. */
     if (bitset_count(losing, BITSET_WORDS_HOSTS) == 1 && bitset_has(holdings->down, owner) &&
         !(is_replaced && bitset_has(keeping, owner))) {
         loss->restarted = owner;
@@ -245,8 +246,8 @@ Loss loss_measure(const Trial *trial, const Holdings *before)
     return loss;
 }
 
-/* Erased shards count first, then lost keys and writes, then outdated copies that are kept. A claim
- * that is overruled has lost before the repair. */
+/* Erased shards count first, then lost keys and writes, then outdated copies that are kept. RISK_OVERRULED does not
+ * count, since that claim had lost before the repair. */
 int loss_compare(const Loss *a, const Loss *b)
 {
     uint64_t sizes[2][3];
@@ -295,7 +296,7 @@ void loss_describe(const Loss *loss, const Survey *survey, Repair *repair)
                     "%sThis loses the target's value of %u key%s, which may be the newer one.",
                     repair->loss.size > 0 ? " " : "", loss->overwritten,
                     loss->overwritten == 1 ? "" : "s");
-    if (loss->keys > 0 && loss->restarted != HOST_NONE) /* the counts have named it */
+    if (loss->keys > 0 && loss->restarted != HOST_NONE) /* append_counts has named it */
         bitset_remove(risks.hosts[RISK_SNAPSHOT], loss->restarted);
     risks_describe(&risks, survey, repair);
 }

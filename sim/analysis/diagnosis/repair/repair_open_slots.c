@@ -6,7 +6,8 @@
 #include "sim/analysis/diagnosis/repair/repair_remedies.h"
 #include "sim/rdb/rdb_version.h"
 
-/* The peer of a mark whose other end the input does not name is the node itself. */
+/* Returns the primary's mark for the slot, or NULL. If the input does not name the other end, `peer` is the node
+ * itself. */
 static const OpenSlotState *find_mark(const Planner *planner, HostId host, uint16_t slot)
 {
     const OpenSlotStates *marks = &host_of(planner, host)->open_slots;
@@ -43,8 +44,8 @@ static HostId find_importer(const Planner *planner, uint16_t slot, HostId source
     return HOST_NONE;
 }
 
-/* No table records who has replaced a primary that is down. The last promotion has the highest epoch; the script
- * checks that this node has the keys. */
+/* Guesses which node has replaced a primary that is down, which no table records. It takes the highest epoch, that of
+ * the last promotion; the script checks that this node has the keys. */
 static HostId guess_successor(const Planner *planner, HostId source, NodeId node)
 {
     const Belief *former = state_belief(planner->state, source, node);
@@ -62,7 +63,7 @@ static HostId guess_successor(const Planner *planner, HostId source, NodeId node
     return best;
 }
 
-/* The primary that has the keys which have moved; HOST_NONE. */
+/* Returns the primary that has the keys which have already moved, or HOST_NONE. */
 static HostId find_target(const Planner *planner, uint16_t slot, HostId source)
 {
     const OpenSlotState *mark = find_mark(planner, source, slot);
@@ -74,7 +75,7 @@ static HostId find_target(const Planner *planner, uint16_t slot, HostId source)
     if (importer != HOST_NONE) return importer;
     HostId successor = guess_successor(planner, source, mark->peer);
     if (!planner->brings_back || host_of(planner, named)->addr == ADDR_NONE) return successor;
-    /* Once it is back, a replaced node shows which primary it follows. */
+    /* If the target was replaced, wait for new lists: once it is back, it shows which primary it follows. */
     return successor == HOST_NONE ? named : HOST_NONE;
 }
 
@@ -91,7 +92,8 @@ static bool can_restore(const Facts *facts, HostId from, HostId to)
                              rdb_version_of(&facts->details[from].rules));
 }
 
-/* A primary other than the owner that imports the slot, or to which the owner sends clients. */
+/* Returns whether the host is a primary, other than the owner, that imports the slot or to which the owner
+ * redirects. */
 static bool may_have_keys(const Planner *planner, HostId host, uint16_t slot, HostId owner,
                           HostId target)
 {
@@ -100,8 +102,8 @@ static bool may_have_keys(const Planner *planner, HostId host, uint16_t slot, Ho
            (host == target || (mark && mark->importing));
 }
 
-/* A node that imports a slot ignores a change of its owner (§9.8), and may refuse all requests until it is
- * corrected. */
+/* Names the present owner at each importing node that has missed it. Such a node ignores a change of the owner (§9.8),
+ * and may refuse all requests until it is corrected. */
 static void correct_owners(Planner *planner, uint16_t slot)
 {
     HostId owner = claimant_of(planner, slot);
@@ -128,15 +130,15 @@ static void move_keys(Planner *planner, uint16_t slot, HostId from, HostId to, S
                                  .slot_step = step});
 }
 
-/* What becomes of the keys that other primaries than the owner have in an open slot. */
+/* Describes how an open slot is closed, and where the keys go that primaries other than the owner have in it. */
 typedef struct Closing {
     uint16_t slot;
     HostId owner, target; /* each may be HOST_NONE */
-    HostId keeper; /* the one of the two that gets all keys; HOST_NONE: they stay where they are */
+    HostId keeper;        /* owner or target, whichever gets all keys; HOST_NONE if no key moves */
 } Closing;
 
-/* A scenario has no step that leaves a differing value alone, so only a real cluster gathers stray keys. An outdated
- * owner is left out: it loses the slot when it hears of the newer claim. */
+/* Closes the slot at one node. Stray keys are gathered only in a real cluster, because a scenario has no step that
+ * leaves a differing value alone. An outdated owner is skipped: it loses the slot when it hears of the newer claim. */
 static void close_at(Planner *planner, Closing closing, HostId host)
 {
     uint16_t slot = closing.slot;
@@ -209,7 +211,7 @@ static bool can_finish(const Planner *planner, uint16_t slot)
     if (closing.target != HOST_NONE)
         return remedies_find_incompatible_target(planner, slot) == HOST_NONE &&
                can_gather(planner, closing);
-    /* The handover is done, and has left a mark at the former owner or at the new one. */
+    /* Without a target, the handover must be done already, and only a leftover mark is closed. */
     const OpenSlotState *leaving = find_mark(planner, closing.owner, slot);
     return !leaving || leaving->importing;
 }
@@ -225,7 +227,7 @@ static void finish(Planner *planner, uint16_t slot)
         close_at_all(planner, closing);
         return;
     }
-    bool is_unsure = planner->facts->lists != NULL; /* a mark may only be assumed */
+    bool is_unsure = planner->facts->lists != NULL; /* marks from node lists may be guesses */
     if (is_unsure || !find_mark(planner, target, slot))
         set_slot(planner, target, slot, "IMPORTING", source);
     if (is_unsure || !leaving || leaving->peer != host_of(planner, target)->node)
@@ -239,12 +241,13 @@ static void finish(Planner *planner, uint16_t slot)
     }
 }
 
-/* In a real cluster, the keys that have moved come back. A target that returns has its mark in its nodes.conf. */
+/* Cancels a migration. In a real cluster, the keys that have moved are sent back. A target that is down gets STABLE
+ * too, since it returns with the mark from its nodes.conf. */
 static void cancel(Planner *planner, uint16_t slot)
 {
     Closing closing = find_closing(planner, slot);
-    if (closing.owner == HOST_NONE && planner->brings_back)
-        return; /* its own mark is not known yet */
+    /* The owner is being restarted, so its mark is not known yet. */
+    if (closing.owner == HOST_NONE && planner->brings_back) return;
     closing.keeper = planner->facts->lists ? closing.owner : HOST_NONE;
     close_at_all(planner, closing);
     if (closing.target != HOST_NONE && !runs(planner, closing.target))
@@ -271,7 +274,8 @@ void remedies_cancel(Planner *planner, const uint64_t *slots)
     for (EACH_SLOT(slot, slots)) cancel(planner, slot);
 }
 
-/* Either finishes each migration of the node, or cancels it, which strands the keys that have moved. */
+/* Offers two remedies for the open slots of the node: to finish them, and to cancel them, which strands the moved
+ * keys. */
 void remedies_close_slots(Planner *planner, HostId host)
 {
     const OpenSlotStates *marks = &host_of(planner, host)->open_slots;

@@ -9,8 +9,7 @@ typedef struct Walk {
     const Survey *survey;
     Overwrites out;
     uint64_t started[BITSET_WORDS(NODES_MAX)];
-    NodeId
-        *promoted; /* by NodeId: the replica that an earlier step has put in its place; NODE_NONE */
+    NodeId *promoted; /* by NodeId: the replica that an earlier step has promoted, or NODE_NONE */
 } Walk;
 
 static bool answers(const Walk *walk, NodeId node)
@@ -59,7 +58,7 @@ static void add_reconnection(Walk *walk, NodeId node)
         add(walk, NULL, source, node);
 }
 
-/* The node copies its source, or else its replicas copy it. */
+/* Adds the overwrites when a node returns: it copies its source, or its replicas copy it. */
 static void add_return(Walk *walk, const Action *action, NodeId node)
 {
     const Survey *survey = walk->survey;
@@ -105,8 +104,8 @@ static void add_action(Walk *walk, const Action *action)
         add(walk, action, kept, node);
 }
 
-/* Once an open slot is closed, the promotion of a replica that has the only copy of its keys may not bring them
- * back. */
+/* Adds the isolated replicas of the shards whose open slot is closed. If one has the only copy of the slot's keys,
+ * promoting it afterwards may not bring them back. */
 static void add_closing(Walk *walk, const Remedy *remedy)
 {
     const Survey *survey = walk->survey;
@@ -148,7 +147,7 @@ static bool brings_back(const Plan *plan, HostId host)
     return false;
 }
 
-/* As after the FORGET of a primary that was down. */
+/* Returns whether a node was queried that is in no list, as after the FORGET of a primary that was down. */
 static bool has_unlisted_node(const Lists *lists)
 {
     for (EACH_PROBLEM(problem, lists->twin)) {

@@ -1,4 +1,4 @@
-/* repair_overwrites.h -- the copies of data that a plan replaces with others, or makes useless.
+/* repair_overwrites.h -- This module lists the copies of data that a plan replaces with others, or makes useless.
  *
  * The warnings of a repair and the checks of its script are both written from this list, so that a copy cannot be
  * mentioned in one and be forgotten in the other. */
@@ -9,7 +9,7 @@
 #include "sim/analysis/diagnosis/repair/shard_copies.h"
 
 typedef struct Overwrite {
-    /* The step that leads to it. NULL: a step reconnects the nodes, and it is not known which one. */
+    /* The step that causes the overwrite. NULL if the cause is that nodes reconnect, at an unknown step. */
     const Action *action;
     CopyComparison copies; /* as they were before the plan */
 } Overwrite;
@@ -21,7 +21,7 @@ Overwrites overwrites_of_plan(const Plan *plan, const Survey *survey);
 void overwrites_append_loss(const Survey *survey, const Overwrite *overwrite, Text *out);
 /* Appends a sentence if a node that the plan cannot search may have keys of uncovered slots. */
 void overwrites_append_unsearched(const Plan *plan, const Survey *survey, Text *out);
-/* The node whose ID ends the command; NODE_NONE. */
+/* Returns the node whose ID is the last word of the command, or NODE_NONE. */
 NodeId overwrites_operand(const Survey *survey, const Action *action);
 
 #endif

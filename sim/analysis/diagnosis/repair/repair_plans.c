@@ -49,7 +49,7 @@ static bool is_better(const Plan *a, const Plan *b)
     return a->remedies.count < b->remedies.count;
 }
 
-/* More remedies than another plan are only worth it if they lose less. */
+/* A plan that includes another plan is worth keeping only if it is better, as by losing less. */
 static bool is_redundant(const Plan *plan, const Plan *other)
 {
     return includes(plan, other) && !is_better(plan, other);
@@ -91,7 +91,8 @@ bool plan_starts_node(const Plan *plan)
 
 /* --- as repairs --- */
 
-/* The length of "restart " in "restart *n1*", if the next title differs only in that name; else 0. */
+/* If the next title differs from this one only in its node name, returns the length of the common prefix, such as
+ * "restart ". Otherwise returns 0. */
 static size_t shared_verb(const Remedies *remedies, uint32_t index)
 {
     if (index + 1 >= remedies->count) return 0;
@@ -103,7 +104,7 @@ static size_t shared_verb(const Remedies *remedies, uint32_t index)
     return end && next_end && strcmp(end, next_end) == 0 ? size : 0;
 }
 
-/* "Restart *n1* and *n2*, then heal the partition" */
+/* Appends a title such as "Restart *n1* and *n2*, then heal the partition". */
 void plan_append_title(const Plan *plan, Text *out)
 {
     const Remedies *remedies = &plan->remedies;
@@ -116,7 +117,7 @@ void plan_append_title(const Plan *plan, Text *out)
                                                        : " and ";
         const char *title = remedies->items[i].title;
         size_t end = strlen(title), name = shared_verb(remedies, i);
-        /* The words after the name follow the last name only. */
+        /* The words after the name are written only once, after the last name. */
         if (name > 0) end = name + strcspn(title + name + 1, "*") + 2;
         text_append(out, "%s%.*s", joint, (int)(end - verb), title + verb);
     }
@@ -131,7 +132,7 @@ bool plan_has_harm(const Plan *plan, Harm harm)
     return false;
 }
 
-/* A count of lost keys does not show that a replica had newer values. */
+/* Warns of replicas whose unique data is overwritten. A count of lost keys does not show that they had newer values. */
 static void warn_of_unique_copies(const Plan *plan, const Survey *survey, Text *warning)
 {
     Overwrites overwrites = overwrites_of_plan(plan, survey);
@@ -161,8 +162,8 @@ static void add_repair(Diagnosis *diagnosis, const Plan *plan, const Survey *sur
     array_push(NULL, &diagnosis->repairs, repair);
 }
 
-/* A failed machine may not come back, so the last place goes to a plan that needs none, if the
- * others all do. */
+/* A failed machine may not come back. So if all the best plans restart a node, the last place goes to one that does
+ * not. */
 void plans_offer(Diagnosis *diagnosis, Plans *plans, const Survey *survey, bool is_tested)
 {
     uint32_t independent = 0;

@@ -10,13 +10,13 @@
 #include <string.h>
 
 #define REASONS_SHOWN 3
-#define PROMOTION_GAP (2 * SIM_SEC) /* two at once would compete for one epoch */
+#define PROMOTION_GAP (2 * SIM_SEC) /* two promotions at once would compete for one epoch */
 
 /* The keys that a plan can lose, and why. */
 typedef struct Risk {
     const Proposal *proposal;
     const Survey *survey;
-    uint64_t typical; /* the keys of a node whose count the input lacks */
+    uint64_t typical; /* the key count assumed for a node whose count the input lacks */
     uint64_t keys;
     Overwrites overwrites;
     uint32_t reason_count;
@@ -72,13 +72,14 @@ static uint64_t keys_at_risk_of(const Risk *risk, CopyComparison copies)
     case COPY_DELETED:
     case COPY_SMALLER: return erased - keys_of(risk, copies.kept);
     case COPY_RESTARTED:
-    case COPY_DIVERGED: return 1; /* nothing shows how many */
+    case COPY_DIVERGED: return 1; /* the real number is unknown */
     case COPY_EMPTY: return erased;
     }
     return 0;
 }
 
-/* The copies that this step replaces, or with NULL those of nodes that reconnect. Returns whether there are any. */
+/* Adds the risk of the copies that this step replaces, or, if `action` is NULL, that reconnecting nodes replace.
+ * Returns whether there are any. */
 static bool weigh_overwrites(Risk *risk, const Action *action)
 {
     bool has_any = false;
@@ -100,7 +101,7 @@ static uint64_t keys_of_slot(const Risk *risk)
     return risk->typical * risk->survey->voters.count / SLOT_COUNT + 1;
 }
 
-/* The keys that have moved to a target which is down. */
+/* Adds the risk for the moved keys of an open slot, if they are abandoned or their target is down. */
 static void weigh_open_slot(Risk *risk, const Action *action)
 {
     const Survey *survey = risk->survey;
@@ -117,7 +118,7 @@ static void weigh_open_slot(Risk *risk, const Action *action)
                    NAME(survey, mark->peer));
 }
 
-/* The node leaves the shard whose keys it has, and no primary answers to compare them with. */
+/* Adds the risk that a replica leaves the shard whose keys it has, while no primary answers to compare them with. */
 static void weigh_departure(Risk *risk, NodeId node)
 {
     if (risk->survey->nodes[node].is_primary || keys_of(risk, node) == 0) return;
@@ -201,7 +202,7 @@ static bool has_action(const Plan *plan, ActionKind kind, const char *command)
     return false;
 }
 
-/* These commands cannot delete, move or hide a key. A command that is not listed gets no reassurance. */
+/* Returns whether the action certainly deletes, moves and hides no key. Only listed commands count as safe. */
 static bool keeps_all_keys(const Action *action)
 {
     static const char *const commands[] = {"CONFIG SET maxmemory ",
@@ -237,7 +238,7 @@ static PlanEffects find_effects(const Plan *plan)
     return effects;
 }
 
-/* Each reassurance names the check that it rests on. */
+/* Writes what the plan can lose. Each statement that keys are safe names the check on which it relies. */
 static void describe_loss(const Risk *risk, Repair *repair)
 {
     const Plan *plan = &risk->proposal->plan;
@@ -266,7 +267,8 @@ static void describe_loss(const Risk *risk, Repair *repair)
 
 /* --- warnings about open slots --- */
 
-/* The input has no size of a slot, but none is larger than all data of its node. */
+/* Returns whether the moved keys may make the target evict. The input has no size of a slot, so the memory of the whole
+ * source serves as an upper bound. */
 static bool may_evict(const Lists *lists, const Action *move)
 {
     int64_t limit, used, movable;

@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define SINGLES_MOST 4 /* of many crashed nodes, so many are also tried alone */
+#define SINGLES_MOST 4 /* at most this many crashed nodes are also restarted singly */
 
 /* --- lists of remedies --- */
 
@@ -92,7 +92,7 @@ static bool is_down(const Planner *planner, HostId host)
     return status == PROCESS_DEAD || status == PROCESS_ABSENT;
 }
 
-/* Each of the nodes that are down alone, unless the whole cluster is, and all together. */
+/* Adds remedies that restart the nodes that are down: all together, and each alone unless the whole cluster is down. */
 static void restart(Planner *planner, const Hosts *hosts)
 {
     Hosts down = {0};
@@ -124,7 +124,7 @@ static void free_disk(Planner *planner, HostId host)
         act_on(planner, host, ACTION_FREE_DISK, "free the disk of");
     else remedy_begin(planner, HARM_NONE, "save a snapshot of *%s*", name_of(planner, host));
     if (!runs(planner, host) || !planner->facts->details[host].server.has_save_error) return;
-    /* A child that is failing may still run. */
+    /* Wait first, since the child process of a failing snapshot may still be running. */
     remedy_add(planner, (Action){.kind = ACTION_WAIT, .host = HOST_NONE, .number = 200});
     remedy_call(planner, host, "BGSAVE");
 }
@@ -135,7 +135,7 @@ static void call_on(Planner *planner, HostId host, const char *title, const char
     remedy_call(planner, host, "%s", line);
 }
 
-/* To twice what the node uses. A trace does not say how much that is. */
+/* Raises maxmemory to twice what the node uses. If that is unknown, as in a trace, removes the limit. */
 static void raise_memory(Planner *planner, HostId host)
 {
     uint64_t used = planner->facts->details[host].server.used_memory;
@@ -175,7 +175,8 @@ static bool is_within(const Planner *planner, const uint64_t *side, const Hosts 
     return named == nodes;
 }
 
-/* Adds the faults of the subject; if `is_own`, only those whose side of it has no other nodes. */
+/* Adds actions that heal the network faults of the subject, and returns their number. With is_own, only faults whose
+ * side with the subject has no nodes outside the cause count. */
 static uint32_t add_heals(Planner *planner, const Cause *cause, HostId subject, bool is_own)
 {
     uint32_t count = 0;
@@ -205,7 +206,8 @@ static void heal(Planner *planner, const Cause *cause, HostId subject)
         snprintf(remedy->title, sizeof(remedy->title), "heal the partition");
 }
 
-/* A claim that will win when the partition heals deletes what the other owner has written since. */
+/* Adds a remedy that powers off a cut-off node with the winning claim. Once the partition healed, that claim would
+ * delete what the other owner has written since. */
 static void fence(Planner *planner, HostId winner)
 {
     const Diagnosis *diagnosis = planner->diagnosis;
@@ -303,8 +305,8 @@ static void list_for(Planner *planner, const Cause *cause, HostId subject)
         break;
     case CAUSE_FAILURE_UNDETECTED:
     case CAUSE_AWAITING_TIMEOUT:
-        if (subject != HOST_NONE)
-            promote_replicas_of(planner, subject); /* none for an absent node */
+        /* The cause has no subject if the primary is an absent node. */
+        if (subject != HOST_NONE) promote_replicas_of(planner, subject);
         break;
     case CAUSE_NO_REPLICA:
         restart(planner, &cause->hosts);
@@ -337,7 +339,7 @@ static void list_for(Planner *planner, const Cause *cause, HostId subject)
     case CAUSE_REPLICA_DISCONNECTED: reconnect(planner, subject); break;
     case CAUSE_WRONG_OWNER: remedies_unassign_replicas(planner, subject); break;
     case CAUSE_FORGOTTEN: remedies_forget(planner, subject); break;
-    /* These pass by themselves, or need another server or an inspection. */
+    /* These causes end by themselves, or need another server or an inspection. */
     case CAUSE_ELECTION:
     case CAUSE_STILL_MARKED:
     case CAUSE_REJOIN_DELAY:
@@ -349,7 +351,7 @@ static void list_for(Planner *planner, const Cause *cause, HostId subject)
     case CAUSE_INCOMPATIBLE_REPLICA:
     case CAUSE_STRANDED_KEYS:
     case CAUSE_UNKNOWN:
-    /* These are of node lists only (repair_lists.c). */
+    /* These causes occur only with node lists (repair_lists.c). */
     case CAUSE_SEPARATE_CLUSTERS:
     case CAUSE_NOT_PROMOTED:
     case CAUSE_UNREACHABLE:

@@ -1,4 +1,5 @@
-/* repair_remedies.h -- writing remedies; shared by the files that do so. */
+/* repair_remedies.h -- A Planner builds the remedies for the causes of a diagnosis. The files that write remedies share
+ * it and its helpers. */
 #ifndef DIAGNOSIS_REPAIR_REMEDIES_H
 #define DIAGNOSIS_REPAIR_REMEDIES_H
 
@@ -13,17 +14,17 @@ typedef struct Planner {
     const uint64_t *hosts;
     Hosts members;
     bool brings_back; /* the plan has started the nodes that are down */
-    uint32_t cause;   /* whose remedies are written */
+    uint32_t cause;   /* the index of the cause whose remedies are being written */
 } Planner;
 
-/* A remedy that gets no action is dropped. */
+/* Begins a remedy, to which remedy_add and remedy_call add actions. A remedy that gets no action is dropped. */
 void remedy_begin(Planner *planner, Harm harm, const char *title, ...)
     __attribute__((format(printf, 3, 4)));
 void remedy_add(Planner *planner, Action action);
 void remedy_call(Planner *planner, HostId host, const char *line, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* repair_topology.c */
+/* repair_topology.c has the remedies that change node tables and the owners of slots. */
 void remedies_meet(Planner *planner, const Hosts *lost);
 void remedies_announce(Planner *planner, HostId host);
 void remedies_forget(Planner *planner, HostId host);
@@ -33,12 +34,12 @@ void remedies_cover(Planner *planner, const Hosts *former_owners);
 void remedies_unassign_replicas(Planner *planner, HostId host);
 void remedies_abandon(Planner *planner, HostId primary);
 
-/* repair_open_slots.c */
+/* repair_open_slots.c has the remedies that finish or cancel migrations. */
 void remedies_close_slots(Planner *planner, HostId host);
-void remedies_finish(Planner *planner,
-                     const uint64_t *slots); /* those with an owner and a target */
+/* Finishes the migration of those slots for which that is possible. */
+void remedies_finish(Planner *planner, const uint64_t *slots);
 void remedies_cancel(Planner *planner, const uint64_t *slots);
-/* The target of the open slot, if its version cannot restore the keys of the owner; else HOST_NONE. */
+/* Returns the target of the open slot if its version cannot restore the keys of the owner, and otherwise HOST_NONE. */
 HostId remedies_find_incompatible_target(const Planner *planner, uint16_t slot);
 
 static inline Action *last_action(const Planner *planner)
@@ -57,7 +58,7 @@ static inline const char *name_of(const Planner *planner, HostId host)
     return host_of(planner, host)->name;
 }
 
-/* NODE_ID_SIZE digits without a NUL. */
+/* Returns the node's ID as NODE_ID_SIZE digits without a NUL. */
 static inline const char *id_of(const Planner *planner, HostId host)
 {
     return planner->state->nodes.items[host_of(planner, host)->node].id;
@@ -73,13 +74,13 @@ static inline bool runs(const Planner *planner, HostId host)
     return is_member(planner, host) && host_of(planner, host)->status == PROCESS_RUNNING;
 }
 
-/* What a node that runs believes of itself. */
+/* Returns the table entry that a running node has for itself. */
 static inline const Belief *self_of(const Planner *planner, HostId host)
 {
     return state_belief(planner->state, host, host_of(planner, host)->node);
 }
 
-/* HOST_NONE unless it is a replica that runs. */
+/* Returns the primary of a running replica, and HOST_NONE for any other host. */
 static inline HostId primary_of(const Planner *planner, HostId host)
 {
     NodeId primary = runs(planner, host) ? self_of(planner, host)->primary : NODE_NONE;
@@ -96,7 +97,7 @@ static inline const uint64_t *slots_of(const Planner *planner, const Belief *bel
     return facts_slots(planner->facts, belief->slots);
 }
 
-/* The running primary with the newest claim; HOST_NONE. */
+/* Returns the running primary with the newest claim to the slot, or HOST_NONE. */
 static inline HostId claimant_of(const Planner *planner, uint32_t slot)
 {
     HostId best = HOST_NONE;

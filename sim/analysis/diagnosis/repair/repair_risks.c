@@ -17,7 +17,7 @@ static bool claims(const Survey *survey, NodeId node, uint32_t slot)
     return member->has_process && bitpool_has(survey->facts->slots, member->slots, slot);
 }
 
-/* All slots that have the same owners, before and after. */
+/* A SlotGroup stands for all slots that have the same owner before the repair, and the same owner after it. */
 typedef struct SlotGroup {
     uint32_t first;
     bool had_keys, keeps_keys;
@@ -32,7 +32,8 @@ static void add_replicas(Risks *risks, const Survey *survey, NodeId primary, uin
     }
 }
 
-/* Keys that survive show that the copy is only outdated. If all are lost, their count says so. */
+/* Adds a risk of losing a whole shard. If some keys survive, the copy is only outdated. If keys existed and all are
+ * lost, the count of lost keys reports that already. */
 static void add_erasure(Risks *risks, const SlotGroup *group, RiskKind kind, HostId host)
 {
     if (group->keeps_keys) {
@@ -44,7 +45,7 @@ static void add_erasure(Risks *risks, const SlotGroup *group, RiskKind kind, Hos
     if (!group->had_keys) bitset_add(risks->hosts[kind], host);
 }
 
-/* `successor` takes the slots over from another node. */
+/* Adds the risks when `successor` takes the slots over from another node. */
 static void judge_successor(Risks *risks, const Survey *survey, const SlotGroup *group,
                             HostId successor)
 {
@@ -105,7 +106,7 @@ static bool have_same_owners(const Survey *survey, const Outcome *outcome, uint3
            outcome->owner[a] == outcome->owner[b];
 }
 
-/* Adds its slots to `done`. */
+/* Returns the group of the slot `first`, and adds its slots to `done`. */
 static SlotGroup group_at(const Survey *survey, const Outcome *outcome, uint32_t first,
                           uint64_t *done)
 {
@@ -119,7 +120,8 @@ static SlotGroup group_at(const Survey *survey, const Outcome *outcome, uint32_t
     return group;
 }
 
-/* An open slot changes its owner with its keys, so it is judged here, and added to `done`. */
+/* Judges the open slots and adds them to `done`. They need their own rule, since their keys move with the change of
+ * owner. */
 static void judge_migrations(Risks *risks, const Survey *survey, const Outcome *outcome,
                              uint64_t *done)
 {

@@ -1,16 +1,17 @@
-/* repair_run.c -- carries out one plan on a branch, and decides whether it has repaired the cluster.
+/* repair_run.c -- This file carries out one plan on a branch, and decides whether it has repaired the cluster.
  *
- * The trial runs on after each remedy; whenever the diagnosis of the branch says that it will not recover, it
- * applies the next one. The clients of the run are stopped meanwhile, so that no new write hides a loss. */
+ * The branch keeps running after each remedy. Whenever its diagnosis says that it will not recover, the next remedy is
+ * applied. The clients of the run are stopped meanwhile, so that no new write hides a loss. */
 #include "sim/analysis/diagnosis/repair/repair.h"
 
 #include "sim/world/query/service.h"
 
 #define RELAPSES_MOST 3
-/* A node that restarts too early keeps its slots, and an election can come later than in a trial. */
+/* The extra wait before a restart. A node that restarts before its failover keeps its slots, and a real election can
+ * come later than in the trial. */
 #define FAILOVER_MARGIN (2 * SIM_SEC)
 #define LOOK_EVERY      (500 * SIM_MS)
-#define LOOKS_MOST      40 /* while the cluster recovers */
+#define LOOKS_MOST      40 /* diagnoses during one recovery of unknown length */
 
 static SimTime next_step_time(const Trial *trial)
 {
@@ -18,7 +19,7 @@ static SimTime next_step_time(const Trial *trial)
     return trial->start + (elapsed + STEP_GAP - 1) / STEP_GAP * STEP_GAP;
 }
 
-/* A node in cluster_state:fail refuses MIGRATE and RESTORE. */
+/* Runs until both nodes serve, since a node in cluster_state:fail refuses MIGRATE and RESTORE. */
 static bool await_service(Trial *trial, const Action *action)
 {
     SimTime end = sim_now(trial->sim) + 3 * trial->node_timeout + 6 * SIM_SEC;
@@ -29,7 +30,7 @@ static bool await_service(Trial *trial, const Action *action)
     return true;
 }
 
-/* A node with a newer epoch runs with the slots that the host had in the run. */
+/* Returns whether a running node with a higher epoch has the slots that the host had before the repair. */
 static bool is_replaced(const Search *search, HostId host)
 {
     const Survey *survey = search->holdings.survey;
@@ -81,7 +82,7 @@ static bool looks_repaired(Search *search)
     return is_served(&search->now) && !search->now.is_at_risk && !search->now.has_misleading_owner;
 }
 
-/* Requests succeed now, and again when late failure reports have expired. */
+/* Returns whether requests succeed now, and again after late failure reports have expired. */
 static bool is_repaired(Search *search)
 {
     Trial *trial = &search->trial;
@@ -90,8 +91,8 @@ static bool is_repaired(Search *search)
            trial_serves(trial);
 }
 
-/* A repair must not rely on the chance failover of a primary with a wrong address. And to simulate a
- * script that does not end takes far longer than its events suggest. */
+/* With an unknown outlook, do not wait in two cases: a repair must not rely on the chance failover of a primary with a
+ * wrong address, and simulating an endless script takes far longer than its events suggest. */
 static bool needs_next_remedy(const Diagnosis *diagnosis)
 {
     if (diagnosis->outlook != OUTLOOK_UNKNOWN) return diagnosis->outlook == OUTLOOK_STAYS;
@@ -101,7 +102,7 @@ static bool needs_next_remedy(const Diagnosis *diagnosis)
 
 typedef enum Progress { PROGRESS_REPAIRED, PROGRESS_STUCK, PROGRESS_OUT_OF_BUDGET } Progress;
 
-/* Runs while the branch may recover. That can take a second election, and a full synchronisation. */
+/* Runs the branch as long as it may still recover, which can take a second election and a full synchronization. */
 static Progress run_on(Search *search, SimSpan *takes)
 {
     Trial *trial = &search->trial;
@@ -136,23 +137,24 @@ static bool starts_owner(const Search *search, const Remedy *remedy)
     return false;
 }
 
-/* Lower comes first. A migration needs a cluster that is up. An outage whose repair begins without the failed nodes
- * goes on without them, if it can. So does one that begins with a replica, whose disk can have the only copy. */
+/* Returns the rank of a remedy as the next step; lower comes first. Migrations come late, since they need a cluster
+ * that is up. Restarts come last if the plan began without one. So do restarts of owners if it began with a replica,
+ * whose disk can have the only copy. */
 static uint32_t rank_of(const Search *search, const Remedy *remedy, const Remedy *first)
 {
     const Cause *cause = &search->now.causes.items[remedy->cause];
     uint32_t rank = 2 * remedy->harm, last = 2 * HARM_ABANDON_DATA + 1;
     if (cause->kind == CAUSE_OPEN_SLOT && remedy->harm < HARM_TAKEOVER)
         rank = 2 * HARM_TAKEOVER + 1;
-    if (remedy->actions.items[0].kind == ACTION_POWER_OFF)
-        return UINT32_MAX; /* only as the first */
+    /* Powering a node off is allowed only as the first step. */
+    if (remedy->actions.items[0].kind == ACTION_POWER_OFF) return UINT32_MAX;
     if (search->must_be_healthy && !search->has_fenced) return rank;
     if (remedy_starts_node(remedy) && !remedy_starts_node(first)) rank = last;
     if (starts_owner(search, remedy) && !starts_owner(search, first)) rank = last;
     return cause->is_decisive ? rank : last + 1 + rank;
 }
 
-/* The first in rank that is not yet used; of equals, that of the most important cause. */
+/* Returns the unused remedy with the lowest rank, or NULL. Of equals, that of the most important cause wins. */
 static const Remedy *choose_next(const Search *search, const Remedies *offered,
                                  const Remedies *used)
 {
@@ -181,7 +183,8 @@ static bool push_next(Search *search, Plan *plan)
     return found;
 }
 
-/* FORCE is accepted, and does nothing, while the replica waits to repeat an election (§6.14). */
+/* Waits briefly for the promotion, since FORCE is accepted but does nothing while the replica waits to repeat an
+ * election (§6.14). */
 static bool is_promoted(Trial *trial, HostId replica)
 {
     Belief self = {0};

@@ -3,7 +3,7 @@
 
 #include <inttypes.h>
 
-/* In tenths of a second, rounded up. */
+/* Appends a `sleep` command, rounded up to tenths of a second. */
 static void append_sleep(Text *out, SimSpan span)
 {
     unsigned tenths = (unsigned)((span + 100 * SIM_MS - 1) / (100 * SIM_MS));
@@ -78,7 +78,8 @@ static void write_remedy(RepairScript *script, const Remedy *remedy, Repair *rep
     slot_loops_write_script(script, remedy);
 }
 
-/* Instructions for the operator alone need no script, nor does one command for a machine. */
+/* Returns whether the repair needs a script. Mere instructions for the operator do not, nor does a single command for a
+ * machine. */
 static bool needs_script(const Repair *repair)
 {
     bool has_command = false;

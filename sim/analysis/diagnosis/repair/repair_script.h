@@ -1,4 +1,4 @@
-/* repair_script.h -- a plan as the script that an operator pastes (docs/howto/repair.md).
+/* repair_script.h -- A RepairScript turns a plan into the shell script that an operator pastes (docs/howto/repair.md).
  *
  * The diagnosis may be outdated or based on partial input when the script runs. So each step that cannot be undone
  * checks its precondition on the live cluster. The checks follow from the command, whichever remedy sends it. */
@@ -13,20 +13,20 @@ typedef struct RepairScript {
     const Plan *plan;
     Overwrites overwrites;
     Shell shell;
-    /* What the steps so far have done: */
+    /* The remaining fields record what the steps so far have done. */
     uint64_t identified[BITSET_WORDS_HOSTS], started[BITSET_WORDS_HOSTS];
     uint64_t found_down[BITSET_WORDS(NODES_MAX)];
-    NodeId forgotten; /* the last one; NODE_NONE */
+    NodeId forgotten; /* the node of the last CLUSTER FORGET, or NODE_NONE */
     bool has_promoted, has_changed_owners, has_assigned;
 } RepairScript;
 
-/* repair_checks.c */
+/* Writes the checks that run before the first step. */
 void checks_write_start(RepairScript *script);
-/* An action that is not about an open slot, between its checks. */
+/* Writes an action together with its checks. Actions for open slots use slot_loops_write_script instead. */
 void checks_write_action(RepairScript *script, const Remedy *remedy, const Action *action);
 void checks_write_end(RepairScript *script);
 
-/* repair_slot_loops.c: a remedy for open slots, with one loop for all slots that have the same steps. */
+/* These write a remedy for open slots, with one loop for all slots that have the same steps. */
 void slot_loops_write_commands(const Remedy *remedy, const Facts *facts, Text *out);
 void slot_loops_write_script(RepairScript *script, const Remedy *remedy);
 

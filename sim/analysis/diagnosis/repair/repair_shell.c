@@ -2,7 +2,7 @@
 #include "sim/analysis/diagnosis/repair/repair_shell.h"
 
 #define NEEDS(name) (UINT64_C(1) << SHELL_##name)
-/* Placeholders in a definition. */
+/* Placeholders in the definitions below, for the name of the CLI program and its --tls option. */
 #define PROGRAM "\x01"
 #define TLS     "\x02"
 
@@ -10,7 +10,8 @@
 
 _Static_assert(SHELL_FUNCTION_COUNT <= 64, "Shell.used has one bit for each function");
 
-/* A function needs only earlier ones. Names have two words, so that no alias of the user replaces one. */
+/* The definitions of the shell functions. Each may use only earlier ones. The names have two words, so that no alias of
+ * the user replaces one. */
 /* clang-format off */
 static const struct {
     const char *name;
@@ -24,7 +25,7 @@ static const struct {
             "abort_repair 'not confirmed; the steps above are done, so run the script again or explain new lists'; }"},
     [SHELL_WAIT_FOR] = {"wait_for", 0,
         "{ for i in $(seq 60); do \"$@\" >/dev/null && return; sleep 1; done; abort_repair \"timeout of $*\"; }"},
-    /* zsh does not split a variable into words, but eval does. redis-cli stands in for a missing valkey-cli. */
+    /* This uses eval because zsh does not split a variable into words. It runs redis-cli if valkey-cli is missing. */
     [SHELL_WITH_OPTIONS] = {"with_options", 0,
         "{ tool=$(command -v \"$1\" >/dev/null && echo \"$1\" || echo redis-cli); shift; "
             "eval \"$tool -e ${CLI_OPTIONS-}\" '\"$@\"'; }"},
@@ -47,8 +48,8 @@ static const struct {
 
     /* --- nodes that do not answer --- */
 
-    /* NOAUTH or a failed TLS handshake is an answer too, so it sends no credentials. A frozen
-     * process never replies, and macOS has no `timeout`. */
+    /* The PING has no credentials, since NOAUTH or a failed TLS handshake is an answer too. It is killed after a sleep,
+     * since a frozen process never replies and macOS has no `timeout`. */
     [SHELL_PING_NODE] = {"ping_node", 0,
         "{ env -i PATH=\"$PATH\" \"$(command -v " PROGRAM " >/dev/null && echo " PROGRAM " || "
             "echo redis-cli)\" -h \"${1%:*}\" -p \"${1##*:}\" PING 2>&1 & sleep 2; kill $! 2>&-; }"},
@@ -100,7 +101,7 @@ static const struct {
         "  [ \"$(info_field role)\" = master ] || [ \"$(count_keys)\" = 0 ] || [ \"${asked-}\" = \"$2\" ] || "
             "{ ask_operator \"$1 has $(count_keys) keys. $2\"; asked=$2; }\n"
         "}"},
-    /* A server takes its own start for the last pong of each node in its nodes.conf. */
+    /* A server sets the last pong of each node in its nodes.conf to its own start, so such a time proves no contact. */
     [SHELL_CHECK_RETURN] = {"check_return", NEEDS(COUNT_KEYS) | NEEDS(ASK_OPERATOR),
         "{\n"
         "  read_info \"$1\"; started=$(($(info_field server_time_usec) / 1000000 - $(info_field uptime_in_seconds)))\n"
@@ -118,8 +119,8 @@ static const struct {
 
     /* --- stray keys: those that a primary has in a slot that it does not own --- */
 
-    /* A server allocates statistics for each command that it runs for the first time, and Redis 8.6 counts the memory
-     * of Lua too. */
+    /* Even a search needs memory: a server allocates statistics for each command that it runs for the first time, and
+     * Redis 8.6 also counts the memory of Lua. */
     [SHELL_CHECK_HEADROOM] = {"check_headroom", NEEDS(INFO_FIELD) | NEEDS(ASK_OPERATOR),
         "{\n"
         "  read_info \"$1\"; limit=$(info_field maxmemory)\n"
@@ -128,9 +129,10 @@ static const struct {
         "  [ $((limit - $(info_field used_memory))) -gt 300000 ] || { ask_operator \"$1 is close to its maxmemory, "
             "so even the search for keys can make it evict some\"; full=yes; }\n"
         "}"},
-    /* It prints "SLOT NODE KEYS", and "open" for a slot that the node imports. Redis 8.6 hides the keys of a slot that
-     * a node neither owns nor imports. Only INFO counts those, and a brief import reveals their slots. No client writes
-     * during EVAL. A table with all slots would need half a megabyte. */
+    /* This sets $strays to lines of "SLOT NODE KEYS", followed by "open" if the node imports the slot. Redis 8.6 hides
+     * the keys of a slot that a node neither owns nor imports. Only INFO counts those, so the script imports such slots
+     * briefly to find them; no client writes during EVAL. It builds no table of all slots, which would need half a
+     * megabyte. */
     [SHELL_FIND_STRAYS] = {"find_strays", NEEDS(CHECK_HEADROOM),
         "{\n"
         "  for node in \"$@\"; do check_headroom \"$node\"; done\n"
@@ -183,7 +185,7 @@ static const struct {
         "  abort_repair 'two primaries have keys of one slot; send CLUSTER ADDSLOTS to one, and CLUSTER SETSLOT ... "
             "IMPORTING to the other, and explain new lists'\n"
         "}"},
-    /* The table of the node can still name a former owner. */
+    /* DELSLOTS comes first, because the node's table can still name a former owner. */
     [SHELL_CLAIM_SLOTS] = {"claim_slots", NEEDS(QUERY_NODE),
         "{\n"
         "  for node in $(echo \"$found\" | awk 'NF && seen[$2]++ == 0 { print $2 }'); do\n"
@@ -205,8 +207,8 @@ static const struct {
 
     /* --- moving keys; the first five functions work on the variables of move_keys --- */
 
-    /* redis-cli reads on standard input the quoting that --no-raw writes, so any key survives, and the password is in
-     * no argument list. */
+    /* The keys are kept in the quoting of --no-raw, which redis-cli also reads on standard input. So any key survives,
+     * and the password is in no argument list. */
     [SHELL_LIST_KEYS] = {"list_keys", NEEDS(QUERY_NODE),
         "{\n"
         "  keys=$(query_node \"$from\" -n \"$db\" --no-raw CLUSTER GETKEYSINSLOT \"$slot\" 1000000000) || "
@@ -241,7 +243,7 @@ static const struct {
         "    case $reply in *OK | *NOKEY | *BUSYKEY*) ;; *) abort_repair \"MIGRATE has failed ($reply)\" ;; esac; "
             "done || exit\n"
         "}"},
-    /* The last ten bytes of a DUMP depend on the version of the server. */
+    /* The digest omits the last ten bytes of a DUMP, which depend on the version of the server. */
     [SHELL_COMPARE_KEYS] = {"compare_keys", NEEDS(QUERY_KEYS) | NEEDS(ASK_OPERATOR),
         "{\n"
         "  digest=\"EVAL \\\"return redis.sha1hex(redis.call('DUMP', KEYS[1]):sub(1, -11) .. "

@@ -15,7 +15,7 @@ static void bring_back(Proposal *proposal, const Nodes *nodes)
         for (EACH_NODE(node, nodes)) {
             if ((proposal->survey->nodes[node].owned == 0) != is_replica) continue;
             remedy_add(&proposal->planner, (Action){.kind = ACTION_START, .host = node});
-            /* No later step could check it. */
+            /* Without an address, no later step could check the node. */
             proposal->is_partial |= host_of(&proposal->planner, node)->addr == ADDR_NONE;
         }
     }
@@ -76,14 +76,16 @@ bool survey_has_running_replica(const Survey *survey, NodeId primary)
     return false;
 }
 
-/* A node that reaches no other one may be cut off from a working cluster, or have an old table. */
+/* Returns whether a TAKEOVER is safe. If the input is incomplete, a replica that reaches no other node may be cut off
+ * from a working cluster, or have an old table. */
 static bool may_take_over(const Proposal *proposal, NodeId replica)
 {
     const Matrix *links = &proposal->survey->links;
     return proposal->sees_all || bitset_count(matrix_row(links, replica), links->words) > 0;
 }
 
-/* A primary that is known to run is never replaced without a vote. */
+/* Adds the promotion of the best replica, and returns whether one is possible. A primary that is known to run is never
+ * replaced without a vote. */
 static bool promote(Proposal *proposal, NodeId primary)
 {
     const Survey *survey = proposal->survey;
@@ -126,7 +128,7 @@ static bool offer_meeting(Proposal *proposal, NodeId primary)
     return true;
 }
 
-/* No copy that runs is abandoned. */
+/* Gives the slots of a primary away without its data, but only if neither it nor a replica is running. */
 static void abandon(Proposal *proposal, NodeId primary)
 {
     uint32_t before = proposal->planner.out->count;
@@ -139,7 +141,8 @@ static void abandon(Proposal *proposal, NodeId primary)
 
 /* --- forgetting --- */
 
-/* FORGET would clear the mark, and so strand the keys that have moved (protocol.md §4.6). */
+/* Returns whether a mark names the node. FORGET would clear that mark, and so strand the moved keys (protocol.md
+ * §4.6). */
 static bool is_in_migration(const Survey *survey, NodeId node)
 {
     for (EACH_NODE(other, &survey->members)) {
@@ -151,7 +154,8 @@ static bool is_in_migration(const Survey *survey, NodeId node)
     return false;
 }
 
-/* Also at its replicas, which have another primary by then. A node that may have the only copy of some data stays. */
+/* Makes all running nodes forget the node, including replicas that have another primary by then. A node that may have
+ * the only copy of some data is not forgotten. */
 static void forget(Proposal *proposal, NodeId node)
 {
     const Survey *survey = proposal->survey;

@@ -42,7 +42,8 @@ void slot_checks_write_stranded(RepairScript *script, const uint64_t *slots, Hos
     append_ranges(&script->shell, slots);
 }
 
-/* No primary has the keys of a replica whose own primary is gone. */
+/* Writes the checks before slots are assigned. It asks about each replica whose primary is gone, since no primary has
+ * its keys. */
 static void begin_assignment(RepairScript *script)
 {
     const Survey *survey = script->survey;
@@ -66,7 +67,7 @@ static void begin_assignment(RepairScript *script)
     slot_checks_find_strays(script);
 }
 
-/* The operator must give up the keys of an owner that is down, and no copy of them may be running. */
+/* For each owner that is down, checks that no node of its shard runs, and asks the operator to give up its keys. */
 static void check_owners_down(RepairScript *script, const Action *action, const uint64_t *slots)
 {
     const Survey *survey = script->survey;
@@ -114,8 +115,8 @@ void slot_checks_write_assignment(RepairScript *script, const Remedy *remedy, co
     slot_checks_write_stranded(script, slots, action->host);
 }
 
-/* fix would move the keys of a slot with several holders without any check. It does not see the keys that Redis 8.6
- * hides, and would give their slots to a random primary. */
+/* Writes checks for two weaknesses of `fix`. It moves the keys of a slot with several holders without any check. And it
+ * does not see the keys that Redis 8.6 hides, so it would give their slots to a random primary. */
 static void check_uncovered_keys(RepairScript *script)
 {
     const Survey *survey = script->survey;
@@ -144,7 +145,8 @@ static void begin_coverage_check(RepairScript *script, const Action *action)
                 HOST(script, action->host));
 }
 
-/* If the claims have covered all slots, fix would fail until every node has heard of them. */
+/* The coverage is checked again just before `fix`. If claim_slots has covered all slots, `fix` is skipped, since it
+ * would fail until every node has heard of the claims. */
 void slot_checks_write_fix(RepairScript *script, const Action *action)
 {
     Shell *shell = &script->shell;

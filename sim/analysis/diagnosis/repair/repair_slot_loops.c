@@ -30,7 +30,7 @@ static bool is_correction(const Action *action)
     return action->slot_step == SLOT_STEP_CORRECTION;
 }
 
-/* Advances *steps, which is all zero at first. */
+/* Advances *steps, which starts zero-initialized, to the actions of the next slot. Returns false at the end. */
 static bool next_steps(const Remedy *remedy, SlotSteps *steps)
 {
     const Action *last = remedy->actions.items + remedy->actions.count;
@@ -51,7 +51,7 @@ static Action with_variable(const Action *action)
     return copy;
 }
 
-/* Takes the body over. */
+/* Adds the slot to the loop with the same body, or to a new loop. Takes ownership of *body. */
 static void add_to_loop(Loops *loops, SlotSteps steps, Text *body)
 {
     uint32_t i = 0;
@@ -69,7 +69,7 @@ static void loops_deinit(Loops *loops)
     array_deinit(NULL, loops);
 }
 
-/* "$(seq 0 99) 200" */
+/* Appends the slots as the word list of a loop, such as "$(seq 0 99) 200". */
 static void append_slots(Shell *shell, const uint64_t *slots)
 {
     for (uint32_t first = bitset_next(slots, SLOT_COUNT, 0); first < SLOT_COUNT;) {
@@ -139,7 +139,7 @@ static void write_gathering(RepairScript *script, HostId keeper)
                 HOST(script, keeper), checks_id_of(script, checks_node_at(script, keeper)));
 }
 
-/* A source that gives away its last slot becomes a replica. */
+/* A source that gives away its last slot becomes a replica, so its SETSLOT may fail in that case. */
 static void write_command(RepairScript *script, const Action *action)
 {
     Action looped = with_variable(action);
@@ -171,9 +171,9 @@ static void write_finish(RepairScript *script, SlotSteps steps, const Action *mo
     }
 }
 
-/* From the moment at which the owner drops its mark, clients miss the keys that are not back yet. So a script that
- * stops meanwhile sets the mark again. The keys that clients read on the target come first, so that no other copy takes
- * their place. */
+/* Writes the steps that return the moved keys to the owner. Once the owner drops its mark, clients miss the keys that
+ * are not back yet, so a script that stops meanwhile sets the mark again. The keys of the target, which clients were
+ * reading, return first, so that no other copy takes their place. */
 static void write_return(RepairScript *script, SlotSteps steps, NodeId owner)
 {
     const Survey *survey = script->survey;
@@ -196,7 +196,7 @@ static void write_return(RepairScript *script, SlotSteps steps, NodeId owner)
     for (; action < steps.end; action++) write_command(script, action);
 }
 
-/* Keys can return only to an owner that answers. */
+/* Returns whether the steps leave stray keys where they are. Keys can return only to an owner that answers. */
 static bool abandons_strays(const RepairScript *script, SlotSteps steps, NodeId owner)
 {
     for (const Action *action = steps.first; action < steps.end; action++) {
@@ -222,7 +222,7 @@ static void write_body(RepairScript *script, SlotSteps steps)
         write_command(script, action);
 }
 
-/* One question for each target that is down, and one for all stray keys that stay where they are. */
+/* Writes one confirmation for each target that is down, and one for all stray keys that stay where they are. */
 static void check_losses(RepairScript *script, const Remedy *remedy)
 {
     const Survey *survey = script->survey;

@@ -14,7 +14,7 @@
 
 /* --- on a branch --- */
 
-/* Empty if the call has failed. */
+/* Sends a command and returns its reply, which is empty if the call has failed. */
 static Slice call(Trial *trial, HostId host, const char *line)
 {
     uint32_t number = 0;
@@ -41,7 +41,7 @@ static bool has_own_user(Credentials login)
     return login.status == CREDENTIALS_FOUND && !slice_equal(login.user, slice_of("default"));
 }
 
-/* Writes the MIGRATE for the keys of a reply; false if it has none. */
+/* Writes the MIGRATE command for the keys in a GETKEYSINSLOT reply. Returns false if the reply has no keys. */
 static bool write_migrate(const Sim *sim, HostId target, Slice reply, Text *line)
 {
     RespValues keys = {0};
@@ -62,7 +62,7 @@ static bool write_migrate(const Sim *sim, HostId target, Slice reply, Text *line
     return has_keys;
 }
 
-/* As node:migrate_keys. */
+/* Does what node:migrate_keys does in a scenario. */
 static bool migrate_keys(Trial *trial, const Action *action)
 {
     Text line = {0};
@@ -82,7 +82,7 @@ static bool migrate_keys(Trial *trial, const Action *action)
     return works;
 }
 
-/* As node:set_masterauth. */
+/* Does what node:set_masterauth does in a scenario. */
 static bool set_masterauth(Trial *trial, const Action *action)
 {
     Text line = {0};
@@ -175,7 +175,7 @@ void action_append_lua(Text *out, const Action *action, const TraceState *state)
     text_append(out, ")");
 }
 
-/* Only a task can wait, for its time or for a reply. */
+/* Wraps the statement in spawn() if it must wait for its time or for a reply, which only a task can do. */
 static void append_lua(Text *out, const Action *action, const TraceState *state)
 {
     bool is_task = action->after > 0 || action->kind == ACTION_CALL ||

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define RANGES_BYTES 80 /* of one command, so that it fits Action.line */
+#define RANGES_BYTES 80 /* limits the ranges of one command, so that it fits in Action.line */
 
 static AddrState address_of(const Planner *planner, HostId host)
 {
@@ -26,7 +26,7 @@ static void meet(Planner *planner, HostId from, HostId to)
     last_action(planner)->other = to;
 }
 
-/* A node that can reach the first of these and is not among them; else one of them. */
+/* Returns a running node that reaches the first of `lost`, preferably one that is not in `lost`; or HOST_NONE. */
 static HostId find_anchor(const Planner *planner, const Hosts *lost)
 {
     uint64_t is_lost[BITSET_WORDS_HOSTS] = {0};
@@ -44,7 +44,7 @@ static HostId find_anchor(const Planner *planner, const Hosts *lost)
     return anchor;
 }
 
-/* A node learns its own address only from a MEET that it receives, so the last one that can goes back. */
+/* A node learns its own address only from a MEET that it receives, so the last reachable node sends one back. */
 void remedies_meet(Planner *planner, const Hosts *lost)
 {
     HostId anchor = find_anchor(planner, lost), last = HOST_NONE;
@@ -75,7 +75,7 @@ void remedies_announce(Planner *planner, HostId host)
                 addr_ip(&address).chars, address.port, address.bus_port);
 }
 
-/* At every node that may: not at the node itself, nor at its replicas. */
+/* Sends CLUSTER FORGET to every node that accepts it, which excludes the node itself and its replicas. */
 static void forget(Planner *planner, NodeId node)
 {
     for (uint32_t i = 0; i < planner->members.count; i++) {
@@ -88,7 +88,8 @@ static void forget(Planner *planner, NodeId node)
     }
 }
 
-/* Only a MEET of its own gets a forgotten node past the blacklist of a node (§4.6). */
+/* Offers to add a forgotten node again, or to remove it. Each node that has forgotten it must send the MEET itself,
+ * since only that bypasses its blacklist (§4.6). */
 void remedies_forget(Planner *planner, HostId host)
 {
     NodeId node = host_of(planner, host)->node;
@@ -111,7 +112,7 @@ static uint32_t replica_count(const Planner *planner, HostId primary)
     return count;
 }
 
-/* The primary with slots that has the fewest replicas. */
+/* Returns the primary with slots that has the fewest replicas, or HOST_NONE. */
 static HostId find_orphan(const Planner *planner)
 {
     HostId best = HOST_NONE;
@@ -161,7 +162,8 @@ static void add_ranges(Planner *planner, HostId host, const char *command, const
     text_deinit(&ranges);
 }
 
-/* If the slots have an owner in any table, the claim needs a higher epoch (§6.13). */
+/* Assigns the slots to the host. If its table has an owner for any of them, the claim also needs a higher epoch
+ * (§6.13). */
 static void assign(Planner *planner, HostId host, const uint64_t *slots)
 {
     uint64_t bound[SLOT_WORDS] = {0};
@@ -174,8 +176,8 @@ static void assign(Planner *planner, HostId host, const uint64_t *slots)
     if (bitset_count(bound, SLOT_WORDS) > 0) remedy_call(planner, host, "CLUSTER BUMPEPOCH");
 }
 
-/* The primary that runs and has the fewest slots, but for one. */
-static HostId find_heir(const Planner *planner, HostId except)
+/* Returns the running primary with the fewest slots, other than `except`; or HOST_NONE. */
+static HostId find_receiver(const Planner *planner, HostId except)
 {
     HostId best = HOST_NONE;
     uint32_t fewest = UINT32_MAX;
@@ -183,7 +185,7 @@ static HostId find_heir(const Planner *planner, HostId except)
         HostId host = planner->members.items[i];
         if (host == except || !is_primary(planner, host)) continue;
         uint32_t count = bitpool_members(planner->facts->slots, self_of(planner, host)->slots);
-        if (count == 0) count = SLOT_COUNT; /* it may be outside the cluster */
+        if (count == 0) count = SLOT_COUNT; /* an empty primary may be outside the cluster */
         if (count >= fewest) continue;
         best = host;
         fewest = count;
@@ -191,7 +193,7 @@ static HostId find_heir(const Planner *planner, HostId except)
     return best;
 }
 
-/* Slots that no running primary claims, and that nobody attributes to a node that does not run. */
+/* Finds the slots that no running primary claims, and that no table attributes to a node that does not run. */
 static void find_uncovered(const Planner *planner, uint64_t *uncovered)
 {
     const TraceState *state = planner->state;
@@ -210,7 +212,7 @@ static void find_uncovered(const Planner *planner, uint64_t *uncovered)
     }
 }
 
-/* A new cluster: each primary gets an equal share. */
+/* Assigns all slots as in a new cluster: each primary gets an equal share. */
 static void share_all(Planner *planner)
 {
     uint32_t count = 0, done = 0;
@@ -225,7 +227,7 @@ static void share_all(Planner *planner)
     }
 }
 
-/* The primary that still has keys in these slots, if the simulator can say. */
+/* Returns a primary that still has keys in these slots. Returns HOST_NONE if there is none, or without a simulator. */
 static HostId find_holder(const Planner *planner, const uint64_t *slots)
 {
     KeyMarks keys = {0};
@@ -243,8 +245,8 @@ static HostId find_holder(const Planner *planner, const uint64_t *slots)
     return holder;
 }
 
-/* A replica that lists the slots for its primary has their not-claiming bits set. Redis 7.0 would keep these, and
- * lose the slots after the next failover (protocol.md §6.10). A claim for an unassigned slot clears its bit. */
+/* Unassigns the slots on the primary's replicas, so that the next claim clears their not-claiming bits. Redis 7.0 would
+ * otherwise keep those bits, and lose the slots after the next failover (protocol.md §6.10). */
 static void unassign_on_replicas(Planner *planner, HostId primary, const uint64_t *slots)
 {
     for (uint32_t i = 0; i < planner->members.count; i++) {
@@ -260,7 +262,7 @@ static void unassign_on_replicas(Planner *planner, HostId primary, const uint64_
     }
 }
 
-/* Any claim wins an unassigned slot. */
+/* Unassigns the slots that the host lists for replicas, since any claim then wins them. */
 void remedies_unassign_replicas(Planner *planner, HostId host)
 {
     remedy_begin(planner, HARM_SETTING, "correct the slot map of *%s*", name_of(planner, host));
@@ -271,7 +273,8 @@ void remedies_unassign_replicas(Planner *planner, HostId host)
     }
 }
 
-/* The first range goes back to where its keys are, or to a neighbour, with all that has no better owner. */
+/* Gives all uncovered slots to one primary: the one with their keys, or else their former owner, the owner of the
+ * preceding slot, or the one with the fewest slots. */
 void remedies_cover(Planner *planner, const Hosts *former_owners)
 {
     uint64_t uncovered[SLOT_WORDS] = {0};
@@ -280,31 +283,31 @@ void remedies_cover(Planner *planner, const Hosts *former_owners)
     if (count == SLOT_COUNT) share_all(planner);
     if (count == 0 || count == SLOT_COUNT) return;
     uint32_t first = bitset_next(uncovered, SLOT_COUNT, 0);
-    HostId heir = find_holder(planner, uncovered);
-    if (heir == HOST_NONE && former_owners->count > 0 &&
+    HostId receiver = find_holder(planner, uncovered);
+    if (receiver == HOST_NONE && former_owners->count > 0 &&
         is_primary(planner, former_owners->items[0]))
-        heir = former_owners->items[0];
-    if (heir == HOST_NONE && first > 0) heir = claimant_of(planner, first - 1);
-    if (heir == HOST_NONE) heir = find_heir(planner, HOST_NONE);
-    if (heir == HOST_NONE) return;
+        receiver = former_owners->items[0];
+    if (receiver == HOST_NONE && first > 0) receiver = claimant_of(planner, first - 1);
+    if (receiver == HOST_NONE) receiver = find_receiver(planner, HOST_NONE);
+    if (receiver == HOST_NONE) return;
     remedy_begin(planner, HARM_SETTING, "assign the uncovered slot%s to *%s*", count > 1 ? "s" : "",
-                 name_of(planner, heir));
-    assign(planner, heir, uncovered);
-    unassign_on_replicas(planner, heir, uncovered);
+                 name_of(planner, receiver));
+    assign(planner, receiver, uncovered);
+    unassign_on_replicas(planner, receiver, uncovered);
 }
 
 void remedies_abandon(Planner *planner, HostId primary)
 {
     uint64_t slots[SLOT_WORDS] = {0};
-    HostId heir = find_heir(planner, primary);
-    for (uint32_t node = 0; heir != HOST_NONE && node < planner->state->nodes.count; node++) {
+    HostId receiver = find_receiver(planner, primary);
+    for (uint32_t node = 0; receiver != HOST_NONE && node < planner->state->nodes.count; node++) {
         if (planner->state->nodes.items[node].host != primary) continue;
-        slots_add(slots, slots_of(planner, state_belief(planner->state, heir, (NodeId)node)));
+        slots_add(slots, slots_of(planner, state_belief(planner->state, receiver, (NodeId)node)));
     }
     if (bitset_count(slots, SLOT_WORDS) == 0) return;
     remedy_begin(planner, HARM_ABANDON_DATA, "give the slots of *%s* to *%s*",
-                 name_of(planner, primary), name_of(planner, heir));
-    assign(planner, heir, slots);
+                 name_of(planner, primary), name_of(planner, receiver));
+    assign(planner, receiver, slots);
 }
 
 /* The host takes over the slots of the absent nodes in its table, without their data. */

@@ -11,9 +11,9 @@
 
 #define NODES_MOST      128
 #define MEMORY_MOST     ((size_t)256 << 20)
-#define BUDGET_EVENTS   1500000         /* about a second of CPU; six nodes need a twentieth */
-#define BYTES_PER_EVENT 2048            /* to copy so many costs as much as an event */
-#define CLIENT_EVENTS   20000           /* of one trial, while the clients of the run go on */
+#define BUDGET_EVENTS   1500000 /* about a second of CPU; six nodes need a twentieth */
+#define BYTES_PER_EVENT 2048    /* copying this many bytes costs as much as one event */
+#define CLIENT_EVENTS   20000   /* events of one trial during which the run's clients go on */
 #define CONNECT_LIMIT   (140 * SIM_SEC) /* the kernel has given up a SYN by then */
 #define WATCH_EVERY     (200 * SIM_MS)
 #define PROBES_MOST     4
@@ -49,7 +49,7 @@ static void spend(Trial *trial, uint64_t events)
     trial->budget -= events < trial->budget ? events : trial->budget;
 }
 
-/* To save or restore the simulator once. */
+/* Charges the budget for saving or restoring the simulator once. */
 static void spend_on_copy(Trial *trial)
 {
     spend(trial, sim_memory(trial->sim) / BYTES_PER_EVENT);
@@ -102,7 +102,7 @@ bool trial_run_until(Trial *trial, SimTime time)
         uint64_t before = sim_event_count(sim);
         SimTime next = sim_now(sim) + (trial->stop_event > 0 ? 10 * SIM_MS : 500 * SIM_MS);
         sim_run_until(sim, next < time ? next : time);
-        spend(trial, 1); /* also if nothing runs */
+        spend(trial, 1); /* so that the loop ends even without events */
         count_events(trial, before);
     }
     return trial->budget > 0;
@@ -148,7 +148,7 @@ void trial_await_voters(Trial *trial, HostId replica)
 
 /* --- requests --- */
 
-/* A new instance of the plain client library, which knows the nodes that run. */
+/* Adds a workload with the default client library, which knows the running nodes, and returns its number. */
 static uint32_t add_probe(Trial *trial, HostId machine)
 {
     uint32_t workload = 0;
@@ -183,7 +183,7 @@ bool trial_has_client(const Trial *trial, uint32_t workload)
     return known == HOST_NONE || bitset_has(trial->hosts, known);
 }
 
-/* The machines of the clients that use this cluster; a new one if there is none. */
+/* Lists the machines of the clients that use this cluster, or a new one if there is none. Returns their number. */
 static uint32_t find_machines(Trial *trial, HostId *machines)
 {
     uint32_t count = 0;
@@ -196,7 +196,7 @@ static uint32_t find_machines(Trial *trial, HostId *machines)
 
 typedef ARRAY_OF(uint32_t) Calls;
 
-/* One write for each owner. The last two bytes of a key reach every slot. */
+/* Sends one write to each owner. Varying the last two bytes of a key reaches every slot. */
 static void send_writes(Trial *trial, uint32_t probe, const Service *service, uint32_t owners,
                         Calls *calls)
 {
@@ -217,7 +217,7 @@ static void send_writes(Trial *trial, uint32_t probe, const Service *service, ui
     }
 }
 
-/* Every slot must have one. Returns their number. */
+/* Fills the bit set `owners`, and returns their number. Every slot must have an owner. */
 static uint32_t list_owners(const Service *service, uint64_t *owners)
 {
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) bitset_add(owners, service->owner[slot]);
@@ -255,7 +255,7 @@ bool trial_would_serve(Trial *trial)
     return serves;
 }
 
-/* A replica is ready too, but the node that has replaced it may not be. */
+/* sim_is_ready alone is not enough: a demoted owner is ready as a replica, while its successor may not be. */
 static bool is_ready_primary(const Sim *sim, HostId host)
 {
     Belief self;

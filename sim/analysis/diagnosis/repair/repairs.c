@@ -4,11 +4,11 @@
  * to the remedies that it needs, and replayed with fixed times and running clients, as a caller would apply it. */
 #include "sim/analysis/diagnosis/repair/repair.h"
 
-#define TRIALS_MOST 6 /* for each kind of harm */
+#define TRIALS_MOST 6 /* for each level of Harm */
 
 /* --- the search --- */
 
-/* A copy without one remedy, whose first action is at once. */
+/* Returns a copy of the plan without one remedy, shifted so that its first action is at time 0. */
 static Plan plan_without(const Plan *plan, uint32_t dropped)
 {
     Plan rest = {0};
@@ -58,8 +58,9 @@ static bool best_loses_data(const Plans *plans)
     return plans->count > 0 && !loss_is_none(&plans->items[0].loss);
 }
 
-/* A remedy begins no trial if a plan has it already, or begins with FORCE in its place. Nor does it in an outage
- * that its cause has no part in. But while the best plan loses data, any other beginning may keep it. */
+/* Returns whether a remedy is worth a trial as a first step. It is not if a plan has it already, or begins with FORCE
+ * in its place, or if its cause has no part in the outage. But while the best plan loses data, every remedy is
+ * tried. */
 static bool begins_trial(const Search *search, const Diagnosis *diagnosis, const Plans *plans,
                          const Remedy *first)
 {
@@ -73,7 +74,7 @@ static bool begins_trial(const Search *search, const Diagnosis *diagnosis, const
     return true;
 }
 
-/* No riskier plan could take the place of one of them. */
+/* Returns whether enough plans without loss were found that no riskier plan could be offered. */
 static bool has_enough(const Plans *plans)
 {
     uint32_t lossless = 0, independent = 0;
@@ -111,7 +112,7 @@ static void find_plans(Search *search, const Diagnosis *diagnosis, const Remedie
 {
     Remedies tried = {0};
     try_remedies(search, diagnosis, offered, &tried, plans);
-    /* Remedies were skipped before the loss was known. */
+    /* Try again the remedies that were skipped before the loss was known. */
     if (best_loses_data(plans)) try_remedies(search, diagnosis, offered, &tried, plans);
     remedies_deinit(&tried);
 }
@@ -123,7 +124,8 @@ bool diagnosis_wants_repair(const Diagnosis *diagnosis)
     return is_lasting_outage(diagnosis) || diagnosis->needs_repair;
 }
 
-/* A node that restarts before its replica has taken over may bring back less data than that has. */
+/* Offers waiting as a remedy, because a node that restarts before its replica takes over may have less data than that
+ * replica. */
 static void offer_waiting(Remedies *offered, const Diagnosis *diagnosis)
 {
     Remedy wait = {.title = "wait for the recovery"};
@@ -153,7 +155,8 @@ void diagnosis_suggest_repairs(Diagnosis *diagnosis, const Trace *trace, uint64_
     facts_deinit(&facts);
 }
 
-/* While the run is on a branch, only the copied facts and the slot sets, which never change, are read. */
+/* The survey borrows from the simulator, but stays usable during the trials: only its copied state and the slot sets,
+ * which never change, are read. */
 void diagnosis_test_repairs(Diagnosis *diagnosis, Sim *sim, const uint64_t *hosts)
 {
     Search search = {.must_be_healthy = !is_lasting_outage(diagnosis)};

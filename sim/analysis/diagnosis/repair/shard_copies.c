@@ -86,7 +86,8 @@ bool shard_copy_is_empty(const Survey *survey, NodeId node)
     return shard_copy_keys(survey, node, &keys) && keys == 0;
 }
 
-/* A request without a reply shows that better than the links, whose state changes with each attempt. */
+/* A request that got no reply is better evidence of a frozen node than the link states, which change with each
+ * attempt. */
 bool shard_copy_may_be_frozen(const Survey *survey, NodeId node)
 {
     const Lists *lists = survey->facts->lists;
@@ -101,7 +102,7 @@ bool shard_copy_may_be_frozen(const Survey *survey, NodeId node)
     return 2 * open >= lists->items.count;
 }
 
-/* The link to a frozen primary lasts for most of repl-timeout. */
+/* A link to a frozen primary stays up for most of repl-timeout, so its failure explains less of the downtime. */
 int64_t shard_copy_disconnected_s(const Survey *survey, NodeId replica, NodeId primary)
 {
     const Lists *lists = survey->facts->lists;
@@ -126,7 +127,8 @@ static bool has_restarted_since(const Survey *survey, NodeId node, NodeId absent
 
 /* --- comparing --- */
 
-/* An append-only file has no replication ID, so a primary that has loaded one is taken to be complete. */
+/* Returns whether the kept history contains the erased one. An append-only file has no replication ID, so a primary
+ * that has loaded one is assumed to be complete. */
 static bool continues(const Survey *survey, CopyComparison pair, const History *kept,
                       const History *erased)
 {
@@ -208,8 +210,8 @@ bool shard_copy_is_newer(const Survey *survey, NodeId node, NodeId other, bool *
 
 /* --- whose data a node takes --- */
 
-/* No table records who has replaced a primary that is down. Of the candidates, this takes one that would lose data, or
- * else the one that was promoted last. A primary with epoch 0 has never had slots. */
+/* Guesses which node has replaced a primary that is down, which no table records. It prefers a candidate with which
+ * data would be lost, and then the one promoted last. A primary with epoch 0 has never had slots. */
 static NodeId guess_successor(const Survey *survey, NodeId former)
 {
     NodeId best = NODE_NONE;
@@ -255,7 +257,8 @@ static bool has_any_key(const Survey *survey)
     return false;
 }
 
-/* The counts and offsets of a connected replica differ from those of its primary only because they were read later. */
+/* A connected replica is excluded: its counts and offsets differ from its primary's only because they were read at
+ * another time. */
 bool shard_copy_is_isolated(const Survey *survey, NodeId node)
 {
     const Lists *lists = survey->facts->lists;

@@ -1,4 +1,5 @@
-/* shard_copies.h -- what is lost when one node of a shard replaces its data with that of another.
+/* shard_copies.h -- This module determines what is lost when one node of a shard replaces its data with that of
+ * another.
  *
  * A replica copies whatever its primary has (protocol.md §10.2), and so does a primary that has lost its slots
  * (§6.10). The causes of a diagnosis, the warnings of a repair and the checks of its script all ask this module, which
@@ -13,14 +14,14 @@
 /* How the copy that is kept relates to the one that is erased. */
 typedef enum CopyVerdict {
     COPY_CONTAINED, /* nothing shows that the kept copy lacks data */
-    /* It may lack some: */
+    /* With these verdicts, the kept copy may lack some data. */
     COPY_UNCOMPARED,   /* the evidence does not show one of the copies */
-    COPY_SUCCESSOR,    /* its node has replaced the other one, which is down */
-    COPY_MAY_BE_OLD,   /* its node is a replica that would not be elected */
-    COPY_ON_DISK,      /* its node is down, and may restart without it */
-    COPY_OF_STRANGER,  /* another node ID answers at the address of its node */
-    COPY_DISCONNECTED, /* its node lost the link to the other one before that failed */
-    COPY_DELETED,      /* it continues the history of the other copy, but has fewer keys */
+    COPY_SUCCESSOR,    /* the kept node has replaced the erased one, which is down */
+    COPY_MAY_BE_OLD,   /* the kept node is a replica that would not be elected */
+    COPY_ON_DISK,      /* the kept node is down, and may restart without its data */
+    COPY_OF_STRANGER,  /* another node ID answers at the address of the kept node */
+    COPY_DISCONNECTED, /* the kept node lost its link to the erased one before that failed */
+    COPY_DELETED,      /* the kept copy continues the erased one's history, but has fewer keys */
     /* The evidence shows that the erased copy can be the only one of some data: */
     COPY_RESTARTED, /* the kept node has restarted since the other one, which is down, last answered */
     COPY_EMPTY,
@@ -33,16 +34,19 @@ typedef struct CopyComparison {
     CopyVerdict verdict;
 } CopyComparison;
 
-/* False if the evidence does not show how many keys the node has, or would load from its disk. */
+/* Gets the number of keys that the node has, or would load from its disk. Returns false if the input does not show
+ * it. */
 bool shard_copy_keys(const Survey *survey, NodeId node, uint64_t *keys);
-bool shard_copy_is_empty(const Survey *survey, NodeId node); /* by the evidence */
-/* Whether `node` has the more recent data of two replicas of one primary; `is_tie` if the evidence cannot decide. */
+bool shard_copy_is_empty(const Survey *survey, NodeId node); /* false if unknown */
+/* Returns whether `node` has newer data than `other`, a replica of the same primary. Sets *is_tie if that is
+ * undecidable. */
 bool shard_copy_is_newer(const Survey *survey, NodeId node, NodeId other, bool *is_tie);
-/* The node whose data this one takes when it is connected to the cluster; NODE_NONE if it keeps its own. */
+/* Returns the node whose data this node will copy once it is connected to the cluster, or NODE_NONE if it keeps its
+ * own. */
 NodeId shard_copy_source(const Survey *survey, NodeId node);
-/* A node of a real cluster that does not answer, and may still have its keys in memory. */
+/* Returns whether a node of a real cluster does not answer, but may still have its keys in memory. */
 bool shard_copy_may_be_frozen(const Survey *survey, NodeId node);
-/* The seconds since the replica lost its link; 0 if the failure of its primary explains that. */
+/* Returns the seconds since the replica lost its link, or 0 if the failure of its primary explains that. */
 int64_t shard_copy_disconnected_s(const Survey *survey, NodeId replica, NodeId primary);
 
 CopyComparison shard_copy_compare(const Survey *survey, NodeId kept, NodeId erased);
@@ -55,12 +59,11 @@ static inline bool shard_copy_is_unique(CopyComparison comparison)
 /* Whether the node is a replica that does not follow its running primary, and has a unique copy. */
 bool shard_copy_is_isolated(const Survey *survey, NodeId node);
 
-/* shard_copy_words.c */
 /* Appends one sentence about the loss, or nothing for COPY_CONTAINED. */
 void shard_copy_append_loss(const Survey *survey, CopyComparison comparison, Text *out);
-/* "its 114 keys", or "its keys" */
+/* Returns "its 114 keys", or "its keys" if the count is unknown. */
 Words shard_copy_words_keys(const Survey *survey, NodeId node);
-/* Begins the first cause about each such replica with a warning. */
+/* For each replica for which shard_copy_is_isolated holds, prepends a warning to the first cause that names it. */
 void shard_copies_warn(Findings *findings);
 
 #endif
