@@ -1,14 +1,8 @@
-/* drill.h -- a drill (docs/howto/drill.md): one failure after the other, each with many seeds, and which weak places
- * of the cluster explain what was not survived. A drill is a sweep whose groups are the failures: setting `fault`.
+/* drill.h -- A drill injects one failure at a time, each with many seeds, and finds the *weak places* of the cluster
+ * that explain the failures that it did not survive (docs/howto/drill.md).
  *
- * The runs report their causes as words (lua/api/drill.lua); here they are joined to places.
- *
- *   drill_cluster.c  the cluster and the scope of its drill, as JSON
- *   drill_plan.c     which failures are tried, and why the others are not
- *   drill_alike.c    which failures are alike (drill_alike.h, drill_outline.h)
- *   drill_infer.c    the results that are inferred
- *   drill.c          the runs summed up by failure and by weak place
- *   drill_words.c    weak places and the verdict as sentences */
+ * A drill is a sweep with one group for each failure, given by the setting `fault`. The runs report their causes as
+ * text (lua/api/drill.lua); this module plans the failures and merges those causes into weak places. */
 #ifndef ANALYSIS_SWEEP_DRILL_H
 #define ANALYSIS_SWEEP_DRILL_H
 
@@ -19,7 +13,7 @@ struct cJSON;
 
 #define DRILL_NONE UINT32_MAX
 
-/* name on the command line, what it is called in a table, is it tried when nothing is said */
+/* The columns: enumerator, name on the command line, title in tables, and whether the kind is tried by default. */
 #define DRILL_KINDS_TABLE(V)                                                                       \
     V(DRILL_ZONES, "zones", "One zone is lost", true)                                              \
     V(DRILL_MACHINES, "machines", "One machine is lost", true)                                     \
@@ -35,9 +29,10 @@ typedef enum DrillKind { DRILL_KINDS_TABLE(DRILL_NAME) DRILL_KINDS } DrillKind;
 
 const char *drill_kind_word(DrillKind kind);
 const char *drill_kind_title(DrillKind kind);
-/* "zones,restart" as a bit for each kind; NULL: the usual ones. False and *err for any other word. */
+/* Parses a list such as "zones,restart" into one bit for each DrillKind; NULL selects the default kinds. Returns false
+ * and sets *err for an unknown word. */
 bool drill_read_kinds(const char *words, uint32_t *kinds, Error *err);
-/* The same for a --faults with other names; it only adds bits. */
+/* Like drill_read_kinds, for a --faults option with other `names`. It does not clear *kinds first. */
 bool drill_read_names(const char *words, const char *const *names, uint32_t count, uint32_t *kinds,
                       Error *err);
 
@@ -46,18 +41,18 @@ bool drill_read_names(const char *words, const char *const *names, uint32_t coun
 typedef struct DrillNode {
     char name[24], zone[24];
     char machine[IP_TEXT_SIZE]; /* its IP address */
-    uint32_t shard;             /* from 0; DRILL_NONE: it copies nobody and owns nothing */
+    uint32_t shard;             /* from 0; DRILL_NONE if it has no slots and is no replica */
     bool is_primary, runs;
     uint32_t slots, keys;
     uint64_t traits; /* a hash of its version, settings and condition; not in the JSON */
 } DrillNode;
 
 typedef enum DrillState {
-    DRILL_UNCHECKED, /* in the folder of an older version */
+    DRILL_UNCHECKED, /* the results are from an older version, which did not check */
     DRILL_HEALTHY,
     DRILL_AT_RISK,  /* every request succeeds, but there are findings */
     DRILL_DEGRADED, /* some requests fail */
-    DRILL_DOWN,     /* no failure is tried */
+    DRILL_DOWN,     /* the cluster is down already, so no failure is tried */
     DRILL_STATES
 } DrillState;
 
@@ -76,12 +71,12 @@ void drill_note(DrillNotes *notes, const char *id, const char *format, ...)
 typedef struct DrillCluster {
     ARRAY_OF(DrillNode) nodes;
     uint32_t shards;
-    uint32_t other_primaries; /* with slots, in other clusters of the scenario */
+    uint32_t other_primaries; /* primaries with slots in other clusters of the scenario */
     DrillState state;
     DrillNotes findings; /* the most important first */
-    /* The scope of its drill: */
+    /* The scope of the drill: what it did not try, and why. */
     DrillNotes untried;
-    uint64_t runs; /* that a grouped drill plays; 0: every failure with every seed */
+    uint64_t runs; /* runs to play if failures are grouped; 0 to play all with every seed */
 } DrillCluster;
 
 void cluster_write(const DrillCluster *cluster, Text *out); /* as JSON */
@@ -90,45 +85,47 @@ void cluster_add_scope(const DrillCluster *cluster, struct cJSON *root);
 bool cluster_read(DrillCluster *cluster, const char *text, Error *err);
 void cluster_deinit(DrillCluster *cluster);
 uint32_t cluster_find_node(const DrillCluster *cluster, const char *name, size_t size);
-uint32_t cluster_count_replicas(const DrillCluster *cluster, uint32_t shard); /* that run */
+/* Running ones only. */
+uint32_t cluster_count_replicas(const DrillCluster *cluster, uint32_t shard);
 
 /* Gives the plan a group for each failure of these kinds. */
 void drill_plan(const DrillCluster *cluster, uint32_t kinds, SweepPlan *plan);
 /* Whether there are several machines, and one of them has several running nodes. */
 bool drill_has_shared_machine(const DrillCluster *cluster);
-/* Notes what of these kinds does not apply to the cluster, and why. */
+/* Adds a note to cluster->untried for each of these kinds that does not apply to the cluster, with the reason. */
 void drill_note_inapplicable(DrillCluster *cluster, uint32_t kinds);
 
 /* --- what came out --- */
 
-/* The highest of several runs (sim/analysis/metrics/impact.h). */
+/* The maximum client impact over several runs (sim/analysis/metrics/impact.h). */
 typedef struct DrillImpact {
     double outage, failed, discarded;
-    bool is_known; /* false: an older folder, where `outage` is the longest time without service */
+    bool is_known; /* false for older results, where `outage` is the longest time without service */
     bool is_open;  /* a client was still affected when the run ended */
 } DrillImpact;
 
-typedef struct DrillFault { /* by group of the plan */
+typedef struct DrillFault { /* one for each group of the plan */
     DrillKind kind;
-    uint32_t nodes[2];     /* who dies; of a zone or a machine its first node; DRILL_NONE */
+    /* The nodes that crash, or the first node of a zone or machine; else DRILL_NONE. */
+    uint32_t nodes[2];
     uint32_t runs, failed; /* so far; an inferred result counts as one run */
-    uint32_t broken;       /* further runs, without a result */
+    uint32_t broken;       /* additional runs that gave no result */
     bool is_inferred;
-    char model[IP_TEXT_SIZE + 8]; /* the failure that was played in its place */
-    double longest;               /* without service of some slot, in seconds */
+    char model[IP_TEXT_SIZE + 8]; /* if is_inferred, the failure that was played instead */
+    double longest;               /* the longest time without service of any slot, in seconds */
     DrillImpact impact;
-    uint32_t slots;            /* the most that had no owner at the end */
-    bool is_back;              /* all slots were served again, in every run */
-    uint64_t seed;             /* of the first run, or of the first that was not survived */
-    double at;                 /* when the failure happens in it, in seconds */
-    ARRAY_OF(uint32_t) places; /* that explain it */
+    uint32_t slots; /* the maximum number of slots without an owner at the end */
+    bool is_back;   /* all slots were served again, in every run */
+    uint64_t seed;  /* of the first run that was not survived, or else of the first run */
+    double at;      /* when the failure happens in that run, in seconds */
+    ARRAY_OF(uint32_t) places; /* indexes of the weak places that explain the failure */
 } DrillFault;
 
 /* The value of the setting `fault`. */
 const char *drill_fault_value(const SweepGroup *group);
-/* The failure with that value, before any run. */
+/* Returns the failure that a value of the setting `fault` describes, without any results yet. */
 DrillFault drill_fault_of(const DrillCluster *cluster, const char *value);
-/* Whether the failure crashes this node; false for those of the whole cluster. */
+/* Returns whether the failure crashes this node. Failures of the whole cluster return false. */
 bool drill_fault_hits(const DrillCluster *cluster, const DrillFault *fault, uint32_t node);
 
 static inline bool fault_is_survived(const DrillFault *fault)
@@ -136,27 +133,27 @@ static inline bool fault_is_survived(const DrillFault *fault)
     return fault->runs > 0 && fault->failed == 0 && fault->broken == 0;
 }
 
-/* name, the first word of its cause (lua/api/drill.lua); the worst first */
+/* The kinds of weak place, the worst first: enumerator, and the first word of the cause in lua/api/drill.lua. */
 #define PLACE_KINDS_TABLE(V)                                                                       \
     V(PLACE_DOWN, "down")           /* slots are not served before the failure */                  \
-    V(PLACE_MAJORITY, "majority")   /* what is lost together is a majority of the primaries */     \
+    V(PLACE_MAJORITY, "majority")   /* a majority of the primaries is lost at once */              \
     V(PLACE_MACHINE, "machine")     /* a whole shard is on one machine */                          \
     V(PLACE_ZONE, "zone")           /* a whole shard is in one zone */                             \
     V(PLACE_ALONE, "alone")         /* a primary without a working replica */                      \
     V(PLACE_OPEN, "open")           /* a half-moved slot */                                        \
     V(PLACE_STUCK, "stuck")         /* a replica that did not take over */                         \
     V(PLACE_REFUSES, "refuses")     /* a node owns its slots, but requests to it fail */           \
-    V(PLACE_KEYS, "keys")           /* a replica that did not have all */                          \
+    V(PLACE_KEYS, "keys")           /* a replica lacks keys of its primary */                      \
     V(PLACE_WRITES, "writes")       /* acknowledged writes were lost */                            \
-    V(PLACE_OPERATOR, "operator")   /* the work itself was refused */                              \
-    V(PLACE_ADDRESSES, "addresses") /* nobody finds the others */                                  \
+    V(PLACE_OPERATOR, "operator")   /* the administrative operation itself fails */                \
+    V(PLACE_ADDRESSES, "addresses") /* the nodes do not find each other */                         \
     V(PLACE_ELECTION, "election")   /* a replica loses an election, and retries too late */        \
     V(PLACE_OTHER, "other")         /* any other cause of the diagnosis */                         \
-    V(PLACE_UNSAVED, "unsaved")     /* what was not on a disk */                                   \
+    V(PLACE_UNSAVED, "unsaved")     /* data that was not on disk was lost */                       \
     V(PLACE_EXPECT, "expect")       /* an expectation of the scenario itself */                    \
     V(PLACE_DEGRADED, "degraded")   /* some requests fail before the failure */                    \
     V(PLACE_SHARD, "shard")         /* primary and replicas die together: unavoidable */           \
-    V(PLACE_HALF, "half")           /* two primaries that are half of all: the same */
+    V(PLACE_HALF, "half")           /* two primaries are half of all: also unavoidable */
 #define PLACE_NAME(name, word) name,
 typedef enum PlaceKind { PLACE_KINDS_TABLE(PLACE_NAME) PLACE_KINDS } PlaceKind;
 #undef PLACE_NAME
@@ -165,16 +162,17 @@ const char *place_kind_word(PlaceKind kind);
 
 typedef struct WeakPlace {
     PlaceKind kind;
-    char words[200]; /* the cause behind its first word: "n6 n36" */
+    char words[200]; /* the rest of the cause after its first word, such as "n6 n36" */
     uint32_t nodes[2];
-    uint32_t faults, single;       /* failures that it explains; without those of two nodes */
-    uint32_t fault;                /* the plainest of them; DRILL_NONE: it needs no failure */
-    uint32_t slots, keys, refused; /* the most that a run of that one has lost */
-    uint32_t kinds;                /* of its failures, a bit each */
-    bool is_inferred;              /* none of them was played */
+    /* How many failures it explains, and how many of those are not pairs. */
+    uint32_t faults, single;
+    uint32_t fault; /* the simplest of those failures; DRILL_NONE if it needs no failure */
+    uint32_t slots, keys, refused; /* the maximum losses in a run of `fault` */
+    uint32_t kinds;                /* a bit for the DrillKind of each failure that it explains */
+    bool is_inferred;              /* all of its failures were inferred, none played */
 } WeakPlace;
 
-/* No cluster with so many replicas can survive it. */
+/* Returns whether the weak place is unavoidable: no cluster with these numbers of nodes survives the failure. */
 static inline bool place_is_usual(const WeakPlace *place)
 {
     return place->kind == PLACE_SHARD || place->kind == PLACE_HALF;
@@ -182,7 +180,7 @@ static inline bool place_is_usual(const WeakPlace *place)
 
 typedef struct DrillRow { /* failures of one kind */
     uint32_t tried, survived, inferred;
-    DrillImpact impact; /* of those that were survived */
+    DrillImpact impact; /* of the failures that were survived */
 } DrillRow;
 
 typedef enum DrillVerdict {
@@ -194,20 +192,20 @@ typedef enum DrillVerdict {
 typedef struct Drill {
     const DrillCluster *cluster; /* borrowed */
     ARRAY_OF(DrillFault) faults;
-    ARRAY_OF(WeakPlace) places; /* the worst first; those that are usual last */
-    uint32_t weak;              /* so many are not usual */
+    ARRAY_OF(WeakPlace) places; /* the worst first; those with place_is_usual last */
+    uint32_t weak;              /* number of places without place_is_usual */
     DrillRow rows[DRILL_KINDS], total;
-    uint64_t runs, runs_wanted; /* that are played, with or without a result */
+    uint64_t runs, runs_wanted; /* runs played so far, with or without a result, and runs planned */
     bool is_finished;
     DrillVerdict verdict;
-    uint32_t broken;      /* runs without a result: endless, crashed, a mistake of the script */
-    char broken_why[200]; /* of the first */
-    bool has_timed_out;   /* the first reached its time limit */
+    uint32_t broken;      /* runs without a result: timed out, crashed, or with a script error */
+    char broken_why[200]; /* the reason for the first broken run */
+    bool has_timed_out;   /* the first broken run reached its time limit */
     uint32_t pending; /* runs that were survived, with client requests still pending at the end */
-    uint32_t last_writes; /* runs that lost writes of the last moment before a primary died */
+    uint32_t last_writes; /* runs that lost writes from just before a primary died */
 } Drill;
 
-/* Sums up the runs so far; `results` are sorted. */
+/* Summarizes the runs so far. `results` must be sorted. */
 void drill_read(Drill *drill, const DrillCluster *cluster, const SweepPlan *plan,
                 const SweepResults *results);
 /* For a drill in progress: drill_begin, then drill_add_run for each run. Only the faults and the places are kept up to
@@ -216,10 +214,11 @@ void drill_begin(Drill *drill, const DrillCluster *cluster, const SweepPlan *pla
 void drill_add_run(Drill *drill, const SweepLine *line);
 void drill_deinit(Drill *drill);
 
-/* "n1 and n31 crash at once" */
+/* Appends the name of a failure, such as "n1 and n31 crash at once". */
 void drill_fault_text(const Drill *drill, const DrillFault *fault, Text *out);
 void drill_verdict_text(const Drill *drill, Text *out); /* one sentence */
-/* A weak place for people. `what` is one or two sentences; `help` and `command` may stay empty. */
+/* These describe a weak place for people. place_what gives one or two sentences; place_help and place_command may
+ * append nothing. */
 typedef void PlaceWords(const Drill *drill, const WeakPlace *place, Text *out);
 PlaceWords place_title, place_what, place_help, place_command;
 

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* --- the outline of a failure --- */
+/* --- the shards that a failure hits --- */
 
 static uint64_t hash_node(const DrillNode *node)
 {
@@ -30,7 +30,7 @@ static int compare_members(const void *left, const void *right)
                               : compare_numbers(a->node, b->node);
 }
 
-/* Hashes which two of the members share a zone, and which a machine. */
+/* Adds to the hash, for each pair of members, whether they share a zone and whether they share a machine. */
 static uint64_t hash_placement(uint64_t hash, const DrillCluster *cluster,
                                const DrillMember *members, uint32_t count, bool only_crashing)
 {

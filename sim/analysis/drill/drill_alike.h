@@ -1,7 +1,8 @@
-/* drill_alike.h -- failures that are alike, so that a drill plays one of them, their model, and infers the others.
+/* drill_alike.h -- This module groups equivalent failures, so that a drill plays only one of each group, its *model*,
+ * and infers the results of the others.
  *
- * Two crashes of nodes, pairs or machines are alike if the shards that they hit can be matched node by node, so that
- * these are the same (docs/howto/drill.md):
+ * Two crashes of nodes, pairs or machines are equivalent if the shards that they hit can be matched node by node, so
+ * that the following are the same (docs/howto/drill.md):
  *   1. the role and the traits of each node, and whether it runs and whether it crashes;
  *   2. which nodes of a shard share a machine or a zone;
  *   3. which of the crashing nodes share a machine or a zone.
@@ -12,16 +13,16 @@
 
 #include "sim/analysis/drill/drill.h"
 
-typedef ARRAY_OF(uint32_t)
-    DrillModels; /* by group of the plan; a failure that is played is its own model */
+/* For each group of the plan, its model; a played group is its own. */
+typedef ARRAY_OF(uint32_t) DrillModels;
 
 /* Replaces *models, and returns how many failures are inferred. */
 uint32_t drill_find_models(const DrillCluster *cluster, const SweepPlan *plan, DrillModels *models);
-/* A hash of all that drill_find_models reads of the cluster. */
+/* Returns a hash of everything in the cluster on which drill_find_models depends. */
 uint64_t drill_layout(const DrillCluster *cluster);
 
-/* Adds one line for each failure whose model has results: the worst of all its seeds. The results are sorted before and
- * after, and have no inferred line before. */
+/* Adds a result line for each failure whose model has results, from the worst of the model's seeds. `results` must be
+ * sorted and contain no inferred line; it is sorted again afterwards. */
 void drill_infer(const DrillCluster *cluster, const SweepPlan *plan, const DrillModels *models,
                  SweepResults *results);
 bool drill_line_is_inferred(const SweepLine *line);

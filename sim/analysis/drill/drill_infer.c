@@ -67,7 +67,7 @@ static void merge_reports(cJSON *into, const cJSON *from)
     text_deinit(&causes);
 }
 
-/* NULL if the group has no run. */
+/* Returns the worst run of a group, merged with the reports of its other runs, or NULL if the group has no run. */
 static cJSON *worst_run(const SweepResults *sorted, uint32_t group)
 {
     const SweepLine *lines = sorted->lines.items;
@@ -105,7 +105,7 @@ static size_t word_size(const char *at)
     }
 }
 
-/* The member of the model that has this name; DRILL_NONE. */
+/* Returns the index of the model's member with this name, or DRILL_NONE. */
 static uint32_t member_named(const Translation *translation, const char *name, size_t size)
 {
     return drill_outline_find(&translation->from,
@@ -128,7 +128,7 @@ static void translate_names(const Translation *translation, const char *at, cons
     }
 }
 
-/* The cause "majority" is followed by the failure itself. */
+/* The cause "majority" is special: it is followed by the name of the failure, not by node names. */
 static bool is_majority(const char *cause)
 {
     const char *word = place_kind_word(PLACE_MAJORITY);
@@ -166,7 +166,7 @@ static void adjust(cJSON *reports, const char *name, double difference)
     cJSON_SetNumberHelper(item, value > 0 ? value : 0);
 }
 
-/* Matching primaries differ in their numbers of slots and keys. */
+/* Adjusts the lost slots and keys, since the matched primaries may have other numbers of them than the model's. */
 static void translate_losses(const Translation *translation, cJSON *reports)
 {
     const DrillNode *nodes = translation->cluster->nodes.items;
@@ -200,7 +200,8 @@ static void translate_run(const Translation *translation, const cJSON *worst, Te
         text_append(&text, "inferred from %s", model);
         set_text(root, "why", text_chars(&text));
     }
-    cJSON_DeleteItemFromObjectCaseSensitive(root, "also_failed"); /* they name the model's nodes */
+    /* It has the model's node names. */
+    cJSON_DeleteItemFromObjectCaseSensitive(root, "also_failed");
     set_text(reports, "inferred from", model);
     cJSON_AddTrueToObject(root, "inferred");
     json_print(root, JSON_ONE_LINE, line);
@@ -209,7 +210,7 @@ static void translate_run(const Translation *translation, const cJSON *worst, Te
 }
 
 typedef struct WorstRun {
-    cJSON *json; /* NULL: the failure is no model, or has no run */
+    cJSON *json; /* NULL if the failure is not a model, or has no run */
 } WorstRun;
 
 void drill_infer(const DrillCluster *cluster, const SweepPlan *plan, const DrillModels *models,
@@ -243,5 +244,5 @@ void drill_infer(const DrillCluster *cluster, const SweepPlan *plan, const Drill
 bool drill_line_is_inferred(const SweepLine *line)
 {
     return strstr(line->chars, "\"inferred\":true") !=
-           NULL; /* in a string, the quotes are escaped */
+           NULL; /* inside a JSON string, the quotes would be escaped */
 }
