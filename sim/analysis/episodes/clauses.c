@@ -10,7 +10,8 @@ static void use(Clause *clause, Sentence sentence)
     clause->full = clause->brief = template_text(sentence);
 }
 
-/* Pairs are sorted; single hosts stay in the order of their events. */
+/* Adds the event's host and its partner to clause->pairs. Pairs are sorted; single hosts stay in the order of
+ * events. */
 static void insert_pair(Clause *clause, const RunEvent *event)
 {
     uint64_t at = clause->n;
@@ -22,7 +23,8 @@ static void insert_pair(Clause *clause, const RunEvent *event)
     clause->pairs[1][at] = event->other;
 }
 
-/* n is the number of events, m the sum of their numbers, and t the highest. Returns the last event. */
+/* Collects the events of one verb, and returns the last. Sets clause->n to their count, m to the sum of their `number`
+ * fields, and t to the highest. */
 static const RunEvent *collect(const Episodes *self, Verb verb, IndexRange events, Clause *clause)
 {
     const RunEvent *last = &self->events.items[events.first];
@@ -85,7 +87,7 @@ static void describe_migrations(const Episodes *self, Verb verb, IndexRange even
     migration_progress_deinit(&progress);
 }
 
-/* The reason is the last failover or repair during the outage. */
+/* Describes the end of an outage, and credits it to the last failover or repair during the outage. */
 static void describe_recovery(const Episodes *self, IndexRange events, const RunEvent *last,
                               Clause *clause)
 {
@@ -104,8 +106,8 @@ static void describe_recovery(const Episodes *self, IndexRange events, const Run
         use(clause, SENTENCE_SERVED_OFTEN);
         return;
     }
-    HostBits replaced = {{0}}; /* by a later failover */
-    uint32_t group = 0;        /* of the last one */
+    HostBits replaced = {{0}}; /* hosts that a later failover has replaced */
+    uint32_t group = 0;        /* the group of the last failover */
     for (const RunEvent *event = last;
          event > self->events.items && event->at.time + clause->t >= last->at.time; event--) {
         if (event->verb == VERB_HEAL && hosts_count(&clause->other) == 0)
@@ -129,7 +131,7 @@ static void describe_recovery(const Episodes *self, IndexRange events, const Run
     }
 }
 
-/* Several faults may have different values, so they get the short sentence. */
+/* Takes the text from the event's record. Several faults may have different values, so they get the short sentence. */
 static void describe_record(const Episodes *self, const RunEvent *event, Clause *clause)
 {
     TraceRecord record;
@@ -149,7 +151,8 @@ static void describe_record(const Episodes *self, const RunEvent *event, Clause 
     clause->text = text_chars(text);
 }
 
-/* The start of the error with which an operation has ended; false if there is none, or it is too long. */
+/* Sets clause->text to the start of the error with which an operation ended. Returns false if there is no error, or if
+ * it is too long. */
 static bool read_error(const Episodes *self, const RunEvent *event, Clause *clause)
 {
     TraceRecord record;
@@ -160,7 +163,7 @@ static bool read_error(const Episodes *self, const RunEvent *event, Clause *clau
     char stop = why.size > LINE_LENGTH ? ':' : '\n';
     while (why.size > 0 && (*why.chars == '*' || *why.chars == ' '))
         why = (TraceText){why.chars + 1, why.size - 1};
-    /* A long error ends after the reply that it quotes. */
+    /* A long error is cut after the reply that it quotes. */
     for (uint32_t quotes = 0; quotes < 2 && size < why.size && why.chars[size] != '\n' &&
                               (quotes == 1 || why.chars[size] != stop);
          size++)
@@ -204,7 +207,7 @@ static void describe_loss(const Episodes *self, IndexRange events, Clause *claus
     clause->noun = template_text(SENTENCE_FORMER);
 }
 
-/* In the past tense, once all the nodes serve again. */
+/* Switches to a sentence in the past tense once all the refusing nodes serve again. */
 static void describe_refusal(const Episodes *self, const RunEvent *last, Moment at, Clause *clause)
 {
     HostBits refusing = clause->who;
@@ -238,7 +241,7 @@ static void describe_suspicion(const Episodes *self, IndexRange events, const Ru
                                Clause *clause)
 {
     clause->t = clause->m / (clause->n > 0 ? clause->n : 1);
-    /* One fault spreads its suspicions over half a node timeout. */
+    /* The suspicions after one fault spread over half a node timeout; later ones get a sentence with their time. */
     if (last->verb == VERB_SUSPECT &&
         last->at.time > self->events.items[events.first].at.time + clause->t / 2) {
         clause->t = last->at.time;
@@ -267,7 +270,7 @@ static Profile version_at(const Episodes *self, HostId host, uint64_t seq)
                : PROFILE_COUNT;
 }
 
-/* Names the version if all restarts that have ended changed to the same one. */
+/* Describes a rolling restart, and names the version if all completed restarts changed to the same one. */
 static void describe_restarts(const Episodes *self, IndexRange events, Moment at, Clause *clause)
 {
     Profile target = PROFILE_COUNT;
@@ -292,7 +295,7 @@ static void describe_restarts(const Episodes *self, IndexRange events, Moment at
     use(clause, is_rest ? SENTENCE_ROLL_REST_VERSION : SENTENCE_ROLL_VERSION);
 }
 
-/* Until a promotion, it is only a request. */
+/* Describes a handover, which is worded as a request until the replica is promoted. */
 static void describe_handover(const Episodes *self, IndexRange events, const RunEvent *last,
                               Moment at, Clause *clause)
 {

@@ -1,4 +1,5 @@
-/* effect.h -- what clients get at one moment; shared by effect_text.c and reason_*.c. */
+/* effect.h -- A ClientEffect summarizes what the clients get at one moment. effect_text.c builds it for the second line
+ * of a caption, and the reason_*.c files read it to write the third line. */
 #ifndef ANALYSIS_EPISODES_EFFECT_H
 #define ANALYSIS_EPISODES_EFFECT_H
 
@@ -11,22 +12,23 @@ typedef struct ClientEffect {
     SimTime time;
     Caption *out;
     uint32_t group;
-    const RunEvent *opener, *last; /* of the group, so far */
-    const EmptyRestart *emptied;   /* the last one whose keys a replica still has; or NULL */
-    HostBits emptied_hosts;        /* of all such restarts */
+    const RunEvent *opener, *last; /* the first and the latest event of the group */
+    /* The last empty restart whose keys a replica still has, or NULL. */
+    const EmptyRestart *emptied;
+    HostBits emptied_hosts; /* the hosts of all empty restarts whose keys a replica still has */
     HostBits majority;
-    HostBits clients, harmed,
-        served; /* with a workload; those that get `worst`; those that get everything */
+    /* Clients with a workload; those that get `worst`; those fully served. */
+    HostBits clients, harmed, served;
     Availability worst;
-    HostBits stale,
-        asked; /* those of `harmed` that a current slot map would serve; the nodes that they ask */
+    /* `harmed` clients that a current slot map would serve; the nodes that they ask. */
+    HostBits stale, asked;
     HostBits risky;       /* primaries that acknowledge writes at risk now */
-    HostBits outdated;    /* former primaries whose datasets have such writes */
-    HostBits holders;     /* the hosts that still have those datasets */
+    HostBits outdated;    /* former primaries whose datasets contain writes at risk */
+    HostBits holders;     /* the hosts that still have the datasets of `outdated` */
     HostBits endangered;  /* the primaries whose writes `at_risk` counts */
     bool has_other_risks; /* on the majority side */
     uint64_t waiting, at_risk, on_outdated;
-    bool is_replaced; /* all of `risky` */
+    bool is_replaced; /* all primaries in `risky` have been replaced */
     uint64_t harm;    /* the rank of `worst` */
     bool reads_replicas, is_end;
 } ClientEffect;
@@ -36,15 +38,15 @@ static inline uint32_t unserved_slots(const Availability *availability)
     return availability->slots[SERVICE_WAITING] + availability->slots[SERVICE_REFUSED];
 }
 
-const RunEvent *effect_event(const ClientEffect *self,
-                             Verb verb); /* the first of the group; or NULL */
+/* Returns the first event of the group with this verb, or NULL. */
+const RunEvent *effect_event(const ClientEffect *self, Verb verb);
 HostId effect_observer(const ClientEffect *self, HostId client);
 HostBits effect_hosts(const Availability *availability, ServiceState state);
 
-/* Those that return bool return whether they have given a reason. */
+/* The reason functions append to the caption's reason. Those that return bool return whether they have given one. */
 void reason_text(const ClientEffect *self);
 bool reason_say(const ClientEffect *self, Sentence sentence, Clause clause);
-/* Only if `source` marks the slot as MIGRATING. */
+/* Gives a reason about an open slot, but only if `source` marks the slot as MIGRATING. */
 bool reason_say_open(const ClientEffect *self, Sentence sentence, HostId source, uint16_t slot);
 Clause reason_quorum(const ClientEffect *self); /* {n} of {m} primaries, and the node timeout */
 bool reason_of_stranded(const ClientEffect *self);

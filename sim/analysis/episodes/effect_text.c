@@ -1,12 +1,11 @@
-/* effect_text.c -- the second line of a caption: what clients get at one moment.
- *
- * It reassures only if every slot is served from every client's place, no request waits, and none has just failed. */
+/* effect_text.c -- This file writes the second line of a caption: what clients get at one moment. The line says that
+ * all is served only if every client is served on every slot, no request waits, and none has just failed. */
 #include "sim/analysis/episodes/effect.h"
 
 #include "sim/analysis/facts/sides.h"
 
 #define RECENT  SIM_SEC
-#define NOTICED (UINT64_C(1) << 63) /* in the rank of a client whose requests wait or fail */
+#define NOTICED (UINT64_C(1) << 63) /* set in the harm of a client whose requests wait or fail */
 
 #define SLOW_REQUEST (5 * SIM_MS)
 
@@ -25,7 +24,7 @@ const RunEvent *effect_event(const ClientEffect *self, Verb verb)
     return NULL;
 }
 
-/* The node whose table a client would ask for: one that it reaches, on the majority side if possible. */
+/* Returns the node whose table a client would fetch: preferably one that it reaches, and on the majority side. */
 HostId effect_observer(const ClientEffect *self, HostId client)
 {
     HostId best = HOST_NONE;
@@ -52,7 +51,7 @@ HostBits effect_hosts(const Availability *availability, ServiceState state)
     return hosts;
 }
 
-/* The keys of a client may all be in slots that are served. */
+/* Returns whether requests of the client wait or have recently failed. If its keys are all in served slots, none do. */
 static bool notices(const ClientEffect *self, HostId client)
 {
     const Samples *failures = &self->episodes->failures;
@@ -68,7 +67,8 @@ static bool is_served_elsewhere(const TraceState *state, HostId client, const Se
     return found.result == RESULT_SERVED && found.host != range->entry;
 }
 
-/* One unserved range of each node stands for the others. */
+/* Adds the client to `stale` if a current slot map would serve all of its unserved ranges. Only one range is tested for
+ * each node. */
 static void survey_map(ClientEffect *self, HostId client, const Availability *availability)
 {
     HostBits asked = {{0}};
@@ -110,7 +110,8 @@ static void survey_client(ClientEffect *self, HostId client, Availability *scrat
     *scratch = previous;
 }
 
-/* A primary on the majority side keeps its writes, replicated or not. */
+/* Counts the writes at risk of one primary. Those of an owner on the majority side are left out, since it keeps them,
+ * replicated or not. */
 static void survey_writes(ClientEffect *self, HostId writer, const uint8_t *roles)
 {
     const Episodes *episodes = self->episodes;
@@ -139,7 +140,8 @@ static bool reaches_majority_nodes(const ClientEffect *self, HostId host)
     return true;
 }
 
-/* A node that stands for the clients of the majority side, which a cut between two of its nodes does not affect. */
+/* Returns a node from which to judge the majority side: if possible, one that no cut separates from any node of that
+ * side. */
 static HostId majority_place(const ClientEffect *self, HostId observer)
 {
     if (observer == HOST_NONE || reaches_majority_nodes(self, observer)) return observer;
@@ -149,7 +151,7 @@ static HostId majority_place(const ClientEffect *self, HostId observer)
     return observer;
 }
 
-/* Without a workload, the majority side is judged. */
+/* Finds what the worst-affected client gets. Without a workload, uses what a client on the majority side would get. */
 static void survey(ClientEffect *self)
 {
     uint8_t roles[HOSTS_MAX];
@@ -333,7 +335,7 @@ bool effect_text(const Episodes *episodes, const TraceState *state, SimTime time
                          .is_end = is_end,
                          .group = groups_find(episodes, (Moment){state->seq, time})};
     bool is_served = false;
-    /* Until a cluster has formed, its refusals are no harm. */
+    /* Refused requests do not count as harm until a cluster has formed. */
     if (episodes->formed == 0 || state->seq < episodes->formed) return false;
     IndexRange events = groups_events(episodes, (IndexRange){self.group, self.group + 1},
                                       (Moment){state->seq, time});

@@ -54,7 +54,7 @@ void episodes_destroy(Episodes *self)
 
 /* --- reading --- */
 
-/* Runs the timers that are due. Returns whether there was one. */
+/* Advances to `time` and runs the timers that are due. Returns whether any timer has fired. */
 static bool advance(Episodes *self, SimTime time)
 {
     bool has_fired = false;
@@ -78,7 +78,7 @@ static bool advance(Episodes *self, SimTime time)
 void episodes_read_next(Episodes *self, TraceRecord *record)
 {
     trace_get(self->trace, self->now.seq + 1, record);
-    /* A diagnosis reads other records, after which the texts of this one are invalid. */
+    /* A timer may run a diagnosis, which reads other records and so invalidates the strings of this one. */
     if (advance(self, record->time)) trace_get(self->trace, self->now.seq + 1, record);
     self->now.seq++;
     metrics_take(self->metrics, self->trace, record);
@@ -96,7 +96,8 @@ void episodes_read_next(Episodes *self, TraceRecord *record)
     roles_take(self, record);
 }
 
-/* The peers with which a process starts are no event. */
+/* Skips the records of the peers with which a process starts, since they are no events. Returns whether it skipped
+ * any. */
 static bool skip_peers(Episodes *self, uint64_t until)
 {
     const PeerRun *run = trace_peer_run_after(self->trace, self->now.seq);
@@ -109,13 +110,14 @@ static bool skip_peers(Episodes *self, uint64_t until)
 
 /* --- the list --- */
 
-/* The records of one instant belong together, so an episode ends before the instant in which the next one begins. */
+/* Returns where the episode of these groups ends. Records with the same time belong together, so if possible it ends
+ * before the time at which the next episode begins. */
 static Moment end_of(const Episodes *self, IndexRange groups)
 {
     if (groups.end == self->groups.count) return self->now;
     Moment next = groups_opener(self, groups.end)->at,
            last = groups_opener(self, groups.end - 1)->at;
-    /* A fault of that instant would be in no episode. */
+    /* A fault at the same time as the next episode would otherwise belong to no episode. */
     for (const RunEvent *event = groups_opener(self, groups.end) - 1;
          event->at.time == next.time && next.time > last.time; event--)
         if (template_verb(event->verb)->kind == EPISODE_FAULT) last = event->at;
@@ -130,7 +132,8 @@ static Moment end_of_instant(const Episodes *self, SimTime time, const Episode *
     return moment_is_after(moment, episode->end) ? episode->end : moment;
 }
 
-/* The next episode has its causes in the last milliseconds. Clients recover from a failover in its last part. */
+/* Chooses the moment that a slide shows: shortly before the end, since the last milliseconds already contain the causes
+ * of the next episode. Before a recovery it is earlier, because clients recover towards the end. */
 static Moment late_moment(const Episodes *self, IndexRange groups, const Episode *episode)
 {
     IndexRange events = groups_events(self, groups, episode->end);
@@ -138,7 +141,7 @@ static Moment late_moment(const Episodes *self, IndexRange groups, const Episode
         events.end--;
     const RunEvent *last = &self->events.items[events.end - 1];
     if (last->verb == VERB_QUESTION) return last->at;
-    /* What outlasts a failover is shown after the clients have found the new owners. */
+    /* A cause is shown at once, unless it outlasts a failover: then clients first get time to find the new owners. */
     if (last->verb == VERB_CAUSE && !(self->explanations.items[last->number].needs_repair &&
                                       groups_kind(self, groups.end - 2) == EPISODE_FAILOVER))
         return last->at;
@@ -235,7 +238,7 @@ void episodes_caption_at(Episodes *self, const TraceState *state, SimTime time, 
     if (groups_kind(self, group) != EPISODE_QUESTION) effect_text(self, state, time, false, out);
 }
 
-/* A slide would make an outage of milliseconds look as long as any other. */
+/* Adds the duration to an outage of milliseconds, which a slide would otherwise make look as long as any other. */
 static void note_brief_outage(const Episodes *self, uint32_t index, Caption *out)
 {
     const Episode *episode = &self->list.items[index];
@@ -282,7 +285,7 @@ void caption_deinit(Caption *caption)
 
 /* --- the result --- */
 
-/* Only a whole trace lists the requests that still wait. */
+/* Returns the client impact up to `now`. self->metrics knows the waiting requests only at the end of the trace. */
 static ClientImpact impact_so_far(Episodes *self)
 {
     if (self->now.seq < trace_count(self->trace))
@@ -342,7 +345,7 @@ static void add_stranded_keys(const Episodes *self, HostId host, Diagnosis *out)
 void episodes_add_causes(Diagnosis *out, const Trace *trace, uint64_t seq, const uint64_t *hosts)
 {
     Episodes *self = episodes_create(trace);
-    self->explained_records = UINT64_MAX; /* no outage needs its diagnosis */
+    self->explained_records = UINT64_MAX; /* disables the diagnosis of outages */
     episodes_update(self, (Moment){seq, out->time}, false);
     for (uint32_t i = 0; i < self->hosts.count; i++)
         if (!hosts || bitset_has(hosts, i)) add_stranded_keys(self, (HostId)i, out);

@@ -7,14 +7,14 @@
 
 #define SUBJECT   "{who}"
 #define VERBS_MAX 4U
-#define ESSENTIAL 7U /* a verb of this weight stays even if the line gets too long */
+#define ESSENTIAL 7U /* the weight from which a verb stays even in a line that is too long */
 
 typedef struct VerbList {
     Verb items[VERB_COUNT]; /* in the order of their first events */
     uint32_t count;
 } VerbList;
 
-/* A FAIL matters if it concerns an owner of slots, or all suspected nodes. */
+/* Returns whether the FAIL marks are worth mentioning: they concern an owner of slots, or all suspected nodes. */
 static bool marks_matter(const Episodes *self, IndexRange events)
 {
     uint32_t suspected = 0, marked = 0;
@@ -29,7 +29,7 @@ static bool marks_matter(const Episodes *self, IndexRange events)
 
 static VerbList verbs_of(const Episodes *self, IndexRange events)
 {
-    /* The first verb of a row says all that the second one does. */
+    /* The first verb of each row implies the second, which is then left out. */
     static const Verb implied[][2] = {
         {VERB_JOIN, VERB_NEW},       {VERB_MEET, VERB_NEW},       {VERB_LEAVE, VERB_FORGET},
         {VERB_HEAL, VERB_RELINK},    {VERB_HANDOVER, VERB_SWAP},  {VERB_COVERAGE, VERB_MARK},
@@ -56,13 +56,13 @@ static VerbList verbs_of(const Episodes *self, IndexRange events)
         if (verbs & VERB_BIT(verb)) list.items[list.count++] = verb;
         verbs &= ~VERB_BIT(verb);
     }
-    /* A condition is read a moment after it has changed. */
+    /* A condition is read shortly after it has changed, so RESUME can follow the SERVED that it caused. Swap them. */
     if (list.count == 2 && list.items[0] == VERB_SERVED && list.items[1] == VERB_RESUME)
         list = (VerbList){{VERB_RESUME, VERB_SERVED}, 2};
     return list;
 }
 
-/* False: none is lighter than `limit`. */
+/* Removes the verb with the lowest weight. Returns false if no weight is below `limit`. */
 static bool drop_lightest(VerbList *list, uint32_t limit)
 {
     uint32_t at = 0;
@@ -103,7 +103,7 @@ void event_text_label(const Episodes *self, IndexRange groups, Episode *episode)
     text_deinit(&clause.buffer);
 }
 
-/* In place of the last full stop. */
+/* Replaces the last full stop with a suffix such as " (3 times).", unless the count is 0. */
 static void append_count(const Episodes *self, Sentence sentence, uint64_t count, Text *out)
 {
     if (count == 0) return;
@@ -111,7 +111,7 @@ static void append_count(const Episodes *self, Sentence sentence, uint64_t count
     template_fill(self, template_text(sentence), &(Clause){.n = count}, out);
 }
 
-/* Sentences with the same subject are joined. */
+/* Appends a sentence for each verb. Consecutive sentences with the same subject are joined with ", then". */
 static void append_verbs(const Episodes *self, const VerbList *list, IndexRange events, Moment at,
                          uint32_t names_max, Text *out)
 {
@@ -147,7 +147,8 @@ static void append_narration(const Episodes *self, uint64_t seq, Text *out)
     text_append_bytes(out, text.chars, text.size);
 }
 
-/* A line that is too long first loses its lists of names, and then its lightest verbs. */
+/* If the line is too long, lists of names become counts first, and then the verbs with the lowest weights are
+ * dropped. */
 void event_text(const Episodes *self, IndexRange events, Moment at, Text *out)
 {
     const RunEvent *first = &self->events.items[events.first];

@@ -4,11 +4,12 @@
 #include "sim/base/resp/resp.h"
 #include "sim/trace/narration/steps.h"
 
-#define REPLACE_STEPS 16U /* more than a replacement has */
+#define REPLACE_STEPS 16U /* more steps than the operation `replace` has */
 
 /* --- membership --- */
 
-/* A node that is reset removes all its peers, so a removal counts only if the node still has others afterwards. */
+/* Adds the FORGET event for a removed peer once time has advanced. A node that is reset also removes its peers, so the
+ * removal counts only if the node still has other peers. */
 static void confirm_forgetting(Episodes *self)
 {
     RunEvent event = self->forgetting;
@@ -28,7 +29,7 @@ static void take_removal(Episodes *self, const TraceRecord *record)
         self->forgetting = (RunEvent){.at = self->now, .host = host, .other = record->host};
 }
 
-/* Peers that a node has at its start come from nodes.conf. */
+/* Adds a JOIN or MEET event when a node gets its first peer. Peers that it has at its start come from nodes.conf. */
 static void take_peer(Episodes *self, const TraceRecord *record)
 {
     HostTrack *track = &self->hosts.items[record->host];
@@ -112,7 +113,7 @@ static void follow_migrations(Episodes *self)
     }
 }
 
-/* False only if no slot is open, and running nodes claim each slot once. */
+/* Returns false only if no slot is open and the claims of the running nodes add up to all slots. */
 static bool needs_fix(const TraceState *outline)
 {
     uint32_t slots = 0;
@@ -141,7 +142,8 @@ static void take_purpose(Episodes *self, const TraceRecord *record)
     }
 }
 
-/* A replacement starts its new node, and with it a group, before it plans its steps. */
+/* Notes which node the operation `replace` removes. That operation starts its new node, and so begins a group, before
+ * it records its steps. */
 static void take_steps(Episodes *self, const TraceRecord *record)
 {
     Purpose *purpose = &groups_last(self)->purpose;
@@ -157,7 +159,8 @@ static void take_steps(Episodes *self, const TraceRecord *record)
     }
 }
 
-/* The creation of the cluster belongs to the start, unless something has happened before it. */
+/* Reads the records of operations. The creation of the cluster belongs to the first episode, unless an event precedes
+ * it. */
 static void take_operation(Episodes *self, const TraceRecord *record)
 {
     if (record->type == TRACE_OPERATION_STEP || record->type == TRACE_OPERATION_ENDED)
@@ -181,7 +184,7 @@ static void take_operation(Episodes *self, const TraceRecord *record)
     }
 }
 
-/* The printed reply of a command is no narration. */
+/* Adds an event for a question or narration. A SAY that only prints the reply to a command is not narration. */
 static void take_narration(Episodes *self, const TraceRecord *record)
 {
     if (record->type == TRACE_PREDICT) groups_add(self, VERB_QUESTION, HOST_NONE, HOST_NONE, 0);

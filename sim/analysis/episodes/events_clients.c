@@ -5,8 +5,8 @@
 
 #define FAILURE_SPACING (100 * SIM_MS)
 #define QUIET_TIME                                                                                 \
-    (3 * SIM_SEC) /* a client that is served so long does not need its stale entries */
-/* A diagnosis reads the whole trace. These limit the records for one of them, and for all. */
+    (3 * SIM_SEC) /* after this long without errors, stale entries of a slot map are ignored */
+/* A diagnosis reads the whole trace so far. These limit the records read by one diagnosis, and by all together. */
 #define DIAGNOSIS_RECORDS_MAX 3000000U
 #define DIAGNOSES_RECORDS_MAX 30000000U
 
@@ -19,7 +19,8 @@ static bool is_outage_open(const Episodes *self, HostId client)
     return since != SIM_TIME_NEVER;
 }
 
-/* Does each node of the map serve or redirect? In the outline, a MOVED ends in RESULT_NO_OWNER. */
+/* Returns whether each node in the client's slot map serves or redirects. The outline has no peer tables, so a MOVED
+ * appears as RESULT_NO_OWNER. */
 static bool map_works(const Episodes *self, HostId client)
 {
     const ClientMap *map = &self->hosts.items[client].map;
@@ -152,8 +153,8 @@ static bool has_outage(const Episodes *self)
     return is_outage_open(self, HOST_NONE);
 }
 
-/* Other events say these already, or they pass by themselves in a moment. */
-static bool is_news(CauseKind kind)
+/* Returns whether a cause deserves an event. The listed causes are described by other events, or end within moments. */
+static bool deserves_event(CauseKind kind)
 {
     static const CauseKind known[] = {
         CAUSE_TWO_OWNERS,         CAUSE_WRITES_PAUSED, CAUSE_BUSY,
@@ -166,7 +167,7 @@ static bool is_news(CauseKind kind)
 }
 _Static_assert(CAUSE_OPEN_SLOT < 64, "a set of causes is one word");
 
-/* Is it the last explanation, with no repair or recovery since? */
+/* Returns whether `text` equals the last explanation, and no repair or recovery has happened since. */
 static bool repeats(const Episodes *self, const Text *text)
 {
     for (const RunEvent *event = self->events.items + self->events.count - 1;
@@ -190,7 +191,7 @@ void client_events_explain(Episodes *self)
     diagnose_trace(&diagnosis, self->trace, self->now.seq, self->now.time, NULL);
     for (uint32_t i = 0; i < diagnosis.causes.count; i++) {
         const Cause *cause = &diagnosis.causes.items[i];
-        if (!cause->is_decisive || !is_news(cause->kind)) continue;
+        if (!cause->is_decisive || !deserves_event(cause->kind)) continue;
         if (cause->kind == CAUSE_OPEN_SLOT && diagnosis.causes.items[0].kind != CAUSE_OPEN_SLOT)
             break;
         if (bitset_has(&self->explained_causes, cause->kind) || repeats(self, &cause->text)) break;

@@ -4,7 +4,7 @@
 #include "sim/analysis/diagnosis/input/facts.h"
 #include "sim/analysis/facts/sides.h"
 
-#define CONDITION_DELAY (10 * SIM_MS) /* a shorter condition is no event */
+#define CONDITION_DELAY (10 * SIM_MS) /* a server condition that is shorter gets no event */
 
 static void set_timer(Episodes *self, EpisodeTimer timer, SimTime due)
 {
@@ -58,7 +58,8 @@ static void begin_fault(Episodes *self, const TraceRecord *record)
     groups_add(self, verb_of_fault(fault, record), fault->host, HOST_NONE, faults->all.count - 1);
 }
 
-/* A primary that has not been replaced serves whatever its disk has. */
+/* Returns RELOAD for a primary that restarts from disk and has not been replaced, since it serves that data; else
+ * RESTART. */
 static Verb verb_of_restart(const Episodes *self, HostId host)
 {
     const HostTrack *track = &self->hosts.items[host];
@@ -94,7 +95,8 @@ static const HostBits *majority_of(Episodes *self)
     return &self->majority;
 }
 
-/* The pings of a former minority can still time out just after the network has healed. */
+/* Returns whether the suspecting node was on the smaller side of a cut that has healed. Its pings can still time out
+ * just afterwards. */
 static bool was_on_smaller_side(const Fault *cause, const TraceRecord *suspicion)
 {
     if (!cause || !cause->rule || fault_is_active(cause, suspicion->seq)) return false;
@@ -103,7 +105,8 @@ static bool was_on_smaller_side(const Fault *cause, const TraceRecord *suspicion
     return bitset_has(cause->rule->from, suspicion->host) ? from < to : to < from;
 }
 
-/* A minority suspects all other nodes, which is not worth a sentence unless there is no majority. */
+/* Adds an event for the first suspicion of a node. Nodes in a minority suspect all others, so their suspicions count
+ * only if no side has a majority. */
 static void take_suspicion(Episodes *self, const TraceRecord *record)
 {
     const TraceState *outline = &self->facts->outline;
@@ -166,7 +169,8 @@ static bool add_marked_owners(Episodes *self)
     return has_any;
 }
 
-/* In a run without workloads, every node counts. */
+/* Returns whether a client with a workload reaches the host. In a run without workloads, returns true for every
+ * host. */
 static bool has_client(const Episodes *self, HostId host)
 {
     bool has_any = false;
@@ -178,7 +182,8 @@ static bool has_client(const Episodes *self, HostId host)
     return !has_any;
 }
 
-/* Each cause begins one outage after a fault. Later nodes only join its group. */
+/* Adds an outage event when a primary changes to cluster_state:fail. After a fault, each kind of outage begins only one
+ * group; nodes that fail later for the same reason join it. */
 static void take_state(Episodes *self, const TraceRecord *record)
 {
     HostTrack *track = &self->hosts.items[record->host];
@@ -191,11 +196,12 @@ static void take_state(Episodes *self, const TraceRecord *record)
     if (track->suspected_at > 0 && record->time < track->suspected_at + STATE_DELAY)
         verb = VERB_MINORITY;
     if (track->heard_at > 0 && record->time < track->heard_at + STATE_DELAY) verb = VERB_COVERAGE;
-    /* A replaced primary that stops itself ends a split-brain. */
+    /* A replaced primary that stops serving gets an event too, because that ends a split-brain. */
     bool ends_split = track->role == HOST_REPLACED && verb == VERB_MINORITY &&
                       self->facts->outline.hosts.items[record->host].observed.at_risk > 0;
     if (track->role != HOST_OWNER && !ends_split) return;
-    /* `fix` deletes a slot from a node just before it names the new owner. */
+    /* Ignore the brief refusal that `fix` causes when it deletes a slot from a node just before it names the new
+     * owner. */
     const RunEvent *opener = groups_opener(self, self->groups.count - 1);
     if (verb == VERB_DOWN && opener->verb == VERB_FIX && record->time < opener->at.time + SIM_SEC)
         return;
@@ -205,7 +211,7 @@ static void take_state(Episodes *self, const TraceRecord *record)
     } else if (is_new && hosts_count(majority_of(self)) > 0 && !has_client(self, record->host)) {
         return;
     } else if (is_new || groups_last(self)->verbs & VERB_BIT(verb)) {
-        /* Pings can still time out just after a partition has healed. */
+        /* A node may reach the majority again, since its pings can still time out just after a partition has healed. */
         bool is_connected = bitset_has(majority_of(self)->words, record->host);
         groups_add(self, verb, record->host, is_connected ? record->host : HOST_NONE,
                    hosts_count(majority_of(self)));
@@ -213,7 +219,8 @@ static void take_state(Episodes *self, const TraceRecord *record)
     self->outage_verbs |= VERB_BIT(verb);
 }
 
-/* The pause of a handover, a shutdown or an atomic migration is planned. */
+/* Adds events for changes of a server's condition. The pause for a handover, a shutdown or an atomic migration is
+ * planned, and gets none. */
 static void read_condition(Episodes *self, HostId host)
 {
     static const struct {
@@ -236,7 +243,7 @@ static void read_condition(Episodes *self, HostId host)
             (rows[i].verb == VERB_PAUSE && is_planned))
             continue;
 
-        /* At the start, no replica has acknowledged anything yet. */
+        /* Ignore NOREPLICAS at the start, when no replica has acknowledged anything yet. */
         if (rows[i].verb == VERB_NOREPLICAS && self->groups.count == 1 &&
             (self->creation > 0 || self->now.time < SIM_SEC))
             continue;
@@ -342,7 +349,8 @@ static void take_role(Episodes *self, const TraceRecord *record)
     track->handover_at = SIM_TIME_NEVER;
 }
 
-/* The last exit of the writer was a power loss, and it has kept its disk and its slots since. */
+/* Returns whether the writer lost its writes by a power loss with `appendfsync everysec`, and has kept its disk and its
+ * slots since. */
 static bool awaited_fsync(const Episodes *self, HostId writer)
 {
     if (self->hosts.items[writer].role != HOST_OWNER) return false;
@@ -360,7 +368,8 @@ static bool awaited_fsync(const Episodes *self, HostId writer)
     return false;
 }
 
-/* A replica that runs loses its own writes by a full synchronization; `other` is then its primary. */
+/* Adds a DISCARD event. If a running replica has lost its own writes by a full synchronization, `other` is its
+ * primary. */
 static void take_discard(Episodes *self, const TraceRecord *record)
 {
     const HostTrack *track = &self->hosts.items[record->host];

@@ -27,7 +27,8 @@ static SimSpan node_timeout(const Episodes *self)
     return 0;
 }
 
-/* A rolling operation has one group for each shard. */
+/* Returns whether the event belongs to the same shard as the group: a rolling operation has one group for each
+ * shard. */
 static bool continues_roll(const Episodes *self, const RunEvent *opener, const RunEvent *event)
 {
     return (opener->verb == VERB_ROLL || opener->verb == VERB_HANDOVER) &&
@@ -46,7 +47,7 @@ static bool joins_last_group(const Episodes *self, const RunEvent *event)
         event->verb == VERB_RESTART || event->verb == VERB_RELOAD || event->verb == VERB_EMPTY;
     if (last == EPISODE_START || last >= EPISODE_SAY || kind >= EPISODE_SAY) return false;
     if (age == 0 && kind != EPISODE_MIGRATION) return true;
-    if (event->verb == VERB_EMPTY && gap <= STATE_DELAY) return true; /* with its restart */
+    if (event->verb == VERB_EMPTY && gap <= STATE_DELAY) return true; /* join its restart */
     if (event->verb == VERB_ROLL) return continues_roll(self, opener, event);
     if (verbs & VERB_BIT(VERB_ROLL) && (event->verb == VERB_HANDOVER || event->verb == VERB_SWAP))
         return continues_roll(self, opener, event);
@@ -90,7 +91,7 @@ static bool joins_last_group(const Episodes *self, const RunEvent *event)
     return false;
 }
 
-/* An outage is explained once the protocol has had time to take its next step. */
+/* Schedules the diagnosis of a lasting outage for when the protocol has had time to take its next step. */
 static void plan_explanation(Episodes *self, Verb verb)
 {
     EpisodeKind kind = template_verb(verb)->kind;

@@ -1,4 +1,4 @@
-/* network.c -- the clause of network faults: who is cut off from whom. */
+/* network.c -- This file builds the clause that describes network faults: which hosts are cut off from which. */
 #include "sim/analysis/episodes/internal.h"
 
 #include <string.h>
@@ -6,15 +6,16 @@
 #include "sim/analysis/facts/sides.h"
 
 typedef struct Network {
-    ARRAY_OF(NetRuleState) rules; /* of the events */
+    ARRAY_OF(NetRuleState) rules; /* the rules of the events being described */
     uint8_t roles[HOSTS_MAX];
     uint16_t side_of[HOSTS_MAX];
-    uint32_t weights[HOSTS_MAX]; /* by side: its primaries count first, then its nodes */
-    HostBits outside;            /* clients and absent hosts, which connect no nodes */
+    /* By side; primaries with slots outweigh any number of other nodes. */
+    uint32_t weights[HOSTS_MAX];
+    HostBits outside; /* clients and absent hosts, which connect no nodes */
     uint32_t host_count;
 } Network;
 
-/* Returns the number of sides with nodes, which are numbered first. */
+/* Returns the number of sides that contain nodes. These sides have the lowest numbers. */
 static uint32_t find_sides(Network *net)
 {
     uint32_t count = 0;
@@ -50,7 +51,7 @@ static bool is_within_a_side(const Network *net, const NetRuleState *rule)
     return sides != 3;
 }
 
-/* The smaller side is the subject. A client that reaches both sides is not named. */
+/* Makes the smaller side the subject of the sentence. A client that reaches both sides is not named. */
 static void describe_two_sides(const Network *net, Clause *clause)
 {
     uint32_t small = net->weights[1] < net->weights[0];
@@ -72,7 +73,7 @@ static bool has_same_effect(const NetRuleState *a, const NetRuleState *b)
            a->latency == b->latency && a->jitter == b->jitter && a->bytes_per_s == b->bytes_per_s;
 }
 
-/* Rules that share one end are one rule. Returns how many others there are. */
+/* Merges into *first the rules with the same effect that share one end with it. Returns the number of other rules. */
 static uint32_t unite(const Network *net, NetRuleState *first)
 {
     uint32_t others = 0;
@@ -105,7 +106,7 @@ static void describe_rule(const Network *net, Verb verb, Clause *clause)
         }
     }
     for (uint32_t i = 0; i < net->host_count && verb == VERB_RELINK;
-         i++) { /* the clients of a zone */
+         i++) { /* omit the clients of a zone */
         if (net->roles[i] >= HOST_IDLE && nodes[0] > 0) bitset_remove(clause->who.words, i);
         if (net->roles[i] >= HOST_IDLE && nodes[1] > 0) bitset_remove(clause->other.words, i);
     }
@@ -123,7 +124,7 @@ static void describe_rule(const Network *net, Verb verb, Clause *clause)
     }
 }
 
-/* Another cut can still separate the ends of one that has healed. */
+/* Removes from `other` the hosts that another active cut still separates from the subject. */
 static void omit_still_cut(const FaultList *faults, uint64_t seq, Clause *clause)
 {
     uint32_t first = bitset_next(clause->who.words, HOSTS_MAX, 0);
@@ -147,7 +148,8 @@ void clause_of_network(const Episodes *self, Verb verb, IndexRange events, Claus
     for (uint32_t i = events.first; i < events.end; i++) {
         if (self->events.items[i].verb != verb) continue;
         const Fault *fault = &self->facts->faults.all.items[self->events.items[i].number];
-        /* Cuts that follow each other form no sides together. */
+        /* A cut that begins after an earlier one has ended is only counted, since the two never divide the nodes
+         * together. */
         if (fault->seq > first_end) later++;
         else array_push(NULL, &net->rules, *fault->rule);
         if (fault->end_seq < first_end) first_end = fault->end_seq;

@@ -23,7 +23,8 @@ bool reason_of_migration(const ClientEffect *self)
     return reason_say(self, is_atomic ? SENTENCE_BY_SNAPSHOT : SENTENCE_KEY_BY_KEY, (Clause){0});
 }
 
-/* protocol.md §13.5; the tool's reach is a simplification (docs/reference/fidelity.md). */
+/* Explains a migration that stopped at an unanswered or refused SETSLOT (protocol.md §13.5). That the simulated tool
+ * reaches every node is a simplification (docs/reference/fidelity.md). */
 static bool say_unconfirmed_setslot(const ClientEffect *self, const RunEvent *stop)
 {
     TraceRecord record;
@@ -53,7 +54,7 @@ bool reason_of_interruption(const ClientEffect *self)
     return reason_say_open(self, SENTENCE_LEFT_OPEN, last->from, last->slot);
 }
 
-/* No slot has moved since an owner stopped replying (protocol.md §9.7). */
+/* Explains a migration in which no slot has moved since an owner stopped replying (protocol.md §9.7). */
 bool reason_of_stalled_migration(const ClientEffect *self)
 {
     const TraceState *state = self->state;
@@ -71,7 +72,7 @@ bool reason_of_stalled_migration(const ClientEffect *self)
            reason_say(self, SENTENCE_MIGRATION_STALLS, (Clause){0});
 }
 
-/* protocol.md §9.6 */
+/* Explains a source that is blocked in MIGRATE because its target does not reply (protocol.md §9.6). */
 bool reason_of_blocked_source(const ClientEffect *self)
 {
     const TraceState *state = self->state;
@@ -106,7 +107,7 @@ bool reason_of_operation(const ClientEffect *self)
            reason_say(self, SENTENCE_ROLL_ORDER, (Clause){0});
 }
 
-/* A fault holds up a rolling restart. */
+/* Explains a rolling restart that a fault is holding up. */
 bool reason_of_waiting_operation(const ClientEffect *self)
 {
     Sample step = samples_at(&self->episodes->steps, self->state->seq);

@@ -1,4 +1,4 @@
-/* reason_outage.c -- why slots are not served, or slowly (effect.h). */
+/* reason_outage.c -- This file gives the reasons why slots are served slowly or not at all (effect.h). */
 #include "sim/analysis/episodes/effect.h"
 
 #include <stdio.h>
@@ -6,7 +6,7 @@
 #include "sim/analysis/facts/sides.h"
 #include "sim/cluster/clusterstate.h"
 
-/* Is a primary silent for the observer of the majority, which does not suspect it yet? */
+/* Returns whether a primary has stopped answering the majority side, but is not suspected yet. */
 static bool awaits_timeout(const ClientEffect *self)
 {
     HostId observer = effect_observer(self, HOST_NONE);
@@ -24,7 +24,7 @@ static bool awaits_timeout(const ClientEffect *self)
     return awaits;
 }
 
-/* What decides the cluster_state of a node (protocol.md §5.6). */
+/* The properties of a node's table that decide its cluster_state (protocol.md §5.6). */
 typedef struct OwnerSummary {
     HostBits failed;
     bool has_failed_owner, is_complete, has_quorum;
@@ -47,7 +47,8 @@ static OwnerSummary owner_table(const TraceState *state, HostId host)
                           reachable >= sides_quorum(state->hosts.items[host].size)};
 }
 
-/* HostState.since also changes when a process thaws. */
+/* Returns whether the host is in the write delay after its start. The faults are searched because HostState.since also
+ * changes when a frozen process resumes. */
 static bool has_just_started(const ClientEffect *self, HostId host)
 {
     const FaultList *faults = &self->episodes->facts->faults;
@@ -63,7 +64,7 @@ static bool has_just_started(const ClientEffect *self, HostId host)
     return false;
 }
 
-/* protocol.md §5.5 */
+/* Explains that the observer refuses requests because these owners are still marked FAIL (protocol.md §5.5). */
 static bool say_failed_owners(const ClientEffect *self, HostId observer, const HostBits *failed)
 {
     bool are_back = true, are_owners = true;
@@ -85,7 +86,7 @@ static bool say_failed_owners(const ClientEffect *self, HostId observer, const H
                       (Clause){.who = *failed});
 }
 
-/* The observer has accepted a winner's claim, and still lists slots for the old primary. */
+/* Explains the case in which the observer has accepted a winner's claim, but still lists slots for the old primary. */
 static bool of_partial_claim(const ClientEffect *self, HostId observer, const HostBits *failed)
 {
     const TraceState *state = self->state;
@@ -97,7 +98,7 @@ static bool of_partial_claim(const ClientEffect *self, HostId observer, const Ho
         return false;
     SlotsId left = state_belief(state, observer, old)->slots;
     uint32_t slot = bitset_next(bitpool_words(state->slots, left), SLOT_COUNT, 0);
-    /* The observer may be the one that is behind. */
+    /* If another node claims the slot, then the observer's table is merely out of date. */
     for (uint32_t i = 0; i < state->hosts.count; i++)
         if (i != won->other && bitpool_has(state->slots, service_claim(state, (HostId)i), slot))
             return false;
@@ -107,7 +108,7 @@ static bool of_partial_claim(const ClientEffect *self, HostId observer, const Ho
     return reason_say(self, SENTENCE_NOT_CLAIMED, clause);
 }
 
-/* Why a node that reaches the majority replies CLUSTERDOWN. */
+/* Explains why a node that reaches the majority replies CLUSTERDOWN. */
 static bool of_refusal(const ClientEffect *self, HostId host)
 {
     OwnerSummary table = owner_table(self->state, host);
@@ -122,7 +123,7 @@ static bool of_refusal(const ClientEffect *self, HostId host)
            reason_say(self, SENTENCE_REJOINING, clause);
 }
 
-/* Why nodes of the majority do not serve the client. */
+/* Explains why nodes on the majority side do not serve the client. */
 static bool of_majority(const ClientEffect *self)
 {
     bool is_unnoticed = true;
@@ -163,7 +164,7 @@ bool reason_say_open(const ClientEffect *self, Sentence sentence, HostId source,
     return false;
 }
 
-/* The only unserved slot is one whose source redirects. */
+/* Explains the case in which the only unserved slot is open, and its source redirects with ASK. */
 static bool of_open_slot(const ClientEffect *self)
 {
     for (uint32_t i = 0; i < self->worst.ranges.count && unserved_slots(&self->worst) == 1; i++) {
@@ -174,7 +175,8 @@ static bool of_open_slot(const ClientEffect *self)
     return false;
 }
 
-/* With full coverage, the state of a node fails right after it has marked an owner. */
+/* Returns whether the other slots are still served although an owner is marked FAIL. With full coverage required,
+ * cluster_state would have become fail right after the mark. */
 static bool serves_partially(const ClientEffect *self)
 {
     HostId observer = effect_observer(self, HOST_NONE);
@@ -185,7 +187,7 @@ static bool serves_partially(const ClientEffect *self)
            owner_table(self->state, observer).has_failed_owner;
 }
 
-/* Owners that are down, with all their replicas. */
+/* Explains the slots whose owners are down together with all their replicas. */
 bool reason_of_stranded(const ClientEffect *self)
 {
     const TraceState *state = self->state;
@@ -246,7 +248,7 @@ static bool gets_only_clusterdown(const Availability *availability)
     return true;
 }
 
-/* The first line has the cause from the diagnosis, which may already name the setting. */
+/* Adds what follows from the diagnosed cause in the first line, unless that line already names the setting. */
 static bool of_cause(const ClientEffect *self)
 {
     const Explanation *cause = &self->episodes->explanations.items[self->opener->number];

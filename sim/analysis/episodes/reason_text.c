@@ -7,7 +7,7 @@
 #include "sim/base/text/count.h"
 #include "sim/config/rule.h"
 
-#define COMPARED_OWNERS 16U           /* a frame has no time for hundreds */
+#define COMPARED_OWNERS 16U           /* comparing hundreds would be too slow for a frame */
 #define LATE_RECOVERY   (5 * SIM_SEC) /* the longest rejoin delay (protocol.md §5.7) */
 
 /* Is the rule switched off for the cluster, or for any node? */
@@ -59,7 +59,7 @@ Clause reason_quorum(const ClientEffect *self)
         .n = sides_quorum(host->size), .m = host->size, .t = host->node_timeout_ms * SIM_MS};
 }
 
-/* The group begins with the start or the end of a fault. */
+/* Returns the fault of the group's first event, which must be the start or the end of a fault. */
 static const Fault *fault_of(const ClientEffect *self)
 {
     return &self->episodes->facts->faults.all.items[self->opener->number];
@@ -95,7 +95,8 @@ static bool of_unsynced_winner(const ClientEffect *self)
                (Clause){.who = hosts_one(last.host), .other = hosts_one((HostId)last.value)});
 }
 
-/* The nodes that had the dataset of `writer` when the group began, and have synchronized since. */
+/* Names the nodes that had the dataset of `writer` when the group began, and have since replaced it by
+ * synchronizing. */
 static bool say_overwritten(const ClientEffect *self, HostId writer)
 {
     const DataSources *sources = &self->episodes->facts->sources;
@@ -160,7 +161,7 @@ static bool of_unsent_writes(const ClientEffect *self)
            reason_say(self, SENTENCE_RETRANSMITS, (Clause){.who = hosts_one(host)});
 }
 
-/* Writes that were at risk at the previous slide, and are neither at risk nor lost now. */
+/* Explains writes that were at risk at the previous slide, and are now neither at risk nor lost. */
 static bool of_survival(const ClientEffect *self)
 {
     const RunFacts *facts = self->episodes->facts;
@@ -183,7 +184,7 @@ static bool of_survival(const ClientEffect *self)
     if (hosts_count(&stopped) > 0)
         return reason_say(self, SENTENCE_DELIVERED, (Clause){.who = stopped});
     if (hosts_count(&running) == 0) return false;
-    /* A cluster that stays down needs its reason more. */
+    /* If the whole cluster is still down, the reason for that takes precedence. */
     return (unserved_slots(&self->worst) == SLOT_COUNT && reason_of_outage(self)) ||
            reason_say(self, SENTENCE_CATCHES_UP, (Clause){.who = running});
 }
@@ -197,7 +198,8 @@ static uint32_t count_suspicions(const TraceState *state, NodeId node)
     return count;
 }
 
-/* Of the nodes that are not marked FAIL, the one with the most; an owner of slots if possible. */
+/* Says how many primaries suspect a node that is not marked FAIL yet. Of several, it picks the owner of slots with the
+ * most suspicions. */
 static bool say_suspicions(const ClientEffect *self)
 {
     const TraceState *state = self->state;
@@ -254,7 +256,8 @@ static bool of_takeover(const ClientEffect *self)
            reason_say(self, SENTENCE_QUORUM_RESTORED, reason_quorum(self));
 }
 
-/* A primary that ran all along was suspected before the network healed, and marked FAIL just after. */
+/* Explains the FAIL of a primary that ran all along: it was suspected before the network healed, and marked just
+ * after. */
 static bool of_pooled_suspicions(const ClientEffect *self)
 {
     const Failovers *failovers = &self->episodes->facts->failovers;
@@ -279,11 +282,11 @@ static bool of_pooled_suspicions(const ClientEffect *self)
     return false;
 }
 
-/* The writes were lost with the last fault of the replaced primary. */
+/* Explains that the election winner lacks the writes that were lost when the replaced primary went down. */
 static bool of_stale_winner(const ClientEffect *self)
 {
     if (self->opener->verb != VERB_PROMOTE) return false;
-    /* A cluster that stays down needs its reason more. */
+    /* If the cluster is still down, the reason for that takes precedence. */
     for (uint32_t i = 0; i < self->worst.ranges.count; i++)
         if (self->worst.ranges.items[i].result == RESULT_CLUSTERDOWN) return false;
     Clause clause = {.who = hosts_one(self->opener->host)};
@@ -327,7 +330,7 @@ static bool of_outdated_copy(const ClientEffect *self)
                                .noun = are_writers ? template_text(SENTENCE_FORMER) : NULL});
 }
 
-/* A fault that no client notices, or not yet. */
+/* Explains a fault that no client notices, or not yet. */
 static bool of_harmless_fault(const ClientEffect *self)
 {
     Clause minority = reason_quorum(self), unreplicated = {0};
@@ -364,7 +367,8 @@ static bool has_candidacy(const Episodes *episodes, HostId host, SimTime from, S
     return false;
 }
 
-/* Another replica of the same primary has scheduled an election since the previous group began (protocol.md §6.4). */
+/* Explains the rank of replicas if another replica of the same primary has also scheduled an election since the
+ * previous group began (protocol.md §6.4). */
 static bool of_rivals(const ClientEffect *self)
 {
     const RunEvent *won = self->opener;
@@ -379,7 +383,8 @@ static bool of_rivals(const ClientEffect *self)
     return false;
 }
 
-/* The time before the winner scheduled an election is no part of that election. */
+/* Says how long the detection and the election took. If the winner scheduled its election late, reports that delay
+ * instead. */
 static bool say_phases(const ClientEffect *self, const NodeFailure *failure)
 {
     Sentence sentence = failure->replaced - failure->down > self->opener->number
@@ -406,7 +411,8 @@ static bool say_phases(const ClientEffect *self, const NodeFailure *failure)
                                .text = impact_seconds(until - failure->failed).chars});
 }
 
-/* A blocking command is no fault, so the failure would be dated from an earlier one. */
+/* Returns whether a long command blocked the node. That is not recorded as a fault, so failure->down would be the time
+ * of an earlier fault. */
 static bool was_blocked(const ClientEffect *self, const NodeFailure *failure)
 {
     for (const RunEvent *event = self->opener;
@@ -415,7 +421,8 @@ static bool was_blocked(const ClientEffect *self, const NodeFailure *failure)
     return false;
 }
 
-/* What the outage of a client has waited for. MINORITY and TAKEOVER count the nodes that reach a majority. */
+/* Explains what the outage of a client had to wait for. The `number` of a MINORITY or TAKEOVER event is the count of
+ * nodes that reach a majority. */
 static bool of_recovery(const ClientEffect *self)
 {
     const Failovers *failovers = &self->episodes->facts->failovers;
@@ -448,7 +455,8 @@ static bool of_recovery(const ClientEffect *self)
     return false;
 }
 
-/* A client is served again long after the last repair or failover, and later than the nodes were ready. */
+/* Explains a client that is served again only long after the last repair or failover, and later than the nodes were
+ * ready. */
 static bool of_late_recovery(const ClientEffect *self)
 {
     const RunEvent *served = effect_event(self, VERB_SERVED);

@@ -1,4 +1,5 @@
-/* roles.c -- the role and the slots of each host. Unlike the outline, it keeps them after an exit. */
+/* roles.c -- This file tracks the role and the slots of each host. Unlike the outline, it keeps them after a process
+ * exits. */
 #include "sim/analysis/episodes/internal.h"
 
 #include <string.h>
@@ -18,7 +19,8 @@ void roles_at(const Episodes *self, uint64_t seq, uint8_t roles[HOSTS_MAX])
         roles[self->roles.items[i].host] = (uint8_t)self->roles.items[i].value;
 }
 
-/* A replica claims only the slots that it knew of, so a replaced primary can keep the others. */
+/* Returns whether the claim is not empty and overlaps that of no owner. A promoted replica claims only the slots that
+ * it knew of, so a replaced primary can keep the others. */
 static bool is_uncontested(const Episodes *self, SlotsId claim)
 {
     const BitPool *pool = self->facts->outline.slots;

@@ -6,8 +6,8 @@
 
 #include <string.h>
 
-#define CYCLE_MAX    10U /* groups */
-#define RESTARTS_MAX 3U  /* shards that get an episode each */
+#define CYCLE_MAX    10U /* the most groups in one repeated cycle */
+#define RESTARTS_MAX 3U  /* up to this many shards of a rolling restart get an episode each */
 
 static EpisodeKind kind_of(const Episodes *self, uint32_t part)
 {
@@ -39,7 +39,8 @@ static bool are_alike(const Episodes *self, uint32_t first, uint32_t second)
            strcmp(migrations[one->number].name, migrations[other->number].name) == 0;
 }
 
-/* The first cycle of the longest repetition stays as an example, except among migrations, whose figure sums them. */
+/* Merges the longest run of repeated cycles, and returns false if there is none. The first cycle stays separate as an
+ * example, except for migrations, whose figure shows their sum. */
 static bool merge_cycles(Episodes *self)
 {
     IndexRange best = {0, 0};
@@ -58,7 +59,8 @@ static bool merge_cycles(Episodes *self)
     return best.end > 0;
 }
 
-/* What is lost if a part disappears into the one before it. A fault or migration begins a story of its own. */
+/* Returns the cost of merging a part into the previous one. Faults and migrations cost most, since each starts a new
+ * sequence of events. */
 static uint32_t cost_of(const Episodes *self, uint32_t part)
 {
     static const uint32_t costs[EPISODE_SAY] = {
@@ -83,7 +85,7 @@ static bool merge_cheapest(Episodes *self)
     return best > 0;
 }
 
-/* Of a rolling restart, the first shard stays as an example. */
+/* Merges the shards of a long rolling restart, except the first, which stays as an example. */
 static void merge_restarts(Episodes *self)
 {
     bool has_example = false;
@@ -100,7 +102,7 @@ static void merge_restarts(Episodes *self)
 
 void shorten_groups(Episodes *self)
 {
-    uint32_t limit = EPISODES_MAX - 1; /* the end has no group */
+    uint32_t limit = EPISODES_MAX - 1; /* EPISODE_END has no group */
     array_clear(&self->parts);
     for (uint32_t i = 0; i < self->groups.count; i++) {
         array_push(NULL, &self->parts, ((IndexRange){i, i + 1}));

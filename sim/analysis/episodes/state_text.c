@@ -57,7 +57,7 @@ bool state_text_exposed(const Episodes *self, const TraceState *state, Text *out
         out);
 }
 
-/* The nodes on other sides than the first node of a majority. */
+/* Finds the nodes that are on another side than the first node that reaches a majority. */
 static void find_cut_off(const TraceState *state, const uint8_t *roles, HostBits *out)
 {
     HostBits majority, outside = {{0}};
@@ -129,7 +129,8 @@ bool state_text_fault(const Episodes *self, const TraceState *state, Text *out)
     return true;
 }
 
-/* What the picture of the end does not show: a shard that lost its keys, or a plan that was not completed. */
+/* Appends what the final picture does not show: a shard that lost its keys, or a migration that was not completed.
+ * Returns false if there is neither. */
 static bool append_aftermath(const Episodes *self, Text *out)
 {
     Clause clause = {.seq = self->now.seq};
@@ -174,7 +175,7 @@ static void append_cost(const Episodes *self, const RunResult *result, Caption *
         template_say(self, SENTENCE_COST_NO_LOSS, &lost, &out->effect);
 }
 
-/* A zone without which the other voters have no majority (protocol.md §5.9). */
+/* Names a zone without which the other voters have no majority, if there is one (protocol.md §5.9). */
 static void say_critical_zone(const Episodes *self, const TraceState *state, Text *out)
 {
     const HostState *hosts = state->hosts.items;
@@ -210,7 +211,7 @@ static void say_critical_zone(const Episodes *self, const TraceState *state, Tex
     if (first.n > 0) template_say(self, SENTENCE_CRITICAL_ZONE, &first, out);
 }
 
-/* The last operation, if it has succeeded and an episode describes it. */
+/* Says when the last operation completed, if it has succeeded and an episode describes it. */
 static void say_completion(const Episodes *self, Text *out)
 {
     TraceRecord record;
