@@ -57,7 +57,8 @@ static void print_value(const cJSON *value, JsonLayout layout, uint32_t depth, T
     } else if (cJSON_IsString(value)) {
         quote_json(out, slice_of(value->valuestring));
     } else if (cJSON_IsNumber(value) && json_is_exact_integer(value->valuedouble)) {
-        text_append(out, "%" PRId64, (int64_t)value->valuedouble); /* cJSON keeps 15 digits */
+        /* CJSON would print only 15 digits. */
+        text_append(out, "%" PRId64, (int64_t)value->valuedouble);
     } else {
         char *literal = cJSON_PrintUnformatted(value);
         text_append(out, "%s", literal);
@@ -97,7 +98,7 @@ static void restore_bytes(char *string)
     string[kept] = '\0';
 }
 
-/* cJSON limits the depth of what it parses. */
+/* The recursion is bounded, because cJSON limits the depth of what it parses. */
 static void restore_strings(cJSON *first)
 {
     for (cJSON *value = first; value; value = value->next) {
@@ -109,7 +110,7 @@ static void restore_strings(cJSON *first)
 
 cJSON *json_parse(const char *text)
 {
-    /* A string of cJSON would end at \u0000, so it becomes \uef00. */
+    /* A cJSON string would end at \u0000, so that escape is replaced with \uef00 before parsing. */
     Text copy = {0};
     text_append(&copy, "%s", text);
     for (uint32_t at = 0; at < copy.size; at++) {

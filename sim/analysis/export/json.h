@@ -1,7 +1,6 @@
-/* json.h -- cJSON documents as text and back, with strings of any bytes.
- *
- * cJSON copies invalid UTF-8 into its output, which other JSON readers refuse. These functions
- * write strings with quote_json (sim/base/text/quote.h) and undo that when they read. */
+/* json.h -- These functions print and parse cJSON documents whose strings may contain any bytes. cJSON itself copies
+ * invalid UTF-8 into its output, which other JSON readers refuse. So strings are written with quote_json
+ * (sim/base/text/quote.h), and that escaping is undone when they are read. */
 #ifndef ANALYSIS_EXPORT_JSON_H
 #define ANALYSIS_EXPORT_JSON_H
 

@@ -10,7 +10,8 @@ static bool is_xml_character(uint32_t code_point)
     return code_point != 0xFFFE && code_point != 0xFFFF;
 }
 
-/* For both attributes and content. A parser would turn a literal line feed in an attribute into a space. */
+/* Escapes text for an attribute or for content. Line feeds are escaped too, since a parser would turn them into spaces
+ * in an attribute. */
 static void append_escaped(Text *out, const char *chars)
 {
     Slice text = slice_of(chars);

@@ -1,6 +1,5 @@
-/* junit.h -- test results in the JUnit XML format, which CI systems read.
- *
- * All texts may contain any bytes. Those that XML cannot hold are written as \xNN. */
+/* junit.h -- This module writes test results in the JUnit XML format, which CI systems read. Texts may contain any
+ * bytes; bytes that XML cannot represent are written as \xNN. */
 #ifndef ANALYSIS_EXPORT_JUNIT_H
 #define ANALYSIS_EXPORT_JUNIT_H
 
@@ -17,12 +16,12 @@ typedef enum JunitResult {
 typedef struct JunitCase {
     const char *group, *name;
     JunitResult result;
-    const char *message; /* one line; required unless it has passed */
+    const char *message; /* one line; required unless the test has passed */
     const char *details; /* may be NULL */
     SimSpan time;
 } JunitCase;
 
-/* All zero is empty. */
+/* A zero-initialized JunitSuite is empty. */
 typedef struct JunitSuite {
     Text cases;
     uint32_t counts[JUNIT_RESULT_COUNT];

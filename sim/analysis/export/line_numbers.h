@@ -1,18 +1,19 @@
-/* line_numbers.h -- the numbers that records have in JSON lines, where each failure report is a record of its own. */
+/* line_numbers.h -- This module maps the record numbers of a trace to those of its export as JSON lines. They differ
+ * because the export writes each failure report in a REPORTS_CHANGED record as a line of its own. */
 #ifndef ANALYSIS_EXPORT_LINE_NUMBERS_H
 #define ANALYSIS_EXPORT_LINE_NUMBERS_H
 
 #include "sim/base/array.h"
 #include "sim/trace/trace.h"
 
-/* A REPORTS_CHANGED, and the lines that it and the earlier ones add. */
+/* A REPORTS_CHANGED record, and the total number of extra lines up to and including that record. */
 typedef struct Expansion {
     uint64_t seq, added;
 } Expansion;
 
 typedef ARRAY_OF(Expansion) LineNumbers;
 
-/* Reads the whole trace into empty numbers, on the plain heap. */
+/* Reads the whole trace into *numbers, which must be empty. The array is allocated on the heap, not in a Mem. */
 void line_numbers_read(LineNumbers *numbers, const Trace *trace);
 /* The number of the first line of a record; 0 stays 0. */
 uint64_t line_numbers_first(const LineNumbers *numbers, uint64_t seq);
