@@ -1,7 +1,5 @@
-/* availability.c -- see availability.h.
- *
- * One request stands for a whole range of slots that its entry claims. Open slots and redirected ones are asked for
- * separately. */
+/* availability.c -- see availability.h. One request is evaluated for a whole range of slots that have the same entry
+ * node and owner. Open slots and redirected slots are evaluated separately. */
 #include "sim/analysis/facts/availability.h"
 
 #include "sim/analysis/facts/sides.h"
@@ -14,11 +12,11 @@ typedef struct Survey {
     uint64_t starts[BITSET_WORDS(SLOT_COUNT + 1)]; /* the result can change at these slots */
     uint64_t voters[BITSET_WORDS_HOSTS];           /* running primaries with slots */
     uint64_t replaceable[BITSET_WORDS_HOSTS];
-    uint64_t scanned[BITSET_WORDS_HOSTS]; /* `starts` has the ranges of their tables */
-    uint64_t epoch[SLOT_COUNT];           /* of the highest claim */
+    uint64_t scanned[BITSET_WORDS_HOSTS]; /* hosts whose tables were added to `starts` */
+    uint64_t epoch[SLOT_COUNT];           /* the highest epoch with which the slot is claimed */
 } Survey;
 
-/* Finds the first range of a set from *end on. */
+/* Finds the next range [*first, *end) of the slot set, starting at *end. Returns false if there is none. */
 static bool next_range(const TraceState *state, SlotsId slots, uint32_t *first, uint32_t *end)
 {
     if (slots == SLOTS_EMPTY || *end >= SLOT_COUNT) return false;
@@ -68,7 +66,8 @@ static void read_claims(Survey *self, HostId host)
         mark_range(self, first, end);
 }
 
-/* An entry that does not claim a slot redirects by its own table. */
+/* Marks the slot ranges in the node table of `host`, by which that node redirects requests for slots that it does not
+ * claim. */
 static void read_table(Survey *self, HostId host)
 {
     const TraceState *state = self->state;
@@ -83,7 +82,8 @@ static void read_table(Survey *self, HostId host)
     }
 }
 
-/* A replica can replace a primary that no quorum reaches, if it reaches one itself (protocol.md §5.3, §6.6). */
+/* Finds the primaries that can be replaced: no quorum reaches them, and one of their replicas is cut off from them but
+ * reaches a quorum (protocol.md §5.3, §6.6). */
 static void find_replaceable(Survey *self)
 {
     const TraceState *state = self->state;
@@ -93,9 +93,10 @@ static void find_replaceable(Survey *self)
         const Belief *own = state_own_entry(state, (HostId)i);
         if (own->primary == NODE_NONE || own->flags & FLAG_NOFAILOVER) continue;
         HostId primary = state->nodes.items[own->primary].host;
-        if (service_connects(state, (HostId)i, primary)) continue; /* it gets every write */
+        /* The replica gets every write. */
+        if (service_connects(state, (HostId)i, primary)) continue;
         uint32_t quorum = sides_quorum(replica->size);
-        /* The replica counts itself, but has no vote. */
+        /* sides_reaches_quorum counts the replica itself, which has no vote; hence quorum + 1. */
         if (!sides_reaches_quorum(state, primary, self->voters, replica->size - quorum + 1U) &&
             sides_reaches_quorum(state, (HostId)i, self->voters, quorum + 1))
             bitset_add(self->replaceable, primary);

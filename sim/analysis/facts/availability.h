@@ -1,13 +1,16 @@
-/* availability.h -- what a write gets for each slot, from one place: service.h for all slots at once. */
+/* availability.h -- This module computes what a write would get for every slot, as seen from one client or node. It
+ * applies service.h to all slots at once, and merges slots with the same result into ranges. */
 #ifndef ANALYSIS_FACTS_AVAILABILITY_H
 #define ANALYSIS_FACTS_AVAILABILITY_H
 
 #include "sim/analysis/facts/service.h"
 
-/* From best to worst. */
+/* The states are ordered from best to worst. */
 typedef enum ServiceState {
     SERVICE_SERVED,
-    SERVICE_AT_RISK, /* acknowledged by a primary that is replaced, or can be by a replica without the write */
+    /* The write is acknowledged by a primary that has been replaced, or that a replica without the write can
+     * replace. */
+    SERVICE_AT_RISK,
     SERVICE_DEGRADED, /* the link loses or delays packets */
     SERVICE_PAUSED,
     SERVICE_WAITING, /* no reply */
@@ -21,22 +24,23 @@ typedef struct ServiceRange {
     HostId host;  /* where it ends, after redirects */
     RequestResult result;
     ServiceState state;
-    bool replaced; /* at risk, and another primary has the slots already */
+    bool replaced; /* with SERVICE_AT_RISK: another primary has the slots already */
 } ServiceRange;
 
-/* All zero is empty. */
+/* A zero-initialized Availability is empty. */
 typedef struct Availability {
     ARRAY_OF(ServiceRange) ranges; /* in order; they cover all slots */
     uint32_t slots[SERVICE_STATE_COUNT];
 } Availability;
 
-/* Replaces *out. `from` is a client, or a node that stands for its side. A client uses its own slot map, however stale.
- * Where it has no entry, and for a node, the table of `observer` counts; that may be HOST_NONE. `state` must have the
- * beliefs of all nodes, so an outline is not enough. */
+/* Replaces *out with the results of writes sent by `from`, which is a client, or a node that represents its side of a
+ * partition. A client uses its own slot map, however stale. For slots that are not in that map, and for a node, the
+ * node table of `observer` is used; `observer` may be HOST_NONE. `state` must contain the tables of all nodes. */
 void availability_from(Availability *out, const TraceState *state, HostId from, HostId observer);
 void availability_deinit(Availability *availability);
 
-/* The percentages of all states add up to 100, and only a state without slots has 0. */
+/* Returns the percentage of slots in `state`, rounded so that all states add up to 100 and only a state without any
+ * slot gets 0. */
 uint32_t availability_percent(const Availability *availability, ServiceState state);
 
 #endif

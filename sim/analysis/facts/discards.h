@@ -1,6 +1,6 @@
-/* discards.h -- the acknowledged writes of a run that were discarded or are at risk, over time.
- *
- * The simulator decides their fate (sim/world/observe/observe_writes.c). Without observations the list stays empty. */
+/* discards.h -- This module lists, over time, the acknowledged writes of a run that were discarded or are at risk. It
+ * only reads what the simulator has decided and recorded (sim/world/observe/observe_writes.c), so the list stays empty
+ * for a trace without observation records. */
 #ifndef ANALYSIS_FACTS_DISCARDS_H
 #define ANALYSIS_FACTS_DISCARDS_H
 
@@ -10,21 +10,23 @@
 typedef struct Discard {
     uint64_t seq;
     SimTime time;
-    uint64_t count;   /* writes that are discarded now; may be 0 */
-    uint64_t at_risk; /* of all hosts, from now on */
-    HostId host;      /* it has acknowledged them */
-    HostId holder;    /* that host, or its successor if they were lost when that one went down */
+    uint64_t count;   /* writes discarded by this record; may be 0 */
+    uint64_t at_risk; /* writes at risk on all hosts, from this record on */
+    HostId host;      /* the host that acknowledged the writes */
+    /* `host`, or its successor if the writes were lost when the successor went down. */
+    HostId holder;
 } Discard;
 
 typedef ARRAY_OF(Discard) Discards;
 
-/* Reads the next record, which `outline` has not read yet. */
+/* Reads the next record of the trace. Call it before the record is applied to `outline`. */
 void discards_take(Discards *discards, const TraceState *outline, const TraceRecord *record);
 
-/* The writes of a host (HOST_NONE: of all) that were discarded from window.from to before window.to. */
+/* Counts the writes of `host` (HOST_NONE: of all hosts) that were discarded in [window.from, window.to). */
 uint64_t discards_within(const Discards *discards, HostId host, Stretch window);
 uint64_t discards_at_risk(const Discards *discards, SimTime time);
-/* Adds the hosts whose writes at risk have become fewer within the window, although none was discarded. */
+/* Adds to the bit set `hosts` each host that has fewer writes at risk after the window than before, and discarded
+ * none. */
 void discards_find_survivors(const Discards *discards, Stretch window, uint64_t *hosts);
 
 #endif

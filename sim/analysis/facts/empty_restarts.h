@@ -1,6 +1,6 @@
-/* empty_restarts.h -- primaries that restart with their slots, but without their keys (protocol.md §10.5).
- *
- * Their running replicas have the last copies, until they synchronize. Without observations the list stays empty. */
+/* empty_restarts.h -- This module finds primaries that restart with their slots but without their keys (protocol.md
+ * §10.5). Their running replicas then have the last copy of the data, until they synchronize. The list stays empty for
+ * a trace without observation records. */
 #ifndef ANALYSIS_FACTS_EMPTY_RESTARTS_H
 #define ANALYSIS_FACTS_EMPTY_RESTARTS_H
 
@@ -8,19 +8,21 @@
 
 typedef struct EmptyRestart {
     uint64_t seq;
-    uint64_t end_seq; /* the last copy is gone, or promoted; UINT64_MAX: neither, so far */
-    uint32_t keys, replica_keys; /* before the restart */
+    /* The record at which the last copy was lost or promoted; UINT64_MAX if neither yet. */
+    uint64_t end_seq;
+    uint32_t keys, replica_keys; /* key counts of the primary and of `replica` before the restart */
     HostId host;
-    HostId replica;    /* that with the most keys; HOST_NONE: there was none */
+    HostId replica;    /* the replica with the most keys; HOST_NONE if there was none */
     bool is_recovered; /* a replica was promoted before it synchronized */
 } EmptyRestart;
 
 typedef ARRAY_OF(EmptyRestart) EmptyRestarts;
 
-/* Reads the next record, which `outline` has read. */
+/* Reads the next record of the trace. Call it after the record has been applied to `outline`. */
 void empty_restarts_take(EmptyRestarts *all, const TraceState *outline, const TraceRecord *record);
 
-/* The last one of a host (HOST_NONE: of any) up to record `seq`, unless it was recovered by then; else NULL. */
+/* Returns the last empty restart of `host` (HOST_NONE: of any host) up to record `seq`, skipping those whose data was
+ * recovered by then. Returns NULL if there is none. */
 const EmptyRestart *empty_restarts_last(const EmptyRestarts *all, HostId host, uint64_t seq);
 uint64_t empty_restarts_lost_keys(const EmptyRestarts *all, uint64_t seq);
 

@@ -54,7 +54,8 @@ static NodeFailure *failure_of(const Failovers *failovers, NodeId node)
     return &failovers->failures.items[number - 1];
 }
 
-/* An earlier fault, such as a cut link, caused no FAIL, and this voter suspects the node because of a later one. */
+/* Returns whether this voter suspects the node because of a newer fault than the one behind `last`. That happens when
+ * the earlier fault, such as a cut link, led to no FAIL. */
 static bool has_later_cause(const NodeFailure *last, const TraceState *outline,
                             const FaultList *faults, const TraceRecord *record)
 {
@@ -66,7 +67,7 @@ static bool has_later_cause(const NodeFailure *last, const TraceState *outline,
     return fault && fault->from > last->down;
 }
 
-/* A failure begins with the first suspicion of a silence. */
+/* Adds a NodeFailure for the first suspicion in each period of silence of a node. */
 static void take_suspicion(Failovers *failovers, const TraceState *outline, const FaultList *faults,
                            const TraceRecord *record)
 {
@@ -97,7 +98,8 @@ static void note_last_suspicion(NodeFailure *failure, const TraceRecord *record)
     failure->last_observer = record->host;
 }
 
-/* The fault behind the last suspicion, as an earlier one may concern only one link; or else the last fault. */
+/* Returns the fault behind the last suspicion, since an earlier suspicion may concern only one link. Without such a
+ * fault, returns the last fault of the run, or NULL. */
 static const Fault *cause_of(const NodeFailure *failure, const FaultList *faults)
 {
     const Fault *fault = NULL;
@@ -119,7 +121,8 @@ static NodeId primary_of(const TraceState *outline, HostId host)
     return self < outline->nodes.count ? state_belief(outline, host, self)->primary : NODE_NONE;
 }
 
-/* The failure to which the election of a replica responds; NULL. A manual one ignores a failure that is over. */
+/* Returns the failure to which the election of a replica responds, or NULL. For a manual failover, a failure that has
+ * been cleared does not count. */
 static NodeFailure *failure_behind(Failovers *failovers, const TraceState *outline, HostId replica)
 {
     NodeFailure *failure = failure_of(failovers, primary_of(outline, replica));

@@ -1,11 +1,12 @@
-/* failovers.h -- the failures that nodes have detected, and the promotions of replicas (protocol.md §5 to §7). */
+/* failovers.h -- This module lists the failures that nodes have detected and the promotions of replicas (protocol.md
+ * §5 to §7), so that all readers of a trace agree on when a failover began and of which kind it was. */
 #ifndef ANALYSIS_FACTS_FAILOVERS_H
 #define ANALYSIS_FACTS_FAILOVERS_H
 
 #include "sim/trace/fault.h"
 #include "sim/trace/state/state.h"
 
-#define FAILOVER_MANUAL_TIMEOUT (5 * SIM_SEC) /* CLUSTER_MF_TIMEOUT */
+#define FAILOVER_MANUAL_TIMEOUT (5 * SIM_SEC) /* CLUSTER_MF_TIMEOUT in Redis */
 
 typedef enum FailoverKind {
     FAILOVER_AUTOMATIC,
@@ -14,16 +15,17 @@ typedef enum FailoverKind {
     FAILOVER_TAKEOVER
 } FailoverKind;
 
-/* A node was silent for the node timeout. Times are 0 until they have come. */
+/* The timeline of a node that was silent for the node timeout. A time is 0 until its step has happened. */
 typedef struct NodeFailure {
     NodeId node;
     HostId host, successor;
-    SimTime down;      /* the start of its fault, or else of its silence */
-    SimTime suspect;   /* the first PFAIL */
-    SimTime failed;    /* the first FAIL */
-    SimTime asked;     /* a replica requests votes */
-    SimTime replaced;  /* it has won */
-    uint64_t last_seq; /* its last SUSPECTED record, and the fields of that */
+    SimTime down;     /* when the fault began; if no fault is known, when the node fell silent */
+    SimTime suspect;  /* the first PFAIL */
+    SimTime failed;   /* the first FAIL */
+    SimTime asked;    /* when a replica first requested votes */
+    SimTime replaced; /* when a replica won the election */
+    /* The node's last SUSPECTED record; the next three fields are copied from it. */
+    uint64_t last_seq;
     SimTime last_time;
     SimSpan last_silence;
     HostId last_observer;
@@ -33,7 +35,8 @@ typedef struct NodeFailure {
 typedef struct Promotion {
     uint64_t seq;
     SimTime time;
-    SimTime began; /* the command, or else the fault; SIM_TIME_NEVER: unknown */
+    /* The time of CLUSTER FAILOVER, or else of the fault; SIM_TIME_NEVER if unknown. */
+    SimTime began;
     HostId host, replaced;
     FailoverKind kind;
 } Promotion;
@@ -41,31 +44,32 @@ typedef struct Promotion {
 typedef struct FailoverRequest {
     SimTime time;
     HostId host;
-    FailoverKind kind; /* FAILOVER_AUTOMATIC: there is none */
+    FailoverKind kind; /* FAILOVER_AUTOMATIC means that no manual failover is requested */
 } FailoverRequest;
 
-/* All zero is empty. The lists are in the order of the trace. */
+/* A zero-initialized Failovers is empty. The failures and promotions are in the order of the trace. */
 typedef struct Failovers {
     ARRAY_OF(NodeFailure) failures;
     ARRAY_OF(Promotion) promotions;
     ARRAY_OF(FailoverRequest) requests; /* by host */
-    ARRAY_OF(uint32_t) failure_of;      /* by node: 1 + the index of its last one; 0: none */
-    uint64_t won_seq;                   /* the last ELECTION_WON that no promotion has followed */
+    /* By node: 1 + the index of its last entry in `failures`, or 0. */
+    ARRAY_OF(uint32_t) failure_of;
+    uint64_t won_seq; /* the last ELECTION_WON that no promotion has followed */
 } Failovers;
 
-/* Reads the next record; `outline` and `faults` have read it already. */
+/* Reads the next record of the trace. Call it after `outline` and `faults` have read the record. */
 void failovers_take(Failovers *failovers, const Trace *trace, const TraceState *outline,
                     const FaultList *faults, const TraceRecord *record);
 void failovers_deinit(Failovers *failovers);
 
-/* The last promotion of a host (HOST_NONE: of any) up to record `seq`; NULL. */
+/* Returns the last promotion of `host` (HOST_NONE: of any host) up to record `seq`, or NULL. */
 const Promotion *failovers_last(const Failovers *failovers, uint64_t seq, HostId host);
 
-/* Does a manual failover start with this record? A trace without observations shows only the commands of scenarios,
- * and those even if they were rejected. */
+/* Returns true and fills *request if the record starts a manual failover. A trace without observation records shows
+ * only the CLUSTER FAILOVER commands that the scenario sent, including those that were rejected. */
 bool failovers_read_request(const Trace *trace, const TraceRecord *record,
                             FailoverRequest *request);
-/* May the replica still act on it? */
+/* Returns whether a manual failover has been requested and has not timed out at `now`. */
 bool failovers_is_pending(const FailoverRequest *request, SimTime now);
 
 #endif

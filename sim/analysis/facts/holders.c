@@ -22,7 +22,8 @@ void holders_take(DataSources *sources, const TraceState *outline, const TraceRe
     case TRACE_SELF_REPL:
         if (record->u.SELF_REPL.link != REPL_CONNECTED) return;
         entry.source = state_host_of(outline, record->u.SELF_REPL.primary);
-        if (entry_of(sources, entry.source, record->seq).is_lost) /* it has a new dataset */
+        /* The primary has a new dataset. */
+        if (entry_of(sources, entry.source, record->seq).is_lost)
             array_push(NULL, sources, ((DataSource){entry.seq, entry.source, entry.source, false}));
         break;
     case TRACE_SERVER_CONDITION:
@@ -44,7 +45,7 @@ HostId holders_source(const DataSources *sources, HostId host, uint64_t seq)
     return entry.is_lost ? HOST_NONE : entry.source;
 }
 
-/* HOST_NONE unless the host has been replaced since it was last promoted. */
+/* Returns the host that has replaced `host` since `host` was last promoted, or HOST_NONE. */
 static HostId successor_of(const Failovers *failovers, HostId host, uint64_t seq)
 {
     for (uint32_t i = array_until(&failovers->promotions, seq); i-- > 0;) {
@@ -55,7 +56,8 @@ static HostId successor_of(const Failovers *failovers, HostId host, uint64_t seq
     return HOST_NONE;
 }
 
-/* A failover would keep the data of this replica, so none of that is at risk. */
+/* Returns whether `host` is a replica whose primary is not running and has not been replaced. A failover would keep the
+ * data of this replica, so that data is not at risk. */
 static bool may_take_over(const RunFacts *facts, const TraceState *state, HostId host)
 {
     HostId primary = state_host_of(state, state_own_entry(state, host)->primary);

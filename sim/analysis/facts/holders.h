@@ -1,6 +1,6 @@
-/* holders.h -- which hosts have the writes that are at risk (protocol.md §10.5).
- *
- * A trace counts them at the primary that acknowledged them, which may since have lost them or passed them on. */
+/* holders.h -- This module finds the hosts that currently store the writes that are at risk (protocol.md §10.5). The
+ * trace counts such writes at the primary that acknowledged them, but that primary may since have lost or replicated
+ * them. */
 #ifndef ANALYSIS_FACTS_HOLDERS_H
 #define ANALYSIS_FACTS_HOLDERS_H
 
@@ -8,28 +8,30 @@
 
 typedef struct RunFacts RunFacts;
 
-/* From record `seq` on, a host has the dataset of the primary `source`. Before its first entry, it has its own. */
+/* From record `seq` on, `host` has the dataset of the primary `source`. A host without an entry has its own dataset. */
 typedef struct DataSource {
     uint64_t seq;
     HostId host, source;
-    bool is_lost; /* it has exited, without data on disk */
+    bool is_lost; /* the host has exited without data on disk */
 } DataSource;
 
 typedef ARRAY_OF(DataSource) DataSources;
 
 typedef struct WriteHolders {
-    HostId primary; /* whose dataset contains the writes: the writer, or a successor */
-    HostId first;   /* that primary if it is one of `hosts`, or else another of them */
-    uint64_t hosts[BITSET_WORDS_HOSTS]; /* at least one; of several, some may lack the writes */
+    HostId primary; /* the primary whose dataset contains the writes: the writer, or a successor */
+    HostId first;   /* `primary` if it is in `hosts`, or else another host of that set */
+    /* Never empty; if there are several, some may lack the writes. */
+    uint64_t hosts[BITSET_WORDS_HOSTS];
 } WriteHolders;
 
-/* Reads the next record, which `outline` has read. */
+/* Reads the next record of the trace. Call it after the record has been applied to `outline`. */
 void holders_take(DataSources *sources, const TraceState *outline, const TraceRecord *record);
 
-/* The primary whose dataset a host has after record `seq`; HOST_NONE: it has none. */
+/* Returns the primary whose dataset `host` has after record `seq`, or HOST_NONE if the host has lost its data. */
 HostId holders_source(const DataSources *sources, HostId host, uint64_t seq);
 WriteHolders holders_find(const RunFacts *facts, const TraceState *state, HostId writer);
-/* The writes at risk that a host has, whichever primary acknowledged them. Each counts at its first holder. */
+/* Counts the writes at risk that `host` stores, whichever primary acknowledged them. A write with several holders
+ * counts only at WriteHolders.first. */
 uint64_t holders_at_risk_on(const RunFacts *facts, const TraceState *state, HostId host);
 
 #endif

@@ -12,7 +12,8 @@ MigrationStatus migration_status(const SlotMigration *migration, Moment at)
     return may_resume ? MIGRATION_RUNNING : migration->status;
 }
 
-/* The search starts at *cursor, since consecutive slots mostly have the same pair or the next one. */
+/* Returns the entry for a source and target, and adds it if needed. The search starts at *cursor, since consecutive
+ * slots mostly belong to the same pair or to the next one. */
 static PairProgress *need_pair(MigrationProgress *progress, uint32_t *cursor, HostId from,
                                HostId to)
 {
@@ -26,7 +27,8 @@ static PairProgress *need_pair(MigrationProgress *progress, uint32_t *cursor, Ho
     return &progress->pairs.items[*cursor];
 }
 
-/* A slot outside the plan replaces one of the last slots of the plan, or of the plan for its target. */
+/* Raises the plan of each pair that has moved more slots than planned, at the expense of the last pairs that still have
+ * slots to move. With keeps_target, only pairs with the same target give up slots. */
 static void balance_pairs(MigrationProgress *progress, bool keeps_target)
 {
     PairProgress *pairs = progress->pairs.items;
@@ -44,10 +46,11 @@ static void balance_pairs(MigrationProgress *progress, bool keeps_target)
     }
 }
 
-/* A slot counts for its real pair. Each source keeps its planned total; after an unplanned move, each target does. */
+/* Counts each moved slot for the pair that really moved it, and adjusts the planned counts. Each source keeps its
+ * planned total; if a slot outside the plan has moved, each target keeps its total instead. */
 static void add_moves(const SlotMigration *migration, MigrationProgress *progress)
 {
-    uint16_t planned_pair[SLOT_COUNT] = {0}; /* plus 1 */
+    uint16_t planned_pair[SLOT_COUNT] = {0}; /* 1 + the index of the slot's pair, or 0 */
     uint32_t cursor = 0, kept = 0;
     for (uint32_t i = 0; i < migration->plan.count; i++) {
         const PlannedRange *range = &migration->plan.items[i];

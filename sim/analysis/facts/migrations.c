@@ -14,7 +14,7 @@ typedef struct RunningOperation {
 } RunningOperation;
 
 typedef struct TransferIndex {
-    uint32_t migration; /* 1 + its index; 0: the slot is not open */
+    uint32_t migration; /* 1 + index in Migrations.list; 0 if the slot is not open */
     uint32_t transfer;
 } TransferIndex;
 
@@ -48,7 +48,7 @@ static void add_range(SlotMigration *migration, PlannedRange range)
     migration->planned += range.last - range.first + 1U;
 }
 
-/* The last migration that plans to move the slot to this host; NULL. */
+/* Returns the last migration that plans to move the slot to the host `to`, or NULL. */
 static SlotMigration *find_planned(const Migrations *migrations, uint32_t slot, HostId to)
 {
     for (uint32_t i = migrations->list.count; i-- > 0;) {
@@ -94,7 +94,7 @@ static void take_steps(Migrations *migrations, const TraceRecord *record)
     if (operation) operation->has_steps = true;
 }
 
-/* "0-99=0>3 5462=1>3" */
+/* Begins a migration from a recorded plan such as "0-99=0>3 5462=1>3", where each word is slots=source>target. */
 static void take_plan(Migrations *migrations, uint32_t hosts, const TraceRecord *record)
 {
     const RunningOperation *operation =
@@ -102,7 +102,7 @@ static void take_plan(Migrations *migrations, uint32_t hosts, const TraceRecord 
     TraceText text = record->u.OPERATION_PLAN.slots;
     if (!operation || text.size == 0) return;
     SlotMigration *migration = NULL;
-    char *words = mem_alloc(NULL, (size_t)text.size + 1); /* all zero */
+    char *words = mem_alloc(NULL, (size_t)text.size + 1); /* zeroed, so the copy ends with NUL */
     memcpy(words, text.chars, text.size);
     for (char *at = words, *rest; *at; at = rest + strspn(rest, " ")) {
         unsigned long first = strtoul(at, &rest, 10), last = first;
@@ -117,8 +117,8 @@ static void take_plan(Migrations *migrations, uint32_t hosts, const TraceRecord 
     mem_free(NULL, words, (size_t)text.size + 1);
 }
 
-/* Atomic moves were counted when the target took the slots. So were those of `fix`, which also writes this record when
- * it only returns keys to their owner. */
+/* Counts a slot that an operation reports as moved. Atomic moves and the moves of `fix` are skipped, since they were
+ * counted when the target took the slots; `fix` also writes this record when it only returns keys to their owner. */
 static void take_moved(Migrations *migrations, uint32_t hosts, const TraceRecord *record)
 {
     const TraceOPERATION_MOVED *moved = &record->u.OPERATION_MOVED;
@@ -148,7 +148,8 @@ static const RunningOperation *running_fix(const Migrations *migrations)
     return NULL;
 }
 
-/* The migration for a step that no plan contains. */
+/* Returns the migration for a step that is in no plan: that of a running `fix`, or else a series. Begins one if
+ * needed. */
 static SlotMigration *need_unplanned(Migrations *migrations, const TraceRecord *record)
 {
     const RunningOperation *fix = running_fix(migrations);
@@ -186,7 +187,8 @@ static void close_transfer(Migrations *migrations, SlotTransfer *transfer,
         end(migration, migration->moves.count > 0, record);
 }
 
-/* An operation such as `scale` plans again after each step, so it may deviate from its recorded plan. */
+/* Returns the running migration to which a transfer belongs, or NULL. An operation such as `scale` plans again after
+ * each step, so the transfer need not be in the recorded plan. */
 static SlotMigration *find_running(const Migrations *migrations, const SlotTransfer *transfer)
 {
     SlotMigration *migration = find_planned(migrations, transfer->slot, transfer->to);
@@ -215,7 +217,7 @@ static void take_opened(Migrations *migrations, const TraceState *outline,
     if (earlier && (!migration || migration == of_open_slot(migrations, mark->slot))) return;
     if (earlier) close_transfer(migrations, earlier, record);
     bool is_restored = record->time > 0 && outline->hosts.items[record->host].since == record->time;
-    if (!migration && is_restored) return; /* from nodes.conf */
+    if (!migration && is_restored) return; /* the mark was loaded from nodes.conf */
     /* `fix` marks a node as importing only to move its stray keys to the owner. */
     const RunningOperation *fix = running_fix(migrations);
     if (!migration && fix && strcmp(fix->name, "fix") == 0) return;
@@ -242,7 +244,7 @@ static bool claims(const TraceState *outline, HostId host, uint16_t slot)
            bitpool_has(outline->slots, state_belief(outline, host, node)->slots, slot);
 }
 
-/* The target has taken an open slot. An operation with a plan records that itself. */
+/* Counts the move when the target takes an open slot, unless the migration has a plan and so reports its own moves. */
 static void take_assigned(Migrations *migrations, const SlotTransfer *transfer,
                           const TraceRecord *record)
 {
@@ -282,7 +284,7 @@ static void add_transfer(SlotMigration *migration, SlotTransfer transfer, const 
     array_push(NULL, &migration->moves, move);
 }
 
-/* The host itself, or the primary that it follows after a failover. */
+/* Returns the primary that `host` replicates, as after a failover, or else `host` itself. */
 static HostId primary_or_self(const TraceState *outline, HostId host)
 {
     if (outline->hosts.items[host].node == NODE_NONE) return host;
@@ -290,7 +292,8 @@ static HostId primary_or_self(const TraceState *outline, HostId host)
     return primary == HOST_NONE ? host : primary;
 }
 
-/* `fix` can close a slot first, and then give it to the target with ADDSLOTS. */
+/* Adds the moves that are visible only at the end of `fix`, which can close a slot first and then assign it to the
+ * target with ADDSLOTS. */
 static void take_fixed(Migrations *migrations, const TraceState *outline, const TraceRecord *record)
 {
     uint64_t fix = record->u.OPERATION_ENDED.operation;
@@ -309,7 +312,8 @@ static void take_fixed(Migrations *migrations, const TraceState *outline, const 
     }
 }
 
-/* An operation can fail after the target has taken a slot, while it informs the other nodes. */
+/* Counts the last slot of a failed operation if the target has taken it. The operation can fail after that, while it
+ * informs the other nodes. */
 static void take_last_slot(SlotMigration *migration, const TraceState *outline,
                            const TraceRecord *record)
 {
@@ -338,7 +342,7 @@ static void take_keys(Migrations *migrations, const TraceRecord *record)
     if (transfer && transfer->to == record->host) transfer->keys = record->u.SLOT_KEYS.keys;
 }
 
-/* A series has no record of its end, so it stops with a process that has one of its slots open. */
+/* Stops a series when a process that has one of its slots open exits, since no record marks the end of a series. */
 static void take_exit(Migrations *migrations, const TraceRecord *record)
 {
     for (uint32_t slot = 0; migrations->open && slot < SLOT_COUNT; slot++) {
@@ -372,7 +376,8 @@ static void move_atomic(SlotMigration *migration, const AtomicEvent *event, cons
     }
 }
 
-/* A step after the end still belongs to its migration, unless it is a new attempt. */
+/* Adds a step of an atomic migration. A step after the end still belongs to that migration, unless it is a new
+ * attempt. */
 static void take_atomic(Migrations *migrations, const TraceState *outline,
                         const TraceRecord *record)
 {

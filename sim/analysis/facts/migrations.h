@@ -1,13 +1,13 @@
-/* migrations.h -- the slots that move between primaries (protocol.md §9, §13.4 and §13.6).
- *
- * A migration is the work of one command, or a series of moves without a plan, such as those of a real redis-cli. */
+/* migrations.h -- This module lists the slots that move between primaries (protocol.md §9, §13.4 and §13.6), grouped
+ * into migrations. A migration is either the work of one command, or a *series*: consecutive moves without a recorded
+ * plan, such as those of a real redis-cli. */
 #ifndef ANALYSIS_FACTS_MIGRATIONS_H
 #define ANALYSIS_FACTS_MIGRATIONS_H
 
 #include "sim/trace/moment.h"
 #include "sim/trace/state/state.h"
 
-#define MIGRATION_SERIES_GAP (2 * SIM_SEC) /* without an open slot; it ends a series */
+#define MIGRATION_SERIES_GAP (2 * SIM_SEC) /* a series ends after this long without an open slot */
 #define MIGRATION_NAME_SIZE  16
 
 typedef enum MigrationStatus {
@@ -26,57 +26,60 @@ typedef struct MovedSlot {
     SimTime time;
     uint16_t slot;
     HostId from, to;
-    uint32_t keys; /* of slots that move atomically, the first has the keys of all */
+    uint32_t keys; /* if several slots move atomically, the first entry counts the keys of all */
 } MovedSlot;
 
-/* A slot from its first IMPORTING or MIGRATING mark until both are removed. */
+/* The period from the first IMPORTING or MIGRATING mark on a slot until both marks are removed. */
 typedef struct SlotTransfer {
-    Moment opened, closed; /* closed.seq is 0 while it is open */
+    Moment opened, closed; /* closed.seq is 0 while the slot is open */
     uint16_t slot;
     HostId from, to;
-    uint32_t keys; /* the last count at the target */
+    uint32_t keys; /* the last recorded number of the slot's keys at the target */
 } SlotTransfer;
 
-/* One side of an atomic migration reaches a step. */
+/* Records that the source or the target of an atomic migration has reached a step. */
 typedef struct AtomicEvent {
     uint64_t seq;
     SimTime time;
     HostId source, target;
-    bool is_target; /* the side */
+    bool is_target; /* the step is the target's, not the source's */
     AtomicStep step;
     SlotsId slots;
     uint32_t keys;
 } AtomicEvent;
 
-/* The lists are in the order of the trace. All hosts and slots in them exist. */
+/* One migration. Its lists are in the order of the trace, and contain only valid host and slot numbers. */
 typedef struct SlotMigration {
     Moment begin; /* its plan, or its first step; begin.seq identifies the migration */
-    Moment end;   /* seq 0 while it runs. A series resumes if a slot opens within the gap. */
+    /* end.seq is 0 while it runs; a series resumes if a slot opens within MIGRATION_SERIES_GAP. */
+    Moment end;
     MigrationStatus status;
-    uint64_t operation;             /* its OPERATION_BEGUN; 0: none */
-    char name[MIGRATION_NAME_SIZE]; /* of that operation, or "migration" */
-    uint32_t planned;               /* slots; 0: it has no plan */
-    uint32_t open;                  /* transfers */
+    uint64_t operation;             /* the number of its OPERATION_BEGUN record, or 0 */
+    char name[MIGRATION_NAME_SIZE]; /* the name of the operation, or "migration" */
+    uint32_t planned;               /* number of slots in the plan; 0 without a plan */
+    uint32_t open;                  /* number of transfers that are still open */
     ARRAY_OF(PlannedRange) plan;
     ARRAY_OF(MovedSlot) moves;
     ARRAY_OF(SlotTransfer) transfers;
     ARRAY_OF(AtomicEvent) atomic;
 } SlotMigration;
 
-/* All zero is empty. */
+/* A zero-initialized Migrations is empty. */
 typedef struct Migrations {
     ARRAY_OF(SlotMigration) list; /* in the order of `begin`; they may overlap */
     ARRAY_OF(struct RunningOperation) operations;
-    struct TransferIndex *open; /* by slot; NULL until one opens */
+    struct TransferIndex *open; /* indexed by slot; NULL until the first slot opens */
 } Migrations;
 
-/* Reads the next record; `outline` has read it already. */
+/* Reads the next record of the trace. Call it after the record has been applied to `outline`. */
 void migrations_take(Migrations *migrations, const TraceState *outline, const TraceRecord *record);
 void migrations_deinit(Migrations *migrations);
 
-/* The last migration that began at or before record `seq`; NULL. Valid until the next record is read. */
+/* Returns the last migration that began at or before record `seq`, or NULL. The pointer is valid until the next record
+ * is read. */
 const SlotMigration *migrations_last(const Migrations *migrations, uint64_t seq);
-SlotMigration *migrations_of_operation(const Migrations *migrations, uint64_t seq); /* or NULL */
+/* NULL if it has none. */
+SlotMigration *migrations_of_operation(const Migrations *migrations, uint64_t seq);
 
 static inline bool atomic_step_is_final(AtomicStep step)
 {
@@ -92,19 +95,19 @@ typedef struct PairProgress {
     bool is_active; /* the migration runs, and works on this pair */
 } PairProgress;
 
-/* All zero is empty. */
+/* A zero-initialized MigrationProgress is empty. */
 typedef struct MigrationProgress {
     MigrationStatus status;
-    uint32_t planned, moved; /* slots */
+    uint32_t planned, moved; /* numbers of slots */
     uint64_t keys;
     uint32_t sources, targets; /* distinct hosts in `pairs` */
-    uint32_t open_slot;        /* the latest one that is still open; SLOT_COUNT: none */
+    uint32_t open_slot; /* the most recently opened slot that is still open; SLOT_COUNT if none */
     bool is_atomic;
-    ARRAY_OF(PairProgress) pairs; /* in the order of the plan, then of their first slots */
+    ARRAY_OF(PairProgress) pairs; /* in the order of the plan; unplanned pairs follow */
 } MigrationProgress;
 
 MigrationStatus migration_status(const SlotMigration *migration, Moment at);
-/* Replaces *out. */
+/* Replaces *out with the progress of the migration at the moment `at`. */
 void migration_progress(const SlotMigration *migration, Moment at, MigrationProgress *out);
 void migration_progress_deinit(MigrationProgress *progress);
 

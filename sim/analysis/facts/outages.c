@@ -25,7 +25,8 @@ static bool is_served(const TraceState *outline, SlotRequest request)
     return service_of_slot(outline, request).result == RESULT_SERVED;
 }
 
-/* A request with several keys may fail for its own reason, as with CROSSSLOT. */
+/* Reads the slot and access of a request that has ended. Returns false for other records, and for a read of several
+ * keys, which may fail for a reason of its own, such as CROSSSLOT. */
 static bool read_request(const TraceRecord *record, SlotRequest *request)
 {
     bool is_read = record->type == TRACE_READ_ENDED;

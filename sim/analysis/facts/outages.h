@@ -1,8 +1,8 @@
-/* outages.h -- the outage of each client: from its first affected request until service resumes
+/* outages.h -- This module measures the outage of each client, from its first affected request until service resumes
  * (docs/reference/metrics.md).
  *
- * A request is affected if it fails or takes OVERDUE. The outage covers those requests, goes on while the slot of a
- * failed one is not served from the client's place (service.h), and bridges the gaps of a series of failures. */
+ * A request is affected if it fails or takes at least OVERDUE. The outage covers those requests, continues while the
+ * slot of a failed request is not served for that client (service.h), and spans the gaps in a series of failures. */
 #ifndef ANALYSIS_FACTS_OUTAGES_H
 #define ANALYSIS_FACTS_OUTAGES_H
 
@@ -15,19 +15,21 @@
 typedef struct OutageTrack {
     HostId client;
     Stretches over;
-    ARRAY_OF(SlotRequest) failed; /* the last one is not served now; empty: service has resumed */
-    uint64_t is_listed[2][BITSET_WORDS(SLOT_COUNT)]; /* by Access */
-    SimTime failed_at;  /* the end of its last failed request; SIM_TIME_NEVER: the series is over */
+    /* Failed requests, of which the last is still not served; empty once service has resumed. */
+    ARRAY_OF(SlotRequest) failed;
+    uint64_t is_listed[2][BITSET_WORDS(SLOT_COUNT)]; /* the slots in `failed`, by Access */
+    /* When the last failed request ended; SIM_TIME_NEVER once the series of failures is over. */
+    SimTime failed_at;
     SimTime resumed_at; /* when `failed` last became empty */
-    bool has_succeeded; /* since failed_at */
-    bool
-        fails_by_itself; /* its last failure was in a served slot, and its slot map is still the same */
+    bool has_succeeded; /* a request has succeeded, or service has resumed, since failed_at */
+    /* The last failure was in a served slot, and the client's slot map is unchanged since. */
+    bool fails_by_itself;
 } OutageTrack;
 
-/* All zero is empty. */
+/* A zero-initialized Outages is empty. */
 typedef struct Outages {
-    ARRAY_OF(OutageTrack) clients; /* those with an affected request */
-    Stretches over;                /* of any client, real ones too */
+    ARRAY_OF(OutageTrack) clients; /* only clients that have had an affected request */
+    Stretches over; /* the union of the outages of all clients, including real ones */
 } Outages;
 
 static inline bool operation_is_affected(const ClientOperation *operation)
@@ -36,16 +38,17 @@ static inline bool operation_is_affected(const ClientOperation *operation)
            (operation->end != CLIENT_OK || operation->took >= OVERDUE);
 }
 
-/* The operation ends with this record. Single commands do not count: a script may expect them to block or fail. */
+/* Counts a client operation that ends with `record`. Only the operations of workloads count, because a script may
+ * expect a single command to block or fail. */
 void outages_take_operation(Outages *outages, const TraceState *outline, const TraceRecord *record,
                             const ClientOperation *operation);
-/* Any other record; `has_changed` is the result of state_apply_outline. */
+/* Reads a record that ends no client operation. `has_changed` is what state_apply_outline returned for it. */
 void outages_take(Outages *outages, const TraceState *outline, const TraceRecord *record,
                   bool has_changed);
 void outages_deinit(Outages *outages);
 
-/* The outages of a client (HOST_NONE: of any) in a trace that ends at `end`. They are the returned stretches, and the
- * time from *open_since on, unless that is SIM_TIME_NEVER. Requests that have not ended are not included. */
+/* Returns the outages of `client` (HOST_NONE: of any client) in a trace that ends at `end`. If an outage is still open,
+ * it lasts from *open_since on; otherwise that is SIM_TIME_NEVER. Requests that have not ended are not included. */
 const Stretches *outages_of_client(const Outages *outages, HostId client, SimTime end,
                                    SimTime *open_since);
 

@@ -46,6 +46,6 @@ bool state_apply_outline(TraceState *outline, const TraceRecord *record)
     if (!affects && !record_is_definition(record) && !trace_type_is_observation(record->type))
         return false;
     outline->seq = record->seq - 1;
-    /* The fold refuses a record of a process whose start was left out, and stays as it is. */
+    /* If the start of a process was skipped, state_apply rejects its records and leaves the state unchanged. */
     return state_apply(outline, record, NULL) && affects;
 }

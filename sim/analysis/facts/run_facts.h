@@ -1,20 +1,6 @@
-/* run_facts.h -- the facts that follow from the records of a run. Every reader of a trace asks this folder for them.
- *
- * Of one moment:
- *   service.c    what a request for a slot gets
- *   availability.c the same for all slots
- *   sides.c      the sides of a partition, and their voters
- * Over time:
- *   outages.c    the outages of clients; stretches.c holds them
- *   failovers.c  detected failures and promotions
- *   discards.c   discarded writes
- *   holders.c    the hosts that have the writes at risk
- *   empty_restarts.c primaries that restart without their keys
- *   migrations.c slots that move; migration_progress.c counts them up to a moment
- *   membership.c whether a node has joined
- *   unserved.c   slots without a working primary
- *   outline.c    the state that these follow
- *   run_facts.c  gives each record to the lists of a RunFacts */
+/* run_facts.h -- A RunFacts collects the facts that follow from the records of a run: faults, failovers, outages,
+ * discarded writes and migrations. Every reader of a trace asks this folder for them instead of interpreting the
+ * records itself, so that all readers agree. */
 #ifndef ANALYSIS_FACTS_RUN_FACTS_H
 #define ANALYSIS_FACTS_RUN_FACTS_H
 
@@ -26,10 +12,10 @@
 #include "sim/analysis/facts/outages.h"
 
 typedef struct RunFacts {
-    TraceState outline; /* after the last record */
+    TraceState outline; /* the reduced state after the last record */
     FaultList faults;
     Failovers failovers;
-    Outages outages; /* their owner adds the operations of clients */
+    Outages outages; /* the owner of the RunFacts must call outages_take_operation */
     Discards discards;
     DataSources sources;
     EmptyRestarts empty_restarts;
@@ -38,7 +24,7 @@ typedef struct RunFacts {
 
 void run_facts_init(RunFacts *facts);
 void run_facts_deinit(RunFacts *facts);
-/* Reads the next record. Those of some hosts may be left out, as for state_apply_outline. */
+/* Reads the next record of the trace. The records of some hosts may be skipped, as for state_apply_outline. */
 void run_facts_take(RunFacts *facts, const Trace *trace, const TraceRecord *record);
 
 #endif

@@ -14,7 +14,7 @@ static bool has_slot(const TraceState *state, SlotsId slots, uint16_t slot)
     return slots != SLOTS_EMPTY && bitpool_has(state->slots, slots, slot);
 }
 
-/* TCP needs both directions. */
+/* TCP needs both directions, so a one-way cut is enough to prevent a connection. */
 bool service_connects(const TraceState *state, HostId from, HostId to)
 {
     const NetRuleState *rules = state->rules.items;

@@ -1,7 +1,8 @@
-/* service.h -- what a request for a slot gets at one moment, from a given place (protocol.md §1.4, §9.4).
+/* service.h -- These functions predict the result that a request for a slot would get at one moment of a trace, when it
+ * is sent from a given host (protocol.md §1.4, §9.4).
  *
- * Simplified: passwords, and addresses that lead to another host than the node's, are not considered. In a trace
- * without observations, no server has a condition; see trace_has_observations. */
+ * Simplified: passwords, and addresses that lead to another host than the node's, are not considered. A trace without
+ * observation records shows no server conditions such as OOM or LOADING; see trace_has_observations. */
 #ifndef ANALYSIS_FACTS_SERVICE_H
 #define ANALYSIS_FACTS_SERVICE_H
 
@@ -9,7 +10,7 @@
 
 /* A GET or SET of a key that does not exist yet. The source of a migration redirects it to the target. */
 typedef struct SlotRequest {
-    HostId from; /* HOST_NONE: a place that reaches every host */
+    HostId from; /* the sender; HOST_NONE for a sender that reaches every host */
     uint16_t slot;
     Access access;
 } SlotRequest;
@@ -19,20 +20,20 @@ typedef struct SlotResult {
     HostId host; /* where the request ends; HOST_NONE: no process claims the slot */
 } SlotResult;
 
-/* The slots that the process of a host claims as a primary. */
+/* Returns the slots that the process on `host` claims as a primary. */
 SlotsId service_claim(const TraceState *state, HostId host);
 
 /* Do the network rules let `from` use the client port of `to`? */
 bool service_connects(const TraceState *state, HostId from, HostId to);
 
-/* The request is sent to `entry`, and follows redirects. */
+/* Returns the result of a request that is sent to `entry` and follows redirects. */
 SlotResult service_through(const TraceState *state, SlotRequest request, HostId entry);
 
-/* The request is sent to a primary that claims the slot: one that serves it if there is any, or else that with the
- * highest epoch. This is what a client with a current slot map gets. */
+/* Returns the result that a client with a current slot map gets. If several primaries claim the slot, the request goes
+ * to one that serves it, or else to the one with the highest epoch. */
 SlotResult service_of_slot(const TraceState *state, SlotRequest request);
 
-/* What a server does: "replies OOM to writes". */
+/* Returns the result as the predicate of a sentence about a server, such as "replies OOM to writes". */
 const char *service_predicate(RequestResult result);
 
 #endif

@@ -1,7 +1,5 @@
-/* sides.c -- see sides.h.
- *
- * Hosts that stand on the same sides of all cuts are alike. The search runs over such classes, of which there are few,
- * and not over pairs of hosts. */
+/* sides.c -- see sides.h. Hosts that are on the same sides of all cuts form a class. The search compares these classes,
+ * of which there are few, instead of all pairs of hosts. */
 #include "sim/analysis/facts/sides.h"
 
 #include <string.h>
@@ -14,7 +12,7 @@ static bool passes(RuleList rules, uint32_t a, uint32_t b)
     return !rules_cut_path(rules.items, rules.count, (HostId)a, (HostId)b);
 }
 
-/* On which sides of which cuts the host stands. */
+/* Returns a hash of the side on which the host is in each cut. Hosts with the same hash form a class. */
 static uint64_t signature_of(RuleList rules, uint32_t host)
 {
     uint64_t hash = HASH_START;
@@ -23,7 +21,8 @@ static uint64_t signature_of(RuleList rules, uint32_t host)
         if (!rule_stops(rule)) continue;
         uint64_t sides =
             (uint64_t)bitset_has(rule->from, host) | (uint64_t)bitset_has(rule->to, host) << 1;
-        if (sides == 3) return hash_u64(hash, UINT64_C(1) << 32 | host); /* cut from its like */
+        /* On both sides: a class of its own. */
+        if (sides == 3) return hash_u64(hash, UINT64_C(1) << 32 | host);
         hash = hash_u64(hash, sides);
     }
     return hash;
@@ -31,7 +30,7 @@ static uint64_t signature_of(RuleList rules, uint32_t host)
 
 typedef struct Classes {
     uint32_t count;
-    uint32_t first[HOSTS_MAX]; /* a host of each */
+    uint32_t first[HOSTS_MAX]; /* one host of each class */
     uint64_t signatures[HOSTS_MAX];
     uint32_t parent[HOSTS_MAX];
     uint16_t class_of[HOSTS_MAX];
@@ -139,7 +138,7 @@ VoterCount sides_count_voters(const TraceState *state, const uint16_t *side_of, 
     return count;
 }
 
-/* Whole sets of hosts are compared, since there may be thousands. */
+/* This works on whole bit sets instead of single hosts, since there may be thousands of hosts. */
 uint32_t sides_count_reached(const TraceState *state, HostId host, const uint64_t *voters)
 {
     uint64_t reached[BITSET_WORDS_HOSTS], closed[2][BITSET_WORDS_HOSTS] = {{0}};
@@ -156,7 +155,7 @@ uint32_t sides_count_reached(const TraceState *state, HostId host, const uint64_
             if (is_to) reached[k] &= ~rule->from[k];
         }
     }
-    /* A connection that one of the two can open is enough. */
+    /* A closed bus port separates two nodes only if neither can open a connection to the other. */
     for (uint32_t k = 0; k < BITSET_WORDS_HOSTS; k++) reached[k] &= ~(closed[0][k] & closed[1][k]);
     bitset_add(reached, host);
     return bitset_count(reached, BITSET_WORDS_HOSTS);

@@ -1,6 +1,5 @@
-/* sides.h -- the sides of a partition, and their voters (protocol.md §5.3).
- *
- * A side is a group of nodes that reach each other in both directions, directly or through others. */
+/* sides.h -- These functions find the sides of a network partition and count the voters on each (protocol.md §5.3). A
+ * side is a group of nodes that reach each other in both directions, directly or through other nodes. */
 #ifndef ANALYSIS_FACTS_SIDES_H
 #define ANALYSIS_FACTS_SIDES_H
 
@@ -11,8 +10,9 @@ typedef struct RuleList {
     uint32_t count;
 } RuleList;
 
-/* Numbers the sides of the first `hosts` hosts in the order of their first node, and returns their count. A client (a
- * bit in `clients`) connects no nodes: it is on the side of the first node that it reaches, or alone. */
+/* Stores the side of each of the first `hosts` hosts in side_of, and returns the number of sides. Sides are numbered in
+ * the order of their first node. A client (a bit in `clients`) connects no nodes: it is on the side of the first node
+ * that it reaches, or on a side of its own. */
 uint32_t sides_find(RuleList rules, const uint64_t *clients, uint32_t hosts, uint16_t *side_of);
 
 /* Voters are the primaries with slots. */
@@ -27,19 +27,20 @@ static inline uint32_t sides_quorum(uint32_t voters)
 }
 
 typedef struct VoterCount {
-    uint16_t all;     /* in the observer's table */
-    uint16_t present; /* those that run on its side */
+    uint16_t all;     /* voters in the observer's table */
+    uint16_t present; /* voters that are running on the observer's side */
     bool has_quorum;
 } VoterCount;
 
 VoterCount sides_count_voters(const TraceState *state, const uint16_t *side_of, HostId observer);
 
-/* The voters that a host reaches directly. It counts as one of them. */
+/* Counts the hosts in `voters` that `host` reaches directly. The host itself is always counted. */
 uint32_t sides_count_reached(const TraceState *state, HostId host, const uint64_t *voters);
-/* Does a voter reach `needed` of `voters` directly, itself included? Partial cuts can prevent that within one side. */
+/* Returns whether `host` reaches at least `needed` of `voters` directly, counting itself. Partial cuts can prevent that
+ * even within one side. */
 bool sides_reaches_quorum(const TraceState *state, HostId host, const uint64_t *voters,
                           uint32_t needed);
-/* Fills a set of hosts with the running nodes that reach a quorum. */
+/* Fills the bit set `majority` with the hosts whose running node reaches a quorum of the voters. */
 void sides_find_majority(const TraceState *state, uint64_t *majority);
 
 #endif

@@ -1,6 +1,5 @@
-/* stretches.h -- the times in which something was so, as stretches that do not touch each other.
- *
- * Whoever adds one adds them in the order of their ends; they may begin long before. */
+/* stretches.h -- A Stretches is a sorted list of time intervals that do not touch each other, such as the outages of a
+ * client. Intervals must be added in the order of their ends; a new one may begin before earlier ones. */
 #ifndef ANALYSIS_FACTS_STRETCHES_H
 #define ANALYSIS_FACTS_STRETCHES_H
 
@@ -15,11 +14,11 @@ typedef struct Stretches {
     uint32_t count, capacity;
 } Stretches;
 
-/* So many are told apart. Of more, those that lie next to each other are joined where least is added. */
+/* The maximum number of intervals. Beyond it, the neighbours with the smallest gaps between them are merged. */
 #define STRETCHES_MAX 1024u
 
 void stretches_add(Stretches *stretches, SimTime from, SimTime to);
-/* How much of them lies between two times. */
+/* Returns the total time that the intervals cover between `from` and `to`. */
 SimSpan stretches_within(const Stretches *stretches, SimTime from, SimTime to);
 
 #endif

@@ -13,8 +13,8 @@ typedef struct Reader {
     SimTime end;
     SlotsId counted[HOSTS_MAX]; /* what each host adds to `primaries` */
     uint16_t primaries[SLOT_COUNT];
-    uint64_t claimed[UNSERVED_WORDS];    /* by a primary that works */
-    uint64_t was_served[UNSERVED_WORDS]; /* at any time so far */
+    uint64_t claimed[UNSERVED_WORDS];    /* slots claimed by a working primary */
+    uint64_t was_served[UNSERVED_WORDS]; /* slots that were served at any time so far */
     bool has_changed;
 } Reader;
 
@@ -23,7 +23,8 @@ static bool works(const TraceState *outline, HostId host)
     return observed_result(&outline->hosts.items[host], ACCESS_WRITE) == RESULT_SERVED;
 }
 
-/* Adds or removes a claim on all 64 slots of a word. Returns false if their counts differ. */
+/* Adds or removes a claim on all 64 slots of a bit set word at once. Does nothing and returns false if those slots do
+ * not all have the same number of claims. */
 static bool count_word(Reader *reader, uint32_t word, bool is_claimed)
 {
     uint32_t first = word * 64, end = first + 64;
@@ -64,7 +65,8 @@ static bool is_working_primary(const TraceState *outline, NodeId node)
            state_belief(outline, host, node)->flags & FLAG_PRIMARY;
 }
 
-/* The source sends clients to the target with ASK. */
+/* Removes from `served` the slots that `source` is migrating to a target that does not work, since ASK sends clients
+ * there. */
 static void remove_stuck_slots(const Reader *reader, HostId source, uint64_t *served)
 {
     const TraceState *outline = &reader->outline;
@@ -77,7 +79,7 @@ static void remove_stuck_slots(const Reader *reader, HostId source, uint64_t *se
     }
 }
 
-/* All records of `time` have been read: several changes at one moment are one. */
+/* Updates the periods once all records of `time` have been read, so that simultaneous changes count as one. */
 static void settle(Reader *reader, SimTime time, UnservedSlots *unserved)
 {
     uint64_t served[UNSERVED_WORDS];
@@ -93,7 +95,7 @@ static void settle(Reader *reader, SimTime time, UnservedSlots *unserved)
     unserved->served = bitset_count(served, UNSERVED_WORDS);
     UnservedPeriod *last =
         unserved->list.count ? &unserved->list.items[unserved->list.count - 1] : NULL;
-    if (last && last->to == period.to) { /* it lasts */
+    if (last && last->to == period.to) { /* the last period is still open */
         if (memcmp(last->slots, period.slots, sizeof(period.slots)) == 0) return;
         last->to = time;
     }
