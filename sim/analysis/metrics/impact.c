@@ -15,7 +15,7 @@ static bool is_open_at(const Metrics *metrics, SimTime time)
     return since != SIM_TIME_NEVER || metrics->real_outage_at == metrics->end;
 }
 
-/* The operations that a trace ending at this time would have as pending. */
+/* Counts the operations that would be pending if the trace ended at `time`. */
 static uint64_t count_overdue(const Metrics *metrics, SimTime time)
 {
     uint64_t count = 0;

@@ -1,5 +1,5 @@
-/* impact.h -- the three numbers that every summary starts with: outage, failed requests and discarded writes
- * (docs/reference/metrics.md). */
+/* impact.h -- This module computes and formats the three numbers with which every summary starts: the outage, the
+ * failed requests and the discarded writes (docs/reference/metrics.md). */
 #ifndef ANALYSIS_METRICS_IMPACT_H
 #define ANALYSIS_METRICS_IMPACT_H
 
@@ -8,30 +8,32 @@
 typedef struct ClientImpact {
     SimSpan outage;
     uint64_t failed, requests;
-    uint64_t pending; /* of the failed ones: they still wait, and may yet succeed */
+    uint64_t pending; /* requests in `failed` that are still waiting, and may yet succeed */
     uint64_t discarded, at_risk;
-    bool has_requests; /* of a workload or a real client */
+    bool has_requests; /* a workload or a real client has sent requests */
     bool is_open;      /* the outage has not ended */
-    bool knows_writes; /* the trace records their fate */
+    bool knows_writes; /* the trace records discarded writes and writes at risk */
 } ClientImpact;
 
-/* Of all clients, from the start of the run to `until`; for a Metrics of totals that is SIM_TIME_NEVER. */
+/* Returns the impact on all clients from the start of the run to `until`. For a Metrics from metrics_create_totals,
+ * `until` must be SIM_TIME_NEVER. */
 ClientImpact impact_of(const Metrics *metrics, SimTime until);
 
-/* From `since` to the end. A Metrics of totals cannot tell how many requests had failed by then, so the caller does. */
+/* Returns the impact from `since` to the end. The caller passes the number of requests that had failed before `since`,
+ * because a Metrics that keeps only totals does not know it. */
 ClientImpact impact_since(const Metrics *metrics, SimTime since, uint64_t failed_before);
 ClientImpact impact_of_trace(const Trace *trace, SimTime until);
 
 /* Is there anything to report? */
 bool impact_exists(const ClientImpact *impact);
 
-/* "outage 7.1 s; 270 of 10000 requests failed; 12 writes discarded" */
+/* Appends a line such as "outage 7.1 s; 270 of 10000 requests failed; 12 writes discarded". */
 void impact_append(const ClientImpact *impact, Text *out);
-/* Adds the known ones to a JSON object, under their names in a sweep. */
+/* Adds the numbers that the trace provides to a JSON object, under the names that a sweep uses. */
 struct cJSON;
 void impact_add_json(const ClientImpact *impact, struct cJSON *object);
 
-/* "7.1"; "0.003", so that a short outage does not read as none. */
+/* An outage in seconds, such as "7.1". A short one has three decimals ("0.003"), so that it does not read as zero. */
 typedef struct OutageText {
     char chars[24];
 } OutageText;

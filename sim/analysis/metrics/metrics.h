@@ -1,18 +1,16 @@
-/* metrics.h -- what clients got from a run, and what the nodes had to do for it, in numbers.
+/* metrics.h -- A Metrics measures the throughput, latency and errors of clients, and the load on the nodes. It reads
+ * only the records of a trace. Pass it the trace whenever that has grown, and then query any time of the run:
  *
- * Made from the records of a trace alone. Give it the trace whenever that has grown; then ask for any
- * time of the run, forwards or back:
- *
- *     Measure *measure = metrics_create();
+ *     Metrics *measure = metrics_create();
  *     metrics_read(measure, trace);
- *     MetricsRow row = metrics_row(measure, METRIC_ALL, 0, now - SIM_SEC, now);   the last second
- *     metrics_table(measure, METRIC_SLOT, now - SIM_SEC, now, &rows);             its slots
- *     metrics_sort_busiest(&rows);                                                 the hottest first
- *     metrics_series(measure, METRIC_ALL, 0, now - 60 * SIM_SEC, now, SIM_SEC, &rows);   by second
+ *     MetricsRow row = metrics_row(measure, METRIC_ALL, 0, now - SIM_SEC, now);         the last second
+ *     metrics_table(measure, METRIC_SLOT, now - SIM_SEC, now, &rows);                   its slots
+ *     metrics_sort_busiest(&rows);                                                      the busiest first
+ *     metrics_series(measure, METRIC_ALL, 0, now - 60 * SIM_SEC, now, SIM_SEC, &rows);  by second
  *
- * Times are rounded down to eighths of a second (metrics_tick; longer ones in runs of hours), so an
- * answer stays the same until the next eighth: whoever draws it need not ask more often. When `to` is the
- * end of the trace or later, nothing is left out. Memory is bounded, whatever the run. */
+ * Times are rounded down to ticks of an eighth of a second (metrics_tick; longer in runs of hours), so a view need not
+ * query more than once per tick. If `to` is at or after the end of the trace, nothing is left out. Memory use is
+ * bounded for any run. */
 #ifndef ANALYSIS_METRICS_METRICS_H
 #define ANALYSIS_METRICS_METRICS_H
 
@@ -20,44 +18,46 @@
 #include "sim/trace/trace.h"
 
 typedef enum MetricKind {
-    METRIC_ALL,    /* all clients together; number 0 */
-    METRIC_CLIENT, /* number: HostId */
-    METRIC_NODE,   /* number: HostId */
+    METRIC_ALL,    /* all clients together; the number is 0 */
+    METRIC_CLIENT, /* the number is a HostId */
+    METRIC_NODE,   /* the number is a HostId */
     METRIC_SLOT
 } MetricKind;
 
-/* What is counted beside the operations that ended well. An operation of a client with a weight counts
- * as so many; what happens on its way (from `moved` on) counts once.
- *
- * An operation that failed is one of the first three. So is one that has waited for a second or longer
- * at the end of the trace: it counts from the moment at which that second was over. */
+/* The counters of a row, apart from successful operations. An operation of a weighted client counts with that weight;
+ * redirects and connection events (from `moved` on) count once. A failed operation is in one of the first three
+ * counters. So is one that has waited for a second or longer at the end of the trace; it counts from the end of that
+ * second. */
 /* clang-format off */
 #define METRIC_COUNTS(V) \
-    V(denied)     /* the last word was an error, or no node took it: nothing was executed */ \
-    V(unknown)    /* writes without an answer: perhaps executed */ \
-    V(unanswered) /* reads without an answer */ \
-    V(pending)    /* of the last two: those that still wait at the end of the trace */ \
-    V(moved)      /* sent on by MOVED */ \
-    V(asked)      /* sent on by ASK */ \
-    V(refused)    /* connections that nobody accepted */ \
+    V(denied)     /* the final reply was an error, or no node accepted it: not executed */ \
+    V(unknown)    /* writes without a reply, which may have been executed */ \
+    V(unanswered) /* reads without a reply */ \
+    V(pending)    /* unknown or unanswered operations that still wait at the end of the trace */ \
+    V(moved)      /* MOVED redirects */ \
+    V(asked)      /* ASK redirects */ \
+    V(refused)    /* refused connections */ \
     V(closed)     /* connections that the server closed, or that were lost */ \
-    V(bus_bytes)  /* NODE, ALL: sent on the cluster bus; level 2 */
+    V(bus_bytes) /* bytes sent on the cluster bus; for NODE and ALL, at trace level 2 */
 /* clang-format on */
 
 typedef struct MetricsRow {
-    uint32_t number;     /* of the client, node or slot */
-    SimTime from;        /* of a series */
-    uint64_t operations; /* that ended well: a value or nothing there, an acknowledged write */
+    uint32_t number; /* of the client, node or slot */
+    SimTime from;    /* the start of the row's time span, in a series */
+    /* Successful ones: reads with or without a value, and acknowledged writes. */
+    uint64_t operations;
 #define COUNT(name) uint64_t name;
     METRIC_COUNTS(COUNT)
 #undef COUNT
     uint64_t failed;  /* operations: denied, unknown and unanswered */
-    SimSpan p50, p99; /* how long those took that ended well, as their client saw it; within 0.4% */
-    /* CLIENT, SLOT, ALL: somebody waited in vain, for an operation that failed in the end, took a
-     * second and more, or is pending. NODE: it did not run, or said cluster_state:fail after it had once said ok. */
+    SimSpan p50, p99; /* latency of successful operations as seen by the client, accurate to 0.4% */
+    /* For CLIENT, SLOT and ALL: the time spent waiting for operations that failed, took a second or more, or are still
+     * pending. For NODE: the time in which it did not run, or reported cluster_state:fail after it had once reported
+     * ok. */
     SimSpan without_service;
-    SimSpan outage;     /* CLIENT, ALL: sim/analysis/facts/outages.h; otherwise without_service */
-    uint64_t discarded; /* NODE, ALL: acknowledged writes */
+    /* For CLIENT and ALL, see sim/analysis/facts/outages.h; otherwise without_service. */
+    SimSpan outage;
+    uint64_t discarded; /* for NODE and ALL: acknowledged writes that were discarded */
     SimSpan lag;        /* NODE, ALL: the longest time for which a replica lacked a write */
 } MetricsRow;
 
@@ -66,17 +66,17 @@ typedef struct MetricsRows {
     uint32_t count, capacity;
 } MetricsRows;
 
-/* What happened to the cluster meanwhile, for whoever draws or lists the measures over time. */
+/* An Annotation is an event in the cluster that plots and tables show beside the metrics. */
 typedef enum AnnotationKind {
     ANNOTATION_FAULT,    /* sim/trace/fault.h */
     ANNOTATION_FAILOVER, /* a replica becomes the primary */
-    ANNOTATION_OPERATION /* an operator's work, as "reshard" */
+    ANNOTATION_OPERATION /* an administrative operation, such as "reshard" */
 } AnnotationKind;
 
 typedef struct Annotation {
-    SimTime from, to; /* SIM_TIME_NEVER: it has not ended; a takeover has no length */
+    SimTime from, to; /* `to` is SIM_TIME_NEVER until it ends; a failover has no duration */
     AnnotationKind kind;
-    HostId host;     /* FAULT of a process, TAKEOVER; else HOST_NONE */
+    HostId host;     /* the host of a process fault or of a failover; otherwise HOST_NONE */
     char text[64];   /* "n1 killed" */
     bool is_planned; /* FAULT: a planned stop, which does not count as a fault */
 } Annotation;
@@ -84,67 +84,70 @@ typedef struct Annotation {
 typedef struct Metrics Metrics; /* opaque; sim/analysis/metrics/metrics.c */
 
 Metrics *metrics_create(void);
-/* Keeps only the sums of the whole run, in little memory. It has no annotations and no tables, and its only row is
- * metrics_row(measure, METRIC_ALL, 0, 0, SIM_TIME_NEVER). */
+/* Creates a Metrics that keeps only the sums of the whole run, in little memory. It has no annotations and no tables,
+ * and its only row is metrics_row(measure, METRIC_ALL, 0, 0, SIM_TIME_NEVER). */
 Metrics *metrics_create_totals(void);
 void metrics_destroy(Metrics *measure);
-void metrics_clear(Metrics *measure); /* to read another trace, or one that was cut */
+void metrics_clear(Metrics *measure); /* needed before reading another or a truncated trace */
 
 /* Reads the records that are new since the last time. */
 void metrics_read(Metrics *measure, const Trace *trace);
 /* Reads the next record of `trace`, which the caller has decoded. Call metrics_read or metrics_settle before the next
- * question. */
+ * query. */
 void metrics_take(Metrics *measure, const Trace *trace, const TraceRecord *record);
-/* Prepares the answers from the records taken so far, as if the trace ended just before the next one. Until all
+/* Prepares for queries from the records taken so far, as if the trace ended just before the next one. Until all records
  * are taken, an operation that ends in a later record is missing. */
 void metrics_settle(Metrics *measure, const Trace *trace);
-/* From now on only what these clients and nodes tell counts, as bits of their numbers; NULL: all do. */
+/* From now on, counts only the records of the clients and nodes in the bit set `hosts`, or of all if it is NULL. */
 void metrics_limit(Metrics *measure, const uint64_t *hosts);
 SimSpan metrics_tick(const Metrics *measure);
 const char *metrics_name(const Metrics *measure, HostId host); /* of a client or node */
-/* The CLIENT or NODE of that name, HOST_NONE; and all their names, "n1, n2 and n3". */
+/* metrics_find returns the client or node with that name, or HOST_NONE. metrics_list_names appends all names of a kind,
+ * as in "n1, n2 and n3". */
 HostId metrics_find(const Metrics *measure, MetricKind kind, const char *name);
 void metrics_list_names(const Metrics *measure, MetricKind kind, Text *out);
-/* Real clients are programs, not hosts. Each has a number for metrics_row and metrics_gaps of METRIC_CLIENT. */
+/* Real clients are programs, not hosts. Each has a number to pass to metrics_row and metrics_gaps with
+ * METRIC_CLIENT. */
 uint32_t metrics_program_count(const Metrics *measure);
 const char *metrics_program(const Metrics *measure, uint32_t index, uint32_t *number);
-/* Of the records so far. Its faults are those of the annotations of kind ANNOTATION_FAULT, in the same order. */
+/* Returns the facts of the records so far. Their faults match the ANNOTATION_FAULT annotations, in the same order. */
 const struct RunFacts *metrics_facts(const Metrics *measure);
-/* In the order in which they began. */
+/* Returns the annotations in the order in which they began. */
 const Annotation *metrics_annotations(const Metrics *measure, uint32_t *count);
-bool metrics_has_clients(const Metrics *measure); /* there are client machines */
-/* Between which moments operations of workloads ended or were pending; false when none did. */
+bool metrics_has_clients(const Metrics *measure); /* whether the run has client hosts */
+/* Finds the period in which operations of workloads ended or were pending. Returns false if there were none. */
 bool metrics_active(const Metrics *measure, SimTime *from, SimTime *to);
-/* Whoever reads a trace from a file says whether its workloads read (sim_recorded_reads): old traces do
- * not tell that. */
+/* States whether the workloads of a trace file send reads (see sim_recorded_reads), which old traces do not record. */
 void metrics_expect_reads(Metrics *measure, bool reads);
-/* Whether the workloads read, but the trace is too old to record it; and the sentence for that. */
+/* Returns whether the workloads send reads that the trace is too old to contain. METRICS_NO_READS is the message for
+ * that. */
 bool metrics_lacks_reads(const Metrics *measure);
 #define METRICS_NO_READS                                                                           \
     "This old trace has no reads: only writes are counted. Run the scenario again to see both."
-/* What the trace does not tell, and what to do about it: a sentence a line; nothing when all is there. */
+/* Appends one line for each kind of data that the trace lacks, with advice. Appends nothing if the trace is
+ * complete. */
 void metrics_missing(const Metrics *measure, Text *lines);
-/* Is this part of a row in the trace? Otherwise it is 0. */
-bool metrics_has_operations(const Metrics *measure); /* level 1: all but the next */
-bool metrics_has_traffic(const Metrics *measure);    /* level 2: bus_bytes */
-bool metrics_has_discards(const Metrics *measure);   /* trace_has_observations */
-/* Level 2, and large clusters at level 1 while clients work: lag. */
+/* These functions return whether the trace has the data for a part of a MetricsRow. If not, those fields are 0. */
+bool metrics_has_operations(const Metrics *measure); /* level 1: all but traffic and lag */
+bool metrics_has_traffic(const Metrics *measure);    /* trace level 2: bus_bytes */
+bool metrics_has_discards(const Metrics *measure);   /* see trace_has_observations */
+/* The trace has `lag` at level 2, and for large clusters at level 1 while clients are active. */
 bool metrics_has_lag(const Metrics *measure);
 
-/* One client, node or slot, or all. A row of zeros when nothing happened. */
+/* Returns the row of one client, node or slot, or of all clients. The row is all zero if nothing happened. */
 MetricsRow metrics_row(const Metrics *measure, MetricKind kind, uint32_t number, SimTime from,
                        SimTime to);
-/* All clients, all nodes, or the slots that were asked for, by number; *rows is replaced. */
+/* Replaces *rows with a row for each client, each node, or each slot that had requests, sorted by number. */
 void metrics_table(const Metrics *measure, MetricKind kind, SimTime from, SimTime to,
                    MetricsRows *rows);
-/* The same for each span of time that begins between the two; *rows is replaced. */
+/* Replaces *rows with a time series: one row for each `span` that begins between `from` and `to`. */
 void metrics_series(const Metrics *measure, MetricKind kind, uint32_t number, SimTime from,
                     SimTime to, SimSpan span, MetricsRows *rows);
-/* How long some running node that had joined reported cluster_state:fail. */
+/* Returns for how long at least one running node that had joined the cluster reported cluster_state:fail. */
 SimSpan metrics_down(const Metrics *measure, SimTime from, SimTime to);
-/* Its outages; *gaps is replaced. */
+/* Replaces *gaps with the outages of one client, node or slot, or of all clients. */
 void metrics_gaps(const Metrics *measure, MetricKind kind, uint32_t number, Stretches *gaps);
-/* The most operations first, equal ones by number. */
+/* Sorts the rows by descending number of operations, and then by number. */
 void metrics_sort_busiest(MetricsRows *rows);
 
 #endif

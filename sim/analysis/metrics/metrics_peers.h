@@ -1,11 +1,12 @@
-/* metrics_peers.h -- for readers that pass over the peer tables of time 0. */
+/* metrics_peers.h -- This function lets a reader pass the peer tables of time 0 to a Metrics in bulk, without decoding
+ * each of their records. */
 #ifndef ANALYSIS_METRICS_METRICS_PEERS_H
 #define ANALYSIS_METRICS_METRICS_PEERS_H
 
 #include "sim/analysis/metrics/metrics.h"
 #include "sim/trace/state/peer_runs.h"
 
-/* metrics_take for a whole run of records. */
+/* Does what metrics_take would do for each record of the PeerRun. */
 void metrics_take_peers(Metrics *measure, const PeerRun *run);
 
 #endif

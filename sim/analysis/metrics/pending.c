@@ -1,9 +1,9 @@
-/* pending.c -- operations that have not completed at the end of the trace (metrics.h).
+/* pending.c -- This file lists the operations that have not completed at the end of the trace (metrics.h).
  *
- * An operation gets its record when it ends, so one that hangs has none. It is pending once it has
- * waited for OVERDUE: from then on it counts as an operation without a reply, and its client is without
- * service since it began. The list is made anew whenever the trace has grown, because a pending
- * operation may still complete; it then counts by its record alone. */
+ * An operation is recorded when it ends, so one that hangs has no record. It is *pending* once it has waited for
+ * OVERDUE: it then counts as an operation without a reply, and its client as without service since it began. The list
+ * is rebuilt whenever the trace has grown, because a pending operation may still complete; then only its record
+ * counts. */
 #include "sim/analysis/metrics/metrics_internal.h"
 
 #include "sim/base/bitset.h"
@@ -60,7 +60,7 @@ SimSpan pending_end_call(Metrics *measure, const TraceRecord *record)
 static void add(Metrics *measure, Pending pending)
 {
     if (pending.begun > measure->end) return;
-    if (pending.client >= measure->machines.count) return; /* a trace may come from anywhere */
+    if (pending.client >= measure->machines.count) return; /* a trace file may be invalid */
     if (!measure->machines.items[pending.client].is_client) return;
     if (measure->is_limited && !bitset_has(measure->only, pending.client)) return;
     if (!pending.is_part)
@@ -82,7 +82,7 @@ static void add_calls(Metrics *measure)
     }
 }
 
-/* Each operation of a client with a weight is in the list, so each counts once. */
+/* Adds the waiting requests of workloads with weight 1, since the trace lists each operation of a weighted client. */
 static void add_workloads(Metrics *measure, const Trace *trace)
 {
     PendingRequests requests = {0};
@@ -109,8 +109,8 @@ void pending_follow_workload(Rhythm *rhythm, SimTime begun, SimTime ended)
     rhythm->ended = ended;
 }
 
-/* In an old trace, a workload that does not rest and has fallen silent for longer than ever before waits for at least
- * one operation. */
+/* Infers pending operations for an old trace that does not list them. A workload that is not idle, and has been silent
+ * for longer than ever before, must be waiting for at least one operation. */
 static void add_silent_workloads(Metrics *measure)
 {
     for (uint32_t host = 0; host < measure->machines.count; host++) {
@@ -167,7 +167,8 @@ void pending_read(Metrics *measure, const Trace *trace)
     if (!measure->lists_pending) add_silent_workloads(measure);
     if (measure->pending.count == 0) return;
     qsort(measure->pending.items, measure->pending.count, sizeof(Pending), compare_begun);
-    for (uint32_t i = measure->pending.count; i-- > 0;) { /* the oldest one stays */
+    /* Backwards, so that the oldest one is stored last. */
+    for (uint32_t i = measure->pending.count; i-- > 0;) {
         const Pending *pending = &measure->pending.items[i];
         measure->since = measure->machines.items[pending->client].since = pending->begun;
         if (pending->is_workload) measure->workload_since = pending->begun;

@@ -8,7 +8,7 @@ static uint32_t number_of(uint32_t index)
     return HOSTS_MAX - 1 - index;
 }
 
-/* A file may name any number of programs; the last one takes the excess. */
+/* Returns the index of a program, and adds it if it is new. Programs beyond REAL_PROGRAMS_MAX share the last index. */
 static uint32_t index_of(Metrics *measure, TraceText name)
 {
     ProgramMetrics added = {0};

@@ -5,9 +5,9 @@
 #include "sim/trace/record.h"
 
 #define EXTENT_BINS         256U
-#define EXTENT_BIN_REQUESTS 20U /* fewer make the shares too noisy */
+#define EXTENT_BIN_REQUESTS 20U /* fewer requests in a bin make its ratios too noisy */
 
-/* Most requests end promptly. They have running sums, so that a query does not visit them. */
+/* A request that ended promptly, as most do. The entries hold running sums, so that a query need not visit each. */
 typedef struct PromptRequest {
     SimTime sent, ended;
     uint64_t served, failed; /* up to and including this one */
@@ -28,7 +28,7 @@ typedef struct ClientLog {
 
 struct RequestLog {
     ARRAY_OF(ClientLog) clients;
-    SimTime pause_end; /* the latest */
+    SimTime pause_end; /* when the latest pause of a server ended */
     SimSpan longest_pause;
     SimTime paused_at[HOSTS_MAX];
 };

@@ -1,7 +1,6 @@
-/* requests.h -- the requests of clients by sending time, and their state at any time of the run.
- *
- * This log grows with the run, so a Metrics keeps it only on request. At the end of a trace it agrees with impact.h,
- * which counts requests that have waited for a second as failed. */
+/* requests.h -- This module logs the requests of clients by sending time, and reports their state at any time of the
+ * run. The log grows with the run, so a Metrics keeps it only after requests_enable. At the end of a trace it agrees
+ * with impact.h, which counts requests that have waited for a second as failed. */
 #ifndef ANALYSIS_METRICS_REQUESTS_H
 #define ANALYSIS_METRICS_REQUESTS_H
 
@@ -10,14 +9,14 @@
 #define ALL_CLIENTS UINT32_MAX
 
 typedef struct RequestTotals {
-    uint64_t served, waiting, failed; /* together, all that were sent */
-    uint64_t hanging;                 /* of the waiting ones: for WAITING_MIN or longer */
+    uint64_t served, waiting, failed; /* these add up to all requests sent so far */
+    uint64_t hanging; /* the part of `waiting` that has waited for WAITING_MIN or longer */
 } RequestTotals;
 
 typedef enum RequestClass {
     REQUESTS_FAILED,
-    REQUESTS_DELAYED, /* by WAITING_MIN or more, or until their server recovered; served or still waiting */
-    REQUESTS_PAUSED, /* by less, until a server ended its pause */
+    REQUESTS_DELAYED, /* delayed by WAITING_MIN or more, or until their server recovered; served or waiting */
+    REQUESTS_PAUSED, /* delayed by less than WAITING_MIN, until a server ended its pause */
     REQUESTS_SERVED,
     REQUEST_CLASS_COUNT
 } RequestClass;
@@ -27,27 +26,29 @@ typedef struct RequestBin {
 } RequestBin;
 
 typedef struct RequestClient {
-    uint32_t number; /* for METRIC_CLIENT */
+    uint32_t number; /* its number in queries of METRIC_CLIENT */
     const char *name;
     uint64_t affected; /* requests that have failed or were delayed, in all records so far */
 } RequestClient;
 
-void requests_enable(Metrics *metrics); /* before the first record */
+void requests_enable(Metrics *metrics); /* call before the first record is read */
 
-/* Simulated and real clients that have sent requests. `client` below is an index of these, or ALL_CLIENTS. */
+/* Counts the simulated and real clients that have sent requests. The parameter `client` of the following functions is
+ * an index below that count, or ALL_CLIENTS. */
 uint32_t requests_client_count(const Metrics *metrics);
 RequestClient requests_client(const Metrics *metrics, uint32_t client);
 
 RequestTotals requests_totals(const Metrics *metrics, uint32_t client, SimTime now);
-/* Adds the requests that were sent in a window to `count` bins of equal duration. One that hangs at `now` is delayed,
- * whatever its result will be. */
+/* Adds the requests that were sent in `window` to `count` bins of equal duration. A request that hangs at `now` counts
+ * as delayed, whatever its result will be. */
 void requests_add_bins(const Metrics *metrics, uint32_t client, Stretch window, SimTime now,
                        RequestBin *bins, uint32_t count);
 
 /* The requests of all clients that were sent during an outage. */
 typedef struct OutageExtent {
     uint64_t sent, affected; /* affected: failed or delayed */
-    bool is_partial;         /* at least a quarter were served promptly in every part of it */
+    /* In every part of the outage, at least a quarter of the requests were served promptly. */
+    bool is_partial;
 } OutageExtent;
 
 OutageExtent requests_outage_extent(const Metrics *metrics);

@@ -1,9 +1,9 @@
-/* tally.h -- counts of many things over time, in a bounded place.
+/* tally.h -- A Tally counts many things over time in bounded memory; the metrics are stored in tallies.
  *
- * Time is cut into ticks of an eighth of a second. What is counted has a number (its key), and a tick
- * keeps only the counts that are not 0, by key. When there are too many of them, or too many ticks,
- * ticks become twice as long and their counts are joined: nothing is lost but the exact time.
- * Joined counts are added up, or the highest one stays. */
+ * Time is divided into ticks of an eighth of a second. Each counter has a numeric key, and a tick stores only its
+ * nonzero counts, sorted by key. When there are too many counts or ticks, the tick length doubles and neighbouring
+ * ticks are merged, so only time resolution is lost. Merging adds the counts (TALLY_SUM) or keeps the highest
+ * (TALLY_PEAK). */
 #ifndef ANALYSIS_METRICS_TALLY_H
 #define ANALYSIS_METRICS_TALLY_H
 
@@ -21,15 +21,15 @@ typedef enum TallyJoin { TALLY_SUM, TALLY_PEAK } TallyJoin;
 
 typedef struct Tally {
     TallyJoin join;
-    SimSpan tick;            /* grows */
-    SimTime end;             /* of the last tick */
-    uint32_t counts_max;     /* then ticks become longer */
-    ARRAY_OF(uint32_t) ends; /* of each tick in `store` */
+    SimSpan tick;            /* the current length of a tick, which can double */
+    SimTime end;             /* the end of the last tick */
+    uint32_t counts_max;     /* with more counts than this, the ticks become longer */
+    ARRAY_OF(uint32_t) ends; /* for each tick, where its counts end in `store` */
     TallyStore store;
-    TallyCounts fresh;             /* of the last tick, not sorted yet */
-    uint32_t fresh_max;            /* then they are sorted */
-    TallyCounts spare;             /* to sort in */
-    uint32_t places[TALLY_PLACES]; /* where in `fresh` a key may be already */
+    TallyCounts fresh;             /* the counts of the last tick, not sorted yet */
+    uint32_t fresh_max;            /* the size at which `fresh` is sorted */
+    TallyCounts spare;             /* scratch space for sorting */
+    uint32_t places[TALLY_PLACES]; /* by hash of a key: where `fresh` may contain it already */
 } Tally;
 
 #define TALLY_COUNTS_MAX (6u << 20) /* 72 MiB, in memory or in the spill */
@@ -37,19 +37,18 @@ typedef struct Tally {
 
 void tally_init(Tally *tally, TallyJoin join);
 void tally_deinit(Tally *tally);
-/* Before the first count: older ticks go there (NULL: nowhere) instead of staying in memory. */
+/* Makes the tally move older ticks to `spill` (NULL: keep them in memory). Call it before the first tally_add. */
 void tally_set_spill(Tally *tally, Spill *spill);
 /* Times must not decrease. */
 void tally_add(Tally *tally, SimTime time, uint32_t key, uint64_t count);
-/* Puts in order what was added since; to be called before anything is read. */
+/* Sorts the counts that were added since the last call. Call it before reading the tally. */
 void tally_settle(Tally *tally);
 
-/* Appends the counts whose keys are at or after `first` and before `end`, of the ticks that begin at or
- * after `from` and before `to`; both are rounded down to whole ticks. A key may come several times,
- * and equal keys of *out may be joined. */
+/* Appends the counts with keys in [first, end) from the ticks that begin in [from, to); both times are rounded down to
+ * whole ticks. A key may appear several times, and equal keys in *out may be merged. */
 void tally_take(const Tally *tally, SimTime from, SimTime to, uint32_t first, uint32_t end,
                 TallyCounts *out);
-/* Sorts by key and joins equal keys; `spare` is room to do it in. */
+/* Sorts the counts by key and merges equal keys. `spare` is scratch space. */
 void tally_join(TallyCounts *counts, TallyJoin join, TallyCounts *spare);
 
 #endif

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #define PAGE_COUNTS 4096u
-#define CACHE_PAGES 2u /* a short window of time touches no more */
+#define CACHE_PAGES 2u /* a short window of time touches no more pages */
 
 typedef struct CachedPage {
     bool is_loaded;
@@ -34,7 +34,7 @@ static uint32_t spilled_count(const TallyStore *store)
 
 /* --- writing --- */
 
-/* The page that starts at this index of the arrays. */
+/* Writes the page that starts at index `at` of the arrays to the spill. Returns false if the spill refuses it. */
 static bool spill_page(TallyStore *store, uint32_t at)
 {
     TallyPage page;
@@ -48,7 +48,7 @@ static bool spill_page(TallyStore *store, uint32_t at)
     return true;
 }
 
-/* Moves the whole pages of the arrays to the spill, as far as it takes them. */
+/* Moves all complete pages from the arrays to the spill, until the spill refuses one. */
 static void spill_pages(TallyStore *store)
 {
     uint32_t moved = 0;

@@ -1,4 +1,5 @@
-/* tally_store.h -- the counts of a tally as a growing array, whose older pages can go to a spill. */
+/* tally_store.h -- A TallyStore keeps the counts of a Tally as a growing array. Its older pages can move to a Spill
+ * (sim/base/spill.h), so that a long run does not fill the memory. */
 #ifndef ANALYSIS_METRICS_TALLY_STORE_H
 #define ANALYSIS_METRICS_TALLY_STORE_H
 
@@ -20,19 +21,21 @@ typedef struct TallyPage { /* offsets in the spill */
 
 typedef struct TallyCache TallyCache;
 
-/* All zero is an empty store without a spill. */
+/* A zero-initialized TallyStore is empty and has no spill. */
 typedef struct TallyStore {
     Spill *spill; /* borrowed; may be NULL */
     uint32_t count;
     ARRAY_OF(TallyPage) pages;
+    /* Entries not yet spilled. Keys and counts are separate arrays, since a count is as large as two keys. */
     ARRAY_OF(uint32_t)
-    keys; /* after the pages; in two arrays, since a count is as large as two keys */
+    keys;
     ARRAY_OF(uint64_t) counts;
-    TallyCache *cache; /* of pages; apart, so that reading leaves the store const */
+    /* Pages read back; allocated separately, so that a const store can be read. */
+    TallyCache *cache;
 } TallyStore;
 
 void tally_store_deinit(TallyStore *store);
-/* Replaces the counts from `first` on. Those before it are final from now on. */
+/* Replaces the entries from index `first` on. The earlier entries can no longer be replaced after this call. */
 void tally_store_replace(TallyStore *store, uint32_t first, const TallyCounts *counts);
 uint32_t tally_store_key(const TallyStore *store, uint32_t index);
 /* Appends the counts from `first` to before `end`. */
