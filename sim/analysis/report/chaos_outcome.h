@@ -1,4 +1,5 @@
-/* chaos_outcome.h -- what `serve --chaos` has done, for the report (docs/reference/slotscope-command.md). */
+/* chaos_outcome.h -- A ChaosOutcome describes the faults and repairs of `serve --chaos`. The command passes it to the
+ * report on real clients (docs/reference/slotscope-command.md). */
 #ifndef ANALYSIS_REPORT_CHAOS_OUTCOME_H
 #define ANALYSIS_REPORT_CHAOS_OUTCOME_H
 
@@ -10,7 +11,7 @@ typedef ARRAY_OF(Text) ChaosTexts;
 typedef struct ChaosOutcome {
     uint32_t faults;
     bool is_default;             /* --faults was not given */
-    ChaosTexts tried, not_tried; /* the kinds, as --faults names them */
+    ChaosTexts tried, not_tried; /* kinds of fault, as --faults names them */
     ChaosTexts repairs;          /* the time, the cause and the remedy of each, as sentences */
     Text failure;                /* why the cluster has failed, as sentences; empty if it has not */
 } ChaosOutcome;

@@ -9,8 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define SAME_REQUEST (500 * SIM_MS) /* from its sending to its reply, or to that of its EXEC */
-#define OUTAGE_MIN   SIM_MS         /* a shorter one is a single failed request and its retry */
+#define SAME_REQUEST (500 * SIM_MS) /* the most from a request to its reply, or its EXEC's */
+#define OUTAGE_MIN   SIM_MS         /* a shorter outage is one failed request and its retry */
 
 static bool is_text(const Text *text, TraceText other)
 {
@@ -19,7 +19,7 @@ static bool is_text(const Text *text, TraceText other)
 
 /* --- clients --- */
 
-/* Adds the client if it is new. */
+/* Returns the client with this name, and adds it if it is new. */
 static ReportedClient *client_named(ClientReport *report, TraceText name)
 {
     for (uint32_t i = 0; i < report->clients.count; i++)
@@ -54,7 +54,7 @@ ClientOutage *client_outage_at(const ReportedClient *client, HostId node, SimTim
     return NULL;
 }
 
-/* EXECABORT follows the error of a queued command. */
+/* Returns the cause of an EXECABORT, which is that of the preceding error of a queued command, or NULL. */
 static const Annotation *cause_of_abort(const ReportedClient *client, SimTime time)
 {
     for (uint32_t i = client->errors.count; i-- > 0;) {
@@ -65,7 +65,8 @@ static const Annotation *cause_of_abort(const ReportedClient *client, SimTime ti
     return NULL;
 }
 
-/* An outage that begins with an error reply gets the cause of that reply. */
+/* Returns the cause of a record of errors. An outage that begins with an error reply gets the cause of that reply
+ * too. */
 static const Annotation *assign_cause(const ClientReport *report, ReportedClient *client,
                                       const TraceRecord *record)
 {
@@ -121,15 +122,16 @@ static void take_errors(const ClientReport *report, ReportedClient *client,
     client->error_count += errors->count;
 }
 
-/* Each record repeats the outage so far. One without a span that says `recovered` refers to the last outage. */
+/* Each REAL_OUTAGE record covers the whole outage so far, so it extends the last outage of the node or begins a new
+ * one. A record with `recovered` and a span of 0 only marks the last outage as recovered. */
 static void take_outage(ClientReport *report, ReportedClient *client, const TraceRecord *record)
 {
-    const TraceREAL_OUTAGE *told = &record->u.REAL_OUTAGE;
-    SimTime from = record->time - told->span;
+    const TraceREAL_OUTAGE *recorded = &record->u.REAL_OUTAGE;
+    SimTime from = record->time - recorded->span;
     ClientOutage *outage = NULL;
     for (uint32_t i = client->outages.count; !outage && i-- > 0;)
         if (client->outages.items[i].node == record->host) outage = &client->outages.items[i];
-    if (outage && told->span == 0 && told->recovered) {
+    if (outage && recorded->span == 0 && recorded->recovered) {
         outage->recovered = true;
         return;
     }
@@ -143,8 +145,8 @@ static void take_outage(ClientReport *report, ReportedClient *client, const Trac
     }
     if (from < outage->from) outage->from = from;
     outage->to = record->time;
-    outage->recovered = told->recovered;
-    outage->is_open = !told->recovered && record->time == sim_audit_ended(report->sim);
+    outage->recovered = recorded->recovered;
+    outage->is_open = !recorded->recovered && record->time == sim_audit_ended(report->sim);
     /* The trace may go on after the clients have ended. */
     if (outage->is_open) report->impact.is_open = true;
 }
@@ -179,7 +181,7 @@ static void take_retries(ReportedClient *client, const TraceREAL_RETRIES *retrie
 static void read_records(ClientReport *report)
 {
     const Trace *trace = sim_trace(report->sim);
-    ARRAY_OF(uint64_t) errors = {0}; /* their causes depend on the outages */
+    ARRAY_OF(uint64_t) errors = {0}; /* read afterwards, since their causes depend on the outages */
     Dict *places = dict_create(NULL);
     for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
         TraceRecord record;
@@ -241,7 +243,7 @@ static uint32_t group_of(ReportedClient *client, const AuditLoss *write, const L
     return client->losses.count - 1;
 }
 
-/* The runs of one key point to the same name. */
+/* All entries for one key share the pointer to its name, so the pointer is compared instead of the text. */
 static bool is_new_key(Dict *seen, const AuditLoss *write, uint32_t group)
 {
     const uintptr_t words[] = {(uintptr_t)write->key.chars, (uintptr_t)write->program, group};

@@ -1,12 +1,8 @@
-/* client_report.h -- what the real clients of a run have experienced, and why (docs/reference/serve-report.md).
+/* client_report.h -- A ClientReport describes what the real clients of a run have experienced, and why
+ * (docs/reference/serve-report.md).
  *
- * It arranges facts that are computed elsewhere: the records of the audit (sim/world/audit/audit.h), the metrics, and the
- * ledger. Its own part is to name the fault behind each error, outage and loss.
- *
- *   client_report.c     reads the run       report_unserved.c  periods in which attempts are invisible
- *   report_causes.c     faults              report_findings.c  what each client has done wrong, or suffered
- *   report_failovers.c  manual failovers    report_verdict.c   the first ten lines
- *   report_lines.c      the details         report_json.c, report_junit.c */
+ * It arranges results that are computed elsewhere: by the audit (sim/world/audit/audit.h), the metrics and the ledger.
+ * Its own task is to name the fault behind each error, outage and lost write. */
 #ifndef ANALYSIS_REPORT_CLIENT_REPORT_H
 #define ANALYSIS_REPORT_CLIENT_REPORT_H
 
@@ -20,17 +16,17 @@
 
 #define VERDICT_COUNT (AUDIT_AT_RISK + 1)
 
-/* In these types, a `cause` is an event of the report, or NULL if none explains it. */
+/* In the following types, `cause` points into ClientReport.events, or is NULL if no event explains the entry. */
 
-typedef struct ErrorGroup { /* of one kind, with one cause */
+typedef struct ErrorGroup { /* errors of one kind with one cause */
     Text kind;
     const Annotation *cause;
     uint64_t count;
-    uint64_t unknown; /* of them: writes without a reply */
+    uint64_t unknown; /* how many of the errors are writes without a reply */
     SimTime first, last;
-    bool is_denial;      /* replies that are due to the state of the node */
-    HostId node;         /* this and the next: of the first one */
-    Text request, reply; /* either may be empty */
+    bool is_denial;      /* the errors are replies caused by the state of the node */
+    HostId node;         /* the node of the example in `request` and `reply` */
+    Text request, reply; /* the first example; either may be empty */
 } ErrorGroup;
 
 typedef struct ClientOutage {
@@ -38,26 +34,26 @@ typedef struct ClientOutage {
     HostId node;
     const Annotation *cause;
     bool recovered; /* a later request for the same slots has succeeded */
-    bool is_open;   /* it lasted until the clients ended */
+    bool is_open;   /* the outage lasted until the clients ended */
     bool has_error;
 } ClientOutage;
 
 /* A period in which attempts to connect may have failed unobserved. */
 typedef struct Unserved {
     SimTime from, to;
-    uint32_t
-        slots; /* the fewest that were not served; 0: a firewall, a cut or a dead single server */
+    /* The minimum of unserved slots; 0 for a firewall, a cut or a dead standalone server. */
+    uint32_t slots;
     const Annotation *cause;
 } Unserved;
 
-typedef struct LossGroup { /* with one verdict, node and cause */
+typedef struct LossGroup { /* lost or undecided writes with the same verdict, node and cause */
     AuditVerdict verdict;
     HostId by;
     const Annotation *cause;
-    const LostWrite *step; /* NULL while they are undecided */
+    const LostWrite *step; /* NULL while the writes are undecided */
     uint64_t count, unconfirmed;
     SimTime first, last;
-    ARRAY_OF(uint32_t) writes; /* in ClientReport.losses; one for each key */
+    ARRAY_OF(uint32_t) writes; /* indexes into ClientReport.losses, one for each key */
 } LossGroup;
 
 typedef struct ReportedClient {
@@ -73,7 +69,7 @@ typedef struct ReportedClient {
     ARRAY_OF(LossGroup) losses;
 } ReportedClient;
 
-/* The lines of the verdict that list findings. */
+/* Each topic is one line of the verdict, which shows the most important finding of that topic. */
 typedef enum FindingTopic {
     TOPIC_DISCARDED,
     TOPIC_DUPLICATES,
@@ -100,12 +96,12 @@ typedef struct Expectation {
     SimTime time;
     bool held;
     Text text;
-    uint64_t count; /* equal ones are listed once */
+    uint64_t count; /* equal expectations are listed once, and counted here */
 } Expectation;
 
 /* What the caller knows about the run. */
 typedef struct RunOutcome {
-    const char *reproduce; /* the command line */
+    const char *reproduce; /* the command line that repeats the run */
     const char *problem;   /* a sentence, or "" */
     bool has_command;
     int command_status, status;
@@ -119,11 +115,11 @@ typedef struct ClientReport {
     ClientImpact impact;
     RealLosses losses;
     UnansweredWrites unanswered;
-    uint64_t untracked;      /* further writes without a reply */
+    uint64_t untracked;      /* writes without a reply that are not in `unanswered` */
     Annotation *events;      /* faults, failovers and operations, in the order of their starts */
-    const Fault **faults;    /* by event; NULL if it is none of the trace */
+    const Fault **faults;    /* by event: its fault in the trace, or NULL */
     HostId *replaced;        /* by event: the old primary of a manual failover, or HOST_NONE */
-    SimTime *disrupts_until; /* by event: it has left slots unserved until then, or 0 */
+    SimTime *disrupts_until; /* by event: until when it left slots unserved, or 0 */
     uint32_t event_count;
     ARRAY_OF(Unserved) unserved; /* in the order of their starts */
     ARRAY_OF(ReportedClient) clients;
@@ -131,7 +127,7 @@ typedef struct ClientReport {
     ARRAY_OF(ClientFinding) findings; /* the most important of each topic first */
 } ClientReport;
 
-/* The report is valid until the run goes on. */
+/* Builds the report, which stays valid until the simulator advances. */
 void client_report_init(ClientReport *report, const Sim *sim, const RunOutcome *outcome);
 void client_report_deinit(ClientReport *report);
 
@@ -152,14 +148,14 @@ static inline uint64_t client_undecided(const ReportedClient *client)
 /* --- report_causes.c --- */
 
 void report_list_events(ClientReport *report);
-/* The lost reply of this node at that time. */
+/* Returns the event for a reply that `node` lost at exactly `time`, or NULL. */
 const Annotation *report_lost_reply(const ClientReport *report, HostId node, SimTime time);
-/* Why the node replied with this kind of error. */
+/* Returns the event that most likely made the node reply with this kind of error, or NULL. */
 const Annotation *report_cause_of_denial(const ClientReport *report, HostId node, SimTime time,
                                          TraceText kind);
-/* Why the node did not reply in this span. */
+/* Returns the event that most likely kept the node from replying in this span, or NULL. */
 const Annotation *report_cause_of_outage(const ClientReport *report, HostId node, Stretch span);
-/* `step` is NULL for an undecided write. */
+/* Returns the event that most likely caused the loss of a write, or NULL. `step` is NULL for an undecided write. */
 const Annotation *report_cause_of_loss(const ClientReport *report, const AuditLoss *write,
                                        const LostWrite *step);
 /* The cut that kept these writes from the promoted replica before their primary stopped, or NULL. */
@@ -173,7 +169,7 @@ void report_list_unserved(ClientReport *report);
 /* --- report_findings.c, report_verdict.c --- */
 
 void report_list_findings(ClientReport *report);
-/* Does a finding ask for a change of this client (NULL: of any)? */
+/* Returns whether a finding advises a change to this client, or to any client if `client` is NULL. */
 bool report_has_advice(const ClientReport *report, const ReportedClient *client);
 
 #define SUMMARY_LINES_MAX 10
@@ -203,7 +199,7 @@ void report_append_key(Text *out, Slice key);
 /* --- report_lines.c: each appends sentences that end with a line feed; at most `most` details --- */
 
 void report_describe_events(const ClientReport *report, uint32_t most, Text *out);
-/* These two may append nothing. */
+/* The next two functions may append nothing. */
 void report_describe_repairs(const ClientReport *report, uint32_t most, Text *out);
 void report_describe_findings(const ClientReport *report, const ReportedClient *client, Text *out);
 void report_describe_totals(const ReportedClient *client, Text *out);
@@ -213,7 +209,7 @@ void report_describe_outages(const ClientReport *report, const ReportedClient *c
                              uint32_t most, Text *out);
 void report_describe_losses(const ClientReport *report, const ReportedClient *client, uint32_t most,
                             Text *out);
-/* Why these writes are not safe, without a line feed. */
+/* Appends why the writes of the group are lost or undecided, without a line feed. */
 void report_explain_loss(const ClientReport *report, const LossGroup *group, Text *out);
 
 /* --- whole documents --- */

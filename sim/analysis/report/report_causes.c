@@ -7,23 +7,23 @@
 
 #include <stdio.h>
 
-#define AFTERMATH (10 * SIM_SEC) /* so long after its end an event may still cause errors */
+#define AFTERMATH (10 * SIM_SEC) /* an event may cause errors for this long after its end */
 #define HANDOVER  SIM_SEC        /* the nodes learn of a failover within this time */
 
 /* How an event is related to a node and a span of time. */
 typedef enum Relation {
     UNRELATED,
-    AUTOMATIC_FAILOVER, /* it is the result of a fault */
+    AUTOMATIC_FAILOVER, /* less likely a cause, since it is itself the result of a fault */
     AFTERMATH_ELSEWHERE,
     ACTIVE_ELSEWHERE,
-    DISRUPTS_CLUSTER, /* it has left slots of another node unserved */
+    DISRUPTS_CLUSTER, /* the event has left slots of another node unserved */
     AFTERMATH_HERE,
     DEGRADES_HERE,
     STOPS_HERE,
     RELATION_COUNT
 } Relation;
 
-/* For each symptom, the relations from the least to the most likely. */
+/* A Ranking orders the relations from the least to the most likely cause of one symptom. */
 typedef Relation Ranking[RELATION_COUNT];
 static const Ranking FOR_SILENCE = {UNRELATED,        AUTOMATIC_FAILOVER, AFTERMATH_ELSEWHERE,
                                     ACTIVE_ELSEWHERE, DISRUPTS_CLUSTER,   AFTERMATH_HERE,
@@ -31,7 +31,8 @@ static const Ranking FOR_SILENCE = {UNRELATED,        AUTOMATIC_FAILOVER, AFTERM
 static const Ranking FOR_CLUSTERDOWN = {UNRELATED,        AUTOMATIC_FAILOVER, AFTERMATH_ELSEWHERE,
                                         ACTIVE_ELSEWHERE, AFTERMATH_HERE,     DEGRADES_HERE,
                                         DISRUPTS_CLUSTER, STOPS_HERE};
-/* The node depends on its replicas, its primary, or a migration. */
+/* The ranking for NOREPLICAS and TRYAGAIN, where the node depends on other nodes: its replicas, or those of a
+ * migration. */
 static const Ranking FOR_DEPENDENCY = {UNRELATED,      AUTOMATIC_FAILOVER, AFTERMATH_ELSEWHERE,
                                        AFTERMATH_HERE, DISRUPTS_CLUSTER,   ACTIVE_ELSEWHERE,
                                        DEGRADES_HERE,  STOPS_HERE};
@@ -40,7 +41,7 @@ static const Ranking FOR_DEPENDENCY = {UNRELATED,      AUTOMATIC_FAILOVER, AFTER
 
 typedef ARRAY_OF(Annotation) Annotations;
 
-/* The trace has no fault for a dropped reply, only the error that follows. */
+/* Makes an event for each lost reply, because the trace records only the resulting error and no fault. */
 static void list_lost_replies(const Sim *sim, Annotations *list)
 {
     const Trace *trace = sim_trace(sim);
@@ -57,7 +58,7 @@ static void list_lost_replies(const Sim *sim, Annotations *list)
         snprintf(event.text, sizeof(event.text), "%s loses a reply",
                  sim_host_name(sim, record.host));
         uint32_t at = list->count; /* the records of one tick are not in order */
-        /* The reads and the writes of a pipeline have a record each. */
+        /* The reads and the writes of a pipeline have separate records, which become one event. */
         if (at > 0 && list->items[at - 1].from == time && list->items[at - 1].host == record.host)
             continue;
         array_push(NULL, list, event);
@@ -115,7 +116,8 @@ static uint32_t count_nodes(const Sim *sim, const uint64_t *hosts)
     return count;
 }
 
-/* The fault concerns the node. A cut between nodes does not stop its larger side. */
+/* Returns whether a fault that concerns the node also stops it from serving. A cut between nodes does not stop its
+ * larger side. */
 static bool stops(const Sim *sim, const Fault *fault, HostId node)
 {
     if (!fault_is_cut(fault)) return fault->kind == FAULT_EXIT || fault->kind == FAULT_FREEZE;
@@ -126,7 +128,7 @@ static bool stops(const Sim *sim, const Fault *fault, HostId node)
     return others == 0 || count_nodes(sim, is_target ? rule->to : rule->from) <= others;
 }
 
-/* The event began no later than `span` ends. */
+/* Returns how an event is related to a node in `span`. The event must not begin after the end of the span. */
 static Relation relation_of(const ClientReport *report, uint32_t index, HostId node, Stretch span)
 {
     const Annotation *event = &report->events[index];
@@ -147,7 +149,8 @@ static Relation relation_of(const ClientReport *report, uint32_t index, HostId n
     return is_here ? AFTERMATH_HERE : AFTERMATH_ELSEWHERE;
 }
 
-/* The latest of the most likely events for what happened to the node in this span. */
+/* Returns the most likely cause of what happened to the node in this span, or NULL. Of equally likely events, the
+ * latest wins. */
 static const Annotation *find_cause(const ClientReport *report, HostId node, Stretch span,
                                     const Ranking ranking)
 {
@@ -187,7 +190,7 @@ const Annotation *report_cause_of_loss(const ClientReport *report, const AuditLo
     if (!step)
         return find_cause(report, write->owner == HOST_NONE ? write->by : write->owner,
                           (Stretch){now, now}, FOR_CLUSTERDOWN);
-    if (step->window == LOSS_FINDING) /* its step is not known */
+    if (step->window == LOSS_FINDING) /* the step at which it was lost is unknown */
         return find_cause(report, write->by, (Stretch){write->last, step->step}, FOR_SILENCE);
     SimTime before = step->step > AFTERMATH ? step->step - AFTERMATH : 0;
     return find_cause(report, step->from,

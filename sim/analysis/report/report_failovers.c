@@ -5,7 +5,8 @@
 
 #include <stdio.h>
 
-/* The pause of the clients begins with the request, so the event does. The list stays sorted. */
+/* Moves the start of a manual failover back to its request, when the pause of the clients begins. Keeps the list
+ * sorted. */
 static void begin_earlier(ClientReport *report, uint32_t at, SimTime from)
 {
     Annotation event = report->events[at];

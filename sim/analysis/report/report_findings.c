@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A command that fails sooner in an outage has not waited for its end. */
+/* A program that fails within this time after an outage begins has not waited for the outage to end. */
 #define AT_ONCE (500 * SIM_MS)
 
 /* In each topic, the most important comes first. */
@@ -47,7 +47,7 @@ static const FindingType TYPES[KIND_COUNT] = {
     [SLOW_RECOVERY] = {"slow_recovery", TOPIC_RECOVERY,
                        "Shorten the connect timeout and the backoff."}};
 
-/* Returns its sentence, which the caller completes. */
+/* Adds a finding and returns its text, which starts with the client's name. The caller completes the sentence. */
 static Text *add(ClientReport *report, const ReportedClient *client, Kind kind, uint64_t count,
                  const Annotation *cause)
 {
@@ -72,7 +72,7 @@ static uint64_t count_of(const LossGroup *group, Kind kind)
     if (!group->step) return kind == UNDECIDED ? group->count : 0;
     if (kind == UNDECIDED) return 0;
     if (kind == UNCONFIRMED) return group->unconfirmed;
-    /* WAIT does not help if an empty primary empties its replicas. */
+    /* An empty restart is a kind of its own, because WAIT does not help when replicas copy an empty primary. */
     Kind own = group->step->window == LOSS_EMPTY_START ? EMPTIED : DISCARDED;
     return kind == own ? group->count - group->unconfirmed : 0;
 }
@@ -126,7 +126,8 @@ static Text *add_unanswered(ClientReport *report, const ReportedClient *client,
         cause =
             report_cause_of_outage(report, sample->node, (Stretch){sample->sent, sample->failed});
     Text *out = add(report, client, DUPLICATED, count, cause);
-    /* The retries that a library has kept during an outage are not always recognized. */
+    /* The count is a lower bound: retries that a client library has queued during an outage are not always
+     * recognized. */
     if (client->totals.without_service >= AT_ONCE) text_append(out, "at least ");
     report_append_count(out, count, "write");
     text_append(out, " (%s%s) executed without a reply, and again when retried",
@@ -192,7 +193,8 @@ static void find_abandoned(ClientReport *report, const ReportedClient *client, K
     text_append(out, " s.");
 }
 
-/* A client that has survived a longer outage has probably failed for another reason. */
+/* Adds a finding if the program failed during the client's longest outage. If the client has survived a longer outage,
+ * the program has probably failed for another reason. */
 static void find_early_exit(ClientReport *report, const ReportedClient *client)
 {
     const ClientOutage *longest = NULL;

@@ -6,7 +6,7 @@
 #include <inttypes.h>
 
 #define FORMAT      1
-#define KEYS_LISTED 100000u /* of one group of writes */
+#define KEYS_LISTED 100000u /* the maximum for one group of writes */
 
 static void add_count(cJSON *object, const char *name, uint64_t count)
 {
@@ -130,7 +130,8 @@ static void fill_loss(const ClientReport *report, cJSON *object, const LossGroup
     text_deinit(&why);
 }
 
-/* A reader that only compares `lost_writes` with 0 must not pass an undecided run. */
+/* `lost_writes` is null if writes are only undecided, so that a reader that compares it with 0 does not pass the
+ * run. */
 static void add_verdicts(cJSON *object, const uint64_t *by_verdict)
 {
     uint64_t undecided = by_verdict[AUDIT_UNAVAILABLE] + by_verdict[AUDIT_AT_RISK];

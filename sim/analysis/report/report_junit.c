@@ -33,7 +33,7 @@ static void describe_run(const ClientReport *report, Text *out)
     report_describe_repairs(report, DETAILS_MAX, out);
 }
 
-/* The command, and whatever else has made the exit status non-zero. */
+/* Adds a test case for the command, and one for any other reason of a non-zero exit status. */
 static void add_outcome(const ClientReport *report, JunitSuite *suite)
 {
     const RunOutcome *outcome = &report->outcome;
@@ -77,7 +77,8 @@ static void add_cluster(const ChaosOutcome *chaos, JunitSuite *suite)
                                   .details = text_chars(&chaos->failure)});
 }
 
-/* Readers merge cases of one name, so an expectation that has both passed and failed is one failed case. */
+/* JUnit readers merge cases with the same name, so an expectation that has both passed and failed is one failed
+ * case. */
 static void add_expectation(const ClientReport *report, const Expectation *expectation,
                             JunitSuite *suite)
 {

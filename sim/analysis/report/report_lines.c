@@ -46,7 +46,8 @@ static const char *name_of(const ClientReport *report, HostId host)
     return host == HOST_NONE ? "no node" : sim_host_name(report->sim, host);
 }
 
-/* The last details are shown, since a command that fails usually ends soon after. Returns the first of them. */
+/* Returns the index of the first of the last `most` details, and appends a note if earlier ones are skipped. The last
+ * ones matter most, since a command that fails usually ends soon after. */
 static uint32_t skip_early(uint32_t count, uint32_t most, Text *out)
 {
     if (count <= most) return 0;
@@ -168,7 +169,7 @@ static void describe_unanswered(const ReportedClient *client, Text *out)
     if (out->size > start) text_append(out, ".\n");
 }
 
-/* The report has three counts of failures. */
+/* Explains the difference between the report's counts of errors, failed attempts and distinct failed requests. */
 static void relate_counts(const ReportedClient *client, Text *out)
 {
     uint64_t attempts = client->totals.failed;
@@ -186,7 +187,8 @@ static void relate_counts(const ReportedClient *client, Text *out)
     text_append(out, ".\n");
 }
 
-/* The last groups, and as many earlier ones without a cause, since only their replies explain them. */
+/* Describes the last `most` error groups, and up to `most` earlier ones without a cause, which only their replies
+ * explain. */
 static void describe_groups(const ClientReport *report, const ReportedClient *client, uint32_t most,
                             Text *out)
 {
@@ -218,7 +220,7 @@ void report_describe_errors(const ClientReport *report, const ReportedClient *cl
 
 /* --- outages --- */
 
-/* No outage of the client overlaps the period. */
+/* Returns whether no outage of the client overlaps the period. */
 static bool is_unobserved(const ReportedClient *client, const Unserved *period)
 {
     for (uint32_t i = 0; i < client->outages.count; i++) {
@@ -228,7 +230,7 @@ static bool is_unobserved(const ReportedClient *client, const Unserved *period)
     return true;
 }
 
-/* Only the longest such period. */
+/* Describes the longest unserved period that overlaps no outage of the client. */
 static void describe_unobserved(const ClientReport *report, const ReportedClient *client, Text *out)
 {
     const Unserved *longest = NULL;

@@ -26,7 +26,8 @@ static SimTime replaced_at(const ClientReport *report, const Fault *fault)
     return SIM_TIME_NEVER;
 }
 
-/* A process takes its slots with it at once; a cut does so after the node timeout. */
+/* Returns whether the fault explains the unserved period. A crash or freeze leaves slots unserved at once, and a cut
+ * only after the node timeout. */
 static bool disrupts(const Fault *fault, const UnservedPeriod *parts, uint32_t count)
 {
     if (fault_is_cut(fault)) return fault->from <= parts[0].from && parts[0].from <= fault->to;
@@ -36,7 +37,7 @@ static bool disrupts(const Fault *fault, const UnservedPeriod *parts, uint32_t c
     return false;
 }
 
-/* The parts are adjacent outages of the cluster. */
+/* Handles one outage of the cluster, which consists of `count` adjacent parts. */
 static void take_period(ClientReport *report, const UnservedPeriod *parts, uint32_t count)
 {
     Unserved period = {.from = parts[0].from, .to = parts[count - 1].to, .slots = SLOT_COUNT};
@@ -74,7 +75,7 @@ static bool has_client(const Sim *sim, const uint64_t *hosts)
     return false;
 }
 
-/* The outages of the cluster do not show these faults. */
+/* Returns whether the fault keeps clients from connecting in a way that the unserved slots do not show. */
 static bool blocks_clients(const Sim *sim, const Fault *fault)
 {
     const NetRuleState *rule = fault->rule;

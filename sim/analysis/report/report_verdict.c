@@ -41,7 +41,7 @@ static bool has_cluster_failed(const ClientReport *report)
 
 /* --- the first line --- */
 
-/* Why a run without findings proves little, or NULL. */
+/* Returns a sentence on why a run without findings proves little, or NULL. */
 static const char *find_caveat(const ClientReport *report)
 {
     bool uses_keys = false;
