@@ -1,20 +1,20 @@
-/* outcome.h -- how a run of a sweep went: what held, and which moment is worth a look. What its
- * clients got is told by sim/analysis/metrics. */
+/* outcome.h -- An Outcome counts the expectations of one run of a sweep, and picks the moment of the run that is most
+ * worth viewing. The effect on its clients is measured by sim/analysis/metrics. */
 #ifndef ANALYSIS_SWEEP_OUTCOME_H
 #define ANALYSIS_SWEEP_OUTCOME_H
 
 #include "sim/trace/trace.h"
 
 typedef struct Outcome {
-    uint32_t held, failed; /* expects */
+    uint32_t held, failed; /* numbers of expectations */
 
-    /* Worth a look: the first expect that failed, else an election that was refused or ran out of time, else
-     * the first one that was won, else the end. */
+    /* The moment to view: the first failed expectation, or else the first refused vote or expired election, or else the
+     * first won election, or else the end. */
     SimTime moment;
-    int interest; /* of that moment */
+    int interest; /* the priority of `moment`, by the order above */
 } Outcome;
 
-/* Reads the next record. At first only `moment` is set, to the end of the run. */
+/* Reads the next record. Before the first call, set `moment` to the end of the run and the other fields to 0. */
 void outcome_take(Outcome *outcome, const TraceRecord *record);
 
 #endif

@@ -1,4 +1,5 @@
-/* plan.h -- what a sweep was asked for: sweep.json in its folder. All parts of one sweep have the same. */
+/* plan.h -- A SweepPlan holds the parameters of a sweep: its scenario, seeds and settings. It is stored as sweep.json
+ * in the sweep's folder, and is the same in all parts of one sweep. */
 #ifndef ANALYSIS_SWEEP_PLAN_H
 #define ANALYSIS_SWEEP_PLAN_H
 
@@ -6,12 +7,12 @@
 
 #include "sim/base/time.h"
 
-#define PLAN_LONGEST (3600 * SIM_SEC) /* `until` when the user gives none */
+#define PLAN_LONGEST (3600 * SIM_SEC) /* the default of `until` */
 
 typedef struct SweepPlan {
-    char *scenario;       /* name of its file */
-    uint64_t hash;        /* of its text */
-    uint64_t first, last; /* seeds */
+    char *scenario;       /* the name of the scenario's file */
+    uint64_t hash;        /* of the scenario's text */
+    uint64_t first, last; /* the range of seeds */
     SimTime until;
     SweepGroup fixed;            /* settings of all runs */
     ARRAY_OF(SweepGroup) groups; /* at least one, perhaps without settings */
@@ -20,9 +21,9 @@ typedef struct SweepPlan {
 void plan_init(SweepPlan *plan, const char *scenario); /* with one empty group */
 void plan_deinit(SweepPlan *plan);
 void plan_clear_groups(SweepPlan *plan);
-/* Adds a setting to a group; copies the texts. */
+/* Adds a setting to a group, and copies the name and the value. */
 void plan_set(SweepGroup *group, const char *name, const char *value, size_t value_size);
-/* Every group so far with each of the values: "1s,5s,15s". */
+/* Replaces each group with one copy for each of the comma-separated values, such as "1s,5s,15s". */
 void plan_vary(SweepPlan *plan, const char *name, const char *values);
 
 /* Copies the settings of a run, the fixed ones first, and returns their number. */
@@ -34,7 +35,7 @@ void plan_command(const SweepPlan *plan, uint32_t group, const char *verb, const
                   uint64_t seed, Text *out);
 
 void plan_write(const SweepPlan *plan, Text *out);
-/* False and *err when the text is none; *plan is then empty. */
+/* Parses the text of sweep.json. Returns false, sets *err and leaves *plan empty if the text is not a valid plan. */
 bool plan_read(SweepPlan *plan, const char *text, Error *err);
 
 #endif

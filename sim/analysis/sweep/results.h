@@ -1,11 +1,11 @@
-/* results.h -- the results of a sweep: a JSON line for each run, in the order of settings and seeds.
+/* results.h -- This module stores the results of a sweep, one line of JSON for each run, and formats them as tables.
  *
- *   {"set":{"T":"1s"},"seed":"17","end":"held","why":"","at":12.3,
- *    "reports":{"took":1.6},"measures":{"failovers":1,...}}
+ *     {"set":{"T":"1s"},"seed":"17","end":"held","why":"","at":12.3,
+ *      "reports":{"took":1.6},"measures":{"failovers":1,...}}
  *
- * `end` is held, failed (an expect did not hold), mistake (of the script), crashed or endless. `at` is the
- * moment of the run that is worth a look. The lines come in any order; whoever sorts them gets the same
- * bytes, however the sweep was cut into parts. table.c writes them as tables. */
+ * `end` is held, failed (an expectation failed), mistake (an error of the script), crashed or endless. `at` is the
+ * moment of the run that is most worth viewing. The lines arrive in any order. Once sorted by settings and seed, they
+ * are the same bytes however the sweep was divided into parts. */
 #ifndef ANALYSIS_SWEEP_RESULTS_H
 #define ANALYSIS_SWEEP_RESULTS_H
 
@@ -27,23 +27,24 @@ typedef struct SweepResults {
     ARRAY_OF(SweepLine) lines;
 } SweepResults;
 
-/* "T=1s rate=5"; "" without settings. */
+/* Appends the settings of a group, as in "T=1s rate=5", or nothing if it has none. */
 void sweep_group_text(const SweepGroup *group, Text *out);
 
-/* Copies the line. False: it is not whole, or of no such group (a sweep that was killed leaves half a line). */
+/* Adds a copy of the line. Returns false if the line belongs to none of the groups, or is incomplete, as the last line
+ * of a killed sweep can be. */
 bool results_add(SweepResults *results, const char *line, const SweepGroup *groups, uint32_t count);
-/* Adds each line of a text, which is cut up; those that do not fit are left out. */
+/* Adds each line of `text`, and overwrites its line feeds. Lines that results_add rejects are skipped. */
 void results_read(SweepResults *results, char *text, const SweepGroup *groups, uint32_t count);
-/* By group and seed; of two with the same, one stays. */
+/* Sorts the lines by group and seed, and removes duplicates. */
 void results_sort(SweepResults *results);
 void results_remove(SweepResults *results, bool (*is_unwanted)(const SweepLine *line));
 bool results_have(const SweepResults *sorted, uint32_t group, uint64_t seed);
 void results_deinit(SweepResults *results);
 
-/* The same as a table for spreadsheets. */
+/* Appends the results as CSV. */
 void results_csv(const SweepResults *sorted, const SweepGroup *groups, Text *out);
-/* For people: how the runs ended; for each measure and group n, median, p10, p90, p99, min and max; a
- * histogram of `measure`, or of the first one that the script reports. False if `measure` is given and unknown. */
+/* Appends a summary for people: how the runs ended; n, median, p10, p90, p99, min and max for each measure and group;
+ * and a histogram of `measure`, or of the script's first report. Returns false if `measure` is given but unknown. */
 bool results_table(const SweepResults *sorted, const SweepGroup *groups, uint32_t count,
                    const char *measure, Text *out);
 

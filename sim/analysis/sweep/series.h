@@ -1,4 +1,5 @@
-/* series.h -- the numbers of a sweep by measure and group of settings. */
+/* series.h -- A Series collects the values of one measure or report over all runs of a sweep, sorted within each group
+ * of settings, so that quantiles can be read from it. */
 #ifndef ANALYSIS_SWEEP_SERIES_H
 #define ANALYSIS_SWEEP_SERIES_H
 
@@ -6,9 +7,9 @@
 
 typedef struct Series {
     char *name;
-    bool is_report; /* the script's own */
+    bool is_report; /* reported by the script, not a standard measure */
     ARRAY_OF(double) values;
-    uint32_t *ends; /* by group: where its values end in `values`, which are sorted within it */
+    uint32_t *ends; /* by group: the end of its values in `values` */
     uint32_t groups;
 } Series;
 
@@ -20,7 +21,7 @@ void series_read(SeriesList *list, const SweepResults *sorted, uint32_t groups);
 void series_deinit(SeriesList *list);
 /* The values of a group, sorted. */
 const double *series_values(const Series *series, uint32_t group, uint32_t *count);
-/* A value that is there: of 100 the 90th for 0.9. */
+/* Returns a quantile of sorted values by nearest rank, without interpolation: for `part` 0.9, the 90th of 100. */
 double series_quantile(const double *values, uint32_t count, double part);
 
 #endif
