@@ -12,7 +12,7 @@
 #define AXIS_HEIGHT    36.0f
 #define TEXT_GAP       14.0f
 #define GLYPH_SIZE     44.0f
-#define LABEL_HEIGHT   36.0f   /* above a row */
+#define LABEL_HEIGHT   36.0f   /* for a label above its row */
 #define NARROW         1000.0f /* a narrower chart has no room for the largest text */
 
 typedef struct BarLayout {
@@ -74,7 +74,7 @@ static BarLayout layout_of(const Diagram *diagram, const Bars *bars, Rect area)
     }
     rect_take_left(&area, labels > 0 ? labels + 24 : 14);
 
-    /* The axis is so long that each text has room beside its bar. */
+    /* Lengthen the axis until each value's text fits beside its bar. */
     double to = most > 0 ? most * 1.2 : 1;
     for (uint32_t row = 0; row < bars->row_count; row++) {
         for (uint32_t i = 0; i < layout.series_count; i++) {

@@ -1,4 +1,5 @@
-/* bars.h -- horizontal bars, for the chart figure and for picture.bars. */
+/* bars.h -- This module draws a chart of horizontal bars. The chart figure and the Lua function picture.bars both use
+ * it. */
 #ifndef CHART_BARS_H
 #define CHART_BARS_H
 
@@ -9,15 +10,15 @@
 
 typedef struct Bar {
     double value;    /* not negative */
-    FigureText text; /* beside the bar: its value as it is read */
-    double part;     /* of `value`: the second part of a stacked bar */
-    double tail;     /* its third part */
-    bool is_harm;    /* of a stacked bar: its second part */
+    FigureText text; /* the value as text, drawn beside the bar */
+    double part;     /* stacked bar: the size of its second part, included in `value` */
+    double tail;     /* likewise for its third part */
+    bool is_harm;    /* drawn in the warning colour; if stacked, only its second part */
 } Bar;
 
 typedef struct BarRow {
     FigureText label;
-    bool is_node; /* the label names a node, which is drawn in its place */
+    bool is_node; /* the label is a node's name, so `node` is drawn instead */
     NodeLook node;
     uint16_t shard;           /* SHARD_NONE: no hue */
     Bar bars[BAR_SERIES_MAX]; /* one for each series */
@@ -26,13 +27,14 @@ typedef struct BarRow {
 typedef struct Bars {
     BarRow rows[BAR_ROWS_MAX];
     uint32_t row_count;
-    FigureText series[BAR_SERIES_MAX]; /* names; each follows the texts of its bars */
-    uint32_t series_count;             /* 0: one without a name */
+    /* Names of the series, each drawn after the value of a bar. */
+    FigureText series[BAR_SERIES_MAX];
+    uint32_t series_count; /* 0: a single series without a name */
     FigureText
         stack[BAR_SERIES_MAX]; /* the names of the parts; empty unless the bars are stacked */
     double most;               /* the axis reaches at least this value */
     double limit;              /* a line across the bars; 0: none */
-    FigureText goal;           /* replaces the label of that line */
+    FigureText goal;           /* replaces the label of the `limit` line */
     const char *unit;          /* of the axis; may be NULL */
 } Bars;
 

@@ -1,11 +1,5 @@
-/* chart.h -- the inside of the chart figure.
- *
- *   figure.c       which kind it is; the results of `report` as bars
- *   bars.c         bars (bars.h)
- *   curve.c        the same results as a curve
- *   measures.c     measures over time
- *   percentiles.c  the distribution of the latency
- *   grid.c         what all draw */
+/* chart.h -- This internal header connects the forms of the chart figure (bars, a curve, measures over time and
+ * percentiles) with figure.c, which chooses among them. */
 #ifndef CHART_CHART_H
 #define CHART_CHART_H
 
@@ -13,9 +7,11 @@
 #include "viz/figures/input/input.h"
 #include "viz/ui/axis.h"
 
-/* Grid lines and labels of a linear axis from 0, in the type of figures. `unit` follows each label. */
+/* Draws the grid lines and labels of a linear axis from 0, in the font of the figures. axis->unit follows each
+ * label. */
 void chart_draw_axis(Diagram *diagram, const Axis *axis);
-void chart_draw_harm(Diagram *diagram, Rect rect); /* hatched; a part of the present object */
+/* Adds a hatched rectangle in the warning colour to the current object. */
+void chart_draw_harm(Diagram *diagram, Rect rect);
 
 bool chart_is_measure(TraceText name);
 void chart_draw_measures(Diagram *diagram, const FigureInput *input);

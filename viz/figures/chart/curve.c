@@ -1,4 +1,4 @@
-/* curve.c -- results as a curve over the numbers in their labels; see chart.h. */
+/* curve.c -- draws reported results as a curve, whose x values are the numbers in their labels; see chart.h. */
 #include "viz/figures/chart/chart.h"
 
 #include "viz/ui/rect.h"
@@ -42,7 +42,7 @@ static Point point_of(const Plot *plot, const BarRow *row)
     return (Point){axis_position(&plot->x, x_of(row)), axis_position(&plot->y, row->bars[0].value)};
 }
 
-/* From the right, so that each dot covers its lines. The last dot of each colour is labelled, if it has room. */
+/* Draws from right to left, so that each dot covers its lines. The last dot of each colour gets a label if it fits. */
 static void draw_points(Diagram *diagram, const Bars *bars, const Plot *plot)
 {
     float free_from = -INFINITY;
@@ -58,8 +58,8 @@ static void draw_points(Diagram *diagram, const Bars *bars, const Plot *plot)
         if (i + 1 < bars->row_count && row[1].bars[0].is_harm == row->bars[0].is_harm) continue;
         if (at.y < free_from || at.x < rect_center(plot->x.area).x) continue;
         TextStyle style = {.weight = WEIGHT_BOLD, .align = ALIGN_RIGHT, .color = color};
-        if (bars->limit > 0 &&
-            row->bars[0].value <= bars->limit) { /* the goal's line is above it */
+        /* The dot is not above the goal's line. */
+        if (bars->limit > 0 && row->bars[0].value <= bars->limit) {
             Point foot = {at.x, rect_bottom(plot->y.area)};
             draw_line(&diagram->list, at, foot, stroke_dashed(color, 2, 5, 5));
             at.y = foot.y + 2;

@@ -16,7 +16,7 @@
 typedef struct Result {
     Bar bar;
     uint64_t seq;     /* 0: it has not been reported */
-    const char *unit; /* of bar.value, for the axis */
+    const char *unit; /* unit of bar.value, for the axis */
 } Result;
 
 static Result parse_result(FigureText value, uint64_t seq)
@@ -46,7 +46,7 @@ static Result parse_result(FigureText value, uint64_t seq)
     return result;
 }
 
-/* The last report of this name up to a record. */
+/* Returns the last result reported under this name up to record `until`. */
 static Result result_of(const FigureInput *input, TraceText name, uint64_t until)
 {
     TraceRecord record;
@@ -70,7 +70,8 @@ static void use_milliseconds(Bars *bars)
     }
 }
 
-/* One bar for the results of a row. Its text is their sum; that of two is written out if there is room. */
+/* Combines the results of a row into one stacked bar. Its text is their sum, or "a + b = c" for two parts in a wide
+ * area. */
 static Bar stacked_bar(const FigureInput *input, const Bar parts[BAR_SERIES_MAX], const char *unit)
 {
     Bar bar = {.value = parts[0].value + parts[1].value + parts[2].value,
@@ -96,7 +97,7 @@ static void stack_series(Bars *bars, const FigureInput *input)
         bars->rows[i].bars[0] = stacked_bar(input, bars->rows[i].bars, bars->unit);
 }
 
-/* `show` lists the results row by row. */
+/* Fills in the bars from the options. The option `show` lists the names of the results, row by row. */
 static void read_bars(Bars *bars, const FigureInput *input)
 {
     TraceText text, name;

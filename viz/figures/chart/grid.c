@@ -1,4 +1,4 @@
-/* grid.c -- the axes of charts, and the texture of harm; see chart.h. */
+/* grid.c -- draws the axes of charts, and the hatching for errors and losses; see chart.h. */
 #include "viz/figures/chart/chart.h"
 
 #include "viz/ui/rect.h"

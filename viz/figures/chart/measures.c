@@ -1,6 +1,6 @@
-/* measures.c -- throughput, errors, redirects and latency over time; see chart.h.
+/* measures.c -- draws throughput, errors, redirects and latency over time; see chart.h.
  *
- * All numbers come from sim/analysis/metrics. A column appears when its time is over. */
+ * All numbers come from sim/analysis/metrics. A column appears once its interval has ended. */
 #include "viz/figures/chart/chart.h"
 
 #include "sim/analysis/metrics/metrics.h"
@@ -15,7 +15,7 @@
 #define COLUMNS_MAX    48u
 #define GROUPS_MAX     (SHARD_HUES + 1) /* the last is "others" */
 #define EVENTS_MAX     12u
-#define WINDOW_MAX     (120 * SIM_SEC) /* unless the script names the start */
+#define WINDOW_MAX     (120 * SIM_SEC) /* longest period shown, unless the option `since` is set */
 #define PANEL_HEIGHT   112.0f
 #define GLYPH_SIZE     44.0f
 #define EVENT_ROW      34.0f /* the height of a row of labels */
@@ -31,8 +31,8 @@ static const struct {
                              {"latency", "Median latency", "ms"}};
 
 typedef struct Column {
-    double groups[GROUPS_MAX];    /* successful requests a second */
-    double values[MEASURE_COUNT]; /* a second; the latency in ms */
+    double groups[GROUPS_MAX];    /* successful requests per second */
+    double values[MEASURE_COUNT]; /* per second, except the latency, which is in ms */
 } Column;
 
 typedef struct Events {
@@ -45,7 +45,7 @@ typedef struct Chart {
     const FigureInput *input;
     bool shows[MEASURE_COUNT];
     SimTime from;
-    SimSpan span; /* of a column */
+    SimSpan span; /* the interval of one column */
     Axis time;    /* in seconds since `from` */
     Column columns[COLUMNS_MAX];
     uint32_t count, past; /* columns until the end of the beat, and until now */
@@ -178,8 +178,8 @@ static float owners_width(const Chart *self)
     return width;
 }
 
-/* The owner of each shard stands beside the last column, in the order of the stack. In portrait
- * they stand below the chart. */
+/* Draws the legend: the owner of each shard, beside the last column and in stacking order, or in portrait below the
+ * chart. */
 static void draw_owners(const Chart *self, const Axis *axis)
 {
     const Model *model = self->input->model;
@@ -273,7 +273,7 @@ static FigureText event_text(const Annotation *event)
     return text;
 }
 
-/* Inserts an event in the order of time, if it falls into the chart and is among the first. */
+/* Inserts an event in order of time, if it lies within the chart and is among the first EVENTS_MAX. */
 static void add_event(const Chart *self, Events *events, Annotation event)
 {
     SimTime last = event.kind == ANNOTATION_OPERATION ? event.to : event.from;
@@ -287,7 +287,7 @@ static void add_event(const Chart *self, Events *events, Annotation event)
     events->items[at] = event;
 }
 
-/* Those of the metrics, and the reports that the option `marks` names. */
+/* Collects the annotations of the metrics, and the reports that the option `marks` names. */
 static void find_events(const Chart *self, Events *events)
 {
     uint32_t count;
@@ -303,8 +303,8 @@ static void find_events(const Chart *self, Events *events)
     }
 }
 
-/* Finds the highest row in which a label fits, at `left` or else to the right of its line. No
- * line may cross a label of a lower row. Returns event_rows if there is no room. */
+/* Returns the highest row in which an event's label fits, at *left or else to the right of the event's line, which must
+ * not cross a label of a lower row. Returns event_rows if there is no room. */
 static uint32_t place_label(const Chart *self, const float *free_from, float x, float width,
                             float *left)
 {
@@ -320,7 +320,7 @@ static uint32_t place_label(const Chart *self, const float *free_from, float x, 
     return self->event_rows;
 }
 
-/* A dashed line for each fault, failover and mark, and a bracket for each operation. */
+/* Draws a dashed line for each fault, failover and marked report, and a bracket for each operation. */
 static void draw_events(const Chart *self, Rect area)
 {
     Diagram *diagram = self->diagram;
@@ -360,7 +360,7 @@ static void draw_events(const Chart *self, Rect area)
     }
 }
 
-/* Errors stand on top of the throughput; every other measure has a panel of its own. */
+/* Whether a measure has its own panel. Errors are stacked on the throughput instead, if that is shown. */
 static bool has_panel(const Chart *self, Measure measure)
 {
     return self->shows[measure] && (measure != ERRORS || !self->shows[THROUGHPUT]);

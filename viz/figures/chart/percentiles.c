@@ -15,7 +15,8 @@ static int compare_spans(const void *left, const void *right)
     return (a > b) - (a < b);
 }
 
-/* Of the actors' successful requests so far, without their weights. False if there are none. */
+/* Computes the latency percentiles of the drawn clients' successful workload requests so far, ignoring their weights.
+ * Returns false if there are no such requests. */
 static bool read_percentiles(const FigureInput *input, SimSpan percentiles[PERCENTILES])
 {
     const RunIndex *index = input->index;
@@ -52,7 +53,7 @@ static void draw_column(Diagram *diagram, const Axis *axis, uint32_t rank, SimSp
               stroke_dashed(colors->text, 2, 5, 5));
     TextStyle style = {.weight = WEIGHT_BOLD, .align = ALIGN_RIGHT};
     Point at = {x - 10, area.y - 28};
-    if (latency < SIM_MS) /* one digit would contradict the grid lines */
+    if (latency < SIM_MS) /* coarser rounding would disagree with the grid lines */
         diagram_label(diagram, at, style, "%s: %.2f ms", name, (double)latency / (double)SIM_MS);
     else diagram_label(diagram, at, style, "%s: %s", name, rounded_span_text(latency).chars);
     style.align = ALIGN_CENTER;

@@ -17,7 +17,7 @@ static FigureText cell_text(const PictureRow *row, uint32_t cell)
     return cell < row->count ? figure_text(row->cells[cell]) : (FigureText){{0}};
 }
 
-/* The script has chosen the decimals. */
+/* Parses a cell. Its text keeps the decimals as the script wrote them. */
 static Bar read_bar(const char *cell, const char *unit)
 {
     char text[3 * OBJECT_TEXT_SIZE];

@@ -1,4 +1,5 @@
-/* picture.h -- picture.bars, drawn as the bars of a chart. */
+/* picture.h -- This function draws the Lua function picture.bars with the bars of the chart figure, so that both look
+ * the same. */
 #ifndef CHART_PICTURE_H
 #define CHART_PICTURE_H
 
