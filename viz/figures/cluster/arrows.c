@@ -49,7 +49,7 @@ static void draw_arrows(const Cluster *self, const Request *request)
     diagram_arrow(diagram, exchange->ended, route.points, route.count, style);
 }
 
-/* In a row, it may stand on an arrow. */
+/* Draws "no reply" or "refused". In a row of pills the text may lie on an arrow, so it gets a background. */
 static void draw_missing_reply(Diagram *diagram, const Request *request, Point at, bool is_in_row)
 {
     const char *text = request->exchange.is_refused ? "refused" : "no reply";
@@ -90,8 +90,8 @@ static bool says(TraceText sentence, const char *words)
     return false;
 }
 
-/* If the sentence names the slot and there is no room above the bar, its number stands below it, `gap`
- * beside the descent. */
+/* Draws "slot N" below the bar, `gap` px beside the descent, if the sentence names that slot. This is the fallback when
+ * there is no room above the bar. */
 static void draw_named_slot(const Cluster *self, const Side *side, const Request *request,
                             float gap)
 {
@@ -106,7 +106,7 @@ static void draw_named_slot(const Cluster *self, const Side *side, const Request
         diagram_label(self->diagram, (Point){x, below + 20}, style, "%s", text);
 }
 
-/* The number of the slot, on the outside of the only descent. */
+/* Draws the slot number beside the descent, if all requests of the side go to the same node and slot. */
 static void draw_slot_label(const Cluster *self, const Side *side)
 {
     const Request *request = &side->requests[0];

@@ -1,7 +1,7 @@
-/* ballots.c -- the voters, and whether those that run are a quorum (protocol.md §5.9); see cluster.h.
+/* ballots.c -- draws the voters, and whether those that run are a quorum (protocol.md §5.9); see cluster.h.
  *
- * Each primary has a ballot among its notes. If zones are rows, each zone has one with the number
- * of its voters instead. The tally covers the whole cluster. */
+ * A *ballot* is a box below a primary that says whether it can vote. If zones are rows, each zone has one ballot with
+ * its number of voters instead. The tally covers the whole cluster. */
 #include "viz/figures/cluster/cluster.h"
 
 #include <math.h>
@@ -39,7 +39,7 @@ static void count(const Cluster *self, HostId host, Tally *tally)
     tally->running += cluster_process(self, host)->status == PROCESS_RUNNING;
 }
 
-/* Of the whole cluster, or of one zone. */
+/* Counts the voters of one zone, or of the whole cluster if `zone` is NULL. */
 static Tally tally_of(const Cluster *self, const char *zone)
 {
     Tally tally = {0};
@@ -53,7 +53,7 @@ static Tally tally_of(const Cluster *self, const char *zone)
     return tally;
 }
 
-/* Filled if its voters run, dashed if none does, and only a text without voters. */
+/* Draws a ballot: filled if any of its voters runs, dashed if none does, and as plain text if it has no voters. */
 static void draw_ballot(Diagram *diagram, const char *name, Tally tally, const char *text, Rect box)
 {
     const Theme *colors = &diagram->colors;
@@ -79,7 +79,7 @@ bool cluster_has_ballot(const Cluster *self, const NodeBox *node)
            node->look.role != NODE_REPLICATES;
 }
 
-/* It names its voter if there is room. */
+/* The ballot includes the voter's name if there is room. */
 void cluster_draw_ballot(const Cluster *self, const NodeBox *node, Rect room)
 {
     Tally tally = {0};

@@ -5,15 +5,16 @@
 
 #include <math.h>
 
-#define LABELLED_BAR 22.0F /* a thinner one has no words */
+#define LABELLED_BAR 22.0F /* a thinner bar has no labels */
 #define LINE_HEIGHT  11.0F
 #define DASH         "\xE2\x80\x93"
 
-/* Slots of one shard or column that get the same. */
+/* Slots of one shard or column for which a request gets the same result. */
 typedef struct Segment {
-    ServiceRange range; /* from the first of them to the last */
+    ServiceRange range; /* from the first of these slots to the last */
     uint32_t slots;
-    /* column_count: they have no owner that is drawn; INDEX_NONE: outside the zoom */
+    /* Index in Bands.columns; column_count if the slots have no drawn owner; INDEX_NONE if they are outside the
+     * zoom. */
     uint16_t column;
 
     Rect rect;
@@ -27,7 +28,7 @@ Color bands_column_hue(const Bands *self, uint32_t column)
     return diagram_fill(self->diagram, shard ? shard->members->look.shard : SHARD_NONE);
 }
 
-/* In the order of the slots. Without a vantage, they only have owners. */
+/* Returns the segments in slot order. If `vantage` is NULL, they are divided only by owner. */
 static Segments find_segments(const Bands *self, const Vantage *vantage)
 {
     static const ServiceRange all = {.last = SLOT_COUNT - 1};
@@ -98,7 +99,7 @@ static bool is_contiguous(const Segment *segment)
     return segment->range.last + 1U - segment->range.first == segment->slots;
 }
 
-/* Whether a funnel can lead from it to its owner. */
+/* Whether a funnel can lead from the segment to its owner. */
 static bool is_main(const Bands *self, const Segment *segment)
 {
     if (segment->column >= self->column_count) return false;
@@ -112,7 +113,7 @@ static bool has_room_for_names(const Bands *self)
     return self->detail != DETAIL_MIXED || self->columns[0].width >= 36;
 }
 
-/* From the longest form to the shortest. */
+/* Writes four wordings of the segment's label, from the longest to the shortest. */
 static void find_labels(const Bands *self, const Segment *segment, FigureText labels[4])
 {
     static const char *const phrases[] = {"served by", "at risk on",  "slow on",
@@ -163,7 +164,7 @@ static void find_labels(const Bands *self, const Segment *segment, FigureText la
     }
 }
 
-/* On a narrow range with a texture: only the name of its owner, on a plate that leaves the texture around it. */
+/* Labels a narrow patterned range with only its owner's name, on a small background that leaves the pattern visible. */
 static void draw_plate(const Bands *self, const Segment *segment, TextStyle style)
 {
     const Member *member = bands_member(self, segment->range.host);
@@ -218,7 +219,7 @@ static void draw_label(const Bands *self, const Segment *segment, TextStyle styl
     diagram_text(diagram, (Point){rect_center(rect).x, rect_center(rect).y - 1}, style, label);
 }
 
-/* Scattered slots are no OBJECT_RANGE; their first and last slot only give their number. */
+/* Draws a segment. Scattered slots become an OBJECT_SHAPE, whose first_slot and last_slot only encode their count. */
 static void draw_segment(const Bands *self, const Segment *segment, bool is_dim)
 {
     Diagram *diagram = self->diagram;
@@ -235,8 +236,7 @@ static void draw_segment(const Bands *self, const Segment *segment, bool is_dim)
     object->last_slot = (uint16_t)(range.first + segment->slots - 1);
     object->bounds = segment->rect;
     object->zoom = shard ? bands_zoom_of(self, shard) : 0;
-    if (self->owning_shards == 0 &&
-        is_dim) { /* a cluster that is yet to be created harms no client */
+    if (self->owning_shards == 0 && is_dim) { /* no owners yet: an outline, not an outage */
         draw_rect(&diagram->list, segment->rect, 0, COLOR_NONE,
                   stroke_dashed(diagram->colors.text3, 1.5F, 5, 4));
         draw_label(self, segment, (TextStyle){0});
@@ -278,7 +278,7 @@ static void draw_gutter(const Bands *self, const Band *band, Rect beside, const 
                       text);
 }
 
-/* The thin line that keeps the order of the slots. Harm is drawn last, and at least a pixel wide. */
+/* Draws the thin line that shows the slots in slot order. Failing slots are drawn last, and at least a pixel wide. */
 static void draw_slot_order(const Bands *self, const Band *band, const Segments *segments)
 {
     Diagram *diagram = self->diagram;
@@ -340,7 +340,7 @@ static void draw_axis(const Bands *self, const Band *band, const Segments *segme
         diagram_text(diagram, (Point){end, y}, style, "16383");
 }
 
-/* The bar ends before the columns without slots, which get a heading instead. */
+/* Shortens the bar to end before the columns without slots, which get a heading instead. */
 static void leave_room_for_spares(const Bands *self, Band *band)
 {
     Diagram *diagram = self->diagram;
@@ -369,7 +369,8 @@ static void leave_room_for_spares(const Bands *self, Band *band)
     diagram_text(diagram, rect_center(rect), style, word);
 }
 
-/* Each bar stands below the line of its clients. The header has the first line, and the worst bar comes last. */
+/* Draws the slot bars of further vantages, each below the line that names its clients. The first such line is in the
+ * header, and the worst bar comes last. */
 static void draw_other_bars(const Bands *self, const Band *band)
 {
     Rect room = band->other_bars;

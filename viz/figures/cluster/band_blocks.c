@@ -1,4 +1,5 @@
-/* band_blocks.c -- a block of nodes: names, marks or a count; see bands.h. */
+/* band_blocks.c -- draws a block of nodes, depending on its room with names, as small marks, or as a count; see
+ * bands.h. */
 #include "viz/figures/cluster/bands.h"
 
 #include <math.h>
@@ -7,10 +8,10 @@
 #define CAPTION     22.0F
 #define NODE_TIGHT  34.0F
 #define PITCH_MOST  30U
-#define PITCH_CALM  18.0F /* at most, for bystanders */
+#define PITCH_CALM  18.0F /* largest spacing of marks for unaffected shards */
 #define PITCH_LEAST 7U
-#define LISTED      3U    /* names in a caption */
-#define SIDE_WIDTH  30.0F /* at least, with its bricks */
+#define LISTED      3U    /* most names in a caption */
+#define SIDE_WIDTH  30.0F /* least width of a side in a shared band, with its bricks */
 
 static void draw_mark(Diagram *diagram, const Member *member, Rect rect)
 {
@@ -40,7 +41,7 @@ static void draw_mark(Diagram *diagram, const Member *member, Rect rect)
                   stroke_solid(color, line));
 }
 
-/* A ring sets off a node that runs, and yet is the cause of the harm. */
+/* Draws a node with its name. It gets a warning ring if it runs but lacks a quorum, or owns slots and was emptied. */
 static void draw_named(const Bands *self, const Member *member, Rect rect)
 {
     Diagram *diagram = self->diagram;
@@ -138,7 +139,8 @@ static FigureText names_text(const Block *block, uint32_t most)
                                  : text;
 }
 
-/* "9 FAIL, 1 PFAIL", without a number if it applies to `all` nodes; "". */
+/* Returns a text such as "9 FAIL, 1 PFAIL", or "" without flags. The number is omitted if `all` nodes have the same
+ * flag. */
 static FigureText flags_text(const Block *block, uint32_t all)
 {
     uint32_t flagged = 0, failed = 0;
@@ -153,7 +155,7 @@ static FigureText flags_text(const Block *block, uint32_t all)
     return flagged == all ? bands_text("%s", word) : bands_text("%u %s", flagged, word);
 }
 
-/* What is wrong with the nodes of a block, in a long and a short form. False: nothing. */
+/* Writes a long and a short text on what is wrong with the nodes of a block. Returns false if nothing is. */
 static bool find_harm(const Bands *self, const Block *block, FigureText texts[2])
 {
     uint32_t down = 0, flagged_down = 0, frozen = 0, refusing = 0, cut = 0, orphans = 0;
@@ -187,7 +189,7 @@ static bool find_harm(const Bands *self, const Block *block, FigureText texts[2]
     return cut == block->count || orphans == block->count;
 }
 
-/* Acknowledged writes that the nodes have lost or can lose, in a long and a short form. False: none. */
+/* Writes a long and a short text on the block's lost or endangered writes. Returns false if there are none. */
 static bool find_writes(const Bands *self, const Block *block, FigureText texts[2])
 {
     uint64_t lost = 0, at_risk = 0;
@@ -204,7 +206,7 @@ static bool find_writes(const Bands *self, const Block *block, FigureText texts[
     return count > 0;
 }
 
-/* False unless versions are shown, and all nodes run the same one. */
+/* Writes the block's version. Returns false unless versions are shown and all its nodes run the same one. */
 static bool find_version(const Bands *self, const Block *block, FigureText texts[2])
 {
     texts[0] = texts[1] = bands_version(self, block->items[0]);

@@ -6,23 +6,24 @@
 
 #include <math.h>
 
-#define LANES              (BANDS_MAX * BAND_ROWS_MAX)
-#define MARK_LEAST         12.0F
-#define NODE_GAP           4.0F
-#define FUNNEL_LEAST       8.0F
-#define EXTRA_MAX          190.0F /* that all rows of a band get beyond their need, unless they are zones */
-#define MIXED_AFFECTED_MAX 24U    /* more are easier to read as groups */
-#define FULL_COLUMN        280.0F /* has room for notes */
-#define NOTED_COLUMNS      6U     /* fewer leave room for short notes */
-#define NOTED_SHARDS       3U     /* otherwise, so many can get NOTE_WIDTH */
-#define NOTED_IN_ZONES     9U     /* more columns would shift away from their slots */
+#define LANES        (BANDS_MAX * BAND_ROWS_MAX)
+#define MARK_LEAST   12.0F
+#define NODE_GAP     4.0F
+#define FUNNEL_LEAST 8.0F
+/* Most extra height for all rows of a band together, unless the rows are zones. */
+#define EXTRA_MAX          190.0F
+#define MIXED_AFFECTED_MAX 24U    /* more affected nodes are easier to read as groups */
+#define FULL_COLUMN        280.0F /* a column this wide has room for notes */
+#define NOTED_COLUMNS      6U     /* fewer columns leave room for short notes */
+#define NOTED_SHARDS       3U     /* with more columns, this many shards can get NOTE_WIDTH */
+#define NOTED_IN_ZONES     9U /* with more columns, notes would push them away from their slots */
 #define NOTE_WIDTH         140.0F
-#define ROW_NODES_MAX      8U /* of one shard, on average */
+#define ROW_NODES_MAX      8U /* most nodes of one shard, on average */
 
 typedef struct Attempt {
     float size, mark;
     bool has_gaps, has_notes;
-    float cells[BAND_COLUMNS_MAX][LANES]; /* their widths */
+    float cells[BAND_COLUMNS_MAX][LANES]; /* the width of each cell */
     float heights[LANES];
 } Attempt;
 
@@ -47,7 +48,7 @@ static bool add_places(Bands *self, Attempt *attempt, uint16_t column, uint16_t 
     const BandShard *shard = self->columns[column].shard;
     uint32_t first = self->places.count;
     uint16_t followers = 0;
-    /* During a handover, the old primary stays on top. */
+    /* During a manual failover, the old primary stays on top. */
     bool swaps = shard->count > 1 && self->handover.from == &shard->members[1] &&
                  shard->members[1].look.role == NODE_OWNS_SLOTS;
     for (uint32_t i = 0; i < shard->count; i++) {
@@ -77,7 +78,7 @@ static bool add_places(Bands *self, Attempt *attempt, uint16_t column, uint16_t 
     return true;
 }
 
-static bool has_news(const BandShard *shard)
+static bool needs_note(const BandShard *shard)
 {
     if (shard->phase == SHARD_RESTARTED || shard->slots == 0) return false;
     for (uint32_t i = 0; i < shard->count; i++) {
@@ -89,10 +90,10 @@ static bool has_news(const BandShard *shard)
 /* The room for notes to the right of a column. */
 static float note_room(const Bands *self, const Attempt *attempt, uint32_t column)
 {
-    return attempt->has_notes && has_news(self->columns[column].shard) ? NOTE_WIDTH : 0;
+    return attempt->has_notes && needs_note(self->columns[column].shard) ? NOTE_WIDTH : 0;
 }
 
-/* How far a packed column moves to the right, so that all stay as near to equal places as their order allows. */
+/* Returns how far to move a packed column to the right, so that all are as evenly spaced as their order allows. */
 static float offset_near_slots(const Bands *self, const float *packed, uint32_t column, float spare)
 {
     float count = (float)self->column_count, kept = spare / 4, most = 0, least = spare - kept;
@@ -105,7 +106,7 @@ static float offset_near_slots(const Bands *self, const float *packed, uint32_t 
     return (most + least) / 2 + ((float)column + 0.5F) * kept / count;
 }
 
-/* Columns are equal if they can be. Otherwise they are packed, and share what is left. */
+/* Gives all columns the same width if that fits. Otherwise packs them tightly, and shares out the remaining width. */
 static bool place_columns(Bands *self, const Attempt *attempt)
 {
     float edges[LANES] = {0}, x = 0, end = 0, widest = 0, count = (float)self->column_count;
@@ -209,12 +210,12 @@ static bool try_size(Bands *self, float size, bool has_gaps, bool has_notes)
     return true;
 }
 
-/* Room for the notes of a few affected shards is worth smaller nodes. */
+/* Tries the node sizes from the largest. If a few shards need notes, smaller nodes with notes are preferred. */
 static bool try_sizes(Bands *self, bool has_gaps)
 {
     static const float sizes[] = {NODE_SIZE, 60, 50, 44, BAND_NODE_LEAST};
     uint32_t noted = 0;
-    for (uint32_t i = 0; i < self->column_count; i++) noted += has_news(self->columns[i].shard);
+    for (uint32_t i = 0; i < self->column_count; i++) noted += needs_note(self->columns[i].shard);
     bool wants_notes = !self->is_overview && !self->is_narrow && !self->is_zoomed &&
                        self->column_count >= NOTED_COLUMNS &&
                        (self->rows != ROWS_ZONES || self->column_count <= NOTED_IN_ZONES) &&

@@ -1,4 +1,4 @@
-/* band_faults.c -- faults that make no side: the list below the bands; see bands.h. */
+/* band_faults.c -- lists the faults that do not divide the cluster into sides, below the bands; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
 #include "sim/base/keyslot.h"
@@ -10,9 +10,9 @@
 #define ENTRY_HEIGHT 34.0F
 #define ARROW_WIDTH  84.0F
 #define MORE_WIDTH   84.0F
-#define ENTRIES_MAX  12U    /* that can have room */
-#define LISTING_BAND 120.0F /* lower bands leave no room for the list */
-#define MARKED_MAX   3U     /* nodes that get a badge for their links to one client */
+#define ENTRIES_MAX  12U    /* most entries that the list can show */
+#define LISTING_BAND 120.0F /* with less height for each band, the list is left out */
+#define MARKED_MAX   3U     /* most nodes that get a badge for their links to one client */
 
 static uint32_t size_of(const uint64_t *hosts)
 {
@@ -21,7 +21,8 @@ static uint32_t size_of(const uint64_t *hosts)
 
 /* --- the entries --- */
 
-/* Keeps the hosts at each end whose side has a host of the other end. The partition shows the rest. */
+/* Fills in the hosts at both ends of a link fault. For a cut, it keeps only hosts that share a side with the other end,
+ * since the partition already shows the rest. */
 static bool find_ends(const Bands *self, FaultEntry *entry)
 {
     const uint64_t *all[] = {entry->rule->from, entry->rule->to};
@@ -56,7 +57,8 @@ const Member *bands_whole_zone(const Bands *self, const uint64_t *hosts)
     return first && count == self->sides.items[0].in_zone[first->zone] ? first : NULL;
 }
 
-/* The smaller end is the one that the fault singles out. The name of a zone stands for its nodes. */
+/* Flags the nodes at one end of a link fault as singled out, unless that end is much the larger one or a large whole
+ * zone. */
 static void mark_end(Bands *self, const FaultEntry *entry, uint32_t end)
 {
     uint32_t size = fault_end_size(entry, end), other = fault_end_size(entry, 1 - end);
@@ -84,7 +86,7 @@ void bands_find_link_faults(Bands *self)
     }
 }
 
-/* A count of keys is that of one shard. */
+/* Whether a host can join an entry with the same text. A count of keys belongs to one shard, so other shards cannot. */
 static bool shares_entry(const Bands *self, const FaultEntry *entry, HostId host,
                          const FigureText *text)
 {
@@ -106,7 +108,7 @@ static void add_condition(Bands *self, HostId host, Badge badge, FigureText text
     bitset_add(self->faults.items[at].ends[0], host);
 }
 
-/* A few nodes have room for notes instead. */
+/* Adds the conditions of nodes to the list, unless the cluster is so small that they fit as notes beside the nodes. */
 static void add_conditions(Bands *self)
 {
     uint64_t lost = 0;
@@ -131,7 +133,8 @@ static void add_conditions(Bands *self)
     }
 }
 
-/* Nodes are too small for cards, so the list has the keys of a lesson, as their primaries store them. */
+/* Adds the lesson's keys to the list, with their values on their primaries, since these nodes are too small for
+ * cards. */
 static void add_keys(Bands *self)
 {
     TraceText key;
@@ -197,9 +200,8 @@ void bands_list_faults(Bands *self)
     add_conditions(self);
     add_keys(self);
     Point at = {0, 6};
-    float bottom = self->frame.h < 400    ? 0
-                   : self->band_count > 1 ? 46.0F
-                                          : 86.0F; /* the last line begins here */
+    /* The lowest y at which a line may begin. */
+    float bottom = self->frame.h < 400 ? 0 : self->band_count > 1 ? 46.0F : 86.0F;
     for (uint32_t i = 0; i < self->faults.count && i < ENTRIES_MAX; i++) {
         FaultEntry *entry = &self->faults.items[i];
         find_words(self, entry);

@@ -8,7 +8,7 @@
 #define BAR_LABEL_WIDTH 84.0F
 #define SHARED_BODY     68.0F
 #define VANTAGES_MAX    3U
-#define ZONE_BADGES     10U /* at most, in a zone whose label says the same */
+#define ZONE_BADGES     10U /* most badges in a zone whose label already states them */
 
 static float margin_of(const Bands *self)
 {
@@ -28,7 +28,7 @@ static FigureText label_of(const Bands *self, uint32_t zone)
 
 /* --- places --- */
 
-/* Without hues, only its funnel shows who owns a range. */
+/* Without hues, only a funnel shows the owner of a range, so the bar is gathered at fewer ranges. */
 bool bands_is_gathered(const Bands *self)
 {
     uint32_t most =
@@ -62,7 +62,7 @@ static float bar_height(const Bands *self, const Band *band)
     return self->crowding == CROWDING_SOME ? 24 : self->band_count > 1 ? 30.0F : 38.0F;
 }
 
-/* Places what stands above the nodes, and returns its height. */
+/* Places the header and the slot bars above the nodes of a band, and returns their height. */
 static float place_head(const Bands *self, Band *band, float top)
 {
     Rect room = {self->frame.x + margin_of(self), top, self->frame.w - 2 * margin_of(self),
@@ -108,7 +108,7 @@ bool bands_place(Bands *self)
         needs += band->body_need;
         weights += band->weight;
     }
-    /* A single band has its key below its nodes. */
+    /* Reserve a row for the legend only with several bands; a single band has it below its nodes. */
     bool has_key = self->band_count > 1 && self->detail != DETAIL_GROUPED && !self->is_overview &&
                    !self->is_narrow && spare >= BAND_KEY_HEIGHT;
     self->key =
@@ -131,7 +131,7 @@ bool bands_place(Bands *self)
 
 /* --- headers --- */
 
-/* From the longest form to the shortest. */
+/* Writes three wordings of the band's title, from the longest to the shortest. */
 static void find_titles(const Bands *self, const Band *band, FigureText titles[3])
 {
     uint32_t nodes = 0, down = 0;
@@ -165,7 +165,8 @@ static void find_titles(const Bands *self, const Band *band, FigureText titles[3
     }
 }
 
-/* If many primaries run on a side and all of them refuse, this replaces their badges. Returns its width. */
+/* If a side has many running primaries and all refuse requests, draws "all refuse" instead of their badges. Returns the
+ * width used. */
 static float draw_refusal(Bands *self, uint32_t side, Rect room)
 {
     Member *members = self->members.items;
@@ -279,7 +280,7 @@ static void draw_zone(Bands *self, const Band *band, uint32_t zone)
     }
 }
 
-/* Words in a gap at the right end of the bricks. */
+/* Shortens the bricks at their right end, and draws the first of `texts` that fits into the gap. */
 static void draw_opening(const Bands *self, Rect *bricks, const FigureText texts[2])
 {
     TextStyle style = {TEXT_SIZE_DENSE, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER,
@@ -290,7 +291,7 @@ static void draw_opening(const Bands *self, Rect *bricks, const FigureText texts
     diagram_label(self->diagram, rect_center(gap), style, "%s", text);
 }
 
-/* Between a band and the previous one. */
+/* Draws the bricks between a band and the previous band. */
 static void draw_partition(const Bands *self, const Band *band)
 {
     const Band *above = self->is_inverted ? band : band - 1,

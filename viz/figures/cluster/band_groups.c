@@ -7,15 +7,15 @@
 #define GROUPS_MAX  5U
 #define GROUP_WIDTH 170.0F /* at least */
 #define GROUP_GAP   8.0F
-#define BLOCK_LEAST 46.0F /* a caption and some marks */
+#define BLOCK_LEAST 46.0F /* least height of a block: a caption and some marks */
 #define TITLED_BODY 230.0F
 #define SMALL_SIDE  0.7F /* the least weight of a band, which leaves room for names */
 #define TITLE_LINE  28.0F
 
-/* What distinguishes groups. Each step ignores more. */
+/* The criteria by which shards are grouped, from the finest to the coarsest. */
 typedef enum Grouping { BY_ZONE, BY_SIDE, BY_STATE, BY_KIND, BY_AFFECTED } Grouping;
 
-/* The worst group has the lowest key. */
+/* Returns the key of a shard's group. The group in the worst condition has the lowest key. */
 static uint32_t key_of(const Bands *self, const BandShard *shard, Grouping grouping)
 {
     uint32_t is_spare = shard->phase == SHARD_SPARE, is_calm = shard->phase >= SHARD_WEAKENED;
@@ -23,7 +23,8 @@ static uint32_t key_of(const Bands *self, const BandShard *shard, Grouping group
     if (grouping == BY_AFFECTED) return is_calm && !is_spare;
     if (grouping == BY_KIND) return is_calm + is_spare;
     if (grouping == BY_STATE) return (is_calm + is_spare) * SERVICE_STATE_COUNT + state;
-    /* A client learns the new owners one by one. Only the bar shows that, so that the group stays whole. */
+    /* A client learns the new owners one by one. Ignore its state here, so that the failed-over shards stay one
+     * group. */
     if (shard->phase == SHARD_FAILED_OVER) state = 0;
     uint32_t key = (shard->phase * SERVICE_STATE_COUNT + state) * BANDS_MAX +
                    (is_spare ? 0U : shard->members->band);
@@ -69,7 +70,7 @@ void bands_find_groups(Bands *self)
 
 /* --- places --- */
 
-/* Affected shards get room for the names of their nodes. */
+/* Returns a group's share of the width. Affected shards get more, for the names of their nodes. */
 static float weight_of(const Bands *self, const BandColumn *column)
 {
     return sqrtf((float)column->nodes) * (bands_is_bystander(self, column->shard) ? 1.0F : 1.6F);
@@ -108,7 +109,8 @@ static uint32_t count_zones(const Bands *self, uint32_t side)
     return count;
 }
 
-/* The height of a body whose fullest row has its marks at BAND_MARK_PITCH, with the funnels and captions. */
+/* Returns the height of a band's body at which its fullest row has marks at BAND_MARK_PITCH, with funnels and
+ * captions. */
 static float spacious_height(const Bands *self, uint32_t side)
 {
     float width = self->right - self->left - 3 * GROUP_GAP * (float)self->column_count, nodes = 0;
@@ -170,7 +172,7 @@ bool bands_fit_groups(Bands *self, Crowding most)
 
 /* --- drawing --- */
 
-/* "slots 0-233", "136 or 137 slots each" */
+/* Draws the slots of a group's shards, such as "slots 0-233" or "136 or 137 slots each". */
 static void draw_shares(const Bands *self, const BandColumn *column, Rect rect, TextAlign align)
 {
     uint32_t least = SLOT_COUNT, most = 0, stale = 0;

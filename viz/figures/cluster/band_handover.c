@@ -40,7 +40,7 @@ void bands_draw_handover(const Bands *self)
 {
     static const char *const verbs[BAND_STEPS] = {"pauses writes", "catches up",
                                                   "wins the election", "learns and redirects"};
-    static const char *const pending[BAND_STEPS] = {"is asked to pause", "catches up",
+    static const char *const ongoing[BAND_STEPS] = {"is asked to pause", "catches up",
                                                     "requests votes", "has yet to learn of it"};
     Diagram *diagram = self->diagram;
     const Theme *colors = &diagram->colors;
@@ -60,7 +60,7 @@ void bands_draw_handover(const Bands *self)
         else diagram_text(diagram, (Point){at.x - 6, at.y}, style, count_text(i + 1).chars);
         const Member *actor = i == 1 || i == 2 ? handover->to : handover->from;
         diagram_text(diagram, (Point){at.x + 20, at.y}, style,
-                     bands_text("%s %s", actor->look.name, is_now ? pending[i] : verbs[i]).chars);
+                     bands_text("%s %s", actor->look.name, is_now ? ongoing[i] : verbs[i]).chars);
     }
 }
 
@@ -77,7 +77,8 @@ static bool is_clear(const Bands *self, Rect rect)
     return rect.x >= self->left - 8;
 }
 
-/* From the old primary to the new one. If they are close, or a node stands between them, it bends around their left. */
+/* Draws the arrow from the old primary to the new one. If they are close or a node is between them, it bends to their
+ * left. */
 void bands_draw_handover_arrow(Bands *self)
 {
     const NodePlace *ends[2] = {0};

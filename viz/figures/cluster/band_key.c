@@ -1,4 +1,4 @@
-/* band_key.c -- what the shapes and badges mean; see bands.h. */
+/* band_key.c -- draws the legend of the shapes and badges; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
 #include <string.h>
@@ -67,7 +67,8 @@ void bands_draw_key(const Bands *self)
     Rect line = {header.x, rect_bottom(self->bands[0].body) - BAND_KEY_HEIGHT - 2, header.w,
                  BAND_KEY_HEIGHT};
     uint32_t badges = 0, flags = 0, roles[NODE_REPLICATES + 1] = {0};
-    bool has_counts = self->band_count == 1; /* only while they add up to the running nodes */
+    /* With one band, the counts add up to the running nodes. */
+    bool has_counts = self->band_count == 1;
     bool has_gaps = false;
     Point at;
     if (self->key.h > 0) line = self->key;

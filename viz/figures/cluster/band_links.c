@@ -4,10 +4,10 @@
 #include <math.h>
 
 #define ARROWS_MAX 3U
-#define FAN_HEIGHT 24.0F /* at least, above the nodes */
+#define FAN_HEIGHT 24.0F /* least room above the nodes for a fan of arrows */
 
-/* An arrow in each direction that the rule affects. It has bricks if nothing passes, and else a clock,
- * at this part of its middle leg. */
+/* Draws an arrow in each direction that the rule affects. At fraction `part` of the middle leg it adds bricks if the
+ * rule blocks traffic, and otherwise a clock. */
 static void draw_arrow(const Bands *self, const NetRuleState *rule, const Point points[4],
                        float part)
 {
@@ -40,7 +40,8 @@ void bands_draw_faulty_link(const Bands *self, const NetRuleState *rule, Point f
                0.5F);
 }
 
-/* Through the gap between two rows, if both nodes border on it and it is high enough. */
+/* Draws a faulty link through the gap between two rows. Returns false unless both nodes border on a gap that is high
+ * enough. */
 static bool draw_between(Bands *self, const NetRuleState *rule, const NodePlace *from,
                          const NodePlace *to, uint32_t number)
 {
@@ -72,13 +73,13 @@ static bool draw_between(Bands *self, const NetRuleState *rule, const NodePlace 
                       fabsf(points[2].x - points[1].x) + 24, 28});
     if (from->column == to->column && from->row != to->row)
         bands_draw_faulty_link(self, rule, points[0], points[3]);
-    else
-        draw_arrow(self, rule, points,
-                   (from->column + to->column) % 2 ? 0.5F : 0.25F); /* not on a link */
+    /* Put the arrow's symbol between two columns, so that it does not lie on a replication link. */
+    else draw_arrow(self, rule, points, (from->column + to->column) % 2 ? 0.5F : 0.25F);
     return true;
 }
 
-/* The place of the only node at one end, if all nodes of the other end stand beside it in the top row; NULL. */
+/* If this end of the fault is a single node, and it and all nodes of the other end are in the top row, returns its
+ * place; else NULL. */
 static const NodePlace *find_hub(const Bands *self, const FaultEntry *entry, uint32_t end)
 {
     const NodePlace *hub = NULL;
@@ -92,7 +93,8 @@ static const NodePlace *find_hub(const Bands *self, const FaultEntry *entry, uin
     return fault_end_size(entry, end) == 1 && peers == fault_end_size(entry, 1 - end) ? hub : NULL;
 }
 
-/* Above the top row, where there are no replication links. The arrows share a line and its bricks. */
+/* Draws the faulty links of one node as a fan above the top row, clear of replication links. The arrows share a line
+ * and its bricks. Returns false if that is not possible. */
 static bool draw_fan(Bands *self, const FaultEntry *entry)
 {
     uint32_t end = fault_end_size(entry, 0) > 1;
@@ -156,7 +158,8 @@ uint32_t bands_zone_below_cut(const Bands *self)
     return from->zone > to->zone ? from->zone : to->zone;
 }
 
-/* The outer zones still reach each other, so an arrow passes the end of the bricks. */
+/* Draws bricks between two zones. The two outer zones still reach each other, so an arrow passes the end of the
+ * bricks. */
 static void draw_zone_cut(const Bands *self, uint32_t below)
 {
     Diagram *diagram = self->diagram;

@@ -7,12 +7,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define RANK_BITS   2  /* of Member.order; the others are the position of its shard */
-#define SINGLES_MAX 3U /* nodes without a shard that get a column each */
+/* Low bits of Member.order, for the rank within the shard; the others are the shard's position. */
+#define RANK_BITS   2
+#define SINGLES_MAX 3U /* up to this many nodes without a shard get a column each */
 
 /* --- shards --- */
 
-/* The model has the holders of one cluster only. */
+/* Finds the owner of each slot. The model has the owners of only one cluster; for others, the nodes' own claims are
+ * used. */
 static void find_holders(Bands *self)
 {
     const Model *model = self->model;
@@ -20,13 +22,13 @@ static void find_holders(Bands *self)
     else memset(self->holder, 0xFF, sizeof(self->holder)); /* HOST_NONE */
     for (uint32_t i = 0; i < self->members.count; i++) {
         HostId host = self->members.items[i].look.host;
-        const HostModel *facts = &model->hosts.items[host];
-        if (facts->slots == SLOTS_EMPTY || facts->cluster == model->cluster) continue;
-        const uint64_t *slots = bitpool_words(model->state.slots, facts->slots);
+        const HostModel *host_model = &model->hosts.items[host];
+        if (host_model->slots == SLOTS_EMPTY || host_model->cluster == model->cluster) continue;
+        const uint64_t *slots = bitpool_words(model->state.slots, host_model->slots);
         for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
              slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
             HostId rival = self->holder[slot];
-            if (rival == HOST_NONE || model->hosts.items[rival].epoch < facts->epoch)
+            if (rival == HOST_NONE || model->hosts.items[rival].epoch < host_model->epoch)
                 self->holder[slot] = host;
         }
     }
@@ -56,18 +58,19 @@ static void count_holdings(Bands *self, Holdings *holdings)
     }
 }
 
-/* The node in whose column a host stands. */
+/* Returns the node that heads the column of `host`: usually its primary, or the host itself. */
 static HostId leader_of(const Bands *self, const Holdings *holdings, HostId host)
 {
-    const HostModel *facts = &self->model->hosts.items[host];
-    HostId primary = figure_host_of(self->model, facts->primary);
-    if (primary == HOST_NONE && facts->slots == SLOTS_EMPTY &&
+    const HostModel *host_model = &self->model->hosts.items[host];
+    HostId primary = figure_host_of(self->model, host_model->primary);
+    if (primary == HOST_NONE && host_model->slots == SLOTS_EMPTY &&
         state_runs_node(&self->model->state.hosts.items[host]))
         return host;
     if (primary == HOST_NONE) primary = host;
-    if (holdings->of[primary].total > 0 || facts->shard >= HOSTS_MAX) return primary;
-    return holdings->of_shard[facts->shard] == HOST_NONE ? primary
-                                                         : holdings->of_shard[facts->shard];
+    if (holdings->of[primary].total > 0 || host_model->shard >= HOSTS_MAX) return primary;
+    return holdings->of_shard[host_model->shard] == HOST_NONE
+               ? primary
+               : holdings->of_shard[host_model->shard];
 }
 
 static int by_order(const void *a, const void *b)
@@ -137,7 +140,7 @@ static void find_shards(Bands *self, const Holdings *holdings)
     }
 }
 
-/* In the order of their first nodes. Too many count as none. */
+/* Lists the zones in the order of their first nodes. With more than BAND_ROWS_MAX zones, none are shown. */
 static void find_zones(Bands *self)
 {
     uint32_t count = 0;
@@ -162,7 +165,7 @@ static void read_faults(Bands *self)
         const Fault *fault = &facts->faults.all.items[i];
         Member *member = bands_member(self, fault->host);
         if (!member || fault->kind == FAULT_MESSAGE) continue;
-        /* A step ends only when the cluster is healthy, which can be long after its restart. */
+        /* Use the restart, not the operation's step, which ends only once the cluster is healthy again. */
         member->is_rolled |=
             fault->planned == PLANNED_RESTART && procedure->seq > 0 && fault->seq > procedure->seq;
         if (fault_is_active(fault, seq)) {
@@ -231,7 +234,8 @@ static void read_promotions(Bands *self, const Failovers *failovers)
     }
 }
 
-/* What has happened since the beat or episode began. The roles that a run starts with are no change. */
+/* Reads the role changes and lost writes since the beat or episode began. The initial roles of a run are not
+ * changes. */
 static void read_changes(Bands *self)
 {
     const FigureInput *input = self->input;
@@ -249,14 +253,14 @@ static void read_changes(Bands *self)
     for (uint32_t i = array_until(&facts->discards, self->model->state.seq); i-- > 0;) {
         Member *member = bands_member(self, facts->discards.items[i].holder);
         SimTime time = facts->discards.items[i].time;
-        /* What a crash has cost stays beside the node while it is down. */
+        /* Writes that were lost in a crash stay shown for as long as the node is down. */
         if (member && (time >= since ||
                        (member->look.is_down && member->fault && time >= member->fault->from)))
             member->lost += facts->discards.items[i].count;
     }
 }
 
-/* The trace counts writes at risk at the primary that acknowledged them. */
+/* Assigns writes at risk to the node that holds them. The trace counts them at the primary that acknowledged them. */
 static void place_writes(Bands *self, Member *writer)
 {
     const RunIndex *index = self->input->index;
@@ -299,7 +303,8 @@ static void read_migration(Bands *self)
     }
 }
 
-/* With faulty links, nodes of one side disagree. A node that has lost more links than `member` is no evidence. */
+/* Returns the failure flags that a peer on the first side has for `node`; with faulty links, the peers disagree. Peers
+ * that a link fault singles out are ignored, unless `member` is singled out too. */
 static uint16_t flags_among_peers(const Bands *self, const Member *member, NodeId node)
 {
     uint16_t flags = 0;
@@ -313,7 +318,8 @@ static uint16_t flags_among_peers(const Bands *self, const Member *member, NodeI
     return flags;
 }
 
-/* A minority suspects all others, so for a running node of the first side only that side counts. */
+/* Returns the flag to show for a node. A minority suspects all others, so for a running node of the first side, only
+ * the flags set on that side count. */
 static uint16_t flag_of(const Bands *self, const Member *member)
 {
     const TraceState *state = &self->model->state;
@@ -324,7 +330,7 @@ static uint16_t flag_of(const Bands *self, const Member *member)
         member->lacks_quorum || member->fault)
         return self->model->hosts.items[member->look.host].worst_flag;
     if (observer == HOST_NONE || node >= state->nodes.count) return 0;
-    /* The observer may be the node itself, or one of a few that have cleared the flag. */
+    /* Trust a majority over the observer, which may be the node itself or one of a few that have cleared the flag. */
     if (self->sides.count == 1 &&
         2U * self->model->hosts.items[member->look.host].failed_by > self->members.count)
         return FLAG_FAIL;
@@ -348,7 +354,7 @@ static Badge badge_of(const Bands *self, const Member *member, RequestResult res
     return member->flag && self->model->is_belief ? BADGE_SUSPECTED : BADGE_NONE;
 }
 
-/* A node that only replies CLUSTERDOWN is not affected while most others do so too. */
+/* Sets a node's flag, badge and is_affected. Replying CLUSTERDOWN alone counts only if few other nodes do so too. */
 static void judge_member(const Bands *self, Member *member)
 {
     const HostState *process = bands_process(self, member);
@@ -390,7 +396,8 @@ static ShardPhase phase_of(const BandShard *shard)
                                                                    : SHARD_CHANGING;
 }
 
-/* The flag of an owner matters until it is replaced. Those of a few other nodes are shown too. */
+/* Shows the flag of each slot owner that has not been replaced. Other nodes show theirs only if few nodes are
+ * flagged. */
 static void choose_flags(Bands *self)
 {
     uint32_t flagged = 0;
@@ -430,7 +437,7 @@ void bands_find_affected(Bands *self)
         if (shard->phase < SHARD_WEAKENED && shard->members->look.shard < HOSTS_MAX)
             bitset_add(self->diagram->palette.affected, shard->members->look.shard);
     }
-    /* A colour that applies to all shards, or to an arbitrary side, marks nothing. */
+    /* A highlight on all shards, or on an arbitrary side of a partition without a majority, would convey nothing. */
     if (self->name.chars[0] == '\0' &&
         (self->has_no_majority || self->affected_shards == self->owning_shards))
         memset(self->diagram->palette.affected, 0, sizeof(self->diagram->palette.affected));

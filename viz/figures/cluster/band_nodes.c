@@ -9,7 +9,8 @@
 
 #define ARROW_LEAST 14.0F /* a shorter link has no head */
 
-/* Through zones, the funnel continues as a lane down to its node. */
+/* Draws the funnel from a range to its owner. If zones are rows, it continues straight down through them to the
+ * node. */
 static void draw_funnel(const Bands *self, const NodePlace *place)
 {
     Diagram *diagram = self->diagram;
@@ -91,7 +92,7 @@ static void draw_gap(const Bands *self, const NodePlace *place)
         diagram_text(diagram, rect_center(place->rect), style, place->member->look.name);
 }
 
-/* The places of one column in one band. */
+/* Draws the funnel and the replication links for the places of one column in one band. */
 static void draw_connections(Bands *self, const NodePlace *first, const NodePlace *end)
 {
     const NodePlace *leader = NULL;
@@ -106,7 +107,7 @@ static void draw_connections(Bands *self, const NodePlace *first, const NodePlac
     }
 }
 
-/* Without hues and links, a replica would seem to belong to the primary beside it. */
+/* Draws lines between the columns. Without hues and links, a replica would seem to belong to the primary beside it. */
 static void draw_dividers(const Bands *self)
 {
     Diagram *diagram = self->diagram;

@@ -9,11 +9,11 @@
 #include <string.h>
 
 #define LINE_HEIGHT  23.0F
-#define NOTED_COLUMN 175.0F /* has room for a node and its version */
+#define NOTED_COLUMN 175.0F /* a column this wide has room for a node and its version */
 #define TIMES        "\xC3\x97"
 
 typedef struct Remark {
-    FigureText text, brief; /* the latter may be empty */
+    FigureText text, brief; /* `brief` is a shorter wording, and may be empty */
     bool is_harm, is_minor;
 } Remark;
 
@@ -141,7 +141,7 @@ static void add_harm(const Bands *self, const Member *member, Remarks *remarks)
         !member->is_restarted)
         add(remarks, (Remark){bands_text("%s write%s only here", risked.chars, plural_s(at_risk)),
                               bands_text("%s only here", risked.chars), .is_harm = true});
-    /* It has restarted without them, and only a replica still has them. */
+    /* The primary has restarted without these writes, and only a replica still has them. */
     else if (at_risk > 0 && member->is_restarted && !member->is_silent &&
              member == self->shards.items[member->shard].members &&
              self->model->state.rules.count == 0)
@@ -167,7 +167,7 @@ static void add_details(const Bands *self, const Member *member, Remarks *remark
 {
     const Model *model = self->model;
     const HostState *process = bands_process(self, member);
-    const HostModel *facts = &model->hosts.items[member->look.host];
+    const HostModel *host_model = &model->hosts.items[member->look.host];
     const Member *primary = self->shards.items[member->shard].members;
     if (member->voted_for != HOST_NONE)
         add(remarks, (Remark){bands_text("voted for %s", name_of(self, member->voted_for)),
@@ -203,11 +203,11 @@ static void add_details(const Bands *self, const Member *member, Remarks *remark
         primary->predecessor != HOST_NONE && primary->predecessor != member->look.host;
     if (member->is_demoted && (!follows_successor || self->detail == DETAIL_FULL))
         add(remarks, (Remark){bands_text("now replicates %s",
-                                         name_of(self, figure_host_of(model, facts->primary))),
+                                         name_of(self, figure_host_of(model, host_model->primary))),
                               .is_minor = primary->predecessor != HOST_NONE});
     if (member->predecessor != HOST_NONE && !self->input->beats)
-        add(remarks,
-            (Remark){bands_text("has epoch %s", count_text(facts->epoch).chars), .is_minor = true});
+        add(remarks, (Remark){bands_text("has epoch %s", count_text(host_model->epoch).chars),
+                              .is_minor = true});
     if (process->repl == REPL_SYNC)
         add(remarks, (Remark){{"copies the data"}, {"syncs"}, .is_minor = true});
 }
@@ -259,7 +259,7 @@ static bool is_free(const Bands *self, const NodePlace *place, Rect rect)
     return !bands_is_taken(self, rect);
 }
 
-/* A note below a node must not seem to belong to its neighbours too. */
+/* Whether a note at `rect` would also be below a node of another column, and so seem to belong to that node. */
 static bool is_below_others(const Bands *self, const NodePlace *place, Rect rect)
 {
     Rect above = {rect.x + 16, place->rect.y, fmaxf(rect.w - 32, 1), place->rect.h};
@@ -271,7 +271,8 @@ static bool is_below_others(const Bands *self, const NodePlace *place, Rect rect
     return false;
 }
 
-/* Right of the node, below it or left of it. Beside it, a note keeps further away from any other node. */
+/* Finds room for a note to the right of the node, below it or to its left. At the sides it needs extra distance from
+ * other nodes. */
 static bool find_room(const Bands *self, const NodePlace *place, Rect *rect, TextAlign *align)
 {
     Rect node = place->rect;
@@ -280,7 +281,7 @@ static bool find_room(const Bands *self, const NodePlace *place, Rect *rect, Tex
                           [ALIGN_CENTER] = {rect_center(node).x - rect->w / 2 - 4,
                                             rect_bottom(node) + 2, rect->w + 8, rect->h},
                           [ALIGN_RIGHT] = {node.x - rect->w - 44, y, rect->w + 30, rect->h}};
-    if (node.h <= 0) { /* the foot of a column */
+    if (node.h <= 0) { /* not a node, but the bottom of its column */
         *align = ALIGN_CENTER;
         *rect = rooms[ALIGN_CENTER];
         rect->x = fmaxf(fminf(rect->x, self->right - rect->w - 1), self->left);
@@ -294,7 +295,7 @@ static bool find_room(const Bands *self, const NodePlace *place, Rect *rect, Tex
     return false;
 }
 
-/* Draws the first remarks if there is room, in their brief form from line `brief_from` on. */
+/* Draws the first `lines` remarks, in their brief form from line `brief_from` on. Returns false if there is no room. */
 static bool try_note(Bands *self, const NodePlace *place, const Remarks *remarks, uint32_t lines,
                      uint32_t brief_from)
 {
@@ -303,8 +304,8 @@ static bool try_note(Bands *self, const NodePlace *place, const Remarks *remarks
     const char *texts[2];
     Rect rect = {.h = (float)lines * LINE_HEIGHT};
     TextAlign align;
-    Color behind =
-        color_mix(diagram_tinted(diagram), diagram->colors.text, 0.08F); /* a yellow funnel */
+    /* The worst background is a yellow funnel. */
+    Color behind = color_mix(diagram_tinted(diagram), diagram->colors.text, 0.08F);
     for (uint32_t i = 0; i < lines; i++) {
         const Remark *remark = &remarks->items[i];
         bool leads = (i == 0 || remarks->is_wrapped) && !remark->is_minor;
@@ -333,7 +334,7 @@ static bool try_note(Bands *self, const NodePlace *place, const Remarks *remarks
     return true;
 }
 
-/* The same remark on two lines, broken at the space that is nearest to its middle. */
+/* Splits a remark into two lines, at the space that is nearest to its middle. */
 static Remarks wrapped(Remark remark)
 {
     const char *text = remark.text.chars;
@@ -348,8 +349,8 @@ static Remarks wrapped(Remark remark)
     return lines;
 }
 
-/* A note without room at its node names it, and stands beside its row.
- * Harm to a running node may also stand below its column. */
+/* Draws a note that has no room at its node: with the node's name, beside its row. A warning about a running node may
+ * also go below its column. */
 static void draw_apart(Bands *self, const NodePlace *place, Remarks remarks)
 {
     NodePlace foot = *place, row = *place;
@@ -383,7 +384,7 @@ static void draw_note(Bands *self, const NodePlace *place)
         draw_apart(self, place, remarks);
 }
 
-/* The votes of the last election, while it runs or its winner is new. */
+/* Sets `voted_for` from the last election, while that election runs or its winner is newly promoted. */
 static void find_votes(const Bands *self)
 {
     Records votes = figure_records(self->input, TRACE_VOTE_GRANTED, 0);

@@ -4,11 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define THREE_BANDS 400.0F /* the least height for them */
+#define THREE_BANDS 400.0F /* least height for three bands */
 
 /* --- sides --- */
 
-/* A new node has no table to speak of. Among the others, the largest faction counts. */
+/* Whether `host` is a better observer of its side than `than`. A node that knows slot owners beats a new one; otherwise
+ * the node in the larger faction (nodes whose tables agree) wins. */
 static bool observes_better(const Bands *self, HostId host, HostId than)
 {
     const Model *model = self->model;
@@ -42,7 +43,7 @@ static int by_weight(const void *a, const void *b)
     return one->island - other->island;
 }
 
-/* Of many sides, one with clients should keep a band of its own. */
+/* Sorts sides with more clients first, so that they keep their own bands when there are many sides. */
 static int by_clients(const void *a, const void *b)
 {
     const BandSide *one = a, *other = b;
@@ -111,7 +112,7 @@ static bool is_drawn_client(const Bands *self, HostId host)
            !self->is_overview && !cluster_client_has_stopped(self->input, host);
 }
 
-/* A client that reaches several sides stands on the first. Returns whether some client reaches none. */
+/* Puts each client that reaches the first side on that side. Returns whether some client is left without a side. */
 static bool place_clients(Bands *self)
 {
     const BandSide *sides = self->sides.items;
@@ -137,7 +138,7 @@ static uint16_t band_of(const Bands *self, uint32_t side)
     return band;
 }
 
-/* Whose table a client on this side would get. */
+/* Returns the node from which a client on this side would get its slot map. */
 static HostId observer_of(const Bands *self, uint32_t side)
 {
     HostId own = side < self->sides.count ? self->sides.items[side].observer : HOST_NONE;
@@ -189,8 +190,8 @@ static void find_states(Bands *self)
 void bands_find_sides(Bands *self)
 {
     list_sides(self);
-    bool has_service = self->has_bar && !self->model->is_belief;
-    bool has_isolated = place_clients(self) && has_service;
+    bool shows_availability = self->has_bar && !self->model->is_belief;
+    bool has_isolated = place_clients(self) && shows_availability;
     uint32_t most = self->frame.h < THREE_BANDS || has_isolated ? BANDS_MAX - 1 : BANDS_MAX;
     const BandSide *second = self->sides.items + 1;
     if (self->sides.count > BANDS_MAX && second->clients == 0 &&
@@ -206,7 +207,7 @@ void bands_find_sides(Bands *self)
         member->side = self->side_of[member->look.host];
         member->band = band_of(self, member->side);
     }
-    if (!has_service) return;
+    if (!shows_availability) return;
     find_vantages(self);
     find_states(self);
 }

@@ -7,7 +7,7 @@ bool bands_is_voter(const Bands *self, const Member *member)
            state_runs_node(bands_process(self, member));
 }
 
-/* A promoted node votes before the observer has learned of it. */
+/* Counts the voters by the observer's table, plus promoted nodes that the observer does not know of yet. */
 VoterCount bands_voters(const Bands *self, const BandSide *side)
 {
     if (side->observer == HOST_NONE || self->model->is_belief) return (VoterCount){0};
@@ -51,7 +51,7 @@ FigureText bands_reach_text(const Bands *self, const Member *member)
                       bands_voters(self, self->sides.items).all);
 }
 
-/* From the longest form to the shortest. */
+/* Writes three wordings of the count of voters, from the longest to the shortest. */
 static void find_texts(const BandSide *side, VoterCount voters, FigureText texts[3])
 {
     const char *verdict = voters.has_quorum ? "a majority" : "no majority";
@@ -63,8 +63,7 @@ static void find_texts(const BandSide *side, VoterCount voters, FigureText texts
     if (side->without_quorum > 0) {
         texts[0] = bands_text("%s voters reach%s a majority", tally.chars,
                               voters.present == 1 ? "es" : "");
-    } else if (side->replaced > 0 &&
-               !voters.has_quorum) { /* their successors count on another side */
+    } else if (side->replaced > 0 && !voters.has_quorum) { /* their successors vote elsewhere */
         texts[1] =
             bands_text("%u primar%s replaced", side->replaced, side->replaced == 1 ? "y" : "ies");
         texts[0] = bands_text("%s; %s", verdict, texts[1].chars);

@@ -1,6 +1,7 @@
-/* bands.c -- the choice of the layout, and the zoom; see bands.h and figure.h.
+/* bands.c -- chooses among the layouts in bands, and implements the zoom; see bands.h and figure.h.
  *
- * The option `zoom` is a slot, for the shards around it, or SLOT_COUNT plus a slot, for those of its group. */
+ * The option `zoom` is either a slot, which enlarges the shards around it, or SLOT_COUNT plus a slot, which enlarges
+ * the shards of its group. */
 #include "viz/figures/cluster/bands.h"
 
 #include "viz/figures/cluster/cluster.h"
@@ -13,10 +14,10 @@
 #include <string.h>
 
 #define ZOOMED_SHARDS  12U
-#define MIXED_SHARDS   8U     /* a partition that affects more is clearer in groups */
+#define MIXED_SHARDS   8U     /* a partition that affects more shards is clearer in groups */
 #define NARROW_FRAME   720.0F /* below this, clients get a line of their own */
-#define CLUSTER_WIDTH  370.0F /* at least, for one of several */
-#define CLUSTER_HEIGHT 150.0F /* the same; twice that in a partition */
+#define CLUSTER_WIDTH  370.0F /* least width of each of several clusters */
+#define CLUSTER_HEIGHT 150.0F /* least height of each; twice as much in a partition */
 #define CLUSTER_GAP    12.0F
 
 FigureText bands_text(const char *format, ...)
@@ -65,7 +66,7 @@ bool cluster_zoom_at(const Diagram *still, Point at, uint32_t *zoom)
     return false;
 }
 
-/* The first band of a cluster carries its default and its title. */
+/* Whether the object is a band. The first band of a cluster stores the default zoom and the title of the zoom. */
 static bool is_band(const DiagramObject *object)
 {
     return object->kind == OBJECT_SHAPE && strcmp(object->name, "band") == 0;
@@ -103,7 +104,7 @@ static void add_column(Bands *self, BandShard *shard)
     self->columns[self->column_count++] = (BandColumn){.shard = shard};
 }
 
-/* Shows as many of twelve shards as fit with their names. */
+/* Lays out the zoomed view: up to ZOOMED_SHARDS shards, as many as fit with their names. */
 static bool fit_zoom(Bands *self, uint32_t zoom, FigureText *title)
 {
     uint16_t chosen[HOSTS_MAX], center = self->shard_at[zoom % SLOT_COUNT];
@@ -138,7 +139,7 @@ static bool fit_zoom(Bands *self, uint32_t zoom, FigureText *title)
 
 /* --- one cluster --- */
 
-/* Takes the first step of detail that fits. If none does, the groups get what room there is. */
+/* Chooses the most detailed layout that fits. If none does, the groups are drawn in whatever room there is. */
 static void fit_all(Bands *self)
 {
     for (Crowding most = self->members.count > CLUSTER_NODES_MAX ? CROWDING_SOME : CROWDING_MOST;
@@ -157,7 +158,7 @@ static void fit_all(Bands *self)
     }
 }
 
-/* The target keeps the hue that it has in the layout of a migration. */
+/* Measures the strip of a migration, and gives its target the hue that it has in the full reshard layout. */
 static void read_strip(Bands *self)
 {
     ShardPalette *palette = &self->diagram->palette;
@@ -234,27 +235,27 @@ static uint32_t places_across(Rect frame)
     return (uint32_t)fmaxf(frame.w / CLUSTER_WIDTH, 1);
 }
 
-/* A bit for each cluster that gets a place of its own; the others share one. Those with a fault come first. */
+/* Returns a bit for each cluster that gets its own frame; the others share one. Clusters with a fault are preferred. */
 static uint64_t choose_clusters(const FigureInput *input, Rect frame, const uint8_t *group_of,
                                 uint32_t count)
 {
     const Model *model = input->model;
-    uint16_t island_of[CLUSTER_GROUPS_MAX] = {0}; /* plus 1 */
-    uint64_t troubled = 0, chosen = 0;
+    uint16_t island_of[CLUSTER_GROUPS_MAX] = {0}; /* island + 1; 0: not seen yet */
+    uint64_t faulty = 0, chosen = 0;
     for (uint32_t host = 0; host < model->hosts.count; host++) {
         uint8_t group = group_of[host];
         uint16_t island = (uint16_t)(model->hosts.items[host].island + 1);
         if (group >= CLUSTER_GROUPS_MAX) continue;
         if (island_of[group] == 0) island_of[group] = island;
         if (island != island_of[group] || model->state.hosts.items[host].status == PROCESS_DEAD)
-            bitset_add(&troubled, group);
+            bitset_add(&faulty, group);
     }
     uint32_t places = places_across(frame) * (uint32_t)(frame.h / CLUSTER_HEIGHT /
                                                         (model->islands.count > 1 ? 2.0F : 1.0F));
     uint32_t most = count <= 2 || count <= places ? count : places > 2 ? places - 1 : 1;
     for (uint32_t turn = 0; turn < 2; turn++) {
         for (uint32_t group = 0; group < count && group < CLUSTER_GROUPS_MAX; group++) {
-            if (bitset_count(&chosen, 1) < most && (turn == 1 || bitset_has(&troubled, group)))
+            if (bitset_count(&chosen, 1) < most && (turn == 1 || bitset_has(&faulty, group)))
                 bitset_add(&chosen, group);
         }
     }

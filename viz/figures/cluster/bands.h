@@ -1,22 +1,8 @@
-/* bands.h -- the layout of the cluster figure for any number of nodes (docs/internals/figures.md).
+/* bands.h -- This layout of the cluster figure shows any number of nodes, and is used when that of cluster.h does not
+ * fit (docs/internals/figures.md). The band_*.c files share these types.
  *
- * Columns are shards or groups of shards, and *bands* are the sides of a partition. Each cluster has its own bands.
- *
- *   band_members.c  the nodes and shards, and which of them are affected
- *   band_sides.c    the sides, their bands and their clients
- *   band_voters.c   the voters of a side, and how many of them each reaches
- *   band_frame.c    the heights of the bands; their headers, zones and partitions
- *   band_columns.c  the layout with a column for each shard
- *   band_groups.c   the layout with a column for each group
- *   band_blocks.c   a block of nodes: names, marks or a count
- *   band_bars.c     the slot bars
- *   band_nodes.c    the nodes, funnels and links of columns
- *   band_notes.c    the notes beside nodes
- *   band_handover.c the steps and the arrow of a manual failover
- *   band_faults.c   faults that make no side: the list below the bands
- *   band_links.c    the arrows of faulty links
- *   band_key.c      what the shapes and badges mean
- *   bands.c         the choice of the layout, and the zoom */
+ * Columns are shards or groups of shards, and the horizontal *bands* are the sides of a partition. Each cluster has its
+ * own bands. A node that is too small for its name is drawn as a *mark*. A *handover* is a manual failover. */
 #ifndef CLUSTER_BANDS_H
 #define CLUSTER_BANDS_H
 
@@ -26,47 +12,51 @@
 #define BANDS_MAX        3U
 #define BAND_ROWS_MAX    6U
 #define BAND_COLUMNS_MAX 64U
-#define BAND_NODE_LEAST  40.0F /* with a name */
-#define BAND_MARK_PITCH  10.0F /* at which a mark keeps 6 px on the smallest dashboard */
+#define BAND_NODE_LEAST  40.0F /* the smallest node that has a name */
+#define BAND_MARK_PITCH  10.0F /* spacing that keeps a mark 6 px wide on the smallest dashboard */
 #define BAND_KEY_HEIGHT  28.0F
-#define BAND_FEW         8U  /* the same note or badge on more nodes is clutter */
-#define BAND_NAMED_MAX   24U /* nodes of a block */
-#define BAND_STEPS       4U  /* of a handover */
+#define BAND_FEW         8U  /* at most this many nodes get the same note or badge */
+#define BAND_NAMED_MAX   24U /* most named nodes in a block */
+#define BAND_STEPS       4U  /* steps of a manual failover */
 #define INDEX_NONE       0xFFFF
 
 typedef struct Member {
     NodeLook look;
     uint16_t shard, side, zone, band; /* indices */
     uint32_t order;
-    const Fault *fault; /* its exit, or else its last active fault; NULL */
-    HostId predecessor; /* it has replaced that node, which still matters; HOST_NONE */
+    const Fault *fault; /* the exit of its process, or else its last active fault, or NULL */
+    /* The node that this one has replaced, while that is still shown; else HOST_NONE. */
+    HostId predecessor;
     HostId voted_for;
-    const NetRuleState *slow_link; /* a degraded one that singles it out; NULL */
-    const EmptyRestart *emptied;   /* of itself, or of the primary whose last copy it had; NULL */
-    uint64_t at_risk;              /* acknowledged writes of which it has the last copy */
-    uint32_t reached;              /* voters, if it lacks a quorum */
-    uint16_t flag;                 /* FLAG_FAIL, FLAG_PFAIL or 0 */
-    uint64_t lost;                 /* acknowledged writes */
+    /* A rule that degrades the links of this node in particular, or NULL. */
+    const NetRuleState *slow_link;
+    /* A restart without data: of this node, or of the primary whose last copy it held. NULL if there was none. */
+    const EmptyRestart *emptied;
+    uint64_t at_risk; /* acknowledged writes of which this node has the last copy */
+    uint32_t reached; /* how many voters the node reaches, if lacks_quorum */
+    uint16_t flag;    /* FLAG_FAIL, FLAG_PFAIL or 0 */
+    uint64_t lost;    /* acknowledged writes that the node has lost */
     bool is_affected, is_replaced, is_demoted, is_restarted;
-    bool is_refusing;    /* perhaps beside another badge */
-    bool lacks_quorum;   /* a voter whose side has one, because of partial cuts */
-    bool is_singled_out; /* by a fault of its links */
+    bool is_refusing;  /* refuses requests, even if its badge shows something else */
+    bool lacks_quorum; /* Partial cuts keep this voter from a quorum, although its side has one. */
+    bool is_singled_out; /* a link fault affects this node in particular */
     bool is_removed;     /* down, and no member of the cluster any more */
     bool shows_flag;
     bool skipped_election; /* it replaced its predecessor by TAKEOVER */
-    bool shares_writes;    /* another node may have those of `at_risk` too */
+    bool shares_writes;    /* another node may also have the writes of `at_risk` */
     bool is_rolled;        /* a rolling operation has restarted it */
-    bool is_silent;        /* down or frozen, and not by plan */
-    float least_width;     /* with its name; 0: not measured yet */
-    bool is_rival;         /* is_replaced only as it does not serve yet: it has the higher epoch */
+    bool is_silent;        /* down or frozen, other than by a planned step */
+    float least_width;     /* width that its name needs; 0: not measured yet */
+    /* The node is_replaced only because it does not serve its slots yet: its claim has the higher epoch. */
+    bool is_rival;
 } Member;
 
-/* From worst to best. */
+/* The condition of a shard, from worst to best. */
 typedef enum ShardPhase {
-    SHARD_STRANDED,   /* the first side has no running node of it */
+    SHARD_STRANDED,   /* none of its nodes runs on the first side */
     SHARD_LEADERLESS, /* it has only replicas */
     SHARD_IMPAIRED,
-    SHARD_RESTARTED, /* all its nodes, by a rolling operation */
+    SHARD_RESTARTED, /* a rolling operation has restarted all its nodes */
     SHARD_FAILED_OVER,
     SHARD_CHANGING, /* its primary is affected in another way */
     SHARD_WEAKENED, /* a replica has a fault */
@@ -80,23 +70,23 @@ typedef struct BandShard {
     uint16_t first_slot, last_slot; /* of its largest range */
     uint16_t column;                /* INDEX_NONE: outside the zoom */
     ShardPhase phase;
-    ServiceState state; /* the worst on the first bar that has a client */
-    /* that client waits for this former owner, or is refused by it; HOST_NONE */
+    ServiceState state; /* the worst state of its slots on the first bar that has a client */
+    /* A former owner in that client's slot map, which it waits for or is refused by; else HOST_NONE. */
     HostId stale_entry;
 } BandShard;
 
 typedef struct BandSide {
     uint16_t island;
-    HostId first, observer; /* the latter runs; HOST_NONE */
+    HostId first, observer; /* `observer` is the running node whose table is used, or HOST_NONE */
     uint32_t nodes, down, removed, rolled, owners, replaced, clients;
-    uint32_t without_quorum; /* of its owners */
+    uint32_t without_quorum; /* how many of its slot owners lack a quorum */
     uint32_t in_zone[BAND_ROWS_MAX];
 } BandSide;
 
 typedef struct Band {
-    uint32_t first_side, side_count; /* none: it has the clients that reach no node */
+    uint32_t first_side, side_count; /* side_count 0: the band of clients that reach no node */
     Vantages vantages;
-    float body_need, weight; /* the least height of its nodes, and its share of the rest */
+    float body_need, weight; /* least height of its nodes; its share of the spare height */
     Rect rect, header, second_line, other_bars, strip, line, axis, bar, body;
     Rect rows[BAND_ROWS_MAX];      /* an unused one has no height */
     Rect ranges[BAND_COLUMNS_MAX]; /* where the funnel of each column begins */
@@ -104,13 +94,13 @@ typedef struct Band {
 } Band;
 
 typedef struct BandColumn {
-    const BandShard *shard; /* its first one */
+    const BandShard *shard; /* the first shard of the column */
     uint32_t shards, nodes, slots;
-    uint32_t phases; /* a bit each */
-    float x, width;  /* its middle */
+    uint32_t phases; /* a bit for each ShardPhase among its shards */
+    float x, width;  /* x is the middle of the column */
 } BandColumn;
 
-/* A node in a column, or the gap that it leaves in the first band. */
+/* The place of a node in a column, or of the gap that a node on another side leaves in the first band. */
 typedef struct NodePlace {
     Member *member;
     uint16_t column, band, row;
@@ -120,20 +110,20 @@ typedef struct NodePlace {
 
 typedef enum Detail { DETAIL_FULL, DETAIL_NAMED, DETAIL_MIXED, DETAIL_GROUPED } Detail;
 typedef enum RowKind { ROWS_ZONES, ROWS_ROLES, ROWS_STACKED, ROWS_SINGLE } RowKind;
-/* How much the parts around the nodes give way. */
+/* How much the headers and bars shrink to leave room for the nodes. */
 typedef enum Crowding { CROWDING_NONE, CROWDING_SOME, CROWDING_MOST } Crowding;
 
 typedef struct FaultEntry {
     const NetRuleState *rule; /* NULL: a condition of the hosts in `ends[0]` */
     uint64_t ends[2][BITSET_WORDS_HOSTS];
-    Badge badge; /* BADGE_NONE without a rule: no fault, but a version or a watched key */
+    Badge badge; /* BADGE_NONE and no rule: the entry is a version or a watched key */
     FigureText names[2], text;
-    Rect rect; /* within the list; without width if there is no room */
+    Rect rect; /* relative to the list; 0 px wide if there is no room */
 } FaultEntry;
 
 typedef struct Handover {
-    const Member *from, *to; /* NULL: there is none */
-    uint32_t done;           /* steps */
+    const Member *from, *to; /* NULL if no manual failover is shown */
+    uint32_t done;           /* completed steps */
 } Handover;
 
 typedef struct Bands {
@@ -142,7 +132,7 @@ typedef struct Bands {
     const Model *model;
     Rect frame;
     uint64_t hosts[BITSET_WORDS_HOSTS]; /* the nodes and clients to draw */
-    FigureText name;                    /* of one of several clusters */
+    FigureText name;                    /* name of the cluster, if there are several */
     bool is_overview, is_narrow, has_bar, is_shown_cluster;
 
     ARRAY_OF(Member) members;   /* by shard */
@@ -156,14 +146,16 @@ typedef struct Bands {
     Band bands[BANDS_MAX];
     uint32_t band_count;
     HostId crossing;         /* a client that reaches the first two sides; HOST_NONE */
-    const char *main_client; /* the one whose states the shards have; NULL */
+    const char *main_client; /* name of the client for which BandShard.state holds, or NULL */
     Handover handover;
-    const Member *target;     /* of the migration above the bar, while it is a primary; NULL */
-    uint32_t affected;        /* nodes */
-    uint32_t affected_shards; /* by their primaries */
-    bool has_no_majority;     /* in a partition */
-    bool has_two_majorities;  /* each by its own table, after a TAKEOVER */
-    bool is_inverted; /* the first side was the minority until then, so its band stays below */
+    /* Target of the migration that is shown above the bar, while it is a primary; else NULL. */
+    const Member *target;
+    uint32_t affected;        /* number of affected nodes */
+    uint32_t affected_shards; /* shards whose primary is affected */
+    bool has_no_majority;     /* no side of the partition has a majority */
+    bool has_two_majorities;  /* two sides each count a majority, after a TAKEOVER */
+    /* The first side was the minority before that TAKEOVER, so its band stays the lower one. */
+    bool is_inverted;
     bool shows_versions;
 
     Detail detail;
@@ -173,7 +165,7 @@ typedef struct Bands {
     BandColumn columns[BAND_COLUMNS_MAX];
     uint32_t column_count;
     ARRAY_OF(NodePlace) places; /* by column, band and row */
-    ARRAY_OF(Rect) taken;       /* notes keep away from these */
+    ARRAY_OF(Rect) taken;       /* occupied areas, which notes avoid */
     float left, right;          /* of the columns */
     float list_height, strip_height;
     Rect steps, key;
@@ -199,14 +191,15 @@ static inline bool bands_has_lost_keys(const Bands *self, const Member *member)
                                member->emptied->end_seq <= self->model->state.seq);
 }
 
-/* Its primary is not affected, unlike that of another shard. */
+/* Whether this shard's primary is unaffected while that of another shard is affected. */
 static inline bool bands_is_bystander(const Bands *self, const BandShard *shard)
 {
     return self->affected_shards > 0 && !self->has_no_majority && shard->phase >= SHARD_WEAKENED &&
            shard->slots > 0;
 }
 
-/* If its slots are not served in this band: is that more than a consequence of another shard's failure? */
+/* For a shard whose slots are not served in this band: false if that is only a consequence of another shard's
+ * failure. */
 static inline bool bands_is_cause(const Bands *self, const Band *band, const BandShard *shard)
 {
     return band != self->bands || shard->phase <= SHARD_IMPAIRED ||
@@ -238,49 +231,54 @@ static inline const char *plural_s(uint64_t count)
 
 /* --- bands.c --- */
 
-/* `frame` includes the backgrounds. An overview has no clients and no notes. */
+/* Draws the layout into `frame`, which includes the backgrounds. An overview has no clients and no notes. */
 void bands_draw(Diagram *diagram, const FigureInput *input, Rect frame, bool is_overview);
 bool bands_is_taken(const Bands *self, Rect rect);
 uint16_t bands_zoom_of(const Bands *self, const BandShard *shard); /* for DiagramObject.zoom */
 FigureText bands_text(const char *format, ...) __attribute__((format(printf, 1, 2)));
-/* The first of the texts that is not empty and fits; else "". */
+/* Returns the first of the texts that is not empty and fits into `width`, or else "". */
 const char *bands_fitting(const Bands *self, TextStyle style, float width, const FigureText *texts,
                           size_t count);
 
 /* --- band_members.c --- */
 
 void bands_find_members(Bands *self);
-void bands_find_affected(Bands *self); /* once the sides and the faults of links are known */
+/* Call after the sides and the link faults have been found. */
+void bands_find_affected(Bands *self);
 float bands_node_width(const Bands *self, Member *member, float size);
-/* What the nodes without slots have in common: "new nodes", "removed", "standalone" or "no slots". */
+/* Returns the heading for the nodes without slots: "new nodes", "removed", "standalone" or "no slots". */
 const char *bands_spare_word(const Bands *self);
 
 /* --- band_sides.c --- */
 
 void bands_find_sides(Bands *self);
-/* "Zones b and c", "15 nodes". */
+/* Returns a name for a side, such as "Zones b and c" or "15 nodes". */
 FigureText bands_side_name(const Bands *self, const BandSide *side);
 
 /* --- band_voters.c --- */
 
-bool bands_is_voter(const Bands *self, const Member *member); /* and runs */
+/* Whether the node is a running primary with slots that has not been replaced. */
+bool bands_is_voter(const Bands *self, const Member *member);
 VoterCount bands_voters(const Bands *self, const BandSide *side);
-void bands_find_reach(Bands *self); /* once the faults of links are known */
-/* "reaches 2 of 5 voters" if it lacks a quorum; else "". */
+/* Counts the voters that each voter reaches. Call after bands_find_link_faults. */
+void bands_find_reach(Bands *self);
+/* Returns a text such as "reaches 2 of 5 voters" if the node lacks a quorum, else "". */
 FigureText bands_reach_text(const Bands *self, const Member *member);
 float bands_draw_voters(const Bands *self, const BandSide *side, Rect room); /* returns the width */
 
 /* --- band_frame.c --- */
 
-/* The bar is in the order of the columns, not of the slots. */
+/* Whether the slot bar is *gathered*: sorted by column, with each column's slots together, instead of by slot. */
 bool bands_is_gathered(const Bands *self);
 void bands_set_margins(Bands *self);
-bool bands_place(Bands *self);       /* false: the bodies get less than they need */
-void bands_draw_frames(Bands *self); /* hides the badges that a heading replaces */
+/* Places the bands. Returns false if their nodes get less height than they need. */
+bool bands_place(Bands *self);
+void bands_draw_frames(Bands *self); /* also hides the badges that a heading replaces */
 
 /* --- band_columns.c --- */
 
-/* For `columns`; false: they do not fit. */
+/* Lays out self->columns with at least the detail `least` and at most the crowding `most`. Returns false if they do not
+ * fit. */
 bool bands_fit_columns(Bands *self, Detail least, Crowding most);
 
 /* --- band_groups.c --- */
@@ -292,15 +290,16 @@ void bands_draw_groups(const Bands *self, const Band *band);
 /* --- band_blocks.c --- */
 
 void bands_draw_member(const Bands *self, const Member *member, Rect rect, bool is_named);
-/* That it would like. */
+/* Returns the preferred height of a block of nodes at this width. */
 float bands_block_height(const Bands *self, const Block *block, float width);
 /* Without a `title`, the caption counts the nodes by role. */
 void bands_draw_block(const Bands *self, const Block *block, Rect rect, const char *title);
-void bands_draw_shared(const Bands *self, const Band *band); /* a block for each of its sides */
+/* Draws a band that several sides share, with a block of nodes for each side. */
+void bands_draw_shared(const Bands *self, const Band *band);
 
 /* --- band_bars.c --- */
 
-#define BAND_OTHER_BAR 48.0F /* a further bar with its clients */
+#define BAND_OTHER_BAR 48.0F /* height of each further slot bar, with its clients */
 #define BAND_LINE_NAME "slot order"
 
 void bands_draw_bars(const Bands *self, Band *band);
@@ -312,18 +311,19 @@ void bands_draw_columns(Bands *self);
 
 /* --- band_key.c --- */
 
-/* "?" for PFAIL, "F" for FAIL. */
+/* Draws a small disc with "?" for PFAIL or "F" for FAIL. */
 void bands_draw_flag(Diagram *diagram, uint16_t flag, Point center);
 
-void bands_draw_key(const Bands *self); /* if the nodes and notes have left room for it */
+/* Draws the legend, if the nodes and notes have left room for it. */
+void bands_draw_key(const Bands *self);
 
 /* --- band_notes.c --- */
 
-/* Of a process that exists: "frozen"; "". */
+/* Returns what hinders a live process, such as "frozen", or else "". */
 FigureText bands_condition(const Bands *self, const Member *member);
-/* "" unless versions are mixed, or an upgrade runs. */
+/* Returns the node's version if versions are mixed or an upgrade is running, else "". */
 FigureText bands_version(const Bands *self, const Member *member);
-/* After an empty restart: "last copy: 6,667 keys"; "". */
+/* Returns a text such as "last copy: 6,667 keys" after a restart without data, else "". */
 FigureText bands_keys_text(const Bands *self, const Member *member);
 void bands_draw_notes(Bands *self);
 
@@ -331,24 +331,26 @@ void bands_draw_notes(Bands *self);
 
 void bands_find_handover(Bands *self);
 void bands_draw_handover(const Bands *self);
-bool bands_is_in_handover(const Bands *self, const NodePlace *place); /* until it is complete */
+/* Whether the place holds one of the two nodes of an unfinished manual failover. */
+bool bands_is_in_handover(const Bands *self, const NodePlace *place);
 void bands_draw_handover_arrow(Bands *self);
 
 /* --- band_links.c --- */
 
-#define BAND_ZONE_CUT 16.0F /* its height */
+#define BAND_ZONE_CUT 16.0F /* height of the bricks between two zones */
 
-/* The lower of two neighbouring rows of zones, if the only faulty link is a cut between them; else 0. */
+/* If the only link fault is a cut between two adjacent zones, returns the row of the lower zone; else 0. */
 uint32_t bands_zone_below_cut(const Bands *self);
 void bands_draw_faulty_link(const Bands *self, const NetRuleState *rule, Point from, Point to);
-void bands_draw_faulty_links(Bands *self); /* between their nodes or zones */
+void bands_draw_faulty_links(Bands *self); /* draws them between their nodes or zones */
 
 /* --- band_faults.c --- */
 
-/* A node of the zone that has exactly these nodes on the first side; NULL. */
+/* If `hosts` are exactly the nodes of one zone on the first side, returns one of them; else NULL. */
 const Member *bands_whole_zone(const Bands *self, const uint64_t *hosts);
 void bands_find_link_faults(Bands *self);
-void bands_list_faults(Bands *self); /* adds those of the nodes, and sets `list_height` */
+/* Adds the conditions of nodes to `faults`, lays out the list, and sets `list_height`. */
+void bands_list_faults(Bands *self);
 void bands_draw_faults(Bands *self);
 
 #endif

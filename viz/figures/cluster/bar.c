@@ -18,7 +18,7 @@ typedef struct Labels {
     uint32_t count;
 } Labels;
 
-/* Takes a place, unless another label has a part of it. */
+/* Reserves `rect` for a label. Returns false if it overlaps another label. */
 static bool claim(Labels *labels, Rect rect)
 {
     if (rect_meets_any(rect_inset(rect, -2, 0), labels->rects, labels->count)) return false;
@@ -27,8 +27,8 @@ static bool claim(Labels *labels, Rect rect)
     return true;
 }
 
-/* Why a living owner does not serve its range; NULL if it does, or if that is not drawn.
- * A refusal could answer an open question. */
+/* Returns the word for why a live owner does not serve its range, or NULL if it serves or no reason is to be drawn. A
+ * refusal is hidden while a lesson's question is open, since it could give the answer away. */
 static const char *denial_of(const Cluster *self, SlotRun run)
 {
     const FigureInput *input = self->input;
@@ -115,7 +115,7 @@ static const char *owner_name(const Cluster *self, SlotRun run)
     return run.owner == HOST_NONE ? "" : cluster_process(self, run.owner)->name;
 }
 
-/* The numbers of a range, after the name of its owner if no funnel leads there. */
+/* Writes the slot numbers of a run, preceded by its owner's name if the run has no funnel. */
 static void full_label(const Cluster *self, SlotRun run, char label[OBJECT_TEXT_SIZE])
 {
     range_label(run, run.mouth.w > 0 ? "" : owner_name(self, run), label);
@@ -135,7 +135,8 @@ static bool has_room_for_numbers(const Cluster *self, const Side *side, const Ba
     return true;
 }
 
-/* Beside the terminal, slots without an owner are no harm while the cluster is being created or revealed. */
+/* Beside the terminal, draws slots without an owner as a neutral outline while the cluster is being created or its
+ * state is concealed. Returns false in other cases. */
 static bool draw_vacant_range(const Cluster *self, SlotRun run, Rect rect)
 {
     const FigureTerminal *terminal = self->input->terminal;
@@ -148,7 +149,8 @@ static bool draw_vacant_range(const Cluster *self, SlotRun run, Rect rect)
     if (terminal->revealed)
         look.label = run.last - run.first > SLOT_COUNT / 2 ? "slot owners unknown" : "unknown";
     diagram_focus(self->diagram, true);
-    diagram_object(self->diagram, OBJECT_SHAPE, HOST_NONE, "vacant"); /* arrows pass behind it */
+    /* An opaque background hides arrows. */
+    diagram_object(self->diagram, OBJECT_SHAPE, HOST_NONE, "vacant");
     draw_rect(&self->diagram->list, rect, 0, self->diagram->colors.panel, STROKE_NONE);
     diagram_range(self->diagram, look, rect)->kind = OBJECT_SHAPE;
     return true;
@@ -183,7 +185,7 @@ static void draw_range(const Cluster *self, const Side *side, SlotRun run, bool 
     diagram_range(self->diagram, look, rect)->id += run.state == RANGE_UNREACHABLE;
 }
 
-/* Whether a funnel or a name joins some range of this run's owner to it. */
+/* Whether the owner of this run is already identified on the bar, by a funnel or by its name on one of its ranges. */
 static bool is_joined(const Cluster *self, const Side *side, const Bar *bar, const SlotRun *run)
 {
     for (const SlotRun *other = bar->runs; other < bar->runs + bar->count; other++) {
@@ -196,7 +198,7 @@ static bool is_joined(const Cluster *self, const Side *side, const Bar *bar, con
     return false;
 }
 
-/* Adds the name of its owner below the range that was drawn last. */
+/* Adds the owner's name below the range that was drawn last. Returns false if there is no room. */
 static bool draw_name_below(const Cluster *self, const Side *side, const SlotRun *run,
                             Labels *labels)
 {
@@ -217,7 +219,7 @@ static bool draw_name_below(const Cluster *self, const Side *side, const SlotRun
     return false;
 }
 
-/* Whether bulk traffic may descend between two places. */
+/* Whether the arrows of bulk traffic may descend between x = `left` and x = `right`. */
 static bool is_above_descent(const Cluster *self, float left, float right)
 {
     for (uint32_t i = 0; i < self->node_count; i++) {
@@ -228,7 +230,8 @@ static bool is_above_descent(const Cluster *self, float left, float right)
     return self->clients[0].has_neighbours;
 }
 
-/* On its stretch of the bar, or else beside the bar where that is free. */
+/* Places the label "unreachable" on its stretch of the bar, or else above or below the bar. Returns false without
+ * room. */
 static bool place_unreachable(const Cluster *self, const Side *side, const Bar *bar, Rect stretch,
                               Rect *plate)
 {
@@ -238,7 +241,7 @@ static bool place_unreachable(const Cluster *self, const Side *side, const Bar *
     if (plate->w > side->bar.w || is_crossed(self, side, plate->x, rect_right(*plate)))
         return false;
     if (stretch.w >= plate->w) return true;
-    if (self->is_overview) return false; /* its nodes stand too close to the bar */
+    if (self->is_overview) return false; /* the nodes are too close to the bar */
     plate->h = 22;
     plate->y = bar->has_funnels ? stretch.y - plate->h - 2 : rect_bottom(stretch) + 1;
     if (!bar->has_funnels) /* the flag of a primary rises above its row */
@@ -320,7 +323,8 @@ static uint32_t slots_of(const Cluster *self, HostId owner)
     return owner == HOST_NONE ? 0 : cluster_facts(self, owner)->slot_count;
 }
 
-/* Each few px of the bar show the largest and the smallest owner of their slots. */
+/* Draws a fragmented bar in narrow cells. Each shows two owners of its slots: those with the most and the fewest
+ * slots. */
 static void draw_texture(const Cluster *self, const Side *side, const Bar *bar)
 {
     uint32_t count = (uint32_t)fmaxf(side->bar.w / RANGE_WIDTH_MIN, 1);

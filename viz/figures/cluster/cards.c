@@ -83,7 +83,7 @@ bool cluster_has_key_in_play(const Cluster *self, const Column *column)
     return false;
 }
 
-/* The least width that shows the name, and the start of a value if there is one. */
+/* Returns the least width that shows the key's name and, if `value` is given, the start of the value. */
 static float key_width(const Cluster *self, uint32_t key, const TraceText *value)
 {
     FigureText name = figure_text(self->keys[key]);
@@ -95,7 +95,7 @@ static float key_width(const Cluster *self, uint32_t key, const TraceText *value
     return diagram_key_width(self->diagram, look) - (value ? 0.0f : 14.0f);
 }
 
-/* Values count as at least `value_size` characters long. */
+/* Returns the width of the column's cards, with room for at least `value_size` characters of each value. */
 static float card_width(const Cluster *self, const Column *column, uint32_t per_row,
                         uint32_t value_size)
 {
@@ -188,7 +188,8 @@ bool cluster_reply_is_stale(const Cluster *self, const Exchange *read)
                              cluster_primary_of(self, read->node));
 }
 
-/* A key that a node no longer has, or not yet. Returns false if its cell stays blank. */
+/* Chooses the style for a key that the node no longer has, or does not have yet. Returns false if its cell stays
+ * blank. */
 static bool style_of_missing(const Cluster *self, const NodeBox *node, uint32_t key,
                              KeyState *state, KeyStyle *style)
 {
@@ -234,7 +235,7 @@ static void draw_key(const Cluster *self, const NodeBox *node, uint32_t key, Rec
     bool is_unused = false;
     if (state.exists) look.state = style_of(self, node, key, state);
     else is_unused = !style_of_missing(self, node, key, &state, &look.state);
-    if (is_unused && self->node_count > 1) return; /* a single server shows its empty places */
+    if (is_unused && self->node_count > 1) return; /* a lone server also shows empty cells */
     FigureText name = figure_text(self->keys[key]), value = figure_text(state.value);
     look.name = name.chars;
     look.label = is_unused ? "" : name.chars;

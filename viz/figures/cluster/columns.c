@@ -6,11 +6,11 @@
 #define NODE_GAP        14.0f
 #define CARD_WIDTH      320.0f
 #define WRITES_WIDTH    280.0f
-#define WRITES_GAP      44.0f /* for the arrow from their node */
+#define WRITES_GAP      44.0f /* between a node and its field of writes, for the arrow */
 #define NOTES_WIDTH     190.0f
-#define PORTRAIT_WRITES 190.0f /* the three widths in a portrait area */
+#define PORTRAIT_WRITES 190.0f /* this width and the next two apply in portrait */
 #define PORTRAIT_NOTES  130.0f
-#define REQUEST_WIDTH   410.0f /* of a client with a request beside it */
+#define REQUEST_WIDTH   410.0f /* width of a client with a request beside it */
 
 /* --- widths --- */
 
@@ -19,7 +19,7 @@ static float node_width(const Cluster *self, const NodeBox *node, float card)
     return node->is_open ? card : diagram_node_width(self->diagram, node->look, self->node_size);
 }
 
-/* Of the nodes of a column in one row, with their gaps. */
+/* Returns the width of a column's nodes in one row, including their gaps. */
 static float row_width(const Cluster *self, const Column *column, uint32_t row, float card)
 {
     float width = 0;
@@ -61,7 +61,7 @@ static float least_width(const Cluster *self, const Column *column, float margin
     return has_writes_below(self, column) ? fmaxf(width, WRITES_WIDTH) : width;
 }
 
-/* A side has room for longer values, so that the partition stays where it is when they change. */
+/* Returns a column's width with room for longer values, so that the partition does not move when a value changes. */
 static float reserved_width(const Cluster *self, const Column *column, float margin)
 {
     if (column->kind != COLUMN_SHARD || self->is_compact) return column->width;
@@ -80,8 +80,8 @@ static float clients_width(const Cluster *self, uint32_t side)
     return fmaxf(width - CLIENT_GAP_MIN, 0);
 }
 
-/* Widens the narrowest until the widths add up to `total`. Returns false if they exceed it; they
- * are then reduced in proportion. */
+/* Widens the smallest widths until all add up to `total`. If they already exceed it, scales them down and returns
+ * false. */
 static bool share(float *widths, uint32_t count, float total)
 {
     float sum = 0, low = 0, high = total;
@@ -98,8 +98,8 @@ static bool share(float *widths, uint32_t count, float total)
     return fits;
 }
 
-/* A single shard stands below its slots, or on the only side halfway to the middle. It stays there
- * when its writes appear. */
+/* Places the only shard of a side below its slots or, if there is just one side, halfway from there to the middle. The
+ * shard does not move when its field of isolated writes appears. */
 static void place_single_shard(Cluster *self, Column *shard, Column *writes)
 {
     Rect bar = self->sides[shard->side].bar;
@@ -184,7 +184,7 @@ bool cluster_place_sides(Cluster *self, float margin)
     }
     float room = self->area.w + 2 * FIGURE_BLEED - gap * (float)(count - 1), needed = 0;
     for (uint32_t i = 0; i < count; i++) needed += widths[i];
-    /* An overview needs its room between the nodes, for arrows. */
+    /* An overview spreads its nodes out, to leave room for the caller's arrows. */
     for (uint32_t i = 0; self->is_overview && needed < room && i < count; i++)
         widths[i] = floorf(widths[i] * room / needed);
     bool fits = share(widths, count, room);
@@ -224,8 +224,8 @@ uint32_t cluster_arrange_keys(Cluster *self)
 
 /* --- nodes --- */
 
-/* A funnel runs down through the zones above its owner, so the nodes there stand beside it if they
- * have room. */
+/* Returns how far to shift a node sideways, if there is room, so that it avoids the funnel to an owner in a lower
+ * zone. */
 static float shift_from_funnel(const Cluster *self, const Column *column, uint32_t row, float width)
 {
     float shift = (BAND_WIDTH + width) / 2 + 2;
@@ -273,7 +273,7 @@ static void place_nodes(Cluster *self, const Column *column)
                fminf(rows->bottom - y - 2, node->writes.count == 1 ? FIELD_HEIGHT_MIN : 140)};
 }
 
-/* As nearly below their nodes as the side allows. rows.c has set their heights. */
+/* Centres detached fields of writes below their nodes, as far as the area allows. rows.c has set their heights. */
 static void place_detached_fields(Cluster *self, const Column *column)
 {
     for (uint32_t i = column->first; i < column->first + column->count; i++) {
@@ -305,7 +305,7 @@ void cluster_place_contents(Cluster *self)
                                                    : fmaxf(node->rect.h, node->row > 0 ? 120 : 76),
                   width = fminf(column->width - 16, 280);
             float y = fminf(rect_center(node->rect).y - height / 2, rows->bottom - height);
-            if (self->is_portrait) { /* the bar is near */
+            if (self->is_portrait) { /* keep the field below the bar */
                 y = fmaxf(y, rows->y[0]);
                 height = fminf(height, rows->bottom - y);
             }

@@ -1,4 +1,5 @@
-/* compact.c -- the choice of a form, and those for little room and for large clusters; see compact.h. */
+/* compact.c -- chooses the form of the compact layout, and draws those for very low areas and large clusters; see
+ * compact.h. */
 #include "viz/figures/cluster/compact.h"
 
 #include "viz/figures/cluster/bands.h"
@@ -10,7 +11,7 @@
 #define ROW_NODE     34.0F
 #define ROW_PITCH    (ROW_NODE + COMPACT_LINE + 3)
 #define ROW_CELL     48.0F  /* at least */
-#define BANDS_HEIGHT 300.0F /* they keep so much if the command has arrows */
+#define BANDS_HEIGHT 300.0F /* least height of the bands if the command has arrows */
 #define CONCEALED    "Only what your commands have shown"
 
 static void draw_caption(Diagram *diagram, Rect row, const char *text)
@@ -66,7 +67,7 @@ static void draw_footer(const Compact *self)
                                               : "Empty nodes that do not know each other");
 }
 
-/* Under CLUSTERDOWN, the slots of a running owner are not served either. */
+/* Draws the slot bar with show = "refusals", since under CLUSTERDOWN even a running owner does not serve its slots. */
 static void draw_bar(Cluster *cluster, const Side *side)
 {
     const FigureInput *input = cluster->input;
@@ -101,7 +102,8 @@ static void draw_columns(const Compact *self)
 
 /* --- only nodes --- */
 
-/* Of more nodes than `places`, the pointed one and the first ones, with a place left for the count of the others. */
+/* Chooses at most `places` nodes: the first ones and the one pointed at. If some are omitted, one place remains for
+ * their count, *others. */
 static uint32_t choose_nodes(const FigureInput *input, uint32_t places, HostId *hosts,
                              uint32_t *others)
 {
@@ -175,7 +177,7 @@ static void draw_rows(Compact *self)
 
 /* --- any number of nodes --- */
 
-/* The nodes of the command are repeated above the bands, where they may be only marks. */
+/* Draws the command and its nodes above the bands, since within the bands those nodes may be too small for a name. */
 static void draw_addressed(const Cluster *cluster, Rect *room, const HostId *hosts, uint32_t count)
 {
     Rect command = rect_take_top(room, COMMAND_LOW), row = rect_take_top(room, ROW_NODE);
@@ -212,7 +214,7 @@ void compact_draw(Cluster *cluster)
 {
     Compact self = {.cluster = cluster};
     bool is_low = cluster->area.h < FIGURE_ROW_LIMIT;
-    cluster->is_overview = true; /* it draws clients and notes itself */
+    cluster->is_overview = true; /* this layout draws its own clients and notes */
     cluster->diagram->is_dense = true;
     if (compact_lay_out(&self) && !is_low) draw_columns(&self);
     else if (is_low || cluster->input->terminal->revealed) draw_rows(&self);

@@ -8,10 +8,10 @@
 
 #include <math.h>
 
-#define CALLS_READ 128U          /* at each end of a run of the tool */
-#define TOOL_SPAN  (8 * SIM_SEC) /* after its end, its arrows stay for so long */
+#define CALLS_READ 128U          /* commands read at the start and at the end of a --cluster run */
+#define TOOL_SPAN  (8 * SIM_SEC) /* how long the tool's arrows stay after it ends */
 
-/* The prompt at which the last line ended, or the present moment. */
+/* Returns the moment of the prompt after the last command line, or the present moment if that line still runs. */
 static Moment command_end(const FigureInput *input)
 {
     const TerminalHops *command = &input->terminal->command;

@@ -1,7 +1,7 @@
-/* compact_hops.c -- redis-cli, and the messages of its command; see compact.h.
+/* compact_hops.c -- draws redis-cli and the messages of its command; see compact.h.
  *
- * Arrows leave from the base of redis-cli if it stands above their node, and otherwise from its side. It stands at
- * the right, unless the pills have more room with another place. */
+ * Arrows leave from the base of redis-cli if it is above their node, and otherwise from its side. redis-cli is at the
+ * right, unless another place gives the pills more room. */
 #include "viz/figures/cluster/compact.h"
 
 #include "viz/figures/cluster/bands.h"
@@ -9,7 +9,7 @@
 #include <math.h>
 
 #define MESSAGES_MAX (2 * COMPACT_HOPS)
-#define HALF_PAIR    9.0F /* from the middle of two arrows to each */
+#define HALF_PAIR    9.0F /* half the distance between a request and its reply */
 #define PILL_SMALL   28.0F
 #define PILL_LARGE   34.0F
 #define PILL_WIDTH   250.0F /* at most */
@@ -18,12 +18,13 @@
 #define CLIENT_STEP  3.0F
 #define ROW_ARROW    22.0F
 #define COST_OVERLAP 1000.0F
-#define COST_MOVE    3.5F /* of redis-cli; a pill costs the rank of its place */
+/* Cost of moving redis-cli. A pill costs its place's position in the order of preference. */
+#define COST_MOVE 3.5F
 
 typedef struct Message {
     FigureText text;
     PillLook look;  /* without its text */
-    uint32_t order; /* it is drawn once so many messages are shown */
+    uint32_t order; /* drawn once FigureTerminal.shown reaches this number */
     bool has_arrow;
     Route route; /* from redis-cli, also for a reply */
     Rect pill;
@@ -75,7 +76,7 @@ static Message reply_of(const Cluster *cluster, const TerminalHop *hop, uint32_t
         reply.text = bands_text(hop->result == TERMINAL_RESULT_REFUSED ? "connection refused"
                                                                        : "connection lost");
         if (number > 2 && hop->result == TERMINAL_RESULT_REFUSED)
-            reply.text = bands_text("refused"); /* the redirect needs room too */
+            reply.text = bands_text("refused"); /* shorter, to leave room for the redirect */
         reply.look.number = 0;
         reply.look.kind = PILL_ERROR;
         reply.has_arrow = false;
@@ -207,7 +208,7 @@ static float overlap_cost(const Plan *plan, uint32_t index, Rect pill)
     return cost;
 }
 
-/* On its lane if it has one, or else beside the two arrows. */
+/* Places a pill on the horizontal part of its arrow if there is one, or else beside the two arrows. */
 static void place_pill(Plan *plan, uint32_t index, float x)
 {
     Message *message = &plan->messages[index];
@@ -232,7 +233,7 @@ static void place_pill(Plan *plan, uint32_t index, float x)
         float cost = overlap_cost(plan, index, pill) + (i == 1  ? (index % 2 ? 4.0F : 1.5F)
                                                         : i > 6 ? COST_OVERLAP / 4
                                                                 : (float)i);
-        if (i == 0 && lane.w < width + LANE_LEAST - 4) cost += 3; /* it hides the corner */
+        if (i == 0 && lane.w < width + LANE_LEAST - 4) cost += 3; /* the pill hides the corner */
         if (cost >= best) continue;
         best = cost;
         message->pill = pill;
@@ -240,7 +241,8 @@ static void place_pill(Plan *plan, uint32_t index, float x)
     plan->cost += best;
 }
 
-/* Completes a plan that has its screen, and replaces `best` if it costs less. */
+/* Routes the arrows and places the pills of a plan whose redis-cli is placed. Replaces *best if the result costs
+ * less. */
 static void try_variant(Plan plan, const Landing *landings, bool is_stacked, Plan *best)
 {
     plan.is_stacked = is_stacked;
@@ -267,7 +269,7 @@ static Plan best_plan(Plan plan, float width, const Landing *landings)
     return best;
 }
 
-/* If arrows or pills would overlap, the pills get smaller, and then only the last hop remains. */
+/* Returns the best plan. If arrows or pills would overlap, it tries smaller pills, and then only the last hop. */
 static Plan choose_plan(const Cluster *cluster, Rect room, float width, const Landing *landings)
 {
     if (room.h >= COMMAND_HIGH) {

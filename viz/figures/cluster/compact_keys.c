@@ -7,10 +7,10 @@
 #include <string.h>
 
 #define CARD_PADDING 14.0F
-#define CARD_CUT     104.0F /* from this width, the beginning of a long name is worth showing */
+#define CARD_CUT     104.0F /* from this card width on, a long name is shown truncated */
 #define PIN_STEM     7.0F
 #define PIN_STEP     2.0F
-#define PIN_PLACES   56U    /* are tried, alternately to the right and to the left */
+#define PIN_PLACES   56U    /* places tried for a pin's head, alternately right and left */
 #define PIN_WIDTH    120.0F /* at most */
 
 static const TextStyle key_style = {TEXT_SIZE_DENSE, .is_mono = true};
@@ -22,7 +22,7 @@ static KeyState state_on(const Cluster *cluster, const SubjectKey *key, HostId h
     return watched_state(&cluster->input->index->watched, trace_text(key->name.chars), host, seq);
 }
 
-/* No redirect leads to a key on a primary that neither claims its slot nor receives it. */
+/* Whether clients cannot reach a key on this primary: it neither claims the slot nor takes part in its migration. */
 static bool is_stranded(const Cluster *cluster, NodeLook look, uint16_t slot)
 {
     const Model *model = cluster->model;
@@ -48,7 +48,7 @@ bool compact_is_stale(const Cluster *cluster, const SubjectKey *key, HostId host
     return is_stale(cluster, key, state_on(cluster, key, host, cluster->model->state.seq));
 }
 
-/* False if the node has no card for the key at record `seq`. */
+/* Fills in *card for the key's state on this node at record `seq`. Returns false if the node gets no card for it. */
 static bool find_card(const Cluster *cluster, NodeLook look, uint64_t seq, KeyCard *card)
 {
     const FigureTerminal *terminal = cluster->input->terminal;
@@ -70,7 +70,7 @@ static bool find_card(const Cluster *cluster, NodeLook look, uint64_t seq, KeyCa
     bool is_new = terminal->command.input_seq > 0 && state.seq > terminal->command.input_seq &&
                   state.change != KEY_INITIAL;
     if (key->is_pinned && terminal->subject.pin_count == 1) card->value = figure_text(state.value);
-    /* A key that only faded in would appear after its copy. */
+    /* Make the key fly in even on its own node: a fading key would appear later than its copy. */
     if (is_new) card->source = cluster_node(cluster, state.from) ? state.from : look.host;
     card->style = is_stranded(cluster, look, key->slot)    ? KEY_AT_RISK
                   : is_stale(cluster, key, state)          ? KEY_STALE
@@ -79,7 +79,8 @@ static bool find_card(const Cluster *cluster, NodeLook look, uint64_t seq, KeyCa
     return true;
 }
 
-/* What a command changes appears with its last message, but has its room from the start. */
+/* A key that the command changes is updated with the command's last message, but its room is reserved from the
+ * start. */
 void compact_find_keys(const Cluster *cluster, NodeLook look, NodeLabels *labels)
 {
     const FigureTerminal *terminal = cluster->input->terminal;
@@ -124,7 +125,7 @@ uint32_t compact_card_rows(const Compact *self, uint32_t index, float width)
 {
     const NodeLabels *labels = &self->labels[index];
     uint32_t rows = 0, most = self->style.cards[self->cluster->nodes[index].row];
-    /* Where the keys are only a reminder, they leave the room to a tally. */
+    /* Keys that come only from earlier commands give up their room to a tally. */
     bool are_earlier = self->tally_count > 0 && most > 1;
     for (uint32_t i = 0; i < labels->card_count; i++)
         are_earlier = are_earlier && labels->cards[i].key->is_earlier;
@@ -168,7 +169,7 @@ bool compact_has_pin(const Cluster *cluster, float left, float right)
     return false;
 }
 
-/* The key; of several, their hash tag or their number. */
+/* Returns the title of a pin: the name of its key or, for several keys, their hash tag or their number. */
 static FigureText pin_title(const SubjectKey *key, uint32_t count)
 {
     const char *open = strchr(key->name.chars, '{'), *close = open ? strchr(open, '}') : NULL;
@@ -205,7 +206,7 @@ static bool place_head(const Cluster *cluster, Rect *head)
     return false;
 }
 
-/* False if there is no room for it. */
+/* Draws a pin at a slot of the bar. Returns false if there is no room for it. */
 static bool draw_pin(const Compact *self, uint16_t slot, FigureText text, FigureText title)
 {
     Diagram *diagram = self->cluster->diagram;

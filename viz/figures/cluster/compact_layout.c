@@ -9,17 +9,17 @@
 
 #define SIDES_MAX    3U
 #define CELL_LEAST   56.0F
-#define CELL_EASY    72.0F /* with less, single nodes share columns */
-#define FLAT_ROOM    46.0F /* at least, for all labels beside a node */
+#define CELL_EASY    72.0F /* in narrower cells, nodes without a shard share columns */
+#define FLAT_ROOM    46.0F /* least width of the labels beside a node */
 #define NODE_GAP     18.0F
-#define PORT_ROOM    88.0F /* in a cell, for a port beside the node and for arrows */
+#define PORT_ROOM    88.0F /* spare width of a cell for a port beside its node, and arrows */
 #define PORT_SHIFT   22.0F
 #define PORT_DIGITS  4U
 #define BAR_TITLE    48.0F
 #define CAPTION      22.0F
-#define ARROW_MARGIN 20.0F /* from the middle of two arrows */
+#define ARROW_MARGIN 20.0F /* clearance from the middle of a pair of arrows */
 
-/* The first one that fits is used. */
+/* The styles in order of preference; the first that fits is used. */
 static const CompactStyle styles[] = {
     {COMMAND_HIGH, PINS_HIGH, 32, 28, 50, 36, OUTCOMES_HEIGHT, 3, {4, 4}, true, false},
     {COMMAND_LOW, PINS_HIGH, 32, 28, 46, 28, OUTCOMES_HEIGHT, 3, {4, 4}, true, false},
@@ -53,7 +53,7 @@ static uint32_t count_in_row(const Cluster *cluster, const Column *column, uint3
     return count;
 }
 
-/* Replicas side by side need less room each than a primary with its labels. */
+/* Returns a column's share of the width. Replicas side by side each need less than a primary with its labels. */
 static float weight_of(const Cluster *cluster, const Column *column)
 {
     return fmaxf(1, 0.75F * (float)count_in_row(cluster, column, 1));
@@ -69,7 +69,8 @@ static void append_node(Cluster *cluster, NodeBox node, uint32_t side, bool star
     cluster->nodes[cluster->node_count++] = node;
 }
 
-/* Nodes that belong to no shard come last on their side, in pairs if there is a second row or too little room. */
+/* Moves nodes without a shard to the end of their side, two to a column if there is a second row or too little
+ * width. */
 static void regroup(Compact *self)
 {
     Cluster *cluster = self->cluster;
@@ -101,7 +102,7 @@ static void regroup(Compact *self)
     }
 }
 
-/* Returns the width of the narrowest cell. */
+/* Places the sides, columns and cells. Returns the width of the narrowest cell. */
 static float place_columns(Compact *self)
 {
     Cluster *cluster = self->cluster;
@@ -133,7 +134,7 @@ static float place_columns(Compact *self)
 
 /* --- rows --- */
 
-/* Whether the nodes of a row have only ports, and so much room beside them. */
+/* Whether all addresses are just ports, and each node of the row has `room` px beside it. */
 static bool has_room_beside(const Compact *self, uint32_t row, float room)
 {
     const Cluster *cluster = self->cluster;
@@ -158,7 +159,7 @@ static float footer_height(const Compact *self)
     return outcomes_exist(input) ? self->style.footer : 0;
 }
 
-/* A high figure keeps a line free, so that a first note or key moves nothing. */
+/* Returns the height of a row. A high figure reserves one line, so that the first note or key moves nothing. */
 static float row_height(const Compact *self, uint32_t row)
 {
     const Cluster *cluster = self->cluster;
@@ -223,7 +224,7 @@ static bool place_across(Compact *self)
     return !is_flat || (has_room_beside(self, 0, FLAT_ROOM) && has_room_beside(self, 1, FLAT_ROOM));
 }
 
-/* Whether a drawn hop leads to the second row of this column, or with UINT32_MAX of any. */
+/* Whether a drawn hop leads to the second row of this column, or of any column if `column` is UINT32_MAX. */
 static bool addresses_replica(const Cluster *cluster, uint32_t column)
 {
     HostId hosts[COMPACT_HOPS] = {0};
@@ -235,7 +236,7 @@ static bool addresses_replica(const Cluster *cluster, uint32_t column)
     return false;
 }
 
-/* Labels beside the nodes leave no way for a pair of arrows to the second row. */
+/* Whether the style can show the command. For example, labels beside the nodes block arrows to the second row. */
 static bool suits_command(const Compact *self)
 {
     uint32_t hops = self->cluster->input->terminal->command.count;
@@ -273,8 +274,8 @@ static bool has_cut(const Cluster *cluster)
     return false;
 }
 
-/* An arrow from behind the range of another node would seem to assign it, so the bar then stands below the nodes.
- * With a workload it always does, so that it stays in place while nodes come and go. */
+/* Moves the bar below the nodes if an owner is not below its own range: its arrows would come from behind another
+ * node's range and seem to assign it. With a workload the bar is always below, so that it does not jump. */
 static void choose_bar_place(Compact *self)
 {
     Cluster *cluster = self->cluster;
@@ -325,8 +326,8 @@ bool compact_lay_out(Compact *self)
     return false;
 }
 
-/* Arrows pass behind the bar. They descend between the cells to the second row, where a pin is in their way, and
- * where a redirect needs longer lanes. */
+/* Arrows pass behind the bar. They descend between two cells in three cases: to reach the second row, to avoid a pin,
+ * and to give a redirect longer lanes. */
 Landing compact_landing(const Compact *self, const NodeBox *node)
 {
     const Cluster *cluster = self->cluster;

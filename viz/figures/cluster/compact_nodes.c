@@ -48,7 +48,7 @@ static uint32_t note_count(const Compact *self, uint32_t index)
     return count < self->style.notes ? count : self->style.notes;
 }
 
-/* It has no height. */
+/* Returns the position and width of a node's labels; the height is 0. */
 static Rect label_room(const Compact *self, uint32_t index)
 {
     Rect node = self->cluster->nodes[index].rect, cell = self->cells[index];
@@ -58,7 +58,7 @@ static Rect label_room(const Compact *self, uint32_t index)
     return (Rect){cell.x + margin, rect_bottom(node) + LABEL_GAP, cell.w - margin - 3, 0};
 }
 
-/* Whether the short note of a node that is down follows the port in its line. */
+/* Whether a node that is down has its short note on the same line as its port. */
 static bool shares_line(const Compact *self, uint32_t index)
 {
     const Note *note = &self->labels[index].notes[0];
@@ -97,7 +97,7 @@ DiagramObject *compact_draw_node(const Cluster *cluster, HostId host, Point cent
     return node;
 }
 
-/* Returns the height at which its links begin. */
+/* Draws a node with its labels, and returns the y at which its replication links begin. */
 static float draw_labelled(const Compact *self, uint32_t index)
 {
     const Cluster *cluster = self->cluster;

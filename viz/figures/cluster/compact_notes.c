@@ -22,7 +22,7 @@ static bool is_empty_and_alone(const Cluster *cluster, HostId host)
     return true;
 }
 
-/* It owns slots, or an owner lists it. Without a running owner, every node counts. */
+/* Whether a primary with slots has the host in its table. If no slot is covered, every node counts as a member. */
 static bool is_member(const Cluster *cluster, HostId host)
 {
     const Model *model = cluster->model;
@@ -47,7 +47,7 @@ void compact_find_listers(const Cluster *cluster, HostId host, uint64_t listers[
     }
 }
 
-/* Whether no member lists it, and a running one has removed it. */
+/* Whether no member has the host in its table any more, and a running node has removed it. */
 static bool is_forgotten(const Cluster *cluster, HostId host)
 {
     const TraceState *state = &cluster->model->state;
@@ -65,7 +65,8 @@ static bool is_forgotten(const Cluster *cluster, HostId host)
     return false;
 }
 
-/* Once a whole cluster is down, the model has neither its slots nor its members, but each nodes.conf has both. */
+/* A node that is down does not count as empty and alone: once a whole cluster is down, the model knows neither its
+ * slots nor its members, although each nodes.conf still has both. */
 bool compact_is_outside(const Cluster *cluster, HostId host)
 {
     if (cluster_facts(cluster, host)->slot_count == 0 && is_forgotten(cluster, host)) return true;
@@ -114,7 +115,7 @@ static Note revealed_note(const RevealedNode *node, NodeLook look, bool shows_vo
     return (Note){0};
 }
 
-/* The number of slots matters once the ranges do not show it. */
+/* Returns the note of a slot owner: an open slot, a refusal, or after a migration its number of slots. */
 static Note owner_note(const Cluster *cluster, HostId host)
 {
     const HostState *process = cluster_process(cluster, host);
@@ -196,12 +197,12 @@ void compact_add_note(NodeLabels *labels, Note note)
 
 static bool never_fails_over(const Cluster *cluster, NodeLook look)
 {
-    if (compact_revealed(cluster, look.host)) return false; /* the learner is to find that flag */
+    if (compact_revealed(cluster, look.host)) return false; /* the learner must discover the flag */
     return state_runs_node(cluster_process(cluster, look.host)) &&
            state_own_entry(&cluster->model->state, look.host)->flags & FLAG_NOFAILOVER;
 }
 
-/* What matters for the keys that are drawn. */
+/* Returns a note on the node's drawn keys, such as "data lost" or "old value". */
 static Note data_note(const Cluster *cluster, NodeLook look, const NodeLabels *labels)
 {
     const FigureTerminal *terminal = cluster->input->terminal;

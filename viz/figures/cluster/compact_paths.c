@@ -22,14 +22,14 @@ static void append_arrow(Diagram *diagram, Rect *row)
     diagram_arrow(diagram, 0, ends, 2, (ArrowStyle){diagram->colors.text2, .width = 2});
 }
 
-/* Without a word, its address follows. */
+/* Appends an arrow and a node to the row, followed by `word` or, without one, by the node's address. */
 static void append_node(const Cluster *cluster, HostId host, const char *word, Rect *row)
 {
     Diagram *diagram = cluster->diagram;
     TextStyle style = {TEXT_SIZE_DENSE, .align = ALIGN_CENTER, .width = PATH_WORD};
     NodeLook look = figure_node_look(cluster->model, host);
     float width = diagram_node_width(diagram, look, PATH_NODE);
-    look.hides_badge = true; /* it would cover the line above */
+    look.hides_badge = true; /* a badge would cover the line above */
     if (look.is_down || look.is_frozen) word = look.is_down ? "down" : "silent";
     if (PATH_ARROW + width + PATH_WORD > row->w) return;
     append_arrow(diagram, row);
@@ -39,7 +39,8 @@ static void append_node(const Cluster *cluster, HostId host, const char *word, R
     else figure_draw_address(diagram, cluster->input, host, at, style);
 }
 
-/* After a command that was not executed, what is stored would look like its result. */
+/* Draws the line from a key to its owner. After a failed command it hides the stored data, which would look like a
+ * result. */
 static void draw_path(const Cluster *cluster, const SubjectKey *key, Rect row)
 {
     const TerminalHops *command = &cluster->input->terminal->command;

@@ -13,7 +13,7 @@
 #define PLAN_HEIGHT 330.0F /* at most */
 
 typedef struct PlannedNode {
-    HostId host, primary; /* HOST_NONE: it becomes a primary, with these slots */
+    HostId host, primary; /* primary is HOST_NONE if the host becomes one, with these slots */
     uint16_t first, last;
 } PlannedNode;
 
@@ -27,7 +27,8 @@ typedef struct OutputLines {
     uint32_t at;
 } OutputLines;
 
-/* The output since a record. A line can span two records. The caller releases the text. */
+/* Concatenates the terminal's output after record `since`, since a line can span two records. The caller frees the
+ * text. */
 static OutputLines read_output(const Cluster *cluster, uint64_t since)
 {
     OutputLines lines = {0};
@@ -54,7 +55,7 @@ static bool is_asking(const TerminalHops *command, const char *tool)
     return command->tool_is_running && !command->is_running && strcmp(command->tool, tool) == 0;
 }
 
-/* The host whose node ID the line has. */
+/* Returns the host whose node ID occurs in the line, or HOST_NONE. */
 static HostId host_in(const TraceState *state, Slice line)
 {
     for (uint32_t i = 0; i < state->nodes.count; i++) {
@@ -164,11 +165,12 @@ bool compact_draw_plan(const Compact *self)
 /* --- reshard --- */
 
 typedef struct ReshardPlan {
-    uint32_t given[CLUSTER_NODES_MAX], total; /* slots, by the index of the node */
+    /* Slots that each node gives, by index, and their sum. */
+    uint32_t given[CLUSTER_NODES_MAX], total;
     HostId target;
 } ReshardPlan;
 
-/* Of "Moving slot 7 from", or Valkey's "Moving slot range 0-9 20-29 from". */
+/* Counts the slots in a line such as "Moving slot 7 from", or Valkey's "Moving slot range 0-9 20-29 from". */
 static uint32_t count_slots(Slice line)
 {
     uint32_t count = 0;
@@ -179,7 +181,7 @@ static uint32_t count_slots(Slice line)
     return count;
 }
 
-/* The destination is the last node that the tool lists. */
+/* Adds one line of the tool's output to the plan. The target is the last primary that the tool lists. */
 static void read_move(ReshardPlan *plan, const Cluster *cluster, Slice line)
 {
     const TraceState *state = &cluster->model->state;

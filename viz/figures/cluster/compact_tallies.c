@@ -1,4 +1,4 @@
-/* compact_tallies.c -- who has voted for a node, and who lists it; see compact.h. */
+/* compact_tallies.c -- counts the nodes that have voted for a node, or have it in their tables; see compact.h. */
 #include "viz/figures/cluster/compact.h"
 
 #include "sim/trace/record.h"
@@ -19,7 +19,7 @@ static void add_tally(Compact *self, NodeTally tally)
 
 /* --- members --- */
 
-/* The clock of the last primary that has forgotten the node during this goal. */
+/* Adds to the tally what is left of the 60 s ban of the last primary that forgot the node during this goal. */
 static void find_ban(const Cluster *cluster, NodeTally *tally)
 {
     Records removals =
@@ -40,7 +40,7 @@ static void find_ban(const Cluster *cluster, NodeTally *tally)
     }
 }
 
-/* The members that have forgotten the node, while others still list it. */
+/* Adds a note to each member that has forgotten the node while others still have it in their tables. */
 static void note_bans(Compact *self, HostId host, const uint64_t *listers)
 {
     const Cluster *cluster = self->cluster;
@@ -80,7 +80,7 @@ static void find_listers(Compact *self, HostId host)
     add_tally(self, tally);
 }
 
-/* The node of its first handshake in this goal, whichever of the two began it. */
+/* Adds a note on the node with which `host` had its first handshake in this goal, whichever of the two began it. */
 static void note_first_contact(Compact *self, HostId host)
 {
     const Cluster *cluster = self->cluster;
@@ -139,7 +139,7 @@ static void note_epoch(Compact *self, HostId host)
         add_note(self, host, (Note){TONE_PLAIN, {bands_text("epoch %s", count_text(epoch).chars)}});
 }
 
-/* Returns the record of the last takeover; 0 if there was none. */
+/* Adds a tally for each FAILOVER TAKEOVER after record `since`. Returns the record of the last one, or 0. */
 static uint64_t find_takeovers(Compact *self, uint64_t since)
 {
     Records orders = figure_records(self->cluster->input, TRACE_MANUAL_FAILOVER, since);
@@ -170,7 +170,7 @@ static void note_winner(Compact *self, const TraceRecord *start)
         add_note(self, old, (Note){TONE_PLAIN, {{"old primary"}}});
 }
 
-/* The last election among these starts; false if there is none. */
+/* Adds a tally for the last election in `starts`. Returns false if there is none, or its candidate is down. */
 static bool find_election(Compact *self, Records starts, bool has_notes)
 {
     const Cluster *cluster = self->cluster;
@@ -199,8 +199,9 @@ static bool find_election(Compact *self, Records starts, bool has_notes)
     return true;
 }
 
-/* While a primary is missing. A concealed cluster must have shown all owners. A suspicion counts only once the task
- * names nodes; before that, the tally would give the diagnosis away. */
+/* Adds the tally "Can vote:" while a primary is missing. For a concealed cluster, the output must have shown all
+ * owners, and a suspicion counts only once the task names nodes; before that, the tally would give the diagnosis
+ * away. */
 static void find_voters(Compact *self)
 {
     const Cluster *cluster = self->cluster;
@@ -226,7 +227,7 @@ static void find_voters(Compact *self)
         add_tally(self, tally);
 }
 
-/* The clock of a primary that has stopped, until it is suspected. */
+/* Adds a timer for a primary that has stopped and is not suspected yet. Returns false if there is none. */
 static bool find_silence(Compact *self)
 {
     const Cluster *cluster = self->cluster;
@@ -254,17 +255,17 @@ static bool has_come(const Compact *self, SimTime time)
     return time > 0 && time <= self->cluster->model->time;
 }
 
-/* The last primary that has failed during the goal, and is still down or was replaced. One that runs, and is only
- * suspected, is shown if there is no other. */
+/* Adds the timeline of the last primary that failed during the goal and is still down or was replaced. A running
+ * primary that is only suspected is shown if there is no other. */
 static void find_timeline(Compact *self)
 {
     const Cluster *cluster = self->cluster;
-    const Failovers *facts = &cluster->input->index->facts->failovers;
+    const Failovers *failovers = &cluster->input->index->facts->failovers;
     TraceRecord goal;
     trace_get(cluster->model->trace, cluster->input->terminal->subject.begun, &goal);
     const NodeFailure *shown = NULL;
-    for (uint32_t i = facts->failures.count; self->tally_count == 0 && i-- > 0;) {
-        const NodeFailure *failure = &facts->failures.items[i];
+    for (uint32_t i = failovers->failures.count; self->tally_count == 0 && i-- > 0;) {
+        const NodeFailure *failure = &failovers->failures.items[i];
         if (failure->down < goal.time || failure->suspect > cluster->model->time ||
             !cluster_node(cluster, failure->host))
             continue;
@@ -279,8 +280,8 @@ static void find_timeline(Compact *self)
     if (shown) add_tally(self, (NodeTally){shown->host, .failure = shown});
 }
 
-/* The voters that suspect a node. FAIL follows once one of them has the reports of a quorum (protocol.md §5.3).
- * False if too few of them run. */
+/* Adds a tally of the voters that suspect a node. FAIL follows once one of them has the reports of a quorum
+ * (protocol.md §5.3). Returns false if too few voters run. */
 static bool find_suspicions(Compact *self, const NodeFailure *failure)
 {
     const Cluster *cluster = self->cluster;
@@ -302,7 +303,8 @@ static bool find_suspicions(Compact *self, const NodeFailure *failure)
     return true;
 }
 
-/* A goal that began with an election keeps it. Notes could not say to which of two they belong. */
+/* Adds the goal's elections, including one from its preparation. With two elections the voters get no notes, which
+ * would be ambiguous. */
 static bool find_elections(Compact *self, uint64_t takeover)
 {
     const FigureInput *input = self->cluster->input;
@@ -315,7 +317,7 @@ static bool find_elections(Compact *self, uint64_t takeover)
     if (!has_earlier) find_timeline(self);
     const NodeFailure *failure = self->tallies[0].failure;
     if (failure && !has_come(self, failure->asked) && !has_come(self, failure->replaced))
-        /* Any election was for another node. */
+        /* This node's election has not begun, so any election so far was for another node. */
         return !has_come(self, failure->failed) && find_suspicions(self, failure);
     return find_election(self, during, !has_earlier && !failure) || has_earlier;
 }

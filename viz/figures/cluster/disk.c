@@ -70,7 +70,7 @@ static void draw_rim(Diagram *diagram, Rect disk, float y, float bulge, Stroke s
     draw_polyline(&diagram->list, points, ARC_POINTS, stroke);
 }
 
-/* Without room for the lid, the name stands below. */
+/* Draws the disk as a cylinder. If there is no room for its lid, the disk's name goes below it. */
 static void draw_cylinder(const DiskFigure *self)
 {
     Diagram *diagram = self->diagram;
@@ -113,7 +113,7 @@ static void draw_slots(const DiskFigure *self, Rect rect, uint32_t count)
     else diagram_range(self->diagram, look, rect)->kind = OBJECT_SHAPE;
 }
 
-/* An append-only file has the values that the node had; those of a snapshot are not recorded. */
+/* Draws the data file with its keys. An append-only file shows the node's values; the trace has none for a snapshot. */
 static void draw_data_file(const DiskFigure *self)
 {
     const FigureInput *input = self->input;
@@ -130,8 +130,8 @@ static void draw_data_file(const DiskFigure *self)
     uint64_t seq = trace_last_at(input->model->trace, input->scene.time);
     for (uint32_t i = 0; i < self->key_count && figure_option(input, "key", i, &key); i++) {
         KeyState state = watched_state(&input->index->watched, key, self->host, input->scene.seq);
-        if (state.seq == 0)
-            state = watched_state(&input->index->watched, key, self->host, seq); /* newly watched */
+        if (state.seq == 0) /* The key was not watched before. */
+            state = watched_state(&input->index->watched, key, self->host, seq);
         FigureText name = figure_text(key), value = figure_text(state.value);
         bool is_saved = figure_lists(input, "disk key", name.chars);
         KeyLook look = {HOST_NONE,

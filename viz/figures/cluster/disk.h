@@ -1,10 +1,11 @@
-/* disk.h -- the cluster figure with the option `disk`: a node's files, its memory and its replica. */
+/* disk.h -- This form of the cluster figure shows a node's files beside its memory and its replica, to explain what
+ * survives a restart. The option `disk` selects it. */
 #ifndef CLUSTER_DISK_H
 #define CLUSTER_DISK_H
 
 #include "viz/figures/input/input.h"
 
-/* False without that option. */
+/* Returns false and draws nothing without the option `disk`. */
 bool disk_figure_draw(Diagram *diagram, const FigureInput *input, Rect area);
 
 #endif

@@ -52,7 +52,8 @@ static bool has_card(const Cluster *self)
     return false;
 }
 
-/* Requests get the rows that they want for their pills, unless that costs all cards. False: the nodes do not fit. */
+/* Lays out the figure, and again with the rows that the requests need for their pills, unless that closes all cards.
+ * Returns false if the nodes do not fit. */
 static bool lay_out_with_requests(Cluster *self)
 {
     if (!cluster_lay_out(self)) return false;
@@ -86,7 +87,7 @@ static Cluster cluster_of(Diagram *diagram, const FigureInput *input, Rect area)
                      .is_compact = figure_is_narrow(input) && input->area.h >= FIGURE_AREA.h};
 }
 
-/* Servers without cluster mode have no slots whose service the bands could show. */
+/* Whether show = "service" asks for bands. It is ignored without cluster mode, where there are no slots to show. */
 static bool wants_bands(const FigureInput *input)
 {
     const TraceState *state = &input->model->state;

@@ -1,4 +1,5 @@
-/* figure.h -- the cluster figure (docs/internals/figures.md). */
+/* figure.h -- The cluster figure shows clients, slots, primaries and replicas, with partitions and zones
+ * (docs/internals/figures.md). This is its interface for other folders; it chooses a layout that fits. */
 #ifndef CLUSTER_FIGURE_H
 #define CLUSTER_FIGURE_H
 
@@ -7,16 +8,17 @@
 void cluster_figure_draw(Diagram *diagram, const FigureInput *input);
 Cue cluster_figure_cue(const FigureInput *input, const TraceRecord *record);
 
-/* For other figures: only the slot bar, closed nodes, their links and any partition. diagram_find
- * returns the place of a node, or NULL if it is only counted. */
+/* Draws an overview for use in other figures: only the slot bar, closed nodes, their links and any partition.
+ * Afterwards diagram_find returns the place of a node, or NULL if the node is only part of a count. */
 void cluster_overview_draw(Diagram *diagram, const FigureInput *input, Rect rect);
 
-#define CLUSTER_RESTARTED "restarted" /* the name of the tick on a node */
+#define CLUSTER_RESTARTED "restarted" /* object name of the tick on a restarted node */
 
-/* Values for the option `zoom`: for a point of a still, and for its worst shard. False: there is nothing to enlarge. */
+/* Set *zoom to the value of the option `zoom` that enlarges a point of a still, or its worst shard. They return false
+ * if there is nothing to enlarge. */
 bool cluster_zoom_at(const Diagram *still, Point at, uint32_t *zoom);
 bool cluster_zoom_default(const Diagram *still, uint32_t *zoom);
-/* "Shards 31-42 of 100"; NULL without a zoom. */
+/* Returns a title such as "Shards 31-42 of 100", or NULL if the still is not zoomed. */
 const char *cluster_zoom_title(const Diagram *still);
 
 #endif

@@ -10,22 +10,22 @@ typedef struct NodeFlag {
     Rect rect;
 } NodeFlag;
 
-/* A minority suspects all other nodes, so its opinion counts only for the nodes of its own island.
- * The same holds for a node that has just returned from there, and is still marked FAIL. */
+/* A minority suspects all other nodes, so its flags count only for nodes of its own island. Those of a node that has
+ * just returned from a minority, and is itself still marked FAIL, are discounted too. */
 uint16_t cluster_flag_of(const Cluster *self, HostId host)
 {
     const Model *model = self->model;
-    const HostModel *facts = cluster_facts(self, host);
+    const HostModel *host_model = cluster_facts(self, host);
     NodeId node = cluster_process(self, host)->node;
     uint16_t flag = 0;
-    if (facts->worst_flag == 0 || node == NODE_NONE) return 0;
+    if (host_model->worst_flag == 0 || node == NODE_NONE) return 0;
     for (uint32_t other = 0; other < model->hosts.count; other++) {
         uint16_t island = model->hosts.items[other].island;
         if (!state_runs_node(cluster_process(self, (HostId)other))) continue;
         if (model->hosts.items[other].worst_flag == FLAG_FAIL &&
             cluster_process(self, host)->status == PROCESS_RUNNING)
             continue;
-        if (island != facts->island && !model->islands.items[island].has_majority) continue;
+        if (island != host_model->island && !model->islands.items[island].has_majority) continue;
         flag |= state_belief(&model->state, (HostId)other, node)->flags & (FLAG_FAIL | FLAG_PFAIL);
     }
     return flag & FLAG_FAIL ? FLAG_FAIL : flag;
@@ -41,8 +41,8 @@ static bool is_free_for_flag(const Cluster *self, const NodeBox *node, Rect flag
     return rect_right(flag) <= rect_right(side->rect);
 }
 
-/* A flag stands at the top right corner, or on the top edge if it would cover a neighbour. There it
- * leaves the badge of a crashed node visible if it can. */
+/* Returns the place of a flag: the node's top right corner or, if it would cover a neighbour there, the top edge, where
+ * it avoids the badge of a crashed node if it can. */
 static Point flag_place(const Cluster *self, const NodeBox *node, float width)
 {
     Rect rect = node->rect;

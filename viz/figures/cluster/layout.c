@@ -8,16 +8,16 @@
 
 #include <string.h>
 
-#define TIGHT_SIDES_MAX 4U     /* where there is little width for them */
+#define TIGHT_SIDES_MAX 4U     /* most sides in an area with little width */
 #define LOW_LANES_AREA  440.0f /* the least height that has room for lanes below the clients */
-#define OVERVIEW_MARGIN 56.0f  /* of a column: room for the arrows of the caller */
+#define OVERVIEW_MARGIN 56.0f  /* margin of a column, for the caller's arrows */
 
 typedef enum Opening {
     OPEN_ALL,
     OPEN_PRIMARIES,
     OPEN_SHARDS,    /* from here on, nodes without keys stay closed */
     OPEN_CONCERNED, /* the shards that the sentence or the motion is about */
-    OPEN_ONE_SHARD, /* the main one of them */
+    OPEN_ONE_SHARD, /* only the main_shard among those */
     OPEN_WITH_KEYS, /* primaries only */
     OPEN_ONE_PRIMARY,
     OPEN_TWO,
@@ -30,8 +30,8 @@ typedef struct Style {
     Opening opening;
     KeyForm first_form, last_form;
     float node_size;
-    float margin;  /* of a column: room for flags and notes */
-    AreaKind area; /* in which it is tried */
+    float margin;  /* margin of a column, for flags and notes */
+    AreaKind area; /* the kind of area in which this style is tried */
 } Style;
 
 static const Style styles[] = {
@@ -99,7 +99,7 @@ static bool is_concerned(const Cluster *self, const Column *column)
     return cluster_has_key_in_play(self, column);
 }
 
-/* Of the shards with keys, the one in which most is happening. */
+/* Returns the shard with keys that is most relevant to the beat: by changed keys, focus and crashed nodes. */
 static uint16_t main_shard(const Cluster *self)
 {
     uint16_t best = SHARD_NONE;
@@ -116,7 +116,7 @@ static uint16_t main_shard(const Cluster *self)
     return best;
 }
 
-/* Whether only other sides need the height for the pills of a request. */
+/* Whether another side needs rows for the pills of a request, while this node's side does not. */
 static bool yields_to_request(const Cluster *self, const NodeBox *node)
 {
     bool is_wanted = false;
@@ -125,7 +125,8 @@ static bool yields_to_request(const Cluster *self, const NodeBox *node)
     return is_wanted && self->wanted_pill_rows[cluster_side_of(self, node)] == 0;
 }
 
-/* Columns with keys are open, and all are if most have keys. Returns false if none is. */
+/* Opens the nodes of columns with keys as cards, or all nodes if most columns have keys. Returns false if none is
+ * opened. */
 static bool open_nodes(Cluster *self, Opening opening)
 {
     uint32_t shards = 0, with_keys = 0, opened = 0;
@@ -173,8 +174,8 @@ static bool try_form(Cluster *self, float margin)
     return fits;
 }
 
-/* Clients side by side need them for single requests, but not for workloads. A heal rearranges
- * the figure anyway, so earlier requests do not count. */
+/* Whether lanes are needed below the clients: for single requests of clients that are side by side, but not for
+ * workloads. Requests before the last heal are ignored, since a heal rearranges the figure anyway. */
 static bool needs_low_lanes(const Cluster *self)
 {
     const FigureInput *input = self->input;
@@ -193,8 +194,8 @@ static bool needs_low_lanes(const Cluster *self)
            !cluster_is_vertical(self);
 }
 
-/* The lanes of a portrait area, and those of a compact one with several sides, are too short for
- * most pills. Vertical sides have no height to spare, so they get rows only for a request. */
+/* Whether to reserve rows for pills in advance. The lanes of a portrait area, or of a compact one with several sides,
+ * are too short for most pills. Vertical sides have no spare height, so they get rows only on demand. */
 static bool expects_pill_rows(const Cluster *self)
 {
     if (self->is_portrait) return self->side_count == 1;
@@ -234,7 +235,7 @@ static bool try_styles(Cluster *self)
         self->node_size = style->node_size;
         float margin = self->is_overview && style->node_size > NODE_SIZE_LEAST ? OVERVIEW_MARGIN
                                                                                : style->margin;
-        /* Cards are worth more than rows that no request has asked for yet. */
+        /* Give up the rows that were only reserved in advance before giving up cards. */
         for (int turn = !expects_pill_rows(self); turn < 2; turn++) {
             set_pill_rows(self, turn == 0);
             for (self->key_form = style->first_form; self->key_form <= style->last_form;

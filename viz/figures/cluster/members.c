@@ -18,8 +18,8 @@ const NodeBox *cluster_node(const Cluster *self, HostId host)
 
 HostId cluster_primary_of(const Cluster *self, HostId host)
 {
-    const HostModel *facts = cluster_facts(self, host);
-    return facts->is_primary ? HOST_NONE : figure_host_of(self->model, facts->primary);
+    const HostModel *host_model = cluster_facts(self, host);
+    return host_model->is_primary ? HOST_NONE : figure_host_of(self->model, host_model->primary);
 }
 
 static bool is_node(const Cluster *self, uint32_t host)
@@ -43,8 +43,8 @@ static bool overlap(const uint64_t *a, const uint64_t *b)
     return false;
 }
 
-/* Clusters share a bar unless they claim the same slots: nodes that have their slots and have yet
- * to meet are one cluster in the making. */
+/* Clusters share a bar unless they claim the same slots, because nodes that have been assigned slots but have not met
+ * yet are about to form one cluster. */
 uint32_t cluster_find_groups(const FigureInput *input, uint8_t group_of[HOSTS_MAX])
 {
     const Model *model = input->model;
@@ -55,10 +55,10 @@ uint32_t cluster_find_groups(const FigureInput *input, uint8_t group_of[HOSTS_MA
     memset(of_cluster, UINT8_MAX, sizeof(of_cluster));
     memset(first, 0xFF, sizeof(first)); /* HOST_NONE */
     for (uint32_t host = 0; host < model->hosts.count; host++) {
-        const HostModel *facts = &model->hosts.items[host];
-        if (facts->cluster >= HOSTS_MAX || facts->slots == SLOTS_EMPTY) continue;
-        next[host] = first[facts->cluster];
-        first[facts->cluster] = (HostId)host;
+        const HostModel *host_model = &model->hosts.items[host];
+        if (host_model->cluster >= HOSTS_MAX || host_model->slots == SLOTS_EMPTY) continue;
+        next[host] = first[host_model->cluster];
+        first[host_model->cluster] = (HostId)host;
     }
     for (uint32_t host = 0; host < model->hosts.count; host++) {
         uint16_t cluster = model->hosts.items[host].cluster;
@@ -87,7 +87,7 @@ uint32_t cluster_find_groups(const FigureInput *input, uint8_t group_of[HOSTS_MA
     return count;
 }
 
-/* The side of an island and group, which is added if there is room; else NULL. */
+/* Returns the side for an island and a group, adding it if necessary. Returns NULL if there is no room. */
 static Side *need_side(Cluster *self, uint16_t island, uint32_t group, uint32_t most)
 {
     for (uint32_t i = 0; i < self->side_count; i++) {
@@ -101,8 +101,8 @@ static Side *need_side(Cluster *self, uint16_t island, uint32_t group, uint32_t 
 
 /* --- columns --- */
 
-/* The host that names the column of a node: the founder of its shard, or a primary without slots.
- * Columns are in this order, so a column stays where it is when it gets its first slot. */
+/* Returns the host that identifies a node's column: the first owner of its shard, or a primary without slots. Columns
+ * are sorted by this host, so a column does not move when it gets its first slot. */
 static HostId column_host(const Cluster *self, HostId host)
 {
     const Model *model = self->model;
@@ -118,7 +118,8 @@ static uint32_t column_key(const Cluster *self, HostId host)
     return (uint32_t)column_host(self, host) << 16 | cluster_facts(self, host)->shard;
 }
 
-/* The dashboard draws up to twelve nodes in any number of shards, since each can be selected. */
+/* Whether there are more than twelve nodes or, in a lesson, more shards than hues. The dashboard allows any number of
+ * shards, since the user can select each. */
 static bool has_too_many(const Cluster *self)
 {
     uint64_t shards[BITSET_WORDS_HOSTS] = {0};
@@ -133,7 +134,7 @@ static bool has_too_many(const Cluster *self)
            (self->input->beats && bitset_count(shards, BITSET_WORDS_HOSTS) > SHARD_HUES);
 }
 
-/* Of the primaries in a column, one with slots leads, and of two such the one with the higher epoch. */
+/* Whether `a` rather than `b` goes into the first row: a primary with slots wins, and of two, the higher epoch. */
 static bool leads_before(const Cluster *self, const NodeBox *a, const NodeBox *b)
 {
     if (a->look.role == NODE_REPLICATES) return false;
@@ -142,7 +143,7 @@ static bool leads_before(const Cluster *self, const NodeBox *a, const NodeBox *b
     return cluster_facts(self, a->look.host)->epoch > cluster_facts(self, b->look.host)->epoch;
 }
 
-/* `is_alone`: its side has no other column. */
+/* Adds a shard's column, and any column for its isolated writes. `is_alone` means that its side has no other column. */
 static void add_column(Cluster *self, Column column, bool is_alone)
 {
     NodeBox *leader = NULL;
@@ -156,8 +157,8 @@ static void add_column(Cluster *self, Column column, bool is_alone)
     column.keys = cluster_column_keys(self, &column);
     self->columns[self->column_count++] = column;
 
-    /* Isolated writes take the place of the replica that is on another side, or a column. A
-     * portrait area has room for that column only beside a single node. */
+    /* Isolated writes take the place of the replica that is on another side, or else get their own column. In portrait,
+     * that column fits only beside a single node. */
     for (uint32_t i = column.first; i < column.first + column.count; i++) {
         IsolatedWrites *writes = &self->nodes[i].writes;
         if (!writes->is_expected) continue;
@@ -212,7 +213,8 @@ static void add_client(Cluster *self, HostId host, const Side *side)
     self->clients[self->client_count++] = client;
 }
 
-/* The operator is drawn in the beats in which it sends commands. The dashboard keeps its row. */
+/* Adds the operator in the beats in which it sends commands. The dashboard always keeps a row for it after the
+ * first. */
 static void find_operator(Cluster *self)
 {
     if (cluster_hides(self, "operator")) return;

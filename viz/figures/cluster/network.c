@@ -10,7 +10,7 @@
 #define ZONE_LABEL_WIDTH 132.0f
 #define ZONE_LABEL_LEAST 96.0f
 #define RADIUS           16.0f
-#define CUTS_MAX         3u /* drawn between nodes that are not primary and replica */
+#define CUTS_MAX         3u /* most cut links drawn, other than between primary and replica */
 
 /* --- islands --- */
 
@@ -119,8 +119,8 @@ bool cluster_client_crosses(const Cluster *self)
     return false;
 }
 
-/* The bricks after a side. They end below clients that reach both sides, and above an arrow in the
- * direction that a one-way cut leaves open. */
+/* Draws the bricks to the right of a side. They leave a gap at the top for clients that reach both sides, and at the
+ * bottom for an arrow in the direction that a one-way cut leaves open. */
 static void draw_partition(const Cluster *self, uint32_t left)
 {
     Diagram *diagram = self->diagram;
@@ -140,7 +140,7 @@ static void draw_partition(const Cluster *self, uint32_t left)
     diagram_arrow(diagram, 0, open, 2, (ArrowStyle){.width = 4});
 }
 
-/* The same below a vertical side. The gaps are at the ends of the bricks. */
+/* Like draw_partition, but below a vertical side. The gaps are at the left and right ends of the bricks. */
 static void draw_level_partition(const Cluster *self, uint32_t upper)
 {
     Rect side = self->sides[upper].rect;
@@ -235,7 +235,7 @@ void cluster_draw_backgrounds(const Cluster *self)
 
 /* --- cut links --- */
 
-/* Beside the terminal, labels hang from the upper row, so a cut is drawn this far above the lower one. */
+/* Beside the terminal, the upper row has labels below it, so a cut is drawn this far above the lower row. */
 #define LOW_CUT 14.0F
 
 static void draw_bricks(const Cluster *self, Point at, Point size)
@@ -247,7 +247,8 @@ static void draw_bricks(const Cluster *self, Point at, Point size)
     diagram_partition(self->diagram, rect);
 }
 
-/* A dashed line through the gap between the rows, with an arrowhead if only that direction is cut. */
+/* Draws a cut link as a dashed line through the gap between the rows, with an arrowhead if only that direction is
+ * cut. */
 static void draw_cut(const Cluster *self, const NodeBox *from, const NodeBox *to, uint32_t number)
 {
     const NodeBox *ends[] = {from, to};
@@ -282,7 +283,7 @@ static void draw_cut(const Cluster *self, const NodeBox *from, const NodeBox *to
     draw_bricks(self, (Point){x, y}, is_low ? (Point){48, 20} : (Point){24, 36});
 }
 
-/* Bricks on the link of a replica, or between two nodes of a column. Returns false for other pairs. */
+/* Draws bricks on the replication link between two nodes of a column. Returns false if they have no such link. */
 static bool draw_cut_in_column(const Cluster *self, const NodeBox *a, const NodeBox *b)
 {
     if (a->column != b->column) return false;

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #define NOTES_MAX     3u
-#define LETTER_HEIGHT 11.0f /* of the lower case in a note */
+#define LETTER_HEIGHT 11.0f /* height of lower-case letters in a note */
 
 typedef enum NoteKind { NOTE_PLAIN, NOTE_HARM, NOTE_WARNING, NOTE_BALLOT, NOTE_UPGRADE } NoteKind;
 
@@ -66,7 +66,7 @@ static bool refuses_requests(const Cluster *self, const NodeBox *node)
            !cluster_hides(self, "flags");
 }
 
-/* What else keeps a running owner from serving; an empty note if nothing does. */
+/* Returns a note such as "blocked" or "paused" for a running owner that does not serve writes; else an empty note. */
 static Note condition_note(const Cluster *self, const NodeBox *node)
 {
     const HostState *process = cluster_process(self, node->look.host);
@@ -98,7 +98,7 @@ static Note firewall_note(const Cluster *self, const NodeBox *node, const char *
     return note;
 }
 
-/* Without funnels, a node says how many slots it has. */
+/* Whether the bar is too fragmented for funnels, so that this owner gets a note with its number of slots. */
 static bool is_scattered(const Cluster *self, const NodeBox *node)
 {
     return node->look.role == NODE_OWNS_SLOTS && self->has_bar &&
@@ -148,7 +148,7 @@ static bool add_note(const Cluster *self, Notes *notes, Rect room, Note note)
     return true;
 }
 
-/* The epochs decide between two owners, so the warning must not displace them. */
+/* Adds the warning "two owners", but leaves room for the epoch, which decides between the two claims. */
 static void add_two_owners(const Cluster *self, Notes *notes, Rect room, Note *epoch)
 {
     Rect rest = room;
@@ -201,8 +201,8 @@ static Notes collect_notes(const Cluster *self, const NodeBox *node, bool has_re
     return notes;
 }
 
-/* If all nodes refuse requests, one line below them says so. Returns false if they do not, or if
- * there is no room. */
+/* Sets *at for the single line that says that all nodes refuse requests. Returns false if some do not, or without
+ * room. */
 static bool place_common_refusal(const Cluster *self, Point *at)
 {
     uint32_t refusing = 0;
@@ -257,7 +257,7 @@ void node_notes_draw(const Cluster *self, const NodeBox *node)
         }
         diagram_object(diagram, OBJECT_LABEL, node->look.host, note.text);
         float width = note_width(self, note) + 12;
-        if (self->zone_count > 0) /* it stands on the border of two zones */
+        if (self->zone_count > 0) /* the line crosses the border between two zones */
             draw_rect(&diagram->list, (Rect){at.x - width / 2, at.y - 12, width, 26}, 6,
                       diagram->background, STROKE_NONE);
         TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER};

@@ -1,4 +1,5 @@
-/* node_notes.h -- the lines below a node of the cluster figure. */
+/* node_notes.h -- These functions measure and draw the notes below a node of the cluster figure, such as its epoch or
+ * "two owners". Replication links and other labels need their height to avoid them. */
 #ifndef FIGURES_CLUSTER_NODE_NOTES_H
 #define FIGURES_CLUSTER_NODE_NOTES_H
 
@@ -7,7 +8,8 @@
 float node_notes_height(const Cluster *self, const NodeBox *node);
 FigureText node_notes_epoch(const Cluster *self, const NodeBox *node); /* empty if none is shown */
 void node_notes_draw(const Cluster *self, const NodeBox *node);
-void node_notes_draw_refusal(const Cluster *self); /* the note that the nodes have in common */
+/* Draws "Every node refuses requests" once, instead of a note at each node. */
+void node_notes_draw_refusal(const Cluster *self);
 
 /* nodes.c: whether another node claims the same slots. */
 bool node_has_rival(const Cluster *self, const NodeBox *node);

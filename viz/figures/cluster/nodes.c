@@ -114,7 +114,8 @@ static void draw_node(const Cluster *self, const NodeBox *node)
     diagram_card(self->diagram, look, node->rect, role, node_notes_epoch(self, node).chars);
 }
 
-/* Beside a closed node if there is room, and otherwise above it. Returns false if there is none. */
+/* Places the label of a claim beside a closed node if there is room, else above the node. Returns false if neither
+ * fits. */
 static bool place_claim(const Cluster *self, const NodeBox *node, Rect *rect)
 {
     const Column *column = &self->columns[node->column];
@@ -135,14 +136,14 @@ static bool place_claim(const Cluster *self, const NodeBox *node, Rect *rect)
            rect->y >= rect_bottom(above->rect) + node_notes_height(self, above) + 4;
 }
 
-/* The claim of a primary that stands below its rival, if it is one range. */
+/* Draws the claimed slots of a primary that is below another claimant of the same slots, if they form one range. */
 static void draw_claim(const Cluster *self, const NodeBox *node)
 {
-    const HostModel *facts = cluster_facts(self, node->look.host);
+    const HostModel *host_model = cluster_facts(self, node->look.host);
     if (node->row == 0 || self->zone_count > 0 || !self->has_bar || self->is_overview ||
         !node_has_rival(self, node))
         return;
-    const uint64_t *slots = bitpool_words(self->model->state.slots, facts->slots);
+    const uint64_t *slots = bitpool_words(self->model->state.slots, host_model->slots);
     uint32_t first = bitset_next(slots, SLOT_COUNT, 0),
              end = bitset_next_clear(slots, SLOT_COUNT, first);
     char label[40];
@@ -158,7 +159,7 @@ static void draw_claim(const Cluster *self, const NodeBox *node)
     Rect rect = {
         0, 0, diagram_text_width(self->diagram, (TextStyle){.size = TEXT_SIZE_SMALL}, label) + 24,
         30};
-    if (end - first == facts->slot_count && place_claim(self, node, &rect))
+    if (end - first == host_model->slot_count && place_claim(self, node, &rect))
         diagram_range(self->diagram, look, rect)->kind = OBJECT_SHAPE;
 }
 

@@ -1,13 +1,13 @@
-/* operator.c -- which commands of the operator are drawn; see cluster.h.
+/* operator.c -- decides which commands of the operator are drawn; see cluster.h.
  *
- * All commands that a script sends itself are. An operation of redis-cli also reads the state of
- * the nodes again and again, so only its commands that change the cluster count. */
+ * All commands that a script sends itself are drawn. An operation of redis-cli also polls the nodes' state, so only its
+ * commands that change the cluster are drawn. */
 #include "viz/figures/cluster/cluster.h"
 
 #include "sim/trace/record.h"
 #include "viz/scene/request.h"
 
-#define CALLS_MAX 512u /* that are examined */
+#define CALLS_MAX 512u /* most records examined */
 
 static bool changes_cluster(TraceText command)
 {
@@ -41,7 +41,8 @@ bool cluster_is_bookkeeping(const FigureInput *input, uint64_t seq, TraceText co
     return is_in_operation(input, seq) && !changes_cluster(command);
 }
 
-/* An operation waits for a node's reply before it sends the next command to that node. */
+/* A reply belongs to the last command sent to its node, because an operation waits for each reply before it sends
+ * again. */
 bool cluster_call_is_bookkeeping(const FigureInput *input, const TraceRecord *record)
 {
     Records calls = records_between(&input->index->records, TRACE_CALL_SENT, 0, record->seq);
@@ -53,7 +54,7 @@ bool cluster_call_is_bookkeeping(const FigureInput *input, const TraceRecord *re
     return false;
 }
 
-/* The record after which the dashboard draws commands. An operation sends too many to follow. */
+/* Returns the record after which the dashboard draws commands. It skips operations, which send too many to follow. */
 static uint64_t after_operations(const FigureInput *input)
 {
     TraceRecord last = {0};

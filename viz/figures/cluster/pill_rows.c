@@ -7,8 +7,8 @@
 #include <math.h>
 
 #define PITCH          (PILL_HEIGHT + 6)
-#define BELOW_CLIENT   102.0f /* to the first row */
-#define BELOW_LANES    114.0f /* the same for clients side by side, whose lanes pass below them */
+#define BELOW_CLIENT   102.0f /* from the top of a client to the first row */
+#define BELOW_LANES    114.0f /* likewise for clients side by side, whose lanes pass below them */
 #define NO_REPLY_WIDTH 100.0f
 #define ABOVE_BAR      6.0f
 #define ARROW_OVERLAP  20.0f /* from an arrow to the end of its pill, at least */
@@ -23,7 +23,7 @@ float cluster_pill_rows_height(const Cluster *self, uint32_t side)
     return rows > 0 ? height + (float)rows * PITCH + ABOVE_BAR : 0;
 }
 
-/* Where a route passes a height. */
+/* Returns the x at which a route crosses the height `y`. */
 static float x_at(const Route *route, float y)
 {
     for (uint32_t i = 1; i < route->count; i++) {
@@ -33,7 +33,7 @@ static float x_at(const Route *route, float y)
     return route->points[route->count - 1].x;
 }
 
-/* It extends away from the other arrow of its request, as far as the side allows. */
+/* The pill extends away from the other arrow of its request, as far as the side allows. */
 Point cluster_pill_in_row(const Cluster *self, const ClientBox *client, const Request *request,
                           LaneKind lane)
 {

@@ -15,7 +15,7 @@
 #include <stdio.h>
 
 #define ROWS          4U
-#define MEMBERS       2U /* the first rows, which are those of the shard */
+#define MEMBERS       2U /* the first two rows hold the nodes of the shard */
 #define EXCHANGES_MAX 16U
 #define MEMBER_HEIGHT 98.0F
 #define VOTER_HEIGHT  58.0F
@@ -28,7 +28,7 @@ typedef struct Probes {
     const HostId *nodes;
     TraceText key;
     Rect cards[ROWS];
-    float left; /* of the arrows */
+    float left; /* x at which the arrows begin */
 } Probes;
 
 static bool find_last(const FigureInput *input, int type, HostId host, uint64_t after,
@@ -44,7 +44,7 @@ static bool find_last(const FigureInput *input, int type, HostId host, uint64_t 
 static FigureText note_of(const Probes *self, uint32_t row)
 {
     const FigureInput *input = self->input;
-    const HostModel *facts = &input->model->hosts.items[self->nodes[row]];
+    const HostModel *host_model = &input->model->hosts.items[self->nodes[row]];
     FigureText note = {""};
     TraceRecord vote;
     if (row >= MEMBERS) {
@@ -55,9 +55,9 @@ static FigureText note_of(const Probes *self, uint32_t row)
         if (candidate != HOST_NONE)
             snprintf(note.chars, sizeof(note.chars), "voted for %s",
                      figure_node_look(input->model, candidate).name);
-    } else if (figure_lists(input, "show", "epochs") && facts->is_primary) {
-        snprintf(note.chars, sizeof(note.chars), "epoch %" PRIu64, facts->epoch);
-    } else if (!figure_lists(input, "hide", "flags") && facts->worst_flag == FLAG_FAIL) {
+    } else if (figure_lists(input, "show", "epochs") && host_model->is_primary) {
+        snprintf(note.chars, sizeof(note.chars), "epoch %" PRIu64, host_model->epoch);
+    } else if (!figure_lists(input, "hide", "flags") && host_model->worst_flag == FLAG_FAIL) {
         note = figure_text(trace_text("FAIL"));
     }
     return note;
@@ -99,7 +99,7 @@ static void draw_node(const Probes *self, uint32_t row)
     if (row < MEMBERS) draw_key(self, look, self->cards[row]);
 }
 
-/* Between the members: a partition, or else their replication. */
+/* Draws a partition between the shard's two nodes if they are cut off, or else their replication link. */
 static void draw_link(const Probes *self)
 {
     const Model *model = self->input->model;

@@ -34,7 +34,7 @@ static bool read_receipts(Receipts *self, const FigureInput *input, const Pictur
     return true;
 }
 
-/* Column by column. If not all fit, it shows the last ones, or those from the first loss on. */
+/* Draws the marks column by column. If not all fit, it shows the last ones, or those from the first lost write on. */
 static void draw_marks(Diagram *diagram, const Receipts *self, Rect field)
 {
     const Theme *colors = &diagram->colors;

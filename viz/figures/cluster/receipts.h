@@ -1,5 +1,5 @@
-/* receipts.h -- picture.receipts: a mark for each acknowledged write of one or two clients. Those
- * that the script has found to be lost are struck out. */
+/* receipts.h -- This function draws the Lua function picture.receipts: a mark for each acknowledged write of one or two
+ * clients. The writes that the script has found to be lost are struck out. */
 #ifndef CLUSTER_RECEIPTS_H
 #define CLUSTER_RECEIPTS_H
 

@@ -11,28 +11,28 @@
 #include <math.h>
 #include <stdio.h>
 
-#define BULK           13u /* so many requests of a client in one beat are bulk traffic */
+#define BULK           13u /* this many requests of a client in one beat count as bulk traffic */
 #define CLIENT_GAP     60.0f
 #define LANE_LENGTH    420.0f
 #define PILL_GAP       10.0f
 #define PILL_WIDTH_MIN 90.0f
 #define PILL_WIDTH_MAX 520.0f
-#define MOVE_COST      0.02f /* for each px that clients move, in px that pills lack */
-#define ASIDE_COST     7.0f  /* of the last pills of a beat, if they stand beside their arrows */
-#define LACKING_MAX    8.0f  /* of a plan that is good enough */
+#define MOVE_COST      0.02f /* cost of moving clients by 1 px, where 1 is 1 px missing for pills */
+#define ASIDE_COST     7.0f  /* cost of putting a beat's last pills beside their arrows */
+#define LACKING_MAX    8.0f  /* a plan is good enough if its pills lack at most this many px */
 
-typedef struct Conversation { /* of one client, until the end of the beat */
+typedef struct Conversation { /* the requests of one client, up to the end of the beat */
     ClientBox *client;
     Exchange exchanges[BULK];
     uint32_t count;
-    uint32_t sent; /* so many of them by now */
+    uint32_t sent; /* how many of them have been sent so far */
     bool is_numbered;
 } Conversation;
 
 typedef struct Plan {
-    bool is_together; /* else one request at a time */
+    bool is_together; /* false: only one request is drawn at a time */
     float text_size;
-    bool is_leftmost; /* its descents */
+    bool is_leftmost; /* descents move as far left as they can */
 } Plan;
 
 typedef struct Filter {
@@ -52,7 +52,7 @@ static bool is_shown(const Exchange *exchange, const void *context)
            figure_shows_record(filter->cluster->input, exchange->sent);
 }
 
-/* Whether a client sends some requests, but not in bulk. This is faster than reading them. */
+/* Whether a client sends at least one request, but fewer than BULK. This is faster than reading the requests. */
 static bool sends_few(const Cluster *self, HostId client, uint64_t after, uint64_t until)
 {
     const IndexEntries *calls = &self->input->index->calls;
@@ -111,7 +111,7 @@ static uint32_t find_conversations(Cluster *self, uint32_t side, uint64_t after,
     return count;
 }
 
-/* The last conversations before this beat, so that clients stay where those have put them. */
+/* Finds the last conversations before this beat, so that the clients stay where they were placed for those. */
 static uint32_t find_earlier(Cluster *self, uint32_t side, Conversation *found)
 {
     const FigureInput *input = self->input;
@@ -155,8 +155,8 @@ static bool is_blocked(const Cluster *self, const Exchange *exchange)
            !state_reachable(&self->model->state, exchange->client, exchange->node);
 }
 
-/* Makes requests of `count` exchanges. Those to one node share a descent. They are numbered only if
- * they are the whole conversation. */
+/* Turns `count` exchanges into requests. Those to the same node share a descent. They are numbered only if they make up
+ * the whole conversation. */
 static void make_requests(const Cluster *self, const Conversation *conversation, uint32_t first,
                           uint32_t count, Plan plan, Request *requests)
 {
@@ -187,7 +187,7 @@ static void make_requests(const Cluster *self, const Conversation *conversation,
     }
 }
 
-/* The stretch of the lanes between a descent and the client, or the next descent before it. */
+/* Returns the free stretch of the lanes from the descent at `x` to the client, or to the next descent in between. */
 static Rect lane_room(const ClientBox *client, const Request *requests, uint32_t count, float x)
 {
     float middle = rect_center(client->screen).x, way = x < middle ? -1.0f : 1.0f;
@@ -201,8 +201,8 @@ static Rect lane_room(const ClientBox *client, const Request *requests, uint32_t
     return (Rect){way > 0 ? middle + near : middle - far, 0, far - near, 0};
 }
 
-/* Where the lanes are too short, the pills of a single request stand beyond its descent, or on the
- * other side of the client. Returns false if there is no room either. */
+/* Where the lanes are too short, places the pills of a single request beyond its descent, or on the other side of the
+ * client. Returns false if neither has room. */
 static bool place_aside(const Cluster *self, const ClientBox *client, Request *request)
 {
     Rect side = rect_inset(self->sides[client->side].rect, 8, 0);
@@ -268,7 +268,7 @@ static void place_clients(Cluster *self, uint32_t side, float x)
     }
 }
 
-/* Clients stand in the middle, unless the nodes that they use are there or the side is narrow. */
+/* Returns the default x of a side's clients: the middle of the side, or beside the column that they use. */
 static float home_of(const Cluster *self, uint32_t side)
 {
     float middle = rect_center(self->sides[side].bar).x, column = 0;
@@ -311,7 +311,7 @@ static float try_plan(Cluster *self, uint32_t side, const Conversation *conversa
     return lacking[best];
 }
 
-/* Whether a lesson's side has about half of a wide area: in a partition, or in a branch. */
+/* Whether a side in a lesson has only about half of a wide area, as in a partition or in one of two branches. */
 static bool is_half_width(const Cluster *self)
 {
     return self->input->beats && !self->is_compact &&
@@ -334,8 +334,8 @@ static bool is_distinct_pair(const Cluster *self, const Conversation *conversati
     return fabsf(pair[0].descent.x - pair[1].descent.x) >= 4 * LANE_DISTANCE;
 }
 
-/* With rows, clients stand in the middle. One that is alone moves above its last descent if that is
- * too near for a lane. */
+/* Plans a side that has rows of pills. Its clients are in the middle; a single client moves above its last descent if
+ * that is too near for a lane. */
 static Plan plan_rows(Cluster *self, uint32_t index, const Conversation *conversations,
                       uint32_t count)
 {
@@ -361,7 +361,7 @@ static Plan plan_rows(Cluster *self, uint32_t index, const Conversation *convers
     return plan;
 }
 
-/* The first plan that is good enough, or else the best. */
+/* Returns the first plan whose pills lack at most LACKING_MAX px, or else the best plan. */
 static Plan choose_plan(Cluster *self, uint32_t side, Conversation *conversations, uint32_t count)
 {
     static const Plan plans[] = {{true, TEXT_SIZE_LABEL, false},  {true, TEXT_SIZE_SMALL, false},

@@ -12,7 +12,7 @@
 
 #define HEIGHT_MIN  420.0F
 #define GUTTER      84.0F  /* for the names of bars and rows */
-#define KEY_X       420.0F /* beyond the status, whose width changes */
+#define KEY_X       420.0F /* x of the legend, clear of the status, whose width varies */
 #define CLICK_REACH 4.0F
 
 FigureText reshard_format(const char *format, ...)
@@ -49,7 +49,7 @@ void reshard_meter(Diagram *diagram, Rect rect, uint32_t moved, uint32_t planned
 
 /* --- the header --- */
 
-/* Draws at the left of the row, and takes that room. */
+/* Draws a text at the left of *row if it fits, and removes that width from the row. */
 static void put_text(Diagram *diagram, Rect *row, TextStyle style, const char *text)
 {
     float width = diagram_text_width(diagram, style, text);
@@ -105,7 +105,7 @@ static void put_status(const Reshard *self, Rect *row)
              text.chars);
 }
 
-/* What clients have got since the migration began. */
+/* Draws the numbers of redirects and errors since the migration began. */
 static void draw_requests(const Reshard *self, Rect row)
 {
     const RunIndex *index = self->input->index;
@@ -174,7 +174,8 @@ static void draw_all(Reshard *self)
     diagram->background = background;
 }
 
-/* An older fault counts only if it cuts a link or stops a primary with slots. */
+/* Whether an unplanned fault is active. A fault from before the migration counts only if it cuts a link or stops a
+ * primary with slots. */
 static bool has_fault(const FigureInput *input, const SlotMigration *migration)
 {
     const FaultList *faults = &input->index->facts->faults;

@@ -1,4 +1,5 @@
-/* reshard.h -- a migration in the cluster figure (docs/internals/figures.md). */
+/* reshard.h -- This module shows a migration of many slots in the cluster figure: as a layout of its own, or, when that
+ * cannot be used, as a strip above the slot bar (docs/internals/figures.md). */
 #ifndef CLUSTER_RESHARD_H
 #define CLUSTER_RESHARD_H
 
@@ -7,20 +8,21 @@
 /* The `name` of the objects that stand for moving slots. The `value` of an arrow is "MOVED/PLANNED". */
 #define RESHARD_MOVING "moving slots"
 
-/* Draws the migration of the option `migration`, with concurrent and later ones. False without that option, during a
- * fault, or if the area is too low; then nothing is drawn. */
+/* Draws the migration that the option `migration` names, together with concurrent and later ones. Returns false and
+ * draws nothing without that option, during a fault, or if the area is too low. */
 bool reshard_draw(Diagram *diagram, const FigureInput *input);
-/* The slot of the moving range or arrow under a point of that layout; -1 if there is none. */
+/* Returns the slot of the moving range or arrow at a point of a still from reshard_draw, or -1. */
 int reshard_slot_at(const Diagram *still, Point at);
 
-/* The room that a running or interrupted migration needs above a slot bar; 0 if there is none. */
+/* Returns the height of the strip for a running or interrupted migration, or 0 if there is no such migration. */
 float reshard_strip_height(const FigureInput *input);
-/* The node that receives all slots of that migration's plan; HOST_NONE. */
+/* Returns the node that receives all planned slots of the strip's migration, or HOST_NONE if there is no single one. */
 HostId reshard_strip_target(const FigureInput *input);
-/* `room` is as wide as the bar, and directly above it. `bar_height` is 0 unless the bar is in slot order.
- * Returns the part of the strip that is taken. */
+/* Draws the strip, and returns the part that it has filled. `room` is as wide as the slot bar and directly above it.
+ * `bar_height` is 0 unless the bar is in slot order. */
 Rect reshard_strip_draw(Diagram *diagram, const FigureInput *input, Rect room, float bar_height);
-/* From that part to the target's range at `x`, if there is room. It is dashed once the migration has stopped. */
+/* Draws an arrow from the strip's filled part, `taken`, to the target's range at `x`, if there is room. The arrow is
+ * dashed once the migration has stopped. */
 void reshard_strip_draw_arrow(Diagram *diagram, const FigureInput *input, Rect taken, float x);
 
 #endif

@@ -1,4 +1,5 @@
-/* reshard_arrows.c -- one arrow for each pair of columns: its width is slots, and its fill progress. */
+/* reshard_arrows.c -- draws an arrow for each pair of columns. Its width shows the number of slots, and its fill the
+ * progress. */
 #include "viz/figures/cluster/reshard_parts.h"
 
 #include <math.h>
@@ -10,11 +11,11 @@
 #define WIDTH_MIN    3.0F
 #define WIDTH_MAX    30.0F
 #define LABELLED_MIN 48.0F  /* a label would hide a shorter arrow */
-#define UNIT_ROOM    155.0F /* for each arrow, if labels are to say "slots" */
+#define UNIT_ROOM    155.0F /* room that each arrow needs for labels with the word "slots" */
 #define FLOWS_MAX    (RESHARD_COLUMNS_MAX * RESHARD_COLUMNS_MAX)
 
 typedef struct Flow {
-    PairProgress sum;    /* with the hosts of its first pair */
+    PairProgress sum;    /* `from` and `to` are those of the flow's first pair */
     uint32_t columns[2]; /* at the source and at the target */
     float x[2], width;
     Rect label;
@@ -32,7 +33,8 @@ static uint32_t slots_of(const PairProgress *sum)
     return sum->planned > sum->moved ? sum->planned : sum->moved;
 }
 
-/* Sorted by source and then by target, so that the arrows of a column do not cross. */
+/* Finds a flow for each pair of columns, sorted by source and then target, so that the arrows of a column do not
+ * cross. */
 static void find_flows(const Reshard *self, Flows *flows)
 {
     bool is_used[FLOWS_MAX] = {false};
@@ -50,7 +52,7 @@ static void find_flows(const Reshard *self, Flows *flows)
     }
 }
 
-/* In the same order, with an arrow for each pair of nodes. */
+/* Like find_flows, but with a flow for each pair of nodes. */
 static void find_pairs(const Reshard *self, Flows *flows)
 {
     const PairProgress *pairs = self->progress.pairs.items;
@@ -117,7 +119,7 @@ static void place_ends(const ReshardRow *row, uint32_t end, Flows *flows)
     }
 }
 
-/* The middle line of the shaft, from 0 to 1. Its ends are vertical. */
+/* Returns the point at fraction `t` along the centre line of an arrow's shaft. The line is vertical at both ends. */
 static Point on_shaft(const Flow *flow, Rect room, float t)
 {
     float across = t * t * (3 - 2 * t), down = 1.5F * t * (1 - t) + t * t * t;
@@ -125,7 +127,8 @@ static Point on_shaft(const Flow *flow, Rect room, float t)
                    room.y + (room.h - HEAD_HEIGHT) * down};
 }
 
-/* Draws the first part of the shaft; the whole has the head, too. A flat shaft is thickened, to stay visible. */
+/* Draws the first `part` of the shaft, with the head if `part` is 1. A nearly horizontal shaft is thickened to stay
+ * visible. */
 static void draw_shape(DrawList *list, const Flow *flow, Rect room, float part, Color fill,
                        Stroke stroke)
 {
@@ -148,7 +151,7 @@ static void draw_shape(DrawList *list, const Flow *flow, Rect room, float part, 
     draw_polygon(list, points, count, fill, stroke);
 }
 
-/* SLOT_COUNT if the pair has none. */
+/* Returns the first slot that moves between the nodes of a pair, or SLOT_COUNT if there is none. */
 static uint16_t first_slot(const Reshard *self, const PairProgress *pair)
 {
     uint32_t slot = bitset_next(self->moving, SLOT_COUNT, 0);
@@ -170,7 +173,7 @@ static void draw_arrow(const Reshard *self, const Flow *flow, Rect room)
     Color hue = diagram_stroke(diagram, self->shards[sum->to]);
     for (uint32_t i = 0; self->targets.is_grouped && i < self->targets.host_count; i++) {
         if (diagram_stroke(diagram, self->shards[self->targets.hosts[i]]) != hue)
-            hue = diagram->colors.text2; /* no hue stands for the whole group */
+            hue = diagram->colors.text2; /* the group's members differ in hue */
     }
     DiagramObject *object = diagram_object(diagram, OBJECT_ARROW, sum->to, RESHARD_MOVING);
     object->id += sum->from;
@@ -185,7 +188,8 @@ static void draw_arrow(const Reshard *self, const Flow *flow, Rect room)
                    is_active(flow) ? hue : color_alpha(hue, 0.75F), STROKE_NONE);
 }
 
-/* Takes the first free place along the arrow, from the end at which the arrows are further apart. */
+/* Puts the label at the first free place along the arrow, starting from the end at which the arrows are further
+ * apart. */
 static bool place_label(const Reshard *self, const Flows *flows, Flow *flow, float width)
 {
     static const float places[] = {0.27F, 0.16F, 0.4F, 0.5F, 0.62F, 0.75F, 0.86F};
@@ -195,7 +199,8 @@ static bool place_label(const Reshard *self, const Flows *flows, Flow *flow, flo
         flows->by_pair ? self->targets.is_grouped : self->sources.count < self->targets.count;
     for (size_t k = 0; k < ARRAY_LENGTH(places); k++) {
         Point at = on_shaft(flow, room, spreads ? 1 - places[k] : places[k]);
-        if (flows->count == 1 && !figure_is_portrait(self->input)) /* beside it, to show its fill */
+        /* The label of a single arrow goes beside it, to leave its fill visible. */
+        if (flows->count == 1 && !figure_is_portrait(self->input))
             at = (Point){fmaxf(flow->x[0], flow->x[1]) + (flow->width + width) / 2 + 12,
                          rect_center(room).y};
         Rect rect = {fminf(fmaxf(at.x - width / 2, room.x), rect_right(room) - width),
@@ -238,7 +243,7 @@ static void draw_label(const Reshard *self, const Flows *flows, Flow *flow)
     diagram_text(diagram, rect_center(flow->label), style, text.chars);
 }
 
-/* Each arrow of a group ends amid the members that it concerns, unless arrows would then meet. */
+/* Moves each arrow's end in a group to the middle of the members that it concerns, unless arrows would then meet. */
 static void aim_at_members(const Reshard *self, uint32_t end, Flows *flows)
 {
     const ReshardRow *group = end == 0 ? &self->sources : &self->targets,
@@ -270,7 +275,7 @@ void reshard_draw_arrows(const Reshard *self, Rect room)
     place_ends(&self->targets, 1, &flows);
     for (uint32_t end = 0; end < 2 && !flows.by_pair; end++) aim_at_members(self, end, &flows);
     for (uint32_t i = 0; i < flows.count; i++) draw_arrow(self, &flows.items[i], flows.room);
-    for (uint32_t i = 0; i < 2 * flows.count; i++) { /* active arrows choose their places first */
+    for (uint32_t i = 0; i < 2 * flows.count; i++) { /* labels of active arrows go first */
         Flow *flow = &flows.items[i % flows.count];
         if (is_active(flow) == (i < flows.count)) draw_label(self, &flows, flow);
     }

@@ -3,16 +3,16 @@
 
 #include <math.h>
 
-#define MANY_RANGES 32U   /* above this, the slots that stay are dimmed */
-#define WIDE_RANGE  80.0F /* it has a name even if other bystanders have none */
+#define MANY_RANGES 32U   /* with more ranges, the slots that stay are dimmed */
+#define WIDE_RANGE  80.0F /* a range this wide is labelled even if names_bystanders is false */
 
 typedef struct Bar {
     const Reshard *reshard;
     ReshardBar which;
     Rect rect;
     bool is_fragmented;
-    bool names_bystanders; /* the nodes without a column of their own */
-    bool names_subjects;   /* the others; if not, they are named above the bars */
+    bool names_bystanders; /* label the owners that have no column of their own */
+    bool names_subjects;   /* label those that have one; if false, their names are above the bars */
 } Bar;
 
 static float slot_x(Rect bar, uint32_t slot)
@@ -27,7 +27,7 @@ static uint32_t end_of_owner(const HostId *owners, uint32_t slot, uint32_t limit
     return slot;
 }
 
-/* The end of the slots that have one owner, and either all move or all stay. */
+/* Returns the end of the run from `slot` on, whose slots have one owner and either all move or all stay. */
 static uint32_t end_of_run(const Reshard *self, ReshardBar bar, uint32_t slot)
 {
     uint32_t limit = bitset_has(self->moving, slot)
@@ -46,7 +46,7 @@ static bool is_fragmented(const Reshard *self)
     return moving > MANY_RANGES || (all > 2 * MANY_RANGES && !self->diagram->palette.by_position);
 }
 
-/* Above six shards, all slots that stay look the same. */
+/* Returns the one colour of all slots that do not move, which is used with more than six shards. */
 static Color staying_color(const Diagram *diagram)
 {
     return color_mix(diagram->colors.line2, diagram->colors.stage, 0.3F);
@@ -64,12 +64,13 @@ static Color fill_of(const Bar *bar, uint32_t slot)
     if (bitset_has(self->moving, slot))
         return bar->is_fragmented ? diagram_stroke(diagram, self->shards[owner]) : hue;
     if (bar->is_fragmented) return color_mix(hue, diagram->colors.stage, 0.72F);
-    /* Half of blue on white would be sky blue, the hue of another shard. */
+    /* Fade more in the light theme: blue mixed evenly with white would be sky blue, the hue of another shard. */
     float fade = diagram->colors.name == THEME_LIGHT ? 0.75F : 0.5F;
     return bar->which == BAR_NOW ? hue : color_mix(hue, diagram->colors.stage, fade);
 }
 
-/* Of the slots in the pixels of `rect`. As a height, it keeps scattered slots from filling the bar. */
+/* Returns the fraction of the slots under `rect` that move. It is drawn as a height, so that scattered slots do not
+ * fill the bar. */
 static float moving_share(const Bar *bar, Rect rect)
 {
     float scale = SLOT_COUNT / bar->rect.w, left = rect.x - bar->rect.x - 0.5F;
@@ -83,7 +84,7 @@ static void draw_runs(const Bar *bar, bool moving)
 {
     const Reshard *self = bar->reshard;
     const HostId *owners = self->owners[bar->which];
-    float painted = 0; /* several runs may share a pixel */
+    float painted = 0; /* right edge so far; several runs may share a pixel */
     for (uint32_t slot = 0, end; slot < SLOT_COUNT; slot = end) {
         end = end_of_run(self, bar->which, slot);
         if (bitset_has(self->moving, slot) != moving) continue;
@@ -91,7 +92,7 @@ static void draw_runs(const Bar *bar, bool moving)
         rect.w = slot_x(bar->rect, end) - rect.x;
         if (moving) rect.w = fmaxf(rect.w, bar->is_fragmented ? 1 : 3);
         else if (bar->is_fragmented && end < SLOT_COUNT)
-            rect.w += 1; /* behind a mark of less height */
+            rect.w += 1; /* also fill behind the next mark, which may be lower */
         if (rect.w <= 0 || rect_right(rect) <= painted) continue;
         painted = rect_right(rect);
         if (moving && bar->is_fragmented && rect.w <= 1)
@@ -109,7 +110,8 @@ static void draw_runs(const Bar *bar, bool moving)
     }
 }
 
-/* Lines between owners, at least 4 px apart: many small ranges of one colour become a comb, not a block. */
+/* Draws lines between owners, at least 4 px apart, so that many small ranges of one colour do not look like one
+ * block. */
 static void draw_borders(const Bar *bar)
 {
     const Reshard *self = bar->reshard;
@@ -126,7 +128,7 @@ static void draw_borders(const Bar *bar)
     }
 }
 
-/* The slot that is open, or else the last one of a running migration; SLOT_COUNT. */
+/* Returns the open slot, or else the last slot of a running migration, or else SLOT_COUNT. */
 static uint32_t cursor_slot(const Reshard *self)
 {
     uint32_t count = array_until(&self->last->transfers, self->input->model->state.seq);
@@ -153,7 +155,8 @@ static float name_width(const Reshard *self, HostId host)
                               self->input->model->state.hosts.items[host].name);
 }
 
-/* Either all subjects have their names in the bars or none has, and likewise the bystanders. */
+/* Decides whether names fit into the bars: for all nodes with their own column or for none, and likewise for the other
+ * nodes. */
 static void choose_names(Bar *bar, float width)
 {
     const Reshard *self = bar->reshard;
@@ -174,7 +177,7 @@ static void choose_names(Bar *bar, float width)
     }
 }
 
-/* Names each subject above its first range. False if the row is too short. */
+/* Draws the name of each node that has its own column above its first range. Returns false if the row is too short. */
 static bool draw_callouts(const Reshard *self, Rect row)
 {
     Diagram *diagram = self->diagram;
@@ -227,7 +230,7 @@ static void draw_name(const Bar *bar, uint32_t first, uint32_t after)
                   self->input->model->state.hosts.items[owner].name);
 }
 
-/* Each range of an owner has its name in all wide parts of one colour, or else in the longest. */
+/* Draws each owner's name in every wide single-coloured part of its range, or else in the longest part. */
 static void draw_names(const Bar *bar)
 {
     const Reshard *self = bar->reshard;
@@ -274,7 +277,7 @@ static void draw_cursor(const Bar *bar)
     float moving = bar->rect.w *
                    (float)bitset_count(bar->reshard->moving, BITSET_WORDS(SLOT_COUNT)) / SLOT_COUNT;
     if (slot == SLOT_COUNT || (moving < 12 && diagram->palette.by_position))
-        return; /* it would hide them */
+        return; /* the cursor would hide the moving slots */
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "cursor");
     draw_rect(&diagram->list,
               (Rect){slot_x(bar->rect, slot) - 2, bar->rect.y - 4, 5, bar->rect.h + 8}, 1,
@@ -313,8 +316,8 @@ void reshard_draw_bars(const Reshard *self, Rect *room, float gutter)
     bool is_portrait = figure_is_portrait(self->input);
     Bar bar = {.reshard = self, .is_fragmented = is_fragmented(self)};
     choose_names(&bar, room->w - gutter);
-    bool has_callouts =
-        !bar.names_subjects && diagram->palette.by_position; /* or hues tell them apart */
+    /* Otherwise their hues identify the nodes. */
+    bool has_callouts = !bar.names_subjects && diagram->palette.by_position;
     bar.names_subjects = !has_callouts;
     Rect axis = rect_take_top(room, has_callouts ? 26.0F : is_portrait ? 4.0F : 22.0F);
     rect_take_left(&axis, gutter);

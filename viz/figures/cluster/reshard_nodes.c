@@ -10,10 +10,10 @@
 #define CARD_NODE    46.0F
 #define CARD_TEXT    128.0F /* the least width of the text of a card */
 #define CARD_MAX     300.0F
-#define NOTE_WIDTH   190.0F /* beside a source */
+#define NOTE_WIDTH   190.0F /* width of the note beside a source */
 #define GROUP_HEIGHT 90.0F
 #define GROUP_MIN    540.0F
-#define GROUP_MOUTH  200.0F /* for arrows that do not lead to certain members */
+#define GROUP_MOUTH  200.0F /* width of a group for arrows that lead to no particular member */
 #define TITLE_HEIGHT 26.0F
 
 static float widest_node(const Reshard *self, const ReshardRow *row, float size)
@@ -48,7 +48,8 @@ static bool draw_fitted(Diagram *diagram, Point at, TextStyle style, FigureText 
 
 /* --- shares --- */
 
-/* "2,048 → 3,277". Shares within 5% of each other are given as their mean, and others as a range. */
+/* Returns the slots of each host before and after, as in "2,048 → 3,277". Counts within 5% of each other are given as
+ * their mean, and others as a range. */
 static FigureText change_text(const Reshard *self, const HostId *hosts, uint32_t count)
 {
     FigureText ends[2];
@@ -99,7 +100,7 @@ static uint32_t cells_in(Rect room, Point cell)
     return (uint32_t)(room.w / cell.x) * (uint32_t)(room.h / cell.y);
 }
 
-/* A named node, or a mark if it is too small. */
+/* Draws a node with its name, or as a plain mark if it is too small. */
 static void draw_member(const Reshard *self, HostId host, Rect rect)
 {
     Diagram *diagram = self->diagram;
@@ -117,11 +118,11 @@ static void draw_member(const Reshard *self, HostId host, Rect rect)
     }
 }
 
-/* Members are as large as they can be. If not even marks fit, the title counts them. */
+/* Draws a group's members as large as they fit. If not even marks fit, only the title's count remains. */
 static void draw_group(const Reshard *self, ReshardRow *row)
 {
     Rect room = rect_inset(row->columns[0].rect, 5, 2);
-    /* Arrows do not cross the title. */
+    /* Put the title on the side away from the arrows. */
     Rect title = row == &self->sources ? rect_take_top(&room, TITLE_HEIGHT)
                                        : rect_take_bottom(&room, TITLE_HEIGHT);
     uint32_t count = row->host_count, size = CHIP_MAX;
@@ -154,7 +155,7 @@ static void draw_group(const Reshard *self, ReshardRow *row)
                      cell.x, cell.y};
         row->x_of[host] = rect_center(rect).x;
         draw_member(self, (HostId)host, rect_take_top(&rect, (float)size));
-        if (lines == 1 && self->has_plan) /* between two lines, a meter could belong to either */
+        if (lines == 1 && self->has_plan) /* with several lines, a meter would be ambiguous */
             reshard_meter(
                 self->diagram, (Rect){rect.x + rect.h / 2, rect.y + 4, rect.w - rect.h, 4},
                 row->sums[host].moved, row->sums[host].planned, self->diagram->colors.text2);
@@ -187,7 +188,7 @@ static void draw_source(const Reshard *self, ReshardColumn *column, bool has_not
     diagram_node(diagram, look, (Point){column->x, y}, RESHARD_NODE_SIZE);
 }
 
-/* A stacked card has its node above the text, and any other beside it. */
+/* Draws a target's card, with the node above the text if `is_stacked`, and otherwise beside it. */
 static void draw_target(const Reshard *self, ReshardColumn *column, bool is_stacked)
 {
     Diagram *diagram = self->diagram;

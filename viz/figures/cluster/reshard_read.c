@@ -48,7 +48,8 @@ static void read_progress(Reshard *self)
     migration_progress_deinit(&one);
 }
 
-/* The model has the owners of only one cluster. In another, the claims of its primaries count. */
+/* Reads the current owners. The model has those of only one cluster; for another cluster, its primaries' claims are
+ * used. */
 static void read_present_owners(Reshard *self)
 {
     const Model *model = self->input->model;
@@ -65,7 +66,8 @@ static void read_present_owners(Reshard *self)
     }
 }
 
-/* Of a complete plan, only the moves count. */
+/* Enters a plan's sources or targets into a bar. A completed plan is skipped, since its recorded moves already
+ * count. */
 static void apply_plan(Reshard *self, const SlotMigration *migration, ReshardBar bar)
 {
     if (array_until(&migration->moves, self->input->model->state.seq) >= migration->planned) return;
@@ -99,7 +101,7 @@ static void read_owners(Reshard *self)
     if (self->progress.open_slot < SLOT_COUNT) bitset_add(self->moving, self->progress.open_slot);
 }
 
-/* In the bars, a source keeps its hue when it has lost its last slot and follows a target. */
+/* Chooses the hue of each host. A source that has lost its last slot and now replicates a target keeps its old hue. */
 static void read_hues(Reshard *self)
 {
     const Model *model = self->input->model;
@@ -117,7 +119,7 @@ static void read_hues(Reshard *self)
     figure_color_targets(self->diagram, model, &self->progress);
 }
 
-/* A slot counts for its source until its move is complete, as it does in the header. */
+/* Counts each host's slots in each bar. As in the header, a slot counts for its source until its move is complete. */
 static void read_shares(Reshard *self)
 {
     for (ReshardBar bar = 0; bar < BAR_COUNT; bar++) {
@@ -135,7 +137,7 @@ static void read_shares(Reshard *self)
     }
 }
 
-/* By their first moving slots. */
+/* Sorts the hosts of a row by their first moving slot. */
 static void sort_row(const Reshard *self, ReshardRow *row, ReshardBar bar)
 {
     uint16_t rank[HOSTS_MAX] = {0}; /* higher is further left */
@@ -162,7 +164,8 @@ static void reverse_row(ReshardRow *row)
     }
 }
 
-/* A plan finishes one node before it begins the next, so in its order no arrows cross. Those of one column never do. */
+/* A plan finishes one node before it begins the next, so no arrows cross in the plan's order. If a row has only one
+ * column, arrows never cross, and the hosts are sorted by slot. */
 void reshard_order(Reshard *self)
 {
     ReshardRow *sources = &self->sources, *targets = &self->targets;
@@ -200,6 +203,6 @@ NodeLook reshard_look(const Reshard *self, HostId host)
     NodeLook look = figure_node_look(self->input->model, host);
     if (look.role != NODE_REPLICATES) look.shard = self->shards[host];
     if (look.role != NODE_OWNS_SLOTS && sent->moved > 0 && sent->moved >= sent->planned)
-        look.is_down = false; /* an emptied node is shut down on purpose */
+        look.is_down = false; /* a drained node is shut down on purpose */
     return look;
 }

@@ -7,8 +7,8 @@
 #define LINE_HEIGHT  26.0F
 #define STRIP_HEIGHT 26.0F
 
-/* The last migration while it runs. One that has stopped stays for the beat, while it has an open slot, and
- * while its plan is unfinished: a repair closes the open slot, but does not resume the plan. */
+/* Returns the migration to show, or NULL: the last one while it runs. A stopped one stays for the beat, while it has an
+ * open slot, and while its plan is unfinished; a repair closes the open slot, but does not resume the plan. */
 static const SlotMigration *find_shown(const FigureInput *input)
 {
     const Model *model = input->model;
@@ -123,7 +123,8 @@ static float draw_ranges(Diagram *diagram, const FigureInput *input, const SlotM
     return right;
 }
 
-/* What the open slot means for clients if its target is down. Returns whether it is drawn. */
+/* If the open slot's target is down, draws a warning that ASK redirects lead there. Returns whether it has drawn
+ * one. */
 static bool draw_dead_end(Diagram *diagram, const Model *model, uint16_t slot, Rect room)
 {
     const HostState *hosts = model->state.hosts.items;
@@ -139,8 +140,8 @@ static bool draw_dead_end(Diagram *diagram, const Model *model, uint16_t slot, R
                          text);
 }
 
-/* The label stands at `x`, or at the end of the sentence's line if the strip has no room there.
- * Returns the right edge of what is drawn. */
+/* Draws "slot N is open" at `x`, or at the end of the line above if the strip has no room. Returns the right edge of
+ * what is drawn. */
 static float draw_open_slot(Diagram *diagram, const FigureInput *input, uint32_t slot, Rect row,
                             float x)
 {

@@ -11,7 +11,7 @@
     (LANE_DISTANCE + 26)  /* between a descent and a node that it passes or turns into */
 #define EDGE        44.0f /* between a descent and the corner of a card that it enters */
 #define PAIR_MARGIN (LANE_DISTANCE / 2 + 4) /* between a centred descent and the end of a range */
-#define BEND_HEIGHT 56.0f /* below the bar, for two arrows that cross over to their node */
+#define BEND_HEIGHT 56.0f /* room below the bar for two arrows that bend towards their node */
 
 float cluster_lane_y(const Cluster *self, const ClientBox *client, LaneKind lane)
 {
@@ -26,7 +26,8 @@ float cluster_lane_y(const Cluster *self, const ClientBox *client, LaneKind lane
     return side->bar.y - 24 - (lane == LANE_REQUEST ? LANE_PITCH - 2 : 0);
 }
 
-/* Between a request and its reply. The gutters and margins of a portrait area are narrow. */
+/* Returns the distance between the arrows of a request and its reply. It is less in the narrow gaps of a portrait
+ * area. */
 static float pair_distance(const Cluster *self, Descent descent)
 {
     if (descent.is_across) return 9;
@@ -92,8 +93,8 @@ static bool passes_through(Rect gate, float x, float margin)
     return x >= gate.x + margin && x <= rect_right(gate) - margin;
 }
 
-/* As near to x as the top edge of the node and its range allow. Where the two do not meet, the
- * arrows bend below the bar if there is room, and else pass behind it. */
+/* Returns a descent into the node's top edge through its range, `gate`, as near to x as possible. If the range is not
+ * above the node, the arrows bend below the bar if there is room, and otherwise pass behind it. */
 static Descent descent_from_above(const Cluster *self, const NodeBox *node, Rect gate, float x)
 {
     Rect rect = node->rect;
@@ -109,7 +110,7 @@ static Descent descent_from_above(const Cluster *self, const NodeBox *node, Rect
     return (Descent){node, through, .is_bent = true, .entry = rect_center(rect).x};
 }
 
-/* Beside the nodes that stand above it. */
+/* Returns the x of a descent that passes beside the nodes above `node`. */
 static float gutter_of(const Cluster *self, const NodeBox *node, const Request *taken,
                        uint32_t count)
 {
@@ -186,7 +187,7 @@ static void add_point(Route *route, float x, float y)
     route->points[route->count++] = (Point){x, y};
 }
 
-/* The part below the lane. `x` is where it descends, and `other` where its counterpart does. */
+/* Appends the part of a route below the lane. This arrow descends at `x`, and the opposite arrow at `other`. */
 static void add_descent(const Cluster *self, Route *route, Descent descent, float x, float other,
                         Rect bar)
 {
@@ -242,7 +243,8 @@ Route cluster_route(const Cluster *self, const ClientBox *client, Descent descen
     bool ends_in_lane = descent.is_blocked && !descent.node;
     float distance = fabsf(descent.x - middle);
     float shortest = client->has_neighbours ? 0 : lane == LANE_TRAFFIC ? 22 : SHORTEST_LANE;
-    if (ends_in_lane && side->pill_rows > 0 && lane != LANE_TRAFFIC) { /* through its pill */
+    /* Descend through the pill's row. */
+    if (ends_in_lane && side->pill_rows > 0 && lane != LANE_TRAFFIC) {
         add_point(&route, middle, base);
         add_point(&route, middle, side->bar.y - 16);
         add_point(&route, x, side->bar.y - 16);

@@ -7,7 +7,7 @@
 #include <math.h>
 
 #define CLIENT_ROW         112.0f
-#define LOW_LANES          46.0f /* more, for two lanes below the clients */
+#define LOW_LANES          46.0f /* extra height for two lanes below the clients */
 #define CAPTION_HEIGHT     42.0f
 #define FUNNEL_MIN         24.0f
 #define ROW_GAP_MIN        30.0f
@@ -19,19 +19,19 @@
 #define VERTICAL_PARTITION 20.0f
 #define VERTICAL_GAP       (VERTICAL_PARTITION + 8)
 
-/* The lengths of a side, or of all that stand side by side, from the top. */
+/* The heights of the parts of a side, from top to bottom. Sides that are side by side share one set. */
 typedef struct Heights {
     float above, bar, funnel;
     Rows rows;
-    float gap, gaps; /* between two rows; how many there are */
-    float tallest;   /* of the cards that stand beside several rows */
+    float gap, gaps; /* height between two rows; the number of such gaps */
+    float tallest;   /* height of the tallest card that spans several rows */
     bool has_card;
     float notes;
-    float field, fields; /* of a detached field of isolated writes; how many there are */
+    float field, fields; /* height of a detached field of isolated writes; their number */
     float caption;
 } Heights;
 
-/* Moves up to `most` px from the spare height into *length, which occurs `times` times. */
+/* Grows *length towards `most` at the expense of *spare. The length occurs `times` times in the layout. */
 static void grow(float *length, float most, float times, float *spare)
 {
     float more = times > 0 ? floorf(fmaxf(fminf(most - *length, *spare / times), 0)) : 0;
@@ -168,7 +168,7 @@ static bool place_side_by_side(Cluster *self)
     heights.gap = has_zones ? ZONE_PADDING : ROW_GAP_MIN;
     if (self->model->contest.total > 0 && self->key_count == 0 &&
         self->node_size > NODE_SIZE_LEAST && !self->is_overview && !has_zones)
-        heights.gap = FLAG_HEIGHT + NOTE_HEIGHT + 10; /* "two owners", and the epoch */
+        heights.gap = FLAG_HEIGHT + NOTE_HEIGHT + 10; /* for "two owners" and the epoch */
     float spare = room.h - total_height(&heights);
     bool fits = spare >= (self->node_size > NODE_SIZE ? 130.0f : 0.0f);
     share_spare_height(self, &heights, &spare);
@@ -186,7 +186,8 @@ static Heights measure_vertical(const Cluster *self, uint32_t side)
 {
     Heights heights = measure(self, side, 1);
     bool is_small = self->node_size <= NODE_SIZE_LEAST;
-    heights.above = cluster_client_crosses(self) ? 32 : 14; /* with a lane for its arrows */
+    /* 32 includes a lane for a crossing client. */
+    heights.above = cluster_client_crosses(self) ? 32 : 14;
     for (uint32_t i = 0; i < self->client_count; i++) {
         if (self->clients[i].side == side)
             heights.above = fmaxf(VERTICAL_CLIENTS, cluster_pill_rows_height(self, side));
@@ -198,7 +199,8 @@ static Heights measure_vertical(const Cluster *self, uint32_t side)
     return heights;
 }
 
-/* Notes come first: they say who refuses requests, and which of two owners will win. */
+/* Distributes the spare height among vertical sides. Notes come first: they say which nodes refuse requests, and which
+ * of two owners will win. */
 static void share_vertical(Heights *sides, uint32_t count, float *spare)
 {
     Heights *end = sides + count;
@@ -207,7 +209,8 @@ static void share_vertical(Heights *sides, uint32_t count, float *spare)
         for (Heights *side = sides; side < end; side++)
             grow(&side->notes, notes, side->gaps == 0 ? 1 : 0, spare);
         for (Heights *side = sides; side < end; side++) {
-            float before = total_height(side), room = *spare; /* a card beside it may be higher */
+            /* Growth is free beside a higher card. */
+            float before = total_height(side), room = *spare;
             grow(&side->gap, notes + 20, side->gaps, &room);
             grow(&side->field, 96, side->fields, &room);
             *spare -= total_height(side) - before;
@@ -230,7 +233,7 @@ static bool place_vertical(Cluster *self)
         spare -= total_height(&sides[i]);
         is_crowded = is_crowded || self->sides[i].pill_rows > 0;
     }
-    /* Captions give way to sides, values and pills. */
+    /* If the height does not suffice, drop the captions rather than sides, values or pills. */
     if (spare < 0 && is_crowded && self->node_size <= NODE_SIZE_LEAST) {
         for (uint32_t i = 0; i < count; i++) {
             spare += sides[i].caption;

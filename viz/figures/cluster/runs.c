@@ -1,13 +1,13 @@
 /* runs.c -- see runs.h and cluster.h.
  *
- * Only the range with most of a node's slots has a funnel. If a node has no such range, two funnels
- * would cross, or one would be too slanted to follow or run into another node, the bar has none. */
+ * Only the range with most of a node's slots has a funnel. The bar has no funnels at all if a node lacks such a range,
+ * two funnels would cross, or one would be too slanted or run into another node. */
 #include "viz/figures/cluster/runs.h"
 
 #include <math.h>
 #include <string.h>
 
-#define BEND_HEIGHT 24.0f /* a funnel can bridge a gap as wide as its height beyond this */
+#define BEND_HEIGHT 24.0f /* a funnel may shift sideways by its height minus this */
 
 /* --- owners --- */
 
@@ -84,7 +84,7 @@ static void find_runs(const Cluster *self, const Side *side, Bar *bar)
 
 /* --- the ranges of a node --- */
 
-/* The run of a host's claim that contains `slot`, or else the largest. Returns its length. */
+/* Finds the host's claimed run that contains `slot`, or else its largest. Sets *first, and returns the run's length. */
 static uint32_t claimed_run(const Cluster *self, HostId host, int slot, uint32_t *first)
 {
     SlotsId claim = cluster_facts(self, host)->slots;
@@ -135,7 +135,7 @@ static bool is_main(const Cluster *self, const SlotRun *run)
            run->first < first + count;
 }
 
-/* The runs of one range share the mouth of its funnel, in their order. */
+/* Returns one run's part of the funnel's lower end, `mouth`, which the runs of a range share in their order. */
 static Rect part_of_mouth(const Bar *bar, const SlotRun *run, Rect mouth)
 {
     float before = 0, own = 0, total = 0;

@@ -1,7 +1,7 @@
-/* traffic.c -- bulk traffic; see cluster.h.
+/* traffic.c -- draws bulk traffic, such as a workload; see cluster.h.
  *
- * An arrow joins a client to each node that it has used in the last moments. Dots on it are a
- * sample of the operations: one from each of a few bins of time, further along the older it is. */
+ * An arrow joins a client to each node that it has used recently. The dots on it are sampled operations, one from each
+ * of a few intervals (*bins*); older ones are further along the arrow. */
 #include "viz/figures/cluster/cluster.h"
 
 #include "sim/trace/record.h"
@@ -11,10 +11,10 @@
 #include <math.h>
 
 #define BINS                5u
-#define SCANNED_MAX         128u /* operations of one bin */
-#define DECODED_MAX         12u  /* of them, those that no node has answered */
+#define SCANNED_MAX         128u /* most operations examined in one bin */
+#define DECODED_MAX         12u  /* most unanswered operations decoded in one bin */
 #define DOTS_MAX            96u
-#define FLOWS_WITH_ALL_DOTS 4u /* from so many arrows on, each shows only some of its bins */
+#define FLOWS_WITH_ALL_DOTS 4u /* from this many arrows on, each shows only some of its bins */
 #define DOT_RADIUS          10.0f
 #define WINDOW_LEAST        ((SimSpan)600 * SIM_MS)
 
@@ -50,7 +50,7 @@ static const ClientBox *client_of(const Cluster *self, const ClientEvent *event)
     return NULL;
 }
 
-/* An operation without a reply was meant for the owner of its key in the client's slot map. */
+/* Returns the node for which an unanswered operation was meant: the owner of its key in the client's slot map. */
 static HostId intended_node(const Cluster *self, const ClientEvent *event)
 {
     TraceRecord record;
@@ -69,7 +69,8 @@ static bool is_same_flow(const Dot *a, const Dot *b)
     return a->client == b->client && a->node == b->node;
 }
 
-/* Its last operations would point at the range of its successor. */
+/* Whether a node is down and has lost its slots. Its last operations are not drawn, as they would point at its
+ * successor's range. */
 static bool was_replaced(const Cluster *self, const NodeBox *node)
 {
     return self->has_bar && node->look.role == NODE_WITHOUT_SLOTS && node->look.is_down;
@@ -115,7 +116,7 @@ static bool is_blocked(const Cluster *self, const Dot *dot)
     return !state_reachable(&self->model->state, dot->client->look.host, dot->node->look.host);
 }
 
-/* The arrow ends at the node's range if it has one, and the funnel leads on. */
+/* Returns the route of a dot. It ends at the node's range if there is one, from where the funnel leads to the node. */
 static Route route_of(const Cluster *self, const Dot *dot)
 {
     Descent descent = cluster_descent(self, dot->node, -1, NULL, 0);
@@ -129,7 +130,7 @@ static Route route_of(const Cluster *self, const Dot *dot)
     return cluster_route(self, dot->client, descent, LANE_TRAFFIC);
 }
 
-/* A point of a route, which keeps clear of its two ends. */
+/* Returns the point at fraction `part` of a route, keeping clear of both ends. */
 static Point along(const Route *route, float part)
 {
     float length = 0;
@@ -158,7 +159,7 @@ static void draw_flow(const Cluster *self, const Dot *dot)
            (route.points[first].y >= bar.y || route.points[first + 1].y <= rect_bottom(bar)))
         first++;
     if (self->has_bar && first + 1 < route.count && !style.has_no_head) {
-        /* On its way to a node without a range, it passes behind the bar and its labels. */
+        /* An arrow to a node without a range passes behind the bar and its labels. */
         Route above = route;
         ArrowStyle line = style;
         line.has_no_head = true;
@@ -172,7 +173,7 @@ static void draw_flow(const Cluster *self, const Dot *dot)
     if (style.has_no_head) symbol_error(diagram, route.points[route.count - 1], 12);
 }
 
-/* An acknowledged write goes on along the links that are up. */
+/* Draws dots for an acknowledged write on the replication links that are up. */
 static void draw_copies(const Cluster *self, const Dot *dot, float part)
 {
     Diagram *diagram = self->diagram;
@@ -200,7 +201,8 @@ static bool has_flow(const Traffic *traffic, const Dot *dot)
     return false;
 }
 
-/* Requests that wait have no record of their own. They get a clock on the way to each node that does not reply. */
+/* Draws a clock on the way to each node that does not reply. Waiting requests have no records from which to draw
+ * dots. */
 static void draw_waiting(const Cluster *self, const Traffic *traffic, const ClientBox *client)
 {
     HostId host = client->look.host;
@@ -228,7 +230,7 @@ static void draw_waiting(const Cluster *self, const Traffic *traffic, const Clie
     }
 }
 
-/* A client whose slot map still names a replaced node has no route for those requests, so it gets a badge. */
+/* Draws a badge on a client whose slot map still names a replaced node, since those requests have no arrow. */
 static void draw_stale_badge(const Cluster *self, const Traffic *traffic, const ClientBox *client)
 {
     HostId host = client->look.host;
@@ -280,7 +282,8 @@ void cluster_draw_traffic(const Cluster *self)
                        is_success ? "success" : "error")
             ->id += dot->event->seq;
         draw_copies(self, dot, part);
-        Rect bar = cluster_side(self, dot->node)->bar; /* a dot would cover its labels */
+        /* Skip dots that would cover the bar's labels. */
+        Rect bar = cluster_side(self, dot->node)->bar;
         if (k < count || rect_contains(rect_inset(bar, 0, -DOT_RADIUS / 2), at)) continue;
         drawn[count++] = at;
         if (is_success) symbol_success(diagram, at, DOT_RADIUS);

@@ -8,8 +8,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#define IDLE_CLIENT   (3 * SIM_SEC)   /* outside a lesson, a stopped client is drawn for so long */
-#define NEW_HOST      (HOSTS_MAX - 1) /* only a firewall against all hosts applies to it */
+#define IDLE_CLIENT (3 * SIM_SEC) /* outside a lesson, how long a stopped client stays drawn */
+/* A hypothetical client, which only rules against all hosts affect. */
+#define NEW_HOST      (HOSTS_MAX - 1)
 #define RECENT_EVENTS 256U
 
 bool cluster_client_has_stopped(const FigureInput *input, HostId client)
@@ -101,7 +102,7 @@ void vantages_add_real(Vantages *all, const FigureInput *input, HostId observer)
 {
     const TraceState *state = &input->model->state;
     const RealIndex *real = &input->index->real;
-    /* The machine that real_clients() adds to a scenario stands for them, and has their faults. */
+    /* The host that real_clients() adds to a scenario represents the real clients, and its faults apply to them. */
     for (uint32_t i = 0; i < state->hosts.count && real->programs.count > 0; i++) {
         if (figure_is_client(input, (HostId)i) &&
             strncmp(state->hosts.items[i].name, "real_", 5) == 0)
@@ -133,7 +134,7 @@ void vantages_deinit(Vantages *all)
 
 typedef struct Form {
     float size;
-    uint32_t names, states; /* at most */
+    uint32_t names, states; /* most client names and most states shown */
     bool has_words, has_symbols;
 } Form;
 
@@ -224,7 +225,7 @@ float vantage_draw(Diagram *diagram, const FigureInput *input, const Vantage *va
     const TraceState *state = &input->model->state;
     HostId client = vantage->clients[0].host;
     char located[OBJECT_TEXT_SIZE];
-    /* Without sides, nothing else shows which end of a faulty link has the client. */
+    /* Add the client's zone: without a partition, nothing else shows at which end of a faulty link the client is. */
     if (vantage->client_count == 1 && client < state->hosts.count &&
         state->hosts.items[client].zone[0] && state->rules.count > 0 &&
         input->model->islands.count <= 1) {

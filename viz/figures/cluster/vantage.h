@@ -1,6 +1,7 @@
-/* vantage.h -- what clients get, as a line above a slot bar: "shop  slots: 84% served  16% waiting".
+/* vantage.h -- This module summarises what the requests of clients would get, in a line above a slot bar: "shop slots:
+ * 84% served 16% waiting".
  *
- * Clients that get the same for every slot share a *vantage*. */
+ * In a partition the answer depends on the client. Clients that get the same for every slot share a *vantage*. */
 #ifndef CLUSTER_VANTAGE_H
 #define CLUSTER_VANTAGE_H
 
@@ -11,30 +12,31 @@
 
 typedef struct Vantage {
     Availability service;
-    uint64_t signature; /* of the slot map and the network rules of its last client */
+    uint64_t signature; /* hash of the slot map and the network rules of its last client */
     ClientLook clients[VANTAGE_NAMES];
-    uint32_t client_count; /* 0: a client would get this */
-    bool has_waiting;      /* a request of one of them is overdue */
+    uint32_t client_count; /* 0: the vantage is that of a hypothetical client */
+    bool has_waiting;      /* one of the clients has an overdue request */
 } Vantage;
 
 typedef ARRAY_OF(Vantage) Vantages; /* the worst is first */
 
-/* Adds a client, or only the place of a node. HOST_NONE is a place outside all cuts. */
+/* Adds the vantage of host `from`: a client, or a node beside which a client could be. HOST_NONE is a place that no cut
+ * affects. */
 void vantages_add(Vantages *all, const FigureInput *input, HostId from, HostId observer);
 void vantages_add_real(Vantages *all, const FigureInput *input, HostId observer);
-/* Keeps the worst ones, and returns the number of clients of the others. */
+/* Keeps the `count` worst vantages, and returns how many clients the removed ones had. */
 uint32_t vantages_keep(Vantages *all, uint32_t count);
 void vantages_deinit(Vantages *all);
 
-/* Draws the longest form that fits at the right of `row`, and returns its left edge. `others` clients get something
- * better, and are not drawn. */
+/* Draws the longest wording that fits at the right of `row`, and returns its left edge. `others` is the number of
+ * clients that get better results and are not drawn. */
 float vantage_draw(Diagram *diagram, const FigureInput *input, const Vantage *vantage,
                    uint32_t others, Rect row);
-/* The same for the worst of all clients of the cluster that the model shows. */
+/* Like vantage_draw, for the worst vantage among all clients of the model's cluster. */
 float vantage_draw_worst(Diagram *diagram, const FigureInput *input, Rect row);
 
 bool cluster_client_has_stopped(const FigureInput *input, HostId client);
-/* The node that has answered the client last, or else one in its slot map; HOST_NONE. */
+/* Returns the node that last answered the client, or else a node in its slot map, or HOST_NONE. */
 HostId cluster_client_contact(const FigureInput *input, HostId client);
 
 #endif

@@ -11,13 +11,13 @@
 #include <string.h>
 
 #define NEVER        UINT64_MAX
-#define RULES_MAX    16u            /* only the latest are examined */
-#define LOSS_SHOWN   (10 * SIM_SEC) /* outside a lesson */
+#define RULES_MAX    16u            /* only the latest network rules are examined */
+#define LOSS_SHOWN   (10 * SIM_SEC) /* how long a loss stays shown outside a lesson */
 #define MARKS_MAX    240u
-#define MARKS_WIDTH  256.0f /* at most, so that marks keep their rows when the field moves */
+#define MARKS_WIDTH  256.0f /* maximum, so that marks keep their rows when the field moves */
 #define TITLE_HEIGHT 42.0f
 
-typedef struct Span { /* of record numbers */
+typedef struct Span { /* a range of record numbers */
     uint64_t after, until;
 } Span;
 
@@ -31,7 +31,7 @@ static uint64_t removal_of(const Cluster *self, const TraceRecord *added)
     return NEVER;
 }
 
-/* The first record of a type at a host after record `after`; for a role, the first promotion. */
+/* Returns the host's first record of a type after record `after`. For ROLE_CHANGED, only a promotion counts. */
 static Moment first_at(const Cluster *self, int type, HostId host, uint64_t after)
 {
     TraceRecord record;
@@ -91,12 +91,12 @@ uint64_t cluster_count_writes(const Cluster *self, HostId host, uint64_t after, 
 /* Before a promotion, the writes are at risk on a minority side, or if no replica receives them. */
 static bool is_at_risk(const Cluster *self, HostId host, HostId replica)
 {
-    const HostModel *facts = cluster_facts(self, host);
+    const HostModel *host_model = cluster_facts(self, host);
     if (cluster_primary_of(self, replica) != host ||
         cluster_process(self, replica)->status != PROCESS_RUNNING)
         return false;
-    if (cluster_facts(self, replica)->island != facts->island)
-        return !self->model->islands.items[facts->island].has_majority;
+    if (cluster_facts(self, replica)->island != host_model->island)
+        return !self->model->islands.items[host_model->island].has_majority;
     for (uint32_t other = 0; other < self->model->hosts.count; other++) {
         if (cluster_primary_of(self, (HostId)other) == host &&
             cluster_link_is_up(self, (HostId)other))
@@ -105,7 +105,7 @@ static bool is_at_risk(const Cluster *self, HostId host, HostId replica)
     return true;
 }
 
-/* In a lesson, a loss stays until the next figure or backstage. */
+/* Whether a loss is still shown: in a lesson, until the next figure or backstage(); otherwise for LOSS_SHOWN. */
 static bool is_recent(const Cluster *self, Moment loss)
 {
     const FigureInput *input = self->input;
@@ -191,7 +191,7 @@ IsolatedWrites cluster_isolated_writes(const Cluster *self, HostId host)
     if (self->is_overview) return writes;
     uint64_t at_risk = at_risk_on(self, host);
     IsolatedWrites recorded = self->key_count == 0 ? recorded_writes(self, host, at_risk) : writes;
-    /* The count of a cut follows each write, while the recorded one is sampled. */
+    /* Prefer the count derived from cuts, which is exact after each write; the recorded count is only sampled. */
     if (!recorded.is_lost) writes = writes_of_cuts(self, host);
     if (!writes.is_expected) writes = recorded;
     writes.is_at_risk = at_risk > 0;
@@ -201,7 +201,7 @@ IsolatedWrites cluster_isolated_writes(const Cluster *self, HostId host)
 
 /* --- drawing --- */
 
-/* A mark for each write, as large as the room allows, and as many as it holds. */
+/* Draws a mark for each write, as large as the room allows, and at most as many as fit. */
 void cluster_draw_write_marks(Diagram *diagram, IsolatedWrites writes, Rect room, Color color)
 {
     uint32_t count = writes.count < MARKS_MAX ? (uint32_t)writes.count : MARKS_MAX, columns, rows;

@@ -6,9 +6,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#define KEPT_MAX 3U /* bytes of the prefix that stay, to complete a word: "1a" */
+#define KEPT_MAX 3U /* most bytes of the prefix kept to complete a word, as in "1a" */
 
-/* The bytes that a name shares with the others that begin like it, without the start of its last word. */
+/* Returns the length of the prefix that `zone` shares with similar names, shortened to a word boundary if one is
+ * near. */
 static uint32_t common_prefix(const char *const *zones, uint32_t count, const char *zone)
 {
     uint32_t least = 0;
@@ -35,7 +36,7 @@ FigureText zone_label(const Diagram *diagram, TextStyle style, const char *const
     for (uint32_t i = 0; i < count; i++)
         fits = fits && diagram_text_width(diagram, style, zones[i]) <= room;
     uint32_t prefix = fits ? 0 : common_prefix(zones, count, zone);
-    for (uint32_t at = prefix; at-- > 1;) { /* whole words stay as far as they fit */
+    for (uint32_t at = prefix; at-- > 1;) { /* keep whole words as far as they fit */
         if (strchr("-_. ", zone[at - 1]) &&
             diagram_text_width(diagram, style, zone + at) + 2 * style.size <= room)
             prefix = at;
