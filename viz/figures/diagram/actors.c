@@ -23,7 +23,7 @@ TextStyle diagram_card_text(const Diagram *diagram, NodeLook look)
                        .on = diagram->colors.panel};
 }
 
-/* Every role is one rounded rectangle, so that a transition turns one into another. */
+/* Draws a node's body as a rounded rectangle in every role, so that a transition can morph one role into another. */
 static DiagramObject *draw_body(Diagram *diagram, NodeLook look, Rect rect, float radius,
                                 float line)
 {
@@ -43,7 +43,7 @@ static DiagramObject *draw_body(Diagram *diagram, NodeLook look, Rect rect, floa
     return object;
 }
 
-/* Each sign is a few strokes, in hundredths of the radius. */
+/* Each badge's sign is a few line segments, with coordinates in hundredths of the radius. */
 void symbol_badge(Diagram *diagram, Badge badge, Point center, float radius)
 {
     static const struct {

@@ -1,4 +1,5 @@
-/* describe.c -- see describe.h. Shapes with a meaning get words; of the rest, the texts are read. */
+/* describe.c -- see describe.h. Objects such as nodes and keys are described in words; other objects contribute only
+ * their texts. */
 #include "viz/figures/diagram/describe.h"
 
 #include <string.h>
@@ -69,7 +70,8 @@ static void describe_range(const Model *model, const DiagramObject *range, Text 
     else text_append(out, ": %s %s", states[range->state], host_name(model, range->host));
 }
 
-/* A ballot is the only message that belongs to a host, and its letter is no word. */
+/* Describes the pill of a message. Only the pill of a vote has a host; it shows just a letter, so it is put into
+ * words. */
 static void describe_message(const Diagram *still, const Model *model, const DiagramObject *pill,
                              Text *out)
 {
@@ -86,7 +88,7 @@ static void describe_object(const Diagram *still, const Model *model, const Diag
 {
     switch ((int)object->kind) {
     case OBJECT_NODE:
-        if (object->zoom > 0) break; /* a mark without a name, of which there can be thousands */
+        if (object->zoom > 0) break; /* skip unnamed small nodes: there can be thousands */
         describe_node(model, object, out);
         append_texts(still, object, object->name, ", ", out);
         break;

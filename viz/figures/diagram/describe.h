@@ -1,4 +1,5 @@
-/* describe.h -- the text alternative of a still. */
+/* describe.h -- This module describes a still picture of a figure in sentences. Browsers present them as the text
+ * alternative of the figure. */
 #ifndef DIAGRAM_DESCRIBE_H
 #define DIAGRAM_DESCRIBE_H
 

@@ -14,7 +14,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define DIMMING   0.68f /* how far a hue out of focus is mixed towards the stage */
+#define DIMMING   0.68f /* how far a dimmed hue is mixed towards the background */
 #define TEXT_SIZE 256
 #define ELLIPSIS  "\xE2\x80\xA6"
 

@@ -1,4 +1,5 @@
-/* diagram.h -- a still picture of a figure: a draw list whose items are grouped into objects.
+/* diagram.h -- A Diagram is one still picture of a figure (a *still*): a draw list whose items are grouped into
+ * objects, such as nodes, keys and arrows.
  *
  * A figure only draws stills. transition.h animates between two of them by matching their objects,
  * and tests and the mouse read the objects too. Lengths are px of the 1280 x 720 grid
@@ -25,18 +26,18 @@ typedef enum ObjectKind {
     OBJECT_PARTITION
 } ObjectKind;
 
-/* How an object appears when the previous still does not have it. */
+/* How an object enters the animation from one still to the next, if the earlier still does not have it. */
 typedef enum Entrance {
     ENTRANCE_FADE,   /* after the messages of the transition have arrived */
-    ENTRANCE_TRAVEL, /* fades in while they travel */
+    ENTRANCE_TRAVEL, /* fades in while the messages travel */
     ENTRANCE_GROW,   /* an arrow, along its path */
-    ENTRANCE_FLY,    /* from `origin`; also when only its `value` is new */
-    ENTRANCE_RISE    /* from its base */
+    ENTRANCE_FLY,    /* flies in from `origin`, even if only its `value` has changed */
+    ENTRANCE_RISE    /* grows upwards from its base */
 } Entrance;
 
 typedef struct ArrowStyle {
     Color color;      /* COLOR_NONE: the text colour */
-    Color background; /* of its halo; COLOR_NONE: no halo */
+    Color background; /* colour of the halo around the line; COLOR_NONE: no halo */
     float width;      /* 0: 3 px */
     bool is_dashed, has_no_head;
 } ArrowStyle;
@@ -45,18 +46,18 @@ typedef struct ArrowStyle {
 
 typedef struct DiagramObject {
     ObjectKind kind;
-    uint64_t id;                    /* objects of two stills with equal ids are the same thing */
-    HostId host;                    /* the host that it is, or belongs to; else HOST_NONE */
+    uint64_t id; /* objects of two stills with equal ids are the same thing */
+    HostId host; /* the host that the object depicts or belongs to; else HOST_NONE */
     char name[OBJECT_TEXT_SIZE];    /* of a node or key; the text of a label, pill or flag */
     char value[OBJECT_TEXT_SIZE];   /* of a key */
-    uint32_t state;                 /* the NodeRole, KeyStyle, RangeState, ... of its kind */
+    uint32_t state;                 /* a NodeRole, KeyStyle, RangeState, ..., depending on `kind` */
     uint16_t first_slot, last_slot; /* of a range */
-    uint16_t zoom;                  /* 1 + the option `zoom` that enlarges it; 0: there is none */
+    uint16_t zoom; /* 1 + the value of the option `zoom` that enlarges the object; 0 if none does */
     bool in_focus;
     Entrance entrance;
-    bool follows;          /* a new message that starts when the other new ones have arrived */
+    bool follows;          /* this new message starts when the other new ones have arrived */
     Point origin;          /* ENTRANCE_FLY: where its centre starts */
-    Rect bounds;           /* unless the figure sets it, diagram_finish does */
+    Rect bounds;           /* computed by diagram_finish unless the figure sets it */
     uint32_t first, count; /* items of the draw list */
     ArrowStyle arrow;      /* ENTRANCE_GROW */
     uint32_t path_first, path_count;
@@ -65,44 +66,46 @@ typedef struct DiagramObject {
 typedef struct Diagram {
     DrawList list;
     ARRAY_OF(DiagramObject) objects; /* in painting order */
-    ARRAY_OF(Point) paths;           /* of arrows */
+    ARRAY_OF(Point) paths;           /* the points of all arrows */
     const TextMetrics *metrics;
     ShardPalette palette;
     Theme colors;     /* the theme, with weaker text colours while out of focus */
-    Color background; /* what the next objects stand on; the stage unless the figure changes it */
+    Color background; /* the colour behind the next objects; initially the theme's `stage` */
     bool in_focus;
     bool is_dense; /* nodes and clients are tighter, and text goes down to TEXT_SIZE_DENSE */
 } Diagram;
 
-/* Empties the diagram and keeps its memory. An all-zero diagram is valid here. */
+/* Empties the diagram but keeps its memory. An all-zero diagram may be passed. */
 void diagram_begin(Diagram *diagram, const TextMetrics *metrics, const ShardPalette *palette);
-void diagram_finish(Diagram *diagram); /* completes the objects */
+/* Sets the item count and the bounds of each object, and removes empty objects. */
+void diagram_finish(Diagram *diagram);
 void diagram_deinit(Diagram *diagram);
 
-/* Starts an object: all that is drawn into diagram->list until the next one belongs to it. Its id
- * comes from the three arguments; objects that share them are matched in their order. The result
- * is valid until the next object starts. */
+/* Starts an object: everything drawn into diagram->list until the next call belongs to it. Its id is a hash of `kind`,
+ * `host` and `name`; transitions match objects with equal ids in their order. The result is valid until the next
+ * call. */
 DiagramObject *diagram_object(Diagram *diagram, ObjectKind kind, HostId host, const char *name);
 /* The first object of a kind with this host (HOST_NONE: any) and name (NULL: any), or NULL. */
 const DiagramObject *diagram_find(const Diagram *diagram, ObjectKind kind, HostId host,
                                   const char *name);
-bool diagram_is_host(
-    const DiagramObject *object); /* a node or a client, but not the operator or a real client */
-/* What an item covers. Of a text, the height of its capitals. */
+/* Whether the object is a node or a simulated client, and not the operator or a real client. */
+bool diagram_is_host(const DiagramObject *object);
+/* Returns the rectangle that an item covers. A text counts only with the height of its capitals. */
 Rect diagram_item_bounds(const DrawList *list, const DrawItem *item, const TextMetrics *metrics);
 
-/* The following objects are in focus or out of it. Returns the previous setting. */
+/* Sets whether the following objects are in focus or dimmed. Returns the previous setting. */
 bool diagram_focus(Diagram *diagram, bool in_focus);
-/* The colours of a shard with the present focus: as a fill, as text on that fill, and as a line. */
+/* Return a shard's colour for a fill, for text on that fill, and for a line. Out of focus they are dimmed. */
 Color diagram_fill(const Diagram *diagram, uint16_t shard);
 Color diagram_ink(const Diagram *diagram, uint16_t shard);
 Color diagram_stroke(const Diagram *diagram, uint16_t shard);
 
-/* What stands out against this colour does so on every zone and funnel of a dense figure. */
+/* Returns a reference background: a colour that is readable on it is readable on all zones and funnels of a dense
+ * figure. */
 Color diagram_tinted(const Diagram *diagram);
 
 #define TEXT_SIZE_LABEL 22.0f
-#define TEXT_SIZE_SMALL 20.0f /* nothing is smaller, except in a dense figure */
+#define TEXT_SIZE_SMALL 20.0f /* the smallest text size, except in a dense figure */
 #define TEXT_SIZE_DENSE 16.0F
 
 typedef enum TextWeight { WEIGHT_MEDIUM, WEIGHT_SEMIBOLD, WEIGHT_BOLD } TextWeight;
@@ -112,15 +115,15 @@ typedef struct TextStyle { /* all zero: a left-aligned label */
     TextWeight weight;
     bool is_mono;
     TextAlign align;
-    Color color; /* COLOR_NONE: the text colour. It is adjusted until it is readable. */
+    Color color; /* COLOR_NONE: the text colour. Any colour is adjusted for contrast. */
     Color on;    /* what is behind the text; COLOR_NONE: diagram->background */
     float width; /* a longer text ends in an ellipsis; 0: no limit */
 } TextStyle;
 
 float diagram_text_width(const Diagram *diagram, TextStyle style, const char *text);
-/* Adds text to the present object. `at.y` is the middle of its capitals. */
+/* Adds text to the current object. `at.y` is the middle of the capital letters. */
 void diagram_text(Diagram *diagram, Point at, TextStyle style, const char *text);
-/* The same as an object of its own. */
+/* Draws formatted text like diagram_text, but as a new OBJECT_LABEL. */
 DiagramObject *diagram_label(Diagram *diagram, Point at, TextStyle style, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
 

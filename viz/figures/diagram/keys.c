@@ -78,7 +78,7 @@ static TextStyle draw_card(Diagram *diagram, KeyLook look, Rect rect)
     return style;
 }
 
-/* When both do not fit, the value gets up to half of the room. */
+/* Draws both in one line. If they do not fit together, the value gets up to half of the width. */
 static void draw_name_and_value(Diagram *diagram, KeyLook look, Rect rect, TextStyle style)
 {
     float room = rect.w - PADDING_LEFT - PADDING_RIGHT - GAP, y = rect.y + rect.h / 2;
@@ -128,7 +128,7 @@ static void strike(Diagram *diagram, Rect rect, Color color)
               stroke_solid(color, 2));
 }
 
-/* Strikes out each text from the item `first` on, or the card if it has none. */
+/* Strikes out each text drawn since draw item `first`, or the whole card if there is no text. */
 static void strike_out(Diagram *diagram, uint32_t first, Rect card, Color color)
 {
     uint32_t end = diagram->list.items.count;

@@ -26,7 +26,7 @@ static uint32_t round_corners(const Point *points, uint32_t count, Point *path)
         float after = fmaxf(point_distance(corner, points[i + 1]), 0.01f);
         Point a = point_between(corner, points[i - 1], fminf(CORNER / before, 0.5f));
         Point b = point_between(corner, points[i + 1], fminf(CORNER / after, 0.5f));
-        /* Corners that meet share a point; a repeated one would be painted as a knob. */
+        /* Skip the first point if the previous corner ended there: a repeated point would be painted as a bump. */
         for (uint32_t step = point_distance(path[size - 1], a) < 0.01f; step <= CORNER_STEPS;
              step++) {
             float t = (float)step / CORNER_STEPS;

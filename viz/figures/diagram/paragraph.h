@@ -1,4 +1,5 @@
-/* paragraph.h -- a text of a figure that is wrapped between its words. */
+/* paragraph.h -- A Paragraph is a text of a figure that is wrapped at spaces. Wrapping is separate from drawing, so
+ * that a layout can measure the text first. */
 #ifndef DIAGRAM_PARAGRAPH_H
 #define DIAGRAM_PARAGRAPH_H
 
@@ -17,7 +18,7 @@ typedef struct Paragraph {
 
 /* Wraps to style.width. The style's size must be set. */
 Paragraph paragraph_wrap(const Diagram *diagram, TextStyle style, const char *text);
-/* Adds the lines to the present object. `at.y` is the middle of all of them. */
+/* Adds the lines to the current object, centred vertically on `at.y`. */
 void paragraph_draw(Diagram *diagram, const Paragraph *paragraph, Point at);
 /* Wraps and draws a text as a label of its own. */
 DiagramObject *paragraph_label(Diagram *diagram, Point at, TextStyle style, const char *text);

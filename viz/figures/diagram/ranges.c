@@ -10,7 +10,7 @@
 #define GAP          2.0f
 #define COMB         ((Color)0x0000006B)
 #define FUNNEL_STEPS 12u
-#define FUNNEL_MIX   0.32f /* of the hue */
+#define FUNNEL_MIX   0.32f /* opacity of the shard's hue in a funnel */
 
 float range_slot_x(Rect bar, uint16_t slot)
 {
@@ -160,7 +160,7 @@ DiagramObject *diagram_funnel(Diagram *diagram, HostId owner, uint16_t shard, Re
 {
     DiagramObject *object = diagram_object(diagram, OBJECT_FUNNEL, HOST_NONE, "");
     object->host = owner;
-    object->id += shard; /* it follows the slots to a promoted replica */
+    object->id += shard; /* keyed by shard, so that the funnel moves to a promoted replica */
     Color fill = color_alpha(diagram_stroke(diagram, shard), diagram->in_focus ? FUNNEL_MIX : 0.4f);
     mouth.h = 0;
     symbol_funnel(diagram, range, mouth, fill);

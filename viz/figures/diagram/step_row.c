@@ -6,7 +6,7 @@
 #include <math.h>
 
 #define MARK_SIZE   18.0F
-#define MARK_WIDTH  28.0F /* with the gap before the name */
+#define MARK_WIDTH  28.0F /* width of a step's symbol and the gap after it */
 #define JOINT_WIDTH 52.0F
 
 static void draw_mark(Diagram *diagram, StepState state, Point at, Color color)

@@ -1,4 +1,5 @@
-/* step_row.h -- a row of the steps of a procedure, each with a mark for its state. */
+/* step_row.h -- A StepRow shows the steps of a procedure side by side, each with a symbol for its state. Any figure can
+ * have one, through the option `steps`. */
 #ifndef DIAGRAM_STEP_ROW_H
 #define DIAGRAM_STEP_ROW_H
 
@@ -17,8 +18,8 @@ typedef struct StepRow {
     Step steps[STEP_ROW_MAX];
     uint32_t count; /* at least 2 */
     bool is_mono;
-    bool is_short;   /* only the last step that has begun has its name */
-    bool hides_plan; /* the steps ahead have no names */
+    bool is_short;   /* only the latest step that has begun is labelled */
+    bool hides_plan; /* steps that have not begun are not labelled */
 } StepRow;
 
 void step_row_draw(Diagram *diagram, const StepRow *self, Rect row);

@@ -13,7 +13,7 @@ Stroke stroke_round(Color color, float width)
     return (Stroke){.color = color, .width = width, .round_caps = true};
 }
 
-/* A partition that lies on its side: two rows of bricks, counted from the left. */
+/* Draws a horizontal partition: two rows of bricks, laid from the left. */
 static void draw_courses(Diagram *diagram, Rect rect)
 {
     for (int row = 0; row < 2; row++) {

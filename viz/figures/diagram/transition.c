@@ -20,13 +20,13 @@ typedef ARRAY_OF(uint32_t) Indexes;
 typedef struct Transition {
     const Diagram *from, *to;
     Indexes before;       /* for each object of `to`, the same one in `from` */
-    Indexes after;        /* and the other way round */
+    Indexes after;        /* for each object of `from`, the same one in `to` */
     float travel, change; /* progress, from 0 to 1 */
-    float following;      /* of the messages that follow others */
+    float following;      /* progress of the messages with DiagramObject.follows */
     DrawList *list;
 } Transition;
 
-/* The objects of `from` are chained by the remainders of their ids, in their order. */
+/* Pairs the objects of two stills by id, using a hash table whose chains keep the order of `from`. */
 static Transition match(const Diagram *from, const Diagram *to)
 {
     Transition self = {.from = from, .to = to};
@@ -220,8 +220,8 @@ static bool has_clip(const Diagram *diagram, const DiagramObject *object)
     return false;
 }
 
-/* Items that correspond are interpolated. Others move with the object and fade; texts do so one
- * after the other, since two texts in one place are unreadable. */
+/* Draws an object that both stills have. Matching items are interpolated; the others move with the object and fade. An
+ * old text fades out before the new one fades in, since overlapping texts are unreadable. */
 static void draw_change(const Transition *self, const DiagramObject *old, const DiagramObject *new)
 {
     float k = self->change;
@@ -256,7 +256,8 @@ static void draw_risen(const Transition *self, const Diagram *diagram, const Dia
     draw_unclip(self->list);
 }
 
-/* Figures fade out before their successors fade in, so that their texts do not mix. */
+/* Draws an object that only `to` has. It fades in late, so that its text does not overlap that of objects that
+ * leave. */
 static void draw_entrance(const Transition *self, const DiagramObject *object)
 {
     float travel = object->follows ? self->following : self->travel;
@@ -272,7 +273,7 @@ static void draw_entrance(const Transition *self, const DiagramObject *object)
                    object->arrow, travel);
         break;
     case ENTRANCE_RISE: draw_risen(self, self->to, object, self->change); break;
-    case ENTRANCE_FLY: break; /* above everything else */
+    case ENTRANCE_FLY: break; /* drawn later, above everything else */
     }
 }
 

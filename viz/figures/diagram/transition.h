@@ -1,4 +1,5 @@
-/* transition.h -- the animation from one still to the next (docs/internals/figures.md).
+/* transition.h -- This module animates from one still picture of a figure to the next, so that figures need no
+ * animation code of their own (docs/internals/figures.md).
  *
  * Objects that both stills have move and change colour; the others fade. New messages travel
  * first, and everything else changes when they have arrived. */
@@ -12,7 +13,7 @@ typedef struct TransitionTime { /* in ms; both are 0 if the stills look the same
 } TransitionTime;
 
 TransitionTime transition_time(const Diagram *from, const Diagram *to);
-/* Appends the frame at `part` of that time, from 0 to 1. */
+/* Appends one frame of the transition. `part` is the elapsed fraction of transition_time, from 0 to 1. */
 void transition_draw(DrawList *list, const Diagram *from, const Diagram *to, float part);
 
 #endif
