@@ -9,21 +9,21 @@
 
 #define CLEARANCE      7.0f /* between an arrow and its nodes */
 #define LANE_COUNT     3u
-#define MERGED_MIN     3u    /* so many votes for one candidate share a lane */
-#define STRAIGHT_MIN   90.0f /* neighbours that are closer leave no room for a label */
+#define MERGED_MIN     3u    /* from this many on, the votes for one candidate share a lane */
+#define STRAIGHT_MIN   90.0f /* a shorter straight arrow has no room for a label */
 #define DIAMOND_RADIUS 21.0f
 #define PATH_POINTS    4u
 
 typedef struct Path {
     Point points[PATH_POINTS];
     uint32_t count;
-    bool is_blocked; /* it ends at a partition */
-    bool is_merged;  /* it joins other votes at its first corner */
+    bool is_blocked; /* the arrow ends at a partition */
+    bool is_merged;  /* the arrow joins other votes at its first corner */
 } Path;
 
 typedef struct RouteLane {
     bool is_taken;
-    HostId candidate; /* whose votes share it; else HOST_NONE */
+    HostId candidate; /* the candidate whose votes share the lane, or HOST_NONE */
 } RouteLane;
 
 void arrows_add(Arrows *arrows, const Diagram *diagram, Arrow arrow)
@@ -36,7 +36,7 @@ void arrows_add(Arrows *arrows, const Diagram *diagram, Arrow arrow)
 
 /* --- geometry --- */
 
-/* How far along the line from a to b it enters the rectangle, from 0 to 1; negative if it does not. */
+/* Returns the fraction of the way from a to b at which the line enters the rectangle; negative if it misses. */
 static float entry_into(Rect rect, Point a, Point b)
 {
     float enters = 0, leaves = 1;
@@ -84,7 +84,8 @@ static bool is_obstacle(const DiagramObject *object)
            object->kind == OBJECT_LABEL;
 }
 
-/* Labels and links have no bounds before the diagram is finished; their first item serves. */
+/* Returns an object's bounds. Labels and links have none before diagram_finish, so those of their first item are
+ * used. */
 static Rect bounds_of(const Diagram *diagram, const DiagramObject *object)
 {
     if (object->bounds.w > 0 || object->first >= diagram->list.items.count) return object->bounds;
@@ -130,7 +131,7 @@ static Path straight(Rect from, Rect to, float drop)
     return (Path){.points = {start, end}, .count = 2};
 }
 
-/* Along a lane of the space between the rows of primaries and replicas. */
+/* Returns a path that runs along a horizontal lane in the gap between the rows of primaries and replicas. */
 static Path detour(Rect from, Rect to, Rect room, uint32_t lane)
 {
     static const float distances[LANE_COUNT] = {32, 58, 45}, insets[LANE_COUNT] = {0.34f, 0, 0.17f};
@@ -168,7 +169,7 @@ static bool merges(const Arrows *arrows, Arrow arrow)
     return arrow_is_vote(arrow) && votes >= MERGED_MIN;
 }
 
-/* Returns false if every way is blocked. */
+/* Sets *path to a straight line or a detour that avoids nodes and texts. Returns false if every path is blocked. */
 static bool route(const Diagram *diagram, const Arrows *all, Arrow arrow, Rect room,
                   RouteLane *lanes, Path *path)
 {
@@ -193,7 +194,8 @@ static bool route(const Diagram *diagram, const Arrows *all, Arrow arrow, Rect r
     return is_found;
 }
 
-/* A vote that is alone in its lane is not merged. A vertical arrow changes sides if another one ends beside it. */
+/* Unmerges a vote that is alone in its lane, and moves a vertical arrow to the other side if another arrow ends beside
+ * it. */
 static void adjust_path(const Diagram *diagram, const Arrows *arrows, Path *paths, uint32_t index)
 {
     Path *path = &paths[index], mirrored = *path;
@@ -240,7 +242,7 @@ static bool covers_link(const Diagram *diagram, Rect rect)
     return false;
 }
 
-/* A place on path `own` where a label of this size meets nothing else; at best, not even a link. */
+/* Finds a point on paths[own] where a label of this size covers nothing, and if possible no replication link either. */
 static bool find_place(const Diagram *diagram, const Path *paths, uint32_t count, uint32_t own,
                        Point size, Point *at)
 {
@@ -279,7 +281,7 @@ void arrows_draw_ballot(Diagram *diagram, Arrow arrow, Point at)
                  "V");
 }
 
-/* Returns whether the label has found a place. */
+/* Draws the label of an arrow. Returns false if there is no room for it. */
 static bool draw_label(Diagram *diagram, const Arrows *arrows, const Path *paths, uint32_t index)
 {
     static const char *const words[] = {[ARROW_UNANSWERED] = "PING",

@@ -1,18 +1,18 @@
-/* arrows.h -- arrows between the nodes of a diagram, routed around other nodes, with labels where
- * there is room for them. */
+/* arrows.h -- This module routes the election figure's messages between nodes that are already drawn. Its arrows avoid
+ * other nodes and texts, and get labels where there is room. */
 #ifndef ELECTION_ARROWS_H
 #define ELECTION_ARROWS_H
 
 #include "viz/figures/diagram/vocabulary.h"
 
-#define ARROWS_MAX 12u /* further ones are left out */
+#define ARROWS_MAX 12u /* further arrows are left out */
 
 typedef enum ArrowKind {
-    ARROW_UNANSWERED, /* a heartbeat */
+    ARROW_UNANSWERED, /* a PING without a reply */
     ARROW_REPORT,     /* a heartbeat with a failure report */
     ARROW_FAIL,
-    ARROW_REQUEST, /* for a vote */
-    ARROW_REFUSED, /* such a request */
+    ARROW_REQUEST, /* a request for a vote */
+    ARROW_REFUSED, /* a request for a vote that was refused */
     ARROW_VOTE_SENT,
     ARROW_VOTE
 } ArrowKind;
@@ -20,7 +20,7 @@ typedef enum ArrowKind {
 typedef struct Arrow {
     ArrowKind kind;
     HostId from, to;
-    uint64_t message; /* identifies it */
+    uint64_t message; /* id of the arrow, for transitions */
     uint64_t epoch;   /* of a request; 0: not shown */
 } Arrow;
 

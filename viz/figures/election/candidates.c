@@ -15,11 +15,12 @@
 #define TALLY_HEIGHT 130.0f
 #define COPY_WIDTH   200.0f
 #define HEIGHT_MAX   484.0f
-#define DELAY_SCALE  2.0f /* seconds in the width of a tally */
+#define DELAY_SCALE  2.0f /* the delay, in seconds, that fills the width of a tally */
 
 typedef struct Candidate {
     HostId host;
-    TraceRecord election; /* its latest; seq 0: none, or it has scheduled the next */
+    /* The candidate's latest election; seq is 0 if it has none, or has already scheduled the next. */
+    TraceRecord election;
     uint32_t votes, refusals;
     Point at;
     float outward; /* -1 above the voters, 1 below them */
@@ -30,7 +31,7 @@ typedef struct Race {
     const FigureInput *input;
     const Failover *failover;
     Candidate candidates[2];
-    const Candidate *leader; /* whose quorum is framed; else NULL */
+    const Candidate *leader; /* the candidate whose quorum is framed, or NULL */
     HostId voters[ROW_MAX];
     uint32_t count, quorum;
     Rect row; /* of the voters and their notes */
@@ -56,7 +57,7 @@ static bool has_vote(const Race *self, const Candidate *candidate, HostId voter)
     return arrow_is_vote(ballot(self, candidate, voter));
 }
 
-/* The subject comes first, and then the voters in the leader's frame. */
+/* Returns a voter's sort key: the subject comes first, then those that voted for the leading candidate. */
 static uint32_t order_of(const Race *self, HostId voter)
 {
     if (voter == self->failover->subject) return 0;
@@ -145,7 +146,8 @@ static void draw_voter(const Race *self, uint32_t index)
             ->host = host;
 }
 
-/* A request that is under way ends before its voter. */
+/* Draws the message between a candidate and a voter. The arrow of a request still in transit stops short of the
+ * voter. */
 static void draw_message(const Race *self, const Candidate *candidate, uint32_t index)
 {
     Diagram *diagram = self->diagram;
@@ -175,7 +177,7 @@ static void draw_message(const Race *self, const Candidate *candidate, uint32_t 
     }
 }
 
-/* A candidate's value of the first key. */
+/* Draws a candidate's value of the figure's first key. */
 static void draw_copy(const Race *self, HostId host, Point left)
 {
     const FigureInput *input = self->input;
@@ -224,8 +226,8 @@ static void draw_candidate(const Race *self, const Candidate *candidate)
     }
 }
 
-/* The wait before its election, on the same scale for both candidates. In Redis it is 0.5 s, up to 0.5 s at random,
- * and 1 s for each replica with more data; any other wait is not divided. */
+/* Draws a candidate's election delay, on the same scale for both. Redis's delay is shown in its parts: 0.5 s, up to 0.5
+ * s at random, and 1 s for each replica with more data. Any other delay is one plain bar. */
 static void draw_delay(const Race *self, const Candidate *candidate, Rect rect)
 {
     Diagram *diagram = self->diagram;

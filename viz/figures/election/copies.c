@@ -16,8 +16,8 @@ typedef struct Copies {
     const Failover *failover;
     TraceText key;
     TraceRecord write;
-    /* The shard's nodes that stored the write, its other nodes, the winner's voters, and other voters.
-     * The four numbers are the ends of these groups. */
+    /* Four groups in turn: the shard's nodes that stored the write, its other nodes, the winner's voters, and other
+     * voters. The four counters below are the ends of these groups. */
     HostId hosts[ROW_MAX];
     uint32_t stored, members, voted, count;
     uint32_t voters;
@@ -101,7 +101,7 @@ static void draw_frames(const Copies *self)
     }
 }
 
-/* In Raft, the first node without the write asks the last one with it, once that can reply. */
+/* Whether the Raft illustration shows a rejected vote: a node without the write asks a running node that has it. */
 static bool is_rejecting(const Copies *self)
 {
     if (!self->is_raft || self->stored == self->members) return false;
@@ -168,7 +168,7 @@ static void draw_column(const Copies *self, uint32_t index)
     DiagramObject *drawn =
         diagram_key(diagram, card,
                     (Rect){x - width / 2, rect_bottom(self->row) - KEY_HEIGHT, width, KEY_HEIGHT});
-    /* Likewise the copy that Raft would have kept on disk. */
+    /* The copy that Raft would have kept on disk is also only an illustration, so it is no OBJECT_KEY. */
     if (self->is_raft && look.is_down) drawn->kind = OBJECT_SHAPE;
 }
 

@@ -50,23 +50,23 @@ static Moment moment_of(const TraceRecord *record)
 
 /* --- the subject --- */
 
-/* How much the trouble of a node matters; 0 if it has none. Nodes on the minority side of a
- * partition suspect all others, so a suspicion alone counts least. */
-static int trouble_of(const Model *model, HostId host)
+/* Ranks the fault of a slot owner: 3 if it is not running, 2 on a minority side, 1 if only flagged, else 0. A minority
+ * suspects all other nodes, so a flag alone counts least. */
+static int severity_of(const Model *model, HostId host)
 {
-    const HostModel *facts = &model->hosts.items[host];
+    const HostModel *host_model = &model->hosts.items[host];
     const Shard *shard =
-        facts->shard < model->shards.count ? &model->shards.items[facts->shard] : NULL;
+        host_model->shard < model->shards.count ? &model->shards.items[host_model->shard] : NULL;
     if (!shard || shard->owner != host || shard->slots == 0) return 0;
     if (model->state.hosts.items[host].status != PROCESS_RUNNING) return 3;
-    if (facts->island < model->islands.count && model->islands.count > 1 &&
-        !model->islands.items[facts->island].has_majority &&
+    if (host_model->island < model->islands.count && model->islands.count > 1 &&
+        !model->islands.items[host_model->island].has_majority &&
         model_cut_since(model) != SIM_TIME_NEVER)
         return 2;
-    return facts->worst_flag != 0;
+    return host_model->worst_flag != 0;
 }
 
-/* The primary whose replica has last been promoted or has asked for votes; *seq is that record. */
+/* Returns the primary whose replica most recently was promoted or asked for votes, and sets *seq to that record. */
 static HostId last_contested(const FigureInput *input, uint64_t *seq)
 {
     TraceRecord asked = {0};
@@ -80,7 +80,7 @@ static HostId last_contested(const FigureInput *input, uint64_t *seq)
     return asked.seq ? failover_primary_of(input, asked.host, asked.seq) : HOST_NONE;
 }
 
-/* The node of the last suspicion after a record, unless a minority raised it. */
+/* Returns the node that a voter on the majority side suspected last, after record `after`; else HOST_NONE. */
 static HostId last_suspected(const FigureInput *input, uint64_t after)
 {
     const Model *model = input->model;
@@ -121,9 +121,9 @@ static HostId find_subject(const FigureInput *input)
         return contested;
     int worst = 0;
     for (uint32_t host = 0; host < model->hosts.count; host++) {
-        int trouble = figure_has_actor(input, (HostId)host) ? trouble_of(model, (HostId)host) : 0;
-        if (trouble <= worst) continue;
-        worst = trouble;
+        int severity = figure_has_actor(input, (HostId)host) ? severity_of(model, (HostId)host) : 0;
+        if (severity <= worst) continue;
+        worst = severity;
         subject = (HostId)host;
     }
     if (subject == HOST_NONE) subject = last_stopped(input, seq);
@@ -145,7 +145,8 @@ static bool separates_from_voter(const Model *model, const Fault *fault, HostId 
     return false;
 }
 
-/* The fault that silences the subject at a record: one of its process, or else the oldest cut. */
+/* Returns the fault that silences the subject at record `seq`: an exit or freeze, or else the oldest cut from a
+ * voter. */
 static const Fault *fault_at(const FigureInput *input, HostId subject, uint64_t seq)
 {
     const FaultList *faults = &input->index->facts->faults;
@@ -159,7 +160,7 @@ static const Fault *fault_at(const FigureInput *input, HostId subject, uint64_t 
     return cut;
 }
 
-/* The suspected node has been wiped since, and the observer does not flag its old ID any more. */
+/* Whether a suspicion is void: the host has a new node ID, and the suspecting node no longer flags the old one. */
 static bool is_obsolete(const TraceState *state, const TraceRecord *suspicion, HostId host)
 {
     NodeId peer = suspicion->u.SUSPECTED.peer;
@@ -167,7 +168,7 @@ static bool is_obsolete(const TraceState *state, const TraceRecord *suspicion, H
            !(state_belief(state, suspicion->host, peer)->flags & (FLAG_PFAIL | FLAG_FAIL));
 }
 
-/* Finds the silence from its last suspicion in a range of records. */
+/* Finds when and why the subject fell silent, from the last suspicion of it in a range of records. */
 static void find_past_silence(Failover *self, const FigureInput *input, uint64_t after,
                               uint64_t until)
 {
@@ -219,11 +220,11 @@ static void find_promotion(Failover *self, const FigureInput *input)
     const Failovers *failovers = &input->index->facts->failovers;
     const Model *model = input->model;
     uint16_t shard = model_shard_of(model, self->subject);
-    /* It owns its shard: any promotion was in an earlier cluster on the same hosts. */
+    /* The subject still owns its shard, so any promotion belongs to an earlier cluster on the same hosts. */
     if (shard < model->shards.count && model->shards.items[shard].owner == self->subject) return;
     for (uint32_t i = array_until(&failovers->promotions, model->state.seq); i-- > 0;) {
         const Promotion *promotion = &failovers->promotions.items[i];
-        if (promotion->host == self->subject) return; /* it has been a primary again since */
+        if (promotion->host == self->subject) return; /* the subject has been promoted since */
         if (promotion->replaced != self->subject) continue;
         self->promoted = (Moment){promotion->seq, promotion->time};
         self->candidate = promotion->host;
@@ -276,17 +277,18 @@ static void find_detection(Failover *self, const FigureInput *input, uint64_t un
     }
 }
 
-/* The running replica of the subject that will ask first. */
+/* Returns the running replica of the subject whose election is due first. */
 static HostId next_candidate(const Model *model, HostId subject)
 {
     HostId best = HOST_NONE;
     SimTime earliest = SIM_TIME_NEVER;
     for (uint32_t host = 0; host < model->hosts.count; host++) {
-        const HostModel *facts = &model->hosts.items[host];
-        if (!state_runs_node(&model->state.hosts.items[host]) || facts->is_primary ||
-            figure_host_of(model, facts->primary) != subject)
+        const HostModel *host_model = &model->hosts.items[host];
+        if (!state_runs_node(&model->state.hosts.items[host]) || host_model->is_primary ||
+            figure_host_of(model, host_model->primary) != subject)
             continue;
-        SimTime asks = facts->deadline == DEADLINE_ELECTION ? facts->deadline_at : SIM_TIME_NEVER;
+        SimTime asks =
+            host_model->deadline == DEADLINE_ELECTION ? host_model->deadline_at : SIM_TIME_NEVER;
         if (best != HOST_NONE && asks >= earliest) continue;
         best = (HostId)host;
         earliest = asks;
@@ -329,7 +331,7 @@ Failover failover_find(const FigureInput *input)
     uint64_t until = self.promoted.seq ? self.promoted.seq : input->model->state.seq;
     find_election(&self, input, until);
     if (self.recovered.seq && (self.asked.seq || self.promoted.seq)) {
-        /* A manual failover, some time after the silence. */
+        /* The subject recovered before the election, so this is a manual failover and the silence is unrelated. */
         self.fault = NULL;
         self.begin = self.recovered = (Moment){0};
     }

@@ -29,11 +29,11 @@ static void add_focus(FigureInput *input, const Failover *failover)
 {
     const Model *model = input->model;
     for (uint32_t host = 0; host < model->hosts.count; host++) {
-        const HostModel *facts = &model->hosts.items[host];
+        const HostModel *host_model = &model->hosts.items[host];
         bool has_heard = failover->failed.seq && !failover->asked.seq &&
                          figure_records(input, TRACE_FAIL_HEARD, input->messages).count > 0;
         bool takes_part = figure_is_voter(model, (HostId)host) || host == failover->subject ||
-                          host == failover->candidate || facts->deadline == DEADLINE_VOTES;
+                          host == failover->candidate || host_model->deadline == DEADLINE_VOTES;
         if (takes_part || has_heard) bitset_add(input->active, host);
     }
     if (failover->subject == HOST_NONE) return;
@@ -60,7 +60,7 @@ static Places lay_out_portrait(Diagram *diagram, const FigureInput *input, const
     return (Places){room, meters};
 }
 
-/* The same with the meters beside the nodes. */
+/* Like lay_out_portrait, but with the meters beside the nodes. */
 static Places lay_out_landscape(Diagram *diagram, const FigureInput *input,
                                 const Failover *failover)
 {
@@ -106,7 +106,7 @@ void election_figure_draw(Diagram *diagram, const FigureInput *input)
 Cue election_figure_cue(const FigureInput *input, const TraceRecord *record)
 {
     switch ((int)record->type) {
-    case TRACE_PEER_FLAGS: /* it precedes SUSPECTED */
+    case TRACE_PEER_FLAGS: /* this record precedes SUSPECTED */
         return record->u.PEER_FLAGS.flags & FLAG_PFAIL &&
                        figure_is_voter(input->model, record->host)
                    ? CUE_CONCURRENT

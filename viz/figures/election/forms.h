@@ -1,6 +1,7 @@
-/* forms.h -- the forms of the election figure that argue about quorums (docs/internals/figures.md).
+/* forms.h -- These are the alternative forms of the election figure, each of which illustrates one argument about
+ * quorums (docs/internals/figures.md). The *subject* is the primary that has failed.
  *
- * Each returns false, and draws nothing, if the run lacks its nodes or has too many for it. */
+ * Each returns false and draws nothing if the run lacks the nodes that the form needs, or has too many. */
 #ifndef ELECTION_FORMS_H
 #define ELECTION_FORMS_H
 
@@ -8,27 +9,28 @@
 
 #define FORM_PITCH_MIN 84.0f /* between the nodes of a row */
 
-/* candidates.c: two replicas of the subject, with the voters between them. */
+/* candidates.c: draws two replicas of the subject that compete for votes, with the voters between them. */
 bool candidates_draw(Diagram *diagram, const FigureInput *input, const Failover *failover);
-/* copies.c: the nodes that stored the subject's last write, and those that elected its successor. */
+/* copies.c: draws the nodes that stored the subject's last write, and those that elected its successor. */
 bool copies_draw(Diagram *diagram, const FigureInput *input, const Failover *failover);
-/* overlap.c: the voters, with the two quorums that share the fewest of them. With "epochs", the first
- * is the one that elected the subject's successor. */
+/* overlap.c: draws the voters, framed by two quorums that overlap as little as possible. With show = "epochs", the
+ * first quorum is the one that elected the subject's successor. */
 bool overlap_draw(Diagram *diagram, const FigureInput *input, const Failover *failover);
-/* rounds.c: how long candidates and voters wait after an election without a winner. */
+/* rounds.c: draws how long candidates and voters wait after an election without a winner. */
 bool rounds_draw(Diagram *diagram, const FigureInput *input, const Failover *failover);
-/* viewpoint.c: what the observer sees of silent nodes, beside their true state. */
+/* viewpoint.c: draws what the observer sees of silent nodes, beside their true state. */
 bool viewpoint_draw(Diagram *diagram, const FigureInput *input, const Failover *failover);
 
 /* --- forms.c --- */
 
 void form_node(Diagram *diagram, const FigureInput *input, HostId host, Point center, float size);
 const char *form_name(const FigureInput *input, HostId host);
-/* Whether the host was a replica of the subject when that fell silent, or is one now if it has not. */
+/* Whether the host was a replica of the subject when the subject fell silent; without a silence, whether it is one
+ * now. */
 bool form_is_replica(const FigureInput *input, const Failover *failover, HostId host);
-/* The last value of a key that a host has stored up to a record; its seq is 0 if there is none. */
+/* Returns the last KEY_CHANGED record up to `until` in which the host stored the key; its seq is 0 if there is none. */
 TraceRecord form_last_value(const FigureInput *input, TraceText key, HostId host, uint64_t until);
-/* A solid frame and a dashed one, with their intersection shaded. One without a width is left out. */
+/* Draws a solid frame and a dashed frame, and shades their intersection. A frame of width 0 is left out. */
 void form_frames(Diagram *diagram, Rect solid, Rect dashed);
 
 #endif

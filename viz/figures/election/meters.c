@@ -7,11 +7,11 @@
 #include <string.h>
 
 #define METER_HEIGHT 130.0f /* at most */
-#define TEXT_HEIGHT  82.0f  /* of its question and its answer */
+#define TEXT_HEIGHT  82.0f  /* for the question and the answer together */
 #define METER_GAP    36.0f  /* at most */
 #define BOX_WIDTH    128.0f /* at most */
 #define BOX_GAP      10.0f
-#define QUORUM_GAP   14.0f /* more at the quorum's line */
+#define QUORUM_GAP   14.0f /* extra gap at the line that marks the quorum */
 #define NAMED_MAX    6u
 #define MARK_WIDTH   22.0f
 
@@ -62,7 +62,8 @@ static void draw_voter(Diagram *diagram, const Voters *meter, Voter voter, const
         draw_mark(diagram, meter, voter.state, (Point){left + MARK_WIDTH / 2 - 1, center.y});
 }
 
-/* Among failure reports, a cross on a living node would seem to confirm the suspicion. */
+/* Whether a voter's box gets a symbol. Among failure reports, a silent node that is up gets no cross, which would seem
+ * to confirm the suspicion. */
 static bool is_marked(const Model *model, const Voters *meter, Voter voter)
 {
     if (voter.state != VOTER_SILENT) return voter.state != VOTER_PENDING;
@@ -101,8 +102,8 @@ static void draw_placeholder(Diagram *diagram, const Voters *meter, Rect row)
     diagram_text(diagram, rect_center(row), style, meter->placeholder);
 }
 
-/* Draws the meter and releases it. An open question leaves out a meter that has counted nothing,
- * because its boxes would tell who can vote. */
+/* Draws the meter and frees it. While a lesson's question is open, a meter that has counted nothing is left out,
+ * because its boxes would reveal which nodes can vote. */
 static void draw_meter(Diagram *diagram, const FigureInput *input, Voters meter, Rect rect)
 {
     if (!input->is_question || meter.counted > 0) {
@@ -152,11 +153,11 @@ void meters_draw(Diagram *diagram, const FigureInput *input, const Failover *fai
         return;
     }
     const HostModel *subject = &model->hosts.items[failover->subject];
-    bool needs_heir = !failover->recovered.seq &&
-                      (figure_is_voter(model, failover->subject) || model->running == 0) &&
-                      (failover->failed.seq || failover->candidate == HOST_NONE);
+    bool needs_successor = !failover->recovered.seq &&
+                           (figure_is_voter(model, failover->subject) || model->running == 0) &&
+                           (failover->failed.seq || failover->candidate == HOST_NONE);
     bool has_votes = !figure_lists(input, "hide", "votes") &&
-                     (failover->asked.seq || failover->promoted.seq || needs_heir);
+                     (failover->asked.seq || failover->promoted.seq || needs_successor);
     bool is_cut_off = state_runs_node(&model->state.hosts.items[failover->subject]) &&
                       subject->island < model->islands.count &&
                       !model->islands.items[subject->island].has_majority;

@@ -1,4 +1,5 @@
-/* meters.h -- the quorum meters of the election figure. */
+/* meters.h -- This module draws the quorum meters of the election figure: rows of boxes that show how many voters
+ * suspect a node, or have voted. voters.h computes their contents. */
 #ifndef ELECTION_METERS_H
 #define ELECTION_METERS_H
 
@@ -6,7 +7,7 @@
 
 #define METERS_PITCH 112.0f /* the height of each meter in a portrait area */
 
-/* A box for each voter, and a line after as many as make a quorum. */
+/* Draws a box for each voter, and a line after the number of boxes that makes a quorum. */
 void meters_draw_boxes(Diagram *diagram, const Model *model, const Voters *meter, Rect row);
 void meters_draw(Diagram *diagram, const FigureInput *input, const Failover *failover, Rect rect);
 

@@ -10,7 +10,7 @@
 #define TICKS_HEIGHT   30.0f
 #define BAR_HEIGHT     42.0f
 #define CLIENT_ROW     62.0f
-#define HEIGHT_FOR_ROW 390.0f /* a lower figure has no client */
+#define HEIGHT_FOR_ROW 390.0f /* a figure of less height omits the client's row */
 #define CAUSE_WIDTH    170.0f /* left of the bar, for "n1 is cut off" */
 #define GUTTER         84.0f  /* at the right, for the number of errors */
 #define NAME_ROW       26.0f /* above the ticks of a portrait area, for the name of a short last phase */
@@ -21,7 +21,7 @@
 
 typedef struct DotScale {
     float step, radius;
-    uint32_t before, after; /* the outage */
+    uint32_t before, after; /* number of dots before and after the outage */
 } DotScale;
 
 static const DotScale landscape_dots = {28, 11, 4, 3}, portrait_dots = {22, 9.5f, 2, 2};
@@ -29,7 +29,7 @@ static const DotScale landscape_dots = {28, 11, 4, 3}, portrait_dots = {22, 9.5f
 typedef struct TimeAxis {
     DotScale scale;
     SimTime begin, end; /* of the bar; it ends at the present while the outage lasts */
-    SimSpan dot_span;   /* the time of one step */
+    SimSpan dot_span;   /* the time that one dot covers */
     float x;            /* of `begin` */
     uint32_t dots;
 } TimeAxis;
@@ -72,7 +72,7 @@ static TimeAxis axis_of(const FigureInput *input, const Failover *failover, Rect
         if (axis.end - axis.begin > span) span = axis.end - axis.begin;
     }
     axis.dot_span = span / (axis.dots - scale.before - scale.after);
-    if (!failover->begin.seq) { /* only requests, up to the present */
+    if (!failover->begin.seq) { /* no outage: show only the requests up to now */
         SimTime last = (model->time / axis.dot_span + 1) * axis.dot_span;
         SimSpan shown = (axis.dots - scale.before) * axis.dot_span;
         axis.begin = axis.end = last > shown ? last - shown : 0;
@@ -85,8 +85,8 @@ static TimeAxis axis_of(const FigureInput *input, const Failover *failover, Rect
 typedef struct Phase {
     const char *name, *short_name;
     SimTime from;
-    bool is_named; /* in the bar */
-    int weight;    /* 0 to 2: how much it stands out; -1: harm */
+    bool is_named; /* the name fits into the bar */
+    int weight;    /* emphasis, 0 to 2; -1: the warning colour */
 } Phase;
 
 typedef struct Phases {
@@ -101,7 +101,7 @@ static void add_phase(Phases *phases, Moment from, const char *name, const char 
         phases->items[phases->count++] = (Phase){name, short_name, from.time, false, weight};
 }
 
-/* When the subject itself has stopped accepting writes. */
+/* Returns the moment at which the subject entered the cluster state "fail" and stopped accepting writes. */
 static Moment write_stop(const FigureInput *input, const Failover *failover)
 {
     TraceRecord record;
@@ -173,7 +173,7 @@ static Phases phases_of(const FigureInput *input, const Failover *failover)
         add_phase(&phases, failover->begin, "Outage", "Outage", -1);
     } else {
         bool marks = figure_lists(input, "show", "timeout");
-        bool has_heir = failover->candidate != HOST_NONE && !failover->recovered.seq;
+        bool has_successor = failover->candidate != HOST_NONE && !failover->recovered.seq;
         Moment silent = failover->begin;
         if (marks && failover->suspected.time > silent.time + failover->silence) {
             add_phase(&phases, silent, "No PING yet", "No PING", 0);
@@ -185,7 +185,7 @@ static Phases phases_of(const FigureInput *input, const Failover *failover)
         add_phase(&phases, failover->suspected, "Suspicion: PFAIL", "PFAIL", marks ? 0 : 1);
         const char *delay = has_lost_election(input, failover) ? "FAIL: delays and lost elections"
                                                                : "FAIL: delay before the election";
-        add_phase(&phases, failover->failed, has_heir ? delay : "FAIL", "FAIL", 0);
+        add_phase(&phases, failover->failed, has_successor ? delay : "FAIL", "FAIL", 0);
         add_phase(&phases, failover->asked, "Vote", "Vote", marks ? 1 : 2);
         add_phase(&phases, expiry(input, failover), "Waiting to retry", "Retry", 0);
     }
@@ -205,7 +205,7 @@ static SpanText span_text(SimSpan span, bool is_tick)
     return text;
 }
 
-/* Returns whether its name fits. */
+/* Draws one phase of the outage bar. Returns whether its name fits into it. */
 static bool draw_phase(Diagram *diagram, Phase phase, uint32_t index, Rect rect)
 {
     const Theme *colors = &diagram->colors;
@@ -236,7 +236,7 @@ static const char *cause_of(const Model *model, const Failover *failover)
     return is_partial ? "loses a link" : "is cut off";
 }
 
-/* The times above the bar. The last one has priority, then the others from the right. */
+/* Draws the times above the bar. Where they would overlap, the total has priority, then the others from the right. */
 static void draw_ticks(Diagram *diagram, const FigureInput *input, const Failover *failover,
                        const TimeAxis *axis, const Phases *phases, float y)
 {
@@ -265,7 +265,7 @@ static void draw_ticks(Diagram *diagram, const FigureInput *input, const Failove
         float width = diagram_text_width(diagram, style, text);
         float at = x_of(axis, phases->items[i].from),
               left = fminf(at - width / 2, limit - 12 - width);
-        /* A phase without a name in the bar needs the room more. */
+        /* Skip this label if the previous phase has no name in the bar, and so needs the room for its own label. */
         bool is_hidden = i + 1 < phases->count && i > 1 && phase->is_named && !phase[-1].is_named;
         if (is_hidden || left + width < at - 2 || left < axis->x + 12) continue;
         diagram_label(diagram, (Point){left, y}, style, "%s", text);
@@ -347,7 +347,8 @@ static void mark_waiting(const FigureInput *input, HostId client, const TimeAxis
     }
 }
 
-/* A dot stands for the requests of its time. It shows an error if any has failed, or else a clock if any has waited. */
+/* Draws the client's requests, one dot for each dot_span: an error if any request failed, else a clock if any
+ * waited. */
 static void draw_requests(Diagram *diagram, const FigureInput *input, HostId client,
                           const TimeAxis *axis, Rect row)
 {

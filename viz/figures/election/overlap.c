@@ -15,7 +15,8 @@ static uint64_t vote_epoch(const FigureInput *input, HostId host)
     return vote.seq ? vote.u.VOTE_GRANTED.epoch : 0;
 }
 
-/* Those whose last vote was in this epoch come first, unless it is 0. */
+/* Lists the voters and returns their number. Unless `epoch` is 0, those whose last vote was in that epoch come
+ * first. */
 static uint32_t list_voters(const FigureInput *input, uint64_t epoch, HostId *voters)
 {
     uint32_t count = 0;

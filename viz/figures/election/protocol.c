@@ -12,7 +12,7 @@
 
 #define TIMER_RADIUS     17.0f
 #define SILENT_ARROWS    3u /* more suspicions are shown only by the timers */
-#define BROADCAST_ARROWS 4u /* of more, only those to the voters and the candidate are drawn */
+#define BROADCAST_ARROWS 4u /* with more receivers, only voters and the candidate get arrows */
 
 /* --- marks on nodes --- */
 
@@ -27,28 +27,29 @@ static void draw_timer(Diagram *diagram, HostId host, Rect node, float part)
     draw_pie(&diagram->list, center, radius * 0.76f, 0, 360 * part, diagram->colors.text);
 }
 
-static bool waits_for_reply(const HostModel *facts)
+static bool waits_for_reply(const HostModel *host_model)
 {
-    return facts->deadline == DEADLINE_PONG ||
-           (facts->deadline == DEADLINE_WRITE_STOP && !facts->deadline_at_latest);
+    return host_model->deadline == DEADLINE_PONG ||
+           (host_model->deadline == DEADLINE_WRITE_STOP && !host_model->deadline_at_latest);
 }
 
-/* How much of a host's timer has run out; negative if it has none to show. */
+/* Returns the elapsed fraction of a host's PING timeout or election delay; negative if it has no timer to show. */
 static float timer_of(const FigureInput *input, const Failover *failover, HostId host)
 {
     const Model *model = input->model;
-    const HostModel *facts = &model->hosts.items[host];
-    bool is_running = facts->deadline == DEADLINE_ELECTION && !figure_lists(input, "hide", "votes");
+    const HostModel *host_model = &model->hosts.items[host];
+    bool is_running =
+        host_model->deadline == DEADLINE_ELECTION && !figure_lists(input, "hide", "votes");
     if (figure_is_voter(model, host) && !failover->failed.seq &&
         (!failover->is_inside || host == failover->observer)) {
         if (failover_flag(model, host, failover->subject)) return 1;
-        is_running = waits_for_reply(facts);
+        is_running = waits_for_reply(host_model);
     }
-    if (!is_running || facts->deadline_at <= facts->deadline_from ||
-        model->time < facts->deadline_from)
+    if (!is_running || host_model->deadline_at <= host_model->deadline_from ||
+        model->time < host_model->deadline_from)
         return -1;
-    return fminf((float)(model->time - facts->deadline_from) /
-                     (float)(facts->deadline_at - facts->deadline_from),
+    return fminf((float)(model->time - host_model->deadline_from) /
+                     (float)(host_model->deadline_at - host_model->deadline_from),
                  1);
 }
 
@@ -62,7 +63,7 @@ static bool covers_range(const Diagram *diagram, Rect rect)
     return false;
 }
 
-/* At the right of the node's top corner, or on that corner if the neighbour is too near. */
+/* Draws a PFAIL or FAIL flag to the right of the node's top corner, or on that corner if a neighbour is too near. */
 static void draw_flag(Diagram *diagram, HostId host, uint16_t flag, Rect node, Rect room)
 {
     FlagKind kind = flag == FLAG_FAIL ? FLAG_HARM : FLAG_NOTICE;
@@ -70,7 +71,7 @@ static void draw_flag(Diagram *diagram, HostId host, uint16_t flag, Rect node, R
     float width = diagram_flag_width(diagram, kind, text);
     Rect beside = {rect_right(node) + 1, node.y - 9, width - 5, FLAG_HEIGHT};
     Point at = {rect_right(node) - 4, node.y + 8};
-    Rect needed = beside; /* the flag of a small neighbour overhangs it */
+    Rect needed = beside; /* leave room for the flag of a small neighbour */
     needed.w += fmaxf(width - node.w - 6, 0);
     if (!arrows_have_room(diagram, needed) || rect_right(beside) > rect_right(room) + 4)
         at = (Point){rect_right(node) + 12 - width,
@@ -81,7 +82,7 @@ static void draw_flag(Diagram *diagram, HostId host, uint16_t flag, Rect node, R
     diagram_flag(diagram, host, kind, text, at, ALIGN_LEFT);
 }
 
-/* Below the corner of a replica, on the side away from the arrows. */
+/* Draws a note beside the bottom corner of a replica: at the right if there is room, else at the left. */
 static void draw_note(Diagram *diagram, HostId host, Rect node, Rect room, const char *text)
 {
     TextStyle style = {.size = TEXT_SIZE_SMALL, .color = diagram->colors.text2};
@@ -101,7 +102,8 @@ static void draw_note(Diagram *diagram, HostId host, Rect node, Rect room, const
     }
 }
 
-/* The node whose flags are drawn: the observer, as long as it runs. */
+/* Returns the node whose flags are drawn: the observer if it runs, else the first running node other than the
+ * subject. */
 static HostId viewer_of(const Model *model, const Failover *failover)
 {
     const TraceState *state = &model->state;
@@ -135,7 +137,7 @@ static DiagramObject *draw_above(Diagram *diagram, const DiagramObject *node, Fl
                         (Point){place.x, place.y + FLAG_HEIGHT / 2}, ALIGN_LEFT);
 }
 
-/* The node that has counted a quorum of reports, until another one hears of it; else HOST_NONE. */
+/* Returns the node that counted a quorum of reports, as long as no other node has set FAIL; else HOST_NONE. */
 static HostId sole_decider(const FigureInput *input, const Failover *failover)
 {
     bool is_new = failover->failed.seq && !failover->asked.seq && !failover->is_inside &&
@@ -177,7 +179,7 @@ static void draw_opinions(Diagram *diagram, const FigureInput *input, const Fail
     }
 }
 
-/* A node that is cut off suspects healthy ones. Without room, only the meter shows this. */
+/* Labels a healthy node that the cut-off subject suspects. If the label does not fit, only the meter shows this. */
 static void draw_suspected(Diagram *diagram, const DiagramObject *node, Rect room)
 {
     const char *text = "suspected";
@@ -202,22 +204,22 @@ static void draw_marks(Diagram *diagram, const FigureInput *input, const Failove
     for (uint32_t i = 0, count = diagram->objects.count; i < count; i++) {
         DiagramObject node = diagram->objects.items[i];
         if (node.kind != OBJECT_NODE || node.host >= model->hosts.count) continue;
-        const HostModel *facts = &model->hosts.items[node.host];
+        const HostModel *host_model = &model->hosts.items[node.host];
         uint16_t flag = failover_flag(model, viewer, node.host);
         float timer = has_timers ? timer_of(input, failover, node.host) : -1;
-        if (failover->is_inside && !facts->is_primary) continue;
+        if (failover->is_inside && !host_model->is_primary) continue;
         bool is_opinion = flag == FLAG_PFAIL || (flag && node.host == failover->subject &&
                                                  viewer == sole_decider(input, failover));
         if (bitset_has(noted, node.host) ||
             (is_opinion && !failover->is_inside && bitset_has(noted, viewer)))
             continue;
-        /* Bands have no room for more, and their marks without names have none at all. */
+        /* The layout in bands has room only for the subject's flag, and none on nodes that are too small for a name. */
         if (node.zoom > 0 || (diagram->is_dense && flag && node.host != failover->subject))
             continue;
         if (flag == FLAG_PFAIL && failover->is_inside) draw_suspected(diagram, &node, room);
         else if (flag) draw_flag(diagram, node.host, flag, node.bounds, room);
         else if (timer >= 0) draw_timer(diagram, node.host, node.bounds, timer);
-        if (facts->deadline == DEADLINE_VOTES && !figure_lists(input, "hide", "votes"))
+        if (host_model->deadline == DEADLINE_VOTES && !figure_lists(input, "hide", "votes"))
             draw_note(diagram, node.host, node.bounds, room, "candidate");
     }
 }
@@ -236,9 +238,9 @@ static void add_silence(Arrows *arrows, const Diagram *diagram, const FigureInpu
         /* A single cut link has its own symbol, which an arrow would seem to pass. */
         if (model->islands.count <= 1 && !model_reachable(model, arrow.from, arrow.to)) continue;
         if (!failover_flag(model, arrow.from, arrow.to)) {
-            const HostModel *facts = &model->hosts.items[arrow.from];
-            if (!waits_for_reply(facts) || figure_lists(input, "hide", "timers")) continue;
-            if (!failover->is_inside) arrow.to = figure_host_of(model, facts->deadline_peer);
+            const HostModel *host_model = &model->hosts.items[arrow.from];
+            if (!waits_for_reply(host_model) || figure_lists(input, "hide", "timers")) continue;
+            if (!failover->is_inside) arrow.to = figure_host_of(model, host_model->deadline_peer);
             bool is_silent = failover->is_inside ? !model_reachable(model, arrow.from, arrow.to)
                                                  : arrow.to == failover->subject;
             if (!is_silent) continue;
@@ -248,7 +250,8 @@ static void add_silence(Arrows *arrows, const Diagram *diagram, const FigureInpu
     }
 }
 
-/* The reports with which the decider has counted a quorum, in the beat in which it does. */
+/* Adds an arrow for each failure report in the decider's quorum, but only in the beat in which it reaches that
+ * quorum. */
 static void add_reports(Arrows *arrows, const Diagram *diagram, const FigureInput *input,
                         const Failover *failover)
 {
@@ -264,7 +267,7 @@ static void add_reports(Arrows *arrows, const Diagram *diagram, const FigureInpu
     voters_deinit(&meter);
 }
 
-/* The decider's FAIL messages, also those to nodes that have counted a quorum themselves meanwhile. */
+/* Adds the decider's FAIL messages, including those to nodes that have meanwhile counted a quorum themselves. */
 static void add_broadcast(Arrows *arrows, const Diagram *diagram, const FigureInput *input,
                           const Failover *failover)
 {
@@ -313,7 +316,7 @@ Arrow protocol_ballot(const FigureInput *input, const TraceRecord *election, Hos
     return arrow;
 }
 
-/* Of a rival of the figure's candidate, only the votes are drawn. */
+/* Adds the requests and votes of one election. For a rival of the figure's candidate, only the votes are drawn. */
 static void add_election(Arrows *arrows, const Diagram *diagram, const FigureInput *input,
                          const Failover *failover, const TraceRecord *election)
 {
@@ -333,7 +336,7 @@ static void add_election(Arrows *arrows, const Diagram *diagram, const FigureInp
     }
 }
 
-/* The latest election of each candidate that still waits for votes, and one that has just been won. */
+/* Adds the latest election of each candidate that still waits for votes, and an election that has just been won. */
 static void add_elections(Arrows *arrows, const Diagram *diagram, const FigureInput *input,
                           const Failover *failover)
 {
@@ -355,7 +358,8 @@ void protocol_draw(Diagram *diagram, const FigureInput *input, const Failover *f
 {
     Arrows arrows = {0};
     diagram_focus(diagram, true);
-    if (diagram_find(diagram, OBJECT_FUNNEL, HOST_NONE, "group")) return; /* groups leave no room */
+    /* Grouped shards leave no room. */
+    if (diagram_find(diagram, OBJECT_FUNNEL, HOST_NONE, "group")) return;
     draw_marks(diagram, input, failover, room);
     if (failover->subject == HOST_NONE) return;
     if (!failover->is_inside && !figure_lists(input, "hide", "votes"))

@@ -1,5 +1,5 @@
-/* protocol.h -- failure detection and voting, drawn onto the nodes that a diagram already has:
- * timers, flags and the messages of the present stage. */
+/* protocol.h -- This module adds failure detection and voting to nodes that the cluster figure has already drawn:
+ * timers, flags, and the messages of the current stage. */
 #ifndef ELECTION_PROTOCOL_H
 #define ELECTION_PROTOCOL_H
 
@@ -7,7 +7,7 @@
 #include "viz/figures/election/failover.h"
 
 void protocol_draw(Diagram *diagram, const FigureInput *input, const Failover *failover, Rect room);
-/* What has become of an election's request at one voter. */
+/* Returns the arrow for the state of an election's vote request at one voter: requested, refused or granted. */
 Arrow protocol_ballot(const FigureInput *input, const TraceRecord *election, HostId voter);
 
 #endif

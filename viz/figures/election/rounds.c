@@ -10,12 +10,12 @@
 #include <stdio.h>
 
 #define LANES_MAX   7u
-#define TIMEOUTS    4u /* on the axis */
+#define TIMEOUTS    4u /* length of the axis, in node timeouts */
 #define TEXT_HEIGHT 36.0f
 
 typedef struct WaitLane {
     TraceRecord record; /* the host's last request or vote */
-    SimTime end;        /* of the wait that follows */
+    SimTime end;        /* end of the wait after that record */
 } WaitLane;
 
 typedef struct Round {
@@ -26,7 +26,7 @@ typedef struct Round {
     Rect plot;
 } Round;
 
-/* §6.6: whether the host pauses after a vote. Valkey does not. */
+/* Whether the host waits after a vote before it votes again (protocol.md §6.6). Valkey does not. */
 static bool spaces_votes(const FigureInput *input, HostId host)
 {
     TraceText latest = trace_text(trace_header(input->model->trace)->profile);

@@ -18,7 +18,7 @@ typedef struct Viewpoint {
     HostId observer, silent[SILENT_MAX], reached[REACHED_MAX];
     uint32_t silent_count, reached_count;
     bool has_cut;
-    Rect inside; /* the room of the observer and of the nodes that it reaches */
+    Rect inside; /* area of the observer and the nodes that it reaches */
     Point at;    /* of the observer */
 } Viewpoint;
 

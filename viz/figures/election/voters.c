@@ -26,7 +26,7 @@ static Voter *voter_of(const Voters *meter, HostId host)
     return NULL;
 }
 
-/* Whether a fault keeps the two apart at a record. */
+/* Whether, at record `seq`, `host` is stopped or its messages to `listener` are cut. */
 static bool is_silent(const FigureInput *input, HostId host, HostId listener, uint64_t seq)
 {
     const FaultList *faults = &input->index->facts->faults;
@@ -40,7 +40,7 @@ static bool is_silent(const FigureInput *input, HostId host, HostId listener, ui
     return false;
 }
 
-/* The owners of slots at a record: those of now, with the later promotions undone. */
+/* Adds a box for each owner of slots at record `seq`: the present owners, with later promotions undone. */
 static void add_voters(Voters *meter, const FigureInput *input, HostId listener, uint64_t seq)
 {
     const Model *model = input->model;
@@ -113,7 +113,8 @@ static uint64_t last_start(const FigureInput *input, HostId host, uint64_t until
     return records_last_of(starts, host).seq;
 }
 
-/* Counts the reports of a record about the subject, unless a later record has added or removed them (`seen`). */
+/* Counts the reports about the subject that a record adds. Reporters in `seen`, for which a later record decides, are
+ * skipped. */
 static void count_change(Voters *meter, const Model *model, const Failover *failover,
                          const TraceRecord *record, uint64_t *seen)
 {
@@ -129,8 +130,8 @@ static void count_change(Voters *meter, const Model *model, const Failover *fail
     }
 }
 
-/* The reports that the decider had when it counted a quorum. Since then it may have received
- * others, or lost these. Reports do not survive a restart. */
+/* Counts the reports that the decider held when it reached a quorum; it may have gained or lost some since. Reports do
+ * not survive a restart, so the search ends at its last start. */
 static void count_deciding_reports(Voters *meter, const FigureInput *input,
                                    const Failover *failover)
 {
@@ -239,7 +240,8 @@ static void explain_refusal(Voters *meter, const FigureInput *input, const Failo
     meter->is_harm = true;
 }
 
-/* Votes may arrive after the election has been won: they count until the candidate's next one. */
+/* Returns the last record up to which votes count: the start of the candidate's next election, or now. Votes may arrive
+ * after the election has been won. */
 static uint64_t end_of_votes(const FigureInput *input, const Failover *failover)
 {
     TraceRecord record;
@@ -304,7 +306,7 @@ static void count_votes(Voters *meter, const FigureInput *input, const Failover 
     }
 }
 
-/* Why the candidate has not asked for votes. */
+/* Sets the meter's answer to the reason why the candidate has not asked for votes yet. */
 static void explain_delay(Voters *meter, const FigureInput *input, const Failover *failover)
 {
     const char *name = name_of(input, failover->candidate);

@@ -1,16 +1,17 @@
-/* voters.h -- what a quorum meter shows: each primary with slots, and whether one node counts it. */
+/* voters.h -- A Voters value holds what a quorum meter shows: each primary with slots, and whether one node has counted
+ * its report or vote. It is read from the trace here, and drawn by meters.h. */
 #ifndef ELECTION_VOTERS_H
 #define ELECTION_VOTERS_H
 
 #include "viz/figures/election/failover.h"
 
-/* The `state` of an OBJECT_VOTER, in the order of the boxes. Its `name` is that of the meter. */
+/* The `state` of an OBJECT_VOTER, whose `name` is that of its meter. The boxes are sorted in this order. */
 typedef enum VoterState { VOTER_COUNTED, VOTER_PENDING, VOTER_REFUSED, VOTER_SILENT } VoterState;
 
 typedef struct Voter {
     HostId host;
     VoterState state;
-    uint64_t order; /* among those of the same state */
+    uint64_t order; /* sort key among the voters of the same state */
 } Voter;
 
 #define VOTERS_TEXT_SIZE 128
@@ -18,13 +19,13 @@ typedef struct Voter {
 typedef struct Voters {
     const char *name; /* "suspects", "votes" or "reaches" */
     char question[VOTERS_TEXT_SIZE], answer[VOTERS_TEXT_SIZE];
-    const char *placeholder; /* replaces the voters; else NULL */
+    const char *placeholder; /* text shown instead of the boxes, or NULL */
     ARRAY_OF(Voter) boxes;
     uint32_t size; /* primaries with slots */
     uint32_t counted;
     bool counts_reports;
     bool counts_votes;
-    bool is_harm; /* the answer is bad news */
+    bool is_harm; /* the answer is drawn in the warning colour */
 } Voters;
 
 static inline uint32_t voters_quorum(const Voters *meter)
