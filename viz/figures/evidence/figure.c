@@ -23,8 +23,8 @@
 typedef struct Line {
     TraceText text;
     HostId host;     /* the source of a heading, or the node that a line mentions */
-    bool is_heading; /* it begins a panel */
-    bool is_named;   /* by the sentence: its node, or some of its words */
+    bool is_heading; /* the line begins a panel */
+    bool is_named;   /* the lesson's sentence names the line's node or some of its words */
 } Line;
 
 typedef struct Evidence {
@@ -32,8 +32,9 @@ typedef struct Evidence {
     const FigureInput *input;
     Line lines[LINES_MAX];
     uint32_t count, omitted;
-    Rect area;    /* of the panels */
-    float gutter; /* for the sources at their left; 0: they stand in the headings */
+    Rect area; /* of the panels */
+    /* Width left of the panels for the hosts that they quote; 0 if these are in the headings. */
+    float gutter;
     TextStyle style;
 } Evidence;
 
@@ -45,7 +46,8 @@ static bool splits_word(TraceText text, uint32_t at)
            isalnum((unsigned char)text.chars[at]);
 }
 
-/* Marks the bytes of the whole words that the sentence has in backticks. Returns whether there are any. */
+/* Sets marks[i] for each byte of `text` in a whole word that the sentence has in backticks. Returns whether any is
+ * set. */
 static bool find_marks(TraceText sentence, TraceText text, bool marks[LINE_SIZE])
 {
     bool has_any = false;
@@ -110,7 +112,7 @@ static float indent_of(const Evidence *self, const Line *line)
                          : 0);
 }
 
-/* Where the row that starts at byte `begin` ends: after a space, if it has one. */
+/* Returns the end of the wrapped row that starts at byte `begin`: after the last space that fits, if there is one. */
 static uint32_t row_end(const Evidence *self, const Line *line, uint32_t begin)
 {
     float width = self->area.w - indent_of(self, line) - PADDING;
@@ -142,7 +144,7 @@ static float line_height(const Evidence *self, const Line *line)
                  has_chip(self, line) ? chip : 0);
 }
 
-/* Of the panel that begins with line `first`. *end is the first line of the next one. */
+/* Returns the height of the panel that begins with line `first`, and sets *end to the first line of the next panel. */
 static float panel_height(const Evidence *self, uint32_t first, uint32_t *end)
 {
     float height = 2 * PADDING;
@@ -179,7 +181,7 @@ static void omit_line(Evidence *self)
     self->omitted++;
 }
 
-/* Takes the largest text that fits. It wraps only if it would at the size of a label. */
+/* Chooses the largest text size that fits. Lines may wrap only if they would also wrap at TEXT_SIZE_LABEL. */
 static void lay_out(Evidence *self)
 {
     for (uint32_t i = 0; i < self->count && !figure_is_narrow(self->input); i++) {
@@ -219,7 +221,7 @@ static float width_of(const Evidence *self, const char *chars, uint32_t size)
     return diagram_text_width(self->diagram, self->style, text);
 }
 
-/* Draws a row in pieces, each of which is marked or not. */
+/* Draws a row of text, and highlights the bytes that are set in `marks`. */
 static void draw_row(const Evidence *self, TraceText row, const bool *marks, TextStyle plain,
                      Point at)
 {
@@ -258,7 +260,8 @@ static void draw_line_of(const Evidence *self, const Line *line, Rect rect)
     if (is_error) style.color = diagram->colors.danger_text;
     Point at = {rect.x + indent_of(self, line), rect_center(rect).y};
     float half = actor_width(self, line->host, CHIP_SIZE) / 2, chip_x = at.x - PADDING - half;
-    /* In front of a redirect, the node that it names would seem to be its sender. */
+    /* Draw the node after an error's text: in front of a redirect, the node that it names would look like its
+     * sender. */
     if (is_error && row_count(self, line) == 1) {
         at.x = rect.x + indent_of(self, &(Line){.host = HOST_NONE});
         chip_x = at.x + width_of(self, line->text.chars, line->text.size) + PADDING + half;
