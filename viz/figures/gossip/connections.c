@@ -19,11 +19,11 @@ typedef struct Message {
     uint64_t seq; /* 0: there is none */
     const char *word;
     bool names_subject;
-    char meaning[24]; /* follows the word; may be "" */
+    char meaning[24]; /* drawn after the message type; may be "" */
 } Message;
 
 typedef struct Connection {
-    HostId from, to; /* `from` opens it */
+    HostId from, to; /* `from` opens the connection */
     bool is_open, is_blocked;
     const AddrState *outdated; /* the address that `from` tries instead of the true one; or NULL */
     Message sent, reply;
@@ -60,7 +60,8 @@ static Message message_of(const FigureInput *input, const TraceRecord *record, H
     return message;
 }
 
-/* The first PING or MEET of the beat, and the next PONG. With a subject, one of them must name it. */
+/* Finds the beat's first PING or MEET and the PONG after it. With the option `subject`, one of the two must name that
+ * node. */
 static void find_heartbeats(const FigureInput *input, Connection *self)
 {
     HostId subject = figure_node_option(input, "subject");
@@ -131,7 +132,7 @@ static void draw_port(Diagram *diagram, HostId host, uint32_t number, const char
                  users);
 }
 
-/* Its bus port is at the height `bus_y`. */
+/* Draws a host with its node, address and ports. The bus port is at y = `bus_y`. */
 static void draw_machine(Diagram *diagram, const FigureInput *input, HostId host, Rect rect,
                          float bus_y)
 {
@@ -194,7 +195,7 @@ static void draw_caption(Diagram *diagram, const FigureInput *input, const Conne
         style, text);
 }
 
-/* `direction` is 1 if it leads to the right, else -1. */
+/* `direction` is 1 if the connection leads to the right, else -1. */
 static void draw_connection(Diagram *diagram, const FigureInput *input, const Connection *self,
                             Rect pipe, float direction)
 {

@@ -1,4 +1,5 @@
-/* connections.h -- two nodes with their ports, and the connection that each opens to the other. */
+/* connections.h -- This form of the gossip figure shows two nodes with their ports, and the bus connection that each
+ * opens to the other. The option show = "connections" selects it. */
 #ifndef GOSSIP_CONNECTIONS_H
 #define GOSSIP_CONNECTIONS_H
 

@@ -1,10 +1,12 @@
-/* console.h -- the operator's latest commands with their replies, as on a terminal. */
+/* console.h -- This module draws the operator's latest commands with their replies, as on a terminal, so that a gossip
+ * figure can show which command caused a change. */
 #ifndef GOSSIP_CONSOLE_H
 #define GOSSIP_CONSOLE_H
 
 #include "viz/figures/input/input.h"
 
-/* The height for so many rows. A reply that does not fit beside its command takes another one. */
+/* Returns the height of a console with this many rows. A reply that does not fit beside its command needs its own
+ * row. */
 float console_height(uint32_t rows);
 
 /* Draws nothing until the operator has sent a command to an actor of the figure. */

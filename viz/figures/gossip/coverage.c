@@ -7,7 +7,7 @@
 
 #define COUNT_HEIGHT 30.0F
 #define BAR_ROOM     42.0F
-#define RANGES_MAX   64U /* of one owner; further ones are only counted */
+#define RANGES_MAX   64U /* most ranges drawn for one owner; others are only counted */
 
 float coverage_height(const FigureInput *input)
 {
@@ -25,7 +25,7 @@ static void draw_ranges(Diagram *diagram, const uint64_t *slots, Color color, Re
     }
 }
 
-/* Each gap has a cross, since a few slots are narrower than a pixel. */
+/* Puts a cross on each gap in the coverage, since a gap of a few slots is narrower than a pixel. */
 static void mark_gaps(Diagram *diagram, const uint64_t *owned, Rect bar)
 {
     uint32_t first = bitset_next_clear(owned, SLOT_COUNT, 0);

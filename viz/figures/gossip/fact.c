@@ -8,13 +8,13 @@
 
 #include <string.h>
 
-#define RECORDS_EXAMINED 20000u /* the latest of one type */
+#define RECORDS_EXAMINED 20000u /* only the latest records of each type */
 #define CALLS_EXAMINED   1024U
 #define CAUSES_MAX       8u
 
-static const TraceType news_types[] = {[FACT_NODE] = TRACE_PEER_ADDED,
-                                       [FACT_SLOTS] = TRACE_PEER_SLOTS,
-                                       [FACT_SUSPICION] = TRACE_REPORT_ADDED};
+static const TraceType learning_types[] = {[FACT_NODE] = TRACE_PEER_ADDED,
+                                           [FACT_SLOTS] = TRACE_PEER_SLOTS,
+                                           [FACT_SUSPICION] = TRACE_REPORT_ADDED};
 
 static NodeId peer_of(const TraceRecord *record)
 {
@@ -72,7 +72,7 @@ static HostId subject_of(const Model *model, const TraceRecord *record)
     return lasts && model->hosts.items[record->host].is_primary ? peer : HOST_NONE;
 }
 
-/* The latest fact among those that the options `fact` and `subject` allow. */
+/* Chooses the most recent fact among those that the options `fact` and `subject` allow. */
 static void choose(Fact *fact, const FigureInput *input)
 {
     static const struct {
@@ -136,7 +136,7 @@ static Knowledge knowledge_of(const Fact *fact, const Model *model, HostId host)
     return result;
 }
 
-/* The arrival of the message that has caused a record, through the decisions in between. */
+/* Follows a record's chain of causes on its host back to the arrival of a message. Returns false if there is none. */
 static bool find_arrival(const Trace *trace, const TraceRecord *record, TraceRecord *arrival)
 {
     *arrival = *record;
@@ -149,29 +149,30 @@ static bool find_arrival(const Trace *trace, const TraceRecord *record, TraceRec
     return false;
 }
 
-HostId fact_sender(const Model *model, const TraceRecord *news)
+HostId fact_sender(const Model *model, const TraceRecord *learned)
 {
     TraceRecord arrival;
-    if (!find_arrival(model->trace, news, &arrival)) return HOST_NONE;
+    if (!find_arrival(model->trace, learned, &arrival)) return HOST_NONE;
     HostId from =
         arrival.type == TRACE_HEARTBEAT ? arrival.u.HEARTBEAT.from : arrival.u.MSG_RECEIVED.from;
     return from < model->hosts.count ? from : HOST_NONE;
 }
 
-const char *fact_message_word(const Model *model, const TraceRecord *news)
+const char *fact_message_word(const Model *model, const TraceRecord *learned)
 {
     TraceRecord arrival;
-    if (!find_arrival(model->trace, news, &arrival)) return "";
+    if (!find_arrival(model->trace, learned, &arrival)) return "";
     return msg_word(arrival.type == TRACE_HEARTBEAT ? arrival.u.HEARTBEAT.kind
                                                     : arrival.u.MSG_RECEIVED.kind);
 }
 
 /* The HEARTBEAT record of the message that has caused a record; 0 if it has none. */
-static uint64_t heartbeat_of(const FigureInput *input, const TraceRecord *news)
+static uint64_t heartbeat_of(const FigureInput *input, const TraceRecord *learned)
 {
     TraceRecord arrival, record;
-    Records records = records_between(&input->index->records, TRACE_HEARTBEAT, 0, news->seq);
-    if (!find_arrival(input->model->trace, news, &arrival) || !records_take_last(&records, &record))
+    Records records = records_between(&input->index->records, TRACE_HEARTBEAT, 0, learned->seq);
+    if (!find_arrival(input->model->trace, learned, &arrival) ||
+        !records_take_last(&records, &record))
         return 0;
     return record.seq == arrival.seq || record.cause == arrival.seq ? record.seq : 0;
 }
@@ -182,13 +183,14 @@ static bool is_about(const Fact *fact, const Model *model, const TraceRecord *re
            names_peer(record, model->state.hosts.items[fact->subject].node);
 }
 
-/* A node has known the fact since its last news; it has known of a suspicion since the first report. */
-static void read_news(Fact *fact, const FigureInput *input)
+/* Finds when and from whom each node learned the fact: from its last such record, or for a suspicion from the first
+ * report. */
+static void read_learning(Fact *fact, const FigureInput *input)
 {
     const Model *model = input->model;
     SimTime first = SIM_TIME_NEVER;
     TraceRecord record;
-    Records records = latest(figure_records(input, (int)news_types[fact->kind], 0));
+    Records records = latest(figure_records(input, (int)learning_types[fact->kind], 0));
     while (records_take_last(&records, &record) && record.time >= fact->begin) {
         if (!is_about(fact, model, &record)) continue;
         Knowledge *knowledge = &fact->hosts.items[record.host];
@@ -204,7 +206,7 @@ static void read_news(Fact *fact, const FigureInput *input)
     if (fact->kind == FACT_NODE && first != SIM_TIME_NEVER) fact->begin = first;
 }
 
-/* A suspicion begins with the first primary that has it since the subject last answered. */
+/* Sets fact->begin to the earliest suspicion among the primaries that still suspect the subject. */
 static void find_first_suspicion(Fact *fact, const FigureInput *input)
 {
     uint64_t seen[BITSET_WORDS_HOSTS] = {0};
@@ -217,12 +219,12 @@ static void find_first_suspicion(Fact *fact, const FigureInput *input)
     }
 }
 
-/* Without news, the first heartbeat of the beat or else of the figure; but none while the beat waits
- * for news, so that it opens only one. */
+/* Returns the heartbeat to show if none has carried the fact: the first of the beat, or else of the figure. Returns 0
+ * if one will carry it later in this beat, so that a beat shows only one heartbeat. */
 static uint64_t plain_heartbeat(const Fact *fact, const FigureInput *input)
 {
     TraceRecord record;
-    Records coming = records_between(&input->index->records, (int)news_types[fact->kind],
+    Records coming = records_between(&input->index->records, (int)learning_types[fact->kind],
                                      input->model->state.seq, input->end.seq);
     while (fact->subject != HOST_NONE && records_take_first(&coming, &record)) {
         if (is_about(fact, input->model, &record) && heartbeat_of(input, &record)) return 0;
@@ -234,7 +236,7 @@ static uint64_t plain_heartbeat(const Fact *fact, const FigureInput *input)
 
 /* --- forgotten nodes --- */
 
-/* Newer versions pass the timer on, so the command may have gone to another node. */
+/* Newer versions spread the ban by gossip, so the FORGET command may have gone to another node. */
 SimSpan fact_forget_left(const FigureInput *input, const TraceRecord *removal)
 {
     const char *id = input->model->state.nodes.items[removal->u.PEER_REMOVED.peer].id;
@@ -314,7 +316,7 @@ Fact fact_find(const FigureInput *input)
     if (fact.subject != HOST_NONE) {
         if (fact.kind == FACT_SUSPICION) find_first_suspicion(&fact, input);
         if (fact.kind == FACT_NODE) read_removals(&fact, input);
-        read_news(&fact, input);
+        read_learning(&fact, input);
     }
     if (!fact.heartbeat && fact.was_forgotten) fact.heartbeat = ignored_heartbeat(&fact, input);
     if (!fact.heartbeat) fact.heartbeat = plain_heartbeat(&fact, input);

@@ -1,56 +1,59 @@
-/* fact.h -- the one fact that the gossip figure follows: which nodes know it, from whom and since
- * when, and the heartbeat that has last carried it. */
+/* fact.h -- A Fact is the one piece of knowledge whose spread the gossip figure follows: which nodes know it, from whom
+ * and since when, and the heartbeat that last carried it. The ring, the heartbeat card and the curve are drawn from
+ * it. */
 #ifndef GOSSIP_FACT_H
 #define GOSSIP_FACT_H
 
 #include "viz/figures/input/input.h"
 
 typedef enum FactKind {
-    FACT_NODE,     /* the subject exists */
-    FACT_SLOTS,    /* it owns the slots that it claims */
-    FACT_SUSPICION /* a primary suspects it */
+    FACT_NODE,     /* the subject node exists */
+    FACT_SLOTS,    /* the subject owns the slots that it claims */
+    FACT_SUSPICION /* a primary suspects the subject */
 } FactKind;
 
 typedef struct Knowledge {
     bool knows;
-    bool is_origin; /* by its own observation: the owner of the slots, or a primary that suspects */
-    Moment since;   /* when a message brought the fact, or its timer; seq 0: none did */
-    HostId from;    /* the sender of that message; HOST_NONE */
-    SimSpan ignores; /* for so much longer it ignores gossip about the subject, after FORGET */
-    uint64_t forgot; /* the PEER_REMOVED record with which that began */
+    /* The node knows the fact first hand: it owns the slots, or is a primary that suspects. */
+    bool is_origin;
+    /* When a message or the node's own timer brought the fact; seq 0 if neither did. */
+    Moment since;
+    HostId from;     /* the sender of that message, or HOST_NONE */
+    SimSpan ignores; /* After FORGET, how much longer the node ignores gossip about the subject. */
+    uint64_t forgot; /* the PEER_REMOVED record at which that period began */
 } Knowledge;
 
 typedef struct Fact {
     FactKind kind;
-    HostId subject; /* HOST_NONE: there is no node */
+    HostId subject; /* the node that the fact is about, or HOST_NONE */
     SimTime begin;
     ARRAY_OF(Knowledge) hosts; /* by HostId */
-    uint64_t heartbeat;        /* the HEARTBEAT record to open; 0: none */
-    bool is_news;              /* it has told its receiver the fact */
-    bool was_forgotten;        /* FACT_NODE: by some node; the fact begins again then */
+    uint64_t heartbeat;        /* the HEARTBEAT record whose contents are shown; 0: none */
+    bool is_news;              /* that heartbeat brought the fact to its receiver */
+    bool was_forgotten; /* FACT_NODE: a node has forgotten the subject, so the fact spreads anew */
 } Fact;
 
 /* The caller releases the result with fact_deinit. */
 Fact fact_find(const FigureInput *input);
 void fact_deinit(Fact *fact);
 
-/* Whether a host can know the fact, and is counted. */
+/* Whether a host is counted among those that can learn the fact: a drawn node that is up. */
 bool fact_counts(const Fact *fact, const FigureInput *input, HostId host);
 /* Whether the gossip of a HEARTBEAT record names a host. */
 bool fact_gossip_names(const Model *model, const TraceRecord *heartbeat, HostId host);
-/* Whether it names the subject to a node that ignores this. */
+/* Whether a heartbeat names the subject to a node that ignores such gossip after FORGET. */
 bool fact_is_ignored(const Fact *fact, const Model *model, const TraceRecord *heartbeat);
-/* What is left of the timer of the last FORGET before a PEER_REMOVED record. */
+/* Returns the time left of the 60 s ban that the last FORGET before a PEER_REMOVED record started. */
 SimSpan fact_forget_left(const FigureInput *input, const TraceRecord *removal);
-/* Whether a belief about a host has another address than its present one. */
+/* Whether a table entry for the host has an IP address other than the host's present one. */
 bool fact_is_outdated(const TraceState *state, const Belief *belief, HostId host);
-/* Whether the record is of a type by which nodes learn facts, and comes from a message. */
+/* Whether the record shows that a node has learned a fact from a message. */
 bool fact_is_news(const TraceRecord *record);
 /* The sender of the message that has caused a record; HOST_NONE if there is none. */
-HostId fact_sender(const Model *model, const TraceRecord *news);
-/* The kind of that message, such as "PING"; "" if there is none. */
-const char *fact_message_word(const Model *model, const TraceRecord *news);
-/* FACT_SLOTS: to whom a host assigns the subject's slots instead; HOST_NONE: to no node. */
+HostId fact_sender(const Model *model, const TraceRecord *learned);
+/* Returns the type of the message that caused a record, such as "PING", or "" if there is none. */
+const char *fact_message_word(const Model *model, const TraceRecord *learned);
+/* For FACT_SLOTS: returns the other node to which `host` assigns the subject's slots, or HOST_NONE. */
 HostId fact_rival(const Fact *fact, const Model *model, HostId host);
 
 #endif

@@ -17,8 +17,8 @@
 typedef struct Measures {
     float padding, glyph;
     float header, sender, heading, entry; /* heights */
-    bool
-        is_compact; /* the sender's role shares a line with the heading, and its glyph with its slots */
+    /* The sender's role shares a line with the heading, and its symbol shares one with its slots. */
+    bool is_compact;
     bool has_footer; /* for the texts that have no room beside a heading */
 } Measures;
 
@@ -41,7 +41,7 @@ static void draw_rule(Diagram *diagram, const Measures *measures, Rect section)
               stroke_solid(diagram->colors.line2, 1.5f));
 }
 
-/* A small node at the left of a row; returns the x after it. It is not the node of the ring. */
+/* Draws a small node at the left of a row, with an id distinct from the node on the ring. Returns the x after it. */
 static float draw_glyph(Diagram *diagram, const Model *model, HostId host, Point left, float size,
                         uint64_t row)
 {
@@ -83,7 +83,7 @@ static void draw_header(Diagram *diagram, const Measures *measures, const Model 
     draw_rule(diagram, measures, rect);
 }
 
-/* The bitmap of slots. It is a copy in a message, so its ranges need no funnel. */
+/* Draws the message's slot bitmap. It is only a copy, so its ranges get no funnels. */
 static void draw_slots(Diagram *diagram, const Model *model, const TraceHEARTBEAT *message,
                        Rect bar)
 {
@@ -175,11 +175,11 @@ static void draw_sender(Diagram *diagram, const Measures *measures, const Figure
 typedef struct Entry {
     HostId host;
     uint16_t flags;
-    bool is_new;         /* to the receiver */
-    const char *verdict; /* replaces the usual one; may be NULL */
+    bool is_new;         /* the receiver did not know this node */
+    const char *verdict; /* if not NULL, replaces the usual flag at the right */
 } Entry;
 
-/* Reads the first entries, among them the one about `wanted`; returns how many there are in all. */
+/* Reads the first gossip entries, always including the one about `wanted`. Returns the total number of entries. */
 static uint32_t read_entries(const Model *model, TraceText rows, HostId wanted,
                              Entry shown[ENTRIES_SHOWN])
 {
@@ -194,7 +194,7 @@ static uint32_t read_entries(const Model *model, TraceText rows, HostId wanted,
     return count;
 }
 
-/* At the right of an entry: what it tells the receiver. Returns the x before it. */
+/* Draws, at the right of an entry, what the receiver learns from it, such as "PFAIL". Returns that flag's left edge. */
 static float draw_verdict(Diagram *diagram, Entry entry, const char *receiver, Point right,
                           float room)
 {
@@ -244,7 +244,7 @@ static void draw_entry(Diagram *diagram, const Measures *measures, const Model *
     diagram->background = colors->panel;
 }
 
-/* The bitmap that an entry would need to carry its node's slots. */
+/* Draws, as a dashed outline, the slot bitmap that a gossip entry does not have. */
 static void draw_absent_bitmap(Diagram *diagram, const Measures *measures, const Model *model,
                                HostId host, Rect row)
 {

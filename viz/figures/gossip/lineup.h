@@ -1,5 +1,5 @@
-/* lineup.h -- the nodes of a figure in one row, with bricks where a partition divides them.
- * In portrait the row is a column.
+/* lineup.h -- A Lineup places the nodes of a figure in one row, or in portrait in one column, with bricks where a
+ * partition divides them. The forms in owners.h and reports.h share it.
  *
  * The order is by zone, then by island, so nodes keep their places when the link between two zones
  * fails or heals. */
@@ -13,7 +13,7 @@
 typedef struct Lineup {
     HostId hosts[LINEUP_MAX];
     uint32_t count;
-    uint32_t omitted; /* further nodes of the figure */
+    uint32_t omitted; /* nodes of the figure that do not fit */
     Rect row;
     bool is_column;
     float node_size;

@@ -1,4 +1,4 @@
-/* lists.c -- see lists.h. A node has the same row in every list, so that a gap shows whom a list lacks. */
+/* lists.c -- see lists.h. A node has the same row in every list, so that a gap shows which node a list lacks. */
 #include "viz/figures/gossip/lists.h"
 
 #include "sim/trace/record.h"
@@ -14,9 +14,9 @@
 
 #define LIST_WIDTH_MAX 384.0f
 #define PITCH_MAX      56.0f
-#define PITCH_NARROW   72.0f /* at most, where a note may need a line of its own */
-#define STACKED_MAX    3u    /* in portrait, so many lists stand below each other */
-#define ARROWS_MAX     3u    /* more lists have no arrows */
+#define PITCH_NARROW   72.0f /* largest row height in a narrow area, where a note may need a line */
+#define STACKED_MAX    3u    /* in portrait, up to this many lists are stacked */
+#define ARROWS_MAX     3u    /* with more lists, no arrows are drawn */
 #define PADDING        5.0f
 #define ID_DIGITS      6
 
@@ -39,7 +39,7 @@ typedef struct EntryNote {
     bool is_harm;
 } EntryNote;
 
-/* What stands at the right of an entry; may be "". */
+/* Returns the note at the right of an entry; it may be empty. */
 static EntryNote note_of(const Lists *self, uint32_t list, uint32_t row, float width)
 {
     const Entry *entry = &self->entries[list][row];
@@ -76,7 +76,7 @@ static EntryNote note_of(const Lists *self, uint32_t list, uint32_t row, float w
     return note;
 }
 
-/* A new entry has a frame. A timer is a bar that shrinks. */
+/* Draws an entry's background: a frame if it is new, and a shrinking bar for the ban after FORGET. */
 static void draw_entry_back(Diagram *diagram, const Entry *entry, Rect rect)
 {
     const Theme *colors = &diagram->colors;
@@ -160,7 +160,8 @@ static void draw_gap(const Lists *self, uint32_t list, uint32_t row, Rect rect)
 
 /* --- lists --- */
 
-/* The arrow passes below the list, and ends at its edge. It begins at the next list if that is the sender's. */
+/* Draws an arrow for ignored gossip that passes below the list and stops at its edge. It starts at the next list if
+ * that belongs to the sender. */
 static void draw_ignored_gossip(const Lists *self, uint32_t list, const Entry *entry, Rect table)
 {
     Diagram *diagram = self->diagram;
@@ -215,7 +216,7 @@ static void draw_table(const Lists *self, uint32_t list, Rect table)
                       (Rect){table.x, rect_bottom(table), table.w, footer});
 }
 
-/* What stands with the node of a list; may be "". */
+/* Returns the caption beside the node that owns a list; it may be "". */
 static FigureText caption_of(const Lists *self, NodeLook look)
 {
     FigureText text = {"lists"};
@@ -228,7 +229,7 @@ static FigureText caption_of(const Lists *self, NodeLook look)
     return text;
 }
 
-/* Returns the bounds of the node. */
+/* Draws a node above its list, and returns the node's bounds. */
 static Rect draw_column(const Lists *self, uint32_t list, Rect column)
 {
     Diagram *diagram = self->diagram;
@@ -249,26 +250,27 @@ static Rect draw_column(const Lists *self, uint32_t list, Rect column)
     return (Rect){at.x - half, head.y, 2 * half, size};
 }
 
-static bool is_news(const Lists *self, const Entry *entry)
+static bool is_changed(const Lists *self, const Entry *entry)
 {
     return entry->state == ENTRY_NEW ||
            (entry->state == ENTRY_FORGOTTEN && entry->seq > self->input->messages);
 }
 
-/* The row that a message from `from` has changed in the list `to`; else the number of rows. */
-static uint32_t row_of_news(const Lists *self, uint32_t from, uint32_t to)
+/* Returns the row of list `to` that a message from node `from` has changed, or self->count if there is none. */
+static uint32_t changed_row(const Lists *self, uint32_t from, uint32_t to)
 {
     const Entry *entries = self->entries[to];
     uint32_t row = 0;
     while (row < self->count &&
-           ((row == to && !lists_shows_stored_addresses(self)) || !is_news(self, &entries[row]) ||
-            entries[row].from != self->hosts[from]))
+           ((row == to && !lists_shows_stored_addresses(self)) ||
+            !is_changed(self, &entries[row]) || entries[row].from != self->hosts[from]))
         row++;
     return row;
 }
 
-/* The addresses of its two ends are not in a message: the receiver takes them from the connection. */
-static FigureText news_text(const Lists *self, uint32_t from, uint32_t to, uint32_t row)
+/* Returns the text of a message's pill. The addresses of sender and receiver are not part of a message, but come from
+ * the connection, so they are written as "from" and "to". */
+static FigureText message_text(const Lists *self, uint32_t from, uint32_t to, uint32_t row)
 {
     const Entry *entry = &self->entries[to][row];
     FigureText text;
@@ -289,16 +291,16 @@ static FigureText news_text(const Lists *self, uint32_t from, uint32_t to, uint3
     return text;
 }
 
-/* The arrow of such a message passes above a node in between. Two opposite arrows share a pill,
- * unless they name addresses. */
-static void draw_news(const Lists *self, const Rect *nodes, uint32_t from, uint32_t to)
+/* Draws a message that has changed a list; its arrow passes above any node in between. Two opposite arrows share a
+ * pill, unless they name addresses. */
+static void draw_message(const Lists *self, const Rect *nodes, uint32_t from, uint32_t to)
 {
     const Entry *entries = self->entries[to];
-    uint32_t row = row_of_news(self, from, to);
+    uint32_t row = changed_row(self, from, to);
     bool is_stranger = row == self->count;
     uint64_t seq = is_stranger ? entries[from].untrusted : entries[row].seq;
     if (seq == 0 || from == to) return;
-    bool has_pill = from > to || row_of_news(self, to, from) == self->count;
+    bool has_pill = from > to || changed_row(self, to, from) == self->count;
     float a = rect_center(nodes[from]).x, b = rect_center(nodes[to]).x, y = nodes[to].y,
           sign = from < to ? 1 : -1;
     Point above[] = {{a, y - 2}, {a, y - 28}, {b, y - 28}, {b, y - 2}};
@@ -312,7 +314,7 @@ static void draw_news(const Lists *self, const Rect *nodes, uint32_t from, uint3
     diagram_arrow(self->diagram, seq, is_direct ? direct : above, is_direct ? 2 : 4,
                   (ArrowStyle){.is_dashed = is_stranger});
     FigureText text = {"PING: not trusted"};
-    if (!is_stranger) text = news_text(self, from, to, row);
+    if (!is_stranger) text = message_text(self, from, to, row);
     if (has_pill && !figure_is_narrow(self->input))
         diagram_pill(self->diagram,
                      (PillLook){seq, PILL_REQUEST, text.chars, .align = ALIGN_CENTER,
@@ -335,7 +337,8 @@ static void draw_row(const Lists *self, uint32_t list, Rect row)
     if (has_table) draw_table(self, list, row);
 }
 
-/* The node of the list stands at the left, and the others of its side at the right. */
+/* Draws the list for one side of a partition, headed by its owner at the left and the side's other nodes at the
+ * right. */
 static void draw_side(const Lists *self, uint32_t list, Rect column)
 {
     const Model *model = self->input->model;
@@ -353,7 +356,7 @@ static void draw_side(const Lists *self, uint32_t list, Rect column)
     draw_table(self, list, column);
 }
 
-/* One list for each side of a partition, that of its first node. False if there is only one side. */
+/* Draws one list for each side of a partition, that of its first node. Returns false if there is only one side. */
 static bool draw_sides(const Lists *self, Rect rect)
 {
     const HostModel *hosts = self->input->model->hosts.items;
@@ -411,13 +414,13 @@ void lists_draw(Diagram *diagram, const FigureInput *input)
     for (uint32_t list = 0; list < self.count; list++)
         nodes[list] = draw_column(&self, list, rect_column(rest, list, self.count, gap));
     for (uint32_t from = 0; self.count <= ARROWS_MAX && from < self.count; from++) {
-        for (uint32_t to = 0; to < self.count; to++) draw_news(&self, nodes, from, to);
+        for (uint32_t to = 0; to < self.count; to++) draw_message(&self, nodes, from, to);
     }
 }
 
 Cue lists_cue(const FigureInput *input, const TraceRecord *record)
 {
-    /* A frame between the entries that a starting node loads would show half a list. */
+    /* The entries that a starting node loads get no steps of their own, which would show a half-loaded list. */
     if (record->cause > 0) {
         TraceRecord cause;
         trace_get(input->model->trace, record->cause, &cause);

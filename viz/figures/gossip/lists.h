@@ -1,10 +1,11 @@
-/* lists.h -- each node with its list of the nodes that it knows, below the operator's commands. */
+/* lists.h -- This form of the gossip figure shows each node with its table of known nodes, its *list*, below the
+ * operator's commands. The option show = "lists" selects it. */
 #ifndef GOSSIP_LISTS_H
 #define GOSSIP_LISTS_H
 
 #include "viz/figures/input/input.h"
 
-/* The `state` of the OBJECT_SHAPE of an entry. Its host has the list, and its name is the listed node's. */
+/* The `state` of an entry's OBJECT_SHAPE. The object's host owns the list, and its name is that of the listed node. */
 typedef enum EntryState { ENTRY_ABSENT, ENTRY_LISTED, ENTRY_NEW, ENTRY_FORGOTTEN } EntryState;
 
 void lists_draw(Diagram *diagram, const FigureInput *input);

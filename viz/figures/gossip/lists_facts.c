@@ -4,7 +4,7 @@
 #include "sim/trace/record.h"
 #include "viz/figures/gossip/fact.h"
 
-#define RECORDS_MAX 1024u /* of one type; only the latest are examined */
+#define RECORDS_MAX 1024u /* only the latest records of each type are examined */
 
 NodeId lists_node_at(const Lists *self, uint32_t place)
 {
@@ -39,7 +39,7 @@ void lists_choose_nodes(Lists *self)
     }
 }
 
-/* NULL unless both the host and the node are drawn. */
+/* Returns the entry for `node` in the list of `host`, or NULL unless both are drawn. */
 static Entry *entry_of(Lists *self, HostId host, NodeId node)
 {
     uint32_t list = 0, row = 0;
@@ -48,7 +48,7 @@ static Entry *entry_of(Lists *self, HostId host, NodeId node)
     return list < self->count && row < self->count ? &self->entries[list][row] : NULL;
 }
 
-/* `type` is PEER_ADDED, PEER_SLOTS or PEER_ADDR. */
+/* Marks the entries that the beat's records of `type` have changed: PEER_ADDED, PEER_SLOTS or PEER_ADDR. */
 static void find_changes(Lists *self, TraceType type, const char *part)
 {
     TraceRecord record;
@@ -66,7 +66,7 @@ static void find_changes(Lists *self, TraceType type, const char *part)
     }
 }
 
-/* A removed entry stays, struck out, while its timer runs; without timers, during the beat. */
+/* Marks removed entries, which stay struck out while the ban runs or, without show = "timers", during the beat. */
 static void find_removals(Lists *self)
 {
     bool has_timers = figure_lists(self->input, "show", "timers");
@@ -121,7 +121,8 @@ bool lists_shows_disk(const Lists *self, HostId host)
            self->state->hosts.items[host].status == PROCESS_DEAD;
 }
 
-/* A node saves each change of its list, so its disk has what its last process added and did not remove. */
+/* Fills in a list from the host's nodes.conf. A node saves each change, so the file has the entries that its last
+ * process added and did not remove. */
 static void find_stored(Lists *self, HostId host)
 {
     uint64_t start =

@@ -1,4 +1,5 @@
-/* lists_facts.h -- what the lists show: their nodes, and the state of each entry. */
+/* lists_facts.h -- These functions read from the trace what lists.c draws: which nodes get a list, and the state of
+ * each entry. */
 #ifndef GOSSIP_LISTS_FACTS_H
 #define GOSSIP_LISTS_FACTS_H
 
@@ -8,13 +9,14 @@
 
 typedef struct Entry {
     EntryState state;
-    HostId from;  /* the sender of the message that has added, changed or removed it; HOST_NONE */
+    HostId from;  /* sender of the message that added, changed or removed the entry, or HOST_NONE */
     uint64_t seq; /* the record of that change */
     const char *part; /* what has changed */
-    SimSpan left;     /* ENTRY_FORGOTTEN: until its node accepts gossip about it again; may be 0 */
-    uint64_t ignored; /* ENTRY_FORGOTTEN: a HEARTBEAT record with such gossip; 0: none */
-    HostId gossiper;  /* its sender */
-    /* The HEARTBEAT record of a PING from its node while it was absent; 0: none. */
+    /* ENTRY_FORGOTTEN: time until gossip about the node is accepted again; may be 0. */
+    SimSpan left;
+    uint64_t ignored; /* ENTRY_FORGOTTEN: a HEARTBEAT record whose gossip was ignored; 0: none */
+    HostId gossiper;  /* the sender of that heartbeat */
+    /* The HEARTBEAT record of a PING from the entry's node while it was not listed; 0 if there is none. */
     uint64_t untrusted;
 } Entry;
 
@@ -23,7 +25,7 @@ typedef struct Lists {
     const FigureInput *input;
     const TraceState *state;
     HostId hosts[LISTS_MAX], subject;
-    uint32_t count, total;               /* nodes with a list; all */
+    uint32_t count, total;               /* nodes that get a list; all nodes of the figure */
     Entry entries[LISTS_MAX][LISTS_MAX]; /* by list and row */
 } Lists;
 
@@ -33,7 +35,7 @@ void lists_find_entries(Lists *self);
 NodeId lists_node_at(const Lists *self, uint32_t place);
 Belief lists_belief_at(const Lists *self, uint32_t list, uint32_t row);
 bool lists_shows_disk(const Lists *self, HostId host);
-/* An entry has room for an address only without an ID and slots. */
+/* Whether entries show addresses. They have room for one only if they show neither IDs nor slots. */
 bool lists_shows_stored_addresses(const Lists *self);
 
 #endif

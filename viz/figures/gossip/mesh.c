@@ -11,10 +11,10 @@
 #include <math.h>
 #include <stdio.h>
 
-#define LARGE_MAX    8u /* so many nodes have the full size, and two notes each */
+#define LARGE_MAX    8u /* up to this many nodes have the full size, and two notes each */
 #define COUNTS_WIDTH 250.0f
 #define NOTE_WIDTH   184.0f
-#define NOTE_WRAPPED 100.0f /* in a narrow area */
+#define NOTE_WRAPPED 100.0f /* width of a note in a narrow area */
 #define LINE_HEIGHT  26.0f
 #define PI           3.14159265f
 
@@ -37,7 +37,7 @@ static bool all_refuse(const Mesh *self)
 
 /* --- layout --- */
 
-/* Clockwise; the first two places are at either side of the top. */
+/* Returns the direction from the centre to a place. Places run clockwise, and the first two flank the top. */
 static Point direction_of(const Mesh *self, uint32_t place)
 {
     float angle = 2 * PI * ((float)place - 0.5f) / (float)self->count;
@@ -115,7 +115,7 @@ static float distance_to_pair(const Mesh *self, Point at, uint32_t a, uint32_t b
     return fabsf(dx * (at.y - from.y) - dy * (at.x - from.x)) / fmaxf(hypotf(dx, dy), 1);
 }
 
-/* The point of a pair's line that is furthest from those of all other pairs, connected or not. */
+/* Returns the point on the line of pair (a, b) that is furthest from the lines of all other pairs, connected or not. */
 static Point cross_point(const Mesh *self, uint32_t a, uint32_t b, const Point ends[2])
 {
     Point best = ends[0];
@@ -161,7 +161,7 @@ static bool leads(const Mesh *self, uint32_t a, uint32_t b, PairState state)
     return state == PAIR_MET ? self->meets[a][b] : a < b;
 }
 
-/* Returns whether there is a pair in this state. */
+/* Draws all pairs in this state. Returns whether there are any. */
 static bool draw_pairs(const Mesh *self, PairState state)
 {
     bool has_any = false;
@@ -214,7 +214,7 @@ static Notes notes_of(const Mesh *self, uint32_t place)
     return notes;
 }
 
-/* Outside the ring, where no line passes. */
+/* Draws a node's notes outside the ring, where no line passes. */
 static void draw_notes(const Mesh *self, uint32_t place)
 {
     Notes notes = notes_of(self, place);
@@ -253,7 +253,7 @@ static void draw_flag(const Mesh *self, uint32_t place)
     if (!has_failed && (count == 0 || count < mesh_suspected_by(self, mesh_most_suspected(self))))
         return;
     Rect body = self->bodies[place];
-    float outward = self->count > LARGE_MAX ? 10 : 4; /* past the name */
+    float outward = self->count > LARGE_MAX ? 10 : 4; /* clear of the node's name */
     Point at = {rect_center(body).x, body.y - outward};
     if (direction_of(self, place).y > 0.1f) at.y = rect_bottom(body) + outward;
     diagram_flag(self->diagram, host, has_failed ? FLAG_HARM : FLAG_NOTICE,
@@ -262,7 +262,7 @@ static void draw_flag(const Mesh *self, uint32_t place)
 
 /* --- counts --- */
 
-/* In painting order. There is room for the last two that occur. */
+/* The legend's entries, in painting order. Only the last two that occur in the figure have room. */
 static const struct {
     PairState state;
     const char *text;
@@ -279,7 +279,8 @@ static void draw_legend(Diagram *diagram, Point at, PairState state, const char 
                   (TextStyle){.size = TEXT_SIZE_SMALL, .color = diagram->colors.text2}, "%s", text);
 }
 
-/* Of all nodes, also those without a place. Returns the point below them. */
+/* Draws the counts of connections among all nodes, including those not on the ring. Returns the point below the
+ * counts. */
 static Point draw_counts(const Mesh *self, Point at)
 {
     Diagram *diagram = self->diagram;

@@ -1,4 +1,5 @@
-/* mesh.h -- the nodes on a ring, with a line for each pair that the cluster bus connects. */
+/* mesh.h -- This form of the gossip figure shows the nodes on a ring, with a line for each pair that the cluster bus
+ * connects. The option show = "mesh" selects it. */
 #ifndef GOSSIP_MESH_H
 #define GOSSIP_MESH_H
 

@@ -3,7 +3,7 @@
 
 #include "sim/trace/record.h"
 
-#define RECORDS_MAX 1024u /* of one type; only the latest are examined */
+#define RECORDS_MAX 1024u /* only the latest records of each type are examined */
 
 const HostState *mesh_process_of(const Mesh *self, HostId host)
 {
@@ -54,7 +54,7 @@ static uint32_t place_of(const Mesh *self, HostId host)
     return place;
 }
 
-/* The places of a record's host and of a node; false if one of them has none. */
+/* Sets *a and *b to the places of `host` and `peer` on the ring. Returns false if either has none. */
 static bool find_places(const Mesh *self, HostId host, NodeId peer, uint32_t *a, uint32_t *b)
 {
     *a = place_of(self, host);
@@ -73,7 +73,7 @@ void mesh_find_new_pairs(Mesh *self)
     }
 }
 
-/* A MEET is the operator's command to its node, which then starts a handshake with an address. */
+/* Fills in `meets` from the handshakes that an operator's CLUSTER MEET has caused. */
 void mesh_find_meetings(Mesh *self)
 {
     TraceRecord record, call;
@@ -89,7 +89,8 @@ void mesh_find_meetings(Mesh *self)
     }
 }
 
-/* FAIL replaces PFAIL, and also reaches nodes that have no suspicion. The records tell them apart. */
+/* Fills in `suspects` from the records, not from flags: FAIL replaces PFAIL, and also reaches nodes that suspect
+ * nothing. */
 void mesh_find_suspicions(Mesh *self)
 {
     uint64_t cleared[MESH_PLACES_MAX][MESH_PLACES_MAX] = {{0}};

@@ -1,4 +1,5 @@
-/* mesh_facts.h -- what the mesh shows: its nodes, their links, and whom they suspect. */
+/* mesh_facts.h -- These functions read from the trace what mesh.c draws: its nodes, their bus connections, and which
+ * nodes each of them suspects. */
 #ifndef GOSSIP_MESH_FACTS_H
 #define GOSSIP_MESH_FACTS_H
 
@@ -12,18 +13,19 @@ typedef struct Mesh {
     const Model *model;
     Rect rect;
     float size;                    /* of a node */
-    HostId hosts[MESH_PLACES_MAX]; /* the rest is by place */
+    HostId hosts[MESH_PLACES_MAX]; /* the following arrays are indexed by place on the ring, too */
     Rect bodies[MESH_PLACES_MAX];
-    uint32_t count, total; /* nodes with a place; all */
+    uint32_t count, total; /* nodes on the ring; all nodes of the figure */
     bool is_new[MESH_PLACES_MAX][MESH_PLACES_MAX], suspects[MESH_PLACES_MAX][MESH_PLACES_MAX];
-    bool meets[MESH_PLACES_MAX]
-              [MESH_PLACES_MAX]; /* the operator has told the first to meet the second */
+    /* meets[a][b]: the operator has sent node a a CLUSTER MEET for node b. */
+    bool meets[MESH_PLACES_MAX][MESH_PLACES_MAX];
 } Mesh;
 
 const HostState *mesh_process_of(const Mesh *self, HostId host);
 bool mesh_is_node(const Mesh *self, uint32_t host);
 bool mesh_is_cut(const Mesh *self, HostId a, HostId b);
-/* Each node of a pair opens one. A cut link has none, even before its nodes notice. */
+/* Counts the bus connections between two nodes, 0 to 2: each opens one. A cut link has none, even before its nodes
+ * notice. */
 uint32_t mesh_connections(const Mesh *self, HostId a, HostId b);
 bool mesh_has_opened(const Mesh *self, HostId from, HostId to);
 void mesh_find_new_pairs(Mesh *self);
@@ -31,7 +33,7 @@ void mesh_find_meetings(Mesh *self);
 void mesh_find_suspicions(Mesh *self);
 uint32_t mesh_suspected_by(const Mesh *self, uint32_t place);
 uint32_t mesh_most_suspected(const Mesh *self);
-/* With more nodes than places, those that the sentence names come first. */
+/* Chooses the nodes on the ring. If not all fit, those that the sentence names are preferred. */
 void mesh_choose_nodes(Mesh *self);
 
 #endif

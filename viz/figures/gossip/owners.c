@@ -1,7 +1,7 @@
 /* owners.c -- see owners.h.
  *
- * Each claim that some node believes is a card above its claimant, and an arrow leads to it from
- * each of these nodes. In portrait the cards stand at the right of the nodes. */
+ * Each claim that some node believes is a card above its claimant, and an arrow leads to it from each believer. In
+ * portrait the cards are to the right of the nodes. */
 #include "viz/figures/gossip/owners.h"
 
 #include "sim/trace/record.h"
@@ -20,15 +20,15 @@
 #define MARK_OFFSET   28.0f
 #define ROW_HEIGHT    120.0f
 #define ZONE_HEIGHT   56.0f
-#define ZONE_WIDTH    84.0f /* this and the next two: in portrait */
+#define ZONE_WIDTH    84.0f /* this and the next two apply in portrait */
 #define COLUMN_WIDTH  96.0f
 #define CLAIM_UPRIGHT 150.0f
 
 typedef struct Claim {
     HostId owner;
-    uint64_t epoch;     /* the highest that a believer knows */
+    uint64_t epoch;     /* the highest epoch that any believer has for the claim */
     uint64_t believers; /* a bit for each place in the lineup */
-    uint32_t place;     /* of its claimant, or else of its first believer */
+    uint32_t place;     /* place of the claimant, or else of its first believer */
 } Claim;
 
 typedef struct Claims {
@@ -47,7 +47,7 @@ static NodeId believed_owner(const TraceState *state, HostId host, uint32_t slot
     return NODE_NONE;
 }
 
-/* The claims are in the order of their places. */
+/* Returns the claim of `owner`, adding it if necessary. The claims stay sorted by place. */
 static Claim *need_claim(Claims *claims, const Lineup *lineup, HostId owner, uint32_t believer)
 {
     uint32_t place = believer;
@@ -124,8 +124,8 @@ static void draw_believers(Diagram *diagram, const Lineup *lineup, const Claim *
     }
 }
 
-/* The rows list the hosts that had the not-claiming bit when the figure was chosen. It ends with the
- * process, or with an accepted claim of the slot's owner. */
+/* Whether the host has set the slot's not-claiming bit. The option `unclaimed` lists the hosts that had it when the
+ * figure was chosen; the bit is cleared when the process exits, or accepts a claim of the slot's owner. */
 static bool is_unclaimed(const FigureInput *input, HostId host, uint32_t slot)
 {
     char number[8];
@@ -160,7 +160,7 @@ static void draw_unclaimed(Diagram *diagram, const FigureInput *input, const Lin
     }
 }
 
-/* A line and a name below the nodes of a zone, or at their left. */
+/* Draws a line and a zone's name below the zone's nodes, or in portrait at their left. */
 static void draw_zone(Diagram *diagram, const Lineup *lineup, Rect first, Rect last,
                       const char *name)
 {
@@ -192,7 +192,7 @@ static void draw_zones(Diagram *diagram, const Model *model, const Lineup *lineu
     }
 }
 
-/* Below a row of nodes: the last message of the beat that has changed an owner. */
+/* Draws, below the row of nodes, the last message of the beat that changed a slot's owner. */
 static void draw_correction(Diagram *diagram, const FigureInput *input, const Lineup *lineup)
 {
     TraceRecord record;

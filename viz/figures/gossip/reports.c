@@ -35,7 +35,8 @@ static uint32_t find_reporters(const FigureInput *input, const Lineup *lineup, H
     return count;
 }
 
-/* With `hide = "truth"`, the row keeps its place, and shows what an operator sees of it. */
+/* Draws the row of true states. With hide = "truth", the row keeps its place but shows only what an operator can
+ * see. */
 static void draw_truth(Diagram *diagram, const FigureInput *input, const Lineup *lineup)
 {
     Point at = {input->area.x + PADDING, rect_center(lineup->row).y};
@@ -60,7 +61,7 @@ static void draw_truth(Diagram *diagram, const FigureInput *input, const Lineup 
                  "unknown");
 }
 
-/* `screen` is the most that the laptop may take. */
+/* Draws the figure's client as a laptop no larger than `screen`. */
 static void draw_operator(Diagram *diagram, const FigureInput *input, Rect screen)
 {
     for (uint32_t i = 0; i < input->model->hosts.count; i++) {

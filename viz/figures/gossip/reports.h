@@ -1,7 +1,8 @@
-/* reports.h -- what some nodes report about every node in CLUSTER NODES, below the true state.
+/* reports.h -- This form of the gossip figure compares the true state of each node with what some nodes report about it
+ * in CLUSTER NODES. The option show = "reports" selects it.
  *
- * The reporters are the option `observer`, or else the voters. The figure's client reads the
- * reports. */
+ * The reporting nodes are those of the option `observer`, or else the voters. The figure's client is drawn as the
+ * reader of the reports. */
 #ifndef GOSSIP_REPORTS_H
 #define GOSSIP_REPORTS_H
 

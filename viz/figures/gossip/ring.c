@@ -9,11 +9,12 @@
 #include <stdio.h>
 
 #define PLACES_MAX   12u
-#define LARGE_MAX    8u /* so many nodes have the full size, and all have notes */
+#define LARGE_MAX    8u /* up to this many nodes have the full size, and all have notes */
 #define NOTE_WIDTH   96.0f
-#define NOTE_SMALL   73.0f /* beside a small ring */
+#define NOTE_SMALL   73.0f /* width of a note beside a small ring */
 #define CURVE_POINTS 13u
-#define CENTER_CLEAR 0.62f /* of the radius: arrows keep so far from the count in the middle */
+/* Least distance of arrows from the centre, as a fraction of the radius. */
+#define CENTER_CLEAR 0.62f
 #define TIMER_MARGIN 11.0F /* between a node and the frame of its timer */
 #define BADGE_RADIUS 14.0f
 #define PI           3.14159265f
@@ -23,9 +24,10 @@ typedef struct Ring {
     const Fact *fact;
     Rect rect; /* for the nodes and their notes */
     bool is_small;
-    bool has_opinions; /* what each node observes itself replaces who knows of a suspicion */
+    /* Show each node's own suspicion, instead of which nodes have heard of one. */
+    bool has_opinions;
     Point center;
-    float radius, size; /* of the circle; of a node */
+    float radius, size; /* `radius` of the circle; `size` of a node */
     HostId hosts[PLACES_MAX];
     uint32_t count, places; /* one more place than nodes if some are left out */
     uint32_t others, others_down;
@@ -38,7 +40,7 @@ static bool is_node(const FigureInput *input, uint32_t host)
     return figure_has_actor(input, (HostId)host) && !figure_is_client(input, (HostId)host);
 }
 
-/* With more nodes than places, those that matter come first. All keep the order of their hosts. */
+/* Chooses the nodes on the ring, in host order. If not all fit, the subject and the heartbeat's nodes are preferred. */
 static void choose_nodes(Ring *ring, const TraceRecord *heartbeat)
 {
     const FigureInput *input = ring->input;
@@ -69,7 +71,7 @@ static void choose_nodes(Ring *ring, const TraceRecord *heartbeat)
     ring->places = ring->count + (ring->others > 0);
 }
 
-/* Clockwise; the first two places are at either side of the top. */
+/* Returns the direction from the centre to a place. Places run clockwise, and the first two flank the top. */
 static Point direction_of(const Ring *ring, uint32_t place)
 {
     float angle = 2 * PI * ((float)place - 0.5f) / (float)ring->places;
@@ -96,7 +98,7 @@ static Rect bounds_at(const Diagram *diagram, const Ring *ring, uint32_t place)
     return (Rect){at.x - width / 2, at.y - ring->size / 2, width, ring->size};
 }
 
-/* With the timer of a node that ignores the fact. */
+/* Returns a node's bounds, including the timer frame of a node that ignores the fact after FORGET. */
 static Rect frame_at(const Diagram *diagram, const Ring *ring, uint32_t place)
 {
     float margin = ring->fact->hosts.items[ring->hosts[place]].ignores > 0 ? TIMER_MARGIN : 0;
@@ -107,10 +109,10 @@ static Rect frame_at(const Diagram *diagram, const Ring *ring, uint32_t place)
 
 typedef struct Curve {
     Point points[CURVE_POINTS];
-    uint32_t count; /* 0: a node is not on the ring */
+    uint32_t count; /* 0 if one of the two nodes is not on the ring */
     Point middle;
-    bool is_straight; /* between neighbours */
-    bool has_room;    /* for a pill in its middle */
+    bool is_straight; /* the two nodes are neighbours */
+    bool has_room;    /* a pill fits on the middle of the curve */
 } Curve;
 
 static Point on_curve(Point a, Point control, Point b, float t)
@@ -138,7 +140,7 @@ static Curve curve_between(const Diagram *diagram, const Ring *ring, HostId from
     curve.is_straight = (apart == 1 || apart == ring->places - 1) && ring->places > 2;
     if (!curve.is_straight) away = CENTER_CLEAR * ring->radius;
     else if (chord < 130 && has_pill && !ring->is_small)
-        away -= 62; /* there is no room for it between the two */
+        away -= 62; /* the pill does not fit between the two nodes */
     curve.middle = point_at(ring, way, away);
     Point control = {2 * curve.middle.x - half.x, 2 * curve.middle.y - half.y};
     float low = 0, high = 1;
@@ -150,7 +152,7 @@ static Curve curve_between(const Diagram *diagram, const Ring *ring, HostId from
     return curve;
 }
 
-/* Moves the middle of the curve along it, to where a pill is furthest from the nodes and the count. */
+/* Moves curve->middle along the curve to where a pill is furthest from the nodes and from the count in the centre. */
 static void place_pill(const Diagram *diagram, const Ring *ring, Curve *curve)
 {
     float best = -INFINITY;
@@ -192,7 +194,7 @@ static void draw_beam(Diagram *diagram, Rect card, Point to)
                  color_alpha(diagram->colors.text, 0.06f), STROKE_NONE);
 }
 
-/* From whom each node has the fact. The opened heartbeat replaces the arrow between its two nodes. */
+/* Draws an arrow to each node from the node that brought it the fact, except between the two nodes of `heartbeat`. */
 static void draw_sources(Diagram *diagram, const Ring *ring, const TraceRecord *heartbeat)
 {
     for (uint32_t i = 0; i < ring->count; i++) {
@@ -211,7 +213,7 @@ static void draw_sources(Diagram *diagram, const Ring *ring, const TraceRecord *
     }
 }
 
-/* The first heartbeat from each node that the receiver of the opened one has ignored too. */
+/* Draws the first further heartbeat from each other sender that the receiver of `opened` has ignored too. */
 static void draw_ignored(Diagram *diagram, const Ring *ring, const TraceRecord *opened)
 {
     uint64_t senders[BITSET_WORDS_HOSTS] = {0};
@@ -277,7 +279,7 @@ static void draw_badge(Diagram *diagram, HostId host, bool knows, Point at)
                  "?");
 }
 
-/* A frame that keeps gossip out. Its filling sinks with the time that is left. */
+/* Draws the ban after FORGET as a frame around the node, whose filling sinks as the time runs out. */
 static void draw_timer(Diagram *diagram, HostId host, SimSpan left, Rect frame)
 {
     Rect rest = frame,
@@ -335,7 +337,7 @@ static Note note_of(const Ring *ring, HostId host)
     return note;
 }
 
-/* Outside the ring, where no arrow passes; on two lines if there is no room for one. */
+/* Draws a note outside the ring, where no arrow passes, on two lines if it does not fit on one. */
 static void draw_note(Diagram *diagram, const Ring *ring, uint32_t place, Note note, bool is_bold)
 {
     Rect node = frame_at(diagram, ring, place);
@@ -402,7 +404,7 @@ static void draw_node(Diagram *diagram, const Ring *ring, uint32_t place,
         draw_note(diagram, ring, place, note, is_receiver && ring->fact->is_news);
 }
 
-/* The nodes without a place, as a grey stack. */
+/* Draws the nodes that do not fit on the ring as one grey stack. */
 static void draw_others(Diagram *diagram, const Ring *ring)
 {
     const Theme *colors = &diagram->colors;
@@ -450,7 +452,7 @@ static void draw_count(Diagram *diagram, const Ring *ring)
     paragraph_label(diagram, (Point){at.x, at.y + size - 2 + 13 * more}, style, text);
 }
 
-/* What the receiver of a report has observed itself, above the report. */
+/* Draws, in the centre, what the receiver of a failure report has observed itself, and below that the report. */
 static void draw_opinions(Diagram *diagram, const Ring *ring, const TraceRecord *heartbeat)
 {
     const TraceState *state = &ring->input->model->state;

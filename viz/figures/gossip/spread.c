@@ -1,4 +1,4 @@
-/* spread.c -- see spread.h. The time axis leads from the first news to the end of the beat. */
+/* spread.c -- see spread.h. The time axis runs from when the first node learned the fact to the end of the beat. */
 #include "viz/figures/gossip/spread.h"
 
 #include "viz/figures/gossip/fact.h"
@@ -13,7 +13,7 @@ typedef struct Spread {
     const FigureInput *input;
     Fact fact;
     uint32_t listeners;
-    SimSpan span, step; /* of the axis; between its ticks */
+    SimSpan span, step; /* length of the axis; distance between its ticks */
     Rect plot;
 } Spread;
 
@@ -34,7 +34,7 @@ static Point point_at(const Spread *self, SimSpan elapsed, uint32_t count)
                    rect_bottom(self->plot) - self->plot.h * (float)count / (float)self->listeners};
 }
 
-/* A mark for each node, filled if it knows. */
+/* Draws a mark for each node, filled if the node knows the fact. */
 static void draw_marks(Diagram *diagram, const Spread *self, Rect rect)
 {
     uint32_t columns = (uint32_t)ceilf(sqrtf((float)self->listeners * rect.w / rect.h)), index = 0;

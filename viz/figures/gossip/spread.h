@@ -1,4 +1,5 @@
-/* spread.h -- the number of nodes that know a fact, over time. */
+/* spread.h -- This form of the gossip figure plots the number of nodes that know a fact over time. Unlike the ring, it
+ * works for any number of nodes. */
 #ifndef GOSSIP_SPREAD_H
 #define GOSSIP_SPREAD_H
 
