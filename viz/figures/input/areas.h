@@ -1,4 +1,5 @@
-/* areas.h -- the room of a figure beside the terminal. Other heights work too (docs/internals/figures.md). */
+/* areas.h -- These constants give the room of a figure beside the terminal, for the screens that place it and the
+ * layouts that fill it. Other heights work too (docs/internals/figures.md). */
 #ifndef INPUT_AREAS_H
 #define INPUT_AREAS_H
 
@@ -7,7 +8,7 @@
 #define FIGURE_TERMINAL       ((Rect){40, 68, 448, 476})
 #define FIGURE_TERMINAL_PHONE ((Rect){40, 68, 448, 300})
 #define FIGURE_TERMINAL_ROW   ((Rect){40, 68, 448, 88}) /* above the keyboard of a phone */
-#define FIGURE_TALL_PHONE     370.0F                    /* the height in a lab, if there is room */
-#define FIGURE_ROW_LIMIT      230.0F                    /* a lower area has one row of nodes */
+#define FIGURE_TALL_PHONE     370.0F /* height on a phone in a lab, if there is room */
+#define FIGURE_ROW_LIMIT      230.0F /* an area of less height shows only one row of nodes */
 
 #endif

@@ -1,4 +1,5 @@
-/* badge.h -- a badge of the terminal in the vocabulary of figures. */
+/* badge.h -- This function converts the terminal's badge for a node into a NodeLook, so that the node looks the same in
+ * the terminal and in the figures. */
 #ifndef INPUT_BADGE_H
 #define INPUT_BADGE_H
 

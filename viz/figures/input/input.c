@@ -9,8 +9,8 @@
 
 #include <string.h>
 
-#define HIGHLIGHT_SPAN     SIM_SEC                /* a change is highlighted for so long */
-#define MESSAGE_SPAN       ((SimSpan)4 * SIM_SEC) /* and a request is drawn */
+#define HIGHLIGHT_SPAN     SIM_SEC                /* how long a change stays highlighted */
+#define MESSAGE_SPAN       ((SimSpan)4 * SIM_SEC) /* how long a request stays drawn */
 #define NARROW_WIDTH       900.0f
 #define ACTIVE_RECORDS_MAX 64u /* of one type; a beat with more has bulk traffic */
 
@@ -53,7 +53,7 @@ bool figure_has_actor(const FigureInput *input, HostId host)
     return host < input->model->state.hosts.count && bitset_has(input->actors, host);
 }
 
-/* A cluster stands for its nodes, also for those that join later. */
+/* Adds all current nodes of each cluster in the option `cluster` to the actors, including nodes that joined later. */
 static void add_members(FigureInput *input)
 {
     const Model *model = input->model;
@@ -108,7 +108,7 @@ uint32_t figure_actors(const FigureInput *input, HostId *actors, uint32_t most)
 
 /* --- focus --- */
 
-/* Whether the sentence has `word` in a span that `mark` opens and closes: alone, or as one of its
+/* Whether the sentence has `word` between two `mark` characters: as the whole span, or, unless `alone`, as one of its
  * words. */
 static bool has_marked(TraceText sentence, char mark, const char *word, bool alone)
 {
@@ -196,24 +196,25 @@ bool figure_in_focus(const FigureInput *input, HostId host)
     return bitset_has(input->named, host) || bitset_has(input->active, host);
 }
 
-/* In a run with several clusters, those of the actors may have few enough shards. */
+/* Whether all shards in the actors' clusters have different hues, although the whole run may have more shards than
+ * hues. */
 static bool have_distinct_hues(const FigureInput *input)
 {
     const Model *model = input->model;
     uint64_t clusters[BITSET_WORDS_HOSTS] = {0};
-    uint32_t shard_of_hue[SHARD_HUES] = {0}; /* plus 1 */
+    uint32_t shard_of_hue[SHARD_HUES] = {0}; /* shard + 1; 0: unused */
     for (uint32_t host = 0; host < model->hosts.count; host++) {
         uint16_t cluster = model->hosts.items[host].cluster;
         if (bitset_has(input->actors, host) && cluster < HOSTS_MAX) bitset_add(clusters, cluster);
     }
     for (uint32_t host = 0; host < model->hosts.count; host++) {
-        const HostModel *facts = &model->hosts.items[host];
-        if (facts->shard == SHARD_NONE || facts->cluster >= HOSTS_MAX ||
-            !bitset_has(clusters, facts->cluster))
+        const HostModel *host_model = &model->hosts.items[host];
+        if (host_model->shard == SHARD_NONE || host_model->cluster >= HOSTS_MAX ||
+            !bitset_has(clusters, host_model->cluster))
             continue;
-        uint32_t *user = &shard_of_hue[facts->shard % SHARD_HUES];
-        if (*user != 0 && *user != facts->shard + 1u) return false;
-        *user = facts->shard + 1u;
+        uint32_t *user = &shard_of_hue[host_model->shard % SHARD_HUES];
+        if (*user != 0 && *user != host_model->shard + 1u) return false;
+        *user = host_model->shard + 1u;
     }
     return true;
 }
@@ -256,7 +257,8 @@ bool figure_is_voter(const Model *model, HostId host)
            model->hosts.items[host].slot_count > 0;
 }
 
-/* A target of a migration that has never owned a slot has the hue of the shard that it will found. */
+/* Returns the shard whose hue a host has. A migration target that has never owned a slot gets the shard that it will
+ * create. */
 static uint16_t shard_shown(const Model *model, HostId host)
 {
     uint32_t next = model->shards.count;
@@ -273,15 +275,15 @@ static uint16_t shard_shown(const Model *model, HostId host)
 NodeLook figure_node_look(const Model *model, HostId host)
 {
     const HostState *state = &model->state.hosts.items[host];
-    const HostModel *facts = &model->hosts.items[host];
-    bool is_replica =
-        !facts->is_primary && (facts->primary != NODE_NONE || model_exited_as_replica(model, host));
+    const HostModel *host_model = &model->hosts.items[host];
+    bool is_replica = !host_model->is_primary &&
+                      (host_model->primary != NODE_NONE || model_exited_as_replica(model, host));
     return (NodeLook){.host = host,
                       .name = state->name,
                       .shard = shard_shown(model, host),
-                      .role = is_replica              ? NODE_REPLICATES
-                              : facts->slot_count > 0 ? NODE_OWNS_SLOTS
-                                                      : NODE_WITHOUT_SLOTS,
+                      .role = is_replica                   ? NODE_REPLICATES
+                              : host_model->slot_count > 0 ? NODE_OWNS_SLOTS
+                                                           : NODE_WITHOUT_SLOTS,
                       .is_down = state->status == PROCESS_DEAD || state->status == PROCESS_ABSENT,
                       .is_frozen = state->status == PROCESS_IS_FROZEN};
 }

@@ -1,4 +1,5 @@
-/* input.h -- everything that a figure is drawn from (docs/internals/figures.md). */
+/* input.h -- A FigureInput holds everything that a figure is drawn from: the model at one moment, the options, the area
+ * and the beat, which is one step of a lesson (docs/internals/figures.md). A figure is a pure function of it. */
 #ifndef INPUT_INPUT_H
 #define INPUT_INPUT_H
 
@@ -8,14 +9,14 @@
 /* Simplified: the default of cluster-blacklist-ttl, which the trace does not record (protocol.md §4.6). */
 #define FORGET_SPAN ((SimSpan)60 * SIM_SEC)
 
-/* The room of a figure in a lesson; beside a card or a column of text; and on an upright phone or
- * tablet. Backgrounds may extend FIGURE_BLEED further at each side. */
+/* The areas of a figure: wide, in a lesson; narrow, beside a card or a column of text; and portrait, on an upright
+ * phone or tablet. Backgrounds may extend FIGURE_BLEED further at each side. */
 #define FIGURE_AREA     ((Rect){40, 64, 1200, 484})
 #define FIGURE_NARROW   ((Rect){40, 64, 736, 508})
 #define FIGURE_PORTRAIT ((Rect){40, 64, 448, 640})
 #define FIGURE_BLEED    16.0f
 
-/* An area with all that may be drawn around it. */
+/* Returns the area enlarged by the margin into which backgrounds may extend. */
 Rect figure_frame(Rect area);
 
 typedef struct FigureTerminal FigureTerminal; /* terminal.h */
@@ -28,39 +29,42 @@ typedef struct FigureInput {
     TraceText rows;     /* the options, as in a FIGURE record */
     TraceText sentence; /* with its markup; empty outside a lesson */
     Rect area;
-    Moment scene; /* when the figure was chosen */
-    Moment begin; /* of the beat: what has changed since is highlighted */
-    Moment
-        end; /* of the beat. A layout may allow for what comes until then, but must not show it. */
+    Moment scene; /* when the script chose this figure */
+    Moment begin; /* start of the beat; later changes are highlighted */
+    /* End of the beat. A layout may reserve room for events up to this moment, but must not show them early. */
+    Moment end;
     uint64_t messages; /* messages after this record are drawn */
-    bool is_question;  /* it is open: `end` is `begin`, and nothing may hint at the answer */
-    const FigureTerminal *terminal; /* NULL unless the figure stands beside one */
+    /* A question is open: `end` equals `begin`, and nothing may hint at the answer. */
+    bool is_question;
+    const FigureTerminal *terminal; /* NULL unless the figure is beside the terminal */
 
     /* Set by figure_input_prepare. */
     uint64_t actors[BITSET_WORDS_HOSTS];
-    uint64_t named[BITSET_WORDS_HOSTS];  /* by the sentence */
+    uint64_t named[BITSET_WORDS_HOSTS];  /* the hosts that the sentence names */
     uint64_t active[BITSET_WORDS_HOSTS]; /* nodes that take part in the motion */
     bool names_node;
 } FigureInput;
 
-/* Outside a beat: sets `begin`, `end` and `messages` to the last moments of the model. Messages up
- * to record `since` are left out. */
+/* For a figure outside a lesson: sets `begin`, `end` and `messages` so that it shows the last few seconds before the
+ * model's moment. Messages up to record `since` are left out. */
 void figure_input_follow(FigureInput *input, uint64_t since);
-/* Completes the input for the moment of its model. */
+/* Computes `actors`, `named`, `active` and `names_node` for the current moment of the model. */
 void figure_input_prepare(FigureInput *input);
 /* Whether the area is upright, so that parts stand below each other. */
 bool figure_is_portrait(const FigureInput *input);
 /* Whether the area is too narrow for the full layout. A portrait area is narrow too. */
 bool figure_is_narrow(const FigureInput *input);
-/* Up to six shards have a hue each; beyond that, those in trouble and those of named nodes. */
+/* Returns the colours of the shards. Up to six shards have a hue each; of more, only those with a fault or a named node
+ * do. */
 ShardPalette figure_palette(const FigureInput *input, ThemeName theme);
 
 typedef struct FigureText {
     char chars[OBJECT_TEXT_SIZE];
 } FigureText;
 
-FigureText figure_text(TraceText text); /* cut between two characters if it is too long */
-/* Value number `index` of an option, such as "key"; false if there are fewer. */
+/* Copies the text, and truncates it at a character boundary if it is too long. */
+FigureText figure_text(TraceText text);
+/* Reads value number `index` of an option, such as "key". Returns false if the option has fewer values. */
 bool figure_option(const FigureInput *input, const char *name, uint32_t index, TraceText *value);
 /* Whether an option, such as "show" or "hide", lists this word. */
 bool figure_lists(const FigureInput *input, const char *name, const char *word);
@@ -70,13 +74,13 @@ bool figure_number(const FigureInput *input, const char *name, uint32_t most, ui
 SimSpan figure_span(const FigureInput *input);
 /* The host that an option of the type "node" names; HOST_NONE if there is none. */
 HostId figure_node_option(const FigureInput *input, const char *name);
-/* The moment just before the time of the option `since`; false without it. */
+/* Sets *since to the moment just before the time in the option `since`. Returns false without a valid one. */
 bool figure_since(const FigureInput *input, Moment *since);
 /* Draws the option `title`, or else `fallback` unless it is NULL. Returns the area below it. */
 Rect figure_title(Diagram *diagram, const FigureInput *input, const char *fallback);
 
-/* Whether the figure draws this host. If it names no nodes it draws all, and if it names nothing,
- * all clients too. */
+/* Whether the figure draws this host. If the script lists no nodes, all nodes are drawn; if it lists no hosts at all,
+ * so are all clients. */
 bool figure_has_actor(const FigureInput *input, HostId host);
 /* Writes at most `most` actors in the script's order; returns how many were written. */
 uint32_t figure_actors(const FigureInput *input, HostId *actors, uint32_t most);
@@ -90,21 +94,21 @@ bool figure_names(const FigureInput *input, const char *word);
 
 /* The records of a TraceType after record `after`, up to the moment that is drawn. */
 Records figure_records(const FigureInput *input, int type, uint64_t after);
-/* False for a record of a lesson's backstage. */
+/* Whether a record may be drawn: false for those that a lesson hides with backstage(). */
 bool figure_shows_record(const FigureInput *input, uint64_t seq);
 HostId figure_host_of(const Model *model, NodeId node); /* HOST_NONE if there is no such node */
 bool figure_is_voter(const Model *model, HostId host);  /* a primary with slots */
 NodeLook figure_node_look(const Model *model, HostId host);
-bool figure_find_node(const Model *model, TraceText name,
-                      NodeLook *look);                          /* false: there is none */
+/* Sets *look to that of the node with this name. Returns false if there is none. */
+bool figure_find_node(const Model *model, TraceText name, NodeLook *look);
 ClientLook figure_client_look(const Model *model, HostId host); /* HOST_NONE: the operator */
 
-/* What a record means for the motion of a figure. */
+/* A cue says whether a record gets its own step in the animation of a beat (motion.h). */
 typedef enum Cue {
     CUE_NONE,
     CUE_MESSAGE,   /* gets a step of its own */
-    CUE_CHANGE,    /* joins a step of the same virtual instant */
-    CUE_CONCURRENT /* joins a step that a record of its type has begun just before */
+    CUE_CHANGE,    /* shares a step with records of the same virtual time */
+    CUE_CONCURRENT /* shares the step that a record of the same type began just before */
 } Cue;
 
 /* The cues that most figures have: requests and replies of actors and of the operator, changes of

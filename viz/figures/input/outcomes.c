@@ -16,7 +16,8 @@
 #define MAP_PARTS     256U   /* a more fragmented map is not drawn */
 #define CLIENT_WIDTH  110.0F /* at most */
 
-/* A frame has no time to sum up a whole run, so all but its last ticks come from the cache. */
+/* Counts failed requests. Summing a whole run is too slow for one frame, so all but the last ticks come from a
+ * cache. */
 static uint64_t count_errors(const RunIndex *index, SimTime from, SimTime now)
 {
     SimSpan tick = metrics_tick(index->measure);
@@ -44,7 +45,7 @@ Outcomes outcomes_since(const FigureInput *input, Moment since)
                       .lost = discards_within(&index->facts->discards, HOST_NONE, window)};
 }
 
-/* Counts the clients with the latest operations of workloads. */
+/* Counts the clients that sent the latest workload operations, and sets *first to the lowest of them. */
 static uint32_t find_clients(const FigureInput *input, HostId *first)
 {
     uint64_t clients[BITSET_WORDS_HOSTS] = {0};
@@ -64,7 +65,7 @@ bool outcomes_exist(const FigureInput *input)
     return find_clients(input, &first) > 0;
 }
 
-/* A cross if a request has failed in that span, and a dot if none has ended. */
+/* Draws a symbol for each MARK_SPAN: a cross if a request failed in it, and a plain dot if no request ended. */
 static void draw_marks(Diagram *diagram, const FigureInput *input, Rect row)
 {
     uint64_t now = input->model->time / MARK_SPAN, first = now > MARKS ? now - MARKS : 0;
@@ -88,7 +89,7 @@ static void draw_marks(Diagram *diagram, const FigureInput *input, Rect row)
     }
 }
 
-/* Among the first redirects of the run; 0 if they are too many to read in a frame. */
+/* Counts the ASKs among the run's first `redirects` redirects. Returns 0 if these are too many to scan in one frame. */
 static uint32_t count_asks(const RunIndex *index, uint64_t redirects)
 {
     uint32_t asks = 0;
@@ -97,7 +98,7 @@ static uint32_t count_asks(const RunIndex *index, uint64_t redirects)
     return asks;
 }
 
-/* Requests that wait matter more than redirects, and take their place. */
+/* Draws the totals of the run. While requests are waiting, their number replaces that of the redirects. */
 static void draw_counts(Diagram *diagram, const FigureInput *input, Rect row)
 {
     const TraceState *state = &input->model->state;
@@ -203,8 +204,8 @@ void outcomes_draw_redirect(Diagram *diagram, const FigureInput *input, Rect row
     float width = diagram_text_width(diagram, style, lead) + 8, y = rect_center(row).y;
     if (width + diagram_pill_width(diagram, pill) > row.w) return;
     diagram_label(diagram, (Point){row.x, y}, style, "%s", lead);
-    diagram_pill(diagram, pill, (Point){row.x + width, y})->kind =
-        OBJECT_LABEL; /* it needs no transition */
+    /* Not animated as a message. */
+    diagram_pill(diagram, pill, (Point){row.x + width, y})->kind = OBJECT_LABEL;
 }
 
 const Redirect *outcomes_last_ask(const FigureInput *input)
@@ -217,7 +218,8 @@ const Redirect *outcomes_last_ask(const FigureInput *input)
     return NULL;
 }
 
-/* The client, an arrow with the request, and the node. Returns the rest of the row. */
+/* Draws request `number` (1 or 2) of an ASK redirect: the client, an arrow and the node. Returns the rest of the
+ * row. */
 static Rect draw_hop(Diagram *diagram, const Model *model, const Redirect *ask, uint32_t number,
                      Rect row)
 {

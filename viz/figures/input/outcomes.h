@@ -1,10 +1,11 @@
-/* outcomes.h -- what the requests of all clients have got. */
+/* outcomes.h -- These functions count and draw the results of all client requests: redirects, errors and lost writes.
+ * The cluster figure and the slots figure share them. */
 #ifndef INPUT_OUTCOMES_H
 #define INPUT_OUTCOMES_H
 
 #include "viz/figures/input/input.h"
 
-#define OUTCOMES_HEIGHT     46.0F /* a lower row has no marks */
+#define OUTCOMES_HEIGHT     46.0F /* a row of less height has no result symbols */
 #define OUTCOMES_ASK_HEIGHT 62.0F
 
 typedef struct Outcomes {
@@ -14,16 +15,19 @@ typedef struct Outcomes {
 
 Outcomes outcomes_since(const FigureInput *input, Moment since);
 bool outcomes_exist(const FigureInput *input); /* whether a workload has had a result */
-/* The client, a mark for each of the last quarters of a second, and the counts of the whole run. Returns the
- * screen of the client. */
+/* Draws the client, a result symbol for each recent quarter of a second, and the totals of the run. Returns the
+ * rectangle of the client's screen. */
 Rect outcomes_draw(Diagram *diagram, const FigureInput *input, Rect row);
-/* Adds the owners of slots that have answered the latest requests of workloads. Returns the last one, or HOST_NONE. */
+/* Adds to `hosts` the slot owners that answered the latest requests of workloads. Returns the last of them, or
+ * HOST_NONE. */
 HostId outcomes_find_servers(const FigureInput *input, uint64_t hosts[BITSET_WORDS_HOSTS]);
-/* The slot map of the client, if there is only one, after a title of this width. */
+/* Draws the client's slot map, to the right of a heading `title` px wide. Draws nothing unless there is exactly one
+ * client. */
 void outcomes_draw_map(Diagram *diagram, const FigureInput *input, Rect row, float title);
-/* The last redirect since the last operation began, unless that was before the goal of a lab. */
+/* Draws the last redirect since the start of the last operation, unless it precedes the current goal of a lab. */
 void outcomes_draw_redirect(Diagram *diagram, const FigureInput *input, Rect row);
-/* The last ASK of the same period, or NULL; and its two hops, one in each row. */
+/* The first function returns the last ASK redirect of that same period, or NULL. The second draws its two requests, one
+ * in each row. */
 const Redirect *outcomes_last_ask(const FigureInput *input);
 void outcomes_draw_ask(Diagram *diagram, const FigureInput *input, Rect room);
 

@@ -9,7 +9,7 @@
 
 #define RECENT_RECORDS 1024U
 #define RECENT_KEYS    5U
-#define SLOT_FIELD     2U /* of a request; its keys follow */
+#define SLOT_FIELD     2U /* index of the slot among a request's fields; the keys follow it */
 
 static bool equals(TraceText text, const char *word)
 {
@@ -46,7 +46,7 @@ static void read_task(FigureSubject *self, const Model *model, TraceText rows)
     }
 }
 
-/* Keys of one slot are about that slot; others only stand for the data of their nodes. */
+/* Reads the goal's options. Its keys are pinned only if all share one slot; otherwise they are just sample data. */
 static void read_options(FigureSubject *self, TraceText rows)
 {
     PictureRow row;

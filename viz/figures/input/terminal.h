@@ -1,4 +1,5 @@
-/* terminal.h -- what the figures beside the terminal share (docs/internals/figures.md). */
+/* terminal.h -- This module holds what the figures beside the terminal share: the last typed command, the addresses of
+ * nodes, and the highlight of the node whose line the user points at (docs/internals/figures.md). */
 #ifndef INPUT_TERMINAL_H
 #define INPUT_TERMINAL_H
 
@@ -6,27 +7,28 @@
 #include "viz/model/revealed.h"
 #include "viz/terminal/hops.h"
 
-#define FIGURE_POINTED "pointed" /* the name of the ring around a node */
+#define FIGURE_POINTED "pointed" /* object name of the ring around the node that is pointed at */
 
 struct FigureTerminal {
     FigureSubject subject;
     TerminalHops command;
-    uint32_t shown;           /* of its messages; the layout allows for all */
-    HostId pointed;           /* HOST_NONE: no line with a node is pointed at */
-    const Revealed *revealed; /* the model is made of this; NULL: it is the truth */
+    uint32_t shown; /* messages of `command` drawn so far; the layout has room for all */
+    HostId pointed; /* the node in the terminal line that is pointed at, or HOST_NONE */
+    /* What the output has revealed, if the model is built from only that; NULL if the model is the true state. */
+    const Revealed *revealed;
 };
 
-/* Requests and replies count as one each, and so does the start of --cluster. */
+/* Counts the messages of a command: one for each request and each reply, or one for a run of --cluster. */
 uint32_t figure_message_count(const TerminalHops *command);
 
-/* The port if all nodes have the same IP address; otherwise as much of the address as fits. */
+/* Returns a short address of the host: its port if all nodes have the same IP address, else as much as fits. */
 FigureText figure_address(const Diagram *diagram, const Model *model, HostId host, TextStyle style);
-/* Draws it as an object of the host, inverted if that is pointed at. */
+/* Draws figure_address as an object of the host, in inverted colours if the user points at that host. */
 void figure_draw_address(Diagram *diagram, const FigureInput *input, HostId host, Point at,
                          TextStyle style);
-/* A label of a host on a plate in the colour `style.on`, so that arrows can pass behind it. */
+/* Draws a label of a host on an opaque background in the colour `style.on`, so that arrows can pass behind it. */
 void figure_draw_plate(Diagram *diagram, HostId host, Point at, TextStyle style, const char *text);
-/* Adds a ring wherever the pointed node has been drawn. */
+/* Draws a ring around each occurrence of the node that the user points at. */
 void figure_draw_pointed(Diagram *diagram, const FigureInput *input);
 
 #endif
