@@ -1,14 +1,14 @@
 /* counts.c -- see counts.h.
  *
- * A node records SLOT_KEYS only while it marks the slot. Without a mark, its last count is carried
- * on by the MIGRATE commands that succeeded. */
+ * A node records SLOT_KEYS only while it has the slot marked MIGRATING or IMPORTING. At other times, its last count is
+ * adjusted by the MIGRATE commands that succeeded. */
 #include "viz/figures/migration/counts.h"
 
 #include "sim/trace/record.h"
 #include "viz/figures/migration/orders.h"
 
-#define RECORDS_MAX 1024u /* of one type that are examined */
-#define KEYS_MAX    256u  /* of one MIGRATE that are counted */
+#define RECORDS_MAX 1024u /* most records of one type that are examined */
+#define KEYS_MAX    256u  /* most keys counted in one MIGRATE */
 
 static uint32_t least(uint32_t a, uint32_t b)
 {
@@ -17,7 +17,8 @@ static uint32_t least(uint32_t a, uint32_t b)
 
 /* --- counts at a record --- */
 
-/* The last SLOT_KEYS, SLOT_OPENED or SLOT_CLOSED of a side. False if there is none. */
+/* Finds a side's last record of `type` for the slot: SLOT_KEYS, SLOT_OPENED or SLOT_CLOSED. Returns false without
+ * one. */
 static bool last_of(const FigureInput *input, const Migration *migration, Side side, TraceType type,
                     uint64_t until, TraceRecord *record)
 {
@@ -77,7 +78,7 @@ static uint64_t last_crash(const FigureInput *input, const Migration *migration,
     return 0;
 }
 
-/* Whether the node's last change of its own slots, at the time of this record, lacks the slot. */
+/* Whether the node gave up the slot at the same virtual time as the record `drop`. */
 static bool has_lost_slot(const FigureInput *input, uint16_t slot, const TraceRecord *drop)
 {
     Records records = records_between(&input->index->records, TRACE_PEER_SLOTS, 0, drop->seq);
@@ -91,8 +92,8 @@ static bool has_lost_slot(const FigureInput *input, uint16_t slot, const TraceRe
     return false;
 }
 
-/* The source deletes the keys of a slot that it loses. If that was its last slot, it may become a
- * replica instead, and discard all its data. */
+/* Returns the record at which the source dropped the slot's keys, or 0. It deletes the keys of a slot that it loses; if
+ * that was its last slot, it may instead become a replica and discard all its data. */
 static uint64_t first_drop(const FigureInput *input, const Migration *migration)
 {
     static const TraceType types[] = {TRACE_DATA_DROPPED, TRACE_ROLE_CHANGED};
@@ -120,7 +121,7 @@ static bool has_replica(const Model *model, HostId host)
     return false;
 }
 
-/* A trace without observations does not say whether a crashed node has data on its disk. */
+/* Whether the node may still load keys from its disk. Without observations in the trace, any crashed node may. */
 static bool may_load_keys(const Model *model, HostId host)
 {
     const HostState *process = &model->state.hosts.items[host];
@@ -149,7 +150,8 @@ static bool has_failed_over(const FigureInput *input, const Migration *migration
 
 /* --- the two kinds of migration --- */
 
-/* A restarted node restores its mark at record `marked`, before it has loaded its keys. */
+/* Returns the record at which a restarted node has loaded its keys. It restores the slot's state earlier, at
+ * `marked`. */
 static uint64_t end_of_loading(const FigureInput *input, HostId host, uint64_t marked)
 {
     TraceRecord record;
@@ -188,7 +190,7 @@ static void count_side(const FigureInput *input, const Migration *migration, Sid
     }
 }
 
-/* While a MIGRATE is under way, its keys are on both nodes, or on a target that does not count. */
+/* Corrects the counts during a MIGRATE, whose keys are on both nodes, or on a target that records no counts. */
 static void allow_for_transfer(const FigureInput *input, const Migration *migration,
                                KeyCounts *counts)
 {

@@ -1,4 +1,5 @@
-/* counts.h -- how many keys each side has, from the counts that nodes record during a migration. */
+/* counts.h -- This module counts the keys at the source and the target of a migration, from the counts that the nodes
+ * record. The figure needs them even when no key is watched by name. */
 #ifndef MIGRATION_COUNTS_H
 #define MIGRATION_COUNTS_H
 
@@ -8,15 +9,15 @@ typedef struct KeyCounts {
     bool is_known; /* false until the source has counted its keys */
     uint32_t stored[SIDE_COUNT];
     uint32_t lost[SIDE_COUNT];    /* deleted with the slot, or gone with a crash */
-    uint32_t at_risk[SIDE_COUNT]; /* the node has failed, and a replica may have them */
+    uint32_t at_risk[SIDE_COUNT]; /* the node has failed, but a replica may have the keys */
     uint32_t copies;              /* stored at both sides */
 } KeyCounts;
 
 KeyCounts counts_find(const FigureInput *input, const Migration *migration);
-/* The keys that a side had at a record of a slot-by-slot migration, losses aside. */
+/* Returns the number of keys at one side at record `seq` of a slot-by-slot migration, ignoring losses. */
 uint32_t counts_at(const FigureInput *input, const Migration *migration, Side side, uint64_t seq);
 
-/* The keys that a side has or had, and that were not moved away. */
+/* Counts the keys that a side stores, has lost or may lose: all that it has not moved away. */
 static inline uint32_t counts_held(const KeyCounts *counts, Side side)
 {
     return counts->stored[side] + counts->lost[side] + counts->at_risk[side];

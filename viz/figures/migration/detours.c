@@ -1,4 +1,4 @@
-/* detours.c -- the last ASK and the last MOVED of a slot, each in a panel. */
+/* detours.c -- draws the last ASK and the last MOVED redirect of a slot, each in its own panel. */
 #include "viz/figures/migration/parts.h"
 
 #include "viz/ui/rect.h"
@@ -7,7 +7,7 @@
 
 #define WIDE_PANEL 500.0f
 
-typedef struct Measures { /* of a panel */
+typedef struct Measures { /* the dimensions of a panel */
     float inset, heading, title_size;
     float node_size, lane_gap;
     float above, below; /* from the heading and the bottom to the middle of a node */
@@ -18,7 +18,7 @@ static const Measures wide = {24, 64, 28, NODE_SIZE, LANE_GAP, 58, 66, 22, 58};
 static const Measures narrow = {10, 64, 28, 60, 44, 58, 66, 8, 28};
 static const Measures low = {10, 40, 24, 60, 42, 44, 48, 10, 30}; /* in portrait */
 
-/* `away` is -1 for the node above the client, and 1 for the one below it. */
+/* Draws one request and its reply. `away` is -1 for the node above the client, and 1 for the node below it. */
 static void draw_leg(const MigrationScene *scene, const Measures *measures, Exchange exchange,
                      Rect screen, Point center, float away)
 {

@@ -1,4 +1,4 @@
-/* grid.c -- the keys on both cards. A key has the same cell at both ends. */
+/* grid.c -- draws the keys on the source's and the target's card. A key has the same cell on both. */
 #include "viz/figures/migration/parts.h"
 
 #include "viz/figures/migration/orders.h"
@@ -14,7 +14,7 @@
 #define CELL_HEIGHT_MIN 28.0f
 #define CELL_HEIGHT_MAX 56.0f
 #define RULE_HEIGHT     54.0f
-#define WORDS_MAX       16u /* of a request, among which its keys are looked for */
+#define WORDS_MAX       16u /* most words of a request that are searched for keys */
 
 /* --- highlights --- */
 
@@ -28,7 +28,7 @@ static bool names_key(const Exchange *exchange, const char *name)
     return false;
 }
 
-/* A node looks for the key unless it replies MOVED, for which it needs only the slot. */
+/* Whether the node looks up the request's key. It does unless it replies MOVED, for which it needs only the slot. */
 static bool looks_up(const MigrationScene *scene, const Exchange *exchange)
 {
     if (exchange->has_reply) return exchange->end != CLIENT_REDIRECT || exchange->is_ask;
@@ -72,7 +72,7 @@ static void add_requested(MigrationScene *scene)
 
 /* --- layout --- */
 
-/* The bytes that all names begin with, up to a separator: "{cart58}" of "{cart58}:1". */
+/* Returns the length of the prefix that all names share, up to a separator: that of "{cart58}" in "{cart58}:1". */
 static uint32_t shared_prefix(const MigrationKeys *keys)
 {
     const char *first = NULL;
@@ -167,7 +167,8 @@ static Grid empty_grid(const MigrationLayout *layout)
     return grid;
 }
 
-/* Names that do not fit lose their prefix, and then get wider cells. They keep it if those have room for it. */
+/* Lays out the grid. If names do not fit, their prefix is removed and then the cells are widened; the prefix is
+ * restored if the wider cells have room for it. */
 static Grid lay_out(MigrationScene *scene)
 {
     Grid grid = empty_grid(&scene->layout);
@@ -176,7 +177,7 @@ static Grid lay_out(MigrationScene *scene)
     scene->prefix = shared_prefix(&scene->keys);
     bool fits = fit_columns(scene, &grid);
     while (!fits && grid.columns > COLUMNS_MIN) fits = try_columns(scene, grid.columns - 1, &grid);
-    Grid single = grid; /* in a narrow card */
+    Grid single = grid; /* one column, for a narrow card */
     if (!fits && try_columns(scene, 1, &single) && single.shown >= grid.shown) return single;
     Grid whole = grid;
     uint32_t prefix = scene->prefix;
@@ -191,7 +192,7 @@ void migration_plan_grids(MigrationScene *scene)
     add_requested(scene);
     scene->grid = lay_out(scene);
     bool shows_all = scene->grid.shown == scene->keys.count && scene->grid.fits;
-    if (scene->stream.key) scene->prefix = 0; /* its rows have the whole width */
+    if (scene->stream.key) scene->prefix = 0; /* the stream's rows are wide enough */
     if (shows_all || scene->stream.key || scene->layout.frame.w >= FIGURE_AREA.w) return;
     scene->layout.has_rules = false;
     scene->grid = lay_out(scene);

@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-#define CALLS_MAX 256u /* that are examined */
+#define CALLS_MAX 256u /* most commands examined */
 
 static MigrationKey *add_key(MigrationKeys *keys, TraceText name)
 {
@@ -82,7 +82,8 @@ static void find_watched(const FigureInput *input, const Migration *migration, M
 
 /* --- keys that are not watched --- */
 
-/* The operator's last FLUSHALL or FLUSHDB at a host, up to a record; 0: there was none lately. */
+/* Returns the record of the operator's last FLUSHALL or FLUSHDB at a host up to `until`, or 0 if there is no recent
+ * one. */
 static uint64_t last_flush(const FigureInput *input, HostId host, uint64_t until)
 {
     TraceRecord record;
@@ -96,7 +97,7 @@ static uint64_t last_flush(const FigureInput *input, HostId host, uint64_t until
     return 0;
 }
 
-/* The keys that were written before the source counted them, if they make up that count. */
+/* Names the keys after the writes before the migration, provided that these account for the source's whole count. */
 static void name_written(const FigureInput *input, const Migration *migration, MigrationKeys *keys)
 {
     uint64_t marked = migration->marked[SIDE_SOURCE];
@@ -124,7 +125,7 @@ static uint32_t excess(uint32_t a, uint32_t b)
     return a > b ? a - b : 0;
 }
 
-/* How far a pending MIGRATE has come shows in the counts of the two nodes. */
+/* Moves the keys of one MIGRATE. While it is unanswered, the two nodes' counts show how far it has come. */
 static void apply_transfer(const FigureInput *input, const Migration *migration, const Order *order,
                            MigrationKeys *keys)
 {
@@ -156,13 +157,13 @@ static uint32_t count_at_side(const MigrationKeys *keys, Side side)
     return count;
 }
 
-/* Fills the cells up to the counts; the keys that have moved come first. */
+/* Adds unnamed keys until the cells match the counts. The keys that have moved come first. */
 static void add_nameless(MigrationKeys *keys)
 {
     const KeyCounts *counts = &keys->counts;
     uint32_t source = counts_held(counts, SIDE_SOURCE), target = counts_held(counts, SIDE_TARGET);
     if (count_at_side(keys, SIDE_SOURCE) > source || count_at_side(keys, SIDE_TARGET) > target)
-        keys->count = 0; /* some were deleted */
+        keys->count = 0; /* some named keys were deleted: drop all names */
     source -= count_at_side(keys, SIDE_SOURCE);
     target -= count_at_side(keys, SIDE_TARGET);
     while (keys->count < counts_total(counts) && source + target > 0) {
@@ -178,7 +179,7 @@ static void add_nameless(MigrationKeys *keys)
     }
 }
 
-/* The keys that arrived first are the lost ones: the others came after the loss. */
+/* Marks as lost or at risk the keys that arrived first, since later ones came after the loss. */
 static void mark_losses(MigrationKeys *keys, Side side)
 {
     uint32_t lost = keys->counts.lost[side], harmed = lost + keys->counts.at_risk[side];

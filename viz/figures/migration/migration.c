@@ -7,8 +7,9 @@
 
 #include <string.h>
 
-#define OTHER_MARKS_MAX 64u   /* of other slots, between two marks of one migration */
-#define CLAIMS_MAX      1024u /* records that are examined for the change of owner */
+/* Most SLOT_OPENED records of other slots between two of the same migration. */
+#define OTHER_MARKS_MAX 64u
+#define CLAIMS_MAX      1024u /* most records examined for the change of owner */
 
 Side migration_side(const Migration *migration, HostId host)
 {
@@ -73,7 +74,7 @@ static int current_slot(const Model *model)
 
 /* --- the two nodes --- */
 
-/* Before this record, a finished migration belongs to an earlier scene. */
+/* Returns the record before which a finished migration belongs to an earlier figure of the lesson. */
 static uint64_t horizon(const FigureInput *input)
 {
     return input->beats ? input->scene.seq : 0;
@@ -109,8 +110,8 @@ static bool find_atomic(const FigureInput *input, int named_slot, uint32_t follo
     return true;
 }
 
-/* redis-cli --cluster fix makes the source import the slot, while it still migrates it, so that it
- * accepts MIGRATE. That mark does not begin a migration in the other direction. */
+/* redis-cli --cluster fix sets the slot to IMPORTING on the source, which still has it MIGRATING, so that the source
+ * accepts MIGRATE. This function recognises that case, which is not a migration in the other direction. */
 static bool is_second_mark(const FigureInput *input, const Migration *migration,
                            const TraceRecord *earlier)
 {
@@ -127,7 +128,7 @@ static bool is_second_mark(const FigureInput *input, const Migration *migration,
     return true;
 }
 
-/* Reads the slot's marks backwards, as long as they name the same source and target. */
+/* Reads the slot's SLOT_OPENED records backwards, as long as they name the same source and target. */
 static void find_marks(const FigureInput *input, Migration *migration)
 {
     bool is_open = model_slot_is_open(input->model, migration->slot, HOST_NONE, NULL);
@@ -152,7 +153,7 @@ static void find_marks(const FigureInput *input, Migration *migration)
     }
 }
 
-/* Whether the slot was closed before the scene began. A crash removes a mark without a record. */
+/* Whether the slot was closed before this figure began. A crash closes it too, without a SLOT_CLOSED record. */
 static bool is_past(const FigureInput *input, const Migration *migration)
 {
     if (migration->began > horizon(input) ||
@@ -162,7 +163,8 @@ static bool is_past(const FigureInput *input, const Migration *migration)
            last_record(input, TRACE_PROCESS_EXITED) < horizon(input);
 }
 
-/* Before the first mark: the owner, and the planned target or else the first other actor. */
+/* Before any node has opened the slot, chooses its owner as the source, and the planned target or else another
+ * actor. */
 static void choose_nodes(const FigureInput *input, Migration *migration)
 {
     const Model *model = input->model;
@@ -203,7 +205,7 @@ static uint64_t find_taken(const FigureInput *input, const Migration *migration)
     return migration->began;
 }
 
-/* It was killed during this migration, and has not been started again. */
+/* Whether redis-cli was killed during this migration, and has not been started again. */
 static bool is_operator_down(const FigureInput *input, const Migration *migration)
 {
     Records ends = figure_records(input, TRACE_OPERATION_ENDED, migration->began);

@@ -1,4 +1,5 @@
-/* migration.h -- the migration that the figure shows: its slots, its two nodes and its progress. */
+/* migration.h -- A Migration identifies the move that the figure shows: its slots, its two nodes and its progress. All
+ * parts of the figure start from it. A *mark* is the MIGRATING or IMPORTING state of a slot. */
 #ifndef MIGRATION_MIGRATION_H
 #define MIGRATION_MIGRATION_H
 
@@ -7,12 +8,12 @@
 typedef enum Side { SIDE_SOURCE, SIDE_TARGET, SIDE_COUNT } Side;
 
 typedef struct Migration {
-    uint16_t slot, last_slot; /* an atomic migration may have several, between these two */
+    uint16_t slot, last_slot; /* an atomic migration may move several slots in this range */
     uint32_t slot_count;
     HostId hosts[SIDE_COUNT];
-    HostId owner;               /* any node, or HOST_NONE */
-    const AtomicModel *atomic;  /* NULL unless it is an atomic migration */
-    AtomicModel followed;       /* `atomic` points here if the option `follow` selects it */
+    HostId owner; /* the slot's current owner, which may be a third node, or HOST_NONE */
+    const AtomicModel *atomic; /* NULL unless it is an atomic migration */
+    AtomicModel followed; /* storage for `atomic`, if the option `follow` selects the migration */
     bool is_marked[SIDE_COUNT]; /* MIGRATING at the source, IMPORTING at the target */
     bool is_operator_down;
 
@@ -24,16 +25,17 @@ typedef struct Migration {
 
 /* The slot that the figure's options name, or -1. */
 int migration_named_slot(const FigureInput *input);
-/* The whole migration of which the options follow one slot (walk.h), or NULL. */
+/* Returns the whole migration if the options follow one of its slots (walk.h), or else NULL. */
 const SlotMigration *migration_followed(const FigureInput *input);
-/* False if the options name no slot and none has migrated, or if there are no two nodes. */
+/* Fills in *migration. Returns false if the options name no slot and none has migrated, or if two nodes cannot be
+ * found. */
 bool migration_find(const FigureInput *input, Migration *migration);
 
-/* SIDE_COUNT for any other host. */
+/* Returns SIDE_SOURCE or SIDE_TARGET, or SIDE_COUNT for any other host. */
 Side migration_side(const Migration *migration, HostId host);
 /* Whether the node believes that it owns the slot. */
 bool migration_claims(const Model *model, HostId host, uint16_t slot);
-/* Whether a PEER_SLOTS record is about its host's own slots; if so, whether they include `slot`. */
+/* Whether a PEER_SLOTS record is about its host's own slots. If so, sets *has_slot to whether they include `slot`. */
 bool migration_own_slots(const Model *model, const TraceRecord *record, uint16_t slot,
                          bool *has_slot);
 

@@ -1,4 +1,5 @@
-/* orders.h -- the operator's commands (CLUSTER and MIGRATE) in a range of records. */
+/* orders.h -- This iterator yields the operator's CLUSTER and MIGRATE commands (*orders*) in a range of records, each
+ * with the state of its reply. The figure reads the progress of a migration from them. */
 #ifndef MIGRATION_ORDERS_H
 #define MIGRATION_ORDERS_H
 
@@ -8,7 +9,7 @@ typedef struct Order {
     uint64_t sent;
     HostId node;
     TraceText command;
-    bool is_pending, is_ok; /* is_ok: it has been answered with OK */
+    bool is_pending, is_ok; /* not answered yet; answered with OK */
 } Order;
 
 typedef struct Orders {
@@ -17,15 +18,15 @@ typedef struct Orders {
     uint64_t until;
 } Orders;
 
-/* The first 500 or so that were sent after one record and up to another. */
+/* Starts an iteration over the commands sent after record `after` and up to `until`; at most about the first 500. */
 Orders orders_between(const FigureInput *input, uint64_t after, uint64_t until);
 bool orders_take(Orders *orders, Order *order);
 
-/* Key number `index` of a MIGRATE of this slot; empty if there is none, or for another command. */
+/* Returns key number `index` of a MIGRATE of this slot. It is empty if there is no such key, or for another command. */
 TraceText order_key(TraceText command, uint16_t slot, uint32_t index);
-/* Whether the command is CLUSTER `name`, which is in lower case. */
+/* Whether the command is CLUSTER `name`; pass `name` in lower case. */
 bool order_is(TraceText command, const char *name);
-/* Whether the command changes the marks, the keys or the owner of this slot. */
+/* Whether the command changes this slot's MIGRATING or IMPORTING state, the place of its keys, or its owner. */
 bool order_moves(TraceText command, uint16_t slot);
 
 #endif

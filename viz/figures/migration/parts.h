@@ -1,4 +1,5 @@
-/* parts.h -- what the parts of the migration figure share: the facts of the moment and the layout. */
+/* parts.h -- This internal header defines the MigrationScene from which all parts of the migration figure draw: the
+ * state of the migration at one moment, and the layout. */
 #ifndef MIGRATION_PARTS_H
 #define MIGRATION_PARTS_H
 
@@ -6,9 +7,9 @@
 #include "viz/figures/migration/traffic.h"
 
 #define CARD_INSET        18.0f
-#define MAP_SCREEN_HEIGHT 84.0f /* of a client that shows its map */
+#define MAP_SCREEN_HEIGHT 84.0f /* screen height of a client that shows its slot map */
 #define LANE_GAP          48.0f /* between a request and its reply */
-#define OPERATOR_LANE     28.0f /* in portrait, for the arrow of an operator beside a client */
+#define OPERATOR_LANE     28.0f /* in portrait, room for the arrow of an operator beside a client */
 
 typedef struct MigrationLayout {
     Rect frame;
@@ -18,10 +19,10 @@ typedef struct MigrationLayout {
     float guest_y; /* the centre of a third node, or of the operator below a client */
     float path_y;  /* of the arrow from the source to the target */
     Rect steps;
-    bool has_rules, has_guest; /* there is room for them */
+    bool has_rules, has_guest; /* there is room for the nodes' redirect rules, and at guest_y */
 
-    bool is_portrait; /* the rest is set only then */
-    bool is_shared;   /* the sender stands at the left, beside a third node or the operator */
+    bool is_portrait; /* the following fields are set only in portrait */
+    bool is_shared;   /* the sender is at the left, beside a third node or the operator */
     bool has_way;     /* the arrow from the source to the target is drawn, at way_x */
     float way_x, pills_end;
     Rect counts;
@@ -30,16 +31,16 @@ typedef struct MigrationLayout {
 typedef struct Grid {
     Rect room; /* on the source's card */
     uint32_t rows, columns;
-    uint32_t shown; /* keys with a cell of their own; a stack stands for the others */
+    uint32_t shown; /* keys with their own cell; one stack represents the others */
     float text_size;
     float gap;
     uint32_t columns_max;
-    bool fits; /* the labels are whole */
+    bool fits; /* no label is truncated */
 } Grid;
 
 typedef struct MigrationStream {
-    const MigrationKey *key;  /* whose values the cards show; NULL without `show = "stream"` */
-    const MigrationKey *next; /* the first of the keys that are behind */
+    const MigrationKey *key; /* the key whose values the cards show; NULL without show = "stream" */
+    const MigrationKey *next; /* the first key whose value the target does not have yet */
     uint32_t behind;          /* keys that differ between the two nodes */
     bool is_open, is_paused;
     Chain waiting; /* the client's requests that the paused source has not answered */
@@ -53,30 +54,34 @@ typedef struct MigrationScene {
     Traffic traffic;
     MigrationStream stream;
     MigrationLayout layout;
-    Grid grid;       /* these two are set by migration_plan_grids */
-    uint32_t prefix; /* bytes that the cells leave out of every name */
+    Grid grid;       /* `grid` and `prefix` are set by migration_plan_grids */
+    uint32_t prefix; /* length of the common prefix that the cells omit from names */
 } MigrationScene;
 
-void migration_draw_cards(const MigrationScene *scene); /* cards.c: with the slot's strip */
-void migration_plan_grids(MigrationScene *scene); /* grid.c: it may take the room of the rules */
+/* cards.c: draws the two nodes, and the slot above its owner. */
+void migration_draw_cards(const MigrationScene *scene);
+/* grid.c: lays out the keys, and may clear layout.has_rules to make room. */
+void migration_plan_grids(MigrationScene *scene);
 void migration_draw_grids(const MigrationScene *scene);
-void migration_draw_path(const MigrationScene *scene);    /* path.c: what lies between the cards */
-void migration_draw_steps(const MigrationScene *scene);   /* steps.c */
-void migration_draw_detours(const MigrationScene *scene); /* detours.c: needs only `migration` */
+void migration_draw_path(const MigrationScene *scene);  /* path.c: what lies between the cards */
+void migration_draw_steps(const MigrationScene *scene); /* steps.c */
+/* detours.c: compares the last ASK and MOVED; needs neither layout nor keys. */
+void migration_draw_detours(const MigrationScene *scene);
 
 /* --- stream.c --- */
 
-void migration_find_stream(MigrationScene *scene); /* after the keys and the traffic */
-/* Replaces the note of a card, if the stream has one. */
+void migration_find_stream(MigrationScene *scene); /* call after finding the keys and the traffic */
+/* Replaces the note of a side's card if the stream has one for it, such as "paused". */
 void migration_stream_note(const MigrationScene *scene, Side side, char *note, size_t size);
 void migration_draw_values(const MigrationScene *scene); /* instead of the grids */
 void migration_draw_stream(const MigrationScene *scene);
-float migration_draw_gate(const MigrationScene *scene); /* where writes wait; returns its top */
+/* Draws the place where paused writes wait, and returns the y of its top. */
+float migration_draw_gate(const MigrationScene *scene);
 
 /* --- senders.c --- */
 
 void migration_draw_senders(const MigrationScene *scene);
-/* A laptop whose screen shows the owner of a slot in its map. Returns the screen. */
+/* Draws a laptop whose screen shows the owner of a slot according to its slot map. Returns the screen. */
 Rect migration_draw_client(Diagram *diagram, const Model *model, HostId client, uint16_t slot,
                            HostId owner, Point top);
 
@@ -87,11 +92,12 @@ typedef struct ExchangePlace {
     Point request[3], reply[3];
     Point request_pill, reply_pill;
     float pill_width;
-    float reply_width; /* 0: the same */
-    bool is_beside;    /* the request's pill ends at its point, and the reply's begins at its own */
+    float reply_width; /* 0: same as pill_width */
+    /* The pills are not centred: the request's ends at request_pill, and the reply's begins at reply_pill. */
+    bool is_beside;
 } ExchangePlace;
 
-/* `number` is that of the request, or 0; the reply has the next one. */
+/* Draws a request and its reply. `number` is the step number of the request, or 0 for none; the reply gets the next. */
 void migration_draw_exchange(Diagram *diagram, const Exchange *exchange, const ExchangePlace *place,
                              uint32_t number);
 /* These shorten a text of the exchange until its pill fits, and return the width of the pill. */
@@ -103,8 +109,10 @@ float migration_fit_reply(const MigrationScene *scene, Exchange *exchange, uint3
 /* --- portrait.c --- */
 
 MigrationLayout migration_lay_out_portrait(const MigrationScene *scene, Rect area);
-Point migration_sender_center(const MigrationLayout *layout, float width); /* of its screen */
-/* An exchange with the source or the target, and one with a third node. Both shorten its texts. */
+/* Returns the centre of its screen. */
+Point migration_sender_center(const MigrationLayout *layout, float width);
+/* Place an exchange with the source or the target, and one with a third node. Both shorten the exchange's texts to
+ * fit. */
 ExchangePlace migration_place_portrait(const MigrationScene *scene, Exchange *exchange, Rect screen,
                                        uint32_t number);
 ExchangePlace migration_place_third_portrait(const MigrationScene *scene, Exchange *exchange,

@@ -1,4 +1,4 @@
-/* path.c -- what lies between the cards: the way of the keys, their count, and a change of owner. */
+/* path.c -- draws what lies between the two cards: the keys' arrow, their count, and a change of owner. */
 #include "viz/figures/migration/parts.h"
 
 #include "sim/trace/record.h"
@@ -17,7 +17,7 @@ static TextStyle centered(const MigrationScene *scene, Color color)
     return (TextStyle){.align = ALIGN_CENTER, .color = color, .width = scene->layout.middle.w + 16};
 }
 
-/* RESTORE, or the OK that comes back. In portrait they run down the right side. */
+/* Draws RESTORE, or the OK that comes back. In portrait they run down the right side. */
 static void draw_message(const MigrationScene *scene, uint64_t seq, bool is_reply)
 {
     const MigrationLayout *layout = &scene->layout;
@@ -54,14 +54,14 @@ static bool draw_transfer(const MigrationScene *scene)
         copy.change != KEY_IMPORTED)
         return false;
     if (scene->layout.is_portrait && migrate->end == CLIENT_ERROR)
-        return false; /* the error takes their place */
+        return false; /* the error takes the place of the messages */
     draw_message(scene, copy.seq, false);
     if (original.seq >= copy.seq && original.change == KEY_MIGRATED)
         draw_message(scene, original.seq, true);
     return true;
 }
 
-/* The last command has told the target to send keys to the source. */
+/* Whether the last command is a MIGRATE at the target, which sends keys back to the source. */
 static bool moves_keys_back(const MigrationScene *scene)
 {
     const Chain *commands = &scene->traffic.commands;
@@ -81,7 +81,8 @@ static void draw_across(const MigrationScene *scene, Side from, float y, PillLoo
     diagram_pill(scene->diagram, look, (Point){rect_center(middle).x, y});
 }
 
-/* A MIGRATE against the direction of the marks: the source redirects its RESTORE. */
+/* Draws a MIGRATE from the target back to the source, whose RESTORE the source answers with ASK. Returns false without
+ * one. */
 static bool draw_refused_return(const MigrationScene *scene)
 {
     const Chain *commands = &scene->traffic.commands;
@@ -100,7 +101,7 @@ static bool draw_refused_return(const MigrationScene *scene)
     return true;
 }
 
-/* `show = "claim"`: the source has given up the slot that the target took in this beat. */
+/* With show = "claim", draws the target's claim if it took the slot in this beat and the source has given it up. */
 static bool draw_claim(const MigrationScene *scene)
 {
     const Migration *migration = &scene->migration;
@@ -135,9 +136,9 @@ static void draw_way(const MigrationScene *scene)
                           (Rect){cut.x - PARTITION_WIDTH / 2, cut.y - 20, PARTITION_WIDTH, 40});
 }
 
-#define COPIED_WIDTH 336.0f /* that the longer wording of the counts needs */
+#define COPIED_WIDTH 336.0f /* width needed for the longer wording of the counts */
 
-/* The longest wording that fits. */
+/* Draws how many keys the target has, in the longest wording that fits. */
 static void draw_total(const MigrationScene *scene, Point at, TextStyle style)
 {
     const KeyCounts *counts = &scene->keys.counts;
@@ -166,7 +167,7 @@ static const char *first_name(const MigrationKeys *keys)
     return "";
 }
 
-/* The count, and below it a loss or else the prefix of the keys. In portrait a loss replaces it. */
+/* Draws the count of keys and, below it, any loss or else the keys' prefix. In portrait a loss replaces the count. */
 static void draw_counts(const MigrationScene *scene)
 {
     Diagram *diagram = scene->diagram;
@@ -216,7 +217,7 @@ static void draw_handover(const MigrationScene *scene)
         float t = (float)i / (ARC_POINTS - 1), rise = sinf(t * 3.14159265f);
         points[i] = (Point){left + (right - left) * t, y + depth * rise * rise};
     }
-    if (scene->layout.is_portrait) { /* down the margin, with the label in the former place */
+    if (scene->layout.is_portrait) { /* the arrow runs down the margin; its label does not move */
         float x = scene->layout.frame.x - FIGURE_BLEED / 2;
         points[0] = (Point){from.x - 3, y};
         points[1] = (Point){x, y};
@@ -236,14 +237,14 @@ static void draw_handover(const MigrationScene *scene)
     diagram_label(diagram, at, style, "the owner changes");
 }
 
-/* After a failover, or when no node claims the slot. */
+/* Labels the slot if neither side owns it: after a failover, or when no node claims it. */
 static void draw_other_owner(const MigrationScene *scene)
 {
     const Migration *migration = &scene->migration;
     Rect strip = scene->layout.strips[SIDE_SOURCE];
     TextStyle style = {.size = TEXT_SIZE_SMALL, .align = ALIGN_CENTER, .width = strip.w + 20};
     Point at = rect_center(strip);
-    if (style.width < OWNER_WIDTH) { /* in a narrow figure it extends towards the middle */
+    if (style.width < OWNER_WIDTH) { /* in a narrow figure, the label extends towards the middle */
         style = (TextStyle){.size = TEXT_SIZE_SMALL, .width = OWNER_WIDTH};
         at.x = strip.x;
     }

@@ -9,7 +9,7 @@
 #include <string.h>
 #include <strings.h>
 
-#define PREFIX "CLUSTER " /* says the least about a command */
+#define PREFIX "CLUSTER " /* the first word to drop from a long command */
 
 static void draw_pill(Diagram *diagram, PillLook look, const ExchangePlace *place, Point at,
                       bool follows)
@@ -27,7 +27,7 @@ static void draw_pill(Diagram *diagram, PillLook look, const ExchangePlace *plac
 void migration_draw_exchange(Diagram *diagram, const Exchange *exchange, const ExchangePlace *place,
                              uint32_t number)
 {
-    /* A redirect is the record of a reply and of the next request, which must look different. */
+    /* One record can be both a redirect and the next request, so the two need distinct ids. */
     uint64_t request = 2 * exchange->sent, reply = 2 * exchange->ended + 1;
     bool follows = number > 1;
     diagram_arrow(diagram, request, place->request, 3, (ArrowStyle){0})->follows = follows;
@@ -43,7 +43,7 @@ void migration_draw_exchange(Diagram *diagram, const Exchange *exchange, const E
                      .color = kind == PILL_ERROR ? diagram->colors.danger_text : COLOR_NONE});
     Exchange shown = *exchange;
     if (number) exchange_delimit_reply(&shown);
-    /* The messages between the nodes come before the reply to MIGRATE. */
+    /* The reply to MIGRATE gets no number, because the messages between the nodes come before it. */
     if (request_is_word(request_word(exchange->command, 0), "migrate")) number = 0;
     draw_pill(diagram, (PillLook){reply, kind, shown.reply, .number = number ? number + 1 : 0},
               place, place->reply_pill, false);
@@ -57,7 +57,7 @@ static float width_of(const MigrationScene *scene, const char *text, uint32_t nu
     return diagram_pill_width(scene->diagram, look);
 }
 
-/* A text that is too wide loses the slot, which the figure names, and then its last words. */
+/* Shortens a text that is too wide: first by the slot number, which the figure shows anyway, then by its last words. */
 static void shorten(const MigrationScene *scene, char *text, uint32_t number, float width)
 {
     char slot[16], *at;
@@ -66,12 +66,12 @@ static void shorten(const MigrationScene *scene, char *text, uint32_t number, fl
         memmove(at, at + size, strlen(at + size) + 1);
     while (width_of(scene, text, number) > width && (at = strrchr(text, ' ')) != NULL) {
         *at = '\0';
-        char *last = strrchr(text, ' '); /* "4 keys" goes as a whole */
+        char *last = strrchr(text, ' '); /* remove "4 keys" as a whole */
         if (last && strncmp(at + 1, "key", 3) == 0) *last = '\0';
     }
 }
 
-/* With only its first key, an MGET would look like a request for one key. */
+/* Rewrites an MGET as "MGET 4 keys". Cut after its first key, it would look like a request for one key. */
 static void count_keys(Exchange *exchange)
 {
     uint32_t count = 0;

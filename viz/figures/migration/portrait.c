@@ -1,5 +1,5 @@
-/* portrait.c -- the places of an upright figure: the source above, the target below, and the sender
- * between them. The slot stands beyond its owner, and the steps and the count beside it. */
+/* portrait.c -- lays out an upright figure: the source at the top, the target at the bottom, and the sender between
+ * them. The slot is on the outer side of its owner, with the steps and the count beside it. */
 #include "viz/figures/migration/parts.h"
 
 #include "viz/ui/rect.h"
@@ -60,13 +60,13 @@ Point migration_sender_center(const MigrationLayout *layout, float width)
     return center;
 }
 
-/* The middle of a pill that stands on an arrow at `x`, between two limits. */
+/* Returns the centre of a pill on an arrow at `x`, moved as needed to stay between `left` and `right`. */
 static float pill_x(float x, float width, float left, float right)
 {
     return fmaxf(fminf(x, right - width / 2), left + width / 2);
 }
 
-/* Straight arrows from the laptop at the left. The left one points up, and the right one down. */
+/* Places straight arrows from a laptop at the left edge. The left arrow points up, and the right one down. */
 static ExchangePlace place_straight(const MigrationScene *scene, Exchange *exchange, Rect screen,
                                     uint32_t number, float y)
 {

@@ -13,7 +13,7 @@
 #define GUEST_SIZE 64.0f
 #define GUEST_LANE 13.0f /* from the centre to the arrows of a third node */
 
-/* In portrait the request may take the whole row, so the note stands beside the laptop. */
+/* Draws the note for a missing reply. In portrait the request may fill its row, so the note goes beside the laptop. */
 static void draw_silence(const MigrationScene *scene, const Exchange *exchange,
                          const ExchangePlace *place)
 {
@@ -32,7 +32,7 @@ static void draw_silence(const MigrationScene *scene, const Exchange *exchange,
 
 /* --- places --- */
 
-/* Shortens the texts of the exchange to fit. */
+/* Places an exchange with the source or the target, and shortens its texts to fit. */
 static ExchangePlace place_at_side(const MigrationScene *scene, Exchange *exchange, Rect screen,
                                    float y, uint32_t number)
 {
@@ -65,7 +65,7 @@ static Rect third_rect(const MigrationScene *scene)
     return (Rect){x, layout->guest_y - GUEST_SIZE / 2, width, GUEST_SIZE};
 }
 
-/* Two straight arrows, each with its pill beside it. */
+/* Draws an exchange with a third node: two straight arrows, each with its pill beside it. */
 static void draw_third(const MigrationScene *scene, Exchange *exchange, Rect screen,
                        uint32_t number)
 {
@@ -127,7 +127,7 @@ Rect migration_draw_client(Diagram *diagram, const Model *model, HostId client, 
                   (RangeLook){owner, slot, slot, figure_node_look(model, owner).shard, RANGE_COPY,
                               entry.chars, .align = ALIGN_CENTER},
                   (Rect){screen.x + 12, screen.y + 43, width - 24, 30});
-    diagram->objects.count--; /* the entry is a part of the laptop */
+    diagram->objects.count--; /* merge the map entry into the laptop's object */
     return screen;
 }
 
@@ -150,7 +150,7 @@ static void draw_map_note(const MigrationScene *scene, uint16_t slot, Rect scree
                   "%s", note);
 }
 
-/* A pause also holds the writes of other slots. Such a request names its slot, if there is room. */
+/* Adds the slot number to a request for another slot, if there is room. A pause holds the writes to all slots. */
 static void name_other_slot(const MigrationScene *scene, Exchange *exchange, float room)
 {
     int slot = request_key_slot(exchange->key);
@@ -161,7 +161,7 @@ static void name_other_slot(const MigrationScene *scene, Exchange *exchange, flo
         memcpy(exchange->request, text, sizeof(text));
 }
 
-/* Up to two requests; the second takes the place of a reply. */
+/* Draws up to two waiting requests. The second takes the place that a reply would have. */
 static void draw_waiting(const MigrationScene *scene, Rect screen)
 {
     const MigrationLayout *layout = &scene->layout;
@@ -215,7 +215,7 @@ static void draw_client(const MigrationScene *scene)
 
 /* --- the operator --- */
 
-/* An OK is left out unless the sentence names it, and so are the arguments of a long command. */
+/* Returns the command as it is drawn: without an OK that the sentence does not name, and without overlong arguments. */
 static Exchange abridged(const MigrationScene *scene, Exchange command)
 {
     bool is_order = order_moves(command.command, scene->migration.slot);
@@ -271,7 +271,8 @@ static void draw_operator(const MigrationScene *scene)
     }
 }
 
-/* Below a client, with its last command above it and an arrow to each node that got it. */
+/* Draws the operator below the client, with its last command above it and an arrow to each node that received that
+ * command. */
 static void draw_operator_below(const MigrationScene *scene)
 {
     const Chain *commands = &scene->traffic.commands;
@@ -294,7 +295,7 @@ static void draw_operator_below(const MigrationScene *scene)
                  (Point){rect_center(screen).x, screen.y - 28});
 }
 
-/* The same in portrait, where it stands beside the client. */
+/* Like draw_operator_below, for portrait, where the operator is beside the client. */
 static void draw_operator_beside(const MigrationScene *scene)
 {
     const Chain *commands = &scene->traffic.commands;

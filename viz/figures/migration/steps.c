@@ -1,4 +1,4 @@
-/* steps.c -- the row of steps. It follows what was sent and what happened, not the usual order. */
+/* steps.c -- draws the row of steps. It shows what was really sent and what happened, not the usual order. */
 #include "viz/figures/migration/parts.h"
 
 #include "viz/figures/diagram/step_row.h"
@@ -6,7 +6,7 @@
 
 #define STEPS 4u
 
-/* The command that ended the migration, or that will. */
+/* Returns the name of the last step: "ADDSLOTS" if that command assigned the slot, else "NODE" for SETSLOT NODE. */
 static const char *closing_command(const MigrationScene *scene)
 {
     const Migration *migration = &scene->migration;

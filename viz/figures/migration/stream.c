@@ -1,4 +1,4 @@
-/* stream.c -- `show = "stream"`: how far the copy of an atomic migration is behind its source. */
+/* stream.c -- draws show = "stream": how far the target's copy lags behind the source in an atomic migration. */
 #include "viz/figures/migration/parts.h"
 
 #include "viz/ui/rect.h"
@@ -8,7 +8,7 @@
 #include <string.h>
 
 #define PIPE_RADIUS 37.0f
-#define WIDE_PIPE   340.0f /* has room for the longer wordings */
+#define WIDE_PIPE   340.0f /* from this width on, the longer wordings fit */
 
 /* --- facts --- */
 

@@ -9,20 +9,22 @@
 
 #include <stdio.h>
 
-#define SAMPLE_PERIOD ((SimSpan)2 * SIM_SEC) /* a workload's request stays so long, to be read */
+/* How long a workload's request stays drawn, so that it can be read. */
+#define SAMPLE_PERIOD ((SimSpan)2 * SIM_SEC)
 #define SAMPLE_AGE    ((SimSpan)5 * SIM_SEC)
-#define SEARCHED_MAX  4000u /* redirects, or ends of operations */
+#define SEARCHED_MAX  4000u /* most redirects or finished operations searched */
 #define DETOURS_MAX   32u
 
 /* --- requests of the script --- */
 
 typedef struct Wanted {
     const FigureInput *input;
-    const Migration *migration; /* NULL: requests of clients */
+    const Migration *migration; /* NULL selects the requests of clients, not of the operator */
     uint16_t slot;
 } Wanted;
 
-/* Outside a lesson, the operator's reads and writes are the script's own checks. */
+/* Whether an exchange is drawn. Outside a lesson, the operator's reads and writes are only the script's checks, and are
+ * not. */
 static bool is_wanted(const Exchange *exchange, const void *context)
 {
     const Wanted *wanted = context;
@@ -70,7 +72,8 @@ static void find_chain(const Wanted *wanted, const Migration *migration, Chain *
 
 /* --- requests of workloads --- */
 
-/* The last change after which the nodes reply differently. */
+/* Returns the last record after which the nodes reply differently: the start, the change of owner, or an exit of either
+ * node. */
 static uint64_t last_change(const FigureInput *input, const Migration *migration)
 {
     uint64_t seq = migration->taken > migration->began ? migration->taken : migration->began;
@@ -82,7 +85,8 @@ static uint64_t last_change(const FigureInput *input, const Migration *migration
     return seq;
 }
 
-/* The first redirect by the source in the last period that has one; *client is that of any. */
+/* Returns the first redirect from the source to the target in the last SAMPLE_PERIOD that has one, unless it is too
+ * old. Sets *client to the client of the latest such redirect. */
 static const Redirect *sample_redirect(const FigureInput *input, const Migration *migration,
                                        HostId *client)
 {
@@ -106,7 +110,8 @@ static const Redirect *sample_redirect(const FigureInput *input, const Migration
     return sample;
 }
 
-/* A workload records an operation only when it ends, which may be after the moment that is drawn. */
+/* Finds the operation to which a redirect belongs. A workload records it only at its end, which may be after the drawn
+ * moment. */
 static const ClientEvent *redirected_operation(const FigureInput *input, const Redirect *redirect)
 {
     const RunIndex *index = input->index;
@@ -182,7 +187,7 @@ static HostId first_client(const FigureInput *input)
     return HOST_NONE;
 }
 
-/* A node that the sentence names, and that is neither side. */
+/* Returns a node that the sentence names, other than the source and the target, or HOST_NONE. */
 static HostId named_third(const FigureInput *input, const Migration *migration)
 {
     for (HostId host = 0; input->names_node && host < input->model->hosts.count; host++) {
@@ -193,7 +198,8 @@ static HostId named_third(const FigureInput *input, const Migration *migration)
     return HOST_NONE;
 }
 
-/* Those who send something during the beat are there from its start, and replace the others. */
+/* In a lesson, shows the client or operator that sends during the beat from the beat's start, in place of earlier
+ * senders. */
 static void cast_lesson(const Wanted *clients, const Wanted *orders, Traffic *traffic)
 {
     const FigureInput *input = clients->input;
@@ -207,7 +213,7 @@ static void cast_lesson(const Wanted *clients, const Wanted *orders, Traffic *tr
     traffic->has_one_transfer =
         commands == 1 && order_key(command[0].command, orders->slot, 0).size > 0;
     if (commands > 0 && command[commands - 1].sent > input->model->state.seq)
-        traffic->is_operator_down = false; /* it has been started again */
+        traffic->is_operator_down = false; /* the operator has been started again */
     traffic->numbers_commands = commands > 1 || traffic->has_one_transfer;
     traffic->has_operator = commands > 0 || orders->migration->is_operator_down;
     traffic->client = requests > 0            ? request.client

@@ -1,4 +1,5 @@
-/* traffic.h -- the requests for the migrating slot that the figure shows. */
+/* traffic.h -- This module selects the few requests for the migrating slot that the figure shows, out of all that
+ * clients and the operator have sent. */
 #ifndef MIGRATION_TRAFFIC_H
 #define MIGRATION_TRAFFIC_H
 
@@ -19,13 +20,13 @@ typedef struct Traffic {
     HostId third; /* another node that the client asks or the sentence names, or HOST_NONE */
     Chain requests, commands; /* of the client, and of the operator */
     bool has_one_transfer;    /* the beat has exactly one MIGRATE */
-    bool numbers_commands;    /* it has several messages of the operator's, or that MIGRATE */
+    bool numbers_commands;    /* number the steps: the beat has several commands, or that MIGRATE */
 } Traffic;
 
 void traffic_find(const FigureInput *input, const Migration *migration, Traffic *traffic);
-/* The last request of the run that was redirected with ASK, or with MOVED, and its repetition. */
+/* Finds the last request that was redirected (by ASK if `is_ask`, else by MOVED), together with its retry. */
 bool traffic_find_detour(const FigureInput *input, uint16_t slot, bool is_ask, Chain *chain);
-/* Whether the client has changed its map for the slot after a record. */
+/* Whether the client has changed its slot map for this slot after record `after`. */
 bool traffic_updates_map(const FigureInput *input, HostId client, uint16_t slot, uint64_t after);
 
 #endif

@@ -7,12 +7,12 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#define RECORDS_MAX 1024U /* of one type that are examined */
-#define ENOUGH_KEYS 6U    /* for a slot to be a good example */
+#define RECORDS_MAX 1024U /* most records of one type that are examined */
+#define ENOUGH_KEYS 6U    /* a slot with this many keys is a good example */
 
 /* --- steps --- */
 
-/* Keeps the steps in order. Only SLOT_STEP_KEYS repeats. */
+/* Inserts a step in order of time. Only SLOT_STEP_KEYS may occur more than once. */
 static void add_step(SlotWalk *walk, SlotStepKind kind, Moment at)
 {
     uint32_t place = walk->count;
@@ -59,7 +59,7 @@ static void add_marks(const RunIndex *index, const SlotTransfer *transfer, SlotW
     }
 }
 
-/* The middle batch of keys, and the last one. */
+/* Adds steps for the middle batch of keys and for the last batch. */
 static void add_batches(const RunIndex *index, const SlotTransfer *transfer, SlotWalk *walk)
 {
     Moment batches[RECORDS_MAX];
@@ -98,7 +98,7 @@ static void add_ask(const RunIndex *index, const SlotTransfer *transfer, SlotWal
     }
 }
 
-/* The first attempt. */
+/* Adds the steps of the first attempt to migrate the slot atomically. */
 static void add_atomic(const RunIndex *index, const SlotMigration *migration, SlotWalk *walk)
 {
     for (uint32_t i = 0; i < migration->atomic.count; i++) {
@@ -120,7 +120,7 @@ static void add_atomic(const RunIndex *index, const SlotMigration *migration, Sl
     }
 }
 
-/* The last kind of step before the owner changes shows the most. */
+/* Chooses the step for a slide: the last kind of step before the owner changes, which shows the most. */
 static void choose_shown(SlotWalk *walk)
 {
     SlotStepKind limit = walk->atomic_slots == SLOTS_EMPTY ? SLOT_STEP_ASK : SLOT_STEP_PAUSE;
@@ -131,7 +131,8 @@ static void choose_shown(SlotWalk *walk)
     }
 }
 
-/* A node writes several records in one turn. Only the state after the last one is consistent. */
+/* Advances *at to the last record that its node wrote at the same time, since only the state after that is
+ * consistent. */
 static void complete_turn(const RunIndex *index, Moment *at)
 {
     TraceRecord first, next;
@@ -168,7 +169,7 @@ bool slot_walk_find(const RunIndex *index, const SlotMigration *migration, uint1
 
 /* --- slides --- */
 
-/* An early slot with several keys; SLOT_COUNT if no slot has begun to move. */
+/* Returns an early slot with several keys, as the example; SLOT_COUNT if no slot has begun to move. */
 static uint16_t choose_slot(const RunIndex *index, const SlotMigration *migration, uint64_t until)
 {
     if (migration->atomic.count > 0) {
@@ -185,7 +186,7 @@ static uint16_t choose_slot(const RunIndex *index, const SlotMigration *migratio
     return best->slot;
 }
 
-/* A little after half of the moves: at exactly half, an even plan is between two pairs of nodes. */
+/* Returns a moment a little after half of the moves. At exactly half, an even plan is between two pairs of nodes. */
 static Moment find_middle(const SlotMigration *migration, const MigrationSlides *slides)
 {
     const MovedSlot *moves = migration->moves.items;

@@ -1,4 +1,5 @@
-/* walk.h -- the moments that explain a migration: its plan, the steps of one slot, its middle and its result. */
+/* walk.h -- This module picks the moments that explain a migration: its plan, the steps of one slot, its middle and its
+ * result. Walkthroughs and slides draw figures at these moments. */
 #ifndef MIGRATION_WALK_H
 #define MIGRATION_WALK_H
 
@@ -14,7 +15,7 @@ typedef enum SlotStepKind {
     SLOT_STEP_ASK,
     SLOT_STEP_TARGET_CLOSES,
     SLOT_STEP_SOURCE_CLOSES,
-    SLOT_STEP_CONNECT, /* this one and the following belong to atomic migrations */
+    SLOT_STEP_CONNECT, /* this step and the following belong to atomic migrations */
     SLOT_STEP_COPY,
     SLOT_STEP_PAUSE,
     SLOT_STEP_SWITCH,
@@ -27,32 +28,36 @@ typedef struct SlotStep {
     SlotStepKind kind;
 } SlotStep;
 
-/* One slot, or all slots that move atomically with it. */
+/* The steps by which one slot moves, or all slots that move atomically with it. */
 typedef struct SlotWalk {
     uint16_t slot;
     HostId from, to;
     SlotsId atomic_slots;
-    uint32_t count, shown; /* `shown` is the index of the step for a slide */
+    uint32_t count, shown; /* `shown` is the index of the step that a slide shows */
     SlotStep steps[SLOT_STEPS_MAX];
     char rows[WALK_ROWS_SIZE]; /* the options of FIGURE_MIGRATION */
 } SlotWalk;
 
-/* The steps of a slot, as far as the index has them. False if it has not begun to move in this migration. */
+/* Finds the steps of a slot, as far as they are indexed. Returns false if it has not begun to move in this
+ * migration. */
 bool slot_walk_find(const RunIndex *index, const SlotMigration *migration, uint16_t slot,
                     SlotWalk *walk);
-/* Replaces both texts with the two lines, in the markup of narration, for the step at the model's moment. */
+/* Replaces *event and *effect with the two lines of the caption for the step at the model's moment, in narration
+ * markup. */
 void slot_walk_caption(const SlotWalk *walk, const Model *model, Text *event, Text *effect);
 
-/* In the order of time. The three moments are drawn by FIGURE_CLUSTER with `rows`. */
+/* The slides of a migration, in order of time. The three moments are drawn by FIGURE_CLUSTER with the options
+ * `rows`. */
 typedef struct MigrationSlides {
     Moment plan;
-    SlotWalk slot; /* count 0: there is none */
-    Moment middle; /* seq 0: there is none, as for one slot, or if `result` is midway */
+    SlotWalk slot; /* its count is 0 if there is none */
+    /* Seq is 0 if there is none: for a single slot, or if `result` is itself midway. */
+    Moment middle;
     Moment result;
     char rows[WALK_ROWS_SIZE];
 } MigrationSlides;
 
-/* No moment lies after `until`, such as the end of the episode. */
+/* Chooses the slides, none of them later than `until`, which is for example the end of the episode. */
 void migration_slides(const RunIndex *index, const SlotMigration *migration, Moment until,
                       MigrationSlides *slides);
 
