@@ -1,4 +1,4 @@
-/* control_loop.c -- see control_loop.h. It stands at the left, or in a narrow area as three lines at the top. */
+/* control_loop.c -- see control_loop.h. The boxes are left of the figure, or in a narrow area three lines above it. */
 #include "viz/figures/motion/control_loop.h"
 
 #include "viz/figures/diagram/paragraph.h"

@@ -1,10 +1,11 @@
-/* control_loop.h -- the option `loop` of a figure: what a program observes, decides and does. */
+/* control_loop.h -- This module draws the option `loop`: three boxes for what a controlling program observes, decides
+ * and does. It works with any kind of figure. */
 #ifndef MOTION_CONTROL_LOOP_H
 #define MOTION_CONTROL_LOOP_H
 
 #include "viz/figures/input/input.h"
 
-/* Returns the area that is left for the figure: all of it without that option. */
+/* Draws the boxes, and returns the area that remains for the figure; without the option `loop`, the whole area. */
 Rect control_loop_draw(Diagram *diagram, const FigureInput *input);
 
 #endif

@@ -20,7 +20,8 @@ static const struct {
 } figures[FIGURE_COUNT] = {
     [FIGURE_CLUSTER] = {cluster_figure_draw, cluster_figure_cue},
     [FIGURE_BRANCHES] = {cluster_figure_draw,
-                         cluster_figure_cue}, /* if the trace lacks them; see panels.h */
+                         /* Used only if the trace lacks the branches; see panels.h. */
+                         cluster_figure_cue},
     [FIGURE_SLOTS] = {slots_figure_draw, slots_figure_cue},
     [FIGURE_MIGRATION] = {migration_figure_draw, migration_figure_cue},
     [FIGURE_SEQUENCE] = {sequence_figure_draw, sequence_figure_cue},
@@ -38,7 +39,7 @@ void figure_draw(Diagram *diagram, FigureInput *input, const TextMetrics *metric
     figure_draw_with(diagram, input, metrics, &palette);
 }
 
-/* The options `steps` and `current`. Their row is taken from the top of the area. */
+/* Draws the row of steps from the options `steps` and `current`, and takes its height from the top of input->area. */
 static void draw_steps(Diagram *diagram, FigureInput *input)
 {
     FigureText names[STEP_ROW_MAX];

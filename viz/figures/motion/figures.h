@@ -1,4 +1,5 @@
-/* figures.h -- draws any of the figures, by its kind. */
+/* figures.h -- These functions dispatch on FigureInput.kind, so that screens and the animation can draw any figure
+ * without knowing its folder. */
 #ifndef MOTION_FIGURES_H
 #define MOTION_FIGURES_H
 
@@ -6,7 +7,7 @@
 
 /* Prepares the input, and replaces the diagram with the still of its figure. */
 void figure_draw(Diagram *diagram, FigureInput *input, const TextMetrics *metrics, ThemeName theme);
-/* The same for a prepared input, with the hues of other panels. */
+/* Like figure_draw, but for an input that is already prepared, and with the palette that other panels use. */
 void figure_draw_with(Diagram *diagram, const FigureInput *input, const TextMetrics *metrics,
                       const ShardPalette *palette);
 Cue figure_cue(const FigureInput *input, const TraceRecord *record);

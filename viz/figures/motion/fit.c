@@ -11,7 +11,7 @@
 #define MARGIN_Y       8.0f
 #define WIDTH_MAX      1400.0f
 #define HEIGHT_MAX     640.0f
-#define WIDTH_MIN      700.0f /* no figure fits into less: the text has to shrink then */
+#define WIDTH_MIN      700.0f /* no figure has a narrower layout; below this, text shrinks */
 #define HEIGHT_MIN     280.0f
 #define DENSE_SIZE_MIN ((Point){350, 200})
 
@@ -20,7 +20,7 @@ static float scale_for(Rect room, float width, float height)
     return fminf(room.w / (width + 2 * MARGIN_X), room.h / (height + 2 * MARGIN_Y));
 }
 
-/* Text is legible from this scale on. No figure fits into less than `least`. */
+/* `legible` is the smallest scale at which text is legible, and `least` the smallest area that a figure can fill. */
 static FigureFit fit_into(Rect room, float legible, Point least)
 {
     Rect area = FIGURE_AREA;

@@ -1,4 +1,5 @@
-/* fit.h -- places a still in a panel of the dashboard, so that its text stays legible. */
+/* fit.h -- This module scales a figure into a panel of the dashboard, which can have any size, so that its text stays
+ * legible. */
 #ifndef MOTION_FIT_H
 #define MOTION_FIT_H
 
@@ -10,8 +11,8 @@ typedef struct FigureFit {
     Transform transform; /* from the still to the screen */
 } FigureFit;
 
-/* Fills `room`, margins included. A small room gives the figure a smaller area, not smaller text
- * than the dashboard's own. `is_projector` is Ui.projector. */
+/* Fits a figure and its margins into `room`. In a small room the figure gets a smaller area, so that its text is no
+ * smaller than the dashboard's own. `is_projector` is Ui.projector. */
 FigureFit figure_fit(Rect room, bool is_projector);
 FigureFit figure_fit_dense(Rect room, bool is_projector); /* for text down to TEXT_SIZE_DENSE */
 /* Appends the still, scaled into its room. */

@@ -7,12 +7,13 @@
 #include "viz/figures/motion/figures.h"
 #include "viz/figures/motion/panels.h"
 
-#define INTRO_MS        400u /* the sentence appears, and nothing happens yet */
-#define NEW_FIGURE_MS   600u
-#define MOTION_MS_MIN   1000u
-#define WAIT_MS         1500u                   /* a wait during which the figure changes */
-#define IDLE_MS         600u                    /* and one during which only the clock does */
-#define WAIT_MIN        ((SimSpan)300 * SIM_MS) /* a shorter one is a part of the next transition */
+#define INTRO_MS      400u /* first step: only the sentence appears */
+#define NEW_FIGURE_MS 600u
+#define MOTION_MS_MIN 1000u
+#define WAIT_MS       1500u /* a wait during which the figure changes */
+#define IDLE_MS       600u  /* a wait during which only the clock changes */
+/* A shorter wait is merged into the next transition. */
+#define WAIT_MIN        ((SimSpan)300 * SIM_MS)
 #define CONCURRENT_SPAN ((SimSpan)50 * SIM_MS)
 #define CUES_OF_TYPE    12u /* more records of one type are bulk traffic, and get no steps */
 #define NOT_CACHED      UINT32_MAX
@@ -40,7 +41,7 @@ static FigureInput input_of(const MotionSource *source, Shot shot)
         input.rows = record.u.FIGURE.rows;
         input.scene = (Moment){record.seq, record.time};
     }
-    LessonBranch pair[2]; /* the right side has the cues */
+    LessonBranch pair[2]; /* with branches, the cues come from the right one */
     if (branches_read(&source->index->records, beat->figure, pair)) input.kind = pair[1].kind;
     input.sentence = beat_text(trace, beat);
     return input;
@@ -61,7 +62,7 @@ static bool follows_own_question(const MotionSource *source, Shot shot)
     return !shot.is_open && source->beats->items[shot.beat].kind == BEAT_QUESTION;
 }
 
-/* The last still before a shot; empty before the first one. */
+/* Draws the last still of the previous shot, or an empty diagram before the first shot. */
 static void previous_still(Diagram *diagram, const MotionSource *source, Shot shot)
 {
     const Beat *beats = source->beats->items;
@@ -124,7 +125,7 @@ typedef struct Planner {
     Moment now;
 } Planner;
 
-/* Moves on to a moment, and returns how long the transition to it takes. */
+/* Advances the planner to a moment, and returns the duration of the transition to it, in ms. */
 static uint32_t advance(Planner *planner, Moment moment)
 {
     Motion *motion = planner->motion;
@@ -187,7 +188,7 @@ static void add_cues(Planner *planner, Moment end)
     array_deinit(NULL, &cues);
 }
 
-/* Stretches or compresses the steps after the first until the whole has an allowed length. */
+/* Scales all steps but the first, so that the total lies between MOTION_MS_MIN and MOTION_MS_MAX. */
 static void fit_steps(Motion *motion)
 {
     uint32_t intro = motion->steps.items[0].ms, rest = 0;

@@ -1,4 +1,5 @@
-/* motion.h -- the motion of a beat: how its virtual time is spread over a few seconds.
+/* motion.h -- A Motion is the animation of one beat of a lesson. It spreads the beat's virtual time, whether
+ * microseconds or minutes, over a few seconds on the screen.
  *
  * A motion is a sequence of steps. In a transition, virtual time stands still and one still turns
  * into the next. In a wait, virtual time passes evenly and each frame is a new still. A frame
@@ -10,19 +11,20 @@
 
 #define MOTION_MS_MAX 4000u
 
-/* What the figures of a lesson are drawn from. Drawing moves the model. */
+/* What the figures of a lesson are drawn from. Drawing seeks `model` to other moments. */
 typedef struct MotionSource {
     Model *model;
     const RunIndex *index;
     const Beats *beats;
     const TextMetrics *metrics;
     ThemeName theme;
-    Rect area;               /* of the figure */
-    Rect beat_area;          /* of a beat that is no turn */
-    bool shows_other_branch; /* in a narrow area: not the one that a beat begins with */
+    Rect area;      /* of the figure */
+    Rect beat_area; /* the figure's area in beats other than BEAT_TURN */
+    /* A narrow area shows one of two branches: true for the one not shown at first. */
+    bool shows_other_branch;
 } MotionSource;
 
-/* A beat as it is shown: a question is open first, and then plays its motion. */
+/* One stage of a beat. A beat with a question has two shots: the open question, and then its motion. */
 typedef struct Shot {
     uint32_t beat;
     bool is_open;
@@ -37,7 +39,7 @@ typedef struct MotionStep {
 typedef struct Motion {
     Shot shot;
     ARRAY_OF(MotionStep) steps; /* the first leads from the previous shot to this one */
-    uint32_t ms;                /* of all steps */
+    uint32_t ms;                /* total duration of the steps */
     Diagram from, to;           /* the stills of step `cached` */
     uint32_t cached;
 } Motion;
@@ -45,9 +47,9 @@ typedef struct Motion {
 /* Replaces the diagram with the still of a shot at a moment of its beat. */
 void motion_still(Diagram *diagram, const MotionSource *source, Shot shot, Moment moment);
 
-/* Plans the steps. Plan again when the source's theme or metrics change. */
+/* Plans the steps of a shot. Call it again when the source's theme or metrics change. */
 void motion_plan(Motion *motion, const MotionSource *source, Shot shot);
-/* Appends the frame after `elapsed` ms, and leaves the model at its moment. From motion->ms on,
+/* Appends the frame after `elapsed` ms, and leaves the model at that frame's moment. Once `elapsed` reaches motion->ms,
  * motion->to is the final still. */
 void motion_draw(DrawList *list, Motion *motion, const MotionSource *source, uint32_t elapsed);
 void motion_deinit(Motion *motion);

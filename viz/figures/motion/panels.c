@@ -54,7 +54,8 @@ const DiagramObject *panels_find_folded(const Diagram *still)
     return diagram_find(still, OBJECT_SHAPE, HOST_NONE, FOLDED_PANEL_OBJECT);
 }
 
-/* A captured branch is drawn as one long beat, which is written to the only item of `whole`. */
+/* Returns the input of a branch's figure. A branch that is not live is drawn as one long beat, stored in
+ * whole->items[0]. */
 static FigureInput input_of(const FigureInput *beat, const LessonBranch *branch, Beats *whole)
 {
     FigureInput input = *beat;
@@ -74,7 +75,7 @@ static FigureInput input_of(const FigureInput *beat, const LessonBranch *branch,
     return input;
 }
 
-/* The note gets a line of its own in an upright panel. */
+/* Draws the panel's title and the option `note`. In an upright panel, the note gets its own line. */
 static void draw_heading(Diagram *frame, FigureInput *input, TraceText title)
 {
     TraceText note;
@@ -116,7 +117,7 @@ static bool has_outcome(const LessonBranch *branch)
     return figure_option(&input, "failure", 0, &text) || figure_option(&input, "result", 0, &text);
 }
 
-/* The objects of the two sides get different ids, so that none moves across. */
+/* Appends one panel. Its ids are hashed with `side`, so that no object moves between the panels in a transition. */
 static void append(Diagram *diagram, const Diagram *part, Transform transform, uint32_t side)
 {
     for (uint32_t i = 0; i < part->objects.count; i++) {

@@ -1,5 +1,5 @@
-/* panels.h -- two branches side by side, each with its own figure. A narrow area shows one at a time, and
- * folds the other into a button. */
+/* panels.h -- This module draws two branches of a lesson side by side for comparison, each in a panel with its own
+ * figure. A narrow area shows one at a time, and folds the other into a button. */
 #ifndef MOTION_PANELS_H
 #define MOTION_PANELS_H
 
@@ -8,11 +8,11 @@
 
 #define PANEL_OBJECT "branch" /* the name of the first object of each panel */
 
-/* Replaces the diagram. `beat` is the input of the beat; the model returns to its moment. */
+/* Replaces the diagram with both panels. `beat` is the input of the current beat. The model's moment is restored. */
 void panels_draw(Diagram *diagram, const MotionSource *source, const FigureInput *beat,
                  const LessonBranch pair[2]);
 bool panels_is_folded(const MotionSource *source, const LessonBranch pair[2], uint32_t side);
-/* The button, whose value is the title of its branch; NULL: nothing is folded. */
+/* Returns the button of the folded branch, whose `value` is the branch's title, or NULL if none is folded. */
 const DiagramObject *panels_find_folded(const Diagram *still);
 
 #endif
