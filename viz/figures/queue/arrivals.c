@@ -1,7 +1,7 @@
-/* arrivals.c -- the single requests to two nodes over time, each below the queue at its arrival; see queue.h.
+/* arrivals.c -- draws the single requests to two nodes over time, each below the queue that it met; see queue.h.
  *
- * Simplified: the trace does not record single waits. A request has waited for as long as it took
- * more than the node's fastest one, which is exact for equal commands on a network without jitter. */
+ * Simplified: the trace does not record waiting times. A request's wait is taken to be its latency minus the node's
+ * lowest latency, which is exact for equal commands on a network without jitter. */
 #include "viz/figures/queue/queue.h"
 
 #include "viz/scene/exchanges.h"
@@ -12,11 +12,11 @@
 #define LANES        2U
 #define ARRIVALS_MAX 128U
 #define WAIT_MIN     SIM_US
-#define PILE_MIN     6U /* the scale has room for so many waiting requests */
+#define PILE_MIN     6U /* the scale allows for at least this many waiting requests */
 
 typedef struct Arrival {
     SimSpan at, wait; /* `at` counts from the first arrival */
-    uint32_t waiting; /* including this one */
+    uint32_t waiting; /* requests in the queue, including this one */
 } Arrival;
 
 typedef struct Arrivals {
@@ -73,7 +73,7 @@ static void draw_piles(Diagram *diagram, const Arrivals *arrivals, HostId node, 
     }
 }
 
-/* From the first request that waits to the next one that does not; 0 until then. */
+/* Returns the time from the first request that waits to the next that does not, or 0 if that has not arrived yet. */
 static SimSpan queue_duration(const Arrivals *arrivals)
 {
     const Arrival *first = NULL;

@@ -11,7 +11,7 @@
 #define GLYPH        54.0f
 #define PITCH_NAMED  76.0f /* narrower columns have neither names nor numbers */
 #define PITCH_MAX    200.0f
-#define PITCH_NARROW 60.0f /* the same in a narrow area, where names are smaller */
+#define PITCH_NARROW 60.0f /* PITCH_NAMED in a narrow area, where names are smaller */
 
 static TextStyle margin_style(const Diagram *diagram)
 {

@@ -10,10 +10,10 @@
 #include <math.h>
 
 #define KEY_WIDTH    140.0f
-#define KEYED_ROWS   4u /* a row with a key is higher */
+#define KEYED_ROWS   4u /* most rows if they show keys, which makes them higher */
 #define FRAME_MARGIN 18.0f
 
-/* The first of the option `keys` that a node owns. */
+/* Draws the first key in the option `keys` whose slot the node owns. */
 static void draw_owned_key(const Queue *self, HostId host, Rect place)
 {
     const TraceState *state = &self->input->model->state;
@@ -38,7 +38,7 @@ static void draw_waiting(const Queue *self, const NodeLoad *node, Point right)
                       rounded_text(round(node->waiting)).chars);
 }
 
-/* Draws what follows the fork at the left edge of `row`. Returns the left end of the queue. */
+/* Draws a node's queue and card, to the right of where the clients' arrow forks. Returns the left end of the queue. */
 static Point draw_row(const Queue *self, const NodeLoad *node, Rect row)
 {
     bool is_narrow = figure_is_narrow(self->input);
@@ -65,7 +65,7 @@ static Point draw_row(const Queue *self, const NodeLoad *node, Rect row)
     return (Point){queue.x, y};
 }
 
-/* A frame around the cards, which are at the right of `rows`. */
+/* Draws a frame around the cards at the right of `rows`, to show that they share a machine. */
 static void draw_machine(const Queue *self, HostId host, Rect rows)
 {
     float width = figure_is_narrow(self->input) ? CARD_COMPACT : CARD_WIDTH;
@@ -141,7 +141,7 @@ void queue_figure_draw(Diagram *diagram, const FigureInput *input)
     else if (self.load.row_count > 1) draw_rows(&self);
 }
 
-/* Load is continuous, so only what happens to the processes gets a step. */
+/* Load changes continuously, so only starts and exits of processes get their own animation steps. */
 Cue queue_figure_cue(const FigureInput *input, const TraceRecord *record)
 {
     bool is_process = record->type == TRACE_PROCESS_EXITED || record->type == TRACE_PROCESS_STARTED;

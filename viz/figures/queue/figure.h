@@ -1,4 +1,5 @@
-/* figure.h -- the queue figure (docs/internals/figures.md). */
+/* figure.h -- The queue figure shows load: clients, the requests that wait at each node, and how busy its cores are
+ * (docs/internals/figures.md). motion/figures.c calls these two functions. */
 #ifndef QUEUE_FIGURE_H
 #define QUEUE_FIGURE_H
 

@@ -12,7 +12,7 @@
 #define PEAK_SAMPLES 200u
 
 typedef struct Sum {
-    NodeLoad load; /* weighted by time */
+    NodeLoad load; /* a sum weighted by time */
     double span;
 } Sum;
 
@@ -53,7 +53,7 @@ static NodeLoad mean_of(const FigureInput *input, const Sum *sum, HostId host)
                       fmin(sum->load.busy / sum->span, 1)};
 }
 
-/* The rows keep the order of the hosts. If there are too many, the least busy one gives way. */
+/* Adds a node's row, in host order. If there are too many rows, the least busy node is merged into *others. */
 static void add_row(Load *load, NodeLoad node, uint32_t most, NodeLoad *others)
 {
     load->throughput += node.throughput;
@@ -89,7 +89,8 @@ static void read_latency(const FigureInput *input, Load *load)
     load->latency = count > 0 ? sum / count : 0;
 }
 
-/* From 10 on, so that a queue of 40 and one of 400 differ in length. */
+/* Returns how many requests one pill represents: 1 for queues of up to 10, and otherwise at least 10, so that queues of
+ * 40 and of 400 differ in length. */
 static uint32_t pill_size(const FigureInput *input, const Load *load)
 {
     TraceRecord record;

@@ -11,7 +11,7 @@
 #include <string.h>
 
 #define CLIENT_WIDTH  120.0f
-#define CORES_MAX     8u    /* that are drawn */
+#define CORES_MAX     8u    /* most cores drawn */
 #define CORE_LABELLED 60.0f /* the width of a core with room for a word */
 #define PILL_ROWS     4u
 
@@ -138,7 +138,7 @@ static void draw_core(const Queue *self, const NodeLoad *node, Rect rect)
     Diagram *diagram = self->diagram;
     const Theme *colors = &diagram->colors;
     bool is_large = rect.h > 200;
-    float above = rect.h - (is_large ? 80.0f : 30.0f); /* the text */
+    float above = rect.h - (is_large ? 80.0f : 30.0f); /* the height above the text */
     float size = fminf(fminf(is_large ? 96 : 58, rect.w * 0.55f),
                        (above - (is_large ? 30.0f : 12.0f)) / 1.3f);
     Point center = {rect.x + rect.w / 2, rect.y + fminf(is_large ? 96 : rect.h * 0.4f,
@@ -146,7 +146,7 @@ static void draw_core(const Queue *self, const NodeLoad *node, Rect rect)
     diagram_object(diagram, OBJECT_SHAPE, node->host, "core");
     draw_rect(&diagram->list, rect, 8, colors->well, STROKE_NONE);
     draw_chip(diagram, center, size, node->throughput > 0 ? colors->text : colors->text3);
-    if (node->throughput > 0) /* lit; a pill would stand for several requests */
+    if (node->throughput > 0) /* light the core; a pill would mean several requests */
         draw_rect(&diagram->list,
                   (Rect){center.x - size / 4, center.y - size / 4, size / 2, size / 2}, 2,
                   colors->text, STROKE_NONE);
@@ -212,7 +212,7 @@ void queue_draw_pill_size(const Queue *self, Point at, TextAlign align)
     draw_request(self->diagram, at, 36, 15);
 }
 
-/* The header states the utilisation. A meter and the throughput follow as far as they fit. */
+/* Draws a small card: the utilisation in its header, then a meter and the throughput as far as they fit. */
 static void draw_compact_card(const Queue *self, const NodeLoad *node, Rect card)
 {
     Diagram *diagram = self->diagram;

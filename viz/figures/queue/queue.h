@@ -1,19 +1,12 @@
-/* queue.h -- the inside of the queue figure.
- *
- *   figure.c   which form it is; a row for each node of a cluster
- *   single.c   one node
- *   sides.c    two clusters side by side
- *   columns.c  a column for the utilisation of each node
- *   arrivals.c single requests and their queue over time
- *   parts.c    what the forms share
- *   load.c     their numbers (load.h) */
+/* queue.h -- This internal header connects the forms of the queue figure with figure.c, which chooses among them, and
+ * declares the parts that they share. */
 #ifndef QUEUE_QUEUE_H
 #define QUEUE_QUEUE_H
 
 #include "viz/figures/queue/load.h"
 
 #define CARD_WIDTH     400.0f
-#define CARD_COMPACT   214.0f /* in a narrow area */
+#define CARD_COMPACT   214.0f /* card width in a narrow area */
 #define QUEUE_HEADER   52.0f
 #define QUEUE_ROWS_MAX 6u
 
@@ -22,7 +15,7 @@ typedef struct Queue {
     const FigureInput *input;
     Load load;
     Rect area;
-    bool is_side; /* one of two clusters: only its header states a throughput */
+    bool is_side; /* this is one of two clusters, so only its header shows a throughput */
 } Queue;
 
 /* --- single.c --- */
@@ -47,15 +40,17 @@ void queue_draw_arrivals(Diagram *diagram, const FigureInput *input, Rect area);
 bool queue_shows(const Queue *self, const char *part);
 TextStyle queue_centered(float size, TextWeight weight, Color color);
 float queue_heading_size(const Queue *self);
-FigureText queue_rate_text(const Queue *self, double throughput); /* empty if it is hidden */
-/* Returns the right edge of the laptops. Their number stands below them, or beside them in portrait. */
+FigureText queue_rate_text(const Queue *self, double throughput); /* empty if hidden */
+/* Draws the clients and their number, which is below them or in portrait beside them. Returns the laptops' right
+ * edge. */
 float queue_draw_clients(const Queue *self, float y);
 typedef enum QueueHead { HEAD_AT_RIGHT, HEAD_AT_BOTTOM } QueueHead;
 void queue_draw_pills(const Queue *self, const NodeLoad *node, Rect rect, QueueHead head);
 void queue_draw_pill_size(const Queue *self, Point at, TextAlign align);
-void queue_draw_machine(const Queue *self, const NodeLoad *node, Rect card); /* with its cores */
+/* A card with the node's cores. */
+void queue_draw_machine(const Queue *self, const NodeLoad *node, Rect card);
 void queue_draw_row_card(const Queue *self, const NodeLoad *node, Rect card);
-/* The throughput of all nodes, at the right end of the header. */
+/* Draws the total throughput at the right end of the header. */
 void queue_draw_total(const Queue *self, Rect header);
 
 #endif

@@ -11,7 +11,7 @@
 #define MACHINE_HEIGHT 350.0f
 #define STACKED_ROWS   4u
 
-/* The first node of a cluster among the actors; HOST_NONE if there are fewer. */
+/* Returns the node that identifies cluster number `index` in the options, or HOST_NONE if there are fewer clusters. */
 static HostId first_node(const FigureInput *input, uint32_t index)
 {
     TraceText text;
@@ -20,9 +20,9 @@ static HostId first_node(const FigureInput *input, uint32_t index)
     return host < input->model->hosts.count ? (HostId)host : HOST_NONE;
 }
 
-/* Copies the input for each side, with only the nodes of one cluster as its actors. The order of the
- * actors decides, since the model cannot tell the cluster of a crashed node that no other node knows.
- * A node that has joined later comes last. */
+/* Copies the input for each side, with only the nodes of one cluster as its actors. The order of the actors decides,
+ * because the model does not know the cluster of a crashed node that no other node knows. A node that has joined later
+ * comes last. */
 static bool split(const FigureInput *input, FigureInput sides[2])
 {
     const HostModel *hosts = input->model->hosts.items;

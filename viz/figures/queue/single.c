@@ -9,13 +9,13 @@
 #include <math.h>
 #include <stdio.h>
 
-/* A drawn reply returns in this time. It shows the flow, and not a latency. */
+/* The time that a drawn reply takes to return. It only illustrates the flow, and is not a real latency. */
 #define FLOW_PERIOD (150 * SIM_MS)
 
 typedef struct Places {
     Rect queue, card;
     Point entry[2], exit[2], back[3]; /* the arrows into the queue, to the node, and from it */
-    Point way[5]; /* of a request: two points to the queue, one in it, two back */
+    Point way[5]; /* a request's path: two points to the queue, one in it, two back */
     Point heading, pill_size, latency, followed; /* centres of labels */
     float label_width;
 } Places;
@@ -86,7 +86,7 @@ static Point point_on(const Point *path, uint32_t count, float part)
     return path[count - 1];
 }
 
-/* Up to three replies, by how busy the node is. They come to rest at the end of the beat. */
+/* Draws up to three moving replies, more on a busier node. They stop moving at the end of the beat. */
 static void draw_replies(const Queue *self, const NodeLoad *node, Point from, Point to)
 {
     uint32_t count = node->throughput > 0 ? (uint32_t)fmax(round(3 * node->busy), 1) : 0;
@@ -102,7 +102,8 @@ static void draw_replies(const Queue *self, const NodeLoad *node, Point from, Po
     }
 }
 
-/* Time passes evenly in the queue. The flights, which are much shorter, get a tenth of it each. */
+/* Draws the followed request on its path. It spends 80% of its time in the queue, and 10% on each much shorter network
+ * leg. */
 static void draw_followed(const Queue *self, const ClientEvent *event, const Places *places)
 {
     const Point *way = places->way;
