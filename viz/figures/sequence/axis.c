@@ -9,16 +9,17 @@
 #include <string.h>
 
 #define TICK_WIDTH  130.0f
-#define TICK_HEIGHT 70.0f /* beside columns */
-#define STRETCH_MAX 0.1f  /* of the axis; more is marked */
-#define SHIFT_MAX   0.06f /* the same, for one event on a fixed scale */
+#define TICK_HEIGHT 70.0f /* least distance between ticks when the lanes are columns */
+#define STRETCH_MAX 0.1f  /* if labels add more than this part of the axis, it is dashed */
+#define SHIFT_MAX   0.06f /* likewise for the shift of one event on a fixed scale */
 
 typedef struct Ticks {
     const Sequence *self;
     float free_from;
     SimSpan unit;
     CountText last;
-    bool has_seconds; /* beside columns, all ticks have one unit, which heads the axis */
+    /* With columns, all ticks share one unit, which is written at the head of the axis. */
+    bool has_seconds;
     bool is_relative; /* times count from the last break */
 } Ticks;
 
@@ -100,7 +101,7 @@ static bool is_off_scale(const Sequence *self)
     return false;
 }
 
-/* Where events are off the fixed scale, the ticks move with them. */
+/* Draws the ticks of a fixed scale. Where labels have pushed events off that scale, the ticks move with them. */
 static void draw_span_ticks(Ticks *ticks)
 {
     const Sequence *self = ticks->self;
@@ -116,7 +117,7 @@ static void draw_span_ticks(Ticks *ticks)
     }
 }
 
-/* Whether labels and short flights, not time, take much of the room from the first tick to the last. */
+/* Whether much of the axis between the first and last tick is room for labels and short messages, not elapsed time. */
 static bool is_stretched(const Sequence *self)
 {
     if (self->span) return is_off_scale(self);
@@ -152,7 +153,8 @@ void sequence_draw_time_arrow(const Sequence *self)
     diagram_label(diagram, at, axis_style(self, ALIGN_RIGHT), "time");
 }
 
-/* Bulk traffic has round times, and single messages have their own. Each break begins a new count. */
+/* Bulk traffic gets ticks at round times, and single messages at their own times. After each break, times start
+ * again. */
 void sequence_draw_axis(const Sequence *self)
 {
     const Anchor *anchors = self->anchors.items;

@@ -12,7 +12,7 @@
 #define DOT_RADIUS  10.0f
 #define SLANT       10.0f
 #define COLUMNS_MAX 64u
-#define PAUSE_MIN   SIM_SEC /* that ends a period of writes */
+#define PAUSE_MIN   SIM_SEC /* a longer gap ends a period of writes */
 
 static uint32_t column_of(const Sequence *self, Instant instant)
 {
@@ -25,7 +25,7 @@ static float column_x(const Sequence *self, uint32_t column)
     return self->anchors.items[0].x + ((float)column + 0.3f) * DOT_PITCH;
 }
 
-/* A thin line between two lanes. At a cut it ends in a cross, or goes on to its late arrival. */
+/* Draws a message as a thin line between two lanes. At a cut it ends in a cross, or continues to its late arrival. */
 static void draw_thread(const Sequence *self, Transfer flight, float x, Color color)
 {
     Diagram *diagram = self->diagram;
@@ -95,7 +95,7 @@ static void find_commands(const Sequence *self, HostId client, Dot *dots)
         for (uint32_t k = i + 1; k < end && !dot->has_ended; k++) {
             const IndexEntry *ended = &calls->items[k];
             if (!ended->is_end || ended->call != sent->call) continue;
-            /* A success after retries does not belong to the time of the first attempt. */
+            /* A request that succeeded only after retries is not drawn at the time of its first attempt. */
             uint32_t column = column_of(self, instant_of(ended->seq, ended->time));
             if (ended->end == CLIENT_OK && column > column_of(self, at) + 1) break;
             dot->has_ended = true;
@@ -105,7 +105,8 @@ static void find_commands(const Sequence *self, HostId client, Dot *dots)
     }
 }
 
-/* An operation of a workload is recorded when it ends. A failure takes the place of a success. */
+/* Fills `dots` with a workload's operations, at the times at which they ended. Within a column, a failure replaces a
+ * success. */
 static void find_operations(const Sequence *self, HostId client, Dot *dots)
 {
     const RunIndex *index = self->input->index;
@@ -121,7 +122,7 @@ static void find_operations(const Sequence *self, HostId client, Dot *dots)
     }
 }
 
-/* A request without a reply names no node: it went to one behind a cut, if there is one. */
+/* Returns the track of a request's node. An unanswered request names none, so a node behind a cut is assumed. */
 static uint32_t target_of(const Sequence *self, uint32_t client, const Dot *dot)
 {
     for (uint32_t i = 0; dot->node == HOST_NONE && i < self->track_count; i++) {
@@ -159,7 +160,7 @@ static void draw_requests(const Sequence *self, uint32_t client)
 
 void sequence_draw_bulk(const Sequence *self)
 {
-    uint64_t drawn[TRACKS_MAX] = {0}; /* columns, by receiver */
+    uint64_t drawn[TRACKS_MAX] = {0}; /* for each receiver, the columns already drawn */
     for (uint32_t i = 0; i < self->track_count; i++) {
         if (self->tracks[i].is_client) draw_requests(self, i);
     }
@@ -197,7 +198,8 @@ static void draw_refusal(const Sequence *self, const Track *track, float left, f
         diagram_text(diagram, rect_center(rect), style, text);
 }
 
-/* From the first to the last command of the first actor that has ended so at this node. */
+/* Finds the x range of the first actor's commands that ended with `end` at this track's node. Returns false without
+ * any. */
 static bool find_ends(const Sequence *self, const Track *track, ClientEnd end, float *left,
                       float *right)
 {
@@ -231,7 +233,7 @@ typedef struct Period {
     Instant first, last;
 } Period;
 
-/* The next period of a track from value *next on; false if there is none. */
+/* Reads the track's next period of writes, from value number *next on. Returns false if there is none. */
 static bool take_period(const Sequence *self, const Track *track, uint32_t *next, Period *period)
 {
     bool has_begun = false;
@@ -276,7 +278,7 @@ void sequence_draw_writes(const Sequence *self, const Track *track)
     }
 }
 
-/* The gap or the overlap between the first two nodes that have acknowledged writes. */
+/* Draws the gap or the overlap between the write periods of the first two nodes that acknowledged writes. */
 void sequence_draw_handover(const Sequence *self)
 {
     Period old = {INSTANT_NEVER, INSTANT_NEVER}, new = old, period;

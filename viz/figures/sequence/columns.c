@@ -8,8 +8,8 @@
 
 #include <math.h>
 
-#define AXIS_WIDTH    42.0f /* with the numbers of its ticks */
-#define OVERHANG      10.0f /* of the last lane, into the bleed */
+#define AXIS_WIDTH    42.0f /* including the numbers of the ticks */
+#define OVERHANG      10.0f /* how far the last lane extends into FIGURE_BLEED */
 #define HEAD_HEIGHT   64.0f
 #define KEY_ROW       28.0f
 #define LAPTOP_BASE   24.0f
@@ -123,8 +123,8 @@ bool sequence_label_column(const Sequence *self, Rect band, TextStyle style, con
 
 /* --- pills --- */
 
-/* Where the pills of a call may stand, across the lanes. They cover bands only if many lanes leave
- * no room. */
+/* Finds the room for a call's pills across the lanes. It includes the nodes' bands only if many lanes leave no other
+ * room. */
 static void find_room(const Sequence *self, const Call *call, float *left, float *right)
 {
     *left = self->plot.y + 2;

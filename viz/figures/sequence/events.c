@@ -8,9 +8,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#define CHANGES_MAX      4000u
-#define FLIGHT_MAX       SIM_MS /* of a request on a link without added latency */
-#define CONFIRMATION_MAX 200u   /* records between a replica's confirmation and the reply to WAIT */
+#define CHANGES_MAX 4000u
+#define FLIGHT_MAX  SIM_MS /* longest transit of a request without added latency */
+/* Most records between a replica's confirmation and the reply to WAIT. */
+#define CONFIRMATION_MAX 200u
 
 uint32_t sequence_track(const Sequence *self, HostId host)
 {
@@ -160,8 +161,8 @@ static void send_copies(Sequence *self, uint32_t from, ValueChange write)
     }
 }
 
-/* Copies arrive in the order of their writes; *next follows the last one that did. A full
- * synchronisation sends the value anew. */
+/* Records the arrival of a write at a replica. Writes arrive in order, and *next is the index after the last that has
+ * arrived. A full synchronisation adds a transfer of its own. */
 static void receive_copy(Sequence *self, Transfer arrival, uint32_t *next)
 {
     if (arrival.is_full) {
@@ -179,7 +180,7 @@ static void receive_copy(Sequence *self, Transfer arrival, uint32_t *next)
     }
 }
 
-/* A write that the stream of an atomic migration has carried to the target. */
+/* Adds the transfer of a write that the stream of an atomic migration has carried to the target. */
 static void receive_streamed(Sequence *self, Transfer arrival)
 {
     const Track *source = &self->tracks[arrival.from];
@@ -192,7 +193,7 @@ static void receive_streamed(Sequence *self, Transfer arrival)
     }
 }
 
-/* A restart without the key changes no value, but ends the band of the crash. */
+/* Adds an entry that ends the "crashed" band when the node restarts without the key, which changes no value. */
 static void add_empty_restart(Track *track, Instant start, Instant before)
 {
     ValueChange *last = &track->values.items[track->values.count - 1];
@@ -263,7 +264,8 @@ static bool is_drawn(const Exchange *exchange, const void *context)
            sequence_shows(self, exchange->sent);
 }
 
-/* A request that the client has given up can still arrive after the cut. Only its write shows that. */
+/* A request that the client has given up on can still arrive once the cut heals. The only evidence is the write that it
+ * causes. */
 static void find_late_arrival(const Sequence *self, Call *call)
 {
     const Fault *cut = sequence_cut(self, call->client, call->node, call->sent);
@@ -283,8 +285,8 @@ static void find_late_arrival(const Sequence *self, Call *call)
     }
 }
 
-/* The trace has no record of a request's arrival, unless it writes the key. Otherwise request and
- * reply each take half of the time, as far as the latency of the link explains it. */
+/* Estimates when a request arrives and its reply leaves. The trace records the arrival only if the request writes the
+ * key; otherwise each direction gets half of the time, as far as the link's latency explains it. */
 static void place_flights(const Sequence *self, Call *call)
 {
     const Exchange *exchange = &call->exchange;
@@ -319,7 +321,7 @@ static void place_flights(const Sequence *self, Call *call)
     }
 }
 
-/* A request that a pause has held arrived within it, and its reply left at the end. */
+/* Adjusts a request that a pause has held, so that it arrives within the pause and its reply leaves at the end. */
 static void fit_to_pause(const Sequence *self, Call *call)
 {
     const Track *node = &self->tracks[call->node];
@@ -335,7 +337,7 @@ static void fit_to_pause(const Sequence *self, Call *call)
     }
 }
 
-/* Confirmations are recorded from level 2 on. */
+/* Finds the replica's confirmation for which a WAIT waited. Only trace level 2 or higher records it. */
 static void find_confirmation(const Sequence *self, Call *call)
 {
     const Exchange *exchange = &call->exchange;
@@ -362,7 +364,7 @@ static void find_confirmation(const Sequence *self, Call *call)
     }
 }
 
-/* Each element of an array has an indented line. */
+/* Whether an array reply contains an error. The record has each element on an indented line. */
 static bool has_inner_error(const Sequence *self, const Exchange *exchange)
 {
     TraceRecord record;
@@ -412,8 +414,8 @@ static void read_calls(Sequence *self)
         place_flights(self, call);
         fit_to_pause(self, call);
         find_confirmation(self, call);
-        /* One record ends a redirected request and sends the next. Columns need room for two pills there,
-         * and so does a pause. */
+        /* A single record ends a redirected request and sends the next. Separate the two where each needs room for its
+         * pill: in columns, and after a held request. */
         if (i > 0 && (self->has_columns || call[-1].is_held) &&
             call[-1].ended.order == call->sent.order)
             call->sent.order++;
@@ -425,7 +427,7 @@ static void read_calls(Sequence *self)
     }
 }
 
-/* The trace says when a step of a migration is read. At a frozen node, it has arrived long before. */
+/* Moves a migration message's arrival back into a freeze of its receiver. The trace records only when it was read. */
 static void arrive_unread(const Sequence *self, Signal *signal)
 {
     Transfer *flight = &signal->flight;

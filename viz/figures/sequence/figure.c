@@ -8,9 +8,9 @@
 #include <math.h>
 
 #define PITCH_MAX   230.0f
-#define CHANGES_MAX 8u /* of one lane; more are bulk traffic */
+#define CHANGES_MAX 8u /* more changes on one lane are drawn as bulk traffic */
 
-/* The first of the figure's keys that the node has had; otherwise the first of all. */
+/* Returns the first of the figure's keys that the node has ever had, or else the figure's first key. */
 static TraceText key_of(const Sequence *self, HostId host)
 {
     TraceText key, first = {0};
@@ -36,7 +36,7 @@ static void choose_tracks(Sequence *self)
     }
 }
 
-/* The last actor, a node, shows the first two keys in a lane each. */
+/* If the last actor is a node and the figure has two keys, gives that node one lane for each key. */
 static void add_second_key(Sequence *self)
 {
     TraceText key;
@@ -74,7 +74,7 @@ static void place_rows(Sequence *self, Rect area)
     self->plot = area;
 }
 
-/* A scene begins with its first beat, unless the script has named a time. */
+/* Returns the start of the axis: the time in the option `since`, or else the start of the figure's first beat. */
 static Moment start_of(Sequence *self)
 {
     const FigureInput *input = self->input;
@@ -87,7 +87,7 @@ static Moment start_of(Sequence *self)
     return start;
 }
 
-/* A compact pill is cut rather than given up, as long as enough of it remains. */
+/* Whether all pills fit between the columns. A compact pill may be truncated down to PILL_ROOM_MIN. */
 static bool pills_fit_columns(const Sequence *self)
 {
     for (uint32_t i = 0; i < self->call_count; i++) {
@@ -110,7 +110,8 @@ static bool fits(Sequence *self, Moment start, Detail detail)
     return (is_few || detail == DETAIL_BULK) && sequence_scale(self);
 }
 
-/* Earlier beats give way before the labels do, unless they show why a timeout expires. */
+/* Chooses the detail and the start. Earlier beats are dropped before labels are, unless they show why a timeout
+ * expires. */
 static void choose_detail(Sequence *self)
 {
     Moment scene = start_of(self), beat = self->input->begin;
@@ -211,7 +212,7 @@ void sequence_figure_draw_traffic(Diagram *diagram, const FigureInput *input,
     release(&self);
 }
 
-/* The operator has no lane. */
+/* The operator has no lane, so its commands are not cues. */
 Cue sequence_figure_cue(const FigureInput *input, const TraceRecord *record)
 {
     if (record->type == TRACE_CALL_SENT || record->type == TRACE_CALL_REPLIED) return CUE_NONE;

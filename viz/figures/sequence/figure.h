@@ -1,4 +1,5 @@
-/* figure.h -- the sequence figure (docs/internals/figures.md). */
+/* figure.h -- The sequence figure shows messages and values over time, with a lane for each client and node
+ * (docs/internals/figures.md). Lessons draw it through motion/figures.c, and the dashboard has its own form. */
 #ifndef SEQUENCE_FIGURE_H
 #define SEQUENCE_FIGURE_H
 
@@ -8,12 +9,13 @@
 void sequence_figure_draw(Diagram *diagram, const FigureInput *input);
 Cue sequence_figure_cue(const FigureInput *input, const TraceRecord *record);
 
-/* The form for the dashboard: all messages between the actors, as far as they fit around the model's
+/* The input of the dashboard's form, which shows as many messages between the actors as fit around the model's
  * moment. */
 typedef struct SequenceTraffic {
-    Records records; /* the candidates (viz/scene/traffic.h) */
+    Records records; /* the records to choose from (viz/scene/traffic.h) */
     uint64_t chosen; /* the MSG_SENT to highlight; 0: none */
-    HitList *hits;   /* gets the messages between nodes, with their MSG_SENT as the argument */
+    /* Receives a click target for each message between nodes; its argument is the MSG_SENT. */
+    HitList *hits;
 } SequenceTraffic;
 #define SEQUENCE_HIT_MESSAGE 1u
 void sequence_figure_draw_traffic(Diagram *diagram, const FigureInput *input,

@@ -48,7 +48,7 @@ float sequence_stop_y(const Sequence *self, const Fault *cut, uint32_t from, uin
     return gap_y(self, above) + (to > from ? -1.0f : 1.0f) * WALL_HEIGHT / 2;
 }
 
-/* Without a track, the name of the key is left out. */
+/* Returns the width that a value's band needs. If `track` is NULL, this excludes the name of the key. */
 float sequence_band_width(const Sequence *self, const Track *track, const ValueChange *value)
 {
     float width = diagram_text_width(self->diagram, value_style, figure_text(value->value).chars);
@@ -76,7 +76,7 @@ static const char *down_word(RoleChange role)
     return role.is_shut_down ? "stopped" : "crashed";
 }
 
-/* Why a key is gone; empty if it is not, or if a request may cross the word. */
+/* Returns the word for why a key is gone, or "" if it is not gone or a request may cross the word. */
 static const char *absence_of(const Sequence *self, const Track *track, const ValueChange *value)
 {
     SimTime time = value == track->values.items ? self->start.time : value->at.time;
@@ -91,7 +91,7 @@ static const char *absence_of(const Sequence *self, const Track *track, const Va
     return "deleted";
 }
 
-/* `first` is the oldest of the values that the band stands for. */
+/* Draws one band for the values from `first`, the oldest, to `last`. */
 static void draw_value(const Sequence *self, const Track *track, const ValueChange *first,
                        const ValueChange *last, Rect rect)
 {
@@ -169,7 +169,7 @@ static Rect pause_rect(const Sequence *self, const Track *track, const Pause *pa
                                                           : lane_end(self));
 }
 
-/* Takes the next part of a band from *left to `right` that no pause covers; false if there is none. */
+/* Sets *band to the next part between *left and `right` that no pause covers. Returns false if there is none. */
 static bool take_band(const Sequence *self, const Track *track, float *left, float right,
                       Rect *band)
 {
@@ -270,7 +270,7 @@ static void draw_claim(const Sequence *self, const Track *track, bool is_owner, 
     }
 }
 
-/* Draws a claim, except where the process is down. */
+/* Draws a period in which the node does or does not claim the slot, interrupted wherever its process is down. */
 static void draw_claim_or_crash(const Sequence *self, const Track *track, bool is_owner,
                                 Instant from, Instant to)
 {
@@ -410,7 +410,7 @@ static void draw_partitions(const Sequence *self)
     }
 }
 
-/* With "cap", a node that gets no write shows the value that it is left with. */
+/* Whether a lane shows periods of writes. With show = "cap", a node that gets no write shows its old value instead. */
 static bool shows_writes(const Sequence *self, const Track *track)
 {
     return figure_lists(self->input, "show", "writes") &&

@@ -62,7 +62,8 @@ void sequence_draw_map(const Sequence *self, const Track *track)
             next.owner = clientmap_host(&changes, entry.slot);
         if (record.seq > self->start.seq) {
             next.left = sequence_x(self, instant_of(record.seq, record.time));
-            /* A redirect changes only one slot. */
+            /* A redirect changes only one slot, so a change of the neighbouring slot too means that the map was
+             * reloaded. */
             next.is_reloaded = clientmap_host(&changes, entry.slot ^ 1) != HOST_NONE;
         }
         array_deinit(NULL, &changes);
@@ -129,7 +130,7 @@ Instant sequence_timeout(const Sequence *self, uint32_t track)
     return INSTANT_NEVER;
 }
 
-/* The first election of an actor, until it is won or has expired. */
+/* Shades the first election of an actor, from its start until it is won or has expired. */
 void sequence_draw_election(const Sequence *self)
 {
     static const int ends[] = {TRACE_ELECTION_WON, TRACE_ELECTION_EXPIRED, TRACE_PROCESS_EXITED};
@@ -212,7 +213,7 @@ bool sequence_marks_below(const Sequence *self, uint32_t track)
            !self->tracks[track - 1].is_client;
 }
 
-/* A word beside a lane, with a line to its moment. */
+/* Draws a word beside a lane, with a line to its instant. */
 static void draw_mark(const Sequence *self, uint32_t index, Instant at, Color color,
                       const char *text)
 {
@@ -269,7 +270,7 @@ void sequence_draw_queue(const Sequence *self)
         text_append(&label, "%s%s", label.size > 0 ? ", " : "queued: ", figure_text(command).chars);
         TraceText key = call->exchange.key;
         if (key.size == 0) continue;
-        /* In columns, each request has room for its key. */
+        /* With columns, the requests already show their keys. */
         if (!self->has_columns) text_append(&label, " %s", figure_text(key).chars);
         text_append(&label, " (slot %d)", request_key_slot(key));
     }

@@ -11,7 +11,7 @@
 
 #define PILL_WIDTH_MAX 330.0f
 #define PILL_GAP       10.0f
-#define STOP_WIDTH     46.0f /* of a message that a cut stops */
+#define STOP_WIDTH     46.0f /* length of the arrow of a message that a cut stops */
 #define LAG_WIDTH_MIN  60.0f /* a shorter lag is not shaded */
 #define COMPACT_SIZE   (2 * EXCHANGE_LABEL_SIZE + 8)
 
@@ -30,7 +30,7 @@ static void draw_arrow(const Sequence *self, uint64_t message, Point *path, uint
     diagram_arrow(self->diagram, message, path, count, style);
 }
 
-/* A cut holds a message until it heals, or until the sender goes down. */
+/* Returns when a cut stops holding a message: when the cut heals, or when the sender goes down. */
 static Instant end_of_hold(const Sequence *self, Transfer flight, const Fault *cut)
 {
     const Track *sender = &self->tracks[flight.from];
@@ -44,8 +44,8 @@ static Instant end_of_hold(const Sequence *self, Transfer flight, const Fault *c
     return end;
 }
 
-/* The bricks of a cut that does not divide all lanes. Later messages share those of the first.
- * If other lanes lie between its ends, it blocks only the path of the message, and is named. */
+/* Draws the bricks of a cut that does not divide all lanes; later messages share those of the first. If other lanes lie
+ * between its ends, the bricks cover only the message's path, and get a label. */
 static void draw_partial_cut(const Sequence *self, Transfer flight, Point left, Instant end)
 {
     Diagram *diagram = self->diagram;
@@ -121,7 +121,7 @@ static void draw_transfer(const Sequence *self, Transfer flight, bool is_dashed,
     Diagram *diagram = self->diagram;
     if (!sequence_has_passed(self, flight.sent) || self->tracks[flight.from].is_unknown) return;
     if (self->tracks[flight.to].is_unknown && sequence_has_passed(self, flight.arrived))
-        return; /* its slope would give the arrival away */
+        return; /* the arrow's slope would reveal the arrival */
     uint16_t shard = model_shard_of(self->input->model, self->tracks[flight.from].host);
     Point from = sequence_port(self, flight.from, flight.to, flight.sent);
     Point to = sequence_port(self, flight.to, flight.from, flight.arrived);
@@ -144,7 +144,7 @@ static void draw_transfer(const Sequence *self, Transfer flight, bool is_dashed,
         sequence_note(self, from, to, (TextStyle){.color = diagram->colors.text2}, label);
         return;
     }
-    bool is_crowded = false; /* by a request that waits between the two lanes */
+    bool is_crowded = false; /* a waiting request lies between the two lanes */
     for (uint32_t i = 0; i < self->call_count && !is_dashed && flight.to > flight.from + 1; i++)
         is_crowded = is_crowded || self->calls[i].is_held;
     if (is_crowded) {
@@ -185,7 +185,7 @@ static bool shows_stale(const Sequence *self, const Call *call)
            sequence_has_passed(self, call->ended) && !figure_lists(self->input, "hide", "stale");
 }
 
-/* The client has given up. Its waiting bar says so, instead of a pill. */
+/* Whether the client has given up waiting. Its waiting bar then says so, instead of a reply's pill. */
 static bool has_timed_out(const Call *call)
 {
     return !call->exchange.has_reply && call->ended.time - call->sent.time >= WAITING_MIN;
@@ -243,7 +243,7 @@ typedef struct CallPath {
     float label_y;
 } CallPath;
 
-/* The pill that stands for a compact call at present. `text` has room for COMPACT_SIZE bytes. */
+/* Returns the pill of a compact call in its current state. `text` must have room for COMPACT_SIZE bytes. */
 static PillLook compact_pill(const Sequence *self, const Call *call, char *text)
 {
     PillLook look = reply_pill(self, call, text);
@@ -286,7 +286,7 @@ static CallPath path_of(const Sequence *self, const Call *call)
 
 #define WAIT_LABEL_MIN 160.0f /* a shorter bar has no room for its duration */
 
-/* The client waits: a bar on its lane. */
+/* Draws a bar on the client's lane for the time that it waits. */
 static void draw_waiting(const Sequence *self, const Call *call, CallPath path)
 {
     Diagram *diagram = self->diagram;
@@ -358,7 +358,7 @@ static void draw_instant(const Sequence *self, const Call *call)
         stroke_solid(diagram->colors.text, 2.5f));
 }
 
-/* The word stands on the side of the reply that no copy crosses. */
+/* Draws the word "stale" on the side of the reply that no replication arrow crosses. */
 static void draw_stale(const Sequence *self, const Call *call, CallPath path)
 {
     Diagram *diagram = self->diagram;

@@ -1,7 +1,7 @@
-/* notes.c -- the labels of arrows and periods; see sequence.h.
+/* notes.c -- places the labels of arrows and periods; see sequence.h.
  *
- * Columns and signals have no fixed place for them. Each goes to the free place that is nearest to its
- * subject, after all else has been drawn. */
+ * These labels have no fixed place in columns and on signals. After everything else has been drawn, each goes to the
+ * free place nearest to what it labels. */
 #include "viz/figures/sequence/sequence.h"
 
 #include "viz/figures/diagram/paragraph.h"
@@ -11,10 +11,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#define STEP  4.0f   /* between the places that are tried */
-#define REACH 240.0f /* of these, around the subject */
+#define STEP  4.0f   /* distance between the places that are tried */
+#define REACH 240.0f /* how far from the labelled line places are tried */
 
-/* What it costs to cover something, in px of distance from the subject. */
+/* The costs of a label's place, in the same unit as its distance from what it labels: px. */
 #define COST_LINE_BREAK 8.0f
 #define COST_BACKGROUND 30.0f /* a lane, a waiting bar or a brick */
 #define COST_ARROW      200.0f
@@ -172,7 +172,7 @@ static void draw_note(const Sequence *self, const Note *note, const Obstacles *o
     style.size = TEXT_SIZE_SMALL;
     style.align = ALIGN_CENTER;
     style.width = self->plot.h - 12;
-    for (;;) { /* with ever more lines, until a word does not fit */
+    for (;;) { /* try ever more lines, until a word does not fit */
         Paragraph text = paragraph_wrap(diagram, style, note->text);
         if (text.is_clipped || style.width < 1) break;
         try_places(self, note, obstacles, &text, &best);
@@ -186,7 +186,7 @@ static void draw_note(const Sequence *self, const Note *note, const Obstacles *o
     paragraph_draw(diagram, &best.text, rect_center(best.box));
 }
 
-/* The later ones are the shorter ones, and have to be nearer to their subjects. */
+/* Places the notes in reverse order, because the later ones are shorter and must be nearer to what they label. */
 void sequence_draw_notes(const Sequence *self)
 {
     Obstacles obstacles = {0};

@@ -59,7 +59,7 @@ void sequence_read_pauses(const Sequence *self, Track *track)
     }
 }
 
-/* Writes on a plate, because the hatching would cross the text. False: there is no room. */
+/* Draws the text on an opaque background, because the hatching would cross it. Returns false if there is no room. */
 static bool draw_label(const Sequence *self, Rect rect, const char *text)
 {
     Diagram *diagram = self->diagram;

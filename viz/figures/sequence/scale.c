@@ -1,8 +1,8 @@
-/* scale.c -- the time axis of a sequence; see sequence.h.
+/* scale.c -- computes the x of each moment of a sequence; see sequence.h.
  *
- * The axis is linear, except that short flights and labels get the room that they need, and that
- * long idle gaps and the backstage shrink to a break. On a fixed scale, the time that follows makes up
- * for that room, so that each event is as near to its true place as the labels allow. */
+ * The axis is linear, except that short messages and labels get the room that they need, and that long idle gaps and
+ * backstage() periods shrink to a break. On a fixed scale, the following time is compressed to make up for that room,
+ * so that each event is as near to its true place as the labels allow. */
 #include "viz/figures/sequence/sequence.h"
 
 #include "viz/ui/rect.h"
@@ -21,9 +21,10 @@
 #define MARK_WIDTH    150.0f
 #define MARGIN        24.0f
 #define PX_PER_NS_MAX (150.0 / SIM_MS)
-#define IDLE_FACTOR   4u /* a break is so many times longer than all that is drawn to scale */
+/* An idle gap becomes a break if it is more than this many times as long as all the time that is drawn to scale. */
+#define IDLE_FACTOR 4u
 
-/* In columns, labels take their height, and all pills share one row. */
+/* With columns, a label needs its height along the axis, and all pills share one row of labels. */
 #define COLUMN_ROW    1u
 #define COLUMN_FLIGHT 10.0f
 #define COLUMN_TURN   14.0f
@@ -45,9 +46,9 @@ static void add(Sequence *self, Anchor anchor)
     items[at] = anchor;
 }
 
-static Anchor plain(Instant at, float gap, int pending)
+static Anchor plain(Instant at, float gap, int in_transit)
 {
-    return (Anchor){.at = at, .gap = gap, .row = TRACK_NONE, .pending = pending};
+    return (Anchor){.at = at, .gap = gap, .row = TRACK_NONE, .in_transit = in_transit};
 }
 
 /* Keeps an instant clear of the labels in a row. */
@@ -81,7 +82,7 @@ static void add_call(Sequence *self, const Call *call)
     }
     if (!call->is_compact) ended.right = widths.reply + LABEL_GAP;
     if (!call->is_compact) keep_clear(self, call->sent, 2 * call->client, 0);
-    /* If it writes the key, or may have, the old value must have its room. */
+    /* If the request writes the key, or may have done so, leave room for the label of the old value. */
     if (call->arrived.order % 2 == 0 || !call->exchange.has_reply)
         keep_clear(self, call->sent, 2 * call->node, -FLIGHT_WIDTH);
     add(self, sent);
@@ -124,7 +125,8 @@ static void add_column_call(Sequence *self, const Call *call)
         add(self, plain(call->confirmation.arrived, FLIGHT_WIDTH, 0));
 }
 
-/* Whether the value changes just before a pause ends. The room for its label then lies after both. */
+/* Whether the value changes just before the pause ends. The room for the new value's label is then reserved after the
+ * pause. */
 static bool ends_with_change(const Track *track, const Pause *pause)
 {
     for (uint32_t i = 1; i < track->values.count; i++) {
@@ -164,16 +166,16 @@ static void add_track(Sequence *self, uint32_t index)
         add(self, (Anchor){.at = pause->from,
                            .row = 2 * index,
                            .right = self->has_columns ? COLUMN_TEXT : PAUSE_WIDTH,
-                           .pending = 1});
+                           .in_transit = 1});
         add(self, (Anchor){.at = pause->to,
                            .row = ends_with_change(track, pause) ? TRACK_NONE : 2 * index,
-                           .pending = -1,
+                           .in_transit = -1,
                            .has_tick = true});
     }
     for (uint32_t i = 0; i < track->roles.count && track->key.size == 0; i++) {
         Anchor anchor = plain(track->roles.items[i].at, 0, 0);
         anchor.has_tick = true;
-        if (self->has_columns) { /* the previous role keeps the room for its word */
+        if (self->has_columns) { /* leave room for the label of the previous role */
             const RoleChange *role = &track->roles.items[i];
             bool is_new = i == 0 || role->is_down != role[-1].is_down ||
                           role->is_replica != role[-1].is_replica;
@@ -202,7 +204,7 @@ static void add_events(Sequence *self)
         add(self, (Anchor){.at = flight->sent,
                            .gap = TURN_WIDTH,
                            .row = TRACK_NONE,
-                           .pending = arrives,
+                           .in_transit = arrives,
                            .has_tick = true});
         if (arrives)
             add(self, plain(flight->arrived,
@@ -244,20 +246,20 @@ static void find_breaks(Sequence *self)
 {
     SimSpan drawn = 0;
     for (int pass = 0; pass < 2; pass++) {
-        int pending = 0;
+        int in_transit = 0;
         for (uint32_t i = 1; i < self->anchors.count; i++) {
             Anchor *anchor = &self->anchors.items[i];
             SimSpan span = span_before(self, i);
-            bool is_idle = pending <= 0 && span >= SIM_SEC;
+            bool is_idle = in_transit <= 0 && span >= SIM_SEC;
             if (pass == 0 && !is_idle && !anchor->follows_break) drawn += span;
             if (pass == 1 && is_idle && drawn > 0 && span > IDLE_FACTOR * drawn)
                 anchor->follows_break = true;
-            pending += anchor->pending;
+            in_transit += anchor->in_transit;
         }
     }
 }
 
-/* The first value of each lane must be legible, and no arrow may cross it. */
+/* Reserves room for the first value of each lane, which must be legible and which no arrow may cross. */
 static float reserve_first_labels(const Sequence *self, float *free_from)
 {
     float widest = 0;
@@ -311,7 +313,7 @@ static float place(Sequence *self, double px_per_ns)
              k > 1 && !instant_is_before(self->anchors.items[k - 1].at, anchor->at);)
             self->anchors.items[--k].x = x;
         anchor->x = x;
-        if (anchor->at.time == self->start.time && (i == 0 || anchor->pending > 0)) {
+        if (anchor->at.time == self->start.time && (i == 0 || anchor->in_transit > 0)) {
             self->span_x = x + anchor->lead;
             self->span_width = spread * fmaxf(rect_right(self->plot) - MARGIN - self->span_x, 1);
         }

@@ -12,9 +12,9 @@
 typedef struct Reader {
     Sequence *self;
     const TraceRecord *record;
-    uint32_t track;             /* of the record's host */
-    uint32_t paused, candidate; /* tracks: the first owes its offset to the second */
-    uint32_t winner, replaced;  /* tracks: the first has yet to inform the second */
+    uint32_t track;             /* the track of the record's host */
+    uint32_t paused, candidate; /* tracks: `paused` has yet to send its offset to `candidate` */
+    uint32_t winner, replaced;  /* tracks: `winner` has yet to inform `replaced` */
     AtomicStep steps[TRACKS_MAX];
 } Reader;
 
@@ -23,7 +23,7 @@ static Instant instant_now(const Reader *reader)
     return instant_of(reader->record->seq, reader->record->time);
 }
 
-/* NULL if the receiver has no lane, or the figure is full. */
+/* Adds a signal from the reader's track. Returns NULL if the receiver has no lane, or there are too many signals. */
 static Signal *add(const Reader *reader, uint32_t to, PillKind kind, const char *text)
 {
     Sequence *self = reader->self;
@@ -64,7 +64,7 @@ static void read_failover(Reader *reader)
     if (sent->kind == MSG_MFSTART) {
         add(reader, to, PILL_REQUEST, "MFSTART");
     } else if (sent->kind == MSG_AUTH_ACK || sent->kind == MSG_AUTH_REQUEST) {
-        /* The candidate's own primary votes too, but its lane is about the handover. */
+        /* The candidate's own primary votes too, but that is not drawn: its lane shows the manual failover. */
         bool is_vote = sent->kind == MSG_AUTH_ACK;
         if (to == TRACK_NONE || sequence_role_at(&self->tracks[is_vote ? to : reader->track],
                                                  instant_of(self->start.seq, self->start.time))
@@ -85,13 +85,14 @@ static void read_failover(Reader *reader)
     }
 }
 
-/* The trace has the steps of both sides. A message leads from a step to the one that it causes. */
+/* Adds the messages of an atomic migration. The trace has only each side's steps; a message leads from a step to the
+ * step that it causes. */
 static void read_migration(Reader *reader)
 {
     static const struct {
         bool importing;
         AtomicStep step, causes;
-        const char *text, *part; /* of the figure; NULL for both */
+        const char *text, *part; /* `part`: the word in `show` that draws it; NULL: both */
     } messages[] = {{false, ATOMIC_COPIES, ATOMIC_FOLLOWS, "snapshot", "migration"},
                     {true, ATOMIC_FOLLOWS, ATOMIC_PAUSES, "pause", "migration"},
                     {false, ATOMIC_PAUSES, ATOMIC_PAUSES, "paused", "handover"},
@@ -112,13 +113,14 @@ static void read_migration(Reader *reader)
             add(reader, peer, side->importing ? PILL_REQUEST : PILL_REPLY, messages[i].text);
         if (!signal) continue;
         signal->awaits = messages[i].causes;
-        /* It leaves after the step, so a fault of the same moment stops it. */
+        /* The message leaves after all records of this time, so that a fault at the same time stops it. */
         uint64_t last = trace_last_at(self->input->model->trace, reader->record->time);
         signal->flight.sent.order = 2 * (last < self->end.seq ? last : self->end.seq);
     }
 }
 
-/* Removes the pings from one track that the other has answered in time, or still can. */
+/* Removes the pings from track `from` to track `to` that are not overdue at `now`; if `from` is TRACK_NONE, on all
+ * tracks. */
 static void drop_recent_pings(Sequence *self, uint32_t from, uint32_t to, SimTime now)
 {
     uint32_t kept = 0;
@@ -140,7 +142,7 @@ static void read_pings(const Reader *reader)
             add(reader, sequence_track(self, record->u.MSG_SENT.to), PILL_REQUEST, "PING");
         if (!signal) return;
         signal->is_ping = true;
-        /* It reaches the machine, even if the process does not read it. */
+        /* The ping reaches the host, even if the process does not read it. */
         if (record->u.MSG_SENT.due)
             signal->flight.arrived = (Instant){record->u.MSG_SENT.due, 2 * record->seq + 1};
     } else if (record->type == TRACE_MSG_RECEIVED && record->u.MSG_RECEIVED.kind == MSG_PONG) {
@@ -157,7 +159,7 @@ static void read_pings(const Reader *reader)
     }
 }
 
-/* The heartbeats of the first actor, and whether each claims the slot. */
+/* Adds a signal for each heartbeat of the first actor, labelled with whether it claims the slot. */
 static void read_claims(const Reader *reader, uint32_t slot)
 {
     const TraceRecord *record = reader->record;
@@ -173,7 +175,7 @@ static void read_claims(const Reader *reader, uint32_t slot)
              slot);
 }
 
-/* Once it has its copy, a replica sends its primary nothing but REPLCONF ACK. */
+/* Adds an ACK. After its synchronisation, any message from a replica to its primary is REPLCONF ACK. */
 static void read_ack(const Reader *reader)
 {
     const TraceRecord *record = reader->record;
@@ -185,7 +187,8 @@ static void read_ack(const Reader *reader)
     if (signal) signal->is_periodic = true;
 }
 
-/* The trace does not say who has started a process. The first actor stands for that. */
+/* Adds a "restart" signal. The trace does not say who started a process, so it is drawn as coming from the first
+ * actor. */
 static void read_restart(const Reader *reader)
 {
     if (reader->record->type != TRACE_PROCESS_STARTED) return;
@@ -212,8 +215,8 @@ static bool delivers(const Sequence *self, const TraceRecord *record, const Sign
            record->u.ATOMIC_MIGRATION.step <= ATOMIC_DONE;
 }
 
-/* The trace does not say when a queued message leaves. It takes as long as an earlier one on its link, and is left out
- * if it has not arrived. */
+/* The trace does not say when a queued message leaves, so it is given the transit time of an earlier message on its
+ * link. It is left out if it has not arrived. */
 static void place_queued(Sequence *self)
 {
     uint32_t kept = 0;
@@ -302,7 +305,7 @@ void sequence_draw_signals(const Sequence *self)
             continue;
         if (sequence_has_passed(self, flight.arrived) &&
             sequence_cut(self, flight.from, flight.to, flight.sent))
-            from.x = to.x; /* it has waited at the cut */
+            from.x = to.x; /* the message has waited at the cut */
         sequence_note(self, from, to, (TextStyle){0}, signal->text);
         self->notes->items[self->notes->count - 1].pill =
             (PillLook){.message = flight.sent.order,

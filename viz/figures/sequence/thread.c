@@ -11,7 +11,7 @@
 
 #define NODE 1u /* the track between those of the clients */
 
-/* Places along the axis, which has no scale. */
+/* Where the two commands begin and end, as fractions of the axis, which has no time scale here. */
 static const float command_bounds[] = {0.16f, 0.52f, 0.88f};
 
 static float bound_x(const Sequence *self, uint32_t index)
@@ -89,7 +89,8 @@ static void draw_one_thread(const Sequence *self)
     }
 }
 
-/* Not simulated: neither command waits, so both do what the first one did. */
+/* Draws a race between two threads. This is an illustration, not simulated: neither command waits, so both do what the
+ * first one did. */
 static void draw_race(const Sequence *self)
 {
     static const char *const names[] = {"thread 1", "memory", "thread 2"};
@@ -126,7 +127,8 @@ bool sequence_draw_thread(Sequence *self)
     const Call *first = call_by_reply(self, 0), *second = call_by_reply(self, 1);
     if (first->client == second->client || !instant_is_before(second->sent, first->ended))
         return false;
-    for (uint32_t i = 0; self->has_columns && i < self->track_count; i++) { /* all have bands */
+    /* All lanes have bands. */
+    for (uint32_t i = 0; self->has_columns && i < self->track_count; i++) {
         self->tracks[i].y = self->plot.y + self->plot.h * (0.14f + 0.36f * (float)i);
         self->tracks[i].breadth = self->plot.h * 0.22f;
     }

@@ -9,7 +9,7 @@
 #include <stdio.h>
 
 #define TIMER_HEIGHT 34.0f
-#define TIMER_WIDTH  10.0f /* beside a column */
+#define TIMER_WIDTH  10.0f /* width of a timer's bar beside a column */
 
 /* A bar on the inner side of a lane. */
 static void draw_timer(const Sequence *self, uint32_t index, Instant from, Instant to,
@@ -49,7 +49,7 @@ static Records records_until(const Sequence *self, int type, uint64_t seq)
     return records_between(&self->input->index->records, type, self->start.seq, seq);
 }
 
-/* The last timeout of a primary before it stops. */
+/* Draws the last node timeout of a primary before its cluster state becomes "fail". */
 static void draw_stop(const Sequence *self, uint32_t track)
 {
     HostId host = self->tracks[track].host;
@@ -62,7 +62,7 @@ static void draw_stop(const Sequence *self, uint32_t track)
     }
 }
 
-/* The last timeout of a voter before FAIL, and the rest of the failover. */
+/* Draws the last node timeout of a voter before FAIL, and the rest of the failover. */
 static void draw_failover(const Sequence *self, uint32_t track, Instant promotion)
 {
     const Model *model = self->input->model;

@@ -1,8 +1,7 @@
-/* traffic.c -- all messages between the actors near the present moment, for the dashboard; see
- * sequence.h.
+/* traffic.c -- draws all messages between the actors near the present moment, for the dashboard; see sequence.h.
  *
- * A flight takes microseconds and the pause between two heartbeats seconds, so the axis shows only
- * the order. Each message is a pill on its sender's lane with an arrow to its receiver. */
+ * A message takes microseconds, and the pause between two heartbeats takes seconds, so the axis shows only their order.
+ * Each message is a pill on its sender's lane with an arrow to its receiver. */
 #include "viz/figures/sequence/sequence.h"
 
 #include "sim/trace/record.h"
@@ -21,7 +20,7 @@
 #define GAP         10.0f /* between two things on a lane */
 #define LABEL_MAX   250.0f
 #define CROSS       11.0f
-#define TARGET      22.0f /* the squares along an arrow that the mouse can hit */
+#define TARGET      22.0f /* size of the click targets along an arrow */
 
 typedef struct Event {
     Hop hop;
@@ -29,8 +28,8 @@ typedef struct Event {
     uint32_t from, to; /* tracks */
     char label[EXCHANGE_LABEL_SIZE];
     PillKind kind;
-    float width;    /* of the label; 0: it has none */
-    bool is_joined; /* it shares the pill of the event before it, as a part of a broadcast */
+    float width;    /* width of the label; 0 if there is none */
+    bool is_joined; /* part of a broadcast: shares the pill of the previous event */
     float x;
 } Event;
 
@@ -38,8 +37,8 @@ typedef struct Window {
     Sequence *self;
     const SequenceTraffic *traffic;
     ARRAY_OF(Event) events;
-    uint32_t first, end; /* those that are drawn */
-    uint32_t passed;     /* so many lie at or before the present moment */
+    uint32_t first, end; /* the range of events that are drawn */
+    uint32_t passed;     /* number of events at or before the present moment */
 } Window;
 
 /* --- events --- */
@@ -172,7 +171,8 @@ static bool fits(Window *window, uint32_t first, uint32_t end, float extra)
     return place(window, first, end, extra) <= rect_right(window->self->plot);
 }
 
-/* Grows from the present moment, by two labels into the past for each one into the future. */
+/* Widens the range of drawn events from the present moment, by two labels into the past for each one into the
+ * future. */
 static void choose_events(Window *window)
 {
     const Event *events = window->events.items;
@@ -196,7 +196,7 @@ static void choose_events(Window *window)
     while (!fits(window, window->first, window->end, extra) && extra > 0) extra -= 2;
 }
 
-/* The lanes take their places from the anchors. */
+/* Turns the drawn events into anchors, from which the lanes get their x coordinates. */
 static void set_anchors(const Window *window)
 {
     Sequence *self = window->self;
@@ -238,7 +238,7 @@ static void add_targets(const Window *window, Point from, Point to, uint64_t mes
     }
 }
 
-/* A message without an end in the picture is dashed. One that was sent earlier enters from the left. */
+/* Draws a message's arrow: dashed if it ends after the drawn range, and from the left edge if it was sent before it. */
 static void draw_arrow(const Window *window, const Event *event)
 {
     const Sequence *self = window->self;
@@ -266,7 +266,7 @@ static void draw_arrow(const Window *window, const Event *event)
     if (message) add_targets(window, from, to, message);
 }
 
-/* A click on the pill of a broadcast chooses its messages in turn. */
+/* Returns the message that a click on a pill selects. Repeated clicks on a broadcast select its messages in turn. */
 static uint64_t message_of_pill(const Window *window, uint32_t index, bool *is_chosen)
 {
     const Event *events = window->events.items;
