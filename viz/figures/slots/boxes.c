@@ -10,15 +10,17 @@
 #define PADDING   16.0f
 #define LINE      28.0f
 #define HEADING   52.0f
-#define CARD_WIDE 210.0f /* with room for its remainder */
+#define CARD_WIDE 210.0f /* a card this wide has room for its remainder in the header */
 
 typedef struct Tally {
     uint32_t stored[PICTURE_CELLS_MAX];
-    uint32_t missed[PICTURE_CELLS_MAX]; /* of those: a client would ask another server */
-    uint32_t most;                      /* on one server, when all have fallen */
+    /* How many of those a client would now seek on another server. */
+    uint32_t missed[PICTURE_CELLS_MAX];
+    uint32_t most; /* most keys on one server, once all have fallen */
 } Tally;
 
-/* Keys fall in their order. Once there are more servers, their misses are counted in that order. */
+/* Counts the keys of each server at `progress`, as they fall in order. After servers were added, `progress` counts the
+ * misses instead. */
 static Tally tally_of(const Boxes *boxes, float progress)
 {
     Tally tally = {.most = 1};
@@ -48,7 +50,7 @@ static float cell_size(Rect field, uint32_t count)
     return 1;
 }
 
-/* From the bottom up, with the misses on top. */
+/* Draws a square for each key of a server, from the bottom up, with the missed keys on top. */
 static void draw_squares(Diagram *diagram, Rect field, const Tally *tally, uint32_t server)
 {
     const Theme *colors = &diagram->colors;

@@ -1,4 +1,5 @@
-/* boxes.h -- servers without slots: the remainder of a key's hash selects the server. */
+/* boxes.h -- This module draws servers without slots, where the remainder of a key's hash selects the server. Lessons
+ * use it to show why slots are needed. */
 #ifndef SLOTS_BOXES_H
 #define SLOTS_BOXES_H
 
@@ -11,16 +12,16 @@ typedef struct Boxes {
     bool is_single; /* the only key is keys.before */
     bool hides_remainders;
     BoxRule rule;
-    PictureRow names;                /* of the servers */
-    HostId hosts[PICTURE_CELLS_MAX]; /* HOST_NONE: the run has no host of that name */
-    uint32_t filled;                 /* the keys are stored on so many servers; at least 1 */
+    PictureRow names;                /* the names of the servers */
+    HostId hosts[PICTURE_CELLS_MAX]; /* HOST_NONE if the run has no host of that name */
+    uint32_t filled; /* the number of servers when the keys were stored; at least 1 */
 } Boxes;
 
 void boxes_draw(Diagram *diagram, const FigureInput *input, const Boxes *boxes, float progress);
 void boxes_draw_rule(Diagram *diagram, uint32_t servers, Rect heading);
 /* The place of a server in a grid of cards. */
 Rect boxes_card(const Boxes *boxes, Rect area, uint32_t server, uint32_t columns, float gap);
-/* The card of one server, without its keys. Returns the room for them. */
+/* Draws the card of one server without its keys, and returns the room for them. */
 Rect boxes_draw_server(Diagram *diagram, const FigureInput *input, const Boxes *boxes,
                        uint32_t server, Rect card);
 

@@ -10,18 +10,18 @@
 
 #define SAMPLES    8u /* requests that are shown at a time */
 #define WINDOW_MIN ((SimSpan)400 * SIM_MS)
-#define FALL       0.5f /* the part of the window in which a request is on its way */
+#define FALL       0.5f /* fraction of window_of in which a request is in transit */
 #define DOT        10.0f
-#define SCAN_MAX   400u /* requests of other clients that are skipped in search of one */
-#define FRAME_GAP  64u  /* slots: less than the width of a frame's line */
+#define SCAN_MAX   400u /* most operations scanned for one of this client */
+#define FRAME_GAP  64u  /* in slots; narrower than the line of a frame */
 
 /* --- the map --- */
 
-/* Stale parts that only a few corrected slots separate become one, so that they share a frame. */
+/* Merges stale parts that only a few corrected slots separate, so that they share a frame. */
 static void join_stale_parts(HostId stale[SLOT_COUNT])
 {
-    for (uint32_t slot = 0, end = 0; slot < SLOT_COUNT;
-         slot++) { /* end: after the last stale slot */
+    /* `end` is one past the last stale slot. */
+    for (uint32_t slot = 0, end = 0; slot < SLOT_COUNT; slot++) {
         if (stale[slot] == HOST_NONE) continue;
         for (; end > 0 && slot - end <= FRAME_GAP && end < slot; end++) stale[end] = stale[slot];
         end = slot + 1;
@@ -88,7 +88,8 @@ static const Redirect *last_redirect(const FigureInput *input, HostId client, Si
     return NULL;
 }
 
-/* On the nearest range of the node that replied, since the slot itself may have left it. */
+/* Returns the x for a redirect: on the nearest range of the node that replied, which may no longer own the slot
+ * itself. */
 static float replier_x(const LaneLayout *layout, const Redirect *redirect)
 {
     SlotRuns runs;
@@ -105,7 +106,7 @@ static float replier_x(const LaneLayout *layout, const Redirect *redirect)
     return nearest;
 }
 
-/* Returns the room that it takes. */
+/* Draws a redirect, and returns the rectangle that it covers. */
 static Rect draw_redirect(Diagram *diagram, const LaneLayout *layout, const Redirect *redirect)
 {
     const HostState *hosts = layout->input->model->state.hosts.items;
@@ -135,7 +136,7 @@ static Rect draw_redirect(Diagram *diagram, const LaneLayout *layout, const Redi
     return (Rect){side > 0 ? x - 20 : x - 32 - width, top, width + 52, bottom - top};
 }
 
-/* The first operation of the client in a span of time, or its first failure. */
+/* Returns the client's first failed operation in a span of time, or else its first operation there. */
 static const ClientEvent *sample(const FigureInput *input, HostId client, SimTime from,
                                  SimSpan span)
 {
@@ -151,7 +152,7 @@ static const ClientEvent *sample(const FigureInput *input, HostId client, SimTim
     return found;
 }
 
-/* -1 if the record names no key. */
+/* Returns the slot of an operation's key, or -1 if its record names no key. */
 static int slot_of_event(const FigureInput *input, const ClientEvent *event)
 {
     TraceRecord record;
@@ -160,7 +161,7 @@ static int slot_of_event(const FigureInput *input, const ClientEvent *event)
     return record.type == TRACE_WRITE_ENDED ? request_key_slot(record.u.WRITE_ENDED.key) : -1;
 }
 
-/* It falls from the map to the owner of its slot, and rests there with its outcome. */
+/* Draws a request as a dot that falls from the map to the owner of its slot, and stays there with its result. */
 static void draw_request(Diagram *diagram, const LaneLayout *layout, const ClientEvent *event,
                          float x, float age)
 {
@@ -193,7 +194,7 @@ void slots_draw_requests(Diagram *diagram, const LaneLayout *layout, HostId clie
                                   .align = ALIGN_CENTER,
                                   .color = diagram->colors.text3},
                       "requests");
-    for (uint64_t i = SAMPLES; i-- > 0;) { /* the oldest first, so that it keeps its place */
+    for (uint64_t i = SAMPLES; i-- > 0;) { /* oldest first, so that older dots keep their places */
         const ClientEvent *event =
             i <= now / step ? sample(input, client, (now / step - i) * step, step) : NULL;
         int slot = event ? slot_of_event(input, event) : -1;

@@ -11,15 +11,16 @@
 #define HIGH_AREA     400.0F
 #define PITCH_LEAST   44.0F
 #define PITCH_MOST    92.0F
-#define PITCH_PORT    60.0F /* with less, the address stands beside its node */
+#define PITCH_PORT    60.0F /* with less lane height, the address is beside its node */
 #define PORT_WIDTH    50.0F
 #define TRUNK_WIDTH   20.0F /* for the arrows of the clients */
 #define REPLICA_WIDTH 58.0F
 #define LEGEND_HEIGHT 26.0F
-#define LARGE_SLOT    20U /* keys; a smaller slot moves within a frame */
+#define LARGE_SLOT    20U /* in keys; a smaller slot moves within a frame */
 #define FLIGHTS       4U
-#define FLIGHT_SPAN   ((SimSpan)400 * SIM_MS) /* in which a dot reaches the place of the next */
-#define OUTLINES      128U /* of a more fragmented plan, only the ranges show the progress */
+/* The time in which a dot reaches the place of the next. */
+#define FLIGHT_SPAN ((SimSpan)400 * SIM_MS)
+#define OUTLINES    128U /* most planned ranges that get an outline */
 
 /* The keys of a slot that is half moved. */
 typedef struct Split {
@@ -124,7 +125,7 @@ static void draw_legend(Diagram *diagram, const LaneLayout *layout, PlannedRange
     append_label(diagram, &row, "where they go");
 }
 
-/* In place of the legend: the slot as a bar, in the colours of the nodes that have its keys. */
+/* Draws the half-moved slot in place of the legend: a bar divided by how many of its keys each node has. */
 static void draw_split(Diagram *diagram, const LaneLayout *layout, PlannedRange range,
                        uint16_t slot, Split split)
 {
@@ -143,7 +144,7 @@ static void draw_split(Diagram *diagram, const LaneLayout *layout, PlannedRange 
                   model->state.hosts.items[range.to].name);
 }
 
-/* The number stays in the half of the lane that has the arrow. */
+/* Draws the arrow of a moving slot, with the slot's number in the same half of the lane. */
 static void draw_move(Diagram *diagram, const LaneLayout *layout, PlannedRange range, uint16_t slot)
 {
     if (lane_of(layout, range.from) == lane_of(layout, range.to)) return;
@@ -170,7 +171,8 @@ static void draw_move(Diagram *diagram, const LaneLayout *layout, PlannedRange r
     figure_draw_plate(diagram, HOST_NONE, at, style, text);
 }
 
-/* Outlines where slots will arrive, and an arrow for the next one. Returns that slot; SLOT_COUNT: none is left. */
+/* Draws outlines where slots will arrive, and an arrow for the next slot. Returns that slot, or SLOT_COUNT if none is
+ * left. */
 static uint32_t draw_plan(Diagram *diagram, const LaneLayout *layout)
 {
     const OperationModel *operation = &layout->input->model->operation;
@@ -188,7 +190,7 @@ static uint32_t draw_plan(Diagram *diagram, const LaneLayout *layout)
     return next;
 }
 
-/* The count stands at the end of the lane that the arrow is far from. */
+/* Draws a lane's node, and its slot count at the end of the lane that is far from the arrow. */
 static void draw_owner(Diagram *diagram, const LaneLayout *layout, uint32_t lane, bool is_left)
 {
     const FigureInput *input = layout->input;
@@ -249,7 +251,7 @@ static void draw_request(Diagram *diagram, const LaneLayout *layout, uint32_t la
     diagram_arrow(diagram, 0, points, ARRAY_LENGTH(points), style);
 }
 
-/* From the clients to the nodes that serve them. The last request stands out. */
+/* Draws arrows from the clients to the nodes that serve them, and highlights the last request. */
 static void draw_requests(Diagram *diagram, const LaneLayout *layout, float top)
 {
     uint64_t hosts[BITSET_WORDS_HOSTS] = {0};
@@ -263,7 +265,7 @@ static void draw_requests(Diagram *diagram, const LaneLayout *layout, float top)
         draw_request(diagram, layout, lane_of(layout, last), top, (ArrowStyle){.width = 2});
 }
 
-/* The keys include those that have arrived of the slot `next`. */
+/* Draws the progress of the operation. The count of moved keys includes those of slot `next` that have arrived. */
 static void draw_progress(Diagram *diagram, const LaneLayout *layout, uint32_t next)
 {
     const OperationModel *operation = &layout->input->model->operation;

@@ -13,7 +13,7 @@
 #define CARD_HEIGHT   164.0F
 #define CARD_GAP      56.0F
 #define MARKS_ACROSS  10U
-#define MARKS         30U /* for all keys of the slot */
+#define MARKS         30U /* number of marks that represent all keys of the slot */
 
 static const char *name_of(const Model *model, HostId host)
 {
@@ -28,7 +28,7 @@ static bool is_pinned(const FigureSubject *subject, uint16_t slot)
     return false;
 }
 
-/* The marks of the moved keys come first, and have the same places on both cards. */
+/* Draws the source's or the target's card. The marks of moved keys come first, at the same places on both cards. */
 static void draw_node(Diagram *diagram, const Model *model, OpenSlotModel open, bool is_source,
                       Rect card)
 {
@@ -71,7 +71,7 @@ static void draw_message(Diagram *diagram, PillLook look, Point at)
     diagram_pill(diagram, look, at);
 }
 
-/* `gap` lies between the client and the cards. */
+/* Draws the request, the ASK and the retry through `gap`, the room between the client and the cards. */
 static void draw_route(Diagram *diagram, const Model *model, const Redirect *ask, Rect screen,
                        Rect gap)
 {

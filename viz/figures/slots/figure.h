@@ -1,5 +1,5 @@
-/* figure.h -- the slots figure (docs/internals/figures.md). It has two forms: the lookup from a key
- * to its owner (lookup.h), and lanes for ranges that move (lanes.h). */
+/* figure.h -- The slots figure shows how keys map to slots, and slots to nodes (docs/internals/figures.md). It has two
+ * main forms: the lookup from a key to its owner (lookup.h), and lanes for ranges that move (lanes.h). */
 #ifndef SLOTS_FIGURE_H
 #define SLOTS_FIGURE_H
 

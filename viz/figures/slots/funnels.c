@@ -10,7 +10,7 @@
 #define STRIPES_MAX  32u
 #define LABELLED_MIN 162.0f /* the width of a run with room for two numbers of five digits */
 #define COLUMN_MIN   96.0f
-#define OTHERS       130.0f /* the width of their label */
+#define OTHERS       130.0f /* width of the label for the omitted owners */
 
 typedef struct Funnels {
     const Lookup *lookup;
@@ -18,8 +18,8 @@ typedef struct Funnels {
     uint32_t marked_count;
     Owners owners;
     Rect nodes[OWNERS_MAX];
-    float column;  /* the width of each node's */
-    bool is_short; /* the bar is: names that do not fit on it stand below it */
+    float column;  /* the width of each node's column */
+    bool is_short; /* the bar is short, so names that do not fit go below it */
 } Funnels;
 
 static float widest_node(const Diagram *diagram, const Funnels *self)
@@ -83,7 +83,7 @@ static bool is_marked(const Funnels *self, float x, float width)
     return false;
 }
 
-/* The first slot at the left end and the last at the right, unless something is in the way. */
+/* Writes a range's first slot at its left end and its last slot at the right, unless something is in the way. */
 static void draw_ends(Diagram *diagram, const Funnels *self, RangeLook look, Rect rect)
 {
     char texts[2][8];
@@ -123,7 +123,7 @@ static bool place_name(const Diagram *diagram, const Funnels *self, RangeLook *l
     return false;
 }
 
-/* Returns whether the name of the run is on it. */
+/* Draws a run. Returns whether its owner's name fits on it. */
 static bool draw_run(Diagram *diagram, const Funnels *self, RangeLook look)
 {
     Rect rect = range_rect(self->lookup->bar, look.first, look.last);
@@ -162,7 +162,7 @@ static Rect draw_name_below(Diagram *diagram, const Funnels *self, RangeLook loo
     return (Rect){0};
 }
 
-/* The node of a run that has most of its slots; else NULL. */
+/* Returns the owner's rectangle if the run has most of that owner's slots and the owner is drawn; else NULL. */
 static const Rect *funnel_target(const Funnels *self, SlotRun run)
 {
     const Rect *node = node_of(self, run.host);
@@ -187,7 +187,7 @@ static bool are_funnels_clear(const Funnels *self, const SlotRuns *runs)
     return funnels == owners;
 }
 
-/* When the sentence is about some of the keys, their owners and the nodes that it names stand out. */
+/* Whether a node is in focus. If the sentence is about only some keys, just their owners and the named nodes are. */
 static bool is_in_focus(const Funnels *self, HostId host)
 {
     const FigureInput *input = self->lookup->input;
@@ -236,7 +236,7 @@ static void draw_leaving(Diagram *diagram, const Lookup *lookup)
     }
 }
 
-/* Through the bar, and on to the owner. It glides to the next key that is followed. */
+/* Draws a slot's mark on the bar, and an arrow to its owner. In a transition, it glides to the next followed key. */
 static void draw_mark(Diagram *diagram, const Funnels *self, uint32_t index)
 {
     uint16_t slot = self->marked[index];
@@ -255,7 +255,7 @@ static void draw_mark(Diagram *diagram, const Funnels *self, uint32_t index)
 
 /* --- nodes --- */
 
-/* Before the hash is known, the key could be on any node. */
+/* Draws a dashed line and a "?" to a node: before the hash is known, the key could be on any node. */
 static void draw_guess(Diagram *diagram, const Funnels *self, uint32_t index)
 {
     Rect key = self->lookup->paths[0].key_box, node = self->nodes[index];
@@ -265,7 +265,7 @@ static void draw_guess(Diagram *diagram, const Funnels *self, uint32_t index)
     DiagramObject *line = diagram_arrow(
         diagram, 0, points, 2,
         (ArrowStyle){.color = diagram->colors.text3, .is_dashed = true, .has_no_head = true});
-    line->id -= 1; /* it does not turn into an arrow of the path */
+    line->id -= 1; /* a separate id, so that it does not morph into a path's arrow */
     diagram_label(diagram, (Point){rect_center(node).x, node.y - 22},
                   (TextStyle){.size = 28, .weight = WEIGHT_BOLD, .align = ALIGN_CENTER}, "?");
 }
@@ -294,7 +294,7 @@ static bool draw_note_below(Diagram *diagram, const Funnels *self, uint32_t inde
     return true;
 }
 
-/* Lines beside a node, of which one is bold. Returns false if they do not fit. */
+/* Draws `count` lines beside a node, with `bold_line` in bold. Returns false if they do not fit. */
 static bool draw_note(Diagram *diagram, const Funnels *self, uint32_t index,
                       const char *const *lines, uint32_t count, uint32_t bold_line)
 {
@@ -345,7 +345,7 @@ static void draw_owns(Diagram *diagram, const Funnels *self, uint32_t index)
                   2);
 }
 
-/* Beside the node, or in its funnel if the nodes stand close together. */
+/* Draws a node's number of keys beside it, or in its funnel if the nodes are close together. */
 static void draw_key_count(Diagram *diagram, const Funnels *self, uint32_t index, uint32_t keys)
 {
     Rect node = self->nodes[index];

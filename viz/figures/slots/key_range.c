@@ -46,7 +46,7 @@ uint16_t key_crc16(TraceText key)
     return keyslot_crc16(key.chars + part.start, part.size);
 }
 
-/* snprintf would take longer than the hash, for thousands of keys in each frame. */
+/* Writes a number in decimal. snprintf would cost more than the hash, for thousands of keys in each frame. */
 static uint32_t write_number(char *out, uint64_t number)
 {
     uint32_t size = 1;

@@ -8,17 +8,17 @@
 #define LEFT_COLUMN   144.0f
 #define RIGHT_COLUMN  102.0f
 #define ARROW_ROOM    16.0f  /* beyond the end of the bar */
-#define CLIENT_ROOM   122.0f /* above the bar */
+#define CLIENT_ROOM   122.0f /* height for the client, above the bar */
 #define CLIENT_LOW    98.0f
 #define CAPTION_ROOM  34.0f
 #define PITCH_MIN     42.0f
-#define PITCH_PINS    74.0f /* with room for keys */
+#define PITCH_PINS    74.0f /* lane height with room for keys */
 #define PITCH_MAX     92.0f
 #define PIN_ROW       (PIN_HEIGHT + 12)
 #define BAR_ALONE     56.0f /* the height of a bar without lanes */
-#define LAPTOP_ROW    58.0f /* in portrait, above the map */
-#define SLIM_COLUMN   76.0f /* in portrait, at the left */
-#define PITCH_COUNTED 76.0f /* with room for a count below the node */
+#define LAPTOP_ROW    58.0f /* in portrait, the client's row above the map */
+#define SLIM_COLUMN   76.0f /* in portrait, width of the column at the left */
+#define PITCH_COUNTED 76.0f /* lane height with room for a count below the node */
 #define PITCH_HIGH    120.0f
 
 static float left_column(const Diagram *diagram, const LaneLayout *layout, HostId client)
@@ -35,7 +35,8 @@ static float left_column(const Diagram *diagram, const LaneLayout *layout, HostI
     return width;
 }
 
-/* The label of a stale map stays clear of the requests for the last slots. */
+/* Returns the width of the column right of the bar. With a client, it holds the label of a stale map, clear of the
+ * requests. */
 static float right_column(const Diagram *diagram, const LaneLayout *layout, HostId client)
 {
     if (layout->is_portrait) return 0;

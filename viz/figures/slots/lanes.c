@@ -6,7 +6,7 @@
 #include <math.h>
 #include <stdio.h>
 
-#define HEIGHT_CLIENT 360.0f /* a lower figure leaves the client out */
+#define HEIGHT_CLIENT 360.0f /* a figure of less height omits the client */
 
 /* The first client among the actors that has a slot map, preferring one that is sending. */
 static HostId client_of(const FigureInput *input)
@@ -63,7 +63,7 @@ static void draw_row_labels(Diagram *diagram, const LaneLayout *layout, Rect row
 {
     float y = rect_center(row).y;
     TextStyle style = {.weight = WEIGHT_SEMIBOLD, .align = ALIGN_CENTER};
-    if (row.x == layout->area.x) { /* there is no column for it */
+    if (row.x == layout->area.x) { /* the layout has no label column */
         diagram_label(diagram, (Point){rect_center(row).x, rect_bottom(row) + 24}, style, "%s",
                       left);
         return;
@@ -111,7 +111,7 @@ static float node_size(const LaneLayout *layout)
     return fminf(54, layout->pitch - (layout->is_portrait ? 38.0f : 6.0f));
 }
 
-/* At the right end of the lane, or in portrait below its node. */
+/* Draws a node's number of slots at the right end of its lane, or in portrait below the node. */
 static void draw_count(Diagram *diagram, const LaneLayout *layout, uint32_t lane, HostId host,
                        uint32_t slots)
 {
@@ -160,7 +160,7 @@ static void draw_lane(Diagram *diagram, const LaneLayout *layout, uint32_t lane,
     draw_count(diagram, layout, lane, host, slots);
 }
 
-/* The numbers of a run stand in the part of it that is not about to move. */
+/* Draws a run in its lane, with its slot numbers in the part that is not about to move. */
 static void draw_run(Diagram *diagram, const LaneLayout *layout, SlotRun run)
 {
     const OperationModel *operation = slots_operation(layout->input);
@@ -169,7 +169,7 @@ static void draw_run(Diagram *diagram, const LaneLayout *layout, SlotRun run)
     bool focus = diagram_focus(diagram, has_lane(&layout->owners, run.host));
     DiagramObject *range = diagram_range(diagram, look, range_rect(strip, run.first, run.last));
     diagram_focus(diagram, focus);
-    range->id += 1; /* the bar has the same run */
+    range->id += 1; /* distinct from the same run on the bar */
     SlotRun stays = run;
     for (uint32_t i = 0; operation && i < operation->plan.count; i++) {
         SlotRun leaves = slots_remaining(operation, operation->plan.items[i]);
@@ -189,7 +189,7 @@ static void draw_run(Diagram *diagram, const LaneLayout *layout, SlotRun run)
     float width = diagram_text_width(diagram, style, range->name);
     Point at = {rect_center(room).x, rect_center(room).y - 2};
     if (look.state != RANGE_OWNED) return;
-    if (width + 12 >= room.w) { /* in portrait they may stand above most of a node's slots */
+    if (width + 12 >= room.w) { /* in portrait, the numbers of a node's main run may go above it */
         bool is_main = 2 * (run.last - run.first + 1) > layout->owners.slots[run.host];
         if (!layout->is_portrait || layout->has_pin_row || operation || !is_main ||
             !has_lane(&layout->owners, run.host))
@@ -218,7 +218,7 @@ static void draw_bits(Diagram *diagram, Rect rect, char digit, TextStyle style)
     diagram_text(diagram, rect_center(rect), style, text);
 }
 
-/* The slots of a node as it sends them to other nodes: a 1 for each that it owns, else a 0. */
+/* Draws a node's slots as the bitmap that it sends to other nodes: 1 for each slot that it owns, else 0. */
 static void draw_bitmap(Diagram *diagram, const LaneLayout *layout, HostId host)
 {
     const Model *model = layout->input->model;
@@ -284,7 +284,8 @@ static void draw_keys(Diagram *diagram, const LaneLayout *layout, Pins *pins)
         if (layout->is_portrait && lane + 1 == layout->count) /* the arrows leave no room above */
             pins_place(&here, diagram, strip, rect_bottom(strip) + 12, NULL, 0);
         else pins_place(&here, diagram, strip, strip.y - PIN_HEIGHT - 8, gaps, gap_count);
-        if (layout->is_portrait && !pins_are_placed(&here)) /* then arrows pass behind them */
+        /* Try again, and let arrows pass behind the cards. */
+        if (layout->is_portrait && !pins_are_placed(&here))
             pins_place(&here, diagram, strip, here.items[0].card.y, NULL, 0);
         pins_draw(diagram, input, &here, strip);
     }

@@ -1,5 +1,5 @@
-/* lanes.h -- the form of the figure for ranges that move. From the top: a client's slot map and its
- * requests, the true owners, and a lane for each primary. */
+/* lanes.h -- This form of the slots figure shows ranges that move between nodes. From the top, it has a client's slot
+ * map and its requests, a bar with the true owners, and a lane with the slots of each primary. */
 #ifndef SLOTS_LANES_H
 #define SLOTS_LANES_H
 
@@ -13,46 +13,48 @@
 typedef struct LaneLayout {
     const FigureInput *input;
     Rect area;
-    Rect map; /* the client's; its height is 0 without one */
-    Rect bar; /* of the true owners */
+    Rect map; /* the client's slot map; its height is 0 without a client */
+    Rect bar; /* the bar of the true owners */
     Owners owners;
-    uint32_t count;   /* of lanes, that of the others included */
+    uint32_t count;   /* number of lanes, including the shared lane of omitted nodes */
     Rect first;       /* the strip of the first lane */
     float pitch;      /* from one lane to the next */
     float caption_y;  /* below the lanes */
     bool has_pin_row; /* each lane has room for keys above its strip */
-    bool is_portrait; /* the client stands above its map, and each count below its node */
+    bool is_portrait; /* the client is above its map, and each slot count below its node */
     float label_x;    /* the middle of the column at the left */
 } LaneLayout;
 
 /* --- lane_layout.c --- */
 
-/* Both complete a layout that has its input and area. The second has only the bar and the map. */
+/* Both complete a layout whose `input` and `area` are set. lanes_lay_out_bars places only the bar and the map. */
 void lanes_lay_out(LaneLayout *layout, const Diagram *diagram, HostId client, const Pins *pins);
 void lanes_lay_out_bars(LaneLayout *layout, const Diagram *diagram, HostId client);
-uint32_t lane_of(const LaneLayout *layout, HostId host); /* that of the others, if it has none */
-/* The strip of all slots in a lane, and in the lane of a host. */
+/* Hosts without their own lane get the shared last one. */
+uint32_t lane_of(const LaneLayout *layout, HostId host);
+/* Return the strip for all slots in a lane, given by its index or by its host. */
 Rect lane_strip_at(const LaneLayout *layout, uint32_t lane);
 Rect lane_strip(const LaneLayout *layout, HostId host);
 
 /* --- lanes.c --- */
 
 void slots_draw_lanes(Diagram *diagram, const FigureInput *input, Rect area);
-/* A bar of all slots with the names of their owners. Those of `owners` are in focus; NULL: all. */
+/* Draws a bar of all slots with the names of their owners. Only `owners` are in focus, or all if it is NULL. */
 void slots_draw_owner_bar(Diagram *diagram, const FigureInput *input, const Owners *owners,
                           Rect bar);
 
 /* --- moves.c --- */
 
-/* Behind the ranges: where slots have left. Then, above them: what will move and what is moving. */
+/* moves_draw_trails marks where slots have left, and goes behind the ranges. moves_draw goes on top of them, and shows
+ * what will move and what is moving. */
 void moves_draw_trails(Diagram *diagram, const LaneLayout *layout);
 void moves_draw(Diagram *diagram, const LaneLayout *layout);
-/* The x coordinates, ascending, at which arrows pass above a strip. Returns their number. */
+/* Writes the x coordinates at which arrows pass above a strip, in ascending order. Returns their number. */
 uint32_t moves_crossings(const LaneLayout *layout, Rect strip, float xs[MOVES_MAX]);
 
-/* Stripes where slots will leave, and an outline where they will arrive. */
+/* Draws slots that have yet to move: stripes in their owner's lane, and an outline in the target's lane. */
 void moves_draw_pending(Diagram *diagram, const LaneLayout *layout, SlotRun run, HostId target);
-/* Between the same slots in two lanes. */
+/* Draws an arrow between the same slots in two lanes. */
 void moves_draw_arrow(Diagram *diagram, Rect from, Rect to, ArrowStyle style);
 
 /* --- compact_lanes.c --- */
@@ -61,7 +63,7 @@ void slots_draw_compact_lanes(Diagram *diagram, const FigureInput *input);
 
 /* --- compact_slot.c --- */
 
-/* While the slot of a goal's keys moves and has caused an ASK; false at other times. */
+/* Draws the slot of the goal's keys, if it is half moved and has caused an ASK. Returns false at other times. */
 bool slots_draw_compact_slot(Diagram *diagram, const FigureInput *input, Rect room);
 
 /* --- maps.c --- */
@@ -71,7 +73,7 @@ void slots_draw_maps(Diagram *diagram, const FigureInput *input, Rect area);
 /* --- client.c --- */
 
 typedef struct MapCounts {
-    uint32_t known, stale; /* slots */
+    uint32_t known, stale; /* numbers of slots */
 } MapCounts;
 
 /* A client's slot map, with a frame around the parts that are out of date. */

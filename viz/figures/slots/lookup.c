@@ -8,9 +8,9 @@
 #include <string.h>
 
 #define HEIGHT_MAX  560.0f
-#define LIFT_ROOM   200.0f /* above the pins, for a path and for longer stems */
+#define LIFT_ROOM   200.0f /* height above the pins, for a path and for longer stems */
 #define NOTE_HEIGHT 56.0f  /* below the nodes of a portrait figure */
-#define CHANGES_MAX 256u   /* of watched keys that are examined */
+#define CHANGES_MAX 256u   /* most changes of watched keys that are examined */
 
 Stage slots_stage(const FigureInput *input)
 {
@@ -53,7 +53,7 @@ float slots_beat_progress(const FigureInput *input)
 
 /* --- the keys to follow --- */
 
-/* The index of the pin that a record writes; pins->count if there is none. */
+/* Returns the index of the pin whose key a record stores, or pins->count if there is none. */
 static uint32_t written_pin(const Pins *pins, const TraceRecord *record)
 {
     TraceText key = record->u.KEY_CHANGED.key;
@@ -64,7 +64,7 @@ static uint32_t written_pin(const Pins *pins, const TraceRecord *record)
     return pins->count;
 }
 
-/* A key that this beat is going to create appears when it is written. */
+/* Removes the pins of keys that this beat has yet to create, so that each appears when it is written. */
 static void hold_back(Pins *pins, const FigureInput *input)
 {
     uint64_t now = input->model->state.seq;
@@ -92,9 +92,9 @@ static uint32_t latest_pin(const Pins *pins, const FigureInput *input)
     return pins->count - 1;
 }
 
-/* Up to three keys are all followed; of more, those that the sentence names, or else the latest.
- * Afterwards `pins` has only the keys whose slot may be shown, and the followed ones are
- * highlighted unless the sentence names others. */
+/* Chooses the keys whose paths are drawn: all if there are at most three, else those that the sentence names, or else
+ * the latest. Afterwards `pins` has only the keys whose slots may be shown, and the chosen ones are highlighted unless
+ * the sentence names others. */
 static void choose_paths(Lookup *lookup, Pins *pins)
 {
     const FigureInput *input = lookup->input;
@@ -122,7 +122,7 @@ static void choose_paths(Lookup *lookup, Pins *pins)
 
 /* --- drawing --- */
 
-/* From the slot of the only path down to its pin. */
+/* Draws an arrow from the slot of the only path down to its pin. */
 static void draw_drop(Diagram *diagram, const Lookup *lookup, const Pin *pin)
 {
     Rect box = lookup->paths[0].slot_box;

@@ -80,7 +80,8 @@ static void draw_row(Diagram *diagram, const FigureInput *input, const MapRow *m
     diagram_label(diagram, (Point){rect_right(bar), at.y}, style, "%s", map->note.chars);
 }
 
-/* The option `slot`, or else the entries of a single slot, which are too thin to see, if they are few. */
+/* Returns the slots to label on a client's map: the option `slot`, or else its single-slot entries, which are too thin
+ * to see, if there are few. */
 static uint32_t find_pins(const FigureInput *input, HostId client, uint16_t slots[SINGLES_MAX])
 {
     const ClientMap *map = &input->model->state.hosts.items[client].client_map;
@@ -98,7 +99,7 @@ static uint32_t find_pins(const FigureInput *input, HostId client, uint16_t slot
     return count;
 }
 
-/* No label begins before `left`. */
+/* Labels the slots from find_pins. No label begins left of `left`. */
 static void draw_pins(Diagram *diagram, const FigureInput *input, HostId client, Rect bar,
                       float left)
 {

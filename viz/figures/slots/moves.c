@@ -6,14 +6,14 @@
 #include <math.h>
 #include <stdio.h>
 
-#define PIECES_MAX  128u  /* of a more fragmented plan, only the ranges show the progress */
+#define PIECES_MAX  128u  /* most planned ranges that are drawn as pieces */
 #define ARROW_WIDTH 18.0f /* a narrower piece has an arrow only while it moves */
 
 typedef struct Piece { /* a range of the plan */
     PlannedRange range;
     SlotRun remaining;
     uint32_t moved, total;
-    bool is_current; /* the first one that is not finished */
+    bool is_current; /* the first piece that is not finished */
     Rect from, to;   /* in the two lanes */
 } Piece;
 
@@ -78,7 +78,8 @@ static void draw_outline(Diagram *diagram, Rect strip, SlotRun run, uint16_t sha
 {
     Rect rect = range_rect(strip, run.first, run.last);
     RangeLook look = {run.host, run.first, run.last, shard, RANGE_PLANNED, .label = ""};
-    diagram_range(diagram, look, rect)->id += 2; /* the bar and a lane may have the same run */
+    /* Distinct from the same run on the bar or in a lane. */
+    diagram_range(diagram, look, rect)->id += 2;
 }
 
 void moves_draw_trails(Diagram *diagram, const LaneLayout *layout)
@@ -176,7 +177,7 @@ static void draw_captions(Diagram *diagram, const LaneLayout *layout, const Piec
                   operation->ended > 0 && !operation->done ? ", then stopped" : "");
 }
 
-/* A slot that is open although no running operation moves it. */
+/* Draws the slots that are open although no running operation moves them. */
 static void draw_open_slots(Diagram *diagram, const LaneLayout *layout)
 {
     const Model *model = layout->input->model;

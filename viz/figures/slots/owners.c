@@ -83,12 +83,13 @@ static bool takes_part(const OperationModel *operation, HostId host)
 
 static bool is_candidate(const Owners *owners, const FigureInput *input, HostId host)
 {
-    const HostModel *facts = &input->model->hosts.items[host];
+    const HostModel *host_model = &input->model->hosts.items[host];
     if (owners->slots[host] > 0 || takes_part(slots_operation(input), host)) return true;
     if (figure_is_client(input, host)) return false;
     NodeLook look = figure_node_look(input->model, host);
     if (bitset_has(input->named, host)) return look.role != NODE_REPLICATES;
-    return facts->is_primary && !facts->is_apart && figure_has_actor(input, host) && !look.is_down;
+    return host_model->is_primary && !host_model->is_apart && figure_has_actor(input, host) &&
+           !look.is_down;
 }
 
 #define RANK_MAX 4u
@@ -104,7 +105,7 @@ static uint32_t rank_of(const FigureInput *input, const uint64_t *wanted, HostId
     return takes_part(operation, host) ? 1 : 0;
 }
 
-/* Within a shard, the order does not depend on which nodes the sentence names. */
+/* Sorts by shard and then by host, so that the order does not depend on which nodes the sentence names. */
 static bool comes_after(const Model *model, HostId host, HostId other)
 {
     uint16_t shard = slots_shard(model, host), other_shard = slots_shard(model, other);
@@ -136,7 +137,7 @@ void slots_choose_owners(Owners *owners, const FigureInput *input, const uint64_
                          uint32_t room)
 {
     const Model *model = input->model;
-    uint8_t ranks[HOSTS_MAX]; /* one more than the rank; 0: not drawn */
+    uint8_t ranks[HOSTS_MAX]; /* 1 + each host's rank; 0: not drawn */
     uint32_t total = 0, actors = 0;
     memset(owners, 0, sizeof(*owners));
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {

@@ -7,18 +7,19 @@
 #include <math.h>
 #include <stdio.h>
 
-#define ZOOM_SLOTS  7u     /* at most */
-#define ZOOM_WIDTH  148.0f /* of a slot, at least */
+#define ZOOM_SLOTS  7u     /* most slots in the magnified view */
+#define ZOOM_WIDTH  148.0f /* least width of a magnified slot */
 #define ZOOM_HEIGHT 50.0f
 
-/* The hash tag is underlined, and the rest of such a key is pale, unless a question is open. */
+/* Draws a key. Its hash tag is underlined and the rest is dimmed, unless an open question asks about it. */
 static void draw_key(Diagram *diagram, TraceText key, PathRow row, bool is_asked)
 {
     const Theme *colors = &diagram->colors;
     FigureText name = figure_text(key);
     KeyPart part = keyslot_part(key.chars, key.size);
     DiagramObject *object = diagram_object(diagram, OBJECT_KEY, HOST_NONE, name.chars);
-    object->id = OBJECT_KEY; /* its row stays when the key changes, and is not the pin */
+    /* A fixed id, distinct from the pin's, so that the box stays when the key changes. */
+    object->id = OBJECT_KEY;
     symbol_key(diagram, rect_inset(row.key, 1.5f, 1.5f), row.key.h / 4, colors->well,
                stroke_solid(colors->text, 3));
     TextStyle style = {.size = row.size * (row.form == PATH_TABLE ? 1 : 0.85f),
@@ -80,7 +81,7 @@ static void draw_step(Diagram *diagram, PathForm form, Rect cell, uint64_t id, c
     diagram_label(diagram, (Point){rect_center(cell).x - 6, y - 20}, style, "%s", label);
 }
 
-/* The remainder by 16,384 is what is left of the 16 bits without the first two. */
+/* Draws the 16 bits of the hash. The slot, the hash modulo 16,384, is the lower 14 of them. */
 static void draw_bits(Diagram *diagram, const Lookup *lookup, PathRow row, uint16_t hash)
 {
     char bits[17] = {0};
@@ -146,7 +147,8 @@ static void draw_row(Diagram *diagram, const Lookup *lookup, uint32_t index, Pat
     diagram_text(diagram, rect_center(row.slot), number, "?");
 }
 
-/* Above its column, or beside its part of a chain. In a table, the operation stands below it. */
+/* Draws a part's heading above its column, or beside it in a chain. In a table, the operation goes below the
+ * heading. */
 static void draw_heading(Diagram *diagram, const Lookup *lookup, PathRow row, Rect part,
                          const char *heading, const char *operation)
 {
@@ -179,7 +181,7 @@ static void draw_headings(Diagram *diagram, const Lookup *lookup)
         draw_heading(diagram, lookup, row, row.second_arrow, "Last 14 bits", NULL);
 }
 
-/* A bracket along the whole of the arithmetic. */
+/* Draws a bracket along all steps from the key to its slot. */
 static void draw_fixed(Diagram *diagram, const Lookup *lookup)
 {
     PathRow row = slots_path_row(lookup, lookup->path_count - 1);

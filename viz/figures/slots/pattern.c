@@ -5,7 +5,7 @@
 
 #define HASHES 12u
 
-/* Entry 0 is the heading of a line. In a narrow area the lines run downwards. */
+/* Returns a cell of the table. Entry 0 is the heading of its line. In a narrow area the lines are columns. */
 static Rect cell_at(const FigureInput *input, Rect area, uint32_t line, uint32_t entry)
 {
     if (figure_is_narrow(input)) {

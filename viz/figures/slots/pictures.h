@@ -1,5 +1,5 @@
-/* pictures.h -- the pictures of a script without beats that are about keys and slots. `rows` are
- * those of the PICTURE record (sim/trace/narration/picture.h). */
+/* pictures.h -- These functions draw the pictures about keys and slots that a script can request outside a lesson, by
+ * reusing the slots figure. `rows` are those of the PICTURE record (sim/trace/narration/picture.h). */
 #ifndef SLOTS_PICTURES_H
 #define SLOTS_PICTURES_H
 

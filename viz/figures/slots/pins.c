@@ -10,10 +10,10 @@
 
 #define WIDTH_MAX  260.0f
 #define SPACING    8.0f
-#define CLEARANCE  12.0f /* between a card and a gap */
+#define CLEARANCE  12.0f /* between a card and a passing arrow */
 #define STEM_INSET 14.0f
 #define REACH      64.0f /* how far beside its card the slot of a pin may be */
-#define FEW        8u    /* so many pins may be at any distance, since their stems stay distinct */
+#define FEW        8u /* up to this many pins may be at any distance: their stems stay distinct */
 
 void pins_read(Pins *pins, const FigureInput *input)
 {
@@ -70,7 +70,7 @@ static void spread(Pin *pins, uint32_t count, Rect bar, float left, float right)
     }
 }
 
-/* False if a card finds no room within reach of its slot. */
+/* Spreads the cards between the `gaps`. Returns false if a card finds no room within reach of its slot. */
 static bool spread_between(Pins *pins, Rect bar, const float *gaps, uint32_t gap_count)
 {
     uint32_t first = 0;
@@ -100,7 +100,7 @@ static bool spread_between(Pins *pins, Rect bar, const float *gaps, uint32_t gap
 void pins_place(Pins *pins, const Diagram *diagram, Rect bar, float y, const float *gaps,
                 uint32_t gap_count)
 {
-    uint32_t places[PINS_MAX] = {0}; /* of each pin after sorting */
+    uint32_t places[PINS_MAX] = {0}; /* the index of each pin after sorting */
     Pins listed = *pins;
     for (uint32_t i = 0; i < pins->count; i++) {
         for (uint32_t k = 0; k < pins->count; k++)
@@ -125,7 +125,7 @@ static bool spans(Rect card, float x)
     return card.w > 0 && x > card.x - 4 && x < rect_right(card) + 4;
 }
 
-/* What is bad about a place for a card: stems that pass behind cards, and height. */
+/* Returns the cost of a card's place, which grows with its row and with stems that pass behind cards. */
 static float cost_of(const Pins *pins, const Pin *pin, Rect card, uint32_t row, Rect bar)
 {
     float foot = slots_x(bar, pin->slot);
@@ -144,7 +144,8 @@ static float cost_of(const Pins *pins, const Pin *pin, Rect card, uint32_t row, 
 
 static void stack_pin(const Pins *pins, Pin *pin, float width, Rect bar, float y)
 {
-    static const float shares[] = {0.5f, 0, 1, 0.25f, 0.75f}; /* of the card, left of its stem */
+    /* Fractions of the card's width that lie left of its stem. */
+    static const float shares[] = {0.5f, 0, 1, 0.25f, 0.75f};
     float least = INFINITY;
     Rect best = {0, y, 0, PIN_HEIGHT};
     for (uint32_t row = 0; row < PIN_ROWS; row++) {
@@ -161,8 +162,8 @@ static void stack_pin(const Pins *pins, Pin *pin, float width, Rect bar, float y
     pin->card = best;
 }
 
-/* Each card in turn takes its best place, and then again, when the others have theirs. Of many, the
- * highlighted ones choose first, so that they find one. */
+/* Each card in turn takes its best place, and chooses again once the others have theirs. If there are many, the
+ * highlighted cards choose first, so that they find room. */
 void pins_stack(Pins *pins, const Diagram *diagram, Rect bar, float y)
 {
     for (uint32_t i = 0; i < pins->count; i++) pins->items[i].card = (Rect){0, y, 0, PIN_HEIGHT};

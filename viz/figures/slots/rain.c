@@ -8,10 +8,11 @@
 #include <stdio.h>
 
 #define PILES   128u
-#define DROPS   48u   /* keys that are shown on their way */
-#define FLIGHT  0.12f /* the part of the fall for which each is */
+#define DROPS   48u   /* keys that are shown falling */
+#define FLIGHT  0.12f /* each falls for this fraction of the animation */
 #define HEADING 64.0f
-#define EVEN    0.4f /* of the field: the height of evenly spread keys, beside a single pile */
+/* Height of evenly spread keys beside a single pile, as a fraction of the field. */
+#define EVEN 0.4f
 
 typedef struct Rain {
     ARRAY_OF(uint16_t) hashes;
@@ -27,7 +28,8 @@ static uint32_t pile_of(uint16_t hash)
     return hash % SLOT_COUNT / (SLOT_COUNT / PILES);
 }
 
-/* The scale is that of all keys, so that it stays while they fall. */
+/* Counts the keys that have landed, by pile and by host. The scale allows for all keys, so that it is constant while
+ * they fall. */
 static void count_keys(Rain *rain, const Model *model, uint32_t keys[HOSTS_MAX])
 {
     uint32_t all[PILES] = {0}, highest = 1;
@@ -65,7 +67,7 @@ static void draw_piles(Diagram *diagram, const Lookup *lookup, const Rain *rain)
     }
 }
 
-/* The same keys spread evenly, and a break in the single pile once it exceeds the field. */
+/* Draws the same keys spread evenly, for comparison, and a break in the single pile once it exceeds the field. */
 static void draw_comparison(Diagram *diagram, const Rain *rain)
 {
     uint32_t single = pile_of(rain->hashes.items[0]);

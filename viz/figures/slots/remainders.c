@@ -12,13 +12,13 @@
 #include <stdio.h>
 
 #define SERVERS_MAX 6u
-#define COLUMNS_MAX 4u /* in portrait; more servers take two rows */
+#define COLUMNS_MAX 4u /* most columns in portrait; more servers take two rows */
 #define KEYS_MAX    6u
 #define PATH_HEIGHT 124.0f
 #define DROP_HEIGHT 36.0f
 #define GAP         48.0f
 #define ROW_PITCH   44.0f
-#define HIGH_PITCH  66.0f /* in portrait, where a name may need two lines */
+#define HIGH_PITCH  66.0f /* row height in portrait, where a name may need two lines */
 
 typedef struct Remainders {
     Diagram *diagram;
@@ -63,7 +63,7 @@ static KeyState state_on(const Remainders *self, TraceText key, uint32_t server)
                          self->input->model->state.seq);
 }
 
-/* From the key to the empty place where clients look for it. */
+/* Draws an arrow from a key to the empty cell where clients now look for it. */
 static void draw_move(const Remainders *self, uint32_t row, Rect from, Rect to)
 {
     bool goes_right = from.x < to.x;
@@ -121,7 +121,7 @@ static void draw_path(const Remainders *self, TraceText key, Rect top, Rect card
     float from = rect_center(box).x, y = cards.y - DROP_HEIGHT + 8;
     Rect inside = self->insides[server_of(self, key)];
     float to = rect_center(inside).x;
-    if (inside.y > self->insides[0].y) return; /* it would cross a server of the first row */
+    if (inside.y > self->insides[0].y) return; /* the arrow would cross a server of the first row */
     Point points[] = {{from, rect_bottom(box) - 8}, {from, y}, {to, y}, {to, cards.y - 3}};
     diagram_arrow(self->diagram, 0, points, ARRAY_LENGTH(points), (ArrowStyle){0});
 }

@@ -40,7 +40,7 @@ static void draw_route(Diagram *diagram, const Route *route, Rect rect)
         Point ends[] = {{x + 3, lane_y(rect, route->stops[hop])},
                         {x + step - 3, lane_y(rect, route->stops[hop + 1])}};
         diagram_arrow(diagram, 0, ends, 2, (ArrowStyle){0});
-        if (route->stops[hop + 1] != CLIENT) /* a lane that is only crossed has no dot */
+        if (route->stops[hop + 1] != CLIENT) /* a dot marks each node that the request visits */
             draw_disc(&diagram->list, (Point){x + step, ends[1].y}, 6, diagram->colors.text,
                       STROKE_NONE);
     }

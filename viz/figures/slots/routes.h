@@ -1,5 +1,5 @@
-/* routes.h -- three reads of a key by a client that knows only the wrong node: forwarded, and
- * redirected. Redis never forwards, so this is a schematic; only its hosts come from the run. */
+/* routes.h -- This schematic compares forwarding with redirection, for three reads by a client that knows only the
+ * wrong node. Redis never forwards, so only the hosts come from the run. */
 #ifndef SLOTS_ROUTES_H
 #define SLOTS_ROUTES_H
 

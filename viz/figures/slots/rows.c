@@ -20,7 +20,7 @@ static PathRow wide_row(const Lookup *lookup, uint32_t index)
     float count = (float)lookup->path_count, unit = rest.w / 100;
     rect_take_top(&rest, HEADING);
     float height = floorf(fmaxf(fminf((rest.h - 4) / count - ROW_GAP, PATH_ROW_MAX), 26));
-    if (lookup->stage < STAGE_SLOT) { /* without the bar, what there is stands in the middle */
+    if (lookup->stage < STAGE_SLOT) { /* without the bar, centre the remaining parts */
         float room = lookup->bar.y - rest.y - (height + ROW_GAP) * count;
         bool has_bits = figure_lists(lookup->input, "show", "bits");
         rest.x += unit * (lookup->stage == STAGE_KEY ? 36.5f : has_bits ? 8.5f : 21.5f);
@@ -49,7 +49,7 @@ static PathRow table_row(const Lookup *lookup, uint32_t index)
     rest.y += TABLE_HEADING + floorf(spare / 2) + (height + gap) * (float)index;
     rest.h = height;
     PathRow row = {PATH_TABLE, .size = 24};
-    if (lookup->stage < STAGE_SLOT) /* what there is stands in the middle */
+    if (lookup->stage < STAGE_SLOT) /* centre the parts that are shown */
         rest.x += lookup->stage == STAGE_KEY ? 122.0f : 64.0f;
     row.slot = rect_take_right(&rest, 92);
     row.second_arrow = rect_inset(rect_take_right(&rest, 36), 4, 0);
