@@ -71,9 +71,9 @@ static bool draw_between(Bands *self, const NetRuleState *rule, const NodePlace 
     array_push(NULL, &self->taken,
                (Rect){fminf(points[1].x, points[2].x) - 12, y - 14,
                       fabsf(points[2].x - points[1].x) + 24, 28});
+    /* The last argument of draw_arrow keeps its symbol off the replication links. */
     if (from->column == to->column && from->row != to->row)
         bands_draw_faulty_link(self, rule, points[0], points[3]);
-    /* Put the arrow's symbol between two columns, so that it does not lie on a replication link. */
     else draw_arrow(self, rule, points, (from->column + to->column) % 2 ? 0.5F : 0.25F);
     return true;
 }
