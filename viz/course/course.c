@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The Makefile embeds the file, because a page has no folders. */
+/* The lines of scenarios/course.txt. The Makefile embeds them, because the browser build cannot read the file. */
 static const char *const lines[] = {
 #include "course.inc"
 };
@@ -48,7 +48,7 @@ const Course *course_get(void)
     return &course;
 }
 
-/* A page belongs to one course for as long as it is open. */
+/* Set by course_hide_numbers. It is never reset, because a web page belongs to one course while it is open. */
 static bool hides_numbers;
 
 void course_hide_numbers(void)

@@ -1,6 +1,7 @@
-/* course.h -- the course of scenarios/course.txt: its title, its chapters, and the order of its lessons and labs.
+/* course.h -- This module describes the built-in course (scenarios/course.txt): its title, its chapters, and the order
+ * of its lessons and labs. The commands, the window and the site all take the order from here.
  *
- * A lesson's number begins its file name. It identifies the lesson, and says nothing about the order. */
+ * A lesson's file name begins with its number. The number identifies the lesson, and says nothing about the order. */
 #ifndef COURSE_COURSE_H
 #define COURSE_COURSE_H
 
@@ -8,19 +9,19 @@
 #include <stdint.h>
 
 #define COURSE_NUMBER_MAX   99u
-#define COURSE_CHAPTERS_MAX 26u /* each has a letter */
+#define COURSE_CHAPTERS_MAX 26u /* chapters are named A to Z */
 
 typedef struct CourseLesson {
     const char *file; /* without its folder */
     uint32_t number;
-    uint32_t chapter; /* an index */
-    bool is_lab;      /* its folder is labs */
+    uint32_t chapter; /* index into Course.chapters */
+    bool is_lab;      /* the file is in scenarios/labs */
 } CourseLesson;
 
 typedef struct CourseChapter {
     const char *title;
     char letter;
-    uint32_t first, count; /* of its lessons */
+    uint32_t first, count; /* the chapter's range in Course.lessons */
 } CourseChapter;
 
 typedef struct Course {
@@ -34,11 +35,12 @@ const Course *course_get(void);
 /* The number of the lesson with this file name or path; 0 for any other scenario, including a
  * user's own 01-x.lua. */
 uint32_t course_number(const char *path);
-/* From now on course_number returns 0. For a page of a teacher's own course, which has its own order. */
+/* Makes course_number return 0 from now on. The web page of a teacher's course calls this, because that course has its
+ * own order. */
 void course_hide_numbers(void);
-/* Its index in Course.lessons; Course.count if no lesson has this number. */
+/* Returns the index of a lesson in Course.lessons, or Course.count if no lesson has this number. */
 uint32_t course_position(uint32_t number);
-/* The number of the lesson that follows; 0 if none does. */
+/* Returns the number of the next lesson in the course, or 0 if there is none. */
 uint32_t course_next(uint32_t number);
 
 #endif

@@ -1,4 +1,4 @@
-/* syllabus.h -- the one reader of course files (docs/howto/site.md):
+/* syllabus.h -- This module parses course files (docs/howto/site.md), both the built-in one and those of teachers:
  *
  *     # Title
  *     language: de
@@ -17,25 +17,25 @@
 #define SYLLABUS_ENTRIES_MAX 200u
 
 typedef struct SyllabusEntry {
-    const char *scenario; /* as written */
-    const char *about;    /* "": none */
+    const char *scenario; /* a lesson number or a file name, as written */
+    const char *about;    /* the description after the "|"; "" if there is none */
     uint32_t line, chapter;
 } SyllabusEntry;
 
 typedef struct Syllabus {
-    const char *title;    /* "": none */
-    const char *language; /* "": none */
+    const char *title;    /* "" if there is none */
+    const char *language; /* "" if there is none */
     /* Entries before the first heading form a chapter with the title "". No chapter has a letter. */
     ARRAY_OF(CourseChapter) chapters;
     ARRAY_OF(SyllabusEntry) entries;
     Text text; /* holds all strings */
 } Syllabus;
 
-/* Reads UTF-8 text; `path` is for messages. The caller releases the syllabus in either case. */
+/* Parses UTF-8 text; `path` appears only in error messages. Call syllabus_deinit even after a failure. */
 bool syllabus_read(Syllabus *syllabus, const char *path, const char *text, Error *err);
 void syllabus_deinit(Syllabus *syllabus);
 
-/* False and *err unless it has the form of a language tag, such as de or pt-BR. */
+/* Returns false and sets *err unless `language` has the form of a language tag, such as de or pt-BR. */
 bool syllabus_check_language(const char *language, Error *err);
 
 #endif
