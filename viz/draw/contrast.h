@@ -1,11 +1,12 @@
-/* contrast.h -- the contrast between two colours, as WCAG 2.1 defines it. */
+/* contrast.h -- These functions compute the contrast of two colours as WCAG 2.1 defines it, so that text and shapes can
+ * be kept readable on any background. */
 #ifndef DRAW_CONTRAST_H
 #define DRAW_CONTRAST_H
 
 #include "viz/draw/draw.h"
 
-#define CONTRAST_TEXT  4.5f /* the least that WCAG allows for text */
-#define CONTRAST_SHAPE 3.0f /* and for graphics */
+#define CONTRAST_TEXT  4.5f /* the minimum that WCAG allows for text */
+#define CONTRAST_SHAPE 3.0f /* the minimum that WCAG allows for graphics */
 
 /* From 1 (equal luminance) to 21 (black and white). Alpha is ignored. */
 float color_contrast(Color a, Color b);

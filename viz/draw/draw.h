@@ -1,10 +1,9 @@
-/* draw.h -- the draw list: what a frame looks like, without saying how it is painted.
+/* draw.h -- A DrawList describes a frame as shapes and texts, independently of how it is painted. Panels, figures and
+ * widgets append to it; viz/sdl or the browser paints it, and tests read its text form.
  *
- * Scene and UI end here; viz/sdl paints it (on a window or on a surface for PNG), tests read its
- * text form. Coordinates are logical px as floats (the view may use them; the simulation may not),
- * origin top left, y down; the painter multiplies by the UI scale and snaps hairlines. Order is
- * painting order. Colours are 0xRRGGBBAA. Flat fills and alpha only (view tokens: no blur, shadow,
- * gradient). */
+ * Coordinates are logical px, with the origin at the top left and y downwards. They are floats, which the view may use
+ * but the simulation may not. The painter multiplies them by the UI scale and snaps hairlines to pixels. Items are
+ * painted in list order. There are only flat fills and alpha: no blur, shadow or gradient (view tokens §4). */
 #ifndef DRAW_DRAW_H
 #define DRAW_DRAW_H
 
@@ -67,14 +66,14 @@ typedef enum DrawKind {
     DRAW_RECT,    /* rect, radius; fill and stroke */
     DRAW_DISC,    /* ellipse in rect; fill and stroke */
     DRAW_PIE,     /* pie in rect from angle a0 to a1, fill (degrees clockwise from 12 o'clock) */
-    DRAW_ARC,     /* the same as a stroke */
+    DRAW_ARC,     /* the arc of a DRAW_PIE, as a stroke */
     DRAW_LINE,    /* points[0..count-1] as an open polyline */
     DRAW_CURVE,   /* points: p0, control, p1: quadratic */
     DRAW_POLYGON, /* closed; fill and stroke */
-    DRAW_TEXT,    /* text at rect.x, rect.y = start, centre or end of its baseline */
+    DRAW_TEXT,    /* rect.x, rect.y is the start, centre or end of the baseline, by `align` */
     DRAW_PATTERN, /* pattern over rect with radius */
-    DRAW_CELLS,   /* a picture of columns x rows colours, cell px each, at rect.x, rect.y */
-    DRAW_CLIP,    /* everything until DRAW_UNCLIP only inside rect; nests */
+    DRAW_CELLS,   /* a grid of columns x rows coloured squares of `cell` px, at rect.x, rect.y */
+    DRAW_CLIP,    /* clips all items up to the matching DRAW_UNCLIP to rect; may be nested */
     DRAW_UNCLIP
 } DrawKind;
 
@@ -94,8 +93,8 @@ typedef struct DrawItem {
     uint32_t count; /* points, bytes of text, or colours */
     uint16_t columns, rows;
     float cell;
-    float
-        shade; /* DRAW_CELLS: last row and column of each cell this far towards `fill` (0: none) */
+    /* DRAW_CELLS: how much of `fill` is mixed into the last pixel row and column of each cell; 0 for none. */
+    float shade;
 } DrawItem;
 
 typedef struct DrawList {
@@ -103,33 +102,33 @@ typedef struct DrawList {
     ARRAY_OF(Point) points;
     ARRAY_OF(char) chars;
     ARRAY_OF(Color) colors;
-    Rect
-        caret; /* where typed text appears, for input methods; its height is 0 if nothing takes text */
+    /* The text cursor, for input methods. Its height is 0 if no field accepts text. */
+    Rect caret;
 } DrawList;
 
 void draw_clear(DrawList *list); /* keeps the capacity */
 void draw_deinit(DrawList *list);
 
-/* How wide a text will be, and what layout must know of its script. The painter provides it with
- * real fonts and all rules of Unicode; tests and the headless library use draw_metrics_plain, which
- * estimates by character class. */
+/* Callbacks that measure a text, and find its line breaks and writing directions. The painter implements them with real
+ * fonts and the full rules of Unicode. Tests and headless code use draw_metrics_plain, which estimates by character
+ * class. */
 typedef struct TextMetrics {
     void *state;
     float (*width)(void *state, FontFace face, float size, const char *chars, uint32_t count);
-    /* Where characters and lines may begin; NULL: the small tables of letters.h. */
+    /* Implements text_marks. If NULL, letters_mark (letters.h) is used. */
     void (*marks)(void *state, const char *chars, uint32_t count, uint8_t *marks);
-    /* Which way each byte of a line runs; NULL: by the same tables. */
+    /* Implements text_levels. If NULL, letters_level (letters.h) is used. */
     void (*levels)(void *state, const char *chars, uint32_t count, bool is_leftward,
                    uint8_t *levels);
 } TextMetrics;
 
 TextMetrics draw_metrics_plain(void);
 float text_width(const TextMetrics *metrics, FontFace face, float size, const char *chars);
-/* LETTER_* (letters.h) for each of the bytes. */
+/* Sets marks[i] to the LETTER_* flags (letters.h) of byte i: whether a character or a line may begin there. */
 void text_marks(const TextMetrics *metrics, const char *chars, uint32_t count, uint8_t *marks);
-/* The level of each byte of a line, in a paragraph that runs to the left or to the right: odd runs
- * to the left. From the highest level down to 1, each stretch of that level or more is turned
- * round: so the line is read on the screen (Unicode's rule L2). */
+/* Computes the bidirectional level of each byte of a line; odd levels run from right to left. `is_leftward` is the
+ * direction of the paragraph. To get the display order, reverse each run of a level or higher, from the highest level
+ * down to 1 (Unicode's rule L2). */
 void text_levels(const TextMetrics *metrics, const char *chars, uint32_t count, bool is_leftward,
                  uint8_t *levels);
 
@@ -156,7 +155,7 @@ void draw_cells(DrawList *list, Point at, uint16_t columns, uint16_t rows, float
 void draw_clip(DrawList *list, Rect rect);
 void draw_unclip(DrawList *list);
 
-/* One line per item, numbers rounded to 0.1, for golden tests and for looking at. */
+/* Writes one line per item, with numbers rounded to 0.1, for golden tests and debugging. */
 void draw_dump(const DrawList *list, Text *out);
 
 #endif

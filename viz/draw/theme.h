@@ -1,4 +1,5 @@
-/* theme.h -- the palette and type of the view (view tokens §2, §3): dark, light, high contrast. */
+/* theme.h -- A Theme names the colours of the view (view tokens §2). Drawing code uses these names, so that it works
+ * with the dark, the light and the high-contrast theme. */
 #ifndef DRAW_THEME_H
 #define DRAW_THEME_H
 
@@ -13,18 +14,20 @@ typedef struct Theme {
     ThemeName name;
     Color stage, panel, raised, well, line, line2, ghost;
     Color text, text2, text3;
-    Color invert, ink; /* chosen segment, scrub label, P? badge: fill and its text */
+    /* Fill and text of inverted elements, such as the selected segment and the P? badge. */
+    Color invert, ink;
     Color danger, danger_ink, danger_text, danger_bg;
     Color hull1;
     Color shard[SHARD_HUES], shard_ink[SHARD_HUES];
     Color neutral[NEUTRAL_TINTS];
-    /* What "towards white/black" mixes with (tokens §2, §7): the end that stands out, the end that
-     * recedes. In the light theme they change places: white is #15181C, black #FFFFFF. */
+    /* The colours to mix with for emphasis (`white`) and for dimming (`black`); see view tokens §2 and §7. They are
+     * swapped in the light theme, where `white` is #15181C and `black` is #FFFFFF. */
     Color white, black;
 } Theme;
 
 const Theme *theme_get(ThemeName name);
-/* A thin stroke in a hue: 38% darker in the light theme, a deep hue 30% lighter in the others. */
+/* Returns the colour for a thin stroke of a hue. It is 38% darker in the light theme; in the other themes, dark hues
+ * are 30% lighter. */
 Color theme_stroke(const Theme *theme, Color hue);
 
 #endif

@@ -1,4 +1,5 @@
-/* transform.h -- copies, moves, scales and fades items of a draw list. */
+/* transform.h -- These functions copy items from one draw list to another, and move, scale and fade them. So a figure
+ * can be drawn once in its own coordinates, and then fitted into a panel or animated. */
 #ifndef DRAW_TRANSFORM_H
 #define DRAW_TRANSFORM_H
 
