@@ -1,10 +1,11 @@
-/* exits.h -- what a process was when it exited, which the other nodes may have forgotten. */
+/* exits.h -- This module finds the role that a process had when it exited. The role comes from the trace, because the
+ * other nodes may have forgotten the node. */
 #ifndef MODEL_EXITS_H
 #define MODEL_EXITS_H
 
 #include "viz/model/model.h"
 
-/* Whether the process of a host is dead, and was a replica at its end. */
+/* Returns true if the process of a host is dead, and was a replica when it exited. */
 bool model_exited_as_replica(const Model *model, HostId host);
 
 #endif

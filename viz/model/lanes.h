@@ -1,46 +1,47 @@
-/* lanes.h -- what the files that fill the timeline's lanes share. */
+/* lanes.h -- This header declares what the lane*.c files share. They fill the lanes (rows) of the timeline from a
+ * History; other folders call only lanes_build (model.h). */
 #ifndef MODEL_LANES_H
 #define MODEL_LANES_H
 
 #include "sim/base/text/utf8.h"
 #include "viz/model/internal.h"
 
-/* One build of the lanes: what is read, and where the lanes go. */
+/* The inputs and the output of one call of lanes_build. */
 typedef struct LaneWork {
     Lanes *lanes;
     const Model *model;
     const History *history;
     const LaneOptions *options;
-    uint64_t seq;           /* nothing after it is told */
-    uint32_t hosts;         /* that there were then */
-    SimTime from, now;      /* the visible part of the window */
-    uint32_t used;          /* lanes so far */
-    char name[32], due[32]; /* of lane_node, lane_due */
+    uint64_t seq;           /* the last record that may be shown */
+    uint32_t hosts;         /* number of hosts at record `seq` */
+    SimTime from, now;      /* the part of the time window that may be shown */
+    uint32_t used;          /* number of lanes filled so far */
+    char name[32], due[32]; /* buffers for the results of lane_node and lane_due */
 } LaneWork;
 
-/* The size for %.*s of at most `most` bytes of a name, without a partial character. */
+/* Returns the precision for %.*s that prints at most `most` bytes of a name, without a partial character. */
 static inline int name_part(const char *name, uint32_t most)
 {
     return (int)utf8_prefix(slice_of(name), most);
 }
 
-/* A new lane; the pointer is good until the next one. */
+/* Adds a lane. The pointer is valid until the next call. */
 Lane *lane_add(LaneWork *work, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void lane_set_short_label(Lane *lane, const char *label);
-/* Appends a span; text as of printf, cut when too long. Bars outside of the window are left out and
- * NULL is returned. `to` SIM_TIME_NEVER: open. */
+/* Appends a bar with a printf-style text, which is truncated if necessary. If `to` is SIM_TIME_NEVER, the bar has not
+ * ended yet. Returns NULL and adds nothing if the bar is outside the time window. */
 LaneSpan *lane_bar(LaneWork *work, Lane *lane, SimTime from, SimTime to, const char *format, ...)
     __attribute__((format(printf, 5, 6)));
 LaneSpan *lane_tick(LaneWork *work, Lane *lane, SimTime at, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
-/* A moment still to come, or past; only within the window. */
+/* Marks the expiry of a timer, which may lie in the future. Returns NULL if `at` is outside the time window. */
 LaneSpan *lane_expect(LaneWork *work, Lane *lane, SimTime at, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
-/* "27.35"; good until the next one. */
+/* Formats a time in seconds, such as "27.35". The result is valid until the next call. */
 const char *lane_due(LaneWork *work, SimTime time);
 const char *lane_host(const LaneWork *work, HostId host);
-/* As trace_node_name: the host where it was born, "n1#2" for the second; good until the next one.
- */
+/* Names a node after its host, as trace_node_name does: "n1", or "n1#2" for the host's second node. The result is valid
+ * until the next call. */
 const char *lane_node(LaneWork *work, NodeId node);
 
 /* The marks of a kind inside the visible part of the window. */
@@ -49,15 +50,15 @@ typedef struct MarkSlice {
     uint32_t count;
 } MarkSlice;
 MarkSlice lane_marks(const LaneWork *work, MarkKind kind);
-/* All up to now, those before the window included. */
+/* Like lane_marks, but includes the marks before the time window. */
 MarkSlice lane_marks_all(const LaneWork *work, MarkKind kind);
-/* A request has ended by now. What the history has read beyond now does not count. */
+/* Returns true if a client request has ended by record work->seq. */
 bool lane_has_clients(const LaneWork *work);
 
-/* The islands of the last cut that the visible part of the window shows. */
+/* The islands of the last partition in the visible part of the time window. */
 typedef struct Split {
-    uint32_t count; /* islands; 1: no cut */
-    bool in_force;  /* still, now */
+    uint32_t count; /* number of islands; 1 if there is no partition */
+    bool in_force;  /* the partition has not healed yet */
     SimTime since;
     uint16_t island_of[HOSTS_MAX];
 } Split;
@@ -67,17 +68,20 @@ void lanes_faults(LaneWork *work);
 void lanes_beliefs(LaneWork *work, uint32_t most);
 void lanes_states(LaneWork *work, const Split *split);
 void lanes_roles(LaneWork *work);
-bool lanes_real(LaneWork *work); /* lane_real.c; false: real clients had no trouble, and no lane */
+/* Adds the lane of real clients. Returns false and adds none if they had no errors, waits or lost connections. */
+bool lanes_real(LaneWork *work);
 void lanes_owners(LaneWork *work);
-/* lane_slot.c. One slot that moves; the key as below. */
+/* Adds the lanes of one migrating slot (lane_slot.c). They must be rebuilt whenever lanes_slot_key changes. */
 void lanes_slot(LaneWork *work);
 uint64_t lanes_slot_key(const LaneWork *work);
 void lanes_fill_keys(const LaneWork *work, Lane *lane);
-/* lane_moves.c. The key changes when these lanes must be built anew; curves are filled each time. */
+/* Adds the lanes of migrations (lane_moves.c). They must be rebuilt whenever lanes_moves_key changes, whereas
+ * lanes_curves refills the curves each time. */
 void lanes_moves(LaneWork *work);
 uint64_t lanes_moves_key(const LaneWork *work);
 void lanes_curves(const LaneWork *work);
-/* lane_procedure.c: an operation in steps, by shard, and who has taken over from whom. False: none is seen. */
+/* Adds the lanes of a multi-step operation: its steps by shard, and its failovers. Returns false if no such operation
+ * is visible (lane_procedure.c). */
 bool lanes_procedure(LaneWork *work);
 uint64_t lanes_procedure_key(const LaneWork *work);
 SimTime lane_bin_end(const LaneOptions *options, uint32_t bin);

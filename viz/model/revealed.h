@@ -1,4 +1,5 @@
-/* revealed.h -- a cluster as far as the replies to commands have shown it. A fact stays until a reply replaces it. */
+/* revealed.h -- A Revealed holds what the replies to typed commands have shown of a cluster, so that a figure can draw
+ * only what the user has found out. Each value stays until a later reply replaces it. */
 #ifndef MODEL_REVEALED_H
 #define MODEL_REVEALED_H
 
@@ -7,14 +8,14 @@
 typedef enum RevealedState { REVEALED_NOTHING, REVEALED_UP, REVEALED_DOWN } RevealedState;
 
 typedef struct RevealedNode {
-    RevealedState process, link; /* the link is that to its primary */
-    uint16_t
-        flags; /* as in a node table; without FLAG_PRIMARY and FLAG_REPLICA, its role is unknown */
+    RevealedState process, link; /* `link` is a replica's link to its primary */
+    /* As in a node table. The role is unknown if neither FLAG_PRIMARY nor FLAG_REPLICA is set. */
+    uint16_t flags;
     NodeId primary;   /* of a replica */
     uint64_t epoch;   /* 0: unknown */
-    HostId candidate; /* of its last vote */
+    HostId candidate; /* the candidate that it last voted for */
     bool are_slots_known, has_open_slot, has_voted;
-    OpenSlotState open_slot; /* the first one */
+    OpenSlotState open_slot; /* its first open slot */
 } RevealedNode;
 
 typedef struct Revealed {

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-/* Nobody can see a partition or a crash: all that is left of them is the flags. */
+/* Copies the model without partitions and crashes, which an observer cannot see; it knows only the flags. */
 static void copy_without_faults(const Model *truth, HostId observer, Model *seen)
 {
     *seen = *truth;
