@@ -11,7 +11,8 @@
 
 #define STEP ((size_t)1 << 20)
 
-/* macOS refuses a limit below the present size; Linux refuses the next mapping. */
+/* Returns true if a page can still be mapped with the address space limited to `size`. If not, macOS refuses the limit
+ * itself, and Linux refuses the mapping. */
 static bool has_room_below(size_t size, const struct rlimit *original)
 {
     if (size >= original->rlim_cur) return true;

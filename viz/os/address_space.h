@@ -1,11 +1,12 @@
-/* address_space.h -- how much address space this process uses. */
+/* address_space.h -- These functions measure the address space of this process, so that a memory limit can be set
+ * relative to it, and allocate memory that is shared with child processes. */
 #ifndef OS_ADDRESS_SPACE_H
 #define OS_ADDRESS_SPACE_H
 
 #include <stddef.h>
 
-/* The size as RLIMIT_AS counts it, rounded up to a MiB. It lowers that limit briefly, so no other thread may allocate.
- * Where the system does not enforce the limit, the result is 1 MiB. */
+/* Returns the size as RLIMIT_AS counts it, rounded up to a MiB. It lowers that limit briefly, so no other thread may
+ * allocate. If the system does not enforce the limit, the result is 1 MiB. */
 size_t address_space_size(void);
 
 /* Zeroed memory that this process shares with those that it forks later; NULL if there is none. */

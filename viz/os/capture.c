@@ -62,7 +62,7 @@ static void on_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *buffer)
     else text_append_bytes(text, buffer->base, (uint32_t)size);
 }
 
-/* Returns 0 or an error of libuv. */
+/* Starts the job's program. Returns 0 or a libuv error code. */
 static int spawn(uv_loop_t *loop, Job *job)
 {
     uv_stdio_container_t stdio[3] = {{.flags = UV_IGNORE}};
@@ -73,7 +73,8 @@ static int spawn(uv_loop_t *loop, Job *job)
         stdio[i + 1].data.stream = (uv_stream_t *)&job->pipes[i];
     }
     size_t size = job->capture->arguments.count * sizeof(char *);
-    char **arguments = mem_alloc(NULL, size + sizeof(char *)); /* the last one stays NULL */
+    /* The extra element is the terminating NULL. */
+    char **arguments = mem_alloc(NULL, size + sizeof(char *));
     memcpy((void *)arguments, (const void *)job->capture->arguments.items, size);
     uv_process_options_t options = {.exit_cb = on_process_exit,
                                     .file = arguments[0],

@@ -1,11 +1,12 @@
-/* capture.h -- runs other programs, several at a time and never through a shell, and collects their output. */
+/* capture.h -- This module runs other programs, several at a time and never through a shell, and collects their output.
+ * `slotscope twin --connect` runs redis-cli with it. */
 #ifndef OS_CAPTURE_H
 #define OS_CAPTURE_H
 
 #include "sim/base/array.h"
 #include "sim/base/text/text.h"
 
-#define CAPTURE_SIZE_MAX ((uint32_t)16 << 20) /* of each output of a program */
+#define CAPTURE_SIZE_MAX ((uint32_t)16 << 20) /* limit on each of a program's two outputs */
 
 typedef enum CaptureEnd {
     CAPTURE_EXITED,
@@ -21,7 +22,8 @@ typedef struct Capture {
     Text output, errors; /* standard output and standard error */
 } Capture;
 
-/* Runs each program with empty input and this process's environment. One that exceeds `seconds` is killed. */
+/* Runs each program with empty input and this process's environment. A program that runs longer than `seconds` is
+ * killed. */
 void capture_run(Capture *captures, uint32_t count, uint32_t seconds);
 void capture_deinit(Capture *capture);
 

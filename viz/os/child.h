@@ -1,5 +1,5 @@
-/* child.h -- a piece of work in a copy of this process: what it changes is gone afterwards, but for its result. So one
- * run can go on in many ways from the same moment. */
+/* child.h -- These functions run a piece of work in a forked child process, and return only its result. The child's
+ * changes are discarded, so one run can be continued in many ways from the same moment. */
 #ifndef OS_CHILD_H
 #define OS_CHILD_H
 
@@ -7,12 +7,13 @@
 
 typedef enum ChildEnd { CHILD_DONE, CHILD_CRASHED, CHILD_NOT_STARTED } ChildEnd;
 
-/* Ends by itself after so many seconds on the wall. `signal_number` is of a crash. */
+/* Runs `work` in a child, which is ended after `seconds` of real time. After a crash, *signal_number is the signal. */
 ChildEnd run_in_child(void (*work)(void *state, Text *result), void *state, unsigned seconds,
                       Text *result, int *signal_number);
-/* For a child that allocates little: it would clear 2 MiB for each huge page that it begins. */
+/* Turns off huge pages. Use it in a child that allocates little, where the kernel would clear 2 MiB for each new
+ * page. */
 void child_avoid_huge_pages(void);
-/* The result of `step` in a child that prints no errors; false if it crashes. */
+/* Runs `step` in a child that prints no errors, and returns its result; false if the child crashes. */
 bool child_try(bool (*step)(void *state), void *state);
 
 #endif

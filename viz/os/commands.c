@@ -12,7 +12,7 @@
 /* --- the table --- */
 
 /* clang-format off */
-/* The help may be followed by more fields of Option. */
+/* The arguments after VALUE are the help text, and optionally designated initializers for more fields of Option. */
 #define OPTION(ID, KIND, NAME, VALUE, ...) \
     {.id = OPTION_##ID, .kind = KIND_##KIND, .name = (NAME), .value = (VALUE), .help = __VA_ARGS__}
 #define FLAG(ID, NAME, HELP) {.id = OPTION_##ID, .kind = KIND_FLAG, .name = (NAME), .help = (HELP)}

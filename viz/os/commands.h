@@ -1,5 +1,5 @@
-/* commands.h -- the commands of both programs (commands.def), their help, and the values that both
- * programs derive from a command line. */
+/* commands.h -- This module holds the commands of both programs (commands.def), prints their help, and derives the
+ * values that both programs need from a command line. */
 #ifndef OS_COMMANDS_H
 #define OS_COMMANDS_H
 
@@ -17,13 +17,14 @@ const CliCommand *cli_find_command(const char *name, Error *err);
 void cli_print_commands(void);
 void cli_print_help(const CliCommand *command);
 
-/* The scenario of `serve`: its operand, or the default one. */
+/* Returns the scenario for `serve`: its operand, or else the default scenario. */
 const char *cli_served_scenario(const CommandLine *line);
-/* For `fork`: the line of Lua that changes the second branch, and the seed of both branches. */
+/* For `fork`: appends the Lua code that changes the second branch, and sets *seed to the seed of both branches. */
 bool cli_branch_change(const CommandLine *line, Text *lua, uint64_t *seed, Error *err);
-bool cli_seed_is_change(const CommandLine *line); /* --seed means --reseed */
-/* The value of --beat, from 1. It is 0 without the option, and for "all". */
-#define CLI_END_CARD UINT32_MAX /* for "end", which is accepted together with "all" */
+/* Returns true for a `fork` with no other change, where --seed means --reseed. */
+bool cli_seed_is_change(const CommandLine *line);
+/* cli_beat parses --beat, which counts from 1. The result is 0 without the option, and for "all". */
+#define CLI_END_CARD UINT32_MAX /* the result for "end", which also needs allows_all */
 bool cli_beat(const CommandLine *line, bool allows_all, uint32_t *beat, Error *err);
 void cli_describe_missing_beat(const char *path, uint32_t beat, uint32_t count, Error *err);
 

@@ -37,7 +37,8 @@ static bool find_beside(const char *course, const char *entry, Text *path)
     return false;
 }
 
-/* A copy of scenarios/course.txt works anywhere. But a missing zones.lua does not become 17-zones.lua. */
+/* Finds an entry among the shipped scenarios, so that a copy of scenarios/course.txt works in any folder. An entry that
+ * ends in .lua must match exactly: a missing zones.lua does not become 17-zones.lua. */
 static bool find_shipped(const char *entry, Text *path, Error *err)
 {
     Text name = {0};
@@ -84,7 +85,8 @@ static bool load(CourseScenario *scenario, const char *course, const char *writt
     return true;
 }
 
-/* Pages and stored work are named after the scenario, and some file systems ignore case. */
+/* Rejects two scenarios whose names differ at most in case. Pages and stored work are named after the scenario, and
+ * some file systems ignore case. */
 static bool check_unique(const CourseFile *course, uint32_t index, Error *err)
 {
     const char *name = text_chars(&course->scenarios.items[index].name);
@@ -96,7 +98,7 @@ static bool check_unique(const CourseFile *course, uint32_t index, Error *err)
     return true;
 }
 
-/* The lessons after a NUL would be dropped. */
+/* Rejects a NUL byte, because the lessons after it would be dropped silently. */
 static bool check_no_nul(const char *path, const Text *text, Error *err)
 {
     uint32_t line = 1;

@@ -1,4 +1,4 @@
-/* course_file.h -- a course file with the texts of its scenarios, for `site` and `grade`.
+/* course_file.h -- This module loads a course file together with its scenarios, for the commands `site` and `grade`.
  *
  * An entry is a file relative to the course file, or else a scenario that comes with the program. The current folder
  * has no influence. */
@@ -20,7 +20,7 @@ typedef struct CourseFile {
     ARRAY_OF(CourseScenario) scenarios; /* one for each entry of the syllabus; at least one */
 } CourseFile;
 
-/* False and *err, which names file and line. The caller releases the course in either case. */
+/* Returns false and sets *err, with the file and line, if the course is invalid. Call course_file_deinit even then. */
 bool course_file_read(CourseFile *course, const char *path, Error *err);
 void course_file_deinit(CourseFile *course);
 

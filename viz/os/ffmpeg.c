@@ -24,14 +24,14 @@ extern char **environ;
 _Static_assert(SAMPLES_MS == 4000 && FFMPEG_FRAME_MS == 40, "the commands below name these times");
 
 #define READ_PIPE "ffmpeg -nostdin -v error -y -f matroska -i pipe:0 "
-/* A constant frame rate and a named colour space are what all players agree on. Newer versions of ffmpeg take the
- * colour tags from the frames, older ones from the options. */
+/* All players support a constant frame rate and a named colour space. Newer versions of ffmpeg take the colour tags
+ * from the frames, older ones from the options. */
 #define VIDEO                                                                                      \
     "-vf crop=trunc(iw/2)*2:trunc(ih/2)*2:0:0,scale=out_color_matrix=bt709,format=yuv420p,"        \
     "setparams=color_primaries=bt709:color_trc=bt709,fps=25 "                                      \
     "-colorspace bt709 -color_primaries bt709 -color_trc bt709 -color_range tv "
 
-/* Split at spaces; the name of the file follows. */
+/* The command line for each format. It is split at spaces, and the name of the output file is appended. */
 static const char *const commands[] = {
     [FILM_MP4] =
         READ_PIPE VIDEO "-c:v libx264 -preset veryfast -crf 20 -movflags +faststart -f mp4",
@@ -43,7 +43,7 @@ static const char *const commands[] = {
                            "-final_delay 4 -f gif",
 };
 
-/* Returns 0 or an errno value. */
+/* Starts ffmpeg, reading from the descriptor `input`. Returns 0 or an errno value. */
 static int spawn(Ffmpeg *ffmpeg, int input)
 {
     Text words = {0}, path = {0};
@@ -54,8 +54,8 @@ static int spawn(Ffmpeg *ffmpeg, int input)
         SIM_ASSERT(count + 2 < ARGUMENTS_MAX);
         arguments[count++] = word;
     }
-    text_append(&path, "file:%s",
-                text_chars(&ffmpeg->file.temporary)); /* never a URL or an option */
+    /* With this prefix, ffmpeg cannot take the name for a URL or an option. */
+    text_append(&path, "file:%s", text_chars(&ffmpeg->file.temporary));
     arguments[count] = path.chars;
 
     posix_spawn_file_actions_t actions;
@@ -71,14 +71,14 @@ static int spawn(Ffmpeg *ffmpeg, int input)
     return number;
 }
 
-/* Returns 0 or an errno value. */
+/* Creates the pipe and starts ffmpeg. Returns 0 or an errno value. */
 static int start(Ffmpeg *ffmpeg)
 {
     int ends[2];
-    signal(SIGPIPE, SIG_IGN); /* a write fails instead when the program has ended */
+    signal(SIGPIPE, SIG_IGN); /* if ffmpeg has ended, a write should fail, not kill us */
     ffmpeg->messages = tmpfile();
     if (!ffmpeg->messages || pipe(ends) != 0) return errno;
-    fcntl(ends[1], F_SETFD, FD_CLOEXEC); /* or it would never see the end of its input */
+    fcntl(ends[1], F_SETFD, FD_CLOEXEC); /* or ffmpeg would never see the end of its input */
     ffmpeg->input = fdopen(ends[1], "wb");
     int number = ffmpeg->input ? spawn(ffmpeg, ends[0]) : errno;
     if (!ffmpeg->input) close(ends[1]);
@@ -86,7 +86,7 @@ static int start(Ffmpeg *ffmpeg)
     return number;
 }
 
-/* Ends the input, and returns the status as waitpid gives it. A signal ends the program too. */
+/* Closes ffmpeg's input, and returns its status from waitpid. If a signal interrupts the wait, ffmpeg is killed. */
 static int wait_for_exit(Ffmpeg *ffmpeg)
 {
     int status = 0;
@@ -98,7 +98,7 @@ static int wait_for_exit(Ffmpeg *ffmpeg)
     return status;
 }
 
-/* The first message names the cause; later ones are its effects. */
+/* Sets *err from ffmpeg's first message, which names the cause; later messages are its effects. Returns false. */
 static bool refuse(Ffmpeg *ffmpeg, int status, Error *err)
 {
     char cause[512] = "";

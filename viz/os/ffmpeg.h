@@ -1,6 +1,6 @@
-/* ffmpeg.h -- writes a film by piping its frames to the program ffmpeg, which is found in PATH.
+/* ffmpeg.h -- This module writes a film by piping its frames to the program ffmpeg, which is found in PATH.
  *
- * The file keeps the promises of output.h. A frame that stays is sent only once. */
+ * The file has the guarantees of output.h. Frames have timestamps, so an unchanged picture is sent only once. */
 #ifndef OS_FFMPEG_H
 #define OS_FFMPEG_H
 
@@ -8,23 +8,23 @@
 
 #include <sys/types.h>
 
-#define FFMPEG_FRAME_MS    40u /* all times are multiples of it */
+#define FFMPEG_FRAME_MS    40u /* all timestamps are multiples of this */
 #define FFMPEG_SAMPLES_MAX 100u
 
 typedef enum FilmFormat { FILM_MP4, FILM_WEBM, FILM_GIF } FilmFormat;
 
-/* All zero is closed. An open Ffmpeg must not move. */
+/* A zeroed Ffmpeg is closed. An open one must not be moved in memory. */
 typedef struct Ffmpeg {
     FilmFormat format;
     OutFile file;
     pid_t process;
-    FILE *input, *messages; /* its standard input, and its standard error */
+    FILE *input, *messages; /* ffmpeg's standard input, and a file with its messages */
     uint32_t width, height;
     uint32_t sample_count;
 } Ffmpeg;
 
-/* H.264 and VP9 need even sides, so they lose the last row or column of an odd one. Call
- * ffmpeg_close after any result. */
+/* Starts a film. H.264 and VP9 need an even width and height, so an odd last row or column is dropped. Call
+ * ffmpeg_close even after a failure. */
 bool ffmpeg_open(Ffmpeg *ffmpeg, const char *name, FilmFormat format, int width, int height,
                  Error *err);
 /* A GIF takes its 256 colours from at least one sample, which is a frame that is not shown. Samples
@@ -32,9 +32,9 @@ bool ffmpeg_open(Ffmpeg *ffmpeg, const char *name, FilmFormat format, int width,
 bool ffmpeg_add_sample(Ffmpeg *ffmpeg, const uint32_t *pixels, Error *err);
 /* Shows these XRGB8888 pixels from a time on. The film ends FFMPEG_FRAME_MS after its last frame. */
 bool ffmpeg_add_frame(Ffmpeg *ffmpeg, const uint32_t *pixels, uint32_t ms, Error *err);
-/* Waits for the program, and gives the file its name. */
+/* Waits for ffmpeg to exit, and renames the temporary file to its final name. */
 bool ffmpeg_finish(Ffmpeg *ffmpeg, Error *err);
-/* Unless the film is finished, ends the program and keeps the old file. */
+/* Releases the Ffmpeg. If the film is not finished, this kills ffmpeg and keeps any existing file. */
 void ffmpeg_close(Ffmpeg *ffmpeg);
 
 #endif

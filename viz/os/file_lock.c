@@ -9,7 +9,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* The previous holder may have removed the file, and a third process may have created another. */
+/* Returns true if `path` no longer names the locked file. The previous holder may have removed it, and a third process
+ * may have created another. */
 static bool is_stale(int descriptor, const char *path)
 {
     struct stat held, named;

@@ -1,4 +1,5 @@
-/* file_lock.h -- lets one process at a time change a folder. The system releases the lock of a killed process. */
+/* file_lock.h -- A FileLock lets only one process at a time change a folder. The system releases the lock of a killed
+ * process. */
 #ifndef OS_FILE_LOCK_H
 #define OS_FILE_LOCK_H
 
@@ -6,7 +7,7 @@
 #include "sim/base/text/text.h"
 
 typedef struct FileLock {
-    Text path; /* empty unless it is held */
+    Text path; /* empty unless the lock is held */
     int descriptor;
 } FileLock;
 

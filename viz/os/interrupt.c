@@ -8,8 +8,9 @@
 #include <unistd.h>
 
 volatile sig_atomic_t interrupt_signal;
-static pid_t owner;              /* of the temporary files; a forked child must leave them */
-static volatile double first_at; /* only the handler uses it, and handlers do not nest */
+static pid_t owner; /* the process that owns the temporary files; a child must not remove them */
+/* When the first signal arrived. Only the handler uses this, and handlers do not nest. */
+static volatile double first_at;
 
 static void terminate(int number)
 {

@@ -1,4 +1,5 @@
-/* interrupt.h -- an orderly stop on Ctrl-C, SIGTERM and a closed terminal (SIGHUP). */
+/* interrupt.h -- This module lets a program stop in an orderly way on Ctrl-C (SIGINT), SIGTERM and a closed terminal
+ * (SIGHUP), without leaving partial files behind. */
 #ifndef OS_INTERRUPT_H
 #define OS_INTERRUPT_H
 
@@ -7,12 +8,13 @@
 /* The signal that asked the program to stop; 0 if none has. */
 extern volatile sig_atomic_t interrupt_signal;
 
-/* Those of these signals that would end the program now remove the temporary files of open outputs first. */
+/* Makes SIGINT, SIGTERM and SIGHUP remove the temporary files of open outputs before they end the program. Signals that
+ * are ignored or already handled are left alone. */
 void interrupt_guard_outputs(void);
 
-/* From now on these signals only set interrupt_signal, and make a blocking read fail with EINTR;
- * the program must write its files and exit. Another SIGINT or SIGTERM at least a second later ends
- * it at once. Under nohup, SIGHUP stays ignored. */
+/* Makes SIGINT, SIGTERM and SIGHUP only set interrupt_signal, and fail a blocking read with EINTR. The program must
+ * then write its files and exit. Another SIGINT or SIGTERM at least a second later ends it at once. Under nohup, SIGHUP
+ * stays ignored. */
 void interrupt_catch(void);
 
 #endif

@@ -27,9 +27,9 @@ static const int forwarded[] = {SIGINT,  SIGTERM, SIGHUP, SIGQUIT, SIGUSR1, SIGU
 
 struct Launch {
     pid_t pid;      /* of the command, and of its group */
-    pid_t guard;    /* it acts when `lifeline` is closed */
-    int start;      /* a pipe: the command runs when it has read its variables from it */
-    int lifeline;   /* a pipe that is never written */
+    pid_t guard;    /* a process that ends the command when `lifeline` is closed */
+    int start;      /* a pipe with the command's variables; closing it starts the command */
+    int lifeline;   /* a pipe that is never written, and closes if this process dies */
     int terminal;   /* the controlling terminal, or -1 */
     Text variables; /* names and values, each with its NUL */
     Pids spared;    /* children of this process that are not the command's */
@@ -43,8 +43,8 @@ struct Launch {
 
 static volatile sig_atomic_t target_group, child_changed, stop_requested;
 static volatile sig_atomic_t last_signal;
-static volatile double
-    last_signal_at; /* only the handler uses these two, and handlers do not nest */
+/* Only the handler uses last_signal and last_signal_at, and handlers do not nest. */
+static volatile double last_signal_at;
 
 static void on_child(int number)
 {
@@ -61,7 +61,7 @@ static void forward(int number)
         last_signal_at = now;
         kill(-target_group, number);
         if (number == SIGTSTP) stop_requested = 1;
-        else kill(-target_group, SIGCONT); /* a stopped process would not act on it */
+        else kill(-target_group, SIGCONT); /* a stopped process would not handle the signal */
     }
     errno = saved;
 }
@@ -96,7 +96,8 @@ static void read_all(int pipe, Text *text)
     }
 }
 
-/* The variables end with an empty name. Without that, the start was cancelled. */
+/* Reads names and values from the pipe into the environment. Returns false if the final empty name is missing, which
+ * means that the start was cancelled. */
 static bool receive_variables(int pipe)
 {
     Text received = {0};
@@ -118,7 +119,8 @@ static _Noreturn void become_command(int pipe, const char *const *words, uint32_
 {
     signal(SIGPIPE, SIG_DFL); /* main() ignores these two */
     signal(SIGXFSZ, SIG_DFL);
-    signal(SIGINT, SIG_DFL); /* this program obeys it even as a background job of a script */
+    /* Even as a script's background job, slotscope obeys SIGINT, so the command should too. */
+    signal(SIGINT, SIG_DFL);
     if (!receive_variables(pipe)) _exit(STATUS_NOT_EXECUTABLE);
     char **arguments = mem_alloc(NULL, (count + 1) * sizeof(*arguments));
     memcpy(arguments, words, count * sizeof(*arguments));
@@ -148,7 +150,8 @@ static _Noreturn void become_guard(int pipe, const Launch *launch)
     _exit(0);
 }
 
-/* Creates a process in a new group, with a pipe to it. *end is the reading end there, and the writing end here. */
+/* Forks a process in a new group, with a pipe to it. *end is the reading end in the child, and the writing end in the
+ * parent. */
 static pid_t fork_with_pipe(int *end)
 {
     int ends[2];
@@ -197,7 +200,8 @@ static void take_terminal(Launch *launch)
     launch->has_terminal = false;
 }
 
-/* Otherwise the group includes a script or a pipeline, which must keep the keyboard and Ctrl-C if possible. */
+/* Returns true if this process leads its own job on a terminal. Otherwise its group includes a script or a pipeline,
+ * which should keep the keyboard and Ctrl-C. */
 static bool is_interactive_job(void)
 {
     return getpgrp() == getpid() && isatty(STDIN_FILENO) && isatty(STDOUT_FILENO);
@@ -229,8 +233,8 @@ void launch_start(Launch *launch)
     Text *variables = &launch->variables;
     launch->has_started = true;
     launch->terminal = open("/dev/tty", O_RDWR | O_CLOEXEC);
-    signal(SIGTTOU,
-           SIG_IGN); /* this process prints, and takes the terminal back, from the background */
+    /* This process must be able to print, and to take the terminal back, from the background. */
+    signal(SIGTTOU, SIG_IGN);
     forward_signals(launch);
     if (is_interactive_job()) give_terminal(launch);
     text_append_bytes(variables, "", 1);

@@ -35,7 +35,7 @@ static void put_big_endian(ByteWriter *out, uint64_t value, int size)
 static void put_head(ByteWriter *out, uint32_t id, uint64_t size)
 {
     put_big_endian(out, id, 1 + (id > 0xFF) + (id > 0xFFFF) + (id > 0xFFFFFF));
-    bytes_put_u8(out, 1); /* seven bytes follow */
+    bytes_put_u8(out, 1); /* an EBML size of which seven more bytes follow */
     put_big_endian(out, size, 7);
 }
 
@@ -51,7 +51,7 @@ static void put_number(ByteWriter *out, uint32_t id, uint32_t value)
     put_big_endian(out, value, sizeof(value));
 }
 
-/* Moves the children into an element. */
+/* Writes an element that contains *children, and empties *children. */
 static void put_parent(ByteWriter *out, uint32_t id, ByteWriter *children)
 {
     put_bytes(out, id, children->bytes, children->size);

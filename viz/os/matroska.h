@@ -1,4 +1,5 @@
-/* matroska.h -- writes a stream of uncompressed XRGB8888 video in Matroska (RFC 9559). */
+/* matroska.h -- These functions write uncompressed XRGB8888 video in Matroska (RFC 9559). ffmpeg.c pipes this format to
+ * ffmpeg, because raw video has no timestamps. */
 #ifndef OS_MATROSKA_H
 #define OS_MATROSKA_H
 

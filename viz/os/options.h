@@ -1,4 +1,4 @@
-/* options.h -- the command line parser of both programs; commands.def is its table.
+/* options.h -- This module parses the command lines of both programs, from the table in commands.def.
  *
  * It accepts `--seed 7`, `--seed=7` and `-o FILE`. `--` ends the options, and `-` is an operand. */
 #ifndef OS_OPTIONS_H
@@ -40,7 +40,7 @@ typedef enum OptionKind {
     KIND_TEXT,
     KIND_NUMBER,  /* from `low` to `high` */
     KIND_TIME,    /* a virtual time: "90", "1.5min", "end" */
-    KIND_CHOICE,  /* one of `choices`; its number is its position there */
+    KIND_CHOICE,  /* one of `choices`; OptionValue.number is its index */
     KIND_SETTING, /* name=value; may be repeated */
     KIND_FILES,   /* a file name; may be repeated */
     KIND_PROFILE, /* a known profile; the same as --set profile=NAME */
@@ -61,7 +61,7 @@ typedef struct Option {
 
 typedef struct CliCommand {
     const char *name, *operands, *summary;
-    const char *text, *examples; /* whole lines */
+    const char *text, *examples; /* for the help; every line ends in a newline */
     const Option *options;
     bool is_lenient; /* a value may be any text, and a repeated option replaces the earlier one */
 } CliCommand;
@@ -72,10 +72,10 @@ typedef struct OptionValue {
     uint64_t number;
 } OptionValue;
 
-/* It borrows the arguments. */
+/* A parsed command line. Its strings point into the arguments. */
 typedef struct CommandLine {
     const CliCommand *command;
-    char **argv; /* of the process, if main() has set it */
+    char **argv; /* the process's whole argv, if main() has set it */
     bool wants_help;
     OptionValue values[OPTION_COUNT];
     ARRAY_OF(RunSetting) settings; /* --set and --profile */
@@ -86,7 +86,7 @@ typedef struct CommandLine {
     ARRAY_OF(Text) copies;
 } CommandLine;
 
-/* Parses the arguments that follow the command's name. Call command_line_deinit in either case. */
+/* Parses the arguments that follow the command's name. Call command_line_deinit even after a failure. */
 bool command_line_parse(CommandLine *line, const CliCommand *command, int count,
                         char *const *arguments, Error *err);
 void command_line_deinit(CommandLine *line);

@@ -20,7 +20,7 @@
 #define st_mtim st_mtimespec
 #endif
 
-/* The ID of the process follows, and then six characters that mkstemp replaces. */
+/* A temporary file's name is this prefix, the process ID, and six characters that mkstemp replaces. */
 #define TEMPORARY_PREFIX ".slotscope.part."
 #define TEMPORARY_SUFFIX                                                                           \
     ".XX"                                                                                          \
@@ -33,7 +33,8 @@ typedef struct Protected {
     bool is_stdin;
 } Protected;
 
-/* The file system belongs to the process, so these two do as well. */
+/* The protected inputs and the open outputs are global, because the guarantees of output.h apply to the whole
+ * process. */
 static ARRAY_OF(Protected) inputs;
 static OutFile *open_outputs;
 
@@ -99,7 +100,7 @@ bool output_check_stdout(Error *err)
 
 typedef struct Target {
     Place place;
-    bool exists; /* then `about` is filled in */
+    bool exists; /* if true, `about` is filled in */
     struct stat about;
 } Target;
 
@@ -113,13 +114,13 @@ static bool find_target(const char *name, Target *target, Error *err)
     return true;
 }
 
-/* Is it written under a temporary name? */
+/* Returns true if the target is written under a temporary name, and then renamed. */
 static bool is_renamed(const Target *target)
 {
     return target->place.descriptor < 0 && (!target->exists || S_ISREG(target->about.st_mode));
 }
 
-/* Terminals and /dev/null may be named twice. */
+/* Returns true if two outputs are the same file. Terminals and /dev/null may be used for several outputs. */
 static bool collides(const OutFile *file, const Target *target, const OutFile *other)
 {
     Target known;
@@ -139,7 +140,7 @@ static bool has_lua_suffix(const char *name)
     return size > 4 && strcasecmp(name + size - 4, ".lua") == 0;
 }
 
-/* The promises of output.h for a file that exists. */
+/* Checks that overwriting an existing file breaks none of the guarantees of output.h. */
 static bool may_replace(const OutFile *file, const Target *target, Error *err)
 {
     struct stat out;
@@ -152,7 +153,8 @@ static bool may_replace(const OutFile *file, const Target *target, Error *err)
                          "the output %s would overwrite %s, which is an input; choose another name",
                          name, text_chars(&input->name));
     if (target->place.descriptor >= 0) return true;
-    if (access(path, W_OK) != 0) return refuse_errno(name, errno, err); /* rename would not ask */
+    /* Check explicitly, because rename() would also replace a read-only file. */
+    if (access(path, W_OK) != 0) return refuse_errno(name, errno, err);
     if (!is_renamed(target)) return true;
     if (!file->is_scenario && (has_lua_suffix(name) || has_lua_suffix(path)))
         return error_set(err, "the output %s would overwrite a scenario; choose another name",
@@ -175,7 +177,7 @@ static bool may_write(const OutFile *file, const Target *target, Error *err)
 
 /* --- writing --- */
 
-/* Beside the target, so that it can be renamed; with the permissions of the old file. */
+/* Creates the temporary file in the target's folder, so that it can be renamed. It gets the old file's permissions. */
 static FILE *open_temporary(OutFile *file, const Target *target)
 {
     const char *path = text_chars(&file->path);
@@ -249,12 +251,12 @@ bool outfile_open_scenario(OutFile *file, const char *name, Error *err)
     return open_output(file, err);
 }
 
-/* Returns 0 or an errno value. */
+/* Flushes and closes a stream. Returns 0 or an errno value. */
 static int close_stream(FILE *stream, bool replaces)
 {
     errno = 0;
     int number = fflush(stream) == 0 && !ferror(stream) ? 0 : errno ? errno : EIO;
-    /* The new contents must be on disk before the old ones are gone. EINVAL: no fsync here. */
+    /* The new contents must be on disk before they replace the old ones. EINVAL means that fsync is unsupported. */
     if (number == 0 && replaces && fsync(fileno(stream)) != 0 && errno != EINVAL) number = errno;
     if (stream != stdout && fclose(stream) != 0 && number == 0) number = errno;
     return number;

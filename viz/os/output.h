@@ -1,15 +1,15 @@
-/* output.h -- the one way in which both programs write a file.
+/* output.h -- Both programs write all their files through this module, so that a mistyped name or a crash destroys no
+ * data.
  *
- * Every function here keeps these promises:
+ * Every function here guarantees:
  *   1. An input of the command is never overwritten, under any name or link.
  *   2. A file is written under a temporary name and renamed when it is complete.
  *   3. Two open outputs are never the same file, nor the file that standard output goes to.
  *   4. An existing .lua file is replaced only by a scenario.
- * Pipes, devices and open descriptors (/dev/stdout, /dev/fd/3) are written directly. "-" is
- * standard output.
+ * Pipes, devices and open descriptors (/dev/stdout, /dev/fd/3) are written directly. "-" is standard output.
  *
- * If the program chooses the name, as for the files in an output folder, it also passes an
- * OutputRecognizer, and an existing file is replaced only if Slotscope wrote it. */
+ * If the program chooses the name, as for the files in an output folder, it also passes an OutputRecognizer, and an
+ * existing file is replaced only if Slotscope wrote it. */
 #ifndef OS_OUTPUT_H
 #define OS_OUTPUT_H
 
@@ -21,38 +21,38 @@
 
 /* --- inputs --- */
 
-/* Registers an input of this process; "-" is standard input. The file readers of both programs call
- * it, so a command needs it only to get a refusal before it has read the file. */
+/* Protects an input from being overwritten; "-" is standard input. The file readers call this, so a command needs it
+ * only to have an output rejected before the input is read. */
 void output_protect(const char *input);
-/* False and *err if standard output goes to an input, as in `slotscope run x.lua >> x.lua`. */
+/* Returns false and sets *err if standard output goes to an input, as in `slotscope run x.lua >> x.lua`. */
 bool output_check_stdout(Error *err);
 
 /* --- files that the user names --- */
 
 typedef struct OutFile {
     FILE *stream;
-    Text path, temporary; /* temporary "": written directly */
+    Text path, temporary; /* `temporary` is "" if the file is written directly */
     const char *name;     /* as the user wrote it; borrowed */
     bool is_scenario;
-    struct OutFile *next; /* the list of open outputs: an open OutFile must not move */
+    struct OutFile *next; /* links the open outputs, so an open OutFile must not move */
 } OutFile;
 
-/* Opens the output at once, so that a long run does not end with a file that cannot be written. */
+/* Opens an output. Call it before a long run, so that an unwritable file is reported at once. */
 bool outfile_open(OutFile *file, const char *name, Error *err);
-/* The same for a scenario, which may replace another one. */
+/* Like outfile_open, for a scenario, which may replace an existing .lua file. */
 bool outfile_open_scenario(OutFile *file, const char *name, Error *err);
-/* Closes it and renames it; false and *err if not every byte was written. */
+/* Closes the output and gives it its final name. Returns false and sets *err if not every byte was written. */
 bool outfile_finish(OutFile *file, Error *err);
-/* Closes it and keeps the old file. Does nothing if it is not open. */
+/* Closes the output, discards its temporary file, and keeps any old file. Does nothing if the output is not open. */
 void outfile_abandon(OutFile *file);
-/* After a failed write to its stream: abandons it, and returns false with its name and errno in *err. */
+/* Call this after a failed write to file->stream. It abandons the output, sets *err from errno, and returns false. */
 bool outfile_fail(OutFile *file, Error *err);
 /* Writes these bytes to an open output; on failure it is abandoned. */
 bool outfile_append(OutFile *file, const void *bytes, size_t size, Error *err);
-/* The same, and finishes it. */
+/* Like outfile_append, and then finishes the output. */
 bool outfile_write(OutFile *file, const void *bytes, size_t size, Error *err);
 
-/* Opens, writes and finishes. */
+/* Writes a whole file: outfile_open followed by outfile_write. */
 bool file_write(const char *name, const void *bytes, size_t size, Error *err);
 /* Would file_write accept this name? Changes nothing, and does not open a pipe. */
 bool output_check(const char *name, Error *err);
@@ -66,19 +66,19 @@ typedef bool OutputRecognizer(const char *head);
 /* As output_check; in addition, an existing file must be empty or recognized. A NULL recognizer
  * accepts no file. Check all files of a folder before writing the first one. */
 bool output_check_own(const char *name, OutputRecognizer *is_own, Error *err);
-/* The same for folder/name. A folder that does not exist yet passes. */
+/* Like output_check_own, for folder/name. A folder that does not exist yet passes. */
 bool output_check_in(const char *folder, const char *name, OutputRecognizer *is_own, Error *err);
 /* Creates the folder unless it exists. */
 bool output_make_folder(const char *folder, Error *err);
 /* output_check_in, then file_write. */
 bool file_write_in(const char *folder, const char *name, OutputRecognizer *is_own,
                    const void *bytes, size_t size, Error *err);
-/* Opens folder/name for appending, after output_check_in; NULL and *err on failure. */
+/* Opens folder/name for appending, after output_check_in. Returns NULL and sets *err on failure. */
 FILE *output_append_in(const char *folder, const char *name, OutputRecognizer *is_own, Error *err);
 
 /* Removes the temporary files of all open outputs. Safe in a signal handler. */
 void output_remove_temporaries(void);
-/* Removes those that killed processes have left in the folder. */
+/* Removes the temporary files that killed processes have left in the folder. */
 void output_remove_orphans(const char *folder);
 
 #endif

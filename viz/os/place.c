@@ -11,9 +11,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#define LINKS_MAX 40 /* as Linux follows */
+#define LINKS_MAX 40 /* the most symbolic links that Linux follows */
 
-/* Splits `path` at its last slash: the folder as it really is, and the name in it. */
+/* Splits `path` at its last slash, into the folder with its links resolved and the name in that folder. */
 static bool find_folder(const char *path, Text *folder, const char **base)
 {
     const char *slash = strrchr(path, '/');
@@ -43,7 +43,8 @@ static int own_descriptor(const char *path)
     return -1;
 }
 
-/* What the link says, seen from its folder; false when it is none. */
+/* Replaces *path with the target of the symbolic link that it names, relative to `folder`. Returns false if it is not a
+ * link. */
 static bool follow(const char *folder, Text *path)
 {
     char target[PATH_MAX];

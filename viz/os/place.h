@@ -1,4 +1,5 @@
-/* place.h -- the file that a name leads to, through links and `..`, whether or not it exists yet. */
+/* place.h -- This module resolves the name of an output through links and `..`, even if the file does not exist yet.
+ * output.c needs this to recognize two names of one file. */
 #ifndef OS_PLACE_H
 #define OS_PLACE_H
 
@@ -6,11 +7,11 @@
 #include "sim/base/text/text.h"
 
 typedef struct Place {
-    int descriptor; /* /dev/stdout, /dev/fd/3: this open file of the program itself; else -1 */
-    Text path;      /* otherwise: without links */
+    int descriptor; /* the descriptor that /dev/stdout or /dev/fd/N names; otherwise -1 */
+    Text path;      /* the path with all links resolved */
 } Place;
 
-/* False and *err when the name leads nowhere: a folder that does not exist, a loop of links. */
+/* Returns false and sets *err if the name cannot be resolved, as with a missing folder or a loop of links. */
 bool place_find(const char *name, Place *place, Error *err);
 void place_deinit(Place *place);
 

@@ -1,7 +1,7 @@
-/* pool.h -- numbered tasks in processes of their own, several at a time.
+/* pool.h -- A Pool runs numbered tasks in several worker processes, for commands such as `sweep` that play many runs.
  *
- * Each process takes the next number when it is free. One that dies, or needs longer than the limit, ends
- * alone: its task is told with the reason, and another process takes its place. */
+ * Each worker takes the next task when it is free. If a worker crashes or exceeds the time limit, only its task fails:
+ * `take` gets the reason, and a new worker is started. */
 #ifndef OS_POOL_H
 #define OS_POOL_H
 
@@ -13,18 +13,19 @@
 typedef enum PoolEnd { POOL_DONE, POOL_CRASHED, POOL_TOO_SLOW } PoolEnd;
 
 typedef struct Pool {
-    uint32_t jobs, count; /* processes, tasks */
-    double limit;         /* seconds on the wall for one task */
+    uint32_t jobs, count; /* numbers of worker processes and of tasks */
+    double limit;         /* seconds of real time allowed for one task */
     void *state;
-    void (*work)(void *state, uint32_t task, Text *result); /* in another process */
-    /* In this one, in the order in which they end; `result` is "" but for POOL_DONE, `signal` is of a crash. */
+    void (*work)(void *state, uint32_t task, Text *result); /* called in a worker */
+    /* Called in the parent as each task ends. `result` is "" except for POOL_DONE; `signal` is that of a crash. */
     void (*take)(void *state, uint32_t task, PoolEnd end, int signal, const char *result);
-    void (*tick)(void *state);         /* some times a second; may be NULL */
-    const volatile sig_atomic_t *stop; /* set: all processes are ended, and what is done is done */
-    bool is_isolated;                  /* each task gets a new process */
+    void (*tick)(void *state); /* called a few times per second; may be NULL */
+    /* Once this flag is set, all workers are ended; the results so far remain valid. */
+    const volatile sig_atomic_t *stop;
+    bool is_isolated; /* each task gets a new process */
 } Pool;
 
-/* False and *err when no process can be started. */
+/* Runs all tasks. Returns false and sets *err if no process can be started. */
 bool pool_run(const Pool *pool, Error *err);
 
 /* Limits the calling task of an isolated pool. A task that exceeds its CPU time is POOL_CRASHED with the signal

@@ -27,7 +27,8 @@ static bool contains(const Pids *pids, pid_t pid)
     return false;
 }
 
-/* 0 if the process is gone. Its stat file begins "PID (NAME) STATE PARENT", and NAME may contain parentheses. */
+/* Returns the parent of a process, or 0 if the process is gone. Its stat file begins "PID (NAME) STATE PARENT", and
+ * NAME may contain parentheses. */
 static pid_t parent_of(pid_t pid)
 {
     char path[32], stat[128];
@@ -78,7 +79,7 @@ void process_tree_adopt(Pids *existing)
 #endif
 }
 
-/* Each process gets the signal once. Returns whether any exists. */
+/* Sends a signal to the group and to `pids`, once to each process. Returns true if any of them exists. */
 static bool signal_all(pid_t group, const Pids *pids, int number)
 {
     bool exists = kill(-group, number) == 0;

@@ -1,7 +1,8 @@
-/* process_tree.h -- finds and ends the processes that a command has started.
+/* process_tree.h -- These functions find and end the processes that a command has started, so that none outlives
+ * `serve`.
  *
- * Everywhere these are the members of its process group. On Linux with /proc they include descendants that
- * have left the group. */
+ * On all systems they find the members of the command's process group. On Linux with /proc, they also find descendants
+ * that have left the group. */
 #ifndef OS_PROCESS_TREE_H
 #define OS_PROCESS_TREE_H
 

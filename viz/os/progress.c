@@ -28,7 +28,7 @@ Progress progress_begin(void)
     return (Progress){.is_terminal = isatty(STDERR_FILENO), .begun = now, .due = now + DELAY};
 }
 
-/* A line that wraps could not be erased. */
+/* Returns the usable width of the terminal. The line must not wrap, or it could not be erased. */
 static int columns(void)
 {
     struct winsize size;

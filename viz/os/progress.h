@@ -1,7 +1,7 @@
-/* progress.h -- one line on standard error that shows how far long work has come.
+/* progress.h -- A Progress is one line on standard error that shows how far a long command has come.
  *
- * It appears only on a terminal, after the first second, and at most five times a second, so
- * callers may update it as often as they like. */
+ * The line appears only on a terminal and after the first second. It is redrawn at most five times a second, so callers
+ * may update it as often as they like. */
 #ifndef OS_PROGRESS_H
 #define OS_PROGRESS_H
 
@@ -10,7 +10,7 @@
 
 typedef struct Progress {
     bool is_terminal, is_visible;
-    double begun, due; /* of progress_clock */
+    double begun, due; /* the start and the next redraw, by progress_clock */
 } Progress;
 
 /* Seconds of real time since an arbitrary moment. */
@@ -20,10 +20,10 @@ Progress progress_begin(void);
 /* Replaces the line. It is cut to the width of the terminal. */
 void progress_show(Progress *progress, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
-/* "12 of 40 runs, about 9 s left"; `unit` is a plural, and `detail` may be "". */
+/* Shows a line such as "12 of 40 runs, about 9 s left". `unit` is a plural, and `detail` may be "". */
 void progress_count(Progress *progress, uint64_t done, uint64_t total, const char *unit,
                     const char *detail);
-/* "[######--------------] 30% of walk.mp4, about 9 s left". */
+/* Shows a line such as "[######--------------] 30% of walk.mp4, about 9 s left". */
 void progress_bar(Progress *progress, uint64_t done, uint64_t total, const char *subject);
 /* Erases the line: before other output, and at the end. */
 void progress_clear(Progress *progress);

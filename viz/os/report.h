@@ -1,4 +1,5 @@
-/* report.h -- messages that contain a user's text, printed safely (sim/base/text/quote.h). */
+/* report.h -- These functions print messages that contain a user's text. They escape control characters
+ * (sim/base/text/quote.h), so that the text cannot control the terminal. */
 #ifndef OS_REPORT_H
 #define OS_REPORT_H
 
@@ -7,7 +8,7 @@
 /* Prints "program: message" and a line feed to standard error, after flushing standard output.
  * Passwords are redacted. */
 void report_error(const char *program, const char *message);
-/* The same for a problem that does not change the exit status. */
+/* Like report_error, for a problem that does not change the exit status. */
 void report_warning(const char *message);
 /* Warns that the file just written contains passwords. */
 void report_credentials(const char *path);

@@ -1,7 +1,8 @@
-/* scenarios.h -- the scenarios that come with the program: where they are, and what they are called.
+/* scenarios.h -- This module lists the scenarios that come with the program, and resolves names such as "9" to their
+ * files.
  *
- * They lie in one of three folders: `scenarios` in the current folder; share/slotscope/scenarios
- * beside the folder of the installed program; `scenarios` beside the folder of a built one. */
+ * It searches three folders: `scenarios` in the current folder, share/slotscope/scenarios beside the folder of an
+ * installed program, and `scenarios` beside the build folder. */
 #ifndef OS_SCENARIOS_H
 #define OS_SCENARIOS_H
 
@@ -21,19 +22,21 @@ typedef ARRAY_OF(Scenario) Scenarios;
  * False when no folder can be read. */
 bool scenarios_list(Scenarios *scenarios);
 void scenarios_deinit(Scenarios *scenarios);
-uint32_t scenario_position(const Scenario *scenario); /* as course_position */
+/* The scenario's position in the course (course_position). */
+uint32_t scenario_position(const Scenario *scenario);
 
-/* The file that a user means by `name`: puts into `path` (empty before) what is to be opened.
+/* Resolves the scenario that a user names, and puts its path into the empty `path`.
  *
- * A file of this name comes first. Otherwise the name may be a lesson's number ("9"), the name of
- * its file ("09-anatomy-of-a-failover", also without the number), its title ("Anatomy of a
- * failover"), or its path in the source folder ("scenarios/lessons/09-...lua"). Any other name is
- * put into `path` as it is, and who opens it tells that there is no such file.
+ * An existing file of this name takes precedence. Otherwise the name may be a lesson's number ("9"), the name of its
+ * file ("09-anatomy-of-a-failover", also without the number), its title ("Anatomy of a failover"), or its path in the
+ * source folder ("scenarios/lessons/09-...lua"). Any other name is copied to `path`, so that opening it reports the
+ * missing file.
  *
- * False and *err when the name is a number that no lesson has or several have, or nearly the name
- * of a lesson. */
+ * Returns false and sets *err if the name is a number that no lesson has or several have, or is a misspelled name of a
+ * lesson. */
 bool scenario_find(const char *name, Text *path, Error *err);
-/* The same among the scenarios beside the program, whatever the current folder has. Any other name is an error. */
+/* Like scenario_find, but searches only the scenarios that come with the program, never the current folder. An unknown
+ * name is an error. */
 bool scenario_find_shipped(const char *name, Text *path, Error *err);
 
 #endif

@@ -14,7 +14,7 @@
 
 #define THRESHOLD ((size_t)1 << 20)
 
-/* What one process has written. */
+/* The part of the spilled data that one process has written, in a file of its own. */
 typedef struct Segment {
     uint64_t start; /* the offset of its first byte */
     int descriptor;

@@ -1,4 +1,5 @@
-/* spill_file.h -- a SpillDevice on a temporary file in $TMPDIR, /var/tmp or /tmp.
+/* spill_file.h -- This module implements a SpillDevice (sim/base/spill.h), to which a long run moves its old data. It
+ * uses a temporary file in $TMPDIR, /var/tmp or /tmp.
  *
  * The file is unlinked at once, so it disappears however the process ends. A forked child reads what its parent had
  * written before the fork, and writes to a file of its own. */

@@ -5,7 +5,7 @@
 
 static const struct {
     const char *text;
-    const OptionId *options; /* up to OPTION_COUNT */
+    const OptionId *options; /* terminated by OPTION_COUNT */
 } reasons[] = {
 #define UNUSED(name, text, ...) {text, (const OptionId[]){__VA_ARGS__, OPTION_COUNT}},
 #include "viz/os/unused_options.def"

@@ -1,4 +1,5 @@
-/* unused_options.h -- options that a command accepts, but that have no effect with some inputs or other options. */
+/* unused_options.h -- This module reports options that a command accepts, but that have no effect with the given input
+ * or with other options, so that none is silently ignored. unused_options.def lists the cases. */
 #ifndef OS_UNUSED_OPTIONS_H
 #define OS_UNUSED_OPTIONS_H
 
@@ -13,7 +14,7 @@ typedef enum UnusedReason {
 /* Prints a warning for each given option that has no effect for this reason. `path` is the subject of a
  * reason that is about a file, and otherwise NULL. */
 void unused_options_warn(const CommandLine *line, UnusedReason reason, const char *path);
-/* False and the same sentence in *err if there is such an option. */
+/* Like unused_options_warn, but returns false and puts the first warning into *err instead of printing it. */
 bool unused_options_check(const CommandLine *line, UnusedReason reason, const char *path,
                           Error *err);
 
