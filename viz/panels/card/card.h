@@ -1,4 +1,5 @@
-/* card.h -- the inside of the card, for its tests. */
+/* card.h -- The card is the panel that shows the script's narration, its questions, and the plan of an operation. This
+ * header declares its entry points, and what its files and tests share. */
 #ifndef PANELS_CARD_CARD_H
 #define PANELS_CARD_CARD_H
 
@@ -8,32 +9,33 @@
 #define CHOICE_SIZE      240u
 #define ACTION_CHOICE    2u
 #define ACTION_PROCEDURE 3u
-#define WORDS_STAY       ((SimSpan)5 * SIM_SEC) /* those of a step, after the next one has begun */
-#define QUESTION_FROM    0.45f /* of the full card's width, while there is a question */
+/* How long the narration of a step stays after the next step has begun. */
+#define WORDS_STAY    ((SimSpan)5 * SIM_SEC)
+#define QUESTION_FROM 0.45f /* where a question begins, as a share of the card's width */
 
 typedef struct CardQuestion {
     char words[400];
     char choices[CHOICES_MAX][CHOICE_SIZE];
     uint32_t count;
-    uint64_t since; /* record that asked it or, later, told its answer */
-    int answer;     /* 1..; 0: none of them came true */
-    bool is_open;   /* waits for the person */
-    bool is_told;   /* the script has shown what happened */
+    uint64_t since; /* the record that asked the question, or later revealed its answer */
+    int answer;     /* from 1; 0 if no choice came true */
+    bool is_open;   /* the question awaits the user's answer */
+    bool is_told;   /* the answer has been revealed */
 } CardQuestion;
 
-/* question.c: the question that belongs on the card now; false when there is none. */
+/* Gets the question that the card should show now. Returns false if there is none (question.c). */
 bool card_question(const Model *model, const UiState *ui, CardQuestion *question);
 void question_draw(const Ui *draw, const CardQuestion *question, const UiState *ui,
                    const Layout *layout);
 
 void scene_card(DrawList *list, const Model *model, const UiState *ui, const Layout *layout,
                 const TextMetrics *metrics);
-/* UiState.card_more, for the question that is on the card now. */
+/* Returns the extra height that the card needs for its current question (UiState.card_more). */
 float scene_card_more(const Model *model, const UiState *ui);
-/* The choice of the open question under a point: 1.., 0 for none. */
+/* Returns the choice of the open question under a point, from 1; 0 if there is none. */
 int scene_choice_at(const Model *model, const UiState *ui, const Layout *layout, Point at);
 
-/* The button of an operation in steps under a point: 1.., 0 for none. */
+/* Returns the button of a multi-step operation under a point, from 1; 0 if there is none. */
 int scene_procedure_at(const Model *model, const UiState *ui, const Layout *layout, Point at);
 
 #endif

@@ -19,11 +19,11 @@
 typedef struct Chain {
     char times[LINKS_MAX][24], gaps[LINKS_MAX][24], words[LINKS_MAX][LINK_SIZE];
     uint32_t count;
-    bool is_cut; /* there would be more */
+    bool is_cut; /* earlier causes did not fit */
 } Chain;
 
-/* The record's line without its time; of a message only who, what and to whom. */
-static void words_of(const Model *model, const TraceRecord *record, char *words)
+/* Writes the text of a record without its time. For a message, it gives only the sender, the type and the receiver. */
+static void describe_record(const Model *model, const TraceRecord *record, char *words)
 {
     if (record->type == TRACE_MSG_SENT) {
         snprintf(words, LINK_SIZE, "%s sends %s to %s", panel_host(model, record->host),
@@ -37,7 +37,7 @@ static void words_of(const Model *model, const TraceRecord *record, char *words)
     text_deinit(&text);
 }
 
-/* That a message arrived is clear from what it did; its sending is the next link anyway. */
+/* Returns true for the arrival of a message. The chain omits arrivals, because it lists the sending and the effect. */
 static bool is_arrival(const Model *model, const TraceRecord *record)
 {
     TraceRecord before;
@@ -46,7 +46,7 @@ static bool is_arrival(const Model *model, const TraceRecord *record)
     return before.type == TRACE_MSG_SENT;
 }
 
-/* What led to the record. A node that hears nothing any more does not know why, but we do. */
+/* Returns the record that caused this one, or 0. A suspicion has no recorded cause, so the fault behind it is used. */
 static uint64_t cause_of(const Model *model, const TraceRecord *record)
 {
     if (record->cause == 0 && record->type == TRACE_SUSPECTED)
@@ -75,14 +75,14 @@ static void follow(const Model *model, uint64_t seq, Chain *chain)
             snprintf(chain->gaps[at - 1], sizeof(chain->gaps[0]), "%.23s",
                      duration_text(later - record.time, DURATION_EXACT).chars);
         chain->gaps[at][0] = '\0';
-        words_of(model, &record, chain->words[at]);
+        describe_record(model, &record, chain->words[at]);
         later = record.time;
         seq = cause_of(model, &record);
     }
 }
 
-/* What is explained: the chosen message, else the last decision of the selected node, else that of
- * anybody. */
+/* Returns the record to explain: the selected message, or else the last decision of the selected node, or of any
+ * node. */
 static uint64_t subject(const Scene *scene)
 {
     const UiState *ui = scene->ui;

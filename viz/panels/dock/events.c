@@ -58,7 +58,7 @@ static uint32_t first_row(const Scene *scene, uint32_t rows)
     return first;
 }
 
-/* Events after the cursor are faint, and a line stands between the two kinds. */
+/* Draws the list. Events after the cursor are dimmed, and a line separates them from the earlier ones. */
 static void draw_rows(const Scene *scene, Rect rect)
 {
     static const TableColumn columns[] = {{.width = TIME_WIDTH, .align = ALIGN_RIGHT},

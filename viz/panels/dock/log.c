@@ -19,7 +19,7 @@
 #define COLUMNS_MIN  20u
 #define COLUMNS_MAX  255u
 
-/* Writes the message of an entry to `chars`, with the first digits of each ID of a node, shard or history. */
+/* Copies the message of a log entry to `chars`. IDs of nodes, shards and replication histories are abbreviated. */
 static Slice message_of(const ServerLog *log, const LogEntry *entry, char chars[MESSAGE_SIZE])
 {
     const char *line = log->text.chars + entry->start;
@@ -53,7 +53,8 @@ static uint32_t count_rows(Slice message, uint32_t columns)
     return rows;
 }
 
-/* The first of the entries before `end` that fit into so many rows; the last one always does. */
+/* Returns the earliest entry such that all entries from there up to `end` fit into `rows` rows. At least one entry is
+ * included. */
 static uint32_t first_fitting(const ServerLog *log, uint32_t end, uint32_t rows, uint32_t columns)
 {
     uint32_t first = end;
@@ -65,7 +66,7 @@ static uint32_t first_fitting(const ServerLog *log, uint32_t end, uint32_t rows,
     return first;
 }
 
-/* Draws from `row` downwards, and moves it below the entry. */
+/* Draws an entry from *row downwards, and moves *row below it. */
 static void draw_entry(const Ui *ui, Rect *row, const ServerLog *log, const LogEntry *entry,
                        uint32_t columns)
 {
@@ -90,7 +91,7 @@ static void draw_entry(const Ui *ui, Rect *row, const ServerLog *log, const LogE
     } while (message.size > 0);
 }
 
-/* The entries before `count`, without the newest UiState.dock_first of them. */
+/* Draws the end of the first `count` entries, scrolled back by UiState.dock_first entries. */
 static void draw_log(const Scene *scene, Rect inside, const ServerLog *log, uint32_t count)
 {
     const Ui *ui = &scene->draw;

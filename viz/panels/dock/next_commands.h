@@ -1,7 +1,6 @@
-/* next_commands.h -- what redis-cli --cluster will send next while it moves slots.
- *
- * Nothing is read from the future: its plan is known, and after each command there is a rule for the
- * next one (protocol.md §9.9). */
+/* next_commands.h -- This module predicts the commands that redis-cli --cluster will send next while it moves slots,
+ * for the Commands tab. It reads no later records: the plan is known, and each command determines the next (protocol.md
+ * §9.9). */
 #ifndef PANELS_DOCK_NEXT_COMMANDS_H
 #define PANELS_DOCK_NEXT_COMMANDS_H
 
@@ -12,11 +11,12 @@
 
 typedef struct NextCommand {
     HostId host;
-    char line[NEXT_LINE]; /* identities as names; keys that nobody knows yet are "..." */
-    char note[40];        /* "until none is left" */
+    char line[NEXT_LINE]; /* with names for node IDs, and "..." for keys that are not known yet */
+    char note[40];        /* a remark such as "until none is left" */
 } NextCommand;
 
-/* The next commands in order, at most `most` (NEXT_MAX) of them; 0: no operator is about to send any. */
+/* Writes the next commands in order, at most `most` (up to NEXT_MAX), and returns their number. Returns 0 if no
+ * operator is about to send any. */
 uint32_t next_commands(const Model *model, const RunIndex *index, uint32_t most, NextCommand *out);
 
 #endif

@@ -17,7 +17,7 @@ static bool draw_host(const Scene *scene, Rect *bar, HostId host)
     return true;
 }
 
-/* All hosts have a button if there is room; otherwise those of the lanes come first. */
+/* Draws a button for each host. If not all fit, the hosts that have a lane come first. */
 static void draw_toolbar(const Scene *scene, Rect bar)
 {
     const HostList *lanes = &scene->ui->tabs->sequence.lanes;

@@ -1,5 +1,5 @@
-/* transcript.h -- what was asked of a node and answered, as rows of a terminal; private to
- * requests.c. */
+/* transcript.h -- A Transcript holds requests and their replies as rows of text, in the format of redis-cli. Only the
+ * Requests page (requests.c) uses it. */
 #ifndef PANELS_DOCK_TRANSCRIPT_H
 #define PANELS_DOCK_TRANSCRIPT_H
 
@@ -9,10 +9,10 @@
 typedef enum RowInk { ROW_PROMPT, ROW_REPLY, ROW_ERROR, ROW_FAINT } RowInk;
 
 typedef struct TranscriptRow {
-    uint32_t first, size; /* in chars */
-    uint32_t prompt;      /* so many bytes of it are the prompt */
+    uint32_t first, size; /* the row's range in Transcript.chars */
+    uint32_t prompt;      /* size of the prompt at the start of the row, in bytes */
     RowInk ink;
-    SimTime time; /* when it was asked; SIM_TIME_NEVER: not the first row of a call */
+    SimTime time; /* when the request was sent; SIM_TIME_NEVER except in its first row */
 } TranscriptRow;
 
 typedef struct Transcript {
@@ -20,14 +20,14 @@ typedef struct Transcript {
     ARRAY_OF(TranscriptRow) rows; /* newest first */
 } Transcript;
 
-/* Up to the model's moment, of the selected node or of all, in rows of `columns` characters. */
+/* Builds the transcript of the selected host, or of all nodes, up to the model's moment. Rows have at most `columns`
+ * characters. */
 void transcript_build(Transcript *transcript, const Model *model, const UiState *ui,
                       uint32_t columns);
 void transcript_deinit(Transcript *transcript);
 
-/* The values of a reply from the form that a trace keeps (resp_plain_text), which may be cut off at
- * its end: an array has the elements that are there. Texts point into `reply`, which is not empty.
- */
+/* Parses a reply in the form that a trace stores (resp_plain_text). The reply must not be empty, but may be truncated;
+ * an array then has only the remaining elements. The strings in *values point into `reply`. */
 void transcript_read_plain(TraceText reply, RespValues *values);
 
 #endif

@@ -1,6 +1,6 @@
-/* pictures.h -- what a script shows beside its words (PICTURE; sim/trace/narration/picture.h has its rows).
- *
- * The figures draw all pictures. Receipts stand below the nodes, and the others in place of them. */
+/* pictures.h -- This module places the pictures that a script requests (PICTURE records; see
+ * sim/trace/narration/picture.h) on the stage. The figures draw them. Receipts appear below the nodes, and all other
+ * pictures replace the nodes. */
 #ifndef PANELS_PICTURES_PICTURES_H
 #define PANELS_PICTURES_PICTURES_H
 
@@ -15,16 +15,16 @@ typedef struct Picture {
     Moment since; /* when the script showed it */
 } Picture;
 
-/* The picture that stands now; PICTURE_NONE: there is none. */
+/* Returns the current picture; its kind is PICTURE_NONE if there is none. */
 Picture picture_now(const Model *model, const UiState *state);
-/* Does it stand in place of the nodes? */
+/* Returns true if the current picture replaces the nodes. */
 bool picture_hides_nodes(const Model *model, const UiState *state);
-/* What it leaves of the stage for the nodes. */
+/* Returns the part of the stage that the current picture leaves for the nodes. */
 Rect picture_room(const Model *model, const UiState *state, Rect stage);
-/* Replaces the diagram with its still. */
+/* Replaces the contents of *still with the current picture. */
 void picture_draw_still(Diagram *still, const Model *model, const UiState *state, Rect area,
                         const TextMetrics *metrics);
-/* Draws it over the stage, or below the nodes. */
+/* Draws the current picture over the stage, or below the nodes. */
 void scene_picture(DrawList *list, const Model *model, const UiState *state, Rect stage,
                    const TextMetrics *metrics);
 

@@ -1,4 +1,5 @@
-/* panel.h -- the slot map as its callers see it: drawing and hit tests. */
+/* panel.h -- These functions draw the slot map, a grid of all 16,384 slots, and find what lies under the mouse in it.
+ * They are the panel's interface; slots.h has its internals. */
 #ifndef SLOTS_PANEL_H
 #define SLOTS_PANEL_H
 
@@ -6,25 +7,25 @@
 
 void scene_slots(DrawList *list, const Model *model, const UiState *ui, const Layout *layout,
                  const TextMetrics *metrics);
-/* The slot under a point of the map, -1. */
+/* Returns the slot under a point, or -1. */
 int scene_slot_at(const Layout *layout, const UiState *ui, const Model *model, Point at);
 
-/* Where a slot that is marked on the map has its frame. */
+/* Returns the rect of the frame that marks a slot on the map. */
 Rect scene_slot_rect(const Layout *layout, const UiState *ui, const Model *model, uint16_t slot);
-/* The slot of the map that is nearest to a point anywhere. */
+/* Returns the slot that is nearest to a point, which may be outside the map. */
 uint16_t scene_slot_near(const Layout *layout, const UiState *ui, const Model *model, Point at);
-/* Can the mouse take the chosen slots along here: is it on them, or on their label? */
+/* Returns true if the point is on the selected slots or their label, where the mouse can drag them. */
 bool scene_choice_is_at(const Layout *layout, const UiState *ui, const Model *model,
                         const TextMetrics *metrics, Point at);
 
-/* What the switch in the title of the map would show at a point, as HeatMode; -1: it is elsewhere. */
+/* Returns the HeatMode whose button, in the title of the map, is under a point; -1 if there is none. */
 int scene_heat_at(const Model *model, const UiState *ui, const Layout *layout,
                   const TextMetrics *metrics, Point at);
-/* The slot of the row under a point in the list of hot slots, -1. */
+/* Returns the slot whose row in the list of hot slots is under a point, or -1. */
 int scene_hot_slot_at(const Model *model, const UiState *ui, const Layout *layout, Point at);
 /* How many requests for keys of that slot the map counts now. */
 uint32_t scene_slot_requests(const Model *model, const UiState *ui, int slot);
-/* "migrating n1 → n2, 3 keys left, 20 arrived"; who does not know of it. */
+/* Describes an open slot: "migrating n1 → n2, 3 keys left, 20 arrived". It also says if one side lacks its mark. */
 void slots_open_words(const Model *model, const OpenSlotModel *entry, Text *out);
 
 #endif

@@ -1,8 +1,8 @@
-/* slots.h -- the slot map as data before it is drawn: who owns each slot, in runs; where a slot
- * lies; which tint its shard has. Used by slots*.c only.
+/* slots.h -- A SlotView holds the slot map as data before it is drawn: the owner of each slot, its place on the map,
+ * and the tint of its shard. The files of viz/panels/slots share it.
  *
- * Everything is derived once a frame in a few passes over 16384 slots; no pass depends on the
- * number of nodes times slots. */
+ * It is derived once per frame, in a few passes over the 16,384 slots. No pass takes time proportional to nodes times
+ * slots. */
 #ifndef PANELS_SLOTS_SLOTS_H
 #define PANELS_SLOTS_SLOTS_H
 
@@ -12,25 +12,25 @@
 #include "viz/scene/shard.h"
 
 #define MAP_SIDE         128u /* cells; 128 x 128 = 16384 */
-#define SLOTS_TAPE_MAX   6u   /* owners; more are laid out along Hilbert's curve */
-#define SLOTS_LABELS_MAX 60u  /* owners; with more only pinned shards are labelled */
-#define SLOTS_LIST_MAX   60u  /* owners; with more the list is a summary */
+#define SLOTS_TAPE_MAX   6u   /* with more owners, slots follow a Hilbert curve, not rows */
+#define SLOTS_LABELS_MAX 60u  /* with more owners, only pinned shards are labelled */
+#define SLOTS_LIST_MAX   60u  /* with more owners, the list is a summary */
 #define SLOTS_WORDS_MAX  (2 * SLOTS_LABELS_MAX)
 
 typedef enum SlotMark {
     MARK_NONE,
-    MARK_SUSPECT,   /* the owner is suspected (P?) or does not run and nobody has noticed */
-    MARK_FAIL,      /* the owner is held for failing */
-    MARK_CONTESTED, /* two would accept a write */
-    MARK_UNCOVERED, /* nobody */
-    MARK_OLD        /* in the map of a client: somebody else has it now */
+    MARK_SUSPECT,   /* the owner is PFAIL, or is down and no node has noticed */
+    MARK_FAIL,      /* the owner is flagged FAIL */
+    MARK_CONTESTED, /* two nodes would accept a write */
+    MARK_UNCOVERED, /* the slot has no owner */
+    MARK_OLD        /* a client's slot map names an outdated owner */
 } SlotMark;
 
-/* Slots in a row with the same owner and mark. */
+/* Consecutive slots with the same owner and mark. */
 typedef struct SlotRun {
     uint16_t first, last;
-    uint16_t shard; /* SHARD_NONE: uncovered */
-    HostId owner;   /* who has them, alive or not; HOST_NONE: uncovered */
+    uint16_t shard; /* SHARD_NONE if the slots have no owner */
+    HostId owner;   /* running or not; HOST_NONE if the slots have no owner */
     SlotMark mark;
 } SlotRun;
 
@@ -38,12 +38,12 @@ typedef struct SlotOwner {
     HostId host;
     uint16_t shard;
     SlotMark mark;
-    uint16_t first, last; /* of all its slots */
+    uint16_t first, last; /* the owner's lowest and highest slot */
     uint32_t slots, runs;
     uint64_t epoch;
 } SlotOwner;
 
-/* What words cover on the map. */
+/* The areas of the map that labels already cover. */
 typedef struct SlotWords {
     uint32_t count;
     Rect rects[SLOTS_WORDS_MAX];
@@ -57,7 +57,7 @@ typedef struct SlotView {
     const Layout *layout;
     ShardPalette palette;
     bool is_hilbert, is_belief;
-    HostId client; /* whose map it is; HOST_NONE: nobody's */
+    HostId client; /* the client whose slot map is shown, or HOST_NONE */
     Point map;     /* top left of the cells */
     float cell;
     uint16_t slot_at[SLOT_COUNT]; /* by cell: row * MAP_SIDE + column */
@@ -65,51 +65,53 @@ typedef struct SlotView {
     uint16_t shard[SLOT_COUNT];
     uint8_t mark[SLOT_COUNT]; /* SlotMark */
     HeatMode heat_mode;
-    const Heat *hot, *hot_before; /* HEAT_REQUESTS: of the last two seconds; else NULL */
-    uint32_t *heat;               /* by slot: requests lately, or keys; NULL: there were none */
+    /* With HEAT_REQUESTS, the last second and the one before it; otherwise NULL. */
+    const Heat *hot, *hot_before;
+    uint32_t *heat; /* by slot: recent requests, or keys; NULL if there were none */
     uint32_t heat_total;
     uint16_t hottest;
-    ARRAY_OF(SlotRun) runs;       /* in order of slots */
-    ARRAY_OF(SlotOwner) owners;   /* in order of shards */
-    ARRAY_OF(Color) tints;        /* by shard */
-    uint32_t covered, contested;  /* slots */
-    ARRAY_OF(OpenSlotModel) open; /* under migration; in a belief: as far as its node marks them */
-    const OperationModel *many;   /* moves so many slots that they are shown together; else NULL */
+    ARRAY_OF(SlotRun) runs;      /* in order of slots */
+    ARRAY_OF(SlotOwner) owners;  /* in order of shards */
+    ARRAY_OF(Color) tints;       /* by shard */
+    uint32_t covered, contested; /* numbers of slots */
+    /* The open slots. With the lens on a node, only those that this node has marked. */
+    ARRAY_OF(OpenSlotModel) open;
+    const OperationModel *many; /* the operation whose slots are shown together, or NULL */
 } SlotView;
 
 /* view.c */
 void slots_view_init(SlotView *view, const Model *model, const UiState *state,
                      const Layout *layout);
 void slots_view_deinit(SlotView *view);
-/* Only where the map is, for the mouse. */
+/* Returns a SlotView with only the position and layout of the map, for hit tests. */
 SlotView slots_place(const Layout *layout, const UiState *state, const Model *model);
-/* Who else would accept a write for a slot of this owner, the first such in the range; HOST_NONE
- * when nobody would. */
+/* Returns the other host that would accept writes for the first contested slot of `owner` in the range; HOST_NONE if
+ * none is contested. */
 HostId slots_rival(const SlotView *view, HostId owner, uint32_t first, uint32_t last);
 
-/* curve.c: where slot and cell meet. Column and row are 0..127. */
+/* The cell of a slot on the map (curve.c). Column and row are 0..127. */
 typedef struct MapCell {
     uint8_t column, row;
 } MapCell;
 MapCell slots_cell(bool is_hilbert, uint32_t slot);
 uint32_t slots_at(bool is_hilbert, MapCell cell);
-/* The slots of all cells, row by row: who looks at the whole map asks here. */
+/* Writes the slot of every cell, row by row. Use this instead of slots_at to go through the whole map. */
 void slots_lay_out(bool is_hilbert, uint16_t slot_at[SLOT_COUNT]);
-/* The cells of slots first..last as rects in cells, at most SLOTS_RECTS_MAX of them: rows of the
- * tape, squares of the curve. Returns their number. */
+/* slots_rects covers the slots first..last with at most this many rects, measured in cells: rows, or squares of the
+ * Hilbert curve. It returns their number. */
 #define SLOTS_RECTS_MAX 48u
 uint32_t slots_rects(bool is_hilbert, uint32_t first, uint32_t last, Rect out[SLOTS_RECTS_MAX]);
-/* Such a rect in px. */
+/* Converts a rect from cells to px. */
 Rect slots_px(const SlotView *view, Rect cells);
 
-/* tint.c: a tint for every shard; with hues for all, they are the hues. */
+/* Gives every shard a tint, which is its hue if all shards have hues (tint.c). */
 void slots_tint(SlotView *view);
 
-/* border.c: lines between the slots of different owners; round those of a shard; round a range. */
+/* These draw the borders between owners, the outline of a shard's slots, and the outline of a range (border.c). */
 void slots_draw_borders(const SlotView *view, float thickness);
 void slots_outline_shard(const SlotView *view, uint16_t shard);
 void slots_outline(const SlotView *view, uint32_t first, uint32_t last);
-/* choice.c: slots chosen by hand. */
+/* Draws the slots that the user has selected (choice.c). */
 void slots_draw_choice(const SlotView *view);
 
 /* map.c, mark.c, list.c: drawing. */
@@ -117,79 +119,82 @@ void slots_draw_map(const SlotView *view);
 Color slots_cell_color(const SlotView *view, uint32_t slot);
 void slots_draw_marks(const SlotView *view);
 void slots_draw_labels(const SlotView *view, SlotWords *words);
-/* After all other labels, whose lines would cross these. */
+/* Labels the owners that have no label yet. Call it after drawing all other labels, whose lines would cross these. */
 void slots_name_small_owners(const SlotView *view, SlotWords *words);
 void slots_draw_hovered(const SlotView *view);
 void slots_draw_list(const SlotView *view, Rect rect);
-/* client.c: the owners by the map of a client; frames round what is old and too small to be seen; the
- * list and the meter. */
+/* For the lens on a client (client.c): these fill in the owners from its slot map, frame stale ranges that are too
+ * small to see, and draw the list and the meter. */
 void slots_fill_client(SlotView *view);
 void slots_draw_old(const SlotView *view);
 void slots_draw_client_list(const SlotView *view, Rect rect);
 void slots_draw_client_meter(const SlotView *view, Rect rect);
-/* votes.c. Votes of the election under way; the y below them, or the top when there is none.
- * Reports: what a node has heard of failures; false when it has heard of none. The meter: votes or
- * voters, in one line. */
+/* slots_draw_votes draws the votes of the current election, and returns the y below them (rect.y if there is none).
+ * slots_draw_reports lists the selected node's failure reports, and returns false if it has none. slots_draw_meter
+ * draws the votes or voters in one line. All three are in votes.c. */
 float slots_draw_votes(const SlotView *view, Rect rect);
 bool slots_draw_reports(const SlotView *view, Rect rect);
 void slots_draw_meter(const SlotView *view, Rect rect);
-/* moving.c: dots and bright cells of an operation that moves many. */
+/* While many slots move, dots the cells of the slots still to move, and brightens those just moved (moving.c). */
 void slots_color_moving(const SlotView *view, Color of_slot[SLOT_COUNT]);
-/* progress.c: the list beside the map meanwhile. */
+/* Draws the progress of an operation that moves many slots, beside the map (progress.c). */
 void slots_draw_progress(const SlotView *view, Rect rect);
-/* heat.c: counts requests; the colour of a cell that got some; the glow, the place and the name of
- * the hottest one, when it has one. */
+/* These count the requests of each slot, colour the cells by them, and highlight the hottest slot. slots_hottest gets
+ * its frame, and returns false if no slot stands out (heat.c). */
 void slots_heat(SlotView *view);
 Color slots_heat_color(const SlotView *view, uint32_t slot, Color cell);
 void slots_draw_glow(const SlotView *view);
 bool slots_hottest(const SlotView *view, Rect *frame);
 void slots_draw_hottest(const SlotView *view, SlotWords *words);
-/* hot.c: the map by requests a second. Rings; the list, and a line to it from the hottest slot; the switch
- * in the title, false: it is not there. */
-#define HEAT_BRIGHT 0.85f /* towards white, for the hottest */
+/* For the heat map of requests (hot.c): the functions below draw the rings, the list of hot slots, the line from the
+ * hottest slot to that list, and the mode switch. slots_draw_switch returns false if there is no switch. */
+#define HEAT_BRIGHT 0.85f /* how far the hottest cell is mixed towards white */
 void slots_draw_rings(const SlotView *view);
 void slots_draw_hot_list(const SlotView *view, Rect rect);
 void slots_draw_hot_leader(const SlotView *view, Rect list);
 bool slots_draw_switch(const SlotView *view, Rect line);
-/* slots.c: the line of the title, behind its first word. */
+/* Returns the part of the title line after the word "Slots" (slots.c). */
 Rect slots_title_line(const Ui *ui, const Layout *layout);
 Rect slots_list_rect(const SlotView *view); /* beside the map */
-/* name.c: a frame round one cell, and a name for it where no other words are. */
+/* slots_cell_frame returns the frame around one cell; slots_name_cell labels it where no other label is (name.c). */
 Rect slots_cell_frame(const SlotView *view, uint32_t slot);
 void slots_name_cell(const SlotView *view, SlotWords *words, Rect frame, Color color,
                      const char *chars, const char *short_chars);
-/* keys.c: the slots of the keys that a picture follows; returns how many frames there are. */
+/* slots_key_frames gets the frames around the slots of the keys that a picture follows, and returns their number, at
+ * most this (keys.c). */
 #define SLOTS_KEYS_MAX 3u
 uint32_t slots_key_frames(const SlotView *view, Rect frames[SLOTS_KEYS_MAX]);
 void slots_draw_keys(const SlotView *view, SlotWords *words);
-/* open.c: slots under migration, and small holes in the map, which need a frame to be seen.
- */
+/* Draws the open slots. They and small ranges without an owner get frames, in order to be visible (open.c). */
 void slots_draw_open(const SlotView *view);
-/* A host's hue; that of text for one whose shard is not told by a hue. */
+/* Returns the hue of a host's shard, or the text colour if the shard has no hue. */
 Color slots_host_hue(const SlotView *view, HostId host);
 void slots_draw_holes(const SlotView *view);
 void slots_draw_open_frames(const SlotView *view);
-#define SLOTS_FRAMES_MAX 64u /* more lie so close that frames would cover the map */
+#define SLOTS_FRAMES_MAX 64u /* more frames would cover the map */
 typedef struct SlotFrame {
     Rect rect;
     const OpenSlotModel *entry;
-    bool is_square; /* round less than it takes itself */
+    bool is_square; /* the slots are smaller than the frame, which is then a fixed square */
 } SlotFrame;
-/* Where frames stand round open slots that are too small to be seen; returns how many. */
+/* Gets the frames around the open slots that are too small to see, and returns their number. */
 uint32_t slots_open_frames(const SlotView *view, SlotFrame frames[SLOTS_FRAMES_MAX]);
-/* The one that is told of: the slot under the mouse, else the first; NULL when none is open. */
+/* Returns the open slot to show in detail: the one under the mouse, or else the first; NULL if no slot is open. */
 const OpenSlotModel *slots_open_shown(const SlotView *view);
-/* The leader from its cell to the list at x `right`; its magnified cells: the y below them. */
+/* slots_draw_leader draws a line from the cell of the detailed open slot to the list at x `right`.
+ * slots_draw_open_section draws that slot magnified, and returns the y below it. */
 void slots_draw_leader(const SlotView *view, float right, const SlotWords *labels);
 float slots_draw_open_section(const SlotView *view, Rect rect);
 void slots_open_swatch(const SlotView *view, Rect rect, const OpenSlotModel *entry);
-/* "n1 refuses keys": owners that run and refuse, while every slot has one; false: none does. */
+/* Writes a text such as "n1 rejects writes", and returns true, if all slots are covered but some owner rejects
+ * requests. */
 bool slots_refused_words(const SlotView *view, char *out, size_t size);
-/* "66.7 %" */
+/* Writes the share of covered slots, such as "66.7 %". */
 void slots_covered_words(const SlotView *view, char *out, size_t size);
-/* answers.c: while one slot moves, who answers what; false: none does, or there is no room. */
+/* While one slot migrates, draws the table of what each node replies. Returns false if no single slot is migrating, or
+ * if there is no room (answers.c). */
 bool slots_draw_answers(const SlotView *view, Rect rect, float *below);
-/* A square that looks as slots of that mark do on the map. */
+/* Draws a legend square with the texture that slots with this mark have on the map. */
 void slots_swatch(const SlotView *view, Rect rect, Color color, SlotMark mark);
 
 #endif

@@ -10,9 +10,10 @@
 
 #include <math.h>
 
-#define ABANDONED     ((SimSpan)60 * SIM_SEC) /* an open slot without events is no longer news */
-#define RECORDS_MAX   64u                     /* of one type, searched for a recent event */
-#define DRAG_DISTANCE 8.0f                    /* px from which a click is a drag */
+/* After this long without an event, an open slot no longer gets a figure of its own. */
+#define ABANDONED     ((SimSpan)60 * SIM_SEC)
+#define RECORDS_MAX   64u  /* most records of one type that are searched for a recent event */
+#define DRAG_DISTANCE 8.0f /* px from which a click is a drag */
 
 static Records records_until_now(const Model *model, const UiState *ui, TraceType type)
 {
@@ -65,8 +66,8 @@ static void add_recent_shards(const Model *model, const UiState *ui, TraceType t
     }
 }
 
-/* The election figure follows one shard. The cluster figure shows what hits several, and the loss of
- * a zone. */
+/* Returns true if exactly one shard is failing over, which is what the election figure can show. The failure of several
+ * shards, or of a zone, needs the cluster figure. */
 static bool is_one_failover(const Model *model, const UiState *ui)
 {
     uint64_t shards[BITSET_WORDS_HOSTS] = {0};
@@ -87,7 +88,7 @@ static bool is_one_failover(const Model *model, const UiState *ui)
 
 /* --- moving slots --- */
 
-/* The figure of a finished migration leaves with its step of the script. */
+/* Returns true if the migration should still be shown. A finished one disappears at the script's next step. */
 static bool is_migration_recent(const Model *model, const UiState *ui)
 {
     static const TraceType events[] = {TRACE_SLOT_OPENED,   TRACE_SLOT_KEYS, TRACE_SLOT_CLOSED,
@@ -150,7 +151,8 @@ static bool is_meeting(const Model *model, const UiState *ui)
            model->time < last_time(model, ui, TRACE_PEER_ADDED) + FIGURE_HOLD;
 }
 
-/* The cluster figure shows a cut within a shard better: on the replication link. */
+/* Returns true if two running nodes are in different shards. A cut within a shard is better shown by the cluster
+ * figure, on the replication link. */
 static bool is_between_shards(const Model *model, uint32_t a, uint32_t b)
 {
     const HostState *hosts = model->state.hosts.items;
@@ -170,7 +172,8 @@ static bool has_cut_links(const Model *model)
     return false;
 }
 
-/* The suspicions at its two ends are cleared one after the other. */
+/* Returns true if a cut link between two shards has recently healed. The mesh then stays, because the two ends clear
+ * their suspicions one after the other. */
 static bool has_healed_link(const Model *model, const UiState *ui)
 {
     const FaultList *faults = &ui->index->facts->faults;
@@ -190,7 +193,8 @@ static bool has_healed_link(const Model *model, const UiState *ui)
     return false;
 }
 
-/* More than the suspicions that cut links cause: a primary is down, or a replica replaces one. */
+/* Returns true if more is happening than the suspicions that cut links cause: a primary is down, or a replica is
+ * replacing one. */
 static bool is_replacing(const Model *model, const UiState *ui)
 {
     SimTime won = last_time(model, ui, TRACE_ELECTION_WON);

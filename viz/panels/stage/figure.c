@@ -13,7 +13,7 @@
 
 #define END_REACH   14.0f /* px between the end of an arrow and its node */
 #define RING_GAP    5.0f
-#define ARROW_REACH 10.0f /* of the dots on an arrow, in the figure's px */
+#define ARROW_REACH 10.0f /* px of the figure that the dots on an arrow cover */
 #define RING_CORNER 20.0f /* in the figure's px */
 
 /* Whether the sentence on the card contains a word. */
@@ -30,7 +30,8 @@ static bool card_says(const Model *model, const char *word)
     return false;
 }
 
-/* The options of the script's figure decide. The sentence counts only if they do not list epochs. */
+/* Returns true if the figure should show epochs. The options of the script's figure decide; if they do not mention
+ * epochs, the sentence on the card does. */
 static bool shows_epochs(const Model *model, const RunIndex *index)
 {
     Records figures = records_between(&index->records, TRACE_FIGURE, 0, model->state.seq);
@@ -43,7 +44,8 @@ static bool shows_epochs(const Model *model, const RunIndex *index)
     return card_says(model, "epoch") || card_says(model, "Epoch");
 }
 
-/* Among many nodes, a running or recent migration has its own layout, unless the user needs all nodes. */
+/* Writes the options of the figure. In a large cluster, a running or recent migration gets its own layout, unless the
+ * user is selecting slots or drawing a partition. */
 static void write_options(const Model *model, const UiState *ui, const RunIndex *index,
                           FigureKind kind, Text *rows)
 {
@@ -119,7 +121,7 @@ static SimTime find_change(StagePlan *plan, const Model *model, const UiState *u
     SimTime now = model->time;
     uint32_t span = ui->film.count;
     while (span > 0 && ui->film.slow[span - 1].from > now) span--;
-    /* A picture that stands still shows the moment itself. */
+    /* A paused picture shows the moment itself, not a transition. */
     bool plays = !ui->paused && !ui->question_open && !ui->is_reading;
     plan->is_changing = plays && span > 0 && now < ui->film.slow[span - 1].to &&
                         ui->film.slow[span - 1].from > 0 && panel_has_few_nodes(model);
@@ -156,7 +158,8 @@ void stage_plan_figure(StagePlan *plan, const StageMap *map, const Model *model,
 {
     plan->fit = stage_fit(map, ui);
     draw_still(&plan->still, map->figure, model, ui, plan->fit.area, metrics);
-    if (plan->still.is_dense && !map->has_many_nodes) { /* a few nodes did not fit either */
+    /* Even a small cluster can need the dense layout. */
+    if (plan->still.is_dense && !map->has_many_nodes) {
         plan->fit = fit_field(map, ui, true);
         plan->is_changing = false;
         draw_still(&plan->still, map->figure, model, ui, plan->fit.area, metrics);

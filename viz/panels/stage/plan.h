@@ -1,4 +1,5 @@
-/* plan.h -- the stage as its callers see it: positions of hosts, drawing and hit tests. */
+/* plan.h -- These functions draw the stage, the panel that shows the nodes and their messages, and find what lies under
+ * the mouse in it. They are the panel's interface; stage.h has its internals. */
 #ifndef STAGE_PLAN_H
 #define STAGE_PLAN_H
 
@@ -7,20 +8,20 @@
 
 #define PROGRAMS_SHOWN 8u
 
-/* The figure that fits the moment. It stays for some seconds after its last event. */
+/* Returns the figure that suits the current moment. A figure stays for some seconds after its last event. */
 FigureKind stage_choose_figure(const Model *model, const UiState *ui);
 
-/* Where every host stands on the stage, for drawing and for the mouse. */
+/* The position of one host on the stage, for drawing and for hit tests. */
 typedef struct HostPlace {
     Point at;
-    float radius; /* 0: the figure does not draw this host */
+    float radius; /* 0 if the figure does not draw this host */
     Rect body;
 } HostPlace;
 typedef struct StagePlan {
     ARRAY_OF(HostPlace) places; /* by HostId */
-    Diagram still;              /* of the figure */
+    Diagram still;              /* the drawn figure */
     FigureFit fit;
-    bool is_changing; /* from `before` to `still`, and `part` of that is over */
+    bool is_changing; /* a transition from `before` to `still` is at `part` (0..1) */
     Diagram before;
     float part;
     uint32_t program_count; /* real clients have boxes below the figure (real.h) */
@@ -28,17 +29,17 @@ typedef struct StagePlan {
 } StagePlan;
 void stage_plan(StagePlan *plan, const Model *model, const UiState *ui, Rect stage,
                 const TextMetrics *metrics);
-/* Call it before a frame to animate the figure. While the director slows time (viz/scene/film.h), it
- * draws the still from before that span. The model ends where it was. */
+/* Prepares the transition between two figures; call it before each frame. During a slow period of playback
+ * (viz/scene/film.h), it draws the figure from before that period. The model is left at its original moment. */
 void stage_plan_transition(StagePlan *plan, Model *model, const UiState *ui, Rect stage,
                            const TextMetrics *metrics);
 void stage_plan_deinit(StagePlan *plan);
-/* The host under a point, HOST_NONE. */
+/* Returns the host under a point, or HOST_NONE. */
 HostId stage_host_at(const StagePlan *plan, Point at);
 
 void scene_stage(DrawList *list, const Model *model, const UiState *ui, const StagePlan *plan,
                  Rect rect, const TextMetrics *metrics);
-/* The message whose token lies under a point of the stage, as the record that sent it; 0 none. */
+/* Returns the MSG_SENT record of the message whose token is under a point of the stage; 0 if there is none. */
 uint64_t scene_message_at(const Model *model, const UiState *ui, const StagePlan *plan, Rect rect,
                           const TextMetrics *metrics, Point at);
 

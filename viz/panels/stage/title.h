@@ -1,4 +1,5 @@
-/* title.h -- the lines at the top left of the stage, as they are put together. */
+/* title.h -- A Title collects the text at the top left of the stage before it is drawn. title.c and title_slots.c both
+ * fill it in. */
 #ifndef PANELS_STAGE_TITLE_H
 #define PANELS_STAGE_TITLE_H
 
@@ -6,14 +7,14 @@
 
 typedef struct Title {
     Text head, under;
-    const char *meter; /* label of the quorum meter; NULL: none */
+    const char *meter; /* label of the quorum meter; NULL if there is no meter */
     Voter voters[VOTERS_MAX];
     uint32_t count, needed;
-    char words[48]; /* behind the meter */
+    char words[48]; /* the text after the meter */
     bool warns, has_eye;
 } Title;
 
-/* title_slots.c: slots that move. False: none does. */
+/* Fills in the title for migrating slots. Returns false if no slot is migrating (title_slots.c). */
 bool title_slots(const Stage *stage, Title *title);
 
 #endif

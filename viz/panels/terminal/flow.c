@@ -25,7 +25,8 @@ float flow_badge_width(const Diagram *page, const char *name)
     return badge_width(page, slice_of(name));
 }
 
-/* As diagram_node, whose outline leaves no room for a name at this size. */
+/* Draws a node's name in a small badge. diagram_node is not used, because its outline leaves no room for a name at this
+ * size. */
 void flow_draw_badge(Diagram *page, TerminalBadge badge, const char *name, Point left)
 {
     bool has_shard = badge.shard != SHARD_NONE;

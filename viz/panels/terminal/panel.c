@@ -11,7 +11,8 @@
 #define HEADER_HEIGHT 38.0F
 #define HEADER_SIZE   18.0F
 #define LINK_GAP      24.0F
-#define FOOTER_HEIGHT 56.0F /* two lines, so that pointing at a row does not move it */
+/* Always two lines, so that showing a row's explanation does not move the row. */
+#define FOOTER_HEIGHT 56.0F
 #define FOOTER_LINE   25.0F
 #define LOW_HEIGHT    300.0F /* a lower panel has its footer in place of the header, and no hints */
 #define BODY_PADDING  7.0F
@@ -56,10 +57,10 @@ static void draw_header(TerminalPanel *panel, const TerminalScene *scene, Rect r
 typedef struct Block {
     Flow flow;
     uint32_t cursor;
-    uint32_t lines; /* that are shown: the first ones, or those up to the cursor */
+    uint32_t lines; /* lines shown: the first ones, or those up to the cursor */
 } Block;
 
-/* Takes at most two thirds of the room. */
+/* Reserves the lines for a text at the bottom of *room, at most two thirds of it. */
 static Block take_block(Diagram *page, const StyledText *text, uint32_t cursor, Rect *room)
 {
     Block block = {{.page = page, .text = text, .size = TERMINAL_TEXT_SIZE}, cursor, 0};
@@ -98,7 +99,7 @@ static uint32_t first_shown(const Block *block, float width)
     return first;
 }
 
-/* Moves the box below the block. */
+/* Draws a block into *box, and moves *box below it. */
 static void draw_block(const Block *block, Rect *box, bool has_focus)
 {
     const Flow *flow = &block->flow;
@@ -116,7 +117,8 @@ static void draw_block(const Block *block, Rect *box, bool has_focus)
     }
 }
 
-/* Returns the byte of the cursor, which has a space to stand on at the end. */
+/* Builds the prompt and the typed line, with a space at the end for the cursor. Returns the cursor's byte offset, or
+ * NO_CURSOR. */
 static uint32_t compose_prompt(const TerminalScene *scene, StyledText *text)
 {
     const EditLine *line = scene->line;
@@ -163,7 +165,7 @@ static void draw_body(TerminalPanel *panel, const TerminalScene *scene, Rect roo
 
 /* --- the footer --- */
 
-/* A text of more than two lines covers a part of the body. */
+/* Draws the footer. A text of more than two lines covers part of the rows. */
 static void draw_footer(Diagram *page, const TerminalScene *scene, Rect rect, bool is_on_top)
 {
     const Theme *theme = &page->colors;

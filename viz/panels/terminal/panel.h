@@ -1,10 +1,7 @@
-/* panel.h -- the terminal in the window (docs/internals/view.md §25). Lengths are px of the grid of the figures.
+/* panel.h -- A TerminalPanel draws a TerminalModel (viz/terminal) in the window, and keeps its scroll position and
+ * selection (docs/internals/view.md §25). Lengths are px of the grid of the figures.
  *
- * Only the visible rows are styled and wrapped, so a frame costs the same for any length of the output.
- *
- *   panel.c  header, prompt and footer
- *   rows.c   the rows: scrolling, selection, and what lies under a point
- *   flow.c   one styled text */
+ * Only the visible rows are styled and wrapped, so a frame costs the same for any length of the output. */
 #ifndef PANELS_TERMINAL_PANEL_H
 #define PANELS_TERMINAL_PANEL_H
 
@@ -36,17 +33,17 @@ typedef struct TerminalLine {
 
 typedef struct TerminalPanel {
     /* What the user has chosen. */
-    bool is_scrolled; /* else the last row is visible */
+    bool is_scrolled; /* if false, the panel follows the last row */
     TerminalPlace top;
-    int scroll;                    /* lines by which the next frame moves down */
-    uint32_t cleared;              /* earlier rows are seen only by scrolling */
-    TerminalPosition anchor, head; /* of the selection; they are equal without one */
+    int scroll;       /* lines by which the next frame moves down */
+    uint32_t cleared; /* rows before this one were cleared, and are seen only by scrolling */
+    TerminalPosition anchor, head; /* the ends of the selection; equal if there is none */
 
     /* The last frame. */
     Diagram page;
     HitList links;
     ARRAY_OF(TerminalLine) lines;
-    uint32_t room;   /* for so many lines */
+    uint32_t room;   /* number of lines that fit */
     TerminalRow row; /* scratch */
 } TerminalPanel;
 
@@ -73,7 +70,7 @@ void terminal_panel_deinit(TerminalPanel *panel);
 float terminal_panel_draw_rows(TerminalPanel *panel, const TerminalScene *scene, Rect rect);
 /* The line of the last frame at the height of a point, or the nearest one. NULL if there are none. */
 const TerminalLine *terminal_panel_line_near(const TerminalPanel *panel, Point at);
-/* The character of that line under the point. */
+/* Returns the position of the character under a point, in the line that terminal_panel_line_near finds. */
 TerminalPosition terminal_panel_position(TerminalPanel *panel, const TerminalModel *terminal,
                                          Point at);
 bool terminal_panel_has_selection(const TerminalPanel *panel);

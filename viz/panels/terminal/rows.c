@@ -96,7 +96,7 @@ bool terminal_panel_has_selection(const TerminalPanel *panel)
     return is_before(panel->anchor, panel->head) || is_before(panel->head, panel->anchor);
 }
 
-/* How far a position is from the left end of the line, which it may lie before or behind. */
+/* Returns the x offset of a position within a line, clamped to the ends of the line. */
 static float offset_of(const Flow *flow, const TerminalLine *line, TerminalPosition position)
 {
     if (is_before(position, (TerminalPosition){line->row, line->from})) return 0;
