@@ -12,10 +12,10 @@ typedef enum ActionCondition {
     IF_ALWAYS,
     IF_RUNNING,
     IF_DOWN,
-    IF_CONNECTED, /* another host is on its side */
+    IF_CONNECTED, /* another host is in the same island */
     IF_NET_FAULT,
     IF_CLUSTERED,
-    IF_SELECTION, /* of slots */
+    IF_SELECTION, /* slots are selected */
     IF_UNSERVED   /* no real clients; the only condition that can hold for a trace file */
 } ActionCondition;
 

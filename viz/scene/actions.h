@@ -1,6 +1,7 @@
-/* actions.h -- the table of user actions (actions.def), which menus, keys and key help read.
+/* actions.h -- These functions query the table of user actions (actions.def), such as crashing a node. Menus, keys and
+ * key help all use them, so that they agree.
  *
- * viz/app/keys.c performs those of the dashboard, and viz/app/live_actions.c those of the live screen. */
+ * viz/app/keys.c performs the actions of the dashboard, and viz/app/live_actions.c those of the live screen. */
 #ifndef SCENE_ACTIONS_H
 #define SCENE_ACTIONS_H
 
@@ -15,13 +16,13 @@ typedef enum UserAction {
 
 typedef enum ActionScreens {
     ON_DASHBOARD = 1,
-    ON_WALKTHROUGH = 2, /* in addition to those of the live screen */
+    ON_WALKTHROUGH = 2, /* a walkthrough also has the ON_LIVE actions */
     ON_LIVE = 4,        /* lessons and free play */
     ON_RUN = ON_DASHBOARD | ON_WALKTHROUGH,
     ON_ALL = ON_RUN | ON_LIVE
 } ActionScreens;
 
-/* Whose menu lists an action. */
+/* The kinds of menu that list an action: that of a node, of a client, or of the cluster. */
 typedef enum ActionTargets {
     FOR_NODE = 1,
     FOR_CLIENT = 2,
@@ -30,17 +31,17 @@ typedef enum ActionTargets {
     FOR_ANY = FOR_HOST | FOR_CLUSTER
 } ActionTargets;
 
-/* The action of a key; USER_ACTION_COUNT if it has none on this screen. */
+/* Returns the action that a key triggers on this screen, or USER_ACTION_COUNT if there is none. */
 UserAction user_action_of_key(ActionScreens screen, uint32_t key);
 char user_action_key(UserAction action); /* in lower case; 0: none */
 ActionTargets user_action_targets(UserAction action);
 
-/* In the following, HOST_NONE stands for the cluster. */
+/* Returns true if the host's menu lists the action. Here and below, HOST_NONE stands for the cluster. */
 bool user_action_is_listed(UserAction action, ActionScreens screen, const Model *model,
                            HostId host);
 /* Whether a listed action is possible now. `ui` is NULL on the live screen. */
 bool user_action_is_enabled(UserAction action, const Model *model, const UiState *ui, HostId host);
-/* Whether the host has the fault of this action, which then ends it. */
+/* Returns true if the action's fault is active on the host, so that the action now ends it (Thaw instead of Freeze). */
 bool user_action_is_in_force(UserAction action, const Model *model, HostId host);
 const char *user_action_label(UserAction action, const Model *model, HostId host);
 
@@ -49,7 +50,7 @@ typedef struct ActionHelp {
     char text[64]; /* "crash; restart" */
 } ActionHelp;
 
-/* The key help for these targets, in lines of at most `width` characters. Returns their number. */
+/* Writes the key help for these targets, in lines of at most `width` characters. Returns the number of lines. */
 uint32_t user_action_help(ActionScreens screen, ActionTargets targets, uint32_t width,
                           ActionHelp lines[USER_ACTION_COUNT]);
 

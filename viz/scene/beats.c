@@ -5,7 +5,7 @@
 #include "sim/trace/record.h"
 #include "viz/scene/branches.h"
 
-/* The records at which a motion ends. */
+/* The types of record that can end the animation of a beat. */
 static const TraceType boundaries[] = {TRACE_BEAT,   TRACE_SAY,       TRACE_PREDICT,
                                        TRACE_FIGURE, TRACE_BACKSTAGE, TRACE_OUTCOME,
                                        TRACE_TURN,   TRACE_SCENE,     TRACE_VERDICT};
@@ -22,7 +22,7 @@ static bool next_boundary(const RecordLists *lists, uint64_t after, uint64_t unt
     return first > 0;
 }
 
-/* It takes no time, and injects no fault. */
+/* Returns true if the beat takes no virtual time and injects no fault. */
 static bool is_comment(const RecordLists *lists, const Beat *beat)
 {
     static const TraceType faults[] = {TRACE_PROCESS_EXITED, TRACE_PROCESS_FROZEN,
@@ -34,7 +34,8 @@ static bool is_comment(const RecordLists *lists, const Beat *beat)
     return beat->end.time == beat->begin.time;
 }
 
-/* A beat keeps the messages of the previous one if it answers a question, or comments on them. */
+/* Appends a beat that ends at `end`. It keeps showing the previous beat's messages if it answers that beat's question,
+ * or only comments on them. */
 static void finish(Beats *beats, const RecordLists *lists, Beat beat, Moment end)
 {
     const Beat *before = beats->count > 0 ? &beats->items[beats->count - 1] : NULL;
@@ -52,7 +53,7 @@ static void finish(Beats *beats, const RecordLists *lists, Beat beat, Moment end
 typedef struct Reader {
     Beats *beats;
     const RecordLists *lists;
-    Beat open;       /* begin.seq is 0 backstage */
+    Beat open;       /* the current beat; begin.seq is 0 while the script is backstage */
     uint64_t figure; /* the last FIGURE record */
     BeatScan scan;
 } Reader;
@@ -77,7 +78,7 @@ static bool concludes(const Beat *beat, const TraceRecord *record)
            beat->kind == BEAT_QUESTION && beat->question == record->u.OUTCOME.question;
 }
 
-/* The scenes of a try are passed over. */
+/* Handles a record that may begin or end a beat. The scenes of a try are skipped. */
 static void read_boundary(Reader *reader, const TraceRecord *record)
 {
     Beat next = {.begin = {record->seq, record->time}, .figure = reader->figure};
@@ -117,8 +118,8 @@ void beats_read(Beats *beats, const RecordLists *records, const Moment *last)
     if (last) close_beat(&reader, *last);
 }
 
-/* A scene that takes no time is left out, unless it is the last of the try or the last chance for a
- * caption that has not been shown. */
+/* A scene that takes no time is omitted, unless it is the last of the try, or its caption would otherwise never be
+ * shown. */
 uint32_t beats_read_try(Beats *beats, const RecordLists *records, uint64_t turn)
 {
     TraceRecord record = {.seq = turn};

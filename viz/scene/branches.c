@@ -16,7 +16,8 @@ bool branches_is_end(const TraceRecord *figure)
     return begins_with(figure, "branch", &row);
 }
 
-/* Branch `number` of those before the record `figure`, counted from 1; 0 is the live one. */
+/* Finds branch `number`, counted from 1, among those that end before the record `figure`. Number 0 is the live
+ * branch. */
 static bool find_branch(const RecordLists *lists, uint64_t figure, uint64_t number,
                         LessonBranch *branch)
 {

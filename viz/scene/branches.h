@@ -1,6 +1,8 @@
-/* branches.h -- two periods of a run that a lesson shows side by side (docs/internals/figures.md#branches).
+/* branches.h -- This module finds the two periods of a run ("branches") that a lesson shows side by side
+ * (docs/internals/figures.md#branches).
  *
- * A FIGURE record of the kind "branches" ends one or shows two. It repeats the rows of the figure in force. */
+ * A FIGURE record of the kind "branches" either ends one branch or shows two. It repeats the rows of the current
+ * figure. */
 #ifndef SCENE_BRANCHES_H
 #define SCENE_BRANCHES_H
 
@@ -11,12 +13,12 @@ typedef struct LessonBranch {
     FigureKind kind;
     TraceText rows, title;
     Moment begin, end;
-    bool is_live; /* it follows the beat, and has no end */
+    bool is_live; /* the branch follows the current beat, and has no end */
 } LessonBranch;
 
 /* Whether this FIGURE record only ends a branch, and leaves the figure as it is. */
 bool branches_is_end(const TraceRecord *figure);
-/* False unless FIGURE record number `figure`, which may be 0, shows two branches. */
+/* Reads the two branches that the FIGURE record `figure` shows. Returns false if it shows none, or if `figure` is 0. */
 bool branches_read(const RecordLists *lists, uint64_t figure, LessonBranch pair[2]);
 
 #endif

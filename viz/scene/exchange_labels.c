@@ -6,9 +6,9 @@
 
 #include <string.h>
 
-#define WORDS_MAX     32u /* of a command: more do not fit into a label */
+#define WORDS_MAX     32u /* words of a command; more do not fit into a label */
 #define MIGRATE_FIXED 6u  /* MIGRATE host port key db timeout */
-#define ELEMENTS_MAX  3   /* of an array reply that is shown element by element */
+#define ELEMENTS_MAX  3   /* longer array replies are only counted */
 
 static Slice slice_from(TraceText text)
 {
@@ -55,7 +55,7 @@ static HostId host_at(const TraceState *state, TraceText ip_text, TraceText port
     return HOST_NONE;
 }
 
-/* "10.0.0.4:6379" */
+/* Returns the host with an address such as "10.0.0.4:6379", or HOST_NONE. */
 static HostId host_at_endpoint(const TraceState *state, TraceText endpoint)
 {
     const char *colon = memchr(endpoint.chars, ':', endpoint.size);
@@ -157,7 +157,7 @@ static bool is_blank(TraceText text)
     return true;
 }
 
-/* A value after the character that gives its type. */
+/* Appends a scalar reply. The first character of `value` gives its RESP type. */
 static void append_scalar(TraceText value, Text *out)
 {
     if (value.size == 0) return;
@@ -201,7 +201,7 @@ void exchange_label_reply(const TraceState *state, TraceText reply, Exchange *ex
         append_array(exchange->command, reply, &text);
     } else if (request_is_word(request_word(exchange->command, 0), "cluster") &&
                request_is_word(request_word(exchange->command, 1), "info")) {
-        append_scalar(take_line(&reply), &text); /* cluster_state */
+        append_scalar(take_line(&reply), &text); /* the first line is cluster_state */
     } else {
         append_scalar(reply, &text);
     }

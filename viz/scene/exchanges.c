@@ -8,8 +8,8 @@
 #include <string.h>
 
 #define REQUESTS_MAX 2000u
-#define HOPS_MAX     16u /* redirects of one command */
-#define NEIGHBOURS   64  /* entries between an ASKING and the request that it belongs to */
+#define HOPS_MAX     16u /* most redirects that are followed for one command */
+#define NEIGHBOURS   64  /* most index entries between an ASKING and its request */
 
 typedef struct Search {
     const RunIndex *index;
@@ -19,7 +19,7 @@ typedef struct Search {
     uint32_t count, most;
 } Search;
 
-/* A command of the script, including what the index knows of its future. */
+/* A command of the script, with its redirects and its reply, even if those come after the moment shown. */
 typedef struct Call {
     uint32_t position;              /* in RunIndex.calls */
     const IndexEntry *sent, *ended; /* ended: NULL if the trace has no end */
@@ -35,7 +35,7 @@ static bool is_request(const IndexEntry *entry)
     return entry->call != 0 && !entry->is_end;
 }
 
-/* The command of a request, or the reply of an end. */
+/* Returns the command if the entry is a request, or else the reply. */
 static TraceText text_of(const RunIndex *index, const IndexEntry *entry, bool *is_operator)
 {
     TraceRecord record;
@@ -74,8 +74,8 @@ static bool is_asking(TraceText command)
     return request_is_word(request_word(command, 0), "asking");
 }
 
-/* A REDIRECTED does not name its call, and the client's workload causes them as well. Those of the call
- * concern its slot, and lead from the node that it asked first to the one that replied. */
+/* Collects the redirects of a call. A REDIRECTED record does not name its call, and the client's workload causes such
+ * records too. So this takes those for the call's slot that lead from the first node asked to the node that replied. */
 static void find_redirects(const RunIndex *index, Call *call)
 {
     int slot = request_key_slot(call->key);
@@ -97,7 +97,7 @@ static void find_redirects(const RunIndex *index, Call *call)
 
 /* --- exchanges --- */
 
-/* Keeps the latest ones. The caller has checked that this one is among them. */
+/* Inserts an exchange in order, and drops the oldest if the array is full. The caller has checked is_too_old. */
 static void insert(Search *search, const Exchange *exchange)
 {
     Exchange *found = search->found;
@@ -123,7 +123,7 @@ static void set_redirect(const Search *search, const Redirect *redirect, Exchang
     exchange->is_ask = redirect->ask;
 }
 
-/* Returns the reply. A library may have retried the request at another node. */
+/* Fills in how the exchange ended, and returns the reply. A library may have retried the request at another node. */
 static TraceText set_end(const Search *search, const IndexEntry *ended, Exchange *exchange)
 {
     if (!ended || ended->seq > search->query->until) return trace_text("");

@@ -1,23 +1,25 @@
-/* film.h -- how long something has been on the screen: wall time as the film takes it.
+/* film.h -- This module converts virtual time to playback time, from which animations take their progress. So an
+ * animation is at the same point whenever the same moment is shown.
  *
- * A slot can move in a millisecond, and a role changes in no time. So that it can be seen, the director
- * lets virtual time nearly stand while the figure on the stage changes, and when the first key of a
- * migration travels or the first ASK arrives. An animation takes its time from here, so it is in the
- * same place whenever the same moment is shown. */
+ * A slot can move in a millisecond, and a role changes instantly. To make such events visible, the director
+ * (viz/app/director.c) nearly stops virtual time while the figure changes, while the first key of a migration travels,
+ * and when the first ASK arrives. A Film lists these slow periods. */
 #ifndef SCENE_FILM_H
 #define SCENE_FILM_H
 
 #include "viz/scene/scene.h"
 
-#define FILM_SLOW_PACE 100u                   /* virtual ns a wall ms: 1/10000 */
-#define FIGURE_HOLD    ((SimSpan)5 * SIM_SEC) /* a figure stays so long after its last event */
-#define FILM_LONG_MS   1e6f                   /* by now all has landed */
+#define FILM_SLOW_PACE 100u /* virtual ns per real ms in a slow period: 1/10000 of real time */
+#define FIGURE_HOLD    ((SimSpan)5 * SIM_SEC) /* how long a figure stays after its last event */
+#define FILM_LONG_MS   1e6f                   /* longer than any animation */
 
-/* The slow spans up to the model's moment. */
+/* Finds the slow periods up to the model's moment. */
 void film_find(const Model *model, const UiState *ui, Film *out);
-/* Wall ms from a moment to another, both of the same move. */
+/* Returns the playback time in ms between two virtual times, at the current speed and with the slow periods of
+ * ui->film. */
 float film_ms(const UiState *ui, SimTime from, SimTime to);
-/* How far something is that takes so many ms: 0..1; 1 for SIM_TIME_NEVER, when nobody knows. */
+/* Returns the progress (0..1) at `to` of an animation that began at `from` and lasts `ms` of playback time. It is 1 if
+ * `from` is SIM_TIME_NEVER. */
 float film_part(const UiState *ui, SimTime from, SimTime to, float ms);
 
 #endif

@@ -1,42 +1,42 @@
-/* heat.h -- which slots and nodes get the requests, and which keys make them hot.
+/* heat.h -- This module finds which slots, nodes and keys get the most requests, for the heat map of the slots.
  *
- * All numbers are those of the last whole second, so that they can be read while time runs. They come from
- * sim/analysis/metrics, as those of the tab Metrics and of the JSON file do: a request of a client with a weight
- * counts as so many. */
+ * All numbers are for the last whole second, so that they can be read during playback. They come from
+ * sim/analysis/metrics, like those of the Metrics tab and the JSON file, so a weighted request counts with its
+ * weight. */
 #ifndef SCENE_HEAT_H
 #define SCENE_HEAT_H
 
 #include "viz/scene/scene.h"
 
-#define HEAT_SLOTS    5u /* the hottest ones, that are told of */
+#define HEAT_SLOTS    5u /* how many of the hottest slots are listed */
 #define HEAT_KEY_SIZE 48u
 
 typedef struct HotSlot {
     uint16_t slot;
     uint32_t requests;
-    char key[HEAT_KEY_SIZE]; /* its busiest one; "" not known */
-    uint32_t percent;        /* of its requests are for that key, about */
+    char key[HEAT_KEY_SIZE]; /* the slot's busiest key; "" if unknown */
+    uint32_t percent;        /* approximate share of the slot's requests that go to `key` */
 } HotSlot;
 
 typedef struct Heat {
-    SimTime to; /* the second ends there */
+    SimTime to; /* the end of the measured second */
     uint64_t total;
-    uint32_t most; /* requests of one slot */
+    uint32_t most; /* the highest number of requests for one slot */
     uint32_t requests[SLOT_COUNT];
     HotSlot hottest[HEAT_SLOTS]; /* slots that stand out, the hottest first */
     uint32_t count;
-    HostId busiest; /* node; HOST_NONE */
+    HostId busiest; /* the node with the most requests, or HOST_NONE */
     uint64_t busiest_requests;
-    uint32_t primaries; /* with slots: the average is over them */
+    uint32_t primaries; /* number of primaries with slots, for the average */
 } Heat;
 
-/* What the map shows by its brightness. */
+/* The quantity that the brightness of the slot map shows. */
 typedef enum HeatMode { HEAT_OFF, HEAT_REQUESTS, HEAT_KEYS } HeatMode;
 HeatMode heat_mode(const Model *model, const UiState *ui);
-/* The last whole second; NULL: nothing is known of clients. `before` (may be NULL): the second before it,
- * for what grows and fades. */
+/* Returns the Heat of the last whole second, or NULL if there are no client metrics. If `before` is not NULL, it gets
+ * the previous second, for transitions. */
 const Heat *heat_now(const Model *model, const UiState *ui, const Heat **before);
-/* How many keys clients have written in each slot so far; returns the most in one. */
+/* Counts the keys that clients have written in each slot so far, and returns the highest count. */
 uint32_t heat_keys(const Model *model, const UiState *ui, uint32_t keys[SLOT_COUNT]);
 
 #endif

@@ -13,7 +13,8 @@ static bool is_word(char c)
            c == '-';
 }
 
-/* A name without a digit, such as "one", may also be an ordinary word. */
+/* Returns true if the word names a host. Names without a digit, such as "one", never match, because they may be
+ * ordinary words. */
 static bool is_host(const Model *model, const char *chars, uint32_t size)
 {
     bool has_digit = false;
@@ -26,7 +27,7 @@ static bool is_host(const Model *model, const char *chars, uint32_t size)
     return false;
 }
 
-/* What redis-cli prints, each line in the letters of a terminal, none of them a mark. */
+/* Appends the output of redis-cli as monospaced lines, with all markup characters escaped. */
 static void cli_markup(TraceText text, Text *out)
 {
     for (uint32_t i = 0; i < text.size;) {
@@ -52,7 +53,7 @@ void markup_narration(const Model *model, TraceText text, Text *out)
         while (end < text.size && is_word(text.chars[end])) end++;
         if (end == i) {
             char c = text.chars[i++];
-            bool is_second_star = c == '*' && i > 1 && text.chars[i - 2] == '*'; /* of a **term** */
+            bool is_second_star = c == '*' && i > 1 && text.chars[i - 2] == '*'; /* in a **term** */
             bool is_operator = !marked && emphasis_is_operator(text.chars, text.chars + i - 1);
             if ((c == '*' && !is_second_star && !is_operator) || c == '`') marked = !marked;
             text_append_bytes(out, &c, 1);

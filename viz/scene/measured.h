@@ -1,6 +1,5 @@
-/* measured.h -- numbers of sim/analysis/metrics for a frame: asked for once, and kept while they stay the same.
- *
- * A frame has no time to sum up thousands of requests. All numbers are those of whole seconds. */
+/* measured.h -- This module caches the results of sim/analysis/metrics for the panels, because a frame has no time to
+ * add up thousands of requests. Rates and tables cover whole seconds. */
 #ifndef SCENE_MEASURED_H
 #define SCENE_MEASURED_H
 
@@ -8,16 +7,17 @@
 #include "sim/analysis/metrics/metrics.h"
 #include "viz/scene/scene.h"
 
-/* All clients together, from a time on by spans of whole seconds up to `to`. NULL: nothing is known. */
+/* Returns the metrics of all clients together, with one row for each `span` (whole seconds) between `from` and `to`;
+ * NULL if there are no metrics. */
 const MetricsRows *measured_series(const UiState *ui, SimTime from, SimTime to, SimSpan span);
-/* All clients, nodes or slots, the busiest first. */
+/* Returns one row for each client, node or slot, the busiest first; NULL if there are no metrics. */
 const MetricsRows *measured_table(const UiState *ui, MetricKind kind, SimTime from, SimTime to);
 
-/* How many operations of a client ended well in the second before `to`; false: nothing is known. */
+/* Sets *rate to a client's successful operations in the second before `to`. Returns false if there are no metrics. */
 bool measured_rate(const UiState *ui, HostId client, SimTime to, uint32_t *rate);
-/* The three numbers of the run up to the model's moment. */
+/* Returns the outage, the failed requests and the discarded writes of the run up to the model's moment. */
 ClientImpact measured_impact(const UiState *ui, const Model *model);
-/* Fills in the curves of requests on the timeline, up to what is told. */
+/* Fills in the timeline's curves of requests and p99 latency, up to `now` or options->until, whichever is later. */
 void measured_lanes(Lanes *lanes, const UiState *ui, const LaneOptions *options, SimTime now);
 
 #endif

@@ -1,6 +1,5 @@
-/* message.h -- a message between nodes in words: what it is, what it says, what became of it.
- *
- * A message is named by the record that sent it (MSG_SENT). */
+/* message.h -- These functions describe one message between nodes for the panels: its type, its contents, and whether
+ * it arrived. A message is identified by the number of its MSG_SENT record. */
 #ifndef SCENE_MESSAGE_H
 #define SCENE_MESSAGE_H
 
@@ -8,8 +7,8 @@
 
 typedef enum MessageOutcome {
     MESSAGE_AHEAD,   /* not sent yet at this moment */
-    MESSAGE_FLYING,  /* under way */
-    MESSAGE_STOPPED, /* under way, and nobody knows when it will arrive */
+    MESSAGE_FLYING,  /* in flight */
+    MESSAGE_STOPPED, /* in flight, with no known time of arrival */
     MESSAGE_ARRIVED,
     MESSAGE_LOST
 } MessageOutcome;
@@ -20,18 +19,18 @@ typedef struct MessageView {
     HostId from, to;
     uint32_t bytes;
     uint64_t epoch;
-    SimTime sent, due; /* due 0: nobody knows */
+    SimTime sent, due; /* `due` is the time of arrival; 0 if unknown */
     MessageOutcome outcome;
     SimTime ended; /* when it arrived or was lost; else 0 */
 } MessageView;
 
-/* False when the record is none of a message. */
+/* Fills in *view. Returns false if record `seq` is not a sent message. */
 bool message_view(const Model *model, uint64_t seq, MessageView *view);
-/* Whether that message was delayed, or with a *delay of 0 dropped. */
+/* Returns true if a fault was injected into this message. *delay is then its delay, or 0 if it was dropped. */
 bool message_fault(const Trace *trace, uint64_t seq, SimSpan *delay);
-/* "AUTH_REQUEST  n5 → n2" */
+/* Appends a title such as "AUTH_REQUEST n5 → n2". */
 void message_title(const Model *model, const MessageView *view, Text *out);
-/* One or two sentences, with names in *stars*. */
+/* Appends one or two sentences about the message's contents, with node names in *stars*. */
 void message_says(const Model *model, const MessageView *view, Text *out);
 
 #endif

@@ -1,5 +1,5 @@
-/* moving_slot.h -- the one slot that moves now, or has just moved: how far it is, read off the trace:
- * the marks of both nodes, their keys, and whom everybody holds for the owner. */
+/* moving_slot.h -- A MovingSlot is the progress of the single slot that is migrating, or has just migrated: the marks
+ * and keys of both nodes. It comes from the nodes' state, so typed commands and redis-cli --cluster look the same. */
 #ifndef SCENE_MOVING_SLOT_H
 #define SCENE_MOVING_SLOT_H
 
@@ -7,20 +7,21 @@
 
 typedef struct MovingSlot {
     uint16_t slot;
-    HostId source, target;             /* HOST_NONE: not known */
-    bool importing, migrating;         /* the marks that are there now */
-    bool is_over;                      /* the target owns it */
+    HostId source, target;             /* HOST_NONE if unknown */
+    bool importing, migrating;         /* the current marks of the target and the source */
+    bool is_over;                      /* the target owns the slot */
     uint32_t source_keys, target_keys; /* in the slot */
-    SimTime taken;                     /* by the target; SIM_TIME_NEVER: not yet, or not known */
-    bool is_broken;                    /* nobody goes on with it */
+    SimTime taken;  /* when the target took the slot; SIM_TIME_NEVER if unknown or not yet */
+    bool is_broken; /* the operation was interrupted, and left the slot open */
 } MovingSlot;
 
-/* False: no slot moves, or so many that none has a picture of its own (many.h); or the picture shows
- * what a node believes. */
+/* Fills in *out. Returns false if no slot is migrating, if many slots are shown together (many.h), or if the lens is on
+ * a node or client. */
 bool moving_slot_find(const Model *model, const UiState *ui, MovingSlot *out);
-/* Whom a running process holds for the owner of a slot; HOST_NONE: nobody. */
+/* Returns the owner of a slot as a running process believes it, or HOST_NONE. */
 HostId moving_slot_owner(const Model *model, HostId observer, uint16_t slot);
-/* How many running processes hold this one for the owner, of how many. */
+/* Returns how many running processes believe that `owner` owns the slot. *running gets the number of all running
+ * processes. */
 uint32_t moving_slot_believers(const Model *model, uint16_t slot, HostId owner, uint32_t *running);
 
 #endif

@@ -1,4 +1,5 @@
-/* panel.h -- what the panels share: the Ui they draw with, names and times as words. */
+/* panel.h -- This header declares what all panels share: the Ui that they draw with, and the formatting of names and
+ * times. */
 #ifndef SCENE_PANEL_H
 #define SCENE_PANEL_H
 
@@ -8,48 +9,50 @@
 
 #include <stddef.h>
 
-/* A Ui for drawing only: nothing can be clicked through it. The projector's type scale is for
- * windows in the small form that are also enlarged; at scale 1 its letters would be too small. */
+/* Returns a Ui without a hit list, for drawing only. It uses the projector's text sizes only if the window has the
+ * small layout and is also scaled up; at scale 1 those sizes would be too small. */
 Ui panel_ui(DrawList *list, const UiState *ui, const TextMetrics *metrics);
 
 typedef struct Scene { /* what every panel needs */
-    Ui draw;           /* where to draw, what can be hit */
+    Ui draw;           /* the draw list and the hit list */
     const Model *model;
     const UiState *ui;
-    const char *reason; /* why a node is shown that nobody selected; NULL */
+    const char *reason; /* why a node was selected automatically, or NULL */
 } Scene;
 
-/* Everything for drawing in the state's theme and type; `hits` may be NULL. */
+/* Like panel_ui, but with a hit list, which may be NULL. */
 Ui panel_ui_with_hits(DrawList *list, HitList *hits, const UiState *ui, const TextMetrics *metrics);
 
-/* "19.460", "19.460 700" with six decimals. */
+/* Formats a time in seconds: "19.460", or with six decimals "19.460 700". */
 void panel_time(SimTime time, uint32_t decimals, char *out, size_t size);
-/* "×1", "×10", "×1/1000". */
+/* Formats a playback speed: "×1", "×10", "×1/1000". */
 void panel_speed(int64_t permille, char *out, size_t size);
-/* A voter in the election under way: for the candidate, not yet, or lost to it (it voted for another
- * in this epoch, or does not run). */
+/* Returns a voter's state in the current election: VOTER_REACHED if it voted for the candidate, VOTER_ASKED if it has
+ * not voted yet, and VOTER_LOST if it voted for another replica or does not run. */
 VoterState panel_vote(const Model *model, HostId voter);
-/* "2 granted, 2 needed"; when enough are granted but have not arrived, "2 granted, 1 received". */
+/* Formats the votes: "2 granted, 2 needed", or "2 granted, 1 received" while enough votes are granted but some are in
+ * flight. */
 void panel_vote_count(const Model *model, char *out, size_t size);
 /* True when the picture shows one node's beliefs: the lens is on a node that exists. */
 bool panel_is_belief(const Model *model, const UiState *ui);
-/* The client whose own slot map the picture shows: the selected one, else the first that works and has a
- * map; HOST_NONE: the lens is elsewhere, or no client has one. */
+/* Returns the client whose slot map is shown: the selected one, or else the first that has a map, preferring active
+ * clients. Returns HOST_NONE if the lens is not on clients, or if no client has a map. */
 HostId panel_client(const Model *model, const UiState *ui);
-bool panel_is_truth(const Model *model, const UiState *ui); /* neither of these */
+/* Returns true if the true state is shown, not a node's beliefs or a client's slot map. */
+bool panel_is_truth(const Model *model, const UiState *ui);
 
-#define FIGURE_NODES_MAX 12u /* for the figures of elections and gossip */
+#define FIGURE_NODES_MAX 12u /* most nodes in the election and gossip figures */
 bool panel_has_few_nodes(const Model *model);
 
-/* Names for people. */
+/* Names and descriptions, as the user sees them. */
 const char *panel_host(const Model *model, HostId host);          /* "n5"; "none" for HOST_NONE */
 void panel_node_name(const Model *model, NodeId node, Text *out); /* "n5", "n5#2" */
 void panel_address(const Model *model, HostId host,
                    Text *out); /* "10.0.0.5:6379"; "" if it has none */
-/* "every slot is served", or what prevents that: "n1 has paused its clients". */
+/* Appends "every slot is served", or the obstacle, such as "n1 has paused its clients". */
 void panel_append_service(const Model *model, Text *out);
-HostId panel_node_host(const Model *model, NodeId node); /* where it was born */
-bool panel_is_running(const Model *model, HostId host);  /* or frozen: has beliefs */
+HostId panel_node_host(const Model *model, NodeId node); /* returns the host of a node */
+bool panel_is_running(const Model *model, HostId host);  /* also true if frozen */
 const Belief *panel_belief(const Model *model, HostId host, NodeId node);
 
 #endif

@@ -1,49 +1,51 @@
-/* procedure.h -- an operation in steps as all rooms show it: which one, its sentences, whose shard has
- * a hue.
+/* procedure.h -- These functions describe a "procedure": a multi-step operation such as a rolling restart. All panels
+ * use them, so that they show the same operation, sentences and highlighted shard.
  *
- * The shard under way has its hue on the stage, in the map and on the timeline; all others are grey.
- * Rail and boxes stand on the stage (stage/steps.c), the whole plan on the card (operation_card.c). */
+ * The shard of the current step has its hue on the stage, the slot map and the timeline; the others are grey.
+ * viz/panels/stage/steps.c draws the steps on the stage, and viz/panels/card/operation_card.c the whole plan. */
 #ifndef SCENE_PROCEDURE_H
 #define SCENE_PROCEDURE_H
 
 #include "viz/scene/scene.h"
 #include "viz/ui/ui.h"
 
-#define PROCEDURE_STAYS ((SimSpan)10 * SIM_SEC) /* after all is done; a broken one stays longer */
+/* How long a completed procedure stays on the screen. An interrupted one stays until the script's next step. */
+#define PROCEDURE_STAYS ((SimSpan)10 * SIM_SEC)
 
-/* The one that is told of now, whoever looks at it; NULL: none. */
+/* Returns the procedure that is running or has recently ended, whatever the lens; NULL if there is none. */
 const ProcedureModel *procedure_now(const Model *model);
-/* The same, if the stage shows it: not to a node or client, which know nothing of it. */
+/* Like procedure_now, but returns NULL if the lens is on a node or client, which cannot know of the procedure. */
 const ProcedureModel *procedure_shown(const Model *model, const UiState *ui);
-/* The shards of the step under way, at most two; returns how many. */
+/* Writes the shards that the current step affects, at most two, and returns their number. */
 uint32_t procedure_shards(const Model *model, uint16_t shards[2]);
 
-/* "Rolling restart of 30 nodes" */
+/* Appends a title such as "Rolling restart of 30 nodes". */
 void procedure_title(const Model *model, Text *out);
-/* "shard D, 4 of 10; a replica takes over before its primary restarts" */
+/* Appends a subtitle such as "shard D, 4 of 10; a replica takes over before its primary restarts". */
 void procedure_facts(const Model *model, Text *out);
-/* "n14 takes over", "from n4": what a step is; what it does now, or did. The second may be "". */
+/* Describes a step in two parts, such as "n14 takes over" and "from n4". The second may be "". */
 void procedure_step_words(const Model *model, uint32_t step, Text *first, Text *second);
-/* The same in one sentence, names of nodes in *bold*: "*n14* takes over from *n4*" */
+/* Describes a step in one sentence, with node names in bold: "*n14* takes over from *n4*". */
 void procedure_sentence(const Model *model, uint32_t step, Text *out);
-/* What the step under way waits for, names in bold; "" nothing. And why it is over: what was in the way. */
+/* procedure_waits appends the condition that the current step waits for, if any. procedure_why appends the reason why
+ * the procedure ended. Both put node names in bold. */
 StepWait procedure_waits(const Model *model, Text *out);
 void procedure_why(const Model *model, Text *out);
 
-bool procedure_restarts(const ProcedureModel *procedure); /* nodes, shard by shard */
-/* The whole plan counts these steps: nodes that restart, or every step when none does. */
+bool procedure_restarts(const ProcedureModel *procedure); /* true if any step restarts a node */
+/* Returns true if a step counts towards the progress: only restarts do, or every step if there are no restarts. */
 bool procedure_counts(const ProcedureModel *procedure, uint32_t step);
 typedef struct ProcedureCount {
     uint32_t done, all;
 } ProcedureCount;
 ProcedureCount procedure_count(const ProcedureModel *procedure);
 
-/* What the buttons do (viz/app/procedure.c). Each says what it does now. */
+/* The actions of a procedure's buttons (viz/app/procedure.c). */
 typedef enum ProcedureAct {
-    PROCEDURE_STOP,  /* after this step */
-    PROCEDURE_GO,    /* on, after a stop */
-    PROCEDURE_KILL,  /* the script itself */
-    PROCEDURE_AGAIN, /* another one goes on where a killed one was */
+    PROCEDURE_STOP,  /* pause after the current step */
+    PROCEDURE_GO,    /* resume after a pause */
+    PROCEDURE_KILL,  /* kill the operator's script */
+    PROCEDURE_AGAIN, /* start the operation again where it was killed */
     PROCEDURE_KILL_NODE,
     PROCEDURE_START_NODE
 } ProcedureAct;
@@ -55,10 +57,10 @@ typedef struct ProcedureButton {
 #define PROCEDURE_BUTTONS 3u
 uint32_t procedure_buttons(const Model *model, const UiState *ui, const Layout *layout,
                            ProcedureButton out[PROCEDURE_BUTTONS]);
-/* It was told to stop, and waits for somebody to let it go on. */
+/* Returns true if the procedure is paused, or will pause after the current step. */
 bool procedure_stands(const Model *model);
-/* operation_card.c. The whole plan is on the card, at its right when the script speaks, too: where; false:
- * it is not there, since a question is, or words. */
+/* Gets the part of the card that shows the whole plan: the right part if the script is also narrating. Returns false if
+ * the plan is not shown, for example because a question takes its place (operation_card.c). */
 bool procedure_card_rect(const Model *model, const UiState *ui, const Layout *layout, Rect *rect);
 void procedure_draw_card(const Ui *draw, const Model *model, const UiState *ui,
                          const Layout *layout, Rect rect);

@@ -1,8 +1,8 @@
-/* real.h -- real clients at a moment: programs outside the simulator that use served nodes (docs/howto/gateway.md).
+/* real.h -- These functions give the state of real clients at one moment. Real clients are programs outside the
+ * simulator that connect to served nodes (docs/howto/gateway.md).
  *
- * The trace tells of a program and a node when something changes (TRACE_REAL_CLIENTS), and that holds until the
- * next time. On the stage a program has a place like a machine of clients. Its number is a HostId behind those of
- * all hosts, so whoever looks for a host finds none. */
+ * A REAL_CLIENTS record describes one program at one node, and is valid until the next such record. The stage shows a
+ * program like a client machine. Its HostId is REAL_FIRST or higher, so it matches no host. */
 #ifndef SCENE_REAL_H
 #define SCENE_REAL_H
 
@@ -17,28 +17,30 @@ static inline bool real_is_program(HostId host)
     return host >= REAL_FIRST && host != HOST_NONE;
 }
 
-/* How many programs have come so far; they stay. */
+/* Returns how many programs have connected up to record `seq`, including those that have disconnected. */
 uint32_t real_count(const UiState *ui, uint64_t seq);
 const char *real_name(const UiState *ui, HostId program); /* "redis-py" */
 
-/* A program and a node now, or the sum of all nodes. */
+/* The current activity of one program at one node, or its sum over all nodes. */
 typedef struct RealNow {
     HostId program, to;
-    const RealTold *told; /* the last record; NULL: a sum */
+    const RealTold *told; /* the last record; NULL in a sum */
     uint32_t connections, answers, redirects, errors, lost, waiting;
     SimSpan waits;
 } RealNow;
 
-/* Pair `i` of the index as it is now; false: nothing is open, and nothing has happened lately. */
+/* Gets the current state of entry `i` of RealIndex.pairs. Returns false if the pair has no connection and no recent
+ * activity. */
 bool real_now(const Model *model, const UiState *ui, uint32_t i, RealNow *now);
-uint32_t real_pairs(const UiState *ui); /* how many `i` there are */
+uint32_t real_pairs(const UiState *ui); /* the number of (program, node) pairs */
 RealNow real_sum(const Model *model, const UiState *ui, HostId program);
 void real_rate(uint32_t rate, char *out, size_t size); /* "20 000/s" */
-/* "30 open, 120/s", shorter, and shorter again; "" */
+/* Formats a program's activity, such as "30 open, 120/s". A `length` of 1 or 2 selects a shorter form, which may be
+ * "". */
 void real_pace(const RealNow *sum, uint32_t length, char *out, size_t size);
-/* The record of the last request to a node, if it is recent and there are few; else 0. */
+/* Returns the record with the last request to a node, if that is recent and the request rate is low; otherwise 0. */
 uint64_t real_last_request(const Model *model, const UiState *ui, HostId node);
-/* The program that has most connections; HOST_NONE. */
+/* Returns the program with the most connections, or HOST_NONE. */
 HostId real_busiest(const Model *model, const UiState *ui);
 
 #endif

@@ -1,9 +1,10 @@
-/* record_lists.h -- the records of a trace by type, so that a figure reads only those that it draws.
+/* record_lists.h -- RecordLists index the records of a trace by type, so that a figure reads only the records that it
+ * draws.
  *
- * The most numerous records are not listed: heartbeats, replication traffic and the times and offsets
- * that they change, beliefs about flags, epochs and primaries, and the operations of workloads (see
- * RunIndex.clients). A REPORTS_CHANGED is listed among the REPORT_ADDED or the REPORT_REMOVED. The index
- * also passes over the long peer tables of time 0 (sim/trace/state/peer_runs.h). */
+ * The most numerous records are not listed: heartbeats, replication traffic and the times and offsets that they change,
+ * beliefs about flags, epochs and primaries, and the operations of workloads (see RunIndex.clients). A REPORTS_CHANGED
+ * is listed as a REPORT_ADDED or a REPORT_REMOVED. The index also skips the long peer tables of time 0
+ * (sim/trace/state/peer_runs.h). */
 #ifndef SCENE_RECORD_LISTS_H
 #define SCENE_RECORD_LISTS_H
 
@@ -18,7 +19,7 @@ typedef struct RecordLists {
 } RecordLists;
 
 void record_lists_add(RecordLists *lists, const Trace *trace, const TraceRecord *record);
-void record_lists_deinit(RecordLists *lists); /* leaves them empty and usable */
+void record_lists_deinit(RecordLists *lists); /* leaves the lists empty and usable */
 
 /* Records of one type, in trace order. Valid until the lists change. */
 typedef struct Records {

@@ -5,9 +5,10 @@
 
 #include <string.h>
 
-#define BLOCK       512u   /* records that are read in one go; a trace decodes only forwards */
-#define FOUND_MAX   50000u /* more matches are not kept */
-#define BRIDGE_RUNS 4u     /* a gap of so many budgets is examined instead of starting again */
+#define BLOCK     512u   /* records read at a time; a trace decodes only forwards */
+#define FOUND_MAX 50000u /* with more matches than this, the search starts again */
+/* If the cursor jumps by at most this many budgets, the search reads the gap instead of starting again. */
+#define BRIDGE_RUNS 4u
 
 void record_search_clear(RecordSearch *search)
 {

@@ -1,19 +1,18 @@
-/* request.h -- what a client's command line is about: its words, its key, its slot.
- *
- * The view reads commands from the trace, where they are lines of text. */
+/* request.h -- These functions extract the words, the key and the slot of a client's command. The view needs them
+ * because a trace stores commands as lines of text. */
 #ifndef SCENE_REQUEST_H
 #define SCENE_REQUEST_H
 
 #include "sim/trace/trace.h"
 
-/* The word of that number (0: the command itself), without quotes; size 0 when there is none. */
+/* Returns word `number` (0 is the command name) without quotes; its size is 0 if there is no such word. */
 TraceText request_word(TraceText line, uint32_t number);
-/* Is the word this one, in whatever letters? `name` in small ones. */
+/* Compares a word with `name`, ignoring case. `name` must be in lower case. */
 bool request_is_word(TraceText word, const char *name);
-/* The first key that the command names; size 0: it names none. */
+/* Returns the command's first key; its size is 0 if the command has no key. */
 TraceText request_key(TraceText line);
-/* The slot of that key; -1: it names none. */
+/* Returns the slot of the command's first key, or -1 if it has no key. */
 int request_slot(TraceText line);
-int request_key_slot(TraceText key); /* -1 for an empty one */
+int request_key_slot(TraceText key); /* -1 for an empty key */
 
 #endif

@@ -1,8 +1,8 @@
-/* run_index.h -- where in a trace the steps, calls, reasons and traffic are.
+/* run_index.h -- A RunIndex lists where in a trace the steps, requests, decisions and traffic are, so that panels about
+ * the whole run (Why?, Metrics, Console, the card) need not read the whole trace in every frame.
  *
- * Panels that tell of the whole run (Why?, Metrics, Console, the dots of the card) must not read
- * the whole trace in every frame: whoever owns the trace carries the index on as it grows, each
- * record is looked at once. All lists are in the order of the trace, so "up to now" is a prefix. */
+ * The owner of the trace updates the index as the trace grows, and each record is read once. All lists are in trace
+ * order, so the entries up to a moment are a prefix. */
 #ifndef SCENE_RUN_INDEX_H
 #define SCENE_RUN_INDEX_H
 
@@ -15,21 +15,22 @@
 #include "viz/scene/watched.h"
 
 #define TRAFFIC_BIN ((SimSpan)250 * SIM_MS)
-#define STREAM_PING 14u /* bytes of the replication stream while nobody writes, every ten seconds */
+/* Bytes of the PING that a primary adds to the replication stream every ten seconds. */
+#define STREAM_PING 14u
 
 typedef struct IndexEntry {
     uint64_t seq;
     SimTime time;
-    HostId host;   /* HOST_NONE: the run */
-    HostId to;     /* whom a client asked; else HOST_NONE */
-    uint32_t call; /* number of the request that is sent or answered here; 0 none */
-    bool is_end;   /* answered */
-    ClientEnd end; /* how */
+    HostId host;   /* HOST_NONE if the record concerns the whole run */
+    HostId to;     /* the node that a client sent its request to; otherwise HOST_NONE */
+    uint32_t call; /* the number of the request that this record sends or ends; 0 if none */
+    bool is_end;   /* the record ends the request */
+    ClientEnd end; /* how the request ended */
 } IndexEntry;
 
 typedef ARRAY_OF(IndexEntry) IndexEntries;
 
-typedef struct ClientEvent { /* an operation has ended */
+typedef struct ClientEvent { /* the end of a client operation */
     uint64_t seq;
     SimTime time;
     HostId client;
@@ -39,41 +40,41 @@ typedef struct ClientEvent { /* an operation has ended */
 typedef struct ClientAck { /* a write of a workload was acknowledged */
     uint64_t seq;
     HostId client;
-    uint32_t number; /* the client's first is 1 */
+    uint32_t number; /* counts the client's acknowledged writes from 1 */
 } ClientAck;
 
-typedef struct Redirect { /* a client that follows the cluster was sent on */
+typedef struct Redirect { /* a MOVED or ASK that a cluster client received */
     uint64_t seq;
     SimTime time;
     HostId client, by;
-    bool ask;  /* else MOVED */
-    HostId to; /* to whom, for which slot */
+    bool ask;  /* ASK if true, MOVED if false */
+    HostId to; /* the node that the redirect names */
     uint16_t slot;
 } Redirect;
 
-typedef struct KeysMoved { /* with a slot of an operation */
+typedef struct KeysMoved { /* the keys that an operation moved with one slot */
     uint64_t seq;
     SimTime time;
     uint32_t keys;
     HostId from, to;
 } KeysMoved;
 
-typedef struct SlotTouch { /* a client asked for a key of this slot */
+typedef struct SlotTouch { /* a client accessed a key of this slot */
     uint64_t seq;
     SimTime time;
     uint16_t slot;
 } SlotTouch;
 
-typedef struct KeySet { /* hashes of keys, at most half full; 0 is nobody's */
+typedef struct KeySet { /* a hash set of key hashes, at most half full; 0 is an empty entry */
     ARRAY_OF(uint64_t) places;
     uint32_t count;
 } KeySet;
 
 typedef struct StreamMark { /* a host's replication offset has grown */
-    uint64_t seq, cause;    /* cause: of the record; 0 none */
+    uint64_t seq, cause;    /* the record, and its cause (0 if none) */
     uint64_t offset;
     SimTime time;
-    uint32_t grown; /* by so many bytes */
+    uint32_t grown; /* increase of the offset, in bytes */
     HostId host;
 } StreamMark;
 
@@ -82,17 +83,18 @@ typedef struct TrafficBin { /* bus messages sent in one TRAFFIC_BIN */
     uint64_t bytes;
 } TrafficBin;
 
-/* A PREDICT, and the record by which its answer was told: the script's OUTCOME, or else the next
- * STEP at a later time. */
+/* A question of the script (a PREDICT record), and the record that reveals its answer: the script's OUTCOME, or else
+ * the next STEP at a later time. */
 typedef struct IndexQuestion {
-    uint64_t seq, told, missed; /* told: 0 not yet; missed: the first EXPECT that failed since */
+    /* `told` reveals the answer (0 if not yet); `missed` is the first EXPECT that failed after the question. */
+    uint64_t seq, told, missed;
     SimTime time, told_at;
-    uint8_t answer; /* 1..; 0: none of the choices, or not yet known */
-    bool is_judged; /* by the run itself: the script could not know the answer */
-    bool is_held;   /* an OUTCOME will tell it */
+    uint8_t answer; /* from 1; 0 if no choice is right, or if not known yet */
+    bool is_judged; /* the run decides the answer; the script did not state it */
+    bool is_held;   /* an OUTCOME record reveals the answer, not the next STEP */
 } IndexQuestion;
 
-/* Real clients (real.h): what was told of a program and a node, at each time. */
+/* The contents of one REAL_CLIENTS record: the activity of a real client (real.h) at one node. */
 typedef struct RealTold {
     uint64_t seq;
     SimTime time;
@@ -101,13 +103,13 @@ typedef struct RealTold {
 } RealTold;
 
 typedef struct RealPair {
-    uint32_t program; /* its place in RealIndex.programs */
+    uint32_t program; /* index into RealIndex.programs */
     HostId to;
     ARRAY_OF(RealTold) told;
 } RealPair;
 
 typedef struct RealProgram {
-    uint64_t seq; /* since when it is known */
+    uint64_t seq; /* the first record that names the program */
     char name[24];
 } RealProgram;
 
@@ -121,35 +123,35 @@ typedef struct HeatCache HeatCache; /* viz/scene/heat.c */
 typedef struct Measured Measured;   /* viz/scene/measured.c */
 
 typedef struct RunIndex {
-    uint64_t seq;          /* looked at up to here */
+    uint64_t seq;          /* the last record that has been indexed */
     uint64_t limit;        /* later records are not read yet; 0: no limit */
-    Metrics *measure;      /* what clients got, in numbers; NULL before the first look */
-    const RunFacts *facts; /* those of `measure` */
-    HeatCache *heat;       /* of the last seconds that were asked for */
-    Measured *measured;    /* and other numbers of them */
+    Metrics *measure;      /* the clients' metrics; NULL before the first update */
+    const RunFacts *facts; /* outages, faults and migrations; owned by `measure` */
+    HeatCache *heat;       /* cache of heat.c */
+    Measured *measured;    /* cache of measured.c */
     IndexEntries steps;    /* STEP */
-    IndexEntries reasons;  /* what Why? explains */
+    IndexEntries reasons;  /* the decisions that the Why? tab can explain */
     IndexEntries calls;  /* COMMAND, CALL_SENT, CALL_REPLIED; REQUEST_SENT and _ENDED of clients */
-    IndexEntries orders; /* of them those of an operator: CLUSTER ..., MIGRATE ... */
+    IndexEntries orders; /* the operator's entries in `calls`, such as CLUSTER and MIGRATE */
     ARRAY_OF(ClientEvent) clients;
-    uint64_t
-        first_read; /* the first record that tells of reads; 0: writes only, as in old traces */
+    /* The first record of a read; 0 if the trace has only writes. */
+    uint64_t first_read;
     ClientParts parts;
     ARRAY_OF(Redirect) redirects;
-    IndexEntries rests;    /* WORKLOAD_RESTS; is_end: it asks nothing more */
+    IndexEntries rests;    /* WORKLOAD_RESTS; is_end means that the workload became idle */
     IndexEntries paces;    /* PACE */
     IndexEntries pictures; /* PICTURE */
 
     ARRAY_OF(ClientAck) acks;
-    ARRAY_OF(uint32_t) acked_of; /* by HostId: so many of its writes so far */
+    ARRAY_OF(uint32_t) acked_of; /* by HostId: the number of acknowledged writes so far */
     ARRAY_OF(KeysMoved) moves;
     ARRAY_OF(SlotTouch) touches;
-    ARRAY_OF(SlotTouch) namers; /* of them those that may tell a key for the first time */
-    KeySet written;             /* by workloads */
-    KeySet ordered;             /* by single commands */
-    ARRAY_OF(SlotTouch) keys;   /* written for the first time */
+    ARRAY_OF(SlotTouch) namers; /* the `touches` that may name a key for the first time */
+    KeySet written;             /* keys that workloads have written */
+    KeySet ordered;             /* keys that single commands have written */
+    ARRAY_OF(SlotTouch) keys;   /* the first write of each key */
     ARRAY_OF(StreamMark) stream;
-    ARRAY_OF(uint64_t) host_offset; /* by HostId: the last one */
+    ARRAY_OF(uint64_t) host_offset; /* by HostId: the last replication offset */
     ARRAY_OF(TrafficBin) traffic;
 
     ARRAY_OF(HostId) alone; /* servers without cluster mode: their keys have no slots */
@@ -163,7 +165,7 @@ void run_index_deinit(RunIndex *index);
 /* Reads the new records up to `limit`, or starts again if the trace is shorter. Every part can be queried
  * afterwards. */
 void run_index_update(RunIndex *index, const Trace *trace);
-/* Forgets everything: after the trace was cut and grown again. */
+/* Empties the index. Call it after the trace was truncated. */
 void run_index_clear(RunIndex *index);
 
 void run_index_touch(RunIndex *index,
@@ -172,18 +174,19 @@ void run_index_touch(RunIndex *index,
 void run_index_real(RunIndex *index, const TraceRecord *record); /* real.c */
 void run_index_real_clear(RunIndex *index);
 
-/* heat.c: room for its sums; forgets them. */
+/* run_index_warm allocates RunIndex.heat, and run_index_cool frees it (heat.c). */
 void run_index_warm(RunIndex *index);
 void run_index_cool(RunIndex *index);
-void run_index_keep(RunIndex *index); /* measured.c: the same */
+/* run_index_keep allocates RunIndex.measured, and run_index_drop frees it (measured.c). */
+void run_index_keep(RunIndex *index);
 void run_index_drop(RunIndex *index);
 
-/* How many marks of the stream lie at or before record `seq`. */
+/* Returns how many entries of RunIndex.stream lie at or before record `seq`. */
 uint32_t run_index_stream(const RunIndex *index, uint64_t seq);
-/* The events of clients in the span that ends at `time` and record `seq`: index of the first, and
- * of the one after the last. */
+/* Finds the entries of RunIndex.clients from time `from` up to record `seq`. Returns the index of the first, and sets
+ * *end to the index after the last. */
 uint32_t run_index_clients(const RunIndex *index, uint64_t seq, SimTime from, uint32_t *end);
-/* The same for redirections. */
+/* Like run_index_clients, for RunIndex.redirects. */
 uint32_t run_index_redirects(const RunIndex *index, uint64_t seq, SimTime from, uint32_t *end);
 /* How many writes of the client's workload were acknowledged up to record `seq`. */
 uint32_t run_index_acked(const RunIndex *index, uint64_t seq, HostId client);

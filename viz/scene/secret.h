@@ -1,4 +1,5 @@
-/* secret.h -- whether the dashboard hides what could answer a question. */
+/* secret.h -- This module decides when the dashboard must hide information that would give away the answer to a
+ * lesson's question. */
 #ifndef SCENE_SECRET_H
 #define SCENE_SECRET_H
 

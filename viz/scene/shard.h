@@ -1,8 +1,8 @@
-/* shard.h -- how a shard is called and coloured, the same on the stage, the slot map and in lists.
+/* shard.h -- A ShardPalette gives each shard its name and colour, so that the stage, the slot map and the lists agree.
  *
- * View tokens §2: up to six shards have a hue each; more are blue, or sky blue if they are pinned:
- * those in trouble, and the one that is selected. While an operation works shard by shard, only the
- * one under way has its hue, and those in trouble. Letters up to 26 shards, numbers above. */
+ * Up to six shards have a hue each (view tokens §2). More are all blue, except that faulty and selected shards
+ * ("pinned") are sky blue. During a shard-by-shard operation, only the current shard and faulty ones have hues. Shards
+ * are named by letters, or by numbers if there are more than 26. */
 #ifndef SCENE_SHARD_H
 #define SCENE_SHARD_H
 
@@ -18,25 +18,27 @@
 
 typedef struct ShardPalette {
     const Theme *theme;
-    uint32_t count; /* shards there are */
+    uint32_t count; /* number of shards */
     bool all_have_hues;
-    uint16_t
-        first_drained; /* unless 0: a migration empties the shards from here on; they are grey */
-    uint16_t pins[SHARD_PINS_MAX]; /* only when not all have hues */
+    /* Unless this is 0, the shards from this index on are being emptied by a migration, and are grey. */
+    uint16_t first_drained;
+    uint16_t pins[SHARD_PINS_MAX]; /* shards with a hue of their own, unless all have one */
     uint32_t pin_count;
-    bool by_position; /* instead of pins: shards have HUE_AFFECTED or HUE_PLAIN */
+    bool by_position; /* shards in `affected` have HUE_AFFECTED, the others HUE_PLAIN */
     uint64_t affected[BITSET_WORDS_HOSTS];
-    uint16_t targets[SHARD_TARGETS_MAX]; /* of a migration: green, sky blue, yellow and purple */
-    uint32_t target_count; /* if there are more, they are the affected shards, and all green */
+    /* A migration's target shards, which are green, sky blue, yellow and purple. */
+    uint16_t targets[SHARD_TARGETS_MAX];
+    /* With more than SHARD_TARGETS_MAX targets, all affected shards are green. */
+    uint32_t target_count;
 } ShardPalette;
 
 ShardPalette shard_palette(const Model *model, const UiState *ui);
 /* Gives a shard a hue of its own, if one is left. */
 void shard_pin(ShardPalette *palette, uint16_t shard);
 
-/* The hue and the ink on it; false (and the middle neutral) when the shard has none. */
+/* Gets a shard's hue, and the colour of text on it. If the shard has no hue, this gets grey and returns false. */
 bool shard_hue(const ShardPalette *palette, uint16_t shard, Color *fill, Color *ink);
-/* "A", or "27" above 26 shards; "-" for SHARD_NONE. */
+/* Writes a shard's name: "A", or a number such as "27" if there are more than 26 shards; "-" for SHARD_NONE. */
 void shard_name(const ShardPalette *palette, uint16_t shard, char out[SHARD_NAME_SIZE]);
 
 #endif

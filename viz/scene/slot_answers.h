@@ -1,5 +1,5 @@
-/* slot_answers.h -- what the source and the target of a moving slot answer to whom, by the rule that a
- * server follows (docs/protocol.md §9.4). */
+/* slot_answers.h -- This module predicts how the source and the target of a migrating slot reply to each kind of
+ * request (docs/protocol.md §9.4), for the table beside the slot map. */
 #ifndef SCENE_SLOT_ANSWERS_H
 #define SCENE_SLOT_ANSWERS_H
 
@@ -7,16 +7,16 @@
 
 typedef enum AskedFor {
     ASKED_STAYED, /* a key that the source still has */
-    ASKED_LEFT,   /* one that the target has */
-    ASKED_NEW,    /* one that nobody has: it is written */
-    ASKED_ASKING, /* one that has left, after ASKING */
-    ASKED_TWO,    /* two keys, one that has left and one that has not */
+    ASKED_LEFT,   /* a key that has moved to the target */
+    ASKED_NEW,    /* a write to a key that neither node has */
+    ASKED_ASKING, /* a key that has moved, requested after ASKING */
+    ASKED_TWO,    /* two keys, of which only one has moved */
     ASKED_COUNT
 } AskedFor;
 
 typedef enum SlotAnswer {
-    ANSWER_VALUE, /* the node does it: a value, or OK */
-    ANSWER_NIL,   /* the node does it, and has no such key */
+    ANSWER_VALUE, /* the node executes the command: a value, or OK */
+    ANSWER_NIL,   /* the node executes the command, but has no such key */
     ANSWER_MOVED,
     ANSWER_ASK,
     ANSWER_TRYAGAIN,
@@ -26,7 +26,7 @@ typedef enum SlotAnswer {
 } SlotAnswer;
 
 SlotAnswer slot_answer(const Model *model, const MovingSlot *moving, HostId host, AskedFor asked);
-/* Are there such keys now? */
+/* Returns true if the slot currently has the keys that this kind of request needs. */
 bool slot_answer_matters(const MovingSlot *moving, AskedFor asked);
 
 #endif

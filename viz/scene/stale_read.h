@@ -1,4 +1,4 @@
-/* stale_read.h -- which replies the figures mark as stale. */
+/* stale_read.h -- This module detects stale reads from replicas, so that the figures can mark them. */
 #ifndef SCENE_STALE_READ_H
 #define SCENE_STALE_READ_H
 

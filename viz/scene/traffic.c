@@ -4,7 +4,7 @@
 #include "sim/trace/client_end.h"
 #include "sim/trace/record.h"
 
-/* The MSG_SENT that this record is, or that it ends. */
+/* Gets the MSG_SENT record of the message that `record` sends, receives or loses. Returns false if there is none. */
 static bool find_sent(const Trace *trace, const TraceRecord *record, TraceRecord *sent)
 {
     bool ends = record->type == TRACE_MSG_RECEIVED || record->type == TRACE_MSG_LOST;

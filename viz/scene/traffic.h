@@ -1,4 +1,4 @@
-/* traffic.h -- what a record means for the traffic between hosts. */
+/* traffic.h -- This module classifies records as traffic between hosts, for the Sequence and Events tabs. */
 #ifndef SCENE_TRAFFIC_H
 #define SCENE_TRAFFIC_H
 
@@ -6,11 +6,11 @@
 
 typedef enum HopKind {
     HOP_SENT,    /* a message between nodes departs */
-    HOP_ARRIVED, /* or ends in one of these two ways */
+    HOP_ARRIVED, /* a message between nodes arrives */
     HOP_LOST,
-    HOP_REQUEST, /* of a client */
-    HOP_REPLY,   /* to a client, or the end of an operation of its workload */
-    HOP_CHANGE   /* of the process or the role of `from`, which is also `to` */
+    HOP_REQUEST, /* a client sends a request */
+    HOP_REPLY,   /* a client gets a reply, or an operation of its workload ends */
+    HOP_CHANGE   /* the process or role of a host changes; `from` equals `to` */
 } HopKind;
 
 typedef struct Hop {
@@ -19,10 +19,10 @@ typedef struct Hop {
     uint64_t message; /* the MSG_SENT record of a message between nodes; otherwise 0 */
 } Hop;
 
-/* False if the record is none of these. */
+/* Fills in *hop. Returns false if the record matches no HopKind. */
 bool traffic_hop(const Trace *trace, const TraceRecord *record, Hop *hop);
-/* Heartbeats, replication traffic and the times and offsets that they change, and the operations of
- * workloads. */
+/* Returns true for routine records: heartbeats, replication traffic, the times and offsets that they change, and the
+ * operations of workloads. */
 bool traffic_is_routine(const Trace *trace, const TraceRecord *record);
 
 #endif

@@ -24,9 +24,9 @@ typedef struct KeyCopy {
 struct KeyHistory {
     Text name;
     uint16_t slot;
-    uint64_t first; /* its first record */
+    uint64_t first; /* the key's first record */
     ARRAY_OF(KeyCopy) copies;
-    KeyMarks writes; /* of clients, and expiry, on any host */
+    KeyMarks writes; /* client writes and expiries, on any host */
 };
 
 static KeyHistory *find_key(const WatchedIndex *index, TraceText name)
@@ -131,7 +131,8 @@ uint32_t watched_in_slot(const WatchedIndex *index, uint16_t slot, uint64_t seq,
     return count;
 }
 
-/* The later removal, unless it is only a replica's copy of a removal on its primary. */
+/* Returns true if the removal `mark` explains a lost key better than `other`. The later removal wins, unless it is only
+ * a replica's copy of a removal on its primary. */
 static bool explains_better(const KeyMark *mark, const KeyMark *other)
 {
     bool is_copy = mark->change == KEY_REPLICATED, other_is_copy = other->change == KEY_REPLICATED;

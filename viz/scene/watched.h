@@ -1,7 +1,8 @@
-/* watched.h -- the state of watched keys at any record of a trace, from its KEY_CHANGED records.
+/* watched.h -- A WatchedIndex gives the value of a watched key on any host at any record, from the trace's KEY_CHANGED
+ * records. The figures use it to draw keys.
  *
- * The index is RunIndex.watched. A query costs a few binary searches and decodes one or two records.
- * To go through all changes in a range, use records_between (record_lists.h). */
+ * The index is RunIndex.watched. A query costs a few binary searches and decodes one or two records. To go through all
+ * changes in a range, use records_between (record_lists.h). */
 #ifndef SCENE_WATCHED_H
 #define SCENE_WATCHED_H
 
@@ -20,7 +21,7 @@ void watched_deinit(WatchedIndex *index); /* leaves it empty and usable */
 
 /* A key on one host, after its last change there. */
 typedef struct KeyState {
-    uint64_t seq; /* of that change; 0: the host has never had the key */
+    uint64_t seq; /* the last change; 0 if the host has never had the key */
     SimTime time;
     TraceText value; /* borrowed from the trace; empty unless it exists */
     KeyChange change;
@@ -28,7 +29,7 @@ typedef struct KeyState {
     bool exists;
 } KeyState;
 
-/* As of record `seq`. */
+/* Returns the state of a key on one host, as of record `seq`. */
 KeyState watched_state(const WatchedIndex *index, TraceText key, HostId host, uint64_t seq);
 
 /* Writes the names of up to `most` keys of the slot that have existed by record `seq`, in the order in
