@@ -1,8 +1,8 @@
-/* canvas.h -- the pixels being painted, with the clip; what all files of the painter share.
+/* canvas.h -- A Canvas is the surface being painted, with its clip rectangle. All files of the painter draw on it.
  *
- * Cairo and our own loops write to the same XRGB8888 memory. Device px are integers; a logical
- * length times `scale` is a device length. A vector canvas has no memory: everything on it is a cairo
- * path, and its device px are so small that rounding to them does not show. */
+ * Cairo and the painter's own loops write to the same XRGB8888 memory. Device px are integers; a logical length times
+ * `scale` is a device length. A vector canvas has no pixels: everything on it is a cairo path, and its device px are so
+ * small that rounding to them does not show. */
 #ifndef SDL_CANVAS_H
 #define SDL_CANVAS_H
 
@@ -11,13 +11,13 @@
 
 #include <cairo.h>
 
-/* Device px; right and bottom are outside. */
+/* A rectangle in device px. `right` and `bottom` are exclusive. */
 typedef struct Box {
     int left, top, right, bottom;
 } Box;
 
 typedef struct Canvas {
-    uint32_t *pixels; /* NULL: a vector canvas */
+    uint32_t *pixels; /* NULL for a vector canvas */
     int width, height;
     int stride; /* in pixels */
     float scale;
@@ -32,12 +32,11 @@ static inline bool canvas_is_vector(const Canvas *canvas)
 
 /* A logical length or position in device px, rounded. */
 int canvas_snap(const Canvas *canvas, float value);
-/* A stroke's width in device px. A hairline is as many whole ones as the scale has: 1, and 2 on a
- * dense screen. */
+/* Converts a stroke's width to device px. A hairline gets a whole number of them: 1, or 2 on a hi-DPI screen. */
 float canvas_stroke_width(const Canvas *canvas, float width);
-/* A rect whose edges lie on device px, so that neighbours meet without a seam. */
+/* Rounds each edge of a rect to device px, so that adjacent rects meet without a seam. */
 Box canvas_box(const Canvas *canvas, Rect rect);
-/* The same for a rect that may move: its size does not depend on where it lies. */
+/* Like canvas_box, for a rect that may move: the size of the result does not depend on the position. */
 Box canvas_box_rigid(const Canvas *canvas, Rect rect);
 Box box_intersect(Box a, Box b);
 bool box_is_empty(Box box);
@@ -51,14 +50,14 @@ void canvas_box_path(const Canvas *canvas, Box box);
 /* Fills the box with a colour. */
 void canvas_fill_box(Canvas *canvas, Box box, Color color);
 
-/* The rest is not for a vector canvas. */
+/* The following functions must not be used on a vector canvas. */
 
 /* Paints the mask with its origin at device px (x, y) in a colour. */
 void canvas_mask(Canvas *canvas, const Mask *mask, int x, int y, Color color);
-/* The same with its middle column and row repeated: the origin of its top left quarter is at the top
- * left of `origins`, and that of its bottom right quarter at the bottom right. */
+/* Like canvas_mask, but stretches the mask by repeating its middle column and row. The origin of its top left quarter
+ * is at the top left of `origins`, and that of its bottom right quarter at the bottom right. */
 void canvas_mask_stretched(Canvas *canvas, const Mask *mask, Box origins, Color color);
-/* A picture of cells (DRAW_CELLS). */
+/* Paints a DRAW_CELLS item. */
 void canvas_cells(Canvas *canvas, const DrawItem *item, const Color *colors);
 
 #endif

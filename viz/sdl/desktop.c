@@ -4,13 +4,13 @@
 #include <math.h>
 #include <string.h>
 
-#define APPLICATION_ID                                                                             \
-    "slotscope" /* the name of .packaging/slotscope.desktop, and its StartupWMClass */
-#define USUAL_DPI   96.0f
-#define MM_PER_INCH 25.4f
-#define UNIT_MAX    4.0f
+/* Must match the name of .packaging/slotscope.desktop, and its StartupWMClass. */
+#define APPLICATION_ID "slotscope"
+#define USUAL_DPI      96.0f
+#define MM_PER_INCH    25.4f
+#define UNIT_MAX       4.0f
 
-/* Px of the desktop that are left free around a window. The true sizes are unknown before it is shown. */
+/* The desktop px that are left free for a window's frame. Its true size is unknown until the window is shown. */
 #define FRAME_WIDTH  16
 #define FRAME_HEIGHT 64
 #define PANEL_HEIGHT 48 /* Wayland does not reveal what its panels cover */
@@ -18,8 +18,8 @@
 void desktop_identify(void)
 {
     SDL_SetHint(SDL_HINT_APP_NAME, "Slotscope");
-    SDL_SetHint("SDL_APP_ID",
-                APPLICATION_ID); /* for SDL 3 below sdl2-compat; SDL 2 reads only the environment */
+    /* This hint is for SDL 3 under sdl2-compat; SDL 2 reads only the environment. */
+    SDL_SetHint("SDL_APP_ID", APPLICATION_ID);
     SDL_setenv("SDL_VIDEO_X11_WMCLASS", APPLICATION_ID, 0);
     SDL_setenv("SDL_VIDEO_WAYLAND_WMCLASS", APPLICATION_ID, 0);
 }

@@ -1,6 +1,7 @@
-/* desktop.h -- what a window must know about the desktop: its kind, its scale, and how much room it has.
+/* desktop.h -- These functions tell a window about the desktop: its video driver, its scale, and the space available.
+ * They keep the differences between X11, Wayland and macOS out of window.c.
  *
- * Except for desktop_identify, SDL's video subsystem must have been started. */
+ * Except for desktop_identify, they need SDL's video subsystem to be started. */
 #ifndef SDL_DESKTOP_H
 #define SDL_DESKTOP_H
 
@@ -11,11 +12,11 @@
 /* Sets the application ID (Wayland) and WM_CLASS (X11), by which a desktop finds slotscope.desktop and its icon. */
 void desktop_identify(void);
 
-/* Is this the name of SDL's video driver? "x11", "wayland", "offscreen". */
+/* Returns true if SDL's current video driver has this name, such as "x11", "wayland" or "offscreen". */
 bool desktop_is(const char *driver);
 
-/* SDL's window coordinates per px of the desktop. Wayland and macOS scale the coordinates themselves, so there it is 1.
- * On X11 they are device px, and it is the resolution that the user has set, divided by 96 dpi. */
+/* Returns the number of SDL window coordinates per desktop px. It is 1 on Wayland and macOS, which scale the
+ * coordinates themselves. On X11, coordinates are device px, and it is the configured resolution divided by 96 dpi. */
 float desktop_unit(void);
 
 /* The place for a new window, in SDL's coordinates: of this size, or smaller so that it and its frame fit. */

@@ -1,7 +1,6 @@
-/* document.h -- frames as the pages of a PDF, or one frame as an SVG.
+/* document.h -- A Document exports frames as vector graphics: as the pages of a PDF, or one frame as an SVG.
  *
- * A PDF has real text with embedded fonts. An SVG has the outlines of its letters, and so needs no
- * font either. */
+ * A PDF has real text with embedded fonts. An SVG has the outlines of its letters, so neither needs installed fonts. */
 #ifndef SDL_DOCUMENT_H
 #define SDL_DOCUMENT_H
 

@@ -1,4 +1,5 @@
-/* events.h -- SDL events as Input; keeps what every input carries: buttons and the mouse. */
+/* events.h -- This module translates SDL events to Input (input.h). It tracks the buttons and the mouse position, which
+ * every Input carries. */
 #ifndef SDL_EVENTS_H
 #define SDL_EVENTS_H
 
@@ -8,19 +9,19 @@
 
 typedef struct EventState {
     float scale;      /* SDL's coordinates per logical px */
-    uint32_t buttons; /* held */
+    uint32_t buttons; /* the BUTTON_* that are held down */
     Point at;         /* logical px */
     Point from;       /* where the first button held went down */
-    bool is_drag;     /* it has moved since, further than a shaky hand */
-    uint32_t key;     /* pressed last; the text that follows belongs to it */
+    bool is_drag;     /* the mouse has since moved far enough to count as a drag */
+    uint32_t key;     /* the last key pressed, to which the next text event belongs */
     uint32_t held;    /* SDL's modifiers at the last key event */
-    bool is_keypad;   /* of the number pad */
+    bool is_keypad;   /* the last key is on the numeric keypad */
 } EventState;
 
-/* Fills in *input; false for events that mean nothing to us. */
+/* Fills in *input. Returns false for events that the view ignores. */
 bool events_translate(EventState *state, const SDL_Event *event, Input *input);
 
-/* Another scale: the mouse stays where it is on the screen. */
+/* Changes the scale, and converts the stored mouse position so that it stays in the same place on the screen. */
 void events_set_scale(EventState *state, float scale);
 
 #endif

@@ -1,7 +1,7 @@
-/* font.h -- the fonts: how wide a text is and what it looks like at a size.
+/* font.h -- A FontSet measures and rasterizes text for the painter.
  *
- * font_search.h chooses a font for each face. Sizes are px of em, fractions allowed. A text with a
- * letter that its face lacks is laid out by shaper.h. */
+ * font_search.h chooses a font for each face. Sizes are px per em, and may be fractional. A text with a character that
+ * its face lacks is laid out by shaper.h. */
 #ifndef SDL_FONT_H
 #define SDL_FONT_H
 
@@ -13,7 +13,7 @@
 
 typedef struct FontSet FontSet; /* opaque; font.c */
 
-/* NULL and *err if SDL_ttf does not start. A machine without fonts only gets a warning. */
+/* Returns NULL and sets *err if SDL_ttf does not start. If the machine has no fonts, this only prints a warning. */
 FontSet *font_set_create(Error *err);
 void font_set_destroy(FontSet *fonts); /* NULL is allowed */
 void font_set_begin_frame(FontSet *fonts);
@@ -21,9 +21,10 @@ void font_set_begin_frame(FontSet *fonts);
 /* Width in the unit of `size`, from an unhinted measurement at 1,000 px: proportional to size at
  * every scale, so that a layout is the same on every screen. */
 float font_width(FontSet *fonts, FontFace face, float size, const char *chars, uint32_t count);
-/* Coverage of the text at `size` device px; its baseline is painted from a whole px on. */
+/* Returns the coverage mask of the text at `size` device px. The start of its baseline must be painted at a whole
+ * px. */
 const Mask *font_mask(FontSet *fonts, FontFace face, float size, const char *chars, uint32_t count);
-/* The same as glyphs in cairo's source, from the origin of its coordinates. */
+/* Draws the text as glyphs in cairo's current source, starting at the origin of cairo's coordinates. */
 void font_show(FontSet *fonts, FontFace face, float size, const char *chars, uint32_t count,
                cairo_t *cairo);
 

@@ -48,7 +48,8 @@ static bool has_ascii(const FcPattern *font)
     return true;
 }
 
-/* False for a font that cannot be a face: bitmaps of fixed sizes, emoji, or the letters of one other script. */
+/* Fills in *candidate. Returns false for an unusable font: a bitmap font, or one without all of ASCII, such as an emoji
+ * font. */
 static bool read_candidate(const FcPattern *font, FontCandidate *candidate)
 {
     FcChar8 *path = NULL, *family = NULL;

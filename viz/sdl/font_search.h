@@ -1,4 +1,4 @@
-/* font_search.h -- asks fontconfig which of the machine's fonts can stand for a face.
+/* font_search.h -- This module asks fontconfig which of the machine's fonts can be used for a FontFace.
  *
  * Text is set in Inter, else DejaVu Sans, else any sans-serif font; numbers and server output in JetBrains Mono, else
  * DejaVu Sans Mono, else any monospaced font. The last resort is any outline font that has all of ASCII. */
@@ -20,7 +20,7 @@ bool font_search(FontFace face, FontAcceptor *accept, void *state);
 
 /* The preferred families of a face, separated by commas. */
 const char *font_search_families(FontFace face);
-/* Its weight as in CSS: 400 is regular, 700 bold. */
+/* Returns the weight of a face as in CSS: 400 is regular, 700 bold. */
 int font_search_weight(FontFace face);
 
 #endif

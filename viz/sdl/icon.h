@@ -1,4 +1,5 @@
-/* icon.h -- the icon of the window: the same picture as .packaging/slotscope.svg. */
+/* icon.h -- This module draws the window's icon at run time, so that no image file is needed. It is the same picture as
+ * .packaging/slotscope.svg. */
 #ifndef SDL_ICON_H
 #define SDL_ICON_H
 

@@ -1,6 +1,5 @@
-/* input.h -- what a person did, without saying through which library: one event a struct.
- *
- * window.h fills them in; nothing of SDL is in here. Positions are logical px. */
+/* input.h -- An Input is one keyboard, mouse or window event. It has no SDL types, so the code that handles input does
+ * not depend on SDL. window.h produces the events. Positions are logical px. */
 #ifndef SDL_INPUT_H
 #define SDL_INPUT_H
 
@@ -9,20 +8,19 @@
 typedef enum InputKind {
     INPUT_NOTHING, /* the wait timed out */
     INPUT_QUIT,
-    INPUT_KEY,        /* pressed or repeated, and types nothing; `key`, `modifiers` */
-    INPUT_TEXT,       /* typed `text` (UTF-8) with `key`; viz/app/keys.c knows what it means */
+    INPUT_KEY,        /* a key that types no text was pressed or repeated; `key`, `modifiers` */
+    INPUT_TEXT,       /* `key` typed `text` (UTF-8); viz/app/keys.c interprets it */
     INPUT_MOUSE_MOVE, /* `at`, `by`; `buttons` says which are held: a drag if any */
     INPUT_MOUSE_DOWN, /* `button`, `clicks` */
     INPUT_MOUSE_UP,   /* `button`; `is_drag` if it moved more than 4 px since it went down */
-    INPUT_WHEEL,      /* `by`: x, y in notches, y > 0 away from the person */
+    INPUT_WHEEL,      /* `by` is in notches; y > 0 is away from the user */
     INPUT_RESIZE,     /* the window has another size or scale */
-    INPUT_EXPOSE,     /* shown again: present once more */
+    INPUT_EXPOSE,     /* the window is visible again, and must be presented again */
     INPUT_LEAVE,      /* the mouse left the window */
     INPUT_DROP        /* a file was dropped on the window; window.h has its path */
 } InputKind;
 
-/* Keys without a character; those with one are the character that they give without Shift ('k',
- * '='). */
+/* The keys that have no character. Any other key is identified by its character without Shift, such as 'k' or '='. */
 typedef enum InputKey {
     KEY_NONE = 0,
     KEY_RETURN = 13,
@@ -60,15 +58,15 @@ enum { BUTTON_LEFT = 1, BUTTON_MIDDLE = 2, BUTTON_RIGHT = 4 };
 typedef struct Input {
     InputKind kind;
     uint32_t key;       /* InputKey or a character */
-    uint32_t modifiers; /* MODIFIER_* held, with every kind */
+    uint32_t modifiers; /* the MODIFIER_* that are held; set for every kind */
     uint32_t button;    /* BUTTON_* that went down or up */
-    uint32_t buttons;   /* BUTTON_* held after it */
+    uint32_t buttons;   /* the BUTTON_* that are held after the event */
     uint32_t clicks;    /* 2: a double click */
     bool is_repeat;     /* the key is held down */
-    bool is_keypad;     /* with INPUT_TEXT */
+    bool is_keypad;     /* for INPUT_TEXT: typed on the numeric keypad */
     bool is_drag;
-    Point at;      /* the mouse, with every kind */
-    Point by;      /* moved by, or wheel notches */
+    Point at;      /* the mouse position; set for every kind */
+    Point by;      /* the mouse movement, or the wheel's notches */
     Point from;    /* where the button held (or just released) went down */
     char text[32]; /* NUL-terminated */
 } Input;

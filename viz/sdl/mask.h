@@ -1,20 +1,20 @@
-/* mask.h -- cached coverage masks: a text or a small shape rasterised once, painted in any colour.
+/* mask.h -- A MaskCache stores coverage masks, so that a text or a small shape is rasterized once and then painted in
+ * any colour.
  *
- * A mask is found by its key, a few bytes that say all that went into it. Masks stay until the
- * cache is over its budget; then those not used in this or the last frame go. Pointers die at
- * mask_cache_trim. */
+ * A mask's key is a few bytes that encode all its parameters. When the cache is over its budget, mask_cache_trim evicts
+ * the masks not used in this or the previous frame. That call invalidates all pointers to masks. */
 #ifndef SDL_MASK_H
 #define SDL_MASK_H
 
 #include <stdint.h>
 
 typedef struct Mask {
-    int32_t left, top;     /* of the pixels, relative to the point the mask is painted at */
-    int32_t width, height; /* 0: nothing to paint */
-    float advance;         /* texts: width in px, fractions kept */
+    int32_t left, top;     /* offset of the pixels from the point at which the mask is painted */
+    int32_t width, height; /* 0 if there is nothing to paint */
+    float advance;         /* for a text: its width in fractional px */
     uint8_t *coverage;     /* width x height, 255 is full */
-    uint32_t *colors;      /* width x height, what has colours of its own: ARGB, already multiplied
-                              by A; NULL when nothing has */
+    /* Premultiplied ARGB pixels (width x height) for parts with colours of their own; NULL if there are none. */
+    uint32_t *colors;
 } Mask;
 
 typedef struct MaskCache MaskCache; /* opaque; mask.c */
@@ -31,7 +31,7 @@ void mask_cache_fill(MaskCache *cache, Mask *mask, int32_t width, int32_t height
 /* Gives a mask that has coverage room for colours, all 0. */
 void mask_cache_color(MaskCache *cache, Mask *mask);
 
-/* A new frame begins. */
+/* Begins a new frame, and evicts old masks if the cache is over its budget. */
 void mask_cache_trim(MaskCache *cache);
 
 #endif

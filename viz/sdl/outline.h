@@ -1,10 +1,11 @@
-/* outline.h -- ellipses and rounded rects as cairo paths, in device px. */
+/* outline.h -- This module builds cairo paths for ellipses and rounded rects, in device px, for the other files of the
+ * painter. */
 #ifndef SDL_OUTLINE_H
 #define SDL_OUTLINE_H
 
 #include <cairo.h>
 
-#define PI 3.14159265358979323846 /* strict C17 has none */
+#define PI 3.14159265358979323846 /* strict C17 has no M_PI */
 
 typedef struct Outline {
     double left, top, right, bottom;

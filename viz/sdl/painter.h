@@ -1,8 +1,8 @@
-/* painter.h -- paints a draw list; the only folder that includes SDL, SDL_ttf and cairo.
+/* painter.h -- A Painter turns a draw list into pixels. viz/sdl is the only folder that includes SDL, SDL_ttf and
+ * cairo.
  *
- * Shapes are painted by cairo onto the pixels of an SDL surface, text by SDL_ttf onto the same
- * pixels, so that a window, a hi-DPI window and a PNG without any display show exactly the same
- * frame. */
+ * cairo paints the shapes and SDL_ttf the text, onto the same SDL surface. So a window, a hi-DPI window and a PNG
+ * written without a display show exactly the same frame. */
 #ifndef SDL_PAINTER_H
 #define SDL_PAINTER_H
 
@@ -11,8 +11,8 @@
 
 typedef struct Painter Painter; /* opaque; viz/sdl/painter.c */
 
-/* A painter for frames of width x height device px at `scale` device px per logical px. Loads the
- * fonts (font.h); NULL and *err if their library does not start. */
+/* Creates a painter for frames of width x height device px, at `scale` device px per logical px, and loads the fonts
+ * (font.h). Returns NULL and sets *err if the font library does not start. */
 Painter *painter_create(int width, int height, float scale, Error *err);
 void painter_destroy(Painter *painter);
 void painter_resize(Painter *painter, int width, int height, float scale);
@@ -24,7 +24,7 @@ void painter_paint(Painter *painter, const DrawList *list, Color background);
 
 /* The pixels last painted: XRGB8888 rows of `pitch` bytes. */
 const uint32_t *painter_pixels(const Painter *painter, int *width, int *height, int *pitch);
-/* Writes them as a PNG file. */
+/* Writes the last painted frame as a PNG file. */
 bool painter_save_png(const Painter *painter, const char *path, Error *err);
 
 #endif

@@ -1,8 +1,8 @@
-/* shape.h -- discs, rects, arcs, lines and patterns of a draw list on a canvas.
+/* shape.h -- These functions paint the rects, discs, arcs, lines and polygons of a draw list on a Canvas, each by the
+ * fastest method.
  *
- * Small discs and rounded rects without dashes come from cached masks: a thousand tiles are then a
- * thousand small copies. Thin lines and curves without dashes are our own
- * (thin.h). Everything else is a cairo path, as is everything on a vector canvas. */
+ * Small discs and rounded rects without dashes are copied from cached masks. Thin lines and curves without dashes are
+ * painted by thin.h. Everything else is a cairo path, as is everything on a vector canvas. */
 #ifndef SDL_SHAPE_H
 #define SDL_SHAPE_H
 

@@ -1,9 +1,8 @@
-/* shaper.h -- texts in any script, by Pango: it finds a font of the machine for each letter, joins
- * and places letters as their script wants, and puts words of both directions in order.
+/* shaper.h -- A Shaper lays out text in any script with Pango, which finds a font for each character, joins and
+ * positions the glyphs, and orders bidirectional text.
  *
- * For texts with letters that our own fonts lack (font.c decides), and all texts of a
- * vector canvas. A letter that no font of the
- * machine has is drawn as a box with its number. */
+ * font.c uses it for texts with characters that the chosen fonts lack, and for all texts on a vector canvas. A
+ * character that no installed font has is drawn as a box with its code point. */
 #ifndef SDL_SHAPER_H
 #define SDL_SHAPER_H
 
@@ -18,8 +17,8 @@ typedef struct Shaper Shaper; /* opaque; shaper.c */
 Shaper *shaper_create(const char *const families[FONT_FACE_COUNT]);
 void shaper_destroy(Shaper *shaper); /* NULL is allowed */
 
-/* Looks for a few more fonts, which takes some milliseconds. Called once a frame, it spares a later
- * frame from looking for all of them. */
+/* Loads a few more fallback fonts, which takes some milliseconds. Call it once per frame, so that no later frame has to
+ * load them all. */
 void shaper_prepare(Shaper *shaper);
 
 /* Width in em: proportional to size at every scale. */
@@ -31,7 +30,7 @@ void shaper_mask(Shaper *shaper, FontFace face, float size, const char *chars, M
  * together with the glyphs, so that ligatures can be copied. */
 void shaper_show(Shaper *shaper, FontFace face, float size, const char *chars, cairo_t *cairo);
 
-/* For TextMetrics. */
+/* These implement the callbacks `marks` and `levels` of TextMetrics. */
 void shaper_marks(const char *chars, uint32_t count, uint8_t *marks);
 void shaper_levels(const char *chars, uint32_t count, bool is_leftward, uint8_t *levels);
 

@@ -9,8 +9,8 @@
 #include <string.h>
 
 #define MEASURE_PX 1000.0
-#define SIZE_RATIO                                                                                 \
-    0.85 /* at the same size, its letters are wider than those for which the layouts are made */
+/* cairo's font is scaled down, because it is wider than the fonts that the layouts are designed for. */
+#define SIZE_RATIO 0.85
 
 static const char *substitute(uint32_t code)
 {
@@ -44,8 +44,8 @@ static void select_font(cairo_t *cairo, FontFace face, double size)
     cairo_font_weight_t weight =
         font_search_weight(face) >= 600 ? CAIRO_FONT_WEIGHT_BOLD : CAIRO_FONT_WEIGHT_NORMAL;
     cairo_font_options_t *options = cairo_font_options_create();
-    cairo_font_options_set_hint_style(
-        options, CAIRO_HINT_STYLE_NONE); /* so that widths are proportional to size */
+    /* Without hinting, widths are proportional to the size. */
+    cairo_font_options_set_hint_style(options, CAIRO_HINT_STYLE_NONE);
     cairo_font_options_set_hint_metrics(options, CAIRO_HINT_METRICS_OFF);
     cairo_set_font_options(cairo, options);
     cairo_font_options_destroy(options);

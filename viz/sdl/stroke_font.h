@@ -1,6 +1,7 @@
-/* stroke_font.h -- the font that is built into cairo, for a machine without any usable font.
+/* stroke_font.h -- This module draws text in cairo's built-in font, the last resort on a machine without a usable font.
  *
- * It has only ASCII. The signs that the view uses are replaced by similar ASCII, and other characters by "?". */
+ * The font has only ASCII. The symbols that the view uses are replaced by similar ASCII, and other characters by
+ * "?". */
 #ifndef SDL_STROKE_FONT_H
 #define SDL_STROKE_FONT_H
 

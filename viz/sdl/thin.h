@@ -1,14 +1,14 @@
-/* thin.h -- thin lines and curves without dashes, many times faster than as cairo paths.
+/* thin.h -- These functions paint thin lines and curves without dashes, many times faster than cairo does.
  *
- * Coverage is the distance of a px to the line. All segments of one line go to a plane of coverage
- * first, keeping the larger value, so that joints do not show in translucent colours; then the
- * plane is painted and wiped, only where it was touched. */
+ * A pixel's coverage follows from its distance to the line. All segments of a line are first drawn into a coverage
+ * plane, keeping the larger value, so that joints do not show in translucent colours. Then the touched part of the
+ * plane is painted and cleared. */
 #ifndef SDL_THIN_H
 #define SDL_THIN_H
 
 #include "viz/sdl/canvas.h"
 
-#define THIN_WIDTH_MAX 3.0f /* device px; wider ones need real joins and ends */
+#define THIN_WIDTH_MAX 3.0f /* device px; wider lines need proper joins and caps */
 
 typedef struct ThinPlane ThinPlane; /* opaque; thin.c */
 

@@ -1,9 +1,8 @@
-/* tile.h -- textures as small pictures that repeat over the whole screen (view tokens §7).
+/* tile.h -- A TileSet paints textures by repeating small cached pictures (view tokens §7).
  *
- * A tile is rendered once per (pattern, period, weight, colour) at the current scale and holds a
- * whole number of periods; where a period is no whole number of px it is bent by less than 2%. Its
- * origin is the corner of the screen, so that neighbouring areas with one texture join without a
- * seam. */
+ * A tile is rendered once per (pattern, period, weight, colour) at the current scale. It holds a whole number of
+ * periods, for which the period is adjusted by less than 2%. Tiles are aligned to the corner of the screen, so that
+ * adjacent areas with the same texture join without a seam. */
 #ifndef SDL_TILE_H
 #define SDL_TILE_H
 

@@ -1,4 +1,4 @@
-/* vector.h -- what only a vector canvas (canvas.h) needs. */
+/* vector.h -- These functions paint on a vector canvas (canvas.h), for the export of PDF and SVG files. */
 #ifndef SDL_VECTOR_H
 #define SDL_VECTOR_H
 
@@ -8,7 +8,7 @@
 /* painter.c: as painter_paint, but as paths and glyphs. One unit of `cairo` is one px of the frame. */
 void painter_paint_vector(Painter *painter, const DrawList *list, Color background, cairo_t *cairo);
 
-/* A picture of cells (DRAW_CELLS). */
+/* Paints a DRAW_CELLS item as paths. */
 void vector_cells(const Canvas *canvas, const DrawItem *item, const Color *colors);
 
 #endif
