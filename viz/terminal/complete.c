@@ -11,13 +11,13 @@
 #include <stdio.h>
 
 #define LINE_SIZE_MAX 4096u
-#define ID_PREFIX_MIN 3u /* where no ID is expected */
+#define ID_PREFIX_MIN 3u /* characters to type before an ID is completed where none is expected */
 
 typedef struct Completion {
     const TerminalModel *terminal;
     Slice before, word;
     NextWords next;
-    bool is_for_keys;
+    bool is_for_buttons;
     TerminalChoices *choices;
 } Completion;
 
@@ -54,7 +54,7 @@ static void add_choice(Completion *completion, Slice label, Slice text, const ch
 {
     TerminalChoices *choices = completion->choices;
     TerminalChoice choice = {.badge = badge};
-    if (completion->is_for_keys && choices->list.count == TERMINAL_KEYS_MAX) return;
+    if (completion->is_for_buttons && choices->list.count == TERMINAL_KEYS_MAX) return;
     int size =
         snprintf(choice.text, sizeof(choice.text), "%.*s%s", (int)text.size, text.chars, end);
     if (size >= (int)sizeof(choice.text)) return;
@@ -67,7 +67,7 @@ static void add_choice(Completion *completion, Slice label, Slice text, const ch
     array_push(NULL, &choices->list, choice);
 }
 
-/* The tool does not accept a space after an answer. */
+/* Returns the text to append after a completed word. redis-cli --cluster accepts no space after an answer. */
 static const char *word_ending(const TerminalModel *terminal, Operand operand)
 {
     if (operand == OPERAND_WEIGHT) return "=";
@@ -76,7 +76,8 @@ static const char *word_ending(const TerminalModel *terminal, Operand operand)
 
 /* --- words --- */
 
-/* A command is completed in the case in which it was begun. */
+/* Offers a word if it matches what has been typed. A command is completed in upper case if it was begun in upper
+ * case. */
 static void add_word(Completion *completion, Slice word)
 {
     Operand operand = completion->next.operand;
@@ -97,7 +98,7 @@ static void add_list(Completion *completion, const char *list)
 {
     for (Slice rest = slice_of(list ? list : ""); rest.size > 0;) {
         Slice entry = {rest.chars, scan_until(rest, 0, ",")};
-        if (completion->is_for_keys || !scan_has(entry, " ")) add_word(completion, entry);
+        if (completion->is_for_buttons || !scan_has(entry, " ")) add_word(completion, entry);
         rest = scan_from(rest, entry.size + 1);
     }
 }
@@ -132,21 +133,23 @@ static void add_goal_keys(Completion *completion)
     }
 }
 
-/* The keys of the goal and of the last commands, and for a phone the punctuation that its keyboard hides. */
-static void add_keys(Completion *completion)
+/* Offers the Redis keys of the lab's goal and of recent commands, and on a phone the punctuation that its keyboard
+ * hides. */
+static void add_redis_keys(Completion *completion)
 {
     static const char *const marks[] = {":", "{", "}"};
     const RecentKey *keys = completion->terminal->reader.keys;
     add_goal_keys(completion);
     for (uint32_t i = 0; i < RECENT_KEYS_MAX && keys[i].chars[0] != '\0'; i++)
         add_word(completion, slice_of(keys[i].chars));
-    for (size_t i = 0; i < ARRAY_LENGTH(marks) && completion->is_for_keys; i++)
+    for (size_t i = 0; i < ARRAY_LENGTH(marks) && completion->is_for_buttons; i++)
         add_choice(completion, slice_of(marks[i]), completion->word, marks[i], NO_BADGE);
 }
 
 /* --- nodes --- */
 
-/* The ID, unless the operand names a node in another way. False if the host has no such word. */
+/* Appends the word that names a host in this operand: its address, port or file, or else its ID. Returns false if the
+ * host has no such word. */
 static bool append_node(const Model *model, HostId host, Operand operand, Text *out)
 {
     const AddrState *addr = terminal_server_address(model, host);
@@ -176,7 +179,7 @@ static void add_node(Completion *completion, HostId host, Slice text)
     if (operand <= OPERAND_WEIGHT) terminal_add_short_id(text, TERMINAL_OUTPUT, &label);
     else terminal_text_add(&label, TERMINAL_OUTPUT, text);
     Slice shown = slice_of(text_chars(&label.shown));
-    if (completion->is_for_keys && scan_starts(shown, "127.0.0.1:"))
+    if (completion->is_for_buttons && scan_starts(shown, "127.0.0.1:"))
         shown = scan_from(shown, scan_until(shown, 0, ":"));
     add_choice(completion, shown, text, word_ending(completion->terminal, operand),
                terminal_badge(completion->terminal, host));
@@ -211,14 +214,15 @@ static void add_nodes(Completion *completion)
         Slice word = {text.chars, text.size};
         bool is_named =
             slice_equal(completion->word, slice_of(model->state.hosts.items[host].name));
-        if (is_named) array_clear(&completion->choices->list); /* n1 does not also mean n10 */
+        /* An exact name: n1 must not also offer n10. */
+        if (is_named) array_clear(&completion->choices->list);
         if (is_named || is_candidate(completion, host, word)) add_node(completion, host, word);
         if (is_named) break;
     }
     text_deinit(&text);
 }
 
-/* One key for the addresses of all running nodes without slots or a primary. */
+/* Offers a single choice with the addresses of all running nodes that have neither slots nor a primary. */
 static void add_empty_nodes(Completion *completion)
 {
     const Model *model = completion->terminal->model;
@@ -279,13 +283,13 @@ static void find_choices(Completion *completion, Slice line)
     NextWords next = completion->next =
         terminal_next_words(completion->terminal, completion->before);
 
-    bool is_brief = completion->is_for_keys && completion->word.size == 0;
+    bool is_brief = completion->is_for_buttons && completion->word.size == 0;
     bool is_command = next.operand == OPERAND_COMMAND || next.operand == OPERAND_SUBCOMMAND;
     bool is_node_first = next.operand >= OPERAND_ID && completion->word.size == 0;
     if (is_brief && next.operand == OPERAND_ADDRESSES) add_empty_nodes(completion);
     add_list(completion, next.usual);
     if (is_command && !(is_brief && next.usual)) add_commands(completion);
-    if (next.operand == OPERAND_KEY) add_keys(completion);
+    if (next.operand == OPERAND_KEY) add_redis_keys(completion);
     else if (!is_command) add_nodes(completion);
     if (!is_brief && !(is_node_first && choices->list.count > 0)) add_list(completion, next.others);
     find_common(completion);
@@ -298,7 +302,7 @@ void terminal_complete(const TerminalModel *terminal, Slice line, TerminalChoice
 
 void terminal_suggest(const TerminalModel *terminal, Slice line, TerminalChoices *choices)
 {
-    find_choices(&(Completion){.terminal = terminal, .choices = choices, .is_for_keys = true},
+    find_choices(&(Completion){.terminal = terminal, .choices = choices, .is_for_buttons = true},
                  line);
 }
 

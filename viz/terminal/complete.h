@@ -1,5 +1,5 @@
-/* complete.h -- what can be typed next: the Tab key, the suggestion keys of a phone, and a click on a node. `line` is
- * always the text before the cursor. */
+/* complete.h -- This module completes what the user types in the terminal: for the Tab key, for the suggestion buttons
+ * on a phone, and for a click on a node. `line` is always the text before the cursor. */
 #ifndef TERMINAL_COMPLETE_H
 #define TERMINAL_COMPLETE_H
 
@@ -9,21 +9,22 @@
 
 typedef struct TerminalChoice {
     char label[48];
-    char text
-        [256]; /* replaces the line from TerminalChoices.from; ends in a space if more may follow */
-    TerminalBadge badge; /* of the node whose ID, address or port it is */
+    /* Replaces the line from TerminalChoices.from on. It ends in a space if more may follow. */
+    char text[256];
+    TerminalBadge badge; /* the node whose ID, address or port this is */
 } TerminalChoice;
 
-typedef struct TerminalChoices { /* all zero before its first use */
+typedef struct TerminalChoices { /* must be zeroed before its first use */
     uint32_t from;               /* the byte at which the last word begins */
     ARRAY_OF(TerminalChoice) list;
-    char common[256]; /* what Tab replaces that word with; "": nothing to add, so show the list */
+    /* What Tab replaces the last word with; "" if there is nothing to add, so that the list is shown instead. */
+    char common[256];
 } TerminalChoices;
 
 void terminal_choices_deinit(TerminalChoices *choices);
-/* All completions of the last word. The name of a node completes to its ID, address or port. */
+/* Finds all completions of the last word. The name of a node completes to its ID, address or port. */
 void terminal_complete(const TerminalModel *terminal, Slice line, TerminalChoices *choices);
-/* At most TERMINAL_KEYS_MAX of them, the most useful first. A key may stand for several words. */
+/* Finds at most TERMINAL_KEYS_MAX suggestions for a phone, the most useful first. One may insert several words. */
 void terminal_suggest(const TerminalModel *terminal, Slice line, TerminalChoices *choices);
 /* Appends what a click on a node inserts at the cursor: its address or port where the line needs one, otherwise its
  * ID, with the spaces that it needs. False if the host is not a server. */

@@ -1,4 +1,5 @@
-/* event.h -- the kind and the fields of a TERMINAL record (docs/reference/trace.md). */
+/* event.h -- These functions parse a TERMINAL record into its kind and its tab-separated fields
+ * (docs/reference/trace.md), for all code that reads the terminal from a trace. */
 #ifndef TERMINAL_EVENT_H
 #define TERMINAL_EVENT_H
 
@@ -13,7 +14,8 @@ typedef struct TerminalEvent {
 } TerminalEvent;
 
 TerminalEvent terminal_event(const TraceRecord *record);
-/* Fields count from 0. A missing or malformed one is empty, `otherwise` or HOST_NONE. */
+/* These return field `index`, counted from 0. For a missing or malformed field, they return an empty slice, `otherwise`
+ * and HOST_NONE respectively. */
 Slice terminal_event_field(const TerminalEvent *event, uint32_t index);
 uint64_t terminal_event_number(const TerminalEvent *event, uint32_t index, uint64_t otherwise);
 HostId terminal_event_host(const TerminalEvent *event, uint32_t index, const Model *model);

@@ -1,5 +1,6 @@
-/* explain.c -- chooses the sentence for a row, and has those for redirects, errors and moving slots. The section
- * decides, so a value that looks like an error gets none. The texts that are matched are those of the real programs. */
+/* explain.c -- chooses the sentence that explains a row, and has those for redirects, errors and moving slots. The kind
+ * of output decides, so a value that merely looks like an error gets no sentence. The matched texts are those of the
+ * real programs. */
 #include "sim/base/text/scan.h"
 #include "viz/terminal/sentence.h"
 
@@ -21,7 +22,7 @@ static const struct {
     {"ERR Unknown node ", "@s knows no node with this ID: it is wrong, new or already forgotten."},
 };
 
-/* Counts from 0, and leaves out brackets and a final colon. */
+/* Returns word `index` of a line, counted from 0, without brackets and a final colon. */
 static Slice word_at(Slice line, uint32_t index)
 {
     for (uint32_t i = 0; i < index; i++) line = scan_from(line, scan_until(line, 0, " ") + 1);
@@ -50,7 +51,7 @@ static void set_redirect(LineSentence *sentence, Slice slot, Slice address)
                          : terminal_primary_badge(sentence->terminal, sentence->block, target);
 }
 
-/* "-> Redirected to slot [10358] located at 127.0.0.1:7001" */
+/* Explains a line such as "-> Redirected to slot [10358] located at 127.0.0.1:7001". */
 static void explain_redirect(LineSentence *sentence)
 {
     TerminalResult result = sentence->block->result;
@@ -87,7 +88,7 @@ static void explain_error(LineSentence *sentence)
     terminal_say(sentence, pattern);
 }
 
-/* "Moving slot 700 from A to B: ..", and "Moving 1365 slots from A to B" */
+/* Explains the lines "Moving slot 700 from A to B: .." and "Moving 1365 slots from A to B". */
 static void explain_move(LineSentence *sentence)
 {
     /* valkey-cli prints a # after each slot, which lands before the next line. */

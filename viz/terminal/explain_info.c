@@ -7,7 +7,7 @@
 /* The first row that matches applies. */
 static const struct {
     const char *name;
-    const char *value; /* NULL: any count; "": anything */
+    const char *value; /* NULL matches any count, and "" any value */
     const char *pattern;
 } fields[] = {
     {"cluster_state", "ok", "@s considers the cluster up; this says nothing about replicas."},
@@ -54,7 +54,7 @@ static const struct {
      "@s can keep about @c bytes of the stream for replicas that reconnect."},
 };
 
-/* Of "ip=10.0.0.4,port=6379,state=online". */
+/* Returns the value after `prefix` in a list such as "ip=10.0.0.4,port=6379,state=online". */
 static Slice part_of(Slice list, const char *prefix)
 {
     Slice rest = scan_from(list, scan_find(list, 0, prefix) + (uint32_t)strlen(prefix));

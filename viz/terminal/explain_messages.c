@@ -73,7 +73,7 @@ static const MessageSentence tool_messages[] = {
     {NULL, ""},
 };
 
-/* A log names nodes by their IDs, and the tool by their addresses. */
+/* Returns the host that a word names. A log names nodes by their IDs, and redis-cli --cluster by their addresses. */
 static HostId host_named(const LineSentence *sentence, Slice word)
 {
     const Model *model = sentence->terminal->model;

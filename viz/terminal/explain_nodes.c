@@ -43,7 +43,7 @@ static void set_other(LineSentence *sentence, const char *id)
     if (host == sentence->speaker.host) sentence->speaker = sentence->other;
 }
 
-/* With remarks, the sentence has no room for the ID of the primary and the epoch. */
+/* Appends the node's role. If remarks follow, the primary's ID and the epoch are omitted for lack of room. */
 static void say_role(LineSentence *sentence, const ListedNode *listed, const Remarks *remarks)
 {
     const TwinNode *node = &listed->node;

@@ -1,4 +1,5 @@
-/* folds.c -- which lines are rows (internal.h). A block has at most one fold, whose label is a row of its own. */
+/* folds.c -- maps the lines of the output to the rows that are shown (internal.h). A block has at most one fold: a
+ * range of lines that can be collapsed, with a label in a row of its own. */
 #include "sim/base/assert.h"
 #include "sim/base/text/count.h"
 #include "sim/base/text/scan.h"
@@ -44,14 +45,14 @@ static uint32_t bytes_in(const TerminalModel *terminal, LineRange range)
     return last->first + last->size - terminal->lines.items[range.first].first;
 }
 
-/* `rebalance` prints a line for each pair of nodes instead. */
+/* Returns true if the block has a line for each moved slot. `rebalance` prints one for each pair of nodes instead. */
 static bool lists_slots(const TerminalModel *terminal, const TerminalBlock *block)
 {
     return block->kind == BLOCK_MOVES &&
            scan_starts(terminal_line(terminal, block->first_line), "Moving slot ");
 }
 
-/* Without a fold, the empty range at the end of the block. */
+/* Returns the lines of the block's fold, or the empty range at its end if it has no fold. */
 static LineRange fold_of(const TerminalModel *terminal, const TerminalBlock *block)
 {
     LineRange all = lines_of(terminal, block);

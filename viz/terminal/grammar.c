@@ -73,7 +73,7 @@ static const GrammarRow command_grammar[] = {
      "cluster-require-full-coverage,min-replicas-to-write"},
     {0}};
 
-/* From the subcommand on. */
+/* The grammar of redis-cli --cluster. The patterns begin at its subcommand. */
 static const GrammarRow tool_rows[] = {
     {"", OPERAND_NONE, "create,check,add-node,reshard,rebalance,del-node,fix,info,call,help", NULL},
     {"help ...", OPERAND_NONE, NULL, NULL},
@@ -114,7 +114,7 @@ static const GrammarRow option_rows[] = {{"-p", OPERAND_PORT, NULL, NULL},
                                          {"--cluster-threshold", OPERAND_NONE, NULL, NULL},
                                          {0}};
 
-/* Here the pattern is a part of the question, as the real tool asks it. */
+/* The answers to the questions of redis-cli --cluster. Here the pattern is a substring of the question. */
 static const GrammarRow question_rows[] = {{"yes", OPERAND_NONE, "yes,no", NULL},
                                            {"node ID", OPERAND_PRIMARY_ID, NULL, NULL},
                                            {"Source node #1:", OPERAND_PRIMARY_ID, "all", NULL},
@@ -140,7 +140,7 @@ static bool matches(const char *pattern, TypedWords words)
     return i == words.count;
 }
 
-/* The last row, which is all zero, if none matches. */
+/* Returns the first row that matches, or else the terminating row, which is all zero. */
 static const GrammarRow *find_row(const GrammarRow *row, TypedWords words)
 {
     while (row->pattern && !matches(row->pattern, words)) row++;
@@ -172,7 +172,7 @@ static NextWords next_in_command(TypedWords words)
     return next;
 }
 
-/* Whether -p alone selects a node. */
+/* Returns true if the nodes listen on 127.0.0.1, so that -p alone selects a node. */
 static bool is_on_loopback(const Model *model)
 {
     for (uint32_t host = 0; host < model->state.hosts.count; host++) {
@@ -182,7 +182,7 @@ static bool is_on_loopback(const Model *model)
     return true;
 }
 
-/* `words` follow the name of the program. */
+/* Returns what can follow in a redis-cli command line. `words` are the words after the program's name. */
 static NextWords next_in_cli(const Model *model, TypedWords words)
 {
     Slice operands[WORDS_MAX] = {0};

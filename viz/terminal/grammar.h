@@ -1,5 +1,6 @@
-/* grammar.h -- what a line can continue with (docs/reference/terminal.md). It only proposes; the interpreter decides
- * what is valid. For viz/terminal only. */
+/* grammar.h -- This module tells the completion which words can come next in a command line
+ * (docs/reference/terminal.md). It only proposes; the interpreter decides what is valid. It is private to
+ * viz/terminal. */
 #ifndef TERMINAL_GRAMMAR_H
 #define TERMINAL_GRAMMAR_H
 
@@ -10,9 +11,9 @@ typedef enum Operand {
     OPERAND_COMMAND,
     OPERAND_SUBCOMMAND,
     OPERAND_KEY,
-    OPERAND_ID, /* this and the following name a node */
+    OPERAND_ID, /* this and all later operands name a node */
     OPERAND_PRIMARY_ID,
-    OPERAND_WEIGHT, /* ID= */
+    OPERAND_WEIGHT, /* "ID=", for --cluster-weight */
     OPERAND_ADDRESS,
     OPERAND_ADDRESSES, /* of the nodes of a new cluster */
     OPERAND_IP,
@@ -22,12 +23,13 @@ typedef enum Operand {
     OPERAND_CONF
 } Operand;
 
-/* Both lists are separated by commas, and may be NULL. */
+/* What can come next: a kind of operand, and two lists of fixed words. The lists are comma-separated, and may be
+ * NULL. */
 typedef struct NextWords {
     Operand operand;
     const char *usual; /* suggested before a letter is typed; an entry may have several words */
     const char *others;
-    Slice command; /* of OPERAND_SUBCOMMAND */
+    Slice command; /* for OPERAND_SUBCOMMAND: the parent command */
 } NextWords;
 
 /* `line` has the complete words before the one that is being typed. */

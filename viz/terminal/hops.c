@@ -43,7 +43,8 @@ static void read_reply(TerminalHops *hops, const Model *model, const TraceRecord
     HostId host = terminal_event_host(&event, 0, model);
     if (host == HOST_NONE) return;
     TerminalHop *hop = hops->count > 0 ? &hops->hops[hops->count - 1] : NULL;
-    if (!hop || hop->host != host) hop = add_hop(hops, host, record); /* a connection has failed */
+    /* A failed connection has a reply record, but no request. */
+    if (!hop || hop->host != host) hop = add_hop(hops, host, record);
     hop->result = result_named(terminal_event_field(&event, 1));
     hop->target = terminal_event_host(&event, 2, model);
     hop->reply_seq = record->seq;

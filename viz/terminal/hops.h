@@ -1,4 +1,5 @@
-/* hops.h -- the way of the last command of the terminal, for figures. It needs no TerminalModel. */
+/* hops.h -- This module tracks the requests and replies ("hops") of the last command in the terminal, so that a figure
+ * can draw its path. It needs no TerminalModel. */
 #ifndef TERMINAL_HOPS_H
 #define TERMINAL_HOPS_H
 
@@ -19,22 +20,24 @@ typedef enum TerminalResult {
 typedef struct TerminalHop { /* a request and its reply; the texts are printable */
     HostId host;             /* a host of the model */
     char name[32];           /* "SET", "CLUSTER NODES" */
-    uint16_t slot;           /* SLOT_COUNT: none */
+    uint16_t slot;           /* SLOT_COUNT if the request has no key */
     TerminalResult result;
-    HostId target;                   /* of a redirect; HOST_NONE */
+    HostId target;                   /* the target of a redirect, or HOST_NONE */
     char reply[32];                  /* "OK", "CROSSSLOT" */
-    uint64_t request_seq, reply_seq; /* reply_seq is 0 while it is pending */
+    uint64_t request_seq, reply_seq; /* reply_seq is 0 until the reply arrives */
 } TerminalHop;
 
 typedef struct TerminalHops {
-    uint64_t input_seq; /* the record of the last line, or answer to the tool; 0: none */
+    /* The record of the last line entered, which may be an answer to redis-cli --cluster; 0 if there is none. */
+    uint64_t input_seq;
     bool is_running;
-    TerminalHop hops[TERMINAL_HOPS_MAX]; /* the last ones of that line, in order */
+    TerminalHop hops[TERMINAL_HOPS_MAX]; /* the last hops of that line, in order */
     uint32_t count;
-    char tool[16]; /* the subcommand of --cluster that the line has started or answers; "": none */
-    HostId tool_host; /* where it started; HOST_NONE */
+    /* The subcommand of redis-cli --cluster (the "tool") that the line starts or answers; "" if there is none. */
+    char tool[16];
+    HostId tool_host; /* the node that the tool was started on, or HOST_NONE */
     uint64_t tool_seq;
-    bool tool_is_running; /* also while it asks a question */
+    bool tool_is_running; /* also true while the tool asks a question */
 } TerminalHops;
 
 /* Advances by one TERMINAL record. */

@@ -1,20 +1,7 @@
-/* internal.h -- the inside of a TerminalModel, for the files of viz/terminal only.
+/* internal.h -- This header defines the inside of a TerminalModel, for the files of viz/terminal only.
  *
- *   terminal.c       follows the model through time; status and history
- *   event.c          the fields of a record
- *   read.c           records as lines, in blocks of one kind
- *   hops.c           the requests and replies of the last line
- *   reveal.c         what the output has shown of the cluster
- *   folds.c          which lines are rows
- *   rows.c           a row as spans (text.c), and copying
- *   nodes.c          the node that an ID, an address or a line of CLUSTER NODES stands for
- *   explain.c        the sentence for a redirect, an error or a moving slot
- *   explain_nodes.c  for a line of CLUSTER NODES
- *   explain_info.c   for a field of INFO or CLUSTER INFO
- *   explain_messages.c  for a line of a log or of --cluster
- *   sentence.c       such a sentence as spans
- *   grammar.c        what a line can continue with
- *   complete.c       that as choices */
+ * Records are read into lines, and consecutive lines of one kind form a block. Rows are what is shown: the lines
+ * outside closed folds, and the labels of the folds. */
 #ifndef TERMINAL_INTERNAL_H
 #define TERMINAL_INTERNAL_H
 
@@ -24,7 +11,7 @@
 #define RECENT_KEYS_MAX 4u
 
 typedef enum BlockKind {
-    BLOCK_PLAIN, /* the sections of the output */
+    BLOCK_PLAIN, /* from here on, the sections of a command's output */
     BLOCK_NODES,
     BLOCK_CLUSTER_INFO,
     BLOCK_INFO,
@@ -35,7 +22,7 @@ typedef enum BlockKind {
     BLOCK_CHECK,
     BLOCK_PLAN,
     BLOCK_MOVES,
-    BLOCK_INPUT, /* the others */
+    BLOCK_INPUT, /* from here on, typed lines and the script's own output */
     BLOCK_ACTION,
     BLOCK_PRINTED,
     BLOCK_PASSED,
@@ -44,35 +31,35 @@ typedef enum BlockKind {
 
 /* Consecutive lines of one kind; at least one. */
 typedef struct TerminalBlock {
-    uint64_t seq; /* the record of its first line */
+    uint64_t seq; /* the record of the first line */
     BlockKind kind;
     uint32_t first_line, first_row;
-    uint32_t slots;       /* of a plan */
-    uint32_t prompt_size; /* of an input */
-    HostId host;          /* whose reply or log it is; HOST_NONE */
-    HostId target;        /* of the last reply before it */
+    uint32_t slots;       /* for BLOCK_PLAN: the number of slots */
+    uint32_t prompt_size; /* for BLOCK_INPUT: the bytes of the prompt */
+    HostId host;          /* the host whose reply or log this is, or HOST_NONE */
+    HostId target;        /* the redirect target of the last reply before the block */
     TerminalResult result;
-    bool is_open; /* its fold */
+    bool is_open; /* the block's fold is open */
     bool is_from_tool;
 } TerminalBlock;
 
-/* A line without its line break, or TERMINAL_ROW_BYTES of a longer one. */
+/* A line without its line break. A line longer than TERMINAL_ROW_BYTES is stored as several parts. */
 typedef struct TerminalLine {
     uint32_t first, size; /* in TerminalModel.bytes */
-    uint32_t number;      /* the parts of a long line share it */
+    uint32_t number;      /* the same for all parts of a long line */
 } TerminalLine;
 
 typedef struct RecentKey {
     char chars[40];
 } RecentKey;
 
-/* All that reading changes, except for the lists, to which it only appends. */
+/* All state that reading a record changes, except for the append-only lists. A checkpoint saves a copy. */
 typedef struct TerminalReader {
-    uint64_t seq;          /* of the last record that was read */
-    uint64_t fingerprint;  /* of that record */
-    TerminalBlock section; /* for the next output */
+    uint64_t seq;          /* the last record that was read */
+    uint64_t fingerprint;  /* a hash of that record, to detect a different run */
+    TerminalBlock section; /* the template for the next block of output */
     bool continues_block, continues_line;
-    uint32_t first_block; /* after the last `clear` */
+    uint32_t first_block; /* the first block after the last `clear` */
     char prompt[PROMPT_SIZE], short_prompt[PROMPT_SIZE];
     TerminalContext context;
     SimTime sleeps_until;
@@ -102,8 +89,8 @@ struct TerminalModel {
     ARRAY_OF(TerminalBlock) blocks;
     ARRAY_OF(TerminalCheckpoint) checkpoints;
     ARRAY_OF(HistoryEntry) history; /* oldest first */
-    uint64_t badges;                /* a hash of those of all hosts */
-    uint32_t host_count;            /* of the model at the last update */
+    uint64_t badges;                /* a hash of all hosts' badges, to detect changes */
+    uint32_t host_count;            /* number of hosts at the last update */
     uint32_t row_count, current_row, unchanged_rows, revision;
 };
 
@@ -122,7 +109,7 @@ typedef struct LineRange {
 
 typedef struct RowPlace {
     const TerminalBlock *block;
-    LineRange lines; /* one, or those of a fold */
+    LineRange lines; /* one line, or all lines of a fold */
     bool is_fold;
 } RowPlace;
 
@@ -131,7 +118,7 @@ RowPlace terminal_place(const TerminalModel *terminal, uint32_t row);
 void terminal_fold_label(const TerminalModel *terminal, const RowPlace *place, Text *out);
 Slice terminal_line(const TerminalModel *terminal, uint32_t line);
 bool terminal_line_continues(const TerminalModel *terminal, uint32_t line);
-/* With all its parts. Empty for a part other than the first, and for a line that is too long to explain. */
+/* Returns a line with all its parts. The result is empty if `line` is not a first part, or is too long to explain. */
 Slice terminal_whole_line(const TerminalModel *terminal, uint32_t line);
 
 #endif

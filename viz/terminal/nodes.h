@@ -1,4 +1,5 @@
-/* nodes.h -- the node that an ID, an address or a line of CLUSTER NODES stands for. For viz/terminal only. */
+/* nodes.h -- These functions find the node that an ID, an address or a line of CLUSTER NODES refers to, so that the
+ * terminal can show a badge with its name. They are private to viz/terminal. */
 #ifndef TERMINAL_NODES_H
 #define TERMINAL_NODES_H
 
@@ -10,18 +11,18 @@
 
 /* The address on which the server of a host listens; NULL for a client. */
 const AddrState *terminal_server_address(const Model *model, HostId host);
-/* The present ID of a host; empty if it has none. */
+/* Returns the current node ID of a host; empty if it has none. */
 Slice terminal_host_id(const Model *model, HostId host);
-/* The host that has or had the ID, or that has the address; HOST_NONE. */
+/* These return the host that has or had the ID, or that has the address; HOST_NONE if there is none. */
 HostId terminal_host_with_id(const Model *model, Slice id);
 HostId terminal_host_at(const Model *model, Slice address);
 
-/* In its present role. */
+/* Returns the badge of a host in its current role. */
 TerminalBadge terminal_badge(const TerminalModel *terminal, HostId host);
-/* As a primary at the time of a block. */
+/* Returns the badge of a host as a primary, with the shard that it had when the block was printed. */
 TerminalBadge terminal_primary_badge(const TerminalModel *terminal, const TerminalBlock *block,
                                      HostId host);
-/* Appends a badge, which is not copied. */
+/* Appends a badge, which is shown but is not part of copied text. */
 void terminal_add_badge(const TerminalModel *terminal, TerminalBadge badge, StyledText *text);
 void terminal_add_short_id(Slice id, TerminalStyle style, StyledText *text);
 
@@ -32,10 +33,10 @@ typedef struct ListedNode {
     uint32_t open_count;
     TwinMove open; /* the first open slot */
     bool is_connected;
-    uint32_t flags_at, times_at, times_end; /* bytes of the line */
+    uint32_t flags_at, times_at, times_end; /* byte offsets in the line */
 } ListedNode;
 
-/* False unless it is a line of CLUSTER NODES. */
+/* Parses a line of CLUSTER NODES. Returns false for any other line. */
 bool terminal_listed_node(const TerminalModel *terminal, const TerminalBlock *block, Slice line,
                           ListedNode *listed);
 

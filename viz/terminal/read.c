@@ -32,7 +32,8 @@ static void begin_line(TerminalModel *terminal, TerminalBlock block)
     reader->continues_block = reader->continues_line = true;
 }
 
-/* The progress bar of `rebalance` has a # for each slot. It is abridged instead of split. */
+/* Returns the size at which the last line is split. The progress bar of `rebalance`, with a # for each slot, is
+ * abridged instead of split. */
 static uint32_t line_size_max(const TerminalModel *terminal)
 {
     bool is_bar = terminal->blocks.items[terminal->blocks.count - 1].kind == BLOCK_MOVES &&
@@ -115,7 +116,7 @@ static void read_section(TerminalModel *terminal, const TerminalEvent *event)
     reader->section = section;
 }
 
-/* Leaves out the default address, or else the default port. */
+/* Sets short_prompt: the prompt without the default address 127.0.0.1, or else without the default port. */
 static void shorten_prompt(TerminalReader *reader)
 {
     static const char loopback[] = "127.0.0.1:", default_port[] = ":6379";
@@ -148,7 +149,7 @@ static void read_input(TerminalModel *terminal, Slice line)
     terminal->reader.prompt[0] = terminal->reader.short_prompt[0] = '\0';
 }
 
-/* Only a key that needs no quotes, and that the record has not cut. */
+/* Remembers a key for completion, unless it needs quotes or may have been truncated in the record. */
 static void remember_key(TerminalReader *reader, Slice key)
 {
     RecentKey *keys = reader->keys;
@@ -190,7 +191,7 @@ static void append_run(void *out, RichFace face, const char *chars)
     text_append(out, "%s", chars);
 }
 
-/* `print` records narration, which is markup unless it is a reply. */
+/* Appends the text of a SAY record without its markup. A printed reply has no markup, and is copied as it is. */
 static void append_printed(Slice said, Text *out)
 {
     Text markup = {0};

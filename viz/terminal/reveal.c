@@ -1,7 +1,7 @@
 /* reveal.c -- see reveal.h.
  *
- * The output decides which facts count, so a line that `grep` has removed reveals nothing. ROLE, CLUSTER SLOTS and
- * CLUSTER SHARDS count as a whole. The values come from the state of the replying node at that record. */
+ * The printed output decides what is revealed, so a line that `grep` has removed reveals nothing. ROLE, CLUSTER SLOTS
+ * and CLUSTER SHARDS count as a whole. The values come from the state of the replying node at that record. */
 #include "viz/terminal/reveal.h"
 
 #include "sim/base/text/scan.h"
@@ -16,10 +16,10 @@
 typedef struct Reading {
     RevealReader *reader;
     const Model *model;
-    TraceState state; /* at the last record that needed it */
+    TraceState state; /* loaded on demand by load_state */
 } Reading;
 
-/* False if the source has no node table at that record. */
+/* Loads the cluster's state at a record. Returns false if the replying node has no node table then. */
 static bool load_state(Reading *self, const TraceRecord *record)
 {
     const TraceState *state = &self->state;
@@ -37,7 +37,7 @@ static void forget_slots(Revealed *facts, HostId host)
     }
 }
 
-/* The slots that a node had in another role say nothing about the new one. */
+/* Reveals a node's role and the given flags. If the role has changed, its slots and epoch become unknown. */
 static void reveal_role(Revealed *facts, HostId host, const Belief *entry, uint16_t flags)
 {
     RevealedNode *node = &facts->nodes[host];
@@ -65,7 +65,8 @@ static void reveal_link(Reading *self)
         self->state.hosts.items[source].repl == REPL_CONNECTED ? REVEALED_UP : REVEALED_DOWN;
 }
 
-/* Returns the host of the node; HOST_NONE if the source does not list its present identity. */
+/* Reveals a node as the replying node lists it, and returns its host. Returns HOST_NONE if the node is not listed, or
+ * is no longer its host's identity. */
 static HostId reveal_entry(Reading *self, NodeId node, uint16_t flags)
 {
     const TraceState *state = &self->state;
@@ -84,7 +85,8 @@ static HostId reveal_entry(Reading *self, NodeId node, uint16_t flags)
     return host;
 }
 
-/* A node lists only its own open slots. The tool asks each node, and prints no flags. */
+/* Reads a line of CLUSTER NODES or of --cluster check. CLUSTER NODES shows only the replying node's open slots; the
+ * check shows those of all nodes, but no flags. */
 static void read_node_line(Reading *self, Slice line)
 {
     const TraceState *state = &self->state;
@@ -122,7 +124,7 @@ static void read_log_line(Reading *self, Slice line)
     }
 }
 
-/* Only a list with all processes shows that the other nodes have none. */
+/* Reads a process list. Only a list that has all running processes shows that the other nodes are down. */
 static void read_processes(Reading *self, const TraceRecord *record, Slice text)
 {
     const TraceState *state = &self->state;

@@ -1,4 +1,5 @@
-/* reveal.h -- collects what the output of the terminal has shown of the cluster. */
+/* reveal.h -- A RevealReader collects what the terminal's output has shown of the cluster (viz/model/revealed.h), so
+ * that a figure draws only what the user has found out. */
 #ifndef TERMINAL_REVEAL_H
 #define TERMINAL_REVEAL_H
 
@@ -15,10 +16,10 @@ typedef enum RevealSection {
     REVEAL_PROCESSES
 } RevealSection;
 
-typedef struct RevealReader { /* all zero is a new one */
+typedef struct RevealReader { /* a zeroed struct is a new reader */
     Revealed facts;
-    uint64_t since, seq; /* the records between them have been read */
-    SimTime time;        /* of the model then */
+    uint64_t since, seq; /* the records after `since` and up to `seq` have been read */
+    SimTime time;        /* the model's time at the last update */
     TerminalHops command;
     RevealSection section;
     HostId source; /* the node that the output comes from */

@@ -26,7 +26,8 @@ static Slice between(Slice text, uint32_t from, uint32_t to)
     return (Slice){text.chars + from, to - from};
 }
 
-/* Abridges the node IDs. Outside a node list, which has its badges in the margin, a badge follows each. */
+/* Appends text with abridged node IDs. A badge follows each ID, except in a node list, which has its badges in the
+ * margin. */
 static void add_with_ids(const TerminalModel *terminal, BlockKind kind, Slice bytes,
                          StyledText *text)
 {
@@ -65,7 +66,8 @@ static void add_node_line(const TerminalModel *terminal, const ListedNode *liste
     add_with_ids(terminal, BLOCK_NODES, scan_from(line, listed->times_end), &row->text);
 }
 
-/* Of "1:M 14 Nov 2023 22:13:20.000 * ...", the process and the date are abridged. Returns the rest. */
+/* Abridges the process ID and the date of a log line such as "1:M 14 Nov 2023 22:13:20.000 * ...". Returns the rest of
+ * the line. */
 static Slice add_log_date(Slice line, StyledText *text)
 {
     uint32_t end = 0;

@@ -1,6 +1,7 @@
-/* sentence.h -- writes the explanation of a line. For viz/terminal only.
+/* sentence.h -- A LineSentence builds the explanation of one line of output from a pattern. It is private to
+ * viz/terminal.
  *
- * A sentence says only what its line says, as of the time of that line. */
+ * An explanation states only what its line says, as of the time of that line. */
 #ifndef TERMINAL_SENTENCE_H
 #define TERMINAL_SENTENCE_H
 
@@ -13,19 +14,20 @@ typedef struct LineSentence {
     const TerminalModel *terminal;
     const TerminalBlock *block;
     Slice line;
-    /* What a pattern can insert. */
+    /* The values of a pattern's placeholders. */
     TerminalBadge speaker; /* @s: the node that has replied */
     TerminalBadge node;    /* @n: the node that the line is about, if not the speaker */
-    TerminalBadge other;   /* @o */
+    TerminalBadge other;   /* @o: another node */
     Slice value;           /* @v: any bytes */
-    uint64_t count;        /* @c; @p is the "s" of its plural */
+    uint64_t count;        /* @c; @p is "s" unless the count is 1 */
     StyledText *text;
 } LineSentence;
 
-/* Appends a pattern, in which words of the output stand in `backticks`. */
+/* Appends a pattern with its placeholders filled in. Text in `backticks` is styled as terminal output. */
 void terminal_say(const LineSentence *sentence, const char *pattern);
 
-/* Each writes nothing for a line that it does not know. */
+/* These explain a line of CLUSTER NODES, a field of INFO, and a log or tool message. They write nothing for an unknown
+ * line. */
 void terminal_explain_node(LineSentence *sentence);
 void terminal_explain_field(LineSentence *sentence);
 void terminal_explain_message(LineSentence *sentence);

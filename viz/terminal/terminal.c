@@ -72,7 +72,8 @@ static uint64_t fingerprint(const TraceRecord *record)
                       text.size < FINGERPRINT_BYTES ? text.size : FINGERPRINT_BYTES);
 }
 
-/* A cheap test for a different run. It can miss one, so terminal_reset is still needed. */
+/* Returns false if the trace no longer has the last record that was read. This cheap test can miss a different run, so
+ * terminal_reset is still needed. */
 static bool has_last_record(const TerminalModel *terminal, const Trace *trace)
 {
     TraceRecord record;
@@ -150,7 +151,8 @@ void terminal_update(TerminalModel *terminal, const Model *model, const RecordLi
 
 /* --- status --- */
 
-/* Among the last few rows of the last command. */
+/* Returns the row to explain by default: an error, a redirect or a moving slot among the last four rows of the last
+ * command. */
 static uint32_t find_current_row(const TerminalModel *terminal)
 {
     TerminalExplanation explanation = {0};
@@ -217,7 +219,7 @@ void terminal_remember(TerminalModel *terminal, Slice line)
     for (uint32_t i = 0; i < terminal->history.count; i++) {
         const HistoryEntry *old = &terminal->history.items[i];
         if (old->seq != entry.seq || strcmp(old->line.chars, entry.line.chars) != 0) continue;
-        text_deinit(&entry.line); /* the record is read a second time */
+        text_deinit(&entry.line); /* already stored; the record is being read again */
         return;
     }
     if (terminal->history.count == HISTORY_MAX) forget(terminal, 0);

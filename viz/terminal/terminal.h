@@ -1,5 +1,6 @@
-/* terminal.h -- the terminal at one moment of a trace, for the window and the page. It draws nothing, and reads only
- * the TERMINAL records (docs/reference/trace.md). Each record is read once; a row is styled when it is asked for. */
+/* terminal.h -- A TerminalModel is the content of the terminal at one moment of a trace. It draws nothing, so the
+ * window and the web page share it. It comes from the TERMINAL records (docs/reference/trace.md). Each record is read
+ * once; a row is styled only when it is requested. */
 #ifndef TERMINAL_TERMINAL_H
 #define TERMINAL_TERMINAL_H
 
@@ -16,8 +17,8 @@ typedef struct TerminalModel TerminalModel;
 typedef struct TerminalOptions {
     bool shows_full;     /* IDs and times are not abridged */
     bool shows_script;   /* print, report and expectations are rows too */
-    bool conceals_roles; /* badges show only what their line says about a node */
-    uint64_t goal; /* the record that began the goal of a lab, whose keys are completed; 0: none */
+    bool conceals_roles; /* badges show a node's role only if their line states it */
+    uint64_t goal;       /* the record of the lab's goal, whose keys can be completed; 0 if none */
 } TerminalOptions;
 
 TerminalModel *terminal_create(void);
@@ -26,30 +27,30 @@ void terminal_destroy(TerminalModel *terminal); /* NULL is allowed */
  * `model`, so call this again after it has changed. */
 void terminal_update(TerminalModel *terminal, const Model *model, const RecordLists *records,
                      TerminalOptions options);
-/* For a run that was replaced, or cut and grown again. The history stays. */
+/* Call this when the run was replaced or truncated. The command history is kept. */
 void terminal_reset(TerminalModel *terminal);
 
 typedef enum TerminalContext {
     TERMINAL_IN_SHELL,
     TERMINAL_IN_CLI,     /* at the prompt of redis-cli */
-    TERMINAL_IN_QUESTION /* of redis-cli --cluster */
+    TERMINAL_IN_QUESTION /* redis-cli --cluster waits for an answer */
 } TerminalContext;
 
 typedef struct TerminalStatus {
-    bool is_running; /* a command; then both prompts are "" */
+    bool is_running; /* a command is running; both prompts are then "" */
     TerminalContext context;
-    const char *prompt;       /* not among the rows until its line is entered */
+    const char *prompt;       /* becomes a row only when its line is entered */
     const char *short_prompt; /* for a phone: "7000> ", and "> " for a question */
-    SimTime sleeps_until;     /* 0: `sleep` is not running */
-    const TerminalHops *hops; /* of the last line */
+    SimTime sleeps_until;     /* 0 unless `sleep` is running */
+    const TerminalHops *hops; /* the requests of the last command line */
     uint32_t row_count;
-    uint32_t
-        current_row; /* to explain while no row is pointed at: the moving slot, the last error; TERMINAL_NO_ROW */
+    /* The row to explain while the user points at none, such as the last error; TERMINAL_NO_ROW if there is none. */
+    uint32_t current_row;
     uint32_t revision; /* changes with the rows and with this status */
 } TerminalStatus;
 
 TerminalStatus terminal_status(const TerminalModel *terminal);
-/* How many of the first rows are as they were at the previous call. */
+/* Returns how many leading rows are unchanged since the previous call. */
 uint32_t terminal_take_unchanged(TerminalModel *terminal);
 
 typedef enum TerminalRowKind {
@@ -57,18 +58,18 @@ typedef enum TerminalRowKind {
     TERMINAL_ROW_INPUT,  /* a prompt and its line */
     TERMINAL_ROW_ACTION, /* the command that a button stands for */
     TERMINAL_ROW_SCRIPT,
-    TERMINAL_ROW_FOLDED, /* the label of hidden rows, without a triangle */
+    TERMINAL_ROW_FOLDED, /* the label of a closed fold; the caller draws the triangle */
     TERMINAL_ROW_UNFOLDED
 } TerminalRowKind;
 
-typedef struct TerminalRow { /* all zero before its first use; release `text` after the last */
+typedef struct TerminalRow { /* zero it before its first use; release `text` after the last */
     TerminalRowKind kind;
     uint32_t id; /* stays the same when a fold above it opens or closes */
     StyledText text;
     TerminalBadge badge; /* in the margin */
-    uint32_t
-        wrap_at; /* the byte of text.shown at which a row that is too wide breaks best; 0: any space */
-    bool continues; /* the next row is more of the same line */
+    /* The byte of text.shown at which a row that is too wide should break; 0 for any space. */
+    uint32_t wrap_at;
+    bool continues; /* the next row continues the same line */
     bool has_explanation;
 } TerminalRow;
 
@@ -78,20 +79,20 @@ void terminal_row(const TerminalModel *terminal, uint32_t index, TerminalRow *ro
 bool terminal_toggle_fold(TerminalModel *terminal, uint32_t index);
 
 typedef struct TerminalPosition {
-    uint32_t row, byte; /* of text.shown; either may lie beyond the end */
+    uint32_t row, byte; /* `byte` is in text.shown; both may lie beyond the end */
 } TerminalPosition;
 
 /* Appends the full text between two positions, in either order. A closed fold gives the lines that it hides. */
 void terminal_copy(const TerminalModel *terminal, TerminalPosition from, TerminalPosition to,
                    Text *out);
 
-/* All zero before its first use; release `text` after the last. */
+/* Zero this struct before its first use, and release `text` after the last. */
 typedef struct TerminalExplanation {
     StyledText text;
-    HostId host; /* the node to highlight; HOST_NONE */
+    HostId host; /* the node to highlight, or HOST_NONE */
 } TerminalExplanation;
 
-/* False if the row has no explanation, or does not exist. */
+/* Gets the explanation of a row. Returns false if the row has none, or does not exist. */
 bool terminal_explain(const TerminalModel *terminal, uint32_t index,
                       TerminalExplanation *explanation);
 

@@ -1,5 +1,6 @@
-/* text.h -- a row of the terminal, or a sentence about one, as styled spans. The text is valid UTF-8 without control
- * characters, and none of it is markup. */
+/* text.h -- A StyledText is a row of the terminal, or a sentence about one, as styled spans. It has a shown and a full
+ * form, so that an abridged ID is still copied in full. The text is valid UTF-8 without control characters, and none of
+ * it is markup. */
 #ifndef TERMINAL_TEXT_H
 #define TERMINAL_TEXT_H
 
@@ -9,12 +10,12 @@
 #include "sim/base/text/text.h"
 
 typedef enum TerminalStyle {
-    TERMINAL_OUTPUT, /* in a sentence: a word of the output, in the font of the terminal */
+    TERMINAL_OUTPUT, /* output, or a word of it in a sentence; monospaced */
     TERMINAL_PROMPT,
     TERMINAL_INPUT,
     TERMINAL_ERROR,
     TERMINAL_SUCCESS,
-    TERMINAL_NOTE,   /* not the output of a real program; help relies on a fixed pitch */
+    TERMINAL_NOTE,   /* text that no real program prints, such as help; monospaced */
     TERMINAL_ESCAPE, /* stands for bytes that cannot be shown: \x1b */
     TERMINAL_PROSE,  /* a sentence, or the label of a fold, in the font of the interface */
     TERMINAL_BADGE   /* the name of a node, drawn as that node */
@@ -22,16 +23,16 @@ typedef enum TerminalStyle {
 
 /* A node as the line describes it, which may differ from its present role. */
 typedef struct TerminalBadge {
-    HostId host;    /* HOST_NONE: no badge */
-    uint16_t shard; /* SHARD_NONE: it has no slots, and replicates none */
+    HostId host;    /* HOST_NONE if there is no badge */
+    uint16_t shard; /* SHARD_NONE if the node neither owns nor replicates slots */
     bool is_replica;
 } TerminalBadge;
 
 typedef struct TerminalSpan {
     TerminalStyle style;
     uint32_t first, size; /* bytes of StyledText.shown */
-    uint32_t full_first,
-        full_size; /* of .full. If the sizes differ, the span is copied as a whole or not at all. */
+    /* Bytes of StyledText.full. If the two sizes differ, the span is copied as a whole or not at all. */
+    uint32_t full_first, full_size;
     TerminalBadge badge; /* TERMINAL_BADGE only */
 } TerminalSpan;
 
