@@ -12,8 +12,8 @@ static bool owns_slots(const TraceState *state, HostId host)
     return state_belief(state, host, node)->slots != SLOTS_EMPTY;
 }
 
-/* A node that is alone and has no slots is not a cluster of its own: it has yet to join one. Unless
- * there are several clusters, all servers count as one. */
+/* Finds the clusters to diagnose. A lone node without slots is not a cluster: it has yet to join one. Unless there are
+ * several clusters, all servers count as one. */
 static void find_clusters(const Trace *trace, const TraceState *state, Explanation *explanation)
 {
     uint16_t cluster_of[HOSTS_MAX];
@@ -68,7 +68,7 @@ void explanation_init(Explanation *explanation, Sim *sim, const Trace *recorded,
     for (uint32_t i = 0; i < explanation->clusters.count; i++) {
         ExplainedCluster *cluster = &explanation->clusters.items[i];
         diagnose(explanation, sim, trace, cluster);
-        /* After the repairs, since their trials do not see these causes. */
+        /* Add these causes after the repairs were tested, because those tests cannot detect them. */
         episodes_add_causes(&cluster->diagnosis, trace, state->seq, cluster->hosts);
         for (uint32_t k = 0; k < explanation->defects.count; k++) {
             const DefectEvent *event = &explanation->defects.items[k];
@@ -161,7 +161,7 @@ static void print_impact(const ClientImpact *impact, Printer *printer)
     text_deinit(&text);
 }
 
-/* Their damage can outlast every cause. */
+/* Lists the known server defects that occurred in the run. Their damage can remain when all causes are gone. */
 static void print_defects(const DefectEvents *events, Printer *printer)
 {
     if (events->count == 0) return;
@@ -183,7 +183,7 @@ static void print_defects(const DefectEvents *events, Printer *printer)
 void explanation_print(const Explanation *explanation, Printer *printer)
 {
     bool has_impact = impact_exists(&explanation->impact);
-    if (has_impact && explanation->clusters.count > 1) { /* it is that of the whole run */
+    if (has_impact && explanation->clusters.count > 1) { /* the impact covers all clusters */
         print_impact(&explanation->impact, printer);
         text_append(&printer->out, "\n");
     }

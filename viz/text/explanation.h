@@ -1,4 +1,5 @@
-/* explanation.h -- the result of `slotscope explain`, as text and as JSON (docs/howto/explain.md). */
+/* explanation.h -- An Explanation is the result of `slotscope explain` for a run: a diagnosis of each cluster at one
+ * moment, which can be written as text or as JSON (docs/howto/explain.md). */
 #ifndef TEXT_EXPLANATION_H
 #define TEXT_EXPLANATION_H
 
@@ -17,17 +18,17 @@ typedef struct Explanation {
     SimTime time;
     bool is_stored; /* read from the records of a trace that this version cannot replay */
     TraceState state;
-    ClientImpact impact;          /* up to that time */
-    DefectEvents defects;         /* the same */
-    ARRAY_OF(const char *) names; /* of all hosts, in `state` */
+    ClientImpact impact;          /* up to `time` */
+    DefectEvents defects;         /* up to `time` */
+    ARRAY_OF(const char *) names; /* by HostId; the strings belong to `state` */
     ARRAY_OF(ExplainedCluster) clusters;
 } Explanation;
 
-/* Diagnoses a simulator that stands at `time`, and tests repairs. Without one (NULL), it reads the
- * records of `recorded`. */
+/* Diagnoses a simulator that has run up to `time`, and tests repairs on it. If `sim` is NULL, it diagnoses the records
+ * of `recorded` instead. */
 void explanation_init(Explanation *explanation, Sim *sim, const Trace *recorded, SimTime time);
 bool explanation_is_healthy(const Explanation *explanation);
-/* "At 10.000 s, the cluster is down." */
+/* Appends a sentence such as "At 10.000 s, the cluster is down." */
 void explanation_verdict(const Explanation *explanation, const ExplainedCluster *cluster,
                          Text *out);
 void explanation_print(const Explanation *explanation, Printer *printer);
@@ -36,12 +37,12 @@ void explanation_deinit(Explanation *explanation);
 
 /* --- shared with list_explanation.c; `names` has the name of each host --- */
 
-const char *explanation_condition(const Diagnosis *diagnosis); /* "is down" */
+const char *explanation_condition(const Diagnosis *diagnosis); /* such as "is down" */
 void explanation_print_line(const OutlineLine *line, Printer *printer);
 struct cJSON *explanation_create_json(void); /* with `format` and `version` */
 void explanation_add_diagnosis(struct cJSON *object, const Diagnosis *diagnosis,
                                const char *const *names);
-/* Adds it as one line, without the stars around names. */
+/* Adds a text to a JSON object as one line, without the stars around names. */
 void explanation_add_prose(struct cJSON *object, const char *name, const Text *prose);
 
 #endif

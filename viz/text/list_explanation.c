@@ -59,7 +59,7 @@ static Text *add_line(Outline *outline, OutlineLine line, const char *text)
     return &outline->items[outline->count - 1].text;
 }
 
-/* Remarks of one kind follow each other. */
+/* Adds a heading and its remarks, at most `shown` of each kind. Remarks of one kind must be adjacent. */
 static void add_section(const char *heading, const Remarks *remarks, uint32_t shown,
                         Outline *outline)
 {

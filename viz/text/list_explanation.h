@@ -1,4 +1,5 @@
-/* list_explanation.h -- the diagnosis of node lists, as text and as JSON (docs/howto/explain.md). */
+/* list_explanation.h -- This module writes the diagnosis of a real cluster's pasted node lists as text and as JSON
+ * (docs/howto/explain.md). explanation.h does the same for a simulated run. */
 #ifndef TEXT_LIST_EXPLANATION_H
 #define TEXT_LIST_EXPLANATION_H
 
@@ -6,8 +7,8 @@
 #include "sim/analysis/diagnosis/outline.h"
 #include "viz/text/printer.h"
 
-/* Diagnoses one pasted text in UTF-8, which need not have a node list; `name` is what sentences call it. False and
- * *err if it is damaged or not about a cluster. Otherwise the caller must list_diagnosis_deinit(). */
+/* Diagnoses one pasted UTF-8 text, which need not contain a node list; messages call it `name`. Returns false and sets
+ * *err if it is damaged or not about a cluster. Otherwise the caller must call list_diagnosis_deinit(). */
 bool list_explanation_read(ListDiagnosis *out, const char *name, Slice text, Error *err);
 /* Appends the whole explanation. Its first line is the verdict, as prose without markup. */
 void list_explanation_outline(const ListDiagnosis *lists, Outline *outline);

@@ -1,5 +1,5 @@
-/* metrics.h -- the measures of a run (sim/analysis/metrics) as lines at its end, and as JSON
- * (docs/reference/metrics.md). */
+/* metrics.h -- These functions write the metrics of a run (sim/analysis/metrics) as lines of its summary, and as JSON
+ * for --measures (docs/reference/metrics.md). */
 #ifndef TEXT_METRICS_H
 #define TEXT_METRICS_H
 
@@ -8,11 +8,12 @@
 
 #include <stdio.h>
 
-/* Nothing when no workload has done anything. */
+/* Prints the clients' metrics, or nothing if no workload has run. */
 void metrics_print(const Metrics *measure, Printer *printer);
-/* Outage, failed requests and discarded writes; nothing, and false, for a run without requests and losses. */
+/* Prints the outage, the failed requests and the discarded writes. Prints nothing and returns false for a run without
+ * requests and losses. */
 bool metrics_print_impact(const Metrics *measure, Printer *printer);
-/* One document with all there is. False and *err when it cannot be written. */
+/* Writes all metrics as one JSON document. Returns false and sets *err if it cannot be written. */
 bool metrics_write(const Metrics *measure, const Trace *trace, FILE *stream, Error *err);
 
 #endif

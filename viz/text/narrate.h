@@ -1,9 +1,9 @@
-/* narrate.h -- a trace told to people: chapters, the narrator's words, and what the nodes did.
+/* narrate.h -- A Narrator prints a trace as readable text, for `slotscope run`: the script's steps and narration, and
+ * the events of the nodes.
  *
- * Reads the records in order and writes lines. What several nodes do within a moment becomes one
- * line; what one line would say of many peers is counted. Pings, beliefs and other routine are left
- * out. Depends on the records alone, so equal traces are told in equal words; it makes no
- * difference in how many pieces a growing trace is read. */
+ * Similar events of several nodes in close succession become one line, and long lists of peers are counted. Pings,
+ * changes of belief and other routine records are omitted. The text depends only on the records, and not on how many
+ * calls it takes to read a growing trace. */
 #ifndef TEXT_NARRATE_H
 #define TEXT_NARRATE_H
 
@@ -12,16 +12,17 @@
 
 typedef struct Narrator Narrator; /* opaque; narrate.c */
 
-/* Tells `trace` (borrowed) into `printer` (borrowed). */
+/* Creates a narrator that prints `trace` to `printer`. Both are borrowed. */
 Narrator *narrator_create(const Trace *trace, Printer *printer);
 void narrator_destroy(Narrator *narrator); /* NULL is allowed */
 
-/* Before the first record: only the story is told: titles, words, questions, results; not what the nodes do. */
+/* Omits the events of the nodes, so that only titles, narration, questions and results are printed. Call it before the
+ * first record. */
 void narrator_leave_out_events(Narrator *narrator);
 
-/* Returns the choice of the reader, from 1 to `count`, or 0 for none. The question is in the printer. */
+/* Asks the user the question that the printer holds. Returns the choice, from 1 to `count`, or 0 for none. */
 typedef uint32_t NarratorAsk(void *context, uint32_t count);
-/* From now on the reader answers the questions of a lesson. */
+/* Sets the callback through which the user answers the questions of a lesson. */
 void narrator_ask_with(Narrator *narrator, NarratorAsk *ask, void *context);
 
 /* Takes one event of the nodes, as a sentence without its full stop. */
@@ -29,11 +30,11 @@ typedef void NarratorListener(void *context, SimTime time, const char *text, Sty
 /* From now on the events go to the listener instead of the printer. */
 void narrator_pass_events(Narrator *narrator, NarratorListener *listener, void *context);
 
-/* Reads what is new in the trace. Lines that may still grow are held back. */
+/* Reads the new records of the trace. Lines that later events may still join are held back. */
 void narrator_read(Narrator *narrator);
-/* The same for the next record, which the caller has decoded. */
+/* Like narrator_read, for only the next record, which the caller has decoded. */
 void narrator_take(Narrator *narrator, const TraceRecord *record);
-/* After the last record: whatever was held back. */
+/* Reads the remaining records, and prints everything that was held back. */
 void narrator_finish(Narrator *narrator);
 
 #endif

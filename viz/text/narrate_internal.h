@@ -1,4 +1,4 @@
-/* narrate_internal.h -- the inside of a Narrator, shared by narrate*.c only. */
+/* narrate_internal.h -- This header defines the inside of a Narrator (narrate.h), which the narrate*.c files share. */
 #ifndef TEXT_NARRATE_INTERNAL_H
 #define TEXT_NARRATE_INTERNAL_H
 
@@ -10,7 +10,7 @@
 #include "viz/text/phrase.h"
 #include "sim/trace/fault.h"
 
-/* Between two different kinds of block stands an empty line. */
+/* The kinds of paragraph in the output. An empty line separates blocks of different kinds. */
 typedef enum BlockKind {
     BLOCK_NONE,
     BLOCK_TITLE,
@@ -29,20 +29,20 @@ typedef struct ReaderChoice {
 typedef struct LessonNarration {
     bool is_backstage;
     uint64_t last_shown; /* the last record that was printed as a beat */
-    NarratorAsk *ask;    /* NULL: nobody answers */
+    NarratorAsk *ask;    /* NULL if the user is not asked */
     void *context;
     ARRAY_OF(ReaderChoice) choices;
-    ARRAY_OF(uint64_t) takeaways; /* records, for the end */
-    SimTime feedback_at;          /* in a lab */
+    ARRAY_OF(uint64_t) takeaways; /* the TAKEAWAY records, which are printed at the end */
+    SimTime feedback_at;          /* when a lab last gave feedback */
 } LessonNarration;
 
 typedef struct TerminalNarration {
-    Text prompt, line;      /* the last prompt, and output that lacks its line feed */
+    Text prompt, line;      /* the last prompt, and the output line that is not complete yet */
     Text continued;         /* the lines of the command so far */
-    bool is_note, is_error; /* the section */
-    bool has_password;      /* the last input; an error may repeat it */
-    bool repeats_input;     /* so does the output of --cluster call */
-    bool is_calling;        /* the transcript already shows the present requests */
+    bool is_note, is_error; /* the kind of the current section of output */
+    bool has_password;      /* the last input has a password, which an error may repeat */
+    bool repeats_input;     /* the output repeats the input, as that of --cluster call does */
+    bool is_calling;        /* the transcript shows the current requests, so do not narrate them */
 } TerminalNarration;
 
 struct Narrator {
@@ -51,18 +51,19 @@ struct Narrator {
     TraceState state; /* before the record that is being read */
     FaultList faults;
     Migrations migrations;
-    ARRAY_OF(Line *) lines;   /* held back, in the order of their times */
-    ARRAY_OF(uint64_t) sums;  /* of the same lines: what lines that join have in common */
+    ARRAY_OF(Line *) lines;   /* the lines that are held back, in time order */
+    ARRAY_OF(uint64_t) sums;  /* for each line, a hash that is equal for lines that can be merged */
     ARRAY_OF(uint16_t) known; /* by host: how many nodes its process knows */
-    ARRAY_OF(uint16_t) votes; /* by host: what its last VOTE_COUNTED said */
-    uint32_t running, known_total, announced; /* of running processes; the last LINE_ALL_KNOWN */
-    bool has_formed;                          /* a cluster has started formed ... */
-    SimTime formed_at;                        /* ... last at this time */
-    SimTime quiet_until;        /* no line can be complete before, unless one is closed */
-    uint64_t question;          /* record of the PREDICT whose answer is due; 0 */
-    SimTime asked;              /* its time */
-    bool is_held;               /* an OUTCOME will tell it */
-    NarratorListener *listener; /* NULL: events are printed */
+    ARRAY_OF(uint16_t) votes; /* by host: the count in its last VOTE_COUNTED */
+    /* The number of running processes, the sum of `known`, and the number in the last LINE_ALL_KNOWN. */
+    uint32_t running, known_total, announced;
+    bool has_formed;     /* a cluster has started already formed */
+    SimTime formed_at;   /* when that last happened */
+    SimTime quiet_until; /* no held line is complete before this time, unless one is closed */
+    uint64_t question;   /* the PREDICT record whose answer is still to be printed, or 0 */
+    SimTime asked;       /* the time of that question */
+    bool is_held;        /* an OUTCOME record will reveal the answer */
+    NarratorListener *listener; /* NULL if the events are printed */
     void *listener_context;
     bool is_story_only;
     ARRAY_OF(FailoverRequest) requests; /* by host: its last CLUSTER FAILOVER */
@@ -71,62 +72,63 @@ struct Narrator {
     LessonNarration lesson; /* used if Printer.is_lesson */
 };
 
-/* narrate.c: a line about `host` (HOST_NONE: nobody); `peer` may be NODE_NONE. Takes over the texts
- * of `line`, which is then in the list or part of another. */
+/* Adds a line about the record's host, or merges it into a held line. The narrator takes ownership of `line`.
+ * line->peer may be NODE_NONE (narrate.c). */
 void narrator_add(Narrator *narrator, const TraceRecord *record, Line *line);
-/* Nothing joins the line any more. */
+/* Closes a line, so that no later event is merged into it. */
 void narrator_close_line(Narrator *narrator, Line *line);
 /* Closes the lines of that kind about `peer`. */
 void narrator_close(Narrator *narrator, LineKind kind, NodeId peer);
 /* Writes everything that is held back. */
 void narrator_flush(Narrator *narrator);
 
-/* narrate_order.c: whether one of the held lines from index `first` to before `end` can be a cause of
- * `line`, which must then stay behind it. */
+/* Returns true if one of the held lines from index `first` to before `end` can be a cause of `line`, which must then be
+ * printed after it (narrate_order.c). */
 bool narrator_has_cause(const Narrator *narrator, const Line *line, uint32_t first, uint32_t end);
 /* Whether `line` can be a cause of every event of this kind. */
 bool narrator_is_barrier(const Line *line, LineKind kind);
 
-/* narrate_events.c: what the record says of processes, operators, network and cluster, as lines. */
+/* Adds the lines for a record about processes, operators, the network or the cluster (narrate_events.c). */
 void narrator_event(Narrator *narrator, const TraceRecord *record);
-/* narrate_cluster.c: what is left. */
+/* Adds the lines for a record of the cluster protocol, such as a suspicion or a vote (narrate_cluster.c). */
 void narrator_cluster(Narrator *narrator, const TraceRecord *record);
 
-/* Lines for these. */
+/* narrator_line allocates an empty line. The next two functions create a line with a word or a number, and add it. */
 Line *narrator_line(LineKind kind);
 void narrator_add_peer(Narrator *narrator, const TraceRecord *record, LineKind kind, NodeId peer,
                        const char *word);
 void narrator_add_number(Narrator *narrator, const TraceRecord *record, LineKind kind, NodeId peer,
                          uint64_t number);
-/* The host of the record, as it was before. */
+/* Returns the state of the record's host before the record. */
 const HostState *narrator_host(const Narrator *narrator, const TraceRecord *record);
-/* " (primary of 5461 slots)", " (replica of n1)" */
+/* Appends the role of the record's host, such as " (primary of 5461 slots)" or " (replica of n1)". */
 void narrator_append_role(const Narrator *narrator, const TraceRecord *record, Text *out);
-/* Does a server say that it cannot read its redis.conf? A mistake, which the story tells as well. */
+/* Returns true if the record is a server's error about its redis.conf. This is printed even when events are omitted. */
 bool narrator_refuses_conf(const TraceRecord *record);
-/* narrate_script.c: what the script says; true when the record was of that sort. */
+/* Prints a record of the script, such as a step or narration. Returns false for any other record (narrate_script.c). */
 bool narrator_story(Narrator *narrator, const TraceRecord *record);
-/* The answer to the last question, if it is due. */
+/* Prints the answer to the last question, if it is due. */
 void narrator_answer(Narrator *narrator);
 
-/* Line `number` (1..) of a text; empty if there is none. */
+/* Returns line `number` of a text, counted from 1; empty if there is none. */
 TraceText narrator_line_at(TraceText lines, uint32_t number);
-/* What `why` says of a choice of the PREDICT with this record number; empty if nothing. */
+/* Returns the script's reason (`why`) for one choice of the PREDICT record `question`; empty if there is none. */
 TraceText narrator_reason(const Narrator *narrator, uint64_t question, uint32_t choice);
 
-void narrator_lab(Narrator *narrator, const TraceRecord *record); /* narrate_lab.c: of type LAB */
-/* narrate_lesson.c: true when the record needs no further narration. */
+/* Prints a LAB record (narrate_lab.c). */
+void narrator_lab(Narrator *narrator, const TraceRecord *record);
+/* Prints a record of a lesson. Returns true if the record needs no further narration (narrate_lesson.c). */
 bool narrator_lesson(Narrator *narrator, const TraceRecord *record);
-/* The takeaways. */
+/* Prints the takeaways at the end of a lesson. */
 void narrator_end_lesson(Narrator *narrator);
 
-/* narrate_terminal.c: true when the record needs no further narration. */
+/* Prints a record of the terminal. Returns true if the record needs no further narration (narrate_terminal.c). */
 bool narrator_terminal(Narrator *narrator, const TraceRecord *record);
 void narrator_end_terminal_line(Narrator *narrator);
 
-/* Begins a block: an empty line if the one before was of another kind. */
+/* Begins a block, after an empty line if the previous block was of another kind. */
 void narrator_begin(Narrator *narrator, BlockKind block);
-/* Writes "    19.460  " and the text. */
+/* Prints the text after its time, such as "19.460". */
 void narrator_timed(Narrator *narrator, SimTime time, const char *text, Style style);
 
 #endif

@@ -4,7 +4,8 @@
 #include "sim/trace/narration/picture.h"
 #include "sim/trace/record.h"
 
-/* The answer to evidence is recorded before and after the next task. */
+/* Returns true for the second of two feedbacks at the same time. The feedback on evidence is recorded both before and
+ * after the next task. */
 static bool repeats_feedback(Narrator *narrator, const TraceRecord *record)
 {
     if (!trace_text_equal(record->u.LAB.kind, trace_text("feedback"))) return false;

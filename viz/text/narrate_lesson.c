@@ -189,7 +189,7 @@ static void print_check(Narrator *narrator, const TraceEXPECT *check)
     text_deinit(&text);
 }
 
-/* The rows of lua/api/evidence.lua. The name of a host stands before its line. */
+/* Prints the rows of an evidence figure (lua/api/evidence.lua), each after the name of its host. */
 static void print_evidence(Narrator *narrator, TraceText rows)
 {
     PictureRow row;
@@ -210,7 +210,7 @@ static void print_evidence(Narrator *narrator, TraceText rows)
     text_deinit(&text);
 }
 
-/* What `cli` shows belongs to the backstage, if it runs there. */
+/* Returns true for redis-cli output that is printed backstage, which a lesson without events omits. */
 static bool is_hidden(const Narrator *narrator, const TraceSAY *say)
 {
     return narrator->is_story_only && narrator->lesson.is_backstage &&

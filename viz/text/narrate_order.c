@@ -1,7 +1,7 @@
-/* narrate_order.c -- which lines of the narration can be causes of others.
+/* narrate_order.c -- decides which lines of the narration can be causes of others.
  *
- * A merged line stands at the place of its first event, so merging moves the other events forward.
- * None may pass one of its causes. */
+ * A merged line is printed at the position of its first event, so merging moves the other events earlier. No event may
+ * move before one of its causes. */
 #include "viz/text/narrate_internal.h"
 
 _Static_assert(LINE_KIND_COUNT <= 64, "a set of kinds is one word");
@@ -12,12 +12,12 @@ _Static_assert(LINE_KIND_COUNT <= 64, "a set of kinds is one word");
 #define ROLES      (KIND(PROMOTED) | KIND(DEMOTED) | KIND(RESET))
 #define PROCESS    (KIND(FAULT) | KIND(STOPPED) | KIND(RECOVERY) | KIND(RESTARTED) | KIND(REBORN))
 
-/* The kinds of the causes of an event, by their relation to it. */
+/* The kinds of line that can cause an event, as bit sets, by their relation to the event. */
 typedef struct LineCauses {
-    uint64_t at_host;    /* they happen at its host */
-    uint64_t at_peer;    /* at its peer */
-    uint64_t about_host; /* their peer is its host */
-    uint64_t about_peer; /* they have the same peer */
+    uint64_t at_host;    /* causes at the event's host */
+    uint64_t at_peer;    /* causes at the event's peer */
+    uint64_t about_host; /* causes whose peer is the event's host */
+    uint64_t about_peer; /* causes with the same peer as the event */
 } LineCauses;
 
 static const LineCauses causes[LINE_KIND_COUNT] = {

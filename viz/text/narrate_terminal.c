@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-#define CONTINUED_MAX 1024 /* bytes; each continuation line reads them again */
+#define CONTINUED_MAX 1024 /* bytes of a multi-line command; each further line rescans them */
 
 static void print_line(Narrator *narrator)
 {

@@ -1,7 +1,8 @@
-/* phrase.h -- what kinds of line the narration has, and their words; shared by narrate*.c only.
+/* phrase.h -- This module turns a Line of the narration into its sentence (phrases.def). Only the narrate*.c files use
+ * it.
  *
- * A Line is one sentence about a set of hosts (who), perhaps about a set of nodes (peers), and some
- * values. phrase.c has one row for each kind. */
+ * A Line is one sentence about a set of hosts (`who`), possibly a set of nodes (`peers`), and some values. Lines with
+ * equal keys are merged. Many lines of one kind with different keys become a "crowd", which has a shorter sentence. */
 #ifndef TEXT_PHRASE_H
 #define TEXT_PHRASE_H
 
@@ -16,21 +17,21 @@ typedef enum LineKind {
     LINE_KIND_COUNT
 } LineKind;
 
-/* Which values make two lines different, so that they are not joined. */
+/* The key of a line: the values that must be equal for two lines to be merged. KEY_WHO lines are never merged. */
 #define KEY_PEER   1
 #define KEY_OTHER  2
 #define KEY_NUMBER 4
 #define KEY_WORD   8
 #define KEY_WHO    16
-#define KEY_APART  32 /* the lines of a crowd share hosts, and no host is among its peers */
+#define KEY_APART  32 /* the lines of a crowd must share hosts, and no host may be a peer */
 #define KEY_PAIRS  64 /* a crowd has one word, and lists each peer with its own hosts */
 
 typedef struct PhraseRow {
     const char *one;    /* the sentence */
-    const char *many;   /* the sentence of a crowd of such lines in one; NULL: they stay apart */
+    const char *many;   /* the sentence for a crowd; NULL if these lines never form one */
     uint8_t key;        /* KEY_... */
     uint8_t style;      /* Style */
-    uint16_t moment_ms; /* how long after its first event a line takes in others */
+    uint16_t moment_ms; /* how long after its first event a line accepts further events */
 } PhraseRow;
 
 typedef struct LinePart {
@@ -43,16 +44,16 @@ typedef struct Line {
     SimTime time;
     uint64_t who[BITSET_WORDS_HOSTS];
     uint64_t peers[NODES_MAX / 64];
-    NodeId peer, other; /* the first of `peers`; NODE_NONE */
+    NodeId peer, other; /* `peer` is the first of `peers`; NODE_NONE if unused */
     uint64_t number, total;
     SimSpan span;
     Text word;                /* a reason, a command, a whole sentence */
     Text fault[2];            /* fault_host_sentence() for one host, and for several */
-    uint32_t topic;           /* so much of `word` must be equal for lines to become a crowd */
+    uint32_t topic;           /* bytes of `word` that must be equal for lines to form a crowd */
     bool crowd;               /* made of several lines */
-    bool closed;              /* takes in nothing more */
+    bool closed;              /* no further event is merged into it */
     bool is_split;            /* a cause has kept it from joining an earlier line */
-    ARRAY_OF(LinePart) parts; /* of a crowd: the hosts of each peer */
+    ARRAY_OF(LinePart) parts; /* for a crowd: the hosts of each peer */
 } Line;
 
 static inline bool lines_share_host(const Line *a, const Line *b)

@@ -1,13 +1,13 @@
-/* printer.h -- text for a terminal: wrapped, coloured if wanted, gathered in a Text.
+/* printer.h -- A Printer collects text for a terminal, and wraps and optionally colours it.
  *
- * Whatever a script or a trace says is made harmless first: control characters become "?". Columns
- * are counted in characters, not bytes. */
+ * Control characters in the text of a script or trace are escaped as \xNN, so that they cannot control the terminal.
+ * Columns are counted in characters, not bytes. */
 #ifndef TEXT_PRINTER_H
 #define TEXT_PRINTER_H
 
 #include "sim/base/text/text.h"
 
-#define PRINTER_WIDTH 80 /* when nothing is known of the terminal */
+#define PRINTER_WIDTH 80 /* columns, if the terminal's width is unknown */
 
 typedef enum Style {
     STYLE_PLAIN,
@@ -21,27 +21,26 @@ typedef enum Style {
 } Style;
 
 typedef struct Printer {
-    Text out;       /* what is to be written; the owner takes it from time to time */
+    Text out;       /* the output so far; the owner writes and clears it */
     uint32_t width; /* columns, at least 40 */
     bool colour;
-    bool is_lesson; /* in prose, **term** is bold too, and backticks never stay */
+    bool is_lesson; /* in prose, **term** is bold too, and backticks are always removed */
 } Printer;
 
-/* A text wrapped at the width. `first` stands before its first line, every further line is indented
- * by the same number of columns. Line feeds in the text begin a new line. */
+/* Prints a text wrapped at the width. `first` precedes the first line, and the other lines are indented to match. A
+ * line feed in the text begins a new line. */
 void printer_wrap(Printer *printer, const char *first, Style first_style, const char *text,
                   Style style);
-/* The same for what a script says: *bold* and `code` are marked as the view marks them. Without
- * colour the stars are left out and the backticks stay. A star or backtick that has no partner, or
- * that stands before a space, is itself; a backslash takes the next character as it is. */
+/* Like printer_wrap, for a script's text with *bold* and `code` markup. Without colour, the stars are removed and the
+ * backticks stay. A star or backtick is literal if it is unpaired or precedes a space; a backslash escapes the next
+ * character. */
 void printer_prose(Printer *printer, const char *first, Style first_style, const char *text,
                    Style style);
-/* The text as it is, line by line, however long. Only what could move the cursor elsewhere becomes
- * "?". */
+/* Prints a text without wrapping or markup. Only control characters and invalid UTF-8 are escaped. */
 void printer_verbatim(Printer *printer, const char *chars, uint32_t size);
-/* "--- text ---------" across the width. */
+/* Prints a heading of the form "--- text ---------" across the width. */
 void printer_rule(Printer *printer, const char *text);
-/* The text underlined. */
+/* Prints the text, underlined with "=". */
 void printer_title(Printer *printer, const char *text);
 
 #endif

@@ -1,5 +1,5 @@
-/* record.h -- one record of a run as a line for people, with the names that nodes had then; the end of a long one is
- * left out. */
+/* record.h -- This module formats one record of a trace as a readable line, with the names that the nodes had at that
+ * time. A long line is truncated. */
 #ifndef TEXT_RECORD_H
 #define TEXT_RECORD_H
 

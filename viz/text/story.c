@@ -12,9 +12,9 @@
 struct StoryPrinter {
     Narrator *narrator;
     Episodes *episodes;
-    uint64_t seq;                /* of the last record that was read */
+    uint64_t seq;                /* the last record that was read */
     ARRAY_OF(uint64_t) narrated; /* the records that the narrator needs */
-    TraceState state;            /* of the last caption */
+    TraceState state;            /* the state for the last caption */
     Caption caption;
     Text effect, reason; /* those of the previous episode */
 };
@@ -43,7 +43,7 @@ void story_destroy(StoryPrinter *self)
 static bool is_narrated(const TraceRecord *record)
 {
     switch ((unsigned)record->type) {
-    case TRACE_COMMAND: /* a migration has these three for each slot */
+    case TRACE_COMMAND: /* a migration has these three records for each slot */
     case TRACE_SLOTS_DEFINED:
     case TRACE_OPERATION_MOVED: return false;
     case TRACE_LOGGED: return narrator_refuses_conf(record);
@@ -58,7 +58,8 @@ void story_read_next(StoryPrinter *self, TraceRecord *record)
     if (is_narrated(record)) array_push(NULL, &self->narrated, record->seq);
 }
 
-/* Only forwards, because the trace may have no keyframes. Those of level 0 know more than its records. */
+/* Advances the state to record `seq`. It moves only forwards, because the trace may have no keyframes. Keyframes are
+ * not used at trace level 0, where they hold more than the records do. */
 static void advance(StoryPrinter *self, uint64_t seq)
 {
     const Trace *trace = self->narrator->trace;
@@ -74,7 +75,7 @@ static void advance(StoryPrinter *self, uint64_t seq)
     }
 }
 
-/* The first record after `seq` that the narrator needs; UINT64_MAX: none. */
+/* Returns the first record after `seq` that the narrator needs, or UINT64_MAX. */
 static uint64_t next_narrated(const StoryPrinter *self, uint64_t seq)
 {
     uint32_t index = array_until(&self->narrated, seq);
@@ -94,7 +95,7 @@ static void narrate_until(StoryPrinter *self, uint64_t seq)
     narrator_flush(narrator);
 }
 
-/* Episodes have the markup of lessons. */
+/* Prints one line of an episode. Episodes use the markup of lessons. */
 static void print_line(Narrator *narrator, const char *margin, const Text *text, Style style)
 {
     Printer *printer = narrator->printer;
@@ -137,7 +138,7 @@ static void print_episode(StoryPrinter *self, uint32_t index, const Episode *epi
     episodes_caption_of(self->episodes, index, &self->state, caption);
     text_append(&margin, "%5.1f s  ", rounded_seconds(episode->begin.time));
     print_line(self->narrator, text_chars(&margin), &caption->event, STYLE_PLAIN);
-    if (episode->kind == EPISODE_MIGRATION && !caption->is_harmful) { /* with all its redirects */
+    if (episode->kind == EPISODE_MIGRATION && !caption->is_harmful) { /* count all its redirects */
         advance(self, episode->end.seq);
         shown = episode->end.time;
         episodes_caption_at(self->episodes, &self->state, shown, caption);
@@ -161,7 +162,7 @@ static void append_counted(Text *out, uint64_t count, const char *noun)
     text_append(out, "%s %s%s", count_text(count).chars, noun, count == 1 ? "" : "s");
 }
 
-/* The summary follows with the outage and the lost writes. */
+/* Prints how many slots changed their owner. The outage and the lost writes follow in the summary. */
 static void print_owners(Printer *printer, RunResult result)
 {
     Text text = {0};

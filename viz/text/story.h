@@ -1,4 +1,5 @@
-/* story.h -- the episodes of a run without beats, as text between the script's own words. */
+/* story.h -- A StoryPrinter prints a run without beats as a few episodes (docs/internals/episodes.md) between the
+ * script's own narration, instead of listing every event. */
 #ifndef TEXT_STORY_H
 #define TEXT_STORY_H
 
@@ -7,13 +8,13 @@
 
 typedef struct StoryPrinter StoryPrinter; /* opaque */
 
-/* Borrows both. The metrics are new, and get each record that the story reads. */
+/* Borrows both arguments. The metrics must be new; they receive each record that the story reads. */
 StoryPrinter *story_create(Narrator *narrator, Metrics *metrics);
 void story_destroy(StoryPrinter *self); /* NULL is allowed */
 
-/* Reads the next record of the narrator's trace, and shares it with the caller. */
+/* Reads the next record of the narrator's trace, and returns it in *record for the caller to use too. */
 void story_read_next(StoryPrinter *self, TraceRecord *record);
-/* Gives a finished trace to the narrator, and prints each episode at its place; then the result. */
+/* Prints a finished trace: the narration, with each episode in its place, and then the result. */
 void story_print(StoryPrinter *self);
 
 #endif

@@ -1,4 +1,5 @@
-/* summary.h -- how a run ended: expects, reports, figures. */
+/* summary.h -- A Summary collects how a run ended, for the last lines of `slotscope run`: its expectations, its reports
+ * and its totals. */
 #ifndef TEXT_SUMMARY_H
 #define TEXT_SUMMARY_H
 
@@ -18,17 +19,17 @@ typedef struct SummaryReport {
     Text name, value;
 } SummaryReport;
 
-/* All zero is the summary of no records. */
+/* A zeroed Summary is empty, and ready to use. */
 typedef struct Summary {
     uint64_t seq; /* records read */
     SimTime end;
-    uint64_t seed, events, bus_bytes; /* the last two are filled in by the caller */
+    uint64_t seed, events, bus_bytes; /* the caller fills in events and bus_bytes */
     uint32_t held, failed;
     bool is_lesson, is_lab; /* a lab counts as a lesson too */
 
-    bool interrupted;          /* this and the next: also by the caller */
-    bool chose_level;          /* the program itself left ordinary messages out of the trace */
-    const char *idle_settings; /* by the caller, too: sim_idle_settings */
+    bool interrupted;          /* the run was stopped by a signal; set by the caller */
+    bool chose_level;          /* the default trace level omitted messages; set by the caller */
+    const char *idle_settings; /* set by the caller, from sim_idle_settings */
     ARRAY_OF(SummaryFailure) failures;
     ARRAY_OF(SummaryReport) reports; /* the last value of each name */
 } Summary;
@@ -39,7 +40,7 @@ void summary_take(Summary *summary, const TraceRecord *record);
 void summary_read(Summary *summary, const Trace *trace);
 void summary_deinit(Summary *summary);
 void summary_print(const Summary *summary, const Metrics *metrics, Printer *printer);
-/* Only the expects that failed. */
+/* Prints only the failed expectations. */
 void summary_failures(const Summary *summary, Printer *printer);
 
 #endif
