@@ -1,5 +1,5 @@
-/* ask.h -- a question of the view over everything else, with answers to choose from: by number, by arrow or by
- * mouse. One of them may be a line to type. */
+/* ask.h -- An Ask is a modal dialog: a question with answers that the user selects by number, arrow key or mouse. An
+ * answer may lead to a line of text input. */
 #ifndef UI_ASK_H
 #define UI_ASK_H
 
@@ -10,24 +10,24 @@
 
 typedef struct AskRow {
     char words[80];
-    char about[96]; /* what it means; "" */
+    char about[96]; /* an explanation of the answer, or "" */
 } AskRow;
 
 typedef struct Ask {
     char title[96];
     AskRow rows[ASK_ROWS];
     uint32_t count, chosen;
-    bool is_typing; /* the line stands in the place of the rows */
+    bool is_typing; /* the input line is shown instead of the rows */
     EditLine line;
-    char wrong[200]; /* why the last answer was refused; "" */
+    char wrong[200]; /* why the last answer was rejected, or "" */
 } Ask;
 
-/* The next row; words as of printf. */
+/* Adds an answer with a printf-style text. */
 AskRow *ask_add(Ask *ask, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void ask_step(Ask *ask, int direction);
-/* In the middle of a window of this size. */
+/* Draws the dialog in the centre of a window of this size. */
 void ask_draw(const Ui *ui, const Ask *ask, float width, float height);
-/* The row under a point, -1. */
+/* Returns the index of the row under a point, or -1. */
 int ask_row_at(const Ask *ask, bool projector, float width, float height, Point at);
 
 #endif

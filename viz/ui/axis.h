@@ -1,4 +1,5 @@
-/* axis.h -- the axes of all charts and timelines: tick spacing, grid lines and labels. */
+/* axis.h -- These functions choose tick spacing and draw grid lines and labels. All charts and timelines use them, so
+ * that their axes look alike. */
 #ifndef UI_AXIS_H
 #define UI_AXIS_H
 
@@ -10,18 +11,18 @@
 typedef struct Axis {
     double from, to;
     double step; /* between ticks; 0: the axis is logarithmic, with a tick at each power of ten */
-    Rect area;   /* the grid lines cross it */
+    Rect area;   /* the plot area, which the grid lines cross */
     bool is_vertical;
     float label_at; /* the baseline of the labels; on a vertical axis their right edge */
     void (*format)(double value, double step, char *out, size_t size); /* NULL: a plain number */
     const char *unit; /* follows the leftmost or topmost label; may be NULL */
-    Rect avoid;       /* labels that would touch it are left out */
+    Rect avoid;       /* labels that would touch this rect are omitted */
     uint32_t action;  /* of a click on a label, with the value as its argument; may be 0 */
 } Axis;
 
 /* The smallest of 1, 2 or 5 times a power of ten that is at least `least`. */
 double axis_step(double least);
-/* The same for time, from 1 us on; above 20 s it is a round number of minutes, hours or days. */
+/* Like axis_step, for time spans from 1 us. Above 20 s, the step is a round number of minutes, hours or days. */
 SimSpan axis_time_step(SimSpan least);
 
 /* The x of a value, or its y on a vertical axis; clamped to the area. */

@@ -1,9 +1,8 @@
-/* edit.h -- one line of text that is typed: characters, a cursor, and the keys that move in it, as
- * in a terminal (readline, linenoise).
+/* edit.h -- An EditLine is one line of typed text with a cursor, and the editing keys of readline and linenoise. Text
+ * fields and the terminal share it.
  *
- * Text is UTF-8; the cursor always stands between two characters. A line that is full takes no
- * more. Lines given before are in an EditHistory: one of it may be edited and given anew, the old
- * one stays as it was. */
+ * Text is UTF-8, and the cursor is always between two characters. A full line ignores further input. An EditHistory
+ * holds earlier lines; editing a recalled line does not change the stored one. */
 #ifndef UI_EDIT_H
 #define UI_EDIT_H
 
@@ -22,7 +21,7 @@ typedef struct EditLine {
 
 void edit_clear(EditLine *line);
 void edit_set(EditLine *line, const char *chars); /* cursor at the end */
-/* What was typed; control characters are left out. */
+/* Inserts text at the cursor, without its control characters. */
 void edit_insert(EditLine *line, const char *chars);
 typedef enum EditOp {
     EDIT_LEFT,
@@ -40,14 +39,14 @@ void edit_do(EditLine *line, EditOp op);
 
 typedef struct EditHistory {
     ARRAY_OF(char *) lines; /* oldest first */
-    uint32_t back;          /* 0: the line being typed; 1: the newest of the history ... */
-    char draft[EDIT_SIZE];  /* that line, while an older one is shown */
+    uint32_t back;          /* 0 is the line being typed, 1 the newest stored line, and so on */
+    char draft[EDIT_SIZE];  /* the line being typed, saved while an older one is shown */
 } EditHistory;
 
 void edit_history_deinit(EditHistory *history);
-/* Remembers a line that was given, unless it is empty or the same as the last one. */
+/* Stores an entered line, unless it is empty or the same as the last one. */
 void edit_history_add(EditHistory *history, const char *chars);
-/* Up (+1: older) and down (-1); false at either end. */
+/* Recalls an older (+1) or a newer (-1) line. Returns false at either end of the history. */
 bool edit_history_go(EditHistory *history, EditLine *line, int direction);
 
 #endif

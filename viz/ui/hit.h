@@ -1,8 +1,7 @@
-/* hit.h -- what can be clicked: rect -> action with an argument.
+/* hit.h -- A HitList maps the clickable rectangles of a frame to actions, so that widgets need not handle input.
  *
- * Widgets add a hit for each thing they draw that does something; the caller asks which one lies
- * under the mouse . Later hits lie on top, as in the draw list. What an action
- * number means is the caller's business; 0 is "nothing". */
+ * A widget adds a hit for each clickable thing that it draws, and the caller asks which hit lies under the mouse. Later
+ * hits lie on top, as in the draw list. The caller defines the action numbers; 0 means no action. */
 #ifndef UI_HIT_H
 #define UI_HIT_H
 
@@ -14,7 +13,7 @@
 typedef struct Hit {
     Rect rect;
     uint32_t action;  /* never HIT_NONE */
-    int64_t argument; /* which one: choice 2, host 5, slot 866 */
+    int64_t argument; /* such as the number of a choice, a host or a slot */
 
 } Hit;
 

@@ -1,9 +1,7 @@
-/* label.h -- single lines of text: in a role, cut with an ellipsis, label above
- * value.
+/* label.h -- These functions draw single lines of text in a TypeRole (type.h), and shorten them to fit.
  *
- * `at` is always a point on the baseline. Functions that draw return the x (or the width) where the
- * next thing may follow. Colours come from the caller, since the same role is text, text2 or danger
- * text. */
+ * `at` is always a point on the baseline. Functions that draw return the width or the x at which the next item may
+ * follow. The caller passes the colour, because one role is used in several colours. */
 #ifndef UI_LABEL_H
 #define UI_LABEL_H
 
@@ -19,16 +17,15 @@ float label_width(const Ui *ui, TypeRole role, const char *chars);
 /* Draws at most `width` px of a line, left aligned; what does not fit ends in an ellipsis. Returns
  * the width drawn. */
 float label_cut(const Ui *ui, Point at, float width, TypeRole role, Color color, const char *chars);
-/* The same for a list of facts, joined by "; " and the most important first: those that find no room
- * are left out whole. */
+/* Like label_cut, for a list of phrases joined by "; ", the most important first. A phrase that does not fit is omitted
+ * entirely. */
 float label_facts(const Ui *ui, Point at, TextAlign align, float width, TypeRole role, Color color,
                   const char *chars);
 /* The largest of these roles in which the line fits; the last one when it fits in none. */
 TypeRole label_role_for(const Ui *ui, const TypeRole *roles, uint32_t count, float width,
                         const char *chars);
-/* Copies as much of `chars` to out as fits into `width` px, with "…" at the end if something was
- * left out; "" if not even that has room. Cuts between words, only the first one inside. Returns
- * true if all of it fitted. */
+/* Copies as much of `chars` to `out` as fits into `width` px, and appends "…" if something was omitted. The result is
+ * "" if not even "…" fits. Only the first word is ever cut in the middle. Returns true if the whole text fits. */
 bool label_fit(const TextMetrics *metrics, FontFace face, float size, const char *chars,
                float width, char *out, uint32_t out_size);
 
@@ -38,8 +35,8 @@ float label_middle(const Ui *ui, Rect rect, TypeRole role);
 void label_in(const Ui *ui, Rect rect, TextAlign align, float padding, TypeRole role, Color color,
               const char *chars);
 
-/* Label above value. `at` is the baseline of the label; the value stands `gap` px below (view
- * tokens §3: header 21, inspector 19, metrics 34). Returns the wider of the two widths. */
+/* The distances from the baseline of a label to that of the value below it (view tokens §3). label_pair draws both,
+ * with `at` on the label's baseline, and returns the larger width. */
 #define LABEL_GAP_HEADER    21.0f
 #define LABEL_GAP_INSPECTOR 19.0f
 #define LABEL_GAP_METRIC    34.0f
@@ -53,7 +50,7 @@ typedef struct HeaderField {
 void label_header(const Ui *ui, Rect rect, const HeaderField *fields, uint32_t count);
 /* A metric: label, big number, unit beside it. */
 float label_metric(const Ui *ui, Point at, const char *label, const char *value, const char *unit);
-/* The clock: "19.460" in text and "700" in text3 behind it, then the unit. `rest` may be "". */
+/* Draws the clock: `seconds` ("19.460"), then the dimmed `rest` ("700", or ""), then the unit. */
 float label_clock(const Ui *ui, Point at, const char *seconds, const char *rest);
 
 #endif

@@ -1,15 +1,14 @@
-/* meter.h -- quantities as bars and boxes: quorum, share, sparkline.
- *
- * View tokens §9. What is filled is said a second time in words by the caller. */
+/* meter.h -- These functions draw quantities as bars and boxes: a quorum, shares of a whole, sparklines and histograms
+ * (view tokens §9). The caller also states each quantity in words. */
 #ifndef UI_METER_H
 #define UI_METER_H
 
 #include "viz/ui/ui.h"
 
 typedef enum VoterState {
-    VOTER_REACHED, /* solid: in reach, or has voted */
-    VOTER_ASKED,   /* outline: in reach, has not answered */
-    VOTER_STALE,   /* dashed: believed in reach, not heard */
+    VOTER_REACHED, /* solid: reachable, or has voted */
+    VOTER_ASKED,   /* outlined: reachable, but has not replied */
+    VOTER_STALE,   /* dashed: believed to be reachable, but not heard from */
     VOTER_LOST     /* struck through */
 } VoterState;
 
@@ -18,14 +17,14 @@ typedef struct Voter {
     VoterState state;
 } Voter;
 
-/* A box per voting primary and the threshold line behind box floor(count/2)+1 (or `needed`, when
- * not 0). Up to 8 voters: 46 x 22 with names; to 60: 13 x 18; above: a field of 11 px squares, 20 a
- * row, with a stepped line. Returns the size it covers (w, h) at rect (x, y) = top left. */
+/* Draws a box for each voting primary, and a threshold line after box `needed` (after the majority if that is 0). Up to
+ * 8 voters get named boxes of 46 x 22 px, up to 60 get 13 x 18 px, and more get 11 px squares in rows of 20. Returns
+ * the rect that the meter covers. */
 Rect meter_quorum(const Ui *ui, Point top_left, const Voter *voters, uint32_t count,
                   uint32_t needed);
 
-/* A row of parts in their colours on a well, 2 px apart: "Covered now", factions by count. Parts
- * are weights. A part with a pattern is hatched (view tokens §7 "second faction"). */
+/* One part of the stacked bar that meter_parts draws, such as the size of a faction. Its width is proportional to
+ * `weight`. The parts are 2 px apart, and a part with a pattern is hatched. */
 typedef struct MeterPart {
     float weight;
     Color color;
@@ -35,15 +34,15 @@ typedef struct MeterPart {
 } MeterPart;
 void meter_parts(const Ui *ui, Rect rect, const MeterPart *parts, uint32_t count);
 
-/* A track with a fill and, if 0..1, a tick of the text colour (plan targets). `tick` < 0: none. */
+/* Draws a progress bar filled to `value` (0..1), with a target mark at `tick` (0..1) unless that is negative. */
 void meter_bar(const Ui *ui, Rect rect, float value, Color color, float tick);
 
-/* A line through `values` scaled to low..high, a dot at the end, a base line. Equal low and high:
- * flat. */
+/* Draws a sparkline of `values`, scaled to low..high, with a baseline and a dot at its end. The line is flat if low
+ * equals high. */
 void meter_spark(const Ui *ui, Rect rect, const float *values, uint32_t count, float low,
                  float high, Color color);
 
-/* Columns without gaps wider than 1 px: event density, histogram of pong ages. */
+/* Draws a column chart with gaps of at most 1 px, such as the density of events or a histogram of pong ages. */
 void meter_columns(const Ui *ui, Rect rect, const uint32_t *values, uint32_t count, uint32_t high,
                    Color color);
 

@@ -1,4 +1,5 @@
-/* pasted.h -- text from the clipboard, made ready for a line or an editor. */
+/* pasted.h -- This module normalizes text from the clipboard, whose line ends and tabs an input line or an editor
+ * cannot use as they are. */
 #ifndef UI_PASTED_H
 #define UI_PASTED_H
 

@@ -1,7 +1,7 @@
-/* rect.h -- cutting rectangles into smaller ones: the whole of our layout engine.
+/* rect.h -- These functions divide rectangles into smaller ones. The view has no other layout engine.
  *
- * A panel starts with its rect and takes strips off its sides; what is left is the rest. Nothing
- * gets a negative size: a strip is never larger than what there is. */
+ * A panel starts with its rect and takes strips off its sides. No size becomes negative: a strip is never larger than
+ * the rect that it is taken from. */
 #ifndef UI_RECT_H
 #define UI_RECT_H
 
@@ -27,9 +27,9 @@ Point point_between(Point a, Point b, float part); /* `part` is 0 at a and 1 at 
 
 /* Left and top edge belong to the rect, right and bottom edge do not. */
 bool rect_contains(Rect rect, Point at);
-/* Smaller by dx on the left and right, by dy above and below. */
+/* Shrinks a rect by dx on the left and right, and by dy at the top and bottom. */
 Rect rect_inset(Rect rect, float dx, float dy);
-/* The strip of `size` px at that side; *rect keeps the rest. */
+/* Each removes a strip of `size` px from one side of *rect, and returns the strip. */
 Rect rect_take_left(Rect *rect, float size);
 Rect rect_take_right(Rect *rect, float size);
 Rect rect_take_top(Rect *rect, float size);

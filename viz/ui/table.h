@@ -1,7 +1,7 @@
-/* table.h -- a mono table with a label row: CLUSTER NODES, lists of messages, the log.
+/* table.h -- This widget draws a monospaced table with a header row, for CLUSTER NODES, lists of messages and the like.
  *
- * Cells are texts the caller keeps alive for the call. A column is as wide as asked, or takes what
- * is left (`width` 0); what does not fit ends in an ellipsis. */
+ * The caller owns the texts of the cells. A column has a fixed width, or shares the remaining width. A text that does
+ * not fit ends in an ellipsis. */
 #ifndef UI_TABLE_H
 #define UI_TABLE_H
 
@@ -10,10 +10,10 @@
 #define TABLE_COLUMNS_MAX 16u
 
 typedef struct TableColumn {
-    const char *title; /* NULL in all columns: no label row */
-    float width;       /* px with its gap; 0: the rest, shared */
+    const char *title; /* if this is NULL in all columns, the table has no header row */
+    float width;       /* px, including the gap; 0 to share the remaining width */
     TextAlign align;
-    bool is_strong; /* text instead of text2 */
+    bool is_strong; /* drawn in Theme.text instead of the dimmer Theme.text2 */
 } TableColumn;
 
 typedef enum TableTone { TABLE_PLAIN, TABLE_DANGER, TABLE_FAINT } TableTone;
@@ -28,26 +28,26 @@ typedef struct Table {
     uint32_t column_count;
     const TableCell *cells; /* row_count x column_count */
     uint32_t row_count;
-    uint32_t first_row; /* scrolled by */
-    int64_t chosen_row; /* lies on a raised bar; -1: none */
-    uint32_t action;    /* row clicked: argument is the row; HIT_NONE: none */
+    uint32_t first_row; /* the first visible row, for scrolling */
+    int64_t chosen_row; /* the highlighted row, or -1 */
+    uint32_t action;    /* the action of a click, with the row as its argument; HIT_NONE for none */
 } Table;
 
-/* Rows with texts of their own, for tables whose texts are made for the frame. */
+/* The capacity of a TableTexts, which stores the cells of a table whose texts are formatted for each frame. */
 #define TABLE_TEXTS_ROWS    64u
 #define TABLE_TEXTS_COLUMNS 7u
 typedef struct TableTexts {
-    uint32_t columns, rows; /* rows: that are complete */
+    uint32_t columns, rows; /* `rows` counts the completed rows */
     char chars[TABLE_TEXTS_ROWS * TABLE_TEXTS_COLUMNS][80];
     TableCell cells[TABLE_TEXTS_ROWS * TABLE_TEXTS_COLUMNS];
 } TableTexts;
 
-/* A cell of the row behind the complete ones. */
+/* Sets a cell of the row that is being filled, which has the index texts->rows. */
 void table_fill(TableTexts *texts, uint32_t column, TableTone tone, const char *chars);
 
 /* Draws as many rows as fit; returns the y below the last one. Columns start at rect.x. */
 float table_draw(const Ui *ui, Rect rect, const Table *table);
-/* How many rows fit under the label row. */
+/* Returns how many rows fit below the header row. */
 uint32_t table_rows_visible(const Ui *ui, Rect rect, const Table *table);
 
 #endif

@@ -1,8 +1,8 @@
-/* type.h -- the roles of type: which face, size and line height each kind of text has (view tokens
- * §3).
+/* type.h -- This module gives each role of text its font face, size and line height (view tokens §3). Drawing code
+ * names a role and never a size, so that all text can adapt to a projector.
  *
- * The projector has a scale of its own: its sizes are not the desktop's times 1.5. All are logical
- * px; text in a role is drawn by label.h. */
+ * The projector has its own table of sizes, which are not the desktop's times 1.5. All sizes are logical px. label.h
+ * draws text in a role. */
 #ifndef UI_TYPE_H
 #define UI_TYPE_H
 
@@ -12,7 +12,7 @@ typedef enum TypeRole {
     TYPE_LABEL,       /* labels, axes, units, legend of tokens: Inter 500 12/16, text3 */
     TYPE_TABLE,       /* tables, code, ids: Mono 400 12.5/18.5 */
     TYPE_BODY,        /* small prose, lists: Inter 400 13/20 */
-    TYPE_BODY_STRONG, /* names in them, tabs, chips: Inter 600 13/20 */
+    TYPE_BODY_STRONG, /* names in body text, tabs, chips: Inter 600 13/20 */
     TYPE_TITLE,       /* panel title, button: Inter 600 14/20 */
     TYPE_VALUE,       /* header values in words: Inter 600 15/22 (beside it Inter 400) */
     TYPE_HEADER_MONO, /* header values in digits: Mono 500 15/20 */
@@ -24,7 +24,7 @@ typedef enum TypeRole {
     TYPE_NODE_NAME,   /* Inter 700 18 */
     TYPE_NODE_EPOCH,  /* Mono 500 12 */
     TYPE_CLOCK,       /* Mono 600 20 */
-    TYPE_CLOCK_REST,  /* its last three digits: Mono 500 20, text3 */
+    TYPE_CLOCK_REST,  /* the clock's last three digits: Mono 500 20, text3 */
     TYPE_METRIC,      /* Mono 600 28 */
     TYPE_LEDGER,      /* Mono 600 34 */
     TYPE_TOKEN,       /* the letter in a message or badge: Inter 700 12 */
@@ -39,12 +39,12 @@ typedef struct TypeStyle {
 } TypeStyle;
 
 TypeStyle type_style(TypeRole role, bool projector);
-/* No text is smaller, not even a number in a small node: what has no room for it is left out. */
+/* Returns the minimum text size. Text that does not fit at this size is omitted, even the number in a small node. */
 float type_least(bool projector);
-/* The same role in bold: Inter 400/500 -> 600, Mono 400/500 -> 600; 600 and 700 stay. */
+/* Returns the bold variant of a face: weights 400 and 500 become 600; 600 and 700 are unchanged. */
 FontFace type_bold(FontFace face);
-/* Where the baseline lies so that capitals stand in the middle of a box: from the box's centre
- * downwards. Both families have capitals of 0.73 em. */
+/* Returns how far below the centre of a box the baseline must be to centre capital letters in it. Both font families
+ * have a cap height of 0.73 em. */
 float type_cap_middle(float size);
 
 #endif

@@ -1,8 +1,7 @@
-/* ui.h -- what every widget needs: where to draw, what to hit, how to measure, which colours.
+/* ui.h -- A Ui bundles what every widget needs: the draw list, the hit list, text metrics and the theme.
  *
- * Widgets are pure functions: they append to the draw list and to the hit list and remember
- * nothing. The caller makes one Ui per frame on its stack. Whether a thing is hovered follows from
- * `mouse`; what is chosen or enabled is an argument. */
+ * Widgets keep no state: they only append to the two lists. The caller creates a Ui on its stack for each frame.
+ * Hovering follows from `mouse`; whether a widget is selected or enabled is passed as an argument. */
 #ifndef UI_UI_H
 #define UI_UI_H
 
@@ -14,11 +13,11 @@
 
 typedef struct Ui {
     DrawList *list;
-    HitList *hits; /* NULL: nothing can be clicked (pictures, tests of looks) */
+    HitList *hits; /* NULL if nothing can be clicked, as in exported pictures */
     const TextMetrics *metrics;
     const Theme *theme;
-    bool projector; /* the projector's type scale */
-    Point mouse;    /* logical px; far outside when there is none */
+    bool projector; /* use the text sizes for a projector */
+    Point mouse;    /* logical px; far outside the window if there is no pointer */
 
 } Ui;
 
@@ -31,7 +30,7 @@ typedef struct Action {
 
 #define ACTION_NONE ((Action){0})
 
-/* Is the mouse over it (and can it be clicked at all)? */
+/* Returns true if the mouse is over the rect, and this Ui has a hit list. */
 bool ui_is_hovered(const Ui *ui, Rect rect);
 /* Adds a hit for the rect unless there is no hit list or no action. */
 void ui_hit(const Ui *ui, Rect rect, Action action);
@@ -39,10 +38,11 @@ void ui_hit(const Ui *ui, Rect rect, Action action);
 /* Starts a frame: empties both lists and fills the window with the background. */
 void ui_begin_frame(const Ui *ui, float width, float height);
 
-/* A hairline of `line` colour. */
+/* Each draws a hairline in the colour Theme.line. */
 void ui_divider_h(const Ui *ui, float x, float y, float w);
 void ui_divider_v(const Ui *ui, float x, float y, float h);
-/* A panel: panel fill, radius 10; high contrast has an outline. `outlined`: a card (1 px line2). */
+/* ui_panel draws the background of a panel, with an outline only in the high-contrast theme. ui_card always draws an
+ * outline. */
 void ui_panel(const Ui *ui, Rect rect);
 void ui_card(const Ui *ui, Rect rect);
 
