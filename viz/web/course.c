@@ -2,7 +2,7 @@
 #include "viz/course/course.h"
 #include "viz/web/web.h"
 
-/* Before page_open. */
+/* Hides the numbers of the built-in lessons. Call it before page_open. */
 EXPORT void page_hide_numbers(void)
 {
     course_hide_numbers();

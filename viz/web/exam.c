@@ -1,5 +1,5 @@
-/* exam.c -- the exam in a browser: the window's ExamScreen takes the actions, and viz/web/player/exam.ts
- * shows it as HTML. Nothing leaves the module before the window would show it. */
+/* exam.c -- runs the exam in a browser. The window's ExamScreen performs the actions, and viz/web/player/exam.ts shows
+ * its state as HTML. JavaScript gets no information earlier than the window would show it. */
 #include "viz/web/web.h"
 
 #include "lua/classroom/exam/causes.h"
@@ -12,53 +12,54 @@
 #include <inttypes.h>
 #include <string.h>
 
-static ExamScreen desk;
+static ExamScreen screen;
 
 /* --- actions --- */
 
-/* Plays a record, which begins with its seed. Returns what is wrong with it, or "". Call it once. */
+/* Opens an exam by replaying its record, which begins with the seed. Returns an error message, or "". Call it once. */
 EXPORT const char *page_exam_open(const char *text)
 {
     static Error err;
     ExamRecord record;
     exam_record_read(&record, text);
-    if (exam_screen_open_as(&desk, &record.header, &err)) exam_play_record(&desk, text, &err);
+    if (exam_screen_open_as(&screen, &record.header, &err)) exam_play_record(&screen, text, &err);
     exam_record_deinit(&record);
     return err.text;
 }
 
-/* As exam_screen_act. Returns the ms to a multiple of which its duration must be rounded up; 0: none. */
+/* Calls exam_screen_act. The page must round the action's duration up to a multiple of the returned ms, unless that is
+ * 0. */
 EXPORT uint32_t page_exam_act(uint32_t action, int argument)
 {
-    uint32_t recorded = desk.record.size;
-    exam_screen_act(&desk, action, argument);
-    return desk.record.size > recorded ? EXAM_REPLY_MS : 0;
+    uint32_t recorded = screen.record.size;
+    exam_screen_act(&screen, action, argument);
+    return screen.record.size > recorded ? EXAM_REPLY_MS : 0;
 }
 
 EXPORT bool page_exam_set_name(const char *name)
 {
-    return exam_screen_set_name(&desk, name);
+    return exam_screen_set_name(&screen, name);
 }
 
-/* False if the script is too long. */
+/* Sets the repair script. Returns false if it is too long. */
 EXPORT bool page_exam_set_script(const char *script)
 {
-    editor_set(&desk.editor, "");
-    desk.message = (Error){{0}};
-    desk.types = true;
-    exam_screen_paste(&desk, script);
-    if (desk.message.text[0] == '\0') return true;
-    desk.asks = false;
-    return error_set(&desk.message, "the repair is too long; it may have %u lines of %u bytes",
+    editor_set(&screen.editor, "");
+    screen.message = (Error){{0}};
+    screen.types = true;
+    exam_screen_paste(&screen, script);
+    if (screen.message.text[0] == '\0') return true;
+    screen.asks = false;
+    return error_set(&screen.message, "the repair is too long; it may have %u lines of %u bytes",
                      EDITOR_LINES, EDIT_SIZE - 1);
 }
 
-/* The night of an exam that is over: *size bytes, until the next call. */
+/* Returns the trace of a finished exam, *size bytes that are valid until the next call. */
 EXPORT const uint8_t *page_exam_trace(uint32_t *size)
 {
     static ByteWriter trace;
     trace.size = 0;
-    trace_write(exam_trace(desk.session.exam), &trace);
+    trace_write(exam_trace(screen.session.exam), &trace);
     *size = (uint32_t)trace.size;
     return trace.bytes;
 }
@@ -96,7 +97,7 @@ static void add_alarm(cJSON *json, const Exam *exam)
     uint32_t minutes;
     exam_item(exam, EXAM_MINUTES, &minutes);
     add_clock(json, "clock", exam_now(exam));
-    cJSON_AddNumberToObject(json, "minutesLeft", exam_minutes_left(&desk));
+    cJSON_AddNumberToObject(json, "minutesLeft", exam_minutes_left(&screen));
     Text alarm = {0};
     exam_alarm_text(exam, &alarm);
     give_text(json, "alarm", &alarm);
@@ -111,28 +112,28 @@ static void add_night(cJSON *night)
     add_seconds(night, "until", EXAM_MORNING);
     add_clock(night, "fromClock", EXAM_NIGHT);
     add_clock(night, "untilClock", EXAM_MORNING);
-    add_seconds(night, "errorsEnd", exam_errors_end(&desk));
+    add_seconds(night, "errorsEnd", exam_errors_end(&screen));
     add_seconds(night, "replay", EXAM_REPLAY);
     cJSON *looks = cJSON_AddArrayToObject(night, "looks");
-    for (uint32_t i = 0; i < desk.session.looks.count; i++)
-        add_seconds(append_object(looks), "time", desk.session.looks.items[i].time);
+    for (uint32_t i = 0; i < screen.session.looks.count; i++)
+        add_seconds(append_object(looks), "time", screen.session.looks.items[i].time);
 }
 
 static void add_node(cJSON *node, uint32_t host)
 {
-    const SessionLook *last = exam_screen_last_look(&desk, host, EXAM_LOOKS);
+    const SessionLook *last = exam_screen_last_look(&screen, host, EXAM_LOOKS);
     char flags[EXAM_HOSTS + 1] = "";
-    for (uint32_t other = 0; other < EXAM_HOSTS && exam_has_flags(&desk, host); other++)
-        flags[other] = exam_flag(&desk, host, other);
-    cJSON_AddStringToObject(node, "role", exam_role_text(exam_role(&desk, host)));
+    for (uint32_t other = 0; other < EXAM_HOSTS && exam_has_flags(&screen, host); other++)
+        flags[other] = exam_flag(&screen, host, other);
+    cJSON_AddStringToObject(node, "role", exam_role_text(exam_role(&screen, host)));
     cJSON_AddStringToObject(node, "flags", flags);
-    if (last) cJSON_AddNumberToObject(node, "minutesAgo", exam_minutes_since(&desk, last));
+    if (last) cJSON_AddNumberToObject(node, "minutesAgo", exam_minutes_since(&screen, last));
     cJSON *looks = cJSON_AddArrayToObject(node, "looks");
     for (ExamLook look = 0; look < EXAM_LOOKS; look++) {
         cJSON *json = append_object(looks);
         cJSON_AddStringToObject(json, "title", exam_look_title(look));
         cJSON_AddNumberToObject(json, "price", exam_price(look));
-        cJSON_AddBoolToObject(json, "isDone", exam_screen_last_look(&desk, host, look) != NULL);
+        cJSON_AddBoolToObject(json, "isDone", exam_screen_last_look(&screen, host, look) != NULL);
     }
 }
 
@@ -140,7 +141,7 @@ static void add_reply(cJSON *reply, const SessionLook *look)
 {
     cJSON_AddNumberToObject(reply, "look", look->look);
     add_clock(reply, "clock", look->time);
-    cJSON_AddBoolToObject(reply, "isStale", exam_is_stale(&desk, look));
+    cJSON_AddBoolToObject(reply, "isStale", exam_is_stale(&screen, look));
     cJSON *lines = cJSON_AddArrayToObject(reply, "lines");
     for (const char *rest = text_chars(&look->reply); *rest != '\0';) {
         Text line = {0};
@@ -172,10 +173,10 @@ static void add_causes(cJSON *json, const Exam *exam)
 static void add_record(cJSON *json, const Exam *exam)
 {
     Text subject = {0}, file = {0};
-    const char *record = text_chars(&desk.record), *name = text_chars(&desk.session.name);
+    const char *record = text_chars(&screen.record), *name = text_chars(&screen.session.name);
     cJSON_AddStringToObject(json, "record", record);
     cJSON_AddStringToObject(json, "name", name);
-    cJSON_AddNumberToObject(json, "attempt", (double)desk.attempt);
+    cJSON_AddNumberToObject(json, "attempt", (double)screen.attempt);
     cJSON_AddNumberToObject(json, "nextAttempt",
                             (double)exam_next_attempt(record, exam_seed(exam)));
     text_append(&subject, "exam-%" PRIu64, exam_seed(exam));
@@ -189,15 +190,15 @@ static void add_record(cJSON *json, const Exam *exam)
 static void add_repairs(cJSON *json)
 {
     Text script = {0}, examples = {0};
-    editor_text(&desk.editor, &script);
+    editor_text(&screen.editor, &script);
     give_text(json, "script", &script);
-    for (uint32_t i = 0; exam_example(desk.session.exam, i); i++)
-        text_append(&examples, "%s\n", exam_example(desk.session.exam, i));
+    for (uint32_t i = 0; exam_example(screen.session.exam, i); i++)
+        text_append(&examples, "%s\n", exam_example(screen.session.exam, i));
     give_text(json, "examples", &examples);
-    cJSON_AddBoolToObject(json, "asks", desk.asks);
+    cJSON_AddBoolToObject(json, "asks", screen.asks);
     cJSON *repairs = cJSON_AddArrayToObject(json, "repairs");
-    for (uint32_t i = 0; i < desk.session.repairs.count; i++) {
-        const SessionRepair *repair = &desk.session.repairs.items[i];
+    for (uint32_t i = 0; i < screen.session.repairs.count; i++) {
+        const SessionRepair *repair = &screen.session.repairs.items[i];
         cJSON *row = append_object(repairs);
         add_seconds(row, "time", repair->time);
         cJSON_AddBoolToObject(row, "isReal", repair->is_real);
@@ -240,24 +241,24 @@ static void add_debriefing(cJSON *json, const Exam *exam)
     Text outcome = {0}, answer = {0};
     exam_answer_text(exam, &answer);
     give_text(json, "answer", &answer);
-    exam_screen_debrief(&desk);
+    exam_screen_debrief(&screen);
     cJSON_AddStringToObject(json, "truth", exam_truth(exam));
-    cJSON_AddStringToObject(json, "reason", text_chars(&desk.debriefing.reason));
-    cJSON_AddStringToObject(json, "script", text_chars(&desk.debriefing.script));
-    if (desk.debriefing.script.size > 0) debriefing_outcome_text(&desk.debriefing, &outcome);
+    cJSON_AddStringToObject(json, "reason", text_chars(&screen.debriefing.reason));
+    cJSON_AddStringToObject(json, "script", text_chars(&screen.debriefing.script));
+    if (screen.debriefing.script.size > 0) debriefing_outcome_text(&screen.debriefing, &outcome);
     give_text(json, "outcome", &outcome);
 }
 
-/* ExamFacts of viz/web/player/exam_facts.ts. */
+/* Returns the exam's state as JSON: the ExamFacts of viz/web/player/exam_facts.ts. */
 EXPORT const char *page_exam(void)
 {
-    const Exam *exam = desk.session.exam;
-    const SessionLook *reply = exam_screen_last_look(&desk, desk.host, desk.read);
+    const Exam *exam = screen.session.exam;
+    const SessionLook *reply = exam_screen_last_look(&screen, screen.host, screen.read);
     cJSON *json = cJSON_CreateObject(), *nodes = cJSON_AddArrayToObject(json, "nodes");
     for (uint32_t host = 0; host < EXAM_HOSTS; host++) add_node(append_object(nodes), host);
-    cJSON_AddNumberToObject(json, "host", desk.host);
+    cJSON_AddNumberToObject(json, "host", screen.host);
     add_record(json, exam);
-    cJSON_AddStringToObject(json, "message", desk.message.text);
+    cJSON_AddStringToObject(json, "message", screen.message.text);
     if (reply) add_reply(cJSON_AddObjectToObject(json, "reply"), reply);
     add_alarm(json, exam);
     add_night(cJSON_AddObjectToObject(json, "night"));

@@ -8,7 +8,7 @@
 
 #include <math.h>
 
-#define FIGURE_SCALE_MIN 0.7F /* beside the terminal: text of 20 px keeps 14 */
+#define FIGURE_SCALE_MIN 0.7F /* beside the terminal, text of 20 px must keep at least 14 px */
 
 /* --- beats --- */
 
@@ -22,9 +22,9 @@ EXPORT uint32_t page_beat(void)
     return lesson->is_shown ? lesson_position(web_app()) + 1 : 0;
 }
 
-/* Shows a beat or the end card; beyond that, the first beat. Free play has no beats, and begins. Any
- * other run without beats is a walkthrough, which plays if it opens at its first step. Returns the
- * number of a lesson's beats that are known. */
+/* Shows a beat or the end card, or the first beat if the number is too large. Free play, which has no beats, is
+ * started. Any other run without beats becomes a walkthrough, which plays if it opens at its first step. Returns the
+ * number of the lesson's beats that are known so far. */
 EXPORT uint32_t page_show_beat(uint32_t beat)
 {
     App *app = web_app();
@@ -56,13 +56,13 @@ EXPORT bool page_conceals(void)
     return lab_conceals(web_app());
 }
 
-/* What page_leave_dashboard opens, after a frame of the dashboard. */
+/* Returns the name of the view that page_leave_dashboard opens. It is set when the dashboard draws a frame. */
 EXPORT const char *page_other_view(void)
 {
     return web_app()->ui.other_view;
 }
 
-/* Shows the same moment as a walkthrough, or its beat of a lesson. */
+/* Leaves the dashboard for the same moment in the walkthrough, or for that moment's beat in a lesson. */
 EXPORT void page_leave_dashboard(void)
 {
     App *app = web_app();
@@ -76,7 +76,7 @@ EXPORT void page_set_still(bool is_still)
     web_app()->lesson.is_still = is_still;
 }
 
-/* After page_open, for a page of the site. `next_title` is "" in the last lesson. */
+/* Marks the page as part of a site; call it after page_open. `next_title` is "" in the last lesson. */
 EXPORT void page_set_course(const char *next_title)
 {
     CoursePlace *place = &web_app()->lesson.screen.course;
@@ -114,8 +114,8 @@ EXPORT void page_set_shape(uint32_t shape)
     lesson_set_bare(web_app(), area_of(shape));
 }
 
-/* Beside the terminal, the figure has the tallest form that is legible in a canvas of this size, in CSS px. Returns
- * its scale. */
+/* Chooses the tallest form of the figure beside the terminal that is legible in a canvas of this size, in CSS px.
+ * Returns the figure's scale. */
 EXPORT float page_fit_beside_terminal(float width, float height)
 {
     App *app = web_app();
@@ -130,7 +130,7 @@ EXPORT float page_fit_beside_terminal(float width, float height)
     }
     float scale = fminf(width / frame.w, height / (area.h + margin));
     area.w = fminf(area.w + roundf(width / scale) - frame.w, FIGURE_NARROW.w);
-    if (area.h != app->lesson.screen.bare_area.h) { /* no transition leads to another form */
+    if (area.h != app->lesson.screen.bare_area.h) { /* do not animate a change of form */
         array_clear(&figure->still.objects);
         figure->elapsed = figure->change_ms;
     }
@@ -138,7 +138,7 @@ EXPORT float page_fit_beside_terminal(float width, float height)
     return scale;
 }
 
-/* The objects of a takeaway of the end card, within `width` and `height`. */
+/* Draws the illustration of one takeaway of the end card, within `width` and `height`. */
 EXPORT const DrawList *page_takeaway(uint32_t index, float width, float height)
 {
     return end_card_draw_objects(&web_app()->lesson.screen, index, (Rect){0, 0, width, height});
@@ -167,7 +167,7 @@ static void add_header(cJSON *json, LessonScreen *screen, bool has_beat, bool is
     array_deinit(NULL, &chips);
 }
 
-/* Everything beside the figure of the last frame. */
+/* Returns, as JSON, the texts and controls that accompany the figure of the last frame. */
 EXPORT const char *page_lesson(void)
 {
     App *app = web_app();
@@ -214,7 +214,7 @@ EXPORT const char *page_lesson(void)
 
 /* --- input --- */
 
-/* The action of an item; 0 only closes the menu of a node. */
+/* Performs the action of a content item. Action 0 only closes the menu of a node. */
 EXPORT void page_activate(int action, int argument)
 {
     lesson_activate(web_app(), (Hit){.action = action, .argument = argument});
@@ -247,6 +247,6 @@ EXPORT void page_type(const char *text)
     App *app = web_app();
     edit_set(&app->lesson.screen.turn.field, text);
     turn_take_text(app);
-    app->lesson.screen.turn.focus = FIELD_UNFOCUSED; /* the browser has the field */
+    app->lesson.screen.turn.focus = FIELD_UNFOCUSED; /* the browser's own input has the focus */
     app->dirty = true;
 }

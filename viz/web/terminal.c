@@ -12,7 +12,7 @@ static TerminalModel *terminal(void)
     return app_terminal_model(web_app());
 }
 
-/* The text that an entry point returns. */
+/* Returns the shared buffer for the text that an entry point returns, emptied. */
 static Text *empty_result(void)
 {
     static Text result;
@@ -96,7 +96,8 @@ static void add_explanation(cJSON *json, const TerminalModel *model, uint32_t ro
     terminal_text_deinit(&explanation.text);
 }
 
-/* Everything but the rows. The focus, and a line that waits at the prompt, pass from the module to the browser. */
+/* Returns the terminal's state as JSON, without the rows. It also hands the focus, and any line waiting at the prompt,
+ * over to the browser. */
 EXPORT const char *page_terminal(void)
 {
     App *app = web_app();
@@ -143,7 +144,7 @@ EXPORT bool page_terminal_toggle_fold(uint32_t row)
     return terminal_toggle_fold(terminal(), row);
 }
 
-/* -1: no row. */
+/* Sets the row that the user points at, or -1 for none. */
 EXPORT void page_terminal_point(uint32_t row)
 {
     app_terminal_point(web_app(), row);
@@ -161,7 +162,7 @@ EXPORT const char *page_terminal_copy(uint32_t from_row, uint32_t from_byte, uin
 
 /* --- input --- */
 
-/* The playground also shows a terminal that is closed. */
+/* Submits a line. It first opens the terminal if necessary, because the playground also shows a closed one. */
 EXPORT bool page_terminal_submit(const char *text)
 {
     App *app = web_app();
@@ -214,7 +215,7 @@ EXPORT const char *page_terminal_suggest(const char *before)
     return list_choices(before, terminal_suggest);
 }
 
-/* Whether a click on a node of the figure inserts its word, rather than opening its menu. */
+/* Returns true if a click on a node of the figure inserts its ID or address, rather than opening its menu. */
 EXPORT bool page_terminal_click_inserts(bool has_line)
 {
     return app_terminal_click_inserts(web_app(), has_line);

@@ -21,7 +21,7 @@ static void add_line(cJSON *lines, const char *kind, const char *margin, const T
     cJSON_AddItemToArray(lines, line);
 }
 
-/* The first line of the outline is the verdict. */
+/* Adds the lines of a diagnosis. The first line is the verdict. */
 static void add_outline(cJSON *lines, const Outline *outline, bool is_healthy)
 {
     static const char *const kinds[] = {
@@ -55,7 +55,8 @@ static void write_twin(Slice text, Text *script)
     twin_destroy(twin);
 }
 
-/* The `lines` of the diagnosis of a pasted text and the `script` of its twin, if it has one; or its `problem`. */
+/* Returns JSON with the `lines` of a pasted text's diagnosis and the `script` of its twin, if any; or an error in
+ * `problem`. */
 EXPORT const char *page_twin(const char *pasted)
 {
     Text text = {0}, script = {0};
@@ -88,7 +89,8 @@ static void add_cluster(cJSON *lines, const Explanation *explanation,
     outline_deinit(&outline);
 }
 
-/* The `lines` of the diagnosis at the end of the open script, or its `problem`. It runs a copy. */
+/* Runs a copy of the open script, and returns JSON with the `lines` of the diagnosis at its end, or an error in
+ * `problem`. */
 EXPORT const char *page_explain(void)
 {
     Source copy;

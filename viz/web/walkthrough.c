@@ -7,7 +7,7 @@ EXPORT bool page_is_walkthrough(void)
     return walkthrough_is_shown(web_app());
 }
 
-/* The text alternative of the time bar. */
+/* Adds the chapters as text, the screen reader's alternative to the time bar. */
 void web_add_chapters(cJSON *object)
 {
     const WalkScreen *screen = &web_app()->walk.screen;
@@ -28,7 +28,7 @@ EXPORT const DrawList *page_time_bar(float width)
     return time_bar_draw_alone(&web_app()->walk.screen, width);
 }
 
-/* `x` is in px of the last time bar. */
+/* Returns the virtual time in seconds at `x`, in px of the time bar that was drawn last. */
 EXPORT double page_time_at(float x)
 {
     return (double)time_bar_time_at(&web_app()->walk.screen, x) / 1e9;

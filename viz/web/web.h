@@ -1,6 +1,7 @@
-/* web.h -- what the entry points of the player share. viz/web/player/module.ts declares them.
+/* web.h -- This header declares what the C entry points of the browser player share. viz/web/player/module.ts declares
+ * the entry points for TypeScript.
  *
- * Texts go in and out as UTF-8. A text that is returned is valid until the next call. */
+ * Texts are passed in and out as UTF-8. A returned text is valid until the next call. */
 #ifndef WEB_WEB_H
 #define WEB_WEB_H
 
@@ -14,7 +15,8 @@
 /* page.c */
 App *web_app(void);
 TextMetrics web_metrics(void);
-void web_restart_clock(void); /* after work whose duration must not count as playback */
+/* Call this after work whose duration must not count as playback time. */
+void web_restart_clock(void);
 
 /* lesson.c */
 void page_show_dashboard(void);
@@ -27,14 +29,15 @@ void web_add_work(cJSON *object);
 void web_add_chapters(cJSON *object);
 
 /* content.c */
-const char *web_json(cJSON *json); /* prints and deletes it */
-void web_add_glyph(cJSON *run, NodeLook look, const ShardPalette *palette); /* its colours */
+const char *web_json(cJSON *json); /* returns the JSON as text, and frees `json` */
+/* Adds the colours of a node's symbol to a run of text. */
+void web_add_glyph(cJSON *run, NodeLook look, const ShardPalette *palette);
 /* Adds markup as a list of runs, in which the nodes of the model have the colours of the palette. */
 void web_add_runs(cJSON *object, const char *name, const char *markup, const Model *model,
                   const ShardPalette *palette);
 void web_add_items(cJSON *object, const char *name, const Content *content, const Model *model,
                    const ShardPalette *palette);
-/* Adds the text alternative of a still, and the place of each host after the transform. */
+/* Adds the text alternative of a figure, and the position of each host after the transform. */
 void web_add_figure(cJSON *object, const Diagram *still, const Model *model, Transform transform);
 
 #endif

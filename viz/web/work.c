@@ -8,7 +8,7 @@
 
 /* --- storage --- */
 
-/* Returns the size of a text, which js_copy_result then copies. So does js_deliver. */
+/* js_load and js_deliver return only the size of their result. js_copy_result then copies its text. */
 EM_JS(uint32_t, js_load, (const char *key), {
     Module.result = Module.work.load(UTF8ToString(key));
     return lengthBytesUTF8(Module.result);
@@ -52,7 +52,8 @@ static bool deliver(void *state, const char *file_name, const char *text, Text *
     return true;
 }
 
-/* After page_open: restores the stored work, or that of a link unless it is "", and saves from now on. */
+/* Restores the stored work, or the work of a link unless `linked` is "", and saves all later changes. Call it after
+ * page_open. */
 EXPORT void page_work_attach(const char *linked)
 {
     LearnerStore store = {
@@ -61,7 +62,7 @@ EXPORT void page_work_attach(const char *linked)
     if (linked[0] != '\0') learner_read_link(web_app(), linked);
 }
 
-/* Before the page is left, so that the start screen finds the present score. */
+/* Saves the work before the user leaves the page, so that the start screen shows the current score. */
 EXPORT void page_work_save(void)
 {
     learner_finish(web_app());
@@ -85,7 +86,7 @@ EXPORT const char *page_work_target(void)
     return web_json(target);
 }
 
-/* The actions of free play for a link, or "". */
+/* Returns the actions of free play as text for a link, or "". */
 EXPORT const char *page_work_link(void)
 {
     static Text link;

@@ -1,6 +1,6 @@
-// address.ts -- the page's address keeps the moment: #t=19.5&seed=3&set=T:2s, or #beat=5 in lesson mode.
-// `edit` opens the playground. `script` is a scenario, which opens there too, unless the address has `play`.
-// `work` has the actions of free play.
+// address.ts -- reads and writes the page's URL fragment, which holds the moment: #t=19.5&seed=3&set=T:2s, or #beat=5.
+// `edit` opens the playground. `script` is a scenario, which also opens there unless the address has `play`.
+// `work` holds the actions of free play.
 import { bytesOf } from "./module";
 
 export interface Address {
@@ -9,12 +9,12 @@ export interface Address {
   seed: bigint | null;
   settings: Map<string, string>;
   isEditing: boolean;
-  script: string | null; // as packText writes it
-  work: string | null; // likewise
-  name: string | null; // of the script's file
+  script: string | null; // encoded by packText
+  work: string | null; // encoded by packText
+  name: string | null; // the script's file name
 }
 
-const TIME_MAX = 48 * 86400; // the longest run
+const TIME_MAX = 48 * 86400; // seconds in the longest possible run
 const SCRIPT_BYTES_MAX = 1 << 20; // as SOURCE_MAX in lua/host/host.h
 
 export function readSeed(text: string): bigint | null {
@@ -74,11 +74,11 @@ export function setAddress(address: string, isNewEntry: boolean, state: string |
     if (isNewEntry) history.pushState(state, "", address);
     else history.replaceState(state, "", address);
   } catch {
-    // Browsers limit the rate of changes, and a sandboxed frame has no address. The page goes on.
+    // Browsers limit the rate of changes, and a sandboxed frame has no address. The page works without it.
   }
 }
 
-/** UTF-8, deflated, in base64url. */
+/** Encodes a text for a link: UTF-8, deflated, in base64url. */
 export async function packText(text: string): Promise<string> {
   const stream = new Blob([text]).stream().pipeThrough(new CompressionStream("deflate-raw"));
   const bytes = new Uint8Array(await new Response(stream).arrayBuffer());

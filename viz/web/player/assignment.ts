@@ -16,13 +16,13 @@ export interface Work {
   points: number;
   maximum: number;
   done: boolean;
-  questions: string; // their hash
+  questions: string; // a hash of the questions
 }
 
 export interface Entry {
   title: string;
   work: Work | null;
-  isMissing: boolean; // it has answers that this page cannot read
+  isMissing: boolean; // the lesson has answers that this page cannot read
 }
 
 export function findWork(scenario: string): Work | null {

@@ -20,7 +20,7 @@ export interface Item {
   argument: number;
   number: number;
   togglesTerminal?: true;
-  concernsWork?: true; // it shows the work, or starts again
+  concernsWork?: true; // the button shows the learner's work, or starts it again
 }
 
 interface Part {
@@ -29,7 +29,7 @@ interface Part {
 }
 
 const TAKEAWAY = { width: 340, height: 184 };
-/** These are in the language of the scenario's author, which the page declares. The rest is English. */
+/** Items of these kinds are in the scenario's language, which the page declares. All others are in English. */
 const AUTHORED: Item["kind"][] = ["sentence", "premise", "question", "choice", "move", "takeaway", "goal", "hint"];
 const FIELD_LENGTH_MAX = 255;
 const markSigns: Partial<Record<Item["mark"], [string, string]>> = {
@@ -84,7 +84,7 @@ function goalPart(): Part {
   return { root, update };
 }
 
-/** A command of a hint. lesson.ts puts its value into the terminal. */
+/** A button with a command from a hint. lesson.ts puts the command into the terminal. */
 function linePart(): Part {
   const root = element("button", "line");
   const update = ({ value }: Item): void => {
@@ -138,7 +138,7 @@ function takeawayPart(slotscope: Slotscope): Part {
   const root = element("section", "takeaway"),
     canvas = element("canvas", ""),
     scale = Math.max(2, window.devicePixelRatio);
-  canvas.setAttribute("aria-hidden", "true"); // the text says the same
+  canvas.setAttribute("aria-hidden", "true"); // the text beside it has the same content
   canvas.width = TAKEAWAY.width * scale;
   canvas.height = TAKEAWAY.height * scale;
   const update = (item: Item): void => {
@@ -171,7 +171,7 @@ export class ItemList {
     readonly root: HTMLElement,
   ) {}
 
-  /** `extra` is an element that stands before the item at its index. */
+  /** `extra` is an additional element, which is inserted before the item at `extra.index`. */
   show(items: Item[], extra?: { root: HTMLElement; index: number }): void {
     const parts: typeof this.parts = new Map(),
       counts = new Map<string, number>(),

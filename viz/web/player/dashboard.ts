@@ -1,4 +1,4 @@
-// dashboard.ts -- the dashboard in a page: the picture, and the same in words.
+// dashboard.ts -- the dashboard in a page: a canvas, and a text description of it for screen readers.
 import { button, element, link, setText } from "./dom";
 import { InputSource } from "./input";
 import { type Slotscope, withText } from "./module";
@@ -15,7 +15,7 @@ export class Dashboard implements View {
   private readonly input: InputSource;
   private readonly words = element("dl", "words");
   private readonly leave = button("", () => this.slotscope._page_leave_dashboard());
-  private scale = 0; // of the type; 0: as the size suggests
+  private scale = 0; // the UI scale; 0 derives it from the size
   private wordsDue = 0;
 
   constructor(
@@ -62,7 +62,7 @@ export class Dashboard implements View {
     this.canvas.setAttribute("aria-describedby", "in-words");
     const panel = element("section", "words-panel");
     panel.id = "in-words";
-    panel.tabIndex = 0; // it scrolls
+    panel.tabIndex = 0; // so that the keyboard can scroll it
     panel.append(element("h2", "", "Text description"), this.words);
     right.append(this.canvas);
     main.append(panel, right);
@@ -98,7 +98,7 @@ export class Dashboard implements View {
     if (now > this.wordsDue || slotscope._page_stands()) this.say(now);
   }
 
-  /** Chooses a node, and what is typed next is about it. */
+  /** Selects a node and focuses the canvas, so that the next keys apply to that node. */
   private choose(name: string): void {
     withText(this.slotscope, name, (pointer) => this.slotscope._page_choose(pointer));
     this.canvas.focus({ preventScroll: true });
@@ -122,7 +122,7 @@ export class Dashboard implements View {
     this.wordsDue = now + 500;
     const text = this.slotscope.UTF8ToString(this.slotscope._page_words());
     const lines = text.split("\n").filter((line) => line !== "");
-    // New sentences are read out at pauses only.
+    // A screen reader announces changes only while playback is paused.
     this.words.setAttribute("aria-live", this.slotscope._page_stands() ? "polite" : "off");
     const focused = document.activeElement?.textContent;
     this.words.replaceChildren(

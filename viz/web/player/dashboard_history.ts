@@ -5,7 +5,7 @@ import type { Slotscope } from "./module";
 const STATE = "dashboard";
 
 export class DashboardHistory {
-  /** The browser has yet to leave the entry, so the address must not change. */
+  /** True until history.back() has taken effect. The address must not change meanwhile. */
   isLeaving = false;
   private isShown = false;
 
@@ -18,7 +18,7 @@ export class DashboardHistory {
     });
   }
 
-  /** After each frame. An address with a time is already an entry of the dashboard. */
+  /** Call this after each frame. An address with a time already is a dashboard entry, and needs no new one. */
   follow(isShown: boolean): void {
     if (this.isLeaving || isShown === this.isShown) return;
     this.isShown = isShown;

@@ -4,9 +4,9 @@ import { readJson, type Slotscope } from "./module";
 import { runElements } from "./runs";
 import type { Line, Pasted } from "./twin";
 
-const ITEM_MARGIN = 3; // a deeper line belongs to the item above it
+const ITEM_MARGIN = 3; // a line with a longer margin belongs to the list item above it
 
-/** Consecutive commands are one script, whose checks only work as a whole. */
+/** Joins consecutive commands into one block, because they are a script whose checks only work as a whole. */
 function joinCommands(lines: Line[]): Line[] {
   const joined: Line[] = [];
   for (const line of lines) {
@@ -34,7 +34,7 @@ function lineElement({ kind, text, runs }: Line): HTMLElement {
   if (kind === "command") return commandBlock(text);
   if (kind !== "prose" && kind !== "heading") return element("h2", kind, text);
   const made = element(kind === "prose" ? "p" : "h3", kind);
-  // A glyph would show the node at the moment of the figure, not of the diagnosis.
+  // Omit the node symbols: they would show each node at the moment of the figure, not of the diagnosis.
   made.append(...runElements(runs.map(({ face, text }) => ({ face, text }))));
   return made;
 }
@@ -75,7 +75,7 @@ export class DiagnosisTab {
     this.simulated.addEventListener("toggle", () => this.explainScript());
   }
 
-  /** null: the twin is from a link or an earlier visit. */
+  /** `pasted` is null if the twin comes from a link or an earlier visit. */
   show(pasted: Pasted | null): void {
     this.pasted = pasted;
     this.root.replaceChildren(this.subject);
@@ -90,7 +90,7 @@ export class DiagnosisTab {
     this.result.replaceChildren();
   }
 
-  /** `script` is the editor's text. The run `isOutdated` if it is of another text, or has manual changes. */
+  /** `script` is the editor's text. `isOutdated` means that the run is of another text, or has manual changes. */
   refresh(script: string, isOutdated: boolean): void {
     const isChanged = Boolean(this.pasted?.script) && (isOutdated || script !== this.pasted?.script);
     setText(this.subject, subjectOf(this.pasted, isChanged));

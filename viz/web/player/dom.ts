@@ -1,4 +1,4 @@
-// dom.ts -- elements of the page. Whatever a scenario says goes in as text, never as markup.
+// dom.ts -- helpers that create and update elements. A scenario's strings are always inserted as text, never as HTML.
 
 export function element<K extends keyof HTMLElementTagNameMap>(
   tag: K,
@@ -7,7 +7,7 @@ export function element<K extends keyof HTMLElementTagNameMap>(
 ): HTMLElementTagNameMap[K] {
   const made = document.createElement(tag);
   made.className = className;
-  made.textContent = text; // what a scenario says is text, never markup
+  made.textContent = text; // never innerHTML: the text may come from a scenario
   return made;
 }
 
@@ -30,7 +30,7 @@ export function setText(target: Element, text: string): void {
   lastTexts.set(target, text);
 }
 
-/** A child that is already in its place is not moved, so it keeps the focus and a selection. */
+/** Sets the children of an element. One that is already in place is not moved, so it keeps its focus and selection. */
 export function setChildren(parent: Element, children: Element[]): void {
   const wanted = new Set(children);
   for (const child of [...parent.children]) if (!wanted.has(child)) child.remove();
@@ -38,7 +38,7 @@ export function setChildren(parent: Element, children: Element[]): void {
     if (parent.children[place] !== child) parent.insertBefore(child, parent.children[place] ?? null);
 }
 
-/** False if the browser does not allow it. */
+/** Copies a text to the clipboard. Returns false if the browser does not allow it. */
 export async function copyText(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);

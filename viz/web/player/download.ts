@@ -1,7 +1,7 @@
 // download.ts -- gives the user a file. A page cannot find out whether the browser has saved it.
 import { element } from "./dom";
 
-/** Safari reads the address only after the user has allowed the download. */
+/** The object URL must stay valid for long, because Safari reads it only after the user has allowed the download. */
 const ADDRESS_LIFETIME_MS = 10 * 60 * 1000;
 
 export function download(name: string, text: string, type: string): void {

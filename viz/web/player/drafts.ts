@@ -25,7 +25,7 @@ function isDraft(value: Partial<Draft> | null): value is Draft {
   return hasTexts && readSeed(value?.seed ?? "") !== null && value?.settings instanceof Object;
 }
 
-/** The latest first. If the browser refuses storage, the drafts last until the page is closed. */
+/** The drafts, the latest first. If the browser refuses storage, they last until the page is closed. */
 export class Drafts {
   /** Whether the last draft has reached the storage. */
   isStored = true;
@@ -36,7 +36,7 @@ export class Drafts {
     try {
       if (stored !== null) this.drafts = (JSON.parse(stored) as Draft[]).filter(isDraft);
     } catch {
-      // The storage holds something else.
+      // The stored value is not a list of drafts, and is ignored.
     }
     return this.drafts;
   }

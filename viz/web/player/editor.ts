@@ -1,4 +1,4 @@
-// editor.ts -- the script as a text that can be changed, with its current line and its error.
+// editor.ts -- the script editor (CodeMirror), which marks the line that is executing and shows the script's error.
 import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
 import { bracketMatching, HighlightStyle, StreamLanguage, syntaxHighlighting } from "@codemirror/language";
 import { lua } from "@codemirror/legacy-modes/mode/lua";
@@ -8,7 +8,7 @@ import { tags } from "@lezer/highlight";
 import { button, element } from "./dom";
 
 export interface ScriptError {
-  line: number; // 0: it has none
+  line: number; // 0 if the error has no line
   message: string;
   note: string;
 }
@@ -16,7 +16,7 @@ export interface ScriptError {
 export interface EditorOwner {
   run(): void;
   edited(): void;
-  /** True if it has used the text, which is then not inserted. */
+  /** Handles pasted text. If it returns true, the editor does not insert the text. */
   pasted(text: string, before: string): boolean;
 }
 
@@ -87,14 +87,14 @@ export class Editor {
     return this.view.state.doc.toString();
   }
 
-  /** Another script, with a new history of edits. */
+  /** Loads another script, and clears the undo history. */
   load(text: string): void {
     this.view.setState(EditorState.create({ doc: text, extensions: this.extensions }));
     this.view.scrollDOM.scrollTop = 0;
     this.line = 0;
   }
 
-  /** From 1; 0 marks none. The editor follows the line unless it has the focus. */
+  /** Highlights a line, counted from 1; 0 highlights none. The editor scrolls to it unless it has the focus. */
   markLine(number: number): void {
     const { view } = this,
       { doc } = view.state;
@@ -140,7 +140,8 @@ export class Editor {
   }
 }
 
-/** For a message such as `a fault has no "heel"; did you mean "heal"?`: where "heel" is, nearest to `near`. */
+/** For a message like `a fault has no "heel"; did you mean "heal"?`, finds "heel" in the text, if possible after
+ * `near`. */
 function findFix(message: string, text: string, near: number): { from: number; to: number; word: string } | null {
   const [, wrong, word] = /["']([\w.-]+)["'][^"']*; did you mean ["']([^"']+)["']\?/.exec(message) ?? [];
   if (!wrong || !word) return null;

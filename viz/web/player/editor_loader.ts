@@ -1,5 +1,5 @@
-// editor_loader.ts -- the site loads the editor, which a lesson does not need, when it first opens.
-// The player of any other page contains it.
+// editor_loader.ts -- loads the editor on demand in the pages of a site, because a lesson does not need it.
+// In any other page, the editor is part of the player.
 import { element } from "./dom";
 import type { Editor } from "./editor";
 
@@ -13,7 +13,7 @@ const player = (document.currentScript as HTMLScriptElement).src;
 /** The script that has been loaded, if any. A saved page needs it too. */
 export const editorScripts: Element[] = [];
 
-/** False if it cannot be loaded. */
+/** Loads the editor if necessary. Returns false if it cannot be loaded. */
 export async function loadEditor(): Promise<boolean> {
   if (window.SlotscopeEditor !== undefined) return true;
   const script = element("script", "");

@@ -1,4 +1,4 @@
-// editor_main.ts -- editor.js; see editor_loader.ts.
+// editor_main.ts -- the entry point of the bundle editor.js; see editor_loader.ts.
 import { Editor } from "./editor";
 
 window.SlotscopeEditor = Editor;

@@ -20,7 +20,8 @@ const busyTexts: Partial<Record<Action, string>> = {
   [Action.Repair]: "Simulating the repair.",
 };
 
-/** A simulation blocks the page, so the text is painted first. A hidden tab paints nothing. */
+/** Shows a status text and waits until it is painted, because a simulation then blocks the page. The timeout is for
+ * hidden tabs, which paint nothing. */
 async function showBusy(text: string): Promise<void> {
   part("busy").textContent = text;
   await Promise.race([new Promise(requestAnimationFrame), pause(100)]);
@@ -44,7 +45,7 @@ export class Exam {
     const { slotscope, seed } = this,
       saved = loadExam(seed),
       isMistyped = /[#&]seed=/.test(location.hash) && readAddress(location.hash).seed === null;
-    new Progress(); // passes it on to the next page
+    new Progress(); // carries the course progress on to the next page
     await showBusy("Preparing the exam.");
     const problem = slotscope.UTF8ToString(withText(slotscope, saved.record, (at) => slotscope._page_exam_open(at)));
     this.script.value = saved.draft;
@@ -86,7 +87,7 @@ export class Exam {
       location.assign(`#seed=${part<HTMLInputElement>("seed").value}`);
     });
     this.script.addEventListener("input", () => (this.facts.asks ? void this.act(Action.Script) : this.save()));
-    // Another seed, or the way back from the replay.
+    // Reload when the user opens another seed, or goes back from the replay.
     window.addEventListener("popstate", () => location.reload());
   }
 
@@ -105,7 +106,7 @@ export class Exam {
     const step = isPossible ? slotscope._page_exam_act(action, argument) : 0;
     this.read();
     if (busyText && step > 0) await pause(step - ((performance.now() - begun) % step));
-    // Commands of Redis have become Lua.
+    // The module has translated Redis commands to Lua; show the translation.
     if (needsScript && isPossible && script.value === typed && typed !== this.facts.script)
       script.value = this.facts.script;
     this.isBusy = false;
@@ -116,7 +117,7 @@ export class Exam {
     if (step > 0 && this.facts.debriefing) part("debriefing").focus();
   }
 
-  /** An action is saved before its result is shown. */
+  /** Reads the exam's state and saves it, so that an action is saved before its result is shown. */
   private read(): void {
     this.facts = readJson<ExamFacts>(this.slotscope, this.slotscope._page_exam());
     this.save();
@@ -178,7 +179,8 @@ export class Exam {
     if (focused !== "") document.getElementById(focused)?.focus({ preventScroll: true });
   }
 
-  /** A panel that is unchanged keeps its selection, and is not read aloud again. */
+  /** Replaces a panel's contents only if they have changed, so that it keeps its selection and is not read aloud
+   * again. */
   private fill(id: string, children: Node[]): void {
     const holder = element("div", "");
     holder.append(...children);
@@ -187,7 +189,7 @@ export class Exam {
     part(id).replaceChildren(...children);
   }
 
-  /** NaN until the cause and the node are selected. */
+  /** Returns the index of the selected diagnosis; NaN until both the cause and the node are selected. */
   private selectedChoice(): number {
     const selected = (id: string): number => Number(part(id).querySelector<HTMLInputElement>(":checked")?.value);
     const { hostsPerCause } = this.facts;

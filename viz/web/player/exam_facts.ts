@@ -1,4 +1,5 @@
-// exam_facts.ts -- what viz/web/exam.c says about the exam, and its actions. Times are virtual seconds.
+// exam_facts.ts -- the types of the exam's state and actions, as viz/web/exam.c defines them. Times are virtual
+// seconds.
 
 /** As EXAM_SCREEN_* in viz/screens/exam/screen.h. */
 export enum Action {
@@ -40,7 +41,7 @@ export interface ExamFacts {
   diagnosis?: string;
   script: string;
   examples: string;
-  asks: boolean; // whether the repair shall be applied
+  asks: boolean; // the repair awaits the user's confirmation
   repairs: {
     time: number;
     isReal: boolean;
@@ -62,5 +63,6 @@ export interface ExamFacts {
     replay: number;
     looks: { time: number }[];
   };
-  debriefing?: { truth: string; answer: string; reason: string; script: string; outcome: string }; // when it is over
+  // Set when the exam is over.
+  debriefing?: { truth: string; answer: string; reason: string; script: string; outcome: string };
 }

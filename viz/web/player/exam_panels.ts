@@ -19,7 +19,7 @@ function heading(text: string, scope: "row" | "col"): HTMLElement {
   return Object.assign(element("th", "", text), { scope });
 }
 
-/** The id lets the focus return to a button that has been made anew. */
+/** Creates a button with an id, by which the focus is restored after the panel is rebuilt. */
 function control(id: string, text: string, act: () => void): HTMLButtonElement {
   return Object.assign(button(text, act), { id });
 }

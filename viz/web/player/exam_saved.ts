@@ -7,7 +7,7 @@ const RANDOM_SEED_MAX = 9999;
 
 export interface Saved {
   record: string;
-  draft: string; // of the repair
+  draft: string; // the repair script being edited
 }
 
 export const randomSeed = (): bigint => BigInt(1 + Math.floor(Math.random() * RANDOM_SEED_MAX));
@@ -31,7 +31,8 @@ export function loadExam(seed: bigint): Saved {
   return { record, draft: readStored(`repair ${seed}`) ?? inHistory?.draft ?? "" };
 }
 
-/** Without storage, the entry of the history still survives a reload. Returns whether there is storage. */
+/** Saves the exam, and returns whether storage is available. Without it, history.state keeps the exam across a
+ * reload. */
 export function saveExam(seed: bigint, saved: Saved): boolean {
   const isStored =
     store(`exam ${seed}`, saved.record) && store(`repair ${seed}`, saved.draft) && store(LAST_SEED, String(seed));

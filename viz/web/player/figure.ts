@@ -3,13 +3,13 @@ import { element, setText } from "./dom";
 import type { Slotscope } from "./module";
 import { Painter } from "./painter";
 
-/** The areas of viz/figures/input/input.h. */
+/** The shapes of a figure's area, as in viz/figures/input/input.h. */
 export enum Shape {
   Wide,
   Narrow,
   Portrait,
-  Phone, // of a walkthrough
-  Terminal, // beside it: the area follows the canvas
+  Phone, // a walkthrough on a phone
+  Terminal, // beside the terminal; the area follows the size of the canvas
 }
 
 export interface Size {
@@ -26,7 +26,7 @@ export interface FigureFacts {
   folded?: { title: string; box: Box };
 }
 
-/** What a canvas must show of a figure, in px of its grid. */
+/** Returns the size that a canvas must show of a figure with this shape, in px of the figure's grid. */
 export function frameOf(slotscope: Slotscope, shape: Shape): Size {
   const at = slotscope._page_figure_frame(shape) >> 2;
   return { width: slotscope.HEAPF32[at + 2]!, height: slotscope.HEAPF32[at + 3]! };
@@ -62,7 +62,7 @@ export class Figure {
     this.root.append(this.canvas, this.description);
   }
 
-  /** After another view has given the module its own size. */
+  /** Makes the next fit() resize the module. Call it after another view has set the module's size. */
   forgetSize(): void {
     this.fitted = "";
   }

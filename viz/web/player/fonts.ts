@@ -1,7 +1,8 @@
 // fonts.ts -- the view's fonts on a canvas, and how wide they make a text.
 import type { Slotscope } from "./module";
 
-/** In the order of FontFace (viz/draw/draw.h). The families behind the first have letters that it lacks. */
+/** The font families of the faces below, which are in the order of FontFace (viz/draw/draw.h). Later families supply
+ * missing letters. */
 const SANS = 'Inter, system-ui, "Noto Sans", sans-serif';
 const MONO = '"JetBrains Mono", ui-monospace, monospace';
 const faces: [number, string][] = [
@@ -19,7 +20,7 @@ export function fontOf(face: number, size: number): string {
   return `${weight} ${size}px ${family}`;
 }
 
-/** All faces are there: texts are measured before the first picture. */
+/** Loads all faces. They must be ready before the first frame, which measures texts. */
 export async function loadFonts(): Promise<void> {
   await Promise.all(faces.map((_, face) => document.fonts.load(fontOf(face, 16))));
 }
@@ -27,7 +28,7 @@ export async function loadFonts(): Promise<void> {
 const MEASURED_AT = 100; // widths are proportional to the size, as in the window
 const KEPT_MAX = 20000;
 
-/** Measures texts of the module's memory, and remembers them. */
+/** Returns a function that measures a text in the module's memory, and caches the widths. */
 export function createMeasure(
   context: CanvasRenderingContext2D,
 ): (slotscope: Slotscope, face: number, size: number, chars: number, count: number) => number {

@@ -2,15 +2,15 @@
 import { button, element, setText } from "./dom";
 
 const NAME_HINT = "Your name or student number";
-const NAME_LENGTH_MAX = 66; // of three bytes each, within HAND_IN_NAME_MAX
+const NAME_LENGTH_MAX = 66; // characters; at three bytes each, they fit HAND_IN_NAME_MAX
 
-/** A sandboxed frame may drop a download without an error. */
+/** Returns the message after a download. It warns in a frame, because a sandboxed one may drop a download silently. */
 export function downloadSentence(name: string): string {
   const advice = window.parent === window ? "" : " If it is missing, the page around this one blocks downloads.";
   return `Look for ${name} in your downloads, and give it to your teacher.${advice}`;
 }
 
-/** It is no <form>, which a sandboxed frame would not submit. */
+/** The hand-in form. It is not a <form> element, which a sandboxed frame would not submit. */
 export class HandInForm {
   readonly root = element("div", "hand-in");
   private readonly name = element("input", "own-keys");

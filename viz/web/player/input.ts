@@ -1,4 +1,4 @@
-// input.ts -- what a person does on the canvas, as the view's Input (viz/sdl/input.h).
+// input.ts -- translates keyboard and pointer events on the canvas to the view's Input (viz/sdl/input.h).
 import { copyText } from "./dom";
 import { type Slotscope, withText } from "./module";
 
@@ -49,7 +49,8 @@ const keys = new Map<string, number>([
   ...special.map((name, i): [string, number] => [name, KEY_FIRST + 1 + i]),
 ]);
 
-/** Keys that belong to the browser: Tab goes on to the next part of the page, so nobody is caught in the picture. */
+/** Keys that are left to the browser. Tab must move the focus on, so that keyboard users are not trapped in the
+ * canvas. */
 const ofBrowser = new Set(["Tab", "F5", "F11", "F12"]);
 const DRAG_PX = 4;
 const WHEEL_NOTCH = 100;
@@ -59,7 +60,7 @@ interface Point {
   y: number;
 }
 
-/** Returns false for a key that the module does not get. */
+/** Sends a key to the module. Returns false if the key is left to the browser. */
 export function sendKey(slotscope: Slotscope, event: KeyboardEvent): boolean {
   const special = keys.get(event.key);
   const completes = event.key === "Tab" && !event.shiftKey && slotscope._page_terminal_has_focus();
@@ -181,11 +182,11 @@ export class InputSource {
     this.lastUp = { time: event.timeStamp, at: this.at };
     this.send(Kind.MouseUp, { button, modifiers: modifiersOf(event), flags: this.isDrag ? Flag.Drag : 0 });
     this.isDrag = false;
-    if (event.pointerType !== "mouse") this.onLeave(); // a finger that is gone hovers over nothing
+    if (event.pointerType !== "mouse") this.onLeave(); // a lifted finger does not hover
   }
 
   private onLeave(): void {
-    if (this.buttons !== 0) return; // a drag outside is still a drag
+    if (this.buttons !== 0) return; // a drag continues outside the canvas
     this.at = { x: -1, y: -1 };
     this.send(Kind.Leave, {});
   }

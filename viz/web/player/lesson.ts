@@ -24,7 +24,7 @@ export interface LessonFacts extends HeaderFacts {
   isLive: boolean;
   isLab: boolean;
   hasTerminal: boolean;
-  opensTerminal: boolean; // as soon as the lesson is paused
+  opensTerminal: boolean; // the terminal opens as soon as the lesson is paused
   isLong: boolean; // the text needs a column
   isDone: boolean;
   work?: WorkFacts;
@@ -33,12 +33,12 @@ export interface LessonFacts extends HeaderFacts {
   items: Item[];
   menu: Item[];
   figure?: FigureFacts;
-  chapters?: string; // of a walkthrough
+  chapters?: string; // a walkthrough's chapters, as text
 }
 
 const isShort = matchMedia("(max-height: 780px)"); // as in lesson.css
 const PHONE_WIDTH = 480;
-const KEYBOARD_HEIGHT = 520; // a phone with less height shows its keyboard
+const KEYBOARD_HEIGHT = 520; // on a phone, a lower view means that the keyboard is open
 
 export class LessonView implements View {
   readonly root = element("main", "lesson");
@@ -53,12 +53,12 @@ export class LessonView implements View {
   private readonly terminal: Terminal;
   private readonly work: WorkCard;
   private readonly workTools: ItemList;
-  private readonly typeAhead = element("div", "unseen"); // holds the terminal until it appears
+  private readonly typeAhead = element("div", "unseen"); // hides the terminal, which takes input before it appears
   private dock: HTMLElement | null = null;
   isLab = false;
-  private advice = ""; // of a lab, when it was last scrolled into view
+  private advice = ""; // a lab's text when it was last scrolled into view
   private isLong = false;
-  private drawsCommands = false; // the figure, also while the terminal is in the dock
+  private drawsCommands = false; // the figure shows terminal commands, even from the dock
   private shown = ""; // the screen whose text was last scrolled to its beginning
 
   constructor(
@@ -98,7 +98,7 @@ export class LessonView implements View {
       (event) => this.takeKey(event),
     );
     this.root.addEventListener("click", (event) => this.onClick(event));
-    // A button leaves the keyboard open; otherwise it would move away under the finger.
+    // A button must not take the focus: the keyboard would close, and the button would move away under the finger.
     this.root.addEventListener("mousedown", (event) => {
       if ((event.target as Element).closest(".with-terminal.short button")) event.preventDefault();
     });
@@ -118,7 +118,8 @@ export class LessonView implements View {
     this.dock = dock;
   }
 
-  /** A lab has no shortcuts on letters. */
+  /** Offers a key to the terminal: any key in a lab, which has no letter shortcuts, and elsewhere only with Ctrl or
+   * Meta. */
   private takeKey(event: KeyboardEvent): boolean {
     return (
       this.terminal.root.isConnected && (this.isLab || event.ctrlKey || event.metaKey) && this.terminal.takeKey(event)
@@ -131,7 +132,7 @@ export class LessonView implements View {
     else if (control && this.isLab && event.detail > 0) this.terminal.prompt.offerFocus();
   }
 
-  /** The text of a frame can change the room of its figure, which is then laid out again. */
+  /** Paints a frame. Its text can change the space left for the figure, which is then laid out again. */
   paint(): void {
     if (this.session.beat === 0) return; // a seek is under way, or the next frame shows the dashboard
     const hadFocus = this.root.contains(document.activeElement);
@@ -212,7 +213,8 @@ export class LessonView implements View {
     return this.figure.fit(this.drawsCommands ? Shape.Terminal : isPhone ? Shape.Phone : shape);
   }
 
-  /** Where the text may scroll, the buttons of a turn stay in view beside Next. That of a field stays beside it. */
+  /** Returns whether a turn's buttons stay in view beside Next, because the text may scroll. A text field keeps its
+   * button. */
   private pinsButtons(facts: LessonFacts): boolean {
     if (!facts.figure || this.session.isWalkthrough || facts.isLab || this.hasTerminal) return true;
     return this.layout[0] !== "below" && !facts.isLive && !facts.items.some((item) => item.kind === "field");
@@ -221,7 +223,7 @@ export class LessonView implements View {
   private showText(facts: LessonFacts): void {
     this.isLong = facts.isLong;
     this.isLab = facts.isLab;
-    // Only free play has room for the buttons about the work.
+    // The buttons about the learner's work go into the menu, except in free play, which has room for them.
     const tools = facts.items.filter((item) => item.concernsWork && (facts.isLab || !facts.isLive));
     this.workTools.show(tools);
     const items = facts.items.filter(
@@ -263,7 +265,7 @@ export class LessonView implements View {
     if (facts.isLab) this.revealAdvice();
   }
 
-  /** Where the end card scrolls, the work comes before the takeaways, so that Hand in is seen. */
+  /** Shows the items. If the end card scrolls, the work comes before the takeaways, so that Hand in is visible. */
   private showContent(items: Item[], work?: WorkFacts): void {
     const comesFirst = this.layout[0] !== "below" && items.some(({ kind }) => kind === "takeaway"),
       index = comesFirst ? items.findIndex(({ kind }) => kind === "title") : items.length;
@@ -271,7 +273,7 @@ export class LessonView implements View {
     this.content.show(items, work && { root: this.work.root, index });
   }
 
-  /** The text of a lab may scroll, and a new task, hint or feedback must be seen. */
+  /** Scrolls a lab's new task, hint or feedback into view. */
   private revealAdvice(): void {
     const parts = [...this.content.root.children],
       fresh = parts.filter((part) => !this.advice.includes(part.textContent ?? ""));

@@ -51,7 +51,7 @@ export class LessonHeader {
     );
   }
 
-  /** Returns whether it was open. */
+  /** Closes the menu, and returns whether it was open. */
   closeMenu(): boolean {
     const wasOpen = this.more.open;
     this.more.open = false;
@@ -60,7 +60,7 @@ export class LessonHeader {
 
   show(facts: HeaderFacts, beat: number): void {
     const { progress } = this,
-      count = facts.beats + 1; // the end card
+      count = facts.beats + 1; // one more for the end card
     setText(this.title, facts.title);
     setText(this.place, facts.place);
     this.motion.hidden = facts.motion === "";

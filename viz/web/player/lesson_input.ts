@@ -4,7 +4,7 @@ import type { Slotscope } from "./module";
 
 const SWIPE_PX = 48;
 const remoteKeys = new Set(["PageDown", "PageUp"]);
-/** Only the window counts hands, blanks the screen, lists its keys and quits. */
+/** Keys that work only in the desktop window: they count hands, blank the screen, list the keys and quit. */
 const windowKeys = new Set(["a", "b", ".", "?", "F1", "q"]);
 
 export function belongsToControl(event: KeyboardEvent): boolean {
@@ -27,7 +27,7 @@ export function moveInPopup(event: KeyboardEvent): boolean {
   return true;
 }
 
-/** As in the window, a field takes letters without being selected first. The browser then types the key. */
+/** Focuses a field, so that the browser types the key into it. As in the window, the user need not select it first. */
 function typeInto(field: HTMLInputElement): void {
   field.focus();
   field.setSelectionRange(field.value.length, field.value.length);

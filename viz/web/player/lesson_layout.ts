@@ -1,16 +1,16 @@
-// lesson_layout.ts -- where the text and the terminal stand, and which shape the figure has.
+// lesson_layout.ts -- chooses the positions of the text and the terminal, and the shape of the figure.
 import { frameOf, Shape, type Size, scaleToFit } from "./figure";
 import type { Slotscope } from "./module";
 
-// About the room that lesson.css gives to the header and the text, in CSS px.
+// The approximate space that lesson.css gives to the header and the text, in CSS px.
 const HEADER = 48;
 const TEXT_BELOW = 150;
 const COLUMN = 290;
-const WIDE_PREFERENCE = 1.15; // the wide figure stays unless the narrow one is so much larger
-const PORTRAIT_PREFERENCE = 1.08; // likewise
-const UPRIGHT_MIN = 1.1; // of the height to the width
-const STACKED_BELOW = 640; // of the width
-const LOW_BELOW = 500; // of the height
+const WIDE_PREFERENCE = 1.15; // the narrow figure is used only if it is larger by this factor
+const PORTRAIT_PREFERENCE = 1.08; // the same factor for the narrow figure against the portrait one
+const UPRIGHT_MIN = 1.1; // the ratio of height to width above which a window is upright
+const STACKED_BELOW = 640; // in a narrower window, the terminal is below the figure
+const LOW_BELOW = 500; // a lower window gets the "low" layout
 
 /** The text stands below the figure, beside it, or below it in an upright window. */
 export type Layout = "below" | "beside" | "upright";
@@ -26,7 +26,8 @@ export function chooseLayout(slotscope: Slotscope, width: number, height: number
   return [above > beside ? "below" : "beside", Shape.Narrow];
 }
 
-/** Many choices leave a phone so little height that the narrow figure is the larger one. */
+/** Chooses the figure's shape on a phone, where many choices can leave so little height that the narrow one is
+ * larger. */
 export function chooseShapeAboveChoices(slotscope: Slotscope, { width, height }: Size): Shape {
   const scale = (shape: Shape): number => scaleToFit(frameOf(slotscope, shape), width, height);
   return scale(Shape.Narrow) > scale(Shape.Portrait) * PORTRAIT_PREFERENCE ? Shape.Narrow : Shape.Portrait;

@@ -47,7 +47,7 @@ function replayExam(slotscope: Slotscope, trace: Uint8Array, from: number): void
   play(slotscope, session);
 }
 
-/** The exam of the site is the only page without a run. */
+/** Starts the run that the page contains. The only page without a run is the site's exam. */
 async function begin(): Promise<void> {
   const run = document.getElementById("run"),
     slotscope = await loadModule().catch(reportLoadFailure);

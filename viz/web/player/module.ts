@@ -2,7 +2,7 @@
 
 import type { WorkStore } from "./work_store";
 
-/** What emscripten makes of them. */
+/** The module that Emscripten builds: its memory, its helpers and the C entry points. */
 export interface Slotscope {
   work: WorkStore; // set by the session, for viz/web/work.c
   HEAPU8: Uint8Array;
@@ -117,16 +117,16 @@ export interface Slotscope {
   ): void;
 }
 
-/** Given to the module when it is made: how wide a font makes a text. */
+/** What the module gets when it is created: a callback that measures text, and its WebAssembly code. */
 export interface Host {
   textWidth(face: number, size: number, chars: number, count: number): number;
   wasmBinary: ArrayBuffer;
 }
 
 declare global {
-  /** build/web/module.js, which stands before the player. */
+  /** Defined by build/web/module.js, which precedes the player in the bundle. */
   function createSlotscope(host: Host): Promise<Slotscope>;
-  /** build/web/module.wasm, zipped, in base64: it stands between the two. */
+  /** build/web/module.wasm, gzipped and in base64. The bundle defines it between module.js and the player. */
   const slotscopeWasm: string;
 }
 
@@ -142,7 +142,7 @@ export async function readModule(): Promise<ArrayBuffer> {
   return new Response(stream).arrayBuffer();
 }
 
-/** Calls `use` with a text as UTF-8 and a NUL behind it. */
+/** Calls `use` with a pointer to a temporary, NUL-terminated UTF-8 copy of the text. */
 export function withText<T>(slotscope: Slotscope, text: string, use: (pointer: number) => T): T {
   const room = slotscope.lengthBytesUTF8(text) + 1;
   const pointer = slotscope._malloc(room);
@@ -152,15 +152,15 @@ export function withText<T>(slotscope: Slotscope, text: string, use: (pointer: n
   return result;
 }
 
-/** What an entry point has returned as JSON. */
+/** Parses the JSON that an entry point has returned. */
 export function readJson<T>(slotscope: Slotscope, pointer: number): T {
   return JSON.parse(slotscope.UTF8ToString(pointer)) as T;
 }
 
 /** As page_script writes it. */
 export interface ScriptFacts {
-  line: number; // at the moment that is shown; 0: none
-  changes: number; // interactive ones
+  line: number; // the script's line at the moment shown; 0 if none
+  changes: number; // number of changes that the user has made by hand
   failure: string;
   failedAt: number;
 }
@@ -174,7 +174,7 @@ export function isModuleFailure(error: unknown): boolean {
   return error instanceof WebAssembly.RuntimeError || (error as Error | null)?.name === "ExitStatus";
 }
 
-/** Emscripten builds a module into the object that it is given, so all references to it stay valid. */
+/** Restarts the module. Emscripten builds it into the object that it is given, so all references to it stay valid. */
 export async function restartModule(slotscope: Slotscope): Promise<void> {
   await createSlotscope(slotscope as Slotscope & Host);
 }
@@ -193,7 +193,7 @@ export function isSameRun(a: Run, b: Run): boolean {
   return key(a) === key(b);
 }
 
-/** Opens a run; returns what is wrong with it, or "". */
+/** Opens a run. Returns an error message, or "". */
 export function openRun(slotscope: Slotscope, run: Run): string {
   const settings = [...run.settings].map(([name, value]) => `${name}=${value}`).join("\n");
   withText(slotscope, settings, (pointer) =>

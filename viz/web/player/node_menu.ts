@@ -11,7 +11,7 @@ export class NodeMenu {
   private readonly items: ItemList;
   private selected = -1;
 
-  /** A click beside the menu in `view` closes it. */
+  /** A click in `view` outside any button closes the menu. */
   constructor(
     slotscope: Slotscope,
     private readonly figure: Figure,

@@ -26,7 +26,7 @@ enum Pattern {
   Crosses,
 }
 
-// Places of a DrawItem's fields in words of four bytes; page.c asserts them.
+// The offsets of a DrawItem's fields, in words of four bytes. viz/web/page.c asserts them.
 enum Field {
   Kind,
   X,
@@ -83,7 +83,7 @@ export class Painter {
   private scale = 1;
   private u32: Uint32Array = new Uint32Array();
   private f32: Float32Array = new Float32Array();
-  private item = 0; // of the item, in words
+  private item = 0; // address of the current DrawItem, in words
   private points = 0;
 
   constructor(
@@ -139,7 +139,7 @@ export class Painter {
     return { left: this.snap(x), top: this.snap(y), right: this.snap(x + w), bottom: this.snap(y + h) };
   }
 
-  /** Of rounded rects: the same size wherever they stand, rounded from the centre. */
+  /** Returns the box of a rounded rect. It is rounded from the centre, so its size does not depend on its position. */
   private rigidBox(): Box {
     const x = this.float(Field.X),
       y = this.float(Field.Y),
@@ -152,7 +152,7 @@ export class Painter {
     return { left, top, right: left + width, bottom: top + height };
   }
 
-  /** A hairline is exactly as many px wide as the scale has whole ones. */
+  /** Returns the stroke width in device px. A hairline gets the scale rounded down, and at least 1. */
   private strokeWidth(): number {
     const width = this.float(Field.StrokeWidth);
     return width === 1 ? Math.max(1, Math.floor(this.scale)) : width * this.scale;
@@ -308,7 +308,7 @@ export class Painter {
     for (let i = 0; i < count; i++) context.lineTo(this.x(i), this.y(i));
   }
 
-  /** A straight line along an axis is moved onto the grid of px, but only across its direction. */
+  /** A horizontal or vertical line is snapped to the pixel grid, but only across its direction. */
   private paintLine(): void {
     const { context } = this;
     let x0 = this.x(0),

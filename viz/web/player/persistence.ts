@@ -1,12 +1,14 @@
 // persistence.ts -- whether the browser promises to keep the stored work (docs/howto/site.md#keep-your-work).
 
-/** A frame may have a storage of its own that ends with the browser's session, whatever the browser has granted. */
+/** How the work can be lost. A frame may have its own storage, which ends with the session even if persistence is
+ * granted. */
 export type StorageRisk = "none" | "eviction" | "frame";
 
 let isGranted = false;
 let request: Promise<void> | undefined;
 
-/** Call it only once there is work, because Firefox asks the user. The API is absent without HTTPS. */
+/** Asks the browser to keep the storage. Call it only once there is work, because Firefox prompts the user. The API is
+ * absent without HTTPS. */
 export function requestPersistence(): Promise<void> {
   request ??= (async () => {
     isGranted = await navigator.storage.persist();
@@ -25,6 +27,6 @@ const WARNINGS: Record<StorageRisk, string> = {
   frame: "In a frame, the browser may delete your work when you close it.",
 };
 
-/** "" if the work is kept. */
+/** Returns a warning that the browser may delete the work, or "" if it will keep it. */
 export const storageWarning = (): string =>
   WARNINGS[storageRisk()] && `${WARNINGS[storageRisk()]} Hand in saves a file from which you can continue.`;

@@ -1,4 +1,4 @@
-// player.ts -- chooses the view of a page, lets time pass, and keeps the address and the run in step.
+// player.ts -- chooses the view of a page, runs the frame loop, and keeps the address and the run consistent.
 import { type Address, readAddress, setAddress, unpackText, withBeat, withoutWork, writeAddress } from "./address";
 import { Dashboard } from "./dashboard";
 import { DashboardHistory } from "./dashboard_history";
@@ -21,7 +21,7 @@ import { type ImportResult, type ImportTarget, importButton } from "./work_impor
 const NEXT_LESSON = 1;
 const ALL_LESSONS = 2;
 const MESSAGE_MS = 8000;
-const MESSAGE_KEY = "message"; // in the storage, for the page after a reload
+const MESSAGE_KEY = "message"; // storage key of a message to show after a reload
 const NOT_SAVED = "Answers to an edited script are not saved, and cannot be handed in.";
 const STOPPED = "The simulator has stopped, probably for lack of memory. Use fewer nodes or a shorter run.";
 
@@ -39,13 +39,13 @@ export class Player {
     (result) => this.finishImport(result),
   );
   private readonly seeker: Seeker;
-  private playground: Playground | null = null; // made when it first opens
+  private playground: Playground | null = null; // created when it is first opened
   private isWaiting = false; // for the editor, for a script to be unpacked, or for the module to restart
   private readonly message = element("p", "message");
   private messageTimer = 0;
   private view: View | null = null;
   private addressedBeat = 0;
-  private theme = -1; // that the module was last given
+  private theme = -1; // the theme that the module was last given
   private readonly dashboardHistory: DashboardHistory | null;
 
   constructor(readonly session: Session) {
@@ -136,7 +136,7 @@ export class Player {
     return this.importTargets();
   }
 
-  /** The module restores answers and replays a lab only when the page opens. */
+  /** Reloads the page if the import changed anything, because the module restores work only when the page opens. */
   private finishImport({ message, hasChanged }: ImportResult): void {
     this.announce(message);
     if (!hasChanged) return;
@@ -151,7 +151,8 @@ export class Player {
     return this.playground?.root.isConnected ?? false;
   }
 
-  /** The run stays as it is, unless the playground has kept another one. */
+  /** Opens or closes the playground. The run is unchanged, unless the playground has a saved draft of another
+   * script. */
   private setEditing(isEditing: boolean): void {
     const { lessonBeat: beat, run, original, shared, isShared, isEdited, data } = this.session,
       { seed, settings } = run;
@@ -167,7 +168,7 @@ export class Player {
     else void this.openPlayground(linked).then((isNew) => isNew && this.play(beat));
   }
 
-  /** Returns whether it has opened a new run. */
+  /** Opens the playground, and returns whether that has opened a new run. */
   private async openPlayground(address: Address): Promise<boolean> {
     this.isWaiting = true;
     if (!(await loadEditor())) {
@@ -189,7 +190,7 @@ export class Player {
     return isNew;
   }
 
-  /** After a new run has been opened. */
+  /** Shows a newly opened run from a beat. */
   private play(beat: number): void {
     this.seeker.cancel();
     this.session.showBeat(Math.max(beat, 1));
@@ -198,7 +199,7 @@ export class Player {
 
   // --- the address ---
 
-  /** What the address does not name is as the page came. */
+  /** Opens what the address names. Whatever it omits keeps the page's original value. */
   private async obeyAddress(hasProblem = false): Promise<void> {
     const { session } = this,
       { run, data } = session,
@@ -236,7 +237,7 @@ export class Player {
     this.openAddressed(address, script, work);
   }
 
-  /** An edited script stays, unless the link has one. */
+  /** Opens the run that the address describes. An edited script is kept, unless the link contains a script. */
   private openAddressed(address: Address, script: string | null, work: string | null): void {
     const { session } = this,
       { original } = session,
@@ -255,14 +256,16 @@ export class Player {
     else document.title = `${isShared ? titleOf(run) : session.data.title} - Slotscope`;
   }
 
-  /** The actions in the address are now out of date, and a reload must restore the stored ones. */
+  /** Called after the work is saved. It removes the outdated work from the address, so that a reload restores the saved
+   * one. */
   private followWork(): void {
     const { progress, nameInCourse } = this.session;
     if (nameInCourse !== "") progress?.recordAnswer(nameInCourse);
     if (readAddress(location.hash).work !== null) setAddress(withoutWork(location.hash), false);
   }
 
-  /** Each beat is an entry of the history, except in the playground, in a lab, and in a frame, which shares it. */
+  /** Puts the beat into the address. Each beat gets a history entry, except in the playground, in a lab, and in a
+   * frame, which shares the history of its parent. */
   private followBeat(): void {
     const beat = this.session.lessonBeat;
     if (beat === 0 || beat === this.addressedBeat || this.dashboardHistory?.isLeaving) return;
@@ -276,7 +279,7 @@ export class Player {
 
   // --- frames ---
 
-  /** As the loop of the window (viz/app/loop_run.c). */
+  /** One iteration of the frame loop, like that of the window (viz/app/loop_run.c). */
   private turn(): void {
     requestAnimationFrame(() => this.turn());
     const { slotscope, next, index } = this.session;
@@ -293,7 +296,8 @@ export class Player {
     this.followBeat();
   }
 
-  /** F10 changes the theme of the module; the menu, the system and other tabs change that of the page. */
+  /** Synchronizes two themes: the module's, which F10 changes, and the page's, which the menu, the system and other
+   * tabs change. */
   private followTheme(): void {
     const { slotscope } = this.session;
     if (this.theme >= 0 && slotscope._page_theme() !== this.theme) chooseTheme(slotscope._page_theme());
@@ -331,7 +335,7 @@ export class Player {
     if (this.isEditing) this.playground?.refresh();
   }
 
-  /** How many ms each of the next frames takes, 16 ms of wall time apart. */
+  /** For benchmarks: measures the ms that each of the next frames takes, with a pause of 16 ms before each. */
   async frameTimes(count: number): Promise<number[]> {
     const times: number[] = [];
     while (times.length < count) {

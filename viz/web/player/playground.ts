@@ -24,7 +24,7 @@ const hasRoom = matchMedia("(width > 900px) and (height > 480px)"); // as in pla
 type Tab = "script" | "diagnosis" | "figure";
 const TAB_LABELS: Record<Tab, string> = { script: "Script", diagnosis: "Diagnosis", figure: "Figure" };
 
-/** The host writes "name.lua:9: a node has no ...". */
+/** Parses an error message of the form "name.lua:9: a node has no ...". */
 function readError(problem: string, name: string, note: string): ScriptError {
   const rest = problem.startsWith(`${name}:`) ? problem.slice(name.length + 1) : problem;
   const [, line = "0", message = rest] = /^(\d+)?:? (.*)$/s.exec(rest) ?? [];
@@ -49,7 +49,7 @@ export class Playground {
   private draft: Draft;
   private hasDraft = false;
   private error: ScriptError | null = null;
-  private failure = ""; // of the open run, once it has been shown
+  private failure = ""; // the runtime error of the open run, once it has been shown
 
   constructor(
     private readonly session: Session,
@@ -158,7 +158,8 @@ export class Playground {
     this.run(1);
   }
 
-  /** The address of a link would now name another run, and a reload would lose this one. */
+  /** Saves a draft. It also resets a link's address, which names another run, so that a reload does not lose the
+   * draft. */
   private keep(draft: Draft): void {
     this.draft = draft;
     this.drafts.keep(draft);
@@ -215,7 +216,7 @@ export class Playground {
     this.owner.play(beat);
   }
 
-  /** After a syntax error, the previous run stays. */
+  /** Opens the edited script, and returns whether it succeeded. After a syntax error, the previous run stays. */
   private start(): boolean {
     const problem = this.session.open(this.edited);
     this.failure = "";
@@ -224,7 +225,7 @@ export class Playground {
     return problem === "";
   }
 
-  /** `problem` is a sentence of the host, or "". */
+  /** Shows a script's error message in the editor, or clears it if `problem` is "". */
   showProblem(problem: string, note = "", isAtRunTime = false): void {
     this.error = problem === "" ? null : readError(problem, this.draft.name, note);
     this.editor.showError(this.error);
@@ -232,7 +233,7 @@ export class Playground {
     this.refresh();
   }
 
-  /** After each frame. */
+  /** Updates the status line and the editor's marks. Call it after each frame. */
   refresh(): void {
     const { line, changes, failure, failedAt } = readScriptFacts(this.session.slotscope),
       { draft, session } = this;
@@ -254,7 +255,7 @@ export class Playground {
     this.root.classList.toggle("needs-storage", draft.isEdited && !this.drafts.isStored);
   }
 
-  /** A large screen always shows the figure, and the script in place of its tab. */
+  /** Switches to a tab. A large screen always shows the figure, so there the Figure tab shows the script. */
   private showTab(tab: Tab): void {
     const { pasted } = this.diagnosis;
     this.root.dataset.tab = tab;

@@ -3,7 +3,7 @@ import { button, element } from "./dom";
 import { moveInPopup } from "./lesson_input";
 
 export interface BarOwner {
-  /** The rows of the menu "Examples", each time it opens. */
+  /** Returns the rows of the menu "Examples". It is called each time the menu opens. */
   scripts(): HTMLElement[];
   run(): void;
 }
@@ -19,7 +19,7 @@ function dropdown(label: string, className: string): { root: HTMLDetailsElement;
     if (list.contains(document.activeElement)) summary.focus();
     root.open = false;
   };
-  // While capturing, so that a dialog that a row opens returns the focus to the summary.
+  // Close in the capture phase, so that a dialog opened by a row later returns the focus to the summary.
   const closeOnClick = ({ target }: Event): void => {
     if (!root.contains(target as Node) || (target as Element).matches("button, a")) close();
   };

@@ -3,21 +3,21 @@ import { carry, takeCarried } from "./site_links";
 import { readStored, store } from "./site_storage";
 
 const NAME = "course"; // in the storage and in the query of a link
-const NUMBERED = "progress"; // the same of release 1.0
+const NUMBERED = "progress"; // the key under which release 1.0 stored its progress
 const NUMBERED_LESSONS = 20;
 
 interface State {
   resetAt: number; // times are ms since 1970
   changedAt: number;
-  lesson: string; // the name of a scenario; "": none has been opened
-  beat: number; // from 1; 0: it is finished
+  lesson: string; // the scenario opened last; "" if none
+  beat: number; // from 1; 0 if the lesson is finished
   done: string[];
-  answered: string[]; // these have a work record, even if the start screen cannot read it
+  answered: string[]; // the lessons with a work record, even if the start screen cannot read it
 }
 
 const EMPTY: State = { resetAt: 0, changedAt: 0, lesson: "", beat: 1, done: [], answered: [] };
 
-/** Release 1.0 knew a lesson only by its number. No file has such a name. */
+/** Returns the name for a lesson that release 1.0 stored by its number. No file can have such a name. */
 export const numberedName = (number: number): string => `/${number}`;
 
 function decode(text: string | null): State {
@@ -32,7 +32,8 @@ function decode(text: string | null): State {
   }
 }
 
-/** Bit n stands for lesson n. A lesson beyond the last one means that the last one is finished. */
+/** Decodes the progress of release 1.0. Bit n is lesson n. A number beyond the last lesson means that this is
+ * finished. */
 function decodeNumbered(text: string | null): State {
   if (!text || !/^\d{1,15}(-\d{1,15}){4}$/.test(text)) return EMPTY;
   const [resetAt = 0, changedAt = 0, number = 0, beat = 1, bits = 0] = text.split("-").map(Number);
@@ -43,7 +44,7 @@ function decodeNumbered(text: string | null): State {
 
 const union = (a: string[], b: string[]): string[] => [...new Set([...a, ...b])].sort();
 
-/** Several tabs and pages write. What was done before a reset does not come back. */
+/** Merges two states, because several tabs and pages write them. Progress from before a reset is dropped. */
 function merge(a: State, b: State): State {
   if (a.resetAt !== b.resetAt) return a.resetAt > b.resetAt ? a : b;
   return {
@@ -56,7 +57,7 @@ function merge(a: State, b: State): State {
 export class Progress {
   isStored = false;
   private state: State;
-  private recorded = ""; // the last beat of this page
+  private recorded = ""; // the position that this page has recorded last
   private hasFinished = false;
 
   constructor() {
@@ -89,7 +90,7 @@ export class Progress {
     carry(NAME, text, this.isStored);
   }
 
-  /** A lesson is finished once it is done and its end was reached. Going back in it then changes nothing. */
+  /** Records the position in a lesson. Once the lesson is done and its end was reached, going back changes nothing. */
   record(lesson: string, beat: number, { isDone, isAtEnd }: { isDone: boolean; isAtEnd: boolean }): void {
     const place = `${beat} ${isDone} ${isAtEnd}`;
     if (this.hasFinished || place === this.recorded) return;

@@ -4,10 +4,11 @@ import { download } from "./download";
 import { editorScripts } from "./editor_loader";
 import type { RunData } from "./session";
 
-/** The elements that the page came with. */
+/** The page's original elements, before the player changes them. */
 const [head, body] = [[...document.head.children], [...document.body.children]];
 
-/** An element that loads a file is replaced by its text. A page in a folder may not read files, and links to them. */
+/** Copies an element, and inlines the script or stylesheet that it loads. A file:// page cannot read these, and keeps a
+ * link. */
 async function embed(original: Element): Promise<Element> {
   const copy = original.cloneNode(true) as Element;
   const isScript = original instanceof HTMLScriptElement,
@@ -28,7 +29,7 @@ async function markupOf(elements: Element[], data: RunData): Promise<{ html: str
   };
 }
 
-/** Returns a sentence about the result. */
+/** Downloads the page with this run, and returns a message for the user. */
 export async function savePage(data: RunData): Promise<string> {
   const [top, rest] = await Promise.all([markupOf([...head, ...editorScripts], data), markupOf(body, data)]);
   const language = encodeURIComponent(document.documentElement.lang);

@@ -1,4 +1,4 @@
-// script_name.ts -- what an edited script is called, which has no file of its own.
+// script_name.ts -- derives the title and the file name of an edited script, which has no file of its own.
 
 interface Script {
   name: string;
@@ -9,7 +9,8 @@ const findTitle = (text = ""): string | undefined => /^title\s*\(?(["'])(.{1,200
 
 export const titleOf = ({ text, name }: Script): string => findTitle(text) ?? name;
 
-/** Work is stored and graded by this name, so it must not remain that of the example from which the author began. */
+/** Names an edited script after its title. Work is stored and graded by file name, so it must not keep the example's
+ * name. */
 export function fileNameOf({ text, name }: Script, original: Script): string {
   const words = findTitle(text)
     ?.slice(0, 60)

@@ -1,8 +1,8 @@
-// seek.ts -- carries the run to a moment, a little in each frame, so that the page stays usable.
+// seek.ts -- simulates up to a requested moment, a little in each frame, so that the page stays responsive.
 import { button, element } from "./dom";
 import type { Slotscope } from "./module";
 
-const REACH_MS = 30; // of computing at once
+const REACH_MS = 30; // time spent simulating in one frame
 
 export class Seeker {
   readonly root = element("div", "progress");
@@ -33,7 +33,7 @@ export class Seeker {
     this.reach(this.slotscope._page_end());
   }
 
-  /** A part of the way; false if no moment is wanted. */
+  /** Simulates for up to REACH_MS. Returns false if no seek is in progress. */
   advance(): boolean {
     if (this.wanted < 0) return false;
     const end = performance.now() + REACH_MS;

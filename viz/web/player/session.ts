@@ -13,16 +13,16 @@ export interface RunData {
   seed: string;
   settings: Record<string, string>;
   from: number;
-  beat?: number; // absent: the page opens in the dashboard
+  beat?: number; // if absent, the page opens in the dashboard
   guide?: string;
-  numbered?: false; // in a teacher's own course
-  examples?: { title: string; name: string; text: string }[]; // the page opens in the playground
+  numbered?: false; // set in a teacher's own course, which hides lesson numbers
+  examples?: { title: string; name: string; text: string }[]; // if set, the page opens in the playground
 }
 
 /** One way to show the run. The player paints it whenever the module has a new frame. */
 export interface View {
   readonly root: HTMLElement;
-  /** After `root` has been put into the document. */
+  /** Called after `root` has been put into the document. */
   enter(): void;
   paint(): void;
 }
@@ -32,7 +32,7 @@ export class Session {
   readonly index = document.querySelector<HTMLLinkElement>("link[rel=index]");
   readonly next = document.querySelector<HTMLLinkElement>("link[rel=next]");
   readonly progress = this.index ? new Progress() : null;
-  /** The run as the page came. */
+  /** The run that the page was built with. */
   readonly original: Run;
   run: Run;
   /** The script of a link that opens without the editor, with its address. */
@@ -54,7 +54,8 @@ export class Session {
     };
   }
 
-  /** Returns what is wrong with the run, or "". The previous run stays if something is. `work` is that of a link. */
+  /** Opens a run with the work from a link, if any. Returns "", or an error message, in which case the previous run
+   * stays. */
   open(run: Run, work = ""): string {
     const { slotscope } = this,
       isOriginal = run.text === this.original.text;
@@ -68,7 +69,7 @@ export class Session {
     this.nameInCourse = isInCourse ? run.name.replace(/\.lua$/i, "") : "";
     if (this.index && !isShared)
       withText(slotscope, this.next?.title ?? "", (title) => slotscope._page_set_course(title));
-    // Each edit in the playground is another edition, whose work is not kept.
+    // Each edit in the playground is a new edition of the script, so the work on it is not saved.
     slotscope.work.folder = isShared ? "shared/" : "";
     if (isShared || (isOriginal && !run.trace && !this.data.examples))
       withText(slotscope, work, (text) => slotscope._page_work_attach(text));
@@ -83,12 +84,12 @@ export class Session {
     return !this.isShared && this.run.text !== this.original.text;
   }
 
-  /** In place of a run that cannot be shown. */
+  /** Opens an empty script, in place of a run that cannot be shown. */
   openEmpty(): void {
     this.open({ ...this.run, text: "", trace: undefined });
   }
 
-  /** From 1; 0 in the dashboard. */
+  /** The current beat, from 1; 0 in the dashboard. */
   get beat(): number {
     return this.slotscope._page_beat();
   }
@@ -97,15 +98,15 @@ export class Session {
     return this.slotscope._page_is_walkthrough() !== 0;
   }
 
-  /** 0 in a walkthrough, whose steps pass by themselves, and change with each edit of the script. */
+  /** Like `beat`, but 0 in a walkthrough, whose steps advance by themselves and change with each edit of the script. */
   get lessonBeat(): number {
     return this.isWalkthrough ? 0 : this.beat;
   }
 
-  /** Returns what is wrong with the number, or "". */
+  /** Shows a beat. Returns an error message if there is no such beat, or else "". */
   showBeat(beat: number): string {
     const count = this.slotscope._page_show_beat(beat);
-    if (this.isWalkthrough) return ""; // its caption reports that, once the run has ended
+    if (this.isWalkthrough) return ""; // its caption reports a missing step, once the run has ended
     return this.beat < beat ? `There is no beat ${beat}: this lesson has ${count}.` : "";
   }
 }

@@ -1,4 +1,4 @@
-// settings_strip.ts -- the premises of a beat (viz/screens/lesson/settings_strip.h) as HTML.
+// settings_strip.ts -- shows the settings that a beat assumes (viz/screens/lesson/settings_strip.h) as HTML.
 import { button, element } from "./dom";
 
 export interface Chip {
@@ -27,7 +27,7 @@ export class SettingsStrip {
     this.root.hidden = chips.length === 0;
     this.fit();
     if (!this.more.classList.contains("new")) return;
-    this.first = chips.findIndex(({ isNew }) => isNew); // changes need the room
+    this.first = chips.findIndex(({ isNew }) => isNew); // a changed setting is hidden, so start at the first change
     this.fit();
   }
 
@@ -37,7 +37,7 @@ export class SettingsStrip {
     this.more.focus();
   }
 
-  /** The button counts the chips that do not fit. */
+  /** Shows the chips that fit, and the number of the others on the button. */
   private fit(): void {
     const { chips, first, list, more } = this,
       shown = [...chips.slice(first), ...chips.slice(0, first)];

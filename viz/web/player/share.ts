@@ -1,4 +1,4 @@
-// share.ts -- "Copy link".
+// share.ts -- implements the button "Copy link", which puts the run, its moment and the user's work into a URL.
 import { packText, setAddress, writeAddress } from "./address";
 import { copyText } from "./dom";
 import { readScriptFacts } from "./module";
@@ -7,10 +7,8 @@ import { fileNameOf } from "./script_name";
 import type { Session } from "./session";
 import { hasNodeLine } from "./twin";
 
-/**
- * Returns sentences about the link. With an open playground, the link has the text of the editor, and its moment counts
- * only if that text is running.
- */
+/** Copies a link, and returns a message about it. In the playground, the link has the editor's text, and includes the
+ * current moment only if that text is running. */
 export async function copyLink(session: Session, playground: Playground | null): Promise<string> {
   const { slotscope, original, data } = session,
     isEditing = playground !== null,

@@ -17,7 +17,7 @@ const scenariosIn = (group: string, guides: string): Scenario[] =>
     .map((file) => basename(file, ".lua"))
     .map((name) => ({ name, isLab: group === "labs", guide: join(guides, `${name}.md`) }));
 
-/** The tables of the course's guide have a line about each lesson and incident. */
+/** Returns the one-line summary of a lesson or incident, from the tables of the course's guide. */
 function summaryOf({ guide }: Scenario): string {
   const rows = readFileSync(COURSE_GUIDE, "utf8").matchAll(/^\| \[.*?\]\((.*?)\) \| (.*) \|$/gm),
     summary = [...rows].find(([, link]) => join(dirname(COURSE_GUIDE), link!) === guide)?.[2];

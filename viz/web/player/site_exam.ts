@@ -1,4 +1,4 @@
-// site_exam.ts -- exam.html. exam.ts fills it.
+// site_exam.ts -- the static HTML of exam.html, which exam.ts fills in.
 import { htmlPage } from "./site_html";
 
 const body = `<nav aria-label="Course">

@@ -5,7 +5,8 @@ import { escaped, numberOf, type Scenario } from "./site_html";
 const OPTION = / +--(set|seed|profile|beat) ((?:[^\s'"]|'[^']*'|"[^"]*")+)/g;
 const COMMAND = new RegExp(`^(?: slotscope view ([\\w-]+))?((?:${OPTION.source})*)(?: +#.*)?$`);
 
-/** Options without a command are those of `own`. Null if a page cannot do the same. */
+/** Returns the link for a `slotscope view` command, or null if it has none. Bare options apply to the scenario
+ * `own`. */
 function addressOf(command: string, scenarios: Scenario[], own?: Scenario): string | null {
   const [, name, options = ""] = COMMAND.exec(` ${command}`) ?? [];
   const scenario = name ? scenarios.find((each) => each.name === name || numberOf(each) === Number(name)) : own;
@@ -23,7 +24,7 @@ function addressOf(command: string, scenarios: Scenario[], own?: Scenario): stri
   return `${scenario.name}.html${writeAddress(address)}`;
 }
 
-/** `own` is the scenario whose guide this is. */
+/** Turns the commands in a page into links. `own` is the scenario whose guide the page is. */
 export function withExperiments(html: string, scenarios: Scenario[], own?: Scenario): string {
   const linked = (line: string): string => {
     const address = addressOf(line.replaceAll("&#39;", "'").replaceAll("&quot;", '"'), scenarios, own);

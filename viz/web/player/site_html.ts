@@ -3,17 +3,17 @@
 /** A lesson or an incident. */
 export interface Scenario {
   isLab: boolean;
-  name: string; // of its page, without .html
+  name: string; // the name of its page, without .html
   guide: string; // the path of its Markdown file
 }
 
-/** Of a lesson; NaN for an incident. */
+/** Returns the number of a lesson; NaN for an incident. */
 export const numberOf = ({ name }: Scenario): number => Number.parseInt(name, 10);
 
 export const escaped = (text: string): string =>
   text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;");
 
-/** A site that lacks the page `needs` omits the text. */
+/** A piece of a page. A site that lacks the page `needs` omits the piece. */
 interface Part {
   text: string;
   needs?: string; // without .html
@@ -25,13 +25,14 @@ export interface Page {
   kind: string; // the class of its body
   script: string;
   files?: string[]; // pictures and other files that it needs
-  guideOf?: string; // the name of a scenario
+  guideOf?: string; // the scenario whose guide this page is
 }
 
 /** Marks what only the whole course shows, such as a lesson's number. */
 export const inWholeCourse = (text: string): string => `<course>${text}</course>`;
 
-/** A link to a page that a site lacks becomes text. Only the whole course has guide.html. */
+/** Splits HTML into parts, so that a link to a page that a site lacks becomes plain text. Text for the whole course
+ * only depends on guide.html, which no other site has. */
 function partsOf(html: string): Part[] {
   const special = /<course>(.*?)<\/course>|(<a href="(?!index\.)([\w-]+)\.html[^>]*>)(.*?)<\/a>/gs,
     parts: Part[] = [];

@@ -4,7 +4,8 @@ import { setAddress } from "./address";
 
 const carried = new Map<string, string>();
 
-/** What the link to this page has carried. It leaves the address, so that a copied link does not contain it. */
+/** Returns a value that the link to this page carried, and removes it from the address, so that a copied link lacks
+ * it. */
 export function takeCarried(name: string): string | null {
   const address = new URL(location.href),
     value = address.searchParams.get(name);
@@ -18,7 +19,7 @@ export function carry(name: string, value: string, isStored: boolean): void {
   else carried.set(name, value);
 }
 
-/** The address by which to open another page. */
+/** Adds the carried values to a link, if it leads to another page of this site. */
 export function withCarried(href: string): string {
   const target = new URL(href),
     isInSite = href.startsWith(new URL(".", location.href).href) && target.pathname.endsWith(".html");

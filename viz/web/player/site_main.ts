@@ -39,7 +39,7 @@ function readLesson(link: HTMLAnchorElement): Lesson {
   };
 }
 
-/** After the last lesson, Continue leads to the first one that is not done; null if there is none. */
+/** Returns where Continue leads: after the last lesson, to the first one that is not done; null if all are done. */
 function place(lessons: Lesson[]): { lesson: Lesson; beat: number } | null {
   const latest = lessons.findIndex(({ isLatest }) => isLatest),
     lesson = latest < 0 ? undefined : lessons[latest + Number(progress.beat === 0)],

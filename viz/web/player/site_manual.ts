@@ -46,21 +46,22 @@ function withScrolling(html: string): string {
     .replace(/<table>.*?<\/table>/gs, (table) => `<div class="table" tabindex="0">${withHeadings(table)}</div>`);
 }
 
-/** "Lesson 9: " begins the title of a guide, and " #9" ends a link to it. */
+/** Marks the lesson numbers, which only the whole course shows: "Lesson 9: " in a guide's title, and " #9" in a
+ * link. */
 const withOptionalNumbers = (html: string): string =>
   html.replace(/(?<=^|<h1[^>]*>)(Lesson|Lab) \d+: | #\d+(?=<\/a>)/g, inWholeCourse);
 
 /** Returns the pages by name, and copies their pictures to `output`. */
 export function renderManual(output: string, scenarios: Scenario[]): Record<string, Page> {
   const pages: Record<string, Page> = {},
-    files: string[] = []; // of the present page
-  const paths = new Set([COURSE_GUIDE, GLOSSARY, ...scenarios.map(({ guide }) => guide)]); // grows while it is read
+    files: string[] = []; // the files that the current page needs
+  const paths = new Set([COURSE_GUIDE, GLOSSARY, ...scenarios.map(({ guide }) => guide)]); // grows as links are found
   const copy = (path: string): string => {
     copyFileSync(path, join(output, basename(path)));
     files.push(basename(path));
     return basename(path);
   };
-  /** What is not a file of the manual, such as source code, is only named. */
+  /** Returns the HTML of a link. A target outside the manual, such as source code, becomes plain text. */
   const linkTo = (path: string, anchor: string, text: string): string => {
     if (!/^docs\/.*\.\w+$/.test(path) || !existsSync(path)) return text;
     if (!path.endsWith(".md")) return `<a href="${copy(path)}">${text}</a>`;

@@ -11,7 +11,7 @@ export function readStored(name: string): string | null {
   }
 }
 
-/** Returns whether it is stored. */
+/** Stores a value, and returns whether that succeeded. */
 export function store(name: string, value: string): boolean {
   try {
     localStorage.setItem(keyOf(name), value);
@@ -21,7 +21,7 @@ export function store(name: string, value: string): boolean {
   }
 }
 
-/** Removes all whose names begin with the prefix. */
+/** Removes all stored values whose names begin with the prefix. */
 export function removeStored(prefix: string): void {
   try {
     for (const key of Object.keys(localStorage)) if (key.startsWith(keyOf(prefix))) localStorage.removeItem(key);

@@ -5,7 +5,7 @@ const PREFIX = "work ";
 export const NAME_KEY = "~name";
 
 export const readWork = (key: string): string => readStored(PREFIX + key) ?? "";
-/** Returns whether it is stored. */
+/** Stores a work record, and returns whether that succeeded. */
 export const keepWork = (key: string, text: string): boolean => store(PREFIX + key, text);
 export const removeAllWork = (): void => removeStored(PREFIX);
 

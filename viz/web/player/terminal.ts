@@ -48,7 +48,7 @@ export class Terminal {
     this.root.addEventListener("keydown", (event) => this.onKey(event));
   }
 
-  /** For another run, or after it has been put into the document. */
+  /** Call this when another run opens, or after the terminal has been put into the document. */
   reset(): void {
     this.log.follow();
     this.prompt.fit();
@@ -70,19 +70,20 @@ export class Terminal {
       this.log.showReply(facts);
       this.announceReply(facts);
     }
-    // An embedded page and the editor keep their focus.
+    // Do not take the focus from an embedding page or from the editor.
     const mayFocus = window.parent === window || document.hasFocus();
     if (facts.wantsFocus && mayFocus && !document.activeElement?.closest(".own-keys")) this.prompt.offerFocus();
   }
 
-  /** A click on a node of the figure. False if it should open the menu instead. */
+  /** Handles a click on a node by inserting its ID or address. Returns false if the click should open the node's
+   * menu. */
   takeNode(host: number): boolean {
     const { prompt } = this,
       inserts = this.slotscope._page_terminal_click_inserts(Number(prompt.field.value !== ""));
     return this.root.isConnected && inserts !== 0 && prompt.insertNode(host);
   }
 
-  /** Typing and pasting outside the field go to it; the browser then inserts the text. */
+  /** Moves the focus to the field when the user types or pastes outside it; the browser then inserts the text. */
   takeKey({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
     const isText = ctrlKey || metaKey ? key === "v" : !altKey && /^(\S|Backspace)$/u.test(key);
     if (isText) this.prompt.field.focus();

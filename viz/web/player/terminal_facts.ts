@@ -1,4 +1,5 @@
-// terminal_facts.ts -- what viz/web/terminal.c writes, and its spans as elements. None of it is parsed as HTML.
+// terminal_facts.ts -- the types of the JSON that viz/web/terminal.c writes, and its spans as elements. No text is
+// parsed as HTML.
 import { element } from "./dom";
 import { glyphElement, type NodeColors } from "./runs";
 
@@ -20,7 +21,7 @@ export interface Row {
   id: number;
   kind: "output" | "input" | "action" | "script" | "folded" | "unfolded";
   spans: Span[];
-  tail?: Span[]; // a row that is too wide breaks before it
+  tail?: Span[]; // the rest of the row; a row that is too wide breaks before it
   badge?: Badge;
 }
 
@@ -28,23 +29,23 @@ export interface TerminalFacts {
   revision: number;
   rowCount: number;
   inputMax: number;
-  isPointing: boolean; // the module ends that, for example when it takes a row as evidence
+  isPointing: boolean; // the user points at a row; the module may end this, as when it takes evidence
   isRunning: boolean;
-  isFromServer: boolean; // the last output, and not from a tool or a file
+  isFromServer: boolean; // the last output is a server's reply, not from a tool or a file
   isInShell: boolean;
   isQuestion: boolean;
   showsFull: boolean;
   wantsFocus: boolean;
   prompt: string;
   shortPrompt: string;
-  pending: string; // entered, but waiting for a replay
+  pending: string; // a line that was entered, but waits for a replay
   notice: string;
-  line: string; // for the field, once
-  explained: number; // a row
+  line: string; // a line to put into the field; it is sent only once
+  explained: number; // the row that `explanation` is about, or NO_ROW
   explanation: Span[];
 }
 
-/** The `text` of a choice, or what all have in `common`, follows `kept`. */
+/** Completions. The new line is `kept`, followed by the `text` of one choice or by the prefix `common` to all. */
 export interface Choices {
   kept: string;
   common: string;

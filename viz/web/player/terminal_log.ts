@@ -1,5 +1,5 @@
-// terminal_log.ts -- the rows of the terminal. At most ROWS_MAX are elements; a button at either end leads to the rest.
-// The element of an unchanged row stays, so that a selection and the focus survive new output.
+// terminal_log.ts -- the rows of the terminal. At most ROWS_MAX are in the document; a button at either end loads more.
+// The element of an unchanged row is reused, so that a selection and the focus survive new output.
 import { button, element, setChildren, setText } from "./dom";
 import { readJson, type Slotscope } from "./module";
 import { badgeElement, NO_ROW, type Row, spanElement, type TerminalFacts } from "./terminal_facts";
@@ -28,14 +28,14 @@ export class TerminalLog {
   private readonly list = element("div", "");
   private readonly earlier = button("", () => this.reveal(this.first - 1));
   private readonly later = button("", () => this.reveal(this.first + this.rows.length));
-  private elements = new Map<string, HTMLElement>(); // by their content
+  private elements = new Map<string, HTMLElement>(); // keyed by the row's JSON
   private rows: HTMLElement[] = [];
   private first = 0;
   private count = 0;
   private version = "";
   private follows = true;
-  private start = NO_ROW; // following does not scroll this row out of view
-  private scrolledTo = 0; // by this class, not by the user
+  private start = NO_ROW; // a row that automatic scrolling must keep in view
+  private scrolledTo = 0; // the last known scrollTop, to detect scrolling by the user
   private selected = NO_ROW;
   private hovered = NO_ROW;
 
@@ -83,7 +83,7 @@ export class TerminalLog {
     this.point(NO_ROW, NO_ROW);
   }
 
-  /** A server's reply and a help text are read from their beginning. A tool or a log ends with its result. */
+  /** Scrolls to the start of a server's reply or a help text. Other output stays at its end, which has the result. */
   showReply({ isFromServer }: TerminalFacts): void {
     const input = this.first + this.rows.length - this.reply.length - 1;
     if (!this.follows || !(isFromServer || /\bhelp\s*$/.test(this.rowAt(input)?.textContent ?? ""))) return;
@@ -153,12 +153,13 @@ export class TerminalLog {
     }
     if (scrollHeight - scrollTop - clientHeight < END_PX) this.follows = this.first + this.rows.length === this.count;
     else if (scrollTop < this.scrolledTo) this.follows = false;
-    // Reading on through a long reply must not change the layout under the finger.
+    // Change the layout only when the user scrolls back, not while reading on through a long reply.
     if (!this.follows && this.selected === NO_ROW && scrollTop < this.scrolledTo) this.root.classList.add("read-back");
     this.scrolledTo = scrollTop;
   }
 
-  /** A long explanation takes room from the log, which must not move the row under the mouse. */
+  /** Keeps the selected row or the end in view when the log is resized, unless that would move a row under the
+   * mouse. */
   private keepInView(): void {
     if (this.hovered !== NO_ROW) return;
     if (this.selected !== NO_ROW) this.rowAt(this.selected)?.scrollIntoView({ block: "nearest" });

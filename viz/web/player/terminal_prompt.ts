@@ -18,8 +18,8 @@ export class TerminalPrompt {
   private facts: TerminalFacts | null = null;
   private version = "";
   private listed = "";
-  private back = 0; // in the history; 0: the draft
-  private recalled = ""; // an edited line of the history becomes the draft
+  private back = 0; // position in the history; 0 is the draft
+  private recalled = ""; // the line last recalled; if the user edits it, it becomes the draft
   private draft = "";
 
   constructor(
@@ -47,7 +47,7 @@ export class TerminalPrompt {
 
     this.recallKey.setAttribute("aria-label", "Previous command");
     run.setAttribute("aria-label", "Run the command");
-    // A key neither opens nor closes the keyboard of a phone.
+    // These buttons must not take the focus, which would open or close a phone's keyboard.
     for (const each of [this.keys, run]) each.addEventListener("mousedown", (event) => event.preventDefault());
     line.append(this.prompt, field);
     this.root.translate = false;
@@ -68,7 +68,7 @@ export class TerminalPrompt {
     this.version = version;
   }
 
-  /** On a touch screen, only a tap on the field opens the keyboard. */
+  /** Focuses the field, except on a touch screen, where only a tap on the field should open the keyboard. */
   offerFocus(): void {
     if (!isTouchScreen.matches) this.field.focus({ preventScroll: true });
   }
@@ -83,7 +83,7 @@ export class TerminalPrompt {
     this.replace(text, 0, this.field.value.length);
   }
 
-  /** False for a client. */
+  /** Inserts a node's ID or address at the cursor. Returns false if the host is a client. */
   insertNode(host: number): boolean {
     const { slotscope } = this,
       word = withText(slotscope, this.before, (before) => slotscope._page_terminal_node_word(before, host)),
@@ -142,7 +142,7 @@ export class TerminalPrompt {
     if (this.submit(this.field.value.replace(/\n$/, ""))) this.clear();
   }
 
-  /** With a line at the prompt, it only discards that. */
+  /** Handles Ctrl+C. If no command is running, it only discards the typed line. */
   interrupt(): void {
     if (this.facts?.isRunning || this.field.value === "") this.slotscope._page_terminal_interrupt();
     this.owner.entered();
@@ -158,7 +158,7 @@ export class TerminalPrompt {
     event.preventDefault();
   }
 
-  /** Returns whether it has used the key. */
+  /** Handles a key in the field. Returns false if the key is left to the browser. */
   private onKey({ key, ctrlKey, shiftKey, altKey, metaKey }: KeyboardEvent): boolean {
     const { value, selectionStart, selectionEnd } = this.field;
     if (shiftKey || altKey || metaKey) return false;

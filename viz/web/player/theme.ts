@@ -39,7 +39,7 @@ function restore(): void {
   }
 }
 
-/** After a choice of the system's own theme, pages follow the system again. */
+/** Stores the user's choice. Choosing the system's current theme makes the pages follow the system again. */
 export function chooseTheme(theme: number): void {
   keep(theme === systemTheme() ? "system" : THEMES[theme]!);
 }
@@ -48,7 +48,8 @@ export function themeButton(): HTMLElement {
   return button("Change the theme", () => chooseTheme((currentTheme() + 1) % THEMES.length));
 }
 
-/** Once for each page. The start screen, the guide and the exam also get their button. */
+/** Applies the stored theme; call it once per page. It also adds the theme button to the start screen, guide and
+ * exam. */
 export function startTheme(): void {
   const carried = takeCarried("theme");
   if (carried === null) restore();

@@ -3,7 +3,7 @@ import { button, element } from "./dom";
 import { readJson, type Slotscope, withText } from "./module";
 import type { TextRun } from "./runs";
 
-/** As add_line writes it. */
+/** A line of a diagnosis, as add_line in viz/web/twin.c writes it. */
 export interface Line {
   kind: "healthy" | "unhealthy" | "heading" | "prose" | "command";
   margin: string; // the indentation, with the number of an item
@@ -18,7 +18,8 @@ export interface Pasted {
   problem: string;
 }
 
-// CLUSTER INFO, redis-cli --cluster or a log. This is stricter than the dialog, because code may mention errors too.
+// Matches a line of CLUSTER INFO, redis-cli --cluster or a log. It is stricter than the dialog, because pasted code may
+// mention errors too.
 const OUTPUT_LINE = /^(cluster_state:\w+\s|>>> |\[(ERR|WARNING)\] |\d+:[MSC] \d\d )/m;
 
 function readPasted(slotscope: Slotscope, pasted: string): Pasted {

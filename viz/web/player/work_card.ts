@@ -20,7 +20,7 @@ export interface WorkFacts {
   form?: { name: string; message: string; hasFailed: boolean };
 }
 
-/** Each fits one line on a phone. */
+/** The warning for each StorageRisk. Each must fit on one line on a phone. */
 const RISKY_STORAGE = {
   none: "",
   eviction: "saved in this browser, which may delete it",

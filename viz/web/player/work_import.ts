@@ -18,7 +18,7 @@ const FILE_SIZE_MAX = 8 << 20; // as HAND_IN_SIZE_MAX
 /** A lesson or lab whose work a page uses. */
 export interface ImportTarget extends RunOptions {
   scenario: string;
-  key: string; // in the storage
+  key: string; // the storage key of its work
 }
 
 export interface ImportResult {
@@ -32,7 +32,7 @@ interface HandIn {
   records: WorkRecord[];
 }
 
-/** Its message is for the student. */
+/** An error whose message is shown to the student. */
 class Refusal extends Error {}
 
 function parseJson(text: string): unknown {
@@ -59,7 +59,7 @@ async function readHandIn(file: File): Promise<HandIn> {
   return { student, records };
 }
 
-/** On a shared computer, two students' work must not be mixed. */
+/** Rejects a file with another student's name, so that two students' work is not mixed on a shared computer. */
 function checkStudent(student: string): void {
   const normalize = (name: string): string => name.normalize("NFKC").toLowerCase().trim().replace(/\s+/g, " ");
   const own = normalize(readStudent());
@@ -75,7 +75,8 @@ function keep(key: string, text: string): void {
     throw new Refusal("The browser's storage is blocked or full, so the file cannot be restored; use another browser.");
 }
 
-/** A lesson looks under the hash of its questions if the work under its key does not fit (viz/app/learner_store.c). */
+/** Stores displaced work under a hash. A lesson looks under the hash of its questions if the work under its key does
+ * not fit (viz/app/learner_store.c). */
 function setAside(key: string, text: string, hash = crc64([text])): void {
   const oldKey = `${key}~old-${BigInt(`0x${hash}`).toString(16)}`,
     displaced = readWork(oldKey);

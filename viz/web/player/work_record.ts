@@ -18,7 +18,7 @@ export interface WorkRecord {
   title: string;
   version: string;
   edition: string;
-  questions: string; // their hash; zero if the lesson had not been simulated to its end
+  questions: string; // a hash of the questions; zero if the lesson had not been simulated to its end
   seed: string;
   settings: Record<string, string>;
   points: number;
@@ -88,13 +88,15 @@ const knowsQuestions = ({ questions }: Pick<WorkRecord, "questions">): boolean =
 export const hasSameQuestions = (a: WorkRecord, b: WorkRecord): boolean =>
   knowsQuestions(a) && knowsQuestions(b) ? a.questions === b.questions : a.edition === b.edition;
 
-/** Only the lesson can score a merged record. Until it is opened, the record has the maximum 0. */
+/** Returns true for a merged record that has no score yet. Only the lesson can score it; until then its maximum is
+ * 0. */
 export const awaitsScore = (record: Pick<WorkRecord, "maximum" | "questions">): boolean =>
   record.maximum === 0 && knowsQuestions(record);
 
 const isAction = ({ kind }: WorkEntry): boolean => ACTIONS.includes(kind);
 
-/** A goal is recorded once, whenever it was met. */
+/** Returns a key for comparing entries. It ignores points, and the time of all but actions, so a goal counts only
+ * once. */
 const identityOf = (entry: WorkEntry): string =>
   JSON.stringify(valuesOf({ ...entry, points: 0, time: isAction(entry) ? entry.time : 0 }));
 
@@ -103,15 +105,13 @@ function continues(later: WorkRecord, earlier: WorkRecord): boolean {
   return earlier.entries.every((entry, i) => identityOf(entry) === identities[i]);
 }
 
-/** The record with more points comes first; among equals, `preferred`. */
+/** Orders two records by their points, the higher first. On a tie, `preferred` comes first. */
 export function byPoints(preferred: WorkRecord, other: WorkRecord): [WorkRecord, WorkRecord] {
   return awaitsScore(other) || other.points > preferred.points ? [other, preferred] : [preferred, other];
 }
 
-/**
- * One record with the work of both, which have the same questions; null if there can be none.
- * First answers count, so it has at least the points of each. The commands of a lab become two attempts.
- */
+/** Merges two records that have the same questions; null if that is impossible. First answers count, so the result has
+ * at least the points of each. The commands of a lab become two attempts. */
 export function mergeRecords(file: WorkRecord, stored: WorkRecord): WorkRecord | null {
   if (continues(stored, file)) return stored;
   if (continues(file, stored)) return file;
@@ -120,7 +120,7 @@ export function mergeRecords(file: WorkRecord, stored: WorkRecord): WorkRecord |
   const isNew = (entry: WorkEntry): boolean => !known.has(identityOf(entry));
   if (!second.entries.some(isNew)) return first;
   const isLab = second.entries.some(isAction);
-  // One edition must replay all commands.
+  // A lab's commands must all be replayed by the same edition and version.
   if (isLab && (first.edition !== second.edition || first.version !== second.version)) return null;
   const added = second.entries.filter((entry) => isAction(entry) || isNew(entry));
   const merged = { ...first, entries: [...first.entries, ...(isLab ? [{ kind: "rewind" }] : []), ...added] };

@@ -5,9 +5,9 @@ import { requestPersistence } from "./persistence";
 import { keepWork, NAME_KEY, readWork } from "./student";
 
 export class WorkStore {
-  /** Before each key. It separates the scripts of links from those of the site. */
+  /** A prefix for each key, which separates the work on shared scripts from that on the site's own. */
   folder = "";
-  /** After a record has changed. */
+  /** Called after a record has been saved. */
   onSave = (): void => undefined;
   private readonly confirmLeaving = (event: Event): void => event.preventDefault();
 
@@ -24,14 +24,14 @@ export class WorkStore {
     return isStored;
   }
 
-  /** Returns a sentence about the result. */
+  /** Downloads a hand-in file, and returns a message for the user. */
   deliver(name: string, text: string): string {
     download(name, text, "application/json");
     this.guard(false);
     return downloadSentence(name);
   }
 
-  /** The browser asks before it leaves work that is neither stored nor handed in. */
+  /** Makes the browser ask before the user leaves the page with work that is neither stored nor handed in. */
   private guard(isAtRisk: boolean): void {
     if (isAtRisk) window.addEventListener("beforeunload", this.confirmLeaving);
     else window.removeEventListener("beforeunload", this.confirmLeaving);
