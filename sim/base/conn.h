@@ -1,4 +1,4 @@
-/* conn.h -- ConnWish names the actions that a client requests on a connection, and ConnNews the events that it
+/* conn.h -- ConnAction names the actions that a client requests on a connection, and ConnNews the events that it
  * receives. They are shared by all code that opens connections: scripts, workloads, and servers that connect to other
  * servers. */
 #ifndef BASE_CONN_H
@@ -7,7 +7,7 @@
 /* An empty buffer above this size is freed, because an operation may leave thousands of connections idle. */
 #define CONN_IDLE_BUFFER_MAX 1024
 
-typedef enum ConnWish { CONN_OPEN, CONN_SEND, CONN_CLOSE } ConnWish;
+typedef enum ConnAction { CONN_OPEN, CONN_SEND, CONN_CLOSE } ConnAction;
 
 typedef enum ConnNews {
     CONN_UP,

@@ -125,7 +125,7 @@ typedef struct Met {
 
 typedef struct WorkloadEffect {
     WorkloadEffectKind kind;
-    ConnWish wish;
+    ConnAction wish;
     WriteEnd end;
     ReadEnd read_end;
     uint8_t keys, open; /* `open`: parts of the same operation that have not ended */

@@ -6,7 +6,7 @@
 #include "viz/app/actions.h"
 #include "viz/app/lab.h"
 #include "viz/app/learner.h"
-#include "viz/app/live_news.h"
+#include "viz/app/live_events.h"
 #include "viz/app/live_run.h"
 #include "viz/app/terminal.h"
 
@@ -362,7 +362,7 @@ static void run_for(App *app, uint32_t wall_ms)
 {
     uint64_t shown = app->model.state.seq;
     live_run_for(app, wall_ms, 0);
-    live_report_news(app, shown);
+    live_report_events(app, shown);
     live_report_warnings(app);
 }
 

@@ -10,7 +10,7 @@
 #define MODEL_MODEL_H
 
 #include "sim/analysis/facts/migrations.h"
-#include "sim/analysis/facts/service.h"
+#include "sim/analysis/facts/slot_request.h"
 #include "sim/analysis/facts/sides.h"
 #include "sim/base/array.h"
 #include "sim/base/bitset.h"

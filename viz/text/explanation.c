@@ -127,16 +127,18 @@ static void print_verdict(const Explanation *explanation, const ExplainedCluster
     text_deinit(&text);
 }
 
-void explanation_print_line(const OutlineLine *line, Printer *printer)
+void explanation_print_line(const DiagnosisLine *line, Printer *printer)
 {
     const char *text = text_chars(&line->text);
     switch (line->kind) {
-    case OUTLINE_HEADING:
+    case DIAGNOSIS_HEADING:
         text_append(&printer->out, "\n");
         printer_wrap(printer, line->margin, STYLE_PLAIN, text, STYLE_HEADING);
         break;
-    case OUTLINE_PROSE: printer_prose(printer, line->margin, STYLE_PLAIN, text, STYLE_PLAIN); break;
-    case OUTLINE_COMMAND:
+    case DIAGNOSIS_PROSE:
+        printer_prose(printer, line->margin, STYLE_PLAIN, text, STYLE_PLAIN);
+        break;
+    case DIAGNOSIS_COMMAND:
         text_append(&printer->out, "%s", line->margin);
         printer_verbatim(printer, text, line->text.size);
         break;
@@ -145,10 +147,10 @@ void explanation_print_line(const OutlineLine *line, Printer *printer)
 
 static void print_diagnosis(const Diagnosis *diagnosis, const char *const *names, Printer *printer)
 {
-    Outline outline = {0};
-    outline_write(&outline, diagnosis, names);
-    for (uint32_t i = 0; i < outline.count; i++) explanation_print_line(&outline.items[i], printer);
-    outline_deinit(&outline);
+    DiagnosisText layout = {0};
+    diagnosis_text_write(&layout, diagnosis, names);
+    for (uint32_t i = 0; i < layout.count; i++) explanation_print_line(&layout.items[i], printer);
+    diagnosis_text_deinit(&layout);
 }
 
 static void print_impact(const ClientImpact *impact, Printer *printer)

@@ -4,7 +4,7 @@
 #define TEXT_EXPLANATION_H
 
 #include "sim/analysis/diagnosis/causes/defects.h"
-#include "sim/analysis/diagnosis/outline.h"
+#include "sim/analysis/diagnosis/diagnosis_text.h"
 #include "sim/analysis/metrics/impact.h"
 #include "sim/trace/state/state.h"
 #include "viz/text/printer.h"
@@ -38,7 +38,7 @@ void explanation_deinit(Explanation *explanation);
 /* --- shared with list_explanation.c; `names` has the name of each host --- */
 
 const char *explanation_condition(const Diagnosis *diagnosis); /* such as "is down" */
-void explanation_print_line(const OutlineLine *line, Printer *printer);
+void explanation_print_line(const DiagnosisLine *line, Printer *printer);
 struct cJSON *explanation_create_json(void); /* with `format` and `version` */
 void explanation_add_diagnosis(struct cJSON *object, const Diagnosis *diagnosis,
                                const char *const *names);

@@ -29,7 +29,7 @@ bool list_explanation_read(ListDiagnosis *out, const char *name, Slice text, Err
 
 /* --- text --- */
 
-static void add_verdict(const ListDiagnosis *lists, Outline *outline)
+static void add_verdict(const ListDiagnosis *lists, DiagnosisText *layout)
 {
     const NamedNode *reporter = NULL;
     uint32_t count = 0;
@@ -48,67 +48,67 @@ static void add_verdict(const ListDiagnosis *lists, Outline *outline)
     else
         text_append(&text, ", the cluster %s%s.", explanation_condition(&lists->diagnosis),
                     is_healthy && lists->risks.count > 0 ? ", but at risk" : "");
-    array_push(NULL, outline, (OutlineLine){.kind = OUTLINE_PROSE, .text = text});
+    array_push(NULL, layout, (DiagnosisLine){.kind = DIAGNOSIS_PROSE, .text = text});
 }
 
 /* Returns the text of the new line, which is valid until the next one is added. */
-static Text *add_line(Outline *outline, OutlineLine line, const char *text)
+static Text *add_line(DiagnosisText *layout, DiagnosisLine line, const char *text)
 {
     text_append(&line.text, "%s", text);
-    array_push(NULL, outline, line);
-    return &outline->items[outline->count - 1].text;
+    array_push(NULL, layout, line);
+    return &layout->items[layout->count - 1].text;
 }
 
 /* Adds a heading and its remarks, at most `shown` of each kind. Remarks of one kind must be adjacent. */
 static void add_section(const char *heading, const Remarks *remarks, uint32_t shown,
-                        Outline *outline)
+                        DiagnosisText *layout)
 {
-    const OutlineLine item = {.kind = OUTLINE_PROSE, .margin = "  - "};
+    const DiagnosisLine item = {.kind = DIAGNOSIS_PROSE, .margin = "  - "};
     if (remarks->count == 0) return;
-    add_line(outline, (OutlineLine){.kind = OUTLINE_HEADING}, heading);
+    add_line(layout, (DiagnosisLine){.kind = DIAGNOSIS_HEADING}, heading);
     for (uint32_t i = 0, run = 0; i < remarks->count; i++) {
         const Remark *remark = &remarks->items[i];
-        if (++run <= shown) add_line(outline, item, text_chars(&remark->text));
+        if (++run <= shown) add_line(layout, item, text_chars(&remark->text));
         if (i + 1 < remarks->count && strcmp(remark[1].id, remark->id) == 0) continue;
         if (run > shown)
-            text_append(add_line(outline, item, ""), "%u more of this kind (%s); --json has all.",
+            text_append(add_line(layout, item, ""), "%u more of this kind (%s); --json has all.",
                         run - shown, remark->id);
         run = 0;
     }
 }
 
-static void add_collection(const Collection *collection, Outline *outline)
+static void add_collection(const Collection *collection, DiagnosisText *layout)
 {
     if (collection->commands.size == 0) return;
-    add_line(outline, (OutlineLine){.kind = OUTLINE_HEADING}, "What to collect next");
-    add_line(outline, (OutlineLine){.kind = OUTLINE_PROSE, .margin = "  "},
+    add_line(layout, (DiagnosisLine){.kind = DIAGNOSIS_HEADING}, "What to collect next");
+    add_line(layout, (DiagnosisLine){.kind = DIAGNOSIS_PROSE, .margin = "  "},
              text_chars(&collection->text));
-    outline_add_commands(outline, "    ", &collection->commands);
+    diagnosis_text_add_commands(layout, "    ", &collection->commands);
 }
 
-void list_explanation_outline(const ListDiagnosis *lists, Outline *outline)
+void list_explanation_layout(const ListDiagnosis *lists, DiagnosisText *layout)
 {
     Names names = names_of(lists);
-    add_verdict(lists, outline);
-    outline_write_state(outline, &lists->diagnosis, names.items);
-    add_collection(&lists->collection, outline);
-    outline_write_repairs(outline, &lists->diagnosis, REPAIRS_FOR_SERVERS);
-    add_section("Where the nodes disagree", &lists->disagreements, DISAGREEMENTS_SHOWN, outline);
-    add_section("Risks", &lists->risks, UINT32_MAX, outline);
-    add_section("What was assumed", &lists->limits, UINT32_MAX, outline);
-    outline_write_scripts(outline, &lists->diagnosis);
+    add_verdict(lists, layout);
+    diagnosis_text_write_state(layout, &lists->diagnosis, names.items);
+    add_collection(&lists->collection, layout);
+    diagnosis_text_write_repairs(layout, &lists->diagnosis, REPAIRS_FOR_SERVERS);
+    add_section("Where the nodes disagree", &lists->disagreements, DISAGREEMENTS_SHOWN, layout);
+    add_section("Risks", &lists->risks, UINT32_MAX, layout);
+    add_section("What was assumed", &lists->limits, UINT32_MAX, layout);
+    diagnosis_text_write_scripts(layout, &lists->diagnosis);
     array_deinit(NULL, &names);
 }
 
 void list_explanation_print(const ListDiagnosis *lists, Printer *printer)
 {
-    Outline outline = {0};
+    DiagnosisText layout = {0};
     bool is_healthy = diagnosis_is_healthy(&lists->diagnosis);
     Style style = !is_healthy ? STYLE_BAD : lists->risks.count > 0 ? STYLE_DOUBT : STYLE_GOOD;
-    list_explanation_outline(lists, &outline);
-    printer_wrap(printer, "", STYLE_PLAIN, text_chars(&outline.items[0].text), style);
-    for (uint32_t i = 1; i < outline.count; i++) explanation_print_line(&outline.items[i], printer);
-    outline_deinit(&outline);
+    list_explanation_layout(lists, &layout);
+    printer_wrap(printer, "", STYLE_PLAIN, text_chars(&layout.items[0].text), style);
+    for (uint32_t i = 1; i < layout.count; i++) explanation_print_line(&layout.items[i], printer);
+    diagnosis_text_deinit(&layout);
 }
 
 /* --- JSON --- */

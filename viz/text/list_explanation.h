@@ -4,14 +4,14 @@
 #define TEXT_LIST_EXPLANATION_H
 
 #include "sim/analysis/diagnosis/lists/list_diagnosis.h"
-#include "sim/analysis/diagnosis/outline.h"
+#include "sim/analysis/diagnosis/diagnosis_text.h"
 #include "viz/text/printer.h"
 
 /* Diagnoses one pasted UTF-8 text, which need not contain a node list; messages call it `name`. Returns false and sets
  * *err if it is damaged or not about a cluster. Otherwise the caller must call list_diagnosis_deinit(). */
 bool list_explanation_read(ListDiagnosis *out, const char *name, Slice text, Error *err);
 /* Appends the whole explanation. Its first line is the verdict, as prose without markup. */
-void list_explanation_outline(const ListDiagnosis *lists, Outline *outline);
+void list_explanation_layout(const ListDiagnosis *lists, DiagnosisText *layout);
 void list_explanation_print(const ListDiagnosis *lists, Printer *printer);
 void list_explanation_write_json(const ListDiagnosis *lists, Text *out);
 

@@ -2,7 +2,7 @@
 #include "viz/web/web.h"
 
 #include "lua/syntax/source_text.h"
-#include "sim/analysis/diagnosis/outline.h"
+#include "sim/analysis/diagnosis/diagnosis_text.h"
 #include "sim/twin/twin.h"
 #include "viz/text/explanation.h"
 #include "viz/text/list_explanation.h"
@@ -22,14 +22,15 @@ static void add_line(cJSON *lines, const char *kind, const char *margin, const T
 }
 
 /* Adds the lines of a diagnosis. The first line is the verdict. */
-static void add_outline(cJSON *lines, const Outline *outline, bool is_healthy)
+static void add_layout(cJSON *lines, const DiagnosisText *layout, bool is_healthy)
 {
-    static const char *const kinds[] = {
-        [OUTLINE_HEADING] = "heading", [OUTLINE_PROSE] = "prose", [OUTLINE_COMMAND] = "command"};
-    add_line(lines, is_healthy ? "healthy" : "unhealthy", "", &outline->items[0].text);
-    for (uint32_t i = 1; i < outline->count; i++)
-        add_line(lines, kinds[outline->items[i].kind], outline->items[i].margin,
-                 &outline->items[i].text);
+    static const char *const kinds[] = {[DIAGNOSIS_HEADING] = "heading",
+                                        [DIAGNOSIS_PROSE] = "prose",
+                                        [DIAGNOSIS_COMMAND] = "command"};
+    add_line(lines, is_healthy ? "healthy" : "unhealthy", "", &layout->items[0].text);
+    for (uint32_t i = 1; i < layout->count; i++)
+        add_line(lines, kinds[layout->items[i].kind], layout->items[i].margin,
+                 &layout->items[i].text);
 }
 
 /* --- a pasted text --- */
@@ -37,11 +38,11 @@ static void add_outline(cJSON *lines, const Outline *outline, bool is_healthy)
 static bool add_diagnosis(cJSON *lines, Slice text, Error *err)
 {
     ListDiagnosis lists;
-    Outline outline = {0};
+    DiagnosisText layout = {0};
     if (!list_explanation_read(&lists, INPUT_NAME, text, err)) return false;
-    list_explanation_outline(&lists, &outline);
-    add_outline(lines, &outline, diagnosis_is_healthy(&lists.diagnosis));
-    outline_deinit(&outline);
+    list_explanation_layout(&lists, &layout);
+    add_layout(lines, &layout, diagnosis_is_healthy(&lists.diagnosis));
+    diagnosis_text_deinit(&layout);
     list_diagnosis_deinit(&lists);
     return true;
 }
@@ -80,13 +81,13 @@ EXPORT const char *page_twin(const char *pasted)
 static void add_cluster(cJSON *lines, const Explanation *explanation,
                         const ExplainedCluster *cluster)
 {
-    OutlineLine verdict = {.kind = OUTLINE_PROSE};
-    Outline outline = {0};
+    DiagnosisLine verdict = {.kind = DIAGNOSIS_PROSE};
+    DiagnosisText layout = {0};
     explanation_verdict(explanation, cluster, &verdict.text);
-    array_push(NULL, &outline, verdict);
-    outline_write(&outline, &cluster->diagnosis, explanation->names.items);
-    add_outline(lines, &outline, diagnosis_is_healthy(&cluster->diagnosis));
-    outline_deinit(&outline);
+    array_push(NULL, &layout, verdict);
+    diagnosis_text_write(&layout, &cluster->diagnosis, explanation->names.items);
+    add_layout(lines, &layout, diagnosis_is_healthy(&cluster->diagnosis));
+    diagnosis_text_deinit(&layout);
 }
 
 /* Runs a copy of the open script, and returns JSON with the `lines` of the diagnosis at its end, or an error in

@@ -2,7 +2,7 @@
 #include "lua/host/host.h"
 
 #include "sim/analysis/diagnosis/causes/defects.h"
-#include "sim/analysis/diagnosis/outline.h"
+#include "sim/analysis/diagnosis/diagnosis_text.h"
 
 /* The Lua instructions that a call counts as, so that a loop without a wait soon reaches the step limit. */
 #define DIAGNOSIS_STEPS 20000
@@ -101,15 +101,15 @@ static void write_outline(const Sim *sim, const Diagnosis *diagnosis, Text *out)
 {
     uint32_t count = sim_host_count(sim);
     const char **names = mem_alloc(NULL, (count + 1) * sizeof(*names));
-    Outline outline = {0};
+    DiagnosisText layout = {0};
     for (uint32_t i = 0; i < count; i++) names[i] = sim_host_name(sim, (HostId)i);
-    outline_write_state(&outline, diagnosis, names);
-    outline_write_repairs(&outline, diagnosis, REPAIRS_FOR_MESSAGE);
-    for (uint32_t i = 0; i < outline.count; i++) {
-        const OutlineLine *line = &outline.items[i];
+    diagnosis_text_write_state(&layout, diagnosis, names);
+    diagnosis_text_write_repairs(&layout, diagnosis, REPAIRS_FOR_MESSAGE);
+    for (uint32_t i = 0; i < layout.count; i++) {
+        const DiagnosisLine *line = &layout.items[i];
         text_append(out, "%s%s%s", i > 0 ? "\n" : "", line->margin, text_chars(&line->text));
     }
-    outline_deinit(&outline);
+    diagnosis_text_deinit(&layout);
     mem_free(NULL, (void *)names, (count + 1) * sizeof(*names));
 }
 

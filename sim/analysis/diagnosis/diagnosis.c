@@ -86,10 +86,10 @@ void findings_collect(Diagnosis *out, const Survey *survey, const uint64_t *host
 {
     Findings findings = {.survey = survey, .out = out};
     diagnosis_deinit(out);
-    out->time = survey->facts->now;
+    out->time = survey->input->now;
     if (survey->members.count == 0) {
         diagnose_standalone(&findings, hosts);
-    } else if (!survey->facts->has_beliefs) {
+    } else if (!survey->input->has_beliefs) {
         diagnose_without_beliefs(&findings);
     } else {
         /* The first two calls must come first: they mark the nodes that are involved in an outage. */
@@ -98,9 +98,9 @@ void findings_collect(Diagnosis *out, const Survey *survey, const uint64_t *host
         find_network_causes(&findings);
         find_node_causes(&findings);
         find_standalone(&findings, hosts);
-        if (survey->facts->lists) find_list_causes(&findings);
+        if (survey->input->lists) find_list_causes(&findings);
         find_delays(&findings);
-        if (survey->facts->lists) find_unexplained_disagreement(&findings);
+        if (survey->input->lists) find_unexplained_disagreement(&findings);
         find_defects(&findings);
         shard_copies_warn(&findings);
         summarize(&findings);
@@ -108,20 +108,20 @@ void findings_collect(Diagnosis *out, const Survey *survey, const uint64_t *host
     findings_sort(&findings);
 }
 
-static void diagnose_facts(Diagnosis *out, Facts *facts, const uint64_t *hosts)
+static void diagnose_input(Diagnosis *out, DiagnosisInput *input, const uint64_t *hosts)
 {
     Survey survey;
-    survey_init(&survey, facts, hosts);
+    survey_init(&survey, input, hosts);
     findings_collect(out, &survey, hosts);
     survey_deinit(&survey);
-    facts_deinit(facts);
+    input_deinit(input);
 }
 
 void diagnose_sim_in_full(Diagnosis *out, Sim *sim, const uint64_t *hosts)
 {
-    Facts facts;
-    facts_of_sim(&facts, sim);
-    diagnose_facts(out, &facts, hosts);
+    DiagnosisInput input;
+    input_of_sim(&input, sim);
+    diagnose_input(out, &input, hosts);
 }
 
 void diagnose_sim(Diagnosis *out, Sim *sim, const uint64_t *hosts)
@@ -133,8 +133,8 @@ void diagnose_sim(Diagnosis *out, Sim *sim, const uint64_t *hosts)
 void diagnose_trace(Diagnosis *out, const Trace *trace, uint64_t seq, SimTime time,
                     const uint64_t *hosts)
 {
-    Facts facts;
-    facts_of_trace(&facts, trace, seq, time);
-    diagnose_facts(out, &facts, hosts);
+    DiagnosisInput input;
+    input_of_trace(&input, trace, seq, time);
+    diagnose_input(out, &input, hosts);
     diagnosis_shorten(out);
 }

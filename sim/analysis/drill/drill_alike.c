@@ -1,7 +1,7 @@
-/* drill_alike.c -- which failures are alike (drill_alike.h, drill_outline.h). */
+/* drill_alike.c -- which failures are alike (drill_alike.h, drill_pattern.h). */
 #include "sim/analysis/drill/drill_alike.h"
 
-#include "sim/analysis/drill/drill_outline.h"
+#include "sim/analysis/drill/drill_pattern.h"
 #include "sim/base/hash/hash.h"
 
 #include <stdlib.h>
@@ -46,49 +46,49 @@ static uint64_t hash_placement(uint64_t hash, const DrillCluster *cluster,
     return hash;
 }
 
-static void add_shard(DrillOutline *outline, const DrillCluster *cluster, const DrillFault *fault,
+static void add_shard(DrillPattern *pattern, const DrillCluster *cluster, const DrillFault *fault,
                       uint32_t victim)
 {
-    uint32_t first = outline->members.count, shard = cluster->nodes.items[victim].shard;
+    uint32_t first = pattern->members.count, shard = cluster->nodes.items[victim].shard;
     for (uint32_t i = 0; i < cluster->nodes.count; i++) {
         const DrillNode *node = &cluster->nodes.items[i];
         if (i != victim && (shard == DRILL_NONE || node->shard != shard)) continue;
         DrillMember member = {
             .shard = victim, .node = i, .crashes = drill_fault_hits(cluster, fault, i)};
         member.hash = hash_u64(hash_node(node), member.crashes);
-        array_push(NULL, &outline->members, member);
+        array_push(NULL, &pattern->members, member);
     }
-    uint32_t count = outline->members.count - first;
+    uint32_t count = pattern->members.count - first;
     if (count == 0) return;
-    DrillMember *members = outline->members.items + first;
+    DrillMember *members = pattern->members.items + first;
     qsort(members, count, sizeof(*members), compare_members);
     uint64_t hash = hash_placement(HASH_START, cluster, members, count, false);
     for (uint32_t i = 0; i < count; i++) hash = hash_u64(hash, members[i].hash);
     for (uint32_t i = 0; i < count; i++) members[i].shard_hash = hash;
 }
 
-uint32_t drill_outline_find(const DrillOutline *outline, uint32_t node)
+uint32_t drill_pattern_find(const DrillPattern *pattern, uint32_t node)
 {
-    for (uint32_t i = 0; i < outline->members.count; i++)
-        if (outline->members.items[i].node == node) return i;
+    for (uint32_t i = 0; i < pattern->members.count; i++)
+        if (pattern->members.items[i].node == node) return i;
     return DRILL_NONE;
 }
 
-bool drill_outline_read(DrillOutline *outline, const DrillCluster *cluster, const SweepGroup *group)
+bool drill_pattern_read(DrillPattern *pattern, const DrillCluster *cluster, const SweepGroup *group)
 {
     DrillFault fault = drill_fault_of(cluster, drill_fault_value(group));
-    array_clear(&outline->members);
+    array_clear(&pattern->members);
     if (fault.kind == DRILL_ZONES) return false;
     for (uint32_t i = 0; i < cluster->nodes.count; i++)
-        if (drill_fault_hits(cluster, &fault, i) && drill_outline_find(outline, i) == DRILL_NONE)
-            add_shard(outline, cluster, &fault, i);
-    DrillMember *members = outline->members.items;
-    uint32_t count = outline->members.count;
+        if (drill_fault_hits(cluster, &fault, i) && drill_pattern_find(pattern, i) == DRILL_NONE)
+            add_shard(pattern, cluster, &fault, i);
+    DrillMember *members = pattern->members.items;
+    uint32_t count = pattern->members.count;
     if (count == 0) return false;
     qsort(members, count, sizeof(*members), compare_members);
-    outline->hash = hash_placement(hash_u64(HASH_START, fault.kind), cluster, members, count, true);
+    pattern->hash = hash_placement(hash_u64(HASH_START, fault.kind), cluster, members, count, true);
     for (uint32_t i = 0; i < count; i++)
-        outline->hash = hash_u64(outline->hash, members[i].shard_hash);
+        pattern->hash = hash_u64(pattern->hash, members[i].shard_hash);
     return true;
 }
 
@@ -109,13 +109,13 @@ static int compare_keyed(const void *left, const void *right)
 uint32_t drill_find_models(const DrillCluster *cluster, const SweepPlan *plan, DrillModels *models)
 {
     ARRAY_OF(Keyed) keyed = {0};
-    DrillOutline outline = {0};
+    DrillPattern pattern = {0};
     uint32_t inferred = 0;
     array_clear(models);
     for (uint32_t i = 0; i < plan->groups.count; i++) {
         array_push(NULL, models, i);
-        if (drill_outline_read(&outline, cluster, &plan->groups.items[i]))
-            array_push(NULL, &keyed, (Keyed){outline.hash, i});
+        if (drill_pattern_read(&pattern, cluster, &plan->groups.items[i]))
+            array_push(NULL, &keyed, (Keyed){pattern.hash, i});
     }
     if (keyed.count > 1) qsort(keyed.items, keyed.count, sizeof(Keyed), compare_keyed);
     for (uint32_t i = 1; i < keyed.count; i++) {
@@ -123,7 +123,7 @@ uint32_t drill_find_models(const DrillCluster *cluster, const SweepPlan *plan, D
         models->items[keyed.items[i].group] = models->items[keyed.items[i - 1].group];
         inferred++;
     }
-    array_deinit(NULL, &outline.members);
+    array_deinit(NULL, &pattern.members);
     array_deinit(NULL, &keyed);
     return inferred;
 }

@@ -1,7 +1,7 @@
 /* drill_infer.c -- the results of the failures that are not played, from those of their models (drill_alike.h). */
 #include "sim/analysis/export/json.h"
 #include "sim/analysis/drill/drill_alike.h"
-#include "sim/analysis/drill/drill_outline.h"
+#include "sim/analysis/drill/drill_pattern.h"
 
 #include <string.h>
 
@@ -91,7 +91,7 @@ static cJSON *worst_run(const SweepResults *sorted, uint32_t group)
 
 typedef struct Translation {
     const DrillCluster *cluster;
-    DrillOutline from, to;
+    DrillPattern from, to;
     const SweepGroup *model, *group;
 } Translation;
 
@@ -108,7 +108,7 @@ static size_t word_size(const char *at)
 /* Returns the index of the model's member with this name, or DRILL_NONE. */
 static uint32_t member_named(const Translation *translation, const char *name, size_t size)
 {
-    return drill_outline_find(&translation->from,
+    return drill_pattern_find(&translation->from,
                               cluster_find_node(translation->cluster, name, size));
 }
 
@@ -227,8 +227,8 @@ void drill_infer(const DrillCluster *cluster, const SweepPlan *plan, const Drill
         if (model == i || !worst.items[model].json) continue;
         translation.model = &groups[model];
         translation.group = &groups[i];
-        drill_outline_read(&translation.from, cluster, translation.model);
-        drill_outline_read(&translation.to, cluster, translation.group);
+        drill_pattern_read(&translation.from, cluster, translation.model);
+        drill_pattern_read(&translation.to, cluster, translation.group);
         text_clear(&line);
         translate_run(&translation, worst.items[model].json, &line);
         results_add(results, text_chars(&line), groups, plan->groups.count);

@@ -1,7 +1,7 @@
 /* events_nodes.c -- the events of faults, failure detection, outages and failovers. */
 #include "sim/analysis/episodes/internal.h"
 
-#include "sim/analysis/diagnosis/input/facts.h"
+#include "sim/analysis/diagnosis/input/input.h"
 #include "sim/analysis/facts/sides.h"
 
 #define CONDITION_DELAY (10 * SIM_MS) /* a server condition that is shorter gets no event */
@@ -361,7 +361,7 @@ static bool awaited_fsync(const Episodes *self, HostId writer)
             kind == EPISODE_DETECTION || kind == EPISODE_OUTAGE)
             continue;
         if (event->verb != VERB_POWER) break;
-        NodeConfig config = facts_config_at(self->trace, &self->facts->outline, writer,
+        NodeConfig config = input_config_at(self->trace, &self->facts->outline, writer,
                                             clock_since(event->at.time, 1));
         return config.appendonly && config.appendfsync == FSYNC_EVERYSEC;
     }

@@ -1,9 +1,9 @@
 /* availability.h -- This module computes what a write would get for every slot, as seen from one client or node. It
- * applies service.h to all slots at once, and merges slots with the same result into ranges. */
+ * applies slot_request.h to all slots at once, and merges slots with the same result into ranges. */
 #ifndef ANALYSIS_FACTS_AVAILABILITY_H
 #define ANALYSIS_FACTS_AVAILABILITY_H
 
-#include "sim/analysis/facts/service.h"
+#include "sim/analysis/facts/slot_request.h"
 
 /* The states are ordered from best to worst. */
 typedef enum ServiceState {

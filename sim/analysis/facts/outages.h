@@ -2,11 +2,11 @@
  * (docs/reference/metrics.md).
  *
  * A request is affected if it fails or takes at least OVERDUE. The outage covers those requests, continues while the
- * slot of a failed request is not served for that client (service.h), and spans the gaps in a series of failures. */
+ * slot of a failed request is not served for that client (slot_request.h), and spans the gaps in a series of failures. */
 #ifndef ANALYSIS_FACTS_OUTAGES_H
 #define ANALYSIS_FACTS_OUTAGES_H
 
-#include "sim/analysis/facts/service.h"
+#include "sim/analysis/facts/slot_request.h"
 #include "sim/analysis/facts/stretches.h"
 #include "sim/trace/client_end.h"
 

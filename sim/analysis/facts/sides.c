@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "sim/analysis/facts/service.h"
+#include "sim/analysis/facts/slot_request.h"
 #include "sim/base/hash/hash.h"
 
 static bool passes(RuleList rules, uint32_t a, uint32_t b)

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/analysis/facts/outline.h"
-#include "sim/analysis/facts/service.h"
+#include "sim/analysis/facts/slot_request.h"
 #include "sim/base/runs.h"
 #include "sim/trace/record.h"
 

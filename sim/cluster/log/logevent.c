@@ -51,8 +51,8 @@ static void append_replica(const NodeEnv *env, AddrId addr, Text *out)
     else text_append(out, "%s", addr_socket_text(&context->addrs(context->world)[addr]).chars);
 }
 
-/* Appends the value of a placeholder such as {n1}: the letter selects the format, the digit the field of LogFacts. */
-static void append_value(const NodeEnv *env, const LogFacts *values, Slice name, Text *out)
+/* Appends the value of a placeholder such as {n1}: the letter selects the format, the digit the field of LogValues. */
+static void append_value(const NodeEnv *env, const LogValues *values, Slice name, Text *out)
 {
     SIM_ASSERT(name.size == 2);
     uint32_t index = (uint32_t)(name.chars[1] - '1');
@@ -71,7 +71,7 @@ static void append_value(const NodeEnv *env, const LogFacts *values, Slice name,
     }
 }
 
-static void write_row(const NodeEnv *env, const Row *row, const LogFacts *values)
+static void write_row(const NodeEnv *env, const Row *row, const LogValues *values)
 {
     static const char marks[] = SERVERLOG_MARKS;
     const char *mark = strchr(marks, row->levels[rules_version(env->rules)]), *at = row->text;
@@ -87,7 +87,7 @@ static void write_row(const NodeEnv *env, const Row *row, const LogFacts *values
     text_deinit(&line);
 }
 
-void logevent_write(const NodeEnv *env, const LogFacts *values)
+void logevent_write(const NodeEnv *env, const LogValues *values)
 {
     const Row *row = rows;
     for (uint32_t event = 0; event < values->event; event += row->is_first) row++;

@@ -15,18 +15,18 @@ typedef enum LogEvent {
 } LogEvent;
 
 /* The values for the placeholders of a row of log_lines.def. */
-typedef struct LogFacts {
+typedef struct LogValues {
     LogEvent event;
     NodeId node, other;
     AddrId addr;
     int64_t numbers[4];
     const char *texts[3];
-} LogFacts;
+} LogValues;
 
 /* Logs an event: LOG_EVENT(env, LOG_VOTE_GRANTED, .node = candidate, .numbers = {epoch}). The arguments are evaluated
  * only if the run keeps logs. */
 #define LOG_EVENT(env, ...)                                                                        \
-    ((env)->log ? logevent_write(env, &(LogFacts){.event = __VA_ARGS__}) : (void)0)
-void logevent_write(const NodeEnv *env, const LogFacts *values);
+    ((env)->log ? logevent_write(env, &(LogValues){.event = __VA_ARGS__}) : (void)0)
+void logevent_write(const NodeEnv *env, const LogValues *values);
 
 #endif

@@ -19,7 +19,7 @@ typedef struct Server Server;
 typedef uint32_t OutboundId;
 
 typedef struct OutboundWish {
-    ConnWish kind;
+    ConnAction kind;
     OutboundId id;
     uint32_t ip;   /* for CONN_OPEN */
     uint16_t port; /* for CONN_OPEN */

@@ -21,19 +21,19 @@ static uint8_t program_of(Sim *sim, const char *name)
     return (uint8_t)(audit->programs.count - 1);
 }
 
-Dealings *audit_dealings(Sim *sim, const char *name, HostId host)
+ClientNodeStats *audit_client_node_stats(Sim *sim, const char *name, HostId host)
 {
     Audit *audit = sim->audit;
     uint8_t program = program_of(sim, name);
-    for (uint32_t i = 0; i < audit->dealings.count; i++) {
-        Dealings *dealings = audit->dealings.items[i];
-        if (dealings->program == program && dealings->host == host) return dealings;
+    for (uint32_t i = 0; i < audit->stats.count; i++) {
+        ClientNodeStats *stats = audit->stats.items[i];
+        if (stats->program == program && stats->host == host) return stats;
     }
-    Dealings *dealings = mem_alloc(sim->mem, sizeof(*dealings));
-    dealings->program = program;
-    dealings->host = host;
-    array_push(sim->mem, &audit->dealings, dealings);
-    return dealings;
+    ClientNodeStats *stats = mem_alloc(sim->mem, sizeof(*stats));
+    stats->program = program;
+    stats->host = host;
+    array_push(sim->mem, &audit->stats, stats);
+    return stats;
 }
 
 /* --- the tick --- */
@@ -59,7 +59,7 @@ void audit_on_event(Sim *sim)
         audit->replies_due = (sim->now / SIM_SEC + 1) * SIM_SEC;
     }
     audit->has_tick = false;
-    if (has_waits || has_outages || audit->has_news) audit_want_tick(sim);
+    if (has_waits || has_outages || audit->has_unrecorded) audit_want_tick(sim);
 }
 
 /* --- commands --- */
@@ -87,10 +87,10 @@ static void note_disconnect(Sim *sim, const Command *command)
 {
     char name[REAL_PROGRAM_SIZE] = "";
     if (command->text.size > 0) memcpy(name, command->text.chars, command->text.size);
-    Dealings *dealings = audit_dealings(sim, name, command->host);
-    outage_note_disconnect(sim, dealings);
-    if (dealings->outage && command->u.number == AUDIT_LATE_REQUEST)
-        dealings->outage->may_have_paused = false;
+    ClientNodeStats *stats = audit_client_node_stats(sim, name, command->host);
+    outage_note_disconnect(sim, stats);
+    if (stats->outage && command->u.number == AUDIT_LATE_REQUEST)
+        stats->outage->may_have_paused = false;
 }
 
 bool allow_audit(Sim *sim, const Command *command, Error *err)
@@ -145,7 +145,7 @@ void sim_audit_begin(Sim *sim)
 
 void sim_audit_flush(Sim *sim)
 {
-    if (sim->audit && sim->audit->has_news) submit(sim, AUDIT_FLUSH, HOST_NONE, "");
+    if (sim->audit && sim->audit->has_unrecorded) submit(sim, AUDIT_FLUSH, HOST_NONE, "");
 }
 
 void sim_audit_note_disconnect(Sim *sim, HostId host, const char *program)

@@ -147,15 +147,15 @@ static bool is_handled_by_library(const AuditConn *conn, const Asked *asked, Sli
 static void take_redirection(Sim *sim, AuditConn *conn, const Asked *asked, Slice kind, Slice error)
 {
     conn->was_redirected = true;
-    audit_count_error(sim, conn->dealings, is_word(kind, "ASK") ? REAL_ASKED : REAL_MOVED, kind,
-                      asked, error);
+    audit_count_error(sim, conn->stats, is_word(kind, "ASK") ? REAL_ASKED : REAL_MOVED, kind, asked,
+                      error);
     if (asked->slot == SLOT_COUNT) return;
-    NodeId owner = sim_owner_seen(sim, conn->dealings->host, (uint16_t)asked->slot);
+    NodeId owner = sim_owner_seen(sim, conn->stats->host, (uint16_t)asked->slot);
     HostId target = owner == NODE_NONE ? HOST_NONE : sim_node_host(sim, owner);
     if (target == HOST_NONE) return;
-    const char *program = sim->audit->programs.items[conn->dealings->program].name;
-    if (target != conn->dealings->host)
-        outage_note_redirection(sim, audit_dealings(sim, program, target), asked->slot);
+    const char *program = sim->audit->programs.items[conn->stats->program].name;
+    if (target != conn->stats->host)
+        outage_note_redirection(sim, audit_client_node_stats(sim, program, target), asked->slot);
 }
 
 static void take_error(Sim *sim, AuditConn *conn, const Asked *asked, Slice error, SimTime since)
@@ -168,23 +168,23 @@ static void take_error(Sim *sim, AuditConn *conn, const Asked *asked, Slice erro
     }
     if (is_handled_by_library(conn, asked, kind)) return;
     bool is_outage = find_scope(kind, &scope);
-    audit_count_error(sim, conn->dealings, is_outage ? REAL_DENIED : REAL_REJECTED, kind, asked,
+    audit_count_error(sim, conn->stats, is_outage ? REAL_DENIED : REAL_REJECTED, kind, asked,
                       error);
-    audit_note_attempt(sim, conn->dealings, asked, is_outage ? ATTEMPT_FAILED : ATTEMPT_REJECTED);
-    if (is_outage) outage_note_failure(sim, conn->dealings, asked->slot, scope, since);
+    audit_note_attempt(sim, conn->stats, asked, is_outage ? ATTEMPT_FAILED : ATTEMPT_REJECTED);
+    if (is_outage) outage_note_failure(sim, conn->stats, asked->slot, scope, since);
 }
 
 /* A retry that changes nothing, as a second SADD does, acknowledges the first attempt, whose reply was lost. */
 static void acknowledge_first_attempt(Sim *sim, const AuditConn *conn, const Asked *asked)
 {
-    const Host *host = world_host(sim, conn->dealings->host);
+    const Host *host = world_host(sim, conn->stats->host);
     if (!host_has_process(host)) return;
     WriteRun *run =
         provenance_find_unacked(sim->observer.provenance, keyspace_origin(host->keys)->lineage,
-                                asked->key, conn->dealings->program);
+                                asked->key, conn->stats->program);
     if (!run) return;
     observe_ack(sim, run, 1);
-    conn->dealings->acked++;
+    conn->stats->acked++;
 }
 
 static void acknowledge(Sim *sim, AuditConn *conn, uint32_t count)
@@ -193,7 +193,7 @@ static void acknowledge(Sim *sim, AuditConn *conn, uint32_t count)
         WriteRun *run = provenance_find(sim->observer.provenance, conn->writes.items[i]);
         if (run) observe_ack(sim, run, 1);
     }
-    conn->dealings->acked += count;
+    conn->stats->acked += count;
 }
 
 void audit_mark_unconfirmed(Sim *sim, AuditConn *conn)
@@ -219,44 +219,44 @@ static void take_success(Sim *sim, AuditConn *conn, const Receipt *receipt, SimT
     acknowledge(sim, conn, receipt->write_count);
     if (has_keys(receipt->row)) {
         sample_usage(sim, conn, receipt);
-        conn->has_data_replies = conn->dealings->has_data_replies = true;
-        sim->audit->programs.items[conn->dealings->program].polling.last_success = sim->now;
+        conn->has_data_replies = conn->stats->has_data_replies = true;
+        sim->audit->programs.items[conn->stats->program].polling.last_success = sim->now;
     } else if (is_wait(receipt->row)) {
         if (receipt->is_unconfirmed) audit_mark_unconfirmed(sim, conn);
         conn->waited_writes = conn->done_writes;
     } else if (command_is(receipt->row, COMMAND_MULTI)) {
         conn->was_redirected = false;
     } else if (asks_for_topology(receipt->row)) {
-        outage_note_topology_request(sim, conn->dealings);
+        outage_note_topology_request(sim, conn->stats);
     }
     if (!is_preamble(receipt->row))
-        audit_count_reply(sim, conn->dealings, receipt->has_blocked ? 0 : sim->now - sent);
+        audit_count_reply(sim, conn->stats, receipt->has_blocked ? 0 : sim->now - sent);
 }
 
 static void take_reply(Sim *sim, AuditConn *conn, const Receipt *receipt)
 {
-    const Program *program = &sim->audit->programs.items[conn->dealings->program];
+    const Program *program = &sim->audit->programs.items[conn->stats->program];
     SimTime sent = sent_time(conn, receipt->request_end);
     SimTime since = receipt->has_blocked ? sim->now : waiting_since(conn, sent);
     bool has_failed = receipt->error.size > 0, is_late = sim->now - since >= OVERDUE;
     if (!has_failed) take_success(sim, conn, receipt, sent);
     else if (is_wait(receipt->row)) audit_mark_unconfirmed(sim, conn);
-    bool is_sample = has_keys(receipt->row) && outage_note_reply(sim, conn->dealings);
+    bool is_sample = has_keys(receipt->row) && outage_note_reply(sim, conn->stats);
     if (!has_failed && !is_late && !is_sample && !program->failures && program->outage_count == 0)
         return;
     Slice bytes = {audit_unanswered_bytes(conn).chars,
                    (uint32_t)(receipt->request_end - conn->answered)};
     Asked asked;
     audit_parse(sim, &bytes, &asked); /* a protocol error has no words */
-    if (is_late) outage_note_failure(sim, conn->dealings, asked.slot, OUTAGE_OF_SHARD, since);
+    if (is_late) outage_note_failure(sim, conn->stats, asked.slot, OUTAGE_OF_SHARD, since);
     if (has_failed) {
         take_error(sim, conn, &asked, blob_slice(receipt->error), since);
         return;
     }
-    bool is_retry = audit_note_attempt(sim, conn->dealings, &asked, ATTEMPT_SUCCEEDED);
+    bool is_retry = audit_note_attempt(sim, conn->stats, &asked, ATTEMPT_SUCCEEDED);
     if (is_retry && receipt->write_count == 0 && asked_writes(&asked) && !receipt->is_queued)
         acknowledge_first_attempt(sim, conn, &asked);
-    outage_note_success(sim, conn->dealings, &asked);
+    outage_note_success(sim, conn->stats, &asked);
 }
 
 /* A queue is compacted only when at least half of it is processed, so that long pipelines take linear time. */
@@ -288,7 +288,7 @@ static void trim(AuditConn *conn)
 
 EndedRequest audit_ended_request(AuditConn *conn, const Asked *asked, uint64_t end)
 {
-    return (EndedRequest){conn->dealings, &conn->transaction, asked, end, sent_time(conn, end)};
+    return (EndedRequest){conn->stats, &conn->transaction, asked, end, sent_time(conn, end)};
 }
 
 static void note_answered(Sim *sim, AuditConn *conn, const Receipt *receipt)
@@ -349,7 +349,7 @@ void audit_on_open(Sim *sim, Conn *of)
 {
     if (sim->audit->has_ended) return;
     AuditConn *conn = mem_alloc(sim->mem, sizeof(*conn));
-    *conn = (AuditConn){.dealings = audit_dealings(sim, "", of->to),
+    *conn = (AuditConn){.stats = audit_client_node_stats(sim, "", of->to),
                         .number = of->number,
                         .place = sim->audit->conns.count,
                         .requests.mem = sim->mem,
@@ -376,7 +376,7 @@ void audit_release(Sim *sim, AuditConn *conn)
 
 void audit_on_name(Sim *sim, Conn *of, const char *program)
 {
-    of->audit->dealings = audit_dealings(sim, program, of->to);
+    of->audit->stats = audit_client_node_stats(sim, program, of->to);
 }
 
 void audit_on_send(Sim *sim, Conn *of, Slice bytes)
@@ -392,9 +392,9 @@ void audit_on_send(Sim *sim, Conn *of, Slice bytes)
 void audit_on_input(Sim *sim, Conn *of)
 {
     AuditConn *conn = of->audit;
-    if (conn->told_program == conn->dealings->program) return;
-    conn->told_program = conn->dealings->program;
-    server_want_receipts(world_host(sim, of->to)->server, of->number, conn->told_program,
+    if (conn->server_program == conn->stats->program) return;
+    conn->server_program = conn->stats->program;
+    server_want_receipts(world_host(sim, of->to)->server, of->number, conn->server_program,
                          &sim->audit->receipts);
 }
 

@@ -18,9 +18,9 @@ typedef struct Sending {
 
 /* Each array is a queue, whose first `done_*` elements have already been processed. */
 struct AuditConn {
-    Dealings *dealings;
+    ClientNodeStats *stats;
     uint32_t number, place;
-    uint8_t told_program; /* the program number that the server was last given */
+    uint8_t server_program; /* the program number that the server was last given */
     bool has_data_replies, expects_close, was_redirected;
     Text requests;
     uint64_t requests_start, answered; /* offsets in all bytes that the client has sent */

@@ -15,7 +15,7 @@
 
 static void note_unrecorded(Sim *sim)
 {
-    sim->audit->has_news = true;
+    sim->audit->has_unrecorded = true;
     audit_want_tick(sim);
 }
 
@@ -24,38 +24,38 @@ static TraceText text_of(const Text *text)
     return (TraceText){text_chars(text), text->size};
 }
 
-static TraceText program_of(const Sim *sim, const Dealings *dealings)
+static TraceText program_of(const Sim *sim, const ClientNodeStats *stats)
 {
-    return trace_text(sim->audit->programs.items[dealings->program].name);
+    return trace_text(sim->audit->programs.items[stats->program].name);
 }
 
 /* --- replies --- */
 
-void audit_count_reply(Sim *sim, Dealings *dealings, SimSpan took)
+void audit_count_reply(Sim *sim, ClientNodeStats *stats, SimSpan took)
 {
     uint32_t bin = 63u - (uint32_t)__builtin_clzll(took / SIM_US + 1);
-    LatencyBin *replies = &dealings->replies[bin < LATENCY_BINS ? bin : LATENCY_BINS - 1];
+    LatencyBin *replies = &stats->replies[bin < LATENCY_BINS ? bin : LATENCY_BINS - 1];
     replies->count++;
     replies->sum += took;
-    if (!sim->audit->has_news) note_unrecorded(sim);
+    if (!sim->audit->has_unrecorded) note_unrecorded(sim);
 }
 
 void audit_record_replies(Sim *sim)
 {
-    for (uint32_t i = 0; i < sim->audit->dealings.count; i++) {
-        Dealings *dealings = sim->audit->dealings.items[i];
+    for (uint32_t i = 0; i < sim->audit->stats.count; i++) {
+        ClientNodeStats *stats = sim->audit->stats.items[i];
         for (uint32_t bin = 0; bin < LATENCY_BINS; bin++) {
-            LatencyBin *replies = &dealings->replies[bin];
+            LatencyBin *replies = &stats->replies[bin];
             if (replies->count == 0) continue;
             TraceRecord record = {.type = TRACE_REAL_REPLIES};
-            record.u.REAL_REPLIES = (TraceREAL_REPLIES){.program = program_of(sim, dealings),
+            record.u.REAL_REPLIES = (TraceREAL_REPLIES){.program = program_of(sim, stats),
                                                         .count = replies->count,
                                                         .took = replies->sum / replies->count};
-            world_note(sim, dealings->host, &record);
+            world_note(sim, stats->host, &record);
             *replies = (LatencyBin){0};
         }
     }
-    sim->audit->has_news = false;
+    sim->audit->has_unrecorded = false;
 }
 
 /* --- errors --- */
@@ -86,22 +86,22 @@ void audit_describe_request(const Asked *asked, Text *out)
     if (asked->key.chars) audit_describe_key(asked->key, out);
 }
 
-static ErrorTally *find_tally(const Dealings *dealings, RealEnd end, Slice kind)
+static ErrorTally *find_tally(const ClientNodeStats *stats, RealEnd end, Slice kind)
 {
-    for (uint32_t i = 0; i < dealings->errors.count; i++) {
-        ErrorTally *tally = &dealings->errors.items[i];
+    for (uint32_t i = 0; i < stats->errors.count; i++) {
+        ErrorTally *tally = &stats->errors.items[i];
         if (tally->end == end && slice_equal(slice_of(tally->kind), kind)) return tally;
     }
     return NULL;
 }
 
-void audit_count_error(Sim *sim, Dealings *dealings, RealEnd end, Slice kind, const Asked *asked,
-                       Slice reply)
+void audit_count_error(Sim *sim, ClientNodeStats *stats, RealEnd end, Slice kind,
+                       const Asked *asked, Slice reply)
 {
-    ErrorTally *tally = find_tally(dealings, end, kind);
-    if (!tally && end == REAL_REJECTED && dealings->errors.count >= KINDS_MAX) {
+    ErrorTally *tally = find_tally(stats, end, kind);
+    if (!tally && end == REAL_REJECTED && stats->errors.count >= KINDS_MAX) {
         kind = slice_of("ERR");
-        tally = find_tally(dealings, end, kind);
+        tally = find_tally(stats, end, kind);
     }
     if (!tally) {
         ErrorTally added = {
@@ -110,20 +110,20 @@ void audit_count_error(Sim *sim, Dealings *dealings, RealEnd end, Slice kind, co
         memcpy(added.kind, kind.chars, kind.size);
         audit_describe_request(asked, &added.request);
         text_append_bytes(&added.reply, reply.chars, reply.size);
-        array_push(sim->mem, &dealings->errors, added);
-        tally = &dealings->errors.items[dealings->errors.count - 1];
+        array_push(sim->mem, &stats->errors, added);
+        tally = &stats->errors.items[stats->errors.count - 1];
     }
     tally->count++;
     tally->last = sim->now;
     note_unrecorded(sim);
 }
 
-static void record_errors(Sim *sim, Dealings *dealings)
+static void record_errors(Sim *sim, ClientNodeStats *stats)
 {
-    for (uint32_t i = 0; i < dealings->errors.count; i++) {
-        ErrorTally *tally = &dealings->errors.items[i];
+    for (uint32_t i = 0; i < stats->errors.count; i++) {
+        ErrorTally *tally = &stats->errors.items[i];
         TraceRecord record = {.type = TRACE_REAL_ERRORS};
-        record.u.REAL_ERRORS = (TraceREAL_ERRORS){.program = program_of(sim, dealings),
+        record.u.REAL_ERRORS = (TraceREAL_ERRORS){.program = program_of(sim, stats),
                                                   .end = (uint8_t)tally->end,
                                                   .kind = trace_text(tally->kind),
                                                   .count = tally->count,
@@ -131,11 +131,11 @@ static void record_errors(Sim *sim, Dealings *dealings)
                                                   .last_ago = sim->now - tally->last,
                                                   .request = text_of(&tally->request),
                                                   .reply = text_of(&tally->reply)};
-        world_note(sim, dealings->host, &record);
+        world_note(sim, stats->host, &record);
         text_deinit(&tally->request);
         text_deinit(&tally->reply);
     }
-    array_clear(&dealings->errors);
+    array_clear(&stats->errors);
 }
 
 /* --- retries: a request that has failed is sent again, byte for byte --- */
@@ -198,15 +198,15 @@ static void remember_failure(Sim *sim, Program *program, Slice digest)
     program->failed++;
 }
 
-bool audit_note_attempt(Sim *sim, const Dealings *dealings, const Asked *asked, Attempt attempt)
+bool audit_note_attempt(Sim *sim, const ClientNodeStats *stats, const Asked *asked, Attempt attempt)
 {
-    Program *program = &sim->audit->programs.items[dealings->program];
+    Program *program = &sim->audit->programs.items[stats->program];
     expire_failures(sim, program);
     if (!asked->key.chars || (!program->failures && attempt != ATTEMPT_FAILED)) return false;
     uint64_t hash = xxh3_of(asked->bytes);
     Slice digest = {(const char *)&hash, sizeof(hash)};
     DictEntry *entry = program->failures ? dict_find(program->failures, digest) : NULL;
-    if (entry || attempt == ATTEMPT_FAILED) program->last_host = dealings->host;
+    if (entry || attempt == ATTEMPT_FAILED) program->last_host = stats->host;
     if (!entry) {
         if (attempt == ATTEMPT_FAILED) remember_failure(sim, program, digest);
         return false;
@@ -235,8 +235,7 @@ static void record_retries(Sim *sim, Program *program)
 void audit_record_errors(Sim *sim)
 {
     Audit *audit = sim->audit;
-    for (uint32_t i = 0; i < audit->dealings.count; i++)
-        record_errors(sim, audit->dealings.items[i]);
+    for (uint32_t i = 0; i < audit->stats.count; i++) record_errors(sim, audit->stats.items[i]);
     for (uint32_t i = 0; i < audit->programs.count; i++)
         record_retries(sim, &audit->programs.items[i]);
 }

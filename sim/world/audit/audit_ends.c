@@ -45,7 +45,7 @@ static void count_failures(Sim *sim, const AuditConn *conn, const char *kind, Si
             command_is(asked.row, COMMAND_MULTI) || (is_queued && !ends_transaction(asked.row));
         has_writes = has_writes || asked_writes(&asked);
         if (!is_counted && (has_writes || !is_queued || bytes.size == 0)) {
-            audit_count_error(sim, conn->dealings, has_writes ? REAL_UNKNOWN : REAL_UNANSWERED,
+            audit_count_error(sim, conn->stats, has_writes ? REAL_UNKNOWN : REAL_UNANSWERED,
                               slice_of(kind), &asked, (Slice){detail.chars, detail.size});
             is_counted = true;
         }
@@ -61,9 +61,9 @@ static void fail_requests(Sim *sim, AuditConn *conn, const char *kind, SimTime s
     Asked asked;
     count_failures(sim, conn, kind, since);
     /* If the program has already moved to the node's successor, it may have retried the requests there. */
-    while (since >= conn->dealings->left_at && audit_parse(sim, &bytes, &asked)) {
-        audit_note_attempt(sim, conn->dealings, &asked, ATTEMPT_FAILED);
-        outage_note_failure(sim, conn->dealings, asked.slot, OUTAGE_OF_SHARD, since);
+    while (since >= conn->stats->left_at && audit_parse(sim, &bytes, &asked)) {
+        audit_note_attempt(sim, conn->stats, &asked, ATTEMPT_FAILED);
+        outage_note_failure(sim, conn->stats, asked.slot, OUTAGE_OF_SHARD, since);
     }
     note_unanswered(sim, conn, kind);
 }
@@ -72,7 +72,7 @@ static void fail_requests(Sim *sim, AuditConn *conn, const char *kind, SimTime s
  * read delays its own replies. */
 static bool waits_in_vain(Sim *sim, const AuditConn *conn, const Asked *asked)
 {
-    if (!audit_node_answers(sim, conn->dealings->host)) return true;
+    if (!audit_node_answers(sim, conn->stats->host)) return true;
     return !may_block(asked) && conns_at(sim, conn->number)->gate.backlog == 0;
 }
 
@@ -89,11 +89,11 @@ static bool fail_if_waiting(Sim *sim, AuditConn *conn, SimSpan min_wait, const c
 
 static void note_brief_use(Sim *sim, const AuditConn *conn)
 {
-    Dealings *dealings = conn->dealings;
+    ClientNodeStats *stats = conn->stats;
     if (!conn->has_data_replies) return;
-    if (sim->now - dealings->brief_time > BRIEF_GAP) dealings->brief_count = 0;
-    dealings->brief_count++;
-    dealings->brief_time = sim->now;
+    if (sim->now - stats->brief_time > BRIEF_GAP) stats->brief_count = 0;
+    stats->brief_count++;
+    stats->brief_time = sim->now;
 }
 
 void audit_on_finish(Sim *sim, Conn *of)
@@ -122,7 +122,7 @@ void audit_on_end(Sim *sim, Conn *of, ConnNews news)
                                                   : "connection closed";
         if (waits && may_block(&asked)) since = sim->now;
         if (waits) fail_requests(sim, conn, kind, since);
-        audit_count_error(sim, conn->dealings, is_refused ? REAL_REFUSED : REAL_CLOSED,
+        audit_count_error(sim, conn->stats, is_refused ? REAL_REFUSED : REAL_CLOSED,
                           slice_of(waits ? "" : kind), NULL, slice_of(""));
     }
     audit_release(sim, conn);
@@ -149,7 +149,7 @@ bool audit_check_waits(Sim *sim)
         has_waits = true;
         if (!waits_in_vain(sim, conn, &asked)) conn->progress = sim->now;
         else if (sim->now - since >= OVERDUE)
-            outage_note_wait(sim, conn->dealings, asked.slot, since,
+            outage_note_wait(sim, conn->stats, asked.slot, since,
                              conn->sendings.items[conn->sendings.count - 1].time);
     }
     return has_waits;

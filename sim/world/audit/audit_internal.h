@@ -31,7 +31,7 @@ typedef struct LatencyBin {
 
 typedef struct Outage {
     /* When the outage began, when there was last evidence of it, and when it was last recorded. */
-    SimTime began, troubled, recorded;
+    SimTime began, last_evidence, recorded;
     /* The outage lasts while this slot is not served; SLOT_COUNT without cluster mode. */
     uint32_t slot;
     bool needs_write; /* the node refuses only writes */
@@ -63,7 +63,7 @@ typedef struct FailedRequest {
 } FailedRequest;
 
 /* The statistics of one client program at one node. */
-typedef struct Dealings {
+typedef struct ClientNodeStats {
     HostId host;
     uint8_t program;
     bool has_data_replies;
@@ -79,7 +79,7 @@ typedef struct Dealings {
     /* When an outage ended by a success at another node; earlier requests start no new outage. */
     SimTime left_at;
     Series redirections; /* redirections to this node since it last answered a request with a key */
-} Dealings;
+} ClientNodeStats;
 
 /* A program's series of topology requests, such as CLUSTER SLOTS. Requests at almost the same time are one round. */
 typedef struct Polling {
@@ -106,7 +106,7 @@ typedef struct Judging Judging;       /* audit_writes.c; valid until the simulat
 
 typedef struct Audit {
     ARRAY_OF(Program) programs; /* by number; the first is PROGRAM_NONE */
-    ARRAY_OF(Dealings *) dealings;
+    ARRAY_OF(ClientNodeStats *) stats;
     ARRAY_OF(AuditConn *) conns;
     Unanswered *unanswered; /* NULL before the first write */
     Repeats *repeats;       /* NULL until it is needed */
@@ -117,7 +117,7 @@ typedef struct Audit {
     SimTime replies_due, ended;
     SimTime controlled_until; /* until then, a client may have injected a fault itself */
     bool replays_1_0;         /* AUDIT_BEGIN_1_0 */
-    bool has_tick, has_news, has_ended;
+    bool has_tick, has_unrecorded, has_ended;
 } Audit;
 
 /* A request, parsed only when that is needed. */
@@ -147,7 +147,7 @@ void audit_on_end(Sim *sim, Conn *conn, ConnNews news); /* the node or the netwo
 
 /* --- audit.c --- */
 
-Dealings *audit_dealings(Sim *sim, const char *program, HostId host);
+ClientNodeStats *audit_client_node_stats(Sim *sim, const char *program, HostId host);
 void audit_want_tick(Sim *sim);
 
 /* --- audit_conns.c --- */
@@ -164,14 +164,15 @@ void audit_end_conns(Sim *sim);
 /* Appends only the command name and its first key, so that values and passwords stay out of reports. */
 void audit_describe_request(const Asked *asked, Text *out);
 void audit_describe_key(Slice key, Text *out); /* appends a space and the key */
-void audit_count_reply(Sim *sim, Dealings *dealings, SimSpan took);
+void audit_count_reply(Sim *sim, ClientNodeStats *stats, SimSpan took);
 /* Counts a failed request or connection. `asked` may be NULL. `kind` is empty if the program sees no error. */
-void audit_count_error(Sim *sim, Dealings *dealings, RealEnd end, Slice kind, const Asked *asked,
-                       Slice reply);
+void audit_count_error(Sim *sim, ClientNodeStats *stats, RealEnd end, Slice kind,
+                       const Asked *asked, Slice reply);
 /* How a request ended. Redirections are not counted as attempts. */
 typedef enum Attempt { ATTEMPT_SUCCEEDED, ATTEMPT_FAILED, ATTEMPT_REJECTED } Attempt;
 /* Returns whether the same request has failed before. */
-bool audit_note_attempt(Sim *sim, const Dealings *dealings, const Asked *asked, Attempt attempt);
+bool audit_note_attempt(Sim *sim, const ClientNodeStats *stats, const Asked *asked,
+                        Attempt attempt);
 void audit_end_failures(Sim *sim);
 void audit_record_errors(Sim *sim);
 void audit_record_replies(Sim *sim);
@@ -190,7 +191,7 @@ static inline bool ends_transaction(const CommandRow *row)
 }
 
 typedef struct EndedRequest {
-    const Dealings *dealings;
+    const ClientNodeStats *stats;
     Transaction *transaction;
     const Asked *asked; /* if there was a reply, only `bytes` and `row` are set */
     uint64_t end;       /* as Receipt.request_end */
@@ -219,7 +220,7 @@ bool execution_is_duplicated(Judging *judging, const Execution *own, const Execu
 /* --- audit_repeats.c --- */
 
 /* Notes that the program's wait for this node, since `began`, has ended with a successful request. */
-void repeats_note_recovery(Sim *sim, const Dealings *dealings, SimTime began);
+void repeats_note_recovery(Sim *sim, const ClientNodeStats *stats, SimTime began);
 /* Notes a request that has changed data and got its reply. */
 void repeats_note_write(Sim *sim, const EndedRequest *request, uint64_t digest,
                         const Execution *execution);
@@ -236,28 +237,28 @@ bool judging_has_write(Judging *judging, WriteRef write, Lineage lineage);
 typedef enum OutageScope { OUTAGE_OF_SHARD, OUTAGE_OF_SLOT, OUTAGE_OF_WRITES } OutageScope;
 bool audit_node_answers(const Sim *sim, HostId host);
 /* Notes that a request for `slot` (SLOT_COUNT if it has no key) has been failing from `since` on. */
-void outage_note_failure(Sim *sim, Dealings *dealings, uint32_t slot, OutageScope scope,
+void outage_note_failure(Sim *sim, ClientNodeStats *stats, uint32_t slot, OutageScope scope,
                          SimTime since);
 /* As outage_note_failure, for a request that is still waiting. The program last sent something at `last_sent`. */
-void outage_note_wait(Sim *sim, Dealings *dealings, uint32_t slot, SimTime since,
+void outage_note_wait(Sim *sim, ClientNodeStats *stats, uint32_t slot, SimTime since,
                       SimTime last_sent);
-void outage_note_disconnect(Sim *sim, Dealings *dealings);
-void outage_note_topology_request(Sim *sim, const Dealings *dealings);
+void outage_note_disconnect(Sim *sim, ClientNodeStats *stats);
+void outage_note_topology_request(Sim *sim, const ClientNodeStats *stats);
 /* Notes that another node has redirected the program to `target` for this slot. */
-void outage_note_redirection(Sim *sim, Dealings *target, uint32_t slot);
+void outage_note_redirection(Sim *sim, ClientNodeStats *target, uint32_t slot);
 /* Notes a reply to a request with a key. Returns true if outage_note_success is needed even without an outage. */
-bool outage_note_reply(Sim *sim, Dealings *dealings);
-void outage_note_success(Sim *sim, Dealings *dealings, const Asked *asked);
+bool outage_note_reply(Sim *sim, ClientNodeStats *stats);
+void outage_note_success(Sim *sim, ClientNodeStats *stats, const Asked *asked);
 bool outages_on_tick(Sim *sim); /* returns false if no further tick is needed */
 void outages_record(Sim *sim);
 void outages_end(Sim *sim);
-bool outage_lasts(const Sim *sim, const Dealings *dealings);
+bool outage_lasts(const Sim *sim, const ClientNodeStats *stats);
 
 /* --- audit_recovery.c --- */
 
 typedef enum OutageEnd { OUTAGE_RECOVERED, OUTAGE_LEFT_OPEN } OutageEnd;
-void recovery_on_served_tick(Sim *sim, const Dealings *dealings);
-void recovery_on_outage_end(Sim *sim, const Dealings *dealings, OutageEnd end);
+void recovery_on_served_tick(Sim *sim, const ClientNodeStats *stats);
+void recovery_on_outage_end(Sim *sim, const ClientNodeStats *stats, OutageEnd end);
 /* Counts a failed request as abandoned, unless the program may still retry it. */
 void recovery_note_unsuccessful(Sim *sim, Program *program, const FailedRequest *request);
 

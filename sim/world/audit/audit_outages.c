@@ -31,13 +31,13 @@ bool audit_node_answers(const Sim *sim, HostId number)
            sim_gate_port(sim, number) == GATE_PORT_OPEN;
 }
 
-static bool is_served(const Sim *sim, const Dealings *dealings)
+static bool is_served(const Sim *sim, const ClientNodeStats *stats)
 {
-    uint32_t slot = dealings->outage->slot;
-    if (slot == SLOT_COUNT) return audit_node_answers(sim, dealings->host);
+    uint32_t slot = stats->outage->slot;
+    if (slot == SLOT_COUNT) return audit_node_answers(sim, stats->host);
     HostId owner = sim_owner(sim, (uint16_t)slot);
     return owner != HOST_NONE && audit_node_answers(sim, owner) &&
-           world_result(sim, owner, dealings->outage->needs_write ? ACCESS_WRITE : ACCESS_READ) ==
+           world_result(sim, owner, stats->outage->needs_write ? ACCESS_WRITE : ACCESS_READ) ==
                RESULT_SERVED;
 }
 
@@ -54,30 +54,30 @@ static const uint64_t *slots_of(const Sim *sim, HostId number)
     return witness ? bitpool_words(sim->slots, witness->peers[identity].slots) : NULL;
 }
 
-static void record(Sim *sim, const Dealings *dealings, SimSpan span, bool recovered)
+static void record(Sim *sim, const ClientNodeStats *stats, SimSpan span, bool recovered)
 {
     TraceRecord record = {.type = TRACE_REAL_OUTAGE};
-    record.u.REAL_OUTAGE = (TraceREAL_OUTAGE){
-        .program = trace_text(sim->audit->programs.items[dealings->program].name),
-        .span = span,
-        .recovered = recovered};
-    world_note(sim, dealings->host, &record);
+    record.u.REAL_OUTAGE =
+        (TraceREAL_OUTAGE){.program = trace_text(sim->audit->programs.items[stats->program].name),
+                           .span = span,
+                           .recovered = recovered};
+    world_note(sim, stats->host, &record);
 }
 
-static void record_so_far(Sim *sim, const Dealings *dealings)
+static void record_so_far(Sim *sim, const ClientNodeStats *stats)
 {
-    Outage *outage = dealings->outage;
+    Outage *outage = stats->outage;
     if (outage->is_presumed) return;
-    record(sim, dealings, sim->now - outage->began, false);
+    record(sim, stats, sim->now - outage->began, false);
     outage->recorded = sim->now;
     outage->has_new_failure = false;
 }
 
-static void forget(Sim *sim, Dealings *dealings)
+static void forget(Sim *sim, ClientNodeStats *stats)
 {
-    mem_free(sim->mem, dealings->outage, sizeof(*dealings->outage));
-    dealings->outage = NULL;
-    sim->audit->programs.items[dealings->program].outage_count--;
+    mem_free(sim->mem, stats->outage, sizeof(*stats->outage));
+    stats->outage = NULL;
+    sim->audit->programs.items[stats->program].outage_count--;
 }
 
 static bool needs_success(const Outage *outage)
@@ -87,12 +87,12 @@ static bool needs_success(const Outage *outage)
 
 static bool is_over(const Sim *sim, const Outage *outage)
 {
-    return !needs_success(outage) && sim->now - outage->troubled > AUDIT_GRACE;
+    return !needs_success(outage) && sim->now - outage->last_evidence > AUDIT_GRACE;
 }
 
-bool outage_lasts(const Sim *sim, const Dealings *dealings)
+bool outage_lasts(const Sim *sim, const ClientNodeStats *stats)
 {
-    return dealings->outage && !dealings->outage->is_presumed && !is_over(sim, dealings->outage);
+    return stats->outage && !stats->outage->is_presumed && !is_over(sim, stats->outage);
 }
 
 static void extend(Series *series, SimTime now)
@@ -104,47 +104,47 @@ static void extend(Series *series, SimTime now)
 }
 
 /* `slots` are those of the node, or NULL without a cluster. */
-static bool was_in_steady_use(const Dealings *dealings, const uint64_t *slots, SimTime time)
+static bool was_in_steady_use(const ClientNodeStats *stats, const uint64_t *slots, SimTime time)
 {
-    return dealings->successes.count >= STEADY_MIN &&
-           time <= dealings->successes.last + AUDIT_GRACE &&
-           (!slots || bitset_has(slots, dealings->last_slot));
+    return stats->successes.count >= STEADY_MIN && time <= stats->successes.last + AUDIT_GRACE &&
+           (!slots || bitset_has(slots, stats->last_slot));
 }
 
 /* Begins an outage and returns it. Returns NULL if no slot depends on the node. */
-static Outage *begin(Sim *sim, Dealings *dealings, uint32_t slot, OutageScope scope, SimTime since)
+static Outage *begin(Sim *sim, ClientNodeStats *stats, uint32_t slot, OutageScope scope,
+                     SimTime since)
 {
-    bool is_cluster = sim_host_config(sim, dealings->host)->cluster_enabled;
+    bool is_cluster = sim_host_config(sim, stats->host)->cluster_enabled;
     const uint64_t *slots =
-        is_cluster && scope != OUTAGE_OF_SLOT ? slots_of(sim, dealings->host) : NULL;
+        is_cluster && scope != OUTAGE_OF_SLOT ? slots_of(sim, stats->host) : NULL;
     bool has_request = slot < SLOT_COUNT;
     if (slot == SLOT_COUNT && slots) slot = bitset_next(slots, SLOT_COUNT, 0);
     if (is_cluster && slot == SLOT_COUNT) return NULL;
-    if (dealings->outage) forget(sim, dealings);
+    if (stats->outage) forget(sim, stats);
     Outage *outage = mem_alloc(sim->mem, sizeof(*outage));
     outage->began = since;
-    outage->troubled = sim->now;
+    outage->last_evidence = sim->now;
     outage->slot = is_cluster ? slot : SLOT_COUNT;
     outage->needs_write = scope == OUTAGE_OF_WRITES;
     outage->is_steady = !sim->audit->replays_1_0 && scope == OUTAGE_OF_SHARD &&
-                        was_in_steady_use(dealings, slots, since);
+                        was_in_steady_use(stats, slots, since);
     outage->may_have_paused = !has_request && since < sim->audit->controlled_until;
     if (slots) memcpy(outage->slots, slots, sizeof(outage->slots));
     if (is_cluster) bitset_add(outage->slots, slot);
-    dealings->outage = outage;
-    outage->is_unserved = !is_served(sim, dealings);
-    sim->audit->programs.items[dealings->program].outage_count++;
+    stats->outage = outage;
+    outage->is_unserved = !is_served(sim, stats);
+    sim->audit->programs.items[stats->program].outage_count++;
     audit_want_tick(sim);
     return outage;
 }
 
-void outage_note_failure(Sim *sim, Dealings *dealings, uint32_t slot, OutageScope scope,
+void outage_note_failure(Sim *sim, ClientNodeStats *stats, uint32_t slot, OutageScope scope,
                          SimTime since)
 {
-    Outage *outage = dealings->outage;
-    if (since < dealings->left_at) return;
+    Outage *outage = stats->outage;
+    if (since < stats->left_at) return;
     if (!outage || is_over(sim, outage) || outage->needs_round) {
-        if (begin(sim, dealings, slot, scope, since)) record_so_far(sim, dealings);
+        if (begin(sim, stats, slot, scope, since)) record_so_far(sim, stats);
         return;
     }
     if (slot < SLOT_COUNT) {
@@ -152,28 +152,29 @@ void outage_note_failure(Sim *sim, Dealings *dealings, uint32_t slot, OutageScop
         outage->may_have_paused = false;
     }
     if (since < outage->began) outage->began = since;
-    outage->troubled = sim->now;
+    outage->last_evidence = sim->now;
     outage->is_presumed = false;
     outage->has_new_failure = outage->has_new_failure || sim->now > outage->recorded;
 }
 
-void outage_note_wait(Sim *sim, Dealings *dealings, uint32_t slot, SimTime since, SimTime last_sent)
+void outage_note_wait(Sim *sim, ClientNodeStats *stats, uint32_t slot, SimTime since,
+                      SimTime last_sent)
 {
-    if (since < dealings->left_at) return;
-    outage_note_failure(sim, dealings, slot, OUTAGE_OF_SHARD, since);
-    Outage *outage = dealings->outage;
+    if (since < stats->left_at) return;
+    outage_note_failure(sim, stats, slot, OUTAGE_OF_SHARD, since);
+    Outage *outage = stats->outage;
     if (outage && sim->now - last_sent > outage->longest_wait)
         outage->longest_wait = sim->now - last_sent;
 }
 
 /* The program will now reconnect. Unless the node is back, that attempt fails without the simulator seeing it. */
-void outage_note_disconnect(Sim *sim, Dealings *dealings)
+void outage_note_disconnect(Sim *sim, ClientNodeStats *stats)
 {
-    if (dealings->has_data_replies && !audit_node_answers(sim, dealings->host))
-        outage_note_failure(sim, dealings, SLOT_COUNT, OUTAGE_OF_SHARD, sim->now);
+    if (stats->has_data_replies && !audit_node_answers(sim, stats->host))
+        outage_note_failure(sim, stats, SLOT_COUNT, OUTAGE_OF_SHARD, sim->now);
 }
 
-void outage_note_redirection(Sim *sim, Dealings *target, uint32_t slot)
+void outage_note_redirection(Sim *sim, ClientNodeStats *target, uint32_t slot)
 {
     Series *series = &target->redirections;
     /* The client is sent to a closed port, where its attempt leaves no trace. */
@@ -189,12 +190,12 @@ void outage_note_redirection(Sim *sim, Dealings *target, uint32_t slot)
     if (target->outage->served_for == 0) target->outage->served_for = sim->now - series->first;
 }
 
-bool outage_note_reply(Sim *sim, Dealings *dealings)
+bool outage_note_reply(Sim *sim, ClientNodeStats *stats)
 {
-    sim->audit->programs.items[dealings->program].recovery.uses_keys = true;
-    dealings->redirections.count = 0;
-    return dealings->successes.count == 0 ||
-           sim->now / AUDIT_TICK > dealings->successes.last / AUDIT_TICK;
+    sim->audit->programs.items[stats->program].recovery.uses_keys = true;
+    stats->redirections.count = 0;
+    return stats->successes.count == 0 ||
+           sim->now / AUDIT_TICK > stats->successes.last / AUDIT_TICK;
 }
 
 static bool is_closed_primary(const Sim *sim, HostId host)
@@ -225,10 +226,10 @@ static void presume_stall(Sim *sim, const Program *program)
 {
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
         if (!is_closed_primary(sim, (HostId)i)) continue;
-        Dealings *dealings = audit_dealings(sim, program->name, (HostId)i);
-        if (dealings->outage && !is_over(sim, dealings->outage)) continue;
+        ClientNodeStats *stats = audit_client_node_stats(sim, program->name, (HostId)i);
+        if (stats->outage && !is_over(sim, stats->outage)) continue;
         SimTime since = stall_start(sim, &program->polling, &sim->hosts.items[i]);
-        Outage *outage = begin(sim, dealings, SLOT_COUNT, OUTAGE_OF_SHARD, since);
+        Outage *outage = begin(sim, stats, SLOT_COUNT, OUTAGE_OF_SHARD, since);
         if (outage) outage->is_presumed = outage->needs_round = true;
     }
 }
@@ -237,30 +238,29 @@ static void presume_stall(Sim *sim, const Program *program)
  * them. */
 static void settle_stalls(Sim *sim, uint8_t program, bool is_repeated)
 {
-    for (uint32_t i = 0; i < sim->audit->dealings.count; i++) {
-        Dealings *dealings = sim->audit->dealings.items[i];
-        if (dealings->program != program || !dealings->outage || !dealings->outage->needs_round)
-            continue;
-        if (is_repeated) dealings->outage->needs_round = false;
-        else forget(sim, dealings);
+    for (uint32_t i = 0; i < sim->audit->stats.count; i++) {
+        ClientNodeStats *stats = sim->audit->stats.items[i];
+        if (stats->program != program || !stats->outage || !stats->outage->needs_round) continue;
+        if (is_repeated) stats->outage->needs_round = false;
+        else forget(sim, stats);
     }
 }
 
-void outage_note_topology_request(Sim *sim, const Dealings *dealings)
+void outage_note_topology_request(Sim *sim, const ClientNodeStats *stats)
 {
-    Program *program = &sim->audit->programs.items[dealings->program];
+    Program *program = &sim->audit->programs.items[stats->program];
     Polling *polling = &program->polling;
     SimSpan gap = sim->now - polling->last_round;
     if (gap < ROUND_GAP_MIN) return;
     if (gap > ROUND_GAP_MAX) polling->routine_count = 0;
-    settle_stalls(sim, dealings->program,
+    settle_stalls(sim, stats->program,
                   gap <= ROUND_GAP_MAX && polling->last_success < polling->last_round);
     polling->last_round = sim->now;
     if (!has_closed_primary(sim)) polling->routine_count++;
     else if (polling->routine_count < ROUTINE_MIN) presume_stall(sim, program);
 }
 
-static bool ends(const Dealings *failed, const Dealings *served, const Asked *asked)
+static bool ends(const ClientNodeStats *failed, const ClientNodeStats *served, const Asked *asked)
 {
     const Outage *outage = failed->outage;
     if (outage->needs_write && !asked_writes(asked)) return false;
@@ -269,10 +269,10 @@ static bool ends(const Dealings *failed, const Dealings *served, const Asked *as
 
 /* After an outage, steady use of the failed node carries over to its successor. The series of successes at the other
  * nodes continue too, because the outage may have blocked the whole program. */
-static void resume_use(Sim *sim, const Dealings *failed, Dealings *served)
+static void resume_use(Sim *sim, const ClientNodeStats *failed, ClientNodeStats *served)
 {
-    for (uint32_t i = 0; i < sim->audit->dealings.count; i++) {
-        Dealings *each = sim->audit->dealings.items[i];
+    for (uint32_t i = 0; i < sim->audit->stats.count; i++) {
+        ClientNodeStats *each = sim->audit->stats.items[i];
         if (each->program == failed->program &&
             was_in_steady_use(each, NULL, failed->outage->began))
             each->successes.last = sim->now;
@@ -280,7 +280,7 @@ static void resume_use(Sim *sim, const Dealings *failed, Dealings *served)
     if (failed->outage->is_steady) served->successes.count = STEADY_MIN;
 }
 
-static void recover(Sim *sim, Dealings *failed, Dealings *served)
+static void recover(Sim *sim, ClientNodeStats *failed, ClientNodeStats *served)
 {
     const Outage *outage = failed->outage;
     if (!is_over(sim, outage)) repeats_note_recovery(sim, failed, outage->began);
@@ -297,32 +297,32 @@ static void recover(Sim *sim, Dealings *failed, Dealings *served)
     forget(sim, failed);
 }
 
-void outage_note_success(Sim *sim, Dealings *dealings, const Asked *asked)
+void outage_note_success(Sim *sim, ClientNodeStats *stats, const Asked *asked)
 {
-    const Program *program = &sim->audit->programs.items[dealings->program];
+    const Program *program = &sim->audit->programs.items[stats->program];
     if (!asked->key.chars) return;
-    extend(&dealings->successes, sim->now);
-    dealings->last_slot = asked->slot;
-    for (uint32_t i = 0; program->outage_count > 0 && i < sim->audit->dealings.count; i++) {
-        Dealings *failed = sim->audit->dealings.items[i];
+    extend(&stats->successes, sim->now);
+    stats->last_slot = asked->slot;
+    for (uint32_t i = 0; program->outage_count > 0 && i < sim->audit->stats.count; i++) {
+        ClientNodeStats *failed = sim->audit->stats.items[i];
         Outage *outage = failed->outage;
-        if (!outage || failed->program != dealings->program) continue;
-        if (ends(failed, dealings, asked)) recover(sim, failed, dealings);
+        if (!outage || failed->program != stats->program) continue;
+        if (ends(failed, stats, asked)) recover(sim, failed, stats);
         else if (outage->served_for > 0 && !is_over(sim, outage) &&
-                 dealings->successes.count >= STEADY_MIN)
+                 stats->successes.count >= STEADY_MIN)
             outage->may_have_paused = false; /* the program is working with other nodes */
     }
 }
 
 /* Presumes an outage when a node dies during a series of short-lived connections. Such a program has no open connection
  * on which a failure could be seen. */
-static void presume_outage(Sim *sim, Dealings *dealings)
+static void presume_outage(Sim *sim, ClientNodeStats *stats)
 {
-    const Host *host = world_host(sim, dealings->host);
-    if (dealings->brief_count < BRIEF_COUNT_MIN || host_has_process(host)) return;
-    dealings->brief_count = 0;
-    if (host->since > dealings->brief_time + BRIEF_WITHIN) return;
-    Outage *outage = begin(sim, dealings, SLOT_COUNT, OUTAGE_OF_SHARD, host->since);
+    const Host *host = world_host(sim, stats->host);
+    if (stats->brief_count < BRIEF_COUNT_MIN || host_has_process(host)) return;
+    stats->brief_count = 0;
+    if (host->since > stats->brief_time + BRIEF_WITHIN) return;
+    Outage *outage = begin(sim, stats, SLOT_COUNT, OUTAGE_OF_SHARD, host->since);
     if (outage) outage->is_presumed = !needs_success(outage);
 }
 
@@ -332,50 +332,50 @@ static bool is_evident(const Outage *outage)
     return outage->is_unserved || needs_success(outage);
 }
 
-static void follow(Sim *sim, Dealings *dealings)
+static void follow(Sim *sim, ClientNodeStats *stats)
 {
-    Outage *outage = dealings->outage;
+    Outage *outage = stats->outage;
     if (is_over(sim, outage)) {
-        if (sim->now - outage->troubled > FORGET_AFTER) forget(sim, dealings);
+        if (sim->now - outage->last_evidence > FORGET_AFTER) forget(sim, stats);
         return;
     }
     bool was_unserved = outage->is_unserved;
-    outage->is_unserved = !is_served(sim, dealings);
-    if (outage->is_unserved) outage->troubled = sim->now;
-    else recovery_on_served_tick(sim, dealings);
+    outage->is_unserved = !is_served(sim, stats);
+    if (outage->is_unserved) outage->last_evidence = sim->now;
+    else recovery_on_served_tick(sim, stats);
     bool is_due = is_evident(outage) ? sim->now - outage->recorded >= SIM_SEC
                                      : was_unserved || outage->has_new_failure;
-    if (is_due) record_so_far(sim, dealings);
-    else if (is_evident(outage)) sim->audit->has_news = true;
+    if (is_due) record_so_far(sim, stats);
+    else if (is_evident(outage)) sim->audit->has_unrecorded = true;
 }
 
 bool outages_on_tick(Sim *sim)
 {
     bool has_more = false;
-    for (uint32_t i = 0; i < sim->audit->dealings.count; i++) {
-        Dealings *dealings = sim->audit->dealings.items[i];
-        if (!dealings->outage) presume_outage(sim, dealings);
-        if (dealings->outage) follow(sim, dealings);
-        has_more = has_more || dealings->outage || sim->now - dealings->brief_time <= BRIEF_WITHIN;
+    for (uint32_t i = 0; i < sim->audit->stats.count; i++) {
+        ClientNodeStats *stats = sim->audit->stats.items[i];
+        if (!stats->outage) presume_outage(sim, stats);
+        if (stats->outage) follow(sim, stats);
+        has_more = has_more || stats->outage || sim->now - stats->brief_time <= BRIEF_WITHIN;
     }
     return has_more;
 }
 
 void outages_record(Sim *sim)
 {
-    for (uint32_t i = 0; i < sim->audit->dealings.count; i++) {
-        const Dealings *dealings = sim->audit->dealings.items[i];
-        const Outage *outage = dealings->outage;
-        if (outage && (is_evident(outage) || outage->has_new_failure)) record_so_far(sim, dealings);
+    for (uint32_t i = 0; i < sim->audit->stats.count; i++) {
+        const ClientNodeStats *stats = sim->audit->stats.items[i];
+        const Outage *outage = stats->outage;
+        if (outage && (is_evident(outage) || outage->has_new_failure)) record_so_far(sim, stats);
     }
 }
 
 void outages_end(Sim *sim)
 {
-    for (uint32_t i = 0; i < sim->audit->dealings.count; i++) {
-        const Dealings *dealings = sim->audit->dealings.items[i];
-        if (!outage_lasts(sim, dealings)) continue;
-        recovery_on_outage_end(sim, dealings, OUTAGE_LEFT_OPEN);
-        if (dealings->outage->served_for > AUDIT_GRACE) record_so_far(sim, dealings);
+    for (uint32_t i = 0; i < sim->audit->stats.count; i++) {
+        const ClientNodeStats *stats = sim->audit->stats.items[i];
+        if (!outage_lasts(sim, stats)) continue;
+        recovery_on_outage_end(sim, stats, OUTAGE_LEFT_OPEN);
+        if (stats->outage->served_for > AUDIT_GRACE) record_so_far(sim, stats);
     }
 }

@@ -23,8 +23,8 @@ static bool has_read_topology(const Audit *audit, uint8_t number, SimTime since)
 /* A client that sends one request at a time cannot return to this node while it waits for another one. */
 static bool waits_elsewhere(const Audit *audit, uint8_t program)
 {
-    for (uint32_t i = 0; i < audit->dealings.count; i++) {
-        const Dealings *each = audit->dealings.items[i];
+    for (uint32_t i = 0; i < audit->stats.count; i++) {
+        const ClientNodeStats *each = audit->stats.items[i];
         if (each->program == program && each->outage && each->outage->is_steady &&
             each->outage->is_unserved)
             return true;
@@ -32,19 +32,18 @@ static bool waits_elsewhere(const Audit *audit, uint8_t program)
     return false;
 }
 
-void recovery_on_served_tick(Sim *sim, const Dealings *dealings)
+void recovery_on_served_tick(Sim *sim, const ClientNodeStats *stats)
 {
-    Outage *outage = dealings->outage;
-    HostId owner =
-        outage->slot < SLOT_COUNT ? sim_owner(sim, (uint16_t)outage->slot) : dealings->host;
-    SimSpan delay = waits_elsewhere(sim->audit, dealings->program) ? 0 : AUDIT_TICK;
+    Outage *outage = stats->outage;
+    HostId owner = outage->slot < SLOT_COUNT ? sim_owner(sim, (uint16_t)outage->slot) : stats->host;
+    SimSpan delay = waits_elsewhere(sim->audit, stats->program) ? 0 : AUDIT_TICK;
     outage->served_for += delay;
-    if (owner == dealings->host) return;
+    if (owner == stats->host) return;
     if (outage->moved_at == 0) {
         outage->moved_at = sim->now;
         outage->successor = owner;
     }
-    if (!has_read_topology(sim->audit, dealings->program, outage->moved_at - AUDIT_TICK))
+    if (!has_read_topology(sim->audit, stats->program, outage->moved_at - AUDIT_TICK))
         outage->stale_for += delay;
 }
 
@@ -66,14 +65,14 @@ static bool is_worse(const Stall *stall, const Stall *other)
     return stall->excess > other->excess;
 }
 
-void recovery_on_outage_end(Sim *sim, const Dealings *dealings, OutageEnd end)
+void recovery_on_outage_end(Sim *sim, const ClientNodeStats *stats, OutageEnd end)
 {
-    const Outage *outage = dealings->outage;
-    Stall *worst = &sim->audit->programs.items[dealings->program].recovery.stall;
+    const Outage *outage = stats->outage;
+    Stall *worst = &sim->audit->programs.items[stats->program].recovery.stall;
     Stall stall = {.excess = outage->served_for,
                    .began = outage->began,
-                   .node = dealings->host,
-                   .owner = outage->moved_at > 0 ? outage->successor : dealings->host,
+                   .node = stats->host,
+                   .owner = outage->moved_at > 0 ? outage->successor : stats->host,
                    .reason = reason_of(outage),
                    .has_recovered = end == OUTAGE_RECOVERED};
     if (stall.excess > (stall.has_recovered ? SLOW_RECOVERY : AUDIT_GRACE) &&
@@ -87,9 +86,9 @@ void recovery_on_outage_end(Sim *sim, const Dealings *dealings, OutageEnd end)
  * invisible. */
 static bool may_be_retried(Sim *sim, const Program *program, const FailedRequest *request)
 {
-    const Dealings *dealings = audit_dealings(sim, program->name, request->node);
+    const ClientNodeStats *stats = audit_client_node_stats(sim, program->name, request->node);
     return sim->now - request->time <= AUDIT_GRACE ||
-           (outage_lasts(sim, dealings) && dealings->outage->began <= request->time);
+           (outage_lasts(sim, stats) && stats->outage->began <= request->time);
 }
 
 void recovery_note_unsuccessful(Sim *sim, Program *program, const FailedRequest *request)

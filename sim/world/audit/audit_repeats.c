@@ -61,10 +61,10 @@ static bool has_ended_within(const Sim *sim, const EndedOutage *outage, SimSpan 
     return outage->ended > 0 && sim->now - outage->ended <= span;
 }
 
-void repeats_note_recovery(Sim *sim, const Dealings *dealings, SimTime began)
+void repeats_note_recovery(Sim *sim, const ClientNodeStats *stats, SimTime began)
 {
     if (sim->now - began < CLIENT_TIMEOUT_MIN) return;
-    state_of(sim)->outages[dealings->program] = (EndedOutage){began, sim->now, dealings->host};
+    state_of(sim)->outages[stats->program] = (EndedOutage){began, sim->now, stats->host};
 }
 
 static void add_repeat(Sim *sim, Repeat repeat, Slice bytes)
@@ -83,7 +83,7 @@ void repeats_note_write(Sim *sim, const EndedRequest *request, uint64_t digest,
     const CommandRow *row = request->asked->row;
     size_t command = command_is(row, COMMAND_EVAL) ? COMMAND_EVALSHA : (size_t)(row - command_rows);
     if (command >= COMMAND_COUNT) return;
-    uint8_t program = request->dealings->program;
+    uint8_t program = request->stats->program;
     if (!state->uses[program])
         state->uses[program] = mem_alloc(sim->mem, COMMAND_COUNT * sizeof(CommandUse));
     CommandUse *use = &state->uses[program][command];

@@ -19,7 +19,7 @@
 typedef struct Entry {
     uint64_t digest, request_end;
     SimTime sent, failed, retried;
-    const Dealings *dealings;
+    const ClientNodeStats *stats;
     const char *kind;
     Text request;
     Execution own, retry;
@@ -93,7 +93,7 @@ static uint64_t take_request(Sim *sim, const EndedRequest *request)
     } else if (asked_writes(request->asked)) {
         digest = digest_of(sim, request->asked);
     }
-    return digest == 0 ? 0 : hash_u64(digest, request->dealings->program);
+    return digest == 0 ? 0 : hash_u64(digest, request->stats->program);
 }
 
 static void note_recent(Unanswered *state, uint64_t digest)
@@ -183,7 +183,7 @@ void unanswered_note_reply(Sim *sim, const EndedRequest *request, const Receipt 
     Entry *first = match_retry(sim, digest, request->sent);
     if (first) first->retry = execution;
     else note_recent(state_of(sim), digest);
-    if (first) repeats_note_recovery(sim, first->dealings, first->sent);
+    if (first) repeats_note_recovery(sim, first->stats, first->sent);
     bool is_judged_here = first && first->own.is_done;
     if (write && !is_judged_here) repeats_note_write(sim, request, digest, &execution);
 }
@@ -202,7 +202,7 @@ void unanswered_note_failure(Sim *sim, const EndedRequest *request, Conn *conn, 
                    .sent = request->sent,
                    .failed = sim->now,
                    .retried = SIM_TIME_NEVER,
-                   .dealings = request->dealings,
+                   .stats = request->stats,
                    .kind = kind,
                    .request.mem = sim->mem,
                    .conn = conn->number,
@@ -235,7 +235,7 @@ void unanswered_note_receipt(Sim *sim, Conn *conn, const Receipt *receipt, const
 void unanswered_on_input(Sim *sim, const Conn *conn)
 {
     const Entry *entry = entry_at(sim->audit->unanswered, conn->unanswered);
-    server_want_receipts(world_host(sim, conn->to)->server, conn->number, entry->dealings->program,
+    server_want_receipts(world_host(sim, conn->to)->server, conn->number, entry->stats->program,
                          &sim->audit->receipts);
 }
 
@@ -287,16 +287,16 @@ uint64_t sim_audit_unanswered(const Sim *sim, UnansweredWrites *writes)
     Judging *judging = judging_create(sim);
     for (uint32_t i = 0; i < state->entries.count; i++) {
         const Entry *entry = &state->entries.items[i];
-        UnansweredWrite write = {
-            .program = sim->audit->programs.items[entry->dealings->program].name,
-            .request = text_chars(&entry->request),
-            .kind = entry->kind,
-            .sent = entry->sent,
-            .failed = entry->failed,
-            .retried = entry->retried,
-            .node = entry->dealings->host,
-            .result = judge_entry(judging, state, entry),
-            .is_ambiguous = entry->is_ambiguous || is_recent(state, entry->digest)};
+        UnansweredWrite write = {.program = sim->audit->programs.items[entry->stats->program].name,
+                                 .request = text_chars(&entry->request),
+                                 .kind = entry->kind,
+                                 .sent = entry->sent,
+                                 .failed = entry->failed,
+                                 .retried = entry->retried,
+                                 .node = entry->stats->host,
+                                 .result = judge_entry(judging, state, entry),
+                                 .is_ambiguous =
+                                     entry->is_ambiguous || is_recent(state, entry->digest)};
         array_push(NULL, writes, write);
     }
     judging_destroy(judging);

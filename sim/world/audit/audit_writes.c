@@ -359,11 +359,11 @@ void sim_audit_losses(const Sim *sim, const uint64_t *hosts, AuditLosses *losses
 uint64_t sim_audit_acked(const Sim *sim, const uint64_t *hosts, const char *program)
 {
     uint64_t acked = 0;
-    for (uint32_t i = 0; sim->audit && i < sim->audit->dealings.count; i++) {
-        const Dealings *dealings = sim->audit->dealings.items[i];
-        const char *name = sim->audit->programs.items[dealings->program].name;
-        if (hosts && !bitset_has(hosts, dealings->host)) continue;
-        if (!program || strcmp(name, program) == 0) acked += dealings->acked;
+    for (uint32_t i = 0; sim->audit && i < sim->audit->stats.count; i++) {
+        const ClientNodeStats *stats = sim->audit->stats.items[i];
+        const char *name = sim->audit->programs.items[stats->program].name;
+        if (hosts && !bitset_has(hosts, stats->host)) continue;
+        if (!program || strcmp(name, program) == 0) acked += stats->acked;
     }
     return acked;
 }

@@ -335,13 +335,13 @@ static void the_lines_of_lua_give_the_same_run_as_the_tested_steps(void)
     cut.u.rule = (NetRule){.id = SCRIPT_INTERACTIVE_FAULTS, .cut = true, .from = {1}, .to = {4}};
     uint64_t hosts[BITSET_WORDS_HOSTS] = {0x3F};
     Error err;
-    Facts facts;
+    DiagnosisInput input;
     Trial trial;
     CU_ASSERT(sim_submit(by_lua, &cut, NULL, &err) && sim_submit(tested, &cut, NULL, &err));
-    facts_of_sim(&facts, by_lua);
+    input_of_sim(&input, by_lua);
     CU_ASSERT_FATAL(trial_open(&trial, tested, hosts));
     for (size_t i = 0; i < ARRAY_LENGTH(actions); i++) {
-        RepairStep step = action_step(&actions[i], &facts);
+        RepairStep step = action_step(&actions[i], &input);
         CU_ASSERT(script_do(runs[0].script, text_chars(&step.lua), &err));
         CU_ASSERT(!strstr(text_chars(&step.lua), "cret") &&
                   !strstr(text_chars(&step.command), "cret"));
@@ -354,7 +354,7 @@ static void the_lines_of_lua_give_the_same_run_as_the_tested_steps(void)
     trial_run_until(&trial, sim_now(by_lua));
     CU_ASSERT_FALSE(
         trace_difference(sim_trace(by_lua), sim_trace(tested), 2, &(TraceDifference){0}));
-    facts_deinit(&facts);
+    input_deinit(&input);
     trial_close(&trial);
     script_run_close(&runs[0]);
     script_run_close(&runs[1]);

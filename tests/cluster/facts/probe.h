@@ -2,7 +2,7 @@
 #ifndef FACTS_PROBE_H
 #define FACTS_PROBE_H
 
-#include "sim/analysis/facts/service.h"
+#include "sim/analysis/facts/slot_request.h"
 #include "sim/world/sim.h"
 
 /* Runs the simulator until the reply or a short timeout. No reply is RESULT_NO_REPLY, and an

@@ -43,10 +43,10 @@ static void count(const Cluster *self, HostId host, Tally *tally)
 static Tally tally_of(const Cluster *self, const char *zone)
 {
     Tally tally = {0};
-    uint16_t cluster = cluster_facts(self, self->nodes[0].look.host)->cluster;
+    uint16_t cluster = cluster_host_model(self, self->nodes[0].look.host)->cluster;
     for (uint32_t i = 0; i < self->model->hosts.count; i++) {
         HostId host = (HostId)i;
-        if (cluster_facts(self, host)->cluster == cluster &&
+        if (cluster_host_model(self, host)->cluster == cluster &&
             (!zone || strcmp(cluster_process(self, host)->zone, zone) == 0))
             count(self, host, &tally);
     }

@@ -32,7 +32,7 @@ Color bands_column_hue(const Bands *self, uint32_t column)
 static Segments find_segments(const Bands *self, const Vantage *vantage)
 {
     static const ServiceRange all = {.last = SLOT_COUNT - 1};
-    const ServiceRange *range = vantage ? vantage->service.ranges.items : &all;
+    const ServiceRange *range = vantage ? vantage->availability.ranges.items : &all;
     Segments segments = {0};
     for (uint32_t slot = 0, end = 0; slot < SLOT_COUNT; slot = end) {
         if (slot > range->last) range++;
@@ -243,7 +243,7 @@ static void draw_segment(const Bands *self, const Segment *segment, bool is_dim)
         return;
     }
     Color hue = bands_column_hue(self, segment->column);
-    TextStyle style = symbol_service(diagram, segment->rect, range_state_of(range.state), hue);
+    TextStyle style = symbol_availability(diagram, segment->rect, range_state_of(range.state), hue);
     if (!style.color)
         style.color = diagram_ink(diagram, shard ? shard->members->look.shard : SHARD_NONE);
     draw_label(self, segment, style);

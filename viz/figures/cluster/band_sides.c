@@ -172,9 +172,9 @@ static void find_states(Bands *self)
             band = &self->bands[i];
     }
     self->main_client = band->vantages.items[0].clients[0].name;
-    const Availability *service = &band->vantages.items[0].service;
-    for (uint32_t i = 0; i < service->ranges.count; i++) {
-        const ServiceRange *range = &service->ranges.items[i];
+    const Availability *availability = &band->vantages.items[0].availability;
+    for (uint32_t i = 0; i < availability->ranges.count; i++) {
+        const ServiceRange *range = &availability->ranges.items[i];
         for (uint32_t slot = range->first; range->state != SERVICE_SERVED && slot <= range->last;
              slot++) {
             if (self->shard_at[slot] == INDEX_NONE) continue;

@@ -320,7 +320,7 @@ static void draw_cell(const Cluster *self, const Side *side, const Bar *bar, uin
 
 static uint32_t slots_of(const Cluster *self, HostId owner)
 {
-    return owner == HOST_NONE ? 0 : cluster_facts(self, owner)->slot_count;
+    return owner == HOST_NONE ? 0 : cluster_host_model(self, owner)->slot_count;
 }
 
 /* Draws a fragmented bar in narrow cells. Each shows two owners of its slots: those with the most and the fewest

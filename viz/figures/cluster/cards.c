@@ -50,7 +50,7 @@ static bool is_lost_at(const Cluster *self, uint32_t key, HostId host, KeyState 
 static bool has_cell(const Cluster *self, uint32_t key, HostId host)
 {
     const uint64_t *slots =
-        bitpool_words(self->model->state.slots, cluster_facts(self, host)->slots);
+        bitpool_words(self->model->state.slots, cluster_host_model(self, host)->slots);
     if (bitset_has(slots, keyslot_of(self->keys[key].chars, self->keys[key].size))) return true;
     KeyState now = state_now(self, key, host);
     return now.exists || now.change == KEY_CRASHED || now.seq > self->input->begin.seq ||

@@ -157,7 +157,7 @@ static inline bool cluster_hides(const Cluster *self, const char *part)
     return figure_lists(self->input, "hide", part);
 }
 
-static inline const HostModel *cluster_facts(const Cluster *self, HostId host)
+static inline const HostModel *cluster_host_model(const Cluster *self, HostId host)
 {
     return &self->model->hosts.items[host];
 }

@@ -28,7 +28,7 @@ static bool is_stranded(const Cluster *cluster, NodeLook look, uint16_t slot)
     const Model *model = cluster->model;
     OpenSlotModel open;
     if (look.role == NODE_REPLICATES || !state_in_cluster(cluster_process(cluster, look.host)) ||
-        bitset_has(bitpool_words(model->state.slots, cluster_facts(cluster, look.host)->slots),
+        bitset_has(bitpool_words(model->state.slots, cluster_host_model(cluster, look.host)->slots),
                    slot))
         return false;
     return !model_slot_is_open(model, slot, look.host, &open) || !open.migrating || !open.importing;

@@ -11,12 +11,12 @@
 
 static bool is_empty_and_alone(const Cluster *cluster, HostId host)
 {
-    if (cluster_facts(cluster, host)->slot_count > 0) return false;
+    if (cluster_host_model(cluster, host)->slot_count > 0) return false;
     if (compact_revealed(cluster, host) || !state_in_cluster(cluster_process(cluster, host)))
         return false;
     for (uint32_t i = 0; i < cluster->model->hosts.count; i++) {
-        if (i != host &&
-            cluster_facts(cluster, (HostId)i)->cluster == cluster_facts(cluster, host)->cluster)
+        if (i != host && cluster_host_model(cluster, (HostId)i)->cluster ==
+                             cluster_host_model(cluster, host)->cluster)
             return false;
     }
     return true;
@@ -69,7 +69,8 @@ static bool is_forgotten(const Cluster *cluster, HostId host)
  * slots nor its members, although each nodes.conf still has both. */
 bool compact_is_outside(const Cluster *cluster, HostId host)
 {
-    if (cluster_facts(cluster, host)->slot_count == 0 && is_forgotten(cluster, host)) return true;
+    if (cluster_host_model(cluster, host)->slot_count == 0 && is_forgotten(cluster, host))
+        return true;
     return is_empty_and_alone(cluster, host) &&
            (!compact_is_down(cluster, host) || cluster->model->shards.count == 0);
 }
@@ -120,7 +121,7 @@ static Note owner_note(const Cluster *cluster, HostId host)
 {
     const HostState *process = cluster_process(cluster, host);
     RequestResult write = observed_result(process, ACCESS_WRITE);
-    uint16_t slots = cluster_facts(cluster, host)->slot_count;
+    uint16_t slots = cluster_host_model(cluster, host)->slot_count;
     if (process->open_slots.count > 0) return open_slot_note(process->open_slots.items[0]);
     if (observed_rejects(process, ACCESS_READ)) {
         if (cluster->model->states_new > 0) return (Note){TONE_PLAIN, {{"starting"}}};

@@ -86,7 +86,7 @@ bool compact_draw_paths(const Cluster *cluster)
     if (terminal->revealed || terminal->command.count == 0 || hop->slot == SLOT_COUNT ||
         hop->result == TERMINAL_RESULT_REFUSED ||
         !state_in_cluster(cluster_process(cluster, hop->host)) ||
-        cluster_facts(cluster, hop->host)->is_apart)
+        cluster_host_model(cluster, hop->host)->is_apart)
         return false;
     for (uint32_t i = 0; i < terminal->subject.key_count && room.h >= PATH_ROW; i++) {
         if (!terminal->subject.keys[i].is_pinned) continue;

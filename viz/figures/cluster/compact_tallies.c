@@ -134,7 +134,7 @@ static void note_vote(Compact *self, HostId voter, HostId candidate)
 static void note_epoch(Compact *self, HostId host)
 {
     const RevealedNode *revealed = compact_revealed(self->cluster, host);
-    uint64_t epoch = revealed ? revealed->epoch : cluster_facts(self->cluster, host)->epoch;
+    uint64_t epoch = revealed ? revealed->epoch : cluster_host_model(self->cluster, host)->epoch;
     if (epoch > 0 && figure_is_voter(self->cluster->model, host))
         add_note(self, host, (Note){TONE_PLAIN, {bands_text("epoch %s", count_text(epoch).chars)}});
 }
@@ -149,7 +149,7 @@ static uint64_t find_takeovers(Compact *self, uint64_t since)
         if (!record.u.MANUAL_FAILOVER.takeover ||
             !figure_is_voter(self->cluster->model, record.host))
             continue;
-        CountText epoch = count_text(cluster_facts(self->cluster, record.host)->epoch);
+        CountText epoch = count_text(cluster_host_model(self->cluster, record.host)->epoch);
         add_tally(self, (NodeTally){record.host, .before = {"took over without a vote"},
                                     .after = bands_text("(epoch %s)", epoch.chars)});
         last = record.seq;
@@ -216,7 +216,7 @@ static void find_voters(Compact *self)
             tally.before = bands_text("In reach:");
         }
         voters++;
-        slots += cluster_facts(cluster, node->look.host)->slot_count;
+        slots += cluster_host_model(cluster, node->look.host)->slot_count;
         if (!node->look.is_down && !node->look.is_frozen &&
             !(revealed && revealed->flags & (FLAG_FAIL | FLAG_PFAIL)))
             tally.hosts[tally.count++] = node->look.host;

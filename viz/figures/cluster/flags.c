@@ -15,7 +15,7 @@ typedef struct NodeFlag {
 uint16_t cluster_flag_of(const Cluster *self, HostId host)
 {
     const Model *model = self->model;
-    const HostModel *host_model = cluster_facts(self, host);
+    const HostModel *host_model = cluster_host_model(self, host);
     NodeId node = cluster_process(self, host)->node;
     uint16_t flag = 0;
     if (host_model->worst_flag == 0 || node == NODE_NONE) return 0;

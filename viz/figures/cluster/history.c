@@ -88,10 +88,10 @@ static void draw_branch(const History *self, HostId host, float y)
     }
     diagram_node(diagram, figure_node_look(cluster->model, host), head, HEAD_SIZE);
     float outward = copysignf(HEAD_SIZE / 2 + 20, y - self->fork.y);
-    if (cluster_facts(cluster, host)->is_primary && !cluster_hides(cluster, "epochs"))
+    if (cluster_host_model(cluster, host)->is_primary && !cluster_hides(cluster, "epochs"))
         diagram_label(diagram, (Point){head.x, y + outward},
                       (TextStyle){TEXT_SIZE_SMALL, .align = ALIGN_CENTER}, "epoch %" PRIu64,
-                      cluster_facts(cluster, host)->epoch);
+                      cluster_host_model(cluster, host)->epoch);
     if (!is_lost) return;
     Point copy[] = {{head.x, 2 * self->fork.y - y + outward * 0.75F},
                     {head.x, y - outward * 0.75F}};

@@ -18,7 +18,7 @@ const NodeBox *cluster_node(const Cluster *self, HostId host)
 
 HostId cluster_primary_of(const Cluster *self, HostId host)
 {
-    const HostModel *host_model = cluster_facts(self, host);
+    const HostModel *host_model = cluster_host_model(self, host);
     return host_model->is_primary ? HOST_NONE : figure_host_of(self->model, host_model->primary);
 }
 
@@ -106,7 +106,7 @@ static Side *need_side(Cluster *self, uint16_t island, uint32_t group, uint32_t 
 static HostId column_host(const Cluster *self, HostId host)
 {
     const Model *model = self->model;
-    uint16_t shard = cluster_facts(self, host)->shard;
+    uint16_t shard = cluster_host_model(self, host)->shard;
     if (shard < model->shards.count)
         return figure_host_of(model, model->shards.items[shard].founder);
     HostId primary = cluster_primary_of(self, host);
@@ -115,7 +115,7 @@ static HostId column_host(const Cluster *self, HostId host)
 
 static uint32_t column_key(const Cluster *self, HostId host)
 {
-    return (uint32_t)column_host(self, host) << 16 | cluster_facts(self, host)->shard;
+    return (uint32_t)column_host(self, host) << 16 | cluster_host_model(self, host)->shard;
 }
 
 /* Whether there are more than twelve nodes or, in a lesson, more shards than hues. The dashboard allows any number of
@@ -127,7 +127,7 @@ static bool has_too_many(const Cluster *self)
     for (uint32_t host = 0; host < self->model->hosts.count; host++) {
         if (!is_node(self, host)) continue;
         nodes++;
-        uint16_t shard = cluster_facts(self, (HostId)host)->shard;
+        uint16_t shard = cluster_host_model(self, (HostId)host)->shard;
         if (shard < HOSTS_MAX) bitset_add(shards, shard);
     }
     return nodes > CLUSTER_NODES_MAX ||
@@ -140,7 +140,8 @@ static bool leads_before(const Cluster *self, const NodeBox *a, const NodeBox *b
     if (a->look.role == NODE_REPLICATES) return false;
     if (!b) return true;
     if (a->look.role != b->look.role) return a->look.role == NODE_OWNS_SLOTS;
-    return cluster_facts(self, a->look.host)->epoch > cluster_facts(self, b->look.host)->epoch;
+    return cluster_host_model(self, a->look.host)->epoch >
+           cluster_host_model(self, b->look.host)->epoch;
 }
 
 /* Adds a shard's column, and any column for its isolated writes. `is_alone` means that its side has no other column. */
@@ -177,7 +178,7 @@ static void add_nodes(Cluster *self, uint32_t index, const uint64_t *chosen)
     for (uint32_t i = bitset_next(chosen, hosts, 0); i < hosts;
          i = bitset_next(chosen, hosts, i + 1)) {
         HostId host = (HostId)i;
-        if (cluster_facts(self, host)->island != side->island ||
+        if (cluster_host_model(self, host)->island != side->island ||
             self->group_of[host] != side->group)
             continue;
         uint32_t at = self->node_count++, key = column_key(self, host);
@@ -231,7 +232,7 @@ static void find_clients(Cluster *self, uint32_t most_sides)
         if (!figure_has_actor(self->input, host) || !figure_is_client(self->input, host)) continue;
         self->has_client_row = true;
         if (cluster_client_has_stopped(self->input, host)) continue;
-        uint16_t island = cluster_facts(self, host)->island;
+        uint16_t island = cluster_host_model(self, host)->island;
         const Side *side = need_side(self, island, self->group_of[host], 0);
         for (uint32_t k = 0; !side && k < self->side_count; k++) {
             if (self->sides[k].island == island) side = &self->sides[k];
@@ -249,7 +250,8 @@ bool cluster_find_members(Cluster *self, uint32_t most_sides)
     for (uint32_t i = 0; i < self->model->hosts.count; i++) {
         HostId host = (HostId)i;
         if (!is_node(self, host)) continue;
-        if (!need_side(self, cluster_facts(self, host)->island, self->group_of[host], most_sides))
+        if (!need_side(self, cluster_host_model(self, host)->island, self->group_of[host],
+                       most_sides))
             return false;
         bitset_add(chosen, host);
     }

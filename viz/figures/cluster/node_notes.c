@@ -30,7 +30,7 @@ static Note epoch_note(const Cluster *self, const NodeBox *node)
     if (node->look.role == NODE_OWNS_SLOTS && !cluster_hides(self, "epochs") &&
         (figure_lists(self->input, "show", "epochs") || node_has_rival(self, node)))
         snprintf(note.text, sizeof(note.text), "epoch %" PRIu64,
-                 cluster_facts(self, node->look.host)->epoch);
+                 cluster_host_model(self, node->look.host)->epoch);
     return note;
 }
 
@@ -38,7 +38,8 @@ static Note epoch_note(const Cluster *self, const NodeBox *node)
 static Note version_note(const Cluster *self, const NodeBox *node)
 {
     const Model *model = self->model;
-    uint8_t index = model->versions.count > 0 ? cluster_facts(self, node->look.host)->version : 0;
+    uint8_t index =
+        model->versions.count > 0 ? cluster_host_model(self, node->look.host)->version : 0;
     Note note = {index > 0 ? NOTE_UPGRADE : NOTE_PLAIN, ""};
     if (!figure_lists(self->input, "show", "versions")) return note;
     const char *name =
@@ -193,7 +194,7 @@ static Notes collect_notes(const Cluster *self, const NodeBox *node, bool has_re
     }
     if (is_scattered(self, node)) {
         Note note = {NOTE_PLAIN, ""};
-        uint16_t slots = cluster_facts(self, node->look.host)->slot_count;
+        uint16_t slots = cluster_host_model(self, node->look.host)->slot_count;
         snprintf(note.text, sizeof(note.text), "%.8s slot%s", count_text(slots).chars,
                  slots == 1 ? "" : "s");
         add_note(self, &notes, room, note);

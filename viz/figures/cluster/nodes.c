@@ -10,7 +10,7 @@
 
 static bool claims_same_slots(const Cluster *self, HostId a, HostId b)
 {
-    const HostModel *one = cluster_facts(self, a), *other = cluster_facts(self, b);
+    const HostModel *one = cluster_host_model(self, a), *other = cluster_host_model(self, b);
     if (a == b || one->slots == SLOTS_EMPTY || other->slots == SLOTS_EMPTY ||
         one->cluster != other->cluster)
         return false;
@@ -139,7 +139,7 @@ static bool place_claim(const Cluster *self, const NodeBox *node, Rect *rect)
 /* Draws the claimed slots of a primary that is below another claimant of the same slots, if they form one range. */
 static void draw_claim(const Cluster *self, const NodeBox *node)
 {
-    const HostModel *host_model = cluster_facts(self, node->look.host);
+    const HostModel *host_model = cluster_host_model(self, node->look.host);
     if (node->row == 0 || self->zone_count > 0 || !self->has_bar || self->is_overview ||
         !node_has_rival(self, node))
         return;

@@ -65,7 +65,8 @@ static bool is_taken(float x, const Request *taken, uint32_t count)
 static bool serves(const Cluster *self, const NodeBox *node, int slot)
 {
     HostId primary = cluster_primary_of(self, node->look.host);
-    SlotsId slots = cluster_facts(self, primary == HOST_NONE ? node->look.host : primary)->slots;
+    SlotsId slots =
+        cluster_host_model(self, primary == HOST_NONE ? node->look.host : primary)->slots;
     return self->has_bar && slot >= 0 &&
            bitset_has(bitpool_words(self->model->state.slots, slots), (uint32_t)slot);
 }

@@ -13,7 +13,7 @@
 
 static bool is_on_side(const Cluster *self, const Side *side, HostId host)
 {
-    return cluster_facts(self, host)->island == side->island;
+    return cluster_host_model(self, host)->island == side->island;
 }
 
 static bool claims_before(const Cluster *self, const Side *side, uint32_t slot, HostId a, HostId b)
@@ -22,7 +22,7 @@ static bool claims_before(const Cluster *self, const Side *side, uint32_t slot, 
     if (is_on_side(self, side, a) != is_on_side(self, side, b)) return is_on_side(self, side, a);
     HostId holder = self->model->holder_host[slot];
     if (a == holder || b == holder) return a == holder;
-    return cluster_facts(self, a)->epoch > cluster_facts(self, b)->epoch;
+    return cluster_host_model(self, a)->epoch > cluster_host_model(self, b)->epoch;
 }
 
 static void find_owners(const Cluster *self, const Side *side, HostId *owners)
@@ -30,7 +30,7 @@ static void find_owners(const Cluster *self, const Side *side, HostId *owners)
     memset(owners, 0xFF, SLOT_COUNT * sizeof(*owners)); /* HOST_NONE */
     for (uint32_t i = 0; i < self->model->hosts.count; i++) {
         HostId host = (HostId)i;
-        SlotsId claim = cluster_facts(self, host)->slots;
+        SlotsId claim = cluster_host_model(self, host)->slots;
         if (claim == SLOTS_EMPTY || self->group_of[host] != side->group) continue;
         const uint64_t *slots = bitpool_words(self->model->state.slots, claim);
         for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;) {
@@ -87,7 +87,7 @@ static void find_runs(const Cluster *self, const Side *side, Bar *bar)
 /* Finds the host's claimed run that contains `slot`, or else its largest. Sets *first, and returns the run's length. */
 static uint32_t claimed_run(const Cluster *self, HostId host, int slot, uint32_t *first)
 {
-    SlotsId claim = cluster_facts(self, host)->slots;
+    SlotsId claim = cluster_host_model(self, host)->slots;
     const uint64_t *slots = bitpool_words(self->model->state.slots, claim);
     uint32_t most = 0;
     for (uint32_t at = bitset_next(slots, SLOT_COUNT, 0); at < SLOT_COUNT;) {
@@ -131,7 +131,7 @@ static bool is_main(const Cluster *self, const SlotRun *run)
     const NodeBox *node = cluster_node(self, run->owner);
     if (!node || run->state == RANGE_UNREACHABLE || is_below_rival(self, node)) return false;
     uint32_t first = 0, count = claimed_run(self, run->owner, -1, &first);
-    return 2 * count >= cluster_facts(self, run->owner)->slot_count && run->first >= first &&
+    return 2 * count >= cluster_host_model(self, run->owner)->slot_count && run->first >= first &&
            run->first < first + count;
 }
 
@@ -165,7 +165,7 @@ static bool has_scattered_node(const Cluster *self, const Side *side)
     for (const NodeBox *node = self->nodes; node < self->nodes + self->node_count; node++) {
         uint32_t first, count = claimed_run(self, node->look.host, -1, &first);
         if (&self->sides[cluster_side_of(self, node)] == side &&
-            2 * count < cluster_facts(self, node->look.host)->slot_count)
+            2 * count < cluster_host_model(self, node->look.host)->slot_count)
             return true;
     }
     return false;

@@ -69,16 +69,16 @@ static Vantage *need_vantage(Vantages *all, const TraceState *state, HostId from
     for (uint32_t i = 0; i < all->count; i++) {
         if (all->items[i].signature == added.signature) return &all->items[i];
     }
-    availability_from(&added.service, state, from == HOST_NONE ? NEW_HOST : from, observer);
+    availability_from(&added.availability, state, from == HOST_NONE ? NEW_HOST : from, observer);
     for (uint32_t i = 0; i < all->count; i++) {
-        if (!has_same_states(&all->items[i].service, &added.service)) continue;
-        availability_deinit(&added.service);
+        if (!has_same_states(&all->items[i].availability, &added.availability)) continue;
+        availability_deinit(&added.availability);
         all->items[i].signature = added.signature;
         return &all->items[i];
     }
-    uint32_t at = all->count, served = added.service.slots[SERVICE_SERVED];
+    uint32_t at = all->count, served = added.availability.slots[SERVICE_SERVED];
     array_push(NULL, all, added);
-    for (; at > 0 && all->items[at - 1].service.slots[SERVICE_SERVED] > served; at--)
+    for (; at > 0 && all->items[at - 1].availability.slots[SERVICE_SERVED] > served; at--)
         all->items[at] = all->items[at - 1];
     all->items[at] = added;
     return &all->items[at];
@@ -119,7 +119,7 @@ uint32_t vantages_keep(Vantages *all, uint32_t count)
     while (all->count > count) {
         Vantage *last = &all->items[--all->count];
         clients += last->client_count;
-        availability_deinit(&last->service);
+        availability_deinit(&last->availability);
     }
     return clients;
 }
@@ -161,12 +161,12 @@ static void put_share(Pen *pen, const Vantage *vantage, ServiceState state, Form
     if (vantage->client_count == 0)
         style = (TextStyle){form.size > 18 ? 18 : form.size, .color = colors->text2};
     char text[32];
-    uint32_t slots = vantage->service.slots[state];
+    uint32_t slots = vantage->availability.slots[state];
     if (200 * slots < SLOT_COUNT) /* it would round to 0% */
         snprintf(text, sizeof(text), "%u slot%s %s", slots, slots == 1 ? "" : "s",
                  range_word(range));
     else
-        snprintf(text, sizeof(text), "%u%% %s", availability_percent(&vantage->service, state),
+        snprintf(text, sizeof(text), "%u%% %s", availability_percent(&vantage->availability, state),
                  range_word(range));
     put_text(pen, style, text);
     if (!form.has_symbols) return;
@@ -175,7 +175,7 @@ static void put_share(Pen *pen, const Vantage *vantage, ServiceState state, Form
     if (!pen->draws) return;
     if (state == SERVICE_SERVED) symbol_success(pen->diagram, rect_center(symbol), 10);
     else if (state == SERVICE_DEGRADED) symbol_waiting(pen->diagram, rect_center(symbol), 10);
-    else symbol_service(pen->diagram, symbol, range, colors->shard[HUE_AFFECTED]);
+    else symbol_availability(pen->diagram, symbol, range, colors->shard[HUE_AFFECTED]);
 }
 
 static void put_line(Pen *pen, const Vantage *vantage, uint32_t others, const char *words,
@@ -184,13 +184,13 @@ static void put_line(Pen *pen, const Vantage *vantage, uint32_t others, const ch
     TextStyle plain = {form.size > 18 ? 18 : form.size, .color = pen->diagram->colors.text2};
     uint32_t names = vantage->client_count < form.names ? vantage->client_count : form.names;
     char text[32];
-    if (vantage->has_waiting && vantage->service.slots[SERVICE_SERVED] == SLOT_COUNT &&
+    if (vantage->has_waiting && vantage->availability.slots[SERVICE_SERVED] == SLOT_COUNT &&
         form.states > 1)
         put_text(pen,
                  (TextStyle){plain.size, WEIGHT_BOLD, .color = pen->diagram->colors.danger_text},
                  "earlier requests still wait");
     for (uint32_t state = SERVICE_STATE_COUNT, shown = 0; state-- > 0;) {
-        if (vantage->service.slots[state] > 0 && shown++ < form.states)
+        if (vantage->availability.slots[state] > 0 && shown++ < form.states)
             put_share(pen, vantage, (ServiceState)state, form);
     }
     if (form.has_words) put_text(pen, plain, words);

@@ -11,7 +11,7 @@
 #define VANTAGE_NAMES 4U
 
 typedef struct Vantage {
-    Availability service;
+    Availability availability;
     uint64_t signature; /* hash of the slot map and the network rules of its last client */
     ClientLook clients[VANTAGE_NAMES];
     uint32_t client_count; /* 0: the vantage is that of a hypothetical client */

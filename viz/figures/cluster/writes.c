@@ -91,11 +91,11 @@ uint64_t cluster_count_writes(const Cluster *self, HostId host, uint64_t after, 
 /* Before a promotion, the writes are at risk on a minority side, or if no replica receives them. */
 static bool is_at_risk(const Cluster *self, HostId host, HostId replica)
 {
-    const HostModel *host_model = cluster_facts(self, host);
+    const HostModel *host_model = cluster_host_model(self, host);
     if (cluster_primary_of(self, replica) != host ||
         cluster_process(self, replica)->status != PROCESS_RUNNING)
         return false;
-    if (cluster_facts(self, replica)->island != host_model->island)
+    if (cluster_host_model(self, replica)->island != host_model->island)
         return !self->model->islands.items[host_model->island].has_majority;
     for (uint32_t other = 0; other < self->model->hosts.count; other++) {
         if (cluster_primary_of(self, (HostId)other) == host &&
@@ -129,7 +129,7 @@ static IsolatedWrites writes_behind(const Cluster *self, HostId host, HostId oth
             !(is_successor || is_at_risk(self, host, other)))
             return writes;
     } else if (ended.seq == NEVER) {
-        if (!cluster_facts(self, other)->is_primary) return writes;
+        if (!cluster_host_model(self, other)->is_primary) return writes;
     } else {
         Moment lost = ended.seq > promoted.seq ? ended : promoted;
         if (self->key_count == 0 || !is_recent(self, lost)) return writes;
@@ -165,7 +165,7 @@ static IsolatedWrites recorded_writes(const Cluster *self, HostId host, uint64_t
 
 static IsolatedWrites writes_of_cuts(const Cluster *self, HostId host)
 {
-    uint16_t shard = cluster_facts(self, host)->shard;
+    uint16_t shard = cluster_host_model(self, host)->shard;
     Records records = figure_records(self->input, TRACE_NET_RULE_ADDED, 0);
     TraceRecord record;
     if (shard == SHARD_NONE) records.count = 0;
@@ -175,7 +175,7 @@ static IsolatedWrites writes_of_cuts(const Cluster *self, HostId host)
         if (!rule_read(&record, &rule, &err)) continue;
         for (uint32_t other = 0; other < self->model->hosts.count; other++) {
             if (!rule_cuts_path(&rule, host, (HostId)other) ||
-                cluster_facts(self, (HostId)other)->shard != shard)
+                cluster_host_model(self, (HostId)other)->shard != shard)
                 continue;
             IsolatedWrites writes = writes_behind(self, host, (HostId)other,
                                                   (Span){record.seq, removal_of(self, &record)});

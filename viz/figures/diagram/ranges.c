@@ -41,7 +41,7 @@ bool range_is_harm(RangeState state)
     return state != RANGE_SERVED && state != RANGE_PAUSED;
 }
 
-TextStyle symbol_service(Diagram *diagram, Rect rect, RangeState state, Color hue)
+TextStyle symbol_availability(Diagram *diagram, Rect rect, RangeState state, Color hue)
 {
     DrawList *list = &diagram->list;
     const Theme *colors = &diagram->colors;

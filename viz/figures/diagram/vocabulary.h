@@ -130,11 +130,11 @@ static inline RangeState range_state_of(ServiceState state)
     return (RangeState)(RANGE_SERVED + (int)state);
 }
 
-/* These three functions accept only the states from RANGE_SERVED on. symbol_service fills `rect` with the state's
+/* These three functions accept only the states from RANGE_SERVED on. symbol_availability fills `rect` with the state's
  * pattern, and returns the style for a label on it. */
 const char *range_word(RangeState state); /* "at risk" */
 bool range_is_harm(RangeState state);
-TextStyle symbol_service(Diagram *diagram, Rect rect, RangeState state, Color hue);
+TextStyle symbol_availability(Diagram *diagram, Rect rect, RangeState state, Color hue);
 
 typedef struct RangeLook {
     HostId host; /* the owner */

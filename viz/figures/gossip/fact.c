@@ -34,7 +34,7 @@ static bool names_peer(const TraceRecord *record, NodeId peer)
     return report_change_read(record, NODES_MAX, &change) && nodeset_has(&change.peers, peer);
 }
 
-bool fact_is_news(const TraceRecord *record)
+bool fact_is_learned(const TraceRecord *record)
 {
     if (record->type == TRACE_REPORTS_CHANGED)
         return record->u.REPORTS_CHANGED.added && record->cause > 0;
@@ -202,7 +202,7 @@ static void read_learning(Fact *fact, const FigureInput *input)
         if (!fact->heartbeat && record.seq > input->scene.seq)
             fact->heartbeat = heartbeat_of(input, &record);
     }
-    fact->is_news = fact->heartbeat > 0;
+    fact->brings_fact = fact->heartbeat > 0;
     if (fact->kind == FACT_NODE && first != SIM_TIME_NEVER) fact->begin = first;
 }
 

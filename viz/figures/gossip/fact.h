@@ -29,7 +29,7 @@ typedef struct Fact {
     SimTime begin;
     ARRAY_OF(Knowledge) hosts; /* by HostId */
     uint64_t heartbeat;        /* the HEARTBEAT record whose contents are shown; 0: none */
-    bool is_news;              /* that heartbeat brought the fact to its receiver */
+    bool brings_fact;          /* that heartbeat brought the fact to its receiver */
     bool was_forgotten; /* FACT_NODE: a node has forgotten the subject, so the fact spreads anew */
 } Fact;
 
@@ -48,7 +48,7 @@ SimSpan fact_forget_left(const FigureInput *input, const TraceRecord *removal);
 /* Whether a table entry for the host has an IP address other than the host's present one. */
 bool fact_is_outdated(const TraceState *state, const Belief *belief, HostId host);
 /* Whether the record shows that a node has learned a fact from a message. */
-bool fact_is_news(const TraceRecord *record);
+bool fact_is_learned(const TraceRecord *record);
 /* The sender of the message that has caused a record; HOST_NONE if there is none. */
 HostId fact_sender(const Model *model, const TraceRecord *learned);
 /* Returns the type of the message that caused a record, such as "PING", or "" if there is none. */

@@ -75,7 +75,7 @@ Cue gossip_figure_cue(const FigureInput *input, const TraceRecord *record)
                    ? CUE_MESSAGE
                    : CUE_NONE;
     if (record->type == TRACE_PEER_REMOVED) return CUE_CONCURRENT;
-    if (fact_is_news(record) && fact_sender(input->model, record) != HOST_NONE)
+    if (fact_is_learned(record) && fact_sender(input->model, record) != HOST_NONE)
         return figure_has_actor(input, record->host) ? CUE_MESSAGE : CUE_NONE;
     return figure_usual_cue(input, record) == CUE_CHANGE ? CUE_CHANGE : CUE_NONE;
 }

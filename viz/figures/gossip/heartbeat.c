@@ -285,7 +285,8 @@ static void draw_gossip(Diagram *diagram, const Measures *measures, const Figure
         if (entries[i].flags & (FLAG_FAIL | FLAG_PFAIL) && figure_lists(input, "hide", "flags"))
             entries[i].verdict = "silent";
         if (is_ignored) entries[i].verdict = "ignored";
-        bool is_marked = is_ignored || (is_subject && fact->is_news && fact->kind != FACT_SLOTS);
+        bool is_marked =
+            is_ignored || (is_subject && fact->brings_fact && fact->kind != FACT_SLOTS);
         if (figure_lists(input, "show", "bitmaps"))
             draw_absent_bitmap(diagram, measures, model, entries[i].host, row);
         else draw_entry(diagram, measures, model, entries[i], record->host, is_marked, row);

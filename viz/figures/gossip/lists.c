@@ -5,7 +5,7 @@
 #include "viz/figures/gossip/console.h"
 #include "viz/figures/gossip/coverage.h"
 #include "viz/figures/gossip/fact.h"
-#include "viz/figures/gossip/lists_facts.h"
+#include "viz/figures/gossip/lists_read.h"
 #include "viz/figures/diagram/paragraph.h"
 #include "viz/ui/rect.h"
 

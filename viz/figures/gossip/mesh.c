@@ -4,7 +4,7 @@
 #include "sim/base/hash/hash.h"
 #include "viz/draw/contrast.h"
 #include "viz/figures/diagram/paragraph.h"
-#include "viz/figures/gossip/mesh_facts.h"
+#include "viz/figures/gossip/mesh_read.h"
 #include "viz/ui/rect.h"
 
 #include <inttypes.h>

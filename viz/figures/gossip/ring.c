@@ -237,7 +237,7 @@ static void draw_opened(Diagram *diagram, const Ring *ring, const TraceRecord *h
                         const Curve *curve)
 {
     const Knowledge *knowledge = &ring->fact->hosts.items[heartbeat->host];
-    bool is_source = ring->fact->is_news && knowledge->from == heartbeat->u.HEARTBEAT.from;
+    bool is_source = ring->fact->brings_fact && knowledge->from == heartbeat->u.HEARTBEAT.from;
     uint64_t message = is_source ? knowledge->since.seq : heartbeat->seq;
     diagram_arrow(diagram, message, curve->points, curve->count,
                   (ArrowStyle){.width = curve->has_room ? 3.5f : 5})
@@ -401,7 +401,7 @@ static void draw_node(Diagram *diagram, const Ring *ring, uint32_t place,
     diagram_focus(diagram, true);
     Note note = note_of(ring, host);
     if (note.word && (matters || ring->places <= LARGE_MAX))
-        draw_note(diagram, ring, place, note, is_receiver && ring->fact->is_news);
+        draw_note(diagram, ring, place, note, is_receiver && ring->fact->brings_fact);
 }
 
 /* Draws the nodes that do not fit on the ring as one grey stack. */
@@ -456,7 +456,7 @@ static void draw_count(Diagram *diagram, const Ring *ring)
 static void draw_opinions(Diagram *diagram, const Ring *ring, const TraceRecord *heartbeat)
 {
     const TraceState *state = &ring->input->model->state;
-    if (!heartbeat || !ring->fact->is_news || heartbeat->u.HEARTBEAT.from >= state->hosts.count)
+    if (!heartbeat || !ring->fact->brings_fact || heartbeat->u.HEARTBEAT.from >= state->hosts.count)
         return;
     TextStyle style = {ring->is_small ? TEXT_SIZE_SMALL : TEXT_SIZE_LABEL, WEIGHT_BOLD,
                        .align = ALIGN_CENTER, .width = ring->radius * 1.2F};

@@ -132,7 +132,7 @@ static void apply_transfer(const FigureInput *input, const Migration *migration,
     Side from = migration_side(migration, order->node), to = from == SIDE_SOURCE;
     if (from == SIDE_COUNT || order_key(order->command, migration->slot, 0).size == 0) return;
     uint32_t copied = order->is_ok ? MIGRATION_KEYS_MAX : 0, deleted = copied;
-    if (order->is_pending) {
+    if (order->is_unanswered) {
         copied =
             excess(counts_held(&keys->counts, to), counts_at(input, migration, to, order->sent));
         deleted = excess(counts_at(input, migration, from, order->sent),

@@ -189,7 +189,7 @@ float migration_draw_gate(const MigrationScene *scene)
     Rect card = scene->layout.cards[SIDE_SOURCE], strip = scene->layout.strips[SIDE_SOURCE];
     Rect gate = {card.x, strip.y + 4, strip.x - card.x - 6, card.y - strip.y - 8};
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "waiting");
-    symbol_service(diagram, gate, RANGE_PAUSED, diagram->colors.text3);
+    symbol_availability(diagram, gate, RANGE_PAUSED, diagram->colors.text3);
     diagram_flag(diagram, HOST_NONE, FLAG_NOTICE, "waiting", rect_center(gate), ALIGN_CENTER);
     return gate.y;
 }

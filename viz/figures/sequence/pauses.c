@@ -87,7 +87,7 @@ void sequence_draw_pause(const Sequence *self, const Track *track, const Pause *
              words[pause->kind], is_whole ? " for " : "",
              is_whole ? rounded_span_text(pause->to.time - pause->from.time).chars : "");
     diagram_object(self->diagram, OBJECT_SHAPE, track->host, words[pause->kind]);
-    symbol_service(self->diagram, rect, pause->kind < PAUSE_BLOCKED ? RANGE_PAUSED : RANGE_WAITING,
-                   COLOR_NONE);
+    symbol_availability(self->diagram, rect,
+                        pause->kind < PAUSE_BLOCKED ? RANGE_PAUSED : RANGE_WAITING, COLOR_NONE);
     if (!draw_label(self, rect, text)) draw_label(self, rect, words[pause->kind]);
 }

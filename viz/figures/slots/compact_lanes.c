@@ -182,7 +182,7 @@ static uint32_t draw_plan(Diagram *diagram, const LaneLayout *layout)
         PlannedRange range = operation->plan.items[i];
         SlotRun rest = slots_remaining(operation, range);
         if (rest.first > rest.last) continue;
-        moves_draw_pending(diagram, layout, rest, range.to);
+        moves_draw_planned(diagram, layout, rest, range.to);
         if (count++ > 0) continue;
         next = rest.first;
         draw_move(diagram, layout, range, rest.first);

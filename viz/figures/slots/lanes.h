@@ -53,7 +53,7 @@ void moves_draw(Diagram *diagram, const LaneLayout *layout);
 uint32_t moves_crossings(const LaneLayout *layout, Rect strip, float xs[MOVES_MAX]);
 
 /* Draws slots that have yet to move: stripes in their owner's lane, and an outline in the target's lane. */
-void moves_draw_pending(Diagram *diagram, const LaneLayout *layout, SlotRun run, HostId target);
+void moves_draw_planned(Diagram *diagram, const LaneLayout *layout, SlotRun run, HostId target);
 /* Draws an arrow between the same slots in two lanes. */
 void moves_draw_arrow(Diagram *diagram, Rect from, Rect to, ArrowStyle style);
 

@@ -105,7 +105,7 @@ void moves_draw_trails(Diagram *diagram, const LaneLayout *layout)
     }
 }
 
-void moves_draw_pending(Diagram *diagram, const LaneLayout *layout, SlotRun run, HostId target)
+void moves_draw_planned(Diagram *diagram, const LaneLayout *layout, SlotRun run, HostId target)
 {
     uint16_t shard = slots_shard(layout->input->model, target);
     Rect from = lane_strip(layout, run.host), to = lane_strip(layout, target);
@@ -186,7 +186,7 @@ static void draw_open_slots(Diagram *diagram, const LaneLayout *layout)
         const OpenSlotModel *open = &model->open_slots.items[i];
         bool is_planned = operation && bitset_has(operation->planned_slots, open->slot);
         if (is_planned || open->source == HOST_NONE || open->target == HOST_NONE) continue;
-        moves_draw_pending(diagram, layout, (SlotRun){open->slot, open->slot, open->source},
+        moves_draw_planned(diagram, layout, (SlotRun){open->slot, open->slot, open->source},
                            open->target);
         if (operation || i > 0) continue;
         float x = slots_x(layout->bar, open->slot);
@@ -206,7 +206,7 @@ void moves_draw(Diagram *diagram, const LaneLayout *layout)
         const Piece *piece = &pieces.items[i];
         bool is_moving = is_under_way(operation, piece) && operation->ended == 0;
         if (piece->moved < piece->total)
-            moves_draw_pending(diagram, layout, piece->remaining, piece->range.to);
+            moves_draw_planned(diagram, layout, piece->remaining, piece->range.to);
         if (has_arrow(&pieces, piece))
             moves_draw_arrow(diagram, piece->from, piece->to,
                              (ArrowStyle){.color = is_moving ? COLOR_NONE : diagram->colors.text3,

@@ -57,8 +57,8 @@ static void draw_bin(Diagram *diagram, const RequestBin *bin, Rect rect)
         if (i == REQUESTS_FAILED)
             draw_rect(&diagram->list, part, 0, diagram->colors.danger, STROKE_NONE);
         else
-            symbol_service(diagram, part, i == REQUESTS_PAUSED ? RANGE_PAUSED : RANGE_WAITING,
-                           COLOR_NONE);
+            symbol_availability(diagram, part, i == REQUESTS_PAUSED ? RANGE_PAUSED : RANGE_WAITING,
+                                COLOR_NONE);
     }
 }
 

@@ -307,8 +307,8 @@ static void draw_totals(WalkScreen *screen, Rect rect)
         style.weight = rows[i].is_harm ? WEIGHT_BOLD : WEIGHT_MEDIUM;
         style.color = rows[i].is_harm ? page->colors.danger_text : page->colors.text2;
         diagram_object(page, OBJECT_SHAPE, HOST_NONE, "legend");
-        symbol_service(page, (Rect){rect.x, y - 7, 14, 14}, rows[i].state,
-                       strip_served_color(page));
+        symbol_availability(page, (Rect){rect.x, y - 7, 14, 14}, rows[i].state,
+                            strip_served_color(page));
         diagram_label(page, (Point){rect.x + 22, y}, style, "%s %s",
                       count_text(rows[i].count).chars, rows[i].word);
     }

@@ -29,11 +29,11 @@ static Text *add_release(DefectScan *scan, DefectKind defect, HostId number, con
 static void check_lost_slot(DefectScan *scan, const TraceRecord *record)
 {
     const DefectHost *host = &scan->hosts[record->host];
-    Facts facts;
+    DiagnosisInput input;
     if (host->claim.epoch >= host->epoch) return;
-    facts_of_trace(&facts, scan->trace, record->seq, record->time);
-    bool clears_bit = rule_on(&facts.details[record->host].rules, RULE_ASSIGNING_CLEARS_BIT);
-    facts_deinit(&facts);
+    input_of_trace(&input, scan->trace, record->seq, record->time);
+    bool clears_bit = rule_on(&input.details[record->host].rules, RULE_ASSIGNING_CLEARS_BIT);
+    input_deinit(&input);
     Text *text = clears_bit ? NULL : add_release(scan, DEFECT_LOST_SLOT, record->host, NULL);
     if (!text) return;
     text_append(text,

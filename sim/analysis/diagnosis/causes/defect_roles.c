@@ -12,14 +12,14 @@ void defect_check_stale_role(DefectScan *scan, const TraceRecord *record)
     if (promoted->is_replica || promoted->promotion_seq == 0 ||
         promoted->former_primary != record->u.ROLE_CHANGED.primary)
         return;
-    Facts facts;
-    facts_of_trace(&facts, scan->trace, record->seq, record->time);
-    if (!rule_on(&facts.details[record->host].rules, RULE_STALE_DEMOTION_DROPPED))
+    DiagnosisInput input;
+    input_of_trace(&input, scan->trace, record->seq, record->time);
+    if (!rule_on(&input.details[record->host].rules, RULE_STALE_DEMOTION_DROPPED))
         text_append(defect_add_event(scan, DEFECT_STALE_ROLE, record, SLOT_COUNT),
                     " took its primary *%s* for a replica, because of a heartbeat from before the "
                     "failover, and returned to the old primary.",
                     name_of(scan, left));
-    facts_deinit(&facts);
+    input_deinit(&input);
 }
 
 /* --- unelected-primary --- */
@@ -45,19 +45,20 @@ void defect_take_own_flags(DefectScan *scan, const TraceRecord *record)
 
 /* --- slot-on-replica --- */
 
-bool defect_list_replica_slots(const Facts *facts, HostId observer, NodeId replica, uint64_t *slots)
+bool defect_list_replica_slots(const DiagnosisInput *input, HostId observer, NodeId replica,
+                               uint64_t *slots)
 {
-    const Belief *entry = state_belief(&facts->state, observer, replica);
+    const Belief *entry = state_belief(&input->state, observer, replica);
     if (!(entry->flags & FLAG_REPLICA) || entry->slots == SLOTS_EMPTY) return false;
     uint64_t losing[SLOT_WORDS] = {0}, winning[SLOT_WORDS] = {0};
-    for (uint32_t host = 0; host < facts->state.hosts.count; host++) {
-        NodeId node = facts_host(facts, (HostId)host)->node;
-        if (node == NODE_NONE || !facts_has_process(facts, (HostId)host)) continue;
-        const Belief *own = state_belief(&facts->state, (HostId)host, node);
+    for (uint32_t host = 0; host < input->state.hosts.count; host++) {
+        NodeId node = input_host(input, (HostId)host)->node;
+        if (node == NODE_NONE || !input_has_process(input, (HostId)host)) continue;
+        const Belief *own = state_belief(&input->state, (HostId)host, node);
         if (node == replica && own->flags & FLAG_PRIMARY) return false;
-        slots_add(own->epoch > entry->epoch ? winning : losing, facts_slots(facts, own->slots));
+        slots_add(own->epoch > entry->epoch ? winning : losing, input_slots(input, own->slots));
     }
-    const uint64_t *listed = facts_slots(facts, entry->slots);
+    const uint64_t *listed = input_slots(input, entry->slots);
     for (uint32_t i = 0; i < SLOT_WORDS; i++) slots[i] = listed[i] & losing[i] & ~winning[i];
     return bitset_count(slots, SLOT_WORDS) > 0;
 }
@@ -69,11 +70,11 @@ static DefectEvent *judge_demotion(DefectScan *scan, const TraceRecord *demotion
     NodeId replica = demotion->u.PEER_PRIMARY.peer;
     uint64_t slots[SLOT_WORDS];
     TraceRecord last;
-    Facts facts;
+    DiagnosisInput input;
     trace_get(scan->trace, seq, &last);
-    facts_of_trace(&facts, scan->trace, seq, last.time);
-    bool is_lasting = defect_list_replica_slots(&facts, demotion->host, replica, slots);
-    facts_deinit(&facts);
+    input_of_trace(&input, scan->trace, seq, last.time);
+    bool is_lasting = defect_list_replica_slots(&input, demotion->host, replica, slots);
+    input_deinit(&input);
     if (!is_lasting) return NULL;
     Text *text = defect_add_event(scan, DEFECT_SLOT_ON_REPLICA, demotion, SLOT_COUNT);
     text_append(text, " marked *%s* as a replica, but left %s assigned to it.",

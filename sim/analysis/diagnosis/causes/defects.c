@@ -207,19 +207,19 @@ static void check_trimmed_import(DefectScan *scan, const TraceRecord *record)
     const LastExport *exported = &scan->hosts[primary].exported;
     if (exported->seq <= host->role_seq || bitset_count(exported->returned, SLOT_WORDS) == 0)
         return;
-    Facts facts;
+    DiagnosisInput input;
     uint64_t slots[SLOT_WORDS];
-    facts_of_trace(&facts, scan->trace, record->seq, record->time);
+    input_of_trace(&input, scan->trace, record->seq, record->time);
     const uint64_t *owned =
-        facts_slots(&facts, state_belief(&facts.state, record->host, host->primary)->slots);
+        input_slots(&input, state_belief(&input.state, record->host, host->primary)->slots);
     for (uint32_t i = 0; i < SLOT_WORDS; i++) slots[i] = exported->returned[i] & ~owned[i];
     uint32_t first = bitset_next(slots, SLOT_COUNT, 0);
-    if (first < SLOT_COUNT && !rule_on(&facts.details[record->host].rules, RULE_SETSLOT_REPLICATED))
+    if (first < SLOT_COUNT && !rule_on(&input.details[record->host].rules, RULE_SETSLOT_REPLICATED))
         text_append(defect_add_event(scan, DEFECT_DROPPED_IMPORT, record, first),
                     " was promoted, repeated the cleanup of its shard's last atomic migration, and "
                     "deleted any keys that had since returned to it in %s.",
                     words_slots(slots).chars);
-    facts_deinit(&facts);
+    input_deinit(&input);
 }
 
 /* Detects emptied-replica: Redis 7.0 deletes the keys of lost slots without advancing its offset, so a partial

@@ -27,8 +27,8 @@ void defect_add_hidden_cause(Diagnosis *out, const DefectEvent *event, const Tra
 
 /* defect_list_replica_slots sets `slots` to those that the observer assigns to a replica, at an epoch that no present
  * claim exceeds (protocol.md §6.10). It returns false if there are none. */
-struct Facts;
-bool defect_list_replica_slots(const struct Facts *facts, HostId observer, NodeId replica,
+struct DiagnosisInput;
+bool defect_list_replica_slots(const struct DiagnosisInput *input, HostId observer, NodeId replica,
                                uint64_t *slots);
 
 /* Appends a phrase such as "the known defect `lost-slot` of Redis 7.0.13 to 7.2.3". */

@@ -26,7 +26,7 @@ Cause *findings_add(Findings *findings, CauseKind kind, unsigned weight, const N
     for (uint32_t i = 0; nodes && i < nodes->count; i++) {
         /* An absent node has no host of its own. */
         bool is_absent =
-            findings->survey->facts->state.nodes.items[nodes->items[i]].origin == NODE_ABSENT;
+            findings->survey->input->state.nodes.items[nodes->items[i]].origin == NODE_ABSENT;
         if (!is_absent) array_push(NULL, &cause->hosts, members[nodes->items[i]].host);
     }
 
@@ -122,7 +122,7 @@ static void append(Words *words, const char *format, ...)
 Words words_host(const Survey *survey, HostId host)
 {
     Words words = {{0}};
-    const HostState *state = facts_host(survey->facts, host);
+    const HostState *state = input_host(survey->input, host);
     append(&words, "*%.*s*", (int)sizeof(state->name), state->name);
     return words;
 }
@@ -130,7 +130,7 @@ Words words_host(const Survey *survey, HostId host)
 Words words_node(const Survey *survey, NodeId node)
 {
     Words words = {{0}};
-    const NodeState *state = &survey->facts->state.nodes.items[node];
+    const NodeState *state = &survey->input->state.nodes.items[node];
     if (state->origin != NODE_ABSENT) return words_host(survey, survey->nodes[node].host);
     append(&words, "node %.8s", state->id);
     return words;

@@ -4,8 +4,8 @@
 static Hosts list_standalone(const Survey *survey, const uint64_t *hosts)
 {
     Hosts servers = {0};
-    for (uint32_t host = 0; host < survey->facts->state.hosts.count; host++) {
-        const HostState *state = facts_host(survey->facts, (HostId)host);
+    for (uint32_t host = 0; host < survey->input->state.hosts.count; host++) {
+        const HostState *state = input_host(survey->input, (HostId)host);
         bool is_server = state->status != PROCESS_NEVER && state->status != PROCESS_ABSENT;
         if (is_server && !state_in_cluster(state) && (!hosts || bitset_has(hosts, host)))
             array_push(NULL, &servers, (HostId)host);
@@ -34,8 +34,8 @@ void find_standalone(Findings *findings, const uint64_t *hosts)
 
 static bool is_cut_from_a_client(const Survey *survey, HostId server, HostId *client)
 {
-    for (*client = 0; *client < survey->facts->state.hosts.count; ++*client) {
-        if (facts_host(survey->facts, *client)->status == PROCESS_NEVER &&
+    for (*client = 0; *client < survey->input->state.hosts.count; ++*client) {
+        if (input_host(survey->input, *client)->status == PROCESS_NEVER &&
             !survey_stays_connected(survey, *client, server, PORT_CLIENTS))
             return true;
     }
@@ -46,7 +46,7 @@ static bool is_cut_from_a_client(const Survey *survey, HostId server, HostId *cl
 static bool find_server_fault(Findings *findings, HostId server)
 {
     const Survey *survey = findings->survey;
-    const ServerCondition *condition = &survey->facts->details[server].server;
+    const ServerCondition *condition = &survey->input->details[server].server;
     Words name = words_host(survey, server);
     HostId client;
     Cause *cause;
@@ -77,8 +77,8 @@ void diagnose_standalone(Findings *findings, const uint64_t *hosts)
     uint64_t all[BITSET_WORDS_HOSTS] = {0};
     for (uint32_t i = 0; i < servers.count; i++) {
         HostId server = servers.items[i];
-        bool is_starting = survey->facts->details[server].is_starting;
-        bool is_down = !is_starting && facts_host(survey->facts, server)->status != PROCESS_RUNNING;
+        bool is_starting = survey->input->details[server].is_starting;
+        bool is_down = !is_starting && input_host(survey->input, server)->status != PROCESS_RUNNING;
         bitset_add(all, server);
         if (is_down || is_starting || find_server_fault(findings, server))
             array_push(NULL, &failing, server);

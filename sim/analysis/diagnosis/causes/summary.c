@@ -1,6 +1,6 @@
 /* summary.c -- what clients experience, and whether the cluster will recover (findings.h). */
 #include "sim/analysis/diagnosis/causes/findings.h"
-#include "sim/analysis/facts/service.h"
+#include "sim/analysis/facts/slot_request.h"
 
 #define FAULT_REMAINS "Every slot is served, but the fault remains until it is repaired."
 
@@ -108,11 +108,11 @@ static SlotResult find_stale_entry(const TraceState *state, HostId client)
 /* Returns whether the client's slot map names a member of this cluster. A client without a map may use any cluster. */
 static bool uses_cluster(const Survey *survey, HostId client)
 {
-    const ClientMap *map = &facts_host(survey->facts, client)->client_map;
+    const ClientMap *map = &input_host(survey->input, client)->client_map;
     for (uint32_t i = 0; i < map->count; i++) {
         NodeId node = map->items[i].host == HOST_NONE
                           ? NODE_NONE
-                          : facts_host(survey->facts, map->items[i].host)->node;
+                          : input_host(survey->input, map->items[i].host)->node;
         if (node < survey->node_count && survey->nodes[node].is_member) return true;
     }
     return map->count == 0;
@@ -122,14 +122,14 @@ static bool uses_cluster(const Survey *survey, HostId client)
  * none. */
 static bool describe_affected_client(const Survey *survey, Text *out)
 {
-    const Facts *facts = survey->facts;
-    TraceState state = facts->state;
-    state.slots = (BitPool *)(uintptr_t)facts->slots; /* the cast is safe: the pool is only read */
+    const DiagnosisInput *input = survey->input;
+    TraceState state = input->state;
+    state.slots = (BitPool *)(uintptr_t)input->slots; /* the cast is safe: the pool is only read */
     HostId client = HOST_NONE;
     SlotResult stale = {RESULT_SERVED, HOST_NONE};
     uint32_t count = 0;
     for (uint32_t i = 0; i < state.hosts.count; i++) {
-        if (state.hosts.items[i].observed.waiting == 0 && !bitset_has(facts->failing_clients, i))
+        if (state.hosts.items[i].observed.waiting == 0 && !bitset_has(input->failing_clients, i))
             continue;
         if (!uses_cluster(survey, (HostId)i)) continue;
         count++;
@@ -152,9 +152,9 @@ static bool describe_affected_client(const Survey *survey, Text *out)
 
 static void describe_service(const Survey *survey, Text *out)
 {
-    if (survey->facts->lists) text_append(out, "Every slot has a primary that answers.");
+    if (survey->input->lists) text_append(out, "Every slot has a primary that answers.");
     else if (describe_affected_client(survey, out)) return;
-    else if (survey->facts->has_conditions) text_append(out, "Every request succeeds.");
+    else if (survey->input->has_conditions) text_append(out, "Every request succeeds.");
     else
         text_append(
             out,
@@ -254,7 +254,7 @@ static bool expects_failover(const Survey *survey)
 static NodeId find_primary_at_risk(const Survey *survey)
 {
     for (EACH_NODE(node, &survey->voters)) {
-        NodeId future_owner = survey_heir(survey, node, SLOTS_EMPTY);
+        NodeId future_owner = survey_future_owner(survey, node, SLOTS_EMPTY);
         if (survey_is_at_risk(survey, future_owner)) return future_owner;
     }
     return NODE_NONE;
@@ -312,7 +312,7 @@ void summarize_lasting_cause(Diagnosis *out)
 static bool may_fail_over_by_chance(const Survey *survey, NodeId primary)
 {
     const Member *member = &survey->nodes[primary];
-    if (member->is_lost || survey->facts->published.count > 0 ||
+    if (member->is_lost || survey->input->published.count > 0 ||
         survey_finds_announced(survey, survey->nodes[survey->witness].host, member->host, PORT_BUS))
         return false;
     for (EACH_REPLICA(replica, survey, primary)) {
@@ -331,9 +331,9 @@ static bool may_recover_by_chance(const Findings *findings)
     for (uint32_t i = 0; i < findings->out->causes.count; i++) {
         const Cause *cause = &findings->out->causes.items[i];
         if (cause->kind != CAUSE_WRONG_ADDRESS) continue;
-        NodeId node = facts_host(survey->facts, cause->hosts.items[0])->node;
+        NodeId node = input_host(survey->input, cause->hosts.items[0])->node;
         if (may_fail_over_by_chance(survey, node))
-            slots_add(service.writable, facts_slots(survey->facts, survey->nodes[node].slots));
+            slots_add(service.writable, input_slots(survey->input, survey->nodes[node].slots));
     }
     return !findings->misses_replica && is_complete(service.writable);
 }
@@ -387,7 +387,7 @@ void summarize(Findings *findings)
         findings->is_uncertain = true;
 
     if (out->causes.count == 0) {
-        bool is_known = survey->facts->has_conditions || survey->facts->lists;
+        bool is_known = survey->input->has_conditions || survey->input->lists;
         text_append(&out->forecast,
                     is_known ? "The cluster is healthy." : "The trace shows no fault.");
     } else if (findings->is_uncertain) {

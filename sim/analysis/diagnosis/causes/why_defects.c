@@ -22,7 +22,7 @@ static Text *name_defect(Cause *cause, const char *opening, DefectKind defect)
 
 /* The defect events of a run, which are read when they are first needed. */
 typedef struct History {
-    const Facts *facts;
+    const DiagnosisInput *input;
     bool is_read;
     DefectEvents events;
 } History;
@@ -32,7 +32,7 @@ static void name_event(History *history, Cause *cause, DefectKind defect, HostId
                        const uint64_t *slots)
 {
     if (!history->is_read)
-        history->events = defect_events_find(history->facts->trace, history->facts->seq);
+        history->events = defect_events_find(history->input->trace, history->input->seq);
     history->is_read = true;
     for (uint32_t i = 0; i < history->events.count && cause->defect == DEFECT_NONE; i++) {
         const DefectEvent *event = &history->events.items[i];
@@ -83,7 +83,7 @@ static bool list_released(const Survey *survey, NodeId node, uint64_t *slots)
     for (EACH_NODE(observer, &survey->members)) {
         SlotsId listed = survey_belief(survey, observer, node)->slots;
         if (listed != survey->nodes[node].slots)
-            slots_add(slots, facts_slots(survey->facts, listed));
+            slots_add(slots, input_slots(survey->input, listed));
     }
     for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
          slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
@@ -97,7 +97,7 @@ static bool list_released(const Survey *survey, NodeId node, uint64_t *slots)
 static void find_lost_slot_in_lists(const Survey *survey, Cause *cause, NodeId node,
                                     const uint64_t *slots)
 {
-    uint32_t release = reported_release(survey->facts->lists, node);
+    uint32_t release = reported_release(survey->input->lists, node);
     if (release > 0 && (release < RELEASE(7, 0, 13) || release > RELEASE(7, 2, 3))) return;
     if (!may_have_been_promoted(survey, node) || survey->nodes[node].first_replica == NODE_NONE)
         return;
@@ -116,9 +116,9 @@ static void find_lost_slot(const Survey *survey, History *history, Cause *cause)
             continue;
         uint64_t slots[SLOT_WORDS] = {0};
         if (!list_released(survey, node, slots)) continue;
-        if (survey->facts->lists) find_lost_slot_in_lists(survey, cause, node, slots);
+        if (survey->input->lists) find_lost_slot_in_lists(survey, cause, node, slots);
         else name_event(history, cause, DEFECT_LOST_SLOT, survey->nodes[node].host, slots);
-        bool may_have_aof = survey->facts->lists || survey_details(survey, node)->config.appendonly;
+        bool may_have_aof = survey->input->lists || survey_details(survey, node)->config.appendonly;
         if (cause->defect != DEFECT_NONE && may_have_aof)
             text_append(&cause->defect_text, " In Redis 7.0, an append-only file keeps those keys "
                                              "until it is rewritten, and a restart loads them.");
@@ -132,15 +132,15 @@ static void find_lost_slot(const Survey *survey, History *history, Cause *cause)
 static void find_unsafe_fix(const Survey *survey, Cause *cause)
 {
     if (cause->hosts.count < 2) return;
-    NodeId source = facts_host(survey->facts, cause->hosts.items[0])->node,
-           target = facts_host(survey->facts, cause->hosts.items[1])->node;
+    NodeId source = input_host(survey->input, cause->hosts.items[0])->node,
+           target = input_host(survey->input, cause->hosts.items[1])->node;
     if (source != survey->owner[cause->slot] || source == NODE_NONE || target == NODE_NONE ||
         !survey->nodes[source].runs || !survey->nodes[target].runs ||
         !rule_on(&survey_details(survey, target)->rules, RULE_EPOCH_BROADCAST))
         return;
     const OpenSlotState *left = survey_open_slot(survey, source, cause->slot, false),
                         *moved = survey_open_slot(survey, target, cause->slot, true);
-    if (!left || !moved || (!survey->facts->lists && (left->keys == 0 || moved->keys < left->keys)))
+    if (!left || !moved || (!survey->input->lists && (left->keys == 0 || moved->keys < left->keys)))
         return;
     bool has_highest_epoch =
         survey->nodes[target].epoch >= survey_state(survey, target)->current_epoch;
@@ -158,12 +158,12 @@ static void find_unsafe_fix(const Survey *survey, Cause *cause)
 /* Detects a node that imports a slot that it owns, or migrates one that it does not own. */
 static void find_stale_mark(const Survey *survey, History *history, Cause *cause)
 {
-    const Lists *lists = survey->facts->lists;
+    const Lists *lists = survey->input->lists;
     uint64_t slots[SLOT_WORDS] = {0};
     bitset_add(slots, cause->slot);
     for (uint32_t i = 0; i < cause->hosts.count && cause->defect == DEFECT_NONE; i++) {
         HostId host = cause->hosts.items[i];
-        NodeId node = facts_host(survey->facts, host)->node;
+        NodeId node = input_host(survey->input, host)->node;
         if (node == NODE_NONE ||
             !rule_on(&survey_details(survey, node)->rules, RULE_SETSLOT_REPLICATED) ||
             !survey_open_slot(survey, node, cause->slot, survey->owner[cause->slot] == node))
@@ -183,9 +183,9 @@ static void find_stale_mark(const Survey *survey, History *history, Cause *cause
  * redis_version is 7.2.4. */
 static void find_sub_replica(const Survey *survey, History *history, Cause *cause)
 {
-    const Lists *lists = survey->facts->lists;
+    const Lists *lists = survey->input->lists;
     HostId host = cause->hosts.items[0];
-    NodeId node = facts_host(survey->facts, host)->node, middle = survey->nodes[node].primary;
+    NodeId node = input_host(survey->input, host)->node, middle = survey->nodes[node].primary;
     if (middle == NODE_NONE || survey->nodes[middle].primary == NODE_NONE) return;
     if (!lists) {
         name_event(history, cause, DEFECT_SUB_REPLICA, host, NULL);
@@ -206,7 +206,7 @@ static void find_sub_replica(const Survey *survey, History *history, Cause *caus
 static void find_unelected(const Survey *survey, History *history, Cause *cause)
 {
     HostId host = cause->hosts.items[0];
-    if (!survey->facts->lists && survey->nodes[facts_host(survey->facts, host)->node].is_primary)
+    if (!survey->input->lists && survey->nodes[input_host(survey->input, host)->node].is_primary)
         name_event(history, cause, DEFECT_UNELECTED_PRIMARY, host, NULL);
 }
 
@@ -216,16 +216,16 @@ static void find_unelected(const Survey *survey, History *history, Cause *cause)
 static void find_slot_on_replica(const Survey *survey, History *history, Cause *cause)
 {
     HostId host = cause->hosts.items[0];
-    if (!survey->facts->lists) {
+    if (!survey->input->lists) {
         name_event(history, cause, DEFECT_SLOT_ON_REPLICA, host, NULL);
         return;
     }
     uint32_t release =
-        reported_release(survey->facts->lists, facts_host(survey->facts, host)->node);
+        reported_release(survey->input->lists, input_host(survey->input, host)->node);
     if (release > 0 && release < RELEASE(7, 2, 4)) return;
     for (EACH_NODE(replica, &survey->members)) {
         uint64_t slots[SLOT_WORDS];
-        if (!defect_list_replica_slots(survey->facts, host, replica, slots)) continue;
+        if (!defect_list_replica_slots(survey->input, host, replica, slots)) continue;
         text_append(name_suspect(cause, DEFECT_SLOT_ON_REPLICA, release),
                     "The replica %s would then keep %s in that table until `CLUSTER DELSLOTS`. A "
                     "failover can briefly leave the same list.",
@@ -270,7 +270,7 @@ void lists_append_lowered_epoch(const Lists *lists, NodeId node, Text *out)
 void find_defects(Findings *findings)
 {
     const Survey *survey = findings->survey;
-    History history = {.facts = survey->facts};
+    History history = {.input = survey->input};
     for (uint32_t i = 0; i < findings->out->causes.count; i++) {
         Cause *cause = &findings->out->causes.items[i];
         if (cause->kind == CAUSE_UNCOVERED_SLOTS) find_lost_slot(survey, &history, cause);
@@ -279,7 +279,7 @@ void find_defects(Findings *findings)
             find_unelected(survey, &history, cause);
         }
         if (cause->kind == CAUSE_WRONG_OWNER) find_slot_on_replica(survey, &history, cause);
-        if (cause->kind == CAUSE_OPEN_SLOT && survey->facts->operations == 0) {
+        if (cause->kind == CAUSE_OPEN_SLOT && survey->input->operations == 0) {
             find_unsafe_fix(survey, cause);
             find_stale_mark(survey, &history, cause);
         }

@@ -292,7 +292,7 @@ void find_failover_causes(Findings *findings)
         if (member->successor != NODE_NONE) {
             find_wait(findings, primary);
             findings->is_uncertain |=
-                !survey->facts->sim && survey_may_adopt(survey, member->successor);
+                !survey->input->sim && survey_may_adopt(survey, member->successor);
             if (member->failed_in > 2 * survey_timeout(survey, survey->witness) + SIM_SEC)
                 find_undetected(findings, primary);
         }
@@ -308,7 +308,7 @@ void find_failover_causes(Findings *findings)
     if (bitset_count(findings->involved, BITSET_WORDS(NODES_MAX)) > 0) return;
     /* No shard is lost, so a primary that will not serve has a fault in its own links. */
     for (EACH_NODE(primary, &survey->voters)) {
-        NodeId future_owner = survey_heir(survey, primary, SLOTS_EMPTY);
+        NodeId future_owner = survey_future_owner(survey, primary, SLOTS_EMPTY);
         if (!survey->nodes[future_owner].will_serve &&
             survey->nodes[future_owner].blocked_slot == SLOT_COUNT &&
             survey->assigned == SLOT_COUNT)

@@ -7,7 +7,7 @@
 static void find_lone_node(Findings *findings)
 {
     const Survey *survey = findings->survey;
-    const Lists *lists = survey->facts->lists;
+    const Lists *lists = survey->input->lists;
     if (survey->members.count > 1 || survey->outsiders.count > 0 ||
         survey->assigned == SLOT_COUNT || lists->twin->missing_nodes > 0)
         return;
@@ -34,7 +34,7 @@ static bool lists_same_slots(const Survey *survey, NodeId node)
 {
     uint64_t listed[SLOT_WORDS] = {0};
     for (NodeId other = 0; other < survey->node_count; other++)
-        slots_add(listed, facts_slots(survey->facts, survey_belief(survey, node, other)->slots));
+        slots_add(listed, input_slots(survey->input, survey_belief(survey, node, other)->slots));
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
         if (bitset_has(listed, slot) != (survey->owner[slot] != NODE_NONE)) return false;
     }
@@ -49,7 +49,7 @@ static bool find_rivals(const Survey *survey, NodeId *outsider, NodeId *rival)
     memcpy(owners, survey->owner, SLOT_COUNT * sizeof(*owners));
     *rival = NODE_NONE;
     for (EACH_NODE(node, &survey->outsiders)) {
-        const uint64_t *slots = facts_slots(survey->facts, survey->nodes[node].slots);
+        const uint64_t *slots = input_slots(survey->input, survey->nodes[node].slots);
         for (EACH_SLOT(slot, slots)) {
             if (*rival != NODE_NONE) break;
             *outsider = node;
@@ -74,8 +74,8 @@ static void add_separate_clusters(Findings *findings, NodeId outsider, NodeId ri
         NAME(survey, survey->witness), are_alike ? ", with the same slots" : "");
     uint64_t shared[SLOT_WORDS];
     for (uint32_t i = 0; i < SLOT_WORDS; i++)
-        shared[i] = facts_slots(survey->facts, survey->nodes[outsider].slots)[i] &
-                    facts_slots(survey->facts, survey->nodes[rival].slots)[i];
+        shared[i] = input_slots(survey->input, survey->nodes[outsider].slots)[i] &
+                    input_slots(survey->input, survey->nodes[rival].slots)[i];
     if (!are_alike)
         text_append(&cause->text, " Some claims overlap: %s and %s both claim %s.",
                     NAME(survey, rival), NAME(survey, outsider), words_slots(shared).chars);
@@ -143,7 +143,7 @@ void find_unmet_nodes(Findings *findings)
     find_other_groups(findings);
     find_lone_node(findings);
     for (EACH_NODE(node, &survey->members)) {
-        if (!survey->nodes[node].runs || !survey->facts->lists->nodes[node].own) continue;
+        if (!survey->nodes[node].runs || !survey->input->lists->nodes[node].own) continue;
         find_reset(findings, node);
         find_old_table(findings, node);
     }

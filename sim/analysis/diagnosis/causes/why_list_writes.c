@@ -17,7 +17,7 @@ void find_failed_persistence(Findings *findings, NodeId node)
 void find_reported_pause(Findings *findings, NodeId node)
 {
     const Survey *survey = findings->survey;
-    const Lists *lists = survey->facts->lists;
+    const Lists *lists = survey->input->lists;
     const ServerCondition *server = &survey_details(survey, node)->server;
     Slice value;
     bool is_by_client = lists_field_is(lists, node, "paused_reason", "client_pause");

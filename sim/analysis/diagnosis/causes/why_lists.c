@@ -55,7 +55,7 @@ static void find_unreachable(Findings *findings, const uint64_t *needed, uint16_
                              Symptom symptom)
 {
     const Survey *survey = findings->survey;
-    const Lists *lists = survey->facts->lists;
+    const Lists *lists = survey->input->lists;
     Nodes nodes = {0};
     unsigned weight = LASTS;
     for (EACH_NODE(node, &survey->members)) {
@@ -78,7 +78,7 @@ void find_silent_nodes(Findings *findings, const uint64_t *needed)
             find_unreachable(findings, needed, verdicts[i], symptom);
     }
     for (EACH_NODE(node, &survey->members)) {
-        if (!survey->facts->lists->nodes[node].is_replaced) continue;
+        if (!survey->input->lists->nodes[node].is_replaced) continue;
         findings_add(findings, CAUSE_NEW_IDENTITY,
                      LASTS | (bitset_has(needed, node) ? DECISIVE : 0), NODES(node),
                      "Another node ID answers at the address of %s, as after `CLUSTER RESET HARD`, "
@@ -89,7 +89,7 @@ void find_silent_nodes(Findings *findings, const uint64_t *needed)
 
 bool find_unreached_owners(Findings *findings, const uint64_t *slots)
 {
-    const Lists *lists = findings->survey->facts->lists;
+    const Lists *lists = findings->survey->input->lists;
     if (lists->merged.rows.count == 0 || !twin_has_problem(lists->twin, PROBLEM_NO_CONNECTION))
         return false;
     findings->is_uncertain = true;
@@ -114,7 +114,7 @@ static void find_broken_replica(Findings *findings, NodeId node)
         findings_add_sub_replica(findings, node);
     } else if (survey_state(survey, node)->repl == REPL_CONNECTED &&
                survey_sync_problem(survey, node, primary) == SYNC_WORKS &&
-               lists_field_is(survey->facts->lists, node, "master_link_status", "down")) {
+               lists_field_is(survey->input->lists, node, "master_link_status", "down")) {
         findings_add(
             findings, CAUSE_REPLICA_DISCONNECTED, LASTS, NODES(node, primary),
             "%s reports that its link to its primary %s is down. Its log gives the reason, "
@@ -131,7 +131,7 @@ static bool list_wrong_owners(const Survey *survey, NodeId node, uint64_t *slots
     for (EACH_NODE(listed, &survey->members)) {
         const Belief *belief = survey_belief(survey, node, listed);
         if (listed == node || belief->slots == survey->nodes[listed].slots) continue;
-        const uint64_t *attributed = facts_slots(survey->facts, belief->slots);
+        const uint64_t *attributed = input_slots(survey->input, belief->slots);
         for (uint32_t slot = bitset_next(attributed, SLOT_COUNT, 0); slot < SLOT_COUNT;
              slot = bitset_next(attributed, SLOT_COUNT, slot + 1)) {
             NodeId owner = survey->newest[slot];
@@ -160,7 +160,7 @@ static void find_wrong_owners(Findings *findings, NodeId node)
 
 static void find_lone_marks(Findings *findings)
 {
-    const OpenSlotStates *marks = &findings->survey->facts->lists->lone_marks;
+    const OpenSlotStates *marks = &findings->survey->input->lists->lone_marks;
     for (uint32_t i = 0; i < marks->count; i++) {
         const OpenSlotState *mark = &marks->items[i];
         Cause *cause = findings_add(
@@ -177,7 +177,7 @@ static void find_lone_marks(Findings *findings)
  * will agree on FAIL, or whether an election is under way. */
 static bool depends_on_failover(const Survey *survey, NodeId primary)
 {
-    const Lists *lists = survey->facts->lists;
+    const Lists *lists = survey->input->lists;
     if (survey->nodes[primary].successor != NODE_NONE) return true;
     uint64_t settled_ms = 2 * survey_timeout(survey, primary) / SIM_MS + 2000;
     for (EACH_REPLICA(replica, survey, primary)) {
@@ -211,7 +211,7 @@ static void find_contradiction(Findings *findings)
     const Survey *survey = findings->survey;
     Nodes nodes = {0};
     for (EACH_NODE(node, &survey->members)) {
-        if (survey->facts->lists->nodes[node].contradicts_table) array_push(NULL, &nodes, node);
+        if (survey->input->lists->nodes[node].contradicts_table) array_push(NULL, &nodes, node);
     }
     if (nodes.count > 0 && !findings->has_obstacle) {
         findings->is_uncertain = true;
@@ -234,7 +234,7 @@ void find_list_causes(Findings *findings)
         if (!survey->nodes[node].runs) continue;
         find_broken_replica(findings, node);
         find_missing_replicas(findings, node);
-        if (survey->facts->lists->nodes[node].own) find_wrong_owners(findings, node);
+        if (survey->input->lists->nodes[node].own) find_wrong_owners(findings, node);
     }
     find_lone_marks(findings);
     find_uncertainty(findings);
@@ -244,7 +244,7 @@ void find_list_causes(Findings *findings)
 void find_unexplained_disagreement(Findings *findings)
 {
     if (findings->out->causes.count > 0 ||
-        findings->survey->facts->lists->out->disagreements.count == 0)
+        findings->survey->input->lists->out->disagreements.count == 0)
         return;
     findings->is_uncertain = true;
     findings_add(findings, CAUSE_CONVERGING, PASSES, NULL,

@@ -22,7 +22,7 @@ static bool is_unserved(const Survey *survey, NodeId node)
     const Member *member = &survey->nodes[node];
     if (!member->will_serve) return false;
     SlotsId slots = survey_future_slots(survey, node);
-    uint32_t first = bitset_next(facts_slots(survey->facts, slots), SLOT_COUNT, 0);
+    uint32_t first = bitset_next(input_slots(survey->input, slots), SLOT_COUNT, 0);
     return first < SLOT_COUNT && !bitset_has(survey->future.readable, first);
 }
 
@@ -140,7 +140,7 @@ static void find_degraded(Findings *findings, const NetRuleState *rule)
 static void find_cut_client(Findings *findings, HostId client)
 {
     const Survey *survey = findings->survey;
-    bool reads_replicas = bitset_has(survey->facts->replica_readers, client), is_felt = false;
+    bool reads_replicas = bitset_has(survey->input->replica_readers, client), is_felt = false;
     Nodes nodes = {0};
     for (EACH_NODE(node, &survey->members)) {
         const Member *member = &survey->nodes[node];
@@ -171,7 +171,7 @@ static void find_firewall(Findings *findings, const NetRuleState *rule)
     Nodes nodes = members_among(survey, rule->to);
     Hosts from = {0};
     Text whom = {0};
-    for (uint32_t host = 0; !rule_is_for_all(rule) && host < survey->facts->state.hosts.count;
+    for (uint32_t host = 0; !rule_is_for_all(rule) && host < survey->input->state.hosts.count;
          host++) {
         if (bitset_has(rule->from, host)) array_push(NULL, &from, (HostId)host);
     }
@@ -181,7 +181,7 @@ static void find_firewall(Findings *findings, const NetRuleState *rule)
     for (EACH_NODE(node, &nodes)) {
         if (rule->port == PORT_CLIENTS && is_unserved(survey, node)) weight |= DECISIVE;
     }
-    if (nodes.count > 0 && survey->facts->lists) {
+    if (nodes.count > 0 && survey->input->lists) {
         findings_add(findings, CAUSE_BUS_PORT_CLOSED, weight, &nodes,
                      "The bus port of %s is unreachable%s, but connections in the other direction "
                      "work. A firewall blocks the port, or the announced address is wrong.",
@@ -206,7 +206,7 @@ static void find_firewall(Findings *findings, const NetRuleState *rule)
 
 static bool announces_wrongly(const Survey *survey, NodeId node, ServerPort port)
 {
-    const TraceState *state = &survey->facts->state;
+    const TraceState *state = &survey->input->state;
     HostId host = survey->nodes[node].host;
     for (uint32_t other = 0; other < state->hosts.count; other++) {
         bool is_client = state->hosts.items[other].status == PROCESS_NEVER;
@@ -214,7 +214,7 @@ static bool announces_wrongly(const Survey *survey, NodeId node, ServerPort port
         bool is_peer = peer < survey->node_count && survey->nodes[peer].is_member && other != host;
         if (!is_peer && !(is_client && port == PORT_CLIENTS)) continue;
         if (!survey_finds_announced(survey, (HostId)other, host, port)) return true;
-        if (is_peer && survey->facts->published.count == 0) return false;
+        if (is_peer && survey->input->published.count == 0) return false;
     }
     return false;
 }
@@ -237,7 +237,7 @@ static bool is_not_found(const Survey *survey, NodeId node)
 static bool has_old_own_address(const Survey *survey, NodeId node)
 {
     AddrId own = survey_belief(survey, node, node)->addr;
-    const AddrState *addr = &survey->facts->state.addrs.items[own];
+    const AddrState *addr = &survey->input->state.addrs.items[own];
     return addr->ip != 0 && !addr_same_ip(addr, &survey_details(survey, node)->announced);
 }
 
@@ -290,7 +290,7 @@ static void find_addresses(Findings *findings)
 void find_network_causes(Findings *findings)
 {
     const Survey *survey = findings->survey;
-    const TraceState *state = &survey->facts->state;
+    const TraceState *state = &survey->input->state;
     if (survey->witness == NODE_NONE) return;
     find_addresses(findings);
     for (uint32_t i = 0; i < state->rules.count; i++) {

@@ -20,8 +20,8 @@ typedef enum Downtime {
 
 static Downtime downtime_of(const Survey *survey, HostId host)
 {
-    const HostDetails *details = &survey->facts->details[host];
-    ProcessStatus status = facts_host(survey->facts, host)->status;
+    const HostDetails *details = &survey->input->details[host];
+    ProcessStatus status = input_host(survey->input, host)->status;
     if (status == PROCESS_IS_FROZEN) return DOWN_FROZEN;
     if (details->is_starting) return DOWN_STARTING;
     if (status == PROCESS_RUNNING) return DOWN_NOT;
@@ -59,13 +59,13 @@ void find_downtimes(Findings *findings, const uint64_t *hosts, const uint64_t *n
     for (uint32_t downtime = DOWN_CRASHED; downtime < DOWN_COUNT; downtime++) {
         Hosts down = {0};
         bool is_decisive = false;
-        for (uint32_t host = 0; host < survey->facts->state.hosts.count; host++) {
+        for (uint32_t host = 0; host < survey->input->state.hosts.count; host++) {
             if (!bitset_has(hosts, host) || downtime_of(survey, (HostId)host) != downtime) continue;
             array_push(NULL, &down, (HostId)host);
             is_decisive |= bitset_has(needed, host);
             /* The prediction treats a machine that is still booting as down, so it may be wrong. */
             findings->is_uncertain |=
-                survey->facts->details[host].starts_in > 0 && !survey->majority_serves;
+                survey->input->details[host].starts_in > 0 && !survey->majority_serves;
         }
         if (down.count > 0) add_downtime(findings, (Downtime)downtime, &down, is_decisive);
         array_deinit(NULL, &down);
@@ -84,7 +84,7 @@ static void find_processes(Findings *findings)
             bitset_has(findings->involved, node))
             bitset_add(needed, member->host);
     }
-    if (survey->facts->lists) find_silent_nodes(findings, needed);
+    if (survey->input->lists) find_silent_nodes(findings, needed);
     else find_downtimes(findings, hosts, needed);
 }
 
@@ -164,7 +164,7 @@ static void find_sync(Findings *findings, NodeId replica)
                      "%s %s: its `masterauth` is not the password of %s.", NAME(survey, replica),
                      is_linked ? "could not reconnect" : "cannot replicate", NAME(survey, primary));
     }
-    if (!survey->facts->lists && stays_sub_replica(survey, replica))
+    if (!survey->input->lists && stays_sub_replica(survey, replica))
         findings_add_sub_replica(findings, replica);
     switch (survey_sync_problem(survey, replica, primary)) {
     case SYNC_PRIMARY_DOWN:
@@ -199,7 +199,7 @@ static void find_replicating_primary(Findings *findings, NodeId node)
 {
     const Survey *survey = findings->survey;
     NodeId source = survey_state(survey, node)->repl_primary;
-    if (survey->facts->lists || source == NODE_NONE || survey->nodes[node].slots != SLOTS_EMPTY)
+    if (survey->input->lists || source == NODE_NONE || survey->nodes[node].slots != SLOTS_EMPTY)
         return;
     findings_add(
         findings, CAUSE_REPLICA_DISCONNECTED, LASTS, NODES(node, source),
@@ -259,12 +259,12 @@ static void find_handshakes(Findings *findings, NodeId node)
         if (survey_handshake_partner(survey, node, handshake) != NODE_NONE) continue;
         HostId host = survey_route(survey, survey->nodes[node].host, handshake->addr, PORT_BUS);
         Words whom = host == HOST_NONE
-                         ? words_address(&survey->facts->state.addrs.items[handshake->addr])
+                         ? words_address(&survey->input->state.addrs.items[handshake->addr])
                          : words_host(survey, host);
         Cause *cause = findings_add(
             findings, CAUSE_STUCK_HANDSHAKE, PASSES, NODES(node),
             "%s %s its handshake with %s. It gives up after the node timeout.", NAME(survey, node),
-            survey->facts->lists ? "has not completed" : "gets no answer to", whom.chars);
+            survey->input->lists ? "has not completed" : "gets no answer to", whom.chars);
         if (host != HOST_NONE) array_push(NULL, &cause->hosts, host);
     }
 }
@@ -323,10 +323,10 @@ void find_node_causes(Findings *findings)
 {
     const Survey *survey = findings->survey;
     find_processes(findings);
-    if (!survey->facts->lists) find_outsiders(findings);
+    if (!survey->input->lists) find_outsiders(findings);
     for (EACH_NODE(node, &survey->members)) {
         const Member *member = &survey->nodes[node];
-        if (survey->facts->state.nodes.items[node].origin == NODE_ABSENT) {
+        if (survey->input->state.nodes.items[node].origin == NODE_ABSENT) {
             add_absent(findings, node);
         } else if (member->is_replaced) {
             findings_add(findings, CAUSE_NEW_IDENTITY,

@@ -11,7 +11,7 @@ bool some_table_has_gap(const Survey *survey)
         uint64_t listed[SLOT_WORDS] = {0};
         for (EACH_NODE(node, &survey->members)) {
             SlotsId slots = survey_belief(survey, observer, node)->slots;
-            if (slots != SLOTS_EMPTY) slots_add(listed, facts_slots(survey->facts, slots));
+            if (slots != SLOTS_EMPTY) slots_add(listed, input_slots(survey->input, slots));
         }
         if (bitset_count(listed, SLOT_WORDS) < SLOT_COUNT) return true;
     }
@@ -26,7 +26,7 @@ static void find_uncovered(Findings *findings)
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
         if (survey->owner[slot] == NODE_NONE) bitset_add(slots, slot);
     }
-    if (survey->facts->lists && find_unreached_owners(findings, slots)) return;
+    if (survey->input->lists && find_unreached_owners(findings, slots)) return;
     Nodes former = {0};
     uint32_t first = bitset_next(slots, SLOT_COUNT, 0);
     for (EACH_NODE(node, &survey->members)) {
@@ -34,7 +34,7 @@ static void find_uncovered(Findings *findings)
         for (EACH_NODE(observer, &survey->members)) {
             SlotsId listed = survey_belief(survey, observer, node)->slots;
             is_listed |=
-                listed != SLOTS_EMPTY && bitset_has(facts_slots(survey->facts, listed), first);
+                listed != SLOTS_EMPTY && bitset_has(input_slots(survey->input, listed), first);
         }
         if (is_listed) array_push(NULL, &former, node);
     }
@@ -59,7 +59,7 @@ static void find_two_owners(Findings *findings, NodeId loser)
 {
     const Survey *survey = findings->survey;
     const Member *member = &survey->nodes[loser];
-    const uint64_t *claimed = facts_slots(survey->facts, member->slots);
+    const uint64_t *claimed = input_slots(survey->input, member->slots);
     uint64_t slots[SLOT_WORDS] = {0};
     NodeId winner = NODE_NONE;
     for (uint32_t slot = 0; (slot = bitset_next(claimed, SLOT_COUNT, slot)) < SLOT_COUNT;) {
@@ -72,8 +72,8 @@ static void find_two_owners(Findings *findings, NodeId loser)
     }
     if (winner == NODE_NONE) return;
     bool is_passing = survey_learns_of(survey, loser, winner, true);
-    bool accepts = facts_result(survey->facts, member->host, ACCESS_WRITE) == RESULT_SERVED;
-    if (is_passing && (!accepts || survey->facts->operations > 0)) return;
+    bool accepts = input_result(survey->input, member->host, ACCESS_WRITE) == RESULT_SERVED;
+    if (is_passing && (!accepts || survey->input->operations > 0)) return;
     if (!accepts) {
         findings_add(findings, CAUSE_TWO_OWNERS, LASTS, NODES(winner, loser),
                      "%s has taken over %s. %s has not learned that, but it accepts no writes.",
@@ -92,7 +92,7 @@ static void find_blocked_import(Findings *findings, NodeId node)
     const Survey *survey = findings->survey;
     uint16_t slot = (uint16_t)survey->nodes[node].blocked_slot;
     NodeId source = survey_open_slot(survey, node, slot, true)->peer;
-    NodeId owner = survey_heir(survey, survey->owner[slot], SLOTS_EMPTY);
+    NodeId owner = survey_future_owner(survey, survey->owner[slot], SLOTS_EMPTY);
     bool is_felt = !survey->nodes[node].will_serve;
     Cause *cause = findings_add(
         findings, CAUSE_IMPORT_BLOCKED,
@@ -148,7 +148,7 @@ static void find_migrating(Findings *findings, NodeId source, const OpenSlotStat
     cause->slot = open->slot;
     add_other_importers(survey, marked_by(survey, source), open->peer, cause);
     const Member *target = &survey->nodes[open->peer];
-    if (!is_split || !lasts || target->runs || survey->facts->lists) return;
+    if (!is_split || !lasts || target->runs || survey->input->lists) return;
     bitset_add(findings->involved, open->peer);
     /* A target that has lost its slots was replaced by a replica, which has the keys. */
     if (target->is_primary && target->first_replica == NODE_NONE &&
@@ -172,7 +172,7 @@ static void find_open_slots(Findings *findings, NodeId node)
 {
     const Survey *survey = findings->survey;
     const OpenSlotStates *all = survey_marks(survey, node);
-    unsigned lasts = survey->facts->operations > 0 ? PASSES : LASTS;
+    unsigned lasts = survey->input->operations > 0 ? PASSES : LASTS;
     for (uint32_t i = 0; i < all->count; i++) {
         const OpenSlotState *open = &all->items[i];
         if (open->peer >= survey->node_count) continue;
@@ -253,7 +253,7 @@ static void find_refusals(Findings *findings, NodeId node)
                      NAME(survey, node), has_slots ? "refuses" : "will refuse");
     }
     bool is_paused = member->runs && has_slots && details->server.pause != PAUSE_OFF;
-    if (is_paused && survey->facts->lists) {
+    if (is_paused && survey->input->lists) {
         find_reported_pause(findings, node);
     } else if (is_paused) {
         findings_add(findings, CAUSE_WRITES_PAUSED, DECISIVE, NODES(node),
@@ -276,7 +276,7 @@ static void find_replica_slots(Findings *findings, NodeId node)
     for (EACH_NODE(replica, &survey->members)) {
         uint64_t slots[SLOT_WORDS];
         if (survey->nodes[replica].is_primary ||
-            !defect_list_replica_slots(survey->facts, survey->nodes[node].host, replica, slots))
+            !defect_list_replica_slots(survey->input, survey->nodes[node].host, replica, slots))
             continue;
         findings_add(
             findings, CAUSE_WRONG_OWNER, LASTS, NODES(node),
@@ -293,7 +293,7 @@ void find_slot_causes(Findings *findings)
         const Member *member = &survey->nodes[node];
         if (!member->has_process) continue;
         if (member->runs && member->slots != SLOTS_EMPTY) find_two_owners(findings, node);
-        if (member->runs && !survey->facts->lists) find_replica_slots(findings, node);
+        if (member->runs && !survey->input->lists) find_replica_slots(findings, node);
         if (member->blocked_slot < SLOT_COUNT) find_blocked_import(findings, node);
         bool is_successor =
             member->primary != NODE_NONE && survey->nodes[member->primary].successor == node;
@@ -304,7 +304,7 @@ void find_slot_causes(Findings *findings)
     for (EACH_NODE(node, &survey->members)) {
         if (survey->nodes[node].is_replaced) continue;
         if (survey_state(survey, node)->disk_full) {
-            if (survey->facts->lists) find_failed_persistence(findings, node);
+            if (survey->input->lists) find_failed_persistence(findings, node);
             else find_full_disk(findings, node);
         } else if (survey->nodes[node].refuses & REFUSES_DISK) {
             findings_add(findings, CAUSE_DISK_FULL, LASTS | DECISIVE, NODES(node),

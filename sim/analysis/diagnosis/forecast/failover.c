@@ -15,7 +15,7 @@
 
 static SimSpan until_ms(const Survey *survey, NodeId node, uint64_t clock_ms)
 {
-    return clock_since(clock_ms, facts_clock(survey->facts, survey->nodes[node].host, 0)) * SIM_MS;
+    return clock_since(clock_ms, input_clock(survey->input, survey->nodes[node].host, 0)) * SIM_MS;
 }
 
 static bool is_flagged(const Survey *survey, NodeId observer, NodeId node, uint16_t flags)
@@ -31,8 +31,8 @@ static bool loses_address(const Survey *survey, NodeId observer, NodeId node)
     if (belief->flags & FLAG_NOADDR) return true;
     HostId from = survey->nodes[observer].host;
     HostId at = survey_route(survey, from, belief->addr, PORT_BUS);
-    return at != HOST_NONE && state_runs_node(facts_host(survey->facts, at)) &&
-           facts_host(survey->facts, at)->node != node &&
+    return at != HOST_NONE && state_runs_node(input_host(survey->input, at)) &&
+           input_host(survey->input, at)->node != node &&
            survey_can_connect(survey, from, at, PORT_BUS);
 }
 
@@ -52,7 +52,7 @@ SimSpan survey_suspects_in(const Survey *survey, NodeId observer, NodeId node)
     if (!survey->nodes[observer].has_process) return survey_timeout(survey, observer);
     if (is_flagged(survey, observer, node, FLAG_PFAIL | FLAG_FAIL)) return 0;
     HostId host = survey->nodes[observer].host;
-    PeerTimes times = facts_peer_times(survey->facts, host, node);
+    PeerTimes times = input_peer_times(survey->input, host, node);
     const NodeConfig *config = &survey_details(survey, observer)->config;
     uint64_t timeout_ms = config->node_timeout_ms;
     uint64_t ping_ms = times.ping_ms;
@@ -68,7 +68,7 @@ SimSpan survey_suspects_in(const Survey *survey, NodeId observer, NodeId node)
 
 SimSpan survey_clears_in(const Survey *survey, NodeId observer, NodeId node)
 {
-    PeerTimes times = facts_peer_times(survey->facts, survey->nodes[observer].host, node);
+    PeerTimes times = input_peer_times(survey->input, survey->nodes[observer].host, node);
     uint64_t timeout_ms = survey_details(survey, observer)->config.node_timeout_ms;
     return until_ms(survey, observer, times.fail_ms + FAIL_UNDO_MULT * timeout_ms) +
            span_min(survey_timeout(survey, observer) / 4, REPORT_DELAY);
@@ -175,7 +175,7 @@ bool survey_is_at_risk(const Survey *survey, NodeId node)
     uint32_t others = 0, unlinked = 0;
     if (!survey->nodes[node].will_serve || survey->nodes[node].is_lost) return false;
     for (EACH_NODE(owner, &survey->voters)) {
-        NodeId voter = survey_heir(survey, owner, SLOTS_EMPTY);
+        NodeId voter = survey_future_owner(survey, owner, SLOTS_EMPTY);
         if (voter == node || !survey_is_on_main_side(survey, voter)) continue;
         others++;
         unlinked +=
@@ -191,7 +191,7 @@ bool survey_is_stale(const Survey *survey, NodeId replica, SimSpan later)
     const Member *member = &survey->nodes[replica];
     const HostDetails *details = survey_details(survey, replica);
     NodeFacts link = details->replication;
-    NodeMs then_ms = facts_clock(survey->facts, member->host, later);
+    NodeMs then_ms = input_clock(survey->input, member->host, later);
     if (link.repl_link_up) {
         uint32_t timed_out_s = link.repl_last_io_s + details->config.repl_timeout_s + 1;
         if (survey_sync_problem(survey, replica, member->primary) == SYNC_WORKS) return false;
@@ -226,7 +226,7 @@ static SimSpan asks_in(Survey *survey, NodeId replica, SimSpan failed_in)
     SimSpan retry_in =
         until_ms(survey, replica, state->auth_ms + 2 * election_timeout_ms(&details->config));
     if (state->auth_ms == 0 || retry_in == 0) return failed_in + delay;
-    NodeMs now_ms = facts_clock(survey->facts, survey->nodes[replica].host, 0);
+    NodeMs now_ms = input_clock(survey->input, survey->nodes[replica].host, 0);
     uint64_t age_ms = clock_since(now_ms, state->auth_ms);
     bool is_open =
         state->auth_sent ? age_ms < VOTES_DUE_MS || state->votes >= survey->quorum : true;
@@ -257,7 +257,7 @@ static SimSpan judge_replica(Survey *survey, NodeId replica, NodeId primary)
     if (member->votes < survey->quorum || !matrix_has(&survey->marks, primary, replica))
         member->bars |= BAR_VOTES;
     if (member->bars == 0 && survey->nodes[primary].is_lost &&
-        bitset_has(survey->facts->overdue, survey->nodes[primary].host))
+        bitset_has(survey->input->overdue, survey->nodes[primary].host))
         member->bars = BAR_UNSEEN;
     return wins_in;
 }

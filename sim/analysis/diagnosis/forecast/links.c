@@ -13,7 +13,7 @@ NodeId survey_handshake_partner(const Survey *survey, NodeId node, const Handsha
     HostId from = survey->nodes[node].host;
     HostId to = survey_route(survey, from, handshake->addr, PORT_BUS);
     if (to == HOST_NONE || !survey_can_connect(survey, from, to, PORT_BUS)) return NODE_NONE;
-    const HostState *state = facts_host(survey->facts, to);
+    const HostState *state = input_host(survey->input, to);
     return state_runs_node(state) ? state->node : NODE_NONE;
 }
 

@@ -19,11 +19,11 @@ static void take_role(Member *member, const Belief *belief)
 
 static void init_nodes(Survey *survey)
 {
-    const Facts *facts = survey->facts;
+    const DiagnosisInput *input = survey->input;
     for (uint32_t i = 0; i < survey->node_count; i++) {
-        HostId host = facts->state.nodes.items[i].host;
+        HostId host = input->state.nodes.items[i].host;
         survey->nodes[i] = (Member){.host = host,
-                                    .is_replaced = facts_host(facts, host)->node != NODE_NONE,
+                                    .is_replaced = input_host(input, host)->node != NODE_NONE,
                                     .primary = NODE_NONE,
                                     .first_replica = NODE_NONE,
                                     .sibling = NODE_NONE,
@@ -32,14 +32,14 @@ static void init_nodes(Survey *survey)
                                     .successor = NODE_NONE,
                                     .blocked_slot = SLOT_COUNT};
     }
-    for (uint32_t i = 0; i < facts->state.hosts.count; i++) {
-        const HostState *state = facts_host(facts, (HostId)i);
-        const HostDetails *details = &facts->details[i];
+    for (uint32_t i = 0; i < input->state.hosts.count; i++) {
+        const HostState *state = input_host(input, (HostId)i);
+        const HostDetails *details = &input->details[i];
         if (state->node >= survey->node_count || !state_in_cluster(state)) continue;
         Member *member = &survey->nodes[state->node];
         member->host = (HostId)i;
         member->is_replaced = false;
-        member->has_process = facts_has_process(facts, (HostId)i);
+        member->has_process = input_has_process(input, (HostId)i);
         member->runs = state->status == PROCESS_RUNNING ||
                        (details->is_starting && !member->has_process && details->starts_in == 0);
         if (member->has_process) take_role(member, survey_belief(survey, state->node, state->node));
@@ -87,7 +87,7 @@ static NodeId choose_group(const Survey *survey, NodeId *parent, const uint64_t 
             const Belief *belief = survey_belief(survey, (NodeId)i, (NodeId)other);
             score += belief->known;
             if (belief->slots != SLOTS_EMPTY)
-                score += (uint64_t)bitpool_members(survey->facts->slots, belief->slots) * NODES_MAX;
+                score += (uint64_t)bitpool_members(survey->input->slots, belief->slots) * NODES_MAX;
         }
         if (score <= best_score) continue;
         best = find_group(parent, (NodeId)i);
@@ -156,7 +156,7 @@ static const Belief *recall(const Survey *survey, NodeId side, NodeId node)
 static void claim_slots(const Survey *survey, NodeId *table, uint64_t *epochs, NodeId node,
                         SlotsId set, uint64_t epoch)
 {
-    const uint64_t *slots = facts_slots(survey->facts, set);
+    const uint64_t *slots = input_slots(survey->input, set);
     epochs[node] = epoch;
     for (uint32_t slot = 0; (slot = bitset_next(slots, SLOT_COUNT, slot)) < SLOT_COUNT;) {
         for (uint32_t stop = bitset_next_clear(slots, SLOT_COUNT, slot), end; slot < stop;

@@ -18,18 +18,18 @@ static uint16_t port_of(const AddrState *addr, ServerPort port)
 
 static bool listens_at(const Survey *survey, HostId host, const AddrState *at, ServerPort port)
 {
-    const HostState *state = facts_host(survey->facts, host);
-    const AddrState *own = &survey->facts->state.addrs.items[state->addr];
+    const HostState *state = input_host(survey->input, host);
+    const AddrState *own = &survey->input->state.addrs.items[state->addr];
     bool has_port = port_of(own, port) == port_of(at, port) ||
                     (port == PORT_CLIENTS && at->port != 0 && at->port == own->other_port);
     if (state->status == PROCESS_NEVER || !has_port) return false;
     /* A name resolves to the host that announces it. */
-    return addr_same_ip(addr_is_name(at) ? &survey->facts->details[host].announced : own, at);
+    return addr_same_ip(addr_is_name(at) ? &survey->input->details[host].announced : own, at);
 }
 
 static HostId *find_listeners(const Survey *survey, ServerPort port)
 {
-    const TraceState *state = &survey->facts->state;
+    const TraceState *state = &survey->input->state;
     HostId *listener = mem_alloc(NULL, state->addrs.count * sizeof(HostId));
     for (uint32_t addr = 0; addr < state->addrs.count; addr++) {
         listener[addr] = HOST_NONE;
@@ -44,7 +44,7 @@ static HostId *find_listeners(const Survey *survey, ServerPort port)
 /* TCP needs both directions, so a one-way cut stops a connection as a full one does. */
 void survey_find_paths(Survey *survey)
 {
-    const TraceState *state = &survey->facts->state;
+    const TraceState *state = &survey->input->state;
     survey->cut = matrix_create(state->hosts.count);
     for (uint32_t port = PORT_CLIENTS; port < PORT_COUNT; port++) {
         survey->listener[port] = find_listeners(survey, (ServerPort)port);
@@ -70,13 +70,13 @@ void survey_find_paths(Survey *survey)
 static HostId route_to(const Survey *survey, HostId from, const AddrState *at, ServerPort port,
                        HostId direct)
 {
-    const PublishedHosts *published = &survey->facts->published;
+    const PublishedHosts *published = &survey->input->published;
     Route route = {.to = HOST_NONE};
     if (published->count == 0) return direct;
     uint32_t ip = at->ip;
     for (uint32_t i = 0; i < published->count; i++) {
         const Published *row = &published->items[i];
-        const AddrState *announced = &survey->facts->details[row->host].announced;
+        const AddrState *announced = &survey->input->details[row->host].announced;
         if (addr_same_ip(addr_is_name(at) ? announced : &row->addr, at)) ip = row->addr.ip;
     }
     if (published_route(published, from, ip, port_of(at, port), port, &route))
@@ -87,13 +87,13 @@ static HostId route_to(const Survey *survey, HostId from, const AddrState *at, S
 HostId survey_route(const Survey *survey, HostId from, AddrId addr, ServerPort port)
 {
     if (addr == ADDR_NONE) return HOST_NONE;
-    const AddrState *at = &survey->facts->state.addrs.items[addr];
+    const AddrState *at = &survey->input->state.addrs.items[addr];
     return route_to(survey, from, at, port, survey->listener[port][addr]);
 }
 
 bool survey_finds_announced(const Survey *survey, HostId from, HostId to, ServerPort port)
 {
-    const AddrState *at = &survey->facts->details[to].announced;
+    const AddrState *at = &survey->input->details[to].announced;
     return route_to(survey, from, at, port, listens_at(survey, to, at, port) ? to : HOST_NONE) ==
            to;
 }

@@ -30,7 +30,7 @@ bool survey_is_slot_split(const Survey *survey, NodeId source, const OpenSlotSta
 static void remove_split_slots(const Survey *survey, NodeId node, uint64_t *slots)
 {
     const OpenSlotStates *open = survey_marks(survey, node);
-    for (uint32_t i = 0; survey->facts->operations == 0 && i < open->count; i++) {
+    for (uint32_t i = 0; survey->input->operations == 0 && i < open->count; i++) {
         if (survey_is_slot_split(survey, node, &open->items[i]))
             bitset_remove(slots, open->items[i].slot);
     }
@@ -55,7 +55,7 @@ bool survey_client_reaches(const Survey *survey, HostId client, NodeId node)
 bool survey_accepts_writes(const Survey *survey, NodeId node)
 {
     const Member *member = &survey->nodes[node];
-    return facts_result(survey->facts, member->host, ACCESS_WRITE) == RESULT_SERVED &&
+    return input_result(survey->input, member->host, ACCESS_WRITE) == RESULT_SERVED &&
            member->refuses == 0;
 }
 
@@ -63,8 +63,8 @@ static void add_present(const Survey *survey, NodeId node, SlotService *service)
 {
     const Member *member = &survey->nodes[node];
     if (member->slots == SLOTS_EMPTY || survey_is_busy(survey, node)) return;
-    const uint64_t *slots = facts_slots(survey->facts, member->slots);
-    if (facts_result(survey->facts, member->host, ACCESS_READ) == RESULT_SERVED)
+    const uint64_t *slots = input_slots(survey->input, member->slots);
+    if (input_result(survey->input, member->host, ACCESS_READ) == RESULT_SERVED)
         slots_add(service->readable, slots);
     if (!survey_accepts_writes(survey, node)) return;
     slots_add(service->writable, slots);
@@ -76,7 +76,7 @@ static void add_future(const Survey *survey, NodeId node, SlotService *service)
     const Member *member = &survey->nodes[node];
     if (!member->will_serve) return;
     uint64_t slots[SLOT_WORDS] = {0};
-    slots_add(slots, facts_slots(survey->facts, survey_future_slots(survey, node)));
+    slots_add(slots, input_slots(survey->input, survey_future_slots(survey, node)));
     survey_add_adopted(survey, node, slots);
     slots_add(service->readable, slots);
     if (member->will_refuse != 0) return;
@@ -118,7 +118,7 @@ static void remove_blocked_slots(Survey *survey)
 
 void survey_serve_clients(Survey *survey)
 {
-    const TraceState *state = &survey->facts->state;
+    const TraceState *state = &survey->input->state;
     SlotService present, future;
     bool has_client = false;
     memset(survey->present.readable, 0xFF, sizeof(survey->present.readable));

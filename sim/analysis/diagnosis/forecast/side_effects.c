@@ -19,8 +19,8 @@ bool survey_may_adopt(const Survey *survey, NodeId node)
 void survey_add_adopted(const Survey *survey, NodeId node, uint64_t *slots)
 {
     KeyMarks keys = {0};
-    if (!survey->facts->sim || !survey_may_adopt(survey, node)) return;
-    sim_mark_keys(survey->facts->sim, survey->nodes[node].host, NULL, &keys);
+    if (!survey->input->sim || !survey_may_adopt(survey, node)) return;
+    sim_mark_keys(survey->input->sim, survey->nodes[node].host, NULL, &keys);
     for (uint32_t i = 0; i < keys.count; i++) {
         if (survey->owner[keys.items[i].slot] == NODE_NONE) bitset_add(slots, keys.items[i].slot);
     }
@@ -48,17 +48,17 @@ static SimSpan exits_in(const Survey *survey, NodeId node)
 /* Returns the time until all slots would be served if this node's process exited now, or SPAN_NEVER. */
 static SimSpan served_without(const Survey *survey, NodeId node)
 {
-    Facts facts = *survey->facts; /* shares everything but the list of hosts */
+    DiagnosisInput input = *survey->input; /* shares everything but the list of hosts */
     uint64_t members[BITSET_WORDS_HOSTS] = {0};
-    size_t size = facts.state.hosts.count * sizeof(HostState);
-    HostState *hosts = memcpy(mem_alloc(NULL, size), facts.state.hosts.items, size);
+    size_t size = input.state.hosts.count * sizeof(HostState);
+    HostState *hosts = memcpy(mem_alloc(NULL, size), input.state.hosts.items, size);
     hosts[survey->nodes[node].host].status = PROCESS_DEAD;
-    hosts[survey->nodes[node].host].since = facts.now;
-    facts.state.hosts.items = hosts;
+    hosts[survey->nodes[node].host].since = input.now;
+    input.state.hosts.items = hosts;
     for (EACH_NODE(member, &survey->members)) bitset_add(members, survey->nodes[member].host);
 
     Survey after;
-    survey_init(&after, &facts, members);
+    survey_init(&after, &input, members);
     bool is_served = bitset_count(after.future.writable, SLOT_WORDS) == SLOT_COUNT;
     SimSpan span = is_served ? after.served_in : SPAN_NEVER;
     survey_deinit(&after);
@@ -68,7 +68,7 @@ static SimSpan served_without(const Survey *survey, NodeId node)
 
 NodeId survey_find_ending_exit(const Survey *survey, SimSpan *served_in)
 {
-    if (survey->facts->lists) return NODE_NONE; /* node lists do not show a full disk */
+    if (survey->input->lists) return NODE_NONE; /* node lists do not show a full disk */
     for (EACH_NODE(node, &survey->voters)) {
         SimSpan exit_in = exits_in(survey, node);
         if (exit_in == SPAN_NEVER) continue;

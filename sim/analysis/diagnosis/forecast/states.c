@@ -8,10 +8,10 @@
 
 /* --- who takes whose place --- */
 
-NodeId survey_heir(const Survey *survey, NodeId node, SlotsId slots)
+NodeId survey_future_owner(const Survey *survey, NodeId node, SlotsId slots)
 {
     if (survey->nodes[node].owned == 0 && slots != SLOTS_EMPTY) {
-        NodeId owner = survey->owner[bitset_next(facts_slots(survey->facts, slots), SLOT_COUNT, 0)];
+        NodeId owner = survey->owner[bitset_next(input_slots(survey->input, slots), SLOT_COUNT, 0)];
         if (owner != NODE_NONE) node = owner;
     }
     return survey->nodes[node].successor == NODE_NONE ? node : survey->nodes[node].successor;
@@ -64,8 +64,8 @@ static void read_table(const Survey *survey, NodeId node, View *view)
                 bitset_add(view->owners, other);
             continue;
         }
-        view->listed += bitpool_members(survey->facts->slots, slots);
-        NodeId future_owner = survey_heir(survey, other, slots);
+        view->listed += bitpool_members(survey->input->slots, slots);
+        NodeId future_owner = survey_future_owner(survey, other, slots);
         if (future_owner != other && !survey_learns_of(survey, node, future_owner, false))
             future_owner = other;
         bitset_add(view->owners, future_owner);
@@ -86,13 +86,13 @@ static bool will_cover(const Survey *survey, NodeId node, View *view)
     for (EACH_NODE(other, &survey->members)) {
         SlotsId listed = survey_belief(survey, table_of(survey, node), other)->slots;
         SlotsId claimed = survey->nodes[other].slots;
-        if (listed != SLOTS_EMPTY) slots_add(view->covered, facts_slots(survey->facts, listed));
+        if (listed != SLOTS_EMPTY) slots_add(view->covered, input_slots(survey->input, listed));
         /* A node ignores the claims of a node that it has forgotten. */
         bool is_heeded = survey_belief(survey, table_of(survey, node), other)->known ||
                          matrix_has(&survey->links, node, other);
         if (claimed != SLOTS_EMPTY && is_heeded &&
-            survey_learns_of(survey, node, survey_heir(survey, other, claimed), false))
-            slots_add(view->covered, facts_slots(survey->facts, claimed));
+            survey_learns_of(survey, node, survey_future_owner(survey, other, claimed), false))
+            slots_add(view->covered, input_slots(survey->input, claimed));
     }
     view->complete_in = span_max(view->complete_in, SIM_SEC);
     return bitset_count(view->covered, SLOT_WORDS) == SLOT_COUNT;
@@ -103,9 +103,9 @@ static bool lists_unelected_primary(const Survey *survey, NodeId node, uint16_t 
 {
     for (EACH_NODE(other, &survey->members)) {
         SlotsId listed = survey_belief(survey, node, other)->slots;
-        if (!bitset_has(facts_slots(survey->facts, listed), slot)) continue;
+        if (!bitset_has(input_slots(survey->input, listed), slot)) continue;
         if (!survey->nodes[other].runs || !matrix_has(&survey->links, node, other)) return false;
-        return survey->nodes[other].is_primary && !survey->facts->lists &&
+        return survey->nodes[other].is_primary && !survey->input->lists &&
                survey_state(survey, other)->repl_primary != NODE_NONE;
     }
     return false;
@@ -123,11 +123,11 @@ static uint32_t find_blocked_slot(const Survey *survey, NodeId node)
         if (!open->items[i].importing || owner == NODE_NONE || owner == node) continue;
         SlotsId listed = survey_belief(survey, node, owner)->slots;
         if (survey->nodes[owner].successor != NODE_NONE) return slot;
-        if (bitset_has(facts_slots(survey->facts, listed), slot)) continue;
+        if (bitset_has(input_slots(survey->input, listed), slot)) continue;
         /* A former owner that still is a working primary keeps the slot covered. */
         NodeId source = open->items[i].peer;
         listed = survey_belief(survey, node, source)->slots;
-        if (!bitset_has(facts_slots(survey->facts, listed), slot) ||
+        if (!bitset_has(input_slots(survey->input, listed), slot) ||
             survey->nodes[source].owned == 0)
             return slot;
     }
@@ -142,10 +142,10 @@ SimSpan survey_rejoins_in(const Survey *survey, NodeId node)
     if (!survey->nodes[node].has_process) return WRITABLE_DELAY_MS * SIM_MS;
     if (state->state == STATE_OK || !survey->nodes[node].is_primary) return 0;
     if (rule_on(&details->rules, RULE_WRITABLE_DELAY))
-        wait = clock_since(state->since + (WRITABLE_DELAY_MS + 100) * SIM_MS, survey->facts->now);
+        wait = clock_since(state->since + (WRITABLE_DELAY_MS + 100) * SIM_MS, survey->input->now);
     if (!rule_on(&details->rules, RULE_REJOIN_DELAY) || details->minority_ms == 0) return wait;
     uint64_t end_ms = details->minority_ms + clusterstate_rejoin_delay_ms(&details->config);
-    NodeMs now_ms = facts_clock(survey->facts, survey->nodes[node].host, 0);
+    NodeMs now_ms = input_clock(survey->input, survey->nodes[node].host, 0);
     return span_max(wait, clock_since(end_ms, now_ms) * SIM_MS);
 }
 
@@ -194,7 +194,7 @@ void survey_predict_service(Survey *survey)
         const Member *member = &survey->nodes[node];
         if (survey->witness == NODE_NONE) break;
         bool claims = member->runs && member->slots != SLOTS_EMPTY;
-        NodeId future_owner = survey_heir(survey, node, member->slots);
+        NodeId future_owner = survey_future_owner(survey, node, member->slots);
         if (claims) survey_find_refusals(survey, node, node);
         if (claims &&
             (future_owner == node || !survey_learns_of(survey, node, future_owner, true))) {
@@ -204,7 +204,7 @@ void survey_predict_service(Survey *survey)
         }
         /* A repair of a real cluster cannot be tried on a branch, so predict the refusals of each replica that it may
          * promote. */
-        bool is_stuck = survey->facts->lists && member->is_lost && member->successor == NODE_NONE;
+        bool is_stuck = survey->input->lists && member->is_lost && member->successor == NODE_NONE;
         for (EACH_REPLICA(replica, survey, node)) {
             if (is_stuck && survey_is_on_main_side(survey, replica))
                 survey_find_refusals(survey, replica, node);

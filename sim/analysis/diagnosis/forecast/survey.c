@@ -13,10 +13,10 @@ void matrix_deinit(Matrix *matrix)
     mem_free(NULL, matrix->bits, (size_t)matrix->rows * matrix->words * sizeof(uint64_t));
 }
 
-void survey_init(Survey *survey, const Facts *facts, const uint64_t *hosts)
+void survey_init(Survey *survey, const DiagnosisInput *input, const uint64_t *hosts)
 {
-    uint32_t count = facts->state.nodes.count;
-    *survey = (Survey){.facts = facts,
+    uint32_t count = input->state.nodes.count;
+    *survey = (Survey){.input = input,
                        .node_count = count,
                        .nodes = mem_alloc(NULL, count * sizeof(Member)),
                        .witness = NODE_NONE,
@@ -37,7 +37,7 @@ void survey_init(Survey *survey, const Facts *facts, const uint64_t *hosts)
 void survey_deinit(Survey *survey)
 {
     for (uint32_t port = PORT_CLIENTS; port < PORT_COUNT; port++) {
-        mem_free(NULL, survey->listener[port], survey->facts->state.addrs.count * sizeof(HostId));
+        mem_free(NULL, survey->listener[port], survey->input->state.addrs.count * sizeof(HostId));
         matrix_deinit(&survey->closed[port]);
         matrix_deinit(&survey->dropped[port]);
     }

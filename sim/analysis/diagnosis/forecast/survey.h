@@ -7,7 +7,7 @@
 #ifndef DIAGNOSIS_SURVEY_H
 #define DIAGNOSIS_SURVEY_H
 
-#include "sim/analysis/diagnosis/input/facts.h"
+#include "sim/analysis/diagnosis/input/input.h"
 #include "sim/base/bitset.h"
 
 #define SLOT_WORDS BITSET_WORDS(SLOT_COUNT)
@@ -82,7 +82,7 @@ typedef struct SlotService {
 } SlotService;
 
 typedef struct Survey {
-    const Facts *facts;
+    const DiagnosisInput *input;
     uint32_t node_count;
     Member *nodes;
     Nodes members;
@@ -111,7 +111,7 @@ typedef struct Survey {
 } Survey;
 
 /* Computes the survey, which borrows its input. `hosts` is as for diagnose_sim. */
-void survey_init(Survey *survey, const Facts *facts, const uint64_t *hosts);
+void survey_init(Survey *survey, const DiagnosisInput *input, const uint64_t *hosts);
 void survey_deinit(Survey *survey);
 
 /* The steps of survey_init, in order. */
@@ -167,7 +167,7 @@ void survey_find_refusals(Survey *survey, NodeId node, NodeId old);
 void survey_serve_clients(Survey *survey);
 SyncProblem survey_sync_problem(const Survey *survey, NodeId replica, NodeId primary);
 /* Returns the node that will own `slots`, which are listed for `node` now: that node itself, or its successor. */
-NodeId survey_heir(const Survey *survey, NodeId node, SlotsId slots);
+NodeId survey_future_owner(const Survey *survey, NodeId node, SlotsId slots);
 /* Returns whether `former` is an absent primary that has lost its slots, and `node` has a higher epoch. */
 bool survey_may_have_replaced(const Survey *survey, NodeId node, NodeId former);
 /* Returns whether `node` will learn that `future_owner` has taken over slots: its own (is_own_claim), or a third
@@ -200,18 +200,18 @@ static inline bool matrix_has(const Matrix *matrix, uint32_t row, uint32_t colum
 
 static inline const HostState *survey_state(const Survey *survey, NodeId node)
 {
-    return facts_host(survey->facts, survey->nodes[node].host);
+    return input_host(survey->input, survey->nodes[node].host);
 }
 
 static inline const HostDetails *survey_details(const Survey *survey, NodeId node)
 {
-    return &survey->facts->details[survey->nodes[node].host];
+    return &survey->input->details[survey->nodes[node].host];
 }
 
 /* Returns the observer's table entry for the node, which is blank if the observer has no process. */
 static inline const Belief *survey_belief(const Survey *survey, NodeId observer, NodeId node)
 {
-    return state_belief(&survey->facts->state, survey->nodes[observer].host, node);
+    return state_belief(&survey->input->state, survey->nodes[observer].host, node);
 }
 
 /* Returns the slots of a primary, or those that a replica would take over from its primary. */
@@ -225,7 +225,7 @@ static inline SlotsId survey_future_slots(const Survey *survey, NodeId node)
 static inline const OpenSlotStates *survey_marks(const Survey *survey, NodeId node)
 {
     if (survey->nodes[node].is_primary) return &survey_state(survey, node)->open_slots;
-    return &survey->facts->copied_marks[survey->nodes[node].host];
+    return &survey->input->copied_marks[survey->nodes[node].host];
 }
 
 static inline SimSpan survey_timeout(const Survey *survey, NodeId node)

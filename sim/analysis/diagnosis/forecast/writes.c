@@ -72,8 +72,8 @@ static void count_replicas(Survey *survey, NodeId node, NodeId old)
     uint32_t connected = 0, attached = 0;
     for (EACH_NODE(other, &survey->members)) {
         const Member *replica = &survey->nodes[other];
-        bool is_demoted =
-            replica->slots != SLOTS_EMPTY && survey_heir(survey, other, replica->slots) == node;
+        bool is_demoted = replica->slots != SLOTS_EMPTY &&
+                          survey_future_owner(survey, other, replica->slots) == node;
         if (other == node || (replica->primary != old && replica->primary != node && !is_demoted))
             continue;
         attached += survey_is_on_main_side(survey, other);

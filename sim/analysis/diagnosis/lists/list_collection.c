@@ -40,7 +40,7 @@ static void add_endpoint(Endpoints *endpoints, const char *address)
 static void add_listed_nodes(Endpoints *endpoints, const Lists *lists)
 {
     for (NodeId node = 0; node < lists->node_count; node++) {
-        AddrId addr = facts_host(&lists->facts, node)->addr;
+        AddrId addr = input_host(&lists->input, node)->addr;
         if (lists_has_ip(lists, addr))
             add_endpoint(endpoints, words_address(lists_addr(lists, addr)).chars);
     }
@@ -99,7 +99,7 @@ void list_collection_write(Collection *out, const Twin *twin, const Survey *surv
 {
     Endpoints endpoints = {0};
     Text client = {0};
-    if (survey) add_listed_nodes(&endpoints, survey->facts->lists);
+    if (survey) add_listed_nodes(&endpoints, survey->input->lists);
     else add_views(&endpoints, twin);
     for (EACH_PROBLEM(problem, twin)) {
         if (problem->end_line == 0 && (!survey || problem->place.view == TWIN_NO_VIEW))

@@ -12,9 +12,9 @@
 
 static bool shares_address(const Lists *lists, NodeId node)
 {
-    const AddrState *own = lists_addr(lists, facts_host(&lists->facts, node)->addr);
+    const AddrState *own = lists_addr(lists, input_host(&lists->input, node)->addr);
     for (NodeId other = 0; other < lists->node_count; other++) {
-        const AddrState *at = lists_addr(lists, facts_host(&lists->facts, other)->addr);
+        const AddrState *at = lists_addr(lists, input_host(&lists->input, other)->addr);
         if (other != node && at->ip == own->ip && at->port == own->port) return true;
     }
     return false;
@@ -24,7 +24,7 @@ static void name_nodes(const Lists *lists)
 {
     for (NodeId node = 0; node < lists->node_count; node++) {
         const ListedNode *listed = &lists->nodes[node];
-        AddrId addr = facts_host(&lists->facts, node)->addr;
+        AddrId addr = input_host(&lists->input, node)->addr;
         NamedNode named = {.has_list = listed->own && !listed->own->is_anonymous,
                            .answers = listed->source != NULL};
         memcpy(named.id, lists->twin->nodes.items[node].id, sizeof(named.id));
@@ -85,7 +85,7 @@ static void diagnose_lists(ListDiagnosis *out, const Twin *twin)
     Lists lists;
     Survey survey;
     lists_init(&lists, twin, out);
-    survey_init(&survey, &lists.facts, NULL);
+    survey_init(&survey, &lists.input, NULL);
     lists_find_disagreements(&survey);
     findings_collect(&out->diagnosis, &survey, NULL);
     lists_add_repairs(&out->diagnosis, &survey);

@@ -70,7 +70,7 @@ static bool has_cause(const Diagnosis *diagnosis, CauseKind kind, NodeId node)
 static bool has_node_in_state_fail(const Lists *lists)
 {
     for (NodeId node = 0; node < lists->node_count; node++) {
-        if (lists_runs(lists, node) && facts_host(&lists->facts, node)->state != STATE_OK)
+        if (lists_runs(lists, node) && input_host(&lists->input, node)->state != STATE_OK)
             return true;
     }
     return false;

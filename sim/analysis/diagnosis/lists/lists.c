@@ -147,7 +147,7 @@ static ListEntry read_row(Lists *lists, const NodeList *list, const TwinRow *row
                                      : lists_read_address(lists, row->address, (NodeId)row->node)};
     if (row->range_count > 0) {
         twin_row_slots(list->view, row, slots);
-        entry.belief.slots = bitpool_intern(lists->facts.state.slots, slots);
+        entry.belief.slots = bitpool_intern(lists->input.state.slots, slots);
     }
     return entry;
 }
@@ -212,20 +212,20 @@ static void find_sources(Lists *lists)
 
 static void add_hosts(Lists *lists)
 {
-    Facts *facts = &lists->facts;
+    DiagnosisInput *input = &lists->input;
     NodeId count = lists->node_count;
-    *facts = (Facts){.now = LISTS_NOW, .has_beliefs = true, .lists = lists};
-    state_init(&facts->state, NULL);
-    state_cover(&facts->state, count, count);
-    facts->slots = facts->state.slots;
-    facts->details = mem_alloc(NULL, count * sizeof(*facts->details));
-    facts->copied_marks = mem_alloc(NULL, count * sizeof(*facts->copied_marks));
-    facts->history = mem_alloc(NULL, count * sizeof(*facts->history));
+    *input = (DiagnosisInput){.now = LISTS_NOW, .has_beliefs = true, .lists = lists};
+    state_init(&input->state, NULL);
+    state_cover(&input->state, count, count);
+    input->slots = input->state.slots;
+    input->details = mem_alloc(NULL, count * sizeof(*input->details));
+    input->copied_marks = mem_alloc(NULL, count * sizeof(*input->copied_marks));
+    input->history = mem_alloc(NULL, count * sizeof(*input->history));
     for (NodeId i = 0; i < count; i++) {
-        NodeState *node = state_need_node(&facts->state, i);
+        NodeState *node = state_need_node(&input->state, i);
         memcpy(node->id, lists->twin->nodes.items[i].id, NODE_ID_SIZE);
         node->host = i;
-        HostState *host = state_need_host(&facts->state, i);
+        HostState *host = state_need_host(&input->state, i);
         snprintf(host->name, sizeof(host->name), "%c%u%c", NAME_MARK, i, NAME_MARK);
         host->node = i;
     }
@@ -241,7 +241,7 @@ void lists_init(Lists *lists, const Twin *twin, ListDiagnosis *out)
     for (uint32_t i = 0; i < lists->items.count; i++) find_stand_in(lists, &lists->items.items[i]);
     find_sources(lists);
     lists_find_addresses(lists);
-    lists_infer_facts(lists);
+    lists_infer_state(lists);
     lists_infer_open_slots(lists);
     lists_infer_network(lists);
 }
@@ -254,7 +254,7 @@ void lists_deinit(Lists *lists)
     mem_free(NULL, lists->nodes, lists->node_count * sizeof(*lists->nodes));
     array_deinit(NULL, &lists->lone_marks);
     twin_view_deinit(&lists->merged);
-    facts_deinit(&lists->facts);
+    input_deinit(&lists->input);
 }
 
 bool lists_use(const Lists *lists, const TwinView *view)

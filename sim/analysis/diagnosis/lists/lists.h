@@ -53,7 +53,7 @@ typedef struct ListedNode {
 
 typedef struct Lists {
     const Twin *twin;
-    Facts facts;
+    DiagnosisInput input;
     ARRAY_OF(NodeList) items;
     ListedNode *nodes; /* by NodeId */
     NodeId node_count;
@@ -92,7 +92,7 @@ typedef enum AddressDoubt {
 AddressDoubt lists_doubt_own_address(const Lists *lists, NodeId node);
 bool lists_has_ip(const Lists *lists, AddrId addr);
 /* The steps that infer the state from the lists; call them in this order. */
-void lists_infer_facts(Lists *lists);
+void lists_infer_state(Lists *lists);
 void lists_infer_open_slots(Lists *lists);
 void lists_infer_network(Lists *lists);
 /* Returns the table entry that a running node has for itself. */
@@ -119,7 +119,7 @@ void lists_add_repairs(Diagnosis *diagnosis, const Survey *survey);
 
 static inline const AddrState *lists_addr(const Lists *lists, AddrId addr)
 {
-    return &lists->facts.state.addrs.items[addr];
+    return &lists->input.state.addrs.items[addr];
 }
 
 static inline bool lists_runs(const Lists *lists, NodeId node)
@@ -129,7 +129,7 @@ static inline bool lists_runs(const Lists *lists, NodeId node)
 
 static inline HostState *lists_host(Lists *lists, NodeId node)
 {
-    return &lists->facts.state.hosts.items[node];
+    return &lists->input.state.hosts.items[node];
 }
 
 static inline bool list_has_links(const NodeList *list)

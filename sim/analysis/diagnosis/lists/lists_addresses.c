@@ -16,7 +16,7 @@
 /* Returns the ID of an address, and adds it to the table if it is new. Equal IP texts get the same `ip` number. */
 static AddrId intern(Lists *lists, const char *ip, uint16_t port, uint16_t bus_port)
 {
-    TraceState *state = &lists->facts.state;
+    TraceState *state = &lists->input.state;
     AddrState addr = {.ip = state->addrs.count, .port = port, .bus_port = bus_port};
     snprintf(addr.name.chars, sizeof(addr.name.chars), "%s", ip[0] ? ip : UNKNOWN_IP);
     for (AddrId id = 1; ip[0] && id < state->addrs.count; id++) {
@@ -152,15 +152,15 @@ static void place_running(Lists *lists, NodeId node, int32_t bus_offset)
         announced = reaches_any(lists, own) && lists_has_ip(lists, reported) ? reported : actual;
     }
     if (actual == ADDR_NONE) actual = announced = intern(lists, "", 6379, 16379);
-    lists->facts.state.hosts.items[node].addr = actual;
-    lists->facts.details[node].announced = *lists_addr(lists, announced);
+    lists->input.state.hosts.items[node].addr = actual;
+    lists->input.details[node].announced = *lists_addr(lists, announced);
 }
 
 static bool is_taken(const Lists *lists, AddrId addr)
 {
     const AddrState *wanted = lists_addr(lists, addr);
     for (NodeId node = 0; node < lists->node_count; node++) {
-        const AddrState *at = lists_addr(lists, facts_host(&lists->facts, node)->addr);
+        const AddrState *at = lists_addr(lists, input_host(&lists->input, node)->addr);
         if (lists->nodes[node].source && at->ip == wanted->ip && at->port == wanted->port)
             return true;
     }
@@ -174,8 +174,8 @@ static void place_silent(Lists *lists, NodeId node)
     bool has_lost_it = lists_flags(lists, node) & FLAG_NOADDR && lists->merged.rows.count == 0;
     lists->nodes[node].is_replaced = has_lost_it || (addr != ADDR_NONE && is_taken(lists, addr));
     if (lists->nodes[node].is_replaced) return;
-    lists->facts.state.hosts.items[node].addr = addr;
-    lists->facts.details[node].announced = *lists_addr(lists, addr);
+    lists->input.state.hosts.items[node].addr = addr;
+    lists->input.details[node].announced = *lists_addr(lists, addr);
 }
 
 /* Returns the first byte of a private IPv4 address, 0 for any other IPv4 address, and -1 if the address is not IPv4. */

@@ -47,7 +47,7 @@ static bool are_silent_nodes_down(const Lists *lists)
 
 bool lists_are_complete(const Survey *survey)
 {
-    const Lists *lists = survey->facts->lists;
+    const Lists *lists = survey->input->lists;
     uint32_t answering = 0;
     if (survey->members.count < 2 || lists->twin->missing_nodes > 0) return false;
     if (twin_has_problem(lists->twin, PROBLEM_UNREAD_NODE) || has_reply_without_list(lists))

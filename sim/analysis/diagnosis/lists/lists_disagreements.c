@@ -130,7 +130,7 @@ static uint64_t ask_address(const Lists *lists, const ListEntry *entry)
 
 static void write_address(const Survey *survey, uint64_t answer, Text *out)
 {
-    const AddrState *addr = lists_addr(survey->facts->lists, (AddrId)answer);
+    const AddrState *addr = lists_addr(survey->input->lists, (AddrId)answer);
     text_append(out, "at `%s@%u`", words_address(addr).chars, addr->bus_port);
 }
 
@@ -175,7 +175,7 @@ static NodeId *read_owners(const Lists *lists)
     for (uint32_t i = 0; i < count; i++) {
         for (NodeId node = 0; node < lists->node_count; node++) {
             const uint64_t *slots =
-                facts_slots(&lists->facts, lists->items.items[i].entries[node].belief.slots);
+                input_slots(&lists->input, lists->items.items[i].entries[node].belief.slots);
             for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
                  slot = bitset_next(slots, SLOT_COUNT, slot + 1))
                 owners[(size_t)slot * count + i] = node;
@@ -207,7 +207,7 @@ static void compare_owners(const Comparison *comparison)
 /* Reports the failure flags that appear only in a list that was not used, so that they do not go unnoticed. */
 static void compare_unused(const Survey *survey, const TwinView *view)
 {
-    const Lists *lists = survey->facts->lists;
+    const Lists *lists = survey->input->lists;
     for (uint32_t i = 0; i < view->rows.count; i++) {
         const TwinRow *row = &view->rows.items[i];
         if (row->node == TWIN_NO_NODE || !(row->flags & (FLAG_PFAIL | FLAG_FAIL)) ||
@@ -228,7 +228,7 @@ static bool is_confirmed(const Lists *lists, const TwinView *view, const TwinRow
     twin_row_slots(view, row, slots);
     for (EACH_LIST(list, lists)) {
         const ListEntry *entry = &list->entries[row->node];
-        const uint64_t *listed = facts_slots(&lists->facts, entry->belief.slots);
+        const uint64_t *listed = input_slots(&lists->input, entry->belief.slots);
         bool is_same = entry->row && strcmp(entry->row->primary, row->primary) == 0;
         for (uint32_t i = 0; i < SLOT_WORDS; i++) is_same &= (slots[i] & ~listed[i]) == 0;
         if (is_same) return true;
@@ -238,7 +238,7 @@ static bool is_confirmed(const Lists *lists, const TwinView *view, const TwinRow
 
 static void compare_partial(const Survey *survey, const TwinView *view)
 {
-    const Lists *lists = survey->facts->lists;
+    const Lists *lists = survey->input->lists;
     for (uint32_t i = 0; i < view->rows.count; i++) {
         const TwinRow *row = &view->rows.items[i];
         if (row->node == TWIN_NO_NODE || is_confirmed(lists, view, row)) continue;
@@ -253,7 +253,7 @@ static void compare_partial(const Survey *survey, const TwinView *view)
 
 void lists_find_disagreements(const Survey *survey)
 {
-    const Lists *lists = survey->facts->lists;
+    const Lists *lists = survey->input->lists;
     size_t size = lists->items.count * sizeof(uint64_t);
     Comparison comparison = {.survey = survey, .lists = lists, .answers = mem_alloc(NULL, size)};
     compare_owners(&comparison);

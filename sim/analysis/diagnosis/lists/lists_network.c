@@ -7,17 +7,17 @@
 static bool is_blocked(const Lists *lists, NodeId from, NodeId to)
 {
     if (from == to || !lists_runs(lists, from) || !lists_runs(lists, to)) return false;
-    const Belief *belief = state_belief(&lists->facts.state, from, to);
+    const Belief *belief = state_belief(&lists->input.state, from, to);
     if (!belief->known || belief->up) return false;
     const AddrState *used = lists_addr(lists, belief->addr);
-    const AddrState *right = lists_addr(lists, facts_host(&lists->facts, to)->addr);
+    const AddrState *right = lists_addr(lists, input_host(&lists->input, to)->addr);
     return used->ip == right->ip && used->bus_port == right->bus_port;
 }
 
 /* Hosts that are blocked in the same way share a rule. */
 static void add_rule(Lists *lists, NetRuleState *rule)
 {
-    TraceState *state = &lists->facts.state;
+    TraceState *state = &lists->input.state;
     for (uint32_t i = 0; i < state->rules.count; i++) {
         NetRuleState *old = &state->rules.items[i];
         bool is_alike = rule->cut ? memcmp(old->to, rule->to, sizeof(old->to)) == 0
@@ -78,5 +78,5 @@ static void find_faults(Lists *lists, NodeId node)
 void lists_infer_network(Lists *lists)
 {
     for (NodeId node = 0; node < lists->node_count; node++) find_faults(lists, node);
-    drop_repeated_cuts(&lists->facts.state);
+    drop_repeated_cuts(&lists->input.state);
 }

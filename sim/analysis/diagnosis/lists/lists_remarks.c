@@ -47,7 +47,7 @@ void lists_append_place(const Lists *lists, const TwinView *view, Text *out)
 
 void lists_append_source(const Survey *survey, const NodeList *list, Text *out)
 {
-    if (list->is_anonymous) lists_append_place(survey->facts->lists, list->view, out);
+    if (list->is_anonymous) lists_append_place(survey->input->lists, list->view, out);
     else text_append(out, "%s", NAME(survey, list->reporter));
 }
 
@@ -55,7 +55,7 @@ void lists_append_source(const Survey *survey, const NodeList *list, Text *out)
 
 static void note_sources(const Survey *survey, Remarks *limits)
 {
-    const Lists *lists = survey->facts->lists;
+    const Lists *lists = survey->input->lists;
     const NodeList *first = &lists->items.items[0];
     Nodes unheard = {0};
     for (EACH_NODE(node, &survey->members)) {
@@ -105,7 +105,7 @@ static void note_sources(const Survey *survey, Remarks *limits)
  * have stopped. */
 static void note_time_span(const Survey *survey, Remarks *limits)
 {
-    const Lists *lists = survey->facts->lists;
+    const Lists *lists = survey->input->lists;
     uint64_t first_ms = UINT64_MAX, last_ms = 0;
     for (EACH_LIST(list, lists)) {
         uint32_t reached = 0;
@@ -127,7 +127,7 @@ static void note_time_span(const Survey *survey, Remarks *limits)
 
 static void note_silence(const Survey *survey, const Diagnosis *diagnosis, Remarks *limits)
 {
-    const Lists *lists = survey->facts->lists;
+    const Lists *lists = survey->input->lists;
     Nodes silent = {0};
     for (EACH_NODE(node, &survey->voters)) {
         if (!survey->nodes[node].runs && !lists->nodes[node].is_replaced)
@@ -155,7 +155,7 @@ static bool has_any_link(const Survey *survey)
 
 static void note_addresses(const Survey *survey, const Diagnosis *diagnosis, Remarks *limits)
 {
-    const Lists *lists = survey->facts->lists;
+    const Lists *lists = survey->input->lists;
     Nodes moved = {0}, guessed = {0}, unknown = {0};
     for (NodeId node = 0; node < lists->node_count; node++) {
         const ListedNode *listed = &lists->nodes[node];
@@ -207,7 +207,7 @@ static void note_causes(const Diagnosis *diagnosis, Remarks *limits)
 
 static void note_settings(const Survey *survey, Remarks *limits)
 {
-    const Lists *lists = survey->facts->lists;
+    const Lists *lists = survey->input->lists;
     const HostDetails *details = survey_details(survey, 0);
     remarks_add(limits, "settings",
                 "The diagnosis uses the rules of %s, a node timeout of %s and "
@@ -253,12 +253,12 @@ static void note_unused(const Lists *lists, Remarks *limits)
 
 void lists_find_remarks(const Survey *survey)
 {
-    ListDiagnosis *out = survey->facts->lists->out;
+    ListDiagnosis *out = survey->input->lists->out;
     note_silence(survey, &out->diagnosis, &out->limits);
     note_addresses(survey, &out->diagnosis, &out->limits);
     note_causes(&out->diagnosis, &out->limits);
     note_time_span(survey, &out->limits);
     note_sources(survey, &out->limits);
     note_settings(survey, &out->limits);
-    note_unused(survey->facts->lists, &out->limits);
+    note_unused(survey->input->lists, &out->limits);
 }

@@ -10,7 +10,7 @@ typedef enum Exposure {
 
 static uint32_t ip_of(const Survey *survey, NodeId node)
 {
-    return lists_addr(survey->facts->lists, survey_state(survey, node)->addr)->ip;
+    return lists_addr(survey->input->lists, survey_state(survey, node)->addr)->ip;
 }
 
 static Exposure exposure_of(const Survey *survey, NodeId primary)
@@ -31,7 +31,7 @@ static Exposure exposure_of(const Survey *survey, NodeId primary)
 /* Returns whether the lost replica is a cause already, which is then not repeated as a risk. */
 static bool has_lost_replica(const Survey *survey, NodeId primary)
 {
-    const Diagnosis *diagnosis = &survey->facts->lists->out->diagnosis;
+    const Diagnosis *diagnosis = &survey->input->lists->out->diagnosis;
     for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
         const Cause *cause = &diagnosis->causes.items[i];
         if (cause->kind == CAUSE_LOST_REPLICA && cause->hosts.items[0] == primary) return true;
@@ -90,7 +90,7 @@ static void find_fragile_majority(const Survey *survey, Remarks *risks)
 /* Reports doubtful own addresses as a risk. If the lists contradict the address, it is a cause instead. */
 static void find_doubtful_addresses(const Survey *survey, Remarks *risks, AddressDoubt doubt)
 {
-    const Lists *lists = survey->facts->lists;
+    const Lists *lists = survey->input->lists;
     Nodes nodes = {0};
     for (EACH_NODE(node, &survey->members)) {
         if (lists_doubt_own_address(lists, node) == doubt &&
@@ -114,7 +114,7 @@ static void find_doubtful_addresses(const Survey *survey, Remarks *risks, Addres
 
 void lists_find_risks(const Survey *survey)
 {
-    ListDiagnosis *out = survey->facts->lists->out;
+    ListDiagnosis *out = survey->input->lists->out;
     for (Exposure exposure = 0; exposure < EXPOSURE_NONE; exposure++)
         find_exposed(survey, &out->risks, exposure);
     find_fragile_majority(survey, &out->risks);

@@ -97,7 +97,7 @@ static inline bool is_lasting_outage(const Diagnosis *diagnosis)
 
 /* Appends the remedies for the causes, in the order of the causes. In all repair files, `hosts` is never NULL: it has
  * the nodes of the cluster, and those that have yet to meet it. */
-void remedies_list(Remedies *out, const Diagnosis *diagnosis, const Facts *facts,
+void remedies_list(Remedies *out, const Diagnosis *diagnosis, const DiagnosisInput *input,
                    const uint64_t *hosts);
 bool remedies_have(const Remedies *remedies, const Remedy *remedy); /* contains all its actions */
 void remedies_push_copy(Remedies *remedies, const Remedy *remedy);
@@ -142,7 +142,7 @@ bool trial_would_serve(Trial *trial);
 
 /* repair_steps.c performs an action on a branch, and writes it as Lua. */
 bool action_perform(Trial *trial, const Action *action); /* false if the action has failed */
-RepairStep action_step(const Action *action, const Facts *facts);
+RepairStep action_step(const Action *action, const DiagnosisInput *input);
 /* Appends the action as one Lua statement, for a scenario that waits for each step. */
 void action_append_lua(Text *out, const Action *action, const TraceState *state);
 
@@ -152,16 +152,16 @@ typedef struct Endpoint {
 } Endpoint;
 
 Endpoint action_endpoint(const TraceState *state, HostId host); /* "IP:PORT", without brackets */
-const char *action_program(const Facts *facts);                 /* "redis-cli" */
+const char *action_program(const DiagnosisInput *input);        /* "redis-cli" */
 bool action_calls_redis(const Action *action);
 bool action_brings_back(const Action *action); /* does it start or resume its node? */
 bool action_sends(const Action *action, const char *command); /* as in "CLUSTER MEET" */
-bool action_needs_tls(const Action *action, const Facts *facts);
+bool action_needs_tls(const Action *action, const DiagnosisInput *input);
 /* Appends the command as an operator types it, without any check. */
-void action_append_command(Text *out, const Action *action, const Facts *facts);
+void action_append_command(Text *out, const Action *action, const DiagnosisInput *input);
 /* Like action_append_command, but a command that would strand or delete keys of its slot runs only if they have
  * moved. */
-void action_append_guarded_command(Text *out, const Action *action, const Facts *facts);
+void action_append_guarded_command(Text *out, const Action *action, const DiagnosisInput *input);
 
 /* repair_risks.c finds the data that a plan risks, whatever keys the run has. */
 typedef struct Outcome {      /* the result of a plan, measured on a branch or predicted */

@@ -12,12 +12,12 @@
 
 NodeId checks_node_at(const RepairScript *script, HostId host)
 {
-    return facts_host(script->survey->facts, host)->node;
+    return input_host(script->survey->input, host)->node;
 }
 
 const char *checks_id_of(const RepairScript *script, NodeId node)
 {
-    return script->survey->facts->state.nodes.items[node].id;
+    return script->survey->input->state.nodes.items[node].id;
 }
 
 bool checks_answers(const RepairScript *script, NodeId node)
@@ -56,7 +56,7 @@ static Text *begin_command(RepairScript *script, const Action *action)
     Text *out =
         shell_call(&script->shell,
                    action->kind == ACTION_SET_MASTERAUTH ? SHELL_WITH_OPTIONS : SHELL_SHOW_COMMAND);
-    action_append_command(out, action, script->survey->facts);
+    action_append_command(out, action, script->survey->input);
     return out;
 }
 
@@ -94,7 +94,7 @@ static void check_unchanged(RepairScript *script, HostId host)
                 member->is_primary ? "master" : "slave");
     if (member->primary != NODE_NONE)
         text_append(out, ".* %.8s", checks_id_of(script, member->primary));
-    text_append_ranges(&ranges, facts_slots(script->survey->facts, member->slots), SLOT_COUNT, ' ');
+    text_append_ranges(&ranges, input_slots(script->survey->input, member->slots), SLOT_COUNT, ' ');
     if (member->is_primary && ranges.size <= RANGES_SIZE_MAX)
         text_append(out, ".*connected%s%s( \\[|$)", ranges.size > 0 ? " " : "",
                     text_chars(&ranges));
@@ -117,8 +117,8 @@ void checks_identify(RepairScript *script, HostId host)
 void checks_confirm_down(RepairScript *script, NodeId node, HostId observer)
 {
     const Survey *survey = script->survey;
-    const Belief *belief = state_belief(&survey->facts->state, observer, node);
-    const Lists *lists = survey->facts->lists;
+    const Belief *belief = state_belief(&survey->input->state, observer, node);
+    const Lists *lists = survey->input->lists;
     bool is_replaced = lists ? lists->nodes[node].is_replaced : survey->nodes[node].is_replaced;
     if (checks_answers(script, node) || is_replaced || bitset_has(script->found_down, node)) return;
     bitset_add(script->found_down, node);
@@ -268,7 +268,7 @@ static void check_forget(RepairScript *script, const Remedy *remedy, const Actio
     /* An outdated table can keep listing slots for a node that owns none, so do not wait for that to change. */
     bool is_outdated =
         script->survey->nodes[node].owned == 0 &&
-        state_belief(&script->survey->facts->state, action->host, node)->slots != SLOTS_EMPTY;
+        state_belief(&script->survey->input->state, action->host, node)->slots != SLOTS_EMPTY;
     if (remedy->harm != HARM_ABANDON_DATA && !is_outdated)
         wait_until_slotless(script, action->host, node);
 }
@@ -321,7 +321,7 @@ void checks_write_start(RepairScript *script)
 static void write_outside_redis(RepairScript *script, const Action *action)
 {
     Text command = {0}, sentence = {0};
-    action_append_command(&command, action, script->survey->facts);
+    action_append_command(&command, action, script->survey->input);
     if (text_chars(&command)[0] == '#') {
         text_append(&sentence, "Now%s", command.chars + 1);
         quote_shell_keeping(shell_call(&script->shell, SHELL_ASK_OPERATOR),

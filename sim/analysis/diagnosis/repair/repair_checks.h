@@ -6,7 +6,7 @@
 #include "sim/analysis/diagnosis/repair/repair_script.h"
 
 /* These give the "IP:PORT" of a host and of a node. */
-#define HOST(script, host) (action_endpoint(&(script)->survey->facts->state, (host)).chars)
+#define HOST(script, host) (action_endpoint(&(script)->survey->input->state, (host)).chars)
 #define AT(script, node)   HOST((script), (script)->survey->nodes[node].host)
 
 /* --- repair_checks.c --- */

@@ -29,9 +29,9 @@ Endpoint action_endpoint(const TraceState *state, HostId host)
     return endpoint;
 }
 
-const char *action_program(const Facts *facts)
+const char *action_program(const DiagnosisInput *input)
 {
-    bool is_valkey = facts->lists && rules_version(&facts->details[0].rules) == PROFILE_VALKEY_9_1;
+    bool is_valkey = input->lists && rules_version(&input->details[0].rules) == PROFILE_VALKEY_9_1;
     return is_valkey ? "valkey-cli" : "redis-cli";
 }
 
@@ -52,11 +52,11 @@ bool action_sends(const Action *action, const char *command)
     return strncmp(action->line, command, strlen(command)) == 0;
 }
 
-bool action_needs_tls(const Action *action, const Facts *facts)
+bool action_needs_tls(const Action *action, const DiagnosisInput *input)
 {
     if (!action_calls_redis(action)) return false;
-    return facts->lists ? twin_port_is_tls(facts->lists->twin, action->host)
-                        : bitset_has(facts->tls_hosts, action->host);
+    return input->lists ? twin_port_is_tls(input->lists->twin, action->host)
+                        : bitset_has(input->tls_hosts, action->host);
 }
 
 static void append_ssh(Text *out, const TraceState *state, HostId host, const char *command)
@@ -113,14 +113,14 @@ static void append_closed_ports(Text *out, const TraceState *state, const NetRul
     }
 }
 
-static void append_heal(Text *out, const Facts *facts, const Action *action)
+static void append_heal(Text *out, const DiagnosisInput *input, const Action *action)
 {
-    const TraceState *state = &facts->state;
+    const TraceState *state = &input->state;
     for (uint32_t i = 0; i < state->rules.count; i++) {
         const NetRuleState *rule = &state->rules.items[i];
         if (rule->rule != action->number) continue;
         if (rule->port != PORT_ANY) {
-            if (facts->lists) append_closed_ports(out, state, rule);
+            if (input->lists) append_closed_ports(out, state, rule);
             else append_open_port(out, state, rule);
             return;
         }
@@ -131,18 +131,18 @@ static void append_heal(Text *out, const Facts *facts, const Action *action)
     }
 }
 
-void action_append_command(Text *out, const Action *action, const Facts *facts)
+void action_append_command(Text *out, const Action *action, const DiagnosisInput *input)
 {
-    const TraceState *state = &facts->state;
+    const TraceState *state = &input->state;
     HostId host = action->host;
     char cli[32];
-    snprintf(cli, sizeof(cli), "%s%s", action_program(facts),
-             action_needs_tls(action, facts) ? " --tls" : "");
+    snprintf(cli, sizeof(cli), "%s%s", action_program(input),
+             action_needs_tls(action, input) ? " --tls" : "");
     switch (action->kind) {
     case ACTION_START: /* node lists do not show how a server is started */
-        if (facts->details[host].has_no_power)
+        if (input->details[host].has_no_power)
             text_append(out, "# power on %s, and start its server", state->hosts.items[host].name);
-        else if (!facts->lists) append_systemctl(out, state, host, "start");
+        else if (!input->lists) append_systemctl(out, state, host, "start");
         else
             text_append(out, "# start or resume %s, or repair its network",
                         state->hosts.items[host].name);
@@ -160,7 +160,7 @@ void action_append_command(Text *out, const Action *action, const Facts *facts)
         text_append(out, "# remove what slows down %s", state->hosts.items[host].name);
         break;
     case ACTION_WAIT: break;
-    case ACTION_HEAL: append_heal(out, facts, action); break;
+    case ACTION_HEAL: append_heal(out, input, action); break;
     case ACTION_CALL:
         host_append_cli(out, state, host, cli);
         text_append(out, " %s", action->line);
@@ -197,14 +197,14 @@ void action_append_command(Text *out, const Action *action, const Facts *facts)
 
 /* The guard is needed because people and programs run these commands one by one, and continue after a failed
  * MIGRATE. */
-void action_append_guarded_command(Text *out, const Action *action, const Facts *facts)
+void action_append_guarded_command(Text *out, const Action *action, const DiagnosisInput *input)
 {
     if (action->slot_step == SLOT_STEP_HANDOVER || action->slot_step == SLOT_STEP_RELEASE) {
         Action count = {
             .kind = ACTION_CALL, .host = action->other, .line = "CLUSTER COUNTKEYSINSLOT "};
-        action_append_command(out, &count, facts);
+        action_append_command(out, &count, input);
         append_slot(out, action);
         text_append(out, " | grep -qx 0 && ");
     }
-    action_append_command(out, action, facts);
+    action_append_command(out, action, input);
 }

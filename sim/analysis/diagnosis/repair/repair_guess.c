@@ -53,7 +53,7 @@ static HostId successor_by(const Diagnosis *diagnosis, const Survey *survey, con
                    ? host
                    : HOST_NONE;
     if (remedy->harm < HARM_FORCE) return HOST_NONE;
-    return survey->nodes[facts_host(survey->facts, host)->node].primary == owner ? host : HOST_NONE;
+    return survey->nodes[input_host(survey->input, host)->node].primary == owner ? host : HOST_NONE;
 }
 
 /* The first remedy that restarts or replaces an owner decides who has its slots. */
@@ -99,7 +99,7 @@ void repairs_guess(Diagnosis *diagnosis, const Survey *survey, const uint64_t *h
 {
     Plans plans = {0};
     Remedies offered = {0};
-    remedies_list(&offered, diagnosis, survey->facts, hosts);
+    remedies_list(&offered, diagnosis, survey->input, hosts);
     for (uint32_t i = 0; i < offered.count; i++) {
         const Remedy *first = &offered.items[i];
         bool is_decisive = diagnosis->causes.items[first->cause].is_decisive;

@@ -70,7 +70,7 @@ static bool has_former_owner(const Survey *survey, const Cause *cause)
     NodeId former = cause->hosts.items[0];
     uint64_t listed[SLOT_WORDS] = {0};
     for (EACH_NODE(node, &survey->members))
-        slots_add(listed, facts_slots(survey->facts, survey_belief(survey, node, former)->slots));
+        slots_add(listed, input_slots(survey->input, survey_belief(survey, node, former)->slots));
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
         if (survey->owner[slot] == NODE_NONE && !bitset_has(listed, slot)) return false;
     }
@@ -300,14 +300,14 @@ static void insert_repair(Diagnosis *diagnosis, Proposal *proposal, uint64_t *ri
 
 void lists_add_repairs(Diagnosis *diagnosis, const Survey *survey)
 {
-    const Facts *facts = survey->facts;
+    const DiagnosisInput *input = survey->input;
     uint64_t hosts[BITSET_WORDS_HOSTS] = {0};
     Planner planner = {
-        .diagnosis = diagnosis, .facts = facts, .state = &facts->state, .hosts = hosts};
+        .diagnosis = diagnosis, .input = input, .state = &input->state, .hosts = hosts};
     Remedies offered = {0};
     Plans plans = {0};
     uint64_t risks[APPROACH_COUNT] = {0};
-    if (!diagnosis_wants_repair(diagnosis) || facts->lists->twin->missing_nodes > 0) return;
+    if (!diagnosis_wants_repair(diagnosis) || input->lists->twin->missing_nodes > 0) return;
     for (EACH_NODE(node, &survey->members)) array_push(NULL, &planner.members, node);
     for (EACH_NODE(node, &survey->outsiders)) {
         if (!diagnosis_has(diagnosis, CAUSE_SEPARATE_CLUSTERS))
@@ -315,10 +315,10 @@ void lists_add_repairs(Diagnosis *diagnosis, const Survey *survey)
     }
     for (uint32_t i = 0; i < planner.members.count; i++)
         bitset_add(hosts, planner.members.items[i]);
-    remedies_list(&offered, diagnosis, facts, hosts);
+    remedies_list(&offered, diagnosis, input, hosts);
     for (Approach approach = 0; approach < APPROACH_COUNT; approach++) {
         Proposal proposal = {.survey = survey,
-                             .lists = facts->lists,
+                             .lists = input->lists,
                              .approach = approach,
                              .planner = planner,
                              .sees_all = lists_are_complete(survey),

@@ -33,7 +33,7 @@ static void sort_keys(KeyMarks *keys)
 
 static bool has_outdated_claim(const Survey *survey, NodeId node)
 {
-    const uint64_t *slots = facts_slots(survey->facts, survey->nodes[node].slots);
+    const uint64_t *slots = input_slots(survey->input, survey->nodes[node].slots);
     uint32_t slot = bitset_next(slots, SLOT_COUNT, 0);
     while (slot < SLOT_COUNT && survey->newest[slot] == node)
         slot = bitset_next(slots, SLOT_COUNT, slot + 1);
@@ -67,7 +67,7 @@ static void read_node(Holdings *holdings, NodeId node)
 {
     const Survey *survey = holdings->survey;
     const Member *member = &survey->nodes[node];
-    const Sim *sim = survey->facts->sim;
+    const Sim *sim = survey->input->sim;
     uint32_t first = holdings->keys.count;
     bool is_stale = has_outdated_claim(survey, node);
     bool is_needed = member->owned > 0 || survey->witness == NODE_NONE ||
@@ -290,7 +290,7 @@ void loss_describe(const Loss *loss, const Survey *survey, Repair *repair)
 {
     Risks risks = loss->risks;
     repair->had_keys = loss->had_keys;
-    append_counts(loss, &survey->facts->state, &repair->loss);
+    append_counts(loss, &survey->input->state, &repair->loss);
     if (loss->overwritten > 0)
         text_append(&repair->loss,
                     "%sThis loses the target's value of %u key%s, which may be the newer one.",

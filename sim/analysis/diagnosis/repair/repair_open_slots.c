@@ -15,7 +15,7 @@ static const OpenSlotState *find_mark(const Planner *planner, HostId host, uint1
     for (uint32_t i = 0; i < marks->count; i++) {
         if (marks->items[i].slot == slot) return &marks->items[i];
     }
-    marks = planner->facts->lists ? &planner->facts->lists->lone_marks : NULL;
+    marks = planner->input->lists ? &planner->input->lists->lone_marks : NULL;
     for (uint32_t i = 0; marks && i < marks->count; i++) {
         if (marks->items[i].slot == slot && marks->items[i].peer == host) return &marks->items[i];
     }
@@ -79,17 +79,17 @@ static HostId find_target(const Planner *planner, uint16_t slot, HostId source)
     return successor == HOST_NONE ? named : HOST_NONE;
 }
 
-static bool has_version(const Facts *facts, HostId host)
+static bool has_version(const DiagnosisInput *input, HostId host)
 {
     Slice version;
-    return lists_field(facts->lists, host, "redis_version", &version);
+    return lists_field(input->lists, host, "redis_version", &version);
 }
 
-static bool can_restore(const Facts *facts, HostId from, HostId to)
+static bool can_restore(const DiagnosisInput *input, HostId from, HostId to)
 {
-    return !facts->lists || !has_version(facts, from) || !has_version(facts, to) ||
-           rdb_version_reads(rdb_version_of(&facts->details[to].rules),
-                             rdb_version_of(&facts->details[from].rules));
+    return !input->lists || !has_version(input, from) || !has_version(input, to) ||
+           rdb_version_reads(rdb_version_of(&input->details[to].rules),
+                             rdb_version_of(&input->details[from].rules));
 }
 
 /* Returns whether the host is a primary, other than the owner, that imports the slot or to which the owner
@@ -115,7 +115,7 @@ static void correct_owners(Planner *planner, uint16_t slot)
         const Belief *listed = state_belief(planner->state, host, host_of(planner, owner)->node);
         const OpenSlotState *mark = find_mark(planner, host, slot);
         bool is_unsure =
-            planner->facts->lists && mark && mark->peer != host_of(planner, owner)->node;
+            planner->input->lists && mark && mark->peer != host_of(planner, owner)->node;
         if (is_unsure || !bitset_has(slots_of(planner, listed), slot))
             set_slot(planner, host, slot, "NODE", owner)->slot_step = SLOT_STEP_CORRECTION;
     }
@@ -143,7 +143,7 @@ static void close_at(Planner *planner, Closing closing, HostId host)
 {
     uint16_t slot = closing.slot;
     bool has_mark = find_mark(planner, host, slot) != NULL;
-    bool is_gathered = planner->facts->lists && closing.keeper != HOST_NONE &&
+    bool is_gathered = planner->input->lists && closing.keeper != HOST_NONE &&
                        may_have_keys(planner, host, slot, closing.owner, closing.target);
     if (host == closing.owner || host == closing.keeper || (!has_mark && !is_gathered) ||
         bitset_has(slots_of(planner, self_of(planner, host)), slot))
@@ -173,7 +173,7 @@ static bool can_gather(const Planner *planner, Closing closing)
     for (uint32_t i = 0; i < planner->members.count; i++) {
         HostId host = planner->members.items[i];
         if (may_have_keys(planner, host, closing.slot, closing.owner, closing.target) &&
-            !can_restore(planner->facts, host, closing.keeper))
+            !can_restore(planner->input, host, closing.keeper))
             return false;
     }
     return true;
@@ -200,7 +200,7 @@ HostId remedies_find_incompatible_target(const Planner *planner, uint16_t slot)
 {
     Closing closing = find_closing(planner, slot);
     bool is_compatible =
-        closing.target == HOST_NONE || can_restore(planner->facts, closing.owner, closing.target);
+        closing.target == HOST_NONE || can_restore(planner->input, closing.owner, closing.target);
     return is_compatible ? HOST_NONE : closing.target;
 }
 
@@ -227,7 +227,7 @@ static void finish(Planner *planner, uint16_t slot)
         close_at_all(planner, closing);
         return;
     }
-    bool is_unsure = planner->facts->lists != NULL; /* marks from node lists may be guesses */
+    bool is_unsure = planner->input->lists != NULL; /* marks from node lists may be guesses */
     if (is_unsure || !find_mark(planner, target, slot))
         set_slot(planner, target, slot, "IMPORTING", source);
     if (is_unsure || !leaving || leaving->peer != host_of(planner, target)->node)
@@ -248,7 +248,7 @@ static void cancel(Planner *planner, uint16_t slot)
     Closing closing = find_closing(planner, slot);
     /* The owner is being restarted, so its mark is not known yet. */
     if (closing.owner == HOST_NONE && planner->brings_back) return;
-    closing.keeper = planner->facts->lists ? closing.owner : HOST_NONE;
+    closing.keeper = planner->input->lists ? closing.owner : HOST_NONE;
     close_at_all(planner, closing);
     if (closing.target != HOST_NONE && !runs(planner, closing.target))
         set_slot(planner, closing.target, slot, "STABLE", HOST_NONE);
@@ -269,7 +269,7 @@ void remedies_cancel(Planner *planner, const uint64_t *slots)
 {
     remedy_begin(planner, HARM_ABANDON_DATA, "cancel migrating %s", words_slots(slots).chars);
     for (EACH_SLOT(slot, slots)) {
-        if (planner->facts->lists) correct_owners(planner, slot);
+        if (planner->input->lists) correct_owners(planner, slot);
     }
     for (EACH_SLOT(slot, slots)) cancel(planner, slot);
 }

@@ -31,7 +31,7 @@ NodeId overwrites_operand(const Survey *survey, const Action *action)
 {
     const char *id = strrchr(action->line, ' ') + 1;
     for (NodeId node = 0; node < survey->node_count; node++) {
-        if (strncmp(survey->facts->state.nodes.items[node].id, id, NODE_ID_SIZE) == 0) return node;
+        if (strncmp(survey->input->state.nodes.items[node].id, id, NODE_ID_SIZE) == 0) return node;
     }
     return NODE_NONE;
 }
@@ -93,7 +93,7 @@ static void add_action(Walk *walk, const Action *action)
 {
     const Survey *survey = walk->survey;
     NodeId node =
-        action->host == HOST_NONE ? NODE_NONE : facts_host(survey->facts, action->host)->node;
+        action->host == HOST_NONE ? NODE_NONE : input_host(survey->input, action->host)->node;
     if (node == NODE_NONE) return;
     NodeId kept = NODE_NONE;
     if (action_brings_back(action)) add_return(walk, action, node);
@@ -170,7 +170,7 @@ void overwrites_append_unsearched(const Plan *plan, const Survey *survey, Text *
     if (nodes.count > 0)
         text_append(out, "Clients lose any keys that only %s %s in the assigned slots.",
                     LIST(survey, &nodes), VERB(&nodes, "has", "have"));
-    else if (survey->facts->lists && has_unlisted_node(survey->facts->lists))
+    else if (survey->input->lists && has_unlisted_node(survey->input->lists))
         text_append(out, "A node that is in no list does not answer, and clients lose any keys "
                          "that it has in the assigned slots.");
     array_deinit(NULL, &nodes);

@@ -123,7 +123,7 @@ static void free_disk(Planner *planner, HostId host)
     if (host_of(planner, host)->disk_full)
         act_on(planner, host, ACTION_FREE_DISK, "free the disk of");
     else remedy_begin(planner, HARM_NONE, "save a snapshot of *%s*", name_of(planner, host));
-    if (!runs(planner, host) || !planner->facts->details[host].server.has_save_error) return;
+    if (!runs(planner, host) || !planner->input->details[host].server.has_save_error) return;
     /* Wait first, since the child process of a failing snapshot may still be running. */
     remedy_add(planner, (Action){.kind = ACTION_WAIT, .host = HOST_NONE, .number = 200});
     remedy_call(planner, host, "BGSAVE");
@@ -138,7 +138,7 @@ static void call_on(Planner *planner, HostId host, const char *title, const char
 /* Raises maxmemory to twice what the node uses. If that is unknown, as in a trace, removes the limit. */
 static void raise_memory(Planner *planner, HostId host)
 {
-    uint64_t used = planner->facts->details[host].server.used_memory;
+    uint64_t used = planner->input->details[host].server.used_memory;
     if (used == 0) {
         call_on(planner, host, "lift `maxmemory` on", "CONFIG SET maxmemory 0");
         return;
@@ -369,12 +369,12 @@ static void list_for_cause(Planner *planner, const Cause *cause)
         list_for(planner, cause, hosts->items[hosts->count - i]);
 }
 
-void remedies_list(Remedies *out, const Diagnosis *diagnosis, const Facts *facts,
+void remedies_list(Remedies *out, const Diagnosis *diagnosis, const DiagnosisInput *input,
                    const uint64_t *hosts)
 {
     Planner planner = {
-        .out = out, .diagnosis = diagnosis, .facts = facts, .state = &facts->state, .hosts = hosts};
-    for (uint32_t i = 0; i < facts->state.hosts.count; i++) {
+        .out = out, .diagnosis = diagnosis, .input = input, .state = &input->state, .hosts = hosts};
+    for (uint32_t i = 0; i < input->state.hosts.count; i++) {
         if (is_member(&planner, (HostId)i)) array_push(NULL, &planner.members, (HostId)i);
     }
     for (; planner.cause < diagnosis->causes.count; planner.cause++)

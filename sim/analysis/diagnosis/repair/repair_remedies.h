@@ -9,7 +9,7 @@
 typedef struct Planner {
     Remedies *out;
     const Diagnosis *diagnosis;
-    const Facts *facts;
+    const DiagnosisInput *input;
     const TraceState *state;
     const uint64_t *hosts;
     Hosts members;
@@ -94,7 +94,7 @@ static inline bool is_primary(const Planner *planner, HostId host)
 
 static inline const uint64_t *slots_of(const Planner *planner, const Belief *belief)
 {
-    return facts_slots(planner->facts, belief->slots);
+    return input_slots(planner->input, belief->slots);
 }
 
 /* Returns the running primary with the newest claim to the slot, or HOST_NONE. */

@@ -7,14 +7,14 @@
 
 static bool restarts_without_aof(const Survey *survey, HostId host)
 {
-    return !facts_has_process(survey->facts, host) &&
-           !survey->facts->details[host].config.appendonly;
+    return !input_has_process(survey->input, host) &&
+           !survey->input->details[host].config.appendonly;
 }
 
 static bool claims(const Survey *survey, NodeId node, uint32_t slot)
 {
     const Member *member = &survey->nodes[node];
-    return member->has_process && bitpool_has(survey->facts->slots, member->slots, slot);
+    return member->has_process && bitpool_has(survey->input->slots, member->slots, slot);
 }
 
 /* A SlotGroup stands for all slots that have the same owner before the repair, and the same owner after it. */
@@ -49,7 +49,7 @@ static void add_erasure(Risks *risks, const SlotGroup *group, RiskKind kind, Hos
 static void judge_successor(Risks *risks, const Survey *survey, const SlotGroup *group,
                             HostId successor)
 {
-    NodeId owner = survey->newest[group->first], node = facts_host(survey->facts, successor)->node;
+    NodeId owner = survey->newest[group->first], node = input_host(survey->input, successor)->node;
     if (node != NODE_NONE && survey->nodes[node].primary == owner) {
         const NodeFacts *link = &survey_details(survey, node)->replication;
         if (survey->nodes[node].has_process && !link->repl_link_up && link->repl_down_since_s == 0)
@@ -179,7 +179,7 @@ void risks_describe(const Risks *risks, const Survey *survey, Repair *repair)
         Hosts hosts = {0};
         bool is_erasure = kind < RISK_SNAPSHOT;
         Text *out = is_erasure ? &repair->loss : &repair->warning;
-        for (uint32_t host = 0; host < survey->facts->state.hosts.count; host++) {
+        for (uint32_t host = 0; host < survey->input->state.hosts.count; host++) {
             if (bitset_has(risks->hosts[kind], host)) array_push(NULL, &hosts, (HostId)host);
         }
         if (hosts.count > 0)

@@ -34,7 +34,7 @@ static bool await_service(Trial *trial, const Action *action)
 static bool is_replaced(const Search *search, HostId host)
 {
     const Survey *survey = search->holdings.survey;
-    NodeId node = facts_host(survey->facts, host)->node;
+    NodeId node = input_host(survey->input, host)->node;
     uint16_t slot = 0;
     while (slot < SLOT_COUNT && survey->newest[slot] != node) slot++;
     if (node == NODE_NONE || slot == SLOT_COUNT) return false;
@@ -131,7 +131,7 @@ static bool starts_owner(const Search *search, const Remedy *remedy)
 {
     const Survey *survey = search->holdings.survey;
     for (uint32_t i = 0; i < remedy->actions.count && remedy_starts_node(remedy); i++) {
-        NodeId node = facts_host(survey->facts, remedy->actions.items[i].host)->node;
+        NodeId node = input_host(survey->input, remedy->actions.items[i].host)->node;
         if (node != NODE_NONE && survey->nodes[node].owned > 0) return true;
     }
     return false;
@@ -172,10 +172,10 @@ static const Remedy *choose_next(const Search *search, const Remedies *offered,
 static bool push_next(Search *search, Plan *plan)
 {
     Remedies offered = {0};
-    Facts facts;
-    facts_of_sim(&facts, search->trial.sim);
-    remedies_list(&offered, &search->now, &facts, search->trial.hosts);
-    facts_deinit(&facts);
+    DiagnosisInput input;
+    input_of_sim(&input, search->trial.sim);
+    remedies_list(&offered, &search->now, &input, search->trial.hosts);
+    input_deinit(&input);
     const Remedy *next = choose_next(search, &offered, &plan->remedies);
     bool found = next != NULL;
     if (found) remedies_push_copy(&plan->remedies, next);

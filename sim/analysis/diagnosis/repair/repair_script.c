@@ -31,14 +31,15 @@ static SimSpan pause_before(const Remedy *remedy, const Action *action, SimSpan 
     return action->after > elapsed && !is_in_loop ? action->after - elapsed : 0;
 }
 
-static void add_step(Repair *repair, const Action *action, const Facts *facts, SimSpan elapsed)
+static void add_step(Repair *repair, const Action *action, const DiagnosisInput *input,
+                     SimSpan elapsed)
 {
-    array_push(NULL, &repair->steps, action_step(action, facts));
-    if (facts->lists) return;
+    array_push(NULL, &repair->steps, action_step(action, input));
+    if (input->lists) return;
     if (action->after > elapsed)
         text_append(next_line(&repair->lua), "wait \"%" PRIu64 "ms\"",
                     (action->after - elapsed) / SIM_MS);
-    action_append_lua(next_line(&repair->lua), action, &facts->state);
+    action_append_lua(next_line(&repair->lua), action, &input->state);
 }
 
 /* --- the script --- */
@@ -57,7 +58,7 @@ static void announce_remedy(RepairScript *script, uint32_t index)
 static void write_remedy(RepairScript *script, const Remedy *remedy, Repair *repair,
                          SimSpan *elapsed)
 {
-    const Facts *facts = script->survey->facts;
+    const DiagnosisInput *input = script->survey->input;
     for (uint32_t i = 0; i < remedy->actions.count; i++) {
         const Action *action = &remedy->actions.items[i];
         if (action->kind == ACTION_WAIT) continue;
@@ -66,15 +67,15 @@ static void write_remedy(RepairScript *script, const Remedy *remedy, Repair *rep
             append_sleep(shell_line(&script->shell), pause);
             append_sleep(next_line(&repair->commands), pause);
         }
-        add_step(repair, action, facts, *elapsed);
+        add_step(repair, action, input, *elapsed);
         *elapsed = action->after;
-        script->shell.is_tls |= action_needs_tls(action, facts);
+        script->shell.is_tls |= action_needs_tls(action, input);
         if (is_for_open_slots(remedy)) continue;
-        action_append_guarded_command(next_line(&repair->commands), action, facts);
+        action_append_guarded_command(next_line(&repair->commands), action, input);
         checks_write_action(script, remedy, action);
     }
     if (!is_for_open_slots(remedy)) return;
-    slot_loops_write_commands(remedy, facts, next_line(&repair->commands));
+    slot_loops_write_commands(remedy, input, next_line(&repair->commands));
     slot_loops_write_script(script, remedy);
 }
 
@@ -98,11 +99,11 @@ void plan_write_steps(const Plan *plan, const Survey *survey, Repair *repair)
                            .overwrites = overwrites_of_plan(plan, survey),
                            .forgotten = NODE_NONE};
     SimSpan elapsed = 0;
-    script.shell.program = action_program(survey->facts);
+    script.shell.program = action_program(survey->input);
     for (uint32_t i = 0; i < script.overwrites.count; i++) {
         Action query = {.kind = ACTION_CALL,
                         .host = survey->nodes[script.overwrites.items[i].copies.kept].host};
-        script.shell.is_tls |= action_needs_tls(&query, survey->facts);
+        script.shell.is_tls |= action_needs_tls(&query, survey->input);
     }
     checks_write_start(&script);
     for (uint32_t i = 0; i < plan->remedies.count; i++) {

@@ -27,7 +27,7 @@ void checks_write_action(RepairScript *script, const Remedy *remedy, const Actio
 void checks_write_end(RepairScript *script);
 
 /* These write a remedy for open slots, with one loop for all slots that have the same steps. */
-void slot_loops_write_commands(const Remedy *remedy, const Facts *facts, Text *out);
+void slot_loops_write_commands(const Remedy *remedy, const DiagnosisInput *input, Text *out);
 void slot_loops_write_script(RepairScript *script, const Remedy *remedy);
 
 #endif

@@ -124,7 +124,7 @@ static void check_uncovered_keys(RepairScript *script)
     bool may_hide = false;
     Slice version;
     for (EACH_NODE(node, &survey->voters))
-        may_hide |= !lists_field(survey->facts->lists, node, "redis_version", &version) ||
+        may_hide |= !lists_field(survey->input->lists, node, "redis_version", &version) ||
                     rules_version(&survey_details(survey, node)->rules) == PROFILE_REDIS_8_6;
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
         if (survey->owner[slot] == NODE_NONE) bitset_add(slots, slot);
@@ -141,7 +141,7 @@ static void begin_coverage_check(RepairScript *script, const Action *action)
     Shell *shell = &script->shell;
     text_append(shell_line(shell), "case $(%s %s%s --cluster check %s 2>&1) in",
                 shell_use(shell, SHELL_WITH_OPTIONS), shell->program,
-                action_needs_tls(action, script->survey->facts) ? " --tls" : "",
+                action_needs_tls(action, script->survey->input) ? " --tls" : "",
                 HOST(script, action->host));
 }
 

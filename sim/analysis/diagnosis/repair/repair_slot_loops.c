@@ -82,13 +82,13 @@ static void append_slots(Shell *shell, const uint64_t *slots)
 
 /* --- bare commands --- */
 
-static void append_loop(const Loop *loop, const Facts *facts, Text *out)
+static void append_loop(const Loop *loop, const DiagnosisInput *input, Text *out)
 {
     Shell header = {0};
     if (bitset_count(loop->slots, SLOT_WORDS) == 1) {
         for (const Action *action = loop->example.first; action < loop->example.end; action++) {
             if (action > loop->example.first) text_append(out, "\n");
-            action_append_guarded_command(out, action, facts);
+            action_append_guarded_command(out, action, input);
         }
         return;
     }
@@ -98,7 +98,7 @@ static void append_loop(const Loop *loop, const Facts *facts, Text *out)
     text_deinit(&header.body);
 }
 
-void slot_loops_write_commands(const Remedy *remedy, const Facts *facts, Text *out)
+void slot_loops_write_commands(const Remedy *remedy, const DiagnosisInput *input, Text *out)
 {
     Loops loops = {0};
     for (SlotSteps steps = {0}; next_steps(remedy, &steps);) {
@@ -106,13 +106,13 @@ void slot_loops_write_commands(const Remedy *remedy, const Facts *facts, Text *o
         for (const Action *action = steps.first; action < steps.end; action++) {
             Action looped = with_variable(action);
             text_append(&body, "\n  ");
-            action_append_guarded_command(&body, &looped, facts);
+            action_append_guarded_command(&body, &looped, input);
         }
         add_to_loop(&loops, steps, &body);
     }
     for (uint32_t i = 0; i < loops.count; i++) {
         if (i > 0) text_append(out, "\n");
-        append_loop(&loops.items[i], facts, out);
+        append_loop(&loops.items[i], input, out);
     }
     loops_deinit(&loops);
 }
@@ -152,7 +152,7 @@ static void write_command(RepairScript *script, const Action *action)
 /* While the source has its mark, new keys go to the target, so the source stays empty (protocol.md §9.2). */
 static void write_finish(RepairScript *script, SlotSteps steps, const Action *move)
 {
-    const Lists *lists = script->survey->facts->lists;
+    const Lists *lists = script->survey->input->lists;
     NodeId source = checks_node_at(script, move->host);
     const OpenSlotState *mark = find_leaving(script->survey, source, steps.slot);
     const NodeList *own = lists ? lists->nodes[source].own : NULL;

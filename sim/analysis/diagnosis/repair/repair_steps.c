@@ -188,10 +188,10 @@ static void append_lua(Text *out, const Action *action, const TraceState *state)
 
 /* --- as a step --- */
 
-RepairStep action_step(const Action *action, const Facts *facts)
+RepairStep action_step(const Action *action, const DiagnosisInput *input)
 {
     RepairStep step = {.host = action->host, .after = action->after};
-    action_append_guarded_command(&step.command, action, facts);
-    if (!facts->lists) append_lua(&step.lua, action, &facts->state);
+    action_append_guarded_command(&step.command, action, input);
+    if (!input->lists) append_lua(&step.lua, action, &input->state);
     return step;
 }

@@ -63,7 +63,7 @@ void remedies_meet(Planner *planner, const Hosts *lost)
 
 void remedies_announce(Planner *planner, HostId host)
 {
-    const PublishedHosts *published = &planner->facts->published;
+    const PublishedHosts *published = &planner->input->published;
     AddrState address = address_of(planner, host);
     for (uint32_t i = 0; i < published->count; i++) {
         if (published->items[i].host == host) address = published->items[i].addr;
@@ -184,7 +184,7 @@ static HostId find_receiver(const Planner *planner, HostId except)
     for (uint32_t i = 0; i < planner->members.count; i++) {
         HostId host = planner->members.items[i];
         if (host == except || !is_primary(planner, host)) continue;
-        uint32_t count = bitpool_members(planner->facts->slots, self_of(planner, host)->slots);
+        uint32_t count = bitpool_members(planner->input->slots, self_of(planner, host)->slots);
         if (count == 0) count = SLOT_COUNT; /* an empty primary may be outside the cluster */
         if (count >= fewest) continue;
         best = host;
@@ -232,11 +232,11 @@ static HostId find_holder(const Planner *planner, const uint64_t *slots)
 {
     KeyMarks keys = {0};
     HostId holder = HOST_NONE;
-    for (uint32_t i = 0; planner->facts->sim && i < planner->members.count && holder == HOST_NONE;
+    for (uint32_t i = 0; planner->input->sim && i < planner->members.count && holder == HOST_NONE;
          i++) {
         HostId host = planner->members.items[i];
         array_clear(&keys);
-        if (is_primary(planner, host)) sim_mark_keys(planner->facts->sim, host, NULL, &keys);
+        if (is_primary(planner, host)) sim_mark_keys(planner->input->sim, host, NULL, &keys);
         for (uint32_t k = 0; k < keys.count; k++) {
             if (bitset_has(slots, keys.items[k].slot)) holder = host;
         }
@@ -252,7 +252,7 @@ static void unassign_on_replicas(Planner *planner, HostId primary, const uint64_
     for (uint32_t i = 0; i < planner->members.count; i++) {
         HostId host = planner->members.items[i];
         if (!runs(planner, host) || primary_of(planner, host) != primary ||
-            rule_on(&planner->facts->details[host].rules, RULE_ASSIGNING_CLEARS_BIT))
+            rule_on(&planner->input->details[host].rules, RULE_ASSIGNING_CLEARS_BIT))
             continue;
         uint64_t marked[SLOT_WORDS];
         const uint64_t *listed =
@@ -268,7 +268,7 @@ void remedies_unassign_replicas(Planner *planner, HostId host)
     remedy_begin(planner, HARM_SETTING, "correct the slot map of *%s*", name_of(planner, host));
     for (uint32_t node = 0; node < planner->state->nodes.count; node++) {
         uint64_t slots[SLOT_WORDS];
-        if (defect_list_replica_slots(planner->facts, host, (NodeId)node, slots))
+        if (defect_list_replica_slots(planner->input, host, (NodeId)node, slots))
             add_ranges(planner, host, "DELSLOTSRANGE", slots);
     }
 }

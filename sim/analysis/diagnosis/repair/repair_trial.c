@@ -124,18 +124,18 @@ Slice trial_await(Trial *trial, uint32_t call, SimSpan limit)
 
 void trial_await_voters(Trial *trial, HostId replica)
 {
-    Facts facts;
+    DiagnosisInput input;
     Survey survey;
     Hosts voters = {0};
     NodeId node = sim_host_node(trial->sim, replica);
-    facts_of_sim(&facts, trial->sim);
-    survey_init(&survey, &facts, trial->hosts);
+    input_of_sim(&input, trial->sim);
+    survey_init(&survey, &input, trial->hosts);
     for (EACH_NODE(voter, &survey.voters)) {
         if (matrix_has(&survey.links, voter, node))
             array_push(NULL, &voters, survey.nodes[voter].host);
     }
     survey_deinit(&survey);
-    facts_deinit(&facts);
+    input_deinit(&input);
     SimTime end = sim_now(trial->sim) + CONNECT_LIMIT;
     for (uint32_t i = 0; i < voters.count; i++) {
         Belief belief;

@@ -143,16 +143,16 @@ static void list_members(const Survey *survey, uint64_t *hosts)
 void diagnosis_suggest_repairs(Diagnosis *diagnosis, const Trace *trace, uint64_t seq,
                                const uint64_t *hosts)
 {
-    Facts facts;
+    DiagnosisInput input;
     Survey survey;
     uint64_t members[BITSET_WORDS_HOSTS] = {0};
     if (!diagnosis_wants_repair(diagnosis)) return;
-    facts_of_trace(&facts, trace, seq, diagnosis->time);
-    survey_init(&survey, &facts, hosts);
+    input_of_trace(&input, trace, seq, diagnosis->time);
+    survey_init(&survey, &input, hosts);
     list_members(&survey, members);
     repairs_guess(diagnosis, &survey, members);
     survey_deinit(&survey);
-    facts_deinit(&facts);
+    input_deinit(&input);
 }
 
 /* The survey borrows from the simulator, but stays usable during the trials: only its copied state and the slot sets,
@@ -163,13 +163,13 @@ void diagnosis_test_repairs(Diagnosis *diagnosis, Sim *sim, const uint64_t *host
     uint64_t members[BITSET_WORDS_HOSTS] = {0};
     Remedies offered = {0};
     Plans plans = {0};
-    Facts facts;
+    DiagnosisInput input;
     Survey survey;
     if (!diagnosis_wants_repair(diagnosis)) return;
-    facts_of_sim(&facts, sim);
-    survey_init(&survey, &facts, hosts);
+    input_of_sim(&input, sim);
+    survey_init(&survey, &input, hosts);
     list_members(&survey, members);
-    remedies_list(&offered, diagnosis, &facts, members);
+    remedies_list(&offered, diagnosis, &input, members);
     if (offered.count > 0 && trial_open(&search.trial, sim, members)) {
         offer_waiting(&offered, diagnosis);
         holdings_read(&search.holdings, &survey);
@@ -182,5 +182,5 @@ void diagnosis_test_repairs(Diagnosis *diagnosis, Sim *sim, const uint64_t *host
     array_deinit(NULL, &search.holdings.keys);
     diagnosis_deinit(&search.now);
     survey_deinit(&survey);
-    facts_deinit(&facts);
+    input_deinit(&input);
 }

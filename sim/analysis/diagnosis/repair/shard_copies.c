@@ -31,10 +31,10 @@ static uint64_t id_of_point(const ReplPoint *point)
 
 static bool read_history(const Survey *survey, NodeId node, History *history)
 {
-    const Lists *lists = survey->facts->lists;
+    const Lists *lists = survey->input->lists;
     const HostDetails *details = survey_details(survey, node);
     int64_t offset, next_offset;
-    if (survey->facts->sim) {
+    if (survey->input->sim) {
         *history = (History){id_of_point(&details->point), details->point.offset,
                              id_of_point(&details->previous_point), details->previous_point.offset,
                              details->previous_point.is_known};
@@ -70,13 +70,13 @@ static bool read_traced_keys(const Survey *survey, NodeId node, uint64_t *keys)
 
 bool shard_copy_keys(const Survey *survey, NodeId node, uint64_t *keys)
 {
-    const Facts *facts = survey->facts;
+    const DiagnosisInput *input = survey->input;
     const Member *member = &survey->nodes[node];
-    if (facts->lists) return lists_keys(facts->lists, node, keys);
-    if (!facts->sim) return read_traced_keys(survey, node, keys);
+    if (input->lists) return lists_keys(input->lists, node, keys);
+    if (!input->sim) return read_traced_keys(survey, node, keys);
     if (member->is_replaced || survey_details(survey, node)->is_starting) return false;
     *keys = member->has_process ? survey_details(survey, node)->keys
-                                : count_saved_keys(facts->sim, member->host);
+                                : count_saved_keys(input->sim, member->host);
     return true;
 }
 
@@ -90,7 +90,7 @@ bool shard_copy_is_empty(const Survey *survey, NodeId node)
  * attempt. */
 bool shard_copy_may_be_frozen(const Survey *survey, NodeId node)
 {
-    const Lists *lists = survey->facts->lists;
+    const Lists *lists = survey->input->lists;
     uint32_t open = 0;
     if (!lists || lists_runs(lists, node)) return false;
     for (EACH_PROBLEM(problem, lists->twin)) {
@@ -105,7 +105,7 @@ bool shard_copy_may_be_frozen(const Survey *survey, NodeId node)
 /* A link to a frozen primary stays up for most of repl-timeout, so its failure explains less of the downtime. */
 int64_t shard_copy_disconnected_s(const Survey *survey, NodeId replica, NodeId primary)
 {
-    const Lists *lists = survey->facts->lists;
+    const Lists *lists = survey->input->lists;
     int64_t down_s;
     if (!lists || !lists_number(lists, replica, "master_link_down_since_seconds", &down_s))
         return 0;
@@ -117,7 +117,7 @@ int64_t shard_copy_disconnected_s(const Survey *survey, NodeId replica, NodeId p
 
 static bool has_restarted_since(const Survey *survey, NodeId node, NodeId absent)
 {
-    const Lists *lists = survey->facts->lists;
+    const Lists *lists = survey->input->lists;
     int64_t uptime_s;
     if (!lists || survey_details(survey, node)->config.appendonly) return false;
     return lists_number(lists, node, "uptime_in_seconds", &uptime_s) &&
@@ -176,7 +176,7 @@ static CopyVerdict compare_with_absent(const Survey *survey, CopyComparison pair
 
 CopyComparison shard_copy_compare(const Survey *survey, NodeId kept, NodeId erased)
 {
-    const Lists *lists = survey->facts->lists;
+    const Lists *lists = survey->input->lists;
     CopyComparison pair = {kept, erased, COPY_CONTAINED};
     bool has_memory = survey->nodes[erased].has_process;
     if (has_memory && shard_copy_is_empty(survey, erased)) return pair;
@@ -193,7 +193,7 @@ CopyComparison shard_copy_compare(const Survey *survey, NodeId kept, NodeId eras
  * an offset of 0 or 1, whatever it has loaded. */
 bool shard_copy_is_newer(const Survey *survey, NodeId node, NodeId other, bool *is_tie)
 {
-    const Lists *lists = survey->facts->lists;
+    const Lists *lists = survey->input->lists;
     int64_t offset, other_offset;
     uint64_t keys, other_keys;
     *is_tie = false;
@@ -228,7 +228,7 @@ static NodeId guess_successor(const Survey *survey, NodeId former)
 static NodeId find_successor(const Survey *survey, NodeId primary)
 {
     const Member *member = &survey->nodes[primary];
-    const uint64_t *slots = facts_slots(survey->facts, member->slots);
+    const uint64_t *slots = input_slots(survey->input, member->slots);
     for (EACH_SLOT(slot, slots)) {
         if (survey->newest[slot] != primary) return survey->newest[slot];
     }
@@ -261,7 +261,7 @@ static bool has_any_key(const Survey *survey)
  * another time. */
 bool shard_copy_is_isolated(const Survey *survey, NodeId node)
 {
-    const Lists *lists = survey->facts->lists;
+    const Lists *lists = survey->input->lists;
     NodeId primary = survey->nodes[node].primary;
     if (primary == NODE_NONE || !survey->nodes[primary].runs) return false;
     bool is_linked = survey->nodes[node].runs &&

@@ -1,5 +1,5 @@
-/* mesh_facts.c -- see mesh_facts.h. */
-#include "viz/figures/gossip/mesh_facts.h"
+/* mesh_read.c -- see mesh_read.h. */
+#include "viz/figures/gossip/mesh_read.h"
 
 #include "sim/trace/record.h"
 

@@ -1,7 +1,7 @@
-/* lists_facts.h -- These functions read from the trace what lists.c draws: which nodes get a list, and the state of
+/* lists_read.h -- These functions read from the trace what lists.c draws: which nodes get a list, and the state of
  * each entry. */
-#ifndef GOSSIP_LISTS_FACTS_H
-#define GOSSIP_LISTS_FACTS_H
+#ifndef GOSSIP_LISTS_READ_H
+#define GOSSIP_LISTS_READ_H
 
 #include "viz/figures/gossip/lists.h"
 

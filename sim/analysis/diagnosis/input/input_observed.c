@@ -1,11 +1,11 @@
-/* facts_observed.c -- the conditions of servers and the recent failures of clients (facts.h). */
-#include "sim/analysis/diagnosis/input/facts.h"
+/* input_observed.c -- the conditions of servers and the recent failures of clients (input.h). */
+#include "sim/analysis/diagnosis/input/input.h"
 #include "sim/trace/client_end.h"
 #include "sim/trace/record.h"
 
 #define RECENT SIM_SEC
 
-void facts_apply_condition(HostDetails *details, uint16_t condition)
+void input_apply_condition(HostDetails *details, uint16_t condition)
 {
     ServerCondition *server = &details->server;
     if (server->pause == PAUSE_OFF) /* no command gave the duration, so assume that of a handover */
@@ -31,22 +31,22 @@ static uint16_t implied_condition(const HostDetails *details)
     return condition;
 }
 
-RequestResult facts_result(const Facts *facts, HostId host, Access access)
+RequestResult input_result(const DiagnosisInput *input, HostId host, Access access)
 {
-    HostState state = *facts_host(facts, host);
-    if (!facts->has_conditions) state.observed.condition = implied_condition(&facts->details[host]);
+    HostState state = *input_host(input, host);
+    if (!input->has_conditions) state.observed.condition = implied_condition(&input->details[host]);
     return observed_result(&state, access);
 }
 
-void facts_read_failures(Facts *facts, const Trace *trace, uint64_t seq)
+void input_read_failures(DiagnosisInput *input, const Trace *trace, uint64_t seq)
 {
     ClientParts parts = {0};
-    for (uint64_t i = trace_last_at(trace, clock_since(facts->now, RECENT)) + 1; i <= seq; i++) {
+    for (uint64_t i = trace_last_at(trace, clock_since(input->now, RECENT)) + 1; i <= seq; i++) {
         TraceRecord record;
         ClientOperation operation;
         trace_get(trace, i, &record);
         if (client_operation_ended(&parts, &record, &operation) && operation.is_workload &&
             operation.end != CLIENT_OK)
-            bitset_add(facts->failing_clients, record.host);
+            bitset_add(input->failing_clients, record.host);
     }
 }

@@ -1,5 +1,5 @@
-/* service.c -- see service.h. */
-#include "sim/analysis/facts/service.h"
+/* slot_request.c -- see slot_request.h. */
+#include "sim/analysis/facts/slot_request.h"
 
 #define REDIRECTS_MAX 8
 

@@ -1,5 +1,5 @@
-/* outline.c -- see outline.h. */
-#include "sim/analysis/diagnosis/outline.h"
+/* diagnosis_text.c -- see diagnosis_text.h. */
+#include "sim/analysis/diagnosis/diagnosis_text.h"
 
 #include "sim/analysis/diagnosis/causes/defects.h"
 
@@ -28,31 +28,32 @@ const char *outlook_id(Outlook outlook)
 }
 
 /* Returns the text of the new line, which is valid until the next one is added. */
-static Text *add_line(Outline *outline, OutlineKind kind, const char *margin, const char *text)
+static Text *add_line(DiagnosisText *layout, DiagnosisLineKind kind, const char *margin,
+                      const char *text)
 {
-    OutlineLine line = {.kind = kind};
+    DiagnosisLine line = {.kind = kind};
     snprintf(line.margin, sizeof(line.margin), "%s", margin);
     text_append(&line.text, "%s", text);
-    array_push(NULL, outline, line);
-    return &outline->items[outline->count - 1].text;
+    array_push(NULL, layout, line);
+    return &layout->items[layout->count - 1].text;
 }
 
-static Text *add_item(Outline *outline, uint32_t index, const Text *text)
+static Text *add_item(DiagnosisText *layout, uint32_t index, const Text *text)
 {
     char margin[16];
     snprintf(margin, sizeof(margin), "%3u. ", index + 1);
-    return add_line(outline, OUTLINE_PROSE, margin, text_chars(text));
+    return add_line(layout, DIAGNOSIS_PROSE, margin, text_chars(text));
 }
 
-static void add_cause(Outline *outline, uint32_t index, const Cause *cause,
+static void add_cause(DiagnosisText *layout, uint32_t index, const Cause *cause,
                       const char *const *names)
 {
     const Hosts *hosts = &cause->hosts;
     const char *rule = cause_rule(cause->kind);
-    add_item(outline, index, &cause->text);
+    add_item(layout, index, &cause->text);
     if (cause->defect != DEFECT_NONE)
-        add_line(outline, OUTLINE_PROSE, IN_ITEM, text_chars(&cause->defect_text));
-    Text *details = add_line(outline, OUTLINE_PROSE, IN_ITEM, "Cause: ");
+        add_line(layout, DIAGNOSIS_PROSE, IN_ITEM, text_chars(&cause->defect_text));
+    Text *details = add_line(layout, DIAGNOSIS_PROSE, IN_ITEM, "Cause: ");
     text_append(details, "%s", cause_id(cause->kind));
     for (uint32_t i = 0; i < hosts->count && i < NAMES_MAX; i++)
         text_append(details, "%s*%s*", i == 0 ? " (" : ", ", names[hosts->items[i]]);
@@ -68,24 +69,23 @@ static bool has_script(const Repair *repair)
     return text_chars(&repair->script)[0] == '(';
 }
 
-static void add_steps(Outline *outline, const Repair *repair, RepairForm form)
+static void add_steps(DiagnosisText *layout, const Repair *repair, RepairForm form)
 {
-    uint32_t first = outline->count;
-    outline_add_commands(outline, IN_ITEM MARGIN,
-                         form == REPAIRS_FOR_SCENARIO ? &repair->lua : &repair->commands);
-    uint32_t count = outline->count - first;
+    uint32_t first = layout->count;
+    diagnosis_text_add_commands(layout, IN_ITEM MARGIN,
+                                form == REPAIRS_FOR_SCENARIO ? &repair->lua : &repair->commands);
+    uint32_t count = layout->count - first;
     if (form != REPAIRS_FOR_SERVERS || !has_script(repair) || count <= COMMANDS_MAX) return;
-    while (outline->count >= first + COMMANDS_MAX)
-        text_deinit(&outline->items[--outline->count].text);
-    text_append(add_line(outline, OUTLINE_COMMAND, IN_ITEM MARGIN, ""), "# and %u more lines",
+    while (layout->count >= first + COMMANDS_MAX) text_deinit(&layout->items[--layout->count].text);
+    text_append(add_line(layout, DIAGNOSIS_COMMAND, IN_ITEM MARGIN, ""), "# and %u more lines",
                 count - COMMANDS_MAX + 1);
 }
 
 /* Adds one repair. Its risks are printed before its commands, so that they are read first. */
-static void add_repair(Outline *outline, uint32_t index, const Repair *repair, RepairForm form)
+static void add_repair(DiagnosisText *layout, uint32_t index, const Repair *repair, RepairForm form)
 {
-    add_item(outline, index, &repair->title);
-    Text *result = add_line(outline, OUTLINE_PROSE, IN_ITEM,
+    add_item(layout, index, &repair->title);
+    Text *result = add_line(layout, DIAGNOSIS_PROSE, IN_ITEM,
                             repair->is_tested ? "Tested: it takes " : "Untested");
     if (repair->is_tested) text_append_span(result, repair->takes);
     text_append(result, ". %s",
@@ -94,20 +94,20 @@ static void add_repair(Outline *outline, uint32_t index, const Repair *repair, R
                 : repair->is_tested ? "The cluster has no keys, so this proves nothing about loss."
                                     : "It may lose data.");
     if (repair->warning.size > 0)
-        add_line(outline, OUTLINE_PROSE, IN_ITEM, text_chars(&repair->warning));
-    add_steps(outline, repair, form);
+        add_line(layout, DIAGNOSIS_PROSE, IN_ITEM, text_chars(&repair->warning));
+    add_steps(layout, repair, form);
 }
 
-void outline_add_commands(Outline *outline, const char *margin, const Text *lines)
+void diagnosis_text_add_commands(DiagnosisText *layout, const char *margin, const Text *lines)
 {
     for (const char *at = text_chars(lines); *at != '\0';) {
         uint32_t size = (uint32_t)strcspn(at, "\n");
-        text_append_bytes(add_line(outline, OUTLINE_COMMAND, margin, ""), at, size);
+        text_append_bytes(add_line(layout, DIAGNOSIS_COMMAND, margin, ""), at, size);
         at += size + (at[size] == '\n');
     }
 }
 
-static void add_usage(Outline *outline, const Diagnosis *diagnosis, RepairForm form)
+static void add_usage(DiagnosisText *layout, const Diagnosis *diagnosis, RepairForm form)
 {
     static const char *const usage[] = {
         [REPAIRS_FOR_SERVERS] =
@@ -120,61 +120,64 @@ static void add_usage(Outline *outline, const Diagnosis *diagnosis, RepairForm f
         if (form == REPAIRS_FOR_SERVERS && !has_script(repair)) continue;
         if (form == REPAIRS_FOR_MESSAGE && !strstr(text_chars(&repair->commands), "-cli "))
             continue;
-        add_line(outline, OUTLINE_PROSE, MARGIN, usage[form]);
+        add_line(layout, DIAGNOSIS_PROSE, MARGIN, usage[form]);
         return;
     }
 }
 
-void outline_write_state(Outline *outline, const Diagnosis *diagnosis, const char *const *names)
+void diagnosis_text_write_state(DiagnosisText *layout, const Diagnosis *diagnosis,
+                                const char *const *names)
 {
-    add_line(outline, OUTLINE_HEADING, "", "What clients experience");
-    add_line(outline, OUTLINE_PROSE, MARGIN, text_chars(&diagnosis->clients));
+    add_line(layout, DIAGNOSIS_HEADING, "", "What clients experience");
+    add_line(layout, DIAGNOSIS_PROSE, MARGIN, text_chars(&diagnosis->clients));
     if (diagnosis_is_healthy(diagnosis)) return;
 
-    add_line(outline, OUTLINE_HEADING, "", "Why");
+    add_line(layout, DIAGNOSIS_HEADING, "", "Why");
     for (uint32_t i = 0; i < diagnosis->causes.count; i++)
-        add_cause(outline, i, &diagnosis->causes.items[i], names);
+        add_cause(layout, i, &diagnosis->causes.items[i], names);
 
-    add_line(outline, OUTLINE_HEADING, "", "Whether it recovers");
-    add_line(outline, OUTLINE_PROSE, MARGIN, text_chars(&diagnosis->forecast));
+    add_line(layout, DIAGNOSIS_HEADING, "", "Whether it recovers");
+    add_line(layout, DIAGNOSIS_PROSE, MARGIN, text_chars(&diagnosis->forecast));
 }
 
-void outline_write_repairs(Outline *outline, const Diagnosis *diagnosis, RepairForm form)
+void diagnosis_text_write_repairs(DiagnosisText *layout, const Diagnosis *diagnosis,
+                                  RepairForm form)
 {
     if (diagnosis->repairs.count == 0) return;
 
-    add_line(outline, OUTLINE_HEADING, "",
+    add_line(layout, DIAGNOSIS_HEADING, "",
              diagnosis->repairs.count == 1 ? "What would help"
                                            : "What would help (any one of these)");
-    add_usage(outline, diagnosis, form);
+    add_usage(layout, diagnosis, form);
     for (uint32_t i = 0; i < diagnosis->repairs.count; i++)
-        add_repair(outline, i, &diagnosis->repairs.items[i], form);
+        add_repair(layout, i, &diagnosis->repairs.items[i], form);
 }
 
-void outline_write_scripts(Outline *outline, const Diagnosis *diagnosis)
+void diagnosis_text_write_scripts(DiagnosisText *layout, const Diagnosis *diagnosis)
 {
     for (uint32_t i = 0; i < diagnosis->repairs.count; i++) {
         const Repair *repair = &diagnosis->repairs.items[i];
         if (!has_script(repair)) continue;
-        text_append(add_line(outline, OUTLINE_HEADING, "", ""), "Checked script for repair %u",
+        text_append(add_line(layout, DIAGNOSIS_HEADING, "", ""), "Checked script for repair %u",
                     i + 1);
-        Text *usage = add_line(outline, OUTLINE_PROSE, MARGIN, text_chars(&repair->title));
+        Text *usage = add_line(layout, DIAGNOSIS_PROSE, MARGIN, text_chars(&repair->title));
         text_append(usage, ". Paste the whole block, from `(` to `)`.");
         if (repair->calls_redis)
             text_append(usage, " Before that, export `REDISCLI_AUTH` for a password, and "
                                "`CLI_OPTIONS` for options such as `--user` or `--cacert`.");
-        outline_add_commands(outline, MARGIN, &repair->script);
+        diagnosis_text_add_commands(layout, MARGIN, &repair->script);
     }
 }
 
-void outline_write(Outline *outline, const Diagnosis *diagnosis, const char *const *names)
+void diagnosis_text_write(DiagnosisText *layout, const Diagnosis *diagnosis,
+                          const char *const *names)
 {
-    outline_write_state(outline, diagnosis, names);
-    outline_write_repairs(outline, diagnosis, REPAIRS_FOR_SCENARIO);
+    diagnosis_text_write_state(layout, diagnosis, names);
+    diagnosis_text_write_repairs(layout, diagnosis, REPAIRS_FOR_SCENARIO);
 }
 
-void outline_deinit(Outline *outline)
+void diagnosis_text_deinit(DiagnosisText *layout)
 {
-    for (uint32_t i = 0; i < outline->count; i++) text_deinit(&outline->items[i].text);
-    array_deinit(NULL, outline);
+    for (uint32_t i = 0; i < layout->count; i++) text_deinit(&layout->items[i].text);
+    array_deinit(NULL, layout);
 }

@@ -1,10 +1,10 @@
-/* facts.h -- This module gathers the state that a diagnosis reads, in one form for a simulator, a trace and the node
+/* input.h -- This module gathers the state that a diagnosis reads, in one form for a simulator, a trace and the node
  * lists of a real cluster, so that the rest of the diagnosis need not distinguish them.
  *
  * The state from a simulator is exact. A trace provides only the TraceState; the other details are rebuilt from its
  * commands and earlier records. For node lists, see lists.h. */
-#ifndef DIAGNOSIS_FACTS_H
-#define DIAGNOSIS_FACTS_H
+#ifndef DIAGNOSIS_INPUT_H
+#define DIAGNOSIS_INPUT_H
 
 #include "sim/world/query/details.h"
 #include "sim/world/published.h"
@@ -18,9 +18,9 @@ typedef struct HostHistory {
     SimTime limit_set_at; /* when its maxmemory was last changed */
 } HostHistory;
 
-typedef struct Facts {
+typedef struct DiagnosisInput {
     SimTime now;
-    TraceState state; /* read slot sets with facts_slots, not from state.slots */
+    TraceState state; /* read slot sets with input_slots, not from state.slots */
     const BitPool *slots;
     HostDetails *details;         /* by HostId */
     OpenSlotStates *copied_marks; /* by HostId; see sim_copied_marks */
@@ -43,55 +43,55 @@ typedef struct Facts {
     const struct Lists *lists; /* NULL unless the state is from node lists */
     /* For node lists: failed primaries whose election is overdue. */
     uint64_t overdue[BITSET_WORDS_HOSTS];
-} Facts;
+} DiagnosisInput;
 
 /* Reads the state of a simulator. The result borrows from it, and is valid until the simulator advances or is
  * restored. */
-void facts_of_sim(Facts *facts, const Sim *sim);
-void facts_of_trace(Facts *facts, const Trace *trace, uint64_t seq, SimTime time);
-void facts_deinit(Facts *facts);
+void input_of_sim(DiagnosisInput *input, const Sim *sim);
+void input_of_trace(DiagnosisInput *input, const Trace *trace, uint64_t seq, SimTime time);
+void input_deinit(DiagnosisInput *input);
 
-static inline const HostState *facts_host(const Facts *facts, HostId host)
+static inline const HostState *input_host(const DiagnosisInput *input, HostId host)
 {
-    return &facts->state.hosts.items[host];
+    return &input->state.hosts.items[host];
 }
 
-static inline const uint64_t *facts_slots(const Facts *facts, SlotsId slots)
+static inline const uint64_t *input_slots(const DiagnosisInput *input, SlotsId slots)
 {
-    return bitpool_words(facts->slots, slots);
+    return bitpool_words(input->slots, slots);
 }
 
-static inline bool facts_has_process(const Facts *facts, HostId host)
+static inline bool input_has_process(const DiagnosisInput *input, HostId host)
 {
-    ProcessStatus status = facts_host(facts, host)->status;
+    ProcessStatus status = input_host(input, host)->status;
     return status == PROCESS_RUNNING || status == PROCESS_IS_FROZEN;
 }
 
 /* Returns what the clock of a host will show `later` from now. */
-NodeMs facts_clock(const Facts *facts, HostId host, SimSpan later);
-PeerTimes facts_peer_times(const Facts *facts, HostId observer, NodeId node);
+NodeMs input_clock(const DiagnosisInput *input, HostId host, SimSpan later);
+PeerTimes input_peer_times(const DiagnosisInput *input, HostId observer, NodeId node);
 
 /* Like observed_result. If no server condition was recorded, uses the condition that the host's details imply. */
-RequestResult facts_result(const Facts *facts, HostId host, Access access);
+RequestResult input_result(const DiagnosisInput *input, HostId host, Access access);
 
 /* Returns the configuration that one host of `state` had at an earlier time. */
-NodeConfig facts_config_at(const Trace *trace, const TraceState *state, HostId host, SimTime time);
+NodeConfig input_config_at(const Trace *trace, const TraceState *state, HostId host, SimTime time);
 
 /* --- for the other files of this folder --- */
 
-/* facts_apply_condition replaces inferred details with a recorded server condition. facts_read_failures sets
+/* input_apply_condition replaces inferred details with a recorded server condition. input_read_failures sets
  * failing_clients from the records up to `seq`. */
-void facts_apply_condition(HostDetails *details, uint16_t condition);
-void facts_read_failures(Facts *facts, const Trace *trace, uint64_t seq);
+void input_apply_condition(HostDetails *details, uint16_t condition);
+void input_read_failures(DiagnosisInput *input, const Trace *trace, uint64_t seq);
 
 /* Calls `take` for each command up to `until` whose kind has a bit in `kinds`. */
 typedef void CommandTaker(void *context, const Command *command);
-void facts_each_command(const Trace *trace, SimTime until, uint64_t kinds, CommandTaker *take,
+void input_each_command(const Trace *trace, SimTime until, uint64_t kinds, CommandTaker *take,
                         void *context);
 #define COMMAND_BIT(kind) (UINT64_C(1) << CMD_##kind)
 /* Reads the published ports, TLS hosts, replica readers and running operations from the commands up to `until`. */
-void facts_read_commands(Facts *facts, const Trace *trace, SimTime until);
+void input_read_commands(DiagnosisInput *input, const Trace *trace, SimTime until);
 /* Reads the configuration of each host from the commands up to `until`. */
-void facts_read_config(Facts *facts, const Trace *trace, SimTime until);
+void input_read_config(DiagnosisInput *input, const Trace *trace, SimTime until);
 
 #endif

@@ -1,4 +1,4 @@
-/* lists_facts.c -- This file infers the processes from the lists, and the tables of the nodes that have no list
+/* lists_state.c -- This file infers the processes from the lists, and the tables of the nodes that have no list
  * (lists.h). */
 #include "sim/analysis/diagnosis/lists/list_problems.h"
 #include "sim/cluster/clusterstate.h"
@@ -32,7 +32,7 @@ Belief lists_own_belief(const Lists *lists, NodeId node)
     const NodeList *own = lists->nodes[node].own;
     Belief belief = own ? own->entries[node].belief : lists_newest(lists, node)->belief;
     if (!own || own->is_anonymous || !lists_has_ip(lists, belief.addr))
-        belief.addr = facts_host(&lists->facts, node)->addr;
+        belief.addr = input_host(&lists->input, node)->addr;
     belief.flags = (uint16_t)((belief.flags & ~(FLAGS_FAILING | FLAG_NOADDR)) | FLAG_MYSELF);
     return belief;
 }
@@ -47,7 +47,7 @@ static Belief belief_of(const Lists *lists, NodeId node, NodeId other)
     if (listed->own || !belief.known || !lists_runs(lists, other)) return belief;
     bool reaches = is_taken_to_reach(lists, node, other);
     if (reaches && (!belief.up || other == listed->source->reporter))
-        belief.addr = facts_host(&lists->facts, other)->addr;
+        belief.addr = input_host(&lists->input, other)->addr;
     if (reaches && !belief.up) belief.flags &= (uint16_t) ~(FLAGS_FAILING | FLAG_NOADDR);
     belief.up = reaches;
     return belief;
@@ -56,15 +56,15 @@ static Belief belief_of(const Lists *lists, NodeId node, NodeId other)
 /* Sets cluster_state as the table implies it (protocol.md §5.6), or to fail if CLUSTER INFO reports that. */
 static void find_state(Lists *lists, NodeId node)
 {
-    Facts *facts = &lists->facts;
-    NodeConfig *config = &facts->details[node].config;
+    DiagnosisInput *input = &lists->input;
+    NodeConfig *config = &input->details[node].config;
     uint32_t covered = 0, size = 0, reachable = 0;
     for (NodeId other = 0; other < lists->node_count; other++) {
-        const Belief *belief = state_belief(&facts->state, node, other);
+        const Belief *belief = state_belief(&input->state, node, other);
         if (belief->slots == SLOTS_EMPTY) continue;
         size++;
         reachable += !(belief->flags & FLAGS_FAILING);
-        if (!(belief->flags & FLAG_FAIL)) covered += bitpool_members(facts->slots, belief->slots);
+        if (!(belief->flags & FLAG_FAIL)) covered += bitpool_members(input->slots, belief->slots);
     }
     bool is_ok = reachable >= clusterstate_quorum_of(size) &&
                  (covered >= SLOT_COUNT || !config->require_full_coverage);
@@ -84,7 +84,7 @@ static bool tolerates_gaps(const Lists *lists)
         for (NodeId node = 0; node < lists->node_count; node++) {
             const Belief *belief = &list->entries[node].belief;
             if (!(belief->flags & FLAG_FAIL))
-                covered += bitpool_members(lists->facts.slots, belief->slots);
+                covered += bitpool_members(lists->input.slots, belief->slots);
         }
         if (covered < SLOT_COUNT) return true;
     }
@@ -95,8 +95,8 @@ static bool tolerates_gaps(const Lists *lists)
 
 static void find_replication(Lists *lists, NodeId node, NodeId primary)
 {
-    NodeFacts *link = &lists->facts.details[node].replication;
-    uint32_t now_s = facts_clock(&lists->facts, node, 0) / 1000;
+    NodeFacts *link = &lists->input.details[node].replication;
+    uint32_t now_s = input_clock(&lists->input, node, 0) / 1000;
     int64_t down_s;
     /* A replica whose primary rejects it can report a synchronization too, but reads nothing. */
     bool is_syncing = lists_field_is(lists, node, "master_sync_in_progress", "1") &&
@@ -112,7 +112,7 @@ static void find_replication(Lists *lists, NodeId node, NodeId primary)
 /* INFO has min_slaves_good_slaves only if `min-replicas-to-write` is set, so the field also reveals that setting. */
 static void find_good_replicas(Lists *lists, NodeId node)
 {
-    NodeConfig *config = &lists->facts.details[node].config;
+    NodeConfig *config = &lists->input.details[node].config;
     int64_t good;
     if (!lists_number(lists, node, "min_slaves_good_slaves", &good)) return;
     lists->has_guessed_min_replicas |= config->min_replicas_to_write == 0;
@@ -123,8 +123,8 @@ static void find_good_replicas(Lists *lists, NodeId node)
 
 static void find_process(Lists *lists, NodeId node, bool has_tolerance)
 {
-    Facts *facts = &lists->facts;
-    HostDetails *details = &facts->details[node];
+    DiagnosisInput *input = &lists->input;
+    HostDetails *details = &input->details[node];
     HostState *host = lists_host(lists, node);
     details->config = twin_node_config(lists->twin, node);
     rules_profile(profile_name(details->config.version), &details->rules, NULL);
@@ -134,12 +134,12 @@ static void find_process(Lists *lists, NodeId node, bool has_tolerance)
     host->status = lists_runs(lists, node) ? PROCESS_RUNNING : PROCESS_DEAD;
     if (!lists_runs(lists, node)) {
         host->since =
-            facts->now - span_min(lists->nodes[node].silent_ms, facts->now / SIM_MS) * SIM_MS;
+            input->now - span_min(lists->nodes[node].silent_ms, input->now / SIM_MS) * SIM_MS;
         return;
     }
     for (NodeId other = 0; other < lists->node_count; other++) {
         Belief belief = belief_of(lists, node, other);
-        state_set_belief(&facts->state, node, other, &belief);
+        state_set_belief(&input->state, node, other, &belief);
     }
     Belief self = lists_own_belief(lists, node);
     details->config.replica_no_failover = (self.flags & FLAG_NOFAILOVER) != 0;
@@ -157,7 +157,7 @@ static void find_refusal(Lists *lists, const TwinProblem *problem)
     if (node == NODE_NONE || !lists_runs(lists, node) ||
         lists_own_belief(lists, node).primary != NODE_NONE)
         return;
-    ServerCondition *server = &lists->facts.details[node].server;
+    ServerCondition *server = &lists->input.details[node].server;
     if (problem->kind == PROBLEM_MEMORY_FULL) {
         server->is_out_of_memory = true;
         server->used_memory = (uint64_t)twin_view_number(view, "used_memory");
@@ -189,12 +189,12 @@ static void find_handshakes(Lists *lists, const NodeList *list)
 static void find_overdue(Lists *lists, NodeId node)
 {
     uint64_t silent_ms = lists->nodes[node].silent_ms;
-    uint64_t due_ms = lists->facts.details[node].config.node_timeout_ms * UINT64_C(3) / 2;
+    uint64_t due_ms = lists->input.details[node].config.node_timeout_ms * UINT64_C(3) / 2;
     bool is_recent = lists->knows_timeout && silent_ms > 0 && silent_ms < due_ms;
-    if (lists_flags(lists, node) & FLAG_FAIL && !is_recent) bitset_add(lists->facts.overdue, node);
+    if (lists_flags(lists, node) & FLAG_FAIL && !is_recent) bitset_add(lists->input.overdue, node);
 }
 
-void lists_infer_facts(Lists *lists)
+void lists_infer_state(Lists *lists)
 {
     bool has_tolerance = tolerates_gaps(lists);
     lists->knows_timeout = twin_has_directive(lists->twin, "cluster-node-timeout");

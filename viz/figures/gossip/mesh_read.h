@@ -1,7 +1,7 @@
-/* mesh_facts.h -- These functions read from the trace what mesh.c draws: its nodes, their bus connections, and which
+/* mesh_read.h -- These functions read from the trace what mesh.c draws: its nodes, their bus connections, and which
  * nodes each of them suspects. */
-#ifndef GOSSIP_MESH_FACTS_H
-#define GOSSIP_MESH_FACTS_H
+#ifndef GOSSIP_MESH_READ_H
+#define GOSSIP_MESH_READ_H
 
 #include "viz/figures/input/input.h"
 

@@ -1,5 +1,5 @@
-/* lists_facts.c -- see lists_facts.h. */
-#include "viz/figures/gossip/lists_facts.h"
+/* lists_read.c -- see lists_read.h. */
+#include "viz/figures/gossip/lists_read.h"
 
 #include "sim/trace/record.h"
 #include "viz/figures/gossip/fact.h"

@@ -1,7 +1,7 @@
-/* drill_outline.h -- A DrillOutline describes the shards that a failure hits in a canonical form, so that the nodes of
+/* drill_pattern.h -- A DrillPattern describes the shards that a failure hits in a canonical form, so that the nodes of
  * two equivalent failures can be matched (drill_alike.h). */
-#ifndef ANALYSIS_SWEEP_DRILL_OUTLINE_H
-#define ANALYSIS_SWEEP_DRILL_OUTLINE_H
+#ifndef ANALYSIS_DRILL_PATTERN_H
+#define ANALYSIS_DRILL_PATTERN_H
 
 #include "sim/analysis/drill/drill.h"
 
@@ -14,16 +14,16 @@ typedef struct DrillMember { /* a node of a shard that is hit */
 } DrillMember;
 
 /* The members are in a canonical order: if two failures have the same hash, members with the same index match. */
-typedef struct DrillOutline {
+typedef struct DrillPattern {
     ARRAY_OF(DrillMember) members;
     uint64_t hash;
-} DrillOutline;
+} DrillPattern;
 
 /* Replaces the first argument with the shards that the group's failure hits. Returns false if the failure is always
  * played and never inferred. */
-bool drill_outline_read(DrillOutline *outline, const DrillCluster *cluster,
+bool drill_pattern_read(DrillPattern *pattern, const DrillCluster *cluster,
                         const SweepGroup *group);
 /* Returns the index of a node among the members, or DRILL_NONE. */
-uint32_t drill_outline_find(const DrillOutline *outline, uint32_t node);
+uint32_t drill_pattern_find(const DrillPattern *pattern, uint32_t node);
 
 #endif

@@ -1,5 +1,5 @@
-/* live_news.c -- see live_news.h. */
-#include "viz/app/live_news.h"
+/* live_events.c -- see live_events.h. */
+#include "viz/app/live_events.h"
 
 #include "sim/trace/narration/picture.h"
 #include "sim/trace/record.h"
@@ -80,7 +80,7 @@ static void report_migrations(App *app, uint64_t after)
     }
 }
 
-void live_report_news(App *app, uint64_t after)
+void live_report_events(App *app, uint64_t after)
 {
     report_migrations(app, after);
     report_lost_keys(app, after);

@@ -1,6 +1,6 @@
-/* facts_trace.c -- This file reads the input of a diagnosis from a trace: its state at one record, and the details that
- * earlier records imply (facts.h). */
-#include "sim/analysis/diagnosis/input/facts.h"
+/* input_trace.c -- This file reads the input of a diagnosis from a trace: its state at one record, and the details that
+ * earlier records imply (input.h). */
+#include "sim/analysis/diagnosis/input/input.h"
 
 #include "sim/base/bitset.h"
 #include "sim/base/keyslot.h"
@@ -32,7 +32,7 @@ typedef struct HostScan {
 } HostScan;
 
 typedef struct Scan {
-    Facts *facts;
+    DiagnosisInput *input;
     HostScan *hosts;
     HostId *owners; /* by slot; NULL if no host has maxmemory */
     const Trace *trace;
@@ -50,9 +50,9 @@ static void take_rule(const Scan *scan, const TraceRecord *record)
     NetRuleState rule;
     Error err;
     if (!rule_read(record, &rule, &err)) return;
-    for (uint32_t i = 0; i < scan->facts->state.hosts.count; i++) {
+    for (uint32_t i = 0; i < scan->input->state.hosts.count; i++) {
         if (bitset_has(rule.from, i) || bitset_has(rule.to, i))
-            scan->facts->history[i].cut_at = record->time;
+            scan->input->history[i].cut_at = record->time;
     }
 }
 
@@ -63,7 +63,7 @@ static void take_write(const Scan *scan, const TraceWRITE_ENDED *write, SimTime 
     bool is_refused = write->end == WRITE_REFUSED;
     HostId to =
         is_refused ? scan->owners[keyslot_of(write->key.chars, write->key.size)] : write->to;
-    if (to >= scan->facts->state.hosts.count) return;
+    if (to >= scan->input->state.hosts.count) return;
     HostScan *host = &scan->hosts[to];
     host->refused_at = is_refused && host->is_state_ok ? time : 0;
     if (!is_refused) host->oom_at = 0;
@@ -71,7 +71,7 @@ static void take_write(const Scan *scan, const TraceWRITE_ENDED *write, SimTime 
 
 static void take_reply(const Scan *scan, HostId from, TraceText reply, SimTime time)
 {
-    if (from >= scan->facts->state.hosts.count) return;
+    if (from >= scan->input->state.hosts.count) return;
     if (begins_with(reply, "-OOM ")) scan->hosts[from].oom_at = time;
     if (begins_with(reply, "+OK")) scan->hosts[from].oom_at = 0;
 }
@@ -91,7 +91,7 @@ static void take_link(HostScan *host, const TraceRecord *record)
 static void take_address(const Scan *scan, const TraceRecord *record, NodeId peer, AddrId addr)
 {
     HostScan *host = &scan->hosts[record->host];
-    if (peer != facts_host(scan->facts, record->host)->repl_primary) return;
+    if (peer != input_host(scan->input, record->host)->repl_primary) return;
     if (host->old_addr == ADDR_NONE) host->old_addr = host->listed_addr;
     host->listed_addr = addr;
     host->readdressed_at = record->time;
@@ -116,14 +116,14 @@ static void take_mark(HostScan *host, const TraceRecord *record)
 
 static void copy_marks(const Scan *scan, HostId replica)
 {
-    const Facts *facts = scan->facts;
-    NodeId primary = facts_host(facts, replica)->repl_primary;
-    if (primary >= facts->state.nodes.count ||
-        !rule_on(&facts->details[replica].rules, RULE_SETSLOT_REPLICATED))
+    const DiagnosisInput *input = scan->input;
+    NodeId primary = input_host(input, replica)->repl_primary;
+    if (primary >= input->state.nodes.count ||
+        !rule_on(&input->details[replica].rules, RULE_SETSLOT_REPLICATED))
         return;
-    const OpenSlotStates *marks = &scan->hosts[facts->state.nodes.items[primary].host].marks;
+    const OpenSlotStates *marks = &scan->hosts[input->state.nodes.items[primary].host].marks;
     for (uint32_t i = 0; i < marks->count; i++)
-        array_push(NULL, &facts->copied_marks[replica], marks->items[i]);
+        array_push(NULL, &input->copied_marks[replica], marks->items[i]);
 }
 
 static void take_log(HostDetails *details, TraceText line)
@@ -137,8 +137,8 @@ static void take_log(HostDetails *details, TraceText line)
 static void take_own_record(const Scan *scan, const TraceRecord *record)
 {
     HostScan *host = &scan->hosts[record->host];
-    HostHistory *history = &scan->facts->history[record->host];
-    HostDetails *details = &scan->facts->details[record->host];
+    HostHistory *history = &scan->input->history[record->host];
+    HostDetails *details = &scan->input->details[record->host];
     switch (record->type) {
     case TRACE_SLOT_OPENED:
     case TRACE_SLOT_CLOSED: take_mark(host, record); break;
@@ -176,8 +176,8 @@ static void take_own_record(const Scan *scan, const TraceRecord *record)
         take_address(scan, record, record->u.PEER_ADDR.peer, record->u.PEER_ADDR.addr);
         break;
     case TRACE_FAILED: {
-        HostId failed = scan->facts->state.nodes.items[record->u.FAILED.peer].host;
-        scan->facts->history[failed].failed_at = record->time;
+        HostId failed = scan->input->state.nodes.items[record->u.FAILED.peer].host;
+        scan->input->history[failed].failed_at = record->time;
         break;
     }
     case TRACE_ATOMIC_MIGRATION: {
@@ -200,15 +200,15 @@ static void take_own_record(const Scan *scan, const TraceRecord *record)
 }
 
 /* Estimates when a replica last heard from its primary: now, unless the primary is down or cut off from it. */
-static uint32_t last_io_s(const Facts *facts, HostId replica)
+static uint32_t last_io_s(const DiagnosisInput *input, HostId replica)
 {
-    NodeId primary = facts_host(facts, replica)->repl_primary;
-    if (primary >= facts->state.nodes.count) return 0;
-    HostId host = facts->state.nodes.items[primary].host;
-    bool is_silent = facts_host(facts, host)->status != PROCESS_RUNNING ||
-                     !state_reachable_both_ways(&facts->state, host, replica);
-    NodeMs last_ms = is_silent ? facts_peer_times(facts, replica, primary).data_ms
-                               : facts_clock(facts, replica, 0);
+    NodeId primary = input_host(input, replica)->repl_primary;
+    if (primary >= input->state.nodes.count) return 0;
+    HostId host = input->state.nodes.items[primary].host;
+    bool is_silent = input_host(input, host)->status != PROCESS_RUNNING ||
+                     !state_reachable_both_ways(&input->state, host, replica);
+    NodeMs last_ms = is_silent ? input_peer_times(input, replica, primary).data_ms
+                               : input_clock(input, replica, 0);
     return last_ms / 1000;
 }
 
@@ -229,11 +229,11 @@ static bool seems_out_of_memory(const HostDetails *details, const HostScan *host
  * have the same delay, so the same earlier state is used for all. */
 static bool was_in_minority(Scan *scan, HostId host)
 {
-    const Facts *facts = scan->facts;
+    const DiagnosisInput *input = scan->input;
     TraceState *earlier = &scan->earlier;
-    SimSpan delay = clusterstate_rejoin_delay_ms(&facts->details[host].config) * SIM_MS;
+    SimSpan delay = clusterstate_rejoin_delay_ms(&input->details[host].config) * SIM_MS;
     if (earlier->seq == 0)
-        trace_state_at(scan->trace, trace_last_at(scan->trace, clock_since(facts->now, delay)),
+        trace_state_at(scan->trace, trace_last_at(scan->trace, clock_since(input->now, delay)),
                        earlier);
     uint32_t size = 0, reachable = 0;
     for (uint32_t node = 0; host < earlier->hosts.count && node < earlier->nodes.count; node++) {
@@ -247,69 +247,69 @@ static bool was_in_minority(Scan *scan, HostId host)
 /* Returns whether the replica's last attempt to connect failed although its primary had long been listening. */
 static bool is_turned_away(const Scan *scan, HostId replica)
 {
-    const Facts *facts = scan->facts;
-    NodeId primary = facts_host(facts, replica)->repl_primary;
+    const DiagnosisInput *input = scan->input;
+    NodeId primary = input_host(input, replica)->repl_primary;
     SimTime gave_up_at = scan->hosts[replica].gave_up_at;
-    if (primary >= facts->state.nodes.count || gave_up_at + RECONNECT_TIME < facts->now)
+    if (primary >= input->state.nodes.count || gave_up_at + RECONNECT_TIME < input->now)
         return false;
-    return gave_up_at > facts_host(facts, facts->state.nodes.items[primary].host)->since + SIM_SEC;
+    return gave_up_at > input_host(input, input->state.nodes.items[primary].host)->since + SIM_SEC;
 }
 
 static void finish_host(Scan *scan, HostId number)
 {
-    const Facts *facts = scan->facts;
+    const DiagnosisInput *input = scan->input;
     const HostScan *host = &scan->hosts[number];
-    HostDetails *details = &facts->details[number];
+    HostDetails *details = &input->details[number];
     /* A process that exited in the instant of its start has refused to start. */
-    if (details->ended_badly && host->started_at == facts_host(facts, number)->since)
+    if (details->ended_badly && host->started_at == input_host(input, number)->since)
         details->is_starting = false;
     if (details->is_starting) details->ended_badly = false;
-    if (!facts_has_process(facts, number)) {
+    if (!input_has_process(input, number)) {
         details->server = (ServerCondition){0};
         return;
     }
     details->replication = (NodeFacts){.repl_link_up = host->is_linked,
-                                       .repl_last_io_s = last_io_s(facts, number),
+                                       .repl_last_io_s = last_io_s(input, number),
                                        .repl_down_since_s = host->down_since_s};
     copy_marks(scan, number);
     details->server.is_out_of_memory =
-        seems_out_of_memory(details, host, facts->history[number].limit_set_at);
-    if (!host->is_linked && facts->now - host->readdressed_at >
+        seems_out_of_memory(details, host, input->history[number].limit_set_at);
+    if (!host->is_linked && input->now - host->readdressed_at >
                                 RECONNECT_TIME + details->config.repl_diskless_delay_s * SIM_SEC)
         details->primary_addr = host->old_addr;
     if (!host->is_state_ok && (host->cleared_at > 0 || was_in_minority(scan, number))) {
         SimTime ended = host->cleared_at > 0 ? host->cleared_at : host->learned_at;
         details->minority_ms =
-            facts_clock(facts, number, 0) - (NodeMs)((facts->now - ended) / SIM_MS);
+            input_clock(input, number, 0) - (NodeMs)((input->now - ended) / SIM_MS);
     }
     /* With ACL users all passwords are stored as 0, so any other value represents a wrong masterauth. */
-    if (facts->has_acl_users && is_turned_away(scan, number)) details->server.masterauth = 1;
+    if (input->has_acl_users && is_turned_away(scan, number)) details->server.masterauth = 1;
     SimTime pause_end = host->paused_at + 2 * SIM_MS * details->config.manual_failover_ms;
     if (host->paused_at > 0 && details->server.pause == PAUSE_OFF) {
         details->server.pause = PAUSE_WRITES;
-        details->server.pause_ends_in = clock_since(pause_end, facts->now);
+        details->server.pause_ends_in = clock_since(pause_end, input->now);
     }
-    if (!facts->has_conditions) return;
-    const HostState *state = facts_host(facts, number);
-    facts_apply_condition(details, state->observed.condition);
+    if (!input->has_conditions) return;
+    const HostState *state = input_host(input, number);
+    input_apply_condition(details, state->observed.condition);
     /* A replica that is loading the data of its primary also reports LOADING, but is not starting. */
     details->is_starting =
         state->observed.condition & CONDITION_LOADING && state->repl != REPL_SYNC;
 }
 
-static HostId *find_limited_owners(const Facts *facts)
+static HostId *find_limited_owners(const DiagnosisInput *input)
 {
     HostId *owners = NULL;
-    for (uint32_t host = 0; host < facts->state.hosts.count; host++) {
-        NodeId node = facts_host(facts, (HostId)host)->node;
-        if (facts->details[host].config.maxmemory == 0 || !facts_has_process(facts, (HostId)host))
+    for (uint32_t host = 0; host < input->state.hosts.count; host++) {
+        NodeId node = input_host(input, (HostId)host)->node;
+        if (input->details[host].config.maxmemory == 0 || !input_has_process(input, (HostId)host))
             continue;
         if (!owners) {
             owners = mem_alloc(NULL, SLOT_COUNT * sizeof(*owners));
             for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) owners[slot] = HOST_NONE;
         }
         const uint64_t *slots =
-            facts_slots(facts, state_belief(&facts->state, (HostId)host, node)->slots);
+            input_slots(input, state_belief(&input->state, (HostId)host, node)->slots);
         for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
              slot = bitset_next(slots, SLOT_COUNT, slot + 1))
             owners[slot] = (HostId)host;
@@ -317,21 +317,21 @@ static HostId *find_limited_owners(const Facts *facts)
     return owners;
 }
 
-static void take_unique_keys(Facts *facts, const TraceRecord *record)
+static void take_unique_keys(DiagnosisInput *input, const TraceRecord *record)
 {
     const TraceRESTARTED_EMPTY *empty = &record->u.RESTARTED_EMPTY;
-    if (record->type == TRACE_RESTARTED_EMPTY && empty->replica < facts->state.hosts.count)
-        facts->details[empty->replica].unique_keys = empty->replica_keys;
-    else if (record->host < facts->state.hosts.count && copies_ends_unique_keys(record))
-        facts->details[record->host].unique_keys = 0;
+    if (record->type == TRACE_RESTARTED_EMPTY && empty->replica < input->state.hosts.count)
+        input->details[empty->replica].unique_keys = empty->replica_keys;
+    else if (record->host < input->state.hosts.count && copies_ends_unique_keys(record))
+        input->details[record->host].unique_keys = 0;
 }
 
-static void read_records(Facts *facts, const Trace *trace, uint64_t seq)
+static void read_records(DiagnosisInput *input, const Trace *trace, uint64_t seq)
 {
-    uint32_t count = facts->state.hosts.count;
-    Scan scan = {.facts = facts,
+    uint32_t count = input->state.hosts.count;
+    Scan scan = {.input = input,
                  .hosts = mem_alloc(NULL, count * sizeof(HostScan)),
-                 .owners = find_limited_owners(facts),
+                 .owners = find_limited_owners(input),
                  .trace = trace};
     state_init(&scan.earlier, NULL);
     for (uint64_t i = 1; i <= seq; i++) {
@@ -339,7 +339,7 @@ static void read_records(Facts *facts, const Trace *trace, uint64_t seq)
         trace_get(trace, i, &record);
         if (rule_begins(&record)) take_rule(&scan, &record);
         else if (record.host < count) take_own_record(&scan, &record);
-        take_unique_keys(facts, &record);
+        take_unique_keys(input, &record);
     }
     for (uint32_t i = 0; i < count; i++) finish_host(&scan, (HostId)i);
     for (uint32_t i = 0; i < count; i++) array_deinit(NULL, &scan.hosts[i].marks);
@@ -348,25 +348,25 @@ static void read_records(Facts *facts, const Trace *trace, uint64_t seq)
     mem_free(NULL, scan.hosts, count * sizeof(HostScan));
 }
 
-void facts_of_trace(Facts *facts, const Trace *trace, uint64_t seq, SimTime time)
+void input_of_trace(DiagnosisInput *input, const Trace *trace, uint64_t seq, SimTime time)
 {
-    *facts = (Facts){.has_beliefs = trace_header(trace)->level > 0,
-                     .has_conditions = trace_has_observations(trace),
-                     .trace = trace,
-                     .seq = seq};
-    state_init(&facts->state, NULL);
-    trace_state_at(trace, seq, &facts->state);
-    facts->now = time > facts->state.time ? time : facts->state.time;
-    facts->slots = facts->state.slots;
-    facts->details = mem_alloc(NULL, facts->state.hosts.count * sizeof(*facts->details));
-    facts->copied_marks = mem_alloc(NULL, facts->state.hosts.count * sizeof(*facts->copied_marks));
-    facts->history = mem_alloc(NULL, facts->state.hosts.count * sizeof(*facts->history));
+    *input = (DiagnosisInput){.has_beliefs = trace_header(trace)->level > 0,
+                              .has_conditions = trace_has_observations(trace),
+                              .trace = trace,
+                              .seq = seq};
+    state_init(&input->state, NULL);
+    trace_state_at(trace, seq, &input->state);
+    input->now = time > input->state.time ? time : input->state.time;
+    input->slots = input->state.slots;
+    input->details = mem_alloc(NULL, input->state.hosts.count * sizeof(*input->details));
+    input->copied_marks = mem_alloc(NULL, input->state.hosts.count * sizeof(*input->copied_marks));
+    input->history = mem_alloc(NULL, input->state.hosts.count * sizeof(*input->history));
 
     /* Commands have times but no record numbers, so those at `now` count only if all records at `now` are included. */
-    bool is_mid_instant = seq < trace_last_at(trace, facts->now) && facts->now > 0;
-    SimTime until = is_mid_instant ? facts->now - 1 : facts->now;
-    facts_read_commands(facts, trace, until);
-    facts_read_config(facts, trace, until);
-    read_records(facts, trace, seq);
-    facts_read_failures(facts, trace, seq);
+    bool is_mid_instant = seq < trace_last_at(trace, input->now) && input->now > 0;
+    SimTime until = is_mid_instant ? input->now - 1 : input->now;
+    input_read_commands(input, trace, until);
+    input_read_config(input, trace, until);
+    read_records(input, trace, seq);
+    input_read_failures(input, trace, seq);
 }

@@ -1,8 +1,8 @@
-/* facts_config.c -- the configuration of the hosts of a trace, from its commands (facts.h).
+/* input_config.c -- the configuration of the hosts of a trace, from its commands (input.h).
  *
  * Simplified: a CONFIG SET counts if it was sent to a host that had been started, whatever the reply.
  * What real clients sent through a gateway, and passwords of ACL users, are not seen. */
-#include "sim/analysis/diagnosis/input/facts.h"
+#include "sim/analysis/diagnosis/input/input.h"
 
 #include "sim/base/resp/resp.h"
 #include "sim/cluster/announce.h"
@@ -25,7 +25,7 @@ typedef struct HostSettings {
 } HostSettings;
 
 typedef struct Reader {
-    Facts *facts;
+    DiagnosisInput *input;
     HostSettings *hosts;
     uint32_t added;
     Rules rules; /* for hosts that are added later */
@@ -83,12 +83,12 @@ static void set_live(Settings *settings, Slice name, Slice value)
 /* CLIENT PAUSE ms [WRITE | ALL] */
 static void take_pause(Reader *reader, const Command *command)
 {
-    ServerCondition *server = &reader->facts->details[command->host].server;
+    ServerCondition *server = &reader->input->details[command->host].server;
     const Slices *words = &reader->words;
     int64_t ms;
     if (words->count < 3 || !slice_integer(words->items[2], &ms) || ms < 0) return;
     if ((uint64_t)ms > SIM_TIME_MAX / SIM_MS) return;
-    server->pause_ends_in = clock_since(command->time + (SimSpan)ms * SIM_MS, reader->facts->now);
+    server->pause_ends_in = clock_since(command->time + (SimSpan)ms * SIM_MS, reader->input->now);
     server->pause =
         words->count > 3 && slice_is(words->items[3], "write") ? PAUSE_WRITES : PAUSE_ALL;
     if (server->pause_ends_in == 0) server->pause = PAUSE_OFF;
@@ -105,13 +105,13 @@ static void take_call(Reader *reader, const Command *command)
     if (slice_is(words[0], "acl") && slice_is(words[1], "setuser")) host->live.has_users = true;
     if (slice_is(words[0], "client") && slice_is(words[1], "pause")) take_pause(reader, command);
     if (slice_is(words[0], "client") && slice_is(words[1], "unpause"))
-        reader->facts->details[command->host].server.pause = PAUSE_OFF;
+        reader->input->details[command->host].server.pause = PAUSE_OFF;
     if (!slice_is(words[0], "config")) return;
     if (slice_is(words[1], "rewrite")) host->file = host->live;
     for (uint32_t i = 2; slice_is(words[1], "set") && i + 1 < count; i += 2) {
         set_live(&host->live, words[i], words[i + 1]);
         if (slice_is(words[i], "maxmemory") || slice_is(words[i], "maxmemory-policy"))
-            reader->facts->history[command->host].limit_set_at = command->time;
+            reader->input->history[command->host].limit_set_at = command->time;
     }
 }
 
@@ -126,17 +126,17 @@ static void take_rules(Reader *reader, const Command *command)
     if (command->host == HOST_NONE) reader->rules = rules;
     for (uint32_t i = 0; i < reader->added; i++) {
         if (command->host == HOST_NONE || command->host == i)
-            reader->facts->details[i].rules = rules;
+            reader->input->details[i].rules = rules;
     }
 }
 
 static void take_addition(Reader *reader, const Command *command)
 {
-    if (reader->added == reader->facts->state.hosts.count) return;
+    if (reader->added == reader->input->state.hosts.count) return;
     HostSettings *host = &reader->hosts[reader->added];
     if (command->kind == CMD_HOST_ADD)
         host->live.config = host->file.config = command->u.add.config;
-    reader->facts->details[reader->added++].rules = reader->rules;
+    reader->input->details[reader->added++].rules = reader->rules;
 }
 
 static void take_command(void *context, const Command *command)
@@ -149,75 +149,75 @@ static void take_command(void *context, const Command *command)
     if (command->kind == CMD_RULES) take_rules(reader, command);
     if (command->host >= reader->added) return;
     HostSettings *host = &reader->hosts[command->host];
-    HostDetails *details = &reader->facts->details[command->host];
+    HostDetails *details = &reader->input->details[command->host];
     if (command->kind == CMD_CALL) take_call(reader, command);
     if (command->kind == CMD_WRITE_CONF) {
         read_file(&host->file, command->text, rules_version(&details->rules));
         host->live = host->file;
     }
     if (command->kind != CMD_START && command->kind != CMD_KILL) return;
-    const HostState *state = facts_host(reader->facts, command->host);
+    const HostState *state = input_host(reader->input, command->host);
     host->live = host->file;
     host->is_stopped = command->kind == CMD_KILL;
     details->server.pause = PAUSE_OFF;
     details->has_no_power = host->is_stopped && command->u.power;
-    details->is_starting = !host->is_stopped && !facts_has_process(reader->facts, command->host) &&
+    details->is_starting = !host->is_stopped && !input_has_process(reader->input, command->host) &&
                            command->time >= state->since;
 }
 
-static void write_details(const Facts *facts, HostId host, const Settings *live)
+static void write_details(const DiagnosisInput *input, HostId host, const Settings *live)
 {
-    HostDetails *details = &facts->details[host];
-    const HostState *state = facts_host(facts, host);
+    HostDetails *details = &input->details[host];
+    const HostState *state = input_host(input, host);
     AnnounceWords words = {slice_of(live->announced[0]), slice_of(live->announced[1]),
                            slice_of(live->announced[2]), slice_of(live->announced[3]),
                            slice_is(slice_of(live->announced[4]), "yes")};
     details->config = live->config;
     if (state_in_cluster(state)) details->config.node_timeout_ms = state->node_timeout_ms;
-    details->announced = facts->state.addrs.items[state->addr];
-    if (!facts_has_process(facts, host)) return;
+    details->announced = input->state.addrs.items[state->addr];
+    if (!input_has_process(input, host)) return;
     details->announced = announce_addr(details->announced, &words, &details->rules);
     details->server.password = live->password;
     details->server.may_skip_nodes = live->may_skip_nodes;
     details->server.masterauth = live->masterauth;
 }
 
-void facts_read_config(Facts *facts, const Trace *trace, SimTime until)
+void input_read_config(DiagnosisInput *input, const Trace *trace, SimTime until)
 {
-    uint32_t count = facts->state.hosts.count;
+    uint32_t count = input->state.hosts.count;
     uint64_t kinds = COMMAND_BIT(HOST_ADD) | COMMAND_BIT(CLIENT_ADD) | COMMAND_BIT(RULES) |
                      COMMAND_BIT(CALL) | COMMAND_BIT(WRITE_CONF) | COMMAND_BIT(START) |
                      COMMAND_BIT(KILL);
-    Reader reader = {.facts = facts, .hosts = mem_alloc(NULL, count * sizeof(HostSettings))};
+    Reader reader = {.input = input, .hosts = mem_alloc(NULL, count * sizeof(HostSettings))};
     if (!rules_of_text(trace_header(trace)->profile, &reader.rules, NULL))
         rules_profile(PROFILE_DEFAULT, &reader.rules, NULL);
     for (uint32_t i = 0; i < count; i++) {
         reader.hosts[i].live.config = reader.hosts[i].file.config = config_default();
-        facts->details[i].rules = reader.rules;
+        input->details[i].rules = reader.rules;
     }
-    facts_each_command(trace, until, kinds, take_command, &reader);
+    input_each_command(trace, until, kinds, take_command, &reader);
 
-    for (uint32_t i = 0; i < count; i++) facts->has_acl_users |= reader.hosts[i].live.has_users;
+    for (uint32_t i = 0; i < count; i++) input->has_acl_users |= reader.hosts[i].live.has_users;
     for (uint32_t i = 0; i < count; i++) {
         Settings *live = &reader.hosts[i].live;
-        if (facts->has_acl_users) live->password = live->masterauth = 0;
-        write_details(facts, (HostId)i, live);
+        if (input->has_acl_users) live->password = live->masterauth = 0;
+        write_details(input, (HostId)i, live);
     }
     array_deinit(NULL, &reader.words);
     text_deinit(&reader.scratch);
     mem_free(NULL, reader.hosts, count * sizeof(HostSettings));
 }
 
-NodeConfig facts_config_at(const Trace *trace, const TraceState *state, HostId host, SimTime time)
+NodeConfig input_config_at(const Trace *trace, const TraceState *state, HostId host, SimTime time)
 {
     uint32_t count = state->hosts.count;
-    Facts facts = {.now = time,
-                   .state = *state,
-                   .details = mem_alloc(NULL, count * sizeof(HostDetails)),
-                   .history = mem_alloc(NULL, count * sizeof(HostHistory))};
-    facts_read_config(&facts, trace, time);
-    NodeConfig config = facts.details[host].config;
-    mem_free(NULL, facts.details, count * sizeof(HostDetails));
-    mem_free(NULL, facts.history, count * sizeof(HostHistory));
+    DiagnosisInput input = {.now = time,
+                            .state = *state,
+                            .details = mem_alloc(NULL, count * sizeof(HostDetails)),
+                            .history = mem_alloc(NULL, count * sizeof(HostHistory))};
+    input_read_config(&input, trace, time);
+    NodeConfig config = input.details[host].config;
+    mem_free(NULL, input.details, count * sizeof(HostDetails));
+    mem_free(NULL, input.history, count * sizeof(HostHistory));
     return config;
 }
