@@ -1,8 +1,10 @@
 #!/usr/bin/env python3
 """Checks the sources against .ci/layers.txt. Prints one line for each finding.
 
-    .ci/layers.py            includes, the public headers of sim, and the table of docs/internals/architecture.md
-    .ci/layers.py build/obj  also linker symbols: calls to a higher layer, and functions that nothing calls
+    .ci/layers.py                  includes, the public headers of sim, and the table of docs/internals/architecture.md
+    .ci/layers.py OBJECTS SUFFIX   also linker symbols: calls to a higher layer, and functions that nothing calls
+
+OBJECTS is the folder of the objects of a full build. SUFFIX is the ending of those that belong to libsim.
 """
 
 import re
@@ -94,9 +96,14 @@ def check_architecture(layers: Layers) -> Iterator[str]:
         yield f"the order of the layers in {ARCHITECTURE} differs from that in {LAYERS}"
 
 
-def check_symbols(layers: Layers, objects: Path) -> Iterator[str]:
+def object_of(path: Path, sim_suffix: str) -> Path:
+    is_in_libsim = path.is_relative_to("sim") and not path.is_relative_to("sim/gateway")
+    return path.with_suffix(sim_suffix if is_in_libsim else ".o")
+
+
+def check_symbols(layers: Layers, objects: Path, sim_suffix: str) -> Iterator[str]:
     """A header can declare a function that a higher layer defines; only the linker sees that."""
-    source_of = {str(objects / path.with_suffix(".o")): path for path in sources(*PRODUCT) if is_native(path)}
+    source_of = {str(objects / object_of(path, sim_suffix)): path for path in sources(*PRODUCT) if is_native(path)}
     listing = subprocess.run(["nm", "-gPA", *source_of], check=True, capture_output=True, text=True).stdout
     symbols = [line.split()[:3] for line in listing.splitlines()]
     declared = {name for path in sources(*PRODUCT) if path.suffix == ".h" for name in words(path)}
@@ -108,7 +115,7 @@ def check_symbols(layers: Layers, objects: Path) -> Iterator[str]:
 
     # Tests count as callers. A macro may form a name, so a symbol that an object needs is used, too.
     needed = {name for _, name, kind in symbols if kind == "U"}
-    lua51 = subprocess.run(["nm", "-uP", objects.parent / "lua51.a"], check=True, capture_output=True, text=True).stdout
+    lua51 = subprocess.run(["nm", "-uP", objects.parents[1] / "lua51.a"], check=True, capture_output=True, text=True).stdout
     needed |= set(lua51.split()) | set(re.findall(r"\w+", Path("lua/eval/eval.mk").read_text()))  # the hooks of Lua 5.1
     mentions = Counter(word for path in sources(*PRODUCT, "tests") for word in words(path))
     for name, path in defined.items():
@@ -120,7 +127,7 @@ def main() -> int:
     layers = read_layers()
     findings = [*check_includes(layers), *check_public_headers(), *check_architecture(layers)]
     if len(sys.argv) > 1:
-        findings += check_symbols(layers, Path(sys.argv[1]))
+        findings += check_symbols(layers, Path(sys.argv[1]), sys.argv[2])
     for finding in findings:
         print(f"lint: {finding}")
     return 1 if findings else 0

@@ -1,5 +1,6 @@
 #!/bin/sh
 # The lints of this project, one sentence a finding; exit status 1 when there is one.
+#   .ci/lint.sh BUILD SUFFIX      BUILD has the objects of a full build; those of the simulator end in SUFFIX
 #   layers      which folder may use which (.ci/layers.txt), and functions that nothing calls
 #   symbols     the library calls no clock, file, socket, random number or environment
 #   width       lines of at most 120 columns
@@ -8,14 +9,16 @@
 #   portability the build uses no GNU tool or option that macOS lacks
 set -u
 cd "$(dirname "$0")/.." || exit 2
-lib=${1:-build/libsim.a}
-viz=${2:-build/libviz.a}
+out=${1:-build}
+lib=$out/libsim.a
+viz=$out/libviz.a
+objects=$out/obj/full
 found=0
 mkdir -p build
 say() { echo "lint: $*"; found=1; }
 
 # --- layers ---
-.ci/layers.py "${lib%/*}/obj" || found=1
+.ci/layers.py "$objects" "${2:-.lto.o}" || found=1
 sources=$(find sim viz lua -name '*.[ch]' | sort)
 for file in $(grep -lE '^#include <(SDL|cairo)' -r sim viz lua --include='*.[ch]' | grep -v '^viz/sdl/'); do
     say "$file includes SDL or cairo; only viz/sdl may"
@@ -34,7 +37,6 @@ for archive in "$viz" "$lib"; do
     done
 done
 
-objects=${lib%/*}/obj
 for call in $(find lua -name '*.c' | sort | sed "s|\(.*\)c$|$objects/\1o|" | xargs nm -uPA | awk -v inexact="$inexact" '$2 ~ inexact { print $1 $2 }'); do
     object=${call#"$objects"/}
     say "${object%.o:*}.c calls ${call##*:}, whose result depends on the C library; sim/base/elementary.h has exact functions"

@@ -14,7 +14,7 @@ zig_cc = $(ZIG) cc -target $(1) -fno-sanitize=undefined
 # $(call zig_cache,FOLDER): there zig keeps the C library that it compiles, and a copy of each object.
 zig_cache = ZIG_GLOBAL_CACHE_DIR="$(CURDIR)/$(1)/cache" ZIG_LOCAL_CACHE_DIR="$(CURDIR)/$(1)/cache"
 # $(call cross,TARGET,SYSTEM,FOLDER): arguments for make.
-cross = $(SUB) CC="$(call zig_cc,$(1))" AR="$(ZIG) ar" HOST_CC="$(CC)" SYSTEM=$(2) OUT=$(3) MODE=release LTO= \
+cross = $(SUB) CC="$(call zig_cc,$(1))" AR="$(ZIG) ar" HOST_CC="$(CC)" SYSTEM=$(2) OUT=$(3) MODE=release OPTIMIZE=full LTO= \
   FROM_SOURCE=all $(call zig_cache,$(3))
 
 # --- one static program for Linux ---
@@ -29,6 +29,7 @@ static: zig-packages
 	@$(MAKE) $(call cross,$(STATIC_TARGET),Linux,$(STATIC)) RUNTIME_NOTICES=$(STATIC)/notices.txt $(STATIC)/slotscope
 
 .PHONY: dist
+dist: export OPTIMIZE := full
 dist: zig-packages
 	@$(MAKE) --no-print-directory site
 	@$(MAKE) --no-print-directory deb

@@ -6,6 +6,7 @@
 #       test, clients, no-skips  ioredis, node-redis and BullMQ from npm into build/npm (test: only where there is npm)
 #       tools                    the linters that Debian lacks, from conda-forge into build/tools
 #   .packaging/packages.sh --fonts    only prints Debian's packages of the fonts, for the .deb
+# The command in WHILE_INSTALLING runs beside apt. Its output and its errors are discarded, because the build repeats it.
 set -eu
 table=$(dirname "$0")/dependencies.txt
 # shellcheck source=.packaging/dependencies.sh
@@ -116,7 +117,10 @@ report() {
 find_missing "$@"
 wanted=$(names "$required" "$embedded" "$view" "$optional")
 if [ -n "$wanted" ] && may_install "$wanted"; then
+    if [ -n "${WHILE_INSTALLING:-}" ]; then $WHILE_INSTALLING </dev/null >/dev/null 2>&1 & fi
     install_missing "$wanted"
+    [ -z "${WHILE_INSTALLING:-}" ] || say "compiling the simulator"
+    wait
     find_missing "$@"
 fi
 report

@@ -5,5 +5,5 @@
 $(OUT)/gen/commit.inc: always
 	@mkdir -p $(@D)
 	@line="#define COMMIT \"$$(.packaging/version.sh commit)\""; [ "$$line" = "$$(cat $@ 2>/dev/null)" ] || echo "$$line" > $@
-$(OUT)/obj/viz/os/program.o: $(OUT)/gen/commit.inc
-$(OUT)/obj/viz/os/program.o: EXTRA = $(POSIX) -I$(OUT)/gen
+$(OBJ)/viz/os/program.o: $(OUT)/gen/commit.inc
+$(OBJ)/viz/os/program.o: EXTRA = $(POSIX) -I$(OUT)/gen

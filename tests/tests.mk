@@ -1,7 +1,7 @@
 # tests.mk -- tests, lints, benchmarks and comparisons with real servers; included by the Makefile.
 
 CUNIT_CFLAGS := $(call pkg,cunit)
-$(OUT)/obj/tests/%.o: EXTRA = $(LUA_CFLAGS) $(CUNIT_CFLAGS) $(POSIX) -I$(OUT)/gen -Wno-null-dereference # a test that meets NULL fails, as it should
+$(OBJ)/tests/%.o: EXTRA = $(LUA_CFLAGS) $(CUNIT_CFLAGS) $(POSIX) -I$(OUT)/gen -Wno-null-dereference # a test that meets NULL fails, as it should
 # The suites spend their time in the libraries, so optimising their own code would only slow the build.
 ifeq ($(MODE),release)
 $(call obj,$(call under,tests/unit tests/cluster tests/scenarios) $(filter tests/viz/test_%,$(SOURCES))): \
@@ -14,9 +14,9 @@ unit-packages: packages
 	@.packaging/packages.sh unit
 
 LIBSUPPORT := $(OUT)/libsupport.a
-$(LIBSUPPORT): $(call obj,$(filter-out tests/support/runner.c,$(call under,tests/support)))
+$(LIBSUPPORT): $(call obj,$(filter-out tests/support/runner.c,$(call under,tests/support))) $(BUILD_STAMP) $(UNITS_FILE)
 	@rm -f $@
-	@$(AR) qcs $@ $^
+	@$(AR) qcs $@ $(filter %.o,$^)
 
 UNIT_SRC := $(call under,tests/unit tests/cluster tests/scenarios tests/viz) \
   $(call find,$(addprefix tests/real/,replay histories operators clients)) \
@@ -29,8 +29,8 @@ SUITES := $(sort $(filter test_%,$(basename $(notdir $(UNIT_SRC)))))
 $(OUT)/gen/suites.inc: always
 	@mkdir -p $(@D)
 	@printf 'SUITE(%s)\n' $(SUITES) > $@.new; if cmp -s $@.new $@; then rm $@.new; else mv $@.new $@; fi
-$(OUT)/obj/tests/support/runner.o: $(OUT)/gen/suites.inc
-$(OUT)/obj/tests/support/runner.o: EXTRA = $(CUNIT_CFLAGS) -I$(OUT)/gen $(POSIX)
+$(OBJ)/tests/support/runner.o: $(OUT)/gen/suites.inc
+$(OBJ)/tests/support/runner.o: EXTRA = $(CUNIT_CFLAGS) -I$(OUT)/gen $(POSIX)
 $(OUT)/tests: $(call obj,tests/support/runner.c $(UNIT_SRC) $(APP_LOGIC_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBOS) $(LIBVIZ) $(LIBSIM)
 	$(call link,$(CJSON_PKG) $(UV_PKG) cunit)
 
@@ -76,11 +76,11 @@ test-compilers: packages
 $(OUT)/gen/monkey/suites.inc:
 	@mkdir -p $(@D)
 	@echo 'SUITE(test_monkey)' > $@
-$(OUT)/obj/tests/monkey_runner.o: tests/support/runner.c $(OUT)/gen/monkey/suites.inc
+$(OBJ)/tests/monkey_runner.o: tests/support/runner.c $(OUT)/gen/monkey/suites.inc
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(CFLAGS_ALL) -I$(OUT)/gen/monkey $(POSIX) -c -o $@ $<
 $(OUT)/monkey-test: $(call obj,tests/monkey_runner.c $(addprefix tests/viz/,test_monkey.c monkey.c app_bench.c) $(APP_LOGIC_SRC)) \
-  $(LIBVIZ) $(patsubst %.c,build/obj/%.o,$(LUA_SRC)) build/libos.a build/libsim.a | $(SOURCE_LIBS)
+  $(LIBVIZ) $(call objects,$(LUA_SRC),build/obj/$(OPTIMIZE)) build/libos.a build/libsim.a | $(SOURCE_LIBS)
 	$(call link,$(CJSON_PKG) $(UV_PKG) cunit)
 .PHONY: monkey
 monkey: unit-packages
@@ -88,14 +88,16 @@ monkey: unit-packages
 	@$(MAKE) $(SUB) MODE=asan-O0 build/asan-O0/monkey-test
 	$(if $(N),MONKEY_SEEDS=$(N) )build/asan-O0/monkey-test
 
+# The lints read the symbols of each file, so they need the full build.
 # lint-quick omits only cppcheck on the older files of the library (.ci/exempt.txt).
 TIDY_FLAGS = -std=c17 -I. -I$(OUT)/gen $(POSIX) $(LUA_CFLAGS) $(VIEW_CFLAGS) $(LZF_CFLAGS) \
   $(patsubst --sysroot=%,-idirafter %/include,$(filter --sysroot=%,$(WEB_TARGET)))
 .PHONY: lint lint-quick tidy
+lint-quick: export OPTIMIZE := full
 lint-quick:
 	@.packaging/packages.sh lint tools
 	@$(MAKE) $(SUB) programs side-programs $(OUT)/gen/suites.inc $(OUT)/gen/targets.inc
-	@.ci/lint.sh $(LIBSIM) $(LIBVIZ)
+	@.ci/lint.sh $(OUT) $(LTO_SUFFIX)
 	@mypy --strict --no-site-packages --cache-dir build/mypy $(sort $(shell find tests .ci -name '*.py'))
 	@tsc --noEmit --allowJs --checkJs --strict --target es2020 $(sort $(shell find tests -name '*.d.ts' -o -name '*.js'))
 	@build/tools/bin/lua-language-server --check="$(CURDIR)/lua/api" --check_format=pretty --logpath=build/luals >build/luals.log || \
@@ -301,10 +303,10 @@ test-machines: packages
 
 BENCH := $(patsubst tests/bench/%.c,%,$(call find,tests/bench))
 BENCH_VIEW := bench_frame bench_lesson bench_play bench_terminal
-$(addprefix $(OUT)/,$(BENCH_VIEW)): $(OUT)/%: $(OUT)/obj/tests/bench/%.o $(call obj,$(APP_LOGIC_SRC) \
+$(addprefix $(OUT)/,$(BENCH_VIEW)): $(OUT)/%: $(OBJ)/tests/bench/%.o $(call obj,$(APP_LOGIC_SRC) \
   $(SDL_SRC) $(LUA_SRC)) $(LIBSUPPORT) $(LIBOS) $(LIBVIZ) $(LIBSIM)
 	$(call link,$(VIEW_PKG) $(UV_PKG) $(CJSON_PKG))
-$(addprefix $(OUT)/,$(filter-out $(BENCH_VIEW),$(BENCH))): $(OUT)/%: $(OUT)/obj/tests/bench/%.o $(call obj,$(LUA_SRC)) $(LIBSUPPORT) $(LIBVIZ) $(LIBSIM)
+$(addprefix $(OUT)/,$(filter-out $(BENCH_VIEW),$(BENCH))): $(OUT)/%: $(OBJ)/tests/bench/%.o $(call obj,$(LUA_SRC)) $(LIBSUPPORT) $(LIBVIZ) $(LIBSIM)
 	$(call link,$(CJSON_PKG))
 # What no other target of every day builds: it shall not rot.
 .PHONY: side-programs
@@ -314,11 +316,15 @@ side-programs: $(addprefix $(OUT)/,$(BENCH)) $(OUT)/fidelity $(OUT)/compare $(OU
 OLDER = CC="$(CC)" .ci/base.sh $(OUT) "$(BASE)"
 # The benchmarks of single components run only without BASE and ONLY.
 BENCH_PROGRAMS := $(if $(BASE)$(ONLY),,$(addprefix $(OUT)/,$(BENCH)))
+BUILD_NAME_hot := the default, which optimises only the hot files; OPTIMIZE=full measures that of a release
+BUILD_NAME_full := OPTIMIZE=full, that of a release
+BUILD_NAME := $(or $(BUILD_NAME_$(BUILD_KIND)),MODE=$(MODE))$(if $(LTO_KIND),, (without link-time optimisation))
 .PHONY: bench
 bench: unit-packages
 	@.packaging/packages.sh bench
 	@$(if $(BASE),$(OLDER) slotscope slotscope-view >/dev/null)
 	@$(MAKE) $(SUB) programs $(BENCH_PROGRAMS)
+	@echo "Build: $(BUILD_NAME)"
 	@tests/bench/workloads.py $(OUT)/slotscope $(if $(BASE),--base "$(BASE)" "$$($(OLDER) slotscope)/slotscope") \
 	  $(if $(ONLY),--only "$(ONLY)") $(if $(LONG),--long) $(if $(N),--rounds "$(N)") $(if $(LIMIT),--limit "$(LIMIT)")
 	@$(foreach program,$(BENCH_PROGRAMS),printf '\n== %s\n' $(program) && $(program) &&) true
@@ -411,6 +417,6 @@ check:
 check-all: export NO_SKIPS := 1
 check-all: export ALL_WARNINGS := 1
 check-all:
-	@failed=; for part in format-check 'test THOROUGH=1' lint 'test-web THOROUGH=1' fidelity test-compilers asan; do \
+	@failed=; for part in format-check 'test OPTIMIZE=hot' 'test THOROUGH=1' lint 'test-web THOROUGH=1' fidelity test-compilers asan; do \
 	  echo "== make $$part"; $(MAKE) --no-print-directory $$part || failed="$$failed make $$part;"; done; \
 	  echo "check-all: $${failed:+failed:}$${failed:-all parts passed}"; [ -z "$$failed" ]

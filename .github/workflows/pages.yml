@@ -24,7 +24,7 @@ jobs:
           apt-get install -y -q --no-install-recommends ca-certificates git make
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7
-      - run: make site
+      - run: make site SMALLEST=1
       - uses: actions/upload-pages-artifact@v5
         with:
           path: build/site

@@ -21,12 +21,12 @@ endef
 $(OUT)/gen/api.inc build/web/gen/api.inc: $(API_SRC) $(sort $(dir $(API_SRC))) lua/api/api.mk
 $(OUT)/gen/api.inc:
 	$(call embed_api,$(LUAC) -o $@.chunk $$file)
-$(OUT)/obj/lua/host/api.o: $(OUT)/gen/api.inc
-$(OUT)/obj/lua/host/api.o: EXTRA = $(LUA_CFLAGS) -I$(OUT)/gen -Wno-overlength-strings
+$(OBJ)/lua/host/api.o: $(OUT)/gen/api.inc
+$(OBJ)/lua/host/api.o: EXTRA = $(LUA_CFLAGS) -I$(OUT)/gen -Wno-overlength-strings
 
 # The minified source must compile to the same bytecode, which includes the line numbers.
 build/web/gen/api.inc: $(OUT)/minify_lua
 	$(call embed_api,$(OUT)/minify_lua < $$file > $@.chunk; \
 	  $(LUAC) -o $@.luac - < $$file; $(LUAC) -o - - < $@.chunk | cmp - $@.luac >&2)
-$(OUT)/minify_lua: $(call obj,.packaging/minify_lua.c $(call under,lua/syntax)) $(LIBSIM)
+$(OUT)/minify_lua: $(call obj,.packaging/minify_lua.c $(call under,lua/syntax sim/base)) | $(SOURCE_LIBS)
 	$(call link,$(CJSON_PKG))

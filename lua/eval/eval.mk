@@ -86,13 +86,13 @@ $(OUT)/lua51.a: $(call lua51_objects,$(OUT))
 	@$(AR) qcs $@ $^
 
 $(call obj,$(call find,lua/eval)): $(LUA51_NAMES)
-$(call obj,$(call find,lua/eval)): EXTRA = $(LUA51_CFLAGS)
+$(OBJ)/lua/eval/%.o: EXTRA = $(LUA51_CFLAGS)
 
 # --- for the web ---
 
 $(eval $(call lua51_source_rules,$(WEB),$(WEB_STAMP),WEB_COMPILE_LUA51))
 WEB_COMPILE_LUA51 = $(WEB_CC) $(WEB_TARGET) $(WEB_COMMON)
-WEB_EVAL_OBJ := $(patsubst %.c,$(WEB)/obj/%.o,$(call find,lua/eval)) $(LUA51_SHARED:%=$(WEB)/obj/lua51/%.o)
+WEB_EVAL_OBJ := $(call objects,$(call find,lua/eval),$(WEB)/obj) $(LUA51_SHARED:%=$(WEB)/obj/lua51/%.o)
 $(WEB_EVAL_OBJ): $(WEB)/obj/lua51/source_names.h
 $(WEB_EVAL_OBJ): WEB_LUA_FLAGS = $(call lua51_source_flags,$(WEB))
 $(LUA51_SHARED:%=$(WEB)/obj/lua51/%.o): $(WEB)/obj/lua51/%.o: lua/stdlib/%.c

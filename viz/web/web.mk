@@ -16,10 +16,13 @@ WEB_COMMON = -std=gnu17 -Os -DNDEBUG -ffp-contract=off $(POSIX) -w
 WEB_FLAGS = $(WEB_TARGET) $(WEB_COMMON) -I. -I$(WEB)/gen -Ibuild/gen $(WEB_LUA_FLAGS) \
   $(call source_includes,$(filter-out lua,$(WEB_LIBRARIES))) -MMD -MP
 WEB_COMPILE_LIBRARY = $(WEB_CC) $(WEB_TARGET) $(WEB_COMMON) -O2
+# SMALLEST=1 runs wasm-opt and zopfli, which take two minutes on one core and save 5% of the download.
+SMALLEST ?= $(IS_FULL)
+SIZE_STAMP := $(WEB)/size-$(if $(SMALLEST),smallest,default).stamp
 # What the player calls of the runtime; our own functions are exported where they stand.
-WEB_LINK := -O2 -s ALLOW_MEMORY_GROWTH=1 -s TOTAL_STACK=4194304 -s MODULARIZE=1 -s EXPORT_NAME=createSlotscope \
-  -s ENVIRONMENT=web,node -s NODEJS_CATCH_EXIT=0 -s NODEJS_CATCH_REJECTION=0 -s EXPORTED_FUNCTIONS=_malloc,_free \
-  -s EXPORTED_RUNTIME_METHODS=UTF8ToString,stringToUTF8,lengthBytesUTF8
+WEB_LINK := $(if $(SMALLEST),-O2,-O1) -s ALLOW_MEMORY_GROWTH=1 -s TOTAL_STACK=4194304 -s MODULARIZE=1 \
+  -s EXPORT_NAME=createSlotscope -s ENVIRONMENT=web,node -s NODEJS_CATCH_EXIT=0 -s NODEJS_CATCH_REJECTION=0 \
+  -s EXPORTED_FUNCTIONS=_malloc,_free -s EXPORTED_RUNTIME_METHODS=UTF8ToString,stringToUTF8,lengthBytesUTF8
 WEB_OS := child.c files.c interrupt.c output.c place.c progress.c report.c
 # A page has no command line, folders or start screen.
 WEB_APP_OMITTED := options warnings overview sweep drill curve start start_files start_input navigation progress_file \
@@ -27,7 +30,7 @@ WEB_APP_OMITTED := options warnings overview sweep drill curve start start_files
 WEB_SRC := $(SIM_SRC) $(filter-out viz/screens/start/%,$(VIZ_SRC)) $(filter-out %.a,$(LUA_SRC)) $(call under,viz/web) \
   $(addprefix viz/os/,$(WEB_OS)) $(TEXT_SRC) \
   $(filter-out $(WEB_APP_OMITTED:%=viz/app/%.c),$(APP_LOGIC_SRC))
-WEB_OBJ := $(patsubst %.c,$(WEB)/obj/%.o,$(WEB_SRC))
+WEB_OBJ := $(call objects,$(WEB_SRC),$(WEB)/obj)
 NOTICES := LICENSE docs/notices/program.txt docs/notices/player.txt
 PLAYER := viz/web/player
 PLAYER_SRC := $(sort $(wildcard $(PLAYER)/*.ts $(PLAYER)/*.css $(PLAYER)/*.json $(PLAYER)/*.mjs tests/e2e/web/*.ts))
@@ -42,6 +45,10 @@ $(WEB)/obj/%.o: %.c $(WEB_STAMP)
 	@mkdir -p $(@D)
 	@echo "compile $< for the web$(progress)"
 	$(Q)$(WEB_CC) $(WEB_FLAGS) -c -o $@ $<
+$(UNITS:%=$(WEB)/obj/%.o): $(WEB)/obj/%.o: $(WEB_STAMP)
+	@mkdir -p $(@D)
+	@echo "compile $(words $(FILES_$*)) files of $(*D) for the web$(progress)"
+	$(Q).packaging/compile_unit.sh $@ "$(FILES_$*)" emcc $(WEB_CC) $(WEB_FLAGS)
 # The page has Lua's pow already, so the view does without that of the C library and its tables.
 $(WEB)/obj/viz/%.o: WEB_FLAGS += -Dpow=elementary_pow
 # These do not run for each event of a simulation, so their size matters even more than their speed.
@@ -53,14 +60,18 @@ $(WEB)/obj/viz/course/course.o: build/gen/course.inc
 $(eval $(call source_rules,$(WEB_LIBRARIES),$(WEB),WEB_COMPILE_LIBRARY,WEB_AR))
 
 # Debian's emcc looks for the modules of Debian's node, also when another node is installed.
-$(WEB)/module.js: $(WEB_OBJ) $(call source_archives,$(WEB_LIBRARIES),$(WEB))
+$(WEB)/module.js: $(WEB_OBJ) $(call source_archives,$(WEB_LIBRARIES),$(WEB)) $(SIZE_STAMP)
 	@echo "link $@"
-	$(Q)NODE_PATH=/usr/share/nodejs emcc $(WEB_LINK) -o $@ $^
+	$(Q)NODE_PATH=/usr/share/nodejs emcc $(WEB_LINK) -o $@ $(filter-out $(SIZE_STAMP),$^)
+$(SIZE_STAMP):
+	@mkdir -p $(@D)
+	@rm -f $(@D)/size-*.stamp
+	@touch $@
 
 $(WEB)/player.js: $(WEB)/module.js $(PLAYER_SRC) $(WEB)/fonts.css $(NOTICES)
 	@echo "bundle $@"
 	$(Q)mkdir -p $(WEB)/player && rm -f $(WEB)/player/*.ts && cp -p $(PLAYER_SRC) $(PLAYER)/.npmrc $(WEB)/player/
-	$(Q)cd $(WEB)/player && { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci --silent --no-audit --no-fund; } && node build.mjs .. $(addprefix ../../../,$(NOTICES))
+	$(Q)cd $(WEB)/player && { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci --silent --no-audit --no-fund; } && SMALLEST=$(SMALLEST) node build.mjs .. $(addprefix ../../../,$(NOTICES))
 
 $(WEB_PLAYER): $(WEB)/player.js $(wildcard docs/*.md docs/*/* docs/*/*/*.md scenarios/*)
 	@echo "render $@"
@@ -70,10 +81,12 @@ $(WEB)/fonts.css: viz/web/fonts.sh
 	@mkdir -p $(@D)
 	@viz/web/fonts.sh $@
 
--include $(shell find $(WEB)/obj -name '*.d' 2>/dev/null)
+-include $(shell find $(WEB)/obj -name '*.parts' -prune -o -name '*.d' -print 2>/dev/null)
 
-# Beside the native programs: the content of every trace in Node.js, and a page in Chromium.
+# Beside the native programs: the content of every trace in Node.js, and a page in Chromium. One test limits the size
+# of a first visit, so the player is that of a release.
 .PHONY: test-web
+test-web bench-web: export SMALLEST := 1
 test-web: site
 	@.packaging/packages.sh browser
 	@$(MAKE) $(SUB) programs

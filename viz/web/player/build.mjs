@@ -31,8 +31,9 @@ const notices = [
   }),
 ].join("\n\n");
 writeFileSync(join(folder, "notices.txt"), notices);
-// Zopfli writes the format of gzip, 4% smaller than zlib does.
-const wasm = execFileSync("zopfli", ["-c", join(folder, "module.wasm")], { maxBuffer: 2 ** 26 }).toString("base64");
+// Zopfli writes the format of gzip. Its output is 4% smaller, but it takes most of a minute.
+const [compressor, flags] = process.env.SMALLEST ? ["zopfli", "-c"] : ["gzip", "-9nc"];
+const wasm = execFileSync(compressor, [flags, join(folder, "module.wasm")], { maxBuffer: 2 ** 26 }).toString("base64");
 // The text stands inside <script> when a page has its own player.
 const inlinable = (text = "") => text.replaceAll("</script", "<\\/script");
 const editor = inlinable(result.outputFiles[1]?.text);
