@@ -3,6 +3,7 @@
 #   .ci/lint.sh BUILD SUFFIX      BUILD has the objects of a full build; those of the simulator end in SUFFIX
 #   layers      which folder may use which (.ci/layers.txt), and functions that nothing calls
 #   symbols     the library calls no clock, file, socket, random number or environment
+#   hot files   the files of .packaging/hot.txt exist
 #   width       lines of at most 120 columns
 #   comments    documents that comments cite exist; the list of a folder's files is complete
 #   words       no assert.h, sprintf, strcpy, malloc outside sim/base; no unfinished work
@@ -62,6 +63,11 @@ for folder in $(printf '%s\n' "$sources" | xargs dirname | sort -u); do
         [ -n "$(find "$folder" -name "$name")" ] || say "a header of $folder lists $name, which is not there"
     done
 done
+
+# --- the list of hot files ---
+while read -r file; do
+    [ -f "$file" ] || say ".packaging/hot.txt lists $file, which does not exist; give its new path, or it is no longer optimised"
+done <.packaging/hot.txt
 
 # --- width ---
 # shellcheck disable=SC2046

@@ -34,7 +34,7 @@ function scan_declaration(file, line) {
     declare_before(file, line, ",;{[")
 }
 
-function scan(file,    line, is_header, has_macro, in_enum, words) {
+function scan(file,    line, rest, is_header, has_macro, in_enum, words) {
     if (file in lines) return
     lines[file] = 0
     is_header = file !~ /\.c$/
@@ -55,8 +55,12 @@ function scan(file,    line, is_header, has_macro, in_enum, words) {
             is_undefined[file, substr(line, 8)] = 1
         } else if (in_enum || line ~ /^(typedef )?enum [A-Za-z0-9_ ]*[{]/) {
             in_enum = line !~ /[}]/
-            gsub(/= *[^,}]*|enum|^ *\*.*/, "", line)
+            sub(/^ *\*.*/, "", line)
+            sub(/^(typedef )?enum/, "", line)
+            gsub(/= *[^,}]*/, "", line)
             declare_before(file, line ",", ",;{}")
+        } else if (line ~ /^static [^(;={]*$/ && (getline rest < file) > 0) {
+            scan_declaration(file, line " " rest)
         } else if (line ~ /^(static|typedef|struct [A-Za-z0-9_]+ [{]|union|[}] )/ || (is_header && line ~ /^[A-Za-z]/)) {
             scan_declaration(file, line)
         }

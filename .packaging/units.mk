@@ -7,6 +7,7 @@
 HOT_LIST := .packaging/hot.txt
 HOT_SRC := $(shell cat $(HOT_LIST))
 UNITS_FILE := $(OUT)/gen/units.mk
+UNITS_COPY := $(OUT)/gen/units.txt# rewritten only when the units change, so that the libraries can depend on it
 # Some programs link these files, and others their neighbours, so they get units of their own.
 APART_SRC := $(filter-out $(APP_LOGIC_SRC),$(APP_SRC)) $(filter tests/viz/test_%,$(SOURCES))
 # Each program takes only a few files of these folders.
@@ -16,6 +17,9 @@ UNIT_SOURCES := $(filter-out tests/support/% tests/fuzz/% tests/bench/%,$(SOURCE
 $(UNITS_FILE): $(SOURCES) $(sort $(dir $(SOURCES))) $(HEADERS) $(HOT_LIST) .packaging/units.awk .packaging/units.mk
 	@mkdir -p $(@D)
 	@awk -f .packaging/units.awk -v hot=$(HOT_LIST) -v apart='$(APART_SRC)' $(UNIT_SOURCES) > $@.$$$$ && mv $@.$$$$ $@
+	@cmp -s $@ $(UNITS_COPY) || cat $@ > $(UNITS_COPY)
+$(UNITS_COPY): | $(UNITS_FILE)
+	@cat $(UNITS_FILE) > $@
 ifneq ($(filter-out help help-all clean uninstall,$(or $(MAKECMDGOALS),all)),)
 -include $(UNITS_FILE)
 endif

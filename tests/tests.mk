@@ -14,7 +14,7 @@ unit-packages: packages
 	@.packaging/packages.sh unit
 
 LIBSUPPORT := $(OUT)/libsupport.a
-$(LIBSUPPORT): $(call obj,$(filter-out tests/support/runner.c,$(call under,tests/support))) $(BUILD_STAMP) $(UNITS_FILE)
+$(LIBSUPPORT): $(call obj,$(filter-out tests/support/runner.c,$(call under,tests/support))) $(BUILD_STAMP) $(UNITS_COPY)
 	@rm -f $@
 	@$(AR) qcs $@ $(filter %.o,$^)
 
