@@ -19,10 +19,10 @@ typedef enum PolicyId {
 typedef enum Trouble {
     TROUBLE_MOVED,
     TROUBLE_ASK,
-    TROUBLE_LOOP, /* more redirections than Policy.redirects allows */
+    TROUBLE_LOOP, /* more redirections than Policy.redirects allows, or a malformed one */
     TROUBLE_TRYAGAIN,
     TROUBLE_DOWN,     /* CLUSTERDOWN */
-    TROUBLE_BUSY,     /* LOADING and other states of a server that may pass */
+    TROUBLE_BUSY,     /* LOADING and other temporary states of a server */
     TROUBLE_READONLY, /* a write has reached a replica */
     TROUBLE_CLOSED,   /* the connection has ended, or cannot be established */
     TROUBLE_NOWHERE,  /* the slot map has no node for the slot */
@@ -87,8 +87,8 @@ typedef struct Policy {
 
     uint32_t sends;          /* limit on how often one command is sent */
     uint32_t attempts;       /* like `sends`, but redirections do not count */
-    uint32_t redirects;      /* more are a TROUBLE_LOOP */
-    uint32_t rounds;         /* how often the three counts above may start again */
+    uint32_t redirects;      /* limit on redirections; one more is a TROUBLE_LOOP */
+    uint32_t rounds;         /* limit on rounds; each new round resets the three counts above */
     bool counts_consecutive; /* a redirect or a refresh resets its count of lost connections */
 
     uint32_t timeout_ms;     /* for a reply */

@@ -74,7 +74,7 @@ static SimTime next_reconnect(const Workload *workload, const KnownNode *node)
     return ((workload->now + delay) / QUEUES_TICK + 1) * QUEUES_TICK;
 }
 
-/* Starts the connect timeout. A library with a pool needs none: the timeout of the command covers the connecting. */
+/* Starts the connect timeout. With a pool, the command's own timeout covers the connect, unless the node is offline. */
 void workload_on_opening(Workload *workload, uint16_t node)
 {
     const Policy *policy = workload->policy;

@@ -34,7 +34,7 @@ typedef enum RequestState {
     REQUEST_FREE,
     REQUEST_PAUSED,
     REQUEST_SENT,
-    REQUEST_QUEUED, /* until `sent_to` is connected again */
+    REQUEST_QUEUED, /* waits until the node `sent_to` is connected again */
     REQUEST_AWAITS
 } RequestState;
 
@@ -250,7 +250,7 @@ void workload_ask_map(Workload *workload);
 void workload_renew_map(Workload *workload); /* the periodic refresh */
 void workload_check_map_age(Workload *workload);
 bool workload_is_refreshing(const Workload *workload);
-/* Makes a request wait for a new map, and then retries it. */
+/* Makes a request wait for a new map, and then retries it. Without WorkloadConfig.refresh, the retry may be at once. */
 void workload_await_map(Workload *workload, uint32_t place);
 /* Handles the reply to a request of a refresh. `values` is NULL if the connection has ended. */
 void workload_on_refresh_reply(Workload *workload, uint16_t from, uint32_t waits,

@@ -1,5 +1,5 @@
 /* clusterstate.h -- This module decides whether a node considers the cluster ok or failed: cluster_state (protocol.md
- * §5.6, §5.7). While the state is fail, the server answers with CLUSTERDOWN. */
+ * §5.6, §5.7). While the state is fail, commands with keys get the error CLUSTERDOWN. */
 #ifndef CLUSTER_CLUSTERSTATE_H
 #define CLUSTER_CLUSTERSTATE_H
 

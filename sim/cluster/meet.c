@@ -62,8 +62,8 @@ void meet_reserve(Node *self, NodeEnv *env)
     }
 }
 
-/* Only Valkey nodes get a repeated MEET, because others would start a second handshake. They are recognized by their
- * support for short headers (Peer.reads_light). */
+/* Only Valkey nodes get a repeated MEET, because others would start a second handshake. Valkey nodes are recognized by
+ * their support for short headers (Peer.reads_light). */
 void meet_again(Node *self, NodeId node, NodeEnv *env)
 {
     if (node >= self->unlinked_size || self->in_links[node] != LINK_NONE) return;

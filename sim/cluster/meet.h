@@ -17,7 +17,7 @@ void meet_reserve(Node *self, NodeEnv *env);
 /* Sends MEET to a node that has had no link to this node for a handshake timeout, and so does not seem to know it. */
 void meet_again(Node *self, NodeId node, NodeEnv *env);
 
-/* Whether each tick must call meet_again for this record. */
+/* Returns true if each tick must call meet_again for this record. */
 static inline bool meet_is_watched(const Node *self, PeerRef ref)
 {
     return ref < self->unlinked_size && self->in_links[ref] == LINK_NONE &&

@@ -5,7 +5,7 @@
 
 #include "sim/cluster/node.h"
 
-/* `input` is of kind NODE_INPUT_MSG. */
+/* Processes one packet. `input` must be of the kind NODE_INPUT_MSG. */
 void packet_receive(Node *self, const NodeInput *input, NodeEnv *env);
 
 #endif

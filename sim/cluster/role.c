@@ -7,7 +7,7 @@
 #include "sim/cluster/slots.h"
 #include "sim/config/rule.h"
 
-/* A promoted replica of an empty primary claims no slots. Valkey examines its claim all the same. */
+/* A promoted replica of an empty primary claims no slots. Valkey still processes that empty claim. */
 static void take_primary(Node *self, NodeId sender, const Msg *msg, NodeEnv *env)
 {
     const Peer *peer = &self->peers[sender];

@@ -36,7 +36,7 @@ enum {
     POLICY_VOLATILE_LRM
 };
 
-/* The classes of `client-output-buffer-limit`. The server closes a connection at once if its unsent output exceeds the
+/* The classes of `client-output-buffer-limit`. The server closes a connection at once if its unsent output reaches the
  * hard limit, and after soft_s seconds above the soft limit. A limit of 0 means none. */
 typedef enum OutputClass { OUTPUT_NORMAL, OUTPUT_REPLICA, OUTPUT_PUBSUB, OUTPUT_COUNT } OutputClass;
 

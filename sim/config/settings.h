@@ -70,7 +70,7 @@ bool setting_is_named(const Setting *setting, Slice name); /* `setting` may be N
 /* Checks the form and the limits of a value. Returns false and sets *err to the message of redis-server if it is
  * invalid. */
 bool setting_check(const Setting *setting, const char *text, Error *err);
-/* False if the value asks for a feature that is not simulated, such as RDMA. */
+/* Returns false if the value asks for a feature that is not simulated, such as RDMA. */
 bool setting_is_possible(uint32_t index, const char *text);
 
 #endif

@@ -1,8 +1,8 @@
 /* net_refusal.c -- connection attempts that are known to be refused, without a Connection or an event (net.h). */
 #include "sim/net/net_internal.h"
 
-/* Refusals are predicted only with this much jitter. With less, many events have the same time, and their order depends
- * on the numbers of their connections. */
+/* Refusals are predicted only with at least this much jitter. With less, many events have the same time, and their
+ * order depends on the numbers of their connections. */
 #define JITTER_MIN SIM_US
 
 static bool is_foreseeable(const NetProfile *path)

@@ -87,10 +87,10 @@ typedef struct ReplPool ReplPool; /* opaque; sim/repl/repl_msg.c */
 
 ReplPool *replpool_create(Mem *mem);
 ReplMsgId replmsg_new(ReplPool *pool, const ReplMsg *msg); /* takes over msg->content */
-/* Valid until the next replmsg_new. */
+/* Returns a message. The pointer is valid until the next replmsg_new. */
 const ReplMsg *replmsg_at(const ReplPool *pool, ReplMsgId id);
 void replmsg_free(ReplPool *pool, ReplMsgId id);
-/* Appends the lineage of each message to `copies`, which is allocated on the C heap. */
+/* Appends the lineage of each STREAM and RDB message to `copies`, which is allocated on the C heap. */
 void replpool_list_copies(const ReplPool *pool, Lineages *copies);
 
 /* The counters for INFO. The first three count answers to PSYNC: full, partial, and refused partial
@@ -118,13 +118,13 @@ typedef struct DataDisk DataDisk; /* disk.h */
 typedef struct DiskRdb DiskRdb;   /* disk.h */
 typedef struct Repl Repl;         /* opaque; sim/repl/repl.c */
 
-/* The data side of a new process: a primary without data, without replicas, with a new replication
+/* Creates the Repl of a new process: a primary without data or replicas, with a new replication
  * ID (drawn from env->rng). `keys` is borrowed for the life of the Repl; NULL: only offsets and
  * sizes matter (tests). */
 Repl *repl_create(const NodeConfig *config, HostId host, AddrId addr, Keyspace *keys, NodeEnv *env);
 void repl_destroy(Repl *repl, Mem *mem);
-/* Returns the position that an RDB written now would store. It is unknown in a server that has no replication
- * history. */
+/* Returns the position that an RDB written now would store. It is unknown on a primary without a backlog, and on a
+ * disconnected replica that has no cached history. */
 ReplPoint repl_point(const Repl *repl);
 /* Where the history before the present one ended (master_replid2); not known if there is none. */
 ReplPoint repl_previous_point(const Repl *repl);
@@ -165,7 +165,7 @@ void repl_set_channel(Repl *repl, bool is_enabled, uint64_t buffer_limit);
 /* Whether this replica buffers what arrives on the link; it reads the link also while it loads. */
 bool repl_buffers_link(const Repl *repl, LinkId link);
 uint64_t repl_buffer_size(const Repl *repl);
-/* Bytes that have arrived on the link and that the replica does not read: its buffer is full. */
+/* Returns the bytes that have arrived on the link, but that the replica does not read because its buffer is full. */
 uint64_t repl_unread(const Repl *repl, LinkId link);
 bool repl_loaded_from_file(const Repl *repl); /* in its last full synchronization */
 /* Returns true once after a full synchronization has replaced the data. */
@@ -205,7 +205,7 @@ void repl_pause_writes(Repl *repl, NodeMs until_ms, NodeEnv *env);
 /* Simulates writes without contents: the stream and the data set each grow by `bytes`. Ignored on a replica, and held
  * back during a pause. */
 void repl_feed(Repl *repl, uint64_t bytes, NodeEnv *env);
-/* Like repl_feed, for writes to existing keys: the stream grows, but the data set does not. */
+/* Like repl_feed, for writes to existing keys: only the stream grows. During a pause they are dropped, not held. */
 void repl_feed_again(Repl *repl, uint64_t bytes, NodeEnv *env);
 
 /* Commands that a primary propagates: the stream grows by these bytes (replicationFeedSlaves).
@@ -229,7 +229,7 @@ void repl_count_unreplicated(Repl *repl, uint32_t commands, NodeEnv *env);
 uint32_t repl_valkey_replicas(const Repl *repl);
 /* Sets the RDB version of all attached replicas, after the rules of every server in the run have changed. */
 void repl_assume_version(Repl *repl, uint8_t version);
-/* Every attached replica has acknowledged all of the stream (isReadyToShutdown). */
+/* Returns true if every attached replica has acknowledged all of the stream (isReadyToShutdown). */
 bool repl_all_acked(const Repl *repl);
 /* Asks all replicas to acknowledge now (REPLCONF GETACK). */
 void repl_want_acks(Repl *repl, NodeEnv *env);
@@ -247,9 +247,9 @@ void repl_on_message(Repl *repl, LinkId link, const ReplMsg *msg, NodeEnv *env);
  * repl_on_cron. */
 bool repl_skip_tick(Repl *repl);
 void repl_on_cron(Repl *repl, NodeEnv *env); /* each 100 ms; every tenth is replicationCron */
-/* Has the stream grown since it was last sent? It is sent once in a turn (handleClientsWithPendingWrites). */
+/* Returns true if the stream has grown since it was sent. It is sent once per turn (handleClientsWithPendingWrites). */
 bool repl_has_unsent(const Repl *repl);
-/* Returns true if the unsent stream of some replica has reached the hard output limit for replicas. */
+/* Returns true if the unsent stream of an online or buffering replica has reached the hard output limit. */
 bool repl_has_burst(const Repl *repl);
 void repl_send_stream(Repl *repl, NodeEnv *env);
 /* Takes the next effect (ReplWish), in order. Returns false if there is none. */
@@ -272,7 +272,7 @@ uint64_t repl_backlog_used(const Repl *repl); /* bytes in the backlog */
 void repl_set_outside(Repl *repl, uint32_t count, uint64_t sent, NodeEnv *env);
 /* Returns true once after all replicas were disconnected, so that the server closes the external ones. */
 bool repl_take_outside_dropped(Repl *repl);
-void repl_outside_synced(Repl *repl); /* Counts a full synchronization of an external replica. */
+void repl_outside_synced(Repl *repl); /* counts a full sync of an external replica */
 /* Returns true if an external replica can resynchronize partially from this ID and offset. Counts the result for
  * INFO. */
 bool repl_outside_continues(Repl *repl, Slice id, uint64_t offset);
@@ -293,13 +293,13 @@ uint32_t repl_replica_count(const Repl *repl);
  * buffer; the stream that waits for the end of an RDB counts, too. Call it once per turn. */
 bool repl_is_over_limit(Repl *repl, uint32_t index, uint64_t unread, NodeMs now_ms);
 void repl_drop_replica(Repl *repl, LinkId link, NodeEnv *env);
-/* Closes the connection to the primary. A new one is opened at once. */
+/* Closes the connection to the primary, and opens a new one at once. Does nothing unless REPL_CONNECTED. */
 void repl_drop_primary(Repl *repl, NodeEnv *env);
 ReplReplica repl_replica(const Repl *repl, uint32_t index);
 /* How many online replicas had acknowledged within min-replicas-max-lag when they were last
  * counted: each second, and when one comes online or leaves (§10.4). */
 uint32_t repl_good_replicas(const Repl *repl);
-/* min-replicas-to-write forbids writes now. */
+/* Returns true if min-replicas-to-write forbids writes now. */
 bool repl_lacks_replicas(const Repl *repl);
 /* A replication connection, as the client that redis-server would list for it (repl_clients.c). */
 typedef struct ReplClient {
@@ -307,7 +307,7 @@ typedef struct ReplClient {
     LinkId link;
     AddrId addr;                 /* where the other server listens */
     bool is_primary, is_replica; /* both false for a replica whose PSYNC is not answered yet */
-    bool is_rdb_channel;         /* of Redis: flag C */
+    bool is_rdb_channel;         /* an RDB channel of Redis, shown with the flag C */
     bool waits;                  /* its handshake waits for the end of a CLIENT PAUSE */
     ReplMsgKind last;            /* the last message of a replica */
     uint32_t age_s, idle_s;

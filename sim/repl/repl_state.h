@@ -31,7 +31,7 @@ typedef struct SlowCopy {
     Blob image;
     uint64_t data, bytes; /* `data` as in ReplMsg; `bytes` remain to be sent */
     Lineage lineage;
-    uint32_t pieces; /* still to be sent; 0: there is none */
+    uint32_t pieces; /* still to be sent; 0 if no transfer is running */
     NodeMs due_ms, step_ms;
 } SlowCopy;
 
@@ -57,7 +57,7 @@ typedef struct Attached {
     SlowCopy slow;
 } Attached;
 
-/* Steps of REPL_CONNECTING. */
+/* The steps of a replica's handshake, in the state REPL_CONNECTING. */
 typedef enum FollowStep {
     FOLLOW_CONNECT,
     FOLLOW_PONG,
@@ -68,7 +68,7 @@ typedef enum FollowStep {
 
 /* A replica's full synchronization over two connections. */
 typedef struct RdbChannel {
-    ReplChannel kind; /* CHANNEL_NONE: there is none */
+    ReplChannel kind; /* CHANNEL_NONE if no such synchronization is running */
     LinkId link;      /* LINK_NONE before repl_link_opened, and after the RDB */
     uint32_t main_client;
     bool has_stream;     /* the primary sends the stream on the main connection */
@@ -194,7 +194,7 @@ ReplHistory repl_draw_id(NodeEnv *env);
 bool repl_same_id(const ReplHistory *a, const ReplHistory *b);
 bool repl_no_id(const ReplHistory *id);
 void repl_wish(Repl *repl, ReplWish item, NodeEnv *env);
-/* Fills in msg.bytes if that is 0. */
+/* Queues a message for sending. Computes msg.bytes if that is 0. */
 void repl_send(Repl *repl, LinkId link, ReplMsg msg, NodeEnv *env);
 void repl_close(Repl *repl, LinkId link, NodeEnv *env);
 /* Records SELF_REPL and SELF_OFFSET in the trace if they have changed. Every entry point calls it last. */
@@ -224,7 +224,7 @@ void primary_adopt(Repl *repl, LinkId link, const Repl *replica, NodeEnv *env);
 #define RDB_PIECE_BYTES ((uint64_t)1 << 20)
 /* Queues a replica whose PSYNC was refused for a full synchronization, which may start at once. */
 void sync_ask(Repl *repl, Attached *attached, NodeEnv *env);
-void sync_need_backlog(Repl *repl, NodeEnv *env); /* for the first replica */
+void sync_need_backlog(Repl *repl, NodeEnv *env); /* creates it for the first replica */
 void sync_start_if_due(Repl *repl, NodeEnv *env); /* replicationStartPendingFork */
 void sync_end_child_if_due(Repl *repl, const NodeEnv *env);
 /* Returns the lowest offset that some replica has yet to get. That concerns replicas in a full synchronization, and all
@@ -264,7 +264,7 @@ void aside_begin(Repl *repl, NodeEnv *env);
 
 /* repl_slow.c */
 void slow_begin(Repl *repl, Attached *attached, SlowCopy copy, uint64_t keys, NodeEnv *env);
-void slow_go_on(Repl *repl, NodeEnv *env); /* each tick */
+void slow_go_on(Repl *repl, NodeEnv *env); /* sends the pieces that are due; called in each tick */
 void slow_drop(Attached *attached, Mem *mem);
 
 /* repl_stream.c */

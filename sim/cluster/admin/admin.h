@@ -31,7 +31,7 @@ typedef struct AdminResolver {
 } AdminResolver;
 
 /* Executes one CLUSTER subcommand and writes its reply. argv[0] is "CLUSTER", and the arity is already checked. Returns
- * false for the subcommands that the server must answer instead: COUNTKEYSINSLOT, GETKEYSINSLOT and HELP. */
+ * false for the subcommands that the server must answer instead, such as COUNTKEYSINSLOT and HELP. */
 bool admin_cluster_command(Node *self, uint32_t argc, const Slice *argv,
                            const AdminResolver *resolver, const AddrState *addrs, Reply *reply,
                            NodeEnv *env);
@@ -39,7 +39,7 @@ bool admin_cluster_command(Node *self, uint32_t argc, const Slice *argv,
 /* Checks a SETSLOT before it is replicated (§13.5). Writes an error reply and returns false if it is refused. */
 bool admin_setslot_allows(Node *self, uint32_t argc, const Slice *argv, Reply *reply, NodeEnv *env,
                           uint64_t *timeout_ms);
-/* A replica carries out the SETSLOT of its primary. */
+/* Executes, on a replica, a CLUSTER SETSLOT that its primary has replicated. */
 void admin_setslot_obey(Node *self, uint32_t argc, const Slice *argv, Reply *reply, NodeEnv *env);
 /* A replica carries out the CLUSTER FAILOVER that its primary sends at shutdown (§13.8). */
 void admin_failover_obey(Node *self, uint32_t argc, const Slice *argv, Reply *reply, NodeEnv *env);

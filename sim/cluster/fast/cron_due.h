@@ -23,7 +23,7 @@ static inline NodeMs cron_handshake_timeout_ms(const Node *self)
     return timeout_ms > HANDSHAKE_TIMEOUT_MIN_MS ? timeout_ms : HANDSHAKE_TIMEOUT_MIN_MS;
 }
 
-/* A node is pinged when its last pong is older than this: cluster-ping-interval, or else T/2. */
+/* A node is pinged when its last pong is older than this: cluster-ping-interval, or else half the node timeout. */
 static inline NodeMs cron_ping_interval_ms(const NodeConfig *cfg)
 {
     if (cfg->ping_interval_ms == 0) return cfg->node_timeout_ms / 2;

@@ -24,7 +24,7 @@
 /* The values that apply to all entries of one gossip section. */
 typedef struct Section {
     NodeId sender; /* NODE_NONE: not in the table */
-    bool reports;  /* the sender is a primary, so its entries can add failure reports (§5.2) */
+    bool reports;  /* the sender may report failures, which requires a primary (§5.2) */
     /* The entries can withdraw the sender's reports, and trigger a count of the reports. */
     bool counts;
     bool introduces;    /* unknown nodes in it are added to the table (§4.4) */
@@ -72,7 +72,7 @@ static inline bool gossip_shares(uint32_t pfails, const NodeEnv *env)
     return pfails >= GOSSIP_SHARED_MIN && !env->long_way;
 }
 
-/* False if it is certain that the section withdraws no report. */
+/* Returns false if it is certain that the section withdraws no report. */
 static inline bool gossip_may_withdraw(const Node *self, const Section *section)
 {
     return section->counts && failure_may_have_reported(self, section->sender);

@@ -18,7 +18,7 @@ typedef struct PackedMsg {
     uint8_t bytes[sizeof(Msg) + 3 * PACKED_ENTRIES_MAX];
 } PackedMsg;
 
-/* Returns the size; 0 if the entries do not fit. The packed form takes over the rows and the payload. */
+/* Packs a message and returns the size, or 0 if its entries do not fit. *packed takes over its rows and payload. */
 size_t msg_pack(const Msg *msg, PackedMsg *packed);
 /* Restores a message. `entries` is the storage for its gossip entries, and becomes Msg.gossip. */
 void msg_unpack(const PackedMsg *packed, Msg *msg, GossipEntry *entries);

@@ -76,7 +76,7 @@ static NodeMs time_of(const ReportTable *table, uint32_t column, uint32_t report
 
 /* --- adding and removing --- */
 
-/* Valkey dates a report to the next whole second, and drops it when exactly 2T have passed since then. */
+/* Valkey dates a report to the next whole second, and drops it exactly two node timeouts after that. */
 static NodeMs report_time(const NodeEnv *env)
 {
     return rule_on(env->rules, RULE_REPORTS_ROUNDED) ? env->now_ms / 1000 * 1000 + 999
@@ -177,7 +177,7 @@ static void expire_tile(Node *self, uint32_t first_column, uint32_t reporter, No
     }
 }
 
-#define ROW_BLOCK 16 /* Node.capacity is a multiple of it */
+#define ROW_BLOCK 16 /* Node.capacity is a multiple of this */
 
 /* Returns the least nonzero time, or 0. Subtracting 1 turns 0 into the largest value, so the loop needs no branch and
  * can be vectorized. */

@@ -21,7 +21,7 @@ void failure_forget(Node *self, NodeId node, NodeEnv *env);
 void failure_list_reports(const Node *self, ReportMatrix *reports, Mem *mem);
 void failure_deinit(Node *self, Mem *mem);
 
-/* False if it is certain that no report has expired. */
+/* Returns false if it is certain that no report has expired. */
 bool failure_reports_may_expire(const Node *self, const NodeEnv *env);
 
 /* Returns false if it is certain that the table holds no report by `reporter`. */

@@ -11,7 +11,7 @@
 #include "sim/cluster/effect.h"
 #include "sim/trace/state/state.h"
 
-#define SERVERLOG_BYTES_MAX (512u << 10) /* of one log: beyond it, the older half is dropped */
+#define SERVERLOG_BYTES_MAX (512u << 10) /* a log that reaches this size loses its older half */
 #define SERVERLOG_NAME_SIZE 128
 
 /* The values of `loglevel`. */
@@ -23,7 +23,7 @@ typedef struct LogEntry {
     uint32_t start, size; /* in ServerLog.text, without the newline that follows */
     uint32_t message;     /* offset of the message in the line */
     LogLevel level;
-    char role; /* M, S or C; a blank: written by the signal handler */
+    char role; /* M, S or C; a blank for a line of the signal handler */
 } LogEntry;
 
 /* What the logs of one run share. */

@@ -13,9 +13,9 @@ typedef struct VerifiedSlot { /* a slot with keys that the node did not own */
 
 typedef ARRAY_OF(VerifiedSlot) VerifiedSlots;
 
-/* Examines each slot in which a primary has keys (`slot_keys` has SLOT_COUNT counts). The node takes a slot without an
- * owner. It marks a slot of another node as importing, or deletes the keys (rule stray-keys-deleted). The affected
- * slots are appended to *changed in ascending order, and nodes.conf is saved with fsync. Does nothing on a replica. */
+/* Examines the slots with keys (`slot_keys`: SLOT_COUNT counts) that a primary neither owns nor imports. It takes an
+ * unowned slot. It marks another node's slot as importing, or deletes the keys (rule stray-keys-deleted). These slots
+ * are appended to *changed in ascending order, and nodes.conf is saved with fsync. Does nothing on a replica. */
 void node_verify_data(Node *self, const uint32_t *slot_keys, VerifiedSlots *changed, NodeEnv *env);
 
 #endif

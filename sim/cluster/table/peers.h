@@ -18,7 +18,7 @@ static inline bool peer_known(const Node *self, NodeId node)
     return node < self->capacity && (self->derived.traits[node] & TRAIT_KNOWN);
 }
 
-/* Peer.flags of an identity, without touching the cold part of its record. */
+/* Returns the flags of a node from Derived.traits, which is faster than reading its Peer. */
 static inline uint16_t peer_flags(const Node *self, NodeId node)
 {
     return self->derived.traits[node] & TRAIT_FLAGS;
@@ -63,7 +63,7 @@ void peer_set_offset(Node *self, PeerRef ref, uint64_t offset, NodeEnv *env);
 void peer_keep_link(Node *self, PeerRef ref, LinkId link);
 /* Binds an inbound link to a known identity. Does not close the previous link. */
 void peer_set_inbound(Node *self, NodeId node, LinkId link);
-/* Brings Derived.heard and traits up to date with the cold part of a known identity. */
+/* Brings Derived.heard and traits up to date with the Peer of a known node. */
 void peer_refresh(Node *self, NodeId node);
 /* Updates only the traits that depend on whether the outbound link exists. For a crashed node they change twice in each
  * tick. No message and no election depends on them, so the row is written in place. */
@@ -76,13 +76,13 @@ static inline void peer_set_link_traits(Node *self, NodeId node, bool has_link)
 }
 /* Makes the next tick examine this record, because it has changed. */
 void peer_touch(Node *self, PeerRef ref, const NodeEnv *env);
-/* Enters a record into the list of PFAIL ones, which is in the order of `known`. */
+/* Inserts a record into Derived.pfails, which has the order of Node.known. */
 void peer_list_pfail(Node *self, PeerRef ref, NodeEnv *env);
 /* Writes a whole record to the trace as new, after it was loaded or renamed. */
 void peer_note_all(Node *self, NodeId node, NodeEnv *env);
 /* Advances Derived.heard_base_s if it is hours behind the clock. */
 void peers_rebase_heard(Node *self, NodeMs now_ms);
-/* pong_received in whole seconds, without touching the cold part if Derived.heard knows it. */
+/* Returns pong_received in whole seconds. It reads the Peer only if Derived does not hold that time. */
 static inline uint32_t peer_pong_s(const Node *self, NodeId node)
 {
     uint16_t heard = self->derived.heard[node];

@@ -13,11 +13,11 @@
 #include "sim/cluster/node.h"
 
 #define SAMPLE_NONE ((uint16_t)0xFFFF) /* an empty bucket */
-/* Plus the index of a chain; no PeerRef has these top two bits. */
+/* A bucket with a chain holds SAMPLE_CHAIN + the chain's index. No PeerRef has these top two bits. */
 #define SAMPLE_CHAIN ((uint16_t)0x4000)
 #define SAMPLE_KIND  ((uint16_t)0xC000)
 
-/* Random bits, 16 at a time, four from one random number. */
+/* A source of 16-bit random draws, which takes four draws from each random number. */
 typedef struct Draws {
     Rng *rng;
     uint64_t bits;

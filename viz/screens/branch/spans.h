@@ -1,5 +1,5 @@
 /* spans.h -- These functions build the adjacent bars of a timeline, for the branch screen and the curve. A label is
- * shown only where it fits into its own bar, and the line of the current time never crosses one. */
+ * shown only where it fits into its own bar, and the line of the current time never crosses a label. */
 #ifndef SCREENS_BRANCH_SPANS_H
 #define SCREENS_BRANCH_SPANS_H
 

@@ -76,7 +76,7 @@ void drill_screen_command(const DrillScreen *board, Text *out);
 
 /* --- for the files of viz/screens/drill --- */
 
-/* Returns true if the node is one of those that fail in DrillScreen.fault. */
+/* Returns true if the failure DrillScreen.fault names this node in its DrillFault.nodes. */
 bool drill_screen_is_marked(const DrillScreen *board, uint32_t node);
 /* Returns the failure of the pair under a point, or DRILL_NONE. */
 uint32_t drill_screen_pair_at(const DrillScreen *board, Point at);

@@ -19,7 +19,7 @@ void exam_rules_text(const Exam *exam,
                      Text *out); /* what a student must know before the first step */
 
 uint32_t exam_minutes_left(const ExamScreen *desk);
-/* Returns when the clients' errors ended; the current time while the exam lasts. */
+/* Returns when the clients' errors ended, or EXAM_MORNING if they never did; the current time while the exam lasts. */
 SimTime exam_errors_end(const ExamScreen *desk);
 uint32_t exam_minutes_since(const ExamScreen *desk, const SessionLook *look);
 bool exam_is_stale(const ExamScreen *desk, const SessionLook *look);

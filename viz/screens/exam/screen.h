@@ -86,7 +86,7 @@ void exam_screen_draw_matrix(const ExamScreen *desk, const Ui *ui);
 void exam_screen_draw_reply(const ExamScreen *desk, const Ui *ui);
 void exam_screen_draw_causes(const ExamScreen *desk, const Ui *ui);
 void exam_screen_draw_debriefing(const ExamScreen *desk, const Ui *ui);
-/* Returns true if the debriefing has advice, and therefore takes the place of the replies. */
+/* Returns true if the debriefing takes the place of the replies: if it has advice, and always under EXAM_RULES_2. */
 bool exam_screen_has_advice(const ExamScreen *desk);
 void exam_screen_draw_script(ExamScreen *desk, const Ui *ui); /* also sets desk->lines */
 void exam_screen_draw_points(const ExamScreen *desk, const Ui *ui);

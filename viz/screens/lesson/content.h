@@ -5,7 +5,7 @@
 
 #include "viz/screens/lesson/screen.h"
 
-/* viz/web/content.c has the names of both enumerations. */
+/* viz/web/content.c lists the names of the values of ContentKind and ContentMark. */
 typedef enum ContentKind {
     CONTENT_SENTENCE,
     CONTENT_PREMISE, /* repeats an earlier sentence */
@@ -56,7 +56,7 @@ typedef struct Content {
     bool has_terminal;
 } Content;
 
-/* The item is valid until the next one is added. */
+/* Appends an item. The pointer is valid until the next item is added. */
 ContentItem *content_add(Content *content, ContentKind kind, TraceText text);
 ContentItem *content_add_button(Content *content, const char *label, int action, int64_t argument);
 void content_deinit(Content *content);

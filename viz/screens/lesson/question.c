@@ -1,4 +1,4 @@
-/* question.c -- a prediction: its premise, its choices, the hands for each, and the verdict. */
+/* question.c -- a prediction: its premise, its choices, the show of hands for each, and the verdict. */
 #include "viz/screens/lesson/parts.h"
 
 #include "sim/trace/record.h"
@@ -241,8 +241,8 @@ static Card card_of(LessonScreen *screen, const Beat *beat, bool has_motion_ende
     return card;
 }
 
-/* Appends the text that replaces an answered question: the verdict, or "Let's find out." Appends nothing before
- * that. */
+/* Appends the text that replaces an answered question: the verdict or, if there is none yet and the motion has
+ * ended, "Let's find out." */
 static void write_response(const Card *card, bool has_motion_ended, Text *text)
 {
     if (card->has_verdict) write_verdict(card, text);
@@ -260,7 +260,7 @@ void prediction_content(LessonScreen *screen, const Beat *beat, bool has_motion_
     Card card = card_of(screen, beat, has_motion_ended);
     Text response = {0};
     write_response(&card, has_motion_ended, &response);
-    /* A verdict in a later beat must repeat its question, so that is a note rather than a premise. */
+    /* A verdict in a later beat needs its question repeated, so the question is a note there, not a premise. */
     content_add(content, beat->kind == BEAT_VERDICT ? CONTENT_NOTE : CONTENT_PREMISE,
                 response.size > 0 ? card.question.text : premise_of(screen));
     if (response.size > 0) content_add(content, CONTENT_SENTENCE, trace_text(response.chars));

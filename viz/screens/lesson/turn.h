@@ -21,7 +21,7 @@ typedef enum TurnCommand {
 } TurnCommand;
 
 #define TURN_ARGUMENT(command, index) ((int64_t)(index) << 8 | (command))
-/* A fraction of the width of the slider's hit rectangle. */
+/* The margin at each end of the slider's track, as a fraction of the width of its hit rectangle. */
 #define TURN_TRACK_MARGIN 0.03f
 
 typedef enum FieldFocus {

@@ -62,7 +62,7 @@ static Rect option_rect(uint32_t count, Rect room, uint32_t index)
 
 /* --- a challenge --- */
 
-/* A move that has been picked shows its place in the order. */
+/* Draws a move of a challenge. A move that has been picked shows its position among the picked moves. */
 void move_draw(LessonScreen *screen, Rect rect, uint32_t index)
 {
     Diagram *page = &screen->page;

@@ -206,7 +206,7 @@ static uint32_t repair_at(const Card *card, uint32_t place)
     return card->repairs.first + place;
 }
 
-/* Two short repairs without a loss or a warning share a row. */
+/* Returns true if a repair takes half a row: two short repairs without a loss or a warning share a row. */
 static bool is_half(const Card *card, uint32_t place, float width)
 {
     if (place >= card->repairs.shown) return false;

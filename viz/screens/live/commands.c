@@ -83,7 +83,7 @@ static bool shows_lanes(const FigureInput *input)
            (model->time < operation->ended + RESULT_SPAN || keeps_lanes(input));
 }
 
-/* Highlights a host together with its primary, if it is a replica, and with its voters, if it is a candidate. */
+/* Highlights a host, its primary if it has one, and the nodes whose votes for it the terminal has revealed. */
 static void focus_on(FigureInput *input, HostId host)
 {
     HostId primary = figure_host_of(input->model, input->model->hosts.items[host].primary);

@@ -177,7 +177,7 @@ static uint32_t list_buttons(const LiveScreen *live, const LessonScreen *lesson,
         (Button){live->has_card ? "Close the card" : "Explain", LIVE_TOGGLE_CARD, true};
     if (!live->has_lesson && !live->has_walkthrough && lesson->work && lesson->work->again_label)
         buttons[count++] = (Button){lesson->work->again_label, LIVE_START_AGAIN, true};
-    /* Buttons that come and go are last, so that the others keep their places. */
+    /* Buttons that are not always shown are last, so that the others keep their places. */
     static const ActionTargets groups[] = {FOR_CLUSTER, FOR_ANY};
     for (size_t i = 0; i < ARRAY_LENGTH(groups); i++) {
         for (UserAction action = 0; action < USER_ACTION_COUNT; action++) {

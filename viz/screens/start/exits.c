@@ -40,7 +40,7 @@ void exits_add_back(Exits *exits, DrawList *list, Rect margin)
     exits_chevron(diagram, (Point){0, 0}, -1, diagram->colors.text2);
     draw_copy(list, &diagram->list, first, diagram->list.items.count - first,
               (Transform){fmaxf(margin.w / 40, 0.6f), rect_center(margin)}, 1);
-    margin.w *= 1.5f; /* easier to hit */
+    margin.w *= 1.5f; /* a larger area is easier to click */
     hit_add(&exits->hits, margin, EXIT_TO_START, 0);
 }
 

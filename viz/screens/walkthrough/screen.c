@@ -5,7 +5,7 @@
 #include "viz/figures/input/areas.h"
 
 #define PHONE             ((Rect){0, 0, 390, 664})
-#define FIGURE_HEIGHT_MIN 420.0F /* a lower figure is scaled down instead */
+#define FIGURE_HEIGHT_MIN 420.0F /* with less height, the figure is scaled down */
 #define PLAY_LABEL        "Play with this cluster"
 
 typedef struct WalkLayout {

@@ -39,7 +39,7 @@ typedef struct WalkScreen {
     SlotWalk followed; /* the slot followed after a click on a moving range; count is 0 if none */
     bool is_zoomed;
     uint32_t zoom;
-    double speed;       /* virtual time per wall time; 0 while time stands */
+    double speed;       /* virtual time per wall time; 0 while time is stopped */
     const char *status; /* replaces the speed in the header; NULL: none */
     Error problem;      /* why the run has ended early, or "" */
     bool can_undo;

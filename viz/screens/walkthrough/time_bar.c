@@ -112,7 +112,7 @@ static float find_scale(const WalkScreen *screen, float room)
     }
 }
 
-/* The places do not depend on the present chapter, so that they stay still while the viewer scrubs. */
+/* Places the chapters regardless of which is current, so that they do not move while the viewer drags the time. */
 static void place_chapters(WalkScreen *screen, Rect room, float used)
 {
     used = shorten_labels(screen, used, room.w, false);
