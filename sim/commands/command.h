@@ -79,7 +79,7 @@ struct Cmd {
     Text before;             /* DELs of keys found expired: RESP, propagated before the command */
     uint32_t expired;        /* the number of DELs in `before` */
     uint32_t fields_expired; /* HDELs of expired hash fields in `before` */
-    /* The look-ups for reading that found a key, and that did not; for INFO. */
+    /* The keyspace hits and misses of this command, for INFO. */
     uint32_t hits, misses;
     bool rewritten; /* `instead` is propagated in place of argv (SPOP -> SREM, ...) */
     Text instead;   /* the replacement commands in RESP; if empty, nothing is propagated */
@@ -123,7 +123,7 @@ static inline bool command_is(const CommandRow *row, CommandId id)
     return row == &command_rows[id];
 }
 
-/* These three know only the commands of Redis 7.0 (newer.h knows all). command_at returns NULL past the last one. */
+/* These three functions see only Redis 7.0 commands (newer.h has all). command_at returns NULL past the last one. */
 uint32_t command_count(void);
 const CommandRow *command_at(uint32_t index);
 /* Finds a command such as "get" or "cluster|info", ignoring case. Returns NULL if it is unknown. */

@@ -24,11 +24,10 @@ typedef struct ExpiryFlags {
 bool expiry_note_flag(Slice word, ExpiryFlags *flags);
 /* Parses NX, XX, GT and LT from argument 3 up to, but excluding, `end`. Returns false after an error reply. */
 bool expiry_read_flags(Cmd *cmd, uint32_t end, ExpiryFlags *flags);
-/* Do the flags allow changing the expiry from old_ms to new_ms? An old_ms of 0 (no expiry) counts as infinitely
- * late. */
+/* Do the flags allow changing the expiry from old_ms to new_ms? An old_ms of 0 (no expiry) counts as infinite. */
 bool expiry_flags_allow(const ExpiryFlags *flags, uint64_t old_ms, uint64_t new_ms);
 
-/* Sets the key's expiry and propagates PEXPIREAT. If that time has passed, deletes the key and propagates DEL. */
+/* Sets the key's expiry and propagates PEXPIREAT. For a past time, a primary deletes the key and propagates DEL. */
 void expiry_apply(Cmd *cmd, Key *key, uint64_t expire_ms);
 
 /* Removes a key that has expired, and appends the DEL for replicas to *stream. */

@@ -48,7 +48,7 @@ static uint32_t hash_of(Slice key)
     return (uint32_t)xxh3_of(key) | 1;
 }
 
-/* A cumulative command is idempotent if the request has just replaced its key: DEL, then RPUSH, gives the same list. */
+/* A command such as RPUSH has no further effect when repeated if the same request has just deleted or set its key. */
 void idempotence_note_change(RequestEffect *effect, const CommandRow *row, const Slice *argv,
                              uint32_t argc)
 {
@@ -56,8 +56,7 @@ void idempotence_note_change(RequestEffect *effect, const CommandRow *row, const
     effect->is_cumulative |= effect->replaced_key == 0 || effect->replaced_key != hash_of(argv[1]);
 }
 
-/* Records the arguments, because a script that derives a value from the old one passes other arguments when
- * repeated. */
+/* Records the arguments, because a repeated script that derives a value from the old one passes different ones. */
 void idempotence_note_assignment(RequestEffect *effect, const CommandRow *row, const Slice *argv,
                                  uint32_t argc)
 {

@@ -88,8 +88,7 @@ bool receipts_begin_command(const Request *request)
     if (request->argc > 1) provenance_prefetch(origin->provenance, request->argv[1]);
     if (server->current->receipt.sink) note_sources(request);
     origin->is_recording = true;
-    /* Keys that no client has written, such as those of DEBUG POPULATE, get no record when they are migrated or
-     * flushed. */
+    /* Migrating or flushing a key that no client has written (as from DEBUG POPULATE) is not recorded. */
     origin->skips_new_keys = imports(request) || (effect_of(request->row) == FLUSHES &&
                                                   server->current->receipt.program == PROGRAM_NONE);
     origin->drops_on_request = effect_of(request->row) != CHANGES_PART;

@@ -49,8 +49,7 @@ void server_want_receipts(Server *server, uint32_t client, uint8_t program, Rece
 
 /* --- inside the server --- */
 
-/* Call before a client's command. If it returns true, changes are being recorded and receipts_end_command must
- * follow. */
+/* Call before a client's command. If it returns true, changes are recorded until receipts_end_command is called. */
 bool receipts_begin_command(const Request *request);
 /* Ends the recording of changes. `is_dirty` says whether the command has changed data. */
 void receipts_end_command(const Request *request, bool is_dirty);

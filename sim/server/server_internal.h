@@ -88,7 +88,7 @@ struct Server {
     bool restarts;         /* DEBUG RESTART: the process starts again after it exits */
     SimSpan restart_delay; /* the time between that exit and the new start */
     Persist persist;
-    /* The remaining time to load the primary's snapshot, and one slice of it; 0 if not loading. */
+    /* The time left to load the primary's snapshot, and the length of one slice (0 if not loading). */
     SimSpan copy_left, copy_slice;
     ARRAY_OF(Blob) logs; /* log lines that server_next_log has not returned yet */
     uint32_t log_head;
@@ -195,7 +195,7 @@ void server_forget_if_gone(Server *server, Client *client);
 void scripting_create(Server *server, const Rules *rules);
 void scripting_destroy(Server *server);
 uint32_t scripting_command_flags(const Request *request);
-/* Equivalent to scripting_runs. */
+/* Is this the internal client that executes the commands of scripts? The same test as scripting_runs. */
 bool scripting_is_script(const Server *server, const Client *client);
 bool scripting_is_caller(const Server *server, const Client *client);
 /* Is this the internal client that executes the commands of scripts? */
@@ -218,7 +218,7 @@ ServerFunction *request_function(const CommandRow *row);
 const CommandRow *request_find_row(const NodeEnv *env, const Slice *argv, uint32_t argc);
 void reply_arity(Reply *reply, const char *name);
 
-/* The end of a blocked or long-running command, which pending_note adds to the statistics and the slow log. */
+/* Describes how a blocked or long-running command has ended; pending_note adds it to the statistics and slow log. */
 typedef struct PendingEnd {
     SimTime time;
     bool failed;
@@ -241,8 +241,7 @@ int64_t client_redirect(const Client *client);
 bool client_check_name(Client *client, Slice name); /* false after an error reply */
 bool client_set_name(Client *client, Slice name);   /* false after an error reply */
 
-/* configure.c keeps the directives that are not in NodeConfig. */
-/* rename.c */
+/* rename.c applies rename-command; configure.c keeps the other directives that are not in NodeConfig. */
 void rename_read(Server *server, Slice conf);
 void rename_deinit(Server *server);
 bool server_check_renames(Slice conf, Profile version, Error *err);

@@ -26,7 +26,7 @@ typedef struct Key {
     uint64_t touched_ms; /* last access, for OBJECT IDLETIME */
     uint64_t memory;     /* the key's share of keyspace_memory */
     uint32_t used_min;   /* the minute of the last access counted for LFU (eviction.h); 0 if none */
-    /* 1 + the key's index among the hashes with expiring fields; 0 if not one. */
+    /* 1 + the key's index in the list of hashes with expiring fields; 0 if it is not in that list. */
     uint32_t expiring_rank;
     struct Key *slot_prev, *slot_next; /* the list of the slot's keys, oldest first */
     struct Key *table_next;            /* the next key in the same hash bucket */
@@ -105,7 +105,7 @@ void keyspace_touch(Keyspace *keyspace, Key *key);
 /* Sets the encoding limits for all values that change from now on. */
 void keyspace_set_limits(Keyspace *keyspace, const ValueLimits *limits);
 const ValueLimits *keyspace_limits(const Keyspace *keyspace);
-/* 0 removes the expiry. */
+/* Sets the Unix time at which the key expires; 0 removes the expiry. */
 void keyspace_set_expiry(Keyspace *keyspace, Key *key, uint64_t expire_ms);
 void keyspace_clear(Keyspace *keyspace);
 /* Turns lazy freeing on or off, and returns the previous setting. While it is on, a large value is freed as if by a
@@ -128,7 +128,7 @@ KeyEvents *keyspace_events(Keyspace *keyspace); /* the notifications that are no
 /* The cost and the count of fork() calls. A fork stops the process for a time that grows with its memory. */
 typedef struct Forks {
     SimSpan mib;      /* the time that a fork takes per MiB of data */
-    SimSpan mib_work; /* the same time per MiB on a core of normal speed */
+    SimSpan mib_work; /* `mib` converted to a core of normal speed */
     SimSpan latest;
     uint64_t count;
 } Forks;
@@ -145,7 +145,7 @@ bool keyspace_is_hidden(const Keyspace *keyspace, uint32_t slot);
 /* Sets the slots whose keys await deletion, which snapshots omit. The set is borrowed, and may be NULL. */
 void keyspace_set_trimmed(Keyspace *keyspace, const uint64_t *slots);
 const uint64_t *keyspace_trimmed(const Keyspace *keyspace);
-/* The keys in those slots, in all databases. */
+/* Returns the number of keys, in all databases, in the slots given to keyspace_set_trimmed. */
 uint32_t keyspace_trimmed_count(const Keyspace *keyspace);
 /* Returns the number of keys that are not hidden, and sets *expires to how many of them have an expiry. */
 uint32_t keyspace_seen_count(const Keyspace *keyspace, uint32_t *expires);
@@ -177,7 +177,7 @@ typedef struct KeysAhead {
     uint32_t turn;
 } KeysAhead;
 void keyspace_prefetch_walk(const Keyspace *keyspace, const Key *key, KeysAhead *ahead);
-/* These list the hashes that had expiring fields at their last keyspace_touch. The last one replaces a removed one. */
+/* These index the hashes with expiring fields; keyspace_touch updates the list. Removal moves the last into the gap. */
 uint32_t keyspace_expiring_hash_count(const Keyspace *keyspace);
 Key *keyspace_expiring_hash(const Keyspace *keyspace, uint32_t index);
 typedef struct FieldExpiry { /* the state of field expiry, shared by all databases */

@@ -32,10 +32,10 @@ typedef struct App {
     bool director;   /* playback slows down by itself for rare events; toggled by the key J */
     int64_t speed_permille; /* the user's speed; ui.speed_permille is the speed in effect */
     int64_t slow_pace; /* the automatic slow motion, in virtual ns per wall ms; 0 if it is off */
-    /* The record of the narration on the card; read_ms is how long it has been shown. */
+    /* The sequence number of the narration record on the card; read_ms is how long it has been shown. */
     uint64_t read_seq;
     uint64_t read_ms;
-    /* The record of the revealed answer; told_ms is how long it has been shown. */
+    /* The sequence number of the record that reveals an answer; told_ms is how long it has been shown. */
     uint64_t told_seq;
     uint64_t told_ms;
     /* The stepwise operation for which the timeline has chosen its time range. */

@@ -32,7 +32,7 @@ typedef struct Branches {
     SimTime until;
     SimSpan stride;  /* the virtual time to simulate between two checks of the wall clock */
     bool is_changed; /* the change has been applied to the second branch */
-    /* The steps of reading the results done so far: each branch's end, then its metrics. */
+    /* The finished steps of reading the results: each branch's end, each branch's metrics, the comparison. */
     uint32_t read;
     BranchDiff parting;
     FutureChange change;
@@ -81,7 +81,7 @@ void what_if_answer(App *app, uint32_t row);
 /* Reopens the dialog with the rejected line of Lua and the reason. */
 void what_if_refuse(App *app, const FutureChange *change, const char *why);
 bool what_if_input(App *app, const Input *input); /* false if the dialog is not open */
-/* Fills `variants` with the change and similar ones: a little later, repaired after a while, or with another seed. */
+/* Fills `variants` with the change and similar ones: 1 s later, with a restart after 10 s, or with another seed. */
 void what_if_variants(const FutureChange *change, FutureChange variants[BRANCH_VARIANTS]);
 
 #endif

@@ -6,7 +6,7 @@
 #include "viz/app/learner.h"
 
 void hand_in_form_insert(HandInForm *form, const char *text);
-/* False if the input is not for the field. */
+/* Passes input to the name field. Returns false if the input is not for that field. */
 bool hand_in_form_edit(HandInForm *form, const Input *input);
 /* Writes the hand-in file through `store`, and saves the student's name. The form's message reports the result. */
 void hand_in_form_submit(HandInForm *form, const LearnerStore *store, const char *subject,

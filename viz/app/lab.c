@@ -8,8 +8,7 @@
 #include "viz/app/terminal_state.h"
 #include "viz/terminal/terminal.h"
 
-/* The clock stops after IDLE_SPAN without a command, or UNATTENDED_SPAN after the learner's last action at the
- * latest. */
+/* The clock stops after IDLE_SPAN without a command, and at most UNATTENDED_SPAN after the learner's last action. */
 #define IDLE_SPAN         ((SimSpan)30 * SIM_SEC)
 #define UNATTENDED_SPAN   ((SimSpan)600 * SIM_SEC)
 #define PREPARING_STEP    ((SimSpan)100 * SIM_MS)
@@ -33,7 +32,7 @@ bool lab_is_preparing(const App *app)
 
 bool lab_conceals(const App *app)
 {
-    /* The dashboard has replaced the run. */
+    /* True if the user has replaced the run in the dashboard. */
     bool is_replaced = app->lesson.is_stale && !app->lesson.is_shown;
     bool has_goal = lab_is_shown(app) || app->lesson.screen.work->is_early;
     return lab_is_preparing(app) ||

@@ -21,7 +21,7 @@ typedef struct WorkRecord WorkRecord;
 typedef struct LearnerStore {
     void *state;
     const char *label; /* a text for the end card, such as "saved in this browser" */
-    /* Appends nothing if there is no such key. */
+    /* Appends the text stored under `key`, or nothing if there is no such key. */
     void (*load)(void *state, const char *key, Text *out);
     bool (*save)(void *state, const char *key, const char *text);
     /* Gives the user a file, and appends to `message` where the file is or why that has failed. */

@@ -113,8 +113,7 @@ static Fit adopt(App *app, const char *text, uint64_t *id)
     return FIT_EXACT;
 }
 
-/* Stops saving after the stored work was deleted: on a shared computer, the next student must not inherit the
- * answers. */
+/* Stops saving after the stored work was deleted, so that the next user of a shared computer inherits no answers. */
 static void follow_reset(App *app)
 {
     Learner *self = app->learner;

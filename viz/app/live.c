@@ -390,7 +390,7 @@ void live_pass_time(App *app, uint32_t wall_ms)
     LivePlayer *player = &app->live;
     LiveScreen *screen = &player->screen;
     if (!player->is_open) {
-        /* A menu is open: the beat's animation waits, and the replay starts before the user has chosen a fault. */
+        /* The beat waits while a menu is open or a command is queued. The replay starts as soon as the menu opens. */
         if (player->pending.action) run_pending(app);
         else live_prepare(app);
         return;

@@ -36,7 +36,7 @@ typedef struct LivePlayer {
     uint64_t findings;     /* a hash of the diagnosis, without its times */
     uint32_t stable_ms;    /* the wall time since `findings` last changed */
     uint32_t diagnosed_ms; /* the wall time since the last diagnosis */
-    /* The script warnings and user actions already reported. */
+    /* The numbers of script warnings and of user actions that have already been reported. */
     uint32_t warning_count, change_count;
     LiveAction last_action; /* if the user repeats this action, the message names all its hosts */
     HostId last_hosts[EVENT_HOSTS_MAX];

@@ -5,8 +5,7 @@
 
 #include "viz/app/live.h"
 
-/* If one of these events occurred after record `after`, reports it in place of the message about the last user
- * action. */
+/* Reports a lossy restart or replica migration after record `after`, replacing the message about the last action. */
 void live_report_events(App *app, uint64_t after);
 
 #endif

@@ -47,7 +47,7 @@ bool play_is_read(const App *app);
 bool director_is_overrun(const App *app);
 /* Does playback slow down while a rare message of this kind is in flight? */
 bool director_cares(const App *app, uint8_t kind);
-/* Call after the time has changed: finds the moments for slow motion. */
+/* Call after the shown time has changed: finds the moments for slow motion. */
 void director_look(App *app);
 void director_set_pace(App *app); /* sets the speed for the next advance */
 /* Returns the start of the first known slow-motion moment after `after`, or SIM_TIME_NEVER. */

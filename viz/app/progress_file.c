@@ -1,4 +1,4 @@
-/* progress_file.c -- see progress_file.h. The file has one fact a line: "done 3", "lesson 13",
+/* progress_file.c -- see progress_file.h. The file has one entry per line: "done 3", "lesson 13",
  * "beat 5". Other lines are ignored. */
 #include "viz/app/progress_file.h"
 

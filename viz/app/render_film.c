@@ -199,7 +199,7 @@ static bool play_dashboard(Recorder *recorder)
         if (!show(recorder, app->ui.question_open ? 2 * subtitles_reading_ms(&recorder->cue)
                                                   : FFMPEG_FRAME_MS))
             return false;
-        /* Skip the question, which was shown long enough to read its choices. */
+        /* Skip an open question: it has been shown long enough to read its choices. */
         play_pass_over(app);
         app->span_max = until - app->time;
         play_advance(app, FFMPEG_FRAME_MS);

@@ -25,8 +25,7 @@ typedef struct SourceOptions {
     bool reads_lazily;
 } SourceOptions;
 
-/* An action of the user. Actions are kept so that the run can be replayed, for example without the last one for
- * undo. */
+/* An action of the user. Actions are kept so that the run can be replayed; undo replays it without the last one. */
 typedef struct HandCommand {
     SimTime time;
     bool is_line;    /* if true, `text` is a line of Lua; otherwise it is the text of `command` */

@@ -36,7 +36,7 @@ bool app_terminal_close_tab(App *app);
 bool app_terminal_has_focus(const App *app); /* if so, keys are text and not shortcuts */
 void app_terminal_focus(App *app, bool has_focus);
 
-/* The pointed row is the one that the footer explains, or APP_TERMINAL_NO_ROW. The pointed host is that row's node. */
+/* Sets the "pointed" row, which the footer explains, or APP_TERMINAL_NO_ROW. The pointed host is that row's node. */
 void app_terminal_point(App *app, uint32_t row);
 void app_terminal_show_from(App *app, uint32_t row); /* scrolls so that this row stays visible */
 uint32_t app_terminal_pointed_row(App *app);

@@ -18,7 +18,7 @@ static void clear_line(AppTerminal *self)
     self->history_back = 0;
 }
 
-/* Would an empty line or Ctrl+C have no effect in the past? It is then ignored, or it would drop the later actions. */
+/* Is the shell idle at an earlier moment? Return and Ctrl+C are then ignored: they would discard the later actions. */
 static bool is_idle_in_past(App *app)
 {
     TerminalStatus status = app_terminal_status(app);
@@ -190,7 +190,7 @@ static void press(App *app, const Input *input)
     }
 }
 
-/* Is the terminal waiting for the replay of a lesson? Not in a web page, which has its own input field meanwhile. */
+/* Is the terminal waiting for the replay of a lesson? Always false in a web page, which has its own input field. */
 static bool is_opening(const App *app)
 {
     return live_action_opens_terminal(app->live.pending.action) &&

@@ -79,7 +79,7 @@ TryProgress try_branches_work(TryBranches *branches, Error *err)
     if (status == SCRIPT_RUNNING) return TRY_PENDING;
 
     Script *ended = branches->next;
-    /* The spare ended early, so no branch will reach the turn. */
+    /* If the spare branch has ended before the turn, no branch will reach the turn. */
     if (!branches->is_trying) branches->lesson = NULL;
     branches->next = NULL;
     branches->is_trying = false;

@@ -239,8 +239,8 @@ static void go_to_card(App *app, uint32_t card)
     if (turn->turn.can_play) request(app, count_text(card + 1).chars, TRY_HELD);
 }
 
-/* Shows a try given with --set. The run has the verdict of a challenge but not its scenes, so that is simulated
- * again. */
+/* Shows a try given with --set. A challenge is simulated again, because the run has only its verdict, not its
+ * scenes. */
 static void take_given_try(App *app, const Beat *beat)
 {
     TurnScreen *turn = &app->lesson.screen.turn;

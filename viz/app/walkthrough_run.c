@@ -309,7 +309,7 @@ static bool work_slice(App *app)
     return true;
 }
 
-/* Returns the wall time for work in this turn. If playback catches up, playback slows down but the frame rate stays. */
+/* Returns the wall time for simulating in this turn. If that is too little, playback slows but frames do not. */
 static uint32_t work_ms(const App *app, const Wall *wall)
 {
     const Walkthrough *walk = &app->walk;
@@ -335,6 +335,6 @@ void walkthrough_work(App *app, const Wall *wall)
     if (app->source.script && has_unread(app)) read_slice(app);
     if (app->walk.pending.action) follow_replay(app);
     else if (app->source.by_hand.count > 0) live_report_warnings(app);
-    /* A large trace has turned out to be a lesson. */
+    /* A lazily read trace may turn out to be a lesson only now, when its first beat is read. */
     if (lesson_is_available(app)) lesson_show(app, 0);
 }

@@ -9,7 +9,7 @@
 void warnings_print_options(const Options *options);
 /* Warns of options that need a scenario, when the input consists only of traces. */
 void warnings_print_trace(const Options *options, const char *path);
-/* Warns of unused options if the open exam's `seed` differs from that of the command line. */
+/* Warns that the command line's seed is unused if the recorded exam has a different `seed`. */
 void warnings_print_exam(const Options *options, uint64_t seed);
 /* Call after a jump to the time of an option. If the run did not get there, says so on stderr or in the picture. */
 void warnings_show_time(App *app, const char *option, SimTime time);

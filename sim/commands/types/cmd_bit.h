@@ -7,8 +7,7 @@
 
 /* Parses a bit offset. If `width` is not 0, "#3" is also accepted and means 3 * width. False after an error reply. */
 bool bit_read_offset(Cmd *cmd, Slice text, uint32_t width, uint64_t *offset);
-/* Returns the key's string, created or extended so that it contains bit `last`. Returns NULL after a WRONGTYPE
- * reply. */
+/* Returns the key's string, created or extended to contain bit `last`, or NULL after a WRONGTYPE reply. */
 Blob *bit_need(Cmd *cmd, Slice name, uint64_t last, bool *grown);
 bool bit_at(Slice bytes, uint64_t bit); /* returns 0 beyond the end of the string */
 void bit_put(Blob *blob, uint64_t bit, bool on);

@@ -23,7 +23,7 @@ void fields_close(Fields *fields);
 
 /* Returns the field, or NULL if it is missing or expired. Changes nothing. Entries are valid until the next change. */
 DictEntry *fields_peek(const Fields *fields, Slice name);
-/* Like fields_peek, for a command that reads the value. In Redis, this deletes an expired field. */
+/* Like fields_peek, for a command that reads the value. An unpaused Redis primary deletes an expired field. */
 DictEntry *fields_read(Fields *fields, Slice name);
 /* Like fields_peek, for a command that only modifies the field. In Redis, this also returns an expired field. */
 DictEntry *fields_find(const Fields *fields, Slice name);

@@ -37,7 +37,7 @@ void stream_lag_advance(XGroup *group, Stream *stream, StreamId id, const Rules 
     group->last = id;
 }
 
-/* True if the group has not read any entry that the stream still holds, and no entry between those was deleted. */
+/* True if the group has read none of the entries in the stream, and no entry after the first one was deleted. */
 static bool is_all_unread(const XGroup *group, Stream *stream)
 {
     const StreamEntry *first = xstream_first(stream);

@@ -8,7 +8,7 @@
 #include "sim/base/time.h"
 #include "sim/commands/command.h"
 
-/* A histogram bucket: it counts the durations that are equal to two significant digits, as in redis-server. */
+/* A histogram bucket. As in redis-server, durations with the same first two significant digits share a bucket. */
 typedef struct CallBucket {
     SimSpan longest;
     uint64_t count;

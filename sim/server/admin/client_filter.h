@@ -31,8 +31,7 @@ typedef enum ClientField {
     FIELD_COUNT
 } ClientField;
 
-/* The value of a ClientField: a number up to FIELD_IDLE, otherwise a text. An empty name or address matches no
- * filter. */
+/* A ClientField's value: `number` for fields up to FIELD_IDLE, else `text`. An empty name or address never matches. */
 typedef struct FieldValue {
     int64_t number;
     Slice text;

@@ -23,7 +23,7 @@ typedef struct SlotCounters {
 typedef struct SlotUsage {
     uint32_t groups;        /* SLOT_STATS_* */
     SlotCounters *counters; /* by slot; NULL while all are 0 */
-    /* The primary of this node's shard at the last check; `slots` are its slots then. */
+    /* The primary of this node's shard at the last slotusage_check_owners, and (next field) its slots. */
     NodeId primary;
     SlotsId slots;
     Client *requester; /* the client whose request is being answered, or NULL */

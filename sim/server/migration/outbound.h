@@ -57,7 +57,7 @@ void outbound_release(Server *server);
 
 /* sim/world calls the following functions. outbound_tell passes an event to its listener. */
 void outbound_tell(Server *server, const OutboundNews *news, NodeEnv *env);
-/* Takes the oldest request; false if none. */
+/* Takes the oldest queued request to open, send or close. Returns false if there is none. */
 bool outbound_next_wish(Server *server, OutboundWish *wish);
 SimTime outbound_held_until(const Server *server); /* 0 if the server is not suspended */
 void outbound_deinit(Server *server);

@@ -53,7 +53,7 @@ uint32_t slotkeys_on_read(SlotCopy *copy, SimTime now);
 /* Returns the time at which the child will have written everything, or 0 if that cannot be predicted yet. The child
  * ends before the receiver has read the last part, because the socket buffers take that part. */
 SimTime slotkeys_child_ends(const SlotCopy *copy, SimTime now);
-/* When the child stops writing if the receiver reads no more: it has finished, or the sockets are full (is_blocked). */
+/* Predicts when the child stops writing if the receiver stalls: at its end, or on full sockets (is_blocked). */
 typedef struct ChildStop {
     SimTime time;
     bool is_blocked;

@@ -95,7 +95,7 @@ typedef struct SlotMoves {
     ARRAY_OF(SlotMove *) items; /* the oldest first */
     uint32_t open;              /* the number of unfinished migrations */
     uint32_t ready;             /* the last sequence number given to SlotExport.ready */
-    bool announces; /* slots were taken over, so the next turn broadcasts a PONG to all nodes */
+    bool announces; /* a takeover or SETSLOT is to be broadcast (PONG) in the next turn */
     bool prevents_pause, prevents_takeover; /* DEBUG SLOTMIGRATION */
 } SlotMoves;
 

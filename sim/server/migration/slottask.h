@@ -115,14 +115,14 @@ typedef enum TaskPoint {
 /* The Redis slot migration tasks of one Server. */
 typedef struct SlotTasks {
     SlotTask *active; /* NULL if there is no task */
-    /* A failed migration that this turn has cancelled, because its slots are gone. */
+    /* A failed task of the source that this turn has cancelled, because the node has lost its slots. */
     const SlotTask *abandoned;
     ARRAY_OF(SlotTask *) past; /* completed or cancelled, the oldest first */
     bool has_child;      /* a child process is sending keys, or its exit has not been noticed yet */
     SimTime child_until; /* when the child exits; 0 if that is not known yet */
     ToldTask *told;      /* on a replica: the task that its primary has reported, or NULL */
     /* The number of cron ticks and the Unix time of the last one, valid while a task exists. Every tenth tick retries a
-     * failed import. Timeouts are measured against clock_ms, because redis-server reads its clock no more often. */
+     * failed import. Timeouts use clock_ms, because redis-server reads the clock for them only once per tick. */
     uint64_t ticks, clock_ms;
     uint64_t buffer_peak; /* the largest input buffer of any import, in bytes */
     /* The main channel after STREAM-EOF. It counts as a replica, so a demoted source closes it when it synchronizes. */

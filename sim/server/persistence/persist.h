@@ -31,7 +31,7 @@ typedef struct Child {
     SimTime done; /* when the child's file is complete; the server notices at its next tick */
     bool fails;   /* the disk is full, so the child will produce no file */
     uint64_t started_ms;
-    /* The data as of the fork; `exists` is true until it has been written to the disk. */
+    /* The data as of the fork. snapshot.exists is true until the snapshot has been written to the disk. */
     DiskRdb snapshot;
     uint64_t dirty; /* CHILD_RDB: the number of changes before the fork */
     uint32_t tail;  /* CHILD_AOF: the bytes of commands in the file before the fork */

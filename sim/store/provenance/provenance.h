@@ -15,7 +15,7 @@
 
 #include "sim/store/keyspace.h"
 
-/* The low bits of a Lineage number its last write; the rest, its branch. */
+/* The low bits of a Lineage hold the number of its last write, and the high bits the number of its branch. */
 #define LINEAGE_WRITE_BITS 42
 #define PROGRAM_NONE       0 /* the `program` of a writer that is not a real client */
 
@@ -44,7 +44,7 @@ typedef struct WriteRun {
     uint32_t unconfirmed; /* the part of `acked` that the client's next WAIT has not confirmed */
     uint32_t digest;      /* a hash of the short string that the last write has set; otherwise 0 */
     uint8_t program, flags;
-    /* The run was missing at the last provenance_count_losses, or since its execution. */
+    /* These writes were missing at the last provenance_count_losses, or have been since they were executed. */
     bool is_missing;
 } WriteRun;
 

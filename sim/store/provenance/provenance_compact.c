@@ -155,8 +155,7 @@ static void forget_series(KeyHistory *history, const WriteRun *series, uint32_t 
     }
 }
 
-/* Does the series have a missing write that must be kept: one not counted yet, or one that a real client's report
- * needs? */
+/* Must the series be kept for a missing write, because that is not counted yet or belongs to a real client? */
 static bool has_missing_write(const WriteRun *series, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
@@ -187,7 +186,7 @@ static void merge_runs(const Compaction *compaction, KeyHistory *history)
 {
     WriteRun *runs = history->runs;
     uint32_t start = 0, length = 0; /* the position of the last series in `runs` */
-    /* The last missing series that both creates and removes the key. */
+    /* runs[life .. life_end) is the last series that creates and removes the key and is wholly missing. */
     uint32_t life = 0, life_end = 0;
     for (uint32_t i = 0; i < history->count; i++) {
         if (length > 0 && !continues(compaction, &runs[start + length - 1], &runs[i])) {

@@ -16,8 +16,7 @@ uint32_t list_count(const List *list);
 uint64_t list_bytes(const List *list);
 uint64_t list_packed_bytes(const List *list);       /* the size of the elements in a listpack */
 ListLimit list_limit_of(int64_t max_listpack_size); /* decodes list-max-listpack-size */
-/* Call after a change. A list becomes large when it outgrows one listpack, and stays so until it fits into half of
- * one. */
+/* Call after a change. A list becomes large when it outgrows one listpack, and small again at half a listpack. */
 void list_update_encoding(List *list, ListLimit limit);
 bool list_is_large(const List *list);
 Slice list_at(const List *list, uint32_t index);

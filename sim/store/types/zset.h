@@ -26,7 +26,7 @@ bool zset_rank(const Zset *zset, Slice member, uint32_t *rank); /* from 0, lowes
 ZsetItem zset_at(const Zset *zset, uint32_t rank);
 /* Has the set ever been too large for a listpack? This matters because a listpack stores a score of -0 as 0. */
 bool zset_is_skiplist(const Zset *zset);
-/* Makes the set count as a skiplist, however small it is. SORT does that, as do results that are only replied. */
+/* Makes the set count as a skiplist, however small. SORT does that, and so do ZUNION etc. for an unstored result. */
 void zset_make_skiplist(Zset *zset);
 /* Adds the member or changes its score; true when it was added. */
 bool zset_put(Zset *zset, Slice member, double score, Mem *mem);
