@@ -8,7 +8,7 @@
 
 #include <stdlib.h>
 
-#define NUMBER_MAX (1u << 24) /* bounds the tables that a damaged trace can make us allocate */
+#define NUMBER_MAX (1u << 24) /* bounds the tables that a damaged trace can cause to be allocated */
 
 bool recording_opens_connection(CommandKind kind)
 {
@@ -85,8 +85,8 @@ static int highest_first(const void *left, const void *right)
     return (a->command > b->command) - (a->command < b->command);
 }
 
-/* Each number goes to the last opening command before its first use that keeps the numbers in
- * order. That is exact unless a connection was opened and then neither used nor closed. */
+/* Assigns each connection number to the last opening command before its first use that keeps the numbers in order. The
+ * result is exact unless a connection was opened and then neither used nor closed. */
 static void number_from_uses(Recording *recording)
 {
     ARRAY_OF(Use) uses = {0};

@@ -21,7 +21,7 @@ typedef struct Request {
     uint32_t value_size;    /* of a SET */
 } Request;
 
-/* Fills *request, and appends the arguments to `words`. Very long values are truncated there. */
+/* Fills *request and, unless it is MATTER_NOTHING, appends its arguments to `words`. Very long values are truncated. */
 void request_read(const Slice *argv, uint32_t argc, Text *words, Request *request);
 /* Returns the argument at offset *at, and advances *at past it. *whole is set to its size before truncation. */
 Slice request_take_word(const Text *words, uint32_t *at, uint32_t *whole);

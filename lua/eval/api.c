@@ -292,7 +292,7 @@ void redis_api_alias(lua_State *L)
     lua_setfield(L, -2, "server");
 }
 
-/* Simplified: counts from the start of the script, not of the process. */
+/* Simplified: os.clock counts from the start of the script, not from that of the process. */
 static int l_clock(lua_State *L)
 {
     const ScriptState *state = redis_state(L);

@@ -18,13 +18,13 @@
 
 #define REDIS_MEMORY_MAX    ((size_t)64 << 20) /* live bytes of one interpreter */
 #define REDIS_STEPS_COLLECT 10000              /* the cost of a full garbage collection */
-#define REDIS_FRAMES_MAX    200                /* LUAI_MAXCCALLS */
+#define REDIS_FRAMES_MAX    200                /* as Lua's limit on nested C calls */
 /* A library function cannot be suspended, nor can Lua code that C code calls (a metamethod, an
  * iterator, a comparison of sort). They may overrun their slice by this many steps. */
 #define REDIS_STEPS_OVER UINT64_C(50000000)
 #define REDIS_SUSPENDED  LUA_YIELD
 
-/* Keys of the registry. */
+/* Keys of the Lua registry. */
 #define REDIS_CALLABLES "redis.callables" /* EVAL: by hash. FCALL: by library, then by name */
 #define REDIS_GLOBALS   "redis.globals"
 
@@ -52,7 +52,7 @@ struct ScriptState {
     bool has_script;      /* a script or a function is running or suspended */
     uint32_t library;     /* the library that FUNCTION LOAD is running; 0: none */
     uint32_t reply_depth; /* the nesting depth of the value that is being written as a reply */
-    uint64_t random;      /* 48 bits: redisLrand48 */
+    uint64_t random;      /* the 48-bit state of math.random (redisLrand48) */
     RespValues values;    /* of the reply that is being pushed */
     Text scratch;
     bool is_encoding; /* cjson.encode is running */

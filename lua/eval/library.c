@@ -116,7 +116,7 @@ static int l_tonumber(lua_State *L)
     return 1;
 }
 
-/* Lua 5.1.5 overflows an `int` when it counts the results. */
+/* Wraps unpack, because Lua 5.1.5 overflows an `int` when it counts the results. */
 static int l_unpack(lua_State *L)
 {
     luaL_checktype(L, 1, LUA_TTABLE);

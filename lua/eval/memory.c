@@ -10,7 +10,7 @@
 
 #include <stdio.h>
 
-#define HEADER_SIZE   sizeof(uint64_t) /* before every block; a table has its TableFlags there */
+#define HEADER_SIZE   sizeof(uint64_t) /* before every block; holds a table's TableFlag bits */
 #define THREAD_BYTES  1024
 #define THRESHOLD_MIN (UINT64_C(256) << 10)
 #define THRESHOLD_MAX (UINT64_C(16) << 20)

@@ -10,10 +10,10 @@
 
 bool script_names_predictions(Script *script); /* true if any prediction has the option `name` */
 
-/* Call it before the run: an answer of the wrong form then counts as wrong, and does not end the run. With
- * `asks_retired`, the run ends with the questions that a lesson of its file name had in version 1.0. */
+/* Call this before the run, so that a malformed answer counts as wrong instead of ending the run. With `asks_retired`,
+ * the run finally asks the questions that the lesson with this file name had in release 1.0. */
 void script_begin_grading(Script *script, bool asks_retired);
-/* Has the run read an exercise's answer with setting() before its last answer key was fixed? */
+/* Returns true if the run read an exercise's answer with setting() before its last answer key was fixed. */
 bool script_reads_answers(Script *script);
 
 typedef struct AnswerKey {

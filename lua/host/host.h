@@ -33,7 +33,7 @@
 #define TASKS_MAX        10000
 #define TURNS_MAX        100000 /* resumptions of tasks at one virtual time */
 #define WAITS_MOST       500000 /* waits of one task within a virtual second */
-#define ARGUMENTS_MAX    15     /* of a spawned function: a fresh stack has room for them */
+#define ARGUMENTS_MAX    15 /* the most for a spawned function; a new Lua stack holds that many */
 #define SERVICES         2
 #define COMMAND_STEPS    200 /* a command costs so many steps, plus one for each byte of its text */
 
@@ -145,7 +145,7 @@ struct Script {
     uint64_t steps;
     uint64_t orders;
     uint64_t lua_revision; /* advances whenever Lua code may have changed something (poll.h) */
-    int readers;           /* reference: the table of lua/api/base/readers.lua */
+    int readers; /* a registry reference to the read-only functions (lua/api/base/readers.lua) */
     Agreement agreement;
     ARRAY_OF(Task) tasks;
     ARRAY_OF(LineVisit) visits;
@@ -244,7 +244,7 @@ bool host_call_by_hand(Script *script, lua_CFunction function, void *argument, E
 
 /* change.c */
 void host_note_change(Script *script);
-void host_check_pause(Script *script); /* pauses the lesson if its moment has come */
+void host_check_pause(Script *script); /* pauses a lesson that has reached options.pause */
 bool host_is_paused(const Script *script, const Task *task);
 /* Returns true if the command is narration that a user action may have made false. Raises an error in a paused task. */
 bool host_omits_command(lua_State *L, const Command *command);
@@ -295,7 +295,7 @@ extern const luaL_Reg core_functions[], core_node_functions[], core_event_functi
     core_warnings_functions[], core_lesson_functions[], core_try_functions[],
     core_explain_functions[], core_poll_functions[], core_text_functions[],
     core_control_functions[], core_chaos_functions[], core_terminal_functions[], reply_functions[];
-/* These read no string of the scenario and take a fixed number of arguments, so there is nothing to meter. */
+/* The functions in these arrays need no meter: they read no string and take a fixed number of arguments. */
 extern const luaL_Reg core_scalar_functions[], core_state_functions[];
 extern const luaL_Reg core_lab_functions[];
 /* Runs lua/api/init.lua. Pops the globals of the modules. */

@@ -66,7 +66,7 @@ void poll_observe_call(lua_State *L, lua_Debug *call)
     host_count_steps(L);
 }
 
-/* The observation lasts as long as its hook: whatever replaces the hook ends it. */
+/* Returns true while the thread's calls are observed. Installing any other Lua hook ends the observation. */
 static bool is_observed(lua_State *thread)
 {
     return (lua_gethookmask(thread) & LUA_MASKCALL) != 0;

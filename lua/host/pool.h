@@ -15,7 +15,7 @@ typedef struct Pool { /* all zero when empty */
     bool takes_large;   /* large blocks come from the area too, and are not reused */
     bool has_used_heap; /* if false, a copy of the area contains all blocks */
     void *free[POOL_BLOCK_MAX / POOL_STEP +
-               1]; /* by size; a free block begins with the next one's address */
+               1]; /* lists by size; a free block holds the next one's address */
 } Pool;
 
 /* As realloc, for new_size > 0; it never fails. `block` may be NULL. */

@@ -32,11 +32,11 @@ typedef struct ScriptPause {
 /* What a branch plays when it reaches a knob, a challenge or an exercise (try.h). */
 typedef struct ScriptTry {
     uint32_t turn;   /* the number of its TURN record among those of the run, from 1; 0: none */
-    char value[208]; /* as --set takes it; of an exercise, the number of a card */
+    char value[208]; /* the answer in the form of --set; for an exercise, the number of a card */
 } ScriptTry;
 
-/* Called before each turn of a task. It returns an error message to end the script, or NULL to let it continue. A
- * caller can so limit real time, which this code never reads. */
+/* Called before each turn of a task. It returns an error message to end the script, or NULL to let it continue. This
+ * lets a caller limit real time, which lua/host never reads. */
 typedef const char *ScriptWatchdog(void);
 
 typedef struct ScriptOptions {
@@ -82,8 +82,8 @@ void script_destroy(Script *script);
 /* Runs script and simulator up to virtual time `until`. */
 ScriptStatus script_run(Script *script, SimTime until, Error *err);
 
-/* For a script that has finished while its setting `fault` was NULL: plays the part of a drill that is the same for all
- * faults, once. The setting must have its value before the next script_run. */
+/* Runs the part of a drill that all faults share, so that it runs only once. The script must have finished with a NULL
+ * value for its setting `fault`. Give that setting its value before the next script_run. */
 void script_warm_up_drill(Script *script);
 /* Sets a bit for each node that a drill tests: the script's first cluster, and the nodes that its members know. */
 void script_drilled_hosts(const Script *script, uint64_t hosts[BITSET_WORDS_HOSTS]);
@@ -109,7 +109,7 @@ bool script_is_change(const Command *command);
 bool script_is_changed(const Script *script);    /* the user has changed or paused the run */
 SimTime script_stopped_at(const Script *script); /* when a change made it fail; or SIM_TIME_NEVER */
 bool script_has_failed_by_hand(const Script *script); /* the error is in the user's own lines */
-/* Has a user action stopped the script, or ended its narration? */
+/* Returns true if a user action has stopped the script, or ended its narration. */
 bool script_is_interrupted(const Script *script);
 /* Appends an expression for the cluster of a node, which is the script's own name for it if there is one. */
 void script_cluster_lua(const Script *script, HostId host, Text *out);
@@ -118,8 +118,8 @@ typedef struct ScriptMove {
     uint16_t first, last;
     HostId to;
 } ScriptMove;
-/* Appends the line that performs the move in the background, slowly enough to be watched: `c:reshard { slots =
- * "100-199", to = c.n2, ... }`. */
+/* Appends a line such as `c:reshard { slots = "100-199", to = c.n2, ... }`, which performs the move in the background,
+ * slowly enough to be watched. */
 void script_move_lua(const Script *script, const ScriptMove *move, Text *out);
 /* Appends the line that calls a method of the latest operation: "c:operation():kill()" for "kill". */
 void script_operation_lua(const Script *script, const char *method, Text *out);
@@ -159,7 +159,7 @@ const char *script_unused_setting(const Script *script);
 /* Returns true if the script has read the setting with this index in ScriptOptions.settings. */
 bool script_uses_setting(const Script *script, uint32_t index);
 const ScriptSetting *script_setting(const Script *script, uint32_t index); /* NULL after the last */
-/* The setting of --profile, if the script has given every node another version without reading it; else NULL. */
+/* Returns the --profile setting if the script never read it and gave every node another version; otherwise NULL. */
 const ScriptSetting *script_overridden_profile(const Script *script);
 /* The trace has the results of expects (EXPECT) and the script's reports (REPORT). */
 

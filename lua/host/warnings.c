@@ -60,7 +60,7 @@ static int l_warn(lua_State *L)
     return 0;
 }
 
-/* core.caller() -> the line of the script that runs, or that has started this process */
+/* core.caller() -> the running line of the script, or else the line that spawned this task */
 static int l_caller(lua_State *L)
 {
     lua_pushinteger(L, host_caller_line(L));

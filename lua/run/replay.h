@@ -33,7 +33,7 @@ Sim *replay_with_decisions(const Trace *recorded, SimTime until, Error *err);
 /* Returns when a simulation first differs from a trace in its records up to `level`. Returns SIM_TIME_NEVER if they
  * agree for as long as both last. */
 SimTime replay_divergence(const Trace *recorded, const Sim *sim, int level);
-/* Appends a scenario that gives the commands of the trace at `path`. It must run with the seed of the trace. */
+/* Appends a scenario that submits the commands of the trace from `path`. Run it with the seed of that trace. */
 bool replay_write_scenario(const Trace *recorded, const char *path, Text *out, Error *err);
 
 #endif

@@ -20,7 +20,7 @@ bool autocorrect_compiles(lua_State *L, const char *chars, size_t size);
 bool autocorrect_characters(lua_State *L, Slice source, Text *out, SourceProblem *problem);
 bool autocorrect_words(Slice source, bool joins_else_if, Text *out, SourceProblem *problem);
 
-/* Sets *problem to a clearer message for the syntax error that Lua reports at `line`. Returns false if it has none. */
+/* For a syntax error at `line`, seeks a known mistake up to that line. If found, sets *problem and returns true. */
 bool autocorrect_hint(Slice source, int line, SourceProblem *problem);
 
 /* Returns the position after the long string or comment whose first bracket is at `at`, or NULL if there is none. */

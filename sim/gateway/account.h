@@ -19,7 +19,7 @@ typedef struct Caller { /* the statistics of one connection */
     uint32_t place; /* the index in the account's list of callers */
     /* 1 + the index of its program's statistics for this node; 0 if it has sent only greetings. */
     uint32_t talk;
-    /* `waits` is since when a reply has been outstanding, or SIM_TIME_NEVER if none is. */
+    /* `waits` is when the client began to wait for its next reply, or SIM_TIME_NEVER if it expects none. */
     SimTime opened, waits;
     uint64_t asked, answered; /* the numbers of requests and replies so far */
     uint64_t question_number; /* the number of the request whose beginning is in `question` */

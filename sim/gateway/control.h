@@ -13,8 +13,8 @@
     "ERR AUTH <password> called without any password configured for the default user. Are you "    \
     "sure your configuration is correct?"
 
-/* Carries out a request and writes its reply. If the verb takes time, it sets *ticket, which is 0 at first, and
- * returns false; it is then called again later with the same words and ticket. */
+/* Carries out a request and writes its reply. If the verb takes time, the function sets *ticket, which is 0 at first,
+ * and returns false. It is then called again later with the same words and ticket. */
 typedef bool ControlObey(void *state, const Slices *words, int64_t *ticket, Reply *reply);
 
 typedef struct Control {
@@ -42,8 +42,8 @@ bool control_read_login(const Slices *words, ControlLogin *login);
 const AclUser *control_anonymous(const AclUsers *users);
 /* The user with these credentials, or NULL. */
 const AclUser *control_log_in(const AclUsers *users, const ControlLogin *login);
-/* Returns true if this user may run the request. `user` is NULL for a client that has not authenticated. Otherwise the
- * error is written to `refusal`, unless that is NULL. */
+/* Returns true if this user may run the request; otherwise writes the error to `refusal`, unless that is NULL. `user`
+ * is NULL for a client that has not authenticated. */
 bool control_permits(const AclUser *user, const Slices *words, Reply *refusal);
 
 #endif

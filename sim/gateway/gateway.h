@@ -9,8 +9,8 @@
  * dead node refuses connections, and a frozen one accepts them but does not answer. When a process dies, the
  * connections of its clients end.
  *
- * A reply is ready when its command's service time is over, which is shorter than a real timer can measure. So virtual
- * time runs ahead of real time until the reply is ready, but only by a few milliseconds. */
+ * A reply is ready after its command's execution time, which is shorter than a real timer can measure. So virtual time
+ * runs ahead of real time until the reply is ready, but only by a few milliseconds. */
 #ifndef GATEWAY_GATEWAY_H
 #define GATEWAY_GATEWAY_H
 

@@ -16,7 +16,7 @@ struct RelayItem {
     Slices words;      /* ITEM_REQUEST; they point into `bytes` or `scratch` */
     Text scratch;
     bool follows_multi; /* the request may belong to a transaction */
-    bool has_begun;     /* SLOTSCOPE: it is permitted; EXEC: it was passed */
+    bool has_begun;     /* a SLOTSCOPE has been permitted, or an EXEC passed to the node */
     bool is_done;       /* `reply` is complete */
     uint32_t position;  /* in a transaction: the number of the node's commands before it */
     ControlCall call;
@@ -371,7 +371,7 @@ static bool handle(Relay *relay, RelayItem *item)
     return true;
 }
 
-/* A node frees a blocked client as soon as it has gone, and never executes its further requests. */
+/* Returns true if the client left while blocked. A node frees it at once, and ignores its further requests. */
 static bool has_left_blocked(const Relay *relay)
 {
     return relay->queue.last->kind == ITEM_FINISH && peer_of(relay).is_blocked;

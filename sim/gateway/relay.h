@@ -41,7 +41,7 @@ typedef struct Relay {
     uint64_t queued_bytes;
 
     uint64_t passed;    /* bytes passed to the node */
-    uint64_t settled;   /* `passed` when the node last had nothing left to answer */
+    uint64_t settled;   /* the value of `passed` when the node last had nothing to answer */
     uint64_t forwarded; /* bytes forwarded from the node to the client */
     bool has_limit;     /* the relay's own reply is due when `forwarded` reaches `limit` */
     uint64_t limit;

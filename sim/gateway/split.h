@@ -26,7 +26,7 @@ typedef enum SplitCommand {
     SPLIT_HELLO,
     SPLIT_MULTI,
     SPLIT_EXEC,
-    SPLIT_DISCARD, /* or RESET */
+    SPLIT_DISCARD, /* DISCARD or RESET */
     SPLIT_HTTP /* POST or Host:, at which a server closes the connection; never given to a sink */
 } SplitCommand;
 

@@ -34,7 +34,7 @@ typedef enum CommandNeeds {
     NEEDS_FROZEN
 } CommandNeeds;
 
-/* As Command.text2 of a CMD_CALL: the caller is authenticated, whatever the server's password is. */
+/* As text2 of a CMD_CALL or text of a CMD_CONNECT: the caller is authenticated, whatever the server's password is. */
 #define CALL_TRUSTED "trusted"
 /* As Command.text of a CMD_CONNECT: connects to the server's second client port (AddrState.other_port). */
 #define CALL_OTHER_PORT "other-port"
@@ -86,7 +86,7 @@ typedef struct Command {
     HostId host;          /* HOST_NONE if the command names no host */
     union {
         struct {
-            char name[24], zone[24]; /* if `zone` is "", the host has a zone with its own name */
+            char name[24], zone[24]; /* the hosts whose `zone` is "" share one zone */
             uint32_t ip;
             IpText ip_name; /* if ip is IP_UNNUMBERED (sim/trace/address.h) */
             uint16_t port, bus_port;

@@ -11,7 +11,7 @@ static inline bool process_is_current(const Host *host, const Event *event)
     return host->process == event->b;
 }
 
-/* Is the process free to begin a turn? */
+/* Returns true if the process is free to begin a turn. */
 static inline bool process_can_run(const Sim *sim, const Host *host)
 {
     return host->status == PROCESS_RUNNING && host->busy_until <= sim->now && !host->exiting;

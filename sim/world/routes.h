@@ -16,7 +16,7 @@ void routes_claim_name(Sim *sim, Host *host, Slice name);
 uint32_t routes_look_up(const Sim *sim, HostId from, Slice text, uint16_t port);
 /* Finds where a bus connection (LINK_BUS) or replication connection (LINK_REPL) to this address leads. */
 Route routes_find(const Sim *sim, HostId from, const AddrState *addr, LinkUse use);
-/* Returns true if `ip` is a loopback address that no host has, so that it leads to the sender's own machine. */
+/* Returns true if `ip` is a loopback address that no host has, and the IP of `from` is not a loopback address. */
 bool routes_is_loopback(const Sim *sim, HostId from, uint32_t ip);
 /* Notes the loopback address to which a connection was opened. Pass ADDR_NONE for any other connection. */
 void routes_set_loopback(Sim *sim, LinkId link, AddrId addr);

@@ -43,7 +43,7 @@ typedef enum AuditVerdict {
 typedef struct AuditLoss {
     Slice key;
     const char *program;
-    uint64_t number; /* orders the writes of a run */
+    uint64_t number; /* a sequence number among all writes of the run */
     uint64_t count, unconfirmed;
     SimTime first, last; /* the writes were executed between these times */
     uint16_t slot;
@@ -55,7 +55,7 @@ typedef ARRAY_OF(AuditLoss) AuditLosses;
 
 /* In the functions below, the bit set `hosts` selects the writes that those nodes executed. NULL selects all. */
 
-/* Appends the acknowledged writes that are lost, unavailable or at risk, oldest first. `losses` uses the plain heap. */
+/* Appends the acknowledged writes to which an AuditVerdict applies, oldest first. `losses` uses the plain heap. */
 void sim_audit_losses(const Sim *sim, const uint64_t *hosts, AuditLosses *losses);
 /* Returns the number of acknowledged writes of this program, or of all programs if `program` is NULL. */
 uint64_t sim_audit_acked(const Sim *sim, const uint64_t *hosts, const char *program);

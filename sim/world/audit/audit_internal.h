@@ -84,7 +84,7 @@ typedef struct ClientNodeStats {
 /* A program's series of topology requests, such as CLUSTER SLOTS. Requests at almost the same time are one round. */
 typedef struct Polling {
     SimTime last_round, last_success; /* last_success: of a request with a key */
-    uint32_t routine_count;           /* rounds while all primaries accepted connections */
+    uint32_t routine_count;           /* the rounds made while all primaries accepted connections */
 } Polling;
 
 typedef struct Program {
@@ -116,7 +116,7 @@ typedef struct Audit {
     AuditUsage *usage; /* NULL: no key has been used */
     SimTime replies_due, ended;
     SimTime controlled_until; /* until then, a client may have injected a fault itself */
-    bool replays_1_0;         /* AUDIT_BEGIN_1_0 */
+    bool replays_1_0;         /* the audit began with AUDIT_BEGIN_1_0 */
     bool has_tick, has_unrecorded, has_ended;
 } Audit;
 

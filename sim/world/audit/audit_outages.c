@@ -177,7 +177,7 @@ void outage_note_disconnect(Sim *sim, ClientNodeStats *stats)
 void outage_note_redirection(Sim *sim, ClientNodeStats *target, uint32_t slot)
 {
     Series *series = &target->redirections;
-    /* The client is sent to a closed port, where its attempt leaves no trace. */
+    /* The client is sent to a closed port, where the simulator cannot see its attempt. */
     if (!host_has_process(world_host(sim, target->host)))
         outage_note_failure(sim, target, slot, OUTAGE_OF_SHARD, sim->now);
     if (sim->audit->replays_1_0) return;

@@ -155,8 +155,8 @@ static bool find_copies(Judging *judging)
     return true;
 }
 
-/* Returns true if the key's slot is being migrated and no running node has the key, so it may be on a node that is
- * down. */
+/* Returns true if the key's slot is being migrated and the running nodes of that migration lack the key. It may then be
+ * on the one that is down. */
 static bool has_left_open_slot(const Judging *judging)
 {
     const Node *node = host_at(judging, judging->owner)->node;

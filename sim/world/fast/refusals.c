@@ -6,7 +6,7 @@
 #include "sim/world/process_internal.h"
 #include "sim/world/fast/refusals_internal.h"
 
-#define DELAY_MAX (CRON_PERIOD / 2) /* a slower refusal gets a real connection */
+#define DELAY_MAX (CRON_PERIOD / 2) /* a slower refusal does not take the fast path */
 
 /* --- the life of a list --- */
 

@@ -31,7 +31,7 @@ bool refusals_come_first(const Host *host);
 /* Posts an EVENT_WAKE that an expansion of the list can cancel. */
 void refusals_post_wake(Sim *sim, Event wake);
 void refusals_on_event(Sim *sim, const Event *event); /* EVENT_REFUSALS */
-void refusals_expand(Sim *sim, HostId host);          /* between two turns */
+void refusals_expand(Sim *sim, HostId host);          /* call it only between two turns */
 
 /* Expands the lists of all hosts, which makes Sim.event_count exact. Call this before a command, and before a host
  * begins to listen. */

@@ -25,9 +25,8 @@ typedef struct Refusals {
     SimSpan cost; /* the CPU time of one refusal's turn */
     ARRAY_OF(Attempt) attempts;
     ARRAY_OF(Mark) marks; /* one for each attempt */
-    ARRAY_OF(Mark)
     /* For each of the last entries of the inbox: the refusals before this mark arrived earlier. */
-    waiters;
+    ARRAY_OF(Mark) waiters;
     Mark booked, applied; /* the refusals before these marks are booked, and applied */
     uint32_t booked_count;
     Mark last;           /* the highest of `marks` */

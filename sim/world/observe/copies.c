@@ -49,8 +49,8 @@ static void note_slots(Sim *sim, const Host *observer, const TracePEER_SLOTS *ch
     host->is_replaced = sim->observer.copies_changed = true;
 }
 
-/* Returns true if another node claims this primary's slots, or it is down. Without a rival, a replaced primary is the
- * owner again, because the promotion may never have become known. */
+/* Returns true if this primary has slots, and is down or has a rival that claims them with at least its epoch. Without
+ * a rival, a replaced primary is the owner again, because the promotion may never have become known. */
 static bool has_rival(const Sim *sim, const Host *host)
 {
     SlotsId slots = own_slots(host);

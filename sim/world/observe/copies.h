@@ -15,7 +15,7 @@ void copies_note_record(Sim *sim, const TraceRecord *record);
 /* Call this when a process has loaded its data. It writes a record if a primary has restarted without its keys. */
 void copies_note_loaded(Sim *sim, HostId host);
 
-/* Does the record reset HostDetails.unique_keys of its host? */
+/* Returns true if the record resets HostDetails.unique_keys of its host. */
 bool copies_ends_unique_keys(const TraceRecord *record);
 /* Updates Host.is_detached if it is stale. The lists of current copies depend on it. */
 void copies_find_detached(Sim *sim);

@@ -30,7 +30,7 @@ void observe_attach(Sim *sim, HostId host);
 /* Compacts the history of writes if it has grown. Call this after a turn. */
 void observe_compact(Sim *sim);
 
-/* A server has executed these writes of real clients in this turn. */
+/* Call this with the writes of real clients that a server has executed in this turn, to mark those at risk. */
 void observe_real_writes(Sim *sim, const WriteRefs *writes);
 /* Counts one more write of this WriteRun as acknowledged. The write represents `weight` writes. */
 void observe_ack(Sim *sim, WriteRun *run, uint32_t weight);

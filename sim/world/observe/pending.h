@@ -5,6 +5,6 @@
 
 #include "sim/trace/pending.h"
 
-PendingLister world_list_pending; /* its context is the Sim */
+PendingLister world_list_pending; /* takes the Sim as its context argument */
 
 #endif

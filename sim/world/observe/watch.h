@@ -11,9 +11,8 @@
 
 typedef struct HostLoad {
     SimSpan booked; /* busy time that no sample has reported yet, future time included */
-    ARRAY_OF(SimTime)
     /* Sorted start times of the aggregated requests that were still queued at the last sample. */
-    starts;
+    ARRAY_OF(SimTime) starts;
 } HostLoad;
 
 typedef struct Watch {
@@ -39,7 +38,7 @@ void watch_keys_crash(Sim *sim, HostId host);  /* call it before the keyspace is
 
 /* --- watch_load.c; only while Sim.samples_load --- */
 void watch_load_begin(Sim *sim);
-/* Adds `span` to the busy time of the host's process. */
+/* Adds `span` to the busy time that the host's next samples will report (HostLoad.booked). */
 void watch_load_book(Sim *sim, HostId host, SimSpan span);
 /* Notes that an aggregated request has joined the host's queue, and will be executed at `start`. */
 void watch_load_enqueue(Sim *sim, HostId host, SimTime start);

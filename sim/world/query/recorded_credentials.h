@@ -5,7 +5,7 @@
 
 #include "sim/trace/trace.h"
 
-/* Whether a redis.conf, a call of the scenario or a request of a real client has a credential. */
+/* Returns true if a redis.conf, a call of the scenario or a request of a real client contains a credential. */
 bool recorded_credentials_exist(const Trace *trace);
 
 #endif

@@ -21,10 +21,10 @@ typedef enum RevisionScope {
     /* Which hosts exist, run, boot or load; the identity, role, slots, config epoch, primary and cluster state of
      * each node. */
     REVISION_OWN,
-    /* Also which nodes each node knows, and the slots that it assigns to them; and its flags, epochs, primaries and
-     * links for the nodes that run. */
+    /* Also which peers each node knows, the slots that it assigns to them, and its view of the running peers: their
+     * flags, epochs, primaries and links. */
     REVISION_AGREEMENT,
-    /* Also each node's view of the nodes that do not run, and its current epoch, replication state and handshakes. */
+    /* Also each node's current epoch, replication state and handshakes, and its view of the peers that do not run. */
     REVISION_BELIEFS,
     REVISION_SCOPE_COUNT
 } RevisionScope;

@@ -1,6 +1,5 @@
 /* service.h -- A Service is a snapshot of which node answers for each slot, and how many keys clients find there.
- * Drills and the audit use it to judge availability. It is read from the simulator's true state, and changes
- * nothing. */
+ * Drills, trials of repairs and the audit judge availability by it. Taking it does not change the run. */
 #ifndef WORLD_SERVICE_H
 #define WORLD_SERVICE_H
 
@@ -12,7 +11,7 @@ typedef struct Service {
     uint32_t keys[SLOT_COUNT]; /* the keys at the owner and the target together */
     uint64_t refusing[BITSET_WORDS_HOSTS]; /* the set of owners that report cluster_state:fail */
     uint32_t slots; /* the number of slots whose owner is not in `refusing` */
-    /* Every running node has flagged the stopped ones as FAIL, and no node is starting. */
+    /* Every running node has flagged the dead and frozen nodes that it knows as FAIL, and no node is starting. */
     bool has_settled;
 } Service;
 
