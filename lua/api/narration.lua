@@ -86,7 +86,7 @@ end
 narration.answer_keys = { fixed = 0, fixed_at_read = {} }
 
 -- The handle of a prediction. If the scenario calls reveal(), each answer is shown at its own call or at the end. Otherwise it is shown at the next step at a
--- later time, or at the end, and only a computed answer needs a record. In a lesson, it is shown when the beat of its question ends.
+-- later time, or at the end, and only a computed answer needs a record. In a lesson, it is shown at the next narration.end_motion().
 local Question = object.class("question")
 local asked, waiting = {}, {} -- question -> its state; the questions that are not revealed yet
 

@@ -38,7 +38,7 @@ local function begin_rows(kind, name, goal)
   return rows
 end
 
----Writes the TURN record, and adds the question. Returns the value of the try, if this run is a branch for this turn.
+---Writes the TURN record, and adds the question. Returns the learner's value if this run is the branch that plays it.
 ---@param asked Asked
 ---@param rows Rows
 ---@return string?

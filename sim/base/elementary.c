@@ -1,4 +1,4 @@
-/* elementary.c -- see elementary.h; lua/host/arithmetic.c and lua/eval/redis_library.c call it.
+/* elementary.c -- see elementary.h. Both Lua interpreters use it (lua/host/arithmetic.c, lua/eval/eval.mk).
  *
  * Each function reduces its argument to a small range and sums a Taylor series there. Of the C library
  * it uses only exact functions: sqrt, floor, fmod, frexp and ldexp. */
@@ -36,7 +36,7 @@ static Wide sum_series(Wide x, const double *coefficients, size_t count)
     return wide_divide(sum, wide_of(coefficients[0]));
 }
 
-/* sin(x) / x with z = -x^2, and sinh(x) / x with z = x^2: 7! / (2n + 1)! */
+/* Returns sin(x) / x for z = -x^2, or sinh(x) / x for z = x^2. The coefficients are 7! / (2n + 1)!. */
 static Wide odd_factorial_series(Wide z)
 {
     /* clang-format off */
@@ -47,7 +47,7 @@ static Wide odd_factorial_series(Wide z)
     return sum_series(z, terms, ARRAY_LENGTH(terms));
 }
 
-/* cos(x) with z = -x^2, and cosh(x) with z = x^2: 6! / (2n)! */
+/* Returns cos(x) for z = -x^2, or cosh(x) for z = x^2. The coefficients are 6! / (2n)!. */
 static Wide even_factorial_series(Wide z)
 {
     /* clang-format off */
@@ -58,7 +58,7 @@ static Wide even_factorial_series(Wide z)
     return sum_series(z, terms, ARRAY_LENGTH(terms));
 }
 
-/* atan(x) / x with z = -x^2, and atanh(x) / x with z = x^2, for |x| < 0.2: 105 / (2n + 1) */
+/* Returns atan(x) / x for z = -x^2, or atanh(x) / x for z = x^2, if |x| < 0.2. The coefficients are 105 / (2n + 1). */
 static Wide odd_reciprocal_series(Wide z)
 {
     static const double terms[] = {105,       35,        21,        15,        105 / 9.,

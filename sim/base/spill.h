@@ -1,5 +1,5 @@
-/* spill.h -- A Spill moves bytes that are written once and rarely read to external storage, so that the memory of a run
- * does not grow with its length.
+/* spill.h -- A Spill moves bytes that are written once and rarely read to external storage, so that a long run
+ * needs less memory.
  *
  * The libraries use no files, so the program provides a SpillDevice (viz/os/spill_file.h). Without one, or when it is
  * full, the owner of the bytes keeps them in memory: spilling never changes a result. */

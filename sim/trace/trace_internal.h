@@ -59,7 +59,7 @@ const Log *trace_whole_log(const Trace *trace);
 
 /* These functions (in file.c) read from trace->file, and end the program if it is damaged. */
 void trace_file_need_record(const Trace *trace, uint64_t seq);
-void trace_file_need_time(const Trace *trace, SimTime time); /* up to the next record */
+void trace_file_need_time(const Trace *trace, SimTime time); /* and the first later record */
 void trace_file_keyframe_bytes(const Trace *trace, uint32_t index, ByteWriter *bytes);
 void trace_file_keyframe(const Trace *trace, uint32_t index, TraceState *state);
 void trace_file_destroy(TraceFile *file);

@@ -21,7 +21,7 @@ struct TwinNote {
     bool is_routine;    /* printed after the others */
     bool is_diagnostic; /* a twin does not use these lines, but a diagnosis does */
     Text topic;
-    Text names; /* ", a, b," */
+    Text names; /* the distinct names, in the form ", a, b," */
     ARRAY_OF(TwinPlace) places;
 };
 
@@ -44,7 +44,7 @@ void account_routine(Twin *twin, const char *name);
 void account_ignore(Twin *twin, TwinPlace place, const char *topic);
 /* Like account_cite, for lines that a diagnosis uses but a twin does not. */
 void account_cite_diagnostic(Twin *twin, TwinPlace place, const char *topic, const char *name);
-/* Adds the note "BEFORE n1-n3, n5 AFTER", without the blanks, unless the set is empty. */
+/* Adds a note of `before`, the names of the nodes ("n1-n3, n5") and `after`, unless the set is empty. */
 void account_nodes(Twin *twin, TwinNoteKind kind, const char *before, const TwinSet *nodes,
                    const char *after);
 void account_deinit(Twin *twin);

@@ -31,7 +31,7 @@ const char *layer_value_text(const ValuePool *pool, uint32_t value);
 uint32_t layer_value_default(ValuePool *pool, uint32_t setting, Profile profile);
 
 /* Returns the first input file, from number `from` on, that an `include` names, or the number of files if there is
- * none. */
+ * none. If a matching file is in the folder of the including file, other folders are ignored. */
 uint32_t layer_find_included(const Twin *twin, const TwinDirective *include, uint32_t from);
 /* Reads the directives of layer->source among those from `first` to `end`, and the files that they include. */
 void layer_read(Twin *twin, uint32_t first, uint32_t end, ValuePool *pool, Layer *layer);

@@ -15,7 +15,7 @@ static bool has_no_expiring_keys(const TwinView *view)
     return view->other_keys == 0 && scan_has(field(view, "db0"), ",expires=0");
 }
 
-/* Returns the memory problem that INFO shows, or PROBLEM_KIND_COUNT. Usage within 5% of maxmemory counts, because a
+/* Returns the memory problem that INFO shows, or PROBLEM_KIND_COUNT. Usage 5% below maxmemory can count, because a
  * full server drops just below its limit whenever it frees a client buffer. */
 static TwinProblemKind find_memory_problem(const TwinView *view)
 {

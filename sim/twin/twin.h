@@ -94,7 +94,7 @@ typedef struct Twin {
     ARRAY_OF(TwinLogSpan) log_spans;
     ARRAY_OF(TwinNote) notes;
     uint32_t reading_notes; /* the number of notes that were made before twin_finish */
-    uint64_t missing_nodes; /* counted by CLUSTER INFO, but absent from the node lists */
+    uint64_t missing_nodes; /* nodes that only CLUSTER INFO counts; 0 with CLUSTER NODES */
     uint16_t logged_port;   /* of the last start in a server log; 0: none */
     uint64_t epoch;
     uint64_t slot_epoch[SLOT_COUNT]; /* 1 + the epoch of the best claim so far; 0: none */

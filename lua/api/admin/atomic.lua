@@ -82,7 +82,7 @@ local function begin_at_source(state, from, groups)
   for g, group in ipairs(groups) do group.name = begun[g].name end
 end
 
--- Redis: the targets import their slots one after another, and retry on their own.
+-- Returns the status of a Redis migration task. In Redis, the targets import their slots one after another, and retry on their own.
 local function task_at(state, member, id)
   return migrations(state, member, "CLUSTER MIGRATION STATUS ID " .. id)[1] or { state = "canceled", last_error = "the node no longer reports the task" }
 end

@@ -20,7 +20,7 @@ function admin.address(state, node) return state.console and state.console.addre
 ---@param node Node
 ---@return table member
 function admin.connect(state, node)
-  local host, login = registry.node_hosts[node], state.login -- no host may have an address that the user typed
+  local host, login = registry.node_hosts[node], state.login -- host is nil if no node has the typed address
   if not state.console then machines.await_boot(node) end
   local conn = host and core.connect(host, nil, not state.console)
   state.conns[#state.conns + 1] = conn

@@ -80,7 +80,7 @@ local function with_joining(state, view, rest)
   return rest
 end
 
----Performs steps until none is left, calling `plan` for the remaining steps each time. With `once`, only the first is performed.
+---Performs steps until none is left, calling `plan` for the remaining steps each time. With `once`, it stops after the first batch.
 ---@param state table
 ---@param plan fun(look: table): table[]
 ---@param once boolean?

@@ -22,7 +22,7 @@ local function read_move_options(options, allowed, method)
     pace = options.pace and duration.to_ns(options.pace, method .. ": pace") }
 end
 
-local FSYNC = 2000000 -- target and source write a new config epoch to disk before they reply
+local FSYNC = 2000000 -- ns; target and source write a new config epoch to disk before they reply
 
 -- The round-trip time to each primary in ns, averaged over three PINGs, by member index.
 local function measure(state)

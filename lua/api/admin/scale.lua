@@ -193,7 +193,7 @@ function scale.plan(state, view, primaries, replicas)
   for _, row in ipairs(view.rows) do
     if row.primary and row.primary.slots == 0 and not followers[row.primary] then table.insert(surplus, 1, row) end
   end
-  local after = {} -- steps of nodes that must give up their slots first
+  local after = {} -- "follow" steps that come after the moves, because their nodes still own slots
   for _, row in ipairs(keep) do
     local list = followers[row]
     while #list < replicas do

@@ -92,7 +92,7 @@ function duration.to_ns(value, what)
   fail("%s must be a duration such as \"5s\", not %s", what, shown(value))
 end
 
----Formats a duration with at most three digits. (report() writes the exact value instead.)
+---Formats a duration rounded to one decimal at most, as in "2.5 s" or "612 ms". report() writes the exact value instead.
 ---@param ns integer
 ---@return string
 function duration.format(ns)

@@ -1,5 +1,5 @@
--- This module lists the C functions that change nothing, by the part of the simulator that they read. wait_until need
--- not call a condition that uses only these until that part changes (lua/host/poll.h). Never list a function that reads
+-- This module lists the C functions that change nothing, by the part of the simulator that they read. If a condition
+-- uses only these, wait_until skips it while that part is unchanged (lua/host/poll.h). Never list a function that reads
 -- the clock, an offset, a counter or a random number.
 local core = require "core"
 

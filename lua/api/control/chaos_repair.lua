@@ -1,4 +1,4 @@
--- Repairs what the protocol leaves broken under `serve --chaos`, with the diagnosis and its repairs.
+-- Under `serve --chaos`, this module diagnoses a cluster that does not recover by itself, and runs the suggested repair.
 local core = require "core"
 local duration, tables, registry = require "base.duration", require "base.tables", require "hosts.registry"
 local health, selection, task = require "control.health", require "control.selection", require "control.chaos_task"
@@ -68,7 +68,7 @@ function repair.watch()
   end
 end
 
----Asks for a diagnosis even if the cluster has healed. An open slot is left to the test, unless the fault has failed.
+---Requests a diagnosis even if the cluster has healed. Open slots are repaired only if injecting the fault has failed.
 ---@param has_fault_failed boolean
 function repair.request(has_fault_failed) is_requested, may_close_slots = true, has_fault_failed end
 

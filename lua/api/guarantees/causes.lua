@@ -22,7 +22,7 @@ local function explains(defect, violation, past)
   return tables.find(past.releases, function(release) return release.node == node and release.time == defect.time end)
 end
 
----Why `shard` has kept or regained the slot, although a migration had given it to another one.
+---Returns the cause if `shard` has kept or regained the slot, although a migration had given it to another shard.
 ---@param past table
 ---@param shard Node
 ---@param before integer?

@@ -1,4 +1,4 @@
--- The past of one slot and one key, read from the trace: the evidence for causes.lua.
+-- This module reads the history of one slot and one key from the trace, as the evidence for causes.lua.
 local core = require "core"
 local registry = require "hosts.registry"
 local keyslot = require "keyslot"

@@ -38,7 +38,7 @@ end
 ---@return string
 function places.directives(row, is_placed, conf)
   local lines, port = {}, row.port > 0 and row.port or 6379
-  local has_gateway = core.real_place(1) ~= nil -- real clients could not resolve the name
+  local has_gateway = core.real_place(1) ~= nil -- with a gateway, no name is announced: real clients cannot resolve it
   if is_placed and row.ip ~= "" and is_named(row) and not has_gateway then
     lines[1] = "cluster-announce-ip " .. row.ip
   end

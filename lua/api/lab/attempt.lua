@@ -6,7 +6,7 @@ local session, transcript = require "terminal.session", require "terminal.transc
 
 local attempt = {}
 local SECOND = duration.SECOND
-attempt.POLL = SECOND // 20 -- for the actions of the learner
+attempt.POLL = SECOND // 20 -- the interval at which the learner's actions are polled
 local CHECK_PERIOD = SECOND // 4
 local WAIT_MARGIN = 70 * SECOND -- longer than the ban after CLUSTER FORGET
 local SOLUTION_TIMEOUT = 600 * SECOND

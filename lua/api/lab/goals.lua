@@ -83,7 +83,7 @@ local function check_between_goals(what)
   if number == #names then fail("%s: lab has no name for goal %d; add one to its list", what, number + 1) end
 end
 
----Starts to record the keys of the goal.
+---Validates the options `keys` and `shows`, starts to record those keys, and returns the rows for the goal's LAB record.
 ---@param spec GoalSpec
 ---@param what string
 ---@return string rows for the figure

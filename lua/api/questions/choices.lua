@@ -38,7 +38,7 @@ local function exact(text) return (words.tidy(text):gsub("[%s*`\\]", "")) end
 
 local function leading_number(label) return (label .. " "):match "^(%d+),?[ %a]" end
 
----Returns whether an answer may be a button number. It may not if most labels are themselves numbers, such as 1, 3 and 6.
+---Returns whether an answer may be a button number. It may not without buttons, or if most labels are numbers that conflict with those, such as 1, 3 and 6.
 ---@param offered Choices
 ---@return boolean
 function choices.takes_numbers(offered)

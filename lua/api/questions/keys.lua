@@ -48,7 +48,7 @@ local function type_of(options)
   return not tonumber(answer) and duration.parse(answer) and "duration" or "word"
 end
 
--- The key of each type.
+-- Reading the answer key, for each type of exercise.
 
 ---@param entries any[] labels, or pairs of a letter and a label
 ---@return Choices?

@@ -55,7 +55,7 @@ local function read_quantity(given)
   return readings, unit:sub(#exponent + 1):match "^%s*(.*)$"
 end
 
--- Returns whether the question names this unit. Any other unit is refused, because it could change the value.
+-- Returns whether the unit is empty, a percentage, or named in the question. Any other unit is refused, because it could change the value.
 ---@param question string in lower case
 ---@param unit string
 ---@return boolean

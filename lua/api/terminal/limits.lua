@@ -3,24 +3,24 @@
 local KIB, MIB = 1 << 10, 1 << 20
 
 return {
-  input_bytes = 64 * KIB, -- of one text, and of a command with its continuation lines
+  input_bytes = 64 * KIB, -- the size of one input, and of a command with its continuation lines
   queued_lines = 1000,
   queued_bytes = 256 * KIB,
-  stages = 8, -- of a pipeline
-  expanded_words = 17000, -- of a command with {A..B}; enough for all slots
+  stages = 8, -- commands in one pipeline
+  expanded_words = 17000, -- words in a command after expanding {A..B}; enough for all slots
   expanded_word_bytes = 64,
-  files = 32, -- of one command
+  files = 32, -- files that one command may read
   repeats = 1000,
   redirects = 100,
   watched_keys = 32,
   sleep_seconds = 3600,
   new_servers = 100,
   directives = 100, -- in the arguments of redis-server
-  created_bytes = 16 * MIB, -- by one line, as terminal/sizes.lua estimates them
-  output_bytes = 4 * MIB, -- of one line
-  run_output_bytes = 64 * MIB, -- of the whole run; beyond it, a line prints at most `piece_bytes`
-  piece_bytes = 64 * KIB, -- of a record, a line in a pipe, a Pub/Sub message, and the output in the history
-  kept_lines = 10000, -- by tail and grep -B
-  filter_work = 200000000, -- of a pipeline, in steps of a regular expression
+  created_bytes = 16 * MIB, -- data that one line may create, as terminal/sizes.lua estimates it
+  output_bytes = 4 * MIB, -- output of one typed line
+  run_output_bytes = 64 * MIB, -- output of the whole run; beyond it, a line prints at most `piece_bytes`
+  piece_bytes = 64 * KIB, -- the size of a record, a line in a pipe, a Pub/Sub message, and the output in the history
+  kept_lines = 10000, -- lines that tail and grep -B may buffer
+  filter_work = 200000000, -- work of one pipeline, in steps of a regular expression
   history_bytes = 2 * MIB,
 }

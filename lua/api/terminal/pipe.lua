@@ -4,7 +4,7 @@ local duration = require "base.duration"
 local limits, transcript = require "terminal.limits", require "terminal.transcript"
 
 local pipe = {}
-local LINE_WORK = 100 -- of one line in one filter
+local LINE_WORK = 100 -- the work that is charged for passing one line through one filter
 -- after this much work, virtual time passes, so that the view stays responsive and the instruction budget is renewed
 local TURN_WORK = 500000
 

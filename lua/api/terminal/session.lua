@@ -14,7 +14,7 @@ local queue, queued_bytes = {}, 0 -- inputs: { line, is_users, node, waiters }
 local current -- the input that runs
 local worker, process
 local prompt, prompt_kind = shell.PROMPT, "shell" ---@type string?, string?
-local status, tool -- of the command that has just ended
+local status, tool -- the exit status and the --cluster subcommand of the last command
 local implicit_node -- the node for which a bare Redis command has started redis-cli
 
 ---@return string? prompt nil while a command runs

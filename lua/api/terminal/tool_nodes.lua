@@ -7,7 +7,7 @@ local consoles = require "terminal.tool_console"
 local put = operation.put
 
 local tool_nodes = {}
-local AFFINITY_LINES = { -- by Affinity (sim/plan/create_steps.h)
+local AFFINITY_LINES = { -- indexed by the enum Affinity (sim/plan/create_steps.h)
   [0] = "[OK] Perfect anti-affinity obtained!\n",
   "[WARNING] Some slaves of the same master are in the same host\n",
   "[WARNING] Some slaves are in the same host as their master\n",

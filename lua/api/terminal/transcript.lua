@@ -9,7 +9,7 @@ local FORGOTTEN = { line = "", output = "", requests = {}, files = {} }
 transcript.history = {}
 local history_bytes, oldest = 0, 1
 local section, is_line_open, run_bytes = "plain", false, 0
-local entry, printed, notes, room -- of the line that runs
+local entry, printed, notes, room -- the running line's history entry, output, notes, and remaining bytes of output
 
 ---@param kind string
 ---@param ... string|integer fields

@@ -7,7 +7,7 @@
 
 typedef enum RespOutput { RESP_TO_TERMINAL, RESP_TO_PIPE } RespOutput;
 
-/* `line` is the command. Unlike resp_cli_reply, this adds no line feed to the text of INFO and the like. */
+/* Appends the output for the reply to command `line`. Unlike resp_cli_reply, it adds no line feed after INFO etc. */
 void resp_cli_output(Slice line, const RespValues *values, RespOutput output, Text *out);
 
 #endif

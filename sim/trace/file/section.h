@@ -68,7 +68,7 @@ bool section_check(const FileReader *file, const Section *section);      /* veri
 bool section_read(FileReader *file, SectionKind kind, Section *section); /* skip, then check */
 /* Returns a reader for the payload of a section. Its offsets are relative to the start of the file. */
 ByteReader section_open(const FileReader *file, const Section *section);
-/* Was the payload read to its end, without failure? */
+/* Returns whether `reader` has read the whole payload without failure. */
 bool section_close(const FileReader *file, const Section *section, const ByteReader *reader);
 
 #endif

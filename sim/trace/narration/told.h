@@ -5,8 +5,8 @@
 
 #include "sim/trace/trace.h"
 
-/* Returns whether the record is an annotation: narration, the start of a branch, a periodic statistic or an
- * observation. */
+/* Returns whether the record is an annotation: narration, a change of seed or rules, a periodic statistic, an
+ * observation, or a record that only a figure requests. */
 bool trace_is_told(const TraceRecord *record);
 /* Is this TraceType recorded only at the request of a figure? Such records never influence a run. */
 bool trace_type_is_watched(uint32_t type);

@@ -15,7 +15,7 @@
 typedef enum TurnKind {
     TURN_SLIDER,
     TURN_MENU,
-    TURN_TEXT, /* these three are knobs */
+    TURN_TEXT, /* a text field; this and the two kinds above are knobs */
     TURN_CHALLENGE,
     TURN_EXERCISE, /* with a text field */
     TURN_CARDS     /* an exercise with one card for each letter */

@@ -24,7 +24,7 @@ typedef struct FlightState { /* a message in flight */
     bool ended; /* marks a gap; flights_next and flights_find never return one */
     uint32_t bytes;
     uint64_t epoch;
-    SimTime sent, due; /* due: the expected arrival; 0 if unknown, as across a cut */
+    SimTime sent, due; /* due: the expected arrival; 0 if it is cut off or lost */
 } FlightState;
 
 typedef struct Flights { /* all zero: none */

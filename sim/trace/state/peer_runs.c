@@ -4,7 +4,7 @@
 #include "sim/trace/record.h"
 #include "sim/trace/trace_internal.h"
 
-#define RUN_MIN 256 /* records in the shortest indexed run; they outweigh its PeerRun */
+#define RUN_MIN 256 /* a run of fewer records is not worth the memory of a PeerRun */
 
 /* All of these record types have the peer as their first field, so u.PEER_ADDED.peer is valid for each. */
 NodeId peer_runs_subject(const TraceRecord *record)

@@ -53,7 +53,7 @@ uint32_t reports_count_about(const ReportMatrix *reports, NodeId peer);
 /* The peers about which there is a report. */
 void reports_subjects(const ReportMatrix *reports, NodeSet *peers);
 
-/* Moves *report to the next one, by reporter and then by peer; false at the end. Begin with REPORT_START. */
+/* reports_next advances *report, by reporter and then by peer; false at the end. Begin with REPORT_START. */
 #define REPORT_START ((Report){NODE_NONE, NODE_NONE})
 bool reports_next(const ReportMatrix *reports, Report *report);
 /* Finds a report that `a` has and `b` lacks; false if there is none. */

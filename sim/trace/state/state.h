@@ -126,7 +126,7 @@ struct TraceState {
     BeliefPool belief_pool;
     BeliefCell *beliefs; /* host_stride rows of node_stride */
     uint32_t host_stride, node_stride;
-    bool is_spare_blank; /* the cells beyond the hosts and nodes have never been used */
+    bool is_spare_blank; /* the spare cells of `beliefs` are blank, and need no clearing */
 };
 
 void state_init(TraceState *state, Mem *mem); /* empty, at seq 0 */

@@ -1,7 +1,7 @@
 /* lines.h -- These functions parse one line of CLUSTER NODES or nodes.conf, in the formats of versions 3.0 to 9.x. The
  * parsers of other node lists reuse them for IDs, addresses and slots.
  *
- * Versions differ in the address: ip:port, ip:port@bus-port, then a host name behind a comma, then
+ * Versions differ in the address: ip:port, ip:port@bus-port, then a host name after a comma, then
  * further fields with names (shard-id=, tls-port=, availability-zone=). */
 #ifndef TWIN_LINES_H
 #define TWIN_LINES_H

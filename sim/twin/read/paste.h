@@ -47,7 +47,7 @@ static inline Slice paste_origin(const Paste *paste, uint32_t i)
                    paste->lines.items[i].origin_size};
 }
 
-/* Removes the first `size` characters of a line, and the blanks behind them. */
+/* Removes the first `size` characters of a line, and the blanks after them. */
 void paste_skip(Paste *paste, uint32_t i, uint32_t size);
 
 #endif

@@ -39,7 +39,7 @@ static uint32_t bracket_size(Slice line, Slice *origin)
     return end + 1;
 }
 
-/* "2026-01-31T10:00:00.1Z", "2026-01-31 10:00:00", and "stdout F" behind it in container logs */
+/* "2026-01-31T10:00:00.1Z", "2026-01-31 10:00:00", and "stdout F" after it in container logs */
 static uint32_t timestamp_size(Slice line)
 {
     if (!has_form(line, "9999-99-99T99:99") && !has_form(line, "9999-99-99 99:99")) return 0;

@@ -30,7 +30,7 @@ static const char *find_error(Slice line)
     return NULL;
 }
 
-/* "Could not connect to Redis at 10.0.0.2:6379: Connection refused", "Error: no answer within 5 s" */
+/* If the line says that a node did not reply ("Could not connect to ...", "Error: ..."), appends the reason. */
 static bool append_silence(Reading *reading, Slice line, Text *out)
 {
     TwinView *view = reading_view(reading);

@@ -54,8 +54,8 @@ static bool stands_alone(Reading *reading, uint32_t i)
     return scan_ends(first, ">") || scan_is_one_of(first, "vars (integer) $ #");
 }
 
-/* Guesses how long lines were wrapped. If the wrapped lines are equally long (except for a final blank), a terminal has
- * cut them at its width. */
+/* Guesses whether lines were wrapped between words or anywhere. If the wrapped lines are equally long (except for a
+ * final blank), a terminal has cut them at its width. */
 Break reading_find_break(Reading *reading)
 {
     uint32_t widest = 0, least = UINT32_MAX, count = 0;
@@ -198,7 +198,7 @@ static bool is_sentence(const Words *words)
     return true;
 }
 
-/* "vars currentEpoch 7 lastVoteEpoch 7" */
+/* Reads the last line of a nodes.conf: "vars currentEpoch 7 lastVoteEpoch 7". */
 static bool read_vars(Reading *reading)
 {
     int64_t epoch;

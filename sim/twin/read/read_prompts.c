@@ -104,8 +104,8 @@ static bool read_cli_prompt(Reading *reading)
     return set_command(reading, find_command(words, at + 1));
 }
 
-/* Appends the address that the options of redis-cli select, from word `first` on. Returns false if they name no
- * host. */
+/* Appends the address that the options of redis-cli select, from word `first` on. If they name no host, it uses
+ * 127.0.0.1 and returns false. */
 static bool append_target(const Words *words, uint32_t first, Text *out)
 {
     Slice host = {0}, port = slice_of("6379");

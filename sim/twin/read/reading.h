@@ -43,7 +43,7 @@ typedef struct Reading {
     bool is_conf; /* most lines are directives */
     Break breaks;
     uint32_t after_pair;    /* the line that follows the last raw pair of CONFIG GET; 0: none */
-    uint32_t after_secret;  /* the line after a secret directive with an empty value; 0: none */
+    uint32_t after_secret;  /* a line that may continue a secret directive's value; 0: none */
     bool awaits_reply;      /* the previous line asks for CLUSTER NODES */
     bool is_filtered;       /* the last command line prints only a part of a node list */
     TwinProblem no_reply;   /* the problem to add if no reply follows */
@@ -104,7 +104,7 @@ bool reading_syslog(Reading *reading);
 
 /* --- read.c --- */
 
-/* The place of lines `first` to `last` of the paste, and of the blank lines behind them. */
+/* The place of lines `first` to `last` of the paste, and of the blank lines after them. */
 TwinPlace reading_place(const Reading *reading, uint32_t first, uint32_t last);
 void reading_cite(Reading *reading, TwinNoteKind kind, uint32_t first, uint32_t last,
                   const char *topic);

@@ -6,9 +6,9 @@
 
 #define SEPARATORS       " \t,[]{}"
 #define QUOTES           "\"'"
-#define STRING_LINES_MAX 6 /* that a wrapped string may span */
+#define STRING_LINES_MAX 6 /* lines that a wrapped string may span */
 
-/* "1)", "12#", "(integer)", "(empty array)", "=>" */
+/* Recognises what redis-cli prints around values: "1)", "12#", "(integer)", "(empty array)", "=>". */
 static bool is_decoration(Slice word)
 {
     uint32_t digits = scan_over(word, 0, SCAN_DIGITS);
