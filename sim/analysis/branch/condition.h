@@ -1,5 +1,5 @@
-/* condition.h -- This module evaluates conditions on the numbers of a run (sim/analysis/sweep/numbers.h), such as "lost
- * > 0 and failover > 5s".
+/* condition.h -- This module evaluates a condition such as "lost > 0 and failover > 5s" on the numbers of a run
+ * (sim/analysis/sweep/numbers.h).
  *
  *     condition = part { "or" part }       part = test { "and" test }
  *     test = "not" test | "(" condition ")" | value [ sign value ]

@@ -1,5 +1,5 @@
-/* diagnosis.c -- This file runs the stages of a diagnosis (diagnosis.h): the folder input reads the state, survey.h
- * applies the rules of the protocol to it, and findings.h puts the result into words. */
+/* diagnosis.c -- This file runs the stages of a diagnosis (diagnosis.h): input.h reads the state, survey.h applies the
+ * rules of the protocol to it, and findings.h puts the result into words. */
 #include "sim/analysis/diagnosis/diagnosis.h"
 
 #include "sim/analysis/diagnosis/repair/shard_copies.h"

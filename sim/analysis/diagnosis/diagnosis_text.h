@@ -1,5 +1,5 @@
-/* diagnosis_text.h -- These functions lay out a whole diagnosis as headings, paragraphs and commands, so that `slotscope
- * explain` and `c:explain()` present the same text. */
+/* diagnosis_text.h -- A DiagnosisText is a whole diagnosis laid out as headings, paragraphs and commands, so that
+ * `slotscope explain` and `c:explain()` present the same text. */
 #ifndef DIAGNOSIS_TEXT_H
 #define DIAGNOSIS_TEXT_H
 

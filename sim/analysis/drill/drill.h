@@ -85,7 +85,7 @@ void cluster_add_scope(const DrillCluster *cluster, struct cJSON *root);
 bool cluster_read(DrillCluster *cluster, const char *text, Error *err);
 void cluster_deinit(DrillCluster *cluster);
 uint32_t cluster_find_node(const DrillCluster *cluster, const char *name, size_t size);
-/* Running ones only. */
+/* Counts the running replicas of a shard. */
 uint32_t cluster_count_replicas(const DrillCluster *cluster, uint32_t shard);
 
 /* Gives the plan a group for each failure of these kinds. */
@@ -153,7 +153,7 @@ static inline bool fault_is_survived(const DrillFault *fault)
     V(PLACE_EXPECT, "expect")       /* an expectation of the scenario itself */                    \
     V(PLACE_DEGRADED, "degraded")   /* some requests fail before the failure */                    \
     V(PLACE_SHARD, "shard")         /* primary and replicas die together: unavoidable */           \
-    V(PLACE_HALF, "half")           /* two primaries are half of all: also unavoidable */
+    V(PLACE_HALF, "half")           /* two of at most four primaries crash: unavoidable */
 #define PLACE_NAME(name, word) name,
 typedef enum PlaceKind { PLACE_KINDS_TABLE(PLACE_NAME) PLACE_KINDS } PlaceKind;
 #undef PLACE_NAME

@@ -200,7 +200,7 @@ static void translate_run(const Translation *translation, const cJSON *worst, Te
         text_append(&text, "inferred from %s", model);
         set_text(root, "why", text_chars(&text));
     }
-    /* It has the model's node names. */
+    /* `also_failed` is dropped because it names the nodes of the model. */
     cJSON_DeleteItemFromObjectCaseSensitive(root, "also_failed");
     set_text(reports, "inferred from", model);
     cJSON_AddTrueToObject(root, "inferred");

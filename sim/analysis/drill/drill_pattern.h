@@ -19,8 +19,7 @@ typedef struct DrillPattern {
     uint64_t hash;
 } DrillPattern;
 
-/* Replaces the first argument with the shards that the group's failure hits. Returns false if the failure is always
- * played and never inferred. */
+/* Fills *pattern with the shards that the group's failure hits. Returns false if the failure is never inferred. */
 bool drill_pattern_read(DrillPattern *pattern, const DrillCluster *cluster,
                         const SweepGroup *group);
 /* Returns the index of a node among the members, or DRILL_NONE. */

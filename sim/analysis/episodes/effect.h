@@ -17,19 +17,19 @@ typedef struct ClientEffect {
     const EmptyRestart *emptied;
     HostBits emptied_hosts; /* the hosts of all empty restarts whose keys a replica still has */
     HostBits majority;
-    /* Clients with a workload; those that get `worst`; those fully served. */
+    /* The clients with a workload, those of them that get `worst`, and those that are served on every slot. */
     HostBits clients, harmed, served;
     Availability worst;
-    /* `harmed` clients that a current slot map would serve; the nodes that they ask. */
+    /* The clients in `harmed` that a current slot map would serve, and the nodes to which they send requests. */
     HostBits stale, asked;
     HostBits risky;       /* primaries that acknowledge writes at risk now */
     HostBits outdated;    /* former primaries whose datasets contain writes at risk */
     HostBits holders;     /* the hosts that still have the datasets of `outdated` */
     HostBits endangered;  /* the primaries whose writes `at_risk` counts */
-    bool has_other_risks; /* on the majority side */
+    bool has_other_risks; /* an owner on the majority side has writes at risk */
     uint64_t waiting, at_risk, on_outdated;
     bool is_replaced; /* all primaries in `risky` have been replaced */
-    uint64_t harm;    /* the rank of `worst` */
+    uint64_t harm;    /* a score of how bad `worst` is; higher is worse */
     bool reads_replicas, is_end;
 } ClientEffect;
 

@@ -147,8 +147,8 @@ static void append_narration(const Episodes *self, uint64_t seq, Text *out)
     text_append_bytes(out, text.chars, text.size);
 }
 
-/* If the line is too long, lists of names become counts first, and then the verbs with the lowest weights are
- * dropped. */
+/* If the line is too long, lists of more than two names become counts first, and then the verbs with the lowest weights
+ * are dropped. */
 void event_text(const Episodes *self, IndexRange events, Moment at, Text *out)
 {
     const RunEvent *first = &self->events.items[events.first];

@@ -19,8 +19,8 @@ static bool is_outage_open(const Episodes *self, HostId client)
     return since != SIM_TIME_NEVER;
 }
 
-/* Returns whether each node in the client's slot map serves or redirects. The outline has no peer tables, so a MOVED
- * appears as RESULT_NO_OWNER. */
+/* Returns whether each node in the client's slot map serves or redirects. RunFacts.outline has no peer tables, so a
+ * MOVED appears as RESULT_NO_OWNER. */
 static bool map_works(const Episodes *self, HostId client)
 {
     const ClientMap *map = &self->hosts.items[client].map;

@@ -211,7 +211,7 @@ static void take_state(Episodes *self, const TraceRecord *record)
     } else if (is_new && hosts_count(majority_of(self)) > 0 && !has_client(self, record->host)) {
         return;
     } else if (is_new || groups_last(self)->verbs & VERB_BIT(verb)) {
-        /* A node may reach the majority again, since its pings can still time out just after a partition has healed. */
+        /* The node may be connected to the majority: its pings can time out just after a partition has healed. */
         bool is_connected = bitset_has(majority_of(self)->words, record->host);
         groups_add(self, verb, record->host, is_connected ? record->host : HOST_NONE,
                    hosts_count(majority_of(self)));

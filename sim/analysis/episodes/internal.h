@@ -229,7 +229,7 @@ void roles_take(Episodes *self, const TraceRecord *record);
 void roles_set(Episodes *self, HostId host, HostRole role);
 void roles_at(const Episodes *self, uint64_t seq, uint8_t roles[HOSTS_MAX]);
 
-/* The events_*.c files turn records into events. They get each record after the facts, and before roles_take. */
+/* The events_*.c files turn records into events. They get each record after the RunFacts, and before roles_take. */
 void node_events_take(Episodes *self, const TraceRecord *record);
 void node_events_read_conditions(Episodes *self);
 void node_events_expire_handovers(Episodes *self);

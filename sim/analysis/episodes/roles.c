@@ -1,5 +1,5 @@
-/* roles.c -- This file tracks the role and the slots of each host. Unlike the outline, it keeps them after a process
- * exits. */
+/* roles.c -- This file tracks the role and the slots of each host. Unlike RunFacts.outline, it keeps them after a
+ * process exits. */
 #include "sim/analysis/episodes/internal.h"
 
 #include <string.h>

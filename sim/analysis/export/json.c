@@ -57,7 +57,7 @@ static void print_value(const cJSON *value, JsonLayout layout, uint32_t depth, T
     } else if (cJSON_IsString(value)) {
         quote_json(out, slice_of(value->valuestring));
     } else if (cJSON_IsNumber(value) && json_is_exact_integer(value->valuedouble)) {
-        /* CJSON would print only 15 digits. */
+        /* cJSON would print only 15 digits. */
         text_append(out, "%" PRId64, (int64_t)value->valuedouble);
     } else {
         char *literal = cJSON_PrintUnformatted(value);

@@ -82,8 +82,8 @@ static void read_table(Survey *self, HostId host)
     }
 }
 
-/* Finds the primaries that can be replaced: no quorum reaches them, and one of their replicas is cut off from them but
- * reaches a quorum (protocol.md §5.3, §6.6). */
+/* Finds the primaries that can be replaced: a quorum of voters cannot reach them, and one of their replicas is cut off
+ * from them but reaches a quorum (protocol.md §5.3, §6.6). */
 static void find_replaceable(Survey *self)
 {
     const TraceState *state = self->state;
@@ -93,7 +93,7 @@ static void find_replaceable(Survey *self)
         const Belief *own = state_own_entry(state, (HostId)i);
         if (own->primary == NODE_NONE || own->flags & FLAG_NOFAILOVER) continue;
         HostId primary = state->nodes.items[own->primary].host;
-        /* The replica gets every write. */
+        /* A replica that is connected to its primary gets every write, so its promotion would lose none. */
         if (service_connects(state, (HostId)i, primary)) continue;
         uint32_t quorum = sides_quorum(replica->size);
         /* sides_reaches_quorum counts the replica itself, which has no vote; hence quorum + 1. */

@@ -22,7 +22,7 @@ void holders_take(DataSources *sources, const TraceState *outline, const TraceRe
     case TRACE_SELF_REPL:
         if (record->u.SELF_REPL.link != REPL_CONNECTED) return;
         entry.source = state_host_of(outline, record->u.SELF_REPL.primary);
-        /* The primary has a new dataset. */
+        /* A primary that had lost its data has a new dataset of its own by now. */
         if (entry_of(sources, entry.source, record->seq).is_lost)
             array_push(NULL, sources, ((DataSource){entry.seq, entry.source, entry.source, false}));
         break;

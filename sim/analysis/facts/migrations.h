@@ -78,7 +78,7 @@ void migrations_deinit(Migrations *migrations);
 /* Returns the last migration that began at or before record `seq`, or NULL. The pointer is valid until the next record
  * is read. */
 const SlotMigration *migrations_last(const Migrations *migrations, uint64_t seq);
-/* NULL if it has none. */
+/* Returns the migration of the operation that began with record `seq`, or NULL. */
 SlotMigration *migrations_of_operation(const Migrations *migrations, uint64_t seq);
 
 static inline bool atomic_step_is_final(AtomicStep step)

@@ -2,7 +2,8 @@
  * (docs/reference/metrics.md).
  *
  * A request is affected if it fails or takes at least OVERDUE. The outage covers those requests, continues while the
- * slot of a failed request is not served for that client (slot_request.h), and spans the gaps in a series of failures. */
+ * slot of a failed request is not served for that client (slot_request.h), and spans the gaps between failures in a
+ * series. */
 #ifndef ANALYSIS_FACTS_OUTAGES_H
 #define ANALYSIS_FACTS_OUTAGES_H
 
@@ -15,7 +16,7 @@
 typedef struct OutageTrack {
     HostId client;
     Stretches over;
-    /* Failed requests, of which the last is still not served; empty once service has resumed. */
+    /* Failed requests; the slot of the last one is still not served. Empty once service has resumed. */
     ARRAY_OF(SlotRequest) failed;
     uint64_t is_listed[2][BITSET_WORDS(SLOT_COUNT)]; /* the slots in `failed`, by Access */
     /* When the last failed request ended; SIM_TIME_NEVER once the series of failures is over. */

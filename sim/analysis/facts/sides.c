@@ -21,7 +21,7 @@ static uint64_t signature_of(RuleList rules, uint32_t host)
         if (!rule_stops(rule)) continue;
         uint64_t sides =
             (uint64_t)bitset_has(rule->from, host) | (uint64_t)bitset_has(rule->to, host) << 1;
-        /* On both sides: a class of its own. */
+        /* A host that is on both sides of one cut forms a class of its own. */
         if (sides == 3) return hash_u64(hash, UINT64_C(1) << 32 | host);
         hash = hash_u64(hash, sides);
     }

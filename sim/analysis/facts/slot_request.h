@@ -1,5 +1,5 @@
-/* slot_request.h -- These functions predict the result that a request for a slot would get at one moment of a trace, when it
- * is sent from a given host (protocol.md §1.4, §9.4).
+/* slot_request.h -- These functions predict the result that a request for a slot would get at one moment of a trace,
+ * when it is sent from a given host (protocol.md §1.4, §9.4).
  *
  * Simplified: passwords, and addresses that lead to another host than the node's, are not considered. A trace without
  * observation records shows no server conditions such as OOM or LOADING; see trace_has_observations. */

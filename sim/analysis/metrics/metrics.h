@@ -44,7 +44,7 @@ typedef enum MetricKind {
 typedef struct MetricsRow {
     uint32_t number; /* of the client, node or slot */
     SimTime from;    /* the start of the row's time span, in a series */
-    /* Successful ones: reads with or without a value, and acknowledged writes. */
+    /* Successful operations: reads with or without a value, and acknowledged writes. */
     uint64_t operations;
 #define COUNT(name) uint64_t name;
     METRIC_COUNTS(COUNT)

@@ -82,7 +82,7 @@ typedef struct SlowOperation { /* an operation that became overdue and has since
 typedef struct MarkPlace { /* an annotation that has not ended */
     uint32_t mark;
     uint64_t of;     /* the index of its fault, or the number of its operation */
-    bool lost_power; /* never labelled as a restart */
+    bool lost_power; /* a power loss, which is never labelled as a restart */
 } MarkPlace;
 
 typedef struct RequestLog RequestLog; /* requests.c */
@@ -122,7 +122,7 @@ struct Metrics {
     uint16_t seen[16]; /* slots of the keys of the present operation */
     uint32_t seen_count;
     ARRAY_OF(CallUnderWay) calls; /* sorted by call number */
-    /* Of workloads, sorted by their ends; empty if only totals are kept. */
+    /* The slow operations of workloads, sorted by their ends; empty if only totals are kept. */
     ARRAY_OF(SlowOperation) slow;
     ARRAY_OF(Pending) pending; /* the oldest first */
     /* When the oldest pending request began: overall, among workloads, and by slot. SIM_TIME_NEVER if there is none. */

@@ -82,7 +82,7 @@ static void add_calls(Metrics *measure)
     }
 }
 
-/* Adds the waiting requests of workloads with weight 1, since the trace lists each operation of a weighted client. */
+/* Adds the waiting requests of workloads. Each counts once, since the trace lists all those of a weighted client. */
 static void add_workloads(Metrics *measure, const Trace *trace)
 {
     PendingRequests requests = {0};
@@ -167,7 +167,7 @@ void pending_read(Metrics *measure, const Trace *trace)
     if (!measure->lists_pending) add_silent_workloads(measure);
     if (measure->pending.count == 0) return;
     qsort(measure->pending.items, measure->pending.count, sizeof(Pending), compare_begun);
-    /* Backwards, so that the oldest one is stored last. */
+    /* The loop runs backwards, so that the start of the oldest request overwrites the others. */
     for (uint32_t i = measure->pending.count; i-- > 0;) {
         const Pending *pending = &measure->pending.items[i];
         measure->since = measure->machines.items[pending->client].since = pending->begun;

@@ -39,7 +39,7 @@ void tally_init(Tally *tally, TallyJoin join);
 void tally_deinit(Tally *tally);
 /* Makes the tally move older ticks to `spill` (NULL: keep them in memory). Call it before the first tally_add. */
 void tally_set_spill(Tally *tally, Spill *spill);
-/* Times must not decrease. */
+/* Records `count` for a key at `time`, which must not be earlier than in the previous call. */
 void tally_add(Tally *tally, SimTime time, uint32_t key, uint64_t count);
 /* Sorts the counts that were added since the last call. Call it before reading the tally. */
 void tally_settle(Tally *tally);

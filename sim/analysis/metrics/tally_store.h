@@ -27,8 +27,7 @@ typedef struct TallyStore {
     uint32_t count;
     ARRAY_OF(TallyPage) pages;
     /* Entries not yet spilled. Keys and counts are separate arrays, since a count is as large as two keys. */
-    ARRAY_OF(uint32_t)
-    keys;
+    ARRAY_OF(uint32_t) keys;
     ARRAY_OF(uint64_t) counts;
     /* Pages read back; allocated separately, so that a const store can be read. */
     TallyCache *cache;

@@ -161,7 +161,8 @@ static void check_abandoned_slot(DefectScan *scan, HostId number)
             text, " that was outdated, and deleted any keys that it had there. No owner was left.");
 }
 
-/* Redis does not cancel an import when it learns that the source was replaced (protocol.md §13.4). */
+/* Notes the slots that an atomic import takes from a replaced source. Redis does not cancel an import when it learns of
+ * the source's successor (protocol.md §13.4). */
 void defect_take_import(DefectScan *scan, const TraceRecord *record)
 {
     const TraceATOMIC_MIGRATION *task = &record->u.ATOMIC_MIGRATION;

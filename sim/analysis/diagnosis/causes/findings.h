@@ -48,8 +48,8 @@ void find_silent_nodes(Findings *findings, const uint64_t *needed);
 bool find_unreached_owners(Findings *findings, const uint64_t *slots);
 void find_failed_persistence(Findings *findings, NodeId node);
 void find_reported_pause(Findings *findings, NodeId node);
-/* Adds a cause if the node lacks the replicas for min-replicas-to-write. It is called for a replica that only a repair
- * can promote, and for a primary whose replicas lag. */
+/* Adds a cause if a replica that only a repair can promote would then lack the replicas for min-replicas-to-write. For
+ * a primary whose replicas lag, it only sets is_uncertain. */
 void find_missing_replicas(Findings *findings, NodeId node);
 void findings_add_sub_replica(Findings *findings, NodeId replica);
 void find_unmet_nodes(Findings *findings);
@@ -73,7 +73,7 @@ typedef struct Words {
 } Words;
 
 Words words_host(const Survey *survey, HostId host); /* "*n1*" */
-/* Its host's name, or "node 500d81aa" if it is absent. */
+/* Names the node by its host, or as "node 500d81aa" if it is absent. */
 Words words_node(const Survey *survey, NodeId node);
 Words words_hosts(const Survey *survey, const Hosts *hosts); /* "*n1*, *n2* and 5 more" */
 Words words_nodes(const Survey *survey, const Nodes *nodes);

@@ -101,8 +101,8 @@ static void find_other_groups(Findings *findings)
                  NAME(survey, survey->witness));
 }
 
-/* Detects a node that knows no other node, as after CLUSTER RESET. It answers their pings, but ignores their gossip
- * (protocol.md §4.4). */
+/* Detects a node that knows no other node, as after CLUSTER RESET. It answers the pings of the others, but ignores
+ * their gossip (protocol.md §4.4). */
 static void find_reset(Findings *findings, NodeId node)
 {
     const Survey *survey = findings->survey;

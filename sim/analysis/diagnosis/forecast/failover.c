@@ -90,7 +90,7 @@ static bool may_report(const Survey *survey, NodeId node)
            !rule_on(&survey_details(survey, node)->rules, RULE_REPORTS_ONLY_SLOTTED);
 }
 
-/* Sets the reporters of a node, and returns when a quorum of them suspects it. */
+/* Fills `reporters` with the primaries that will report the node; returns the time until a quorum, or SPAN_NEVER. */
 static SimSpan find_reporters(const Survey *survey, NodeId node, uint64_t *reporters)
 {
     ARRAY_OF(SimSpan) times = {0};

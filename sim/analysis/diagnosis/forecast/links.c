@@ -52,7 +52,7 @@ static bool will_learn(const Survey *survey, NodeId from, NodeId to)
     if (!survey_finds_announced(survey, a, b, PORT_BUS)) return false;
     bool is_pinged = matrix_has(&survey->links, to, from);
     if (survey_belief(survey, from, to)->known) return is_pinged || hears_of(survey, from, to);
-    /* A ping from an unknown node is ignored, so another node has to list it. */
+    /* `from` ignores the pings of an unknown node, so it needs a repeated MEET or gossip from a third node. */
     if (is_pinged && rule_on(&survey_details(survey, to)->rules, RULE_MEET_REPEATED)) return true;
     const uint64_t *heard = matrix_row(&survey->links, from);
     for (uint32_t other = bitset_next(heard, survey->node_count, 0); other < survey->node_count;

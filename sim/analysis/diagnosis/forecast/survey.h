@@ -1,5 +1,5 @@
-/* survey.h -- A Survey applies the rules of the protocol to the input of a diagnosis. It finds which nodes belong to
- * the cluster, which reach each other, which failovers will succeed, and which slots are served. Causes and repairs are
+/* survey.h -- A Survey applies the rules of the protocol to a DiagnosisInput. It finds which nodes belong to the
+ * cluster, which reach each other, which failovers will succeed, and which slots are served. Causes and repairs are
  * derived from it.
  *
  * Arrays are indexed by NodeId unless noted. The links are those that will exist once the nodes have reconnected and

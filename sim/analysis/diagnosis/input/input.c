@@ -1,5 +1,4 @@
-/* input.c -- This file reads the input of a diagnosis from a simulator, and has the parts that traces share
- * (input.h). */
+/* input.c -- This file fills a DiagnosisInput from a simulator, and has the functions for all inputs (input.h). */
 #include "sim/analysis/diagnosis/input/input.h"
 
 #include "sim/base/bitset.h"

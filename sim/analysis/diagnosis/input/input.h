@@ -1,5 +1,5 @@
-/* input.h -- This module gathers the state that a diagnosis reads, in one form for a simulator, a trace and the node
- * lists of a real cluster, so that the rest of the diagnosis need not distinguish them.
+/* input.h -- A DiagnosisInput is the state that a diagnosis reads. It has one form for a simulator, a trace and the
+ * node lists of a real cluster, so that the rest of the diagnosis need not distinguish them.
  *
  * The state from a simulator is exact. A trace provides only the TraceState; the other details are rebuilt from its
  * commands and earlier records. For node lists, see lists.h. */
@@ -29,24 +29,23 @@ typedef struct DiagnosisInput {
     uint64_t tls_hosts[BITSET_WORDS_HOSTS];       /* hosts whose main port requires TLS */
     /* Clients with a failed request in the last second. */
     uint64_t failing_clients[BITSET_WORDS_HOSTS];
-    bool has_conditions; /* `state` has server conditions; false for node lists and old traces */
+    bool has_conditions; /* false for node lists, and traces without observation records */
     uint32_t operations; /* runs of redis-cli --cluster that have not ended */
     bool has_beliefs;    /* `state` has the node tables; false for a trace of level 0 */
 
     const Trace *trace; /* NULL for node lists */
-    uint64_t seq;       /* the last record that this state includes */
+    uint64_t seq;       /* the last record that this input includes */
 
-    const Sim *sim;       /* NULL unless the state is from a simulator */
+    const Sim *sim;       /* NULL unless the input is from a simulator */
     HostHistory *history; /* by HostId; NULL for a simulator */
     bool has_acl_users;   /* a trace has ACL users, so the passwords for replication are unknown */
 
-    const struct Lists *lists; /* NULL unless the state is from node lists */
+    const struct Lists *lists; /* NULL unless the input is from node lists */
     /* For node lists: failed primaries whose election is overdue. */
     uint64_t overdue[BITSET_WORDS_HOSTS];
 } DiagnosisInput;
 
-/* Reads the state of a simulator. The result borrows from it, and is valid until the simulator advances or is
- * restored. */
+/* Fills *input from a simulator. It borrows from the simulator, and is valid until that advances or is restored. */
 void input_of_sim(DiagnosisInput *input, const Sim *sim);
 void input_of_trace(DiagnosisInput *input, const Trace *trace, uint64_t seq, SimTime time);
 void input_deinit(DiagnosisInput *input);

@@ -1,5 +1,5 @@
-/* input_trace.c -- This file reads the input of a diagnosis from a trace: its state at one record, and the details that
- * earlier records imply (input.h). */
+/* input_trace.c -- This file fills a DiagnosisInput from a trace: its state at one record, and the details that earlier
+ * records imply (input.h). */
 #include "sim/analysis/diagnosis/input/input.h"
 
 #include "sim/base/bitset.h"

@@ -1,11 +1,11 @@
 /* list_collection.h -- This module writes the read-only shell commands with which an operator can collect what the
- * input of a diagnosis lacks (docs/howto/explain.md). */
+ * pasted node lists lack (docs/howto/explain.md). */
 #ifndef DIAGNOSIS_LIST_COLLECTION_H
 #define DIAGNOSIS_LIST_COLLECTION_H
 
 #include "sim/analysis/diagnosis/lists/lists.h"
 
-/* `survey` is NULL for an input without a usable node list. */
+/* Writes the advice and the commands into *out. `survey` is NULL for an input without a usable node list. */
 void list_collection_write(Collection *out, const Twin *twin, const Survey *survey);
 
 #endif

@@ -146,7 +146,7 @@ static bool is_explained(const Lists *lists, const TwinProblem *problem)
                (has_node_in_state_fail(lists) || diagnosis_has(diagnosis, CAUSE_UNCOVERED_SLOTS) ||
                 (diagnosis->impact != IMPACT_NONE && diagnosis_has(diagnosis, CAUSE_UNREACHABLE)) ||
                 (node != NODE_NONE && lists->nodes[node].own));
-    /* A link that is down is explained if the diagnosis has read its state, or if a primary does not answer. */
+    /* Any cause explains a known node's broken link; otherwise some node must be unreachable or disconnected. */
     if (kind == PROBLEM_LINK_DOWN)
         return node != NODE_NONE ? has_fault
                                  : diagnosis_has(diagnosis, CAUSE_UNREACHABLE) ||
@@ -156,7 +156,7 @@ static bool is_explained(const Lists *lists, const TwinProblem *problem)
     if (kind == PROBLEM_LOOPBACK)
         return diagnosis_has(diagnosis, CAUSE_WRONG_ADDRESS) ||
                diagnosis_has(diagnosis, CAUSE_OLD_OWN_ADDRESS);
-    /* The problem has the replica's address. */
+    /* This problem has the address of the replica, not of the unknown primary, so match a cause about any node. */
     if (kind == PROBLEM_UNKNOWN_PRIMARY) node = NODE_NONE;
     return has_cause(diagnosis, cause_of(kind), node);
 }

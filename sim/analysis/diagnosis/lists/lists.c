@@ -191,8 +191,8 @@ static uint32_t standing_of(const Lists *lists, const NodeList *list)
     return bitset_count(lists->nodes[list->reporter].reached_by, BITSET_WORDS(TWIN_NODES_MAX));
 }
 
-/* Chooses for each node without a list the list that represents it: that of the reporter which most lists reach. A
- * reporter that the others have forgotten or cannot reach is the least typical. */
+/* Chooses for each node without a list the list that represents it: of the lists that reach the node, the one whose
+ * reporter most lists reach. Other reporters may be forgotten or cut off. */
 static void find_sources(Lists *lists)
 {
     for (EACH_LIST(list, lists)) {

@@ -1,4 +1,4 @@
-/* lists.h -- This module turns the node lists of a real cluster into the input of a diagnosis. It is internal to
+/* lists.h -- This module turns the node lists of a real cluster into a DiagnosisInput. It is internal to
  * list_diagnosis.h.
  *
  * A list shows what one node believes. Everything else is inferred: a node runs if it has a list or another node

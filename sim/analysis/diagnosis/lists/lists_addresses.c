@@ -148,7 +148,7 @@ static void place_running(Lists *lists, NodeId node, int32_t bus_offset)
     if (actual == ADDR_NONE && own) {
         AddrId reported = self_reported(lists, node);
         actual = locate(lists, node, reported, bus_offset);
-        /* If it reaches others, its pings have given them what it announces, so that is the reported address. */
+        /* A node that reaches others has sent them the address that it announces, so assume the reported one. */
         announced = reaches_any(lists, own) && lists_has_ip(lists, reported) ? reported : actual;
     }
     if (actual == ADDR_NONE) actual = announced = intern(lists, "", 6379, 16379);

@@ -15,7 +15,7 @@ typedef struct Overwrite {
 } Overwrite;
 typedef ARRAY_OF(Overwrite) Overwrites;
 
-/* The result borrows from the plan, and the caller frees the array. */
+/* Lists the overwrites of a plan. The result borrows from the plan, and the caller frees the array. */
 Overwrites overwrites_of_plan(const Plan *plan, const Survey *survey);
 /* Appends one sentence about the loss, or nothing if the evidence shows none. */
 void overwrites_append_loss(const Survey *survey, const Overwrite *overwrite, Text *out);

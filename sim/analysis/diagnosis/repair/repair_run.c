@@ -138,8 +138,8 @@ static bool starts_owner(const Search *search, const Remedy *remedy)
 }
 
 /* Returns the rank of a remedy as the next step; lower comes first. Migrations come late, since they need a cluster
- * that is up. Restarts come last if the plan began without one. So do restarts of owners if it began with a replica,
- * whose disk can have the only copy. */
+ * that is up. In an outage, restarts come last if the plan began without one. So do restarts of owners if it began with
+ * a replica, whose disk can have the only copy. */
 static uint32_t rank_of(const Search *search, const Remedy *remedy, const Remedy *first)
 {
     const Cause *cause = &search->now.causes.items[remedy->cause];

@@ -40,7 +40,7 @@ typedef enum ShellFunction {
     SHELL_SELECT_STRAYS,  /* NODE RANGES: selects stray keys on other nodes; fails if none */
     SHELL_CHECK_STRANDED, /* NODE RANGES: asks if select_strays finds any keys */
     SHELL_CHECK_MOVED,    /* ID SLOT...: asks if one of the slots has no stray keys */
-    SHELL_CHECK_HOLDERS,  /* RANGES: selects stray keys; aborts if two nodes share a slot */
+    SHELL_CHECK_HOLDERS,  /* RANGES: selects stray keys; aborts if a slot has some on two nodes */
     SHELL_CLAIM_SLOTS,    /* each node takes the slots of its selected keys */
     SHELL_CHECK_READABLE, /* aborts on stray keys outside open slots, unless they were given up */
 

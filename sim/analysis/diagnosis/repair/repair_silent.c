@@ -76,8 +76,8 @@ bool survey_has_running_replica(const Survey *survey, NodeId primary)
     return false;
 }
 
-/* Returns whether a TAKEOVER is safe. If the input is incomplete, a replica that reaches no other node may be cut off
- * from a working cluster, or have an old table. */
+/* Returns whether a TAKEOVER may be proposed. If the input is incomplete, a replica that reaches no other node may be
+ * cut off from a working cluster, or have an old table. */
 static bool may_take_over(const Proposal *proposal, NodeId replica)
 {
     const Matrix *links = &proposal->survey->links;

@@ -274,7 +274,7 @@ void remedies_unassign_replicas(Planner *planner, HostId host)
 }
 
 /* Gives all uncovered slots to one primary: the one with their keys, or else their former owner, the owner of the
- * preceding slot, or the one with the fewest slots. */
+ * preceding slot, or the one with the fewest slots. If no slot is covered, all primaries share them. */
 void remedies_cover(Planner *planner, const Hosts *former_owners)
 {
     uint64_t uncovered[SLOT_WORDS] = {0};
