@@ -74,7 +74,7 @@ static BarLayout layout_of(const Diagram *diagram, const Bars *bars, Rect area)
     }
     rect_take_left(&area, labels > 0 ? labels + 24 : 14);
 
-    /* Lengthen the axis until each value's text fits beside its bar. */
+    /* Lengthen the axis until the text of each value fits beside its bar. */
     double to = most > 0 ? most * 1.2 : 1;
     for (uint32_t row = 0; row < bars->row_count; row++) {
         for (uint32_t i = 0; i < layout.series_count; i++) {

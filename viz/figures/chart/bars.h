@@ -13,7 +13,7 @@ typedef struct Bar {
     FigureText text; /* the value as text, drawn beside the bar */
     double part;     /* stacked bar: the size of its second part, included in `value` */
     double tail;     /* likewise for its third part */
-    bool is_harm;    /* drawn in the warning colour; if stacked, only its second part */
+    bool is_harm;    /* drawn in the danger colour; if stacked, only its second part */
 } Bar;
 
 typedef struct BarRow {
@@ -35,7 +35,7 @@ typedef struct Bars {
     double most;               /* the axis reaches at least this value */
     double limit;              /* a line across the bars; 0: none */
     FigureText goal;           /* replaces the label of the `limit` line */
-    const char *unit;          /* of the axis; may be NULL */
+    const char *unit;          /* unit of the axis; may be NULL */
 } Bars;
 
 /* The caller draws the heading. */

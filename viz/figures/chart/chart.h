@@ -10,7 +10,7 @@
 /* Draws the grid lines and labels of a linear axis from 0, in the font of the figures. axis->unit follows each
  * label. */
 void chart_draw_axis(Diagram *diagram, const Axis *axis);
-/* Adds a hatched rectangle in the warning colour to the current object. */
+/* Adds a hatched rectangle in the danger colour to the current object. */
 void chart_draw_harm(Diagram *diagram, Rect rect);
 
 bool chart_is_measure(TraceText name);

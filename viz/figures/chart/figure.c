@@ -15,7 +15,7 @@
 
 typedef struct Result {
     Bar bar;
-    uint64_t seq;     /* 0: it has not been reported */
+    uint64_t seq;     /* record of the report; 0 if not reported yet */
     const char *unit; /* unit of bar.value, for the axis */
 } Result;
 

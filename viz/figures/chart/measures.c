@@ -13,7 +13,7 @@
 #include <string.h>
 
 #define COLUMNS_MAX    48u
-#define GROUPS_MAX     (SHARD_HUES + 1) /* the last is "others" */
+#define GROUPS_MAX     (SHARD_HUES + 1) /* the last group is "others" */
 #define EVENTS_MAX     12u
 #define WINDOW_MAX     (120 * SIM_SEC) /* longest period shown, unless the option `since` is set */
 #define PANEL_HEIGHT   112.0f
@@ -48,7 +48,7 @@ typedef struct Chart {
     SimSpan span; /* the interval of one column */
     Axis time;    /* in seconds since `from` */
     Column columns[COLUMNS_MAX];
-    uint32_t count, past; /* columns until the end of the beat, and until now */
+    uint32_t count, past; /* number of columns up to the end of the beat, and up to now */
     uint64_t errors, redirects;
     uint16_t shards[GROUPS_MAX];
     uint32_t group_count;

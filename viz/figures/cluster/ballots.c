@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define BALLOT_WIDTH  124.0f /* at most */
+#define BALLOT_WIDTH  124.0f /* maximum */
 #define BALLOT_HEIGHT 42.0f
 #define TALLY_HEIGHT  40.0f
 

@@ -60,7 +60,7 @@ static Segments find_segments(const Bands *self, const Vantage *vantage)
     return segments;
 }
 
-/* Replaces the segments by one for each column and state. */
+/* Replaces the segments by one segment for each combination of column and state. */
 static void gather(const Bands *self, Segments *segments, Rect bar)
 {
     Segment sums[BAND_COLUMNS_MAX + 1][SERVICE_STATE_COUNT] = {0};

@@ -107,7 +107,7 @@ static MemberKind kind_of(const Bands *self, const Member *member)
     return member->predecessor != HOST_NONE ? MEMBER_PROMOTED : MEMBER_PRIMARY;
 }
 
-/* "34 primaries, 2 replicas" */
+/* Returns a text that counts the block's nodes by role, such as "34 primaries, 2 replicas". */
 static FigureText roles_text(const Bands *self, const Block *block)
 {
     static const char *const nouns[MEMBER_KINDS][2] = {
@@ -125,7 +125,7 @@ static FigureText roles_text(const Bands *self, const Block *block)
     return text;
 }
 
-/* "n2, n5, n8 and 30 more", with the affected nodes first. */
+/* Returns a list of names such as "n2, n5, n8 and 30 more", with the affected nodes first. */
 static FigureText names_text(const Block *block, uint32_t most)
 {
     FigureText text = {""};

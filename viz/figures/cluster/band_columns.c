@@ -16,7 +16,7 @@
 #define FULL_COLUMN        280.0F /* a column this wide has room for notes */
 #define NOTED_COLUMNS      6U     /* fewer columns leave room for short notes */
 #define NOTED_SHARDS       3U     /* with more columns, this many shards can get NOTE_WIDTH */
-#define NOTED_IN_ZONES     9U /* with more columns, notes would push them away from their slots */
+#define NOTED_IN_ZONES     9U     /* with more, notes would push columns away from their slots */
 #define NOTE_WIDTH         140.0F
 #define ROW_NODES_MAX      8U /* most nodes of one shard, on average */
 

@@ -28,7 +28,7 @@ static FigureText label_of(const Bands *self, uint32_t zone)
 
 /* --- places --- */
 
-/* Without hues, only a funnel shows the owner of a range, so the bar is gathered at fewer ranges. */
+/* With many shards, no hue identifies a range's owner, so fewer ranges suffice to sort the bar by column. */
 bool bands_is_gathered(const Bands *self)
 {
     uint32_t most =

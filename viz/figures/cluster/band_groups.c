@@ -5,7 +5,7 @@
 #include <string.h>
 
 #define GROUPS_MAX  5U
-#define GROUP_WIDTH 170.0F /* at least */
+#define GROUP_WIDTH 170.0F /* minimum */
 #define GROUP_GAP   8.0F
 #define BLOCK_LEAST 46.0F /* least height of a block: a caption and some marks */
 #define TITLED_BODY 230.0F
@@ -172,7 +172,7 @@ bool bands_fit_groups(Bands *self, Crowding most)
 
 /* --- drawing --- */
 
-/* Draws the slots of a group's shards, such as "slots 0-233" or "136 or 137 slots each". */
+/* Draws the slots of a group's shards, such as "Slots 0-233" or "136 or 137 slots each". */
 static void draw_shares(const Bands *self, const BandColumn *column, Rect rect, TextAlign align)
 {
     uint32_t least = SLOT_COUNT, most = 0, stale = 0;

@@ -67,7 +67,7 @@ void bands_draw_key(const Bands *self)
     Rect line = {header.x, rect_bottom(self->bands[0].body) - BAND_KEY_HEIGHT - 2, header.w,
                  BAND_KEY_HEIGHT};
     uint32_t badges = 0, flags = 0, roles[NODE_REPLICATES + 1] = {0};
-    /* With one band, the counts add up to the running nodes. */
+    /* The legend has counts only if there is one band, since they then add up to the running nodes. */
     bool has_counts = self->band_count == 1;
     bool has_gaps = false;
     Point at;

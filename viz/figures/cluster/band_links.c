@@ -7,7 +7,7 @@
 #define FAN_HEIGHT 24.0F /* least room above the nodes for a fan of arrows */
 
 /* Draws an arrow in each direction that the rule affects. At fraction `part` of the middle leg it adds bricks if the
- * rule blocks traffic, and otherwise a clock. */
+ * rule cuts the link or applies to one port, and otherwise a clock. */
 static void draw_arrow(const Bands *self, const NetRuleState *rule, const Point points[4],
                        float part)
 {

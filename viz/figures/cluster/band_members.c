@@ -19,7 +19,7 @@ static void find_holders(Bands *self)
 {
     const Model *model = self->model;
     if (self->is_shown_cluster) memcpy(self->holder, model->holder_host, sizeof(self->holder));
-    else memset(self->holder, 0xFF, sizeof(self->holder)); /* HOST_NONE */
+    else memset(self->holder, 0xFF, sizeof(self->holder)); /* all HOST_NONE */
     for (uint32_t i = 0; i < self->members.count; i++) {
         HostId host = self->members.items[i].look.host;
         const HostModel *host_model = &model->hosts.items[host];
@@ -192,7 +192,7 @@ static void read_faults(Bands *self)
 
 void bands_find_members(Bands *self)
 {
-    memset(self->member_of, 0xFF, sizeof(self->member_of)); /* INDEX_NONE */
+    memset(self->member_of, 0xFF, sizeof(self->member_of)); /* all INDEX_NONE */
     for (uint32_t i = 0; i < self->model->hosts.count; i++) {
         if (!bitset_has(self->hosts, i) || figure_is_client(self->input, (HostId)i)) continue;
         Member member = {figure_node_look(self->model, (HostId)i), .predecessor = HOST_NONE,
@@ -354,7 +354,7 @@ static Badge badge_of(const Bands *self, const Member *member, RequestResult res
     return member->flag && self->model->is_belief ? BADGE_SUSPECTED : BADGE_NONE;
 }
 
-/* Sets a node's flag, badge and is_affected. Replying CLUSTERDOWN alone counts only if few other nodes do so too. */
+/* Sets a node's flag, badge and is_affected. CLUSTERDOWN alone marks it as affected only if few nodes reply so. */
 static void judge_member(const Bands *self, Member *member)
 {
     const HostState *process = bands_process(self, member);

@@ -1,5 +1,5 @@
-/* bands.h -- This layout of the cluster figure shows any number of nodes, and is used when that of cluster.h does not
- * fit (docs/internals/figures.md). The band_*.c files share these types.
+/* bands.h -- This layout of the cluster figure shows any number of nodes. It is used when that of cluster.h does not
+ * fit, or with show = "service" (docs/internals/figures.md). The band_*.c files share these types.
  *
  * Columns are shards or groups of shards, and the horizontal *bands* are the sides of a partition. Each cluster has its
  * own bands. A node that is too small for its name is drawn as a *mark*. A *handover* is a manual failover. */
@@ -22,7 +22,7 @@
 
 typedef struct Member {
     NodeLook look;
-    uint16_t shard, side, zone, band; /* indices */
+    uint16_t shard, side, zone, band; /* indices in the arrays of Bands */
     uint32_t order;
     const Fault *fault; /* the exit of its process, or else its last active fault, or NULL */
     /* The node that this one has replaced, while that is still shown; else HOST_NONE. */
@@ -47,14 +47,14 @@ typedef struct Member {
     bool is_rolled;        /* a rolling operation has restarted it */
     bool is_silent;        /* down or frozen, other than by a planned step */
     float least_width;     /* width that its name needs; 0: not measured yet */
-    /* The node is_replaced only because it does not serve its slots yet: its claim has the higher epoch. */
+    /* is_replaced is set only because the node does not serve its slots yet: its claim has the higher epoch. */
     bool is_rival;
 } Member;
 
 /* The condition of a shard, from worst to best. */
 typedef enum ShardPhase {
-    SHARD_STRANDED,   /* none of its nodes runs on the first side */
-    SHARD_LEADERLESS, /* it has only replicas */
+    SHARD_STRANDED,   /* no node of the shard runs on the first side */
+    SHARD_LEADERLESS, /* the shard has only replicas */
     SHARD_IMPAIRED,
     SHARD_RESTARTED, /* a rolling operation has restarted all its nodes */
     SHARD_FAILED_OVER,
@@ -65,9 +65,9 @@ typedef enum ShardPhase {
 } ShardPhase;
 
 typedef struct BandShard {
-    Member *members; /* its primary is first */
+    Member *members; /* the shard's nodes; the primary is first */
     uint32_t count, slots;
-    uint16_t first_slot, last_slot; /* of its largest range */
+    uint16_t first_slot, last_slot; /* bounds of the shard's largest range */
     uint16_t column;                /* INDEX_NONE: outside the zoom */
     ShardPhase phase;
     ServiceState state; /* the worst state of its slots on the first bar that has a client */
@@ -135,8 +135,8 @@ typedef struct Bands {
     FigureText name;                    /* name of the cluster, if there are several */
     bool is_overview, is_narrow, has_bar, is_shown_cluster;
 
-    ARRAY_OF(Member) members;   /* by shard */
-    ARRAY_OF(BandShard) shards; /* by slot */
+    ARRAY_OF(Member) members;   /* sorted by shard */
+    ARRAY_OF(BandShard) shards; /* sorted by slot */
     ARRAY_OF(BandSide) sides;
     ARRAY_OF(FaultEntry) faults;
     uint16_t member_of[HOSTS_MAX], side_of[HOSTS_MAX], shard_at[SLOT_COUNT];
@@ -145,7 +145,7 @@ typedef struct Bands {
     uint32_t zone_count, range_count, owning_shards;
     Band bands[BANDS_MAX];
     uint32_t band_count;
-    HostId crossing;         /* a client that reaches the first two sides; HOST_NONE */
+    HostId crossing;         /* a client that reaches the first two sides, or HOST_NONE */
     const char *main_client; /* name of the client for which BandShard.state holds, or NULL */
     Handover handover;
     /* Target of the migration that is shown above the bar, while it is a primary; else NULL. */
@@ -164,9 +164,9 @@ typedef struct Bands {
     bool is_zoomed;
     BandColumn columns[BAND_COLUMNS_MAX];
     uint32_t column_count;
-    ARRAY_OF(NodePlace) places; /* by column, band and row */
+    ARRAY_OF(NodePlace) places; /* sorted by column, band and row */
     ARRAY_OF(Rect) taken;       /* occupied areas, which notes avoid */
-    float left, right;          /* of the columns */
+    float left, right;          /* outer edges of all columns */
     float list_height, strip_height;
     Rect steps, key;
 } Bands;

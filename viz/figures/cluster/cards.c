@@ -46,7 +46,7 @@ static bool is_lost_at(const Cluster *self, uint32_t key, HostId host, KeyState 
 
 /* --- sizes --- */
 
-/* A node has a cell for a key of its slots, and for one that it holds during the beat or has lost. */
+/* A node has a cell for each key of its slots, and for each key that it holds during the beat or has lost. */
 static bool has_cell(const Cluster *self, uint32_t key, HostId host)
 {
     const uint64_t *slots =

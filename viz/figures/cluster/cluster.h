@@ -194,8 +194,8 @@ HostId cluster_primary_of(const Cluster *self, HostId host);   /* HOST_NONE if n
 
 /* --- operator.c --- */
 
-/* Whether record `seq` is a read-only command of a redis-cli operation, or its reply. Such commands are not drawn.
- * `command` is the command that the record sends or answers. */
+/* Whether record `seq` is a command of a redis-cli operation, or its reply, other than those that changes_cluster in
+ * operator.c lists. Such commands are not drawn. `command` is the command that the record sends or answers. */
 bool cluster_is_bookkeeping(const FigureInput *input, uint64_t seq, TraceText command);
 /* Like cluster_is_bookkeeping, for a CALL_SENT or CALL_REPLIED record. */
 bool cluster_call_is_bookkeeping(const FigureInput *input, const TraceRecord *record);
@@ -206,7 +206,7 @@ const NodeBox *cluster_operator_target(const Cluster *self);
 
 IsolatedWrites cluster_isolated_writes(const Cluster *self, HostId host);
 void cluster_draw_writes(const Cluster *self);
-/* Counts the writes that a host acknowledged after record `after` and up to `until`. */
+/* Counts a host's writes in records (after, until]: to the figure's keys if it has any, else those of workloads. */
 uint64_t cluster_count_writes(const Cluster *self, HostId host, uint64_t after, uint64_t until);
 void cluster_draw_write_marks(Diagram *diagram, IsolatedWrites writes, Rect room, Color color);
 
@@ -242,7 +242,7 @@ uint64_t cluster_column_keys(const Cluster *self, const Column *column);
 bool cluster_has_key_in_play(const Cluster *self, const Column *column);
 /* The least width of a card with the column's keys in `per_row` cells side by side. */
 float cluster_card_width(const Cluster *self, const Column *column, uint32_t per_row);
-/* Like cluster_card_width with one cell in a row, but wide enough for any value. */
+/* Like cluster_card_width with one cell in a row, but with room for a value of about ten characters. */
 float cluster_card_reserve(const Cluster *self, const Column *column);
 float cluster_card_height(const Cluster *self, uint32_t rows);
 void cluster_draw_keys(const Cluster *self, const NodeBox *node);
@@ -290,7 +290,7 @@ void cluster_resolve_crossings(Cluster *self);
 
 /* --- ballots.c --- */
 
-/* Return the room that the ballots need below Rows.bottom, and beside the zones; 0 if they are not shown. */
+/* These two return the room for the ballots below Rows.bottom and beside the zones, or 0 if no ballots are shown. */
 float cluster_ballots_height(const Cluster *self);
 float cluster_ballots_width(const Cluster *self);
 /* Draws the ballots of the zones, and the tally of the whole cluster. */

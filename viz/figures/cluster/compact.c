@@ -10,7 +10,7 @@
 
 #define ROW_NODE     34.0F
 #define ROW_PITCH    (ROW_NODE + COMPACT_LINE + 3)
-#define ROW_CELL     48.0F  /* at least */
+#define ROW_CELL     48.0F  /* minimum */
 #define BANDS_HEIGHT 300.0F /* least height of the bands if the command has arrows */
 #define CONCEALED    "Only what your commands have shown"
 

@@ -118,7 +118,7 @@ bool compact_is_outside(const Cluster *cluster, HostId host);
 /* Adds to `listers` the other members that have the host in their node table, even under an ID from before a reset. */
 void compact_find_listers(const Cluster *cluster, HostId host,
                           uint64_t listers[BITSET_WORDS_HOSTS]);
-/* Whether no output has revealed the node's role or a replica of it. Such a node is drawn in neither row. */
+/* Whether no output has revealed the node's role or a replica of it. Such a node is drawn between the two rows. */
 bool compact_hides_role(const Cluster *cluster, const NodeBox *node);
 void compact_find_notes(Compact *self, uint32_t index); /* call after compact_find_keys */
 void compact_add_note(NodeLabels *labels, Note note);
@@ -138,7 +138,7 @@ void compact_draw_pins(const Compact *self);
 
 /* Draws the line from a key to its slot, owner and copy, if exactly one key has a pin. */
 void compact_draw_only_path(const Cluster *cluster, Rect row);
-/* Draws the last command with such a line for its keys. Returns false if the command has no keys. */
+/* Draws the last command, and the line from each pinned key to its owner. Returns false if it has drawn nothing. */
 bool compact_draw_paths(const Cluster *cluster);
 
 /* --- compact_plan.c --- */

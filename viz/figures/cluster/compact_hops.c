@@ -12,7 +12,7 @@
 #define HALF_PAIR    9.0F /* half the distance between a request and its reply */
 #define PILL_SMALL   28.0F
 #define PILL_LARGE   34.0F
-#define PILL_WIDTH   250.0F /* at most */
+#define PILL_WIDTH   250.0F /* maximum */
 #define LANE_LEAST   40.0F
 #define SIDEWAYS     26.0F /* with less room beside a node, the arrows are slanted */
 #define CLIENT_STEP  3.0F

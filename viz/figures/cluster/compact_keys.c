@@ -11,7 +11,7 @@
 #define PIN_STEM     7.0F
 #define PIN_STEP     2.0F
 #define PIN_PLACES   56U    /* places tried for a pin's head, alternately right and left */
-#define PIN_WIDTH    120.0F /* at most */
+#define PIN_WIDTH    120.0F /* maximum */
 
 static const TextStyle key_style = {TEXT_SIZE_DENSE, .is_mono = true};
 

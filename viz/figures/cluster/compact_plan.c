@@ -10,7 +10,7 @@
 #include <string.h>
 
 #define PLAN_CELL   56.0F  /* the least width for a node with its port */
-#define PLAN_HEIGHT 330.0F /* at most */
+#define PLAN_HEIGHT 330.0F /* maximum */
 
 typedef struct PlannedNode {
     HostId host, primary; /* primary is HOST_NONE if the host becomes one, with these slots */

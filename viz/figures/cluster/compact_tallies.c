@@ -332,7 +332,7 @@ static void find_votes(Compact *self)
         HostId host = cluster->nodes[i].look.host;
         const RevealedNode *revealed = compact_revealed(cluster, host);
         if (!terminal->subject.names_keys) note_epoch(self, host);
-        /* A log also has the votes of earlier goals. */
+        /* A revealed log also has the votes of earlier goals, so check that the node has voted since. */
         if (revealed && revealed->has_voted &&
             records_last_of(figure_records(cluster->input, TRACE_VOTE_GRANTED, since), host).seq >
                 0)

@@ -14,8 +14,8 @@ void cluster_overview_draw(Diagram *diagram, const FigureInput *input, Rect rect
 
 #define CLUSTER_RESTARTED "restarted" /* object name of the tick on a restarted node */
 
-/* Set *zoom to the value of the option `zoom` that enlarges a point of a still, or its worst shard. They return false
- * if there is nothing to enlarge. */
+/* These two set *zoom to the value of the option `zoom` that enlarges the shard at a point of a still, or the still's
+ * worst shard. They return false if there is nothing to enlarge. */
 bool cluster_zoom_at(const Diagram *still, Point at, uint32_t *zoom);
 bool cluster_zoom_default(const Diagram *still, uint32_t *zoom);
 /* Returns a title such as "Shards 31-42 of 100", or NULL if the still is not zoomed. */

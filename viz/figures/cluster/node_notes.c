@@ -23,7 +23,7 @@ typedef struct Notes {
     float height;
 } Notes;
 
-/* The epoch of a primary with slots, if it decides between two claims or the script asks for it. */
+/* Returns the note with a slot owner's epoch, if the epoch decides between two claims or the script asks for it. */
 static Note epoch_note(const Cluster *self, const NodeBox *node)
 {
     Note note = {NOTE_PLAIN, ""};
@@ -34,7 +34,7 @@ static Note epoch_note(const Cluster *self, const NodeBox *node)
     return note;
 }
 
-/* "v7.0"; highlighted if it is not the version with which the run began. */
+/* Returns a note such as "v7.0", which is highlighted if the run began with another version. */
 static Note version_note(const Cluster *self, const NodeBox *node)
 {
     const Model *model = self->model;
@@ -83,7 +83,7 @@ static Note condition_note(const Cluster *self, const NodeBox *node)
                                   : (Note){NOTE_HARM, "refuses writes"};
 }
 
-/* "port 16379 closed", if a firewall drops what some host sends to that port. */
+/* Returns a note such as "port 16379 closed", if a firewall drops what some host sends to that port. */
 static Note firewall_note(const Cluster *self, const NodeBox *node, const char *prefix)
 {
     const TraceState *state = &self->model->state;

@@ -74,7 +74,7 @@ bool cluster_link_ends(const Cluster *self, const NodeBox *replica, Point *from,
     float x = fminf(fmaxf(b.x, a.x - reach), a.x + reach);
     if (b.y < a.y) {
         if (b.x > a.x + primary->rect.w / 2)
-            x = a.x + primary->rect.w * 0.42f; /* beside a funnel */
+            x = a.x + primary->rect.w * 0.42f; /* avoid the funnel */
         *from = (Point){x, primary->rect.y};
         *to = (Point){b.x, rect_bottom(replica->rect) + node_notes_height(self, replica)};
         return true;

@@ -316,7 +316,7 @@ void reshard_draw_bars(const Reshard *self, Rect *room, float gutter)
     bool is_portrait = figure_is_portrait(self->input);
     Bar bar = {.reshard = self, .is_fragmented = is_fragmented(self)};
     choose_names(&bar, room->w - gutter);
-    /* Otherwise their hues identify the nodes. */
+    /* Names that do not fit into the bars go above them, unless the hues already identify the nodes. */
     bool has_callouts = !bar.names_subjects && diagram->palette.by_position;
     bar.names_subjects = !has_callouts;
     Rect axis = rect_take_top(room, has_callouts ? 26.0F : is_portrait ? 4.0F : 22.0F);

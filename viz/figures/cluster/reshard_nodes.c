@@ -38,7 +38,7 @@ static void draw_panel(const Reshard *self, ReshardColumn *column, float width, 
                         : stroke_solid(diagram->colors.line, 1));
 }
 
-/* Omits the suffix if there is no room for it. */
+/* Draws `text` with `suffix`, or without it if both do not fit. Returns false if not even `text` fits. */
 static bool draw_fitted(Diagram *diagram, Point at, TextStyle style, FigureText text,
                         const char *suffix)
 {
@@ -73,7 +73,7 @@ static FigureText change_text(const Reshard *self, const HostId *hosts, uint32_t
     return reshard_format("%s → %s", ends[0].chars, ends[1].chars);
 }
 
-/* "40 sources, each about 410 → 328 slots" */
+/* Draws the title of a group, such as "40 sources, each about 410 → 328 slots". */
 static void draw_title(const Reshard *self, const ReshardRow *row, Rect rect)
 {
     uint32_t drained = 0;

@@ -140,7 +140,7 @@ static void read_shares(Reshard *self)
 /* Sorts the hosts of a row by their first moving slot. */
 static void sort_row(const Reshard *self, ReshardRow *row, ReshardBar bar)
 {
-    uint16_t rank[HOSTS_MAX] = {0}; /* higher is further left */
+    uint16_t rank[HOSTS_MAX] = {0}; /* a host with a higher rank goes further left */
     for (uint32_t slot = SLOT_COUNT; slot-- > 0;) {
         HostId owner = self->owners[bar][slot];
         if (owner != HOST_NONE && bitset_has(self->moving, slot))

@@ -244,7 +244,7 @@ Route cluster_route(const Cluster *self, const ClientBox *client, Descent descen
     bool ends_in_lane = descent.is_blocked && !descent.node;
     float distance = fabsf(descent.x - middle);
     float shortest = client->has_neighbours ? 0 : lane == LANE_TRAFFIC ? 22 : SHORTEST_LANE;
-    /* Descend through the pill's row. */
+    /* A blocked request that ends before the bar first descends through the rows of pills. */
     if (ends_in_lane && side->pill_rows > 0 && lane != LANE_TRAFFIC) {
         add_point(&route, middle, base);
         add_point(&route, middle, side->bar.y - 16);

@@ -186,7 +186,7 @@ static Heights measure_vertical(const Cluster *self, uint32_t side)
 {
     Heights heights = measure(self, side, 1);
     bool is_small = self->node_size <= NODE_SIZE_LEAST;
-    /* 32 includes a lane for a crossing client. */
+    /* A client that reaches another side needs extra room for its arrows. */
     heights.above = cluster_client_crosses(self) ? 32 : 14;
     for (uint32_t i = 0; i < self->client_count; i++) {
         if (self->clients[i].side == side)
@@ -209,7 +209,7 @@ static void share_vertical(Heights *sides, uint32_t count, float *spare)
         for (Heights *side = sides; side < end; side++)
             grow(&side->notes, notes, side->gaps == 0 ? 1 : 0, spare);
         for (Heights *side = sides; side < end; side++) {
-            /* Growth is free beside a higher card. */
+            /* Charge only the growth of the total height, which a higher card may already cover. */
             float before = total_height(side), room = *spare;
             grow(&side->gap, notes + 20, side->gaps, &room);
             grow(&side->field, 96, side->fields, &room);

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #define IDLE_CLIENT (3 * SIM_SEC) /* outside a lesson, how long a stopped client stays drawn */
-/* A hypothetical client, which only rules against all hosts affect. */
+/* The host id of a hypothetical client, which is affected only by network rules that apply to all hosts. */
 #define NEW_HOST      (HOSTS_MAX - 1)
 #define RECENT_EVENTS 256U
 
@@ -162,7 +162,7 @@ static void put_share(Pen *pen, const Vantage *vantage, ServiceState state, Form
         style = (TextStyle){form.size > 18 ? 18 : form.size, .color = colors->text2};
     char text[32];
     uint32_t slots = vantage->availability.slots[state];
-    if (200 * slots < SLOT_COUNT) /* it would round to 0% */
+    if (200 * slots < SLOT_COUNT) /* the percentage would round to 0% */
         snprintf(text, sizeof(text), "%u slot%s %s", slots, slots == 1 ? "" : "s",
                  range_word(range));
     else

@@ -18,7 +18,7 @@ typedef struct Vantage {
     bool has_waiting;      /* one of the clients has an overdue request */
 } Vantage;
 
-typedef ARRAY_OF(Vantage) Vantages; /* the worst is first */
+typedef ARRAY_OF(Vantage) Vantages; /* sorted, worst first */
 
 /* Adds the vantage of host `from`: a client, or a node beside which a client could be. HOST_NONE is a place that no cut
  * affects. */

@@ -38,7 +38,7 @@ typedef enum Entrance {
 typedef struct ArrowStyle {
     Color color;      /* COLOR_NONE: the text colour */
     Color background; /* colour of the halo around the line; COLOR_NONE: no halo */
-    float width;      /* 0: 3 px */
+    float width;      /* line width; 0 means 3 px */
     bool is_dashed, has_no_head;
 } ArrowStyle;
 
@@ -59,7 +59,7 @@ typedef struct DiagramObject {
     Point origin;          /* ENTRANCE_FLY: where its centre starts */
     Rect bounds;           /* computed by diagram_finish unless the figure sets it */
     uint32_t first, count; /* items of the draw list */
-    ArrowStyle arrow;      /* ENTRANCE_GROW */
+    ArrowStyle arrow;      /* the arrow's style, for ENTRANCE_GROW */
     uint32_t path_first, path_count;
 } DiagramObject;
 
@@ -95,7 +95,7 @@ Rect diagram_item_bounds(const DrawList *list, const DrawItem *item, const TextM
 
 /* Sets whether the following objects are in focus or dimmed. Returns the previous setting. */
 bool diagram_focus(Diagram *diagram, bool in_focus);
-/* Return a shard's colour for a fill, for text on that fill, and for a line. Out of focus they are dimmed. */
+/* These three return a shard's colour for a fill, for text on that fill, and for a line; dimmed if out of focus. */
 Color diagram_fill(const Diagram *diagram, uint16_t shard);
 Color diagram_ink(const Diagram *diagram, uint16_t shard);
 Color diagram_stroke(const Diagram *diagram, uint16_t shard);

@@ -78,7 +78,7 @@ static TextStyle draw_card(Diagram *diagram, KeyLook look, Rect rect)
     return style;
 }
 
-/* Draws both in one line. If they do not fit together, the value gets up to half of the width. */
+/* Draws a key's name and value in one line. If they do not fit together, the value gets up to half of the width. */
 static void draw_name_and_value(Diagram *diagram, KeyLook look, Rect rect, TextStyle style)
 {
     float room = rect.w - PADDING_LEFT - PADDING_RIGHT - GAP, y = rect.y + rect.h / 2;

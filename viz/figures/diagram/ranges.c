@@ -74,7 +74,7 @@ TextStyle symbol_availability(Diagram *diagram, Rect rect, RangeState state, Col
     return (TextStyle){.on = hue};
 }
 
-/* Draws the strip, and returns the style of its label. */
+/* Draws the rectangle of a range according to its state, and returns the style for its label. */
 static TextStyle draw_strip(Diagram *diagram, RangeLook look, Rect rect)
 {
     DrawList *list = &diagram->list;

@@ -33,7 +33,7 @@ static Transition match(const Diagram *from, const Diagram *to)
     uint32_t count = from->objects.count, buckets = count + 1;
     size_t size = ((size_t)buckets + count) * sizeof(uint32_t);
     uint32_t *first = memset(mem_alloc(NULL, size), 0xFF, size),
-             *next = first + buckets; /* NO_MATCH */
+             *next = first + buckets; /* all NO_MATCH */
     for (uint32_t i = count; i-- > 0;) {
         uint32_t *link = &first[from->objects.items[i].id % buckets];
         next[i] = *link;

@@ -97,13 +97,13 @@ typedef struct KeyLook {
     KeyStyle state;
     bool is_stack; /* the card represents several keys */
     Color on;      /* what is behind it; COLOR_NONE: diagram->background */
-    float size;    /* of the text; 0: 22 px */
+    float size;    /* text size; 0 means 22 px */
 } KeyLook;
 
 /* Returns the least width at which the key's text is not truncated. */
 float diagram_key_width(const Diagram *diagram, KeyLook look);
 DiagramObject *diagram_key(Diagram *diagram, KeyLook look, Rect rect);
-/* Draws only the outline of a key, a card with a cut corner, in any size. */
+/* Draws only the shape of a key, a card with a cut corner, in any size. */
 void symbol_key(Diagram *diagram, Rect rect, float corner, Color fill, Stroke stroke);
 
 /* --- ranges.c --- */
@@ -181,7 +181,7 @@ typedef struct PillLook {
     uint32_t number; /* step number shown in the pill, 1 to 9; 0: none */
     TextAlign align;
     Color color;  /* COLOR_NONE: the text colour */
-    float size;   /* of the text; 0: 22 px */
+    float size;   /* text size; 0 means 22 px */
     float width;  /* maximum; 0: no limit */
     float height; /* 0: PILL_HEIGHT */
 } PillLook;

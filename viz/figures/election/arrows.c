@@ -120,7 +120,7 @@ static bool is_clear(const Diagram *diagram, const Path *path)
 static Path straight(Rect from, Rect to, float drop)
 {
     Point a = rect_center(from), b = rect_center(to);
-    if (fabsf(a.x - b.x) < 1) { /* beside the replication link */
+    if (fabsf(a.x - b.x) < 1) { /* a vertical arrow runs beside the replication link */
         a.x += from.w / 4;
         b.x += from.w / 4;
     }

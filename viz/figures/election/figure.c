@@ -12,7 +12,7 @@
 #include <math.h>
 
 #define METERS_WIDTH 420.0f
-#define COLUMN_GAP   90.0f /* at most */
+#define COLUMN_GAP   90.0f /* maximum */
 #define NODES_WIDTH  690.0f
 #define NODES_HEIGHT 330.0f
 #define NODES_SNUG   290.0f /* a greater height leaves room for notes below the replicas */

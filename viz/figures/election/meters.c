@@ -6,10 +6,10 @@
 #include <math.h>
 #include <string.h>
 
-#define METER_HEIGHT 130.0f /* at most */
+#define METER_HEIGHT 130.0f /* maximum */
 #define TEXT_HEIGHT  82.0f  /* for the question and the answer together */
-#define METER_GAP    36.0f  /* at most */
-#define BOX_WIDTH    128.0f /* at most */
+#define METER_GAP    36.0f  /* maximum */
+#define BOX_WIDTH    128.0f /* maximum */
 #define BOX_GAP      10.0f
 #define QUORUM_GAP   14.0f /* extra gap at the line that marks the quorum */
 #define NAMED_MAX    6u

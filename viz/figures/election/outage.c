@@ -15,7 +15,7 @@
 #define GUTTER         84.0f  /* at the right, for the number of errors */
 #define NAME_ROW       26.0f /* above the ticks of a portrait area, for the name of a short last phase */
 #define DOTS_MAX       64u
-#define PHASE_MIN      4.0f /* px */
+#define PHASE_MIN      4.0f /* least width of a phase, in px */
 #define PHASES_MAX     6u
 #define TIMEOUT_USUAL  ((SimSpan)15 * SIM_SEC)
 
@@ -30,7 +30,7 @@ typedef struct TimeAxis {
     DotScale scale;
     SimTime begin, end; /* of the bar; it ends at the present while the outage lasts */
     SimSpan dot_span;   /* the time that one dot covers */
-    float x;            /* of `begin` */
+    float x;            /* x coordinate of `begin` */
     uint32_t dots;
 } TimeAxis;
 
@@ -86,7 +86,7 @@ typedef struct Phase {
     const char *name, *short_name;
     SimTime from;
     bool is_named; /* the name fits into the bar */
-    int weight;    /* emphasis, 0 to 2; -1: the warning colour */
+    int weight;    /* emphasis, 0 to 2; -1: the danger colour */
 } Phase;
 
 typedef struct Phases {
@@ -384,7 +384,7 @@ static void draw_requests(Diagram *diagram, const FigureInput *input, HostId cli
                        .color = diagram->colors.danger_text,
                        .width = GUTTER};
     diagram_object(diagram, OBJECT_LABEL, client, "errors");
-    if (figure_is_portrait(input)) { /* above the client, beside the bar */
+    if (figure_is_portrait(input)) { /* put the count above the client, beside the bar */
         style.size = TEXT_SIZE_LABEL;
         style.align = ALIGN_LEFT;
         style.width = axis->x - row.x - 4;

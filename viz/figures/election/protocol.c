@@ -250,8 +250,7 @@ static void add_silence(Arrows *arrows, const Diagram *diagram, const FigureInpu
     }
 }
 
-/* Adds an arrow for each failure report in the decider's quorum, but only in the beat in which it reaches that
- * quorum. */
+/* Adds an arrow for each failure report in the decider's quorum if there are few, in the beat in which it sets FAIL. */
 static void add_reports(Arrows *arrows, const Diagram *diagram, const FigureInput *input,
                         const Failover *failover)
 {
@@ -358,7 +357,7 @@ void protocol_draw(Diagram *diagram, const FigureInput *input, const Failover *f
 {
     Arrows arrows = {0};
     diagram_focus(diagram, true);
-    /* Grouped shards leave no room. */
+    /* If the shards are drawn as groups, there is no room for marks and arrows. */
     if (diagram_find(diagram, OBJECT_FUNNEL, HOST_NONE, "group")) return;
     draw_marks(diagram, input, failover, room);
     if (failover->subject == HOST_NONE) return;

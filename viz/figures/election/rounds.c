@@ -26,7 +26,7 @@ typedef struct Round {
     Rect plot;
 } Round;
 
-/* Whether the host waits after a vote before it votes again (protocol.md §6.6). Valkey does not. */
+/* Whether the host waits before a second vote about the same primary (protocol.md §6.6). Valkey does not. */
 static bool spaces_votes(const FigureInput *input, HostId host)
 {
     TraceText latest = trace_text(trace_header(input->model->trace)->profile);

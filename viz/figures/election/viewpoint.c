@@ -19,7 +19,7 @@ typedef struct Viewpoint {
     uint32_t silent_count, reached_count;
     bool has_cut;
     Rect inside; /* area of the observer and the nodes that it reaches */
-    Point at;    /* of the observer */
+    Point at;    /* position of the observer */
 } Viewpoint;
 
 static bool read_nodes(Viewpoint *self)

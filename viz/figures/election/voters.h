@@ -25,7 +25,7 @@ typedef struct Voters {
     uint32_t counted;
     bool counts_reports;
     bool counts_votes;
-    bool is_harm; /* the answer is drawn in the warning colour */
+    bool is_harm; /* the answer is drawn in the danger colour */
 } Voters;
 
 static inline uint32_t voters_quorum(const Voters *meter)

@@ -29,7 +29,7 @@ typedef struct Connection {
     Message sent, reply;
 } Connection;
 
-/* --- facts --- */
+/* --- reading the trace --- */
 
 static const HostState *host_at(const FigureInput *input, HostId host)
 {

@@ -37,7 +37,7 @@ typedef struct Fact {
 Fact fact_find(const FigureInput *input);
 void fact_deinit(Fact *fact);
 
-/* Whether a host is counted among those that can learn the fact: a drawn node that is up. */
+/* Whether a host counts as able to learn the fact: a drawn node that is up, but the subject only for FACT_SLOTS. */
 bool fact_counts(const Fact *fact, const FigureInput *input, HostId host);
 /* Whether the gossip of a HEARTBEAT record names a host. */
 bool fact_gossip_names(const Model *model, const TraceRecord *heartbeat, HostId host);

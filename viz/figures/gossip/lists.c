@@ -22,7 +22,7 @@
 
 /* --- entries --- */
 
-/* "0-5460" for one range, else the number of slots. */
+/* Writes the slots as "0-5460" if they form one range, and otherwise writes their number. */
 static void write_slots(const Lists *self, SlotsId slots, char *out, size_t size)
 {
     const uint64_t *words = bitpool_words(self->state->slots, slots);

@@ -35,7 +35,7 @@ void lists_find_entries(Lists *self);
 NodeId lists_node_at(const Lists *self, uint32_t place);
 Belief lists_belief_at(const Lists *self, uint32_t list, uint32_t row);
 bool lists_shows_disk(const Lists *self, HostId host);
-/* Whether entries show addresses. They have room for one only if they show neither IDs nor slots. */
+/* Whether entries show addresses. An entry has room for an address only if it shows neither an ID nor slots. */
 bool lists_shows_stored_addresses(const Lists *self);
 
 #endif

@@ -154,7 +154,7 @@ static void draw_pair(const Mesh *self, uint32_t a, uint32_t b, PairState state)
     draw_cross(diagram, cross_point(self, a, b, ends));
 }
 
-/* Whether a pair in this state has a line from `a` to `b`. */
+/* Whether the line of a pair in this state is drawn in the direction from place `a` to place `b`. */
 static bool leads(const Mesh *self, uint32_t a, uint32_t b, PairState state)
 {
     if (state == PAIR_SINGLE) return mesh_has_opened(self, self->hosts[a], self->hosts[b]);

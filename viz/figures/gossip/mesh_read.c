@@ -3,7 +3,7 @@
 
 #include "sim/trace/record.h"
 
-#define RECORDS_MAX 1024u /* only the latest records of each type are examined */
+#define RECORDS_MAX 1024u /* most records of one type that are examined */
 
 const HostState *mesh_process_of(const Mesh *self, HostId host)
 {

@@ -12,7 +12,7 @@ typedef struct Mesh {
     const FigureInput *input;
     const Model *model;
     Rect rect;
-    float size;                    /* of a node */
+    float size;                    /* size of a node */
     HostId hosts[MESH_PLACES_MAX]; /* the following arrays are indexed by place on the ring, too */
     Rect bodies[MESH_PLACES_MAX];
     uint32_t count, total; /* nodes on the ring; all nodes of the figure */

@@ -14,7 +14,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define CLAIM_WIDTH   280.0f /* at most */
+#define CLAIM_WIDTH   280.0f /* maximum */
 #define CLAIM_HEIGHT  116.0f
 #define CLAIM_GAP     24.0f
 #define MARK_OFFSET   28.0f

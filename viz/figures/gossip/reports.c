@@ -13,7 +13,7 @@
 #define TRUTH_HEIGHT  116.0f
 #define TABLE_GAP     12.0f
 #define HEADER_HEIGHT 88.0f
-#define ROW_HEIGHT    76.0f /* at most */
+#define ROW_HEIGHT    76.0f /* maximum */
 #define PADDING       20.0f
 #define REPORTERS_MAX 5u
 #define LABELS_NARROW 184.0f
@@ -35,8 +35,7 @@ static uint32_t find_reporters(const FigureInput *input, const Lineup *lineup, H
     return count;
 }
 
-/* Draws the row of true states. With hide = "truth", the row keeps its place but shows only what an operator can
- * see. */
+/* Draws the row of true states. With hide = "truth", the row keeps its place but says only "unknown". */
 static void draw_truth(Diagram *diagram, const FigureInput *input, const Lineup *lineup)
 {
     Point at = {input->area.x + PADDING, rect_center(lineup->row).y};

@@ -358,7 +358,7 @@ static void draw_note(Diagram *diagram, const Ring *ring, uint32_t place, Note n
     float lacking = fmaxf(diagram_text_width(diagram, style, note.word),
                           diagram_text_width(diagram, style, note.value)) -
                     room;
-    if (ring->is_small && lacking > 0) { /* past the corner that has no badge */
+    if (ring->is_small && lacking > 0) { /* shift the note past the corner that has no badge */
         at.x += is_left ? lacking : -lacking;
         at.y += (height > 0.1f ? -1.0f : 1.0f) * (ring->size / 2 + 24);
         room += lacking;
@@ -392,7 +392,7 @@ static void draw_node(Diagram *diagram, const Ring *ring, uint32_t place,
         draw_timer(diagram, host, ignores, frame_at(diagram, ring, place));
     diagram_focus(diagram, knows || ignores > 0 || matters || ring->fact->subject == HOST_NONE);
     diagram_node(diagram, look, rect_center(bounds), ring->size);
-    Point outward = direction_of(ring, place); /* no arrow arrives at that corner */
+    Point outward = direction_of(ring, place); /* no arrow arrives at the outer corner */
     float inset = ring->is_small ? 0 : 3;
     Point corner = {outward.x < 0 ? bounds.x + inset : rect_right(bounds) - inset,
                     outward.y > 0.1f || look.is_frozen ? rect_bottom(bounds) - inset

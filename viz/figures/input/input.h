@@ -19,10 +19,10 @@
 /* Returns the area enlarged by the margin into which backgrounds may extend. */
 Rect figure_frame(Rect area);
 
-typedef struct FigureTerminal FigureTerminal; /* terminal.h */
+typedef struct FigureTerminal FigureTerminal; /* defined in terminal.h */
 
 typedef struct FigureInput {
-    const Model *model; /* at the moment to draw */
+    const Model *model; /* positioned at the moment to draw */
     const RunIndex *index;
     const Beats *beats; /* NULL outside a lesson */
     FigureKind kind;

@@ -14,7 +14,7 @@
 #define MARK_RADIUS   10.0F
 #define RECENT_EVENTS 256U
 #define MAP_PARTS     256U   /* a more fragmented map is not drawn */
-#define CLIENT_WIDTH  110.0F /* at most */
+#define CLIENT_WIDTH  110.0F /* maximum */
 
 /* Counts failed requests. Summing a whole run is too slow for one frame, so all but the last ticks come from a
  * cache. */

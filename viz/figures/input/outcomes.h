@@ -26,8 +26,8 @@ HostId outcomes_find_servers(const FigureInput *input, uint64_t hosts[BITSET_WOR
 void outcomes_draw_map(Diagram *diagram, const FigureInput *input, Rect row, float title);
 /* Draws the last redirect since the start of the last operation, unless it precedes the current goal of a lab. */
 void outcomes_draw_redirect(Diagram *diagram, const FigureInput *input, Rect row);
-/* The first function returns the last ASK redirect of that same period, or NULL. The second draws its two requests, one
- * in each row. */
+/* outcomes_last_ask returns the last ASK redirect in the period that outcomes_draw_redirect covers, or NULL.
+ * outcomes_draw_ask draws the two requests of that redirect, one in each row. */
 const Redirect *outcomes_last_ask(const FigureInput *input);
 void outcomes_draw_ask(Diagram *diagram, const FigureInput *input, Rect room);
 

@@ -33,7 +33,7 @@ FigureText figure_address(const Diagram *diagram, const Model *model, HostId hos
     if (!has_other_port && diagram_text_width(diagram, style, full.chars) > room)
         snprintf(full.chars, sizeof(full.chars), "%s", addr_ip(own).chars);
     text = figure_text(trace_text(full.chars));
-    if (addr_is_name(own)) return text; /* host names differ at their start, so keep that */
+    if (addr_is_name(own)) return text; /* host names differ at the start, so keep the start */
     for (const char *rest = strpbrk(full.chars, ".:");
          rest && diagram_text_width(diagram, style, text.chars) > room;
          rest = strpbrk(rest + 1, ".:"))

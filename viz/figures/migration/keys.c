@@ -97,7 +97,7 @@ static uint64_t last_flush(const FigureInput *input, HostId host, uint64_t until
     return 0;
 }
 
-/* Names the keys after the writes before the migration, provided that these account for the source's whole count. */
+/* Takes the names of the keys from the writes before the migration, if these account for the source's whole count. */
 static void name_written(const FigureInput *input, const Migration *migration, MigrationKeys *keys)
 {
     uint64_t marked = migration->marked[SIDE_SOURCE];

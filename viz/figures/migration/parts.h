@@ -19,7 +19,7 @@ typedef struct MigrationLayout {
     float guest_y; /* the centre of a third node, or of the operator below a client */
     float path_y;  /* of the arrow from the source to the target */
     Rect steps;
-    bool has_rules, has_guest; /* there is room for the nodes' redirect rules, and at guest_y */
+    bool has_rules, has_guest; /* whether the redirect rules fit; whether guest_y has room */
 
     bool is_portrait; /* the following fields are set only in portrait */
     bool is_shared;   /* the sender is at the left, beside a third node or the operator */
@@ -111,8 +111,7 @@ float migration_fit_reply(const MigrationScene *scene, Exchange *exchange, uint3
 MigrationLayout migration_lay_out_portrait(const MigrationScene *scene, Rect area);
 /* Returns the centre of its screen. */
 Point migration_sender_center(const MigrationLayout *layout, float width);
-/* Place an exchange with the source or the target, and one with a third node. Both shorten the exchange's texts to
- * fit. */
+/* These two lay out an exchange with the source or the target, and with a third node. Both shorten its texts to fit. */
 ExchangePlace migration_place_portrait(const MigrationScene *scene, Exchange *exchange, Rect screen,
                                        uint32_t number);
 ExchangePlace migration_place_third_portrait(const MigrationScene *scene, Exchange *exchange,

@@ -10,7 +10,7 @@
 #define PIPE_RADIUS 37.0f
 #define WIDE_PIPE   340.0f /* from this width on, the longer wordings fit */
 
-/* --- facts --- */
+/* --- reading the trace --- */
 
 static bool differs(const MigrationKey *key)
 {

@@ -198,7 +198,7 @@ static HostId named_third(const FigureInput *input, const Migration *migration)
     return HOST_NONE;
 }
 
-/* In a lesson, shows the client or operator that sends during the beat from the beat's start, in place of earlier
+/* In a lesson, a client or operator that will send during the beat is shown from its start, instead of earlier
  * senders. */
 static void cast_lesson(const Wanted *clients, const Wanted *orders, Traffic *traffic)
 {

@@ -18,9 +18,9 @@ typedef struct MotionSource {
     const Beats *beats;
     const TextMetrics *metrics;
     ThemeName theme;
-    Rect area;      /* of the figure */
+    Rect area;      /* the area of the figure */
     Rect beat_area; /* the figure's area in beats other than BEAT_TURN */
-    /* A narrow area shows one of two branches: true for the one not shown at first. */
+    /* A narrow area shows only one of two branches. If true, it is the one that a beat does not begin with. */
     bool shows_other_branch;
 } MotionSource;
 

@@ -146,7 +146,7 @@ static void draw_core(const Queue *self, const NodeLoad *node, Rect rect)
     diagram_object(diagram, OBJECT_SHAPE, node->host, "core");
     draw_rect(&diagram->list, rect, 8, colors->well, STROKE_NONE);
     draw_chip(diagram, center, size, node->throughput > 0 ? colors->text : colors->text3);
-    if (node->throughput > 0) /* light the core; a pill would mean several requests */
+    if (node->throughput > 0) /* fill the core; a pill would mean several requests */
         draw_rect(&diagram->list,
                   (Rect){center.x - size / 4, center.y - size / 4, size / 2, size / 2}, 2,
                   colors->text, STROKE_NONE);

@@ -9,7 +9,7 @@
 #include <stdio.h>
 
 #define PADDING     14.0f
-#define VALUE_WIDTH 200.0f /* at most */
+#define VALUE_WIDTH 200.0f /* maximum */
 #define NAME_WIDTH  220.0f
 #define RUN_WIDTH   70.0f /* in bulk traffic, narrower values are joined */
 #define THIN_BAND   9.0f
@@ -257,7 +257,7 @@ static void draw_claim(const Sequence *self, const Track *track, bool is_owner, 
     Diagram *diagram = self->diagram;
     const char *word = is_owner ? "owner" : "not owner";
     NodeLook look = figure_node_look(self->input->model, track->host);
-    look.role = is_owner ? NODE_OWNS_SLOTS : NODE_REPLICATES; /* filled or hollow */
+    look.role = is_owner ? NODE_OWNS_SLOTS : NODE_REPLICATES; /* an owner is drawn filled */
     look.is_down = false;
     TextStyle style = diagram_card_text(diagram, look);
     for (Rect band; take_band(self, track, &left, right, &band);) {

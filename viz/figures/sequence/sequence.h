@@ -84,7 +84,7 @@ typedef struct Track { /* the lane of an actor */
 } Track;
 
 typedef struct Transfer { /* a write on its way to a replica, or the replica's confirmation */
-    uint32_t from, to;    /* tracks */
+    uint32_t from, to;    /* indices in Sequence.tracks */
     Instant sent, arrived;
     TraceText value;
     bool is_full; /* a full synchronisation */
@@ -102,7 +102,7 @@ typedef struct Signal { /* a message between nodes, or a decision if from == to 
 
 typedef struct Call {
     Exchange exchange;
-    uint32_t client, node; /* tracks */
+    uint32_t client, node; /* indices in Sequence.tracks */
     Instant sent, arrived, replied, ended;
     bool is_compact; /* one pill on the client's lane shows both request and reply */
     bool is_held;    /* the node does not reply at once */
@@ -113,7 +113,7 @@ typedef struct Call {
 } Call;
 
 typedef struct SlowLink {
-    uint32_t upper, lower; /* tracks */
+    uint32_t upper, lower; /* indices in Sequence.tracks */
     Instant at;
     SimSpan latency;
     bool is_one_way;
@@ -255,13 +255,13 @@ bool sequence_offset(const Sequence *self, uint32_t track, uint64_t seq, uint64_
 /* Whether a lane's labels go below it, because there is no room above. */
 bool sequence_marks_below(const Sequence *self, uint32_t track);
 void sequence_draw_marks(const Sequence *self, uint32_t track);
-void sequence_draw_election(const Sequence *self); /* behind the lanes */
-void sequence_draw_queue(const Sequence *self);    /* behind the lanes */
+void sequence_draw_election(const Sequence *self); /* drawn behind the lanes */
+void sequence_draw_queue(const Sequence *self);    /* drawn behind the lanes */
 
 /* --- timers.c --- */
 
 void sequence_draw_timers(const Sequence *self);
-void sequence_draw_ack_age(const Sequence *self); /* behind the lanes */
+void sequence_draw_ack_age(const Sequence *self); /* drawn behind the lanes */
 
 /* --- thread.c --- */
 
@@ -311,8 +311,8 @@ void sequence_draw_messages(const Sequence *self);
 
 bool sequence_has_workload(const Sequence *self);
 void sequence_draw_bulk(const Sequence *self);
-void sequence_draw_handover(const Sequence *self); /* behind the lanes */
-void sequence_draw_cap(const Sequence *self);      /* behind the lanes */
+void sequence_draw_handover(const Sequence *self); /* drawn behind the lanes */
+void sequence_draw_cap(const Sequence *self);      /* drawn behind the lanes */
 void sequence_draw_writes(const Sequence *self, const Track *track);
 
 /* --- traffic.c --- */

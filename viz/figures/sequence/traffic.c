@@ -25,7 +25,7 @@
 typedef struct Event {
     Hop hop;
     Instant at;
-    uint32_t from, to; /* tracks */
+    uint32_t from, to; /* indices in Sequence.tracks */
     char label[EXCHANGE_LABEL_SIZE];
     PillKind kind;
     float width;    /* width of the label; 0 if there is none */

@@ -19,8 +19,8 @@ typedef struct Tally {
     uint32_t most; /* most keys on one server, once all have fallen */
 } Tally;
 
-/* Counts the keys of each server at `progress`, as they fall in order. After servers were added, `progress` counts the
- * misses instead. */
+/* Counts the keys that have fallen onto each server at `progress`, from 0 to 1. If servers were added after the keys
+ * were stored, all keys are in place, and `progress` applies to the count of misses instead. */
 static Tally tally_of(const Boxes *boxes, float progress)
 {
     Tally tally = {.most = 1};

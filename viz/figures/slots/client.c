@@ -10,9 +10,9 @@
 
 #define SAMPLES    8u /* requests that are shown at a time */
 #define WINDOW_MIN ((SimSpan)400 * SIM_MS)
-#define FALL       0.5f /* fraction of window_of in which a request is in transit */
+#define FALL       0.5f /* the fraction of window_of() that a request is in transit */
 #define DOT        10.0f
-#define SCAN_MAX   400u /* most operations scanned for one of this client */
+#define SCAN_MAX   400u /* most operations scanned to find one of this client */
 #define FRAME_GAP  64u  /* in slots; narrower than the line of a frame */
 
 /* --- the map --- */

@@ -56,7 +56,7 @@ static void lay_out(Funnels *self, const Diagram *diagram)
     }
 }
 
-/* NULL if the node is not drawn. */
+/* Returns the rectangle of a node, or NULL if the node is not drawn. */
 static const Rect *node_of(const Funnels *self, HostId host)
 {
     for (uint32_t i = 0; i < self->owners.count; i++) {

@@ -27,12 +27,12 @@ typedef struct LaneLayout {
 
 /* --- lane_layout.c --- */
 
-/* Both complete a layout whose `input` and `area` are set. lanes_lay_out_bars places only the bar and the map. */
+/* These two complete a layout whose `input` and `area` are set. lanes_lay_out_bars places only the bar and the map. */
 void lanes_lay_out(LaneLayout *layout, const Diagram *diagram, HostId client, const Pins *pins);
 void lanes_lay_out_bars(LaneLayout *layout, const Diagram *diagram, HostId client);
 /* Hosts without their own lane get the shared last one. */
 uint32_t lane_of(const LaneLayout *layout, HostId host);
-/* Return the strip for all slots in a lane, given by its index or by its host. */
+/* These two return the strip for all slots in a lane, which is given by its index or by its host. */
 Rect lane_strip_at(const LaneLayout *layout, uint32_t lane);
 Rect lane_strip(const LaneLayout *layout, HostId host);
 

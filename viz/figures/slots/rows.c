@@ -69,7 +69,7 @@ static PathRow chain_row(const Lookup *lookup)
     row.first_arrow = rect_inset(rect_take_top(&rest, CHAIN_ARROW), 0, 6);
     row.hash = rect_take_top(&rest, CHAIN_BOX);
     row.second_arrow = rect_inset(rect_take_top(&rest, CHAIN_ARROW), 0, 6);
-    row.second_arrow.y -= 6; /* the number has no box */
+    row.second_arrow.y -= 6; /* the hash is drawn without a box */
     row.first_arrow.h += 6;
     row.second_arrow.h += 6;
     row.slot = rect_inset(rect_take_top(&rest, CHAIN_BOX), (rest.w - 150) / 2, 0);
