@@ -41,8 +41,8 @@ typedef enum MarkKind {
     MARK_CLAIM,
     MARK_CARRIES,   /* a node now belongs to a shard; other: node, value: shard */
     MARK_FOUNDED,   /* like MARK_CARRIES, for a new shard or a reused letter */
-    MARK_CONTESTED, /* two nodes begin to accept writes for the same slot */
-    MARK_SETTLED,   /* no slot is contested any more */
+    MARK_CONTESTED, /* History.is_split becomes true */
+    MARK_SETTLED,   /* History.is_split becomes false */
     /* An atomic migration pauses writes; value: the SlotsId of the slots, or SLOTS_EMPTY when writes resume. */
     MARK_PAUSED,
     MARK_JOINED,       /* value: Membership.has_joined */
@@ -226,7 +226,7 @@ typedef struct History {
     uint32_t next_watched, running; /* `running` counts the running processes */
     ClientParts parts;
     uint64_t answered_seq; /* the record at which the first client request ended; 0 if none has */
-    /* The open-slot marks of all processes, plus the running operations that have a plan. */
+    /* The open-slot marks of all processes, plus running atomic migrations and operations that have a plan. */
     uint32_t open_marks;
     BitPool *accepted;            /* the sets of slots for which nodes accept writes */
     uint16_t writers[SLOT_COUNT]; /* how many nodes accept writes for each slot */
@@ -261,7 +261,7 @@ void operations_deinit(History *history);
 OperationTrack history_command(const History *history, const SlotMigration *migration);
 void history_atomic(History *history, const TraceRecord *record);  /* atomic.c: ATOMIC_MIGRATION */
 void history_version(History *history, const TraceRecord *record); /* versions.c: RULES_SET */
-/* procedure.c: OPERATION_STEPS and OPERATION_STEP. */
+/* Reads an OPERATION_STEPS or OPERATION_STEP record (procedure.c). */
 void track_steps(OperationTrack *track, const TraceRecord *record);
 void track_steps_deinit(OperationTrack *track);
 /* Returns the multi-step operation that is running at record `seq`, or else the most recent one; NULL if there is

@@ -287,8 +287,8 @@ Opinion model_opinion(const Model *model, HostId host);
 /* Counts, for each host, the slots moved by the operation whose new owner the host does not know yet, according to a
  * node's slot table or a client's slot map. */
 void model_unheard(const Model *model, uint32_t behind[HOSTS_MAX]);
-/* Finds the first slot whose holder does not serve writes, and returns what a write to it gets; RESULT_SERVED if every
- * slot is served. */
+/* Finds a slot on which a write fails, at its holder or after a redirect, and returns the result of that write.
+ * Returns RESULT_SERVED if every slot is served. */
 SlotResult model_find_unserved(const Model *model);
 
 /* Returns the shard that a primary had at the earlier record `seq`, or SHARD_NONE. */
@@ -388,7 +388,7 @@ typedef enum LaneCurve {
 } LaneCurve;
 
 typedef struct Lane {
-    char label[24];           /* "" continues the lane above */
+    char label[24];           /* "" if this lane continues the one above */
     char short_label[24];     /* used where `label` does not fit */
     ARRAY_OF(LaneSpan) spans; /* by time of `from` */
     LaneCurve curve;
@@ -443,7 +443,7 @@ static inline bool model_has_observations(const Model *model)
     return !model->trace || trace_has_observations(model->trace);
 }
 
-/* SHARD_NONE for HOST_NONE and for clients. */
+/* Returns the shard of a host; SHARD_NONE for HOST_NONE and for clients. */
 static inline uint16_t model_shard_of(const Model *model, uint32_t host)
 {
     return host < model->hosts.count ? model->hosts.items[host].shard : SHARD_NONE;

@@ -23,7 +23,7 @@ typedef struct Revealed {
     HostId owners[SLOT_COUNT]; /* HOST_NONE: unknown */
 } Revealed;
 
-/* Like model_seen_create, and released by model_seen_destroy. */
+/* Creates a model of only what is revealed, like model_seen_create. Release it with model_seen_destroy. */
 Model *model_revealed_create(const Model *truth, const Revealed *revealed);
 
 #endif

@@ -1,5 +1,5 @@
 /* files.h -- These functions read the input files of both programs within a size limit, and read and write trace files.
- * The name "-" is standard input. All other output goes through viz/os/output.h. */
+ * The name "-" is standard input. All output goes through viz/os/output.h. */
 #ifndef OS_FILES_H
 #define OS_FILES_H
 

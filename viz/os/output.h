@@ -70,7 +70,7 @@ bool output_check_own(const char *name, OutputRecognizer *is_own, Error *err);
 bool output_check_in(const char *folder, const char *name, OutputRecognizer *is_own, Error *err);
 /* Creates the folder unless it exists. */
 bool output_make_folder(const char *folder, Error *err);
-/* output_check_in, then file_write. */
+/* Writes folder/name with file_write, if output_check_in accepts it. */
 bool file_write_in(const char *folder, const char *name, OutputRecognizer *is_own,
                    const void *bytes, size_t size, Error *err);
 /* Opens folder/name for appending, after output_check_in. Returns NULL and sets *err on failure. */

@@ -22,7 +22,7 @@ typedef struct Search {
 /* A command of the script, with its redirects and its reply, even if those come after the moment shown. */
 typedef struct Call {
     uint32_t position;              /* in RunIndex.calls */
-    const IndexEntry *sent, *ended; /* ended: NULL if the trace has no end */
+    const IndexEntry *sent, *ended; /* `ended` is NULL if the call never ends in the trace */
     TraceText command, key;
     const Redirect *redirects[HOPS_MAX];
     uint32_t redirect_count;

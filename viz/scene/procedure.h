@@ -60,7 +60,7 @@ uint32_t procedure_buttons(const Model *model, const UiState *ui, const Layout *
 /* Returns true if the procedure is paused, or will pause after the current step. */
 bool procedure_stands(const Model *model);
 /* Gets the part of the card that shows the whole plan: the right part if the script is also narrating. Returns false if
- * the plan is not shown, for example because a question takes its place (operation_card.c). */
+ * the plan is not shown, for example because a question takes its place (viz/panels/card/operation_card.c). */
 bool procedure_card_rect(const Model *model, const UiState *ui, const Layout *layout, Rect *rect);
 void procedure_draw_card(const Ui *draw, const Model *model, const UiState *ui,
                          const Layout *layout, Rect rect);

@@ -47,7 +47,7 @@ typedef struct UiState {
     float width, height; /* logical px */
     float scale;         /* device px per logical px */
     ThemeName theme;
-    bool projector; /* large text and a hidden dock; also set for a small window */
+    bool projector; /* the window is too small for the full layout, as on a projector */
     bool is_bare;   /* draw only the stage, without the other panels */
     bool is_export; /* a slide or a film, without key hints and play button */
     Lens lens;

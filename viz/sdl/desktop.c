@@ -87,7 +87,7 @@ static float x11_dpi(void)
     return dpi;
 }
 
-/* Rounded down to halves, in which lines stay sharp. The server rounds its size to mm, so 191 dpi means 192. */
+/* Rounds down to halves, so that lines stay sharp. The X server rounds its size to mm, so 191 dpi means 192. */
 float desktop_unit(void)
 {
     if (!desktop_is("x11")) return 1;

@@ -1,4 +1,4 @@
-/* desktop.h -- These functions tell a window about the desktop: its video driver, its scale, and the space available.
+/* desktop.h -- These functions query the desktop for a window: its video driver, its scale, and the space available.
  * They keep the differences between X11, Wayland and macOS out of window.c.
  *
  * Except for desktop_identify, they need SDL's video subsystem to be started. */

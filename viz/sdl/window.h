@@ -43,7 +43,7 @@ bool window_wait(Window *window, int timeout_ms, Input *input);
 /* The path of the last INPUT_DROP; valid until the next one. */
 const char *window_dropped_file(const Window *window);
 
-/* Shows what the painter last painted; its size should be that of window_size, else it is cut. */
+/* Shows the painter's last frame. A frame that is larger than window_size is cropped. */
 void window_present(Window *window, const Painter *painter);
 
 void window_pause(uint32_t milliseconds); /* sleeps, without drawing or reading input */

@@ -1,4 +1,4 @@
-/* grammar.h -- This module tells the completion which words can come next in a command line
+/* grammar.h -- This module lists the words that can come next in a command line, for completion
  * (docs/reference/terminal.md). It only proposes; the interpreter decides what is valid. It is private to
  * viz/terminal. */
 #ifndef TERMINAL_GRAMMAR_H

@@ -40,7 +40,7 @@ typedef struct TerminalHops {
     bool tool_is_running; /* also true while the tool asks a question */
 } TerminalHops;
 
-/* Advances by one TERMINAL record. */
+/* Updates *hops from the next TERMINAL record. */
 void terminal_hops_read(TerminalHops *hops, const Model *model, const TraceRecord *record);
 
 #endif

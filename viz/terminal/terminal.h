@@ -75,7 +75,7 @@ typedef struct TerminalRow { /* zero it before its first use; release `text` aft
 
 /* Rows count from 0, oldest first, and are not wrapped. */
 void terminal_row(const TerminalModel *terminal, uint32_t index, TerminalRow *row);
-/* Opens or closes a fold; false for any other row. */
+/* Opens or closes the fold whose label is row `index`. Returns false for any other row. */
 bool terminal_toggle_fold(TerminalModel *terminal, uint32_t index);
 
 typedef struct TerminalPosition {

@@ -36,7 +36,7 @@ typedef struct TerminalSpan {
     TerminalBadge badge; /* TERMINAL_BADGE only */
 } TerminalSpan;
 
-typedef struct StyledText {       /* all zero is empty */
+typedef struct StyledText {       /* a zeroed struct is an empty text */
     Text shown;                   /* with abridged IDs and times, and the names of badges */
     Text full;                    /* what is copied */
     ARRAY_OF(TerminalSpan) spans; /* cover both texts, in order */

@@ -39,7 +39,7 @@ void explanation_deinit(Explanation *explanation);
 
 const char *explanation_condition(const Diagnosis *diagnosis); /* such as "is down" */
 void explanation_print_line(const DiagnosisLine *line, Printer *printer);
-struct cJSON *explanation_create_json(void); /* with `format` and `version` */
+struct cJSON *explanation_create_json(void); /* an object with `format` and `version` */
 void explanation_add_diagnosis(struct cJSON *object, const Diagnosis *diagnosis,
                                const char *const *names);
 /* Adds a text to a JSON object as one line, without the stars around names. */

@@ -77,7 +77,7 @@ struct Narrator {
 void narrator_add(Narrator *narrator, const TraceRecord *record, Line *line);
 /* Closes a line, so that no later event is merged into it. */
 void narrator_close_line(Narrator *narrator, Line *line);
-/* Closes the lines of that kind about `peer`. */
+/* Calls narrator_close_line for the held lines of this kind about `peer`. */
 void narrator_close(Narrator *narrator, LineKind kind, NodeId peer);
 /* Writes everything that is held back. */
 void narrator_flush(Narrator *narrator);

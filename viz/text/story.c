@@ -16,7 +16,7 @@ struct StoryPrinter {
     ARRAY_OF(uint64_t) narrated; /* the records that the narrator needs */
     TraceState state;            /* the state for the last caption */
     Caption caption;
-    Text effect, reason; /* those of the previous episode */
+    Text effect, reason; /* the texts printed for the previous episode */
 };
 
 StoryPrinter *story_create(Narrator *narrator, Metrics *metrics)

@@ -12,7 +12,7 @@ typedef enum ControlState {
     CONTROL_DISABLED /* dimmed, and cannot be clicked */
 } ControlState;
 
-/* A button with a centred title. */
+/* Draws a button with a centred title. */
 void control_button(const Ui *ui, Rect rect, const char *title, ControlState state, Action action);
 /* Draws the button of an answer: its number at the left, and its title in the centre. */
 void control_choice(const Ui *ui, Rect rect, uint32_t number, const char *title, ControlState state,
@@ -40,7 +40,7 @@ void control_chip(const Ui *ui, Rect rect, Color hue);
 float control_pill(const Ui *ui, Point left_middle, float height, Color fill, Color ink,
                    TypeRole role, const char *chars);
 float control_pill_width(const Ui *ui, float height, TypeRole role, const char *chars);
-/* An outlined, hollow pill ("ASK 324: only this once") or a solid one ("MOVED 5501: from now on"),
+/* Draws a hollow pill ("ASK 324: only this once") or a solid one ("MOVED 5501: from now on"),
  * centred on a point. */
 void control_pill_at(const Ui *ui, Point center, float height, bool is_hollow, const char *chars);
 

@@ -31,7 +31,7 @@ bool label_fit(const TextMetrics *metrics, FontFace face, float size, const char
 
 /* The baseline that centres a line of this role in the rect. */
 float label_middle(const Ui *ui, Rect rect, TypeRole role);
-/* One line in the middle of a rect, cut to its width less 2 x `padding`. */
+/* Draws one line, centred vertically in a rect, and truncated to the rect's width minus 2 x `padding`. */
 void label_in(const Ui *ui, Rect rect, TextAlign align, float padding, TypeRole role, Color color,
               const char *chars);
 
@@ -48,7 +48,7 @@ typedef struct HeaderField {
     float part;
 } HeaderField;
 void label_header(const Ui *ui, Rect rect, const HeaderField *fields, uint32_t count);
-/* A metric: label, big number, unit beside it. */
+/* Draws a metric: a label, and a large number with its unit. */
 float label_metric(const Ui *ui, Point at, const char *label, const char *value, const char *unit);
 /* Draws the clock: `seconds` ("19.460"), then the dimmed `rest` ("700", or ""), then the unit. */
 float label_clock(const Ui *ui, Point at, const char *seconds, const char *rest);

@@ -22,8 +22,8 @@ static void begin(Answers *answers, uint32_t count)
     while (answers->count < count) array_push(NULL, answers, (Answer){.is_asked = false});
 }
 
-/* Reads a series such as "bab-c", with a letter for each prediction, and pads a short one with blanks. Returns false if
- * the text is blank or has too many letters. */
+/* Reads a series such as "bab-c", with a letter for each prediction. A wrong length adds an error to the paper, but a
+ * short series is padded with blanks. Returns false if the text is blank or has too many letters. */
 static bool read_letters(const Questions *questions, const char *text, Text *letters,
                          GradeReport *paper)
 {

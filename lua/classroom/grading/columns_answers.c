@@ -171,7 +171,7 @@ static Content read_content(const AnswerColumns *sheet, const ColumnQuiz *quiz, 
         if (columns_is_blank(cell)) continue;
         AnswerFit fit = quiz->fit(quiz->state, question, cell);
         if (fit == FIT_RIGHT && asked->choices.size > 0 && !cell[1])
-            fit = FIT_WRONG; /* one letter proves nothing */
+            fit = FIT_WRONG; /* a single letter may be correct by chance */
         content.filled++;
         content.well_formed += fit != FIT_MALFORMED;
         content.right += fit == FIT_RIGHT;
@@ -186,7 +186,7 @@ static bool fits(const AnswerColumns *sheet, const ColumnQuiz *quiz, uint32_t co
     return 2 * content.well_formed >= content.filled;
 }
 
-/* Does the column hold a right answer to the question, or mostly as many letters as it wants? */
+/* Returns true if a cell is correct, or if the question is worth several points and most cells are well formed. */
 static bool holds_answers(const AnswerColumns *sheet, const ColumnQuiz *quiz, uint32_t column,
                           uint32_t question)
 {

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A heading has the first role of which it contains a word. */
+/* The words that indicate each role. The first row with a word that occurs in the heading applies. */
 static const struct {
     HeadingRole role;
     const char *words;

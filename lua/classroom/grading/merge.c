@@ -79,7 +79,7 @@ static bool row_changed(const Merge *merge, Version version, const Match *row)
     return changed;
 }
 
-/* The points stand between the columns about the student and the note. */
+/* The columns of points lie between the columns that describe the student and the column of notes. */
 static bool points_changed(const Merge *merge, const Match *row)
 {
     uint32_t note = merge->tables[FRESH].rows.items[0].count - 1;

@@ -7,7 +7,7 @@
 
 /* These functions take texts from words_fold. */
 uint32_t words_count(const char *words);
-/* Where `part` stands in `words` as whole words; NULL if it does not. */
+/* Returns where `part` occurs in `words` as whole words, or NULL. */
 const char *words_find(const char *words, const char *part);
 /* `list` has the form "first name|vorname". These return whether `words` equals, or contains, one of its entries. */
 bool words_are_any(const char *words, const char *list);

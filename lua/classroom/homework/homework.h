@@ -16,7 +16,7 @@ typedef struct HomeworkFile {
     HandInStatus status;
     Error problem; /* set unless the status is HAND_IN_OK */
     bool is_exam;
-    bool is_skipped;   /* it is no hand-in file, and no report mentions it */
+    bool is_skipped;   /* it is not a hand-in file, and no report mentions it */
     uint32_t replaced; /* how many of its records are superseded by a copy or a later state */
     bool is_outdated;  /* one of those records is superseded by a later state */
 } HomeworkFile;

@@ -106,7 +106,7 @@ static bool run_play(KeyRun *run, Error *err)
 
 /* --- comparing runs --- */
 
-/* The key that `other` has for a question of `run`; NULL if it has not asked it. */
+/* Returns the key that `other` has for a question of `run`; NULL if `other` did not ask that question. */
 static const char *key_in(const KeyRun *other, const KeyRun *run, uint32_t question)
 {
     const char *name = text_chars(&run->questions.items[question].name);

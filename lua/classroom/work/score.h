@@ -29,7 +29,7 @@ typedef struct WorkQuestion {
 
 typedef struct WorkQuestions {
     ARRAY_OF(WorkQuestion) list; /* in the order of the run */
-    uint64_t hash; /* equal for editions that ask the same and offer the same choices */
+    uint64_t hash;               /* equal for editions with the same questions and choices */
 } WorkQuestions;
 
 /* Replaces *questions, which is zeroed or holds an earlier result, with the questions that the run has asked so far.

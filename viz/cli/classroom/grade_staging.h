@@ -24,7 +24,7 @@ typedef struct Staging {
     const char *folder;
     FileLock lock;
     Text path;           /* of the staging folder */
-    Text staged, target; /* scratch */
+    Text staged, target; /* buffers for paths */
 } Staging;
 
 /* Creates and locks the folder, and recovers from an interrupted run. Call staging_close even after a failure. */

@@ -128,7 +128,7 @@ static void set_diagnosed_apart(const Reading *reading, const uint64_t *members)
     diagnosis_deinit(&diagnosis);
 }
 
-/* Among the running replicas of shards with as many replicas as its own, how many have a smaller node ID. */
+/* Counts the running replicas with a smaller ID than `node`, in shards with as many replicas as that of `node`. */
 static uint32_t donor_rank(const Reading *reading, const uint32_t *replicas, uint32_t node)
 {
     const TraceState *state = reading->state;

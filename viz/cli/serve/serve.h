@@ -23,7 +23,7 @@ typedef struct ServePlan {
     uint32_t chaos_kinds; /* lua/host/script_chaos.h */
     bool has_free_ports;
     bool has_control;
-    uint16_t control_port; /* 0: any free one */
+    uint16_t control_port; /* 0 selects any free port */
     uint32_t bind_ip;
     uint32_t node_ip;      /* the address of the nodes in the simulation */
     const char *node_name; /* --announce with a name; else NULL */

@@ -145,7 +145,7 @@ static bool append_message(const Text *errors, Text *out)
 static void take_reply(const RedisCli *cli, const Capture *capture, CliRequest *request)
 {
     Text *reply = &request->reply;
-    /* After a wrong password the program sends the command all the same, as the default user. */
+    /* After a wrong password redis-cli still sends the command, as the default user. */
     bool is_refused = strstr(text_chars(&capture->errors), "AUTH failed") != NULL &&
                       strstr(text_chars(&capture->output), "NOAUTH") != NULL;
     request->has_reply = capture->end == CAPTURE_EXITED && capture->output.size > 0 && !is_refused;

@@ -21,7 +21,7 @@ typedef struct TwinInput {
 bool twin_input_recognise(const char *const *paths, uint32_t count);
 /* Whether the only operand, which has been read into input->text, is pasted text and not a scenario. */
 bool twin_input_is_pasted(const char *path, const TwinInput *input);
-/* Returns the finished twin, which the caller must twin_destroy(), or NULL and *err. */
+/* Returns the finished twin, which the caller must twin_destroy(). Returns NULL and sets *err on failure. */
 Twin *twin_input_read(const TwinInput *input, Error *err);
 /* Like twin_input_read, but without calling twin_finish. */
 Twin *twin_input_read_texts(const TwinInput *input, Error *err);

@@ -25,7 +25,7 @@ void dock_why(const Scene *scene, Rect rect);                     /* why.c */
 void dock_agreement(const Scene *scene, Rect rect);               /* agreement.c */
 void dock_metrics(const Scene *scene, Rect rect);                 /* metrics.c */
 /* The charts of what clients get (service.c). dock_has_service returns false if there is nothing to chart: no workload
- * in the last minute, no outage or discarded write, and no large migration. */
+ * in the last minute, no current outage, no discarded write, and no large migration. */
 #define DOCK_SERVICE_HEIGHT 180.0f
 bool dock_has_service(const Scene *scene);
 void dock_service(const Scene *scene, Rect rect);
@@ -57,15 +57,15 @@ void dock_routine_button(const Scene *scene, Rect *bar);
  * bar shows the progress of `search` (may be NULL), or else the hint. */
 void dock_message_bar(const Scene *scene, Rect *rect, const RecordSearch *search, const char *hint);
 
-/* A sentence in the middle of a tab that has nothing to show. */
+/* Draws a sentence in the middle of a tab that has nothing to show. */
 void dock_sentence(const Scene *scene, Rect rect, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
-/* A table that fills a tab. */
+/* Draws a table that fills a tab. */
 void dock_table(const Scene *scene, Rect rect, const TableColumn *columns, const TableTexts *texts);
 /* Appends the caption at the right of the tab bar, such as "n5 10.0.0.5:6379" or "2 factions". */
 void dock_caption(const Scene *scene, Text *out);
 
-/* Greek letter of a faction, "" beyond the sixth. */
+/* Returns the Greek letter that names a faction; "" after the sixth faction. */
 const char *dock_faction_letter(uint32_t faction);
 
 /* Draws the dock in its place in the layout, unless it is hidden or open over the other panels. */

@@ -1,6 +1,6 @@
 /* log.c -- the Log tab: the log of the selected node up to the cursor, newest last.
  *
- * The time of the run stands in place of the PID and the date. IDs are abbreviated, and long lines are wrapped. */
+ * The virtual time replaces the PID and the date. IDs are abbreviated, and long lines are wrapped. */
 #include "viz/panels/dock/dock.h"
 
 #include "sim/cluster/log/serverlog.h"
@@ -32,7 +32,7 @@ static Slice message_of(const ServerLog *log, const LogEntry *entry, char chars[
     return (Slice){chars, size};
 }
 
-/* Takes one row off the front of the message; it ends at a blank if there is one. */
+/* Removes one row of text from the front of *message, and returns it. The row ends at a space if possible. */
 static Slice take_row(Slice *message, uint32_t columns)
 {
     uint32_t size = message->size;

@@ -23,7 +23,7 @@ int scene_heat_at(const Model *model, const UiState *ui, const Layout *layout,
                   const TextMetrics *metrics, Point at);
 /* Returns the slot whose row in the list of hot slots is under a point, or -1. */
 int scene_hot_slot_at(const Model *model, const UiState *ui, const Layout *layout, Point at);
-/* How many requests for keys of that slot the map counts now. */
+/* Returns the number of recent requests for a slot, as the heat map counts them. */
 uint32_t scene_slot_requests(const Model *model, const UiState *ui, int slot);
 /* Describes an open slot: "migrating n1 → n2, 3 keys left, 20 arrived". It also says if one side lacks its mark. */
 void slots_open_words(const Model *model, const OpenSlotModel *entry, Text *out);

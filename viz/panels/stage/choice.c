@@ -40,7 +40,7 @@ static bool has_running_replica(const Model *model, HostId primary)
     return false;
 }
 
-/* A primary with slots is down or suspected, and detection or an election is still to come. */
+/* Returns true if a primary with slots is down or suspected, and detection or an election is still to come. */
 static bool awaits_failover(const Model *model, HostId host)
 {
     const HostModel *facts = &model->hosts.items[host];
@@ -110,7 +110,7 @@ static FigureKind choose_migration(const Model *model, const UiState *ui)
     MovingSlot moving;
     if (many && many->atomic.is_there) return FIGURE_MIGRATION;
     if (model->migration.nodes.count == 0 || !is_migration_recent(model, ui)) return FIGURE_CLUSTER;
-    /* The plan tells from the start that many slots will move. */
+    /* The plan shows from the start that many slots will move. */
     bool begins = operation->seq > 0 && operation->ended == 0 && operation->planned > MANY_SLOTS &&
                   operation->moved < 2 && !ui->looks_closer;
     if (many || begins || model->open_slots.count > MANY_SLOTS)
@@ -122,7 +122,7 @@ static FigureKind choose_migration(const Model *model, const UiState *ui)
 
 /* --- the mesh --- */
 
-/* Several nodes run, none of them has a slot, and there is no client, which the mesh would hide. */
+/* Returns true if several nodes run, none has a slot, and there is no client (the mesh figure would hide it). */
 static bool has_no_slots_yet(const Model *model)
 {
     uint32_t nodes = 0;
@@ -193,8 +193,8 @@ static bool has_healed_link(const Model *model, const UiState *ui)
     return false;
 }
 
-/* Returns true if more is happening than the suspicions that cut links cause: a primary is down, or a replica is
- * replacing one. */
+/* Returns true if cut links alone do not explain the state: a primary is down, a replica is replacing one, or slots are
+ * contested. */
 static bool is_replacing(const Model *model, const UiState *ui)
 {
     SimTime won = last_time(model, ui, TRACE_ELECTION_WON);

@@ -24,7 +24,7 @@ typedef struct StagePlan {
     bool is_changing; /* a transition from `before` to `still` is at `part` (0..1) */
     Diagram before;
     float part;
-    uint32_t program_count; /* real clients have boxes below the figure (real.h) */
+    uint32_t program_count; /* real clients have boxes below the figure (viz/scene/real.h) */
     Rect programs[PROGRAMS_SHOWN];
 } StagePlan;
 void stage_plan(StagePlan *plan, const Model *model, const UiState *ui, Rect stage,

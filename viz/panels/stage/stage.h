@@ -75,7 +75,7 @@ typedef struct Stage {
     StageWords client_words; /* the errors and redirects on the lines of clients */
     bool has_moving;         /* a single slot is migrating, and `moving` describes it */
     MovingSlot moving;
-    /* Counts of the messages in flight, set by stage_trails. All but PING and PONG are "rare". */
+    /* Counts of the messages in flight, set by stage_trails. PING, PONG and replication are never "rare". */
     uint32_t rare_of_kind[MSG_COUNT];
     uint32_t flight_stride; /* only one in this many messages in flight is examined */
     uint32_t rare_total, common, common_shown, waiting, flashes;
@@ -171,14 +171,14 @@ void stage_trails(Stage *stage);
 void stage_steps(const Stage *stage); /* draws the steps of a multi-step operation */
 /* Draws a check mark on a node that an operation has restarted, or a ring on the node that is restarting now. */
 void stage_step_mark(const Stage *stage, HostId host, const HostPlace *place);
-void stage_program_lines(const Stage *stage); /* program.c: from real clients to nodes */
+void stage_program_lines(const Stage *stage); /* connects real clients to their nodes */
 void stage_programs(Stage *stage);
 Rect stage_client_box(const Stage *stage, HostId client);
 /* Summarizes a client's last second, such as "20/s" or "3 redir.". Returns true if requests failed or are waiting. */
 bool stage_client_pace(const Stage *stage, HostId client, char out[32]);
 /* Returns the path from a client's box to a node, avoiding the other nodes. */
 StagePath stage_client_path(const Stage *stage, HostId client, HostId to);
-void stage_common_tokens(const Stage *stage); /* heartbeats, which pass behind texts */
+void stage_common_tokens(const Stage *stage); /* routine messages, which pass behind texts */
 void stage_rare_tokens(const Stage *stage);   /* on top, because they have letters */
 void stage_title(const Stage *stage);
 void stage_legend(const Stage *stage);

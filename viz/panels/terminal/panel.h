@@ -66,9 +66,9 @@ void terminal_panel_draw(TerminalPanel *panel, const TerminalScene *scene, Rect 
 void terminal_panel_deinit(TerminalPanel *panel);
 
 /* rows.c */
-/* Returns the y below the last row. */
+/* Draws the visible rows, and returns the y below the last one. */
 float terminal_panel_draw_rows(TerminalPanel *panel, const TerminalScene *scene, Rect rect);
-/* The line of the last frame at the height of a point, or the nearest one. NULL if there are none. */
+/* Returns the line drawn in the last frame that is vertically nearest to a point; NULL if no line was drawn. */
 const TerminalLine *terminal_panel_line_near(const TerminalPanel *panel, Point at);
 /* Returns the position of the character under a point, in the line that terminal_panel_line_near finds. */
 TerminalPosition terminal_panel_position(TerminalPanel *panel, const TerminalModel *terminal,

@@ -61,7 +61,7 @@ export function writeAddress(address: Partial<Address>): string {
   return `#${parts.filter((part) => part !== "").join("&")}`;
 }
 
-/** The same address at another beat. */
+/** Returns the URL fragment `hash` with its beat replaced. */
 export function withBeat(hash: string, beat: number): string {
   const others = hash.split(/[#&]/).filter((field) => field !== "" && !/^(beat|t)=/.test(field));
   return `#${[`beat=${beat}`, ...others].join("&")}`;

@@ -104,7 +104,7 @@ export class Dashboard implements View {
     this.canvas.focus({ preventScroll: true });
   }
 
-  /** Where a node stands, in CSS px from the picture's corner. */
+  /** Returns the position of a node, in CSS px from the corner of the canvas. */
   placeOf(name: string): { x: number; y: number } | null {
     const at = withText(this.slotscope, name, (pointer) => this.slotscope._page_place(pointer)) >> 2;
     const { HEAPF32 } = this.slotscope,

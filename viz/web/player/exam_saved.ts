@@ -11,7 +11,7 @@ export interface Saved {
 }
 
 export const randomSeed = (): bigint => BigInt(1 + Math.floor(Math.random() * RANDOM_SEED_MAX));
-/** As exam_header_write in lua/classroom/exam/record.c. */
+/** Returns a new exam. Its header must match exam_header_write in lua/classroom/exam/record.c. */
 export const emptyExam = (seed: bigint, attempt = 1): Saved => ({
   record: `seed ${seed} rules 2 attempt ${attempt}\n`,
   draft: "",

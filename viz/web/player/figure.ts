@@ -19,7 +19,7 @@ export interface Size {
 
 type Box = [number, number, number, number];
 
-/** As web_add_figure in viz/web/content.c writes it. */
+/** A figure's text alternative and positions, from the JSON of web_add_figure in viz/web/content.c. */
 export interface FigureFacts {
   description: string;
   hosts: { id: number; name: string; box: Box }[];

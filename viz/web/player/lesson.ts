@@ -19,7 +19,7 @@ import { Terminal } from "./terminal";
 import { TimeBar } from "./time_bar";
 import { WorkCard, type WorkFacts } from "./work_card";
 
-/** As page_lesson writes it. */
+/** The texts and controls of a lesson, from the JSON of page_lesson. */
 export interface LessonFacts extends HeaderFacts {
   isLive: boolean;
   isLab: boolean;
@@ -213,8 +213,8 @@ export class LessonView implements View {
     return this.figure.fit(this.drawsCommands ? Shape.Terminal : isPhone ? Shape.Phone : shape);
   }
 
-  /** Returns whether a turn's buttons stay in view beside Next, because the text may scroll. A text field keeps its
-   * button. */
+  /** Returns whether buttons are placed beside Next, so that they stay in view when the text scrolls. In a turn with a
+   * text field, they stay beside the field. */
   private pinsButtons(facts: LessonFacts): boolean {
     if (!facts.figure || this.session.isWalkthrough || facts.isLab || this.hasTerminal) return true;
     return this.layout[0] !== "below" && !facts.isLive && !facts.items.some((item) => item.kind === "field");

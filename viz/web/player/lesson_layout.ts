@@ -12,7 +12,7 @@ const UPRIGHT_MIN = 1.1; // the ratio of height to width above which a window is
 const STACKED_BELOW = 640; // in a narrower window, the terminal is below the figure
 const LOW_BELOW = 500; // a lower window gets the "low" layout
 
-/** The text stands below the figure, beside it, or below it in an upright window. */
+/** The position of the text: below the figure, beside it, or below it in an upright window. */
 export type Layout = "below" | "beside" | "upright";
 
 export function chooseLayout(slotscope: Slotscope, width: number, height: number, isLong: boolean): [Layout, Shape] {
@@ -33,7 +33,7 @@ export function chooseShapeAboveChoices(slotscope: Slotscope, { width, height }:
   return scale(Shape.Narrow) > scale(Shape.Portrait) * PORTRAIT_PREFERENCE ? Shape.Narrow : Shape.Portrait;
 }
 
-/** The terminal stands beside the figure, below it, or beside the figure and the text in a low window. */
+/** The position of the terminal: beside the figure, below it, or beside the figure and the text in a low window. */
 export type TerminalLayout = "wide" | "stacked" | "low";
 
 export function chooseTerminalLayout({ width, height }: Size): TerminalLayout {

@@ -157,7 +157,7 @@ export function readJson<T>(slotscope: Slotscope, pointer: number): T {
   return JSON.parse(slotscope.UTF8ToString(pointer)) as T;
 }
 
-/** As page_script writes it. */
+/** The state of the script, from the JSON of page_script. */
 export interface ScriptFacts {
   line: number; // the script's line at the moment shown; 0 if none
   changes: number; // number of changes that the user has made by hand

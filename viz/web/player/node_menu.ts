@@ -1,4 +1,4 @@
-// node_menu.ts -- the menu of a node stands beside it, and has the focus while it is open.
+// node_menu.ts -- the menu of a node. It appears beside the node, and has the focus while it is open.
 import { type Item, ItemList } from "./content";
 import { element } from "./dom";
 import type { Figure } from "./figure";

@@ -35,7 +35,7 @@ export class PlaygroundBar {
   readonly root = element("header", "playground-bar own-keys");
   readonly seed = Object.assign(element("input", ""), { inputMode: "numeric", autocomplete: "off" });
 
-  /** `tools` stand in the bar if it has room, and `more` always in the menu. */
+  /** `tools` appear in the bar if they fit, and otherwise in the menu. `more` are always in the menu. */
   constructor(owner: BarOwner, tools: HTMLElement[], more: HTMLElement[]) {
     const brand = element("h1", "", "Slotscope "),
       examples = dropdown("Examples", "examples"),

@@ -32,8 +32,8 @@ function decode(text: string | null): State {
   }
 }
 
-/** Decodes the progress of release 1.0. Bit n is lesson n. A number beyond the last lesson means that this is
- * finished. */
+/** Decodes the progress of release 1.0. Bit n of `bits` is set if lesson n is done. A `number` beyond the last lesson
+ * means that the last lesson is finished. */
 function decodeNumbered(text: string | null): State {
   if (!text || !/^\d{1,15}(-\d{1,15}){4}$/.test(text)) return EMPTY;
   const [resetAt = 0, changedAt = 0, number = 0, beat = 1, bits = 0] = text.split("-").map(Number);

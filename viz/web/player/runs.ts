@@ -9,7 +9,7 @@ export interface NodeColors {
   isDown: boolean;
 }
 
-/** As web_add_runs in viz/web/content.c writes it. */
+/** A piece of text in one style, from the JSON of web_add_runs in viz/web/content.c. */
 export interface TextRun {
   face: "plain" | "name" | "term" | "code";
   text: string;

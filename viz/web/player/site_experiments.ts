@@ -5,8 +5,8 @@ import { escaped, numberOf, type Scenario } from "./site_html";
 const OPTION = / +--(set|seed|profile|beat) ((?:[^\s'"]|'[^']*'|"[^"]*")+)/g;
 const COMMAND = new RegExp(`^(?: slotscope view ([\\w-]+))?((?:${OPTION.source})*)(?: +#.*)?$`);
 
-/** Returns the link for a `slotscope view` command, or null if it has none. Bare options apply to the scenario
- * `own`. */
+/** Returns the link that is equivalent to a `slotscope view` command, or null if there is none. Options without a
+ * command apply to the scenario `own`. */
 function addressOf(command: string, scenarios: Scenario[], own?: Scenario): string | null {
   const [, name, options = ""] = COMMAND.exec(` ${command}`) ?? [];
   const scenario = name ? scenarios.find((each) => each.name === name || numberOf(each) === Number(name)) : own;

@@ -31,8 +31,8 @@ export interface Page {
 /** Marks what only the whole course shows, such as a lesson's number. */
 export const inWholeCourse = (text: string): string => `<course>${text}</course>`;
 
-/** Splits HTML into parts, so that a link to a page that a site lacks becomes plain text. Text for the whole course
- * only depends on guide.html, which no other site has. */
+/** Splits HTML into parts, so that a link to a page that a site lacks becomes plain text. Text marked by inWholeCourse
+ * needs guide.html, which only the site of the whole course has. */
 function partsOf(html: string): Part[] {
   const special = /<course>(.*?)<\/course>|(<a href="(?!index\.)([\w-]+)\.html[^>]*>)(.*?)<\/a>/gs,
     parts: Part[] = [];

@@ -1,4 +1,4 @@
-// site_storage.ts -- what a page of the site keeps in the browser. Sites under different paths of one host keep their own.
+// site_storage.ts -- what a page of the site keeps in the browser. Each site on a host has separate values.
 // A browser may refuse any access to its storage, and the page must work without it.
 
 const keyOf = (name: string): string => `slotscope ${new URL(".", location.href).pathname} ${name}`;
@@ -26,6 +26,6 @@ export function removeStored(prefix: string): void {
   try {
     for (const key of Object.keys(localStorage)) if (key.startsWith(keyOf(prefix))) localStorage.removeItem(key);
   } catch {
-    // Then nothing was stored.
+    // If the browser refuses access, there is nothing to remove.
   }
 }

@@ -142,7 +142,7 @@ export class TerminalPrompt {
     if (this.submit(this.field.value.replace(/\n$/, ""))) this.clear();
   }
 
-  /** Handles Ctrl+C. If no command is running, it only discards the typed line. */
+  /** Handles Ctrl+C. If a line is typed and no command is running, this only discards the line. */
   interrupt(): void {
     if (this.facts?.isRunning || this.field.value === "") this.slotscope._page_terminal_interrupt();
     this.owner.entered();

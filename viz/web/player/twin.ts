@@ -11,7 +11,7 @@ export interface Line {
   runs: TextRun[];
 }
 
-/** As page_twin writes it. */
+/** The diagnosis and the twin of a pasted text, from the JSON of page_twin. */
 export interface Pasted {
   lines: Line[];
   script: string; // "" if no twin can be made

@@ -11,7 +11,7 @@ interface Row {
   isOpen: boolean;
 }
 
-/** As web_add_work in viz/web/work.c writes it. */
+/** The contents of the work card, from the JSON of web_add_work in viz/web/work.c. */
 export interface WorkFacts {
   rows: Row[];
   points: string;

@@ -105,7 +105,7 @@ function continues(later: WorkRecord, earlier: WorkRecord): boolean {
   return earlier.entries.every((entry, i) => identityOf(entry) === identities[i]);
 }
 
-/** Orders two records by their points, the higher first. On a tie, `preferred` comes first. */
+/** Orders two records. `preferred` comes first, unless `other` has more points or still awaits its score. */
 export function byPoints(preferred: WorkRecord, other: WorkRecord): [WorkRecord, WorkRecord] {
   return awaitsScore(other) || other.points > preferred.points ? [other, preferred] : [preferred, other];
 }

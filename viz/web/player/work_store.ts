@@ -1,4 +1,4 @@
-// work_store.ts -- the LearnerStore of a page (viz/web/work.c). Only the module reads a record.
+// work_store.ts -- the LearnerStore of a page (viz/web/work.c). It stores records without parsing them.
 import { download } from "./download";
 import { downloadSentence } from "./hand_in_form";
 import { requestPersistence } from "./persistence";
