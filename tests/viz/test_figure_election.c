@@ -181,7 +181,7 @@ static void the_deciding_reports_are_those_of_the_trace(void)
     bench_close(&bench);
 }
 
-static void votes_that_never_arrive_are_told(void)
+static void votes_that_never_arrive_are_named(void)
 {
     static Bench bench;
     open_file(&bench, "scenarios/incidents/closed-bus-port.lua");
@@ -389,7 +389,7 @@ void test_figure_election_suite(void)
     CU_ADD_TEST(suite, a_split_vote_shows_the_refusal);
     CU_ADD_TEST(suite, counts_cover_the_whole_cluster);
     CU_ADD_TEST(suite, the_deciding_reports_are_those_of_the_trace);
-    CU_ADD_TEST(suite, votes_that_never_arrive_are_told);
+    CU_ADD_TEST(suite, votes_that_never_arrive_are_named);
     CU_ADD_TEST(suite, the_quorums_of_two_candidates_overlap);
     CU_ADD_TEST(suite, two_quorums_of_five_share_one_voter);
     CU_ADD_TEST(suite, copies_and_voters_lie_apart);

@@ -35,7 +35,7 @@ static bool knows(const Diagram *still, HostId host)
     return badge && badge->state != 0;
 }
 
-static void the_news_of_a_node_spreads(void)
+static void knowledge_of_a_node_spreads(void)
 {
     static Bench bench;
     open_scenario(&bench);
@@ -404,7 +404,7 @@ static void each_side_has_a_list_and_a_history(void)
     bench_close(&bench);
 }
 
-static void messages_name_their_news(void)
+static void messages_name_their_facts(void)
 {
     static Bench bench;
     open_file(&bench, "scenarios/lessons/21-elections.lua");
@@ -451,7 +451,7 @@ static void entries_show_the_cost_of_bitmaps(void)
 void test_figure_gossip_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_gossip", NULL, NULL);
-    CU_ADD_TEST(suite, the_news_of_a_node_spreads);
+    CU_ADD_TEST(suite, knowledge_of_a_node_spreads);
     CU_ADD_TEST(suite, slots_and_suspicions_are_facts_too);
     CU_ADD_TEST(suite, any_number_of_nodes_fits);
     CU_ADD_TEST(suite, the_mesh_shows_connections_cuts_and_suspicions);
@@ -471,5 +471,5 @@ void test_figure_gossip_suite(void)
     CU_ADD_TEST(suite, each_side_has_a_list_and_a_history);
     CU_ADD_TEST(suite, a_ping_leaves_its_sender_a_stranger);
     CU_ADD_TEST(suite, entries_show_the_cost_of_bitmaps);
-    CU_ADD_TEST(suite, messages_name_their_news);
+    CU_ADD_TEST(suite, messages_name_their_facts);
 }

@@ -193,7 +193,7 @@ static void a_suspicion_slows_the_clock_for_a_limited_time(void)
     bench_close(&bench);
 }
 
-static void sleep_passes_faster_and_an_idle_clock_rests(void)
+static void sleep_passes_faster_and_an_idle_clock_stops(void)
 {
     open_goal(0);
     live_bench_enter(&bench, "sleep 60");
@@ -268,7 +268,7 @@ void test_lab_player_suite(void)
     CU_ADD_TEST(suite, only_the_terminal_reveals_a_concealed_fault);
     CU_ADD_TEST(suite, a_line_is_evidence_and_the_end_card_follows);
     CU_ADD_TEST(suite, a_suspicion_slows_the_clock_for_a_limited_time);
-    CU_ADD_TEST(suite, sleep_passes_faster_and_an_idle_clock_rests);
+    CU_ADD_TEST(suite, sleep_passes_faster_and_an_idle_clock_stops);
     CU_ADD_TEST(suite, an_undo_in_the_dashboard_reopens_the_goal);
     CU_ADD_TEST(suite, an_error_of_the_script_is_shown);
     CU_ADD_TEST(suite, the_goals_of_the_course_are_legible);

@@ -5,7 +5,7 @@
 #include "sim/world/world.h"
 
 /* Appends the unfinished aggregated requests (sim/world/workload/light.h). */
-static void list_light(const Sim *sim, PendingRequests *out)
+static void list_aggregated(const Sim *sim, PendingRequests *out)
 {
     const Light *light = &sim->light;
     size_t size = (light->ways.count + 1) * sizeof(bool);
@@ -26,6 +26,6 @@ bool world_list_pending(const void *context, PendingRequests *out)
     const Sim *sim = context;
     for (uint32_t i = 1; i < sim->workloads.count; i++)
         workload_list_pending(sim->workloads.items[i].workload, sim->workloads.items[i].host, out);
-    list_light(sim, out);
+    list_aggregated(sim, out);
     return sim->workloads.count > 1;
 }
