@@ -56,7 +56,7 @@ MORE_INLINING = $(call if_accepted,inlining,--param max-inline-insns-auto=45)
 # LEVEL has the flags for the file or unit $*, which follow those of the mode.
 ifeq ($(BUILD_KIND),hot)
 # These folders handle commands and input, and their speed does not matter.
-UNOPTIMISED_FOLDERS := lua/classroom lua/codegen lua/shrink viz/app viz/cli viz/os
+UNOPTIMISED_FOLDERS := sim/twin sim/analysis/report lua/classroom lua/codegen lua/shrink viz/app viz/cli viz/os
 HOT_LEVEL = $(if $(filter sim/%,$*),$(NO_STRING_INSTRUCTIONS) $(MORE_INLINING))
 COLD_LEVEL = $(if $(filter $(addsuffix /%,$(UNOPTIMISED_FOLDERS)),$*),-O0,-Og)
 LEVEL = $(if $(filter $(or $(FILES_$*),$*.c),$(HOT_SRC)),$(HOT_LEVEL),$(COLD_LEVEL)) $(NO_OPTIMISER_WARNINGS)
