@@ -5,11 +5,11 @@ local check, errors, narration = require "base.check", require "base.errors", re
 local fail, shown, cell = errors.fail, errors.shown, narration.cell
 
 local branches = {}
-local KIND = 9 -- FIGURE_BRANCHES
+local KIND = 9 -- the value of FIGURE_BRANCHES in the C enum FigureKind
 local count = 0
 local figure ---@type string? the rows of the figure in force
 
----Records the figure for the following beats and branches.
+---Writes to the trace which figure illustrates the following beats, and remembers it for later calls of branch().
 ---@param kind integer
 ---@param rows string
 function branches.choose_figure(kind, rows)
@@ -34,7 +34,7 @@ function branches.branch(spec)
   check.options(spec, { "any", note = "any", harm = "any", result = "any" }, "branch")
   if spec.harm and spec.result then fail "branch takes either harm or result; remove one" end
   local rows = { "branch\t" .. cell(spec[1], "branch: the title") }
-  for _, name in ipairs { "note", "harm", "result" } do -- `harm` is written as "failure", because a chart has rows named harm
+  for _, name in ipairs { "note", "harm", "result" } do -- `harm` is recorded as "failure": a chart has its own rows named "harm"
     if spec[name] then rows[#rows + 1] = (name == "harm" and "failure" or name) .. "\t" .. cell(spec[name], "branch: " .. name) end
   end
   record(rows)

@@ -1,5 +1,5 @@
--- Drills: with the setting `fault`, injects that fault at the end of the scenario and reports the damage (docs/howto/drill.md).
--- The causes, such as "alone n6 n36", are parsed by sim/analysis/drill/drill.c.
+-- This module runs one drill: with the setting `fault`, it injects that fault at the end of the scenario and reports the damage (docs/howto/drill.md).
+-- sim/analysis/drill/drill.c parses the reported causes, such as "alone n6 n36".
 local core = require "core"
 local duration, errors, resp = require "base.duration", require "base.errors", require "base.resp"
 local scheduler, tables = require "base.scheduler", require "base.tables"
@@ -8,9 +8,9 @@ local keyslot, narration = require "keyslot", require "narration"
 local fail, shown, format = errors.fail, errors.shown, string.format
 
 local drill = {}
-local POLL_INTERVAL, OUTAGE_MAX = duration.SECOND // 5, 60 * duration.SECOND -- the longest outage that a drill waits for
+local POLL_INTERVAL, OUTAGE_MAX = duration.SECOND // 5, 60 * duration.SECOND -- OUTAGE_MAX: a drill gives up on an outage after this time
 local DURATION_MAX = 3600 * duration.SECOND
-local CAUSES_SIZE_MAX = 1800 -- bytes, so that they fit into one record
+local CAUSES_SIZE_MAX = 1800 -- bytes of all reported causes together, so that they fit into one trace record
 local SLOT_COUNT = 16384
 local KEY_SEARCH_MAX = 16 * SLOT_COUNT -- this many numbered keys are enough to reach every slot
 
@@ -29,7 +29,7 @@ local function start_all(nodes)
   for _, node in ipairs(nodes) do node:restart() end
 end
 
-local whole_cluster = { -- setting -> description, action
+local whole_cluster = { -- faults that hit all nodes: name -> { description, function that injects it }
   restart = { "all nodes restart at once", function(_, running)
     stop_all(running)
     start_all(running)
@@ -80,7 +80,7 @@ end
 
 local function host_name(host) return registry.by_host[host].name end
 
--- Returns the weak place (the drill's name for a cause) of a primary without a usable replica: it had none, or they crashed with it.
+-- Returns the text by which a drill reports a primary without a usable replica: it had none ("alone ..."), or they crashed with it.
 local function place_without_replica(state, reason)
   for i = 2, #reason do
     if state.is_victim[registry.by_host[reason[i]]] then return (state.fault:match "^zone " or state.fault:match "^machine " or "shard ") .. host_name(reason[1]) end
@@ -88,20 +88,20 @@ local function place_without_replica(state, reason)
   return "alone " .. host_name(reason[1]) .. (reason[2] and " " .. host_name(reason[#reason]) or "")
 end
 
--- Returns only the first sentence of a reason, because runs are grouped by this text and the second sentence can contain a time.
+-- Returns the first sentence of a diagnosed cause. Runs are grouped by this text, and the second sentence can contain a time that differs between them.
 local function first_sentence(reason) return (reason.text:gsub("%.%s.*", ""):gsub("%.$", "")) end
 
--- Keeps only the first cause for each replica, because a replica that cannot take over later also becomes stale.
+-- Returns the text by which a drill reports a replica that cannot take over. Only its first cause is kept, because such a replica later also becomes stale.
 local function stuck_replica(state, reason)
   local replica = reason[1]
   state.stuck[replica] = state.stuck[replica] or format("stuck %s %s %s", host_name(reason[2]), host_name(replica), first_sentence(reason))
   return state.stuck[replica]
 end
 
--- All lost elections are one weak place, because the replica that loses depends on the seed.
+-- A drill reports all lost elections with the same text, because the replica that loses depends on the seed.
 local function lost_election() return "election" end
 
--- The weak place for each cause of the diagnosis (docs/reference/causes.md). Those marked `explains_all` make the others irrelevant.
+-- For each cause of the diagnosis (docs/reference/causes.md), the function that returns the drill's text for it. One with `explains_all` ends the list of causes.
 local places = {
   ["stale-addresses"] = { function() return "addresses" end, explains_all = true },
   ["too-few-voters"] = { function(state) return "majority " .. state.fault end, explains_all = true },
@@ -182,7 +182,7 @@ local function find_causes(state)
   return causes, sum
 end
 
--- Counts lost writes. Those just before a crash are counted separately: asynchronous replication can always lose them (§10.5, window 1).
+-- Returns two counts of lost writes. The second is of those acknowledged just before a crash, which asynchronous replication can always lose (§10.5, window 1).
 local function count_writes(cluster, causes)
   local lost, last = 0, 0
   for _, write in ipairs(cluster:ledger().writes) do
@@ -210,7 +210,7 @@ function drill.repair()
   scheduler.wait_until(function() return cluster:converged() end, "60s")
 end
 
--- A workload that writes each of its keys once per second. Also returns the number of keys.
+-- Starts a workload that writes each of its keys once per second. Returns its client and the number of keys.
 local function load_of(cluster)
   local voters = tables.filter(cluster.nodes, function(node) return node:slots() > 0 end)
   local name = registry.unique_name "load"
@@ -237,10 +237,10 @@ local function cover_victims(cluster, load, key_count, victims)
   return clients
 end
 
--- Waits until all slots are served and the cluster has converged, if it had before. Returns the longest outage, and whether it ended.
+-- Injects the fault with `begin`, and waits until all slots are served and the nodes agree, if they did before. Returns the longest outage, and whether it ended.
 local function watch(state, begin)
   local start, gap_began, longest, over, checked = core.now(), nil, 0, false, 0
-  local missed, refused = 0, 0 -- slots that were missing at the last poll, and at the last diagnosis of refusals
+  local missed, refused = 0, 0 -- the number of unserved slots at the last poll, and at the last check for a blocked import
   scheduler.spawn(function()
     local ok, err = begin()
     if ok == nil and err then state.err = err end
@@ -287,10 +287,10 @@ function drill.fault()
   local hosts, has_others = core.drilled()
   local nodes = tables.map(hosts, function(host) return registry.by_host[host] end)
   local running = tables.filter(nodes, is_running)
-  if fault then read_fault(nodes, fault, running) end -- rejects an invalid fault before the warm-up
+  if fault then read_fault(nodes, fault, running) end -- rejects an invalid fault before any time is simulated
   local load, key_count = load_of(cluster)
   core.warm_up()
-  fault = core.setting "fault" -- read again: slotscope drill sets it only now, so that all faults share the warm-up
+  fault = core.setting "fault" -- read again: `slotscope drill` sets it only now, so that the run up to here is simulated once for all faults
   local state = { fault = fault, hosts = has_others and hosts or nil, is_victim = {}, stuck = {}, refusals = {} }
   local victims, what, begin = read_fault(nodes, fault, running)
   local clients = cover_victims(cluster, load, key_count, victims)

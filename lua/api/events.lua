@@ -7,7 +7,7 @@ local registry = require "hosts.registry"
 local fail, shown = errors.fail, errors.shown
 
 local events = {}
-local fields_of = {} -- type -> the names of its fields, which may be nil
+local fields_of = {} -- type of event -> the names of its fields, which a handler may read even if they are nil
 
 -- Converts a trace record for a handler: host numbers become nodes, and ns become durations.
 local function event_of(...)

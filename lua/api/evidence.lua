@@ -1,4 +1,4 @@
--- The sources of the figure "evidence": replies, logs and other texts of the run, shortened for reading.
+-- This module collects the sources that the figure "evidence" quotes: replies, logs and other texts of the run, shortened for reading.
 --
 -- A source becomes a row `source<TAB>host<TAB>heading` of the FIGURE record, and a row `line<TAB>host<TAB>text` for each of its lines.
 -- The host of a line is the node that it mentions; "-" is none.
@@ -22,7 +22,7 @@ local function shorten(line)
   return #line > LINE_SIZE and narration.first_piece(line, LINE_SIZE - 3) .. "..." or line
 end
 
----The node whose ID or address comes first in a shortened line.
+---Returns the node whose abbreviated ID or address comes first in a line of output.
 ---@param line string
 ---@return Node?
 local function node_in(line)
@@ -68,7 +68,7 @@ local function source_of(entry, what)
            last = entry.last and check.integer(entry.last, 1, LINES_MAX, what .. ": last") }
 end
 
----Sends the command of a source, and stores its output.
+---Runs the command whose output the evidence figure quotes, and stores that output in source.text.
 ---@param source table
 local function send(source)
   if source.line then
@@ -111,7 +111,7 @@ local function add_rows(rows, source)
   end
 end
 
----Runs the sources of an evidence figure in order, and returns its rows and the full output of each source.
+---Collects the texts that an evidence figure quotes, running their commands in order. Returns the rows of the FIGURE record, and each text in full.
 ---@param options FigureSpec
 ---@param count integer of its entries, including the kind
 ---@param backstage fun(fn: function)

@@ -1,4 +1,5 @@
--- Exercises: questions that are answered in the window, with --set, or by a whole class. The folder `questions` has their keys and their judge.
+-- This module asks exercises: questions that are answered in the window, with --set, or by a whole class. The folder `questions` has their answer
+-- keys and grading.
 local core = require "core"
 local check, errors, tables = require "base.check", require "base.errors", require "base.tables"
 local narration, turns = require "narration", require "turns"

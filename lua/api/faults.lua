@@ -10,13 +10,13 @@ local Fault = object.class("fault")
 local fault_methods = Fault.methods
 local INTERACTIVE = 1000000 -- the number of the first fault that the user makes in the window (LINE_INTERACTIVE_FAULTS)
 local HEALED_KEPT = 1000 -- older healed faults are forgotten, so that a served cluster can run for days
-local made, made_count = {}, 0 -- number -> fault
-local active = {} -- the faults of `made` that are not healed, in the order of creation
+local made, made_count = {}, 0 -- the network faults that the scenario has created, by number
+local active = {} -- the scenario's network faults that are not healed, in the order of creation
 local healed, healed_count = {}, 0 -- a ring buffer of the most recently healed faults
-local is_healed = {}  -- fault -> true
-local rule_of = {}    -- fault -> number
+local is_healed = {}
+local rule_of = {}    -- fault object -> the number of its network rule in the simulator
 
--- The nodes and clients of a zone; nil if the name is that of a host.
+-- Returns the host numbers of the nodes and clients in a zone, or nil if `name` names a host instead of a zone.
 local function in_zone(name, what)
   local hosts, names = {}, {}
   for host = 0, registry.host_count - 1 do
@@ -128,7 +128,7 @@ local function servers_of(value, what)
   return servers
 end
 
--- Whether `port` is the bus port. It is "bus", "client", or a number that all these hosts use for one of the two.
+-- Whether the firewall option `port` means the cluster bus port. The option is "bus", "client", or a number that is the bus port or the client port of all `hosts`.
 local function is_bus(port, hosts)
   if port == "bus" or port == "client" then return port == "bus" end
   local clients, bus = true, true

@@ -150,5 +150,5 @@ return {
 
   { "evidence", has_sources = true, options = { title = "text" } },
 
-  { "branches", options = {} }, -- branches.lua
+  { "branches", options = {} }, -- two branches side by side
 }

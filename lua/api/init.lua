@@ -25,14 +25,14 @@ local MODULES = {
   { "hosts.addresses" }, { "hosts.commands" }, { "hosts.connections" }, { "hosts.machines" }, { "hosts.processes" }, { "hosts.state" },
   { "measures" }, { "explain" },
 }
--- These are loaded when one of their functions is first called, because most runs need few of them.
+-- Each entry is a module and its globals. The module is loaded when one of them is first called, because most runs need few of them.
 local DEFERRED_GLOBALS = { { "lesson", "beat", "backstage", "branch", "figure", "takeaway" }, { "nemesis", "nemesis" }, { "lab.goals", "goal" },
   { "real_clients", "real_clients", "drop_reply" }, { "terminal.session", "terminal" }, { "turns", "knob", "challenge" }, { "exercises", "exercise" } }
 local LAB_FUNCTIONS = { "assume", "continue", "evidence", "failed", "miss", "progress", "solve", "value", "waiting" }
-local DEFERRED_METHODS = { -- of clusters
+local DEFERRED_METHODS = { -- methods of a cluster whose modules are loaded on the first call
   { modules = { "admin.membership" }, "add_node", "check", "create", "del_node", "info", "operation" },
   { modules = { "admin.fix", "admin.reconcile", "admin.replace", "admin.reshard", "admin.restart", "admin.scale",
-      "admin.zones" }, -- loaded together, because they add actions to admin.executor
+      "admin.zones" }, -- loaded together, because restart and replace define the steps that scale and others plan
     "drain", "fix", "move_slot", "rebalance", "reconcile", "replace", "reshard", "resize", "rolling_restart", "scale",
     "spread_zones" },
   { modules = { "guarantees.check" }, "guarantees" },
@@ -58,7 +58,7 @@ local REMOVED = { ["math.randomseed"] = "set the seed with --seed", ["string.dum
 
 -- The built-in names have a table of their own, so that an assignment to one of them can be refused.
 ---@type table<string, any>
-local builtins = { picture = require "picture" } -- lua/host adds the global `seed`
+local builtins = { picture = require "picture" } -- the global `seed` is not in this table; lua/host adds it
 for name, value in next, scenario do builtins[name], scenario[name] = value, nil end
 for _, entry in ipairs(MODULES) do
   local module = require(entry[1])

@@ -7,7 +7,7 @@ local fail, shown, format = errors.fail, errors.shown, string.format
 
 local invariants = {}
 local CHECK_INTERVAL = duration.SECOND // 10 -- the time between checks while no event occurs
-local CHECKS_MAX = 1000 -- per second; further checks are PAUSE apart
+local CHECKS_MAX = 1000 -- checks of the invariants per virtual second; beyond that, each check is followed by a PAUSE
 local PAUSE = duration.MILLISECOND
 local EXAMPLE = "invariant(\"n1 is up\", function() return c.n1:status() == \"running\" end)"
 
@@ -87,7 +87,7 @@ function invariants.invariant(name, holds)
     if #self.rules == 0 then
       fail("invariant: unknown protocol rule %s (a custom invariant requires a function)%s", shown(name), errors.hint(name, rules))
     end
-    core.broken(self.rules[1]) -- fails if the trace level is too low
+    core.broken(self.rules[1]) -- raises an error now if the trace level records too little to check the rule
   else
     check.callback(holds, "invariant", EXAMPLE)
     if not core.returns(holds) then fail("invariant: the function returns nothing; add return, as in function() return c.n1:status() == \"running\" end") end

@@ -1,4 +1,4 @@
--- Lessons: beats, the figures that illustrate them, work backstage, and the statements of the end card.
+-- This module has the globals of lessons: beat, figure, backstage (work that is not shown) and takeaway (a statement in the final summary).
 local core = require "core"
 local check, duration, errors, tables = require "base.check", require "base.duration", require "base.errors", require "base.tables"
 local registry = require "hosts.registry"
@@ -20,7 +20,7 @@ function lesson.beat(text, ...)
   if not text:find "%S" then fail "beat expects a sentence, not an empty string" end
   narration.check_on_stage "beat"
   if state.caption then return narration.begin_scene(text) end
-  if not narration.is_lesson() then core.note("backstage", 0, "") end -- the scan of the source did not recognise a lesson
+  if not narration.is_lesson() then core.note("backstage", 0, "") end -- the first beat of a scenario in whose source no call of beat was found
   state.has_begun = true
   narration.end_motion()
   core.note("beat", 0, "")
@@ -43,7 +43,7 @@ function lesson.backstage(fn)
   return fn()
 end
 
--- Rows and their cells (sim/trace/narration/picture.h).
+-- Helpers that build the tab-separated rows of a FIGURE record (sim/trace/narration/picture.h).
 
 local cell = narration.cell
 
@@ -79,7 +79,7 @@ local function entry_count(options)
   return count
 end
 
--- Figures.
+-- The global `figure`: validating its options and writing its record.
 
 for _, kind in ipairs(figures) do -- these options apply to every kind of figure
   kind.options.clock, kind.options.loop, kind.options.steps, kind.options.current = "boolean", "texts", "texts", "integer"
@@ -95,7 +95,7 @@ local function one_of(value, words, what)
   return value
 end
 
--- For each type of figures.lua, the function that validates one value and returns its cell.
+-- For each type of figure option (see figures.lua), the function that validates one value and returns its text for the FIGURE record.
 ---@type table<string, fun(value: any, what: string, kind: table): any>
 local CELLS = { keys = cell, texts = cell, text = cell }
 local PLURAL = { keys = true, texts = true, parts = true }
@@ -105,7 +105,7 @@ function CELLS.integer(value, what) return check.integer(value, 0, 1 << 40, what
 function CELLS.time(value, what)
   local ns = duration.to_ns(value, what)
   if ns > core.now() then fail("%s must be a time in the past, such as an earlier result of now(), not %s", what, shown(value)) end
-  return ns .. "ns" -- rounding would add or drop the first events
+  return ns .. "ns" -- exact, because a rounded start time would add events to the figure or drop some
 end
 function CELLS.span(value, what) return duration.to_ns(value, what) .. "ns" end
 function CELLS.boolean(value, what)
@@ -187,7 +187,7 @@ local function add_disk(rows, host, keys)
   rows[#rows + 1] = "disk slots\t" .. slots
 end
 
----Appends a row for each node that has the slot's not-claiming bit set now, because no trace record contains that bit.
+---Appends a row for each node that now has the slot set in its owner_not_claiming_slot bitmap, because no trace record contains that bitmap.
 ---@param rows string[]
 ---@param nodes integer[]
 ---@param slot integer

@@ -23,7 +23,7 @@ local function measured_time(options)
 end
 
 -- Each cluster is measured separately, by its own clients and nodes.
-local measured = {} -- cluster -> its index in core.measure()
+local measured = {} -- cluster -> the number under which core.measure() keeps its metrics
 local measured_count = 0
 local function measure(cluster, method)
   local hosts = registry.scope(cluster, method)
@@ -42,8 +42,8 @@ end
 
 local times = { "p50", "p99", "without_service", "outage" }
 
--- Converts a row of metrics for a scenario. Reading a field that this kind of row or the trace level lacks raises an error that
--- says so.
+-- Converts the metrics of a cluster, node, client or slot to a table for the scenario. Reading a field that this `kind` lacks, or
+-- that the trace level does not record, raises an error that says so.
 local function measures_of(row, recorded, kind)
   for _, name in ipairs(times) do row[name] = duration.from_ns(row[name]) end
   row.number = nil
@@ -95,7 +95,7 @@ function cluster_methods.measures(self, options)
   return measures_of(all, recorded, "cluster")
 end
 
--- The key in `measured` for real clients, which are measured at all nodes. The program "" stands for all programs.
+-- Stands for the real clients in `measured`, where other keys are clusters. Their requests are measured at all nodes.
 local REAL = {}
 local function measure_program(program, from, to)
   if not measured[REAL] then measured[REAL], measured_count = measured_count, measured_count + 1 end
@@ -108,7 +108,7 @@ local function measure_program(program, from, to)
     if row.program == program then return measures_of(row, {}, "client") end
   end
   if program == "" then return measures_of(core.measured(number, from, to), {}, "client") end
-  return measures_of(core.measured(number, from, from), {}, "client") -- the program has sent nothing: all zero
+  return measures_of(core.measured(number, from, from), {}, "client") -- an empty interval: the program has sent nothing
 end
 
 ---@param self Client

@@ -11,7 +11,7 @@ local SET_EXAMPLE = "write options as in c:set(\"foo\", 1, \"EX\", 10)"
 ---@param remedy string
 local function warn(summary, remedy) core.warn(core.caller(), summary, remedy) end
 
----Returns the arguments if they are options of SET, and otherwise nothing.
+---Checks the arguments that follow the value in a call of set(). Returns them if they are options of SET; otherwise it warns and returns nothing.
 ---@param ... any
 ---@return string|number ...
 function mistakes.set_options(...)

@@ -8,7 +8,7 @@ local fail, shown, format = errors.fail, errors.shown, string.format
 local narration = {}
 narration.TEXT_MAX = 2000
 
----string.format, with errors that name the public function.
+---Formats a text as string.format does, but its error messages name `what`, the API function that the scenario called.
 ---@param what string
 ---@param text any
 ---@param ... any
@@ -82,11 +82,12 @@ function narration.print(...)
   until text == ""
 end
 
--- For grading (questions/grader.lua): how many answer keys have been determined, and what that count was when each setting was first read.
+-- `fixed` counts the correct answers computed so far, and `fixed_at_read` has that count at the first read of each setting. With them, grading detects a
+-- correct answer that may depend on the student's own (questions/grader.lua).
 narration.answer_keys = { fixed = 0, fixed_at_read = {} }
 
--- The handle of a prediction. If the scenario calls reveal(), each answer is shown at its own call or at the end. Otherwise it is shown at the next step at a
--- later time, or at the end, and only a computed answer needs a record. In a lesson, it is shown at the next narration.end_motion().
+-- The object that predict() returns. If the scenario uses reveal(), an answer is shown at its reveal() or at the end of the run. Otherwise it is shown at the
+-- first step() after time has passed, or at the end; in a lesson, when the beat's animation ends.
 local Question = object.class("question")
 local asked, waiting = {}, {} -- question -> its state; the questions that are not revealed yet
 
@@ -110,8 +111,8 @@ local function judge_all()
   for _, question in ipairs(due) do judge(question) end
 end
 
--- State that lesson.lua sets: whether beat has been called, and how many calls of backstage are in progress. During a learner's try (turns.lua), `caption` is
--- that of the current scene.
+-- State that lesson.lua sets: whether beat() has been called, and how many calls of backstage() are in progress. While a learner's try plays (turns.lua), the
+-- field `caption` holds the sentence that is shown with it.
 narration.lesson = { has_begun = false, backstage_depth = 0 }
 
 ---@param caption string
@@ -120,7 +121,7 @@ function narration.begin_scene(caption)
   core.note("scene", 0, caption)
 end
 
----During a learner's try, resumes the current scene with the same caption.
+---While a learner's try plays, records that its animation continues under the same caption. Otherwise it does nothing.
 function narration.continue_scene()
   local lesson = narration.lesson
   if lesson.caption and lesson.backstage_depth == 0 then core.note("scene", 1, lesson.caption) end
@@ -131,7 +132,7 @@ function narration.check_outside_try(what)
   if narration.lesson.caption then fail("%s cannot be called inside a knob, a challenge or an exercise; move it before or after that call", what) end
 end
 
----Validates a value and returns it as one cell of a record with rows (sim/trace/narration/picture.h).
+---Returns a string or number as one tab-separated field of a trace record. Raises an error if it is empty or has a control character.
 ---@param value any
 ---@param what string
 ---@return string
@@ -145,7 +146,7 @@ end
 ---@return boolean
 function narration.is_lesson() return narration.lesson.has_begun or core.has_beats() end
 
----Ends the animated part (motion) of the current beat, and reveals the answers to open questions.
+---Called where the animation of a beat ends. In a lesson, it reveals the answers to pending predictions, unless the scenario uses reveal().
 function narration.end_motion()
   if narration.is_lesson() and not core.reveals() then judge_all() end
 end
@@ -155,7 +156,7 @@ function narration.check_on_stage(what)
   if narration.lesson.backstage_depth > 0 then fail("%s cannot be called inside backstage; move it before or after that call", what) end
 end
 
--- Reveals the open answers before a step, unless no time has passed since the question: such a step only introduces it.
+-- Reveals the answers to pending predictions when step() starts a chapter, unless no time has passed since the last question.
 local function judge_before_step()
   local last = waiting[#waiting]
   if last and core.now() > asked[last].time and not core.reveals() then judge_all() end

@@ -7,7 +7,7 @@ local faults = require "faults"
 local fail, shown, format = errors.fail, errors.shown, string.format
 
 local nemesis = {}
-local KINDS = {} -- name -> function(state) that injects a fault, and returns its Lua source, the source that heals it, and a function that heals it
+local KINDS = {} -- kind of fault -> function(state) that injects one, and returns Lua code that repeats it, Lua code that heals it, and a function that heals it
 
 -- A number from 1 to `most`, derived from the seed but independent of math.random.
 local function draw(state, most)
@@ -15,7 +15,7 @@ local function draw(state, most)
   return core.draw(state.number, state.draws, most)
 end
 
--- The eligible hosts that satisfy `fits`.
+-- Returns the hosts of the nodes that the options of this nemesis let it hit, and that satisfy `fits`.
 local function hosts_of(state, fits)
   local hosts = {}
   for host = 0, registry.host_count - 1 do
@@ -28,7 +28,7 @@ end
 
 local function pick(state, hosts) return #hosts > 0 and hosts[draw(state, #hosts)] or nil end
 
--- A running node that has no other process fault.
+-- Picks a random running node that no other fault of this nemesis currently affects.
 local function pick_running(state)
   return pick(state, hosts_of(state, function(host) return not state.hit[host] and core.status(host) == "running" end))
 end
@@ -76,7 +76,7 @@ function KINDS.restart(state)
   return core.word(host) .. ":restart()"
 end
 
--- Returns the injector for a fault of a machine, such as a full disk, which outlasts a restart of its process.
+-- Returns a function that injects a fault of a machine, such as a full disk, which outlasts a restart of its process.
 local function breaks_machine(begin, heal)
   return function(state)
     local host = pick(state, hosts_of(state, function(host) return not state.hit[host] end))
@@ -100,7 +100,7 @@ KINDS.fill_disk = breaks_machine(function(node)
 end, { ":free_disk()", function(node, host)
   node:free_disk()
   if core.status(host) ~= "dead" then return end
-  act("start", host) -- redis-server exits when it cannot save nodes.conf
+  act("start", host) -- the full disk may have ended the process: redis-server exits when it cannot save nodes.conf
   return core.word(host) .. ":free_disk() " .. core.word(host) .. ":restart()"
 end })
 KINDS.slow_disk = breaks_machine(function(node, state)
@@ -161,7 +161,7 @@ function KINDS.reshard(state)
   return format("%s:reshard { slots = %d, from = %s, to = %s }", core.cluster_word(), slots, core.word(from), core.word(to))
 end
 
--- Returns the injector that migrates a few slots. Like a single operator, it starts no migration during another operation.
+-- Returns a function that migrates a few random slots, as a kind of fault. It starts no migration while another operation is running.
 local function migrates(atomic)
   return function(state)
     local cluster = registry.first_cluster
@@ -250,7 +250,7 @@ end
 
 local function inject(state)
   local begin, heal, healing = KINDS[state.kinds[draw(state, #state.kinds)]](state)
-  if not begin then return false end -- no eligible host is left
+  if not begin then return false end -- no node is left that this kind of fault can hit
   local number = core.drew(state.line, state.since, begin, heal)
   if healing then
     state.standing[number] = healing

@@ -44,7 +44,7 @@ local function options_of(options, allowed, what)
   return options
 end
 
-local counted = {} -- client -> its acknowledged writes before the picture began
+local counted = {} -- client -> how many of its writes were acknowledged before picture.receipts began to show them
 
 function picture.none()
   counted = {}
@@ -111,7 +111,7 @@ function picture.boxes(options)
   show("boxes", { { before, after, low, high, options.slots and 2 or options.misses and 1 or 0, filled }, names })
 end
 
--- The lost writes as ranges of their numbers: "12-81 90".
+-- Formats the sequence numbers of lost writes as ranges, as in "12-81 90".
 local function ranges_of(writes)
   local ranges = tables.ranges(tables.map(writes, function(write) return write.number end))
   return table.concat(tables.map(ranges, function(range) return range[1] == range[2] and range[1] or table.concat(range, "-") end), " ")
@@ -131,7 +131,7 @@ function picture.receipts(options)
   show("receipts", rows)
 end
 
--- Formats a slot map of the scenario as the trace formats those of workloads.
+-- Formats a table from slot to node as "FIRST-LAST=HOST ...", the form in which the trace stores the slot map of a client.
 local function map_text(map)
   if type(map) ~= "table" or tables.creation_order[map] then fail("picture.maps: a map must be a table from slots to nodes, not %s", shown(map)) end
   local ranges, first, last, owner = {}, nil, nil, nil

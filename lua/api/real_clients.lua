@@ -6,10 +6,10 @@ local fail, shown = errors.fail, errors.shown
 
 local real_clients = {}
 local FIRST_IP = 0x0A020001
-local PROGRAM_MAX = 23 -- bytes (GATE_PROGRAM_SIZE)
+local PROGRAM_MAX = 23 -- bytes in the name of a real client's program; must fit GATE_PROGRAM_SIZE
 local NAME_MAX = 20 -- bytes of a host's name, without a number that makes it unique
 local COUNT_MAX = 1000000000
-local machines = {} -- program -> client; "" is all programs
+local machines = {} -- name of a program -> the simulated client host that stands for its connections; "" is all programs
 
 ---@param program string?
 ---@return Client

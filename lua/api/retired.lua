@@ -25,12 +25,12 @@ local function ask(row)
   turns.check_answer(challenge)
 end
 
----Asks all retired questions, in a run without a scenario.
+---Asks all questions that the lesson had in version 1.0, in a run without a scenario.
 function retired.ask_all()
   for _, row in ipairs(retired.questions) do ask(row) end
 end
 
----Asks the retired questions that --set answers, unless the lesson has read that setting itself.
+---Asks those questions of version 1.0 for which --set gives an answer, unless the current lesson has read that setting itself.
 function retired.ask_answered()
   for _, row in ipairs(retired.questions) do
     if tables.index_of(core.unread_settings(), row[1]) then ask(row) end

@@ -1,5 +1,5 @@
--- The questions of the course in version 1.0, by file name, in the order of each run. Their keys are those of the default seed, profile and
--- settings. retired.lua grades answers to them.
+-- The questions of the course in version 1.0, by file name, in the order of each run. Their correct answers are those for the default seed,
+-- profile and settings. retired.lua grades answers to them.
 --
 -- A row with `question` is an exercise, one with `goal` a challenge, and any other a prediction. The moves of a challenge win if they
 -- match every pattern of one list in `wins`.

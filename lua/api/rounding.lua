@@ -28,7 +28,7 @@ local function digits_of(value)
   return (format("%d", value):reverse():gsub("%d%d%d", "%0,"):reverse():gsub("^,", ""))
 end
 
--- The length of each unit, its name, and the value from which the next unit is used.
+-- The units of time for about(): the length in ns, the name, and the value from which the next unit is used.
 local UNITS = { { 1e3, "microsecond", 100 }, { 1e6, "ms", 1000 }, { 1e9, "second", 120 }, { 60e9, "minute", 120 }, { 3600e9, "hour", math.huge } }
 
 ---@param ns integer

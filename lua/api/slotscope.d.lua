@@ -2,7 +2,7 @@
 -- The scenario API of Slotscope, for the Lua language server. docs/reference/lua.md describes the editor setup.
 -- tests/scenarios/scripts/definitions.lua compares this file with the implementation.
 
--- Values
+-- Basic types, and the functions for durations and keys
 
 ---A duration value, or a string such as "500ms", "5s" or "1 min 30 s".
 ---@alias DurationLike Duration|string
@@ -17,7 +17,7 @@
 
 ---@alias Profile "redis-7.0"|"redis-8.6"|"valkey-9.1"|string
 
----Hosts on one side of a fault. A string names a zone, a node or a client.
+---The hosts on one side of a network fault. A string names a zone, a node or a client.
 ---@alias Side Node|Client|Cluster|string|(Node|Client)[]
 
 ---A length of virtual time. It can be compared with a string by <, <=, > and >=.
@@ -50,12 +50,12 @@ function now() end
 ---@return string hashed_part
 function slot_of(key) end
 
----The CRC16 of the hashed part of a key.
+---The CRC16 of a key, or of its hash tag if it has one.
 ---@param key Key
 ---@return integer
 function hash_of(key) end
 
--- Narration and checks
+-- Functions that narrate the run and check its results
 
 ---Sets the title of the scenario. Further arguments are formatted as by string.format.
 ---@param text string
@@ -113,7 +113,7 @@ function predict(question) end
 ---@class Question
 local Question = {}
 
----Shows the answer.
+---Shows the answer to a question that `predict` has asked.
 function Question:reveal() end
 
 ---@class ExerciseOptions
@@ -134,7 +134,7 @@ function Question:reveal() end
 ---@return boolean? correct
 function exercise(options) end
 
--- Lessons
+-- Functions for lessons
 
 ---Starts a beat: one sentence of a lesson, which is shown while the following statements are animated. Takes the arguments of `say`.
 ---@param text string
@@ -189,7 +189,7 @@ function branch(spec) end
 ---@field [2] string The sentence.
 ---@field [integer] Node|Client|Cluster|string The objects that illustrate it.
 
----Adds one of at most three statements to the end card of a lesson.
+---Adds one of at most three statements to the summary at the end of a lesson.
 ---@param statement TakeawaySpec
 function takeaway(statement) end
 
@@ -246,7 +246,7 @@ function challenge(options) end
 ---@return string
 function about(value) end
 
--- Labs
+-- Functions for labs
 
 ---@class LabVerdict
 
@@ -257,7 +257,7 @@ function about(value) end
 ---@field reply? any
 ---@field error string Empty if there was none.
 
----A command line that has finished, with the fields of its last request.
+---A command line that has finished in the terminal. The inherited fields describe the last Redis request that it sent.
 ---@class LabLine: LabRequest
 ---@field text string
 ---@field output string
@@ -328,7 +328,7 @@ function lab.waiting(time, text, ...) end
 ---@return LabVerdict
 function lab.failed(text, ...) end
 
----Fails the next goal unless the condition holds.
+---Fails the next goal of the lab, with `text` as the reason, unless the condition holds.
 ---@param condition any
 ---@param text string
 ---@param ... any
@@ -340,17 +340,17 @@ function lab.assume(condition, text, ...) end
 ---@return string?
 function lab.value(key, node) end
 
----Continues after a goal that is met, as the learner does.
+---Moves on from a goal that has been met to the next one, as the learner would.
 function lab.continue() end
 
----Selects a line of output, as the learner does.
+---Selects a line of terminal output as the evidence that the goal asks for, as the learner would.
 ---@param line string
 function lab.evidence(line) end
 
 ---Types the solution of the present goal.
 function lab.solve() end
 
--- Pictures
+-- Functions that show a diagram in a scenario that is not a lesson
 
 picture = {}
 
@@ -390,7 +390,7 @@ function picture.boxes(options) end
 ---@field [integer] Client One or two clients with a workload.
 ---@field compare? boolean Crosses out lost writes.
 
----Shows acknowledged writes.
+---Shows one mark for each further acknowledged write of one or two workloads.
 ---@param options ReceiptsPictureOptions
 function picture.receipts(options) end
 
@@ -398,7 +398,7 @@ function picture.receipts(options) end
 ---@param options (Client|table)[]
 function picture.maps(options) end
 
--- Time and tasks
+-- Functions for virtual time and concurrent tasks
 
 ---Advances virtual time.
 ---@param time DurationLike
@@ -442,10 +442,10 @@ function on(event, fn) end
 ---@class Task
 local Task = {}
 
----Stops what every, on, invariant or nemesis started.
+---Stops the background task that `every`, `on`, `invariant` or `nemesis` has returned.
 function Task:stop() end
 
--- Settings
+-- The inputs of a run: seed, settings and server version
 
 ---The value of --seed.
 ---@type integer
@@ -471,7 +471,7 @@ function reseed(number) end
 ---@param options ProfileOptions|Profile
 function profile(options) end
 
--- Nodes
+-- Nodes and their methods
 
 ---@class MachineOptions
 ---@field core_speed? number Relative to the reference core.
@@ -559,44 +559,44 @@ function terminal(text, options) end
 ---@return Connection
 function Node:connect(options) end
 
----CLUSTER MEET.
+---Sends CLUSTER MEET to this node, with the address of `other`.
 ---@param other Node
 ---@return string reply
 function Node:meet(other) end
 
----CLUSTER FORGET.
+---Sends CLUSTER FORGET to this node, with the ID of `other`.
 ---@param other Node
 ---@return string reply
 function Node:forget(other) end
 
----CLUSTER ADDSLOTS.
+---Sends CLUSTER ADDSLOTS.
 ---@param ... integer
 ---@return string reply
 function Node:addslots(...) end
 
----CLUSTER ADDSLOTSRANGE.
+---Sends CLUSTER ADDSLOTSRANGE.
 ---@param first integer
 ---@param last integer
 ---@return string reply
 function Node:addslotsrange(first, last) end
 
----CLUSTER DELSLOTS.
+---Sends CLUSTER DELSLOTS.
 ---@param ... integer
 ---@return string reply
 function Node:delslots(...) end
 
----CLUSTER DELSLOTSRANGE.
+---Sends CLUSTER DELSLOTSRANGE.
 ---@param first integer
 ---@param last integer
 ---@return string reply
 function Node:delslotsrange(first, last) end
 
----CLUSTER REPLICATE.
+---Sends CLUSTER REPLICATE.
 ---@param primary Node
 ---@return string reply
 function Node:replicate(primary) end
 
----CLUSTER SET-CONFIG-EPOCH.
+---Sends CLUSTER SET-CONFIG-EPOCH.
 ---@param epoch integer
 ---@return string reply
 function Node:set_config_epoch(epoch) end
@@ -605,13 +605,13 @@ function Node:set_config_epoch(epoch) end
 ---@field force? boolean
 ---@field takeover? boolean
 
----CLUSTER FAILOVER.
+---Sends CLUSTER FAILOVER.
 ---@param options FailoverOptions?
 ---@return string? reply
 ---@return string? error
 function Node:failover(options) end
 
----CLUSTER SETSLOT.
+---Sends CLUSTER SETSLOT.
 ---@param slot integer
 ---@param state "importing"|"migrating"|"node"|"stable"
 ---@param other Node?
@@ -623,7 +623,7 @@ function Node:setslot(slot, state, other) end
 ---@field user? string
 ---@field password? string|integer
 
----MIGRATE. The keys may be followed by credentials.
+---Sends MIGRATE to move keys to the node `to`. The keys may be followed by a table of credentials.
 ---@param to Node
 ---@param ... string|CredentialOptions
 ---@return string? reply
@@ -637,7 +637,7 @@ function Node:migrate(to, ...) end
 ---@return string? error
 function Node:migrate_keys(to, slot) end
 
----Sends a command as an administrator, who needs no password. An error reply is also a warning.
+---Sends a command as an administrator, who needs no password. An error reply also causes a warning.
 ---@param ... string|number
 ---@return any reply
 ---@return string? error
@@ -715,23 +715,23 @@ function Node:set_clock(options) end
 ---Fills the disk, so that writes to it fail.
 function Node:fill_disk() end
 
----Ends fill_disk().
+---Frees the disk that fill_disk() has filled, so that writes succeed again.
 function Node:free_disk() end
 
 ---Multiplies the time of fsync, and of writing and reading files. The factor 1 restores normal speed.
 ---@param factor integer
 function Node:slow_disk(factor) end
 
----Appends bytes to the replication stream.
+---Appends this many bytes to the node's replication stream, as writes of clients would.
 ---@param bytes integer
 function Node:feed(bytes) end
 
----Returns the machine, after applying the options.
+---Returns the hardware of the node, after changing the properties that `options` gives.
 ---@param options MachineOptions?
 ---@return Machine
 function Node:machine(options) end
 
----The true state of the process.
+---The actual state of the node's process, regardless of what other nodes believe.
 ---@return "running"|"frozen"|"dead"|"absent"
 function Node:status() end
 
@@ -739,11 +739,11 @@ function Node:status() end
 ---@return string
 function Node:id() end
 
----The profile of the node.
+---The server version that the node simulates, such as "redis-8.6".
 ---@return string
 function Node:version() end
 
----cluster_state. Like the following methods, it returns nil for a stopped node.
+---The node's cluster_state, as in CLUSTER INFO; nil for a stopped node.
 ---@return "ok"|"fail"|nil
 function Node:state() end
 
@@ -843,7 +843,7 @@ function Connection:messages() end
 
 function Connection:close() end
 
--- Clusters
+-- Clusters and their methods
 
 ---@class ClusterOptions: ServerOptions
 ---@field primaries? integer Default: 3.
@@ -965,7 +965,7 @@ function Cluster:states() end
 ---@field so_far number
 ---@field hour number
 
----The cost of the machines.
+---The cost of the cluster's machines: so far, and per hour.
 ---@return Cost
 function Cluster:cost() end
 
@@ -994,7 +994,7 @@ function Cluster:set(key, value, ...) end
 ---@return string? error
 function Cluster:get(key) end
 
--- Operations
+-- Administrative operations, such as the subcommands of redis-cli --cluster
 
 ---@class OperationOptions: CredentialOptions
 ---@field background? boolean Returns an Operation immediately, in place of the results.
@@ -1022,7 +1022,7 @@ function Operation:kill() end
 ---Suspends the operation before its next command.
 function Operation:pause() end
 
----Suspends a step-wise operation after its current step.
+---Suspends a multi-step operation, such as rolling_restart, after its current step.
 function Operation:stop_after_step() end
 
 ---Resumes the operation.
@@ -1032,7 +1032,7 @@ function Operation:go() end
 ---@return Operation
 function Operation:again() end
 
----The most recent operation.
+---The most recent administrative operation, such as a reshard.
 ---@return Operation
 function Cluster:operation() end
 
@@ -1242,7 +1242,7 @@ function Cluster:spread_zones(options) end
 ---@field reached integer
 ---@field nodes { node: Node, zone: string, answers: boolean, is_dead: boolean, role: string, primary: Node?, slots: integer, fails: integer }[]
 
----Performs one action towards the desired state.
+---Performs one action, such as a restart or a failover, that brings the cluster closer to the desired state.
 ---@param desired DesiredOptions|fun(view: ReconcileView): table?
 ---@param options PacedOptions?
 ---@return string? action
@@ -1250,7 +1250,7 @@ function Cluster:spread_zones(options) end
 ---@return string? output
 function Cluster:reconcile(desired, options) end
 
--- Clients
+-- Clients and their workloads
 
 ---@class ClientOptions
 ---@field name? string
@@ -1261,7 +1261,7 @@ function Cluster:reconcile(desired, options) end
 ---@return Client
 function client(options) end
 
----The relative frequency of each command.
+---The relative frequency of each command in a workload.
 ---@class MixOptions
 ---@field set? integer
 ---@field get? integer
@@ -1381,7 +1381,7 @@ function Client:ledger() end
 ---@field from? DurationLike
 ---@field to? DurationLike
 
----See docs/reference/metrics.md.
+---Metrics of requests, such as counts and latencies. docs/reference/metrics.md defines each field.
 ---@class Measures
 ---@field operations integer
 ---@field failed integer
@@ -1420,7 +1420,7 @@ function Cluster:measures(options) end
 ---@return Measures
 function Client:measures(options) end
 
--- Network
+-- Network properties and faults
 
 ---@class NetworkOptions
 ---@field latency? DurationLike
@@ -1431,24 +1431,24 @@ function Client:measures(options) end
 ---@class LinkOptions: NetworkOptions
 ---@field one_way? boolean
 
----Partitions two sides. The second defaults to all other hosts.
+---Cuts the network between two groups of hosts. `to` defaults to all other hosts.
 ---@param from Side
 ---@param to Side?
 ---@return Fault
 function cut(from, to) end
 
----Drops packets from the first side to the second.
+---Drops the packets that the hosts `from` send to the hosts `to`, but not those in the other direction.
 ---@param from Side
 ---@param to Side?
 ---@return Fault
 function one_way(from, to) end
 
----Partitions one side from all other hosts.
+---Cuts the network between these hosts and all others.
 ---@param nodes Side
 ---@return Fault
 function isolate(nodes) end
 
----Degrades the network between two sides.
+---Degrades the network between two groups of hosts.
 ---@param from Side
 ---@param to Side?
 ---@param quality LinkOptions
@@ -1490,7 +1490,7 @@ function drop_message(options) end
 ---@param options DelayMessageOptions
 function delay_message(options) end
 
----The real clients of `slotscope serve`, as a side of a fault.
+---Returns a client that stands for the real clients of `slotscope serve`, so that a network fault can name them.
 ---@param program? string Only those that have given this name, or use a library of this name.
 ---@return Client
 function real_clients(program) end
@@ -1526,7 +1526,7 @@ function Fault:heal() end
 ---@param fault Fault?
 function heal(fault) end
 
----The n-th fault that the scenario created.
+---The n-th network fault that the scenario created.
 ---@param number integer
 ---@return Fault
 function fault(number) end
@@ -1561,10 +1561,10 @@ local Guarantees = {}
 ---@return Guarantees
 function Cluster:guarantees() end
 
----The slots of the keys that are written.
+---The slots of the test keys that Cluster:guarantees() writes.
 ---@return integer[]
 function Guarantees:slots() end
 
----Checks that the cluster converges, serves every slot, and has every confirmed key.
+---Checks that the cluster converges, serves every slot, and has every test key whose write WAIT confirmed.
 ---@return string[] causes
 function Guarantees:check() end

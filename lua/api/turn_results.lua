@@ -1,4 +1,4 @@
--- This module handles the results of a learner's try other than its goal: the measures on a knob's curve, and the learner's forecast.
+-- This module judges two results of a learner's try: the values that are plotted over a knob's slider (measures), and the learner's forecast of the outcome.
 local core = require "core"
 local check, duration, errors, tables = require "base.check", require "base.duration", require "base.errors", require "base.tables"
 local fail, shown, format = errors.fail, errors.shown, string.format
@@ -6,7 +6,7 @@ local fail, shown, format = errors.fail, errors.shown, string.format
 local turn_results = {}
 local MEASURES_MAX, FORECASTS_MAX = core.turn_measures_max, core.turn_forecasts_max
 
--- Measures. A duration is converted to seconds, or to milliseconds on a scale of less than two seconds.
+-- Measures: the values plotted over a knob's slider. Durations are in seconds, or in milliseconds if the measure's `max` is below 2 s.
 
 ---@class Measure
 ---@field title string
@@ -78,7 +78,7 @@ function turn_results.judge_measures(measures, results, what)
   return meets_all, rows
 end
 
--- Forecasts.
+-- Forecasts: the learner's prediction of the outcome of a try.
 
 ---@param forecast TurnForecast
 ---@param what string

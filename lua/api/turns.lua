@@ -38,7 +38,7 @@ local function begin_rows(kind, name, goal)
   return rows
 end
 
----Writes the TURN record, and adds the question. Returns the learner's value if this run is the branch that plays it.
+---Writes the TURN record of a knob, challenge or exercise, and adds it to the run's questions. Returns the learner's answer if this branch plays it.
 ---@param asked Asked
 ---@param rows Rows
 ---@return string?
@@ -96,7 +96,7 @@ local function play(what, try, fn)
   note_verdict(try, has_won and meets_goals, narration.format(what, sentence), rows)
 end
 
----Judges the answer of --set, if there is one.
+---If --set gives an answer to this question, grades it and records the result as a check of the scenario.
 ---@param asked Asked
 function turns.check_answer(asked)
   local given = core.setting(asked.name)
@@ -106,7 +106,7 @@ function turns.check_answer(asked)
   narration.expect(grade.points == 1, "your answer %s=%s: %s", asked.name, grade.plainest, grade.sentence)
 end
 
--- Knobs.
+-- The global `knob`, and its helpers.
 
 local knob_options = { [1] = "string", [2] = "string", label = "string", start = "any", from = "any", to = "any", step = "any", unit = "string",
   choices = "table", solution = "any", run = "function", measures = "table", examples = "table", forecast = "table" }
@@ -140,7 +140,7 @@ function turns.knob(options)
   local measures = add_curve(rows, options, values)
   add_forecast(rows, forecast)
   local asked = { kind = "knob", type = "try", name = name, text = options[2], most = 1, label = options.label, values = values, forecast = forecast }
-  -- if the lesson has read this setting itself, it passes it as `start`
+  -- Take the knob's value from --set, unless the lesson has read that setting itself and so passes it as the option `start`.
   local given = narration.answer_keys.fixed_at_read[name] == nil and core.setting(name) or nil
   local try = given and tries.read(asked, given, "--set " .. name) or { setting = values.start, value = values.text(values.start), forecast = forecast }
   add_row(rows, "label", options.label or name)
@@ -155,7 +155,7 @@ function turns.knob(options)
   if try.letter then turns.check_answer(asked) end
 end
 
--- Challenges.
+-- The global `challenge`, and its helpers.
 
 ---@param options ChallengeOptions
 ---@param letters string
@@ -199,14 +199,14 @@ function turns.challenge(options)
   add_forecast(rows, options.forecast)
   local tried = announce(challenge, rows)
   if tried then
-    local try = tried == "" and { value = "" } or tries.read(challenge, tried, name) -- tests check that a try without moves loses
+    local try = tried == "" and { value = "" } or tries.read(challenge, tried, name) -- the empty try lets tests check that doing nothing loses
     play(rows.what .. ": judge", try, function() return make_moves(options, try.value) end)
     core.end_try()
   end
   turns.check_answer(challenge)
 end
 
--- Exercises.
+-- The functions that show an exercise in the window.
 
 ---@param asked Asked
 ---@param rows Rows

@@ -7,9 +7,9 @@ local format, put, try = string.format, operation.put, admin.try
 
 local atomic = {}
 local POLL_INTERVAL = 20000000 -- 20 ms
-local RETRIES_MAX = 10 -- a Redis target retries once per second
+local RETRIES_MAX = 10 -- before a migration is cancelled; a Redis target retries once per second
 
--- Groups the consecutive moves of one source by target. Each group has its indices in the plan and its slot ranges.
+-- Groups the planned slot moves of one source node by target node. A group has the indices of its moves in the plan, and its slot ranges.
 local function groups_from(moves, first)
   local source, groups, by_target, i = moves[first + 1], {}, {}, first
   while moves[i] and moves[i + 1] == source do
@@ -27,7 +27,7 @@ local function groups_from(moves, first)
   return groups, i
 end
 
--- Returns the migrations that a node lists, newest first, each as a table of fields.
+-- Returns the atomic slot migrations that a node lists, newest first, each as a table of fields.
 local function migrations(state, member, line)
   local list = try(state, member, line or "CLUSTER GETSLOTMIGRATIONS")
   for i, flat in ipairs(list) do
@@ -39,8 +39,8 @@ local function migrations(state, member, line)
 end
 local function with_name(list, name) return tables.find(list, function(each) return each.name == name end) end
 
--- wait_for polls until a migration is in one of these final states. It asks both nodes, because a source that has lost its last slot becomes a replica of the target and
--- clears its list.
+-- The final states of an atomic migration in Valkey. wait_for polls both source and target for them, because a source that has lost its last slot becomes a replica of
+-- the target and clears its list of migrations.
 local over = { success = true, failed = true, cancelled = true }
 local function wait_for(state, from, to, name)
   while true do
@@ -99,11 +99,11 @@ local function fetch(state, from, to, group)
     task = task_at(state, to, id)
   end
   if task.state == "canceled" then return "cancelled", task.last_error end
-  while task_at(state, from, id).state == "stream-eof" do core.sleep(POLL_INTERVAL) end -- until that state ends, the source accepts no other task
+  while task_at(state, from, id).state == "stream-eof" do core.sleep(POLL_INTERVAL) end -- in the state stream-eof, the source accepts no other migration
   return "success"
 end
 
--- Performs all moves from one source. Returns the number of keys, and the index of the next source.
+-- Migrates all planned slots of one source node. Returns the number of keys, and the index in `moves` of the next source's first slot.
 local function move_from(state, moves, first, after)
   local groups, next_one = groups_from(moves, first)
   local from, keys = state.members[moves[first + 1]], 0

@@ -9,7 +9,7 @@ local fail, shown, format, put = errors.fail, errors.shown, string.format, opera
 
 local balance = {}
 
--- One function for each value of `by`. Each returns a table from slot to weight; a missing weight is 0.
+-- One function for each value of the option `by` of rebalance. Each returns a table from slot to its load (keys, bytes or requests); nil means 0.
 local weigh = {}
 function weigh.keys(state, owner)
   local weights = {}

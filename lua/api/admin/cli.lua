@@ -20,7 +20,7 @@ function admin.address(state, node) return state.console and state.console.addre
 ---@param node Node
 ---@return table member
 function admin.connect(state, node)
-  local host, login = registry.node_hosts[node], state.login -- host is nil if no node has the typed address
+  local host, login = registry.node_hosts[node], state.login -- host is nil if the user has typed an address that no node has
   if not state.console then machines.await_boot(node) end
   local conn = host and core.connect(host, nil, not state.console)
   state.conns[#state.conns + 1] = conn
@@ -56,7 +56,7 @@ local function log_in(state, member, limit)
   local status, reply = core.call(limit, credentials.auth_line(member.login), nil, member.conn)
   if status ~= "done" and status ~= "error" then return status end
   member.login = nil
-  if status == "done" or not state.login then return nil end -- without explicit credentials the connection is trusted
+  if status == "done" or not state.login then return nil end -- a failed AUTH is an error only if the scenario gave the credentials
   admin.print_error(state, member, reply)
   operation.stop(format("%s replied \"%s\" to AUTH as user %s; check the options user and password, or omit them", member.node.name, reply,
     state.login.user or "default"))
@@ -80,7 +80,7 @@ function admin.ask(state, member, line, timeout)
   if not status and not state.over then status, reply = core.call(timeout or REPLY_TIMEOUT, line, nil, member.conn) end
   if state.over then error({ failure = state.err }, 0) end
   if status == "done" then return reply end
-  if status == "error" and reply:find "^NOPERM" and not state.console then -- a missing permission ends a scenario's operation
+  if status == "error" and reply:find "^NOPERM" and not state.console then -- outside the terminal, an ACL error ends the whole operation
     admin.print_error(state, member, reply)
     operation.stop(format("%s replied \"%s\"", member.node.name, reply))
   end
@@ -88,7 +88,7 @@ function admin.ask(state, member, line, timeout)
   return nil, resp.failures[status], true
 end
 
----Like ask(), but an error is printed and ends the operation.
+---Sends a command to a node and returns the reply. If the command fails, it prints the error and ends the operation.
 ---@param state table
 ---@param member table
 ---@param line string
@@ -100,7 +100,7 @@ function admin.try(state, member, line)
   error({ failure = resp.describe_error(member.node.name, err, errors.shortened(line, 60)) }, 0)
 end
 
----Reads a line of CLUSTER NODES into `member`.
+---Parses a line of CLUSTER NODES into `member`, the table that describes one node.
 ---@param member table
 ---@param line string
 function admin.parse_member(member, line)
@@ -122,7 +122,7 @@ function admin.parse_member(member, line)
   end
 end
 
----Sends CLUSTER NODES and reads the line `myself`.
+---Sends CLUSTER NODES to a node, and stores in `member` what the line with the flag myself says.
 ---@param state table
 ---@param member table
 ---@return string? nodes
@@ -147,7 +147,7 @@ local function node_at(ip, port)
   return host and registry.by_host[host] or registry.published[ip .. ":" .. port]
 end
 
--- Adds the node of a CLUSTER NODES line to the members, unless it is unreachable or flagged as failing.
+-- Connects to the node of a CLUSTER NODES line and adds it to state.members, unless it is unreachable or flagged as failing.
 local function load_peer(state, line)
   local ip, port, flags = line:match "^%S+ ([^@%s]*):(%d+)@%S* (%S+)"
   local node = node_at(ip, port)
@@ -174,7 +174,7 @@ function admin.member_with(state, id)
   return tables.find(state.members, function(member) return member.id == id end)
 end
 
----Loads the cluster through `member`: connects to every node that it lists.
+---Discovers the cluster as redis-cli does: connects to every node in the CLUSTER NODES of `member`, and fills state.members.
 ---@param state table
 ---@param member table
 function admin.load_from(state, member)
@@ -202,7 +202,7 @@ function admin.first_running(nodes, except)
   return tables.find(nodes, function(each) return each ~= except and each:status() == "running" end)
 end
 
----Loads the cluster through the first running node.
+---Discovers the cluster, starting from the first of `nodes` that is running, and connects to all of its nodes.
 ---@param state table
 ---@param nodes Node[]
 ---@param except Node?
@@ -250,7 +250,7 @@ function admin.info(state)
   return object.strict({ keys = sum, primaries = primaries }, "the result of info")
 end
 
----Whether all members report the same slot owners.
+---Whether all nodes to which the tool is connected report the same slot owners.
 ---@param state table
 ---@return boolean
 function admin.agree(state)
@@ -298,7 +298,7 @@ local function covers_all_slots(state)
   return covered == 16384
 end
 
--- Repairs open slots until one repair fails, and returns that failure so that the check can continue.
+-- Calls `repair` for each open slot. It returns the first failure instead of raising it, so that --cluster check can continue.
 local function repair_open(state, slots, repair)
   for _, slot in ipairs(slots) do
     local ok, failure = pcall(repair, state, slot)
@@ -344,7 +344,7 @@ function admin.check(state, quiet, repair)
   return #state.problems == 0, #open
 end
 
----Loads and checks the cluster. Retries for 10 s while the nodes disagree, and keeps the output of the last attempt.
+---Discovers the cluster and runs --cluster check. Retries for 10 s while the nodes disagree, and keeps the output of the last attempt.
 ---@param state table
 ---@param nodes Node[]
 ---@param what string?

@@ -1,5 +1,5 @@
--- Executes step-wise operations. Each iteration inspects the cluster, plans the remaining steps, and performs the first one.
--- An operation can therefore be killed at any command: the next one inspects the cluster and continues.
+-- This module runs step-wise operations, such as c:scale and c:rolling_restart. Each iteration inspects the cluster, plans the remaining steps, and
+-- performs the first one. An operation can therefore be killed at any command: the next operation inspects the cluster and continues.
 local core = require "core"
 local errors, tables = require "base.errors", require "base.tables"
 local registry = require "hosts.registry"
@@ -8,8 +8,8 @@ local fail, format, put = errors.fail, string.format, operation.put
 
 local executor = {}
 
--- The text for each kind of step. A step is { kind, node, other = node, slots = {...} }, as in sim/trace/narration/steps.h. With `again`, a replica
--- is reset and rejoins. Consecutive steps of one kind with `together` are all started before the first is awaited.
+-- `labels` describes each kind of step of an operation. A step is { kind, node, other = node, slots = {...} } (sim/trace/narration/steps.h). An "add"
+-- with `again` resets a replica, which rejoins. Consecutive steps of one kind with `together` all start before the first is awaited.
 
 local labels = {
   restart = function(step) return format("%s restarts", step[2]) end,
@@ -32,7 +32,7 @@ local function row_of(step)
   return table.concat(cells, "\t")
 end
 
--- Records the completed and the remaining steps in the trace.
+-- Writes the completed and the remaining steps of the operation to the trace, if the list has changed.
 local function record_steps(state, rest)
   local rows = {}
   for i = 1, #state.done do rows[i] = row_of(state.done[i]) end
@@ -42,15 +42,15 @@ local function record_steps(state, rest)
   state.listed = text
 end
 
-executor.actions = {} -- kind -> function(state, step, view); restart.lua and replace.lua define them
-executor.starts = {} -- kind -> function that sends the first commands of a step, before its action; optional
+executor.actions = {} -- kind of step -> function(state, step, view) that performs it; see restart.lua and replace.lua
+executor.starts = {} -- kind of step -> optional function that sends the step's first commands, without awaiting their effect
 
 local function start_step(state, step, view)
   local start = executor.starts[step[1]]
   if start then start(state, step, view) end
 end
 
--- Returns the first step, and the following steps that run together with it.
+-- Returns the first step of an operation's plan, plus the following steps of the same kind that may run concurrently with it.
 local function first_batch(steps)
   local count = 1
   while steps[count].together and steps[count + 1] and steps[count + 1].together do
@@ -80,7 +80,8 @@ local function with_joining(state, view, rest)
   return rest
 end
 
----Performs steps until none is left, calling `plan` for the remaining steps each time. With `once`, it stops after the first batch.
+---Performs the steps of an operation until none is left, calling `plan` each time for the remaining steps. With `once`, it stops after the first step
+---and those that run concurrently with it.
 ---@param state table
 ---@param plan fun(look: table): table[]
 ---@param once boolean?
@@ -113,7 +114,7 @@ function executor.execute(state, plan, once)
   return state.done
 end
 
----Returns the cluster's table of progress notes. It outlives a killed operation, so that the next operation can continue.
+---Returns the table in which operations on this cluster save their progress, so that the next operation can continue one that was killed.
 ---@param self Cluster
 ---@return table
 function executor.notes(self)
@@ -121,7 +122,7 @@ function executor.notes(self)
   return registry.members[self].notes
 end
 
----Like operation.run(), but also prepares the state that a step-wise operation needs.
+---Runs `work` as an administrative operation, after adding the cluster, its nodes and the counters of moved slots and keys to its state.
 ---@param self Cluster
 ---@param name string
 ---@param options table

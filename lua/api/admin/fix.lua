@@ -63,7 +63,7 @@ local function with_most_keys(state, list, slot)
   return best
 end
 
--- The primaries that own the slot or hold keys in it.
+-- Returns the primaries that own the slot or hold keys in it.
 local function find_owners(state, slot)
   local owners = {}
   for _, member in ipairs(admin.primaries(state)) do
@@ -77,7 +77,7 @@ local function find_owners(state, slot)
   return owners
 end
 
--- The migrating and the importing nodes. A non-owner with keys in the slot counts as importing.
+-- Returns the primaries that are migrating the slot, and those that are importing it. A non-owner with keys in the slot counts as importing.
 local function find_marks(state, slot, owner)
   local migrating, importing = {}, {}
   for _, member in ipairs(admin.primaries(state)) do
@@ -118,7 +118,7 @@ local function settle_owner(state, slot, owners, migrating, importing)
   return owner
 end
 
--- Case 2 of fix: nodes import the slot, but none migrates it. Their keys move to the owner.
+-- Case 2 of redis-cli --cluster fix: nodes import the slot, but none migrates it. Their keys move to the owner.
 local function collect(state, slot, owner, importing)
   put(state, ">>> Case 2: Moving all the %d slot keys to its owner %s\n", slot, owner.address)
   for _, member in ipairs(importing) do
@@ -133,7 +133,7 @@ local function collect(state, slot, owner, importing)
   end
 end
 
--- Case 3 of fix: one node migrates the slot, and several import it without keys. If the source's target is among them, it gets the slot.
+-- Case 3 of --cluster fix: one node migrates the slot, and several import it without keys. If the source's target is among them, it gets the slot.
 local function choose_target(state, slot, source, importing)
   local target
   for _, member in ipairs(importing) do
@@ -154,7 +154,7 @@ local function choose_target(state, slot, source, importing)
   return true
 end
 
--- Case 4 of fix: a node migrates the slot, but none imports it. If that node is the owner or has no keys, the slot is closed.
+-- Case 4 of --cluster fix: a node migrates the slot, but none imports it. If that node is the owner or has no keys, the slot becomes STABLE.
 local function close_source(state, slot, source, owner)
   if source ~= owner and lists_keys(state, source, slot, 10) then return false end
   put(state, ">>> Case 4: Closing slot %d on %s\n", slot, source.address)
@@ -265,7 +265,7 @@ local function fix_holes(state, owner)
   end
 end
 
----Checks the loaded cluster and repairs it. `state.fixed` counts the repaired slots.
+---Runs --cluster check on the connected nodes, and repairs open and uncovered slots. `state.fixed` counts the repaired slots.
 ---@param state table
 ---@param quiet boolean?
 ---@return boolean was_healthy
@@ -274,7 +274,7 @@ function fix.check(state, quiet)
   return (admin.check(state, quiet, { open_slot = fix_open, holes = fix_holes }))
 end
 
--- Whether all reachable nodes report the same owners. The last change may still be propagating.
+-- Whether all reachable nodes report the same slot owners; they do not while a change is still propagating.
 local function agree(view)
   local first
   for _, row in ipairs(view.rows) do
@@ -310,7 +310,7 @@ function fix.repair(state)
   session.poll(state, "all nodes agree about the slots", SETTLE_TIMEOUT, is_settled)
 end
 
----Runs the repair as an operation of its own.
+---Runs redis-cli --cluster fix as a separate operation, not as a part of another one.
 ---@param nodes Node[]
 ---@param options FixOptions
 ---@param rolls_forward boolean move the keys of an interrupted migration before its owner changes, as fix.repair does

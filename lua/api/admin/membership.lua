@@ -1,4 +1,4 @@
--- create, add_node and del_node, as redis-cli performs them (docs/protocol.md §9.11 and §9.12).
+-- This module creates a cluster, and adds and removes nodes, as redis-cli --cluster does (docs/protocol.md §9.11 and §9.12).
 local core = require "core"
 local check, duration, errors = require "base.check", require "base.duration", require "base.errors"
 local resp, scheduler, tables = require "base.resp", require "base.scheduler", require "base.tables"
@@ -20,7 +20,7 @@ local function must_be_empty(state, member)
     "key in database 0.", member.address)
 end
 
----Connects to a node that must be empty.
+---Connects to a node that is to join a cluster, and ends the operation unless that node is empty.
 ---@param state table
 ---@param node Node
 ---@param is_added boolean?
@@ -44,7 +44,7 @@ local function meet_first(state, member)
   try(state, member, format("CLUSTER MEET %s %d%s", first.node.ip, first.node.port, state.console and " " .. first.bus_port or ""))
 end
 
--- Prints which cluster bus links the members report as down.
+-- Prints which cluster bus links the nodes report as down.
 local function print_links(state)
   local silent, names = {}, {}
   for _, member in ipairs(state.members) do
@@ -89,8 +89,8 @@ local function await_known(state, nodes)
   core.warn(state.line, state.method .. " is incomplete", "the nodes do not all know each other after 10 min")
 end
 
----Prints the planned slots and replicas. Like redis-cli, it takes the replicas in turn from the nodes after the primaries, the first of those nodes
----last.
+---Prints the slots and replicas that --cluster create plans. Like redis-cli, it lists the replicas in node order, but with the first one moved to the
+---end.
 ---@param state table
 ---@param plan table[]
 ---@param replicas integer?
@@ -102,7 +102,7 @@ function membership.print_allocation(state, plan, replicas)
   for rank, i in ipairs(primaries) do put(state, "Master[%d] -> Slots %d - %d\n", rank - 1, plan[i].first, plan[i].last) end
   if rest[1] then table.insert(rest, table.remove(rest, 1)) end
   local even = replicas or #rest // #primaries
-  for round = 1, 2 do -- the second round assigns the remainder
+  for round = 1, 2 do -- round 1 prints an equal number of replicas for each primary, round 2 the extra ones
     if round == 2 and #rest > even * #primaries then put(state, "Adding extra replicas...\n") end
     for _, primary in ipairs(primaries) do
       local count = 0
@@ -130,7 +130,7 @@ function membership.print_members(state, plan)
   end
 end
 
----Makes a cluster of the members, and checks it.
+---Forms a cluster from the connected nodes: assigns the planned slots, epochs and replicas, sends CLUSTER MEET, and runs --cluster check.
 ---@param state table
 ---@param plan table[]
 function membership.form(state, plan)
@@ -174,7 +174,7 @@ function cluster_methods.create(self, options)
   options = operation.check_options(options or {}, { replicas = "number" }, "create")
   local replicas = check.integer(options.replicas or registry.members[self].replicas, 0, 20, "create: replicas")
   if registry.members[self].formed then
-    if replicas == registry.members[self].replicas then return end -- a no-op, so that adding `formed = true` breaks no scenario
+    if replicas == registry.members[self].replicas then return end -- so that a scenario that calls create() also works with `formed = true`
     fail("create: the cluster is already formed, with %d replicas per primary", registry.members[self].replicas)
   end
   local plan = clusters.plan(nodes, replicas, "create")
@@ -227,7 +227,7 @@ function membership.set_listed(cluster, node, is_member)
   clusters.set_member(cluster, node, is_member)
 end
 
----Adds a node to the loaded cluster.
+---Adds a node to the cluster to which the operation is connected, as --cluster add-node does.
 ---@param state table
 ---@param node Node
 ---@param replica_of string|boolean|nil the ID of its primary, or true for the one with the fewest replicas
@@ -273,7 +273,7 @@ function cluster_methods.add_node(self, node, options)
   end)
 end
 
----Removes a node from the loaded cluster. valkey-cli also removes one that is unreachable.
+---Removes a node from the cluster, as --cluster del-node does. valkey-cli also removes a node that is unreachable.
 ---@param state table
 ---@param id string
 ---@return Node?

@@ -7,7 +7,7 @@ local format, put, ask, try = string.format, operation.put, admin.ask, admin.try
 
 local migration = {}
 
----Adds up what `visit` returns in each database of the member.
+---Calls `visit` in each database of a node, and returns the sum of the results.
 ---@param state table
 ---@param member table
 ---@param visit fun(database: integer): integer
@@ -16,8 +16,8 @@ function migration.sum_databases(state, member, visit)
   return databases.sum(member.node, function(line) try(state, member, line) end, visit)
 end
 
--- Sends a command after the delay of the option `pace`. A reshard or rebalance from the terminal reports an error in the format
--- `state.move_error`.
+-- Sends a command after the delay that the option `pace` sets. An error ends the operation; a reshard or rebalance that was typed in the
+-- terminal prints it with the format string `state.move_error`.
 local function paced(state, member, line)
   if state.pace then core.sleep(state.pace) end
   if not state.move_error then return try(state, member, line) end
@@ -56,7 +56,7 @@ local function is_served(state, member, slot)
   return tables.find(try(state, member, "CLUSTER SLOTS"), function(range) return slot >= range[1] and slot <= range[2] end)
 end
 
--- Retries a failed MIGRATE where redis-cli does.
+-- Retries a failed MIGRATE in the cases in which redis-cli does: after BUSYKEY, or if the slot is not served.
 local function migrate_again(state, from, to, slot, names, database, how, err)
   local busy = err:find("BUSYKEY", 1, true) ~= nil
   if busy then
@@ -93,9 +93,9 @@ local function move_keys(state, from, to, slot, database, how)
   end
 end
 
--- Sends SETSLOT NODE to the source, and like valkey-cli ignores the errors of a role change. A primary that has lost its last slot may
--- already be a replica. In Valkey it can become one while SETSLOT waits for its replicas, or those may leave first. The target's claim
--- reaches the source anyway.
+-- Sends SETSLOT NODE to the source of a migration. Like valkey-cli, it ignores the errors that arise because a source that loses its last
+-- slot becomes a replica: before the command or, in Valkey, while SETSLOT waits for the source's replicas, which may also leave first. The
+-- source learns the new owner from the target anyway.
 local function assign_at_source(state, from, line)
   if state.pace then core.sleep(state.pace) end
   local reply, err = ask(state, from, line)

@@ -1,5 +1,5 @@
--- Runs an operation, in the foreground or the background: its handle, its output, its errors and its trace records.
--- An operation that was typed in the terminal has `state.console` (lua/api/terminal/tool_console.lua).
+-- This module runs an administrative operation, such as a reshard, in the foreground or the background, and keeps its output, errors and trace
+-- records. An operation that was typed in the terminal has `state.console` (lua/api/terminal/tool_console.lua).
 local core = require "core"
 local check, duration, errors = require "base.check", require "base.duration", require "base.errors"
 local object, scheduler = require "base.object", require "base.scheduler"
@@ -8,7 +8,7 @@ local narration = require "narration"
 local fail, shown, format, cluster_methods = errors.fail, errors.shown, string.format, registry.Cluster.methods
 
 local operation = {}
-local PAUSED = "somebody lets it go on" -- released scenarios compare operation.waits_for with this value
+local PAUSED = "somebody lets it go on" -- operation.waits_for while paused; existing scenarios compare with this text
 local Operation = object.class("operation")
 local operation_methods, states = Operation.methods, {}
 Operation.__index = function(self, key)
@@ -77,7 +77,7 @@ function operation_methods.again(self)
   return state.again()
 end
 
----Records what a step-wise operation is waiting for.
+---Writes to the trace which step a multi-step operation, such as c:scale, has reached, and what it is waiting for.
 ---@param state table
 function operation.record_step(state)
   if state.over or not state.at then return end
@@ -101,10 +101,10 @@ end
 ---@return string
 function operation.text(state) return table.concat(state.printed) end
 
--- The most bytes of output in one narration record.
+-- The most bytes of an operation's output that go into one narration record.
 local PIECE_MAX = 1900
 
----Adds the output that has not been shown yet to the narration, if the option `show` is set.
+---Copies the operation's new output to the narration, if the scenario has set the option `show`.
 ---@param state table
 function operation.flush(state)
   local text = state.unseen
@@ -116,7 +116,7 @@ function operation.flush(state)
   end
 end
 
----Appends to the output.
+---Appends text to the operation's output. With further arguments, `text` is a format string.
 ---@param state table
 ---@param text string
 ---@param ... any
@@ -128,14 +128,14 @@ function operation.put(state, text, ...)
   if state.show then state.unseen = state.unseen .. text end
 end
 
----Sets the kind of the following output, such as "error", if the operation runs in the terminal.
+---Tells the terminal what kind of output follows, such as "error". It does nothing unless the operation was typed there.
 ---@param state table
 ---@param ... any
 function operation.section(state, ...)
   if state.console then state.console.section(...) end
 end
 
----Prints a problem of the cluster; redis-cli counts these lines.
+---Prints an error that the tool has found in the cluster, and adds it to state.problems, which makes --cluster check fail.
 ---@param state table
 ---@param text string
 ---@param ... any
@@ -229,7 +229,7 @@ local function run(state, work)
     if type(result) ~= "table" or not result.failure then error(result, 0) end
     result, err = nil, result.failure
   end
-  if not state.over then -- otherwise the operation was killed deliberately
+  if not state.over then -- state.over is already set if the operation was killed
     state.over, state.result, state.err = true, result, err
     local is_reported = state.raises or state.console
     if result == nil and err and not is_reported then core.warn(state.line, state.method .. " failed", err, state.name ~= nil, state.show) end

@@ -28,7 +28,7 @@ local function snapshot_of(view)
   return object.strict(snapshot, "the view")
 end
 
--- The actions that a scenario's own function may return. They run immediately, without the safety checks of the step-wise operations.
+-- The actions that a scenario's own function, passed to c:reconcile, may request. They run immediately, without the safety checks of c:scale and similar operations.
 local actions = {
   restart = function(_, node)
     node:restart()
@@ -55,7 +55,7 @@ local function check_action(action)
   registry.host_of(action[2], "reconcile: the node of the action")
 end
 
--- The steps towards a desired state: first restart unreachable nodes, then scale, then spread over the zones.
+-- Plans the steps towards the desired state of the cluster: first restart unreachable nodes, then scale, then spread over the zones.
 local function plan_towards(state, view, desired)
   local unreachable = tables.filter(view.rows, function(row) return not row.answers end)
   local steps = tables.map(unreachable, function(row) return { "restart", row.node } end)

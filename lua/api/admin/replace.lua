@@ -1,4 +1,4 @@
--- The steps add, follow, move and remove, and the operations replace and drain.
+-- This module implements c:replace and c:drain, and the steps that operations share: add a node, make it a replica, move slots, and remove a node.
 local core = require "core"
 local duration, object = require "base.duration", require "base.object"
 local resp, tables = require "base.resp", require "base.tables"
@@ -68,7 +68,7 @@ local function all_know(state, node, id)
   return true
 end
 
--- The node joins as an empty primary; a replica is reset first.
+-- Begins to add a node: starts it if necessary, resets it if it is a replica, and sends CLUSTER MEET, so that it joins as an empty primary.
 ---@param state table
 ---@param step table
 ---@param view table
@@ -169,8 +169,8 @@ local function await_clients(state)
   session.poll(state, "clients have been redirected", remaining, function() return state.over end)
 end
 
--- Removes a node. All others must forget it within 60 s, or gossip brings it back. With `graceful`, it first gets time to redirect clients. SHUTDOWN is not used, because clients
--- count each idle connection that it closes as an error.
+-- Removes a node. All others must forget it within 60 s, or gossip brings it back. With `graceful`, it first gets time to redirect clients. It is powered off, because clients
+-- would count each idle connection that SHUTDOWN closes as an error.
 ---@param state table
 ---@param step table
 ---@param view table
@@ -191,7 +191,7 @@ function executor.actions.remove(state, step, view)
     return true
   end)
   if row.answers then session.command(state, node, "CLUSTER RESET SOFT") end
-  core.process("power_off", registry.node_hosts[node]) -- refused if it is already off
+  core.process("power_off", registry.node_hosts[node]) -- the error for a node that is already off is ignored
   registry.expected_status[registry.node_hosts[node]] = "dead"
   tables.remove(state.nodes, node)
   registry.members[state.cluster].names[node.name] = nil
@@ -230,13 +230,13 @@ local function with_fewest_replicas(view, except)
   return best
 end
 
--- Synchronizes the new node, promotes it if necessary, and removes the old one.
+-- Plans the steps that replace a node: add and synchronize the new node, promote it if necessary, and remove the old one.
 local function plan_replace(view, old, new)
   local steps = {}
   local from, to = view.of[old], view.of[new]
   if not from then return steps end
   if not to then steps[1] = { "add", new } end
-  local is_lost = from.slots > 0 and not from.answers -- there was no replica to promote
+  local is_lost = from.slots > 0 and not from.answers -- the old node is a dead primary that no replica has taken over from
   local primary = to and (to.primary or to.slots > 0 and to) or from.primary or from.slots > 0 and from or with_fewest_replicas(view, from)
   if is_lost then
     for _, step in ipairs(replace.share_slots(view, from, { { node = new } })) do steps[#steps + 1] = step end
@@ -281,7 +281,7 @@ function cluster_methods.replace(self, node, options)
   end)
 end
 
--- Promotes a replica or, without one, moves the slots to the other primaries. The node is then reset.
+-- Plans the steps that empty a node: promote one of its replicas or, without one, move its slots to the other primaries; then reset it.
 local function plan_drain(view, node)
   local row, steps = view.of[node], {}
   if row.slots > 0 then

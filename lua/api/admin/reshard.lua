@@ -24,7 +24,7 @@ end
 
 local FSYNC = 2000000 -- ns; target and source write a new config epoch to disk before they reply
 
--- The round-trip time to each primary in ns, averaged over three PINGs, by member index.
+-- Returns the round-trip time to each primary in ns, averaged over three PINGs. The table has the indices of state.members.
 local function measure(state)
   local spans = {}
   for i, member in ipairs(state.members) do
@@ -37,7 +37,7 @@ local function measure(state)
   return spans
 end
 
--- Estimates the duration as the sum of commands, network round trips, work on keys and new epochs. Nothing is moved.
+-- Estimates how long the planned slot migrations take, as the sum of commands, network round trips, work on keys and new epochs. Nothing is moved.
 local function forecast(state, moves, how)
   local call, all, blocked, connected = measure(state), 0, {}, {}
   for _, span_of in pairs(call) do all = all + span_of end
@@ -147,7 +147,7 @@ function cluster_methods.move_slot(self, slot, to, options)
   end, options.plan)
 end
 
--- redis-cli prints a line for each slot, and valkey-cli one for each source.
+-- Formats the plan of a reshard: redis-cli prints a line for each slot, and valkey-cli one for each source node.
 local function plan_lines(state, moves)
   local lines, slots = {}, {}
   for i = 1, #moves, 3 do
@@ -195,7 +195,7 @@ function resharding.plan(state, slots, sources, target)
   return moves
 end
 
--- The moves for a range of slots, grouped by source so that each is emptied in one pass.
+-- Plans the migration of a range of slots to `target`. The slots are grouped by their present owner, so that each source is visited once.
 local function plan_range(owners, first, last, target)
   local from, sources, moves = {}, {}, {}
   for slot = first, last do
@@ -260,7 +260,7 @@ function cluster_methods.reshard(self, options)
   end, options.plan)
 end
 
--- Groups consecutive moves with the same source and target. Returns a table from the first index of each group to its size.
+-- Groups consecutive slot moves of a plan that have the same source and target. Returns a table from the first index of each group to its size.
 local function groups_of(moves)
   local counts, first = {}, 1
   for i = 1, #moves, 3 do

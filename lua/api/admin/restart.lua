@@ -1,5 +1,5 @@
--- rolling_restart and resize. A replica is promoted before its primary stops, and a node stops only when the rest of its shard
--- is synchronized.
+-- This module implements c:rolling_restart and c:resize. A replica is promoted before its primary stops, and a node stops only when the rest of its shard is
+-- synchronized.
 local core = require "core"
 local duration, errors = require "base.duration", require "base.errors"
 local object, tables = require "base.object", require "base.tables"
@@ -53,7 +53,7 @@ function executor.actions.promote(state, step)
   end
   session.await(state, format("%s replicates %s", old, node), START_TIMEOUT, format("%s did not become a replica of %s after the failover.", old, node), function()
     local role, host = role_of(state, old)
-    return role == "slave" and addresses.leads_to(host, node) or not role -- a crashed node follows when it restarts
+    return role == "slave" and addresses.leads_to(host, node) or not role -- an old primary that is down becomes a replica when it restarts
   end)
   executor.notes(state.cluster).handed_over_at = core.now()
 end
@@ -97,7 +97,7 @@ function restart.await_others(state, view, row)
   end
 end
 
--- Waits until all nodes know the new primary. A node that saw the old primary return as a replica before that would have uncovered slots.
+-- Waits until all nodes know that a promoted replica is now the primary. A node that first saw the old primary restart as a replica would consider its slots uncovered.
 local function await_owner_known(state, view, primary)
   local function is_outdated(text)
     local at = text and ("\n" .. text):find("\n" .. primary.id .. " ", 1, true) -- a plain search, because a pattern is much slower
@@ -131,7 +131,7 @@ local function pause(state)
   operation.record_step(state)
 end
 
--- A primary without replicas saves its data first. `state.change(node)` reconfigures the node while it is down.
+-- Restarts a node. A primary without replicas (`alone`) saves its data first. `state.change(node)` reconfigures the node while it is down.
 local function stop_and_start(state, row, alone)
   local node = row.node
   pause(state)
@@ -167,7 +167,7 @@ function executor.actions.restart(state, step, view)
   local on_timeout = format("%s is still unreachable %s after its start.", node, duration.from_ns(START_TIMEOUT))
   session.await(state, format("%s is reachable again", node), START_TIMEOUT, on_timeout, function()
     if core.ended_badly(registry.node_hosts[node]) then
-      notes.started = nil -- the next operation will start the node again
+      notes.started = nil -- so that a repeated operation starts this node again
       operation.abort(state, "%s exited with an error during startup. See its log.", node)
     end
     return session.info(state, node, "server")
@@ -177,7 +177,7 @@ function executor.actions.restart(state, step, view)
   notes.started, notes.done[node] = nil, true
 end
 
--- Orders the shards by their first node, which role changes do not affect.
+-- Returns the shards, ordered by the earliest of their nodes in the cluster's list, so that failovers do not change the order.
 local function in_order(view)
   local list = topology.shards(view)
   for _, shard in ipairs(list) do
@@ -208,7 +208,7 @@ local function plan_restarts(view, pending)
   return steps
 end
 
--- Notes which nodes have restarted, so that the next operation continues if this one is killed.
+-- Restarts the nodes one by one. It remembers which have restarted, so that the next operation continues if this one is killed.
 local function restart_all(state, key, nodes, change)
   local all = executor.notes(state.cluster)
   local notes = all[key] or { done = {} }

@@ -17,7 +17,7 @@ local function count_zone(rows, zone)
   return count
 end
 
--- Selects the primaries with the fewest slots. Ties go to the zone with the most primaries, then to the last node.
+-- Selects the `count` primaries to remove: those with the fewest slots. Ties go to the zone with the most primaries, then to the last node.
 local function choose_leaving(owners, count)
   local leaving = {}
   for _ = 1, count do
@@ -32,7 +32,7 @@ local function choose_leaving(owners, count)
   return leaving
 end
 
--- The move steps that give each row of `keep` an equal share and empty the rows of `leaving`.
+-- Plans the slot migrations that give each primary in `keep` an equal share of the slots, and leave none to those in `leaving`.
 local function share_out(view, keep, leaving)
   local owner, has, wants, steps = topology.slot_owners(view.rows), {}, {}, {}
   for _, list in ipairs { keep, leaving } do
@@ -42,7 +42,7 @@ local function share_out(view, keep, leaving)
     local list = has[owner[slot]]
     if list then list[#list + 1] = slot end
   end
-  local by_slots = { table.unpack(keep) } -- the nodes with the most slots keep the remainder
+  local by_slots = { table.unpack(keep) } -- if the slots do not divide evenly, the nodes with the most get one extra
   tables.sort(by_slots, function(a, b) return #has[a] > #has[b] end)
   for i, row in ipairs(by_slots) do wants[row] = 16384 // #keep + (i <= 16384 % #keep and 1 or 0) end
   local takers, at = {}, 1
@@ -66,7 +66,7 @@ local function share_out(view, keep, leaving)
   return steps
 end
 
--- Removes from the pool, and returns, the node whose zone has the fewest of the `taken` nodes.
+-- Removes a node from `pool` and returns it. To spread nodes over zones, it picks the one whose zone has the fewest of the nodes in `taken`.
 local function pick(pool, taken)
   local best, fewest
   for _, row in ipairs(pool) do
@@ -76,7 +76,7 @@ local function pick(pool, taken)
   return best and tables.remove(pool, best)
 end
 
--- The zone with the fewest of the `taken` nodes; ties go to the zone with the fewest nodes overall.
+-- Returns the zone for a new node: the one with the fewest of the nodes in `taken`, or in a tie with the fewest nodes overall.
 local function emptiest_zone(view, taken)
   local best, fewest, all
   for _, row in ipairs(view.rows) do
@@ -87,7 +87,7 @@ local function emptiest_zone(view, taken)
   return best
 end
 
--- Rows for nodes that were started but have not joined yet.
+-- Returns entries like those of view.rows for the nodes that c:scale has started, but that have not joined the cluster yet.
 local function spare_rows(view, notes)
   local rows = {}
   for _, node in ipairs(notes.spares) do
@@ -96,7 +96,7 @@ local function spare_rows(view, notes)
   return rows
 end
 
--- Returns the primaries with slots, and the unused nodes.
+-- Returns two lists: the primaries with slots, and the unused nodes, which have no slots and replicate no primary.
 local function sort_rows(view, notes)
   local owners, free = {}, spare_rows(view, notes)
   for _, row in ipairs(view.rows) do
@@ -115,8 +115,8 @@ local function must_answer(state, view)
   end
 end
 
--- Notes the nodes of the shards that are dissolved. Later plans could not identify them, because an emptied primary and its replicas become replicas
--- of the node that took its last slot.
+-- Remembers which nodes belong to the shards that are being removed. They could not be identified later, because a primary that loses its last slot,
+-- and its replicas, become replicas of the node that took that slot.
 local function note_retiring(notes, view, keep, leaving)
   notes.retiring = notes.retiring or {}
   for _, row in ipairs(keep) do notes.retiring[row.node] = nil end
@@ -126,7 +126,7 @@ local function note_retiring(notes, view, keep, leaving)
   end
 end
 
--- Waits for the full synchronization of the nodes of a dissolved shard that are kept as replicas.
+-- Waits for the full synchronization of the nodes of a removed shard that stay in the cluster as replicas of other primaries.
 local function await_reused(state, notes, view)
   for _, row in ipairs(view.rows) do
     if notes.retiring[row.node] and row.primary then topology.await_sync(state, row.node, row.primary.node) end
@@ -158,7 +158,7 @@ function scale.plan(state, view, primaries, replicas)
     return { node = node, slots = 0, is_new = true, answers = true }
   end
 
-  -- Choose the surplus replicas: first those from a dissolved shard, then those in a zone where their shard has another node.
+  -- Choose the surplus replicas: first those that came from a removed shard, then those in a zone where their shard has another node.
   local followers, surplus = {}, {}
   local function dismiss(row, list)
     while #list > replicas do
@@ -193,7 +193,7 @@ function scale.plan(state, view, primaries, replicas)
   for _, row in ipairs(view.rows) do
     if row.primary and row.primary.slots == 0 and not followers[row.primary] then table.insert(surplus, 1, row) end
   end
-  local after = {} -- "follow" steps that come after the moves, because their nodes still own slots
+  local after = {} -- steps that make a node a replica, but must wait until its shard has given away its slots
   for _, row in ipairs(keep) do
     local list = followers[row]
     while #list < replicas do
@@ -215,7 +215,7 @@ function scale.plan(state, view, primaries, replicas)
   for _, step in ipairs(after) do steps[#steps + 1] = step end
   for _, list in ipairs { surplus, late, free } do
     for _, row in ipairs(list) do
-      -- An operation that was killed may have introduced a new node that is no longer needed.
+      -- A newly started node needs removal only if the cluster knows it, as after an operation that was killed.
       if not row.is_new or topology.line_at(view.speaker.text, row.node) then
         use(row)
         steps[#steps + 1] = { "remove", row.node, graceful = true }

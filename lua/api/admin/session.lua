@@ -1,4 +1,5 @@
--- Requests and polling for step-wise operations. Unlike redis-cli, they tolerate unreachable nodes and reconnect after a restart.
+-- This module sends requests and polls for multi-step operations, such as c:scale. Unlike redis-cli, it tolerates unreachable
+-- nodes and reconnects after a restart.
 local core = require "core"
 local duration, resp = require "base.duration", require "base.resp"
 local admin, operation = require "admin.cli", require "admin.operation"
@@ -7,8 +8,8 @@ local put, ask = operation.put, admin.ask
 local session = {}
 local REPLY_TIMEOUT = 5 * duration.SECOND -- a slower node counts as unreachable
 
----Sends a request, and repeats it on a new connection if the process has restarted. With `once`, it is not repeated and has no
----short timeout.
+---Sends a request, and repeats it on a new connection if the old one was lost. With `once`, it is not repeated, and may take
+---longer than REPLY_TIMEOUT.
 ---@param state table
 ---@param node Node
 ---@param line string
@@ -28,7 +29,7 @@ function session.request(state, node, line, once)
   return nil, resp.failures.lost, true
 end
 
----A request that changes the cluster; it is delayed by the option `pace`.
+---Sends a request that changes the cluster, after the delay that the operation's option `pace` sets.
 ---@param state table
 ---@param node Node
 ---@param line string
@@ -41,7 +42,7 @@ function session.command(state, node, line, once)
   return session.request(state, node, line, once)
 end
 
----The fields of INFO; nil if the node is unreachable or loading.
+---Returns the fields of one section of a node's INFO, or nil if the request fails.
 ---@param state table
 ---@param node Node
 ---@param section string
@@ -77,7 +78,7 @@ function session.poll(state, label, limit, met)
   return result or nil
 end
 
----Like poll(), but a timeout ends the operation with the message `why`.
+---Polls until `met` returns a true value, and returns that value. A timeout ends the operation with the message `why`.
 ---@param state table
 ---@param label string
 ---@param limit integer

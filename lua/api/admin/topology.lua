@@ -23,7 +23,7 @@ end
 ---@return string?
 function topology.line_with(text, needle) return core.lines_with(text, needle)[1] end
 
----The line of CLUSTER NODES that has the node's address, or a name for it.
+---Returns the line of the CLUSTER NODES output `text` that has the node's address, or a host name that resolves to it.
 ---@param text string
 ---@param node Node
 ---@return string?
@@ -106,7 +106,7 @@ function topology.inspect(state)
   return view
 end
 
----Returns the failure flag that view.speaker reports for a node: "fail", "fail?" or "".
+---Returns how view.speaker, the node whose CLUSTER NODES the operation trusts, flags a node: "fail", "fail?" or "".
 ---@param view table
 ---@param row table
 ---@return string
@@ -162,7 +162,7 @@ local function is_vacant(view)
   end
 end
 
----Inspects until a majority of the primaries is reachable and no failover is pending.
+---Queries all nodes repeatedly, until a majority of the primaries is reachable and no failover is pending.
 ---@param state table
 ---@return table view
 function topology.await_stable(state)
@@ -180,7 +180,7 @@ function topology.await_stable(state)
   return view
 end
 
----Waits until `node` knows the epoch of `owner`. If it took a slot from the owner before that, its new epoch would be too low.
+---Waits until `node` knows the config epoch of `owner`. If `node` took a slot from `owner` before that, its new epoch would be too low.
 ---@param state table
 ---@param node Node
 ---@param owner Node
@@ -194,7 +194,7 @@ function topology.await_epoch(state, node, owner)
   end)
 end
 
----Whether the replica has reached the offset that its primary had at the first call, which `mark` stores.
+---Whether the replica has caught up with its primary. The first call stores the primary's offset in `mark`, as the target for later calls.
 ---@param state table
 ---@param replica Node
 ---@param primary Node

@@ -7,7 +7,7 @@ local format, cluster_methods = string.format, registry.Cluster.methods
 
 local placement = {}
 
--- The most primaries that one zone may hold, so that the others are a majority. A shard is { primary = row, replicas = rows }.
+-- The most primaries that one zone may hold, so that those outside it are a majority. Each shard has a `primary` and a list of `replicas`.
 local function most_of(shards) return #shards - (#shards // 2 + 1) end
 
 local function zones_of_layout(view)
@@ -46,7 +46,8 @@ local function places_of(shard)
   return places
 end
 
--- Finds the shortest chain of failovers that moves a primary from an overfull zone to a zone with room. Undoing a planned failover counts as -1.
+-- Finds the shortest chain of failovers that moves one primary out of `zone`, which has too many, into a zone with room. A failover that is already
+-- planned and can be dropped shortens the chain by one.
 local function relieve(zone, zones, shards, at, counts, most)
   local cost, from = { [zone] = 0 }, {}
   for _ = 1, #zones do
@@ -77,7 +78,7 @@ local function relieve(zone, zones, shards, at, counts, most)
   return true
 end
 
--- The failovers after which no zone has too many primaries; nil if failovers are not enough.
+-- Returns the failovers after which no zone has too many primaries, or nil if failovers alone cannot achieve that.
 local function plan_failovers(shards, zones)
   local at, counts, most, successors = {}, {}, most_of(shards), {}
   for i, shard in ipairs(shards) do
@@ -114,7 +115,8 @@ local function badness(shards, zones)
   return sum + (successors and #successors or 500)
 end
 
--- Tries every exchange of two replicas and every transfer of one. Returns the best as a list of { row, primary }.
+-- Tries every swap of two replicas between shards, and every transfer of one. Returns the change that best spreads the shards over the zones, as a
+-- list of { replica, new primary }.
 local function best_exchange(shards, zones)
   local best, least = nil, badness(shards, zones)
   local function consider(moves)

@@ -58,7 +58,7 @@ function check.rate(value, what)
   fail("%s must be at least 1000 bytes per second, as a number or a string such as \"10MB\", not %s", what, shown(value))
 end
 
----Checks option names and types ("any": the caller checks it). `kind` selects a list of base/suggestions.lua.
+---Checks the names and types of options against `allowed` ("any" accepts all types). `kind` selects hints for wrong names in suggestions.lua.
 ---@param given any
 ---@param allowed table<any, string>
 ---@param what string
@@ -102,7 +102,7 @@ function check.name(name, what)
   fail("%s: the name %s must start with a letter and contain only letters, digits and _", what, shown(name))
 end
 
----Rejects a further argument, as in isolate(c.n1, "5s"), which Lua would ignore.
+---Raises an error if a fault is given a duration, as in isolate(c.n1, "5s"). Lua would silently ignore that extra argument.
 ---@param what string
 ---@param example string
 ---@param ... any

@@ -18,7 +18,7 @@ for unit, words in next, unit_words do
   for word in words:gmatch "%S+" do units[word] = unit end
 end
 
--- Converts one number with its unit to ns. Returns nil, and for an ambiguous number a message.
+-- Converts one number with its unit to ns. Returns nil if it is invalid, plus a message if it is ambiguous, as "1,500" is.
 local function part(text, whole, mark, rest, word)
   local unit = units[word] or units[word:lower()]
   if not unit or (mark == "") ~= (rest == "") or whole .. rest == "" then return nil end
@@ -36,7 +36,7 @@ function duration.parse(text)
   if ns then return ns end
   local plain = text:gsub("\u{A0}", " "):gsub("\u{2009}", " "):gsub("\u{202F}", " "):gsub("\u{200B}", ""):gsub("\u{FEFF}", "")
   local sum, at, last = 0, 1, math.huge
-  repeat -- "1 min 30 s": the units must decrease
+  repeat -- reads each part of a text such as "1 min 30 s"; the units must decrease
     local whole, mark, rest, word, stop = plain:match("^%s*(%d*)([.,]?)(%d*)%s*([^%s%d.,]+)%.?%s*()", at)
     if not stop then return nil, err end
     local one, why = part(text, whole, mark, rest, word)
@@ -67,7 +67,7 @@ function duration.from_ns(ns)
 end
 
 local KNOWN_MAX, KNOWN_SIZE_MAX = 256, 32
-local known, known_count = {}, 0 -- text -> ns; loops pass the same few texts again and again
+local known, known_count = {}, 0 -- a cache from duration text to ns, because loops pass the same few texts repeatedly
 
 ---Converts a string such as "5s", or a duration value, to nanoseconds.
 ---@param value any

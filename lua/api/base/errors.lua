@@ -5,9 +5,9 @@ local format = string.format
 
 local errors = {}
 local DEPTH_MAX = 4
-local SORTED_MAX = 1000 -- sorting more keys would use too much of the script's instruction budget
-local STRING_MAX = 100 -- bytes of one string
-local LIST_MAX = 400 -- bytes in a list of names; a whole message has 512
+local SORTED_MAX = 1000 -- table keys; sorting more for a message would use too much of the limit on Lua instructions
+local STRING_MAX = 100 -- the most bytes of one string value that a message shows
+local LIST_MAX = 400 -- the most bytes for the list of valid names in an error message, which has 512 in all
 local NEAREST_COUNT = 8
 
 ---Raises an error. With further arguments, `text` is a format.
@@ -75,9 +75,9 @@ local function text_of(value, room, open, depth)
 end
 
 local function contents_of(value, room) return core.shows_contents() and text_of(value, room, {}, 1) or nil end
-core.table_text(function(value) return contents_of(value, 600) or "table" end) -- three such texts fit into one say()
+core.table_text(function(value) return contents_of(value, 600) or "table" end) -- so that three printed tables fit into one say()
 
----A value as an error message shows it.
+---Formats any Lua value for an error message.
 ---@param value any
 ---@return string
 function errors.shown(value)
@@ -98,7 +98,7 @@ local function similarity(word, name)
   return common / (#name + #word)
 end
 
----The end of a message about an unknown name: the nearest valid name, or else the valid names.
+---Returns the end of an error message about an unknown name: "did you mean" with the nearest valid name, or else a list of valid names.
 ---@param word any
 ---@param names string[]
 ---@return string

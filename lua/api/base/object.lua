@@ -1,4 +1,4 @@
--- The objects that scenarios receive. A handle is an empty, read-only table; its state is kept in tables of the API, keyed by the handle.
+-- This module makes the objects that scenarios receive, such as nodes: empty, read-only tables, by which the API looks up their state.
 local errors, tables = require "base.errors", require "base.tables"
 local fail, shown = errors.fail, errors.shown
 

@@ -1,9 +1,9 @@
--- This module lists the C functions that change nothing, by the part of the simulator that they read. If a condition
--- uses only these, wait_until skips it while that part is unchanged (lua/host/poll.h). Never list a function that reads
--- the clock, an offset, a counter or a random number.
+-- This module lists the C functions that change nothing, by the part of the simulator that they read. wait_until does
+-- not call a condition that uses only these functions again until that part changes (lua/host/poll.h). Never list a
+-- function that reads the clock, an offset, a counter or a random number.
 local core = require "core"
 
-local NOTHING, OWN, AGREEMENT, BELIEFS = 0, 1, 2, 3 -- RevisionScope of sim/world/query/revision.h
+local NOTHING, OWN, AGREEMENT, BELIEFS = 0, 1, 2, 3 -- which state a function reads (sim/world/query/revision.h)
 
 local readers = {}
 for scope, functions in next, {

@@ -4,7 +4,7 @@ local duration, errors, tables = require "base.duration", require "base.errors",
 local fail, shown, format = errors.fail, errors.shown, string.format
 
 local resp = {}
-resp.TIMEOUT = 60 * duration.SECOND -- redis-cli has no timeout
+resp.TIMEOUT = 60 * duration.SECOND -- for the reply to a scenario's command; the real redis-cli would wait forever
 
 resp.failures = { refused = "connection refused", lost = "connection closed", late = "no answer within 60 s" }
 

@@ -59,7 +59,7 @@ local instead = {
     auth = "password = \"secret\"", pass = "password = \"secret\"", a = "password = \"secret\"", requirepass = "password = \"secret\"",
     username = "user = \"admin\"", version = "profile = \"valkey-9.1\"", use_empty_masters = "use_empty = true", async = "background = true",
   },
-  ["server option"] = { -- of cluster {} and node {}
+  ["server option"] = { -- wrong option names in cluster {} and node {}
     masters = "primaries = 3", master = "primaries = 3", primary = "primaries = 3", shards = "primaries = 3", leaders = "primaries = 3",
     size = "primaries = 3", count = "primaries = 3", num_masters = "primaries = 3", num_shards = "primaries = 3", partitions = "primaries = 3",
     slaves = "replicas = 1", slave = "replicas = 1", followers = "replicas = 1", secondaries = "replicas = 1", cluster_replicas = "replicas = 1",
@@ -99,7 +99,7 @@ local instead = {
   },
 }
 
----Returns the end of an error message: an example of the correct call, or else errors.hint(). An option is suggested only where it is valid.
+---Returns the end of an error message about an unknown name: an example of the correct call, or else the nearest valid names. An option is suggested only if it is among `names`.
 ---@param kind string
 ---@param word any
 ---@param names string[]

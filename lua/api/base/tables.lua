@@ -4,7 +4,7 @@ local core = require "core"
 local format = string.format
 
 local tables = {}
-tables.creation_order = {} -- handle -> its position in the order of creation
+tables.creation_order = {} -- API object, such as a node -> its rank in the order of creation, for sorting
 
 ---Sorts a list with a stable merge sort. Unlike with table.sort, the comparison `before` may yield, as wait() does.
 ---@param list any[]
@@ -50,7 +50,7 @@ local function rank(key)
   core.fail(format("pairs cannot order keys of type %s; use numbers, strings or nodes as keys", kind))
 end
 
----The order of keys: numbers, strings, booleans, handles in the order of creation, durations.
+---Compares two table keys. The order is: numbers, strings, booleans, API objects (such as nodes) in the order of creation, durations.
 ---@param a any
 ---@param b any
 ---@return boolean
@@ -74,7 +74,7 @@ function tables.sorted_keys(t)
   return keys
 end
 
----The string keys, sorted.
+---Returns the keys of the table that are strings, sorted.
 ---@param t table
 ---@return string[]
 function tables.names_of(t)
@@ -132,7 +132,7 @@ function tables.map(list, convert)
   return converted
 end
 
----Groups ascending numbers into pairs { first, last }.
+---Groups ascending numbers into ranges of consecutive ones, each as { first, last }.
 ---@param numbers integer[]
 ---@return integer[][]
 function tables.ranges(numbers)

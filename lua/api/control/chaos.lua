@@ -8,20 +8,20 @@ local MS, SECOND = duration.MILLISECOND, duration.SECOND
 local announce, await = task.announce, task.await
 
 local chaos = {}
-local STANDALONE_TIMEOUT = 2 * SECOND -- replaces the node timeout for a server without cluster mode
+local STANDALONE_TIMEOUT = 2 * SECOND -- used in place of cluster-node-timeout for a server without cluster mode
 local RECENT = 10 * SECOND -- a slot counts as in use for this time plus two node timeouts after a request
 local FIRST_KEY_TIMEOUT = 5 * SECOND
--- the wait for clients to return after a failover, and the pause after that
+-- How long to wait for clients to use a shard again after a failover, and how long to pause once they do.
 local RETURN_TIMEOUT, RETURN_PAUSE = 10 * SECOND, 300 * MS
 local SLOTS_EXAMINED = 200
 local DRAWS_EACH = 8 -- random numbers reserved for each fault
-local STREAM_FAULT, STREAM_KIND, STREAM_SHARD = -1, -2, -3 -- random streams of core.draw; nemesis uses the positive ones
+local STREAM_FAULT, STREAM_KIND, STREAM_SHARD = -1, -2, -3 -- separate series of random numbers; nemesis {} uses the positive ones
 local DEFAULT_KINDS = { "kill", "power", "failover", "reshard", "latency", "lost-reply" }
 local LAST_RANK = 3
-local selected, entry -- the names of --faults, or nil; the node of REDIS_URL
+local selected, entry -- the kinds of fault listed in --faults, or nil; the node whose address is in REDIS_URL
 local state = { faults = 0, tried = {}, skipped = {}, is_repairing = false, is_overdue = false, healed_at = 0 }
 
--- The schedule --
+-- Choosing the kind, the target and the time of each fault --
 
 -- Returns element `index` (from 0) of an endless series of random permutations of 1 to `size`.
 local function card(stream, index, size)
@@ -84,7 +84,7 @@ local function new_fault(number, name, timeout)
   return fault
 end
 
--- The task --
+-- The background task that injects the faults --
 
 -- Whether a request for the shard of this slot has succeeded since the last fault.
 local function is_in_use(slot)
@@ -98,8 +98,8 @@ local function is_in_use(slot)
   return false
 end
 
--- Waits until clients use the interrupted shard again. Otherwise a client that backs off would see several failovers as one
--- outage, which outlasts its retries.
+-- Waits until clients again use the shard that the last fault interrupted. Otherwise a client that backs off would see several
+-- failovers as one outage, which outlasts its retries.
 local function await_clients()
   local slot = state.interrupted_slot
   state.interrupted_slot = nil

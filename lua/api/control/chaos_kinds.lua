@@ -28,7 +28,7 @@ local announce, await, hold = task.announce, task.await, task.hold
 ---@type table<string, ChaosKind>
 local kinds = {}
 local RESHARD_SLOTS, RESHARD_PAUSE = 200, 100 * MS
-local REPLACEMENTS_MAX = 1000 -- each replacement uses up a host and a port
+local REPLACEMENTS_MAX = 1000 -- each replacement of a node uses up a host and a port
 local replacements = 0
 
 local function target(fault)
@@ -105,21 +105,22 @@ local function no_replacement(fault)
   return no_election(fault) or replacements == REPLACEMENTS_MAX and REPLACEMENTS_MAX .. " nodes have been replaced" or nil
 end
 
--- Fails over so that the fault hits another node than that of REDIS_URL, without which an application could not connect again.
+-- Fails over so that the fault does not hit the node whose address is in REDIS_URL, without which an application could not
+-- connect again.
 local function spare_entry(fault)
   local replica = operations.successor(fault.node)
   announce("fail over from %s to %s, because the node of REDIS_URL is never replaced", fault.node.name, replica.name)
   operations.failover(replica)
   fault.node = replica
   await_agreement(fault)
-  hold(SECOND) -- clients follow the redirection
+  hold(SECOND) -- gives clients time to be redirected to the new primary
 end
 
 kinds.replace = { obstacle = no_replacement, interrupts = true, rank = 2, inject = function(fault)
   if fault.node == fault.entry then spare_entry(fault) end
   if task.is_stopped or health.problem() then return false end
   local id = fault.node:id()
-  local is_silent = replacements % 2 == 0 -- libraries treat a silent node and a closed port differently
+  local is_silent = replacements % 2 == 0 -- alternates power-off and kill, which client libraries treat differently
   announce("%s %s, which stays down", is_silent and "power off" or "kill", target(fault))
   if is_silent then fault.node:power_off() else fault.node:kill() end
   if not await_takeover(fault) then return start_again(fault) end
@@ -130,7 +131,7 @@ kinds.replace = { obstacle = no_replacement, interrupts = true, rank = 2, inject
   operations.replace(fault.node, id, selection.owner(fault.slot))
 end }
 
--- Operations --
+-- Faults that are planned operations: a manual failover and a reshard --
 
 kinds.failover = { obstacle = no_replica, substitute = "lost-reply", inject = function(fault)
   local replica = operations.successor(fault.node)
@@ -159,9 +160,9 @@ kinds.reshard = { obstacle = no_reshard, substitute = "latency", slots = RESHARD
   if to == fault.node then to = other_primary(fault) end
   announce("move slots %d-%d from %s to %s", fault.slot, last, fault.node.name, to.name)
   if last > fault.slot then operations.reshard(fault.slot, last - 1, to, MS // 2) end
-  -- Pause, and move the last slot separately. After a quick series of migrations, nodes can keep a stale not-claiming bit, with
-  -- which a failover deletes the keys of that slot (docs/reference/known-defects.md). A later change of the target's slots clears
-  -- such bits.
+  -- Pause, and move the last slot separately. After a quick series of migrations, nodes can keep a stale bit in
+  -- owner_not_claiming_slot, with which a failover deletes the keys of that slot (docs/reference/known-defects.md). A later
+  -- change of the target's slots clears these bits.
   core.sleep(RESHARD_PAUSE)
   operations.reshard(last, last, to, MS // 2)
 end }

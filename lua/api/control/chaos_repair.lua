@@ -6,9 +6,9 @@ local MS, SECOND = duration.MILLISECOND, duration.SECOND
 
 local repair = {}
 repair.done = {} -- a description of each repair that was made
-local ATTEMPTS_MAX = 3 -- the count restarts when the cluster has healed
--- The causes that are repaired. Stopped nodes, network faults and settings are left alone, because the test or its scenario may
--- intend them.
+local ATTEMPTS_MAX = 3 -- repairs in a row; the count restarts when the cluster has healed
+-- The diagnosed causes that --chaos repairs. Stopped nodes, network faults and settings are left alone, because the user's test
+-- or scenario may intend them.
 local REPAIRED_CAUSES = { ["uncovered-slots"] = true, ["two-owners"] = true, ["import-blocked"] = true }
 local attempts, is_requested, may_close_slots = 0, false, false
 
@@ -68,7 +68,8 @@ function repair.watch()
   end
 end
 
----Requests a diagnosis even if the cluster has healed. Open slots are repaired only if injecting the fault has failed.
+---Asks the repair task for a diagnosis, even if the cluster looks healthy. It may close open slots only if `has_fault_failed`:
+---the injection of the last fault raised an error.
 ---@param has_fault_failed boolean
 function repair.request(has_fault_failed) is_requested, may_close_slots = true, has_fault_failed end
 

@@ -3,10 +3,10 @@ local duration, tables = require "base.duration", require "base.tables"
 local faults, real = require "faults", require "real_clients"
 
 local client_faults = {}
-local latencies = {} -- node -> its link fault
-local losing = {} -- the nodes that may still have replies to lose
+local latencies = {} -- node -> the network fault that delays its replies to real clients
+local losing = {} -- the nodes that were told to drop replies, and may not have dropped all yet
 
----Sets the delay of the node's replies to real clients. 0 ends it.
+---Sets the delay of the node's replies to real clients. A delay of 0 removes it.
 ---@param node Node
 ---@param delay integer ns
 function client_faults.set_latency(node, delay)

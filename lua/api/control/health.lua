@@ -21,7 +21,7 @@ local function cluster_problem()
   local owners = tables.filter(selection.nodes(selection.is_running), function(node) return node:slots() > 0 end)
   local slots = 0
   for _, node in ipairs(owners) do slots = slots + node:slots() end
-  local missing = -slots % 16384 -- a run may have several clusters
+  local missing = -slots % 16384 -- slots without a running owner; modulo, because a run may have several clusters
   if slots == 0 then return "no running node owns a slot" end
   local disagreement = core.disagreement(core.hosts_of(owners, host_of))
   if missing == 0 or slots > 16384 and disagreement then return disagreement end
@@ -38,8 +38,8 @@ local function node_problem(node)
   return format(node:role() == "replica" and "%s is not in sync with its primary" or "%s does not serve yet", node.name)
 end
 
----Returns the first reason why the cluster has not healed, or nil. A node that is down does not count once it has been
----replaced.
+---Returns the first reason why the cluster has not healed, or nil. A node that is down is no reason once a replica has
+---taken over its slots.
 ---@return string?
 function health.problem()
   local problem = transient_problem() or #selection.nodes(selection.in_cluster) > 0 and cluster_problem() or nil

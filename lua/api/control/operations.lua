@@ -1,4 +1,5 @@
--- The failover, the reshard and the replacement of SLOTSCOPE and --chaos. They wait, so they must run in a task.
+-- This module performs the failovers, reshards and node replacements that the command SLOTSCOPE and `serve --chaos` request. Its functions
+-- block, so they must run in a task.
 local core = require "core"
 local duration, errors, object = require "base.duration", require "base.errors", require "base.object"
 local registry, tables = require "hosts.registry", require "base.tables"

@@ -12,7 +12,7 @@ selection.replaced = {} -- node -> true if --chaos has removed it from the clust
 ---@field at integer
 ---@field [integer] string
 
----Takes the next word if it is one of these keywords, and returns it in lower case.
+---Consumes the next argument of a SLOTSCOPE request if it is one of the given keywords, and returns it in lower case.
 ---@param words Words
 ---@param ... string
 ---@return string?
@@ -23,7 +23,7 @@ function selection.keyword(words, ...)
   return word
 end
 
----Takes the next word; `missing` is the error if there is none.
+---Consumes and returns the next argument of a SLOTSCOPE request. Raises the error `missing` if there is none.
 ---@param words Words
 ---@param missing string
 ---@return string
@@ -65,7 +65,8 @@ end
 ---@return Node[]
 function selection.replicas_of(primary) return selection.nodes(function(node) return node:primary() == primary end) end
 
----The primary of a slot, in the first cluster of the run. While it is down, that is the node that the others remember.
+---Returns the primary of a slot, in the first cluster of the run. If no running node owns the slot, it returns the owner that the
+---other nodes still list.
 ---@param slot integer
 ---@return Node?
 function selection.owner(slot)
@@ -138,7 +139,8 @@ local ROLES = { primary = "primary", master = "primary", primaries = "primaries"
   replica = "replica", replicas = "replicas" }
 local STATES = { all = true, running = true, frozen = true, dead = true }
 
----Reads one selector, such as a name or a role. A name has priority over a keyword, and may be that of a client.
+---Reads one node selector of a SLOTSCOPE request, such as a name, a port or a role, and returns its nodes. A name has priority
+---over a keyword, and may be that of a client.
 ---@param words Words
 ---@return (Node|Client)[]
 ---@return boolean? is_group such as ALL or REPLICAS
@@ -156,8 +158,8 @@ function selection.read_one(words)
     or "give a name, port, role or key, as in " .. selection.EXAMPLES)
 end
 
----Reads selectors until the words end, and returns each node once. A group such as ALL omits the nodes whose status is in
----`skips`.
+---Reads all remaining arguments as node selectors, and returns each node once. A selector for many nodes, such as ALL, omits
+---those whose process status is in `options.skips`.
 ---@param words Words
 ---@param options { accepts_clients: boolean?, skips: table<string, boolean>? }?
 ---@return Node[]

@@ -11,14 +11,14 @@ local verbs = {}
 local NODES = "<node> [<node> ...]"
 local in_order, by_name = {}, {}
 
--- Registers a verb: { name, syntax, summary }. `least` (default 0) and `most` limit the number of its arguments. `run`
--- has the parameters and results of verbs.run.
+-- Registers a subcommand of SLOTSCOPE: { name, syntax, summary }. `least` (default 0) and `most` limit the number of
+-- its arguments. `run(words, ticket)` executes it, and returns the reply.
 local function define(verb)
   verb.usage = verb[1] .. (verb[2] ~= "" and " " .. verb[2] or "")
   in_order[#in_order + 1], by_name[verb[1]] = verb, verb
 end
 
--- Arguments --
+-- Functions that parse the arguments of a verb --
 
 local function expect_end(words)
   if words[words.at] then fail("unexpected argument %s; see SLOTSCOPE HELP", shown(words[words.at])) end
@@ -37,7 +37,7 @@ local function duration_of(word, what)
   return duration.to_ns(word, what)
 end
 
--- Processes --
+-- Verbs that act on the process of a node --
 
 local DEAD, STOPPED = { dead = true }, { dead = true, frozen = true }
 local NOT_FROZEN, UP = { dead = true, running = true }, { running = true, frozen = true }
@@ -74,7 +74,7 @@ for_each_node("THAW", NOT_FROZEN, methods.thaw, "Resume frozen processes.")
 for_each_node("POWEROFF", DEAD, methods.power_off, "Cut the power of the machines: their connections fall silent.")
 for_each_node("POWERON", UP, power_on, "Start the machines and their processes.")
 
--- The network --
+-- Verbs that cause and heal network faults --
 
 define { "CUT", NODES, "Partition these nodes from the others. Real clients still reach every node.", least = 1,
   run = function(words) faults.isolate(selection.read_all(words, { accepts_clients = true })) end }
@@ -106,10 +106,10 @@ define { "HEAL", "", "End all partitions, latencies and pending lost replies.", 
   faults.heal()
 end }
 
--- Operations: the reply comes when they have ended --
+-- Verbs that start a long operation, and reply only when it has ended --
 
-local RESULTS_KEPT = 1000 -- a client that has disconnected never fetches its result
-local results, last_ticket = {}, 0 -- ticket -> false while the task runs, then true or the error
+local RESULTS_KEPT = 1000 -- results of operations; a client that has disconnected never fetches its own
+local results, last_ticket = {}, 0 -- number of an operation -> false while it runs, then true or its error
 
 local function begin_task(work, ...)
   local ticket = last_ticket + 1
@@ -179,7 +179,7 @@ define { "RESHARD", "<key>|SLOTS <first>[-<last>] [TO <node>]",
     return begin_task(operations.reshard, first, last, to)
   end }
 
--- For WAIT, the ticket (see verbs.run) is the arrival time of the request plus 1.
+-- Until the cluster has healed, WAIT returns a ticket, with which it is called again: its start time plus 1.
 define { "WAIT", "HEALED [<timeout>]",
   "Reply when every slot is served, the running nodes agree and their replicas are in sync.", least = 1, most = 2,
   run = function(words, ticket)
@@ -195,7 +195,7 @@ define { "WAIT", "HEALED [<timeout>]",
     return fail("not healed after %s: %s", duration.format(limit), problem)
   end }
 
--- Nodes and their files --
+-- Verbs for nodes and their files --
 
 define { "ADDNODE", "[<port>] [<directive> ...]", "Start an empty node, with these lines as its redis.conf.",
   most = 256, run = function(words)
@@ -253,7 +253,7 @@ define { "HELP", "", "Print this help.", most = 0, run = function()
   return lines, true
 end }
 
--- Requests --
+-- Finding and running the verb of a request --
 
 local function find_verb(word, next_word)
   local name = (word or ""):upper()

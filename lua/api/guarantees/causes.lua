@@ -1,4 +1,4 @@
--- This module names the cause of a violation. It uses only evidence from the history of the violation's own slot, key or node.
+-- This module names the cause of a violated guarantee, such as a lost key. It uses only evidence from the history of the slot, key or node concerned.
 -- docs/internals/search.md describes each cause.
 local core = require "core"
 local tables = require "base.tables"
@@ -13,7 +13,7 @@ local causes = {}
 local function explains(defect, violation, past)
   local node, symptom = registry.by_host[defect.host], violation.symptom
   if defect.id == "sub-replica" then return symptom == "chain" and violation.node == node end
-  if defect.id == "lost-slot" and symptom == "chain" then return violation.other:primary() == node end -- that slot kept the replica from following
+  if defect.id == "lost-slot" and symptom == "chain" then return violation.other:primary() == node end -- a lost slot kept the replica from switching
   if defect.id == "lowered-epoch" then return violation.text:find("config epoch of " .. node.name .. "$") end
   if defect.id == "stale-open-slot" then return symptom == "open" and violation.slot == defect.slot end
   if defect.id == "dropped-import" then return past.loss and past.loss.time == defect.time and not past.loss.is_at_start end
@@ -22,7 +22,7 @@ local function explains(defect, violation, past)
   return tables.find(past.releases, function(release) return release.node == node and release.time == defect.time end)
 end
 
----Returns the cause if `shard` has kept or regained the slot, although a migration had given it to another shard.
+---Returns "reverted-migration" if `shard` has kept or regained the slot, although a migration had given it to another shard.
 ---@param past table
 ---@param shard Node
 ---@param before integer?
@@ -105,8 +105,8 @@ end
 local BY_SYMPTOM = { open = of_open_slot, unassigned = of_slot_map, ["wrong-owner"] = of_slot_map, ["misplaced-key"] = of_misplaced_key,
   ["lost-key"] = of_lost_key, chain = of_chain, disagreement = of_disagreement }
 
----Returns the cause of a violated invariant. Only one defect is known to do that: a node of Redis 8.6 takes its own epoch from the heartbeat of a new
----replica.
+---Returns the cause of a violated invariant, or nil. The only known one is a defect of Redis 8.6, in which a node overwrites its own epoch with that
+---in the heartbeat of a new replica.
 ---@param violation table
 ---@param past table
 ---@return string?

@@ -11,8 +11,8 @@ local narration = require "narration"
 
 local Guarantees = object.class("guarantees")
 local states = {}
-local STABLE_S, LIMIT_S = 3, 80 -- the limit outlasts repl-timeout, and the timeout of MIGRATE
-local MANUAL_FAILOVER_S = 5 -- a manual failover can still begin during this time
+local STABLE_S, LIMIT_S = 3, 80 -- the cluster must stay stable for 3 s; the timeout outlasts repl-timeout and that of MIGRATE
+local MANUAL_FAILOVER_S = 5 -- the shortest wait, because a requested manual failover can still begin during this time
 
 ---@param self Cluster
 ---@return Guarantees

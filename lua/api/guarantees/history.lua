@@ -1,11 +1,11 @@
--- This module reads the history of one slot and one key from the trace, as the evidence for causes.lua.
+-- This module reads the history of one slot and one key from the trace, from which causes.lua infers why a guarantee was violated.
 local core = require "core"
 local registry = require "hosts.registry"
 local keyslot = require "keyslot"
 
 local history = {}
-local TICK = 100000000 -- Redis 8.6 deletes keys when its event loop next runs
-local READERS = {} -- type of record -> function(past, event, node), where `node` is the state of the event's host
+local TICK = 100000000 -- ns; Redis 8.6 deletes keys in its next event loop pass, so a loss this soon after a promotion is attributed to it
+local READERS = {} -- type of record -> function(past, event, node) that adds it to the history `past`; `node` is the state of the event's host
 
 ---@class NodePast
 ---@field shard Node the first primary of its present shard

@@ -111,7 +111,7 @@ function violations.add_keys(cluster, keys, found)
   end
 end
 
----The first violation of each rule of `invariant "protocol"`, with its record in `seq`.
+---Appends to `found` the first violation of each invariant of the protocol. Its field `seq` is the number of the violating trace record.
 ---@param found table[]
 function violations.add_invariants(found)
   for number in ipairs((core.protocol())) do

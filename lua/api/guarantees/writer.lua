@@ -5,7 +5,7 @@ local registry = require "hosts.registry"
 local keyslot = require "keyslot"
 
 local writer = {}
-local TAGS = { "b", "c", "a" } -- one in each third of the slots
+local TAGS = { "b", "c", "a" } -- hash tags, whose slots lie in the first, second and last third of all slots
 local KEYS, INTERVAL, WAIT_MS = 30, duration.SECOND // 2, 200
 
 ---@return integer[]
@@ -21,7 +21,7 @@ local function write(cluster, key)
   conn:close()
 end
 
----Writes a key to each slot at once, and further ones at intervals until `is_stopped` is set.
+---Starts writing test keys: one for each hash tag at once, then one every INTERVAL, until the caller sets `is_stopped` or all are written.
 ---@param cluster Cluster
 ---@return { keys: table[], is_stopped: boolean? }
 function writer.start(cluster)

@@ -5,7 +5,7 @@ local redis_conf, registry = require "hosts.conf", require "hosts.registry"
 local fail, shown, cluster_methods = errors.fail, errors.shown, registry.Cluster.methods
 
 local addresses = {}
-local used = {} -- former addresses, as strings
+local used = {} -- the IP addresses that nodes have had before, which are never picked as fresh ones
 local moves = 0
 
 local function check_ip(ip, what)
@@ -16,7 +16,8 @@ local function check_ip(ip, what)
     kind == "name" and "; a node announces a name with the directive cluster-announce-ip" or "; an IPv6 address is also accepted")
 end
 
----Returns the address that the options give, or nil. A bus port of 0 means that the port and redis.conf determine it.
+---Returns the node's new address from the options ip, port and bus_port, or nil if none is given. A bus port of 0 means that the port and redis.conf
+---determine it.
 ---@param node table
 ---@param options table
 ---@param what string
@@ -45,7 +46,7 @@ function addresses.on_shared_ip(options, index, what, conf)
   return { ip = place.ip, port = place.port + index - 1 }
 end
 
----Is this the node's IP address, or a name that resolves to it?
+---Whether `ip` is the node's IP address, or a host name that resolves to it.
 ---@param ip any
 ---@param node Node
 ---@return boolean
@@ -72,7 +73,7 @@ local function move(node, place, what)
   registry.fields[node].ip, registry.fields[node].port = registry.ip_text(place.ip), place.port
 end
 
----Gives a stopped node a new address. If another stopped node has that address, it is moved to an unused one.
+---Gives a stopped node a new address. If another stopped node has that address, the other node gets an unused one.
 ---@param node Node
 ---@param place table
 ---@param what string

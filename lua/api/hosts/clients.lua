@@ -108,7 +108,7 @@ local function value_sizes(size)
   return least, check.integer(most, least, 1048576, "client: value_size")
 end
 
--- Converts the options of a workload to the integer arguments of core.workload_add(). With a `policy`, omitted timeouts are those of the policy.
+-- Converts the options of a workload to the integer arguments of core.workload_add(). With a `policy` (a model of a client library), omitted timeouts are the library's.
 local function workload_numbers(options)
   local mix, own = options.mix or { set = 1 }, options.policy ~= nil
   check.options(mix, commands, "client: mix", "client: mix")
@@ -125,7 +125,7 @@ local function workload_numbers(options)
   check.options(hot, { keys = "number", share = "any" }, "client: hot")
   local least, most = value_sizes(options.value_size or 0)
   local heavy = check.integer(options.weight or 1, 1, 100000, "client: weight")
-  local more = heavy < 10 and heavy or 10 -- aggregated requests are cheap
+  local more = heavy < 10 and heavy or 10 -- multiplies the limits on rate and loops, because one simulated request stands for `weight` requests
   return {
     rate = check.integer(options.rate or (options.loops and 0 or 100), 0, 1000000 * more, "client: rate"),
     loops = check.integer(options.loops or 0, 0, 10000 * more, "client: loops"), weight = heavy, limit = check.integer(options.limit or 0, 0, 1 << 40, "client: limit"),
@@ -142,7 +142,7 @@ local function workload_numbers(options)
 end
 
 clients.cluster_of = {} -- client -> its cluster
-local weights = {}    -- client -> the number of requests that one of its requests represents
+local weights = {}    -- client -> how many requests each of its simulated requests stands for (the option `weight`)
 local function add_workload(cluster, client, keys, numbers)
   local seeds = {}
   for i, each in ipairs(registry.nodes_of(cluster, "client")) do seeds[i] = registry.node_hosts[each] end
@@ -230,7 +230,7 @@ function client_methods.get(self, key)
   return client_call(self, resp.command_line("get", "GET", key))
 end
 
--- c:call() sends its commands from one client host for each cluster, which user_of creates on first use.
+-- c:call() sends its commands from one client host for each cluster, which is created on first use.
 local users = {} -- cluster -> client
 local function user_of(self, method)
   registry.nodes_of(self, method)
@@ -274,7 +274,7 @@ end
 
 local function margin() return 50000000 + 4 * links.longest_delay end
 
--- Adds the writes of real clients to the ledger. `hosts` and `program` restrict them, unless they are nil.
+-- Adds the writes of real clients to the ledger, the account of acknowledged and lost writes. Unless nil, `hosts` and `program` select which writes count.
 local function add_real_writes(ledger, hosts, program)
   local acked, writes = core.real_ledger(margin(), hosts, program)
   ledger.acked = ledger.acked + acked

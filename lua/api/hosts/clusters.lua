@@ -1,4 +1,4 @@
--- Clusters: creating their nodes, and methods that read their true state.
+-- This module creates the nodes of a cluster, and has the methods that read the cluster's actual state from the simulator.
 local core = require "core"
 local check, errors, object = require "base.check", require "base.errors", require "base.object"
 local suggestions, tables = require "base.suggestions", require "base.tables"
@@ -10,7 +10,7 @@ local clusters = {}
 
 registry.Cluster.__len = function(self) return #registry.members[self].nodes end
 local function fail_unknown_field(own, key)
-  for host = 0, registry.host_count - 1 do -- a node from node {}, which may have joined by MEET
+  for host = 0, registry.host_count - 1 do -- the name may be that of a node that was created outside this cluster, with node {}
     if registry.by_host[host].name == key and registry.node_hosts[registry.by_host[host]] then
       fail("the cluster has no %s: that node is not a member; add it with c:add_node(find %s), or refer to it as find %s", shown(key), shown(key), shown(key))
     end
@@ -55,7 +55,7 @@ local function zones_of(zones, count)
   return #list > 0 and list or { "" }
 end
 
-local paid_for = {} -- cluster -> all current and former members, in order
+local paid_for = {} -- cluster -> all its current and former nodes, whose machines c:cost() adds up
 
 ---@param self Cluster
 ---@param each Node
@@ -97,7 +97,7 @@ local function check_cluster_options(options)
   end
 end
 
--- Nodes are numbered across the run, unless the cluster has a name.
+-- Returns the name of a cluster's next node. Nodes are numbered across the whole run, but from 1 in a cluster that has a name.
 local function name_of_next(options, index)
   if options.name then return options.name .. index end
   return (options.prefix or "n") .. (registry.node_count + 1)
@@ -115,7 +115,7 @@ local function gather(options)
   return clusters.new(nodes, check.integer(options.replicas or 0, 0, 20, "cluster: replicas"))
 end
 
----The slots, epoch and primary of each node (docs/protocol.md §9.11).
+---Returns the slots, epoch and primary that redis-cli --cluster create would assign to each node (docs/protocol.md §9.11).
 ---@param nodes Node[]
 ---@param replicas integer
 ---@param what string
@@ -144,8 +144,8 @@ local function form(nodes, replicas, keys)
   if err then fail("cluster: formed: %s", err) end
 end
 
--- Places the nodes of a shard in different zones, following redis-cli's assignment of replicas (give_replicas in sim/plan/plan_create.c). If there is a spare zone, n4 is also
--- placed in another zone than n1, for scenarios that assign replicas themselves.
+-- Chooses the zone of node `index` so that the nodes of each shard, as redis-cli assigns them (sim/plan/plan_create.c), are in different zones. If there is a spare zone, n4 also
+-- gets another zone than n1, for scenarios that assign replicas themselves.
 local function zone_place(index, primaries, replicas, zones)
   if index < primaries then return index end
   local turn = (index - primaries - 1) % (primaries * replicas)
@@ -167,7 +167,7 @@ function clusters.create(options)
   links.configure(options)
   for i = 1, count do
     local zone = zones[zone_place(i - 1, primaries, replicas, #zones) % #zones + 1]
-    if #zones == count then zone = zones[i] end -- a name for each node
+    if #zones == count then zone = zones[i] end -- the option `zones` lists a zone for each node
     nodes[i] = servers.add(name_of_next(options, i), zone, conf, count, "cluster", not formed, options.machine,
       addresses.on_shared_ip(options, i, "cluster", conf), options.profile)
     registry.files.others[registry.node_hosts[nodes[i]]] = options.files

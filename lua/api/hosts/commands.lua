@@ -92,7 +92,7 @@ function node_methods.set_config_epoch(self, epoch)
   return send_or_fail(self, format("CLUSTER SET-CONFIG-EPOCH %d", check.integer(epoch, 0, 1 << 40, "set_config_epoch: the epoch")))
 end
 
----Sends a command as an administrator. Returns the reply, or nil and the error, which is also a warning.
+---Sends a command as an administrator, and returns the reply. On an error, it issues a warning and returns nil and the error.
 ---@param node table
 ---@param method string
 ---@param line string

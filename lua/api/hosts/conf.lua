@@ -26,7 +26,7 @@ local function directive_value(name, value, what)
   fail("%s must be a string, an integer or a boolean, not %s", what, shown(value))
 end
 
--- `timeout` closes idle clients and counts seconds. A value such as "5s" or 5000 was meant for node_timeout.
+-- Rejects a value such as "5s" or 5000 for the directive `timeout` (idle clients, in seconds), because the user probably meant node_timeout.
 local function check_timeout(value, what)
   if type(value) == "number" and (value < 1000 or value % 1000 ~= 0) then return end
   fail("%s is the idle timeout of clients, in seconds; for failure detection set node_timeout, as in node_timeout = \"5s\"", what)
@@ -105,14 +105,14 @@ function redis_conf.locate_error(err, conf)
   return err
 end
 
----Returns the option `port` if it means the port of the first node, as it does with `ip`. Together with `tls_port`, it is the directive instead.
+---Returns the option `port` if it means the port of the first node, as it does together with `ip`. Returns nil if it means the redis.conf directive, as it does with `tls_port`.
 ---@param options table
 ---@return any
 function redis_conf.first_port(options)
   if options.ip and options.tls_port == nil and options.port ~= 0 then return options.port end
 end
 
----The redis.conf for the directives among the options; `known` lists the other options.
+---Returns the text of a redis.conf made from the options of a node. Every option that is not in `known` is taken as a directive.
 ---@param options table
 ---@param what string
 ---@param known table<string, string>

@@ -41,7 +41,7 @@ function credentials.auth_line(login)
   return "AUTH " .. (login.user and resp.quoted(login.user) .. " " or "") .. resp.quoted(login.password)
 end
 
----The MIGRATE that redis-cli sends.
+---Returns the MIGRATE command line that redis-cli would send to move these keys to `target`.
 ---@param target table
 ---@param keys string[] quoted
 ---@param login Credentials|false|nil false: none; nil: the target's own

@@ -1,4 +1,5 @@
--- Commands on the keys of a slot see only the selected database, so tools repeat them for each (cluster-databases of Valkey).
+-- Commands on the keys of a slot see only the selected database, so this module repeats them in each database (Valkey's
+-- cluster-databases).
 local core = require "core"
 local registry = require "hosts.registry"
 

@@ -23,7 +23,7 @@ local function memory_of(value, what)
   fail("%s must be at least 1 MB, as a number of bytes or a string such as \"16GB\", not %s", what, shown(value))
 end
 
----The arguments of core.set_machine() for these options; omitted options keep their values.
+---Converts the options of a machine to the arguments of core.set_machine(). For an omitted option, it returns the host's current value.
 ---@param host integer
 ---@param options table
 ---@param what string

@@ -17,7 +17,7 @@ local function real_place(number, wanted, what)
   if wanted and taken[wanted] then fail("%s: %s already uses port %d", what, taken[wanted], wanted) end
   while not wanted and taken[place.port] do place.port = place.port + 1 end
   local port = wanted or place.port
-  return { ip = place.ip, port = port, bus_port = not wanted and port + 10000 or nil } -- nil: cluster-port applies
+  return { ip = place.ip, port = port, bus_port = not wanted and port + 10000 or nil } -- without a bus_port, the directive cluster-port applies
 end
 
 ---Selects the version of the host's redis-server.
@@ -27,7 +27,7 @@ end
 function servers.set_profile(host, name, what)
   local err = core.rules(name, nil, host)
   if err then fail("%s: profile: %s", what, err) end
-  registry.files.profile[host] = name -- for replacements of this node
+  registry.files.profile[host] = name -- so that a node that replaces this one runs the same version
 end
 
 ---@param options ProfileOptions|Profile
@@ -43,7 +43,7 @@ function servers.profile(options)
   if err then fail("profile: %s", err) end
 end
 
----Creates a node. `coming` is the size of its future cluster; `place` has ip, port, bus_port and real_port; `rules` names a profile.
+---Creates a node. `coming` is the size of its future cluster; `place` has ip, port, bus_port and real_port; `rules` names its server version, as in "redis-8.6".
 ---@param name string
 ---@param zone string
 ---@param conf string
@@ -73,9 +73,9 @@ function servers.add(name, zone, conf, coming, what, start, machine, place, rule
   return node
 end
 
-local default_profile_lines = {} -- node that node {} created without a profile -> the line of the scenario
+local default_profile_lines = {} -- node that was created by node {} without a profile (server version) -> the scenario's line, for a warning
 
----Warns if a node was created without a profile and the only cluster of the run has another one.
+---Warns if a node was created with the default profile (server version), but the only cluster of the run uses another one.
 ---@param node Node
 function servers.check_default_profile(node)
   local line, version, other = default_profile_lines[node], node:version(), nil

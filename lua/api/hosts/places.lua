@@ -1,16 +1,16 @@
--- This module chooses the addresses on which the nodes of cluster { like = text } listen, and the directives that make
--- them announce the addresses in the text.
+-- For cluster { like = text }, which copies a real cluster from its CLUSTER NODES output, this module chooses the
+-- addresses on which the nodes listen, and the directives that make them announce their real addresses.
 local core = require "core"
 local registry = require "hosts.registry"
 local format = string.format
 
 local places = {}
-local FIRST_NAMED_IP = 0x0A030001 -- the first IP for machines that the text gives only by name
+local FIRST_NAMED_IP = 0x0A030001 -- 10.3.0.1, the first IP for machines that CLUSTER NODES gives only by host name
 
 local function is_named(row) return row.ip == "" or core.parse_ip(row.ip) == "name" end
 
----Returns an address for each row, or false if the text gives none or an earlier node has the same. Nodes with the same
----IP or name share a machine.
+---Returns an address for each parsed line of CLUSTER NODES, or false for a line without one or with that of an earlier
+---node. Nodes with the same IP or host name share a machine.
 ---@param rows table[]
 ---@return (table|false)[]
 function places.assign(rows)
@@ -30,15 +30,15 @@ function places.assign(rows)
   return list
 end
 
----Returns the address directives to append to the node's redis.conf, `conf`. lua/codegen/like.c recognises them by
----their comment line.
+---Returns the directives for the node's ports and announced name, to append to its redis.conf, `conf`. They begin with
+---a comment line, by which lua/codegen/like.c recognises them.
 ---@param row table
 ---@param is_placed boolean
 ---@param conf string
 ---@return string
 function places.directives(row, is_placed, conf)
   local lines, port = {}, row.port > 0 and row.port or 6379
-  local has_gateway = core.real_place(1) ~= nil -- with a gateway, no name is announced: real clients cannot resolve it
+  local has_gateway = core.real_place(1) ~= nil -- under `slotscope serve`; real clients cannot resolve announced names
   if is_placed and row.ip ~= "" and is_named(row) and not has_gateway then
     lines[1] = "cluster-announce-ip " .. row.ip
   end

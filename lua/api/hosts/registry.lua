@@ -13,15 +13,15 @@ registry.fields = {} -- node -> its readable fields: name, zone, ip, port
 registry.expected_status = {} -- host number -> the state in which the scenario left its process
 registry.files = { conf = {}, others = {}, profile = {} } -- by host number: redis.conf, the files that it may include, the profile
 registry.taken_ips = {}
-registry.published = {} -- external "ip:port" -> node
+registry.published = {} -- "ip:port" that a container publishes (see publish()) -> the node behind it
 registry.node_count = 0
 registry.host_count = 0 -- nodes and clients
 registry.zone_names = {} -- in the order of their first use
-registry.zone_lists = {} -- result of c:zone(name) -> { name, count }; as a side of a fault it means the whole zone
-registry.members = {} -- cluster -> { nodes = list, names = name -> node, replicas = for create }
+registry.zone_lists = {} -- list returned by c:zone(name) -> { name, count }, so that a network fault given that list covers the whole zone
+registry.members = {} -- cluster -> { nodes = list, names = name -> node, replicas = the default number per primary for c:create() }
 registry.cluster_count = 0
-registry.first_cluster = nil -- the cluster of drills and of interactive commands
-registry.is_sampling = false -- a figure is recording heartbeats or load; another core.watch would end that
+registry.first_cluster = nil -- the scenario's first cluster, on which drills and interactive commands act
+registry.is_sampling = false -- true while heartbeats or load are recorded for a figure; another call of core.watch would stop that
 
 registry.Cluster = object.class("cluster")
 
@@ -33,7 +33,8 @@ local function fail_unknown_field(self, key)
   for _, name in ipairs(tables.names_of(registry.fields[self])) do names[#names + 1] = name end
   fail("a node has no %s%s", shown(key), suggestions.hint("node", key, names))
 end
--- Conditions of wait_until call this, so it should not assign to a table or an upvalue (lua/host/poll.h).
+-- This lookup must not assign to a table or an upvalue, or wait_until could no longer skip needless calls of a condition that uses a node
+-- (lua/host/poll.h).
 registry.Node.__index = function(self, key) return node_methods[key] or registry.fields[self][key] or fail_unknown_field(self, key) end
 
 ---@param value any
@@ -81,7 +82,8 @@ function registry.nodes_of(self, method)
   return own.nodes
 end
 
----The hosts that a query about this cluster starts from. With only one cluster in the run it is nil: all hosts.
+---Returns the host numbers of this cluster's nodes, to restrict a query of the simulator. If the run has only one cluster, it returns nil,
+---which means all hosts.
 ---@param self any
 ---@param method string
 ---@return integer[]? hosts

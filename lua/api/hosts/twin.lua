@@ -26,7 +26,7 @@ local function is_meant(pattern, names, what)
   end
 end
 
--- The zone of a node, from zones = { a = "10.0.1.*", b = { "10.0.2.*", "n7" } } or else from the text.
+-- Returns the zone of a node: from the option zones = { a = "10.0.1.*", b = { "10.0.2.*", "n7" } }, or else from the pasted description of the real cluster.
 local function zone_of(zones, row, name)
   if not zones then return row.place end
   local names = { name, row.host_name, row.ip }
@@ -70,7 +70,7 @@ local function check_node_names(node_options, names)
   end
 end
 
--- Appends the lines that describe one node in the plan of a formed cluster (sim/world/form_plan.h).
+-- Appends one node's lines to the text from which the simulator builds an already formed cluster (sim/world/form_plan.h).
 local function plan_lines(lines, row, host, hosts, is_placed, keys)
   local function put(...) lines[#lines + 1] = format(...) end
   if row.follows then put("%d %d follows %d", host, row.epoch, hosts[row.follows])

@@ -1,4 +1,4 @@
--- One attempt at a goal: judges the state, records feedback and hints, and types the solution if no learner does.
+-- This module runs one attempt at a lab's goal: it checks the cluster, records feedback and hints, and types the solution if the run has no learner.
 local core = require "core"
 local duration, errors, narration = require "base.duration", require "base.errors", require "narration"
 local hints, typed, verdicts = require "lab.hints", require "lab.typed", require "lab.verdicts"
@@ -8,7 +8,7 @@ local attempt = {}
 local SECOND = duration.SECOND
 attempt.POLL = SECOND // 20 -- the interval at which the learner's actions are polled
 local CHECK_PERIOD = SECOND // 4
-local WAIT_MARGIN = 70 * SECOND -- longer than the ban after CLUSTER FORGET
+local WAIT_MARGIN = 70 * SECOND -- how long a wait may overrun before it counts as a mistake; longer than the ban after CLUSTER FORGET
 local SOLUTION_TIMEOUT = 600 * SECOND
 
 ---Writes a LAB record, unless the last one of this kind had the same rows.
@@ -28,8 +28,8 @@ local function begin_task(self, index)
   show(self, "task", "text\t" .. task.text .. (task.is_evidence and "\nevidence\ttrue" or "") .. (task.is_concealed and "\nconcealed\ttrue" or ""))
 end
 
----Judges the current state, first by the rule of the whole lab. A repair counts even if the learner skipped the evidence tasks, because its first step may
----destroy that evidence.
+---Returns the verdict on the goal. The rule that applies to the whole lab is checked first. A repair counts even if the learner skipped the tasks of finding
+---evidence in the output, because the repair may destroy that evidence.
 ---@param self table
 ---@return table verdict
 local function judge(self)
@@ -77,11 +77,11 @@ end
 ---@param line string
 ---@return table verdict
 local function judge_evidence(self, line)
-  local printed = line:match "%f[%d]1(:[MSC] %d.*)" or line -- in stored work, a log line may have the process ID 1
+  local printed = line:match "%f[%d]1(:[MSC] %d.*)" or line -- strips the process ID 1, which a log line in a learner's saved work may have
   for i = #self.input.lines, self.earlier_lines + 1, -1 do
     if self.input.lines[i].output:find(printed, 1, true) then
       local result = self.task.check(line, self.input.lines[i]) or verdicts.miss "This line does not show it. Try another line, or another command."
-      return verdicts.of(type(result) == "string" or result) -- a check may return the string from line:match
+      return verdicts.of(type(result) == "string" or result) -- a string, such as the result of line:match, counts as true
     end
   end
   if not session.prompt() then return verdicts.miss "End the running command with Ctrl+C, then select the line again." end
@@ -98,7 +98,7 @@ local function take_evidence(self)
   if self.answer.kind ~= "met" then return end
   self.answer = verdicts.progress(hints.resolve(self.task.why, self.input) or "Correct.")
   self.answer.ends_task = true
-  show_feedback(self) -- for a transcript; the next task repeats it for the screen
+  show_feedback(self) -- so that a transcript has it; the next task shows it again in the window
   if self.index < #self.tasks then begin_task(self, self.index + 1) else self.is_proven = true end
 end
 
@@ -125,7 +125,7 @@ local function fail_unsolved(self)
     or "correct solution or check (the last output was " .. errors.shown(self.input.last.output:sub(-200):match "([^\n]*)%s*$") .. ")")
 end
 
----Updates the verdict, but only between commands, because the intermediate states of a running tool must not be judged.
+---Updates the verdict on the goal, but only between commands, because the intermediate states of a running redis-cli --cluster must not be judged.
 ---@param self table
 ---@param has_new_line boolean
 local function refresh(self, has_new_line)
@@ -135,12 +135,13 @@ local function refresh(self, has_new_line)
   if prompt and kind ~= "question" then update_verdict(self) else self.verdict = verdicts.of(nil, self.verdict.lines) end
 end
 
----Returns when the goal is met or has failed. Meanwhile the caller may set `selected`, a line of evidence, and `solves_since`.
+---Runs until the goal is met or has failed. Meanwhile the caller may set self.selected to an output line that the learner has selected as evidence, and
+---self.solves_since to have the solution typed.
 ---@param self table { name, tasks, why, rule, skipped = entries of the history that belong to earlier goals }
 ---@return boolean is_met
 ---@return string text the explanation, or the reason of the failure
 function attempt.run(self)
-  if self.tasks[1].is_concealed then self.skipped = #session.history end -- ignore the lines that were typed before the fault
+  if self.tasks[1].is_concealed then self.skipped = #session.history end -- if the fault is hidden, lines typed before this goal do not count
   self.input, self.earlier_lines = typed.ahead(self.skipped), #session.history - self.skipped
   if self.tasks[1].is_concealed and session.history[1] then transcript.note("--- " .. self.name .. ": the output above is out of date ---") end
   begin_task(self, 1)

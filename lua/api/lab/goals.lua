@@ -11,7 +11,7 @@ local KEYS_MAX, KEY_BYTES = 6, 37
 local LAB_EXAMPLE = "lab { \"Create\", \"Store a key\" }"
 
 local names, rule = {}, function() end
-local number, skipped = 0, 0 -- goals that have begun; the length of the terminal's history when the last one was met
+local number, skipped = 0, 0 -- the number of goals begun; the number of typed lines when the last goal was met
 local current ---@type table? the attempt, until the learner continues
 
 local function has_learner() return (select(2, core.lab())) end
@@ -83,7 +83,7 @@ local function check_between_goals(what)
   if number == #names then fail("%s: lab has no name for goal %d; add one to its list", what, number + 1) end
 end
 
----Validates the options `keys` and `shows`, starts to record those keys, and returns the rows for the goal's LAB record.
+---Validates a goal's options `keys` and `shows`, which select what its figure draws, starts to trace those keys, and returns rows for the LAB record.
 ---@param spec GoalSpec
 ---@param what string
 ---@return string rows for the figure
@@ -115,7 +115,7 @@ end
 ---@param reason string
 local function dead_end(reason)
   if not has_learner() then fail("goal %s fails with the lab's own solution: %s", shown(names[number]), reason) end
-  local has_diagnosed = current and current.index == 2 and not current.task.is_evidence -- with more evidence tasks, the repair may depend on them
+  local has_diagnosed = current and current.index == 2 and not current.task.is_evidence -- the only task of finding evidence is done
   core.note("lab", 0, "failed", "text\t" .. reason .. " Use Restart goal" .. (has_diagnosed and ", then go straight to the repair." or "."))
   while true do core.sleep(3600 * duration.SECOND) end
 end
@@ -158,7 +158,7 @@ function goals.value(key, node)
   return host and core.stored(host, key)
 end
 
--- The actions of the learner (lua/host/lab.h).
+-- The following functions perform the learner's actions in a lab (lua/host/lab.h).
 
 function goals.continue()
   if current then current.continues = true end

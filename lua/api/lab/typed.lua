@@ -1,4 +1,4 @@
--- What the learner has typed during a goal, in the form that its check receives.
+-- This module collects the command lines that the learner has typed during a goal, as the argument for the goal's `check` function.
 local object, session = require "base.object", require "terminal.session"
 
 local typed = {}
@@ -25,7 +25,7 @@ function typed.new()
   return setmetatable({ lines = {}, requests = {}, last = line_of { line = "", output = "", requests = {} } }, Typed)
 end
 
----Adds the lines that have finished since the last call.
+---Adds the terminal's command lines that have finished since the last call, and returns whether there were any.
 ---@param self LabTyped
 ---@param skipped integer the entries of the history that precede the goal
 ---@return boolean has_grown
@@ -40,8 +40,8 @@ function typed.update(self, skipped)
   return #self.lines > before
 end
 
----Returns the input with the lines that were typed before the goal began. They can meet the goal, but none of them is `last`, so they get no
----feedback.
+---Returns a new list of typed lines that starts with those typed between the previous goal and this one. They can meet the goal, but get no feedback,
+---because the field `last` stays empty.
 ---@param skipped integer
 ---@return LabTyped
 function typed.ahead(skipped)

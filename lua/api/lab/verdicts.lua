@@ -38,7 +38,7 @@ function verdicts.waiting(time, text, ...)
   return verdict
 end
 
----Converts the results of a check to a verdict. A true result has the kind "met", and a false one the kind "open".
+---Converts what a goal's `check` function has returned to a verdict. A true result has the kind "met", and a false one the kind "open".
 ---@param result any
 ---@param lines any what to type next, instead of the solution
 ---@return table

@@ -1,4 +1,4 @@
--- Reads one choice, or a sequence of them, from labels, button numbers or letters.
+-- This module parses the answer to a multiple-choice question: one choice or a sequence, given as labels, button numbers or letters.
 local core = require "core"
 local tables, words = require "base.tables", require "questions.words"
 
@@ -38,7 +38,8 @@ local function exact(text) return (words.tidy(text):gsub("[%s*`\\]", "")) end
 
 local function leading_number(label) return (label .. " "):match "^(%d+),?[ %a]" end
 
----Returns whether an answer may be a button number. It may not without buttons, or if most labels are numbers that conflict with those, such as 1, 3 and 6.
+---Whether a number in an answer may mean the choice at that position. It may not if the choices have no numbered buttons, or if most labels are themselves
+---conflicting numbers, such as 1, 3 and 6.
 ---@param offered Choices
 ---@return boolean
 function choices.takes_numbers(offered)
@@ -64,7 +65,7 @@ local function index_of(offered)
     if i <= #letters then index.marks[letters:sub(i, i)] = i end
     if takes_numbers then index.marks[tostring(i)] = i end
   end
-  for _, label in ipairs(offered.labels) do -- "2" could be short for the label "2 nodes"
+  for _, label in ipairs(offered.labels) do -- a number such as "2" does not select button 2 if it could be short for another label, "2 nodes"
     local number = leading_number(label)
     if index.marks[number] and leading_number(offered.labels[index.marks[number]]) ~= number then index.marks[number] = nil end
   end
@@ -89,7 +90,7 @@ function choices.read_one(offered, given)
   return offered.labels[found] and core.fold_words(rest) == core.fold_words(offered.labels[found]) and found or nil
 end
 
--- Sequences. Each reader returns the numbers of the choices, or nil if the text does not have its form.
+-- The following functions parse a sequence of choices. Each returns their numbers, or nil if the text is not in the form that it reads.
 
 ---Reads a sequence with one character for each choice, as in "vam", "1 2-3" or "1. no 2. yes".
 ---@param offered Choices
@@ -107,7 +108,7 @@ local function read_characters(offered, text)
   return picks
 end
 
----Reads a sequence whose items are numbered by card. "1. ASK 3. MOVED" leaves the second card blank.
+---Parses answers that are numbered by card (one item of an exercise). "1. ASK 3. MOVED" leaves the second card unanswered.
 ---@param offered Choices
 ---@param text string
 ---@param count integer
@@ -125,7 +126,8 @@ local function read_numbered(offered, text, count)
   return picks
 end
 
----Reads the longest label that begins at piece `first`. It may span several pieces, because a label can contain the separator.
+---Finds the longest label of a choice that begins at pieces[first], where `pieces` is the answer split at `separator`. A label that contains the separator
+---spans several pieces.
 ---@param offered Choices
 ---@param pieces string[]
 ---@param first integer
@@ -144,7 +146,7 @@ local function read_item(offered, pieces, first, separator)
   return pick, last
 end
 
----Reads a sequence of labels with separators, as in "The value, , ASK". An empty item is a blank card.
+---Parses a list of labels of choices, as in "The value, , ASK". An empty item leaves that part of the exercise unanswered.
 ---@param offered Choices
 ---@param text string
 ---@param separator string
@@ -174,12 +176,12 @@ function choices.read_sequence(offered, given, count)
   local filled = characters and without_blanks(characters)
   if filled and (#filled == count or not count and text:find "%a") then return filled end
   local picks = read_numbered(offered, text, count or #offered.labels)
-  if not text:find "[^%w?_-]" and count and characters and text:find "[?_-]" then picks = characters end -- "-a-" is not the label "A"
+  if not text:find "[^%w?_-]" and count and characters and text:find "[?_-]" then picks = characters end -- "-a-" is blank, a, blank; not the label "A"
   for _, separator in ipairs(SEPARATORS) do picks = picks or read_separated(offered, text, separator) end
   picks = picks or characters
   if not picks then return nil end
   while count and #picks > count and picks[#picks] == BLANK do picks[#picks] = nil end
-  return count and #picks <= count and picks or without_blanks(picks) -- the hyphens of "ASK - MOVED" only separate
+  return count and #picks <= count and picks or without_blanks(picks) -- surplus blanks are separators, as the hyphen in "ASK - MOVED"
 end
 
 return choices

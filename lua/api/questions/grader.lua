@@ -1,4 +1,4 @@
--- The functions that lua/host/judge.c and grade.c call. A question is its number in the run.
+-- This module is the interface through which lua/host/judge.c and grade.c grade answers. They identify a question by its number in the run.
 local duration, errors, narration = require "base.duration", require "base.errors", require "narration"
 local judge, list, quantities, words = require "questions.judge", require "questions.list", require "questions.quantities", require "questions.words"
 
@@ -18,7 +18,7 @@ function grader.names_predictions() return narration.names_predictions end
 ---@return Grade
 function grader.read(number, given) return judge.read(list.all[number], given) end
 
----Grades an answer. A missing forecast is refused here; only --set may omit it, since it earns no points.
+---Grades an answer. If the question also asks for a forecast of the outcome, an answer without one is refused; only --set, which earns no points, may omit it.
 ---@param number integer
 ---@param given string
 ---@return Grade
@@ -68,7 +68,7 @@ function grader.check_solvable(number, size_max)
     or is_blank and "its key is blank; give it an answer" or "its key is not a valid answer; correct it")
 end
 
--- Returns whether the scenario read an answer with setting() before all answer keys were determined, so that a key may depend on it.
+-- Whether the scenario read a student's answer with setting() before all correct answers were computed, so that these may depend on it.
 function grader.reads_answers()
   for _, asked in ipairs(list.all) do
     if asked.kind == "exercise" and (narration.answer_keys.fixed_at_read[asked.name] or math.huge) < narration.answer_keys.fixed then return true end

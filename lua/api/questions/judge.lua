@@ -34,7 +34,7 @@ local function one_point(asked, is_right, plainest, readable)
     readable = readable or plainest, why = not is_right and type(asked.why) == "string" and asked.why or nil }
 end
 
--- Choices.
+-- Grading the answers to multiple-choice questions.
 
 local YES_OR_NO = { labels = { "y", "n" }, letters = "yn", has_no_buttons = true }
 local ANY_LETTER = { labels = tables.map({ choices.ALPHABET:byte(1, -1) }, string.char), has_no_buttons = true }
@@ -53,7 +53,7 @@ local function form_of(offered)
     choices.letters(offered):gsub(".", ", %0"):sub(3))
 end
 
----Grades the choice `pick` for one card. A question of the type "choice" has one card.
+---Grades the choice `pick` for one card, that is, one item of an exercise. A question of the type "choice" has one card.
 ---@param asked Asked
 ---@param card integer
 ---@param pick integer
@@ -103,10 +103,10 @@ end
 
 TYPES.order = TYPES.cards
 
--- Quantities and words.
+-- Grading answers that are numbers, durations or words.
 
----Grades a number or a duration. An ambiguous answer such as "2,731" is right if either reading is, since they differ by a factor of 1000. The key is also accepted in
----its rounded, printed form.
+---Grades a number or a duration. An ambiguous answer such as "2,731" is right if 2.731 or 2731 is. The correct value is also accepted in the rounded form in which it is
+---printed.
 ---@param asked Asked
 ---@param readings any[]
 ---@return Grade
@@ -157,7 +157,7 @@ function TYPES.try(asked, given)
   return { try = try, plainest = tries.text_of(try), readable = try.readable }
 end
 
----Like judge.answer, but does not run the simulation for the answer to a knob or a challenge.
+---Parses an answer and grades it if that needs no simulation. The answer to a knob or a challenge is only parsed.
 ---@param asked Asked
 ---@param given string
 ---@return Grade

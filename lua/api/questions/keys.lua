@@ -1,4 +1,4 @@
--- Gives an exercise its type and its answer key, and formats that key.
+-- This module determines the type and the correct answer (the answer key) of an exercise, and formats that answer.
 local core = require "core"
 local duration, errors, tables = require "base.duration", require "base.errors", require "base.tables"
 local choices, words = require "questions.choices", require "questions.words"
@@ -8,7 +8,7 @@ local keys = {}
 
 -- Inferring the type of an exercise that lacks the option `type`.
 
----The letters that stand alone in a question, as in "Up (u) or out (o)?".
+---Returns the letters that stand alone in the text of a question: "uo" for "Up (u) or out (o)?".
 ---@param question string
 ---@return string
 function keys.letters_named(question)
@@ -66,7 +66,7 @@ local function read_choices(entries)
   return offered
 end
 
----Adds the cards and the choices, as far as they fit the key.
+---Stores the options `cards` (the items of an exercise) and `choices` in the question. Returns a message if they do not match the correct answer.
 ---@param asked Asked
 ---@param options ExerciseOptions
 ---@return string? problem
@@ -138,8 +138,8 @@ function TYPES.duration(asked, options)
   asked.key = type(options.answer) == "string" and options.answer or nil
 end
 
----Builds a question from the options of an exercise. Without `type`, cards and choices that do not fit the key are returned as a problem, which is an error
----only if they are shown.
+---Builds a question from the options of an exercise. Cards or choices that do not match the correct answer raise an error if the option `type` is given.
+---Otherwise the message is returned, and is an error only if the window shows the exercise.
 ---@param options ExerciseOptions
 ---@return Asked
 ---@return string? problem
@@ -157,7 +157,7 @@ function keys.read(options)
   return asked, problem
 end
 
----Gives an exercise the moves of the challenge with the same name as its choices, because the student has seen only that challenge.
+---If an exercise has no choices, uses the moves of the challenge with the same name as its choices, because the student has seen only that challenge.
 ---@param asked Asked
 ---@param moves Choices
 function keys.offer_moves(asked, moves)

@@ -1,4 +1,4 @@
--- The questions that the run has asked, in order: predictions, exercises, knobs and challenges.
+-- This module keeps the questions that the run has asked, in order: predictions, exercises, knobs and challenges.
 --
 -- keys.lua gives an exercise its type. judge.lua judges every answer, which choices.lua, quantities.lua, words.lua or tries.lua reads.
 -- grader.lua is the interface for lua/host.

@@ -1,4 +1,4 @@
--- Reads numbers and durations as people write them. One text can have several readings, or none.
+-- This module parses numbers and durations as people write them. One text, such as "2,731", can have several possible values, or none.
 local core = require "core"
 local duration, tidy = require "base.duration", require("questions.words").tidy
 

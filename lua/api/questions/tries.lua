@@ -1,4 +1,4 @@
--- Reads a try: the value of a knob or the moves of a challenge, and a forecast.
+-- This module parses a learner's try: the value of a knob or the moves of a challenge, and the learner's forecast of the outcome.
 local errors, tables, choices = require "base.errors", require "base.tables", require "questions.choices"
 local fail = errors.fail
 
@@ -34,7 +34,7 @@ function tries.read_moves(asked, given, what)
   return letters, labels
 end
 
----Splits an answer into its value and its forecast: "ab@c" gives "ab" and 3. The value of a text field can itself contain @.
+---Splits the answer to a knob or challenge into its value and the number of the forecast outcome: "ab@c" gives "ab" and 3. A text value may contain @.
 ---@param forecast TurnForecast
 ---@param given string
 ---@param what string

@@ -39,7 +39,7 @@ function addresses.find(host, port)
   return registry.by_host[core.look_up(ip, port)] or tables.find(addresses.nodes(), function(each) return each.ip == ip and each.port == port end)
 end
 
----Returns the nodes whose name or port equals the name of the folder.
+---Returns the nodes that own a folder of the simulated file system: those whose name or port is the folder's name.
 ---@param folder string
 ---@return Node[]
 function addresses.in_folder(folder)
@@ -56,7 +56,7 @@ function addresses.folder(node) return node.ip == addresses.LOOPBACK and tostrin
 ---@return integer
 function addresses.pid(node) return addresses.FIRST_PID + registry.node_hosts[node] end
 
----Returns the ways to refer to a node in example commands. The default is the first running node.
+---Returns the name, address, folder and redis-cli options of a node, for examples in messages. The default is the first running node.
 ---@param node Node?
 ---@return { name: string, address: string, folder: string, options: string }
 function addresses.example(node)

@@ -1,4 +1,4 @@
--- redis-cli and valkey-cli: one command, or a prompt (redis-cli.c: noninteractive, repl).
+-- This module simulates redis-cli and valkey-cli, with one command or at their prompt (noninteractive() and repl() in redis-cli.c).
 local core = require "core"
 local duration, errors = require "base.duration", require "base.errors"
 local resp, tables = require "base.resp", require "base.tables"
@@ -17,7 +17,7 @@ This is the prompt of redis-cli. Examples:
 connect HOST PORT changes the node.
 exit returns to the shell.]]
 local SUBSCRIPTIONS = { SUBSCRIBE = true, PSUBSCRIBE = true, SSUBSCRIBE = true }
-local MESSAGE_TIME = 1000 -- ns to print one Pub/Sub message, so that a burst does not exhaust the instruction budget of one instant
+local MESSAGE_TIME = 1000 -- ns to print one Pub/Sub message, so that a burst does not exceed the limit on Lua instructions per instant
 
 local function print_message(state, message)
   local parts = tables.map(message, function(part) return type(part) == "string" and errors.shortened(part, limits.piece_bytes) or part or "" end)

@@ -89,7 +89,7 @@ local function report_refusal(state, is_redirected)
   state.process.note(addresses.advice(state.host, state.port, state.is_interactive, state.options.follows))
 end
 
--- Sends a command that the user has not typed, and prints only its error.
+-- Sends a command that redis-cli issues by itself, such as AUTH or SELECT, and prints nothing unless it fails.
 local function prepare(state, line, name)
   local reply = call(state, line)
   if reply.error then state.process.warn(format("%s failed: %s\n", name or line, reply.error)) end

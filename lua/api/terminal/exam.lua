@@ -74,7 +74,7 @@ local function method_of(request)
   return "call " .. core.lua_literal(request.text)
 end
 
----Translates one line of a repair to a Lua statement.
+---Translates one line of a student's repair script, which may be a redis-cli command, to a Lua statement.
 ---@param line string
 ---@param node integer gets a command without -h
 ---@return string? statement
@@ -97,7 +97,7 @@ local function inspection_of(list)
     and is_among(list[2] or "default", "all default server memory persistence replication cluster") and "info"
 end
 
----Translates a line at the prompt of the exam to one of the exam's commands.
+---Translates a line typed at the exam's prompt, such as a redis-cli command, to a command of the exam, such as "info n2".
 ---@param line string
 ---@param node integer gets a command without -h
 ---@return string? command

@@ -31,7 +31,7 @@ function files.owner(folder)
   return nodes[1]
 end
 
--- Expands a final * or ? of the folder, as in */redis.log or 700?/*.log.
+-- Expands each path whose folder name ends in * or ?, as in */redis.log or 700?/*.log, to the matching folders of nodes.
 local function expand(paths)
   local found = {}
   for _, path in ipairs(paths) do
@@ -98,7 +98,7 @@ local function write_file(process, filter, node, name)
   end
 end
 
----Writes the files of the first filter into the pipe.
+---Feeds the files that are named as operands of cat, grep or another filter into that filter. Returns false if one does not exist.
 ---@param process table
 ---@param program string
 ---@param filter table

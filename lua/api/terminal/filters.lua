@@ -1,5 +1,6 @@
--- grep, head, tail, wc -l and cat. Each function reads the arguments and returns a filter: `files`, take(line, section),
--- perhaps finish() -> status, and `is_stateless` if no line affects another. terminal/pipe.lua adds emit(line, section) and charge(work).
+-- This module simulates grep, head, tail, wc -l and cat. Each function parses the arguments and returns a filter: `files`, take(line,
+-- section), perhaps finish() -> status, and `is_stateless` if no line affects another. A section is a kind of output, such as "error".
+-- terminal/pipe.lua adds emit(line, section) and charge(work).
 local core = require "core"
 local errors, limits = require "base.errors", require "terminal.limits"
 local refuse, shown = require("terminal.process").refuse, errors.shown
@@ -10,8 +11,8 @@ local LONG_OPTIONS = { ["ignore-case"] = "i", ["invert-match"] = "v", count = "c
   ["word-regexp"] = "w", ["extended-regexp"] = "E", ["fixed-strings"] = "F", quiet = "q", regexp = "e", ["max-count"] = "m",
   context = "C", lines = "n", follow = "f" }
 
--- Converts an option to its short letters, followed by its value if that is attached. A number such as -5 is the value of the last option
--- in `valued`.
+-- Converts a command-line option to its short letters and any attached value. `valued` has the letters that take a value; a number such as
+-- -5 is the value of the last of them.
 local function short_form(word, valued)
   local long, value = word:match "^%-%-([^=]*)=?(.*)"
   if long == "color" or long == "line-buffered" then return "" end
@@ -130,7 +131,7 @@ local function new_search(filter, given)
   end
 end
 
--- Returns a function that prints a selected line (mark ":") or a line of context.
+-- Returns the function with which grep prints a line: a matching one if `mark` is ":", and otherwise a line of context.
 local function new_printer(filter, given, search)
   local previous
   return function(line, section, number, mark)

@@ -1,4 +1,4 @@
--- Recognises common mistakes in a line of redis-cli. The line has run as typed; each function returns a note about it, or nothing.
+-- This module recognises common mistakes in a line of redis-cli that has already run. Each function returns advice, or nothing.
 local tables = require "base.tables"
 local addresses, words = require "terminal.addresses", require "terminal.words"
 local format = string.format
@@ -37,7 +37,7 @@ local function in_command(state, line, arguments)
   if arguments[1]:find "^%a+ " then return "The quotes make one word of the command and its arguments; remove them." end
   local name = arguments[1]:lower()
   if name == "eval" or name == "eval_ro" or name == "script" or name == "function" then
-    local word = tables.find(arguments, function(each) return each:find "^<" end) -- inside a script, < is an operator
+    local word = tables.find(arguments, function(each) return each:find "^<" end) -- elsewhere in a Lua script, < is an operator, not a <placeholder>
     return word and words.placeholder(word, 1)
   end
   return words.placeholder(line, line:find("<", 1, true) or 1)
@@ -52,7 +52,7 @@ function mistakes.advice(state, line, arguments, reply)
   local has_failed = not reply or reply.error ~= nil
   if not state.is_interactive then return has_failed and (in_shell(state, arguments) or in_command(state, line, arguments)) or nil end
   if has_failed then return at_prompt(state, line, arguments) or in_command(state, line, arguments) end
-  return tables.index_of(arguments, "|") and at_prompt(state, line, arguments) -- INFO accepts any words
+  return tables.index_of(arguments, "|") and at_prompt(state, line, arguments) -- "INFO | grep x" succeeds, because INFO accepts any arguments
 end
 
 return mistakes

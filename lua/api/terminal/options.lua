@@ -10,7 +10,7 @@ local FLAGS = {
   ["--verbose"] = { "verbose", true }, ["--help"] = { "help", true },
 }
 local NOT_SIMULATED = { "-v", "--version", "-x", "-s", "--tls", "--askpass", "--csv", "--json", "--scan", "--pattern", "--stat", "--pipe", "--eval",
-  "--rdb", "--bigkeys", "--memkeys", "--hotkeys", "--latency", "--latency-history" } -- common ones, which the real program accepts
+  "--rdb", "--bigkeys", "--memkeys", "--hotkeys", "--latency", "--latency-history" } -- common options of the real redis-cli
 
 options.HELP = [[
 Usage: redis-cli [OPTIONS] [COMMAND]

@@ -4,11 +4,11 @@ local duration = require "base.duration"
 local limits, transcript = require "terminal.limits", require "terminal.transcript"
 
 local pipe = {}
-local LINE_WORK = 100 -- the work that is charged for passing one line through one filter
--- after this much work, virtual time passes, so that the view stays responsive and the instruction budget is renewed
+local LINE_WORK = 100 -- the cost of passing one line through one filter, counted against limits.filter_work
+-- After this much filtering, virtual time passes, so that the view stays responsive and the Lua instruction limit is reset.
 local TURN_WORK = 500000
 
--- The end of the pipe, which joins lines of one section into one record.
+-- Returns the last stage of a pipeline, which writes consecutive lines of one kind of output to the trace as one record.
 local function new_sink()
   local sink, lines, section = {}, {}, nil
   function sink.flush()
@@ -58,7 +58,7 @@ function pipe.new(process, filters)
     local at = 1
     text, rest, rest_section = rest .. text, "", section
     while not process.is_closed() do
-      local stop = text:match("^[^\n]*()", at) -- a plain find would charge the whole rest to the instruction budget
+      local stop = text:match("^[^\n]*()", at) -- string.find would count all remaining text against the Lua instruction limit
       local line = text:sub(at, math.min(stop - 1, at + limits.piece_bytes - 1))
       if stop - at > #line and not has_cut then
         has_cut = true

@@ -1,10 +1,10 @@
--- A process gives a running command its access to the terminal: input, output, time and Ctrl-C.
+-- This module makes process objects, through which a running command uses the terminal: input, output, time and Ctrl-C.
 local core = require "core"
 local transcript = require "terminal.transcript"
 
 local processes = {}
 
----Ends the command with a note.
+---Aborts the running command. The terminal prints the formatted text as a message from Slotscope.
 ---@param text string a format
 ---@param ... any
 ---@return any never
@@ -34,7 +34,7 @@ function processes.new(read)
     (process.pipe or transcript).write(section, text)
   end
 
-  -- Standard error, which bypasses a pipe.
+  -- Writes to standard error, which bypasses a pipe.
   function process.warn(text)
     if not process.is_interrupted then transcript.write("error", text) end
   end
@@ -58,7 +58,8 @@ function processes.new(read)
     process.check_interrupt()
   end
 
-  -- Calls a function that may block forever, and notes since when, so that a scenario can stop waiting for the command.
+  -- Calls a function that may block forever. It stores the start time in `blocked_since`, so that a scenario can stop
+  -- waiting for the command.
   function process.block(fn, ...)
     process.check_interrupt()
     local outer = process.blocked_since

@@ -21,7 +21,7 @@ local function folder_of(path)
   return folder
 end
 
--- Returns the folder, the port, and the other directives as lines of redis.conf.
+-- Parses the arguments of redis-server. Returns the node's folder, its port, and the other directives as lines of redis.conf.
 local function read_arguments(arguments)
   local directives, lines, folder, port = {}, {}, nil, nil
   for i = 2, #arguments do
@@ -88,7 +88,7 @@ local function restart(process, node, lines)
     or core.process("start", host)
   if problem then refuse("The server does not start: %s.", problem) end
   if #lines > 0 then process.note(DIRECTIVES_STAY, addresses.folder(node)) end
-  while select(9, core.machine(host)) do process.sleep(10 * START_POLL) end -- the machine boots
+  while select(9, core.machine(host)) do process.sleep(10 * START_POLL) end -- waits while the machine is booting
   for _ = 1, START_POLLS do
     if addresses.listens(node) then
       process.record("started", host)
@@ -121,7 +121,8 @@ local function running() return tables.filter(addresses.nodes(), addresses.liste
 
 local function title_of(node) return format("%s-server %s:%d [cluster]", node:version():match "^%a+", node.ip, node.port) end
 
--- Returns the action of the signal, and the operands. `flags` is a pattern of the options that change nothing.
+-- Parses the arguments of kill or a similar command. Returns the signal's action, such as "terminate", and the operands. Options that match the pattern `flags`
+-- are ignored.
 local function read_signal(arguments, flags)
   local action, operands = "terminate", {}
   for i = 2, #arguments do

@@ -8,14 +8,14 @@ local fail, shown = errors.fail, errors.shown
 
 local session = { history = transcript.history }
 local INTERRUPT, END_OF_INPUT = "^C", "^D"
-local LINE_TIME = 1000 -- ns for each line; the instruction budget applies to each instant, so no two lines share one
+local LINE_TIME = 1000 -- ns that each typed line takes, so that each gets its own limit on Lua instructions, which is per instant
 
-local queue, queued_bytes = {}, 0 -- inputs: { line, is_users, node, waiters }
-local current -- the input that runs
+local queue, queued_bytes = {}, 0 -- typed lines that wait to run, each as { line, is_users, node, waiters }
+local current -- the typed line that is being executed
 local worker, process
 local prompt, prompt_kind = shell.PROMPT, "shell" ---@type string?, string?
 local status, tool -- the exit status and the --cluster subcommand of the last command
-local implicit_node -- the node for which a bare Redis command has started redis-cli
+local implicit_node -- the node to which redis-cli was connected automatically, because the user typed only a Redis command
 
 ---@return string? prompt nil while a command runs
 ---@return string? kind "shell", "cli" or "question"
@@ -26,7 +26,8 @@ local function complete(input)
   for _, task in ipairs(input.waiters or {}) do core.wake(task) end
 end
 
--- Returns a line to run before this input, such as "redis-cli -h ..." or "exit", so that a bare Redis command reaches the selected node.
+-- Returns a line to run before the typed one, or nil: "redis-cli -h ..." so that a Redis command typed in the shell reaches the selected node, or
+-- "exit" to leave that redis-cli again.
 local function line_before(input)
   local node = input.node
   if prompt == shell.PROMPT then implicit_node = nil end
@@ -96,7 +97,7 @@ local function enter(line, node)
   return queue[#queue]
 end
 
--- Waits until an input has been executed. Returns false if a command has blocked for too long.
+-- Waits until a typed line has been executed. Returns false if a command has blocked for too long.
 local function await(input)
   input.waiters = input.waiters or {}
   table.insert(input.waiters, core.task())

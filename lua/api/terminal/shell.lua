@@ -45,7 +45,7 @@ function commands.sleep(process, arguments)
   process.sleep(ns)
 end
 
----Whether the line begins with a program that only the shell has.
+---Whether the line begins with the name of a shell program, such as redis-cli or grep. `clear` does not count, because redis-cli has it too.
 ---@param line string
 ---@return boolean
 function shell.is_program(line)

@@ -2,7 +2,7 @@
 local limits = require "terminal.limits"
 
 local sizes = {}
-local KEY_BYTES = 100 -- of a key, without its name and its value
+local KEY_BYTES = 100 -- the estimated memory of one key, without its name and its value
 
 -- Parses a count as a float, so that no product overflows. Any other word gives 0, because the server rejects it.
 local function number(word) return word and word:find "^%d+$" and math.min(tonumber(word), 2.0 ^ 64) + 0.0 or 0 end

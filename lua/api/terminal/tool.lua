@@ -45,8 +45,8 @@ local function help(state)
   return false
 end
 
--- `least` and `most` limit the number of operands. With `loads`, the operands are the address of a cluster node. `records` is the
--- operation's name in the trace.
+-- The subcommands of redis-cli --cluster. `least` and `most` limit the number of operands. With `loads`, the operands are the address of a
+-- node, from which the cluster is discovered first. `records` is the operation's name in the trace.
 local SUBCOMMANDS = {
   create = { run = tool_nodes.create, least = 1, records = "create" },
   check = { run = check, least = 1, loads = true },

@@ -17,7 +17,7 @@ function consoles.new(process, program, subcommand)
   local console = { write = process.write, section = process.section, read = process.read, is_valkey = program == "valkey-cli",
     addresses = {} } -- node -> its address as it was typed
 
-  -- Converts the tool's own text to the terms of valkey-cli. It is not applied to node flags, which keep "master" and "slave".
+  -- Rewords a message of redis-cli --cluster as valkey-cli prints it. It is not applied to node flags, which keep "master" and "slave".
   function console.worded(text) return console.is_valkey and text:gsub("%a+", VALKEY_WORDS) or text end
 
   function console.accepts(prompt) return (process.read(prompt) or ""):sub(1, 3) == "yes" end
@@ -62,7 +62,7 @@ function consoles.node_at(state, address, complaint)
   return node
 end
 
----Loads the cluster through "host:port", or "host" and "port".
+---Connects to the node at "host:port", or at "host" and "port", and from there to all nodes of its cluster.
 ---@param state table
 ---@param host string
 ---@param port string?

@@ -13,7 +13,7 @@ local AFFINITY_LINES = { -- indexed by the enum Affinity (sim/plan/create_steps.
   "[WARNING] Some slaves are in the same host as their master\n",
 }
 
--- Adds or removes a node in each of the scenario's cluster objects that contains the tool's entry node.
+-- Adds `node` to, or removes it from, each cluster object of the scenario that contains the node to which redis-cli first connected.
 local function set_listed(state, node, is_member)
   for cluster, own in pairs(registry.members) do
     if tables.index_of(own.nodes, state.members[1].node) then membership.set_listed(cluster, node, is_member) end

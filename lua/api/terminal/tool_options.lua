@@ -3,14 +3,14 @@ local format = string.format
 
 local tool_options = {}
 
----Like atoi: the leading digits, or 0.
+---Parses an integer as C's atoi does: the leading digits, or 0.
 ---@param text string
 ---@return integer
 function tool_options.integer(text)
   return math.floor(math.max(-2147483647, math.min(tonumber(text:match "^%s*([+-]?%d+)" or "0"), 2147483647)))
 end
 
----Like atof.
+---Parses a number as C's atof does: the leading number, or 0.
 ---@param text string
 ---@return number
 function tool_options.number(text) return tonumber(text) or tonumber(text:match "^[+-]?%d*%.?%d*") or 0 end

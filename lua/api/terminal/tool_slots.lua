@@ -1,4 +1,4 @@
--- redis-cli --cluster reshard, rebalance and fix, on a loaded cluster. Each returns whether its exit status is 0.
+-- This module runs redis-cli --cluster reshard, rebalance and fix. Each function returns whether the exit status is 0.
 local tables = require "base.tables"
 local admin, fix = require "admin.cli", require "admin.fix"
 local operation, resharding = require "admin.operation", require "admin.reshard"

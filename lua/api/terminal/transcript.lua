@@ -3,13 +3,13 @@ local core = require "core"
 local limits = require "terminal.limits"
 
 local transcript = {}
-local ITEM_BYTES = 256 -- estimated memory of an entry or a request, without its texts
+local ITEM_BYTES = 256 -- estimated memory of a command line or a request in the history, without its texts
 local FORGOTTEN = { line = "", output = "", requests = {}, files = {} }
 
 transcript.history = {}
 local history_bytes, oldest = 0, 1
 local section, is_line_open, run_bytes = "plain", false, 0
-local entry, printed, notes, room -- the running line's history entry, output, notes, and remaining bytes of output
+local entry, printed, notes, room -- of the running command line: history entry, output, Slotscope's messages, bytes it may still print
 
 ---@param kind string
 ---@param ... string|integer fields
@@ -65,7 +65,7 @@ function transcript.begin(line)
   room = run_bytes < limits.run_output_bytes and limits.output_bytes or limits.piece_bytes
 end
 
----Adds to a list of the present entry, unless the entry is already large.
+---Adds a request or a file to the history entry of the running command line, unless that entry is already large.
 ---@param list "requests"|"files"
 ---@param item table
 ---@param bytes integer
@@ -75,7 +75,7 @@ function transcript.remember(list, item, bytes)
   entry.bytes = entry.bytes + ITEM_BYTES + bytes
 end
 
----Moves the present entry to the history. Old entries become empty, so that indices stay valid.
+---Appends the finished command line to the history. Old entries are emptied to save memory, but not removed, so that indices stay valid.
 ---@param status integer?
 ---@param tool string?
 ---@return string output

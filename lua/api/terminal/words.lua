@@ -68,7 +68,7 @@ local function unclosed(line, at)
   return ("The quote at %s is not closed; add the closing %s."):format(errors.shortened(line:sub(at), 20), line:sub(at, at))
 end
 
--- Each of the following readers returns a part of a word and the position after it, or nil and an error message.
+-- This function and the following read_ functions return a part of a shell word and the position after it, or nil and an error message.
 local function read_double_quoted(line, first)
   local parts, at = {}, first + 1
   while true do
@@ -100,7 +100,8 @@ local function read_part(line, at)
   return line:match("^(.[^%s\"'\\$`;&<>(){|]*)()", at)
 end
 
----Appends a word to the stage; with a range such as {7000..7005}, one word for each number. Returns the next position, or nil and an error message.
+---Reads one shell word and appends it to `stage`, one command of a pipeline. A range such as {7000..7005} gives one word for each number. Returns the next position, or
+---nil and an error message.
 ---@return integer?, string?
 local function read_word(line, at, stage)
   local parts, range = {}, nil

@@ -8,7 +8,7 @@
 #include "lua/classroom/exam/exam.h"
 
 typedef struct ExamCause {
-    const char *word;     /* names the cause in a recorded exam */
+    const char *word;     /* the cause's one-word name, as in the command "cause frozen n2" */
     const char *sentence; /* describes the cause; @ stands for the node */
     const char *lesson;   /* the lesson that teaches the cause, with its title in quotes */
 } ExamCause;

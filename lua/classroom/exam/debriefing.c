@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-/* Reads the repair scripts that `advise` in night.lua proposes. Form feeds separate them. */
+/* Collects the repair scripts that the exam's scenario, night.lua, proposes. Form feeds separate them. */
 static void list_repairs(const Exam *exam, Text *scripts)
 {
     Error err;

@@ -14,20 +14,20 @@
 
 #include "lua/host/script.h"
 
-#define EXAM_HOSTS   6  /* n1 to n6 */
-#define EXAM_CAUSES  10 /* listed in causes.h */
-#define EXAM_CHOICES 60 /* diagnoses: each cause on each node */
-#define EXAM_OFFERED 4  /* the choices under rules 1 */
+#define EXAM_HOSTS   6  /* the nodes of the exam's cluster, n1 to n6 */
+#define EXAM_CAUSES  10 /* the kinds of fault that a student can diagnose */
+#define EXAM_CHOICES 60 /* the possible diagnoses: each cause on each node */
+#define EXAM_OFFERED 4  /* the diagnoses to choose from under version 1 of the exam's rules */
 #define EXAM_PASS    60
 #define EXAM_MOST    100
 
 /* The versions of the exam's rules. A recorded exam is replayed under the version that it was taken with. */
 typedef enum ExamRules {
-    EXAM_RULES_1 = 1, /* up to version 1.0: four choices, and a repair alone can pass */
-    EXAM_RULES_2      /* passing needs the right cause and node */
+    EXAM_RULES_1 = 1, /* up to Slotscope 1.0: four diagnoses on offer; a repair alone can pass */
+    EXAM_RULES_2      /* passing requires a diagnosis with the right cause and the right node */
 } ExamRules;
 
-/* The points that each step costs or earns. The cost of lost writes is in marks.c. */
+/* The points that each action of the student costs or earns. The cost of lost writes is in marks.c. */
 enum {
     EXAM_PRICE_INFO = 1,
     EXAM_PRICE_NODES = 2,
@@ -35,7 +35,7 @@ enum {
     EXAM_PRICE_TRY = 5,
     EXAM_PRICE_MINUTE = 1, /* for each minute in which requests fail */
     EXAM_PRICE_ACTION = 2,
-    EXAM_PRICE_NEEDLESS = 15, /* in addition, for an action on a healthy node */
+    EXAM_PRICE_NEEDLESS = 15, /* extra cost of a repair action on a healthy node */
     EXAM_PRICE_UNREPAIRED = 40,
     EXAM_CAUSE_RIGHT = 10,
     EXAM_CAUSE_WRONG = 50, /* deducted for a wrong or missing diagnosis */
@@ -44,7 +44,7 @@ enum {
 
 /* The moments of the exam's simulated night, in virtual time. */
 #define EXAM_NIGHT   ((SimTime)180 * SIM_SEC)   /* 03:00: the errors begin */
-#define EXAM_REPLAY  (EXAM_NIGHT - 5 * SIM_SEC) /* a replay begins */
+#define EXAM_REPLAY  (EXAM_NIGHT - 5 * SIM_SEC) /* where the playback of a finished exam begins */
 #define EXAM_ARRIVAL ((SimTime)300 * SIM_SEC)   /* 03:02: the student starts to work */
 #define EXAM_MORNING ((SimTime)1980 * SIM_SEC)  /* 03:30: the exam ends */
 
@@ -57,7 +57,7 @@ typedef enum ExamItem {
     EXAM_MINUTES, /* minutes in which requests failed */
     EXAM_LOST,    /* lost writes */
     EXAM_ACTIONS,
-    EXAM_NEEDLESS, /* actions on healthy nodes; this and later items are shown only if they apply */
+    EXAM_NEEDLESS, /* repair actions on healthy nodes; from here on, an item is shown only if it applies */
     EXAM_UNREPAIRED,
     EXAM_CAUSE,
     EXAM_ITEMS
@@ -68,11 +68,11 @@ typedef struct ExamOutcome {
     bool is_served; /* requests no longer fail */
     SimSpan after;  /* time from the start of the repair to the end of the errors */
     uint32_t lost, actions;
-    uint32_t needless; /* how many of the actions were on healthy nodes */
+    uint32_t needless; /* how many of the repair's actions were on healthy nodes */
     Error trouble;     /* the error that ended the script; "" if there was none */
 } ExamOutcome;
 
-typedef struct Exam Exam; /* opaque; exam.c */
+typedef struct Exam Exam; /* one student's exam; defined in exam_internal.h */
 
 Exam *exam_create(uint64_t seed, ExamRules rules, Error *err);
 void exam_destroy(Exam *exam);
@@ -83,32 +83,32 @@ ExamRules exam_rules(const Exam *exam);
 
 /* Inspects a node, which costs points and 30 s, and gives its reply. `host` counts from 0. */
 bool exam_look(Exam *exam, uint32_t host, ExamLook look, Text *reply, Error *err);
-bool exam_choose_cause(Exam *exam, uint32_t choice, Error *err); /* once, before the repair */
+bool exam_choose_cause(Exam *exam, uint32_t choice, Error *err); /* only once, before the repair */
 /* Returns false and sets *err if the student must still submit a diagnosis. Trial repairs require one, because their
  * results would reveal the fault. */
 bool exam_check_diagnosed(const Exam *exam, Error *err);
 bool exam_try(Exam *exam, const char *script, ExamOutcome *outcome, Error *err);
 bool exam_repair(Exam *exam, const char *script, ExamOutcome *outcome, Error *err);
-void exam_give_up(Exam *exam); /* ends the exam; the errors count until EXAM_MORNING */
+void exam_give_up(Exam *exam); /* ends the exam unrepaired; errors count until EXAM_MORNING */
 
 /* --- what the student may see --- */
 
 SimTime exam_now(const Exam *exam);
-void exam_clock_text(SimTime time, Text *out); /* "03:04:30" */
+void exam_clock_text(SimTime time, Text *out); /* appends the time of day, as in "03:04:30" */
 bool exam_is_failing(const Exam *exam);        /* whether requests failed in the last ten seconds */
-/* The share of failures and the errors of the clients narrow down the cause, so they are withheld while
- * the diagnosis is due. */
-void exam_alarm_text(const Exam *exam, Text *out); /* "20% of requests fail" */
+/* The next two functions withhold the percentage of failed requests and the clients' errors until the student has
+ * submitted a required diagnosis, because both narrow down the cause. */
+void exam_alarm_text(const Exam *exam, Text *out); /* appends, e.g., "20% of requests fail" */
 const char *exam_errors(const Exam *exam);         /* the clients' recent errors, one per line */
 const char *exam_cause(const Exam *exam, uint32_t choice);
 uint32_t exam_chosen(const Exam *exam); /* the student's diagnosis; EXAM_CHOICES if there is none */
 bool exam_is_over(const Exam *exam);
-const ExamOutcome *exam_outcome(const Exam *exam); /* of the repair */
+const ExamOutcome *exam_outcome(const Exam *exam); /* the result of the student's final repair */
 /* Returns the description of the real fault. The exam must be over. */
 const char *exam_truth(const Exam *exam);
-/* Returns the trace of the whole night. The exam must be over. */
+/* Returns the trace of the exam's whole run. The exam must be over. */
 const Trace *exam_trace(const Exam *exam);
-/* Appends the correct diagnosis and the lesson that teaches it, or nothing under rules 1. The exam must be over. */
+/* Appends the correct diagnosis and the lesson that teaches it; nothing under EXAM_RULES_1. The exam must be over. */
 void exam_answer_text(const Exam *exam, Text *out);
 
 /* --- marks --- */
@@ -118,7 +118,7 @@ int exam_wrong_price(const Exam *exam); /* the cost of a wrong diagnosis */
 /* Returns the points for an item, negative for a deduction, and sets *count to how often the item occurred. */
 int exam_item(const Exam *exam, ExamItem item, uint32_t *count);
 uint32_t exam_points(const Exam *exam); /* from 0 to EXAM_MOST */
-/* Appends the label of an item, such as "4 inspections". */
+/* Appends the label of one item of the score, such as "4 inspections". */
 void exam_item_text(const Exam *exam, ExamItem item, Text *out);
 
 #endif

@@ -7,7 +7,7 @@
 #include "lua/classroom/exam/exam.h"
 #include "sim/base/array.h"
 
-typedef struct ExamStep { /* an inspection; it takes virtual time, so a copy must repeat it */
+typedef struct ExamStep { /* an inspection of a node; copies of the exam must repeat it */
     uint8_t host, look;
 } ExamStep;
 
@@ -15,7 +15,7 @@ struct Exam {
     uint64_t seed;
     ExamRules rules;
     Script *script;
-    /* An empty run that translates typed lines, so that this cannot change the exam; NULL until it is needed. */
+    /* A separate, empty run that translates typed redis-cli lines without changing the exam; NULL until needed. */
     Script *translator;
     ARRAY_OF(ExamStep) steps;
     uint32_t looks[EXAM_LOOKS], tries;
@@ -28,7 +28,7 @@ struct Exam {
 };
 
 SimSpan exam_error_time(const Exam *exam);
-/* Creates a second run of the exam, and replays it up to the end of the last inspection. */
+/* Creates a second run of the exam's scenario, and replays it up to the end of the student's last inspection. */
 Script *exam_copy_night(const Exam *exam, Error *err);
 bool exam_run_on_copy(const Exam *exam, const char *script, ExamOutcome *outcome, Error *err);
 /* Appends why requests fail now. Returns whether the cluster is healthy or will recover by itself. */

@@ -8,7 +8,7 @@
 
 #define HEAD_SIZE     4096
 #define NAME_SIZE_MAX 200
-#define PREAMBLE_MAX  5 /* lines that may precede the seed, not counting comments */
+#define PREAMBLE_MAX  5 /* lines that may precede a recorded exam's "seed" line, except comments */
 
 /* --- a line --- */
 
@@ -80,7 +80,7 @@ static bool read_host(const char *at, uint64_t *host)
     return --*host < EXAM_HOSTS;
 }
 
-/* Parses a diagnosis: "frozen n2", or "3" under rules 1. */
+/* Parses a diagnosis: a cause and a node, as in "frozen n2", or under EXAM_RULES_1 a number, as in "3". */
 static bool read_choice(const char *rest, ExamLine *line, Error *err)
 {
     line->rules = EXAM_RULES_1;
@@ -160,7 +160,7 @@ bool exam_line_read(const char *text, ExamLine *line, Error *err)
     Text word = {0};
     *line = (ExamLine){.kind = EXAM_LINE_EMPTY, .script = ""};
     const char *rest = split(text, &word), *sign = strchr(text_chars(&word), '<');
-    if (sign && sign > word.chars) { /* "try<repair.lua" */
+    if (sign && sign > word.chars) { /* no space before the "<", as in "try<repair.lua" */
         text_cut(&word, (uint32_t)(sign - word.chars));
         rest = strchr(text, '<');
     }

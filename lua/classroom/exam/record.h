@@ -9,7 +9,7 @@
 #include "sim/base/array.h"
 
 typedef enum ExamLineKind {
-    EXAM_LINE_EMPTY, /* or a comment */
+    EXAM_LINE_EMPTY, /* a blank line or a comment */
     EXAM_LINE_LOOK,
     EXAM_LINE_CAUSE,
     EXAM_LINE_TRY,
@@ -21,13 +21,13 @@ typedef enum ExamLineKind {
     EXAM_LINE_QUIT
 } ExamLineKind;
 
-/* The first line of a recorded exam. Under rules 1 it is only "seed 7", so version 1.0 refuses the newer records, which
- * it would grade wrongly. */
+/* An example of the first line of a recorded exam. Under EXAM_RULES_1 the line is only "seed 7". The further words make
+ * Slotscope 1.0 refuse newer exams, which it would grade wrongly. */
 #define EXAM_HEADER_EXAMPLE "seed 7 rules 2 attempt 1"
 typedef struct ExamHeader {
     uint64_t seed;
     ExamRules rules;
-    uint64_t attempt; /* from 1 on; rules 1 do not record it */
+    uint64_t attempt; /* the student's nth attempt at this seed; EXAM_RULES_1 do not record it */
 } ExamHeader;
 
 void exam_header_write(const ExamHeader *header, Text *out);
@@ -35,15 +35,15 @@ void exam_header_write(const ExamHeader *header, Text *out);
 typedef struct ExamLine {
     ExamLineKind kind;
     ExamLook look;
-    uint64_t number; /* the host, counted from 0; or the choice, counted from 1, with 0 for none */
-    ExamRules rules; /* the version of the rules whose syntax the choice uses */
+    uint64_t number; /* the node to inspect, from 0; or the diagnosis, from 1 (0 for none) */
+    ExamRules rules; /* the version of the exam's rules in whose syntax the diagnosis is written */
     ExamHeader header;
-    const char *script; /* points into the line; "" if the script follows in the next lines */
+    const char *script; /* the repair script, within the line; "" if it is on the next lines */
     Slice name;         /* the student's name; points into the line */
 } ExamLine;
 
 bool exam_line_read(const char *text, ExamLine *line, Error *err);
-/* Appends the line that puts this name into a record. */
+/* Appends the line that gives the student's name in a recorded exam. */
 bool exam_name_line(const char *name, Text *line, Error *err);
 bool exam_line_ends_script(const char *text);
 #define EXAM_OPEN_SCRIPT "the last script was not run; end it with a line that has only a dot"
@@ -55,9 +55,9 @@ typedef struct RecordLine {
 
 typedef struct ExamRecord {
     ExamHeader header;
-    Text name;                  /* the last one given; "": none */
-    uint32_t seed_line;         /* 0 if the text is not a recorded exam */
-    ARRAY_OF(RecordLine) lines; /* after the seed, up to "quit"; all lines if there is no seed */
+    Text name;                  /* the student's name (the last one given); "" if none */
+    uint32_t seed_line;         /* the number of the "seed" line; 0 if this is no recorded exam */
+    ARRAY_OF(RecordLine) lines; /* from after the "seed" line (if there is one) up to "quit" */
     uint32_t scripts;           /* the number of trial and final repairs */
 } ExamRecord;
 
@@ -68,7 +68,8 @@ void exam_record_deinit(ExamRecord *record);
 /* Returns the attempt number for a new exam whose record overwrites a file. `earlier` is the beginning of that file,
  * and may be any text. */
 uint64_t exam_next_attempt(const char *earlier, uint64_t seed);
-/* The header of a new exam that is recorded in `path`, which may be NULL. */
+/* Returns the seed, rules and attempt number of a new exam. If its file `path` (may be NULL) already records an attempt
+ * at this seed, the number is the next one. */
 ExamHeader exam_new_header(uint64_t seed, ExamRules rules, const char *path,
                            bool (*read_head)(const char *path, uint32_t max, Text *head));
 
