@@ -16,11 +16,11 @@
  * no commands. */
 bool codegen_scenario(const Trace *recorded, const char *name, const ScriptEngine *scripts,
                       Text *out, Error *err);
-/* Returns true for a large cluster that release 1.0 recorded. Its scenario will differ from the recording, because it
- * batches packets (sim/world/fast/batch.h). */
+/* Returns true for a large cluster that release 1.0 recorded. The generated scenario will run differently, because
+ * large clusters now batch their packets (sim/world/fast/batch.h). */
 bool codegen_changes_batching(const Trace *recorded);
-/* Returns true for a run of release 1.1 or older that has initial keys and a restart. Its scenario will differ from the
- * recording, because it has those keys on disk. */
+/* Returns true if release 1.1 or older recorded a run with initial keys and a restart. The generated scenario will run
+ * differently, because initial keys are now on disk as well as in memory. */
 bool codegen_changes_restarts(const Trace *recorded);
 
 #endif

@@ -8,7 +8,7 @@
 
 #include <stdlib.h>
 
-#define NUMBER_MAX (1u << 24) /* bounds the tables that a damaged trace can cause to be allocated */
+#define NUMBER_MAX (1u << 24) /* higher connection numbers, from a damaged trace, are ignored */
 
 bool recording_opens_connection(CommandKind kind)
 {
@@ -43,13 +43,13 @@ static void read_opened(const Trace *trace, OpenedList *list)
     }
 }
 
-/* A connection between two hosts has a record with its number. The numbers that are missing
- * between those records belong to the connections within one host, which commands open. */
+/* Finds the number of each connection that a command opens. The trace records the numbers of connections between two
+ * hosts; the numbers missing between those belong to the connections that commands open within one host. */
 static void number_from_records(Recording *recording)
 {
     OpenedList list = {0};
     Text texts = {0};
-    uint32_t at = 0, last = 0; /* the index of the next record; the highest number so far */
+    uint32_t at = 0, last = 0; /* the next index in `list`; the latest connection number */
     read_opened(recording->recorded, &list);
     for (uint32_t i = 0; i < recording->outcomes.count; i++) {
         Command command;
@@ -85,8 +85,8 @@ static int highest_first(const void *left, const void *right)
     return (a->command > b->command) - (a->command < b->command);
 }
 
-/* Assigns each connection number to the last opening command before its first use that keeps the numbers in order. The
- * result is exact unless a connection was opened and then neither used nor closed. */
+/* For a trace without records of connections: gives each number that commands use to the last opening command before
+ * its first use, keeping numbers in order. This is exact unless a connection was neither used nor closed. */
 static void number_from_uses(Recording *recording)
 {
     ARRAY_OF(Use) uses = {0};

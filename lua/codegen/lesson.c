@@ -30,8 +30,7 @@ static void append_value(Slice name, Slice value, Text *out)
     else quote_lua(out, value);
 }
 
-/* Appends one option, whose values are in the consecutive rows from `first` on with this name. Returns the row
- * count. */
+/* Appends one option of a figure, whose values are in consecutive rows from `first` on. Returns the rows used. */
 static uint32_t append_option(TraceText rows, uint32_t first, Slice name, Text *out)
 {
     PictureRow row;
@@ -47,7 +46,7 @@ static uint32_t append_option(TraceText rows, uint32_t first, Slice name, Text *
     return count;
 }
 
-/* Appends one source of an evidence figure, with its lines as a string. Returns the number of rows used. */
+/* Appends one source (a reply or log) of an evidence figure, with its lines as a string. Returns the rows used. */
 static uint32_t append_source(ScriptWriter *writer, TraceText rows, uint32_t first, PictureRow row)
 {
     Text lines = {0};
@@ -67,7 +66,7 @@ static uint32_t append_source(ScriptWriter *writer, TraceText rows, uint32_t fir
     return count;
 }
 
-/* Appends a figure of branches (viz/scene/branches.h). Returns false if the rows describe a plain figure. */
+/* Appends the Lua call for a figure that shows branches of a run. Returns false if `rows` describe another figure. */
 static bool append_branches(TraceText rows, Text *out)
 {
     PictureRow row;
@@ -106,7 +105,8 @@ static void append_figure(ScriptWriter *writer, const Command *command)
             continue;
         }
         if (slice_is(cell_of(&row, 0), "disk file"))
-            break; /* the rest is read from the disk again */
+            /* The remaining rows show a node's file, which the generated scenario reads from its disk again. */
+            break;
         bool is_cluster = slice_is(cell_of(&row, 0), "cluster");
         bool is_actor = is_cluster || slice_is(cell_of(&row, 0), "actor");
         text_append(&writer->text, is_cluster ? ", cluster { nodes = { " : ", ");
@@ -130,7 +130,7 @@ static void append_takeaway(ScriptWriter *writer, const Command *command)
     text_append(&writer->text, " }");
 }
 
-/* A trace stores no functions, so knobs, challenges and their tries become plain beats. */
+/* Appends a `beat` with this sentence. Knobs and challenges become beats too, as a trace lacks their Lua functions. */
 static void append_sentence(Slice sentence, Text *out)
 {
     text_append(out, sentence.size > 0 ? "beat " : "-- a scene without a caption");

@@ -11,22 +11,22 @@ typedef struct LikeNode {
     AddrState addr;
     WriterZone zone;
     char host_name[128];
-    AddrState announced; /* the announced host, if the text names the node; otherwise the IP is 0 */
-    ConfPorts ports;     /* from the directives that the `like` text has produced */
+    AddrState announced; /* the node's cluster-announce-ip; the IP is 0 if it has none */
+    ConfPorts ports;     /* the ports that the node's own lines of redis.conf set */
 } LikeNode;
 
 typedef ARRAY_OF(LikeNode) LikeNodes;
 
 /* Returns true if the node that command `index` adds starts in a copy of a real cluster. */
 bool like_is_meant(const Recording *recording, uint32_t index);
-/* Splits a node's redis.conf: what the `like` text implies goes to *node, the other lines to *common. Each may be
- * NULL. */
+/* Splits a node's redis.conf: its own address and host name, which `like = text` generates, go to *node, and the
+ * directives that the scenario must state go to *common. Either may be NULL. */
 void like_read_conf(Slice conf, Text *common, LikeNode *node);
 /* Appends `zones = { ["paris"] = { "n1", "n2" } }`, or nothing if there are no zones. */
 void like_zones(const Recording *recording, const LikeNodes *nodes, Text *out);
-/* Appends `keys = { ... }` from the plan of any formed cluster, or nothing if it has no keys. */
+/* Appends `keys = { n1 = 100, ... }`, the initial key counts in the text of a CMD_FORM; nothing if all are 0. */
 void like_keys(const Recording *recording, const Text *text, Text *out);
-/* Appends `keys = { ... }, like = [[ ... ]]` from the plan of a CMD_FORM. */
+/* Appends `keys = { ... }, like = [[ ... ]]`, with the node list of the cluster that a CMD_FORM started from `plan`. */
 void like_text(const Recording *recording, const LikeNodes *nodes, const Text *plan, Text *out);
 
 #endif

@@ -16,7 +16,7 @@ typedef struct LineNames {      /* how the generated Lua refers to hosts */
     const Sim *sim;             /* the source of host names in a live run; or NULL */
     const TraceState *recorded; /* the source of host names if `sim` is NULL */
     const char *cluster;        /* the variable that holds the first cluster; "" if unknown */
-    const uint64_t *members;    /* that cluster's hosts, written as c.n1; others as find("n7") */
+    const uint64_t *members; /* the first cluster's hosts, written as c.n1; others as find("n7") */
 } LineNames;
 
 /* Appends the line for a command, or nothing if no single line is equivalent. */
@@ -39,7 +39,7 @@ void line_address(const AddrState *addr, Text *out);
 /* Appends a table such as `{ core_speed = 2, cores = 8, ... }`. */
 void line_machine(const Machine *machine, Text *out);
 
-/* Converts the output of rules_text into `profile { name = "redis-7.0", rules = { ["rank-delay"] = false } }`. */
+/* Appends the call that sets a server version and changed rules: `profile { name = "redis-7.0", rules = { ... } }`. */
 void line_rules(const LineNames *names, HostId host, Slice text, Text *out);
 
 #endif

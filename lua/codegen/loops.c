@@ -6,11 +6,11 @@
 #include <stdlib.h>
 
 #define BODY_MAX  512 /* the most statements in the body of a loop */
-#define SAVED_MIN 8   /* a loop must save this many statements to be easier to read */
+#define SAVED_MIN 8   /* a loop is written only if it saves at least this many statements */
 
 typedef struct Loop {
     uint32_t body, rounds;
-    int first, step; /* the first slot and its increment, which is 0 if all rounds are identical */
+    int first, step; /* the loop's first slot and its increment (0 if iterations are identical) */
 } Loop;
 
 void loops_add(Loops *loops, Slice statement, uint32_t slot_at)
@@ -49,7 +49,7 @@ static Loop measure(const Loops *loops, uint32_t start, uint32_t body)
     return loop;
 }
 
-/* Returns the loop with the shortest body that begins at `start`, or else one round of one statement. */
+/* Finds the shortest run of statements from `start` that repeats enough for a loop; else returns a single statement. */
 static Loop find_loop(const Loops *loops, uint32_t start)
 {
     for (uint32_t body = 1; body <= BODY_MAX && start + 2 * body <= loops->lines.count; body++) {

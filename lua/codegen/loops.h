@@ -8,7 +8,7 @@
 #include "sim/base/text/text.h"
 
 typedef struct LoopLine {
-    uint32_t at, size; /* in Loops.text, which lacks the slot numbers */
+    uint32_t at, size; /* the statement's range in Loops.text, with its slot number cut out */
     uint32_t slot_at;  /* the offset of the slot number in the line; 0 if it has none */
     int slot;
 } LoopLine;

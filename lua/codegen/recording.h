@@ -12,37 +12,37 @@
 #include "sim/trace/state/state.h"
 
 typedef struct Outcome { /* the result of one command */
-    SimTime ended;       /* when a call was answered or abandoned; SIM_TIME_MAX if never */
-    uint32_t given;      /* the number that sim_submit assigned */
-    bool is_error;       /* a call got an error reply, or no reply */
-    bool is_empty;       /* a call got an empty array */
-    bool is_told;        /* the scenario already covers this command */
+    SimTime ended;       /* when the command's Redis request ended; SIM_TIME_MAX if never */
+    uint32_t given;      /* the number of what the command created, such as a host or connection */
+    bool is_error;       /* the command's Redis request got an error reply, or no reply */
+    bool is_empty;       /* the command's Redis request got an empty array as its reply */
+    bool is_told;        /* the generated scenario already covers this command */
 } Outcome;
 
 typedef enum Answer { ANSWER_NONE, ANSWER_FINE, ANSWER_ERROR, ANSWER_ELSEWHERE } Answer;
 
 typedef struct Asked {   /* a request of a real client */
     SimTime time, ended; /* ended: when the reply came; SIM_TIME_MAX if none did */
-    uint32_t command;    /* the index of the command that carried its last byte */
+    uint32_t command; /* the index of the simulator command that carried the request's last byte */
     uint32_t conn;
-    bool is_told;  /* the scenario already covers this request */
-    Answer answer; /* ANSWER_ELSEWHERE is MOVED or ASK */
+    bool is_told;  /* the generated scenario already covers this request */
+    Answer answer; /* the kind of reply; ANSWER_ELSEWHERE is MOVED or ASK */
     Request request;
 } Asked;
 
 /* A connection of a real client; Recording.callers is indexed by its number. */
 typedef struct Caller {
     HostId host;
-    Text unread;       /* the beginning of a request */
-    Text unread_reply; /* the beginning of a reply */
-    /* Its oldest request without a reply, as an index of Recording.asked. */
+    Text unread;       /* the bytes of a request that is not complete yet */
+    Text unread_reply; /* the bytes of a reply that is not complete yet */
+    /* The index in Recording.asked from which to search for the connection's oldest unanswered request. */
     uint32_t first;
-    bool is_lost; /* the client does not speak RESP */
+    bool is_lost; /* the client's bytes are not valid RESP, so they cannot be parsed */
     bool moves_slots;
     bool has_state; /* its requests depend on the state of the connection, as after MULTI */
-    /* The request that gave the password, as an index of Recording.asked plus 1. */
+    /* The request that authenticated this connection, as an index of Recording.asked plus 1; 0 if none did. */
     uint32_t password;
-    bool is_open; /* the scenario has opened the connection */
+    bool is_open; /* the generated scenario has already opened this connection */
 } Caller;
 
 typedef struct Identity { /* from `time` on, the host has this node ID */
@@ -53,14 +53,14 @@ typedef struct Identity { /* from `time` on, the host has this node ID */
 
 typedef struct Recording {
     const Trace *recorded;
-    TraceState state;           /* at the end of the run */
-    bool has_diverged;          /* the run had to be simulated again, and came out differently */
-    ARRAY_OF(Outcome) outcomes; /* by command */
+    TraceState state;  /* the state of the cluster at the end of the recorded run */
+    bool has_diverged; /* simulating the commands again did not reproduce the recorded run */
+    ARRAY_OF(Outcome) outcomes; /* the result of each command, by its index in the trace */
     uint64_t replicas[BITSET_WORDS_HOSTS]; /* hosts that were replicas before the first failover */
     ARRAY_OF(Identity) identities;
     ARRAY_OF(Asked) asked;
     ARRAY_OF(Caller) callers;
-    uint32_t asked_sent; /* the number of `asked` that resimulate.c has sent */
+    uint32_t asked_sent; /* how many of the real clients' requests have been simulated again */
     Text words;          /* the arguments of all requests (request.h) */
 } Recording;
 
@@ -78,9 +78,10 @@ HostId recording_host_with_id(const Recording *recording, Slice id, SimTime time
 bool recording_is_call(CommandKind kind);
 bool recording_opens_connection(CommandKind kind);
 bool recording_uses_connection(CommandKind kind); /* true if Command.u.number is a connection */
-/* Sets Outcome.given of the commands that open a connection. */
+/* Finds the number of the connection that each opening command created, and stores it in Outcome.given. */
 void recording_number_connections(Recording *recording);
-/* Sets the ends of calls from the records of `trace`. commands[call] is the call's command plus 1. */
+/* Reads from `trace` when and how each call (a script's Redis request) ended, into its Outcome. commands[n] is the
+ * index, plus 1, of the command that made call n. */
 void recording_read_calls(Recording *recording, const Trace *trace, const uint32_t *commands,
                           uint32_t count);
 void recording_read_replicas(Recording *recording, const Trace *trace);

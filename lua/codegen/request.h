@@ -14,14 +14,14 @@ typedef enum Matter {
 } Matter;
 
 typedef struct Request {
-    const CommandRow *row; /* NULL: there is no such command */
+    const CommandRow *row; /* the entry in the table of Redis commands; NULL if unknown */
     Matter matter;
-    uint32_t words, size; /* the offset and size of its arguments in the `words` of request_read */
-    uint32_t key, key_size; /* the offset and size of its first key in the same text */
-    uint32_t value_size;    /* of a SET */
+    uint32_t words, size;   /* the offset and size of its arguments in the buffer of request_read */
+    uint32_t key, key_size; /* the offset and size of its first key in the buffer of request_read */
+    uint32_t value_size;    /* for a SET, the size of its value */
 } Request;
 
-/* Fills *request and, unless it is MATTER_NOTHING, appends its arguments to `words`. Very long values are truncated. */
+/* Classifies a request and, unless it is MATTER_NOTHING, appends its arguments to `words`, truncating long values. */
 void request_read(const Slice *argv, uint32_t argc, Text *words, Request *request);
 /* Returns the argument at offset *at, and advances *at past it. *whole is set to its size before truncation. */
 Slice request_take_word(const Text *words, uint32_t *at, uint32_t *whole);

@@ -1,23 +1,23 @@
 /* resimulate.c -- This file simulates the commands of a trace again, to find what the trace does not store: the replies
- * to real clients, and at level 0 the ends of calls and the roles of nodes.
+ * to real clients, and at trace level 0 the replies to the script's requests, and the roles of nodes.
  *
- * Another version of the simulator may diverge from the recorded run. The commands are then given
- * at their recorded times, with the numbers of connections and calls translated. */
+ * Another version of the simulator may diverge from the recorded run. The commands are then given at their recorded
+ * times, with the numbers of connections and calls translated. */
 #include "lua/codegen/recording.h"
 
 #include "sim/world/external/gate.h"
 
 #include <string.h>
 
-typedef ARRAY_OF(uint32_t) NumberMap; /* 0: none */
+typedef ARRAY_OF(uint32_t) NumberMap; /* maps one number, the index, to another; 0 means none */
 
 typedef struct Resimulation {
     Recording *recording;
     Sim *sim;
-    NumberMap conns, calls;   /* recorded number -> number in this simulation */
-    NumberMap recorded_conns; /* the inverse of `conns` */
-    NumberMap call_commands;  /* number of a call in this simulation -> its command, plus 1 */
-    uint32_t unanswered;      /* the number of requests of real clients without a reply */
+    NumberMap conns, calls; /* a connection's or call's number in the trace -> in this simulation */
+    NumberMap recorded_conns; /* a connection's number in this simulation -> in the trace */
+    NumberMap call_commands; /* a call's number in this simulation -> its command's index, plus 1 */
+    uint32_t unanswered;     /* the number of requests of real clients without a reply */
 } Resimulation;
 
 static void map_set(NumberMap *map, uint32_t from, uint32_t to)
@@ -124,8 +124,8 @@ static void submit(Resimulation *again, uint32_t index, Command *command)
 {
     Recording *recording = again->recording;
     uint32_t given = 0;
-    /* Notes and operations are skipped: they do not change the run, and their record numbers depend on the trace
-     * level. */
+    /* Skips the commands that only write narration or progress to the trace: they do not change the run, and the record
+     * numbers in them depend on the trace level. */
     if (command->kind == CMD_NOTE || command->kind == CMD_OPERATION) return;
     run_to(again, command);
     if (recording_uses_connection(command->kind))

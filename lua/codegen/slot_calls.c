@@ -12,10 +12,10 @@ typedef struct Transfer {
     HostId target;
     SimSpan pace;
     uint32_t last; /* the index of the transfer's last command */
-    Text migrate;  /* the line up to KEYS; empty if the slot had no keys */
+    Text migrate;  /* the MIGRATE command without its keys; empty if the slot had no keys */
 } Transfer;
 
-/* Appends each word of the line as a Lua argument, preceded by a comma. */
+/* Appends each word of a Redis command line as a Lua argument, after a comma. A node ID becomes `c.n1:id()`. */
 static void append_words(const ScriptWriter *writer, Slice line, Text *out)
 {
     Slices words = {0};
@@ -32,7 +32,7 @@ static void append_words(const ScriptWriter *writer, Slice line, Text *out)
     text_deinit(&scratch);
 }
 
-/* Decodes a command; true if it is a call that begins with `start` and has succeeded. */
+/* Decodes command `index`. Returns true if it sends a Redis request that begins with `start` and has succeeded. */
 static bool read_call(const Recording *recording, uint32_t index, const char *start, Command *call,
                       Text *texts)
 {
@@ -42,8 +42,8 @@ static bool read_call(const Recording *recording, uint32_t index, const char *st
            scan_starts(call->text, start);
 }
 
-/* Reads the transfer that begins at command `index`. Returns false unless it moves all keys without interruption, from
- * SETSLOT MIGRATING to SETSLOT NODE. */
+/* Reads the requests that move one slot's keys, from command `index` on. Returns false unless they move all keys
+ * without interruption, from SETSLOT MIGRATING to SETSLOT NODE. */
 static bool read_transfer(const ScriptWriter *writer, uint32_t index, Transfer *transfer,
                           Text *texts)
 {
@@ -76,8 +76,8 @@ static bool read_transfer(const ScriptWriter *writer, uint32_t index, Transfer *
     }
 }
 
-/* Reads a transfer and marks its commands as written. A slot without keys reuses the MIGRATE arguments of the last slot
- * with keys for the same target. */
+/* Reads the requests that move one slot's keys, and marks them as written, since one Lua call replaces them. A slot
+ * without keys reuses the MIGRATE arguments of the last slot with keys, if that had the same target. */
 static bool take_transfer(ScriptWriter *writer, uint32_t index, Transfer *transfer)
 {
     Text texts = {0};

@@ -7,7 +7,7 @@
 #include "sim/world/query/terminal.h"
 
 #define BLOCKED_MAX                                                                                \
-    (60 * SIM_SEC) /* `terminal` then presses Ctrl-C, unless it runs in the background */
+    (60 * SIM_SEC) /* after this long, `terminal` presses Ctrl-C on a foreground command */
 
 static bool is_record(const Command *command, const char *kind)
 {
@@ -18,7 +18,7 @@ static bool is_record(const Command *command, const char *kind)
 bool typed_skips(ScriptWriter *writer, uint32_t index, const Command *command)
 {
     if (command->kind == CMD_NOTE) return false;
-    /* The task that presses Ctrl-C closes the connections of the tool. */
+    /* Skips the closing of the terminal's connections too, which Ctrl-C does from another task. */
     for (uint32_t i = 0; command->kind == CMD_DISCONNECT && i < writer->typed_conns.count; i++) {
         if (writer->typed_conns.items[i] != command->u.number) continue;
         array_remove(&writer->typed_conns, i);
@@ -31,13 +31,13 @@ bool typed_skips(ScriptWriter *writer, uint32_t index, const Command *command)
         writer->nodes++;
         writer->machines = given + 1;
     }
-    /* A node that the tool removes is no longer c.n2, so nodes are found by name from here on. */
+    /* Once redis-cli has removed a node, a name such as c.n2 may not exist, so later lines use find("n2"). */
     if (command->kind == CMD_OPERATION && slice_is(command->text, "del_node"))
         writer->names.cluster = "";
     return true;
 }
 
-/* Returns the time of the next prompt, or `start` if the scenario must not wait for that prompt. */
+/* Returns when the typed line finished, or `start` if it was interrupted or too slow for the scenario to wait for. */
 static SimTime end_of(const ScriptWriter *writer, uint32_t index, SimTime start)
 {
     Text texts = {0};

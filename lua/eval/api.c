@@ -17,7 +17,7 @@ static bool has_rule(lua_State *L, Rule rule)
     return rule_on(redis_state(L)->rules, rule);
 }
 
-/* Raises an error that may name a function as redis.NAME, which Valkey calls server.NAME. */
+/* Raises a Lua error with this text. For Valkey, "redis.NAME" in the text becomes "server.NAME". */
 static int raise_about(lua_State *L, const char *text)
 {
     return redis_raise(
@@ -32,8 +32,8 @@ static void append_argument(lua_State *L, lua_Number number, Text *out)
     else number_append_shortest(out, number + 0.0); /* -0 becomes 0 */
 }
 
-/* Returns the arguments as an array in a Lua userdata, or pushes an error and returns NULL. Numbers are replaced by
- * strings on the stack, which keeps all the strings alive. */
+/* Returns the arguments of redis.call as an array in a Lua userdata, or pushes an error and returns NULL. Numbers are
+ * replaced by strings on the stack, which keeps all the strings alive. */
 static Slice *take_words(lua_State *L, int count)
 {
     bool is_valkey = has_rule(L, RULE_REPLIES_OF_VALKEY);
@@ -217,7 +217,7 @@ static int l_debug(lua_State *L)
     return 0;
 }
 
-/* Sets PRODUCT_VERSION, and PRODUCT_VERSION_NUM with a byte for each part of the version. */
+/* Sets fields such as REDIS_VERSION and REDIS_VERSION_NUM (a byte for each part) in the table on top of the stack. */
 static void set_version(lua_State *L, const char *product, const char *version)
 {
     lua_Integer number = 0;
@@ -375,14 +375,14 @@ static const char *take_named(lua_State *L, Slice key, int value, Registration *
     return "unknown argument given to redis.register_function";
 }
 
-/* Reads named arguments, and puts the callback at stack index 2. Returns an error message, or NULL. Keys and values
- * stay on the stack. */
+/* Reads the table argument of redis.register_function, and puts the callback at stack index 2. Returns an error
+ * message, or NULL. Keys and values stay on the stack, because *to points into them. */
 static const char *take_table(lua_State *L, Registration *to)
 {
     if (!lua_istable(L, 1))
         return "calling redis.register_function with a single argument is only applicable to Lua "
                "table (representing named arguments).";
-    lua_pushnil(L); /* reserves index 2 */
+    lua_pushnil(L); /* reserves stack index 2 for the callback */
     for (lua_pushnil(L); redis_next(L, 1); lua_pushvalue(L, -2)) {
         Slice key;
         if (!take_text(L, -2, &key))

@@ -15,7 +15,7 @@ typedef struct LuaValue {
     int type;
 } LuaValue;
 
-/* Internal functions of Lua, and their hooks. */
+/* Internal functions of Lua 5.1, and the hook_ functions that Lua is linked to call in their place. */
 void luaD_call(lua_State *L, void *function, int results);
 void *luaH_set(lua_State *L, void *table, const LuaValue *key);
 void *luaH_setnum(lua_State *L, void *table, int key);
@@ -29,13 +29,13 @@ void *hook_luaH_setnum(lua_State *L, void *table, int key);
 void *hook_luaS_newlstr(lua_State *L, const char *chars, size_t size);
 char *hook_luaZ_openspace(lua_State *L, void *buffer, size_t size);
 
-/* Hooks for Lua's public API, as its libraries call it. */
+/* Lua's libraries and cjson are linked to call these in place of the functions of Lua's public API. */
 void hook_lua_rawgeti(lua_State *L, int table, int key);
 int hook_lua_setmetatable(lua_State *L, int index);
 lua_Integer hook_lua_tointeger(lua_State *L, int index);
 int hook_lua_type(lua_State *L, int index);
 
-/* Hooks for the C library. */
+/* Lua is linked to call these in place of the functions of the C library. */
 double hook_frexp(double x, int *exponent);
 int hook_sprintf(char *out, const char *format, ...);
 int hook_sprintf_chk(char *out, int flag, size_t size, const char *format, ...);

@@ -1,16 +1,16 @@
 /* json.c -- This file wraps lua-cjson for scripts, so that it obeys the limits of the interpreter.
  *
- * cjson takes its buffers from malloc, and frees them on its own errors only. A snapshot does not
+ * cjson takes its buffers from malloc, and frees them on its own errors only. A snapshot of the simulator does not
  * contain them. So no buffer may outlive a call, even one that a limit ends. */
 #include "lua/eval/hooks.h"
 #include "lua/eval/interpreter.h"
 
-#define DEPTH_MAX   1000 /* cjson recurses on the C stack */
+#define DEPTH_MAX   1000 /* the deepest nesting allowed, because cjson recurses on the C stack */
 #define VALUE_BYTES 32   /* the approximate memory of a decoded value */
 
 int luaopen_cjson(lua_State *L);
 
-/* Upvalues of a wrapper. cjson's functions expect their configuration in the first. */
+/* The upvalues of each wrapper of a cjson function. The configuration comes first, where cjson expects it. */
 enum { UPVALUE_CONFIG = 1, UPVALUE_FUNCTIONS };
 
 static void push_original(lua_State *L, const char *name)
@@ -27,8 +27,7 @@ static int call_original(lua_State *L, const char *name)
     return function(L);
 }
 
-/* Allocates or frees the buffer that cjson keeps in its configuration. The memory limit must not
- * prevent that. */
+/* Allocates or frees the encoding buffer in cjson's configuration, with the script's memory limit suspended. */
 static void keep_buffer(lua_State *L, int functions, bool keep)
 {
     ScriptState *state = redis_state(L);
@@ -40,7 +39,7 @@ static void keep_buffer(lua_State *L, int functions, bool keep)
     state->is_inside = was_inside;
 }
 
-/* Enforces the limits during cjson.encode, which calls lua_type for every value that it writes. */
+/* Enforces the script's memory and work limits during cjson.encode, which calls lua_type for every value. */
 int hook_lua_type(lua_State *L, int index)
 {
     ScriptState *state = redis_state(L);
@@ -53,7 +52,7 @@ int hook_lua_type(lua_State *L, int index)
     return type;
 }
 
-/* Encodes into the kept buffer, because that one can be freed after any error. */
+/* Wraps cjson.encode. It uses the buffer in cjson's configuration, which can be freed even after an error. */
 static int l_encode(lua_State *L)
 {
     ScriptState *state = redis_state(L);
@@ -72,8 +71,8 @@ static int l_encode(lua_State *L)
     return lua_isstring(L, -1) ? luaL_error(L, "%s", lua_tostring(L, -1)) : lua_error(L);
 }
 
-/* The buffer of cjson.decode cannot be freed from here. So the limits are checked before the call, and do not apply
- * during it. An error of cjson ends the thread, after which threads.c applies them again. */
+/* Wraps cjson.decode, whose buffer would leak if a limit ended the call. So the script's memory and work limits are
+ * checked in advance, and are off during the call. If cjson raises an error, threads.c turns them on again. */
 static int l_decode(lua_State *L)
 {
     size_t size = 0, values = 0;
@@ -146,7 +145,7 @@ static int l_new(lua_State *L)
         lua_getfield(L, module, wrappers[i].name);
         lua_getupvalue(L, -1, UPVALUE_CONFIG);
         lua_pushnil(L);
-        lua_setmetatable(L, -2); /* no finalizer: a collection must not call anything */
+        lua_setmetatable(L, -2); /* removes __gc, so that garbage collection calls no function */
         lua_pushvalue(L, functions);
         lua_pushcclosure(L, wrappers[i].func, UPVALUE_FUNCTIONS);
         lua_setfield(L, module, wrappers[i].name);

@@ -11,10 +11,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define KIBIBYTES_REPORTED 64 /* the real size of the heap depends on the machine */
+#define KIBIBYTES_REPORTED 64 /* the heap size that scripts see; the real one varies by machine */
 #define DIGITS             "0123456789"
 
-/* Calls Lua's own function directly as C, so that error messages have the caller's name and position. */
+/* Calls the standard function that a wrapper replaces, directly as C, so that errors name the script's call. */
 static int call_original(lua_State *L)
 {
     return lua_tocfunction(L, lua_upvalueindex(1))(L);
@@ -28,7 +28,7 @@ static lua_Number with_fixed_nan(lua_Number number)
     return isnan(number) ? copysign(number, -1.0) : number;
 }
 
-/* Lua's virtual machine calls sprintf for one purpose: to convert a number to a string. */
+/* Replaces sprintf in Lua's virtual machine, which only formats numbers with it, so that NaN always prints alike. */
 int hook_sprintf(char *out, const char *format, ...)
 {
     va_list args;
@@ -38,7 +38,7 @@ int hook_sprintf(char *out, const char *format, ...)
     return snprintf(out, LUAI_MAXNUMBER2STR, LUA_NUMBER_FMT, number);
 }
 
-/* A Lua that was compiled with _FORTIFY_SOURCE calls this in place of hook_sprintf. */
+/* Replaces __sprintf_chk, which a Lua that was compiled with _FORTIFY_SOURCE calls in place of sprintf. */
 int hook_sprintf_chk(char *out, int flag, size_t size, const char *format, ...)
 {
     (void)flag;
@@ -55,7 +55,7 @@ lua_Integer hook_lua_tointeger(lua_State *L, int index)
     return redis_truncated(lua_tonumber(L, index));
 }
 
-/* The strtoul of Emscripten takes "0x" without digits for a number. */
+/* Replaces strtoul in Lua, because Emscripten's version accepts "0x" without digits as a number. */
 unsigned long hook_strtoul(const char *text, char **end, int base)
 {
     unsigned long number = strtoul(text, end, base);
@@ -63,15 +63,15 @@ unsigned long hook_strtoul(const char *text, char **end, int base)
     return number;
 }
 
-/* C leaves the exponent of an infinity or a NaN unspecified. */
+/* Replaces frexp in Lua, to give infinities and NaN the exponent 0, which C leaves unspecified. */
 double hook_frexp(double x, int *exponent)
 {
     *exponent = 0;
     return isfinite(x) ? frexp(x, exponent) : x;
 }
 
-/* redisLrand48: 31 bits of the generator of drand48. Simplified: each of the two interpreters has
- * its own generator; those of redis-server share one. */
+/* Implements math.random with 31 bits of the drand48 generator, as redisLrand48 does. Simplified: EVAL and FCALL each
+ * have their own generator; in redis-server they share one. */
 static int l_random(lua_State *L)
 {
     ScriptState *state = redis_state(L);
@@ -102,12 +102,13 @@ static int l_tostring(lua_State *L)
     int type = lua_type(L, 1);
     if (type < LUA_TTABLE && type != LUA_TLIGHTUSERDATA) return call_original(L);
     if (luaL_callmeta(L, 1, "__tostring")) return 1;
-    const char *address = type == LUA_TLIGHTUSERDATA ? "(nil)" : "0x000000000000"; /* cjson.null */
+    /* Prints a fixed address, so that runs are deterministic. The only light userdata is cjson.null. */
+    const char *address = type == LUA_TLIGHTUSERDATA ? "(nil)" : "0x000000000000";
     lua_pushfstring(L, "%s: %s", luaL_typename(L, 1), address);
     return 1;
 }
 
-/* Lua reads a number with a base into a `long`, which has 32 bits in WebAssembly. */
+/* Wraps tonumber, because Lua reads a number with a base into a `long`, which has only 32 bits in WebAssembly. */
 static int l_tonumber(lua_State *L)
 {
     int results = call_original(L);
@@ -137,7 +138,7 @@ static int l_loadstring(lua_State *L)
     return 2;
 }
 
-/* Reads all pieces first: Lua 5.1.5 uses freed memory if garbage is collected inside the reader. */
+/* Replaces load. It reads the whole source first: Lua 5.1.5 uses freed memory if it collects inside the reader. */
 static int l_load(lua_State *L)
 {
     luaL_Buffer source;
@@ -166,7 +167,7 @@ static int l_gcinfo(lua_State *L)
     return 1;
 }
 
-/* A script can ask for a collection, but cannot change the schedule of memory.c. */
+/* Replaces collectgarbage. A script can request a collection, but cannot change when automatic ones happen. */
 static int l_collectgarbage(lua_State *L)
 {
     static const char *const options[] = {"collect", "count",    "step",       "stop",
@@ -182,7 +183,7 @@ static int l_collectgarbage(lua_State *L)
 
 /* --- strings --- */
 
-/* Lua's own string.rep loops once for each repetition, even of "", and needs three times the memory. */
+/* Replaces string.rep, which loops once for each repetition, even of "", and needs three times the memory. */
 static int l_rep(lua_State *L)
 {
     size_t size;
@@ -197,7 +198,7 @@ static int l_rep(lua_State *L)
     return 1;
 }
 
-/* Returns the letter of the conversion that begins with the '%' at `at`, or NULL if Lua will refuse the conversion. */
+/* Returns where the letter of the format conversion at `at` is (the d of "%5d"); NULL if string.format refuses it. */
 static const char *find_letter(const char *at)
 {
     size_t flags = strspn(++at, "-+ #0"), width = strspn(at + flags, DIGITS);
@@ -206,7 +207,7 @@ static const char *find_letter(const char *at)
     return flags > 5 || width > 2 || precision > 2 || !at[precision] ? NULL : at + precision;
 }
 
-/* Replaces the number at `arg` by its digits, for the conversion from `start` to `letter`. */
+/* Replaces the number at stack index `arg` by its text, in the printf conversion from `start` to `letter` ("%5d"). */
 static void format_integer(lua_State *L, int arg, const char *start, const char *letter)
 {
     char conversion[16], digits[128];
@@ -216,7 +217,7 @@ static void format_integer(lua_State *L, int arg, const char *start, const char 
         is_signed ? (uint64_t)redis_truncated(number) : redis_unsigned(number);
     snprintf(conversion, sizeof(conversion), "%.*sll%c", (int)(letter - start), start, *letter);
 #pragma GCC diagnostic push
-#pragma GCC diagnostic ignored "-Wformat-nonliteral" /* find_letter has checked it */
+#pragma GCC diagnostic ignored "-Wformat-nonliteral" /* find_letter has checked the format */
     snprintf(digits, sizeof(digits), conversion, bits);
 #pragma GCC diagnostic pop
     lua_pushstring(L, digits);
@@ -254,7 +255,7 @@ static int l_format(lua_State *L)
 
 /* --- tables: hook_lua_rawgeti would end these too, but only after seconds --- */
 
-/* The length of a table with holes can be far more than the number of its elements. */
+/* Guards a function of `table` against a sparse table, whose length can be far more than its number of elements. */
 static int l_checked_length(lua_State *L)
 {
     luaL_checktype(L, 1, LUA_TTABLE);

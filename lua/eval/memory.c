@@ -2,8 +2,8 @@
  *
  * A script can observe a collection: through weak tables, and through the order of a table from which keys were
  * removed. Lua schedules collections by the size of its objects, which depends on the machine. Here each collection is
- * a full one, and is scheduled by an estimate that is the same everywhere: a fixed number of bytes for each step,
- * string and thread. */
+ * a full one, and is scheduled by an estimate that is the same everywhere: a fixed number of bytes for each Lua
+ * instruction, string and thread. */
 #include "lua/eval/hooks.h"
 #include "lua/eval/interpreter.h"
 #include "sim/base/assert.h"
@@ -27,8 +27,8 @@ uint64_t *redis_table_flags(const void *table)
     return (uint64_t *)(uintptr_t)table - 1;
 }
 
-/* The limit applies only to code of a script, because elsewhere nothing would catch the error. Lua 5.1 cannot collect
- * during an allocation, so allocations may reach twice the limit on live data. */
+/* Lua's allocator. The memory limit applies only while a script runs, because elsewhere nothing would catch the error.
+ * Lua 5.1 cannot collect garbage during an allocation, so this fails only at twice the limit, or if is_full is set. */
 static void *allocate(void *owner, void *block, size_t old_size, size_t new_size)
 {
     ScriptState *state = owner;
@@ -36,7 +36,7 @@ static void *allocate(void *owner, void *block, size_t old_size, size_t new_size
     size_t memory = state->memory - old_size + new_size;
     bool is_too_much = state->is_full || memory > 2 * REDIS_MEMORY_MAX || memory < new_size;
     if (state->is_inside && new_size > old_size && is_too_much) {
-        state->is_full = false; /* the error may release the memory */
+        state->is_full = false; /* the script's memory error may turn its data into garbage */
         return NULL;
     }
     state->memory = memory;
@@ -72,7 +72,7 @@ void redis_memory_begin(ScriptState *state)
     state->is_full = false;
 }
 
-/* The threshold doubles during a script, because a long script may have many live objects. */
+/* Replaces Lua's incremental GC: collects fully when estimated garbage reaches a threshold, which it then doubles. */
 void hook_luaC_step(lua_State *L)
 {
     ScriptState *state = redis_state(L);
@@ -86,11 +86,11 @@ void hook_luaC_step(lua_State *L)
         state->garbage = 0;
         if (state->threshold < THRESHOLD_MAX) state->threshold *= 2;
     } else if (state->memory > REDIS_MEMORY_MAX / 4 * 3) {
-        state->steps += REDIS_STEPS_COLLECT; /* near the limit, collections are frequent */
+        state->steps += REDIS_STEPS_COLLECT; /* collections near the memory limit count as work */
     }
 }
 
-/* Reserves the buffer for a concatenation. */
+/* Reserves Lua's buffer for a string concatenation, or raises an error if the result would exceed the memory limit. */
 char *hook_luaZ_openspace(lua_State *L, void *buffer, size_t size)
 {
     redis_check_size(L, size);

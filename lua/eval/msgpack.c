@@ -261,8 +261,8 @@ static void unpack_value(Reader *reader)
     else unpack_coded(reader, code);
 }
 
-/* Pushes the next offset (-1 at the end) and up to `limit` values from `offset` on. If both are 0, it pushes all values
- * and no offset. The packed string must be the only value on the stack. */
+/* Decodes up to `limit` values from `offset` on, and pushes the next offset (-1 at the end) and the values. If limit
+ * and offset are 0, it pushes all values and no offset. The packed string must be the only value on the stack. */
 static int unpack(lua_State *L, lua_Integer limit, lua_Integer offset)
 {
     size_t size;

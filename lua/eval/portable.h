@@ -11,12 +11,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The type of lua_Integer and of positions in strings. */
+/* Lua uses ptrdiff_t for lua_Integer and for positions in strings, so it must have 64 bits everywhere. */
 #if PTRDIFF_MAX < INT64_MAX
 #define ptrdiff_t long long
 #endif
 
-/* The size of a luaL_Buffer decides which strings are created, and so how many steps it costs. */
+/* BUFSIZ sizes Lua's string buffers, which affects the work counted for a script, so it must be equal everywhere. */
 #undef BUFSIZ
 #define BUFSIZ 8192
 

@@ -39,7 +39,7 @@ static void destroy(ScriptState *state)
 
 /* --- errors --- */
 
-/* Pops the value on top, and appends it if it is a string or a number. */
+/* Pops the value on top of the Lua stack, and appends it to *out if it is a string or a number. */
 static void take_string(lua_State *L, Text *out)
 {
     size_t size;
@@ -48,8 +48,7 @@ static void take_string(lua_State *L, Text *out)
     lua_pop(L, 1);
 }
 
-/* Pops the error on top, and appends its message: the field `err` of a table, or "ERR " and the
- * value. */
+/* Pops the error on top of the Lua stack, and appends its message: a table's field `err`, or "ERR " and the value. */
 static void take_error(lua_State *L, Text *out)
 {
     if (lua_istable(L, -1)) {
@@ -68,8 +67,8 @@ static void take_error(lua_State *L, Text *out)
 
 /* --- compiling --- */
 
-/* Pushes the function, or appends the compiler's message. The source is never taken for bytecode:
- * eval.mk replaces the loader of bytecode by the parser, as Redis does. */
+/* Compiles a script and pushes it as a function, or appends the compiler's message to *error. The source is never taken
+ * for bytecode: eval.mk replaces the loader of bytecode by the parser, as Redis does. */
 static bool compile_chunk(ScriptState *state, Slice source, const char *name, Text *error)
 {
     state->garbage += source.size;
@@ -92,7 +91,7 @@ static bool compile(ScriptState *state, Slice sha, Slice source, Text *error)
 
 /* --- FUNCTION LOAD --- */
 
-/* Pops the value on top, and stores it as this library's entry in REDIS_CALLABLES. */
+/* Pops a table of functions (or nil) from the Lua stack, and stores it in the registry under this library's number. */
 static void set_library(lua_State *L, uint32_t library)
 {
     lua_getfield(L, LUA_REGISTRYINDEX, REDIS_CALLABLES);
@@ -148,7 +147,7 @@ static void push_strings(lua_State *L, const Slice *strings, uint32_t count)
     }
 }
 
-/* A script of EVAL finds its keys and arguments in globals; a function gets them as arguments. */
+/* Prepares a script to run. EVAL passes its keys and arguments in KEYS and ARGV; FCALL passes them as parameters. */
 static void start(ScriptState *state, const ScriptStart *start)
 {
     lua_State *L = state->L;
@@ -181,7 +180,7 @@ static bool find_position(lua_State *thread, lua_Debug *where)
     return true;
 }
 
-/* Replies with the error on top. It names the position in `thread`, unless that is NULL. */
+/* Replies with the error on top of the Lua stack, adding the line at which `thread` failed unless that is NULL. */
 static void reply_failure(ScriptState *state, Reply *reply, Slice name, lua_State *thread)
 {
     Text text = {.mem = state->mem};
@@ -204,7 +203,7 @@ static int l_reply(lua_State *L)
     return 0;
 }
 
-/* Replies with the first result of the thread, or with an error if that is too large. */
+/* Replies with the script's first return value, or with an error if that value is too large. */
 static void reply_success(ScriptState *state, Reply *reply, lua_State *thread)
 {
     lua_State *L = state->L;

@@ -5,7 +5,7 @@
 
 struct ScriptEngine;
 
-/* Returns the value for SimConfig.scripts. */
+/* Returns the engine that runs EVAL and FCALL, to be stored in SimConfig.scripts. */
 const struct ScriptEngine *redis_script_engine(void);
 
 #endif

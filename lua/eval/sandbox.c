@@ -4,7 +4,7 @@
 #include "lua/stdlib/meter.h"
 #include "lua/stdlib/pattern.h"
 
-#define LOADING_GLOBALS "redis.loading" /* in the registry */
+#define LOADING_GLOBALS "redis.loading" /* the registry key of FUNCTION LOAD's globals */
 
 static int l_missing(lua_State *L)
 {
@@ -15,7 +15,7 @@ static int l_missing(lua_State *L)
                       lua_tostring(L, 2));
 }
 
-/* Makes the table on top read-only, and reading a missing field of it an error. */
+/* Makes the table on top of the Lua stack read-only, and makes reading a missing field of it an error. */
 static void seal(lua_State *L)
 {
     lua_newtable(L);
@@ -57,13 +57,13 @@ static void open_standard(lua_State *L)
     lua_pop(L, 1);
 }
 
-/* Meters all functions among the globals on top, and makes all tables read-only. The meter is
- * coarse, so that a call with small arguments costs one step. */
+/* Makes the globals (on top of the Lua stack) and their libraries read-only, and makes each library function count its
+ * work as Lua instructions. The count is coarse: a call with small arguments costs one instruction. */
 static void protect(lua_State *L)
 {
     static const Meter meter = {
         .charge = redis_charge, .values_per_step = 32, .bytes_per_step = 256};
-    for (lua_pushnil(L); lua_next(L, -2); lua_pop(L, 1)) { /* this includes _G itself */
+    for (lua_pushnil(L); lua_next(L, -2); lua_pop(L, 1)) { /* each global, including _G itself */
         if (!lua_istable(L, -1)) continue;
         meter_functions(L, &meter);
         redis_set_readonly(L, -1);
@@ -75,8 +75,8 @@ static void protect(lua_State *L)
     seal(L);
 }
 
-/* A library sees only the table `redis` while it is loaded, and its functions see all globals
- * later. So their environment is an empty table whose __index is switched. */
+/* A Redis function library sees only the table `redis` during FUNCTION LOAD, but all globals when its functions run. So
+ * its environment is an empty table whose __index is switched between the two sets. */
 static void open_for_functions(lua_State *L)
 {
     lua_newtable(L);
@@ -112,7 +112,7 @@ void redis_sandbox_open(ScriptState *state)
     redis_api_push(L, state->kind);
     lua_setfield(L, -2, "redis");
     protect(L);
-    redis_api_alias(L); /* after protect(), or the functions of `redis` would be metered twice */
+    redis_api_alias(L); /* after protect(), or the work of redis.* would be counted twice */
     lua_setfield(L, LUA_REGISTRYINDEX, REDIS_GLOBALS);
     if (state->kind == SCRIPT_FUNCTION) open_for_functions(L);
 }

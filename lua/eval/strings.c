@@ -11,7 +11,7 @@
 #include <string.h>
 
 #define SAMPLED_FROM 32
-#define STRING_BYTES 32 /* of a string's header, for the estimate of garbage */
+#define STRING_BYTES 32 /* the assumed size of a string's header, for estimating garbage */
 
 /* The layout of Lua's TString; the bytes follow it. */
 typedef struct LuaString {
@@ -24,7 +24,7 @@ typedef struct LuaString {
 /* The first fields of Lua's global_State. */
 typedef struct LuaStringTable {
     LuaString **buckets;
-    uint32_t count, bucket_count; /* a power of 2 */
+    uint32_t count, bucket_count; /* bucket_count is a power of 2 */
 } LuaStringTable;
 
 /* The first fields of lua_State. */
@@ -39,13 +39,14 @@ static LuaString **bucket_of(lua_State *L, uint32_t hash)
     return &table->buckets[hash & (table->bucket_count - 1)];
 }
 
-/* An existing string can be returned without a check that it is alive, because memory.c always completes a
- * collection. */
+/* Interns a Lua string, hashing all its bytes as Redis does. An existing string is reused without Lua's check that it
+ * is not dead, because garbage collections here always run to completion. */
 void *hook_luaS_newlstr(lua_State *L, const char *chars, size_t size)
 {
     ScriptState *state = redis_state(L);
     state->garbage += STRING_BYTES + size;
-    if (size > 1024) state->steps += size / 256; /* one instruction can copy megabytes */
+    /* A long string counts as extra Lua instructions, since one instruction can copy megabytes. */
+    if (size > 1024) state->steps += size / 256;
     if (size < SAMPLED_FROM) return luaS_newlstr(L, chars, size);
 
     uint32_t hash = (uint32_t)size;

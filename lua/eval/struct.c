@@ -5,7 +5,7 @@
 #include <string.h>
 
 #define INTEGER_BYTES_MAX 32
-#define ALIGNMENT         8 /* that of a double; the default for '!' without a number */
+#define ALIGNMENT         8 /* a double's alignment; the default for the format option '!' */
 
 /* --- struct --- */
 
@@ -127,7 +127,7 @@ static int l_pack(lua_State *L)
     Layout layout = {.L = L, .format = luaL_checklstring(L, 1, NULL), .align = 1};
     Text *out = redis_scratch(L);
     int arg = 2;
-    lua_pushnil(L); /* a missing argument reads as this nil */
+    lua_pushnil(L); /* a sentinel, so that a missing argument reads as nil */
     while (*layout.format) {
         char option = *layout.format++;
         size_t size = size_of(&layout, option);
@@ -175,8 +175,8 @@ static void push_real(lua_State *L, uint64_t bits, size_t size)
     lua_pushnumber(L, size == 4 ? (lua_Number)narrow : number);
 }
 
-/* Pushes a string of `size` bytes, of the length in the previous value ("c0"), or up to a NUL ("s"). Returns the number
- * of bytes consumed. */
+/* Unpacks and pushes a string: of `size` bytes, of the length that the previous value gives (format "c0"), or up to a
+ * NUL (format "s"). Returns the number of bytes consumed. */
 static size_t unpack_text(lua_State *L, char option, size_t size, Slice left, int *results)
 {
     const char *end = option == 's' && left.size ? memchr(left.chars, '\0', left.size) : NULL;
@@ -258,7 +258,7 @@ static int l_size(lua_State *L)
 /* Returns the argument rounded to the nearest integer, modulo 2^32. As in BitOp, that holds only up to 2^51. */
 static uint32_t check_bits(lua_State *L, int arg)
 {
-    double shifted = luaL_checknumber(L, arg) + 6755399441055744.0; /* 2^52 + 2^51 */
+    double shifted = luaL_checknumber(L, arg) + 6755399441055744.0; /* + 2^52 + 2^51 rounds it */
     uint64_t bits;
     memcpy(&bits, &shifted, sizeof(bits));
     return (uint32_t)bits;

@@ -1,9 +1,9 @@
 /* tables.c -- This file implements read-only tables, and an iteration order that does not depend on addresses.
  *
- * Lua 5.1 hashes numbers, strings and booleans without a random seed, so a table with such keys is
- * traversed in the order of redis-server. Other keys (objects: tables, functions, coroutines) are
- * hashed by address, and they displace their neighbours even after they are removed. A table that
- * ever had one is traversed in sorted order, which exists only if it has at most one. */
+ * Lua 5.1 hashes numbers, strings and booleans without a random seed, so a table with such keys is traversed in the
+ * order of redis-server. Other keys (objects: tables, functions, coroutines) are hashed by address, and they displace
+ * their neighbours even after they are removed. A table that ever had one is traversed in sorted order, and may then
+ * hold at most one object key. */
 #include "lua/eval/hooks.h"
 #include "lua/eval/interpreter.h"
 
@@ -17,7 +17,7 @@ void redis_set_readonly(lua_State *L, int index)
 static void check_writable(lua_State *L, const void *table)
 {
     if (!(*redis_table_flags(table) & TABLE_READONLY) || !redis_state(L)->is_inside) return;
-    luaL_where(L, 0); /* empty inside a library function, as in Redis */
+    luaL_where(L, 0); /* the error's position; empty inside a library function, as in Redis */
     lua_pushliteral(L, "Attempt to modify a readonly table");
     lua_concat(L, 2);
     lua_error(L);
@@ -44,7 +44,7 @@ int hook_lua_setmetatable(lua_State *L, int index)
 
 /* --- iteration --- */
 
-/* Keys are sorted by type, then by value. Tables, functions and other objects share one rank. */
+/* Returns the rank of a key's type, by which table keys are sorted first. Tables and other objects share one rank. */
 static int rank_of(lua_State *L, int index)
 {
     int type = lua_type(L, index);
@@ -59,8 +59,8 @@ static bool is_before(lua_State *L, int a, int b)
     return lua_toboolean(L, a) < lua_toboolean(L, b);
 }
 
-/* Finds the smallest key after the one on top. The steps that it counts, and whether it fails, must not depend on the
- * order in which lua_next visits the keys. */
+/* Like lua_next, but pushes the smallest key after the one on top of the stack. The work that it counts, and whether it
+ * fails, must not depend on the order in which lua_next visits the keys. */
 static int next_sorted(lua_State *L, int table)
 {
     int previous = lua_gettop(L), best = previous + 1, objects = 0;
@@ -70,7 +70,7 @@ static int next_sorted(lua_State *L, int table)
     for (lua_pushnil(L); lua_next(L, table); count++) {
         lua_pop(L, 1);
         objects += rank_of(L, -1) == LUA_TTABLE;
-        if (!is_before(L, previous, -1)) continue; /* nil has the lowest rank */
+        if (!is_before(L, previous, -1)) continue; /* the initial key, nil, sorts first */
         if (!lua_isnil(L, best) && !is_before(L, -1, best)) continue;
         lua_pushvalue(L, -1);
         lua_replace(L, best);
@@ -103,7 +103,7 @@ uint32_t redis_count_pairs(lua_State *L)
     return count;
 }
 
-/* Every loop of the table library reads elements, so this bounds sort, concat, insert and remove. */
+/* Counts the elements that the table library reads as work, so that sort, concat, insert and remove obey the limits. */
 void hook_lua_rawgeti(lua_State *L, int table, int key)
 {
     if (++redis_state(L)->table_reads % 2 == 0) redis_charge(L, 1);

@@ -1,19 +1,19 @@
-/* threads.c -- This file runs a script in slices. It implements step limits, suspension, pcall, xpcall and
- * coroutines.
+/* threads.c -- This file runs a Redis script in slices of a limited number of Lua instructions, and suspends it between
+ * them. It also implements pcall, xpcall and coroutines.
  *
- * A script runs in a Lua thread. A hook counts its instructions and yields at the end of a slice.
- * Lua 5.1 cannot yield across a C function such as pcall or coroutine.resume, so these functions do
- * not call anything themselves. They push a frame with another thread and yield. The loop in `run`
- * runs that thread, and then resumes the caller with the results. */
+ * A script runs in a Lua thread. A hook counts its instructions and yields at the end of a slice. Lua 5.1 cannot yield
+ * across a C function such as pcall or coroutine.resume, so these functions do not call anything themselves. They push
+ * a frame with another thread and yield. The loop in `run` runs that thread, and then resumes the caller with the
+ * results. */
 #include "lua/eval/hooks.h"
 #include "lua/eval/interpreter.h"
 
-#define HOOK_INTERVAL 100 /* instructions between two calls of the count hook */
-/* The steps that each new frame counts as, because the hook misses a thread that ends within HOOK_INTERVAL. */
+#define HOOK_INTERVAL 100 /* Lua instructions between two calls of the hook that counts them */
+/* Lua instructions charged for each pcall or resume, since a thread that ends within HOOK_INTERVAL is not counted. */
 #define FRAME_STEPS 10
-#define STEP_BYTES  32 /* the garbage that a step is assumed to leave */
+#define STEP_BYTES  32 /* the bytes of garbage that one Lua instruction is assumed to leave */
 
-/* Stack indexes in a function that waits for another thread. */
+/* Where pcall, xpcall and coroutine.resume keep the called thread and the error handler on their Lua stack. */
 enum { SLOT_THREAD = 1, SLOT_HANDLER };
 
 /* --- steps --- */
@@ -48,8 +48,8 @@ void redis_charge(lua_State *L, uint64_t steps)
         luaL_error(L, "a library function runs for too long: it cannot be suspended");
 }
 
-/* Counts the active calls from C, during which Lua cannot yield. An error skips the decrement, but it also ends the
- * thread. */
+/* Counts the active calls from C into Lua, during which a script cannot be suspended. An error skips the decrement,
+ * which is harmless because it also ends the thread. */
 void hook_luaD_call(lua_State *L, void *function, int results)
 {
     ScriptState *state = redis_state(L);
@@ -58,7 +58,7 @@ void hook_luaD_call(lua_State *L, void *function, int results)
     state->c_calls--;
 }
 
-/* The count hook. Once the slice is over, it runs at every instruction until the thread can yield. */
+/* Counts Lua instructions, and suspends a script that has run long enough, as soon as its thread is able to yield. */
 static void on_count(lua_State *L, lua_Debug *where)
 {
     (void)where;
@@ -88,7 +88,7 @@ static lua_State *replace_by_thread(lua_State *L, int index)
     return thread;
 }
 
-/* Lua 5.1 cannot resume a thread with an error. This hook raises the last result instead. */
+/* A return hook that raises the returned value as an error, since Lua 5.1 cannot resume a thread with an error. */
 static void raise_on_return(lua_State *L, lua_Debug *where)
 {
     (void)where;
@@ -104,7 +104,7 @@ static void unwrap_error(lua_State *L)
     lua_remove(L, lua_isstring(L, -1) ? -2 : -1);
 }
 
-/* Pushes onto `caller` the results of the function that has waited for `frame`, and returns their number. */
+/* Pushes onto `caller` what its pcall, xpcall or resume returns once `frame` has stopped, and returns the count. */
 static int push_results(lua_State *caller, Frame frame, int status)
 {
     bool is_ok = status == 0 || status == LUA_YIELD;
@@ -134,7 +134,7 @@ static int push_results(lua_State *caller, Frame frame, int status)
     return 1;
 }
 
-/* Continues an xpcall that failed with a thread that calls the handler with the error. */
+/* After the function of an xpcall has failed, replaces its frame by a new thread that calls the error handler. */
 static void start_handler(ScriptState *state, Frame *frame)
 {
     lua_State *handler = replace_by_thread(frame[-1].thread, SLOT_HANDLER);
@@ -143,14 +143,14 @@ static void start_handler(ScriptState *state, Frame *frame)
     state->arguments = 1;
 }
 
-/* Resumes the last frame. `host` is the thread whose C code is running. */
+/* Resumes the script's innermost Lua thread. `host` is the thread whose C code is running. */
 static int resume(ScriptState *state, lua_State *host)
 {
     lua_Debug level;
     lua_State *thread = state->frames[state->frame_count - 1].thread;
     bool is_raising = lua_gethookmask(thread) == LUA_MASKRET;
-    /* Lua cannot resume a thread without a Lua function, as in pcall(pcall, f). Its C function has
-     * nothing left to do but return. */
+    /* Lua cannot resume a thread whose only call is a C function, as in pcall(pcall, f). That function has nothing left
+     * to do but return, so its results are returned here. */
     if (lua_status(thread) == LUA_YIELD && !lua_getstack(thread, 1, &level) &&
         lua_getstack(thread, 0, &level) && lua_getinfo(thread, "S", &level) && *level.what == 'C') {
         while (lua_gettop(thread) > state->arguments) lua_remove(thread, 1);
@@ -165,8 +165,8 @@ static int resume(ScriptState *state, lua_State *host)
     return status;
 }
 
-/* Runs until only `base` frames are left, or, if that is 0, until the end of the slice. Returns
- * the status of the last thread. */
+/* Runs the script's nested Lua threads until only `base` of them are left. If `base` is 0, it also stops when the
+ * script is due to be suspended. Returns REDIS_SUSPENDED, or the status of the last thread. */
 static int run(ScriptState *state, lua_State *host, int base)
 {
     for (;;) {
@@ -187,8 +187,8 @@ static int run(ScriptState *state, lua_State *host, int base)
     }
 }
 
-/* Runs the thread in SLOT_THREAD with `arguments` values from the top of the stack. A C function must return the result
- * of this call, and so returns the thread's results. */
+/* Runs the thread at stack index SLOT_THREAD for pcall, xpcall or resume, with `arguments` values from the top of the
+ * stack. The calling C function must return this call's result, and so returns the thread's results. */
 static int wait_for(lua_State *L, FrameKind kind, int arguments)
 {
     ScriptState *state = redis_state(L);
@@ -196,7 +196,7 @@ static int wait_for(lua_State *L, FrameKind kind, int arguments)
     int base = state->frame_count, c_calls = state->c_calls;
     redis_charge(L, FRAME_STEPS);
     if (base == REDIS_FRAMES_MAX) return luaL_error(L, "C stack overflow");
-    state->is_inside = false; /* nothing would catch a memory error in the other thread */
+    state->is_inside = false; /* lifts the memory limit: nothing would catch its error here */
     bool has_room = lua_checkstack(thread, arguments);
     state->is_inside = true;
     if (!has_room) return luaL_error(L, "too many arguments to resume");
@@ -204,7 +204,7 @@ static int wait_for(lua_State *L, FrameKind kind, int arguments)
     state->frames[state->frame_count++] = (Frame){thread, kind};
     state->arguments = arguments;
     if (c_calls == 0) return lua_yield(L, lua_gettop(L));
-    state->nested_runs++; /* L cannot yield */
+    state->nested_runs++; /* L cannot yield, so the other thread runs inside this call */
     run(state, L, base);
     state->nested_runs--;
     state->c_calls = c_calls;

@@ -62,8 +62,8 @@ static void push_elements(lua_State *L, const RespValues *values, uint32_t index
     if (!is_array) lua_rawset(L, -3);
 }
 
-/* Recognises a verbatim string, "=8\r\ntxt:text\r\n". The reader omits its kind, which still precedes the text in
- * memory. */
+/* Recognises a RESP3 verbatim string, "=8\r\ntxt:text\r\n", and sets *kind to its "txt". resp_read omits that prefix,
+ * but it still precedes the text in memory. */
 static bool is_verbatim(const RespValue *value, Slice *kind)
 {
     const char *at = value->text.chars;
@@ -198,7 +198,7 @@ void redis_repeat_error(Reply *reply, Slice text)
 
 /* --- values of scripts --- */
 
-/* Pushes the field of the table on top if it is of this type. */
+/* If the table on top of the Lua stack has this field with this Lua type, pushes the field and returns true. */
 static bool has_field(lua_State *L, const char *name, int type)
 {
     lua_pushstring(L, name);
@@ -302,8 +302,8 @@ static bool reply_special(lua_State *L, Reply *reply, uint8_t script_protocol)
     return done;
 }
 
-/* Simplified: redis-server nests a reply until Lua's stack is full. Here it must stay readable for
- * resp_read, also inside the reply of EXEC. */
+/* The deepest nesting of a script's reply. Simplified: redis-server nests until Lua's stack is full, but here resp_read
+ * must still be able to parse the reply, even inside that of EXEC. */
 #define REPLY_DEPTH_MAX (RESP_DEPTH_MAX - 2)
 
 void redis_reply_value(lua_State *L, Reply *reply, uint8_t script_protocol)

@@ -8,8 +8,8 @@
 #include <string.h>
 
 static const struct {
-    const char *name;       /* "admin.cli" */
-    const char *chunk_name; /* "@lua/api/admin/cli.lua" */
+    const char *name;       /* as passed to require, such as "admin.cli" */
+    const char *chunk_name; /* for Lua's error messages, such as "@lua/api/admin/cli.lua" */
     const char *code;
     size_t size;
 } modules[] = {
@@ -29,7 +29,7 @@ static int l_require(lua_State *L)
     if (luaL_loadbuffer(L, modules[i].code, modules[i].size, modules[i].chunk_name) != LUA_OK)
         return lua_error(L);
     lua_pushvalue(L, lua_upvalueindex(1));
-    lua_setupvalue(L, -2, 1); /* _ENV */
+    lua_setupvalue(L, -2, 1); /* sets the module's globals (_ENV) */
     lua_pushboolean(L, false);
     lua_setfield(L, lua_upvalueindex(2), name);
     lua_call(L, 0, 1);

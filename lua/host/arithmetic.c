@@ -6,7 +6,7 @@
 
 #include <math.h>
 
-#define FUNCTION_STEPS 10 /* the Lua instructions that one call counts as */
+#define FUNCTION_STEPS 10 /* the Lua instructions that one call of a math function counts as */
 
 static const struct {
     const char *name;
@@ -17,7 +17,7 @@ static const struct {
              {"tan", elementary_tan},
              {"asin", elementary_asin},
              {"acos", elementary_acos},
-             /* Lua has these only if it was built with LUA_COMPAT_5_3, as Debian's is. */
+             /* Lua itself has the next four only with LUA_COMPAT_5_3, as on Debian. */
              {"sinh", elementary_sinh},
              {"cosh", elementary_cosh},
              {"tanh", elementary_tanh},
@@ -30,7 +30,7 @@ static int push_result(lua_State *L, double result)
     return 1;
 }
 
-/* The upvalue is the index in `unary`. */
+/* Implements the math functions of one argument, such as math.sin. The upvalue is the function's index in `unary`. */
 static int l_unary(lua_State *L)
 {
     return push_result(

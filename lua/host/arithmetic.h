@@ -5,7 +5,7 @@
 
 #include <lua.h>
 
-/* Replaces exp, log and the trigonometric functions in the table `math` on top. */
+/* Replaces exp, log and the trigonometric functions in the table `math`, which is on top of the Lua stack. */
 void arithmetic_open(lua_State *L);
 
 #endif

@@ -5,7 +5,7 @@
 #include <stdint.h>
 #include <string.h>
 
-#define DUMP_MAX    4096 /* a function with more code counts as assigning */
+#define DUMP_MAX    4096 /* bytes; a longer Lua function is assumed to have side effects */
 #define HEADER_SIZE (15 + sizeof(lua_Integer) + sizeof(lua_Number))
 #define OPCODE_MASK 0x7Fu
 
@@ -26,8 +26,7 @@ static int append(lua_State *L, const void *bytes, size_t size, void *context)
     return 0;
 }
 
-/* Reads a variable-length integer: seven bits a byte, the most significant first. The last byte has its high bit
- * set. */
+/* Reads a variable-length integer: 7 bits per byte, most significant first; the last byte has its high bit set. */
 static bool read_size(Dump *dump, size_t *size)
 {
     for (*size = 0; dump->position < dump->size;) {
@@ -38,16 +37,16 @@ static bool read_size(Dump *dump, size_t *size)
     return false;
 }
 
-/* Moves to the first instruction of the outermost function, and gives their number. */
+/* Moves to the first instruction of the dumped Lua function, and sets *count to the number of its instructions. */
 static bool find_code(Dump *dump, size_t *count)
 {
-    static const char start[] = LUA_SIGNATURE "\x54"; /* the version, and format 0 */
+    static const char start[] = LUA_SIGNATURE "\x54"; /* Lua 5.4; the final NUL matches format 0 */
     size_t source, first_line, last_line;
     if (dump->size < HEADER_SIZE || memcmp(dump->bytes, start, sizeof(start)) != 0) return false;
     dump->position = HEADER_SIZE + 1; /* skips the number of upvalues */
     if (!read_size(dump, &source) || source != 0) return false;
     if (!read_size(dump, &first_line) || !read_size(dump, &last_line)) return false;
-    dump->position += 3; /* parameters, vararg flag, stack size */
+    dump->position += 3; /* skips the parameter count, the vararg flag and the stack size */
     return read_size(dump, count) && *count <= (dump->size - dump->position) / sizeof(uint32_t);
 }
 
@@ -56,7 +55,7 @@ bool bytecode_may_assign(lua_State *L)
     Dump dump;
     size_t count;
     dump.size = 0;
-    lua_dump(L, append, &dump, true); /* a truncated dump is fine: the code comes first */
+    lua_dump(L, append, &dump, true); /* a truncated dump is fine: the instructions come first */
     if (!find_code(&dump, &count)) return true;
     for (size_t i = 0; i < count; i++) {
         uint32_t instruction;

@@ -1,8 +1,8 @@
 /* change.c -- This file decides what a script does once the user has changed its cluster (docs/howto/branches.md).
  *
- * A script describes its own run. After a change, a script that fails simply stops. A lesson also loses its narration
- * at once: on a branch it goes on silently, so that its reports can be compared, and otherwise it is paused. A pause
- * does not stop the parts of the simulated system: tasks of `every`, and operations that are in progress. */
+ * A change can make a script's statements false, so a script that then fails stops without an error. A lesson's
+ * narration ends at once: on a branch the lesson continues silently, so that its reports can be compared; otherwise it
+ * is paused. A pause does not stop periodic tasks (`every`) or operations in progress, such as a reshard. */
 #include "lua/host/host.h"
 
 #include "sim/commands/command.h"
@@ -70,7 +70,7 @@ static void pause_lesson(Script *script, const char *sentence)
 
 void host_note_change(Script *script)
 {
-    if (script->is_lab) return; /* a lab expects changes */
+    if (script->is_lab) return; /* in a lab, the learner is meant to change the cluster */
     script->change.has_happened = true;
     if (!script_has_beats(script)) return;
     if (script->change.is_branch)
@@ -104,7 +104,7 @@ bool host_omits_command(lua_State *L, const Command *command)
     host_check_pause(script);
     if (script->change.is_paused && L != script->L &&
         host_is_paused(script, &script->tasks.items[script->current]))
-        host_error(L, "the lesson is paused"); /* ends the task; see host_excuses_failure */
+        host_error(L, "the lesson is paused"); /* ends the coroutine; not reported as an error */
     if (command->kind != CMD_NOTE || !script->change.is_silent) return false;
     if (command->u.note.type == TRACE_TERMINAL) return false;
     bool is_result = command->u.note.type == TRACE_EXPECT || command->u.note.type == TRACE_REPORT;

@@ -8,20 +8,21 @@
 
 #include "lua/host/judge.h"
 
-bool script_names_predictions(Script *script); /* true if any prediction has the option `name` */
+/* Returns true if the scenario gives a `name` to any of its multiple-choice predictions. */
+bool script_names_predictions(Script *script);
 
 /* Call this before the run, so that a malformed answer counts as wrong instead of ending the run. With `asks_retired`,
  * the run finally asks the questions that the lesson with this file name had in release 1.0. */
 void script_begin_grading(Script *script, bool asks_retired);
-/* Returns true if the run read an exercise's answer with setting() before its last answer key was fixed. */
+/* Returns true if the scenario read a student's answer with setting() before it had fixed all correct answers. */
 bool script_reads_answers(Script *script);
 
 typedef struct AnswerKey {
-    Text key;          /* equal for exercises that accept the same answers */
-    Text right, other; /* two different answers, in the form that --set takes */
-    bool is_guessed;   /* the answer could be read as a word or as a series of letters */
+    Text key; /* describes the correct answers; equal for exercises that accept the same ones */
+    Text right, other; /* the correct answer and a different one, in the form that --set takes */
+    bool is_guessed; /* it is unclear whether the correct answer is a word or a series of choices */
 } AnswerKey;
-/* Fills *key for a prediction or an exercise. `number` is as for script_question (judge.h). */
+/* Fills *key with the correct answer to a prediction or exercise. `number` counts the run's questions from 0. */
 bool script_answer_key(Script *script, uint32_t number, AnswerKey *key, Error *err);
 void answer_key_deinit(AnswerKey *key);
 

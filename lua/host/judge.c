@@ -1,4 +1,4 @@
-/* judge.c -- see judge.h. This file also has the part of `core` that lua/api/questions uses. */
+/* judge.c -- see judge.h. This file also has the Lua bindings that lua/api/questions uses. */
 #include "lua/host/judge.h"
 
 #include "lua/host/host.h"
@@ -64,7 +64,7 @@ void host_forget_questions(Script *script)
 
 /* --- calling Lua --- */
 
-/* Sets *err from the Lua error on top, without its position and "--set ": "lost=x: expected a number". */
+/* Sets *err to the error on top of the Lua stack, without its leading file position and "--set ". */
 static bool take_error(Script *script, Error *err)
 {
     static const char option[] = "--set ";
@@ -210,7 +210,7 @@ static int l_question(lua_State *L)
     return 0;
 }
 
-/* core.settle_question(number): a choice of this prediction has come true */
+/* core.settle_question(number): makes this prediction worth a point, because one of its choices has come true */
 static int l_settle_question(lua_State *L)
 {
     Script *script = host_of(L);
@@ -220,7 +220,7 @@ static int l_settle_question(lua_State *L)
     return 0;
 }
 
-/* core.grader(function): sets the function that host_call_grader calls */
+/* core.grader(function): registers the Lua function through which C code judges answers (host_call_grader) */
 static int l_grader(lua_State *L)
 {
     luaL_checktype(L, 1, LUA_TFUNCTION);

@@ -16,42 +16,41 @@ typedef enum QuestionKind {
     QUESTION_CHALLENGE
 } QuestionKind;
 
-typedef struct ScriptQuestion { /* its strings belong to the script */
+typedef struct ScriptQuestion { /* a question that the run has asked; borrows its strings */
     QuestionKind kind;
     const char *name;    /* such as "lost" or "prediction 2"; need not be unique */
     const char *text;    /* the question or the goal, with markup */
     const char *choices; /* the labels of its choices or moves, one a line; or "" */
-    const char *cards;   /* the texts of its cards, one a line; or "" */
-    const char *label;   /* beside the control of a knob; or "" */
-    /* The maximum points: one for each card or letter, or else 1. A prediction has 0 until a choice has come true. */
+    const char *cards;   /* the items of an exercise that has several, one a line; or "" */
+    const char *label;   /* the caption beside a knob's control; "" for other questions */
+    /* The maximum points: one for each item of an exercise, or else 1. A prediction has 0 until a choice comes true. */
     uint32_t most;
-    uint64_t seq; /* its PREDICT or TURN record; 0 if it has none */
-    /* True for a knob or challenge that has the name of an exercise or prediction. A table of answers grades that
-     * instead. */
+    uint64_t seq; /* the sequence number of the trace record that asks it; 0 if there is none */
+    /* This knob or challenge has the same name as an exercise or prediction, which a class table grades instead. */
     bool is_replaced;
 } ScriptQuestion;
 
 /* Returns the number of questions that the run has reached. They are numbered in that order. */
 uint32_t script_question_count(const Script *script);
 ScriptQuestion script_question(const Script *script, uint32_t number);
-/* The number of the question with this record, or JUDGE_NO_QUESTION. */
+/* Returns the number of the question that trace record `seq` asks, or JUDGE_NO_QUESTION. */
 uint32_t script_question_at(const Script *script, uint64_t seq);
 
 typedef struct CardGrade {
     bool is_right;
-    Text readable; /* the label that was chosen; "" for a blank */
+    Text readable; /* the label of the choice that the student made; "" if unanswered */
 } CardGrade;
 
 typedef struct AnswerGrade {
     uint32_t points;
     Text sentence; /* such as "3 of 5 are correct"; never contains the answer key */
-    Text why;      /* the author's explanation of a wrong answer, or the verdict of a lost try */
-    /* The answer as --set takes it: "2731" for "2,731 slots", "vam" for three labels. */
+    Text why;      /* the scenario's explanation of why the answer is wrong or the try was lost */
+    /* The answer in the canonical form of --set: "2731" for "2,731 slots", or a letter for each choice, as in "vam". */
     Text plainest;
-    Text readable;             /* the answer with labels, equal for all spellings; "" for a blank */
-    Text note;                 /* how an incomplete answer was read; or "" */
-    bool is_doubtful;          /* the answer was judged, but may be meant for another question */
-    ARRAY_OF(CardGrade) cards; /* one for each point, for the types cards and order */
+    Text readable;    /* the answer in the wording of the choices, however it was spelled; or "" */
+    Text note;        /* a remark on how an incomplete answer was interpreted; or "" */
+    bool is_doubtful; /* the answer was judged, but may be meant for another question */
+    ARRAY_OF(CardGrade) cards; /* the result of each item, if the exercise has several */
 } AnswerGrade;
 
 /* The next three functions fill *grade, which must be empty. For an answer of the wrong form, they return false and set
@@ -60,10 +59,10 @@ typedef struct AnswerGrade {
 /* Judges an answer as a student writes it. The try of a knob or a challenge ("5s", "acd@b") is played on a branch. */
 bool script_judge(Script *script, uint32_t number, const char *answer, AnswerGrade *grade,
                   Error *err);
-/* Judges the button `choice` (from 1) of one card (from 0), for 0 or 1 point. For a prediction, `card` is 0. */
+/* Judges `choice` (from 1) for item `card` (from 0) of an exercise, for 0 or 1 point. For a prediction, `card` is 0. */
 bool script_judge_choice(Script *script, uint32_t number, uint32_t card, uint32_t choice,
                          AnswerGrade *grade, Error *err);
-/* Only parses the answer: it fills `plainest` and `readable`, and plays no branch. */
+/* Parses an answer without judging it: fills only grade->plainest and grade->readable, and simulates nothing. */
 bool script_read_answer(Script *script, uint32_t number, const char *answer, AnswerGrade *grade,
                         Error *err);
 void answer_grade_deinit(AnswerGrade *grade);

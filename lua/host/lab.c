@@ -1,4 +1,4 @@
-/* lab.c -- see lab.h; also the part of `core` that lua/api/lab uses. */
+/* lab.c -- see lab.h. This file also has the Lua bindings that lua/api/lab uses. */
 #include "lua/host/lab.h"
 
 #include "lua/host/host.h"
@@ -19,7 +19,7 @@ void script_attach_learner(Script *script)
     script->has_learner = true;
 }
 
-/* core.lab() -> whether the source calls the built-in goal; whether a learner is present */
+/* core.lab() -> whether the scenario is a lab (its source calls `goal`), and whether a learner is present */
 static int l_lab(lua_State *L)
 {
     lua_pushboolean(L, host_of(L)->is_lab);
@@ -27,14 +27,14 @@ static int l_lab(lua_State *L)
     return 2;
 }
 
-/* core.record_settings(): writes a SETTINGS record if the settings have changed */
+/* core.record_settings(): writes the servers' non-default settings to the trace, if they have changed */
 static int l_record_settings(lua_State *L)
 {
     host_record_settings(L);
     return 0;
 }
 
-/* core.stored(host, key) -> the string in the memory of that node, or nil */
+/* core.stored(host, key) -> the string value of the key in that node's memory, or nil */
 static int l_stored(lua_State *L)
 {
     Slice value;

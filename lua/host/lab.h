@@ -9,8 +9,8 @@
 #include "lua/host/script.h"
 
 /* Lines of Lua to pass to script_do. They do nothing unless the lab is waiting for them. */
-#define LAB_CONTINUE "lab.continue()" /* after a goal is met */
-#define LAB_EVIDENCE "lab.evidence"   /* to be called with one unabridged line of output */
+#define LAB_CONTINUE "lab.continue()" /* lets the lab proceed after a goal is met */
+#define LAB_EVIDENCE "lab.evidence"   /* takes the full output line that the learner selected */
 #define LAB_SOLVE    "lab.solve()"    /* types the solution of the present goal */
 
 /* Returns true if the script's source calls the built-in `goal`. This is known from script_create on. */

@@ -5,8 +5,8 @@
 #include "lua/host/host.h"
 #include "sim/cluster/effect.h"
 
-#define POLL_INTERVAL (10 * SIM_MS) /* the longest wait for the next call if no event occurs */
-/* Bounds the cache: a condition may create new closures in every call. */
+#define POLL_INTERVAL (10 * SIM_MS) /* wait_until checks its condition at least this often */
+/* The most Lua functions whose read-only status is cached; a wait_until condition may create closures in every call. */
 #define VERDICTS_MAX     64
 #define UNOBSERVED_CALLS 15
 
@@ -22,8 +22,8 @@ static SimTime next_poll(SimTime now, SimTime deadline)
 
 /* --- observing a call --- */
 
-/* Returns true if the C function on top of the stack is listed as read-only, and widens poll->scope to what it
- * reads. */
+/* Returns true if the C function on top of the Lua stack is listed as read-only. poll->scope is then widened to include
+ * the part of the simulator's state that the function reads. */
 static bool is_reader(lua_State *L, Poll *poll)
 {
     lua_rawgeti(L, LUA_REGISTRYINDEX, host_of(L)->readers);
@@ -66,7 +66,7 @@ void poll_observe_call(lua_State *L, lua_Debug *call)
     host_count_steps(L);
 }
 
-/* Returns true while the thread's calls are observed. Installing any other Lua hook ends the observation. */
+/* Returns true while the hook that checks the thread's function calls for side effects is still installed. */
 static bool is_observed(lua_State *thread)
 {
     return (lua_gethookmask(thread) & LUA_MASKCALL) != 0;
@@ -114,7 +114,7 @@ void poll_forget(Script *script, Poll *poll)
 
 /* --- core --- */
 
-/* Stores the table at index 2 as the task's cache. Returns false if the task's last pause was in another wait_until. */
+/* Makes Lua argument 2 the task's cache of read-only functions. Returns true if it already was (same wait_until). */
 static bool keep_verdicts(lua_State *L, Poll *poll)
 {
     if (poll->verdicts != 0) {
@@ -127,8 +127,8 @@ static bool keep_verdicts(lua_State *L, Poll *poll)
     return false;
 }
 
-/* core.poll(deadline, table) -> true at the deadline. Before that it waits, and returns nothing when the condition must
- * be called again. Each wait_until passes its own table, which is empty at first. */
+/* core.poll(deadline, cache) -> true at the deadline. Before that it waits, and returns nothing when wait_until must
+ * call its condition again. Each wait_until passes its own, initially empty, table as `cache`. */
 static int l_poll(lua_State *L)
 {
     Script *script = host_of(L);
@@ -148,7 +148,7 @@ static int l_poll(lua_State *L)
     return lua_yield(L, 0);
 }
 
-/* core.readers({ [C function] = RevisionScope }) */
+/* core.readers(table): registers the C functions without side effects, each with the RevisionScope that it reads */
 static int l_readers(lua_State *L)
 {
     luaL_checktype(L, 1, LUA_TTABLE);

@@ -16,26 +16,26 @@
 
 #include <lua.h>
 
-typedef struct Poll { /* the wait_until state of one task */
-    bool is_paused;   /* the task waits in core.poll */
+typedef struct Poll { /* what one coroutine knows about the condition of its wait_until */
+    bool is_paused;   /* the coroutine is waiting between two calls of its wait_until condition */
     SimTime deadline;
-    int verdicts; /* a reference to a cache: function -> is it read-only; [1] counts the entries */
-    /* The number of next calls not to observe, because the last had side effects. */
+    int verdicts; /* a Lua registry reference to a cache: function -> whether it is read-only */
+    /* How many of the condition's next calls are not checked for side effects, because a recent call had some. */
     uint32_t unobserved;
-    bool is_read_only;   /* the last call was observed completely, and had no side effect */
-    RevisionScope scope; /* covers all that the last call read from the simulator */
-    uint64_t revision, lua_revision; /* the revisions at the end of the last call */
+    bool is_read_only;   /* the last call of the wait_until condition had no side effect */
+    RevisionScope scope; /* the part of the simulator that the condition's last call read */
+    uint64_t revision, lua_revision; /* change counters of simulator and Lua after the last check */
 } Poll;
 
 typedef struct Task Task;
 
-/* Call this for a task that is due. If its turn would change nothing, the task waits again and the result is true. */
+/* Call this for a due coroutine. If its wait_until condition cannot have changed, it waits again: returns true. */
 bool poll_skip_turn(Script *script, Task *task);
-/* Call these before and after each turn that is not skipped. */
+/* Call these before and after each resumption of a coroutine that poll_skip_turn has not skipped. */
 void poll_begin_turn(Task *task);
 void poll_end_turn(Script *script, Task *task);
-void poll_forget(Script *script, Poll *poll); /* call it when the wait_until is over */
-/* The Lua call hook that is installed while a turn is observed. */
+void poll_forget(Script *script, Poll *poll); /* resets *poll when its wait_until is over */
+/* The Lua call hook that checks whether each function that a wait_until condition calls is free of side effects. */
 void poll_observe_call(lua_State *L, lua_Debug *call);
 
 #endif

@@ -1,5 +1,5 @@
-/* pool.c -- see pool.h. A free block is reused only for its own size, so the area's size also bounds the memory that
- * a script can hold beyond its limit. */
+/* pool.c -- see pool.h. A freed block is reused only for a request of the same size, so a script can waste at most
+ * AREA_SIZE bytes beyond its memory limit. */
 #include "lua/host/pool.h"
 
 #include "sim/base/mem.h"
@@ -9,7 +9,7 @@
 #include <string.h>
 
 #ifdef __SANITIZE_ADDRESS__
-#define AREA_SIZE ((size_t)1 << 14) /* the sanitizer checks only blocks of the heap */
+#define AREA_SIZE ((size_t)1 << 14) /* small, since the sanitizer checks only heap blocks */
 #else
 #define AREA_SIZE ((size_t)1 << 21)
 #endif

@@ -9,18 +9,18 @@
 #define POOL_STEP      16 /* block sizes are multiples of this */
 #define POOL_BLOCK_MAX 512
 
-typedef struct Pool { /* all zero when empty */
+typedef struct Pool { /* a zeroed Pool is valid and empty */
     char *area;
     size_t used;
-    bool takes_large;   /* large blocks come from the area too, and are not reused */
-    bool has_used_heap; /* if false, a copy of the area contains all blocks */
+    bool takes_large;   /* blocks over POOL_BLOCK_MAX also come from `area`, and are never reused */
+    bool has_used_heap; /* some block came from the heap, so copying `area` does not save all */
     void *free[POOL_BLOCK_MAX / POOL_STEP +
-               1]; /* lists by size; a free block holds the next one's address */
+               1]; /* free lists by block size, linked through the blocks */
 } Pool;
 
 /* As realloc, for new_size > 0; it never fails. `block` may be NULL. */
 void *pool_resize(Pool *pool, void *block, size_t old_size, size_t new_size);
 void pool_free(Pool *pool, void *block, size_t size);
-void pool_deinit(Pool *pool); /* after all blocks were freed */
+void pool_deinit(Pool *pool); /* call it after all blocks were freed */
 
 #endif

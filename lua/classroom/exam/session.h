@@ -28,7 +28,7 @@ typedef struct SessionRepair {
 
 typedef struct Session {
     Exam *exam;          /* owned by the caller */
-    SessionScript reads; /* the kind of script that the next lines belong to, if any */
+    SessionScript reads; /* whether the next lines continue a `try` or a `repair` script */
     Text script;
     Text name; /* of the student */
     ARRAY_OF(SessionLook) looks;
@@ -42,11 +42,11 @@ void session_greet(const Session *session, Text *out);
 bool session_line(Session *session, const char *line, Text *out, Error *err);
 /* Ends the exam, even if the cluster was not repaired. Appends the real cause and the points. */
 void session_end(Session *session, Text *out);
-/* Appends the debriefing (debriefing.h) of an exam that is over. */
+/* Appends the explanation that the student gets once the exam is over (debriefing.h). */
 void session_debrief(const Session *session, Text *out);
 void session_deinit(Session *session);
 
-/* Appends "Points: 75 of 100" and a line for each item. */
+/* Appends "Points: 75 of 100", and a line for each kind of reward or penalty that applies. */
 void session_points(const Exam *exam, Text *out);
 
 #endif

@@ -8,7 +8,7 @@
 #include <string.h>
 
 typedef struct Translation {
-    const char *function; /* its name in lua/api/terminal/exam.lua */
+    const char *function; /* the name of the function to call in lua/api/terminal/exam.lua */
     Slice line;
     uint32_t host;
     Text *out;

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-/* No notes are added beyond this many bytes: a submission may contain a long text that is not meant as answers. */
+/* A student's report gets no more notes beyond this many bytes: a submission may contain a long unrelated text. */
 #define NOTES_MAX 2000
 
 void answers_deinit(Answers *answers)
@@ -22,8 +22,8 @@ static void begin(Answers *answers, uint32_t count)
     while (answers->count < count) array_push(NULL, answers, (Answer){.is_asked = false});
 }
 
-/* Reads a series such as "bab-c", with a letter for each prediction. A wrong length adds an error to the paper, but a
- * short series is padded with blanks. Returns false if the text is blank or has too many letters. */
+/* Reads answers such as "bab-c", with a letter for each multiple-choice prediction. A wrong length adds an error to
+ * *paper; a short series is padded with "-". Returns false if the text is blank or has too many letters. */
 static bool read_letters(const Questions *questions, const char *text, Text *letters,
                          GradeReport *paper)
 {
@@ -52,7 +52,7 @@ bool answers_are_letters(const Questions *questions, const char *text)
 
 /* --- a row --- */
 
-/* A form with sections has several columns for one question, of which each student fills one. */
+/* Merges a table cell into the answer. A quiz form may have several columns for a question; each student fills one. */
 static void take_cell(Answer *answer, const Answer *cell)
 {
     const char *text = text_chars(&cell->text);
@@ -115,11 +115,11 @@ typedef struct Reader {
     uint32_t exercises;
     Answers *answers;
     GradeReport *paper;
-    Text bare; /* the best line without a name */
+    Text bare; /* the last line that lacks "NAME =", preferring well-formed ones */
     uint32_t lines;
 } Reader;
 
-/* A later line corrects an earlier one. */
+/* Sets the answer to a question. If the submitted text answers it several times, the last answer counts. */
 static void replace(Reader *reader, uint32_t question, const char *text, uint32_t size)
 {
     const ColumnQuiz *quiz = reader->quiz;
@@ -177,8 +177,8 @@ static void note_unknown(Reader *reader, const char *name)
     else grade_report_add_note(reader->paper, "\"%s\" is not an exercise.", name);
 }
 
-/* Handles a line without a name, which is allowed if only one answer is expected. A malformed line, such as a greeting,
- * does not replace an earlier one. */
+/* Keeps a submitted line that lacks "NAME =" as the answer, which is allowed if only one answer is expected. A
+ * malformed line, such as a greeting, does not replace an earlier line. */
 static void take_bare(Reader *reader, const char *text)
 {
     const ColumnQuiz *quiz = reader->quiz;
@@ -194,7 +194,6 @@ static void take_bare(Reader *reader, const char *text)
     text_append(&reader->bare, "%s", text);
 }
 
-/* Cuts the spaces at both ends. */
 static char *trim(char *start)
 {
     start += strspn(start, " \t");
@@ -224,7 +223,7 @@ static void read_assignment(Reader *reader, char *line)
     note_unknown(reader, trim(line));
 }
 
-/* The line may be the whole command that the student ran: "slotscope run 15 --set grow=2731 --set shrink=4096". */
+/* Reads the answers in a submitted line, which may be a whole command: "slotscope run 15 --set a=1 --set b=2". */
 static void read_line(Reader *reader, char *line)
 {
     static const char option[] = "--set ";

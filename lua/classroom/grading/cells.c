@@ -8,7 +8,7 @@
 
 /* --- cards --- */
 
-/* Returns the number in a label such as "3", "Card 3" or "Row 3"; 0 if it is not the number of a card. */
+/* Returns 3 for the label "3", "Card 3" or "Row 3"; 0 if the label numbers none of the exercise's cards (items). */
 static uint32_t card_number(const char *words, uint32_t card_count)
 {
     int64_t number = 0;
@@ -52,7 +52,7 @@ bool cells_has_card(const Text *answer)
 
 /* --- HTML --- */
 
-/* The size of the tag at `at`, if `names` lists it; otherwise 0. */
+/* Returns the length of the HTML tag at `at` if its name is in `names`, such as "p|div"; otherwise 0. */
 static size_t tag_size(const char *at, const char *names)
 {
     if (*at != '<') return 0;
@@ -64,7 +64,7 @@ static size_t tag_size(const char *at, const char *names)
     return is_listed ? (size_t)(end + 1 - at) : 0;
 }
 
-/* Returns the size of the entity or byte at `at`. */
+/* Decodes the HTML entity or plain byte at `at` into *character, and returns its length. */
 static size_t read_character(const char *at, char *character)
 {
     static const struct {
@@ -87,7 +87,7 @@ void cells_strip_html(Text *cell)
     const char *at = text_chars(cell);
     if (tag_size(at, blocks) + tag_size(at, spans) == 0 || !strstr(at, "</")) return;
     Text plain = {0};
-    char gap = '\0'; /* the white space before the next character */
+    char gap = '\0'; /* the space or line feed to write before the next visible character */
     for (size_t size; *at; at += size) {
         char character = '\n';
         size = tag_size(at, spans);
@@ -141,7 +141,7 @@ uint32_t cells_read_list(const char *cell, uint32_t card_count, Text *cards)
     return count;
 }
 
-/* Parses the pairs of a matching question into `choices`, which has a Text for each card. */
+/* Parses the "card -> choice" pairs of a matching question into `choices`, which has a Text for each card (item). */
 static bool read_pairs(const char *cell, const Question *question, Text *choices)
 {
     Text item = {0};
@@ -151,7 +151,7 @@ static bool read_pairs(const char *cell, const Question *question, Text *choices
         char *arrow = item.size > 0 ? strstr(item.chars, is_canvas ? "=>" : "->") : NULL;
         if (arrow) *arrow = '\0';
         uint32_t card = arrow ? cells_find_card(question, item.chars) : 0;
-        /* "2 -> 1 -> 3" is an order, not a pair. */
+        /* Digits alone before the arrow, as in "2 -> 1 -> 3", give an order and not a card with its choice. */
         ok = card > 0 && choices[card - 1].size == 0 &&
              item.chars[strspn(item.chars, "0123456789 ")] != '\0';
         if (ok) text_append(&choices[card - 1], "%s", arrow + 2);

@@ -19,23 +19,23 @@
 #define STUDENTS_MAX 10000
 
 typedef enum ColumnKind {
-    COLUMN_ABOUT,       /* about the student; copied to the table of grades */
-    COLUMN_NAME,        /* like COLUMN_ABOUT, and it names the student */
+    COLUMN_ABOUT,       /* information about the student; copied to the table of grades */
+    COLUMN_NAME,        /* the student's name; also copied to the table of grades */
     COLUMN_ANSWER,      /* answers one question */
-    COLUMN_PREDICTIONS, /* answers all predictions, with a letter for each */
-    COLUMN_CHALLENGE    /* the moves for one challenge */
+    COLUMN_PREDICTIONS, /* answers all multiple-choice predictions, with a letter for each */
+    COLUMN_CHALLENGE    /* a student's try at one challenge or knob */
 } ColumnKind;
 
 typedef struct Column {
     ColumnKind kind;
     uint32_t question;
-    bool is_shared; /* it also answers the other exercises of that name */
+    bool is_shared; /* the column answers every exercise that has the same name as `question` */
     HeadingRole role;
-    uint32_t number;     /* of "Response 2" */
-    bool is_companion;   /* the points or feedback for another column */
-    bool is_in_grid;     /* it answers one card, until columns_join_grids merges it */
-    uint32_t card;       /* from 1 on */
-    bool is_by_position; /* its label names no card */
+    uint32_t number;     /* the 2 of a heading such as "Response 2"; or 0 */
+    bool is_companion;   /* the column holds the points or feedback for another column */
+    bool is_in_grid;     /* the column answers one item of an exercise, and is not merged yet */
+    uint32_t card;       /* which item (card) of the exercise the column answers, from 1 */
+    bool is_by_position; /* its heading names no item of the exercise, so its position decides */
 } Column;
 
 /* A message to the teacher about the table. */
@@ -46,10 +46,10 @@ typedef struct ColumnRemark {
 } ColumnRemark;
 
 typedef struct AnswerColumns {
-    const CsvTable *cells; /* the caller's, or `rewritten` */
+    const CsvTable *cells; /* the caller's table, or the copy `rewritten` once a cell changes */
     CsvTable *rewritten;
     bool is_shuffled;     /* the order of the questions varies by row, so positions mean nothing */
-    Questions challenges; /* borrowed from the quiz */
+    Questions challenges; /* the scenario's challenges and knobs; borrowed from the ColumnQuiz */
     ARRAY_OF(Column) columns;
     ARRAY_OF(uint32_t) students; /* the row of each student */
     bool has_heading;
@@ -72,25 +72,27 @@ typedef struct ColumnQuiz {
  * student or no column with answers. */
 bool columns_read(AnswerColumns *sheet, const CsvTable *cells, const ColumnQuiz *quiz, Error *err);
 void columns_deinit(AnswerColumns *sheet);
-const char *columns_heading(const AnswerColumns *sheet, uint32_t column); /* "" without headings */
+/* Returns the heading of a column, or "" if the table has no row of headings. */
+const char *columns_heading(const AnswerColumns *sheet, uint32_t column);
 /* Appends the student's name, or else the e-mail address or student number; nothing if the row has none. */
 void columns_student(const AnswerColumns *sheet, uint32_t row, Text *out);
 /* Appends the name, e-mail address and student number, which are equal for two submissions of one student. */
 void columns_identity(const AnswerColumns *sheet, uint32_t row, Text *out);
 bool columns_column_answers(const Column *column, const Questions *questions, uint32_t question);
-/* The challenge that a heading names, or QUESTION_NONE. */
+/* Returns the index of the challenge or knob that a column heading names, or QUESTION_NONE. */
 uint32_t columns_find_challenge(const Questions *challenges, const char *heading);
 /* Returns true for an empty cell, and for the "-" that Moodle writes instead. */
 bool columns_is_blank(const char *cell);
 
 /* --- between the files columns*.c --- */
 
-Error *columns_add_remark(AnswerColumns *sheet, bool is_error); /* about the row of headings */
+/* Adds a message for the teacher about the row of headings, and returns its text for the caller to fill in. */
+Error *columns_add_remark(AnswerColumns *sheet, bool is_error);
 void columns_set_cell(AnswerColumns *sheet, uint32_t row, uint32_t column, const char *text);
-/* The question that a text names best, or QUESTION_NONE. */
+/* Returns the index of the question whose name or wording matches `text` best, or QUESTION_NONE. */
 uint32_t columns_find_question(const AnswerColumns *sheet, const Questions *questions,
                                const char *text);
-/* The column "Question 2" for "Response 2", or COLUMN_NONE. */
+/* Given a column headed "Response 2", returns the column headed "Question 2"; COLUMN_NONE if there is none. */
 uint32_t columns_question_column(const AnswerColumns *sheet, uint32_t response);
 /* Returns whether the column has the layout of Canvas: a heading such as "4711: Who wins?", followed by a column of
  * points. */
@@ -99,7 +101,7 @@ bool columns_is_canvas(const AnswerColumns *sheet, uint32_t column);
  * sets *err if the rows have different questions. */
 bool columns_unshuffle(AnswerColumns *sheet, const Questions *questions, Error *err);
 void columns_match_grids(AnswerColumns *sheet, const Questions *questions);
-/* Moves the answers of each grid into its first column. */
+/* Google Forms exports a grid question as a column for each item. This joins their answers in the first column. */
 void columns_join_grids(AnswerColumns *sheet, const Questions *questions);
 void columns_clean_cells(AnswerColumns *sheet, const ColumnQuiz *quiz);
 
@@ -108,7 +110,7 @@ uint32_t columns_match_headings(AnswerColumns *sheet, const Questions *questions
 /* Assigns the remaining columns to questions by position, and reports each one that seems to hold answers but matches
  * no question. */
 bool columns_match_others(AnswerColumns *sheet, const ColumnQuiz *quiz, Error *err);
-/* The exercise of which this heading may be a misspelling; NULL if there is none. */
+/* Returns the name of the exercise of which this heading may be a misspelling; NULL if there is none. */
 const char *columns_near_name(const Questions *questions, const char *heading);
 
 #endif

@@ -34,8 +34,8 @@ static bool has_column(const AnswerColumns *sheet, const Questions *questions, u
 
 /* --- by heading --- */
 
-/* Returns the question that a heading matches at this level. Identical questions get their columns in order. A partial
- * match with several different questions counts as no match. */
+/* Returns the question that a column heading matches exactly as well as `level`, or QUESTION_NONE. Identical questions
+ * get their columns in order. A partial match with several different questions counts as no match. */
 static uint32_t find_question(const AnswerColumns *sheet, const Questions *questions,
                               const char *heading, HeadingMatch level)
 {
@@ -68,7 +68,7 @@ static void match_column(AnswerColumns *sheet, const Questions *questions, uint3
     if (is_answer(column) ||
         (level < MATCH_EXACT && column->role == ROLE_OTHER && strstr(heading, " - ")))
         return;
-    /* In Canvas, final brackets are blanks to fill in, not the row of a grid. */
+    /* In a Canvas export, a heading's final "[...]" are blanks to fill in, so they are cut off before matching. */
     Text title = {0};
     bool has_blanks = columns_is_canvas(sheet, i) && heading[strlen(heading) - 1] == ']';
     text_append_bytes(&title, heading, (uint32_t)strcspn(heading, has_blanks ? "[" : ""));
@@ -80,8 +80,8 @@ static void match_column(AnswerColumns *sheet, const Questions *questions, uint3
     column->question = question;
 }
 
-/* Assigns a column to the challenge or knob that its heading names. "Time" may be the time of the submission, but
- * "Failover time" is the knob with this label. */
+/* Assigns a column to the challenge or knob that its heading names. A heading that could also describe the submission
+ * must match exactly and have several words: "Time" is not taken for a knob, but "Failover time" is. */
 static void match_challenge(AnswerColumns *sheet, uint32_t i)
 {
     Column *column = &sheet->columns.items[i];
@@ -137,7 +137,7 @@ uint32_t columns_match_headings(AnswerColumns *sheet, const Questions *questions
         match_challenge(sheet, i);
         count += is_answer(column);
         if (column->kind != COLUMN_ANSWER) continue;
-        /* As with --set, one answer serves all exercises of a name, unless they have columns of their own. */
+        /* A column headed with an exercise's name answers all exercises of that name, unless the heading repeats. */
         const char *name = text_chars(&questions->items[column->question].name);
         column->is_shared = words_same(heading, name);
         for (uint32_t k = 0; k < sheet->columns.count; k++)
@@ -171,7 +171,7 @@ static Content read_content(const AnswerColumns *sheet, const ColumnQuiz *quiz, 
         if (columns_is_blank(cell)) continue;
         AnswerFit fit = quiz->fit(quiz->state, question, cell);
         if (fit == FIT_RIGHT && asked->choices.size > 0 && !cell[1])
-            fit = FIT_WRONG; /* a single letter may be correct by chance */
+            fit = FIT_WRONG; /* a one-letter cell may match by chance, so it is no evidence */
         content.filled++;
         content.well_formed += fit != FIT_MALFORMED;
         content.right += fit == FIT_RIGHT;
@@ -186,7 +186,8 @@ static bool fits(const AnswerColumns *sheet, const ColumnQuiz *quiz, uint32_t co
     return 2 * content.well_formed >= content.filled;
 }
 
-/* Returns true if a cell is correct, or if the question is worth several points and most cells are well formed. */
+/* Guesses whether the column answers this question: a sampled cell is correct, or the question is worth several points
+ * and most cells are well formed. */
 static bool holds_answers(const AnswerColumns *sheet, const ColumnQuiz *quiz, uint32_t column,
                           uint32_t question)
 {
@@ -195,7 +196,7 @@ static bool holds_answers(const AnswerColumns *sheet, const ColumnQuiz *quiz, ui
            (quiz->questions->items[question].most > 1 && 2 * content.well_formed > content.filled);
 }
 
-/* Returns the unassigned question that passes the test for this column; QUESTION_NONE unless there is exactly one. */
+/* Of the questions without a column, returns the one that passes `test` for `column`; QUESTION_NONE unless unique. */
 static uint32_t only_question(const AnswerColumns *sheet, const ColumnQuiz *quiz, uint32_t column,
                               bool (*test)(const AnswerColumns *, const ColumnQuiz *, uint32_t,
                                            uint32_t))
@@ -247,8 +248,8 @@ static void match_by_question_text(AnswerColumns *sheet, const Questions *questi
         columns_set_cell(sheet, sheet->heading_row, response, text);
 }
 
-/* Returns whether columns[i] can answer questions[i] for every i. It cannot if its cells fit another question
- * instead. */
+/* Returns whether the columns can be assigned to the questions in order, columns[i] to questions[i]. They cannot if the
+ * cells of a column fit another question instead. */
 static bool fit_in_order(const AnswerColumns *sheet, const ColumnQuiz *quiz, const Numbers *columns,
                          const Numbers *questions)
 {
@@ -264,8 +265,8 @@ static bool fit_in_order(const AnswerColumns *sheet, const ColumnQuiz *quiz, con
     return true;
 }
 
-/* Tries to match the columns, in the order of the run, to all unassigned questions, to the exercises among them, or to
- * the predictions. Otherwise a column is assigned only if its cells fit exactly one question. */
+/* Assigns columns whose headings name no question. It tries to pair them in order with all questions that lack a
+ * column, then with only the exercises, then the predictions. Failing that, a column's cells must fit one question. */
 static void match_by_position(AnswerColumns *sheet, const ColumnQuiz *quiz, const Numbers *columns)
 {
     enum { ALL, EXERCISES, PREDICTIONS, CHOICES };
@@ -382,7 +383,7 @@ static void report_column(AnswerColumns *sheet, const Questions *questions, uint
     Text names = {0};
     const char *heading = columns_heading(sheet, i), *near = columns_near_name(questions, heading);
     questions_append_names(questions, ", ", &names);
-    /* "prediction 2" means one question, not the column of all predictions. */
+    /* Do not suggest the heading "predictions" for one with a digit: "prediction 2" means a single question. */
     if (near && !(strcmp(near, "predictions") == 0 && strpbrk(heading, "0123456789")))
         error_set(columns_add_remark(sheet, true),
                   "the heading \"%s\" is not an exercise; did you mean \"%s\"?", heading, near);

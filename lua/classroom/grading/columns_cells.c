@@ -25,7 +25,8 @@ bool columns_is_canvas(const AnswerColumns *sheet, uint32_t column)
            points[strspn(points, "0123456789.,")] == '\0';
 }
 
-/* Canvas keeps the comma of an empty text field, but omits an unanswered dropdown. */
+/* Rewrites a comma-separated Canvas answer as a line for each item. Too few items may be reported to the teacher:
+ * Canvas keeps the comma of an empty text field, but omits an unanswered dropdown. */
 static void read_list(AnswerColumns *sheet, const ColumnQuiz *quiz, uint32_t row, uint32_t number,
                       Text *cell)
 {
@@ -60,7 +61,7 @@ static void clean_cell(AnswerColumns *sheet, const ColumnQuiz *quiz, uint32_t ro
         if (!cells_has_card(&cell)) text_clear(&cell);
     }
     cells_unescape_commas(&cell);
-    /* The correct answer may itself look like the notation of Canvas or Moodle. */
+    /* A cell that is already correct is not rewritten, since it may only look like Canvas or Moodle notation. */
     const char *original = csv_at(sheet->cells, row, index);
     bool stays = strcmp(original, text_chars(&cell)) == 0 ||
                  (column->kind == COLUMN_ANSWER &&

@@ -1,11 +1,11 @@
-/* columns_grid.c -- grids of Google Forms, which have a column "Question [card]" for each card (columns.h). */
+/* columns_grid.c -- reads Google Forms grids, which have a column "Question [card]" for each item of an exercise. */
 #include "lua/classroom/grading/columns.h"
 
 #include "lua/classroom/grading/cells.h"
 
 #include <string.h>
 
-/* The only question with this card, for a grid whose title is not that of the question. */
+/* Returns the only question that has an item (card) with this label, or QUESTION_NONE. */
 static uint32_t question_with_card(const Questions *questions, const char *label)
 {
     uint32_t found = QUESTION_NONE, count = 0;
@@ -15,8 +15,8 @@ static uint32_t question_with_card(const Questions *questions, const char *label
     return count == 1 ? found : QUESTION_NONE;
 }
 
-/* Splits a heading "Title [label]". Both parts may contain brackets, so the split that gives a known card is
- * preferred. */
+/* Sets the column's question and item (card) from a heading "Question [item]". Both parts may contain brackets, so each
+ * "[" is tried until the item is a known one. */
 static void read_heading(const AnswerColumns *sheet, const Questions *questions,
                          const char *heading, Column *column)
 {
@@ -43,7 +43,7 @@ static bool is_in_grid(const Column *column, uint32_t question)
     return column->is_in_grid && column->question == question;
 }
 
-/* Can columns with unknown labels be taken for the cards at their positions? */
+/* Returns whether the question has one column for each item (card), and all recognised columns are in item order. */
 static bool is_in_card_order(const AnswerColumns *sheet, uint32_t question, uint32_t card_count)
 {
     uint32_t position = 0;

@@ -11,9 +11,9 @@
 
 typedef struct Pair {
     uint32_t text_column, response_column;
-    const char *text;     /* the text of the question in the reference row */
-    uint64_t letters;     /* hash_letters of that text */
-    const char *response; /* the current row's answer to that question; NULL until it is found */
+    const char *text; /* the question's text in the row whose order all rows are given */
+    uint64_t letters; /* a hash of the question's text that ignores the order of its characters */
+    const char *response; /* the current row's answer to this question; NULL until it is found */
     bool is_placed;       /* the current row's cell in this column has found its question */
 } Pair;
 
@@ -22,8 +22,8 @@ typedef struct Ordering {
     const CsvTable *cells; /* the table before it was reordered */
     const Questions *questions;
     ARRAY_OF(Pair) pairs;
-    uint32_t reference;   /* the first row with the most questions */
-    uint32_t unsure_line; /* a line whose unknown question was matched by position; or 0 */
+    uint32_t reference; /* the row whose order all rows are given: the first with most questions */
+    uint32_t unsure_line; /* a line in which a question was matched by position only; or 0 */
 } Ordering;
 
 uint32_t columns_question_column(const AnswerColumns *sheet, uint32_t response)
@@ -37,8 +37,7 @@ uint32_t columns_question_column(const AnswerColumns *sheet, uint32_t response)
     return COLUMN_NONE;
 }
 
-/* Hashes the characters regardless of their order, because the text ends with the choices, which may be shuffled
- * too. */
+/* Hashes a question's characters regardless of their order: its text ends with the choices, which may be shuffled. */
 static uint64_t hash_letters(const char *text)
 {
     uint64_t sum = 0;
@@ -70,8 +69,8 @@ static void find_pairs(Ordering *ordering)
     }
 }
 
-/* Returns the unanswered pair whose text has the same characters; of several, the one with the longest common
- * prefix. */
+/* Among the question/response column pairs that have no answer from this row yet, returns the one whose question has
+ * the same characters as `text`; of several, the one with the longest common prefix. */
 static Pair *find_by_letters(Ordering *ordering, Pair *own, const char *text)
 {
     Pair *found = NULL;
@@ -88,7 +87,8 @@ static Pair *find_by_letters(Ordering *ordering, Pair *own, const char *text)
     return found;
 }
 
-/* Returns the unanswered pair that names the same question, which the teacher may have reworded during the quiz. */
+/* Among the question/response column pairs that have no answer from this row yet, returns the one for the same question
+ * of the scenario as `text`, which the teacher may have reworded during the quiz. */
 static Pair *find_by_question(Ordering *ordering, Pair *own, const char *text)
 {
     const AnswerColumns *sheet = ordering->sheet;
@@ -104,7 +104,7 @@ static Pair *find_by_question(Ordering *ordering, Pair *own, const char *text)
     return NULL;
 }
 
-/* Keeps the answer in its own column if either text matches no question: the text may be a translation. */
+/* Leaves an answer in its columns (`own`) if `text` or own->text is no known question: it may be a translation. */
 static Pair *find_by_position(Ordering *ordering, Pair *own, const char *text)
 {
     bool is_unknown =

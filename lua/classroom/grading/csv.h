@@ -13,9 +13,9 @@
 #define CSV_CELLS_MAX 5000000
 
 typedef struct CsvRow {
-    uint32_t line;         /* of the file, from 1 on */
-    uint32_t first, count; /* in CsvTable.cells */
-    uint32_t used;         /* cells up to the last one that is not empty */
+    uint32_t line;         /* the row's line number in the file, from 1 */
+    uint32_t first, count; /* the row's range in CsvTable.cells */
+    uint32_t used;         /* the number of cells up to the last one that is not empty */
     bool has_open_quote;   /* an unmatched quotation mark was read as ordinary text */
 } CsvRow;
 
@@ -23,15 +23,15 @@ typedef struct CsvTable {
     ARRAY_OF(Text) cells; /* without the quotes, and without blanks around them */
     ARRAY_OF(CsvRow) rows;
     char separator;
-    bool is_too_large; /* it exceeds a limit, and only its beginning was read */
+    bool is_too_large; /* the table has too many rows or cells, so only its beginning was read */
 } CsvTable;
 
 void csv_read(CsvTable *cells, const char *chars, uint32_t size);
 void csv_copy(CsvTable *copy, const CsvTable *cells);
 void csv_deinit(CsvTable *cells);
-/* Replaces a cell; a shorter row grows. */
+/* Replaces a cell. A row that is too short is extended first. */
 void csv_set(CsvTable *cells, uint32_t row, uint32_t column, const char *text);
-/* Cell `column` of a row; "" where the row is shorter. */
+/* Returns the text of a cell, or "" if the row has no such column. */
 const char *csv_at(const CsvTable *cells, uint32_t row, uint32_t column);
 
 #endif

@@ -1,4 +1,4 @@
-/* headings.c -- see headings.h. All lists hold folded words (words.h). */
+/* headings.c -- see headings.h. The word lists here are in lower case and without punctuation, as from words_fold. */
 #include "lua/classroom/grading/headings.h"
 
 #include "lua/classroom/grading/words.h"
@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The words that indicate each role. The first row with a word that occurs in the heading applies. */
+/* The words by which a heading reveals what its column holds. The first row with a word in the heading applies. */
 static const struct {
     HeadingRole role;
     const char *words;
@@ -53,7 +53,7 @@ static const char summaries[] =
 
 static const char digits[] = "0123456789";
 
-/* Skips the label in "4711: Who", "q1 Who" or "question 1 Who". Returns `words` if there is none. */
+/* Skips the numbering before a question, as in "4711 who", "q1 who" or "question 1 who"; returns `words` if none. */
 static const char *after_label(const char *words, HeadingRole *role, uint32_t *number)
 {
     Text first = {0};
@@ -92,7 +92,7 @@ HeadingRole heading_role(const char *heading, uint32_t *number)
     words_fold(heading, &folded);
     const char *words = text_chars(&folded);
     HeadingRole role = role_of_words(words, number);
-    /* "How much time passes?" is a question of the run; "What is your name?" is not. */
+    /* A heading that is a sentence describes the student only if it says "you" or "your": "What is your name?" */
     bool is_sentence = strchr(heading, '?') || words_count(words) > 5;
     if (is_sentence && !words_contain_any(words, "your|you|dein|deine|ihr|ihre|votre|ton|tu|su"))
         role = ROLE_UNKNOWN;
@@ -102,7 +102,7 @@ HeadingRole heading_role(const char *heading, uint32_t *number)
 
 /* --- questions --- */
 
-/* Recognises a name that is followed by a remark: "share (%)", "share: How many?" or "share in percent". */
+/* Returns whether the heading is the exercise's name plus a remark: "share (%)", "share: Why?", "share in percent". */
 static bool is_name_with_remark(const char *heading, const char *bare, const char *name)
 {
     if (words_find(bare, name) != bare) return false;
@@ -117,7 +117,7 @@ static bool is_name_with_remark(const char *heading, const char *bare, const cha
     return is_remark;
 }
 
-/* A form may cut the question anywhere, also within a word, or keep only its last sentence. */
+/* Returns whether the heading `bare` is part of the question `text`, or contains it: forms may shorten questions. */
 static bool is_part(const char *bare, const char *text)
 {
     uint32_t count = words_count(bare);
@@ -134,7 +134,8 @@ static HeadingMatch match_words(const char *heading, const char *words, const ch
     if (*words == '\0') return MATCH_NONE;
     if (strcmp(words, name) == 0 || strcmp(words, text) == 0) return MATCH_EXACT;
     const char *bare = after_label(words, &role, &number);
-    if (*bare == '\0' || heading[strlen(heading) - 1] == ']') return MATCH_NONE; /* "[Score]" */
+    /* A heading such as "Who wins? [Score]" is not the question itself. */
+    if (*bare == '\0' || heading[strlen(heading) - 1] == ']') return MATCH_NONE;
     if (strcmp(bare, name) == 0 || strcmp(bare, text) == 0 ||
         is_name_with_remark(heading, bare, name))
         return MATCH_DECORATED;

@@ -5,7 +5,7 @@
 
 #include "lua/classroom/grading/questions.h"
 
-#define HEADING_SIZE_MAX 4000 /* a question has at most 2000 bytes */
+#define HEADING_SIZE_MAX 4000 /* bytes; ample, since a question has at most 2000 */
 
 typedef enum HeadingRole {
     ROLE_UNKNOWN,
@@ -14,26 +14,26 @@ typedef enum HeadingRole {
     ROLE_LAST_NAME,
     ROLE_EMAIL,
     ROLE_LOGIN, /* a user name or a student number */
-    ROLE_ID,    /* may be only the number of the row */
+    ROLE_ID,    /* "ID" or "No", which may only number the rows and not identify a student */
     ROLE_TIME,
-    ROLE_OTHER,    /* known, and neither a student nor an answer: class, score, state */
-    ROLE_RESPONSE, /* "Response 2" */
-    ROLE_QUESTION  /* "Question 2": holds answers, unless there is a "Response 2" */
+    ROLE_OTHER,    /* recognised, but neither identity nor answer: class, score, state */
+    ROLE_RESPONSE, /* a heading such as "Response 2", whose column holds answers */
+    ROLE_QUESTION  /* "Question 2": holds answers, or question texts if "Response 2" exists */
 } HeadingRole;
 
-/* Classifies a heading. Sets *number to the 2 of "Response 2", or to 0. */
+/* Returns what a column with this heading holds. Sets *number to the 2 of "Response 2" or "Question 2", else to 0. */
 HeadingRole heading_role(const char *heading, uint32_t *number);
 
 /* How well a heading names a question; a larger value is better. */
 typedef enum HeadingMatch {
     MATCH_NONE,
     MATCH_PART,      /* a part of the question, or the question with more text around it */
-    MATCH_DECORATED, /* with a number before it or a remark after it */
-    MATCH_EXACT      /* its name or its text */
+    MATCH_DECORATED, /* the question's name or text, with a number before or a remark after it */
+    MATCH_EXACT      /* the heading is the question's name or text */
 } HeadingMatch;
 HeadingMatch heading_match(const char *heading, const Question *question);
 
-/* "Points - Who wins?" and "Who wins? [Score]" accompany "Who wins?". */
+/* Returns whether `heading` adds points or feedback to the column `other`, as "Why? [Score]" does to "Why?". */
 bool heading_accompanies(const char *heading, const char *other);
 /* Returns whether this first cell, such as "Overall average", marks a summary row instead of a student. */
 bool heading_is_summary(const char *cell);

@@ -12,12 +12,12 @@
 
 typedef enum Version { EDITED, FRESH, BASE, VERSION_COUNT } Version;
 
-/* One row or column in all versions of the table. */
+/* One row or column of marks.csv, located in the three tables of the merge: edited, newly computed and original. */
 typedef struct Match {
-    uint32_t at[VERSION_COUNT]; /* its index in each version, or ABSENT */
+    uint32_t at[VERSION_COUNT]; /* its index in each of the three merged tables, or ABSENT */
     bool is_dropped;
-    bool is_repeated; /* the key is not unique, so matching is by order and may be wrong */
-    uint32_t group;   /* equal for equal keys */
+    bool is_repeated; /* its heading or student is not unique, so it is matched by order only */
+    uint32_t group;   /* shared by rows of the same student, or columns of the same heading */
 } Match;
 typedef ARRAY_OF(Match) Matches;
 
@@ -79,7 +79,7 @@ static bool row_changed(const Merge *merge, Version version, const Match *row)
     return changed;
 }
 
-/* The columns of points lie between the columns that describe the student and the column of notes. */
+/* Returns whether grading again has changed any points in this row. Student data and notes are not compared. */
 static bool points_changed(const Merge *merge, const Match *row)
 {
     uint32_t note = merge->tables[FRESH].rows.items[0].count - 1;
@@ -149,8 +149,8 @@ static int compare_positions(const void *first, const void *second)
     return 0;
 }
 
-/* Matches equal keys across the versions, and frees the keys. The matches are in the order of the edited table,
- * followed by the new ones. */
+/* Matches the rows or columns with equal keys (student or heading) across the three merged tables, and frees the keys.
+ * The matches are in the order of the teacher's edited table, followed by the new ones. */
 static void match_keys(Keys *keys, Matches *matches)
 {
     if (keys->count > 0) qsort(keys->items, keys->count, sizeof(*keys->items), compare_keys);
@@ -216,7 +216,7 @@ static void match_rows(Merge *merge)
     match_keys(&keys, &merge->rows);
 }
 
-/* A late file may spell a student's name in another way. That student's new row then continues the old one. */
+/* Joins a student's new row with the old one if only the spelling of the name differs, as after a late submission. */
 static void match_respelled_rows(Merge *merge)
 {
     Keys keys = {0};
@@ -267,7 +267,7 @@ static bool settle_column(Merge *merge, Match *column, Error *err)
     if (!is_everywhere && column->is_repeated && *name)
         return error_set(err, "several columns have the heading \"%s\"", name);
     column->is_dropped = has(column, BASE) && !is_everywhere;
-    /* A column that seems deleted may have been renamed, and would then keep its old values unnoticed. */
+    /* If the teacher removed this column and added one, it may be a rename, which gets no updates: restore it. */
     if (is_deleted(column) && has(column, FRESH) && has_added(&merge->columns)) {
         column->is_dropped = false;
         add_conflict(
@@ -337,8 +337,8 @@ static bool settle_row(Merge *merge, Match *row, Error *err)
 
 /* --- files --- */
 
-/* quote_csv may prefix an apostrophe against formulas. The teacher's edits and cells that already begin with one are
- * only quoted. */
+/* Appends a CSV cell. quote_csv may prefix an apostrophe so that spreadsheets see no formula; the teacher's edits and
+ * cells that already begin with an apostrophe do not get one. */
 static void append_cell(Text *out, const char *text, bool is_edit)
 {
     if (!is_edit && *text != '\'') {
@@ -354,7 +354,7 @@ static void append_cell(Text *out, const char *text, bool is_edit)
 static void append_row(const Merge *merge, const Match *row, Text *out)
 {
     char separator = merge->tables[EDITED].separator;
-    if (separator == '|') separator = ','; /* quote_csv does not quote a bar */
+    if (separator == '|') separator = ','; /* quote_csv does not quote cells that contain '|' */
     for (uint32_t i = 0, count = 0; i < merge->columns.count; i++) {
         const Match *column = &merge->columns.items[i];
         if (column->is_dropped) continue;

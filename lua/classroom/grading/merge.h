@@ -8,9 +8,9 @@
 #include "lua/classroom/grading/gradebook.h"
 #include "sim/base/slice.h"
 
-/* `base` is the output of gradebook_table before the edits, and `edited` is the teacher's version, as csv_read takes
- * it. Appends the merged file to *out, and a line to *conflicts for each thing to check. Returns false, sets *err and
- * appends nothing if merging is unsafe. */
+/* Merges a teacher's edits into the grades in `book`. `base` is the CSV table before the edits, and `edited` after.
+ * Appends the merged file to *out, and a line to *conflicts for each thing that the teacher must check. Returns false,
+ * sets *err and appends nothing if merging is unsafe. */
 bool gradebook_merge(const Gradebook *book, Slice base, Slice edited, Text *out, Text *conflicts,
                      Error *err);
 

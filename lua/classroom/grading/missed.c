@@ -27,7 +27,7 @@ static void find_most_common(WrongAnswers *answers, MissedQuestion *entry)
     }
 }
 
-/* Returns this mark of the paper, or NULL if it is ungraded, undecided or worth no points. */
+/* Returns a student's grade for question number `mark`; NULL if it is ungraded, undecided or worth no points. */
 static const QuestionGrade *graded_mark(const GradeReport *paper, uint32_t mark)
 {
     if (paper->is_ungraded || mark >= paper->marks.count || paper->marks.items[mark].is_open)
@@ -35,7 +35,7 @@ static const QuestionGrade *graded_mark(const GradeReport *paper, uint32_t mark)
     return paper->marks.items[mark].most > 0 ? &paper->marks.items[mark] : NULL;
 }
 
-/* Returns the wrong answer to a question or card: "" if there is no answer, and NULL if it is correct. */
+/* Returns the wrong answer to item `card` (0: the whole question); "" if there is no answer, NULL if it is correct. */
 static const char *wrong_answer(const QuestionGrade *mark, uint32_t card)
 {
     if (mark->points == mark->most) return NULL;
@@ -65,7 +65,7 @@ static void add_if_missed(MissedQuestions *list, const Gradebook *book, MissedQu
 
 static void add_question(MissedQuestions *list, const Gradebook *book, uint32_t number)
 {
-    const QuestionGrade *fullest = NULL; /* a blank answer may have no cards */
+    const QuestionGrade *fullest = NULL; /* the grade with most items; a blank may have none */
     for (uint32_t i = 0; i < book->papers.count; i++) {
         const QuestionGrade *mark = graded_mark(&book->papers.items[i], number);
         if (mark && (!fullest || mark->cards.count > fullest->cards.count)) fullest = mark;
@@ -85,7 +85,7 @@ static void add_question(MissedQuestions *list, const Gradebook *book, uint32_t 
     }
 }
 
-/* Sorts the most missed questions first. Among equals, a common wrong answer ranks before blanks. */
+/* Sorts the most missed questions first; on a tie, the one whose most common wrong answer more students gave. */
 static int compare_entries(const void *first, const void *second)
 {
     const MissedQuestion *a = first, *b = second;

@@ -10,7 +10,7 @@
 
 /* --- names --- */
 
-/* Lower case rather than case folding, which would take a sharp s for "ss". */
+/* Appends the words in lower case, with single spaces. Case folding is avoided: it would turn a sharp s into "ss". */
 static void append_lower_words(const int32_t *codes, utf8proc_ssize_t count, Text *key)
 {
     uint32_t start = key->size;
@@ -28,7 +28,7 @@ void student_key(const char *name, Text *key)
     const utf8proc_option_t form =
         UTF8PROC_NULLTERM | UTF8PROC_COMPOSE | UTF8PROC_COMPAT | UTF8PROC_IGNORE | UTF8PROC_STRIPCC;
     utf8proc_ssize_t count = utf8proc_decompose((const uint8_t *)name, 0, NULL, 0, form);
-    if (count < 0) text_append(key, "%s", name); /* a file's name need not be UTF-8 */
+    if (count < 0) text_append(key, "%s", name); /* a name that is not UTF-8 is used as it is */
     if (count <= 0) return;
     size_t size = ((size_t)count + 1) * sizeof(int32_t);
     int32_t *codes = mem_alloc(NULL, size);
@@ -79,7 +79,7 @@ static Slice stem_of(const char *path)
     return is_extension ? (Slice){name, (uint32_t)(dot - name)} : slice_of(name);
 }
 
-/* The path up to the innermost folder that could be a student's. */
+/* Returns the path up to its innermost folder whose name could be a student's, unlike "exams" or "submissions". */
 static Slice folder_of(const char *path)
 {
     const char *end = text_file_name(path);
@@ -92,8 +92,8 @@ static Slice folder_of(const char *path)
     return (Slice){path, (uint32_t)(end - path)};
 }
 
-/* Returns the last component of the folder's path. If other files lie in folders with the same last component, it
- * returns the component that differs. */
+/* Returns the part of a folder's path that names a student: the last component or, if other folders end in the same
+ * component, the part before it in which they differ. */
 static Slice folder_name(const char *const *paths, uint32_t count, Slice folder)
 {
     uint32_t start = folder.size;
@@ -124,8 +124,7 @@ static bool append_moodle_name(const char *path, Text *out)
     return end > start;
 }
 
-/* Returns whether each student has a folder. That is assumed if every folder has one file, and some file names are
- * generic or repeated. */
+/* Guesses whether each student has a folder: every folder has one file, and some file names are generic or repeated. */
 static bool has_folder_each(const char *const *paths, uint32_t count)
 {
     bool is_nameless = false;

@@ -13,8 +13,8 @@
 /* Appends the name of the student of paths[which]. */
 void student_of_path(const char *const *paths, uint32_t count, uint32_t which, Text *out);
 
-/* Appends a text that is equal for all spellings of one name. Unicode form (NFKC), case, invisible characters and the
- * length of a gap do not count. Accents and the places of the gaps do: "Yi Nan" is not "Yin An". */
+/* Appends a text that is equal for all spellings of one name. Unicode form (NFKC), case, invisible characters and
+ * repeated spaces do not count. Accents and the positions of spaces do: "Yi Nan" is not "Yin An". */
 void student_key(const char *name, Text *key);
 
 #endif

@@ -5,7 +5,7 @@
 
 #include "sim/base/text/word_fold.h"
 
-/* These functions take texts from words_fold. */
+/* Here and below, `words` must come from words_fold: lower case, without punctuation, and with single spaces. */
 uint32_t words_count(const char *words);
 /* Returns where `part` occurs in `words` as whole words, or NULL. */
 const char *words_find(const char *words, const char *part);
@@ -13,7 +13,7 @@ const char *words_find(const char *words, const char *part);
 bool words_are_any(const char *words, const char *list);
 bool words_contain_any(const char *words, const char *list);
 
-/* Compares two unfolded texts, ignoring ASCII case, spaces and markup, but not punctuation. */
+/* Compares two texts as they were typed, ignoring ASCII case, spaces and markup, but not punctuation. */
 bool words_same(const char *a, const char *b);
 
 #endif

@@ -16,9 +16,9 @@
 
 typedef struct CanvasFile {
     HomeworkFile *file;
-    Text name; /* student_key of the part before the numbers */
+    Text name; /* the file name before its numbers, normalised by student_key */
     char user[ID_SIZE], upload[ID_SIZE];
-    /* 1 if the path names the student in the file, -1 if it names another, and 0 if the file has no name. */
+    /* 1 if the file name fits the student named inside the file, -1 if it does not, and 0 if no student is named. */
     int vote;
 } CanvasFile;
 typedef ARRAY_OF(CanvasFile) CanvasFiles;
@@ -72,9 +72,9 @@ static void add_if_like_canvas(CanvasFiles *files, HomeworkFile *file)
     text_deinit(&name);
 }
 
-/* Decides whether a file's name was made by Canvas. The files with the same name prefix vote; if none of them names a
- * student, one confirmed file in the class suffices. An upload ID belongs to one user only, unlike the student number
- * in yara_3_20261234_a.json and yara_4_20261234_b.json. */
+/* Decides whether Canvas, not a student, made a name like berganna_4711_98765_a.json. Files with the same first part
+ * vote by whether it fits the student named inside; if none names one, any fitting file in the class suffices. The name
+ * is not from Canvas if its upload ID (the second number) also occurs with another user ID (the first). */
 static bool is_from_canvas(const CanvasFiles *files, const CanvasFile *file)
 {
     int votes = 0;

@@ -11,8 +11,8 @@
 typedef struct Assigned {
     Text path;
     ByteWriter source;
-    WorkRecord blank; /* an empty record with the expected name, title, edition and options */
-    Script *script;   /* run to the end of a lesson, or until a lab has listed its goals */
+    WorkRecord blank; /* a work record without entries, to compare the students' records with */
+    Script *script;   /* already run to the end of a lesson, or until a lab has listed its goals */
     WorkQuestions questions;
     uint32_t cpu_seconds; /* the CPU time limit for checking one try or goal */
     /* Appends a text of the scenario without its markup. */
@@ -20,11 +20,11 @@ typedef struct Assigned {
 } Assigned;
 typedef ARRAY_OF(Assigned) AssignedList;
 
-/* Copies the scenario and plays it. The caller sets cpu_seconds, append_plain and the title of `blank`. */
+/* Copies the teacher's scenario and runs it to list its questions. The caller sets the callback, limit and title. */
 bool assigned_play(Assigned *scenario, const char *path, Slice source, ScriptOptions options,
                    RunGoal goal, Error *err);
 void assigned_deinit(AssignedList *scenarios);
-/* Returns the index of the scenario that a record belongs to, even if its file was renamed, or ASSIGNED_NONE. */
+/* Returns the index of the scenario that a student's work is for, even if its file was renamed; or ASSIGNED_NONE. */
 uint32_t assigned_find(const AssignedList *scenarios, const WorkRecord *record);
 uint32_t assigned_maximum(const AssignedList *scenarios);
 

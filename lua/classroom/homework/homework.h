@@ -17,55 +17,55 @@ typedef struct HomeworkFile {
     Error problem; /* set unless the status is HAND_IN_OK */
     bool is_exam;
     bool is_skipped;   /* it is not a hand-in file, and no report mentions it */
-    uint32_t replaced; /* how many of its records are superseded by a copy or a later state */
-    bool is_outdated;  /* one of those records is superseded by a later state */
+    uint32_t replaced; /* how many of its work records are ignored as duplicates or older saves */
+    bool is_outdated;  /* one of its work records is ignored because a later save exists */
 } HomeworkFile;
 
 typedef struct StudentWork {
     WorkRecord *record; /* owned by `file`; NULL if there is none */
     HomeworkFile *file;
-    bool is_handed_in; /* even if it cannot be graded */
+    bool is_handed_in; /* the student submitted work on this scenario, gradable or not */
     bool is_ambiguous; /* the student submitted conflicting versions, so none counts */
-    ARRAY_OF(const WorkQuestion *) open; /* see homework_is_open */
+    ARRAY_OF(const WorkQuestion *) open; /* questions whose claimed points could not be verified */
 } StudentWork;
 
 typedef struct Student {
     GradeReport paper;
-    GradeReport withheld; /* errors that would show an autograder's user which answers are right */
-    Text key;             /* student_key of the name */
+    GradeReport withheld; /* errors hidden from the student, since they reveal right answers */
+    Text key;             /* the student's name, normalised for comparison (student_key) */
     const char *account;
     Text files;
     Text notices;               /* lines for the teacher */
-    bool is_merged;             /* the graded records come from several files */
+    bool is_merged;             /* the student's graded work comes from several files */
     ARRAY_OF(StudentWork) work; /* one for each scenario of the assignment */
 } Student;
 
 typedef struct Homework {
-    const AssignedList *scenarios; /* borrowed, like the title */
+    const AssignedList *scenarios; /* the scenarios of the assignment; borrowed, as is `title` */
     const char *title;
-    bool is_assigned; /* the teacher has named the scenarios */
+    bool is_assigned; /* the teacher listed the scenarios; they are not looked up from the files */
     bool is_one_student;
-    bool is_here; /* the current folder has students' files */
+    bool is_here; /* the current folder has students' files, so no scenario is taken from it */
     ARRAY_OF(HomeworkFile) files;
     GradeReport unread; /* an error for each path that could not be read */
     ARRAY_OF(Student) students;
 } Homework;
 
-/* `bytes` holds the first HAND_IN_SIZE_MAX + 1 bytes of the file; `is_read` is false if reading failed. */
+/* Adds a submitted file. `bytes` holds its first HAND_IN_SIZE_MAX + 1 bytes; `is_read` is false if reading failed. */
 void homework_add_file(Homework *homework, const char *path, const Text *bytes, bool is_read);
 void homework_deinit(Homework *homework);
 void homework_find_accounts(Homework *homework);
 void homework_find_students(Homework *homework);
-/* Replaces the claimed points with verified ones. `shared` is zeroed memory that the processes of the jobs share, with
- * a GoalSet for each pair of student and scenario. Returns false and sets *err if no student can be graded. */
+/* Verifies the points that students claim by replaying their work in child processes. `shared` is zeroed shared memory
+ * with a GoalSet for each student and scenario. Returns false and sets *err if no student can be graded. */
 bool homework_judge(Homework *homework, GradeJobsRunner *run_jobs, GoalSet *shared, Error *err);
 /* Returns whether the student claims points for this question that the replay could neither confirm nor refute. If
  * `question` is NULL, any question counts. */
 bool homework_is_open(const StudentWork *work, const WorkQuestion *question);
 void homework_report(const Homework *homework, Student *student);
-/* Moves the student's paper into the book, as its last row. */
+/* Moves the student's report into the gradebook, as its last row. */
 void homework_add_row(const Homework *homework, Student *student, Gradebook *book);
-/* Returns the report that receives errors about differences between the replay and the record. */
+/* Returns the report that gets an error when a replay gives other points than the student's file claims. */
 GradeReport *homework_differences(const Homework *homework, Student *student);
 
 /* These add a note or an error about a file; only the teacher sees `path`. A report has each sentence only once, so a

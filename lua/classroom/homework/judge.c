@@ -1,8 +1,8 @@
-/* judge.c -- replaces the points in the students' records with those of the teacher's copy (homework.h).
+/* judge.c -- verifies the points that students claim, using the teacher's copy of the scenario (homework.h).
  *
- * Each distinct answer or try of the class, and each student's lab, is one check in a process of its own. A try costs
- * a run of the lesson, so a lost one, which claims no point, is played only if it could win now: the record is of
- * another edition, and has no confirmed win. */
+ * Each distinct answer or try of the class, and each student's lab, is one check in a process of its own. Checking a
+ * try costs a run of the lesson, so a lost try is checked only if it could win now: the student had another version of
+ * the scenario or program, and has no confirmed win. */
 #include "lua/classroom/homework/homework.h"
 #include "lua/host/judge.h"
 #include "lua/host/try.h"
@@ -14,17 +14,17 @@
 
 typedef struct Check {
     const Assigned *scenario;
-    const WorkQuestion *question; /* NULL to check the goals of `record` */
+    const WorkQuestion *question; /* the question to check; NULL to check a lab's goals */
     const char *text;
     WorkRecord *record;
-    /* In shared memory, so that the goals confirmed so far survive if the process exceeds a limit. */
+    /* The lab goals confirmed so far; in shared memory, so that they survive if the child process exceeds a limit. */
     GoalSet *confirmed;
 } Check;
 
-/* An entry that waits for a check. */
+/* A student's answer, try or met goal whose points have yet to be verified. */
 typedef struct Claim {
     WorkEntry *entry;
-    uint32_t points; /* the points that the record claims */
+    uint32_t points; /* the points that the student's file claims */
     uint32_t check;
     const WorkQuestion *question;
     StudentWork *work;
@@ -34,9 +34,9 @@ typedef struct Claim {
 typedef struct Judge {
     ARRAY_OF(Check) checks;
     ARRAY_OF(GradeReport) results; /* one for each check */
-    uint32_t done;                 /* the number of checks run in earlier rounds */
-    ARRAY_OF(Claim) claims;        /* of this round */
-    GoalSet *unused_sets;          /* for the next checks of goals */
+    uint32_t done;                 /* the number of `checks` that have already run */
+    ARRAY_OF(Claim) claims; /* the students' answers that the current batch of checks verifies */
+    GoalSet *unused_sets;   /* the next free set in shared memory, for checking a student's lab */
     GradeJobsRunner *run_jobs;
 } Judge;
 
@@ -111,8 +111,8 @@ static void add_claim(Judge *judge, const Assigned *scenario, Claim claim, WorkE
     array_push(NULL, &judge->claims, claim);
 }
 
-/* Queues checks of the entries that decide the mark: the first answer, and the first entry that claims full points. All
- * entries of the question lose their points until a check restores them. */
+/* Queues checks of the answers that decide a student's points for a question: the first answer, and the first that
+ * claims full points. All answers to the question count 0 until a check restores their points. */
 static void claim_decisive(Judge *judge, const Assigned *scenario, Claim claim)
 {
     const WorkRecord *record = claim.work->record;
@@ -162,8 +162,8 @@ static bool has_other_version(const WorkRecord *record, const Assigned *scenario
     return strcmp(text_chars(&record->version), text_chars(&scenario->blank.version)) != 0;
 }
 
-/* Returns whether an honest claim could fail because the student had another edition. For a try, only the program's
- * version matters: the teacher's text decides, since it may have corrected the rules. */
+/* Returns whether honest work could fail its check because the student had another version of the scenario or program.
+ * For a try only the program's version matters, since the teacher's scenario may have corrected the rules. */
 static bool depends_on_edition(const Claim *claim, const Assigned *scenario)
 {
     const WorkRecord *record = claim->work->record;
@@ -221,7 +221,7 @@ bool homework_is_open(const StudentWork *work, const WorkQuestion *question)
 {
     for (uint32_t i = 0; i < work->open.count; i++) {
         const WorkQuestion *open = work->open.items[i];
-        /* Another try may have won since. */
+        /* An unverified try needs no decision by the teacher if another try at the question has won. */
         if ((!question || open == question) && work_mark(work->record, open).state != WORK_RIGHT)
             return true;
     }

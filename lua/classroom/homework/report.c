@@ -1,4 +1,4 @@
-/* report.c -- the marks of one student, and the log of the work behind them (homework.h). */
+/* report.c -- fills one student's report with the points for each question and a log of the work (homework.h). */
 #include "lua/classroom/homework/homework.h"
 #include "lua/host/judge.h"
 #include "lua/host/try.h"
@@ -24,7 +24,7 @@ static void append_choice(const Assigned *scenario, const WorkQuestion *question
     text_deinit(&label);
 }
 
-/* A table of answers writes a try with its forecast as "9 s @ No". */
+/* Rewrites "9 s @ No", a try and the outcome that the student expected, as `9 s, with the forecast "No"`. */
 static void spell_out_forecast(Text *answer)
 {
     const char *chars = text_chars(answer), *separator = NULL;
@@ -37,8 +37,8 @@ static void spell_out_forecast(Text *answer)
     *answer = spelled;
 }
 
-/* Appends an answer with the labels that the student saw. This process has no resource limits, so it parses only short
- * texts. */
+/* Appends an answer in the wording of the choices that the student saw. A long answer is only quoted, not parsed,
+ * because this runs in the main process, which has no CPU limit. */
 static void append_answer(const Assigned *scenario, const WorkQuestion *question,
                           const WorkEntry *entry, Text *out)
 {
@@ -56,7 +56,7 @@ static void append_answer(const Assigned *scenario, const WorkQuestion *question
     answer_grade_deinit(&grade);
 }
 
-/* The author's explanation of a wrong answer, as a line. */
+/* Appends a line with the scenario's explanation of why this answer is wrong, if it has one. */
 static void append_reason(const Assigned *scenario, const WorkQuestion *question,
                           const WorkEntry *entry, Text *out)
 {
@@ -88,7 +88,7 @@ static void append_effort(const WorkQuestion *question, WorkMark mark, Text *out
 
 /* --- marks --- */
 
-/* The cards of an exercise share one mark, as in a class table. */
+/* Adds an empty grade for a question to the report. The items (cards) of an exercise share one grade. */
 static void begin_mark(const Assigned *scenario, const WorkQuestion *question, bool has_prefix,
                        GradeReport *paper)
 {
@@ -187,8 +187,8 @@ static void report_work(const Assigned *scenario, const StudentWork *work, Grade
                     score.is_done ? "done" : "not done", text_chars(&log));
     text_deinit(&log);
     if (homework_is_open(work, NULL)) return;
-    /* A summary of fewer questions was saved before the lesson had been simulated to its end.
-     * One without a maximum was merged from two records, and has not been scored since. */
+    /* Reports a saved score that differs from the verified one. A lower one is no error if it covers other questions
+     * (it was saved mid-lesson) or has no maximum (it was merged from two saves, and not scored since). */
     if (seen.points > score.points ||
         (seen.questions == score.questions && seen.maximum > 0 && seen.points != score.points))
         homework_error(differences, path,
@@ -221,7 +221,7 @@ void homework_report(const Homework *homework, Student *student)
 
 /* --- the table of the class --- */
 
-/* Adds a cell to the last row; the first row also adds its heading. */
+/* Adds a cell of student data to the gradebook's last row. For the first row it also adds the column's heading. */
 static void add_cell(Gradebook *book, const char *heading, const char *value)
 {
     Text cell = {0}, title = {0};

@@ -17,7 +17,7 @@ static void append_options(const WorkRecord *record, Text *out)
         quote_shell_setting(out, record->settings.items[i].name, record->settings.items[i].value);
 }
 
-/* The seed and settings of a record, with the default profile if they name none. */
+/* Returns a copy of the seed and settings of a student's work, with the default server version if none is set. */
 static WorkRecord explicit_options(const WorkRecord *record)
 {
     WorkRecord options = {.seed = record->seed};
@@ -66,8 +66,8 @@ static bool check_record(const Assigned *scenario, const WorkRecord *record, Err
                      text_chars(&record->version));
 }
 
-/* Returns whether the file has a gradable record of this scenario. The start screen also hands in practice runs with
- * other options, so a file can have several. */
+/* Returns whether the submitted file has gradable work on scenario `index`. A file can hold several runs of one
+ * scenario, because practice runs with other seeds or settings are handed in too. */
 static bool has_usable(const AssignedList *scenarios, uint32_t index, const HandIn *file)
 {
     for (uint32_t i = 0; i < file->records.count; i++) {
@@ -85,8 +85,8 @@ static bool conflicts(const StudentWork *work, const WorkRecord *record)
            !work_continues(work->record, record);
 }
 
-/* Returns whether `record` supersedes the current one. The longer record wins, then the one in the file with more
- * records, and then the shorter path ("a.json" rather than "a (1).json"). */
+/* Returns whether `record` supersedes work->record, another save of the same work. The one with more entries wins, then
+ * the one in the file with more records, and then the shorter path ("a.json" rather than "a (1).json"). */
 static bool replaces(const WorkRecord *record, const HomeworkFile *file, const StudentWork *work)
 {
     if (record->entries.count != work->record->entries.count)
@@ -230,7 +230,7 @@ static void add_file(Homework *homework, uint32_t index)
     text_deinit(&name);
 }
 
-/* A student who has uploaded only the wrong file still gets a row. */
+/* Handles a file that is not a hand-in file. A student who uploaded nothing else still gets a row of grades. */
 static void add_foreign(Homework *homework, uint32_t index)
 {
     HomeworkFile *file = &homework->files.items[index];
@@ -282,7 +282,7 @@ static void note_namesake(const Homework *homework, Student *student)
     }
 }
 
-/* The rows are not merged: the other name may be that of a partner. */
+/* Reports two submissions with one account but different names. They are not merged: one may be a partner's. */
 static void note_shared_account(const Homework *homework, Student *student)
 {
     for (uint32_t i = 0; student->account[0] && i < homework->students.count; i++) {

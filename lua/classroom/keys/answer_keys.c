@@ -106,7 +106,7 @@ static bool run_play(KeyRun *run, Error *err)
 
 /* --- comparing runs --- */
 
-/* Returns the key that `other` has for a question of `run`; NULL if `other` did not ask that question. */
+/* Returns the correct answer in run `other` to a question of `run`; NULL if `other` did not ask that question. */
 static const char *key_in(const KeyRun *other, const KeyRun *run, uint32_t question)
 {
     const char *name = text_chars(&run->questions.items[question].name);
@@ -120,8 +120,8 @@ static const char *key_in(const KeyRun *other, const KeyRun *run, uint32_t quest
     return NULL;
 }
 
-/* Returns the first question of `run` that has a different key in `other`. If `excused` is given, a question is skipped
- * if `other` did not ask it or has the same key as `excused`. */
+/* Returns the first question of `run` whose correct answer differs in `other`, or QUESTION_NONE. If `excused` is given,
+ * a question is skipped if `other` did not ask it or has the same correct answer as `excused`. */
 static uint32_t first_difference(const KeyRun *run, const KeyRun *other, const KeyRun *excused)
 {
     for (uint32_t i = 0; i < run->questions.count; i++) {
@@ -150,8 +150,8 @@ static bool is_name_character(char c)
     return isalnum((unsigned char)c) || c == '_';
 }
 
-/* Returns whether the source may use the result of `exercise` in an expression. A false positive, as in a comment, only
- * costs some extra runs. */
+/* Returns whether the scenario may use the value that exercise() returns, and so see a student's answer. A false
+ * positive, as in a comment, only costs some extra runs. */
 static bool may_use_result(const char *source)
 {
     static const char name[] = "exercise";
@@ -172,8 +172,8 @@ static bool may_use_result(const char *source)
     return false;
 }
 
-/* Plays the scenario with trial answers. The first trial avoids the keys of the run without answers: they may be
- * placeholders, such as 0, that the scenario treats as no answer. */
+/* Runs the scenario with made-up answers, to see whether its correct answers change. Later trials give the correct
+ * answers of run `last`; trial 0 gives others, as those of a run without answers may be placeholders such as 0. */
 static KeyRun *play_trial(const KeyScenario *scenario, const KeyRun *last, uint32_t trial,
                           Error *err)
 {
@@ -236,7 +236,7 @@ bool answer_keys_check(const AnswerKeys *keys, const Text *answers, Error *err)
         is_new |= strcmp(text_chars(answer), text_chars(right)) != 0;
         ok = set_answer(run, &reference->questions, i, answer, err);
     }
-    /* If the run ends with an error, it has no keys to compare, and the answers are accepted. */
+    /* Checks that the student's answers change no correct answer. A run that fails has none to compare, and passes. */
     Error ignored;
     if (ok && is_new && run_play(run, &ignored)) {
         uint32_t differs = first_difference(reference, run, keys->unanswered);

@@ -12,7 +12,7 @@
 #include "lua/host/grade.h"
 #include "lua/run/runner.h"
 
-/* The scenario whose keys are wanted. The caller owns everything that it points to. */
+/* A scenario whose correct answers (keys) are to be found. The caller owns everything that it points to. */
 typedef struct KeyScenario {
     const char *path;
     Slice source; /* followed by a NUL */
@@ -22,29 +22,29 @@ typedef struct KeyScenario {
     bool (*check_settings)(Script *script, RunStatus status, Error *err);
 } KeyScenario;
 
-/* A finished run of the scenario, with its questions and their keys. */
+/* A finished run of the scenario, with its questions and their correct answers (keys). */
 typedef struct KeyRun {
     KeyScenario scenario;                     /* its options point to `settings` */
-    ScriptSetting settings[RUN_SETTINGS_MAX]; /* the caller's settings, and the answers */
-    ARRAY_OF(Text) texts;                     /* owns the names and values of the answers */
+    ScriptSetting settings[RUN_SETTINGS_MAX]; /* the caller's settings, plus one for each answer */
+    ARRAY_OF(Text) texts; /* owns the strings of the settings that pass answers to the run */
     Script *script;
     Questions questions;
     ARRAY_OF(AnswerKey) keys; /* one for each question */
-    Questions challenges;     /* the challenges and knobs */
+    Questions challenges;
     bool asks_retired;
 } KeyRun;
 
 typedef struct AnswerKeys {
     KeyRun *run;        /* the run that grades all answers */
-    KeyRun *unanswered; /* the run without answers; NULL if no answer can affect a key */
+    KeyRun *unanswered; /* the run without answers; NULL if the scenario cannot see answers */
 } AnswerKeys;
 
-/* Finds the keys. Returns false and sets *err if they depend on the answers, or if no answer solves an exercise. */
+/* Finds the correct answers. Returns false and sets *err if they depend on what is answered, or one is unreachable. */
 bool answer_keys_play(AnswerKeys *keys, const KeyScenario *scenario, Error *err);
-/* Finds the keys that a lesson of the course had in version 1.0. The scenario's source is not run. */
+/* Finds the correct answers that a built-in lesson had in Slotscope 1.0. The scenario's source is not run. */
 bool answer_keys_play_retired(AnswerKeys *keys, const KeyScenario *scenario, Error *err);
-/* Returns false and sets *err if these answers change a key. answers[i] is the canonical form of the answer to
- * exercise i (AnswerGrade.plainest), or empty. */
+/* Returns false and sets *err if running the scenario with a student's answers changes what is correct. answers[i] is
+ * the canonical form of the answer to exercise i (AnswerGrade.plainest), or empty. */
 bool answer_keys_check(const AnswerKeys *keys, const Text *answers, Error *err);
 void answer_keys_deinit(AnswerKeys *keys);
 

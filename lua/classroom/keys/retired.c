@@ -3,12 +3,12 @@
 
 #include <string.h>
 
-/* How a table fits a list of questions. */
+/* How well a table of students' answers matches a lesson's questions: the present ones, or those of version 1.0. */
 typedef struct TableFit {
-    uint32_t match;           /* the sum of HeadingMatch over its columns */
+    uint32_t match; /* how well the headings match the questions: the sum of their HeadingMatch */
     uint32_t unknown_choices; /* cells that match no choice, which may have been reworded */
     bool uses_positions, has_errors;
-    bool has_letters; /* a row has one letter for each prediction */
+    bool has_letters; /* some row answers all predictions with one letter each, as in "bab-c" */
 } TableFit;
 
 static uint32_t count_unknown_choices(const AnswerColumns *sheet, uint32_t column,
@@ -57,8 +57,8 @@ static TableFit fit_table(const ColumnQuiz *quiz, const CsvTable *cells)
     return fit;
 }
 
-/* Counts the answers that the text gives to this quiz. Letters do not count if the text has an error: too few letters
- * for the predictions suggest the other version. */
+/* Counts the answers that a submitted text gives to this quiz. A series such as "bab-c" does not count if the text has
+ * an error: a wrong number of letters suggests that it answers another version of the lesson. */
 static uint32_t count_answers(const ColumnQuiz *quiz, const char *text)
 {
     Answers answers = {0};
@@ -84,7 +84,7 @@ static bool are_same(const Questions *a, const Questions *b)
     return a->count == b->count;
 }
 
-/* Only the present lessons name their predictions, so a scenario that names none has no retired questions. */
+/* A scenario that gives no names to its predictions is not a present built-in lesson, so it has no 1.0 questions. */
 bool retired_open(AnswerKeys *retired, const AnswerKeys *present)
 {
     Error ignored;

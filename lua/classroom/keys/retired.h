@@ -6,12 +6,12 @@
 #include "lua/classroom/grading/answers.h"
 #include "lua/classroom/keys/answer_keys.h"
 
-/* Finds the keys of version 1.0. Returns false unless the scenario is a lesson whose questions have changed since. */
+/* Finds a lesson's correct answers in version 1.0. Returns false unless its questions have changed since. */
 bool retired_open(AnswerKeys *retired, const AnswerKeys *present);
-/* These return true if the answers fit the retired questions better than the present ones. */
+/* These return true if students' answers fit a lesson's questions of version 1.0 better than the present ones. */
 bool retired_fits_table(ColumnQuiz retired, ColumnQuiz present, const CsvTable *cells);
 bool retired_fits_text(ColumnQuiz retired, ColumnQuiz present, const char *text);
-/* Exchanges the two sets of keys, and appends a notice that the retired ones are used. */
+/* Swaps the correct answers of version 1.0 with the present ones, and appends a notice that the old ones are used. */
 void retired_swap(AnswerKeys *retired, AnswerKeys *present, Text *notice);
 
 #endif

@@ -28,7 +28,7 @@ void work_action_line(const WorkEntry *action, Text *line)
     text_append(line, " })");
 }
 
-/* Decodes the next string that quote_lua may have written, and returns the rest of the line. */
+/* Decodes the next double-quoted Lua string in a line into *value, and returns the rest of the line. */
 static const char *read_literal(const char *at, Text *value)
 {
     at = strchr(at, '"');
@@ -47,8 +47,8 @@ static const char *read_literal(const char *at, Text *value)
     return *at ? at + 1 : at;
 }
 
-/* Returns the action from which work_action_line builds exactly this line, or else a WORK_LUA. The result points into
- * `line`, or into `text` and `node`. */
+/* Parses a line of Lua back into the learner's action that generates it; any other line becomes a WORK_LUA entry. The
+ * result points into `line`, or into `text` and `node`. */
 static WorkEntry action_of_line(const char *line, Text *text, Text *node)
 {
     Text built = {0};

@@ -6,26 +6,26 @@
 #include "lua/classroom/work/work.h"
 #include "sim/world/command.h"
 
-/* Appends the Lua line that makes script_do perform the action. WORK_COMMAND and WORK_REWIND have no such line. */
+/* Appends the line of Lua that repeats a learner's action in script_do. WORK_COMMAND and WORK_REWIND have none. */
 void work_action_line(const WorkEntry *action, Text *line);
-/* Decodes a WORK_COMMAND. Returns false unless it is a fault that the view offers. */
+/* Decodes the simulator command in a learner's action. Returns false unless it is a fault that the window offers. */
 bool work_action_command(const WorkEntry *action, Command *command);
-/* Returns whether work_action_line can build this line from plain data. Grading replays no other Lua lines. */
+/* Returns whether this Lua line only types in the terminal or presses a lab's button. Grading replays no other Lua. */
 bool work_is_data_line(const char *line);
 
 /* The next four functions return whether the record has changed. */
 
-/* Records a line that script_do has accepted: as data if possible, else as WORK_LUA. */
+/* Records a line of Lua that the learner ran: as typed input or a lab's button if it is one, else as WORK_LUA. */
 bool work_add_line(WorkRecord *record, SimTime time, const char *line);
 bool work_add_command(WorkRecord *record, SimTime time, const Command *command);
 /* Records an undo or a restart that has kept the first `kept` actions. */
 bool work_rewind(WorkRecord *record, uint32_t kept);
-/* Records that a goal was met, unless it was skipped or is already recorded. Call it after recording the actions that
- * met the goal. A goal keeps its point after a rewind. The times are those of the goal's LAB records. */
+/* Records that a lab goal was met, unless it was skipped or is already recorded. Call it after recording the actions
+ * that met the goal. The goal keeps its point even if the learner undoes them. */
 bool work_add_goal(WorkRecord *record, uint32_t goal, SimTime begun_at, SimTime met_at);
 
-typedef ARRAY_OF(const WorkEntry *) WorkActions; /* valid until the record changes */
-/* Replaces *actions with those in effect after the first `entry_count` entries, in order. */
+typedef ARRAY_OF(const WorkEntry *) WorkActions; /* a learner's actions; point into a WorkRecord */
+/* Sets *actions to the learner's actions among the first `entry_count` entries that were not undone, in order. */
 void work_actions(const WorkRecord *record, uint32_t entry_count, WorkActions *actions);
 
 #endif

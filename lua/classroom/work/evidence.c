@@ -14,7 +14,7 @@ static bool is_line_end(const char *at)
     return *at == '\n' || *at == '\0';
 }
 
-/* How many numbers differ between two lines; UNRELATED if anything else does. */
+/* Returns how many of the numbers in two lines differ, or UNRELATED if the lines also differ in other text. */
 static uint32_t count_differences(const char *a, const char *b)
 {
     uint32_t count = 0;

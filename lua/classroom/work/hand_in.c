@@ -12,7 +12,7 @@
 
 /* --- names --- */
 
-/* Appends the runs of accepted characters, with the separator between them. */
+/* Appends the runs of characters that pass `accepts`, joined by `separator`, up to size_max bytes in all. */
 static void append_words(const char *chars, bool (*accepts)(uint32_t), char separator,
                          uint32_t size_max, Text *out)
 {
@@ -66,7 +66,7 @@ void hand_in_write(const char *student, const WorkRecord *records, uint32_t coun
     text_append(out, "\n]}\n");
 }
 
-/* The text after the next `"name":`, or "". This also works in a truncated file. */
+/* Returns the JSON text after the next `"name":`, or "". It parses nothing, so it also works in a truncated file. */
 static const char *find_value(const char *json, const char *quoted_name)
 {
     for (const char *at = strstr(json, quoted_name); at; at = strstr(at, quoted_name)) {
@@ -77,7 +77,7 @@ static const char *find_value(const char *json, const char *quoted_name)
     return "";
 }
 
-/* Finds the next member "slotscope". Returns its value if that is "hand-in", and otherwise NULL. */
+/* Looks for "slotscope":"hand-in", which identifies a hand-in file. Returns the position of the value, or NULL. */
 static const char *find_mark(const char *json)
 {
     static const char mark[] = "\"hand-in\"";

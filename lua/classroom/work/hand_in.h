@@ -14,19 +14,19 @@
 #define HAND_IN_SIZE_MAX (8u << 20)
 #define HAND_IN_NAME_MAX 200u /* bytes of a student's name; the reader cuts a longer one */
 
-/* Appends the record as one line of JSON, without a line feed. */
+/* Appends a learner's work record as one line of JSON, without a line feed. */
 void work_write(const WorkRecord *record, Text *out);
 /* Parses the output of work_write into *record, which is zeroed on failure. */
 bool work_parse(WorkRecord *record, const char *json, Error *err);
 
 typedef struct HandIn {
-    Text student; /* on one line, without surplus spaces; may be empty */
+    Text student; /* the name, on one line and without surplus spaces; may be empty */
     ARRAY_OF(WorkRecord) records;
 } HandIn;
 
 typedef enum HandInStatus {
     HAND_IN_OK,
-    HAND_IN_FOREIGN, /* some other kind of file */
+    HAND_IN_FOREIGN, /* the file is not a hand-in file at all */
     HAND_IN_NEWER,
     HAND_IN_DAMAGED
 } HandInStatus;
@@ -36,8 +36,8 @@ void hand_in_write(const char *student, const WorkRecord *records, uint32_t coun
  * name and the intact records. */
 HandInStatus hand_in_read(HandIn *file, const char *json, Error *err);
 void hand_in_deinit(HandIn *file);
-/* Appends "Mia-Berg-13-one-slot.slotscope.json". The subject is a scenario's name or an assignment's title. Of each
- * part, ASCII letters and digits and the characters from U+00C0 on, except U+2000 to U+206F, remain, up to 60 bytes. */
+/* Appends a file name such as "Mia-Berg-13-one-slot.slotscope.json". `subject` is a scenario's name or an assignment's
+ * title. Both texts are cut to 60 bytes, and their spaces and most punctuation become "-". */
 void hand_in_file_name(const char *student, const char *subject, Text *out);
 
 #endif

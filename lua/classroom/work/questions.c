@@ -77,7 +77,7 @@ static void add_questions(WorkQuestions *questions, Script *script)
     }
 }
 
-/* Adds a question for each goal that the first LAB record of the trace lists. */
+/* Adds a question for each goal of a lab. The first LAB record of the trace lists the goals. */
 static void add_goals(WorkQuestions *questions, const Trace *trace)
 {
     TraceRecord record = {0};

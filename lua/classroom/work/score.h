@@ -10,26 +10,26 @@ typedef enum WorkQuestionKind {
     WORK_ASKS_PREDICTION,
     WORK_ASKS_TRY, /* a knob or a challenge */
     WORK_ASKS_EXERCISE,
-    WORK_ASKS_CARD, /* each card is a question */
+    WORK_ASKS_CARD, /* one item (card) of an exercise; each is scored as a question */
     WORK_ASKS_GOAL
 } WorkQuestionKind;
 
 typedef struct WorkQuestion {
     WorkQuestionKind kind;
-    uint32_t number, part; /* as in the WorkEntry of an answer to it */
-    uint64_t seq;          /* of its PREDICT or TURN record */
-    uint32_t maximum;      /* 0 for a prediction without an outcome */
-    uint32_t answer;       /* of a prediction or a card: the right choice, from 1 */
-    uint32_t index;        /* for script_judge */
+    uint32_t number, part; /* which question, and which of its items; numbered as in WorkEntry */
+    uint64_t seq;          /* the sequence number of the trace record that asks the question */
+    uint32_t maximum;      /* points; 0 for a prediction of which no choice came true */
+    uint32_t answer;       /* the correct choice of a multiple-choice question, from 1 */
+    uint32_t index;        /* the question's number for script_question and script_judge */
     bool needs_forecast;
     bool tries_each_keystroke;
     Text name, text;
-    Text choices; /* one label a line */
+    Text choices; /* the labels of the choices, one on each line */
 } WorkQuestion;
 
 typedef struct WorkQuestions {
     ARRAY_OF(WorkQuestion) list; /* in the order of the run */
-    uint64_t hash;               /* equal for editions with the same questions and choices */
+    uint64_t hash; /* of all questions and choices; shows whether they changed between versions */
 } WorkQuestions;
 
 /* Replaces *questions, which is zeroed or holds an earlier result, with the questions that the run has asked so far.
@@ -43,13 +43,13 @@ typedef enum WorkState {
     WORK_OPEN, /* no answer or try; a goal that the learner has not met */
     WORK_LATE, /* answered or tried only after the solution was shown */
     WORK_WRONG,
-    WORK_RIGHT /* it has earned all points of the question */
+    WORK_RIGHT /* the learner has earned all points of the question */
 } WorkState;
 
 typedef struct WorkMark {
     WorkState state;
     uint32_t points;
-    uint32_t tries; /* different answers or tries, up to the first right one or the solution */
+    uint32_t tries; /* distinct answers given, until one was right or the solution was shown */
     uint32_t hints;
     bool saw_solution;
     /* The first answer or try; NULL if there is none. It is valid until the record changes. */
@@ -57,9 +57,9 @@ typedef struct WorkMark {
 } WorkMark;
 
 WorkMark work_mark(const WorkRecord *record, const WorkQuestion *question);
-/* Sums the marks of all questions. The work is done if none of them is WORK_OPEN. */
+/* Sums a learner's points for all questions. The work counts as done if no question is WORK_OPEN (unanswered). */
 WorkSummary work_score(const WorkRecord *record, const WorkQuestions *questions);
-/* Is the entry an answer to the question, a try at it, or its met goal? */
+/* Returns whether the entry belongs to this question: it answers it, is a try at it, or meets it as a lab goal. */
 bool work_answers(const WorkEntry *entry, const WorkQuestion *question);
 
 #endif

@@ -1,4 +1,4 @@
-/* verify.c -- see verify.h. One run serves consecutive goals, unless the learner has rewound past one. */
+/* verify.c -- see verify.h. One replay checks a lab's goals in turn; it restarts where the learner undid actions. */
 #include "lua/classroom/work/verify.h"
 
 #include "lua/host/lab.h"
@@ -7,16 +7,16 @@
 #include "lua/classroom/work/evidence.h"
 #include "sim/trace/record.h"
 
-#define WAIT_MAX  (120 * SIM_SEC) /* twice the ban after CLUSTER FORGET */
+#define WAIT_MAX  (120 * SIM_SEC) /* for a lab to proceed; twice the ban after CLUSTER FORGET */
 #define WAIT_STEP (250 * SIM_MS)
 
-/* How a replay changes each pause of the learner. */
+/* How a replay stretches the time between two actions of the learner: by a percentage, plus a fixed span. */
 typedef struct Pace {
     uint32_t percent;
     SimSpan added;
 } Pace;
 
-/* A tolerant replay tries these paces in order. */
+/* The timings that REPLAY_TOLERANT tries in order: as recorded, slower, faster, and much slower. */
 static const Pace paces[] = {{100, 0}, {125, SIM_SEC}, {80, 0}, {200, 5 * SIM_SEC}};
 
 typedef enum LabPhase { LAB_PREPARING, LAB_WORKING, LAB_MET, LAB_OVER } LabPhase;
@@ -27,12 +27,12 @@ typedef struct Replay {
     Script *script;
     uint32_t done;         /* the number of actions replayed */
     const WorkEntry *last; /* the last action replayed */
-    SimTime recorded, now; /* the present moment, in the record and in this run */
+    SimTime recorded, now; /* the present virtual time, in the learner's run and in the replay */
     uint64_t read;         /* the number of trace records read */
     LabPhase phase;
-    uint32_t goal; /* the last goal that has begun */
+    uint32_t goal; /* the number of the lab's latest goal that has begun, from 1 */
     GoalSet met, skipped;
-    Text output; /* of the terminal, during that goal */
+    Text output; /* what the terminal has printed during the current goal */
 } Replay;
 
 GoalSet goal_set_of(uint32_t number)
@@ -96,7 +96,7 @@ static bool restart(Replay *replay, const Script *lab, Error *err)
     return run_for(replay, 0, err);
 }
 
-/* Runs to the moment that corresponds to this time of the record. */
+/* Advances the replay to the moment that corresponds to time `recorded` of the learner's run. */
 static bool run_to(Replay *replay, SimTime recorded, Error *err)
 {
     if (recorded <= replay->recorded) return true;
@@ -105,7 +105,7 @@ static bool run_to(Replay *replay, SimTime recorded, Error *err)
     return run_for(replay, pause * replay->pace->percent / 100 + replay->pace->added, err);
 }
 
-/* A tolerant replay waits for the lab, which delays all later actions. An exact one returns at once. */
+/* With REPLAY_TOLERANT, runs until the lab reaches `phase`, delaying all later actions. Otherwise it does nothing. */
 static bool wait_for(Replay *replay, LabPhase phase, Error *err)
 {
     if (replay->timing == REPLAY_EXACT) return true;
@@ -117,8 +117,8 @@ static bool wait_for(Replay *replay, LabPhase phase, Error *err)
 
 /* --- the actions --- */
 
-/* Returns the phase of the lab that the replay waits for before an action. A learner may type before a goal begins. The
- * first pace allows that too, so that a run whose timing has not changed is reproduced exactly. */
+/* Returns the phase that the lab must reach before an action is replayed. At the recorded pace, typed lines do not wait
+ * for their goal to begin, since the learner may have typed early; so an unchanged lab is reproduced exactly. */
 static LabPhase phase_for(const Replay *replay, const WorkEntry *action)
 {
     if (action->kind == WORK_CONTINUE) return LAB_MET;

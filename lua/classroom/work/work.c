@@ -132,7 +132,7 @@ bool work_add_once(WorkRecord *record, WorkEntry entry)
         if (old->kind != entry.kind || old->number != entry.number || old->part != entry.part ||
             strcmp(old->text, entry.text ? entry.text : "") != 0)
             continue;
-        bool has_changed = old->points != entry.points; /* an edition has corrected the key */
+        bool has_changed = old->points != entry.points; /* a new version may score it otherwise */
         old->points = entry.points;
         return has_changed;
     }

@@ -12,49 +12,49 @@
 #define WORK_ENTRIES_MAX 20000u
 
 typedef enum WorkEntryKind {
-    /* `number` counts the PREDICT records of the run, from 1. */
-    WORK_PREDICTION, /* `choice` */
+    /* In the entries for predictions, `number` says which prediction of the run is meant, from 1. */
+    WORK_PREDICTION, /* the learner predicted `choice` */
     WORK_OUTCOME,    /* the correct answer to the prediction was shown */
-    /* `number` counts the TURN records, from 1. */
-    WORK_ANSWER,   /* to an exercise: `text` as script_judge has accepted it, and `points` */
-    WORK_CARD,     /* `part` is the card; `choice` */
-    WORK_TRY,      /* `text` as in ScriptTry; `points` is 1 for a win */
-    WORK_SOLUTION, /* the solution was shown; for cards, of card `part`, or of all if that is 0 */
-    /* `number` is a goal of a lab, from 1. */
-    WORK_HINT, /* hint `part` was shown; in a lesson, `number` is a turn */
-    WORK_GOAL, /* the goal was met at `time`; see work_add_goal */
-    /* Actions at `time`; see actions.h. */
-    WORK_TYPED,    /* `text`, in the terminal of `node` if that is not empty */
-    WORK_EVIDENCE, /* `text` */
+    /* In the entries for the learner's turns, `number` says which turn of the lesson is meant, from 1. */
+    WORK_ANSWER,   /* the learner answered an exercise with `text`, and got `points` */
+    WORK_CARD,     /* the learner picked `choice` for item (card) `part` of an exercise */
+    WORK_TRY,      /* a try at a knob or challenge, in `text`; `points` is 1 for a win */
+    WORK_SOLUTION, /* the solution was shown: of the exercise's item `part`, or of all if 0 */
+    /* In the entries for labs, `number` says which goal is meant, from 1. */
+    WORK_HINT, /* hint number `part` was shown for lab goal or lesson turn `number` */
+    WORK_GOAL, /* the learner met lab goal `number` at `time` */
+    /* The remaining kinds are actions that change the run at `time`, and that a replay can repeat (actions.h). */
+    WORK_TYPED,    /* the learner typed `text`, in the terminal of `node` if that is not empty */
+    WORK_EVIDENCE, /* the learner selected the output line `text` as evidence for a lab goal */
     WORK_CONTINUE,
-    WORK_SKIP,    /* the lab types its own solution */
-    WORK_COMMAND, /* `text` is an encoded Command */
-    WORK_LUA,     /* `text`; grading never runs it */
-    WORK_REWIND,  /* only the first `number` actions remain in effect */
+    WORK_SKIP,    /* the learner skipped a goal, so the lab typed its own solution */
+    WORK_COMMAND, /* the learner injected a fault; `text` is the Command in hexadecimal */
+    WORK_LUA,     /* the learner ran the line of Lua in `text`; grading never runs it */
+    WORK_REWIND,  /* an undo: only the learner's first `number` actions remain in effect */
     WORK_KIND_COUNT
 } WorkEntryKind;
 
 typedef struct WorkEntry {
     WorkEntryKind kind;
-    uint32_t number, part, choice; /* each from 1 */
+    uint32_t number, part, choice; /* which question, item and choice, each from 1 */
     uint32_t points;               /* as the learner saw them, until grading replaces them */
     SimTime time;
-    const char *text, *node; /* in a record: its own copies, never NULL */
+    const char *text, *node; /* copied when the entry is added to a WorkRecord; then never NULL */
 } WorkEntry;
 
 /* The score as the learner last saw it. */
 typedef struct WorkSummary {
     uint32_t points, maximum;
     bool is_done;
-    uint64_t questions; /* WorkQuestions.hash */
+    uint64_t questions; /* a hash of the questions that were scored (WorkQuestions.hash) */
 } WorkSummary;
 
 typedef struct WorkRecord {
     Text scenario, title;
     uint64_t edition; /* a hash of the scenario's text */
-    Text version;     /* of the program */
+    Text version;     /* the version of Slotscope in which the work was done */
     uint64_t seed;
-    ARRAY_OF(RunSetting) settings; /* with the profile; its own copies, sorted by name */
+    ARRAY_OF(RunSetting) settings; /* the run's --set and --profile values; owned, sorted by name */
     ARRAY_OF(WorkEntry) entries;
     WorkSummary summary;
 } WorkRecord;
@@ -65,18 +65,19 @@ Slice work_scenario_name(const char *path);
 void work_init(WorkRecord *record, const char *path, Slice source, uint64_t seed,
                const RunSetting *settings, uint32_t setting_count);
 void work_deinit(WorkRecord *record);
-/* Copies the setting; it replaces one of the same name. */
+/* Stores a copy of a setting in the work record, replacing any setting of the same name. */
 void work_set(WorkRecord *record, RunSetting setting);
 
-bool work_same_edition(const WorkRecord *a, const WorkRecord *b); /* text and version */
-bool work_same_options(const WorkRecord *a, const WorkRecord *b); /* seed and settings */
-/* Does `later` begin with the entries of `earlier`? The edition may have changed in between. */
+/* Returns whether both records are from the same scenario text and the same version of Slotscope. */
+bool work_same_edition(const WorkRecord *a, const WorkRecord *b);
+bool work_same_options(const WorkRecord *a, const WorkRecord *b); /* compares seed and settings */
+/* Returns whether `later` begins with all entries of `earlier`, and so is a later save of the same work. */
 bool work_continues(const WorkRecord *later, const WorkRecord *earlier);
 
 /* Appends a copy of the entry, with "" for each NULL string. Returns false if the record is full. */
 bool work_append(WorkRecord *record, WorkEntry entry);
-/* Like work_append, for the kinds up to WORK_HINT. It also returns false if the entry adds nothing: it is already
- * recorded, or its prediction or card already has an answer. */
+/* Appends a copy of an entry that is not an action. Returns false if the record is full or the entry adds nothing: it
+ * is already recorded, or its multiple-choice question already has an answer. */
 bool work_add_once(WorkRecord *record, WorkEntry entry);
 /* Returns the first entry with this kind, number and part, or NULL. */
 const WorkEntry *work_find(const WorkRecord *record, WorkEntryKind kind, uint32_t number,

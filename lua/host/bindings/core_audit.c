@@ -1,4 +1,4 @@
-/* core_audit.c -- This part of `core` reports on the writes of real clients (sim/world/audit/audit.h). */
+/* core_audit.c -- These Lua bindings report on the writes of real clients (sim/world/audit/audit.h). */
 #include "lua/host/host.h"
 
 #include "sim/analysis/branch/losses.h"
@@ -9,7 +9,7 @@ static int free_losses(lua_State *L)
     return 0;
 }
 
-/* Pushes an empty RealLosses, which Lua frees when the calling function returns or raises an error. */
+/* Pushes an empty list of real clients' lost writes, which Lua frees when the calling function returns or fails. */
 static RealLosses *push_losses(lua_State *L)
 {
     RealLosses *losses = lua_newuserdatauv(L, sizeof(*losses), 0);
@@ -42,8 +42,8 @@ static void push_write(lua_State *L, const AuditLoss *write, const LostWrite *st
     host_set_integer(L, "window", step ? step->window : LOSS_FINDING);
 }
 
-/* core.real_ledger(margin, hosts or nil, program or nil) -> how many writes of that program, or of all, were
- * acknowledged, and a list of those of all programs that are not safe */
+/* core.real_ledger(margin, hosts or nil, program or nil) -> the number of acknowledged writes of that real client
+ * program (nil: of all), and a list of the writes of all programs that are lost or still undecided */
 static int l_real_ledger(lua_State *L)
 {
     const Sim *sim = host_of(L)->sim;

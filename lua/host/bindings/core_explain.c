@@ -1,10 +1,10 @@
-/* core_explain.c -- This part of `core` implements c:explain(), the diagnosis of the present state. */
+/* core_explain.c -- These Lua bindings implement c:explain(), the diagnosis of the cluster's present state. */
 #include "lua/host/host.h"
 
 #include "sim/analysis/diagnosis/causes/defects.h"
 #include "sim/analysis/diagnosis/diagnosis_text.h"
 
-/* The Lua instructions that a call counts as, so that a loop without a wait soon reaches the step limit. */
+/* The Lua instructions that one diagnosis counts as, so that a loop without a wait soon reaches the script's limit. */
 #define DIAGNOSIS_STEPS 20000
 #define REPAIR_STEPS    400000
 
@@ -113,8 +113,8 @@ static void write_outline(const Sim *sim, const Diagnosis *diagnosis, Text *out)
     mem_free(NULL, (void *)names, (count + 1) * sizeof(*names));
 }
 
-/* Tests the repairs on branches. With real clients, which cannot follow the run into a branch, it only suggests
- * them. */
+/* Adds repairs to the diagnosis, tested on branches of the run; untested with real clients, which cannot be
+ * branched. */
 static void add_repairs(Script *script, const uint64_t *hosts)
 {
     const Trace *trace = sim_trace(script->sim);
@@ -143,7 +143,7 @@ static int l_explain(lua_State *L)
     return 2;
 }
 
-/* core.defects() -> {{id, host, slot, time}, ...}: each occurrence of a known defect so far */
+/* core.defects() -> {{id, host, slot, time}, ...}: each occurrence so far of a known bug of Redis or Valkey */
 static int l_defects(lua_State *L)
 {
     const Trace *trace = sim_trace(host_of(L)->sim);

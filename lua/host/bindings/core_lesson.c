@@ -1,5 +1,4 @@
-/* core_lesson.c -- This file detects whether a script is a lesson, and has the part of `core` that lua/api/lesson.lua
- * uses. */
+/* core_lesson.c -- This file detects whether a script is a lesson, and has the Lua bindings for lua/api/lesson.lua. */
 #include "lua/host/host.h"
 #include "lua/syntax/beats.h"
 #include "sim/base/hash/hash.h"
@@ -13,7 +12,7 @@ void host_begin_lesson(Script *script)
     script->beat_estimate = beats_count(source);
     script->is_lab = script->beat_estimate == 0 && beats_has_goals(source);
     if (script->beat_estimate == 0) return;
-    /* Beats wait for records of level 1, so a lesson cannot run at level 0. */
+    /* A lesson needs at least trace level 1, because its beats wait for records that level 0 omits. */
     if (script->options.has_level && script->options.level == 0) {
         script->options.level = 1;
         sim_set_level(script->sim, 1);
@@ -59,14 +58,14 @@ uint32_t script_beat_estimate(const Script *script)
     return script->beat_estimate;
 }
 
-/* core.has_beats() -> whether the source calls the built-in beat */
+/* core.has_beats() -> whether the scenario is a lesson, that is, whether its source calls `beat` */
 static int l_has_beats(lua_State *L)
 {
     lua_pushboolean(L, script_has_beats(host_of(L)));
     return 1;
 }
 
-/* core.watch(keys on lines, slot or nil, hosts, heartbeats, load): see sim/world/observe/watch.h */
+/* core.watch(keys one per line, slot or nil, hosts, heartbeats, load): records these in detail, for a figure */
 static int l_watch(lua_State *L)
 {
     Command command = {.kind = CMD_WATCH, .host = HOST_NONE, .text = host_text(L, 1)};
@@ -81,7 +80,7 @@ static int l_watch(lua_State *L)
     return 0;
 }
 
-/* core.data_file(host, key): "aof", "rdb" or nil, and whether that file has the key */
+/* core.data_file(host, key) -> the server's data file ("aof", "rdb" or nil), and whether that file has the key */
 static int l_data_file(lua_State *L)
 {
     HostId host = host_check_host(L, 1);

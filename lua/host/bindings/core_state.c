@@ -1,8 +1,8 @@
-/* core_state.c -- This part of `core` reads single values of the nodes' state. Conditions of wait_until call these
+/* core_state.c -- These Lua bindings read single values of the nodes' state. Conditions of wait_until call these
  * functions very often, so they create no tables that the caller did not ask for. */
 #include "lua/host/host.h"
 
-#define NODE_STEPS 4 /* the steps that reading one node of a list counts as */
+#define NODE_STEPS 4 /* the Lua instructions that reading one node of a list counts as */
 
 /* --- what a process says of itself; nothing if the host has no process --- */
 
@@ -29,21 +29,21 @@ static int push_nil(lua_State *L)
     return 1;
 }
 
-/* core.state(host) -> "ok" or "fail" */
+/* core.state(host) -> the node's cluster_state, "ok" or "fail"; nil if the host has no process */
 static int l_state(lua_State *L)
 {
     const HostState *self = check_self(L);
     return self ? push_word(L, state_word(self->state)) : push_nil(L);
 }
 
-/* core.current_epoch(host) */
+/* core.current_epoch(host) -> the node's currentEpoch; nil if the host has no process */
 static int l_current_epoch(lua_State *L)
 {
     const HostState *self = check_self(L);
     return self ? push_integer(L, self->current_epoch) : push_nil(L);
 }
 
-/* core.offset(host) */
+/* core.offset(host) -> the node's replication offset; nil if the host has no process */
 static int l_offset(lua_State *L)
 {
     const HostState *self = check_self(L);
@@ -99,7 +99,7 @@ static uint32_t count_slots(const Sim *sim, HostId host)
     return sim_slot_count(sim, entry.slots);
 }
 
-/* core.slots(host) -> how many slots it owns as a primary; 0 without a process */
+/* core.slots(host) -> how many slots the node owns as a primary; 0 if the host has no process */
 static int l_slots(lua_State *L)
 {
     return push_integer(L, count_slots(host_of(L)->sim, host_check_host(L, 1)));
@@ -125,7 +125,7 @@ static HostId host_at(lua_State *L, lua_Integer index)
     return host;
 }
 
-/* core.hosts_of(nodes, hosts) -> a list of their hosts */
+/* core.hosts_of(nodes, hosts) -> the host numbers of a list of node objects; `hosts` maps each object to its number */
 static int l_hosts_of(lua_State *L)
 {
     lua_Integer count = check_nodes(L);
@@ -153,7 +153,7 @@ static bool is_running(const Sim *sim, HostId host)
     return sim_host_status(sim, host) == PROCESS_RUNNING;
 }
 
-/* core.nodes_that(nodes, hosts, "own slots" | "replicate" | "run") -> a new list */
+/* core.nodes_that(nodes, hosts, "own slots" | "replicate" | "run") -> a list of those `nodes` that do so */
 static int l_nodes_that(lua_State *L)
 {
     static const char *const words[] = {"own slots", "replicate", "run", NULL};
@@ -170,7 +170,7 @@ static int l_nodes_that(lua_State *L)
     return 1;
 }
 
-/* core.states(nodes, hosts) -> how many running nodes report cluster_state:ok, and how many fail */
+/* core.states(nodes, hosts) -> how many running nodes report cluster_state:ok, and how many cluster_state:fail */
 static int l_states(lua_State *L)
 {
     Sim *sim = host_of(L)->sim;
@@ -194,7 +194,7 @@ static void charge_agreement(lua_State *L)
     host_charge_query(L, count * count / 8, STEPS_MAX / 4 / HOSTS_MAX);
 }
 
-/* core.converged([hosts]) */
+/* core.converged([hosts]) -> whether the nodes agree on the state of the cluster */
 static int l_converged(lua_State *L)
 {
     Script *script = host_of(L);

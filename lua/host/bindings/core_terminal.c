@@ -1,5 +1,5 @@
-/* core_terminal.c -- This part of `core` serves lua/api/terminal: it runs its task, and parses command lines and
- * regular expressions. */
+/* core_terminal.c -- These Lua bindings serve the interpreter of typed commands (lua/api/terminal): they run its
+ * coroutine, and parse command lines and regular expressions. */
 #include "lua/host/host.h"
 
 #include "lua/stdlib/regex.h"
@@ -12,7 +12,7 @@
 
 /* --- the task --- */
 
-/* core.spawn_terminal(fn) -> the task. Like a user's task, it outlives the script and does not keep it running. */
+/* core.spawn_terminal(fn) -> the terminal's new coroutine, which outlives the script and does not keep it running */
 static int l_spawn_terminal(lua_State *L)
 {
     Script *script = host_of(L);
@@ -26,7 +26,7 @@ static int l_spawn_terminal(lua_State *L)
     return 1;
 }
 
-/* core.is_user() -> whether the running code is an action of the user */
+/* core.is_user() -> whether the user, rather than the scenario, started the running Lua code */
 static int l_is_user(lua_State *L)
 {
     lua_pushboolean(L, host_of(L)->by_hand);
@@ -42,21 +42,21 @@ static int l_act_for_user(lua_State *L)
     return 0;
 }
 
-/* core.task() -> the running task */
+/* core.task() -> the running coroutine */
 static int l_task(lua_State *L)
 {
     lua_pushthread(L);
     return 1;
 }
 
-/* core.park(): waits for core.wake */
+/* core.park(): suspends the running coroutine until core.wake is called for it */
 static int l_park(lua_State *L)
 {
     return host_wait(L, WAIT_TIME, SIM_TIME_NEVER, 0);
 }
 
-/* core.wake(task): ends the task's wait now. If the user calls it (Ctrl-C), a line of the script becomes a user
- * action. */
+/* core.wake(task): ends that coroutine's wait now. If the user calls it (Ctrl-C) while the terminal runs a line that
+ * the scenario typed, the rest of that line counts as the user's action. */
 static int l_wake(lua_State *L)
 {
     Script *script = host_of(L);
@@ -78,7 +78,7 @@ static int after_protected(lua_State *L, int status, lua_KContext context)
     return 2;
 }
 
-/* core.protect(fn, argument): as pcall with one result, but the task also survives the limit of steps */
+/* core.protect(fn, argument): like pcall with one result, but it also recovers from the limit on Lua instructions */
 static int l_protect(lua_State *L)
 {
     lua_settop(L, 2);
@@ -107,7 +107,7 @@ static int l_split_line(lua_State *L)
     return 1;
 }
 
-/* Returns the row of a command from any server version, or of its container command if the subcommand is unknown. */
+/* Looks up a Redis command in any server version. An unknown subcommand gives its parent's entry, such as CLUSTER. */
 static const CommandRow *row_of(const Slices *words)
 {
     const CommandRow *row = words->count > 0 ? command_find_any(words->items[0]) : NULL;
@@ -122,8 +122,8 @@ static const CommandRow *row_of(const Slices *words)
 
 #define DESCRIBED_KEYS 4U
 
-/* core.describe_request(line) -> "CLUSTER NODES" or "GET", the slot of its first key, and its first keys; nothing
- * for an unknown command */
+/* core.describe_request(line) -> the command's name, such as "CLUSTER NODES", the slot of its first key, and up to four
+ * keys; nothing for an unknown command */
 static int l_describe_request(lua_State *L)
 {
     Slices words = {0};
@@ -150,7 +150,7 @@ static int l_describe_request(lua_State *L)
     return 2 + (int)count;
 }
 
-/* core.redis_conf(host) -> the file on its disk */
+/* core.redis_conf(host) -> the text of the redis.conf on that host's disk */
 static int l_redis_conf(lua_State *L)
 {
     push_slice(L, sim_redis_conf(host_of(L)->sim, host_check_host(L, 1)));
@@ -176,7 +176,7 @@ static int l_regex(lua_State *L)
     return 2;
 }
 
-/* core.regex_find(expression, text, from) -> the instructions visited, and the first and last position of a match */
+/* core.regex_find(expression, text, from) -> the work that matching took, and a match's first and last position */
 static int l_regex_find(lua_State *L)
 {
     Slice text = host_text(L, 2);

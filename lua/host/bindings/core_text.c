@@ -1,4 +1,4 @@
-/* core_text.c -- This part of `core` builds and parses strings with many small parts, which would be slow in Lua. */
+/* core_text.c -- These Lua bindings build and parse strings with many small parts, which would be slow in Lua. */
 #include "lua/host/host.h"
 
 #include "sim/base/text/format.h"
@@ -13,7 +13,7 @@ static void add_integer(luaL_Buffer *out, lua_Integer value)
     luaL_addsize(out, (size_t)format_into(digits, INTEGER_SIZE, "%lld", (long long)value));
 }
 
-/* core.slots_between(first, last) -> "first first+1 ... last" */
+/* core.slots_between(first, last) -> all slot numbers of that range in one string, such as "5 6 7" */
 static int l_slots_between(lua_State *L)
 {
     luaL_Buffer out;
@@ -43,7 +43,7 @@ static bool is_plain(Slice word)
     return word.size > 0;
 }
 
-/* core.plain_line(...) -> the arguments with spaces between them; nil unless each is an integer or a plain word */
+/* core.plain_line(...) -> the arguments joined by spaces; nil unless all are integers or strings needing no quotes */
 static int l_plain_line(lua_State *L)
 {
     luaL_Buffer out;
@@ -63,7 +63,7 @@ static int l_plain_line(lua_State *L)
     return 1;
 }
 
-/* core.fields(text) -> a table of its lines "name:value"; a value is a number if it reads as one */
+/* core.fields(text) -> a table from the "name:value" lines of a text such as INFO; numeric values become numbers */
 static int l_fields(lua_State *L)
 {
     const char *line = luaL_checkstring(L, 1);
