@@ -1,4 +1,4 @@
-/* script_chaos.c -- see script_chaos.h. */
+/* script_chaos.c -- This file starts and stops the random faults of `serve --chaos` (script_chaos.h). */
 #include "lua/host/script_chaos.h"
 
 #include "lua/host/host.h"
@@ -7,7 +7,8 @@
 #include "sim/trace/record.h"
 #include "sim/world/audit/audit_usage.h"
 
-#define DELETION_DELAY (100 * SIM_MS) /* keys are deleted this soon after a slot is lost */
+/* After losing a slot, a node deletes the slot's keys within this time. */
+#define DELETION_DELAY (100 * SIM_MS)
 
 /* The kinds of faults in chaos_kinds.lua. Changing their order changes which faults a seed selects. */
 static const char *const kind_names[] = {"kill",    "power",      "failover",  "reshard",
@@ -25,7 +26,8 @@ bool script_chaos_read_kinds(const char *list, uint32_t *kinds, Error *err)
 
 /* --- the part of `core` --- */
 
-/* core.used_slot(from, since, only writes) -> a slot or nil, as sim_audit_used_slot */
+/* core.used_slot(from, since, only_writes) -> the first slot at or after `from`, wrapping around, that had a successful
+ * request after the time `since`; nil if there is none */
 static int l_used_slot(lua_State *L)
 {
     SlotAccess access = lua_toboolean(L, 3) ? SLOT_ACCESS_WRITE : SLOT_ACCESS_ANY;
@@ -36,7 +38,7 @@ static int l_used_slot(lua_State *L)
     return 1;
 }
 
-/* core.compile_step(the line of a step of a repair) -> a function, which sees the built-in globals */
+/* core.compile_step(line) -> a function compiled from one Lua line of a repair; its globals are the scenario API */
 static int l_compile_step(lua_State *L)
 {
     Slice line = host_text(L, 1);

@@ -1,11 +1,11 @@
-/* script_control.c -- see script_control.h. */
+/* script_control.c -- This file passes the command SLOTSCOPE to its Lua modules (script_control.h). */
 #include "lua/host/script_control.h"
 
 #include "lua/host/host.h"
 
 /* --- the part of `core` --- */
 
-/* core.node_timeout(host) -> ns; nil for a node without cluster mode */
+/* core.node_timeout(host) -> the host's cluster-node-timeout in nanoseconds; nil for a server without cluster mode */
 static int l_node_timeout(lua_State *L)
 {
     Sim *sim = host_of(L)->sim;
@@ -17,20 +17,18 @@ static int l_node_timeout(lua_State *L)
     return 1;
 }
 
-/* core.has_partition() */
 static int l_has_partition(lua_State *L)
 {
     lua_pushboolean(L, sim_has_partition(host_of(L)->sim));
     return 1;
 }
 
-/* core.next_pid(number): the process ID of the next server that starts */
+/* core.next_pid(number): sets the process ID that the next server to start will have */
 static int l_next_pid(lua_State *L)
 {
     Command command = {.kind = CMD_NEXT_PID, .host = HOST_NONE};
     command.u.number = (uint32_t)luaL_checkinteger(L, 1);
-    sim_submit(host_of(L)->sim, &command, NULL,
-               NULL); /* it changes nothing that a script expects */
+    sim_submit(host_of(L)->sim, &command, NULL, NULL);
     return 0;
 }
 
@@ -60,7 +58,7 @@ static void reply_lines(lua_State *L, int list, bool as_status, Reply *reply)
     }
 }
 
-/* Calls verbs.run, and converts its results into a reply. lua/api/control/verbs.lua describes those results. */
+/* Runs a subcommand of SLOTSCOPE through lua/api/control/verbs.lua, and converts its Lua results into a RESP reply. */
 static int run_verb(lua_State *L)
 {
     ControlRequest *request = lua_touserdata(L, 1);

@@ -7,7 +7,7 @@
 #include "lua/host/script.h"
 #include "sim/base/resp/resp.h"
 
-/* Answers a request whose first word is SLOTSCOPE; a ControlObey of sim/gateway/control.h. */
+/* Answers a SLOTSCOPE request. If that takes time, sets *ticket (0 at first) and returns false; call it again later. */
 bool script_control(Script *script, const Slices *words, int64_t *ticket, Reply *reply);
 
 #endif

@@ -5,7 +5,7 @@
 
 #include "lua/host/script.h"
 
-/* Acts as script_destroy followed by script_create, with the script's name and options but a new seed. */
+/* Replaces `script` by a new one with the same name and options but a new seed, without loading lua/api again. */
 Script *script_restart(Script *script, const char *source, size_t size, uint64_t seed, Error *err);
 
 #endif

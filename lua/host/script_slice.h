@@ -5,9 +5,9 @@
 
 #include "lua/host/script.h"
 
-/* As script_run, but it may return early: after a costly command, or as sim/world/slices.h says. The next call of
- * either function continues there, and the run is the same. Until then the caller must not change the script or its
- * simulator. */
+/* Runs the script towards `until`, but returns early after a costly command or when the work for one frame is used up.
+ * The next call of this function or of script_run continues there, with the same result as an unbroken run. Until then
+ * the caller must not change the script or its simulator. */
 ScriptStatus script_run_slice(Script *script, SimTime until, Error *err);
 bool script_is_suspended(const Script *script);
 

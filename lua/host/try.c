@@ -1,4 +1,4 @@
-/* try.c -- see try.h. This file also has the part of `core` that lua/api/turns.lua uses. */
+/* try.c -- This file plays a learner's try on a branch (try.h), and has the C functions behind lua/api/turns.lua. */
 #include "lua/host/try.h"
 
 #include "lua/host/host.h"
@@ -48,7 +48,7 @@ bool script_try(const Script *script, ScriptTry attempt, bool *has_won, Text *se
     return ok;
 }
 
-/* core.tried(turn) -> the value of the try, if this run is a branch for that turn */
+/* core.tried(turn) -> the value that the learner chose, if this run is the branch that plays a try at that turn */
 static int l_tried(lua_State *L)
 {
     const ScriptTry *attempt = &host_of(L)->options.attempt;
@@ -57,14 +57,14 @@ static int l_tried(lua_State *L)
     return 1;
 }
 
-/* core.is_try() -> whether this run is a branch */
+/* core.is_try() -> whether this run is a branch that plays a learner's try */
 static int l_is_try(lua_State *L)
 {
     lua_pushboolean(L, host_of(L)->options.attempt.turn > 0);
     return 1;
 }
 
-/* core.end_try(): marks the last record as the verdict, and never returns */
+/* core.end_try(): ends a try by taking the last record as its verdict (won or lost); the calling task never resumes */
 static int l_end_try(lua_State *L)
 {
     Script *script = host_of(L);
@@ -72,7 +72,7 @@ static int l_end_try(lua_State *L)
     return host_wait(L, WAIT_TIME, SIM_TIME_MAX, 0);
 }
 
-/* core.try(turn, value) -> has_won, sentence */
+/* core.try(turn, value) -> has_won, sentence: plays a learner's try on a branch, and returns its verdict */
 static int l_try(lua_State *L)
 {
     ScriptTry attempt = script_try_of((uint32_t)luaL_checkinteger(L, 1), luaL_checkstring(L, 2));

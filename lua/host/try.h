@@ -9,18 +9,18 @@
 
 #include "lua/host/script.h"
 
-/* The limit on the virtual time of a branch, including the lesson before it. */
+/* The limit on the virtual time of the branch that plays a try, including the part of the lesson before the try. */
 #define TRY_TIME_MAX ((SimSpan)8 * 3600 * SIM_SEC)
-#define TRY_TEXT_MAX 200u /* bytes of a value */
+#define TRY_TEXT_MAX 200u /* the longest value that a learner can choose in a try, in bytes */
 
 ScriptTry script_try_of(uint32_t turn, const char *value);
-/* Returns a branch of the script that has not run yet. Returns NULL and sets *err if it cannot be created. */
+/* Creates an unstarted second run of the script to play `attempt`. Returns NULL and sets *err on failure. */
 Script *script_branch(const Script *script, ScriptTry attempt, Error *err);
-/* Chooses the try of a branch that has not reached its turn yet. */
+/* Sets the try that a branch will play. The branch must not have reached the learner's turn yet. */
 void script_set_try(Script *branch, ScriptTry attempt);
-/* The VERDICT record with which a branch has ended; 0 while it runs, or if it has none. */
+/* Returns the number of the record that says whether the branch's try has won or lost; 0 if there is none so far. */
 uint64_t script_verdict(const Script *branch);
-/* Runs a branch to its verdict, and appends the verdict's text. Returns false and sets *err if there is no verdict. */
+/* Plays a try on a branch, and gives whether it has won and why. Returns false and sets *err if there is no verdict. */
 bool script_try(const Script *script, ScriptTry attempt, bool *has_won, Text *sentence, Error *err);
 
 #endif

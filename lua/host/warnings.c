@@ -28,7 +28,7 @@ static void add(Script *script, ScriptWarning warning, int line, const char *sum
     else error_set(&warning.summary, "%s: warning: %s", script->name, summary);
     error_set(&warning.reason, "%s", reason);
     if (script->warnings.count > WARNINGS_MAX) return;
-    if (!script->by_hand && is_repeated(script, &warning)) return; /* user actions may repeat one */
+    if (!script->by_hand && is_repeated(script, &warning)) return; /* only user actions repeat */
     if (script->warnings.count == WARNINGS_MAX) {
         warning = (ScriptWarning){0};
         error_set(&warning.summary, "%s: warning: further warnings are omitted", script->name);
@@ -49,7 +49,8 @@ void warnings_check_source(Script *script)
     array_deinit(NULL, &found);
 }
 
-/* core.warn(line, summary, reason, is_logged, is_said) */
+/* core.warn(line, summary, reason, is_logged, is_said): adds a warning about a line of the script. The flags say that
+ * the reason is in the trace already, and that the script has displayed it. */
 static int l_warn(lua_State *L)
 {
     Script *script = host_of(L);
@@ -60,7 +61,7 @@ static int l_warn(lua_State *L)
     return 0;
 }
 
-/* core.caller() -> the running line of the script, or else the line that spawned this task */
+/* core.caller() -> the number of the script's running line, or else of the line that spawned the running task */
 static int l_caller(lua_State *L)
 {
     lua_pushinteger(L, host_caller_line(L));

@@ -5,7 +5,7 @@
 
 #include "lua/host/script.h"
 
-/* Adds the findings of lua/syntax/mistakes.h to script_warnings(). */
+/* Adds a warning to the script for each likely mistake in its source, such as a surplus argument of an API call. */
 void warnings_check_source(Script *script);
 
 #endif

@@ -1,11 +1,11 @@
-/* replay.c -- see replay.h. */
+/* replay.c -- This file simulates the commands of a trace again, and compares the result with the trace (replay.h). */
 #include "lua/run/replay.h"
 
 #include "lua/codegen/codegen.h"
 #include "lua/eval/redis_script.h"
 #include "sim/trace/record.h"
 
-#define STEP (20 * SIM_MS) /* the virtual time between two checks of the event count */
+#define STEP (20 * SIM_MS) /* a replay checks its event budget after this much virtual time */
 
 static SimConfig config_of(const Trace *recorded)
 {
@@ -23,7 +23,7 @@ static SimTime time_of(const Trace *trace, uint64_t seq)
     return record.time;
 }
 
-/* Missing records at the very end are no difference, because either run may have stopped within its last instant. */
+/* If one trace lacks records at its very end, they still agree: either run may have stopped within its last instant. */
 SimTime replay_divergence(const Trace *recorded, const Sim *sim, int level)
 {
     TraceDifference found;
@@ -69,7 +69,7 @@ static bool simulate_part(void *state)
     return true;
 }
 
-/* A comparison reads both traces from their start, so it is repeated only when they have grown by a quarter. */
+/* Compares the replay with the recorded trace. As that reads both in full, it is done only after 25% of growth. */
 static bool still_reproduces(Replay *replay, const Trace *recorded)
 {
     uint64_t count = trace_count(sim_trace(replay->sim));
@@ -104,8 +104,8 @@ typedef struct Whole {
     const SpillDevice *spill;
 } Whole;
 
-/* Equal hashes settle the question quickly. Different ones do not, because the hash also covers the program version and
- * the format. */
+/* Replays the whole trace, and returns whether the result is the same. If the hashes of the two traces differ, their
+ * records are compared, because a hash also covers the program version and the format. */
 static bool simulate_whole(void *state)
 {
     const Whole *whole = state;
@@ -127,7 +127,7 @@ bool replay_is_same(const Trace *recorded, const SpillDevice *spill, ReplayGuard
 Sim *replay_with_decisions(const Trace *recorded, SimTime until, Error *err)
 {
     SimConfig config = config_of(recorded);
-    if (config.trace_level == 0) config.trace_level = 1; /* the level does not change the run */
+    if (config.trace_level == 0) config.trace_level = 1; /* more detail, but the same run */
     return sim_replay(&config, recorded, until, err);
 }
 

@@ -15,25 +15,26 @@ typedef struct Replay {
     ReplayGuard *guard;
     bool has_begun;
     uint32_t command;  /* the index of the next command in the trace */
-    uint64_t compared; /* the number of simulated records at the last comparison */
+    uint64_t compared; /* how many records `sim` had when last compared with the trace */
 } Replay;
 
-/* Returns a replay at time 0. With a guard, each step is first tried through the guard, and the trace must be complete.
- * The caller destroys `sim`. */
+/* Returns a replay at time 0; the caller destroys its `sim`. If `guard` is not NULL, each advance is first tried in a
+ * copy of the process, in case it crashes, and the trace must be complete. */
 Replay replay_create(const Trace *recorded, ReplayGuard *guard);
-/* Advances towards `until` by about `events_max` events. If the run differs, `sim` is destroyed and becomes NULL. */
+/* Advances towards `until` by about `events_max` events. If the replay diverges, replay->sim is freed and set NULL. */
 void replay_advance(Replay *replay, const Trace *recorded, SimTime until, uint64_t events_max);
-/* Combines replay_create and replay_advance. Returns the simulator at `until`, or NULL if the run differs. */
+/* Replays the trace's commands up to `until`. Returns the simulator, or NULL if its run differs from the trace. */
 Sim *replay_until(const Trace *recorded, SimTime until, ReplayGuard *guard);
-/* Returns true if this version reproduces the whole trace. The simulation runs only inside the guard. */
+/* Returns true if this Slotscope reproduces the whole trace. `guard` runs the simulation in a copy of the process. */
 bool replay_is_same(const Trace *recorded, const SpillDevice *spill, ReplayGuard *guard);
-/* Replays a reproducible trace at level 1 or higher, and returns the simulator at `until`. */
+/* Replays a reproducible trace up to `until`, and returns the simulator. A trace level of 0 is raised to 1, so that the
+ * new trace records the decisions of the nodes. */
 Sim *replay_with_decisions(const Trace *recorded, SimTime until, Error *err);
 
-/* Returns when a simulation first differs from a trace in its records up to `level`. Returns SIM_TIME_NEVER if they
- * agree for as long as both last. */
+/* Returns the time at which the simulator's trace first differs from `recorded`, comparing only records with a trace
+ * level up to `level`. Returns SIM_TIME_NEVER if the traces agree for as long as both last. */
 SimTime replay_divergence(const Trace *recorded, const Sim *sim, int level);
-/* Appends a scenario that submits the commands of the trace from `path`. Run it with the seed of that trace. */
+/* Appends a Lua scenario that repeats the trace's commands, to be run with its seed. `path` is the trace's file. */
 bool replay_write_scenario(const Trace *recorded, const char *path, Text *out, Error *err);
 
 #endif

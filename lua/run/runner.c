@@ -1,4 +1,4 @@
-/* runner.c -- see runner.h. */
+/* runner.c -- This file opens a scenario and advances it within the limits that all commands share (runner.h). */
 #include "lua/run/runner.h"
 
 #include "sim/analysis/sweep/plan.h"
@@ -6,8 +6,9 @@
 
 #include <string.h>
 
-#define HOUR            PLAN_LONGEST /* the stored plan of a sweep has this value for "no --until" */
-#define LATE_EVENTS_MAX 10000000u    /* about 400 MB of trace */
+/* One hour. The plan that a sweep stores has the same value as its end if --until was not given. */
+#define HOUR            PLAN_LONGEST
+#define LATE_EVENTS_MAX 10000000u /* events allowed after the first hour: 400 MB of trace */
 
 Script *runner_open(const char *path, Slice source, RunUse use, ScriptOptions options, Error *err)
 {
@@ -31,7 +32,8 @@ SimTime runner_limit_time(RunLimit limit)
     return times[limit];
 }
 
-/* The events after the first hour are counted at the mean rate, so the result does not depend on earlier calls. */
+/* Returns whether the run has reached its limit of virtual time or of events. The number of events after the first hour
+ * is estimated from the mean rate of the whole run, so that the result does not depend on earlier calls. */
 static bool is_at_limit(const Sim *sim, RunLimit limit)
 {
     SimTime now = sim_now(sim);
@@ -40,8 +42,8 @@ static bool is_at_limit(const Sim *sim, RunLimit limit)
            sim_event_count(sim) * ((now - HOUR) / SIM_SEC) / (now / SIM_SEC) >= LATE_EVENTS_MAX;
 }
 
-/* The run advances in steps even without an observer, because a user's task may continue after the scenario has
- * ended. */
+/* Advances in steps of virtual time even without an `observe` callback, in order to notice the end of the scenario: a
+ * task that a user action has started may continue after that end. */
 RunStatus runner_advance(Script *script, const RunGoal *goal, Error *err)
 {
     const Sim *sim = script_sim(script);

@@ -9,52 +9,52 @@
 
 /* How the trace will be used, which decides what it must contain. */
 typedef enum RunUse {
-    RUN_RECORDED, /* written or shown, so it has keyframes */
-    RUN_STREAMED, /* read once from its start */
-    RUN_COMPARED, /* as RUN_RECORDED, with the lag of replicas at level 1 too */
-    RUN_MEASURED  /* as RUN_STREAMED, with the lag of replicas; by default at level 1 */
+    RUN_RECORDED, /* the trace is written to a file or shown, so it needs keyframes */
+    RUN_STREAMED, /* the trace is read once from its start, so it needs no keyframes */
+    RUN_COMPARED, /* the trace has keyframes, and records the lag of replicas even at trace level 1 */
+    RUN_MEASURED /* no keyframes; records the lag of replicas, and the trace level defaults to 1 */
 } RunUse;
 
 /* The virtual time after which a scenario that does not end is stopped. */
 typedef enum RunLimit {
     RUN_LIMIT_NONE,
-    RUN_LIMIT_ANALYSIS, /* an hour */
-    RUN_LIMIT_LESSON,   /* four hours */
-    RUN_LIMIT_PICTURE   /* a day; after the first hour also a number of events, to bound memory */
+    RUN_LIMIT_ANALYSIS, /* an hour of virtual time */
+    RUN_LIMIT_LESSON,   /* four hours of virtual time */
+    RUN_LIMIT_PICTURE /* a day of virtual time; after the first hour, events are limited too, to bound memory */
 } RunLimit;
 
 typedef enum RunStatus {
     RUN_FINISHED, /* the scenario has ended */
     RUN_FAILED,   /* the scenario has an error */
-    RUN_STOPPED,  /* at the requested time, or by the observer */
+    RUN_STOPPED, /* the run has reached RunGoal.until, or the callback RunGoal.observe has stopped it */
     RUN_LIMITED
 } RunStatus;
 
 #define RUN_REMEDY_UNTIL "choose the end with --until"
 
 typedef struct RunGoal {
-    SimTime until; /* SIM_TIME_MAX: the end of the scenario */
+    SimTime until; /* when to stop; SIM_TIME_MAX runs to the end of the scenario */
     RunLimit limit;
-    const char *remedy; /* the advice that ends the message about the limit */
-    /* Called after each `step` of virtual time, which does not affect the trace. False stops the run. May be NULL. */
+    const char *remedy; /* advice for the error "the scenario did not end within ..." */
+    /* Optional callback after each `step` of virtual time; returning false stops the run. The trace is unaffected. */
     bool (*observe)(void *state);
     void *state;
-    SimSpan step; /* 0: a second */
+    SimSpan step; /* the virtual time between two calls of `observe`; 0 means a second */
 } RunGoal;
 
 /* Compiles a scenario without running it. Returns NULL and sets *err if it does not compile. The path "-" is standard
  * input. `path` is borrowed for the life of the script, unless the options have `reproduce`. */
 Script *runner_open(const char *path, Slice source, RunUse use, ScriptOptions options, Error *err);
-/* Runs the scenario towards the goal, and at least the present moment. Sets *err for RUN_FAILED and RUN_LIMITED. */
+/* Runs the scenario up to goal->until, its end or its limit. Sets *err for RUN_FAILED and RUN_LIMITED. */
 RunStatus runner_advance(Script *script, const RunGoal *goal, Error *err);
-/* As runner_advance, up to the time `until` and without a limit. */
+/* Runs the scenario up to the time `until` or to its end, without any other limit. Sets *err if it fails. */
 RunStatus runner_advance_to(Script *script, SimTime until, Error *err);
 bool runner_is_ok(RunStatus status); /* true unless the run has failed or reached a limit */
 
 /* For callers that advance a run themselves: the latest time that a limit allows, and the message for reaching it. */
 SimTime runner_limit_time(RunLimit limit);
 void runner_describe_limit(SimTime reached, const char *remedy, Error *err);
-/* Returns false and sets *err if the time given with this option lies after the end of the run. */
+/* Returns false and sets *err if `time`, the value of the command-line option `option`, is after the run's `end`. */
 bool runner_check_time(const char *option, SimTime time, SimTime end, Error *err);
 
 #endif

@@ -1,4 +1,4 @@
-/* unused_settings.c -- see unused_settings.h. */
+/* unused_settings.c -- This file finds the --set and --profile options that had no effect (unused_settings.h). */
 #include "lua/run/unused_settings.h"
 
 #include "sim/base/text/duration.h"

@@ -5,13 +5,13 @@
 
 #include "lua/run/runner.h"
 
-/* Returns false and sets *err if a scenario that has ended has not read one of its settings. */
+/* Returns false and sets *err if the scenario, which has ended, never read a setting that was given with --set. */
 bool unused_settings_check(const Script *script, Error *err);
 /* Returns true and sets *warning if the setting with this index has had no effect so far. Returns false for a run that
  * has failed, because its error is the cause. */
 bool unused_settings_has(Script *script, RunStatus status, uint32_t index, Error *warning);
 
-/* These write the warnings of unused_settings_has. `stopped` is SIM_TIME_NEVER if the scenario has ended. */
+/* Writes the warning about an unread --set. `stopped` is when the run was stopped, or SIM_TIME_NEVER if it ended. */
 void unused_settings_describe(const char *name, SimTime stopped, Error *warning);
 void unused_settings_describe_profile(const char *profile, Error *warning);
 

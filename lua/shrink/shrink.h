@@ -20,38 +20,38 @@ void shrink_deinit(ShrinkEdits *changes);
 
 /* Writes the source without comments, and with each top-level statement on a new line. */
 void shrink_tidy(const Text *text, Text *out);
-/* Writes the source with each call of nemesis replaced by the faults that it chose until `end`. Returns false if a call
- * is not found in the source. */
+/* Writes the source with each call of `nemesis`, which injects random faults, replaced by the faults that it chose
+ * until `end`. Returns false if such a call is not found in the source. */
 bool shrink_drawn(const Text *text, const ScriptFault *faults, uint32_t count, SimTime end,
                   Text *out);
-/* Writes the source without its faults and its profile. This control scenario must not fail in the same way. */
+/* Writes the source without its faults and its server profile, as a control that must not show the failure. */
 void shrink_calm(const Text *text, Text *out);
-/* Writes the source without `profile { }`. Returns false if it has none. */
+/* Writes the source without its `profile { }` call, which sets the servers' version rules. False if there is none. */
 bool shrink_by_rules(const Text *text, Text *out);
-/* Writes the source without its expects. Those of a recorded run have fixed results, whatever happens. */
+/* Writes the source without its calls of `expect`, whose results are fixed in a scenario generated from a trace. */
 void shrink_unasked(const Text *text, Text *out);
 /* Writes the source without one fault; `number` counts from 0 for the last. Returns false if there is no such fault. */
 bool shrink_without_fault(const Text *text, uint32_t number, Text *out);
 
-/* Each of the functions below appends its candidate edits to `changes`, the most promising first. */
+/* Each function below appends to `changes` its candidate edits for shrinking a scenario, the most promising first. */
 
-/* Replaces c:create() by the option formed = true of the cluster. */
+/* Proposes to replace the call c:create() by the option formed = true, with which a cluster starts already formed. */
 void shrink_formed(const Text *text, ShrinkEdits *changes);
-/* Removes `count` adjacent statements. */
+/* Proposes edits that each remove `count` adjacent statements. */
 void shrink_without(const Text *text, uint32_t count, ShrinkEdits *changes);
-/* Removes nodes. The remaining ones take over their roles. */
+/* Proposes edits that remove nodes from the cluster. The remaining nodes take over their roles. */
 void shrink_nodes(const Text *text, ShrinkEdits *changes);
-/* Makes concurrent tasks sequential. */
+/* Proposes edits that make the scenario's concurrent tasks sequential. */
 void shrink_straight(const Text *text, ShrinkEdits *changes);
-/* Replaces a statement by its inner block. */
+/* Proposes edits that each replace a statement, such as a loop, by the block inside it. */
 void shrink_hoisted(const Text *text, ShrinkEdits *changes);
-/* Removes one entry of a table, such as one node from the side of a partition. */
+/* Proposes edits that each remove one entry of a Lua table, such as one node from the side of a partition. */
 void shrink_lists(const Text *text, ShrinkEdits *changes);
-/* Replaces a fault by one more node in a cut. */
+/* Proposes edits that each remove a fault, and instead add one more node to a side of an existing network cut. */
 void shrink_merged(const Text *text, ShrinkEdits *changes);
-/* Removes a fault, and changes the length of a wait. */
+/* Proposes edits that each remove a fault and also change the length of one wait. */
 void shrink_shifted(const Text *text, ShrinkEdits *changes);
-/* Shortens the durations and reduces the numbers in waits, faults and clients. */
+/* Proposes edits that shorten the durations and reduce the numbers in waits, faults and clients. */
 void shrink_values(const Text *text, ShrinkEdits *changes);
 
 #endif

@@ -1,4 +1,4 @@
-/* meter.c -- see meter.h; it is compiled for Lua 5.4 and for Lua 5.1.
+/* meter.c -- This file counts the work of C functions as Lua instructions (meter.h), for Lua 5.4 and Lua 5.1.
  *
  * The metered function is called directly, as plain C, so that it keeps its name in error messages and
  * may yield. It therefore sees the upvalues of the wrapper: its own come first there. */
@@ -13,13 +13,14 @@
 
 enum { OWN_UPVALUES = 2, UPVALUE_FUNCTION, UPVALUE_METER, UPVALUE_READS };
 
-/* The range of arguments whose every byte a function may read, if only to convert them to a number. */
+/* The positions of the arguments that a Lua library function may read in full, and whose bytes thus count as work. */
 typedef struct Reads {
     const char *name;
     int first, last;
 } Reads;
 
-/* These functions pass strings on without reading them, or themselves count what they read of their first argument. */
+/* The Lua functions that are not charged for the bytes of all their string arguments, because they pass strings on
+ * without reading them, or themselves count what they read of their first argument. */
 static const Reads exceptions[] = {
     {"assert", 1, 0},   {"getmetatable", 1, 0}, {"pcall", 1, 0},     {"xpcall", 1, 0},
     {"tostring", 1, 0}, {"type", 1, 0},         {"pack", 1, 0},      {"rawset", 1, 0},

@@ -1,5 +1,5 @@
-/* meter.h -- A meter counts the work of C functions as steps, so that they cannot evade the step limits of scenarios
- * and of Redis scripts.
+/* meter.h -- A meter counts the work of C functions as *steps* (Lua instructions), so that they cannot evade the
+ * instruction limits of scenarios and of Redis scripts.
  *
  * A hook counts a call of a C function as one instruction, however long it takes. A metered function
  * also counts its arguments, its results, and the bytes of the strings among its arguments. A function
@@ -11,11 +11,12 @@
 #include <stdint.h>
 
 typedef struct Meter {
-    void (*charge)(lua_State *L, uint64_t steps); /* may raise a Lua error */
+    /* Counts `steps` Lua instructions against the script's limit; may raise a Lua error. */
+    void (*charge)(lua_State *L, uint64_t steps);
     uint32_t values_per_step, bytes_per_step;
 } Meter;
 
-/* Meters the C functions in the table on top. `meter` is borrowed for the life of the state. */
+/* Wraps each C function in the table on top of the stack, so that its work is counted. `meter` must outlive `L`. */
 void meter_functions(lua_State *L, const Meter *meter);
 
 #endif

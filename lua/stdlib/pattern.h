@@ -1,5 +1,5 @@
 /* pattern.h -- This module replaces string.find, match, gmatch and gsub by versions that count their work, so that a
- * pattern cannot evade the step limit. Scenarios and Redis scripts both use it. */
+ * pattern cannot evade the limit on Lua instructions. Scenarios and Redis scripts both use it. */
 #ifndef STDLIB_PATTERN_H
 #define STDLIB_PATTERN_H
 
@@ -7,11 +7,12 @@
 #include <stdint.h>
 
 typedef struct PatternHost {
-    void (*charge)(lua_State *L, uint64_t steps);    /* may raise a Lua error */
+    /* Counts `steps` Lua instructions against the script's limit; may raise a Lua error. */
+    void (*charge)(lua_State *L, uint64_t steps);
     int (*fail)(lua_State *L, const char *sentence); /* raises a Lua error */
 } PatternHost;
 
-/* Adds the functions to the table `string` on top. */
+/* Sets find, match, gmatch and gsub in the table `string`, which is on top of the Lua stack. */
 void pattern_open(lua_State *L, const PatternHost *host);
 
 #endif

@@ -1,4 +1,4 @@
-/* regex.c -- see regex.h. */
+/* regex.c -- This file compiles a regular expression into a small program, and runs that on a text (regex.h). */
 #include "lua/stdlib/regex.h"
 
 #include "sim/base/array.h"
@@ -11,7 +11,7 @@
 #define UNBOUNDED (-1)
 
 enum { OP_BYTE, OP_FORK, OP_JUMP, OP_ASSERT, OP_MATCH };
-/* The other assertions are coded as their characters: ^ $ < > b B. */
+/* The zero-width assertions for grep -w. All others are coded as their characters in the pattern: ^ $ < > b B. */
 enum { NO_WORD_BEFORE = 1, NO_WORD_AFTER };
 
 typedef struct Parser {
@@ -55,7 +55,7 @@ static void append_set(Parser *parser, RegexInstruction set, bool is_negated)
     insert(parser, parser->regex->count, set);
 }
 
-/* Replaces the instructions from `first` on by their repetition. */
+/* Rewrites the program from instruction `first` to its end, so that this part matches `least` to `most` times. */
 static void repeat(Parser *parser, int first, int least, int most)
 {
     Regex *regex = parser->regex;
@@ -190,7 +190,7 @@ static int take_number(Parser *parser, int absent)
     return parser->at > first ? number : absent;
 }
 
-/* Braces without a count, as in a hash tag, are ordinary characters. */
+/* Consumes a repetition such as {2,5}. Braces without a count, as in a hash tag, are ordinary characters. */
 static bool take_interval(Parser *parser, int first)
 {
     Parser ahead = *parser;
@@ -265,7 +265,7 @@ typedef struct Search {
     const Regex *regex;
     Slice text;
     uint32_t at;
-    /* The text position at which each instruction last ran, plus 1. */
+    /* For each instruction of the regex: 1 + the text position at which it last ran, so that it runs once there. */
     uint32_t visited[REGEX_PROGRAM_MAX];
     RegexMatch match;
 } Search;
@@ -287,7 +287,7 @@ static bool holds(const Search *search, int assertion)
     }
 }
 
-/* Follows the instructions that consume no byte. */
+/* Runs the regex from instruction `index` until each path has matched, failed, or waits in `attempts` for a byte. */
 static void advance(Search *search, Attempts *attempts, int index, uint32_t start)
 {
     RegexMatch *match = &search->match;

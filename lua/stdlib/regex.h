@@ -10,7 +10,8 @@
 #define REGEX_PROGRAM_MAX 512
 
 typedef struct RegexOptions {
-    bool is_extended, is_fixed, ignores_case, whole_words, whole_lines; /* -E -F -i -w -x */
+    /* The options of grep, in this order: -E -F -i -w -x. */
+    bool is_extended, is_fixed, ignores_case, whole_words, whole_lines;
 } RegexOptions;
 
 typedef struct RegexInstruction {
@@ -27,7 +28,7 @@ typedef struct Regex {
 typedef struct RegexMatch {
     bool is_found;
     uint32_t start, end;
-    uint64_t work; /* instructions visited */
+    uint64_t work; /* the cost of the search: how many regex instructions it has run */
 } RegexMatch;
 
 /* Compiles a pattern. Returns NULL, or a message that says what is wrong with it. Line feeds separate alternatives. */

@@ -15,8 +15,8 @@
 /* Returns true if Lua compiles the text. Nothing is left on the stack. */
 bool autocorrect_compiles(lua_State *L, const char *chars, size_t size);
 
-/* Each of these appends the corrected source to *out, or returns false and sets *problem if it is ambiguous. The source
- * is UTF-8. The input of autocorrect_words is the output of autocorrect_characters. */
+/* Appends the UTF-8 source to *out with its characters corrected, or returns false and sets *problem if it is
+ * ambiguous. autocorrect_words does likewise for words and operators, and takes this function's output as its input. */
 bool autocorrect_characters(lua_State *L, Slice source, Text *out, SourceProblem *problem);
 bool autocorrect_words(Slice source, bool joins_else_if, Text *out, SourceProblem *problem);
 
@@ -28,9 +28,9 @@ const char *autocorrect_long_end(const char *at, const char *end);
 /* Returns the position after the quote that closes the string at `at`, or NULL if it does not end on its line. */
 const char *autocorrect_string_end(const char *at, const char *end);
 bool autocorrect_is_digit(char c);
-bool autocorrect_is_name(char c); /* a letter, a digit or _ */
+bool autocorrect_is_name(char c); /* whether c can be in a Lua name: a letter, a digit or _ */
 
-/* Applies autocorrect_characters and autocorrect_words. The result may still have errors, which Lua then reports. */
+/* Appends the source to *out with its characters and words corrected. The result may still have syntax errors. */
 bool autocorrect_repair(lua_State *L, Slice source, Text *out, SourceProblem *problem);
 
 #endif

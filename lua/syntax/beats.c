@@ -1,4 +1,4 @@
-/* beats.c -- see beats.h. */
+/* beats.c -- This file recognises a lesson or a lab by the calls in its source (beats.h). */
 #include "lua/syntax/beats.h"
 
 #include "lua/syntax/tokens.h"

@@ -1,5 +1,5 @@
-/* beats.h -- These functions recognise a lesson or a lab from its source, because the host must know that before the
- * script runs. */
+/* beats.h -- These functions recognise a lesson or a lab from its source, because lua/host must know the kind of a
+ * script before it runs. */
 #ifndef SYNTAX_BEATS_H
 #define SYNTAX_BEATS_H
 

@@ -1,4 +1,4 @@
-/* compiles.c -- see compiles.h. */
+/* compiles.c -- This file checks a scenario for syntax errors without running it (compiles.h). */
 #include "lua/syntax/compiles.h"
 
 #include "lua/syntax/autocorrect.h"

@@ -1,4 +1,4 @@
-/* mistakes.c -- see mistakes.h. */
+/* mistakes.c -- This file finds likely mistakes in a script's calls of the scenario API (mistakes.h). */
 #include "lua/syntax/mistakes.h"
 
 #include "lua/syntax/tokens.h"
@@ -7,9 +7,9 @@
 
 #define PARAMETERS_MAX 3
 
-/* The API's functions and methods by number of parameters, without those that take any number or reject further ones. A
- * method of several classes has its greatest number. tests/e2e/cli/lua_warnings.py compares both tables with
- * lua/api/slotscope.d.lua. */
+/* The names of the scenario API's functions (and, in `methods`, its methods), indexed by their number of parameters.
+ * Those that take any number or reject surplus arguments are omitted, and a method of several classes has its greatest
+ * number. tests/e2e/cli/lua_warnings.py compares both tables with lua/api/slotscope.d.lua. */
 static const char *const functions[PARAMETERS_MAX + 1] = {
     [0] = " bus_bytes now ",
     [1] = " about backstage branch challenge client cluster delay_message drop_message "
@@ -38,7 +38,7 @@ static const char *const methods[PARAMETERS_MAX + 1] = {
 
 typedef struct Finder {
     Tokens tokens;
-    Text own[2]; /* lists of the functions and the methods that the script was found to define */
+    Text own[2]; /* names that the script defines itself: [0] functions, [1] methods */
 } Finder;
 
 /* Returns true if `list`, which has a space on both sides of each name, contains the name. */
@@ -74,7 +74,7 @@ static uint32_t pass_call(const Tokens *tokens, uint32_t name)
     return tokens_pass_brackets(tokens, token_after(tokens, name));
 }
 
-/* The token before the subscripts that end at `index`, if any. */
+/* Skips backwards over subscripts such as [i][j] that end at token `index`, and returns the token before them. */
 static uint32_t before_subscripts(const Tokens *tokens, uint32_t index)
 {
     uint32_t depth = 0;
@@ -86,7 +86,7 @@ static uint32_t before_subscripts(const Tokens *tokens, uint32_t index)
     return index;
 }
 
-/* Returns the first token of a path such as "a.b[i]:name". */
+/* Returns the first token of the expression, such as a.b[i]:name, that ends with the token `name`. */
 static uint32_t path_start(const Tokens *tokens, uint32_t name)
 {
     while (follows(tokens, name, ".") || follows(tokens, name, ":"))

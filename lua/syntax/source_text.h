@@ -13,17 +13,16 @@
 
 /* Why a source is refused, and where. */
 typedef struct SourceProblem {
-    int line; /* 0: the whole file */
+    int line; /* the line of the problem; 0 if it concerns the whole file */
     Error what;
 } SourceProblem;
 
 /* Appends the converted text to *out. Returns false and sets *problem if the encoding cannot be determined. */
 bool source_text_read(Slice bytes, Text *out, SourceProblem *problem);
-/* As source_text_read, but accepts HTML. It is for the pasted description of a cluster, whose parser removes markup. */
+/* Appends the pasted description of a cluster to *out as UTF-8. Unlike a scenario, that text may be HTML. */
 bool source_text_read_pasted(Slice bytes, Text *out, SourceProblem *problem);
 
-/* Decodes the UTF-8 character at the start of `size` bytes, and sets *used to its length. Returns -1 if it is
- * invalid. */
+/* Returns the code point of the UTF-8 character at `chars`, or -1 if it is invalid. Sets *used to its length. */
 int32_t source_letter(const char *chars, size_t size, uint32_t *used);
 
 #endif

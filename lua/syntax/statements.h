@@ -6,10 +6,10 @@
 #include "lua/syntax/tokens.h"
 
 typedef struct Statement {
-    uint32_t from, to;         /* its bytes in the source */
-    uint32_t token, token_end; /* its tokens */
+    uint32_t from, to;         /* the statement's range of bytes in the source */
+    uint32_t token, token_end; /* the statement's range of indexes in Statements.tokens */
     uint32_t block;            /* statements of one block have the same number */
-    /* The bytes of the first block inside it; equal if it has none, or an empty one. */
+    /* The byte range of the first block inside the statement, such as a loop's body; empty if there is none. */
     uint32_t inner_from, inner_to;
 } Statement;
 

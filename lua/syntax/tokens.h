@@ -26,7 +26,7 @@ typedef ARRAY_OF(Token) Tokens;
 
 #define NO_TOKEN UINT32_MAX
 
-void tokens_cut(Slice source, Tokens *tokens); /* `tokens` must be empty */
+void tokens_cut(Slice source, Tokens *tokens); /* splits Lua source; `tokens` must be empty */
 /* Returns Lua's equivalent of an operator from another language. Returns NULL if the token is Lua's own, or if
  * replacing it alone is not enough. */
 const char *tokens_meaning(const Token *token);
@@ -39,8 +39,7 @@ bool token_is_binary(const Tokens *tokens, uint32_t index); /* an operator betwe
 /* These return the previous or the next token that is not a comment, or NO_TOKEN. */
 uint32_t token_before(const Tokens *tokens, uint32_t index);
 uint32_t token_after(const Tokens *tokens, uint32_t index);
-/* These return the token after the bracket that closes the one at `index`, or after the expression that begins
- * there. */
+/* These two return the first token after the pair of brackets, or the expression, that begins at token `index`. */
 uint32_t tokens_pass_brackets(const Tokens *tokens, uint32_t index);
 uint32_t tokens_pass_expression(const Tokens *tokens, uint32_t index);
 

@@ -1,5 +1,5 @@
-/* condition.h -- This module evaluates a condition such as "lost > 0 and failover > 5s" on the numbers of a run
- * (sim/analysis/sweep/numbers.h).
+/* condition.h -- This module evaluates a condition such as "lost > 0 and failover > 5s" on the named results
+ * (*numbers*) of a run (sim/analysis/sweep/numbers.h).
  *
  *     condition = part { "or" part }       part = test { "and" test }
  *     test = "not" test | "(" condition ")" | value [ sign value ]
@@ -13,8 +13,8 @@
 #include "sim/analysis/sweep/numbers.h"
 #include "sim/base/error.h"
 
-/* Returns false and sets *err if `text` is not a valid condition, or names a number that is not in `known`. If `known`
- * is NULL, any name is accepted. */
+/* Returns false and sets *err if `text` is not a valid condition, or names a result of a run that is not in `known`. If
+ * `known` is NULL, any name is accepted. */
 bool condition_check(const char *text, const RunNumbers *known, Error *err);
 /* Evaluates a condition that condition_check has accepted. */
 bool condition_holds(const char *text, const RunNumbers *numbers);

@@ -1,5 +1,5 @@
-/* diff.h -- A BranchDiff compares two branches of one run: it lists the numbers of both side by side, and marks those
- * that differ. */
+/* diff.h -- A BranchDiff compares two branches of one run: it lists the named results of both, such as the outage, side
+ * by side, and marks those that differ. */
 #ifndef ANALYSIS_BRANCH_DIFF_H
 #define ANALYSIS_BRANCH_DIFF_H
 
@@ -8,19 +8,20 @@
 
 typedef struct BranchDiffRow {
     const char *name;
-    const RunNumber *first, *second; /* NULL if that branch lacks the number */
+    const RunNumber *first, *second; /* one result in each branch; NULL if a branch lacks it */
     bool differs;
 } BranchDiffRow;
 
 typedef struct BranchDiff {
     RunNumbers first, second;
-    ARRAY_OF(BranchDiffRow) rows; /* reports before measures; both in the order of the first run */
+    /* First the outage, failed operations and discarded writes; then the script's own results; then all others. */
+    ARRAY_OF(BranchDiffRow) rows;
 } BranchDiff;
 
 /* Compares two simulators that have run to the same time. */
 void diff_read(BranchDiff *diff, const Sim *first, const Sim *second);
-/* Builds the rows from `first` and `second`, which the caller has filled with ending_numbers in a zero-initialized
- * BranchDiff. This splits diff_read into steps, since each takes a while in a large run. */
+/* Builds diff->rows from diff->first and diff->second, which the caller has filled with ending_numbers after zeroing
+ * *diff. It lets a caller do the work of diff_read in parts, since each takes a while in a large run. */
 void diff_compare(BranchDiff *diff);
 void diff_deinit(BranchDiff *diff);
 

@@ -8,7 +8,7 @@
 
 /* Reads the whole run to count its lost writes and its violations of the protocol's invariants. */
 RunEnd ending_read(const Sim *sim);
-/* Fills *numbers, which must be zero-initialized, with the numbers of a finished run. */
+/* Fills the zeroed *numbers with the named results of a finished run, such as its outage and its lost writes. */
 void ending_numbers(const Sim *sim, RunNumbers *numbers);
 
 #endif

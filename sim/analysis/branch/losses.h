@@ -6,30 +6,31 @@
 #include "sim/analysis/check/ledger.h"
 #include "sim/world/audit/audit.h"
 
-#define LOSSES_MARGIN (50 * SIM_MS) /* the margin for ledger_create if no network path is slow */
+/* The time after its acknowledgement by which a write has reached every connected replica, if no network path is
+ * slow. */
+#define LOSSES_MARGIN (50 * SIM_MS)
 
-/* Reads the whole run into the ledger, and judges it by the values that the owners of the slots hold now. The bit set
- * `hosts` selects one of several clusters (NULL: all hosts). ledger_limit may be called first. */
+/* Reads the whole run into the ledger, and finds the lost writes by comparing them with the values that the slots'
+ * owners hold now. `hosts` selects one of several clusters (NULL: all hosts). ledger_limit may be called first. */
 void losses_judge(Ledger *ledger, const Sim *sim, const uint64_t *hosts);
 /* Sets *lost to the number of lost writes. Returns false if they cannot be counted: no client has written, or a client
  * has a weight, so that one request stands for many. */
 bool losses_count(const Sim *sim, uint64_t *lost);
 
-/* The acknowledged writes of real clients that are lost or undecided, with the step at which each lost one was lost. */
+/* The acknowledged writes of real clients that are lost or may yet be lost, and when and why each lost one was lost. */
 typedef struct RealLosses {
     AuditLosses writes;
-    ARRAY_OF(LostWrite) steps; /* several writes can share a step */
-    /* By write: its index in `steps`; only for AUDIT_LOST and AUDIT_OBSOLETE. */
+    ARRAY_OF(LostWrite) steps; /* when and why writes were lost; writes can share an entry */
+    /* For each of `writes`: the index in `steps` of its loss. Only valid for AUDIT_LOST and AUDIT_OBSOLETE. */
     ARRAY_OF(uint32_t) step_of;
 } RealLosses;
 
-/* Fills *losses, which must be zero-initialized. The result is valid until the simulator advances. */
+/* Fills the zeroed *losses with the writes that real clients have lost. It is valid until the simulator advances. */
 void losses_judge_real(RealLosses *losses, const Sim *sim, const uint64_t *hosts, SimSpan margin);
 void losses_deinit_real(RealLosses *losses);
-/* Returns the step at which a write was lost, or NULL while the write is undecided. */
+/* Returns when and why the write with this index was lost, or NULL if it may still survive. */
 const LostWrite *losses_step(const RealLosses *losses, uint32_t write);
-/* Returns whether scenarios count the write as lost. As with workloads, that includes a write whose key no node
- * serves. */
+/* Returns whether scenarios count a real client's write as lost, which includes a write whose key no node serves. */
 bool losses_is_missing(const AuditLoss *write);
 
 #endif

@@ -12,33 +12,33 @@
 #include "sim/base/array.h"
 #include "sim/trace/trace.h"
 
-#define ODDS_FIRST 24u /* number of moments in the first, coarse pass */
+#define ODDS_FIRST 24u /* moments whose odds are measured first, before jumps are bisected */
 
 typedef struct OddsMoment {
-    SimTime time;  /* all events up to and including this time have happened */
+    SimTime time;  /* branches start after all events up to and including this time */
     uint64_t seq;  /* the record at `time` that best describes what happened */
-    int rank;      /* how well `seq` describes it; higher is better */
-    bool is_known; /* the branches of this moment have been run */
-    uint32_t hits; /* how many of its Odds.runs branches have the outcome */
+    int rank;      /* how well the record `seq` describes the moment; higher is better */
+    bool is_known; /* the branches from this moment have been run, so `hits` is set */
+    uint32_t hits; /* how many branches from this moment had the outcome in question */
 } OddsMoment;
 
 typedef struct OddsStep {
-    uint32_t before, at; /* indexes of the moments before and after a jump */
+    uint32_t before, at; /* indexes in Odds.moments around a jump of the probability */
 } OddsStep;
 
 typedef struct Odds {
-    uint32_t runs;                /* branches for each moment */
+    uint32_t runs;                /* how many branches are run from each moment */
     ARRAY_OF(OddsMoment) moments; /* sorted by time; the first is the start of the run */
     ARRAY_OF(OddsStep) steps;
 } Odds;
 
 void odds_begin(Odds *odds, const Trace *trace, uint32_t runs);
 void odds_deinit(Odds *odds);
-/* odds_wanted replaces *wanted with the indexes of the moments to run next, in order, and returns their number. It
- * returns 0 once each jump lies between two adjacent moments. */
+/* Indexes in Odds.moments. odds_wanted sets them to the moments whose branches must be run next, in order, and returns
+ * their number; that is 0 once each jump of the probability lies between two adjacent moments. */
 typedef ARRAY_OF(uint32_t) OddsNumbers;
 uint32_t odds_wanted(const Odds *odds, OddsNumbers *wanted);
-/* Fills `steps` with the jumps that are larger than chance explains, the largest first. */
+/* Fills odds->steps with the jumps in the outcome's probability that chance does not explain, the largest first. */
 void odds_find_steps(Odds *odds);
 /* Computes the 95% confidence interval of the probability hits / runs (Wilson's interval). */
 void odds_band(uint32_t hits, uint32_t runs, double *low, double *high);

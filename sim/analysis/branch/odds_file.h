@@ -8,11 +8,11 @@
 
 typedef struct OddsFile {
     char scenario[256];
-    char when[256]; /* the condition that defines the outcome */
-    bool holds;     /* the original run had that outcome */
+    char when[256]; /* the condition whose probability was measured, such as "lost > 0" */
+    bool holds;     /* the condition `when` was true in the original run */
     uint64_t seed;
     Odds odds;                  /* only moments whose branches were run */
-    ARRAY_OF(uint64_t) records; /* by step: the number of its record */
+    ARRAY_OF(uint64_t) records; /* for each jump in odds.steps: the record that describes it */
 } OddsFile;
 
 /* Returns false and sets *err if `json` is not a valid odds.json. */

@@ -17,7 +17,7 @@
 #include "sim/trace/state/state.h"
 #include "sim/trace/trace.h"
 
-typedef struct Check Check; /* opaque; sim/analysis/check/check.c */
+typedef struct Check Check; /* watches a trace for violations of the protocol's invariants */
 
 typedef enum CheckRule {
 #define CHECK_RULE(NAME, name, section, what) CHECK_##NAME,
@@ -33,8 +33,8 @@ const char *check_rule_section(CheckRule rule); /* a section of docs/protocol.md
 /* The first violation of a rule. */
 typedef struct CheckFinding {
     uint64_t seq;     /* the record that broke the rule; 0 if it is unbroken */
-    uint64_t earlier; /* the earlier record that `seq` contradicts, or 0 */
-    const char *text; /* one line without a terminating NUL; valid until the next record is read */
+    uint64_t earlier; /* an earlier record that the violating record contradicts, or 0 */
+    const char *text; /* the violation as one line without NUL; valid until the next record */
     uint32_t size;
 } CheckFinding;
 

@@ -18,36 +18,36 @@
 #include "sim/trace/trace.h"
 
 typedef enum LossWindow {
-    LOSS_FINDING,  /* no known window explains the loss */
-    LOSS_ASYNC,    /* 1: the primary died before the bytes had reached the promoted replica */
-    LOSS_MINORITY, /* 2: acknowledged by a primary that was cut off */
-    LOSS_OVERLAP,  /* 3: acknowledged by a cut-off primary that had been replaced already */
-    LOSS_RETURN,   /* 4: acknowledged by a primary that had returned, unaware of its replacement */
-    LOSS_RESUMED,  /* 5: acknowledged by a primary that had been stopped and resumed */
-    LOSS_FORCED,   /* 6: a failover with FORCE or TAKEOVER */
-    LOSS_TWO_OWNERS,  /* 7: another owner with a higher epoch took the slot */
-    LOSS_EMPTY_START, /* 8: the primary restarted without its data */
-    LOSS_RANK,        /* 9: a replica was promoted that was behind another one */
-    LOSS_MIGRATION,   /* 10: the target of a migration died, or refused the keys */
-    LOSS_UNREADABLE, /* 11: the promoted replica had deleted its keys for a copy that it cannot read */
+    LOSS_FINDING, /* none of the cases in which the protocol permits a loss explains this one */
+    LOSS_ASYNC, /* case 1 of §10.5: the primary died before the write had reached the promoted replica */
+    LOSS_MINORITY, /* case 2 of §10.5: a primary that was cut off acknowledged the write */
+    LOSS_OVERLAP, /* case 3 of §10.5: a cut-off primary acknowledged the write after a failover had replaced it */
+    LOSS_RETURN, /* case 4 of §10.5: a returning primary, unaware of its failover, acknowledged the write */
+    LOSS_RESUMED, /* case 5 of §10.5: a primary that had been stopped and resumed acknowledged the write */
+    LOSS_FORCED,      /* case 6 of §10.5: a failover with FORCE or TAKEOVER lost the write */
+    LOSS_TWO_OWNERS,  /* case 7 of §10.5: another owner with a higher epoch took the slot */
+    LOSS_EMPTY_START, /* case 8 of §10.5: the primary restarted without its data */
+    LOSS_RANK,        /* case 9 of §10.5: a replica was promoted that was behind another one */
+    LOSS_MIGRATION,   /* case 10 of §10.5: the target of a migration died, or refused the keys */
+    LOSS_UNREADABLE, /* case 11 of §10.5: the promoted replica had deleted its keys for an unreadable copy */
     LOSS_WINDOWS
 } LossWindow;
 
-const char *loss_word(LossWindow window); /* "minority", "finding" */
+const char *loss_word(LossWindow window); /* its short name, such as "minority" */
 
 typedef struct LostWrite {
     uint32_t key; /* the index of the key in the ledger */
     uint64_t value;
-    uint32_t number;   /* counts the acknowledged writes of its client, from 1 */
+    uint32_t number;   /* the write's position among its client's acknowledged writes, from 1 */
     HostId client, by; /* the client that wrote, and the node that acknowledged */
     SimTime sent, acked;
     LossWindow window;
     SimTime step; /* when the slot went to a node that lacks the write */
-    HostId to;    /* the new owner; HOST_NONE if the owner stayed and lost its data at `step` */
-    HostId from;  /* the owner of the slot before `step` */
+    HostId to;    /* the slot's new owner; HOST_NONE if the old one stayed but lost its data */
+    HostId from;  /* the owner of the slot before the write was lost */
 } LostWrite;
 
-typedef struct Ledger Ledger; /* opaque; sim/analysis/check/ledger.c */
+typedef struct Ledger Ledger; /* finds the acknowledged writes that a run has lost */
 
 /* Creates a ledger. `margin` is the time after its acknowledgement by which a write has certainly reached every replica
  * with an undisturbed connection to the primary. It must exceed one round trip. */
@@ -66,10 +66,10 @@ void ledger_judge(Ledger *ledger, const Trace *trace);
 
 uint64_t ledger_acked(const Ledger *ledger);
 uint32_t ledger_lost_count(const Ledger *ledger);
-const LostWrite *ledger_lost(const Ledger *ledger, uint32_t index); /* in the order acknowledged */
+const LostWrite *ledger_lost(const Ledger *ledger, uint32_t index); /* sorted by acknowledgement */
 uint32_t ledger_count(const Ledger *ledger, LossWindow window);
 
-/* Finds the LossWindow of writes that are already known to be lost. This is for real clients, whose values are not
+/* Finds out why each of `writes`, which are known to be lost, was lost. It is for real clients, whose values are not
  * unique. `writes` must be sorted by `acked`, with `by`, `sent` and `acked` set, and with the slot in `key`. */
 void ledger_explain(const Trace *trace, SimSpan margin, LostWrite *writes, uint32_t count);
 

@@ -6,24 +6,24 @@
 #include "sim/analysis/check/ledger.h"
 #include "sim/base/bitset.h"
 
-/* The summary of all writes to one key. If the key may have lost one, ledger_judge reads them from the trace again. */
+/* A summary of the writes to one key. Only if it may have lost a write are its writes read from the trace again. */
 typedef struct LedgerKey {
     Text name;
     uint16_t slot;
     bool exists;
     uint64_t value;
     bool has_acked;
-    uint64_t acked_value; /* of the last acknowledged write */
+    uint64_t acked_value; /* the value of the key's last acknowledged write */
     SimTime acked_sent;   /* the latest time at which an acknowledged write was sent */
-    /* The following fields are used during ledger_judge. */
+    /* The following fields are used only while ledger_judge looks for lost writes. */
     bool is_doubtful;    /* the key may have lost a write */
-    bool has_final;      /* the write of the final value was found */
-    SimTime final_ended; /* when the write of the final value ended */
+    bool has_final;      /* the write that stored the key's final value was found in the trace */
+    SimTime final_ended; /* when the write that stored the key's final value ended */
 } LedgerKey;
 
 typedef struct Lost {
     LostWrite write;
-    uint64_t seq; /* the record of its acknowledgement */
+    uint64_t seq; /* the trace record in which the lost write was acknowledged */
 } Lost;
 
 struct Ledger {
@@ -34,12 +34,12 @@ struct Ledger {
     bool is_limited; /* only the writes of the bit set `clients` count */
     uint64_t clients[BITSET_WORDS_HOSTS];
     ARRAY_OF(LedgerKey) keys;
-    uint32_t *table; /* hash table by name, for lookup only: 1 + index in `keys`, or 0 if free */
+    uint32_t *table; /* hash table of key names: 1 + the index in `keys`, or 0 if free */
     uint32_t table_size;
     ARRAY_OF(Lost) lost;
 };
 
-/* Finds the LossWindow of each lost write (ledger_judge.c). */
+/* Determines for each lost write which of the cases in protocol.md §10.5 explains the loss. */
 void ledger_classify(Ledger *ledger, const Trace *trace);
 
 #endif

@@ -92,7 +92,7 @@ void findings_collect(Diagnosis *out, const Survey *survey, const uint64_t *host
     } else if (!survey->input->has_beliefs) {
         diagnose_without_beliefs(&findings);
     } else {
-        /* The first two calls must come first: they mark the nodes that are involved in an outage. */
+        /* Failover and slot causes come first: they mark the nodes involved in an outage, for the later calls. */
         find_failover_causes(&findings);
         find_slot_causes(&findings);
         find_network_causes(&findings);

@@ -11,7 +11,7 @@
 
 typedef enum CauseKind {
 #define CAUSE(NAME, id, rule) CAUSE_##NAME,
-#include "sim/analysis/diagnosis/causes/causes.def" /* id: "too-few-voters"; rule: "§5.9" of the protocol */
+#include "sim/analysis/diagnosis/causes/causes.def"
 #undef CAUSE
     CAUSE_KIND_COUNT
 } CauseKind;
@@ -28,16 +28,16 @@ typedef ARRAY_OF(HostId) Hosts;
 
 typedef struct Cause {
     CauseKind kind;
-    Hosts hosts;      /* the nodes concerned, the subject first; see causes.def */
+    Hosts hosts;      /* the hosts involved, first the one that the cause is about (causes.def) */
     Text text;        /* one or two short sentences */
-    bool is_decisive; /* requests fail because of it, or it prevents or delays a recovery */
+    bool is_decisive; /* the cause makes requests fail, or prevents or delays a recovery */
     bool lasts;       /* the cause does not end without intervention */
-    /* This many `hosts` at the end are subjects of omitted causes of the same kind. */
+    /* How many entries at the end of `hosts` stand for further causes of this kind, omitted to keep the text short. */
     uint32_t more;
-    uint16_t slot; /* for CAUSE_OPEN_SLOT and CAUSE_IMPORT_BLOCKED */
+    uint16_t slot; /* the open slot, for CAUSE_OPEN_SLOT and CAUSE_IMPORT_BLOCKED */
 
     DefectKind defect; /* the known defect that has led to the cause, or endangers its repair */
-    Text defect_text;  /* names that defect, and gives the evidence */
+    Text defect_text;  /* sentences that name the server defect and give the evidence for it */
 } Cause;
 
 typedef enum Impact {
@@ -54,7 +54,7 @@ typedef enum Impact {
  * from the majority side. So a cluster can recover during a partition, unless a client is on the
  * minority side. */
 typedef enum Outlook {
-    OUTLOOK_HEALTHY,  /* there is no cause */
+    OUTLOOK_HEALTHY,  /* the diagnosis has found no fault */
     OUTLOOK_RECOVERS, /* every slot will be served; recovers_in is 0 if that is so already */
     OUTLOOK_STAYS,    /* some slot will not be served, even if it still is now */
     OUTLOOK_UNKNOWN
@@ -63,16 +63,16 @@ typedef enum Outlook {
 /* The primaries with slots, divided by whether they can vote. Set only if a cause depends on their number. */
 typedef struct Quorum {
     Hosts able, unable;
-    uint32_t needed; /* votes needed; 0 if no cause depends on them */
+    uint32_t needed; /* the votes that a failover needs; 0 if no cause is about a lack of votes */
 } Quorum;
 
-/* One step of a repair. To apply a repair, pass the `lua` of all its steps to script_do at once, in order; the line of
- * a later step waits for its own time. No step contains a password. */
+/* One step of a repair. To apply a repair to a run, pass the `lua` of all its steps to script_do at once, in order;
+ * each of those lines waits by itself until its step is due. No step contains a password. */
 typedef struct RepairStep {
-    SimSpan after; /* since the start of the repair */
-    HostId host;   /* HOST_NONE for a change to the network */
+    SimSpan after; /* when the step is due, counted from the start of the repair */
+    HostId host;   /* the host on which the step acts; HOST_NONE for a change to the network */
     Text command;  /* as an operator types it: "redis-cli -h 10.0.0.5 CLUSTER FAILOVER TAKEOVER" */
-    Text lua;      /* the line that does the same in a scenario, valid for script_do */
+    Text lua;      /* the step as one line of a scenario, which script_do can run */
 } RepairStep;
 
 typedef struct Repair {
@@ -83,40 +83,38 @@ typedef struct Repair {
     Text script;      /* a shell script of the steps and their checks; stops at the first failure */
     bool calls_redis; /* the script connects to Redis, so it needs the operator's credentials */
     bool is_tested;   /* the repair has worked on a branch of the run */
-    bool had_keys;    /* that branch had keys; otherwise it proves nothing about loss */
-    SimSpan takes;    /* how long the repair took on that branch */
+    bool had_keys;    /* the test had keys; otherwise it proves nothing about data loss */
+    SimSpan takes;    /* how long the repair took when it was tested on a branch */
     Text loss;        /* a sentence about what the repair would lose; empty if nothing */
-    Text warning;     /* what to check before it is applied; may be empty */
+    Text warning;     /* what to check before the repair is applied; may be empty */
 } Repair;
 
 typedef struct Diagnosis {
     SimTime time;
     Impact impact;
-    Text clients;           /* "Every request fails, even at *n3*." */
+    Text clients;           /* what clients experience, such as "Every request fails." */
     ARRAY_OF(Cause) causes; /* the most important first; none if the cluster is healthy */
     Quorum quorum;
     Outlook outlook;
-    SimSpan recovers_in; /* an estimate; only for OUTLOOK_RECOVERS */
-    bool needs_repair;   /* a cause will remain, whether or not clients notice it */
-    bool is_at_risk;     /* a serving primary will be suspected at some random time */
-    /* A primary that serves reports its old address, so a new client that asks it misses its slots. */
+    SimSpan recovers_in; /* the estimated time until every slot is served, for OUTLOOK_RECOVERS */
+    bool needs_repair;   /* some fault will not end by itself, whether or not clients notice it */
+    bool is_at_risk; /* other primaries cannot ping one that serves, and may flag it at any time */
+    /* Some serving primary reports its own old address, so a new client that asks it cannot reach its slots. */
     bool has_misleading_owner;
-    Text forecast;            /* "This cluster will not recover by itself." */
+    Text forecast;            /* the outlook as a sentence, such as "The cluster is healthy." */
     ARRAY_OF(Repair) repairs; /* alternatives, the least harmful first; each is enough by itself */
 } Diagnosis;
 
-/* These two diagnose the state without simulating anything. The bit set `hosts` selects one of several clusters; if it
- * is NULL, the cluster with the most slots is diagnosed. They replace *out, which must be zeroed or hold an earlier
- * result, and leave `repairs` empty. diagnose_trace uses the state after record `seq`, at a `time` before the next
- * record. */
+/* Diagnoses the simulator's present state without advancing it, and leaves `repairs` empty. *out must be zeroed or hold
+ * an earlier result. The bit set `hosts` selects one of several clusters (NULL: the one with the most slots).
+ * diagnose_trace does the same for the state after record `seq`, at a `time` before the next record. */
 void diagnose_sim(Diagnosis *out, Sim *sim, const uint64_t *hosts);
 void diagnose_trace(Diagnosis *out, const Trace *trace, uint64_t seq, SimTime time,
                     const uint64_t *hosts);
-/* Like diagnose_sim, but lists every cause instead of at most three of each kind (see Cause.more). */
+/* Diagnoses the simulator's state and lists every cause, whereas diagnose_sim keeps at most three of each kind. */
 void diagnose_sim_in_full(Diagnosis *out, Sim *sim, const uint64_t *hosts);
 
-/* Tries repairs on branches of the run, and adds those that work. The simulator and its trace are restored
- * afterwards. */
+/* Tries repairs on branches of the run, and adds those that work. Afterwards restores the simulator and its trace. */
 void diagnosis_test_repairs(Diagnosis *diagnosis, Sim *sim, const uint64_t *hosts);
 /* Adds the likely repairs, marked as untested. Use it when there is no simulator to branch from. */
 void diagnosis_suggest_repairs(Diagnosis *diagnosis, const Trace *trace, uint64_t seq,
@@ -126,12 +124,12 @@ void diagnosis_suggest_repairs(Diagnosis *diagnosis, const Trace *trace, uint64_
 void summarize_lasting_cause(Diagnosis *out);
 
 bool diagnosis_is_healthy(const Diagnosis *diagnosis);
-/* Whether a cause will remain without intervention; otherwise no repair is offered. */
+/* Returns whether some fault will not end by itself. Only then are repairs offered. */
 bool diagnosis_wants_repair(const Diagnosis *diagnosis);
 const char *cause_id(CauseKind kind);
 const char *cause_rule(CauseKind kind);
 const char *defect_id(DefectKind defect);               /* NULL for DEFECT_NONE */
-void cause_append_plain(const Cause *cause, Text *out); /* its text without markup */
+void cause_append_plain(const Cause *cause, Text *out); /* appends its text without markup */
 void diagnosis_deinit(Diagnosis *diagnosis);
 
 #endif

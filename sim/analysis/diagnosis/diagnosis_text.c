@@ -1,4 +1,4 @@
-/* diagnosis_text.c -- see diagnosis_text.h. */
+/* diagnosis_text.c -- This file lays out a diagnosis as headings, paragraphs and commands (diagnosis_text.h). */
 #include "sim/analysis/diagnosis/diagnosis_text.h"
 
 #include "sim/analysis/diagnosis/causes/defects.h"
@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define NAMES_MAX    8  /* hosts named for one cause; the others are only counted */
-#define COMMANDS_MAX 16 /* lines shown of a repair for real servers; its script has all */
+#define NAMES_MAX    8  /* the most hosts named for one cause; further ones are only counted */
+#define COMMANDS_MAX 16 /* the most command lines shown for a repair; its shell script has all */
 #define MARGIN       "  "
 #define IN_ITEM      "     "
 
@@ -27,7 +27,7 @@ const char *outlook_id(Outlook outlook)
     return ids[outlook];
 }
 
-/* Returns the text of the new line, which is valid until the next one is added. */
+/* Appends a line to the layout. Returns its text for the caller to extend, valid until the next line is added. */
 static Text *add_line(DiagnosisText *layout, DiagnosisLineKind kind, const char *margin,
                       const char *text)
 {

@@ -7,38 +7,38 @@
 
 typedef enum DiagnosisLineKind {
     DIAGNOSIS_HEADING,
-    DIAGNOSIS_PROSE,  /* in the markup of narration */
-    DIAGNOSIS_COMMAND /* verbatim; it must not be wrapped */
+    DIAGNOSIS_PROSE,  /* a paragraph with markup: *n1* is a node, and `x` a key or a command */
+    DIAGNOSIS_COMMAND /* a command line, which must be printed verbatim and never wrapped */
 } DiagnosisLineKind;
 
 typedef struct DiagnosisLine {
     DiagnosisLineKind kind;
-    char margin[16]; /* the indentation, with the number of an item */
+    char margin[16]; /* printed before the line: its indentation, and any number in a list */
     Text text;
 } DiagnosisLine;
 typedef ARRAY_OF(DiagnosisLine) DiagnosisText;
 
 /* How the steps of a repair are shown. */
 typedef enum RepairForm {
-    REPAIRS_FOR_SERVERS,  /* as commands; call diagnosis_text_write_scripts afterwards */
-    REPAIRS_FOR_SCENARIO, /* as Lua */
-    REPAIRS_FOR_MESSAGE   /* as commands, in a message of a scenario */
+    REPAIRS_FOR_SERVERS,  /* as shell commands; the caller must then add the checked scripts */
+    REPAIRS_FOR_SCENARIO, /* as Lua lines to add to a scenario */
+    REPAIRS_FOR_MESSAGE   /* as shell commands, for a message that a scenario prints */
 } RepairForm;
 
 /* Appends the lines of the diagnosis of a run. `names` has the name of each host. */
 void diagnosis_text_write(DiagnosisText *layout, const Diagnosis *diagnosis,
                           const char *const *names);
-/* The two parts of diagnosis_text_write: the state with its causes and forecast, and the repairs. */
+/* Appends the diagnosis without its repairs: what clients experience, the causes and the forecast. */
 void diagnosis_text_write_state(DiagnosisText *layout, const Diagnosis *diagnosis,
                                 const char *const *names);
 void diagnosis_text_write_repairs(DiagnosisText *layout, const Diagnosis *diagnosis,
                                   RepairForm form);
-/* Appends the checked shell script of each repair that has one. */
+/* Appends the shell script of each repair that has one. Unlike the bare commands, a script checks each step. */
 void diagnosis_text_write_scripts(DiagnosisText *layout, const Diagnosis *diagnosis);
 void diagnosis_text_add_commands(DiagnosisText *layout, const char *margin, const Text *lines);
 void diagnosis_text_deinit(DiagnosisText *layout);
 
-/* These return the identifiers used in scripts and JSON, such as "degraded" and "recovers". */
+/* Returns the name of the impact in Lua and JSON: "none", "degraded" or "down". */
 const char *impact_id(Impact impact);
 const char *outlook_id(Outlook outlook);
 

@@ -1,11 +1,11 @@
-/* defect_claims.c -- the defects in which a claim takes slots from their owner (defect_scan.h). */
+/* defect_claims.c -- This file detects the server defects in which a claim takes slots from their owner. */
 #include "sim/analysis/diagnosis/causes/defect_scan.h"
 #include "sim/config/rule.h"
 
 #include <inttypes.h>
 
-/* Adds an event for the slots (limited to `among`, unless that is NULL) that the last accepted claim has taken from the
- * host. Returns the beginning of its text, or NULL if there are no such slots. */
+/* Adds a defect event for the slots (limited to `among`, unless that is NULL) that the host has given up for the last
+ * claim that it accepted. Returns the event's text for the caller to complete, or NULL if there are no such slots. */
 static Text *add_release(DefectScan *scan, DefectKind defect, HostId number, const uint64_t *among)
 {
     const DefectHost *host = &scan->hosts[number];
@@ -24,8 +24,8 @@ static Text *add_release(DefectScan *scan, DefectKind defect, HostId number, con
     return text;
 }
 
-/* Detects lost-slot. A claim with a lower epoch wins only through a not-claiming bit (protocol.md §6.10). Versions
- * that clear that bit are excluded: they set it on an own slot only on purpose, in an atomic migration. */
+/* Detects the defect lost-slot: a node gives up a slot for a claim with a lower epoch, because the slot's bit in
+ * owner_not_claiming_slot is set (§6.10). Versions that clear the bit when a slot is assigned are not affected. */
 static void check_lost_slot(DefectScan *scan, const TraceRecord *record)
 {
     const DefectHost *host = &scan->hosts[record->host];
@@ -42,7 +42,7 @@ static void check_lost_slot(DefectScan *scan, const TraceRecord *record)
                 host->claim.epoch, host->epoch);
 }
 
-/* Adds the slots whose owner has a higher epoch in the host's table. */
+/* Adds to `slots` those whose owner, according to the host's table, has a config epoch above `epoch`. */
 static void add_newer_slots(const TraceState *state, HostId host, uint64_t epoch, uint64_t *slots)
 {
     for (uint32_t node = 0; node < state->nodes.count; node++) {
@@ -52,8 +52,8 @@ static void add_newer_slots(const TraceState *state, HostId host, uint64_t epoch
     }
 }
 
-/* Finds the slots that the winner requested although a voter knew an owner with a higher epoch. A voter refuses such a
- * request, unless the slot's not-claiming bit is set (§6.6). */
+/* Finds the slots that an election's winner requested although a voter knew an owner with a higher epoch. A voter
+ * refuses such a request, unless it has noted that this owner no longer claims the slot (§6.6). */
 static void examine_votes(const DefectScan *scan, HostId winner, WonElection *won)
 {
     TraceState state;
@@ -91,7 +91,7 @@ static void check_stale_vote(DefectScan *scan, HostId number)
                 name_of(scan, winner));
 }
 
-/* Finds the last claim of `peer` that the host accepted before record `seq`. Returns false if there is none. */
+/* Finds the last slot claim by `peer` that the host accepted before record `seq`. Returns false if there is none. */
 static bool find_claim(const Trace *trace, uint64_t seq, HostId host, NodeId peer,
                        TraceRecord *claim)
 {
@@ -104,8 +104,8 @@ static bool find_claim(const Trace *trace, uint64_t seq, HostId host, NodeId pee
     return false;
 }
 
-/* Notes which outdated slots the host inherits when the demotion of a primary gives it that primary's slots (§13.2).
- * The previous record removed them from the primary, which is therefore `changed_peer`. */
+/* When the host gets the slots of a demoted primary (§13.2), notes those for which that primary's claim was outdated.
+ * The primary is `changed_peer`, because the previous record removed the slots from it. */
 static void examine_handover(DefectScan *scan, const TraceRecord *record)
 {
     DefectHost *host = &scan->hosts[record->host];
@@ -143,8 +143,8 @@ static bool has_lost_slot(const DefectScan *scan, HostId host)
     return false;
 }
 
-/* Detects a claim that was sent before its sender gave the slots away, and so leaves them without an owner. After a
- * lost-slot event at the sender, that counts as part of the same defect. */
+/* Detects the defect abandoned-slot: a node yields to a claim that was sent before its sender gave the slots away,
+ * which leaves them without an owner. If the sender lost them through the defect lost-slot, only that is reported. */
 static void check_abandoned_slot(DefectScan *scan, HostId number)
 {
     uint64_t unclaimed[SLOT_WORDS];
@@ -161,8 +161,8 @@ static void check_abandoned_slot(DefectScan *scan, HostId number)
             text, " that was outdated, and deleted any keys that it had there. No owner was left.");
 }
 
-/* Notes the slots that an atomic import takes from a replaced source. Redis does not cancel an import when it learns of
- * the source's successor (protocol.md §13.4). */
+/* Notes the slots that an atomic migration imports from a primary that a failover has already replaced. Redis does not
+ * cancel the import when it learns of the failover (protocol.md §13.4). */
 void defect_take_import(DefectScan *scan, const TraceRecord *record)
 {
     const TraceATOMIC_MIGRATION *task = &record->u.ATOMIC_MIGRATION;
@@ -218,7 +218,7 @@ void defect_take_own_slots(DefectScan *scan, const TraceRecord *record)
     check_late_takeover(scan, record->host);
 }
 
-/* Detects keys that are deleted because `fix` names the new owner before it moves them (protocol.md §9.14). */
+/* Detects keys that are deleted because `--cluster fix` reassigns their slot before it moves them (§9.14). */
 void defect_check_dropped_keys(DefectScan *scan, const TraceRecord *record)
 {
     const DefectHost *host = &scan->hosts[record->host];

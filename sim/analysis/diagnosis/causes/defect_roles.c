@@ -1,4 +1,4 @@
-/* defect_roles.c -- the defects in which a node's table has a wrong role, or a replica with slots (defect_scan.h). */
+/* defect_roles.c -- This file detects the server defects that leave wrong roles in a node's table. */
 #include "sim/analysis/diagnosis/causes/defect_scan.h"
 #include "sim/config/rule.h"
 
@@ -63,8 +63,8 @@ bool defect_list_replica_slots(const DiagnosisInput *input, HostId observer, Nod
     return bitset_count(slots, SLOT_WORDS) > 0;
 }
 
-/* Adds an event if a replica is listed with slots for good. Most such entries last only until the next claim, so each
- * is judged at its last record, `seq`. Returns NULL if the entry was harmless. */
+/* Adds a defect event if a node's table keeps slots on a demoted primary for good. The next claim usually corrects such
+ * an entry, so it is judged at `seq`, the last record at which it existed. Returns NULL if it was harmless. */
 static DefectEvent *judge_demotion(DefectScan *scan, const TraceRecord *demotion, uint64_t seq)
 {
     NodeId replica = demotion->u.PEER_PRIMARY.peer;
@@ -87,7 +87,7 @@ static DefectEvent *judge_demotion(DefectScan *scan, const TraceRecord *demotion
     return &events[at];
 }
 
-/* Returns the index in scan->demotions, or their count if there is no such entry. */
+/* Returns the index in scan->demotions of the observer's record that `peer` became a replica; their count if none. */
 static uint32_t find_demotion(const DefectScan *scan, HostId observer, NodeId peer)
 {
     for (uint32_t i = 0; i < scan->demotions.count; i++) {

@@ -11,62 +11,63 @@ typedef struct WonElection {
     uint64_t first_seq, last_seq, epoch;
     NodeId replaced;
     bool is_examined;
-    /* Slots claimed although a voter knew an owner with a higher epoch. */
+    /* The slots that the election's winner claimed although a voter knew an owner with a higher epoch. */
     uint64_t stale_slots[SLOT_WORDS];
 } WonElection;
 
-/* The last atomic migration of a primary, if that has moved slots away. */
+/* A primary's last atomic slot migration, if the primary was its source and it has completed. */
 typedef struct LastExport {
-    uint64_t seq; /* the record of its end; 0 if there is none */
+    uint64_t seq; /* the record in which the migration ended; 0 if there is none */
     SlotsId slots;
-    uint64_t returned[SLOT_WORDS]; /* exported slots in which the primary has keys again */
+    uint64_t returned[SLOT_WORDS]; /* slots that were migrated away, but have keys here again */
 } LastExport;
 
 typedef struct DefectHost {
     NodeId node, primary, former_primary;
-    NodeId changed_peer; /* the other node whose slots have changed last in its table */
-    uint64_t epoch;      /* its own config epoch */
+    NodeId changed_peer; /* the peer whose slots have changed most recently in the host's table */
+    uint64_t epoch;      /* the host's own config epoch */
     SlotsId slots, former_slots;
-    TraceSLOTS_MOVED claim; /* the last claim that the host has accepted */
+    TraceSLOTS_MOVED claim; /* the last slot claim that the host has accepted */
     SimTime claim_time;
-    uint64_t claim_seq;   /* this and the other record numbers are 0 if there is none */
-    uint64_t release_seq; /* the record in which that claim changed the host's own slots */
+    uint64_t claim_seq;   /* the record in which the host last accepted a slot claim, or 0 */
+    uint64_t release_seq; /* the record in which an accepted claim took the host's slots, or 0 */
     uint64_t election_seq, promotion_seq, full_sync_seq, exit_seq;
-    WonElection won;                /* the last election that it has won */
-    bool is_bumped_by_fix;          /* the running `fix` has sent it BUMPEPOCH */
-    uint64_t inherited[SLOT_WORDS]; /* own slots from an outdated claim of its former primary */
-    uint64_t overtaken[SLOT_WORDS]; /* own slots that another node has imported from that primary */
-    bool has_dropped_keys; /* it has deleted keys of lost slots since its last synchronization */
-    NodeId dropped_for;    /* the node whose claim caused that deletion */
-    bool awaits_sync;      /* it has changed its role, and has not synchronized since */
-    SimTime manual_time;   /* when it last got CLUSTER FAILOVER without FORCE or TAKEOVER, or 0 */
+    WonElection won;       /* the last election that the host has won */
+    bool is_bumped_by_fix; /* the running `--cluster fix` has sent the host CLUSTER BUMPEPOCH */
+    uint64_t inherited[SLOT_WORDS]; /* slots inherited from a primary whose claim was outdated */
+    /* The host's slots that another node has imported, after the failover, from the host's former primary. */
+    uint64_t overtaken[SLOT_WORDS];
+    bool has_dropped_keys; /* the host has deleted keys of lost slots since it last synchronized */
+    NodeId dropped_for;    /* the node whose slot claim made the host delete keys */
+    bool awaits_sync;      /* the host has changed its role, and has not synchronized since */
+    SimTime manual_time;   /* when the host last got CLUSTER FAILOVER without an option, or 0 */
     uint64_t election_offset;
-    uint64_t role_seq; /* the record of its start, or of its last change of role */
+    uint64_t role_seq; /* the record in which the host last started or changed its role */
     bool is_replica;
-    uint64_t owners[BITSET_WORDS(NODES_MAX)]; /* the other nodes with slots in its table */
+    uint64_t owners[BITSET_WORDS(NODES_MAX)]; /* the peers that have slots in the host's table */
     LastExport exported;
 } DefectHost;
 
 typedef struct DefectScan {
     const Trace *trace;
-    TraceState last; /* the final state, which defines all hosts, nodes and slot sets */
+    TraceState last; /* the state where the scan ends, which has all hosts, nodes and slot sets */
     DefectHost *hosts;
-    uint64_t fix; /* the record that began the running `fix` operation, or 0 */
+    uint64_t fix; /* the record that began the running `redis-cli --cluster fix`, or 0 */
     DefectEvents events;
-    /* PEER_PRIMARY records of replicas that are still listed with slots. */
+    /* The records in which a node marked a peer as a replica, for as long as it still lists slots for that peer. */
     ARRAY_OF(TraceRecord) demotions;
 } DefectScan;
 
-/* Adds an event and returns its text, which begins with the name of the record's host. The caller completes it. */
+/* Adds an occurrence of a defect. Returns its sentence, so far only the host's name, for the caller to complete. */
 Text *defect_add_event(DefectScan *scan, DefectKind defect, const TraceRecord *record,
                        uint32_t slot);
-/* These handle, in order: a PEER_SLOTS about the host itself, a DATA_DROPPED, and the end of an atomic import. */
+/* These three detect defects in slot claims when a host's own slots change, it drops keys, or it finishes an import. */
 void defect_take_own_slots(DefectScan *scan, const TraceRecord *record);
 void defect_check_dropped_keys(DefectScan *scan, const TraceRecord *record);
 void defect_take_import(DefectScan *scan, const TraceRecord *record);
 
-/* These handle, in order: a ROLE_CHANGED, the host's own PEER_FLAGS, a PEER_PRIMARY and a PEER_SLOTS about another
- * node, and the end of the pass. */
+/* These five detect defects in roles, in this order: when a host's role changes, when its own flags change, when a
+ * peer's primary or slots change in its table, and at the end of the trace. */
 void defect_check_stale_role(DefectScan *scan, const TraceRecord *record);
 void defect_take_own_flags(DefectScan *scan, const TraceRecord *record);
 void defect_take_peer_primary(DefectScan *scan, const TraceRecord *record);

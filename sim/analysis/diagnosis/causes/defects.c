@@ -1,4 +1,4 @@
-/* defects.c -- see defects.h. */
+/* defects.c -- This file scans a trace for the occurrences of known server defects (defects.h). */
 #include "sim/analysis/diagnosis/causes/defects.h"
 
 #include "sim/analysis/diagnosis/causes/defect_scan.h"
@@ -37,8 +37,8 @@ Text *defect_add_event(DefectScan *scan, DefectKind defect, const TraceRecord *r
     return &scan->events.items[scan->events.count - 1].text;
 }
 
-/* Marks the matching events as over. An event is deleted instead if it had no effect: it ends at the time at which it
- * began, or it is a stale role that heartbeats have corrected. */
+/* Marks the occurrences of `defect` at the record's host and in `slot` as over. One that had no effect is deleted
+ * instead: it ended in the instant in which it began, or it is a stale role that heartbeats have corrected. */
 static void end_events(DefectScan *scan, DefectKind defect, const TraceRecord *record,
                        uint32_t slot)
 {
@@ -56,7 +56,7 @@ static void end_events(DefectScan *scan, DefectKind defect, const TraceRecord *r
 
 /* --- after a failover --- */
 
-/* Detects a node that lowers its own epoch. Apart from this defect, only CLUSTER RESET does that, and then to 0. */
+/* Detects the defect lowered-epoch: a node lowers its own config epoch. Otherwise only CLUSTER RESET does, and to 0. */
 static void take_own_epoch(DefectScan *scan, const TraceRecord *record)
 {
     DefectHost *host = &scan->hosts[record->host];
@@ -69,8 +69,8 @@ static void take_own_epoch(DefectScan *scan, const TraceRecord *record)
     host->epoch = epoch;
 }
 
-/* Detects sub-replica: a heartbeat of the host's demoted primary has already moved the slots, so no claim of the
- * successor will make the host follow that successor (protocol.md §13.2). */
+/* Detects the defect sub-replica: a replica learns of a failover from its demoted primary first, and moves the slots
+ * then. The new primary's claim changes nothing more, so the replica keeps following the demoted node (§13.2). */
 static void take_primary(DefectScan *scan, const TraceRecord *record)
 {
     DefectHost *host = &scan->hosts[record->host];
@@ -98,7 +98,7 @@ static bool has_mark(const HostState *host, uint16_t slot, bool importing)
     return false;
 }
 
-/* Whether any primary has had this mark since record `seq`. */
+/* Returns whether any primary has had the IMPORTING or MIGRATING state of the record `opened` since record `seq`. */
 static bool was_open_since(const DefectScan *scan, uint64_t seq, const TraceRecord *opened)
 {
     const TraceSLOT_OPENED *mark = &opened->u.SLOT_OPENED;
@@ -118,8 +118,7 @@ static bool was_open_since(const DefectScan *scan, uint64_t seq, const TraceReco
     return was_open;
 }
 
-/* Detects a stale IMPORTING or MIGRATING mark that a replica has inherited. Such marks are recorded at its
- * promotion. */
+/* Detects a stale IMPORTING or MIGRATING state that a replica has inherited. The trace shows it only on promotion. */
 static void check_inherited_mark(DefectScan *scan, const TraceRecord *record)
 {
     const DefectHost *host = &scan->hosts[record->host];
@@ -141,8 +140,8 @@ static void check_inherited_mark(DefectScan *scan, const TraceRecord *record)
                 slot);
 }
 
-/* Detects dropped-import. A promoted Valkey replica deletes its keys in the slots of others, unless it has their
- * IMPORTING mark. A replica of Redis 8.6 never inherits the mark, and deletes those keys at its next start. */
+/* Detects the defect dropped-import. A promoted Valkey replica deletes its keys in other nodes' slots, unless it has
+ * those slots as IMPORTING. A replica of Redis 8.6 never inherits that state, and deletes the keys on restart. */
 static void check_dropped_import(DefectScan *scan, const TraceRecord *record)
 {
     const DefectHost *host = &scan->hosts[record->host];
@@ -197,8 +196,8 @@ static void take_slot_keys(DefectScan *scan, const TraceRecord *record)
     else bitset_remove(exported->returned, slot);
 }
 
-/* Detects keys lost because a promoted Redis replica trims the slots of its primary's last atomic export, unless it
- * owns them. The trim has no record, so it is inferred. */
+/* Detects keys lost because a promoted Redis replica repeats the cleanup after its primary's last atomic migration,
+ * which empties the migrated slots unless it owns them. The trace has no record of that deletion, so it is inferred. */
 static void check_trimmed_import(DefectScan *scan, const TraceRecord *record)
 {
     const DefectHost *host = &scan->hosts[record->host];
@@ -222,8 +221,8 @@ static void check_trimmed_import(DefectScan *scan, const TraceRecord *record)
     input_deinit(&input);
 }
 
-/* Detects emptied-replica: Redis 7.0 deletes the keys of lost slots without advancing its offset, so a partial
- * resynchronization does not restore them (protocol.md §6.10). */
+/* Detects the defect emptied-replica: Redis 7.0 deletes the keys of lost slots without advancing its replication
+ * offset, so a partial resynchronization does not restore them (protocol.md §6.10). */
 static void take_sync(DefectScan *scan, const TraceRecord *record)
 {
     DefectHost *host = &scan->hosts[record->host];

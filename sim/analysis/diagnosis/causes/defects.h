@@ -1,6 +1,5 @@
 /* defects.h -- This module finds the moments at which a known defect of the servers (defects.def) has occurred in a
- * run, so that a diagnosis can name it. It needs the record of the faulty step, so it finds none in a trace of level
- * 0. */
+ * run, so that a diagnosis can name it. A trace of level 0 lacks the records that show a defect. */
 #ifndef DIAGNOSIS_DEFECTS_H
 #define DIAGNOSIS_DEFECTS_H
 
@@ -12,21 +11,21 @@ typedef struct DefectEvent {
     DefectKind defect;
     SimTime time;
     HostId host;
-    uint16_t slot; /* the first slot that the host has lost, or the open slot; else SLOT_COUNT */
-    bool is_over;  /* the host has since claimed or closed that slot, or has left its primary */
+    uint16_t slot; /* the first slot that the defect took away or left open; else SLOT_COUNT */
+    bool is_over;  /* the host has since regained or closed `slot`, or has left its primary */
     Text text;     /* what happened, as a sentence */
 } DefectEvent;
 typedef ARRAY_OF(DefectEvent) DefectEvents;
 
-/* Returns the defect events up to record `seq`, in order. It reads every record up to there. */
+/* Returns the occurrences of known server defects up to record `seq`, in order. It reads every record up to there. */
 DefectEvents defect_events_find(const Trace *trace, uint64_t seq);
 void defect_events_deinit(DefectEvents *events);
 
-/* Adds a cause if the event has left a replica without its keys, which the state of the cluster does not show. */
+/* Adds a cause if the defect in `event` has left a replica without its keys, which no other state shows. */
 void defect_add_hidden_cause(Diagnosis *out, const DefectEvent *event, const TraceState *state);
 
-/* defect_list_replica_slots sets `slots` to those that the observer assigns to a replica, at an epoch that no present
- * claim exceeds (protocol.md §6.10). It returns false if there are none. */
+/* defect_list_replica_slots finds the slots that the observer's table assigns to `replica` and that no heartbeat will
+ * correct, since no present claim has a higher epoch (protocol.md §6.10). It returns false if there are none. */
 struct DiagnosisInput;
 bool defect_list_replica_slots(const struct DiagnosisInput *input, HostId observer, NodeId replica,
                                uint64_t *slots);

@@ -1,4 +1,4 @@
-/* findings.c -- the list of causes, and the names and numbers in their sentences (findings.h). */
+/* findings.c -- This file keeps the causes of a diagnosis, and formats the names and numbers in their sentences. */
 #include "sim/analysis/diagnosis/causes/findings.h"
 
 #include "sim/base/text/duration.h"
@@ -24,7 +24,7 @@ Cause *findings_add(Findings *findings, CauseKind kind, unsigned weight, const N
                        .lasts = (weight & LASTS) != 0});
     Cause *cause = &out->causes.items[out->causes.count - 1];
     for (uint32_t i = 0; nodes && i < nodes->count; i++) {
-        /* An absent node has no host of its own. */
+        /* A node that exists only as a line in another node's nodes.conf has no host to name. */
         bool is_absent =
             findings->survey->input->state.nodes.items[nodes->items[i]].origin == NODE_ABSENT;
         if (!is_absent) array_push(NULL, &cause->hosts, members[nodes->items[i]].host);
@@ -71,8 +71,8 @@ void findings_sort(Findings *findings)
     out->causes.items = sorted;
 }
 
-/* Appends the subject of an omitted cause to cause->hosts. If the host is there in another role, it moves to the end,
- * so that it appears once. */
+/* Merges an omitted cause into `cause` by appending `subject`, the host that it was about, to cause->hosts. If the host
+ * is there in another role, it moves to the end, so that it appears once. */
 static void add_subject(Cause *cause, HostId subject)
 {
     for (uint32_t i = 0; i < cause->hosts.count; i++) {

@@ -9,15 +9,17 @@
 typedef struct Findings {
     const Survey *survey;
     Diagnosis *out;
-    /* Nodes whose faults prevent a failover or a write: causes about them are decisive. */
+    /* The nodes whose faults prevent a failover or a write. A cause about one of them explains the outage. */
     uint64_t involved[BITSET_WORDS(NODES_MAX)];
-    bool is_uncertain;   /* a fault makes the outcome a matter of chance */
-    bool has_obstacle;   /* some cause is both decisive and lasting */
+    bool is_uncertain;   /* the state does not tell whether the cluster will serve or recover */
+    bool has_obstacle;   /* some cause makes requests fail or prevents a recovery, and will last */
     bool misses_replica; /* a client cannot reach a replica from which it reads */
     bool loses_keys;     /* a replica is about to copy a primary that restarted empty */
 } Findings;
 
-enum { PASSES = 0, LASTS = 1, DECISIVE = 2 }; /* bits of the `weight` of a cause */
+/* Bits for a cause: it ends by itself (no bit), it lasts until repaired, it makes requests fail or delays a
+ * recovery. */
+enum { PASSES = 0, LASTS = 1, DECISIVE = 2 };
 
 /* Builds a temporary list of nodes for findings_add, as in NODES(replica, primary). */
 #define NODES(...)                                                                                 \
@@ -28,11 +30,11 @@ enum { PASSES = 0, LASTS = 1, DECISIVE = 2 }; /* bits of the `weight` of a cause
 Cause *findings_add(Findings *findings, CauseKind kind, unsigned weight, const Nodes *nodes,
                     const char *format, ...) __attribute__((format(printf, 5, 6)));
 bool findings_have(const Findings *findings, CauseKind kind);
-/* Returns DECISIVE if one of the nodes is in Findings.involved, and otherwise 0. */
+/* Returns DECISIVE if a fault of one of the nodes prevents a failover or a write (Findings.involved), else 0. */
 unsigned findings_weight(const Findings *findings, const Nodes *nodes);
 void findings_sort(Findings *findings);
 
-/* diagnosis.c: replaces *out with all causes, the impact and the outlook. */
+/* Replaces *out with the diagnosis of the surveyed cluster: all causes, their impact on clients, and the outlook. */
 void findings_collect(Diagnosis *out, const Survey *survey, const uint64_t *hosts);
 void find_failover_causes(Findings *findings);
 void find_slot_causes(Findings *findings);
@@ -42,28 +44,29 @@ void find_network_causes(Findings *findings);
 void find_node_causes(Findings *findings);
 /* Adds causes for the hosts that do not run. The bit set `needed` has the hosts whose absence clients notice. */
 void find_downtimes(Findings *findings, const uint64_t *hosts, const uint64_t *needed);
-/* Like find_downtimes, for node lists, which show only that a node does not answer. */
+/* Adds causes for the nodes that do not answer according to pasted node lists. Clients miss those in `needed`. */
 void find_silent_nodes(Findings *findings, const uint64_t *needed);
 /* Adds a cause and returns true if the input omits nodes that may own these slots. */
 bool find_unreached_owners(Findings *findings, const uint64_t *slots);
 void find_failed_persistence(Findings *findings, NodeId node);
 void find_reported_pause(Findings *findings, NodeId node);
-/* Adds a cause if a replica that only a repair can promote would then lack the replicas for min-replicas-to-write. For
- * a primary whose replicas lag, it only sets is_uncertain. */
+/* Adds a cause if `node` is a replica that only a repair can promote, and would then have too few replicas for
+ * min-replicas-to-write. If `node` is a primary whose replicas lag, only marks the outlook as uncertain. */
 void find_missing_replicas(Findings *findings, NodeId node);
 void findings_add_sub_replica(Findings *findings, NodeId replica);
 void find_unmet_nodes(Findings *findings);
 void find_list_causes(Findings *findings);
-void find_unexplained_disagreement(Findings *findings); /* call after all other causes */
+/* Reports node lists that disagree, if the diagnosis has no other cause. Call it after all other causes are found. */
+void find_unexplained_disagreement(Findings *findings);
 void find_standalone(Findings *findings, const uint64_t *hosts);
 /* Adds the causes that only delay a recovery. Call it late, because it depends on the causes found so far. */
 void find_delays(Findings *findings);
-void find_defects(Findings *findings); /* names defects in existing causes; adds none */
+void find_defects(Findings *findings); /* attributes the causes found to known server defects */
 void summarize(Findings *findings);
 /* Diagnoses a run in which none of the chosen hosts is a cluster node. */
 void diagnose_standalone(Findings *findings, const uint64_t *hosts);
 
-/* Keeps three causes of each kind, and adds the subjects of the others to the third. */
+/* Keeps three causes of each kind. The third also names the hosts that the omitted ones were about. */
 void diagnosis_shorten(Diagnosis *diagnosis);
 
 /* --- parts of sentences; a result can be an argument of findings_add --- */
@@ -72,16 +75,16 @@ typedef struct Words {
     char chars[128];
 } Words;
 
-Words words_host(const Survey *survey, HostId host); /* "*n1*" */
-/* Names the node by its host, or as "node 500d81aa" if it is absent. */
+Words words_host(const Survey *survey, HostId host); /* the name in markup, as "*n1*" */
+/* Names the node by its host, or as "node 500d81aa" if no host of the run has that node. */
 Words words_node(const Survey *survey, NodeId node);
-Words words_hosts(const Survey *survey, const Hosts *hosts); /* "*n1*, *n2* and 5 more" */
+Words words_hosts(const Survey *survey, const Hosts *hosts); /* as "*n1*, *n2* and 5 more" */
 Words words_nodes(const Survey *survey, const Nodes *nodes);
-Words words_number(uint32_t number);      /* "two", "13" */
-Words words_capital(Words words);         /* "Two" */
-Words words_slots(const uint64_t *slots); /* "slot 5", "slots 0-999", "1200 slots" */
+Words words_number(uint32_t number); /* a word below ten ("two"), else digits ("13") */
+Words words_capital(Words words);
+Words words_slots(const uint64_t *slots); /* as "slot 5", "slots 0-999" or "1200 slots" */
 Words words_address(const AddrState *addr);
-Words words_about(SimSpan span); /* "6 s" */
+Words words_about(SimSpan span); /* a rounded duration, such as "6 s" */
 
 #define NAME(survey, node) (words_node((survey), (node)).chars)
 #define LIST(survey, list) (words_nodes((survey), (list)).chars)

@@ -1,4 +1,4 @@
-/* standalone.c -- servers without cluster mode (findings.h). */
+/* standalone.c -- This file diagnoses the servers that run without cluster mode (findings.h). */
 #include "sim/analysis/diagnosis/causes/findings.h"
 
 static Hosts list_standalone(const Survey *survey, const uint64_t *hosts)

@@ -1,4 +1,4 @@
-/* summary.c -- what clients experience, and whether the cluster will recover (findings.h). */
+/* summary.c -- This file describes what clients experience, and whether the cluster will recover (findings.h). */
 #include "sim/analysis/diagnosis/causes/findings.h"
 #include "sim/analysis/facts/slot_request.h"
 
@@ -21,8 +21,7 @@ static const Cause *find_decisive(const Diagnosis *diagnosis, CauseKind kind)
     return NULL;
 }
 
-/* Names the slots that are missing from `served`: as "the slots of *n1*" if they are whole shards, or else by
- * number. */
+/* Names the slots that are not in `served`: as "the slots of *n1*" if they are whole shards, or else by number. */
 static void append_missing(const Survey *survey, const uint64_t *served, Text *out)
 {
     uint64_t missing[SLOT_WORDS], seen[BITSET_WORDS(NODES_MAX)] = {0};
@@ -42,8 +41,7 @@ static void append_missing(const Survey *survey, const uint64_t *served, Text *o
     array_deinit(NULL, &owners);
 }
 
-/* Appends the errors with which primaries refuse requests, as in " (`OOM`)". Appends nothing if they are only
- * silent. */
+/* Appends the errors with which primaries refuse requests, as in " (`OOM`)"; nothing if they merely do not answer. */
 static void append_errors(const Survey *survey, Text *out)
 {
     enum { IS_DOWN = REFUSES_REPLICAS << 1, REDIRECTS = IS_DOWN << 1 };
@@ -92,8 +90,8 @@ static void describe_outage(const Survey *survey, const Cause *cut, Text *out)
     array_deinit(NULL, &refusing);
 }
 
-/* Returns the result of the first entry in the client's slot map that leads to no service. Its host is HOST_NONE if
- * there is no such entry. */
+/* Finds the first entry in the client's slot map that leads to a host that does not serve the request. Returns that
+ * host and what the request gets there; the host is HOST_NONE if there is no such entry. */
 static SlotResult find_stale_entry(const TraceState *state, HostId client)
 {
     const ClientMap *map = &state->hosts.items[client].client_map;
@@ -118,8 +116,7 @@ static bool uses_cluster(const Survey *survey, HostId client)
     return map->count == 0;
 }
 
-/* Describes a client whose requests wait or fail although the cluster serves every slot. Returns false if there is
- * none. */
+/* Describes a client whose requests wait or fail although the cluster serves every slot. False if there is none. */
 static bool describe_affected_client(const Survey *survey, Text *out)
 {
     const DiagnosisInput *input = survey->input;
@@ -133,7 +130,7 @@ static bool describe_affected_client(const Survey *survey, Text *out)
             continue;
         if (!uses_cluster(survey, (HostId)i)) continue;
         count++;
-        if (stale.host != HOST_NONE) continue; /* keep the first client with a stale slot map */
+        if (stale.host != HOST_NONE) continue; /* report the first client with a stale slot map */
         client = (HostId)i;
         stale = find_stale_entry(&state, client);
     }
@@ -161,8 +158,7 @@ static void describe_service(const Survey *survey, Text *out)
             "Every slot has a running primary. This old trace does not record whether it replies.");
 }
 
-/* Describes the slots whose writes fail. In an open slot only some requests fail, unless its owner refuses all
- * writes. */
+/* Describes the slots whose writes fail. In an open slot only some fail, unless its owner refuses all writes. */
 static void describe_failing_writes(const Findings *findings, Text *out)
 {
     const Survey *survey = findings->survey;
@@ -260,8 +256,8 @@ static NodeId find_primary_at_risk(const Survey *survey)
     return NODE_NONE;
 }
 
-/* Returns whether pings are likely to be late. A ping is due after half the node timeout, and is late only if gossip
- * postpones it for the other half. That is rare unless the half is at least twice GOSSIP_RESOLUTION. */
+/* Returns whether gossip is likely to postpone a ping beyond the node timeout. A ping is due after half the timeout, so
+ * it must be postponed by the other half. That is rare unless the half is at least twice GOSSIP_RESOLUTION. */
 static bool has_late_pings(const Survey *survey)
 {
     return survey_timeout(survey, survey->witness) / 2 >= 2 * GOSSIP_RESOLUTION;
@@ -307,8 +303,8 @@ void summarize_lasting_cause(Diagnosis *out)
     text_append(&out->forecast, FAULT_REMAINS);
 }
 
-/* Returns whether a primary that announces a wrong address may be replaced by chance. No node has a link to it, so only
- * its own pings prevent a suspicion, and gossip can postpone those beyond the node timeout (protocol.md §3.9). */
+/* Returns whether a primary that announces a wrong address may be failed over by chance. No node has a link to it, so
+ * only its own pings prevent a PFAIL, and gossip can postpone those beyond the node timeout (protocol.md §3.9). */
 static bool may_fail_over_by_chance(const Survey *survey, NodeId primary)
 {
     const Member *member = &survey->nodes[primary];
@@ -323,7 +319,7 @@ static bool may_fail_over_by_chance(const Survey *survey, NodeId primary)
     return false;
 }
 
-/* Returns whether the failovers that may_fail_over_by_chance allows would end the outage. */
+/* Returns whether the outage would end if late pings caused failovers of the primaries with wrong addresses. */
 static bool may_recover_by_chance(const Findings *findings)
 {
     const Survey *survey = findings->survey;
@@ -382,7 +378,7 @@ void summarize(Findings *findings)
         (!will_serve && !findings->has_obstacle && survey->witness != NODE_NONE))
         add_unknown(findings);
     if (findings->misses_replica) will_serve = false;
-    /* Nodes that are starting have no tables yet. */
+    /* If no node runs but some are starting, there is no node table yet from which to predict the outcome. */
     if (survey->witness == NODE_NONE && findings_have(findings, CAUSE_STARTING))
         findings->is_uncertain = true;
 

@@ -20,14 +20,14 @@ static Text *name_defect(Cause *cause, const char *opening, DefectKind defect)
     return &cause->defect_text;
 }
 
-/* The defect events of a run, which are read when they are first needed. */
+/* The occurrences of known server defects in a run. They are read from the trace when they are first needed. */
 typedef struct History {
     const DiagnosisInput *input;
     bool is_read;
     DefectEvents events;
 } History;
 
-/* Names the defect if it has an event at the host that is not over, in one of `slots` unless that is NULL. */
+/* Attributes the cause to `defect` if that has occurred at the host, in one of `slots` (NULL: any), and is not over. */
 static void name_event(History *history, Cause *cause, DefectKind defect, HostId host,
                        const uint64_t *slots)
 {
@@ -42,8 +42,7 @@ static void name_event(History *history, Cause *cause, DefectKind defect, HostId
     }
 }
 
-/* Like name_defect, for a state that is only consistent with the defect. `release` is the result of
- * reported_release. */
+/* Says that the cause is consistent with the defect, without proof. `release` is the server's version, 0 if unknown. */
 static Text *name_suspect(Cause *cause, DefectKind defect, uint32_t release)
 {
     Text *text = name_defect(cause, "This is consistent with", defect);
@@ -51,7 +50,7 @@ static Text *name_suspect(Cause *cause, DefectKind defect, uint32_t release)
     return text;
 }
 
-/* Returns the node's redis_version in the form of RELEASE, or else the first version in the input, or else 0. */
+/* Returns the node's redis_version as a number (7.2.4 is 7002004), else the first version in the input, else 0. */
 static uint32_t reported_release(const Lists *lists, NodeId node)
 {
     Slice text;
@@ -69,7 +68,7 @@ static uint32_t reported_release(const Lists *lists, NodeId node)
     return release;
 }
 
-/* Primaries have different epochs, so a promotion gives an epoch of at least the number of primaries. */
+/* Guesses whether the node won a failover. Primaries have distinct epochs, so a winner's is at least their number. */
 static bool may_have_been_promoted(const Survey *survey, NodeId node)
 {
     return survey->nodes[node].owned > 0 && survey->nodes[node].epoch >= survey->voters.count;
@@ -92,8 +91,8 @@ static bool list_released(const Survey *survey, NodeId node, uint64_t *slots)
     return bitset_count(slots, SLOT_WORDS) > 0;
 }
 
-/* Suspects lost-slot in node lists if the node seems to have been promoted and has a replica, perhaps its former
- * primary. */
+/* Says that the defect lost-slot may explain unowned slots in pasted node lists, if the node seems to have been
+ * promoted and has a replica, which may be its former primary. */
 static void find_lost_slot_in_lists(const Survey *survey, Cause *cause, NodeId node,
                                     const uint64_t *slots)
 {
@@ -127,8 +126,8 @@ static void find_lost_slot(const Survey *survey, History *history, Cause *cause)
 
 /* --- fix-deletes-keys: the tool gives an open slot to its target before the keys (protocol.md §9.14) --- */
 
-/* Warns if `--cluster fix` could delete keys. The tool gives the slot to the node with the most keys, which node lists
- * do not show. A target that already has the highest epoch is safe, since it announces nothing. */
+/* Warns if `--cluster fix` could delete keys of an open slot: it gives the slot to the node with the most keys, which
+ * node lists do not show. A target that already has the highest epoch is safe, as it broadcasts no new claim. */
 static void find_unsafe_fix(const Survey *survey, Cause *cause)
 {
     if (cause->hosts.count < 2) return;
@@ -179,8 +178,8 @@ static void find_stale_mark(const Survey *survey, History *history, Cause *cause
 
 /* --- sub-replica and stale-role: a replica follows its demoted primary --- */
 
-/* Names the defect that left a replica following another replica. The range of releases also excludes Valkey, whose
- * redis_version is 7.2.4. */
+/* Names the defect that left a replica following another replica. For node lists it is suspected only in Redis 7.2.8 to
+ * 8.8, which also rules out Valkey, whose redis_version is 7.2.4. */
 static void find_sub_replica(const Survey *survey, History *history, Cause *cause)
 {
     const Lists *lists = survey->input->lists;
@@ -212,7 +211,7 @@ static void find_unelected(const Survey *survey, History *history, Cause *cause)
 
 /* --- slot-on-replica --- */
 
-/* Node lists show a replica with the epoch of its primary, so for them this defect can only be suspected. */
+/* Names the defect that leaves slots on a replica. Node lists hide a replica's own epoch, so they only suggest it. */
 static void find_slot_on_replica(const Survey *survey, History *history, Cause *cause)
 {
     HostId host = cause->hosts.items[0];

@@ -1,4 +1,4 @@
-/* why_failover.c -- why no replica replaces a primary that is lost, or not yet (findings.h). */
+/* why_failover.c -- This file finds out why no replica replaces a failed primary, or why none has yet (findings.h). */
 #include "sim/analysis/diagnosis/causes/findings.h"
 
 #include "sim/base/text/duration.h"
@@ -67,8 +67,7 @@ static bool find_too_few_voters(Findings *findings)
     return are_too_few;
 }
 
-/* Returns whether the voter would take far longer than the node timeout to suspect the primary, as when its clock was
- * set back. */
+/* Returns whether the voter needs far longer than the node timeout to suspect the primary, as with a wrong clock. */
 static bool is_blind(const Survey *survey, NodeId voter, NodeId primary)
 {
     return survey_suspects_in(survey, voter, primary) > 2 * survey_timeout(survey, voter) + SIM_SEC;
@@ -268,8 +267,8 @@ static void find_wait(Findings *findings, NodeId primary)
     }
 }
 
-/* Returns whether one late ping could complete the quorum against a primary that other voters already suspect. A voter
- * without its own link hears only the primary's pings, which gossip can make rare (§3.9). */
+/* Returns whether one more voter could suspect the primary by chance, and so complete the quorum for FAIL. A voter
+ * without its own link to the primary hears only that node's pings, which gossip can make rare (§3.9). */
 static bool may_fail_by_chance(const Survey *survey, NodeId primary)
 {
     uint32_t suspecting = 0, unlinked = 0;
@@ -306,7 +305,7 @@ void find_failover_causes(Findings *findings)
             find_bars(findings, replica, primary, is_detected);
     }
     if (bitset_count(findings->involved, BITSET_WORDS(NODES_MAX)) > 0) return;
-    /* No shard is lost, so a primary that will not serve has a fault in its own links. */
+    /* Every shard has a usable primary, so if one will not serve, blame the faults of that primary's own links. */
     for (EACH_NODE(primary, &survey->voters)) {
         NodeId future_owner = survey_future_owner(survey, primary, SLOTS_EMPTY);
         if (!survey->nodes[future_owner].will_serve &&

@@ -1,5 +1,4 @@
-/* why_list_members.c -- This file finds the nodes of a real cluster that do not know the other nodes (findings.h,
- * lists.h). */
+/* why_list_members.c -- This file finds the nodes of a real cluster that do not know the other nodes (findings.h). */
 #include "sim/analysis/diagnosis/lists/list_problems.h"
 
 #include <string.h>
@@ -29,7 +28,7 @@ static void find_lone_node(Findings *findings)
                  NAME(survey, survey->witness));
 }
 
-/* Whether the table of an outsider has owners for exactly the slots that the members have. */
+/* Returns whether a node outside the cluster has owners in its table for exactly the slots that the cluster covers. */
 static bool lists_same_slots(const Survey *survey, NodeId node)
 {
     uint64_t listed[SLOT_WORDS] = {0};
@@ -41,8 +40,8 @@ static bool lists_same_slots(const Survey *survey, NodeId node)
     return true;
 }
 
-/* Finds the first outsider that claims slots of a node which it does not know, and that node. Returns false if there is
- * no such pair. */
+/* Finds the first node outside the cluster (*outsider) that claims slots of a node that it does not know (*rival).
+ * Returns false if there is no such pair. */
 static bool find_rivals(const Survey *survey, NodeId *outsider, NodeId *rival)
 {
     NodeId *owners = mem_alloc(NULL, SLOT_COUNT * sizeof(*owners));
@@ -116,8 +115,8 @@ static void find_reset(Findings *findings, NodeId node)
                  NAME(survey, node));
 }
 
-/* Detects an owner of slots that knows none of the running nodes. The others must list exactly these slots for it,
- * since only then is a MEET safe. */
+/* Reports an owner of slots that knows none of the running nodes, as after a start with an old nodes.conf. Those nodes
+ * must list exactly its slots for it, since only then is CLUSTER MEET a safe repair. */
 static void find_old_table(Findings *findings, NodeId node)
 {
     const Survey *survey = findings->survey;

@@ -1,5 +1,4 @@
-/* why_list_writes.c -- why a primary of a real cluster refuses or holds writes, as INFO and its configuration show
- * (findings.h, lists.h). */
+/* why_list_writes.c -- This file finds in INFO and the configuration why a real primary refuses or pauses writes. */
 #include "sim/analysis/diagnosis/lists/lists.h"
 
 void find_failed_persistence(Findings *findings, NodeId node)
@@ -44,7 +43,7 @@ void find_missing_replicas(Findings *findings, NodeId node)
 {
     const Survey *survey = findings->survey;
     const Member *member = &survey->nodes[node];
-    /* The lists show enough replicas, but INFO shows that they lag, and not whether they catch up. */
+    /* The outlook is uncertain if a primary refuses writes only because its replicas lag: they may catch up. */
     findings->is_uncertain |= member->is_primary && member->refuses & REFUSES_REPLICAS &&
                               !(member->will_refuse & REFUSES_REPLICAS) &&
                               survey_state(survey, node)->observed.condition & CONDITION_NOREPLICAS;

@@ -5,15 +5,15 @@
 /* --- nodes that do not answer --- */
 
 typedef enum Symptom {
-    SYMPTOM_FLAGGED, /* the input has no link states */
+    SYMPTOM_FLAGGED, /* the node is flagged as failing, and the input has no link states that would say more */
     SYMPTOM_OMITTED,
     SYMPTOM_CLOSED,
     SYMPTOM_SILENT,
     SYMPTOM_COUNT
 } Symptom;
 
-/* A link to a crashed process shows as `connected` for a moment in each attempt, so one list with `disconnected` is
- * enough for SYMPTOM_CLOSED. */
+/* Returns how the node lists show a node that does not answer. A link to a crashed process is `connected` for a moment
+ * in each attempt to reconnect, so one list with `disconnected` is enough for SYMPTOM_CLOSED. */
 static Symptom symptom_of(const Lists *lists, NodeId node)
 {
     if (lists->twin->nodes.items[node].is_omitted) return SYMPTOM_OMITTED;
@@ -123,8 +123,8 @@ static void find_broken_replica(Findings *findings, NodeId node)
     }
 }
 
-/* Finds the slots that `node` attributes to a node which does not claim them, and whose epoch is not lower than that of
- * the real owner (protocol.md §6.10). Returns false if there are none. */
+/* Finds the slots for which the table of `node` has a wrong owner, with an epoch not lower than that of the real owner
+ * (protocol.md §6.10). Returns false if there are none. */
 static bool list_wrong_owners(const Survey *survey, NodeId node, uint64_t *slots)
 {
     bool has_any = false;
@@ -198,14 +198,14 @@ static void find_uncertainty(Findings *findings)
         else is_stuck = true;
     }
     findings->is_uncertain |= is_open && !is_stuck && !has_gap;
-    /* The owners of the missing slots may be the nodes in the unfinished handshakes. */
+    /* The outlook is uncertain if the uncovered slots may belong to nodes whose handshakes have not finished. */
     findings->is_uncertain |= has_gap && !is_stuck &&
                               findings_have(findings, CAUSE_STUCK_HANDSHAKE) &&
                               !lists_are_complete(survey);
 }
 
-/* Reports the nodes whose cluster_state:fail contradicts their table. If there is a lasting outage anyway, that state
- * is assumed to be a later stage of the outage. */
+/* Reports the nodes that report cluster_state:fail although their node list implies ok. If there is a lasting outage
+ * anyway, reports nothing: CLUSTER INFO is then assumed to be from a later stage of that outage. */
 static void find_contradiction(Findings *findings)
 {
     const Survey *survey = findings->survey;

@@ -1,11 +1,11 @@
-/* why_network.c -- partitions, cut and degraded links, firewalls and addresses (findings.h). */
+/* why_network.c -- This file finds the causes in the network: partitions, bad links, firewalls and addresses. */
 #include "sim/analysis/diagnosis/causes/findings.h"
 
 #include "sim/base/text/duration.h"
 
-#define SEVERE_LOSS_PPM 100000 /* from this loss rate, retransmissions can exceed a node timeout */
+#define SEVERE_LOSS_PPM 100000 /* from this packet loss on, delays can exceed a node timeout */
 
-/* Returns the members that are on these hosts. The caller frees the list. */
+/* Returns the nodes of the cluster that are on the hosts in the bit set. The caller frees the list. */
 static Nodes members_among(const Survey *survey, const uint64_t *hosts)
 {
     Nodes nodes = {0};
@@ -66,7 +66,7 @@ static void find_minority(Findings *findings)
     array_deinit(NULL, &nodes);
 }
 
-/* Removes from `nodes` those that do not run, or that share no side with a node of `others`. */
+/* Removes from `nodes` those that do not run, or that a partition separates from all nodes of `others`. */
 static void keep_connected(const Survey *survey, Nodes *nodes, const Nodes *others)
 {
     uint64_t sides[BITSET_WORDS(NODES_MAX)] = {0};
@@ -81,7 +81,7 @@ static void keep_connected(const Survey *survey, Nodes *nodes, const Nodes *othe
     nodes->count = kept;
 }
 
-/* Reports a one-way or partial cut. A full cut that separates sides is reported by find_minority. */
+/* Reports a network cut that is one-way, or whose ends other nodes still connect. find_minority reports partitions. */
 static void find_cut(Findings *findings, const NetRuleState *rule)
 {
     const Survey *survey = findings->survey;
@@ -219,7 +219,7 @@ static bool announces_wrongly(const Survey *survey, NodeId node, ServerPort port
     return false;
 }
 
-/* Returns whether another node could reach this one, but has its old address and will not learn the new one. */
+/* Returns whether another node could connect to `node`, but has its old address and will not learn the new one. */
 static bool is_not_found(const Survey *survey, NodeId node)
 {
     HostId host = survey->nodes[node].host;

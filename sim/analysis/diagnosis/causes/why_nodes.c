@@ -63,7 +63,7 @@ void find_downtimes(Findings *findings, const uint64_t *hosts, const uint64_t *n
             if (!bitset_has(hosts, host) || downtime_of(survey, (HostId)host) != downtime) continue;
             array_push(NULL, &down, (HostId)host);
             is_decisive |= bitset_has(needed, host);
-            /* The prediction treats a machine that is still booting as down, so it may be wrong. */
+            /* The forecast counts a machine that is still booting as down, so a predicted outage is uncertain. */
             findings->is_uncertain |=
                 survey->input->details[host].starts_in > 0 && !survey->majority_serves;
         }
@@ -207,8 +207,8 @@ static void find_replicating_primary(Findings *findings, NodeId node)
         NAME(survey, node), NAME(survey, source));
 }
 
-/* Returns whether the primary may have replaced a node that is absent. A node with epoch 0 is most likely new, and has
- * never had slots. */
+/* Returns whether the primary may have taken over from a node that is now down or cut off. A node with epoch 0 does not
+ * count: it is most likely new, and has never had slots. */
 static bool may_have_replaced_any(const Survey *survey, NodeId primary)
 {
     for (EACH_NODE(node, &survey->members)) {

@@ -1,5 +1,4 @@
-/* why_slots.c -- slots without an owner, with two owners or half migrated, and primaries that refuse
- * writes (findings.h). */
+/* why_slots.c -- This file finds unowned, doubly owned and open slots, and the primaries that refuse writes. */
 #include "sim/analysis/diagnosis/causes/defects.h"
 #include "sim/analysis/diagnosis/causes/findings.h"
 #include "sim/base/runs.h"
@@ -109,8 +108,8 @@ static NodeId marked_by(const Survey *survey, NodeId node)
     return survey->nodes[node].primary == NODE_NONE ? node : survey->nodes[node].primary;
 }
 
-/* Adds the other nodes that import the slot, as after a second attempt with another target. The source redirects no
- * request to them. */
+/* Adds to an open slot's cause the nodes besides `target` that import it, as after a second attempt to migrate it. The
+ * source redirects no request to them. */
 static void add_other_importers(const Survey *survey, NodeId source, NodeId target, Cause *cause)
 {
     Nodes others = {0};
@@ -150,7 +149,7 @@ static void find_migrating(Findings *findings, NodeId source, const OpenSlotStat
     const Member *target = &survey->nodes[open->peer];
     if (!is_split || !lasts || target->runs || survey->input->lists) return;
     bitset_add(findings->involved, open->peer);
-    /* A target that has lost its slots was replaced by a replica, which has the keys. */
+    /* Say that only the dead target has the moved keys, unless it has a replica or has lost its slots to one. */
     if (target->is_primary && target->first_replica == NODE_NONE &&
         (target->owned > 0 || target->epoch == 0))
         text_append(&cause->text, " The keys that have moved %s only on %s.",
@@ -204,7 +203,7 @@ static void find_few_replicas(Findings *findings, NodeId node)
     }
     bitset_add(findings->involved, node);
     for (EACH_REPLICA(replica, survey, node)) bitset_add(findings->involved, replica);
-    /* A former primary that this node has replaced would return as its replica. */
+    /* A primary that `node` has replaced in a failover would return as its replica, so its absence is a cause too. */
     for (EACH_NODE(former, &survey->members)) {
         if (survey_may_have_replaced(survey, node, former)) bitset_add(findings->involved, former);
     }
@@ -229,7 +228,7 @@ static void find_full_disk(Findings *findings, NodeId node)
         result = "It cannot persist writes, so it refuses them.";
     else if (refuses) result = "It will refuse writes as soon as it cannot persist one.";
     else if (!member->is_primary) result = "It cannot store a copy of the data of its primary.";
-    /* Whether the server exits depends on the writes that clients send. */
+    /* If a failed AOF write would make the server exit, the outlook depends on whether clients send writes. */
     bool is_needed = config->min_replicas_to_write > 0 || refuses;
     findings->is_uncertain |= exits && member->runs && is_needed;
     findings_add(findings, CAUSE_DISK_FULL,

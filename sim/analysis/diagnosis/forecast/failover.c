@@ -1,5 +1,5 @@
-/* failover.c -- which primaries will be marked FAIL, and which replicas will replace them
- * (survey.h; protocol.md §5.1 to §5.5, §6.1 to §6.6). */
+/* failover.c -- This file predicts which primaries will be marked FAIL, and which replicas will replace them (survey.h;
+ * protocol.md §5.1 to §5.5, §6.1 to §6.6). */
 #include "sim/analysis/diagnosis/forecast/survey.h"
 
 #include "sim/cluster/fast/cron_due.h"
@@ -10,8 +10,8 @@
 #include <stdlib.h>
 
 #define TICK         (100 * SIM_MS)
-#define VOTES_DUE_MS 300     /* votes that have not arrived by then were refused */
-#define REPORT_DELAY SIM_SEC /* failure reports travel with the next heartbeats */
+#define VOTES_DUE_MS 300     /* votes still missing this long after the request count as refused */
+#define REPORT_DELAY SIM_SEC /* the time for a failure report to spread with the next heartbeats */
 
 static SimSpan until_ms(const Survey *survey, NodeId node, uint64_t clock_ms)
 {
@@ -23,8 +23,7 @@ static bool is_flagged(const Survey *survey, NodeId observer, NodeId node, uint1
     return (survey_belief(survey, observer, node)->flags & flags) != 0;
 }
 
-/* Returns whether another node answers at the node's address, so that the observer drops the address and stops pinging
- * (§4.2). */
+/* Returns whether another node answers at the address of `node`, so that the observer stops pinging it (§4.2). */
 static bool loses_address(const Survey *survey, NodeId observer, NodeId node)
 {
     const Belief *belief = survey_belief(survey, observer, node);
@@ -40,7 +39,7 @@ bool survey_will_suspect(const Survey *survey, NodeId observer, NodeId node)
 {
     if (observer == node || matrix_has(&survey->links, observer, node)) return false;
     if (!survey->nodes[observer].has_process) return !matrix_has(&survey->hears, observer, node);
-    /* Only a pong on the observer's own link clears a flag, but any packet from the node prevents a new flag. */
+    /* An existing PFAIL or FAIL stays: only a pong on the observer's own link clears it, and that link is down. */
     if (is_flagged(survey, observer, node, FLAG_PFAIL | FLAG_FAIL)) return true;
     return survey_belief(survey, observer, node)->known &&
            !matrix_has(&survey->hears, observer, node) && !loses_address(survey, observer, node);
@@ -90,7 +89,7 @@ static bool may_report(const Survey *survey, NodeId node)
            !rule_on(&survey_details(survey, node)->rules, RULE_REPORTS_ONLY_SLOTTED);
 }
 
-/* Fills `reporters` with the primaries that will report the node; returns the time until a quorum, or SPAN_NEVER. */
+/* Fills `reporters` with the primaries that will report the node as failing. Returns the time until a quorum does. */
 static SimSpan find_reporters(const Survey *survey, NodeId node, uint64_t *reporters)
 {
     ARRAY_OF(SimSpan) times = {0};
@@ -167,9 +166,9 @@ static void predict_marks(Survey *survey, NodeId node)
         member->failed_in = 0;
 }
 
-/* A voter without its own link to a node hears only that node's pings. Gossip can postpone those beyond the node
- * timeout (§3.9), and the voter never clears the resulting flag. Then a quorum marks the node FAIL, or a voter that
- * needs the node for its majority stops serving. */
+/* Counts the voters that have no link to the node, and so hear only its pings. Gossip can postpone those beyond the
+ * node timeout (§3.9), and such a voter never clears the resulting PFAIL. The node is at risk if these voters are a
+ * quorum for FAIL, or if one of them needs the node for its majority and would stop serving. */
 bool survey_is_at_risk(const Survey *survey, NodeId node)
 {
     uint32_t others = 0, unlinked = 0;
@@ -195,7 +194,7 @@ bool survey_is_stale(const Survey *survey, NodeId replica, SimSpan later)
     if (link.repl_link_up) {
         uint32_t timed_out_s = link.repl_last_io_s + details->config.repl_timeout_s + 1;
         if (survey_sync_problem(survey, replica, member->primary) == SYNC_WORKS) return false;
-        /* The age of the data restarts when the replica closes a silent link. */
+        /* After repl-timeout the replica closes its silent link, and the age of its data counts from then on. */
         if (then_ms / 1000 >= timed_out_s) link = (NodeFacts){.repl_down_since_s = timed_out_s};
     }
     return election_is_data_too_old(&details->config, &link, then_ms);
@@ -207,7 +206,7 @@ static uint32_t count_votes(const Survey *survey, NodeId replica, NodeId primary
     for (EACH_NODE(owner, &survey->voters)) {
         NodeId voter = survey->nodes[owner].successor;
         if (voter == NODE_NONE || owner == primary) voter = owner;
-        /* The request and the vote each travel on the link that their sender has opened. */
+        /* A vote needs the links in both directions: the request and the vote each use their sender's outbound link. */
         votes += matrix_has(&survey->links, replica, voter) &&
                  matrix_has(&survey->links, voter, replica) &&
                  matrix_has(&survey->marks, primary, voter);
@@ -262,7 +261,7 @@ static SimSpan judge_replica(Survey *survey, NodeId replica, NodeId primary)
     return wins_in;
 }
 
-/* Chooses the replica that will replace the primary first. Returns false if none will. */
+/* Predicts which replica will be the first to win an election for this primary. Returns false if none will. */
 static bool predict_election(Survey *survey, NodeId primary)
 {
     Member *member = &survey->nodes[primary];
@@ -271,7 +270,7 @@ static bool predict_election(Survey *survey, NodeId primary)
         SimSpan wins_in = judge_replica(survey, replica, primary);
         if (survey->nodes[replica].bars != 0) continue;
         if (member->successor != NODE_NONE && member->replaced_in <= wins_in) continue;
-        /* The FAIL flag of a primary that has returned is cleared, perhaps before the election. */
+        /* If the primary is reachable again, its FAIL flag may be cleared before the replica can win. */
         bool is_back = !member->is_lost && matrix_has(&survey->links, replica, primary);
         if (is_back && survey_clears_in(survey, replica, primary) < wins_in) continue;
         member->successor = replica;
@@ -299,7 +298,7 @@ void survey_predict_failovers(Survey *survey)
         predict_marks(survey, node);
         survey->nodes[node].is_lost = is_lost(survey, node);
     }
-    /* A promoted replica votes, which can decide the election of another one. */
+    /* Repeat until nothing changes: a promoted replica becomes a voter, which can decide another shard's election. */
     for (bool has_changed = true; has_changed;) {
         has_changed = false;
         for (EACH_NODE(node, &survey->voters)) {

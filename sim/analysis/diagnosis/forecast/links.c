@@ -1,4 +1,4 @@
-/* links.c -- This file predicts which links of the cluster bus will work, and the sides that they form (survey.h).
+/* links.c -- This file predicts which links of the cluster bus will work, and so the sides of any partition.
  *
  * A node learns an address from a ping of the node that has it, and from gossip about a node that it does not know or
  * cannot reach (protocol.md §4.4, §4.5). */
@@ -6,7 +6,7 @@
 
 #include "sim/config/rule.h"
 
-#define LEARNING_ROUNDS 6 /* each round doubles the distance over which an address has spread */
+#define LEARNING_ROUNDS 6 /* rounds of simulated gossip; each spreads an address twice as far */
 
 NodeId survey_handshake_partner(const Survey *survey, NodeId node, const HandshakeState *handshake)
 {
@@ -24,8 +24,7 @@ static void set_link(Survey *survey, NodeId from, NodeId to)
     bitset_add(matrix_row(&survey->hears, to), from);
 }
 
-/* Returns whether the link works with the address that `from` has now. A starting node is assumed to know all
- * addresses. */
+/* Returns whether `from` can reach `to` at the address in its present table. A starting node counts as knowing all. */
 static bool has_link(const Survey *survey, NodeId from, NodeId to)
 {
     HostId a = survey->nodes[from].host, b = survey->nodes[to].host;
@@ -127,8 +126,8 @@ void survey_find_links(Survey *survey)
     array_deinit(NULL, &queue);
 }
 
-/* Chooses a node of the main side, which has the most primaries with slots, and then the most nodes. Within the side,
- * it prefers an owner of slots, then more links, then fewer cuts. */
+/* Chooses Survey.witness, the node that represents the majority side: the side of a partition with the most primaries
+ * with slots, and then the most nodes. There it prefers an owner of slots, then more links, then fewer cuts. */
 void survey_find_witness(Survey *survey)
 {
     uint64_t *weight = mem_alloc(NULL, survey->node_count * sizeof(*weight)), best = 0;

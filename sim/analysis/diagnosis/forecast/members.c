@@ -1,4 +1,4 @@
-/* members.c -- which nodes form the cluster, what each of them is, and who owns each slot (survey.h). */
+/* members.c -- This file finds the nodes that form the cluster, their roles, and the owner of each slot (survey.h). */
 #include "sim/analysis/diagnosis/forecast/survey.h"
 
 #include "sim/cluster/clusterstate.h"
@@ -74,7 +74,8 @@ static void join_acquainted(const Survey *survey, NodeId *parent, NodeId node)
     }
 }
 
-/* Returns the group of the process in `hosts` whose table has the most slots, and then the most nodes. */
+/* Chooses among the groups of nodes that know each other the cluster to diagnose: the group of that node in `hosts`
+ * whose table has the most slots, and then the most nodes. */
 static NodeId choose_group(const Survey *survey, NodeId *parent, const uint64_t *hosts)
 {
     NodeId best = NODE_NONE;
@@ -108,8 +109,8 @@ static bool has_slots(const Survey *survey, NodeId *parent, NodeId group)
     return false;
 }
 
-/* A node that is down belongs to the cluster as long as a member lists it. If no process lists any slots, membership
- * cannot be inferred, and all nodes that are down count. */
+/* Finds the nodes of the cluster. One that is down belongs to it as long as a member lists it. If no node's table has
+ * any slots, membership cannot be inferred, and all nodes that are down count. */
 void survey_find_members(Survey *survey, const uint64_t *hosts)
 {
     NodeId *parent = mem_alloc(NULL, survey->node_count * sizeof(*parent));
@@ -135,8 +136,8 @@ void survey_find_members(Survey *survey, const uint64_t *hosts)
 
 /* --- roles and slots --- */
 
-/* Returns the table entry for `node` with the highest epoch on one side (NODE_NONE: on any side). The entry of the
- * witness wins a tie. */
+/* Returns the belief about `node` with the highest epoch among the nodes on one side of a partition (NODE_NONE: all
+ * nodes). In a tie it is that of Survey.witness, which represents the majority side. */
 static const Belief *recall(const Survey *survey, NodeId side, NodeId node)
 {
     const Belief *best = NULL;
@@ -152,7 +153,7 @@ static const Belief *recall(const Survey *survey, NodeId side, NodeId node)
     return best;
 }
 
-/* Enters a claim in `table` wherever it beats the present one. Of claims with equal epochs, the first stays. */
+/* Makes `node` the owner in `table` of each slot in `set`, unless the slot's owner has an equal or higher epoch. */
 static void claim_slots(const Survey *survey, NodeId *table, uint64_t *epochs, NodeId node,
                         SlotsId set, uint64_t epoch)
 {
@@ -168,8 +169,8 @@ static void claim_slots(const Survey *survey, NodeId *table, uint64_t *epochs, N
     }
 }
 
-/* Fills `owner` and `newest`. `owner` uses the own claims of the nodes on the majority side, and that side's table
- * entries for the other nodes. */
+/* Computes each slot's owner as the majority side knows it (survey->owner), and across all sides (survey->newest). For
+ * the former, nodes on that side count with their own claims, and other nodes with what that side believes of them. */
 static void fill_tables(Survey *survey)
 {
     NodeId side = survey->witness == NODE_NONE ? NODE_NONE : survey->nodes[survey->witness].side;

@@ -1,4 +1,4 @@
-/* paths.c -- which connections the addresses and the network rules allow (survey.h). */
+/* paths.c -- This file finds out which connections the addresses, cuts and firewalls allow (survey.h). */
 #include "sim/analysis/diagnosis/forecast/survey.h"
 
 static void add_pairs(Matrix *matrix, const uint64_t *from, const uint64_t *to)
@@ -23,7 +23,7 @@ static bool listens_at(const Survey *survey, HostId host, const AddrState *at, S
     bool has_port = port_of(own, port) == port_of(at, port) ||
                     (port == PORT_CLIENTS && at->port != 0 && at->port == own->other_port);
     if (state->status == PROCESS_NEVER || !has_port) return false;
-    /* A name resolves to the host that announces it. */
+    /* A host name, as opposed to an IP, resolves to the host that announces that name. */
     return addr_same_ip(addr_is_name(at) ? &survey->input->details[host].announced : own, at);
 }
 
@@ -41,7 +41,7 @@ static HostId *find_listeners(const Survey *survey, ServerPort port)
     return listener;
 }
 
-/* TCP needs both directions, so a one-way cut stops a connection as a full one does. */
+/* Finds the listening hosts, cuts and firewalls. A one-way cut counts as full, as TCP needs both directions. */
 void survey_find_paths(Survey *survey)
 {
     const TraceState *state = &survey->input->state;
@@ -65,8 +65,8 @@ void survey_find_paths(Survey *survey)
     }
 }
 
-/* Returns the host that a connection to the address reaches, given the published ports. `direct` is the host that
- * listens at the address itself. */
+/* Returns the host that a connection to the address reaches through any port mappings (NAT), or HOST_NONE. `direct` is
+ * the host that listens at the address itself. */
 static HostId route_to(const Survey *survey, HostId from, const AddrState *at, ServerPort port,
                        HostId direct)
 {

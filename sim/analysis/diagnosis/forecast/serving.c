@@ -1,4 +1,4 @@
-/* serving.c -- which slots the clients can use now, and which they will (survey.h). */
+/* serving.c -- This file finds the slots that clients can use, now and in the future (survey.h). */
 #include "sim/analysis/diagnosis/forecast/survey.h"
 
 #include <string.h>
@@ -18,13 +18,13 @@ const OpenSlotState *survey_open_slot(const Survey *survey, NodeId node, uint16_
     return NULL;
 }
 
-/* Source and target both reply TRYAGAIN if they lack one of the keys of a request, wherever that key is (§9.4). */
+/* Multi-key requests can fail in any slot that its owner migrates: an end that lacks a key replies TRYAGAIN (§9.4). */
 bool survey_is_slot_split(const Survey *survey, NodeId source, const OpenSlotState *open)
 {
     NodeId owner = survey->owner[open->slot];
     if (open->importing || owner == NODE_NONE) return false;
     return owner == source ||
-           survey->nodes[owner].successor == source; /* Valkey replicates the marks */
+           survey->nodes[owner].successor == source; /* Valkey replicas inherit MIGRATING */
 }
 
 static void remove_split_slots(const Survey *survey, NodeId node, uint64_t *slots)
@@ -51,7 +51,7 @@ bool survey_client_reaches(const Survey *survey, HostId client, NodeId node)
            survey_stays_connected(survey, client, host, PORT_CLIENTS);
 }
 
-/* Member.refuses is checked too, since it includes refusals that begin only with the server's next tick. */
+/* Also counts the refusals (Member.refuses) that the server will begin only with its next periodic check. */
 bool survey_accepts_writes(const Survey *survey, NodeId node)
 {
     const Member *member = &survey->nodes[node];
@@ -104,7 +104,7 @@ static void serve_client(const Survey *survey, HostId client, SlotService *prese
     }
 }
 
-/* Counts a slot as unserved if a node ignores its new owner, since that node never redirects clients there. */
+/* Counts a slot as unserved if a node that still imports it ignores its new owner, and so misdirects clients. */
 static void remove_blocked_slots(Survey *survey)
 {
     for (EACH_NODE(node, &survey->members)) {

@@ -1,4 +1,4 @@
-/* side_effects.c -- how the handling of one fault ends another (survey.h; protocol.md §2.10, §6.7). */
+/* side_effects.c -- This file predicts outages that a failover or an exit ends as a side effect (§2.10, §6.7). */
 #include "sim/analysis/diagnosis/forecast/survey.h"
 
 #include "sim/config/rule.h"
@@ -48,7 +48,7 @@ static SimSpan exits_in(const Survey *survey, NodeId node)
 /* Returns the time until all slots would be served if this node's process exited now, or SPAN_NEVER. */
 static SimSpan served_without(const Survey *survey, NodeId node)
 {
-    DiagnosisInput input = *survey->input; /* shares everything but the list of hosts */
+    DiagnosisInput input = *survey->input; /* a shallow copy; only the hosts are changed */
     uint64_t members[BITSET_WORDS_HOSTS] = {0};
     size_t size = input.state.hosts.count * sizeof(HostState);
     HostState *hosts = memcpy(mem_alloc(NULL, size), input.state.hosts.items, size);

@@ -1,10 +1,10 @@
-/* states.c -- the cluster state that each primary will reach (survey.h; protocol.md §5.6, §5.7). */
+/* states.c -- This file predicts the cluster_state that each primary will reach (protocol.md §5.6, §5.7). */
 #include "sim/analysis/diagnosis/forecast/survey.h"
 
 #include "sim/cluster/clusterstate.h"
 #include "sim/config/rule.h"
 
-#define PROPAGATION_DELAY (200 * SIM_MS) /* until all nodes see a change of the state */
+#define PROPAGATION_DELAY (200 * SIM_MS) /* the time until all nodes see a new cluster_state */
 
 /* --- who takes whose place --- */
 
@@ -24,8 +24,8 @@ bool survey_may_have_replaced(const Survey *survey, NodeId node, NodeId former)
            member->epoch < survey->nodes[node].epoch;
 }
 
-/* A node normally learns a claim from its owner. A node with an outdated claim of its own also gets an UPDATE from any
- * node that knows the newer one (§6.11). */
+/* A node normally learns of a slot's new owner from that owner. If the node itself still claims the slot, it also gets
+ * an UPDATE from any node that knows the newer claim (§6.11). */
 bool survey_learns_of(const Survey *survey, NodeId node, NodeId future_owner, bool is_own_claim)
 {
     if (node == future_owner || matrix_has(&survey->hears, node, future_owner)) return true;
@@ -48,7 +48,7 @@ static NodeId table_of(const Survey *survey, NodeId node)
 typedef struct View {
     uint64_t owners[BITSET_WORDS(NODES_MAX)];
     uint64_t covered[SLOT_WORDS];
-    uint32_t listed; /* slots in its table */
+    uint32_t listed; /* the number of slots that have an owner in the node's table */
     SimSpan complete_in;
 } View;
 
@@ -74,7 +74,7 @@ static void read_table(const Survey *survey, NodeId node, View *view)
     }
 }
 
-/* Returns whether the slots that the node's table lacks will be claimed by nodes that it hears. */
+/* Returns whether every slot without an owner in the node's table will be claimed by a peer that it hears from. */
 static bool will_cover(const Survey *survey, NodeId node, View *view)
 {
     if (view->listed == SLOT_COUNT) return true;
@@ -98,7 +98,7 @@ static bool will_cover(const Survey *survey, NodeId node, View *view)
     return bitset_count(view->covered, SLOT_WORDS) == SLOT_COUNT;
 }
 
-/* Whether `node` assigns the slot to a replica that announces itself as a primary, and redirects to the owner. */
+/* Returns whether `node` lists the slot for a replica that wrongly calls itself a primary, and so redirects onwards. */
 static bool lists_unelected_primary(const Survey *survey, NodeId node, uint16_t slot)
 {
     for (EACH_NODE(other, &survey->members)) {
@@ -111,8 +111,8 @@ static bool lists_unelected_primary(const Survey *survey, NodeId node, uint16_t 
     return false;
 }
 
-/* Returns an imported slot whose new owner the node misses, or SLOT_COUNT. An importing node ignores all claims of the
- * slot, so it misses a failover of the source (§9.8). */
+/* Returns a slot that the node imports and whose new owner it will not learn, or SLOT_COUNT. An importing node ignores
+ * all claims of the slot, so it misses a failover of the migration's source (§9.8). */
 static uint32_t find_blocked_slot(const Survey *survey, NodeId node)
 {
     const OpenSlotStates *open = &survey_state(survey, node)->open_slots;
@@ -124,7 +124,7 @@ static uint32_t find_blocked_slot(const Survey *survey, NodeId node)
         SlotsId listed = survey_belief(survey, node, owner)->slots;
         if (survey->nodes[owner].successor != NODE_NONE) return slot;
         if (bitset_has(input_slots(survey->input, listed), slot)) continue;
-        /* A former owner that still is a working primary keeps the slot covered. */
+        /* The slot stays covered in the importer's table if that lists it for a source that still owns other slots. */
         NodeId source = open->items[i].peer;
         listed = survey_belief(survey, node, source)->slots;
         if (!bitset_has(input_slots(survey->input, listed), slot) ||
@@ -202,8 +202,8 @@ void survey_predict_service(Survey *survey)
             predict_state(survey, node);
             survey->nodes[node].serves_in = span_max(member->serves_in, writes_in);
         }
-        /* A repair of a real cluster cannot be tried on a branch, so predict the refusals of each replica that it may
-         * promote. */
+        /* A repair of a real cluster cannot be tried on a branch, so predict whether each replica that a repair might
+         * promote would refuse writes. */
         bool is_stuck = survey->input->lists && member->is_lost && member->successor == NODE_NONE;
         for (EACH_REPLICA(replica, survey, node)) {
             if (is_stuck && survey_is_on_main_side(survey, replica))

@@ -26,7 +26,7 @@ enum {
     BAR_NEVER_SYNCED = 2,
     BAR_STALE = 4,
     BAR_VOTES = 8,
-    BAR_UNSEEN = 16 /* a reason that node lists do not show */
+    BAR_UNSEEN = 16 /* the failover is overdue, for a reason that node lists do not show */
 };
 
 /* The bits of Member.refuses: the reasons why a primary refuses writes until it is repaired. */
@@ -45,35 +45,37 @@ typedef enum SyncProblem {
 typedef struct Member {
     HostId host; /* the host on which the node runs, or last ran */
     bool is_member;
-    bool is_replaced; /* its host has another node ID now */
-    bool has_process; /* it is running or frozen, so it has a node table */
-    bool runs;        /* it is running, or about to */
-    bool is_primary; /* this and the next three: from its own table, or else from those of others */
+    bool is_replaced; /* the node's host now runs under another node ID */
+    bool has_process; /* the node is running or frozen, so it has a node table */
+    bool runs;        /* the node is running, or about to start */
+    /* The node's role, primary, slots and epoch: from its own table, or if it has no process, from those of its
+     * peers. */
+    bool is_primary;
     NodeId primary;
     SlotsId slots;
     uint64_t epoch;
-    SlotsId listed;                /* its slots as the majority side knows them */
-    uint32_t owned;                /* the number of `listed` slots that no newer claim has taken */
-    NodeId first_replica, sibling; /* a linked list of its replicas; see EACH_REPLICA */
-    NodeId side;                   /* if it runs: the first node of its side of the network */
+    SlotsId listed; /* the node's slots as the majority side of the network knows them */
+    uint32_t owned; /* how many slots the node owns, without those that a newer claim has taken */
+    NodeId first_replica, sibling; /* a linked list of the node's replicas; see EACH_REPLICA */
+    NodeId side; /* identifies its side of a partition by the side's first node, if it runs */
 
     /* The next four fields are for a primary with slots. */
-    bool is_lost;      /* the majority side cannot use this primary */
-    SimSpan failed_in; /* time until it is marked FAIL, or SPAN_NEVER */
-    NodeId successor;  /* the replica that will replace it, or NODE_NONE */
+    bool is_lost;      /* this primary is down, cut off from the majority, or stays marked FAIL */
+    SimSpan failed_in; /* the time until this primary is marked FAIL, or SPAN_NEVER */
+    NodeId successor;  /* the replica that will replace this primary, or NODE_NONE */
     SimSpan replaced_in;
-    /* The next three fields are for a replica whose primary is lost or will be marked FAIL. */
+    /* BAR_* bits: why this replica cannot replace its primary, if that is unusable or will be marked FAIL. */
     uint8_t bars;
-    uint32_t votes;  /* votes that it can get */
-    bool must_retry; /* its election has failed, and it must wait to retry */
-    /* The remaining fields are for a primary with slots, or a successor. */
-    bool will_serve; /* it will keep its slots, in cluster_state:ok */
+    uint32_t votes;  /* how many votes this replica can get in an election */
+    bool must_retry; /* this replica's election has failed, and it must wait to retry */
+    /* The remaining fields are for a primary with slots, or for a replica that will be promoted. */
+    bool will_serve; /* the node will own its slots and be in cluster_state:ok */
     SimSpan serves_in;
     uint8_t refuses, will_refuse;
-    uint32_t good_replicas; /* number of working replicas that it will have */
-    /* A slot that it imports, and so still lists at a former owner; or SLOT_COUNT. */
+    uint32_t good_replicas; /* how many working replicas the node will have */
+    /* A slot whose new owner this node ignores because it is importing the slot (§9.8); else SLOT_COUNT. */
     uint32_t blocked_slot;
-    bool misroutes_slot; /* its redirects for blocked_slot do not lead to the owner */
+    bool misroutes_slot; /* the node redirects requests for `blocked_slot` to a wrong owner */
 } Member;
 
 typedef struct SlotService {
@@ -86,35 +88,35 @@ typedef struct Survey {
     uint32_t node_count;
     Member *nodes;
     Nodes members;
-    Nodes outsiders;   /* running nodes of the chosen hosts that have not met the members */
-    Nodes voters;      /* the members that own slots */
-    NodeId witness;    /* a well connected node of the majority side; NODE_NONE if none runs */
-    NodeId *owner;     /* by slot: the newest claimant that the majority side knows, or NODE_NONE */
-    NodeId *newest;    /* by slot: the newest claimant on any side */
-    uint32_t assigned; /* slots with an owner */
+    Nodes outsiders;   /* running nodes that were to be diagnosed, but have not met the cluster */
+    Nodes voters;      /* the cluster's primaries that own slots */
+    NodeId witness;    /* a well connected node that represents the majority side; or NODE_NONE */
+    NodeId *owner;     /* by slot: its owner as the majority side knows it, or NODE_NONE */
+    NodeId *newest;    /* by slot: the node that claims it with the highest epoch, on any side */
+    uint32_t assigned; /* the number of slots that have an owner */
     uint32_t quorum;
 
-    HostId *listener[PORT_COUNT]; /* by AddrId: the host that listens there */
-    Matrix cut;                   /* by HostId: packets are dropped in at least one direction */
-    /* By HostId: a firewall refuses new connections from row to column. */
+    HostId *listener[PORT_COUNT]; /* by kind of port and AddrId: the host that listens there */
+    Matrix cut; /* by pair of HostIds: packets are dropped in at least one direction */
+    /* By kind of port and pair of HostIds: a firewall refuses new connections from the row's host to the column's. */
     Matrix closed[PORT_COUNT];
-    Matrix dropped[PORT_COUNT]; /* like `closed`, but established connections are dropped too */
+    Matrix dropped[PORT_COUNT]; /* by pair of HostIds: a firewall drops even open connections */
     /* Hosts whose client port is blocked for everyone. */
     uint64_t closed_to_all[BITSET_WORDS_HOSTS];
-    Matrix links; /* the row's outbound bus link to the column works */
-    Matrix hears; /* a link works in either direction */
-    Matrix marks; /* the column has marked the row FAIL, or will */
+    Matrix links; /* by pair of NodeIds: the row's outbound bus link to the column works */
+    Matrix hears; /* by pair of NodeIds: a bus link between them works in either direction */
+    Matrix marks; /* by pair of NodeIds: the column's node marks the row's node FAIL, or will */
 
     SlotService present, future;
     bool majority_serves; /* a client on the majority side will be served on every slot */
-    SimSpan served_in;    /* time until `future` is reached */
+    SimSpan served_in;    /* the time until clients get the service predicted in `future` */
 } Survey;
 
-/* Computes the survey, which borrows its input. `hosts` is as for diagnose_sim. */
+/* Analyses `input`, which it borrows. `hosts` selects one of several clusters (NULL: the one with the most slots). */
 void survey_init(Survey *survey, const DiagnosisInput *input, const uint64_t *hosts);
 void survey_deinit(Survey *survey);
 
-/* The steps of survey_init, in order. */
+/* The stages of the analysis, which survey_init calls in this order. */
 void survey_find_paths(Survey *survey);
 void survey_find_members(Survey *survey, const uint64_t *hosts);
 void survey_find_links(Survey *survey);
@@ -138,15 +140,14 @@ bool survey_is_on_main_side(const Survey *survey, NodeId node);
 
 /* --- failover.c --- */
 
-/* These return whether the observer will keep the node flagged PFAIL or FAIL, and in how long (SPAN_NEVER if never). */
+/* Returns whether the observer will flag the node PFAIL or FAIL for good. survey_suspects_in says how soon. */
 bool survey_will_suspect(const Survey *survey, NodeId observer, NodeId node);
 SimSpan survey_suspects_in(const Survey *survey, NodeId observer, NodeId node);
 /* Returns the time until a quorum of primaries suspects the node, or SPAN_NEVER. */
 SimSpan survey_quorum_suspects_in(const Survey *survey, NodeId node);
-/* Returns whether the node serves, or will, but so many voters lack a link to it that a late ping of its own will end
- * that. */
+/* Returns whether so many voters lack a link to this serving primary that a late ping from it will cause an outage. */
 bool survey_is_at_risk(const Survey *survey, NodeId node);
-/* Returns whether the replica's data will be too old for a promotion `later` from now (§6.2). */
+/* Returns whether the replica's data will be too old for a promotion once the time `later` has passed (§6.2). */
 bool survey_is_stale(const Survey *survey, NodeId replica, SimSpan later);
 /* Returns the time until the observer clears the FAIL flag of a primary that has returned (§5.5). */
 SimSpan survey_clears_in(const Survey *survey, NodeId observer, NodeId node);
@@ -155,28 +156,27 @@ SimSpan survey_clears_in(const Survey *survey, NodeId observer, NodeId node);
 
 /* Returns whether the node will be promoted and will then claim each unowned slot in which it has keys. */
 bool survey_may_adopt(const Survey *survey, NodeId node);
-/* Adds the unowned slots that the node will claim on its promotion. Only a simulator knows the keys that this needs. */
+/* Adds to `slots` the unowned ones that the node will claim on promotion, as it has keys there. Needs a simulator. */
 void survey_add_adopted(const Survey *survey, NodeId node, uint64_t *slots);
 /* Returns a primary that will exit because of its full disk, and whose failover will end the outage; or NODE_NONE. */
 NodeId survey_find_ending_exit(const Survey *survey, SimSpan *served_in);
 
 /* --- states.c, writes.c and serving.c --- */
 
-/* Finds why `node` refuses writes, or will. It is the primary of the shard of `old`, or will be. */
+/* Finds why `node` refuses writes, or will. `old` is the present primary of its shard, and may be `node` itself. */
 void survey_find_refusals(Survey *survey, NodeId node, NodeId old);
 void survey_serve_clients(Survey *survey);
 SyncProblem survey_sync_problem(const Survey *survey, NodeId replica, NodeId primary);
-/* Returns the node that will own `slots`, which are listed for `node` now: that node itself, or its successor. */
+/* Returns the node that will own `slots`, now listed for `node`: that node itself, or one that takes them over. */
 NodeId survey_future_owner(const Survey *survey, NodeId node, SlotsId slots);
-/* Returns whether `former` is an absent primary that has lost its slots, and `node` has a higher epoch. */
+/* Returns whether `former` is a down or cut-off primary that has lost its slots, and `node` has a higher epoch. */
 bool survey_may_have_replaced(const Survey *survey, NodeId node, NodeId former);
-/* Returns whether `node` will learn that `future_owner` has taken over slots: its own (is_own_claim), or a third
- * node's. */
+/* Returns whether `node` will learn that `future_owner` has taken slots from it (is_own_claim) or from a third node. */
 bool survey_learns_of(const Survey *survey, NodeId node, NodeId future_owner, bool is_own_claim);
 /* Returns the time until a primary has waited out the delays after a start or a partition (§5.7). */
 SimSpan survey_rejoins_in(const Survey *survey, NodeId node);
-bool survey_accepts_writes(const Survey *survey, NodeId node); /* now */
-/* Returns whether the client reaches the node. HOST_NONE stands for a client next to Survey.witness. */
+bool survey_accepts_writes(const Survey *survey, NodeId node);
+/* Returns whether the client reaches the node. HOST_NONE stands for a client on the majority side of the network. */
 bool survey_client_reaches(const Survey *survey, HostId client, NodeId node);
 const OpenSlotState *survey_open_slot(const Survey *survey, NodeId node, uint16_t slot,
                                       bool importing);
@@ -221,7 +221,7 @@ static inline SlotsId survey_future_slots(const Survey *survey, NodeId node)
     return member->primary == NODE_NONE ? member->slots : survey->nodes[member->primary].listed;
 }
 
-/* The open slots of a primary, or those that a replica would inherit. */
+/* Returns the IMPORTING and MIGRATING slots of a primary, or those that a replica would inherit on promotion. */
 static inline const OpenSlotStates *survey_marks(const Survey *survey, NodeId node)
 {
     if (survey->nodes[node].is_primary) return &survey_state(survey, node)->open_slots;

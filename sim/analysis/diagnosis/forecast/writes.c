@@ -1,4 +1,4 @@
-/* writes.c -- whether replicas can synchronize, and why primaries refuse writes (survey.h;
+/* writes.c -- This file predicts whether replicas can synchronize, and why primaries refuse writes (survey.h;
  * protocol.md §10.2, §10.4, §10.6). */
 #include "sim/analysis/diagnosis/forecast/survey.h"
 
@@ -6,7 +6,7 @@
 #include "sim/rdb/rdb_version.h"
 
 #define MIGRATION_DELAY                                                                            \
-    (6 * SIM_SEC) /* time until a spare replica moves to an orphaned primary (§8.3) */
+    (6 * SIM_SEC) /* the time until a spare replica migrates to a primary that has none (§8.3) */
 
 /* --- replication --- */
 
@@ -25,7 +25,7 @@ SyncProblem survey_sync_problem(const Survey *survey, NodeId replica, NodeId pri
         return SYNC_NO_PATH;
     if (!survey->nodes[replica].has_process || !survey->nodes[primary].has_process)
         return SYNC_WORKS;
-    /* The replica changes the address only when a ping of its primary changes its table (§4.5). */
+    /* A replica keeps using its primary's old address until a ping from the primary changes its table (§4.5). */
     AddrId listed = survey_belief(survey, replica, primary)->addr;
     AddrId used = own->primary_addr != ADDR_NONE ? own->primary_addr : listed;
     if (follows && survey_route(survey, from, used, PORT_CLIENTS) != to &&

@@ -43,7 +43,7 @@ static void take_command(void *context, const Command *command)
 
 typedef struct TlsReader {
     DiagnosisInput *input;
-    uint32_t added; /* hosts are numbered in the order of their addition */
+    uint32_t added; /* the hosts added so far, which is also the HostId of the next one */
 } TlsReader;
 
 static void take_conf(void *context, const Command *command)
@@ -104,8 +104,8 @@ NodeMs input_clock(const DiagnosisInput *input, HostId host, SimSpan later)
     return clock_at(input->now + later, input_host(input, host)->clock_ms);
 }
 
-/* Estimates the PeerTimes of a trace, which does not record every packet. The last packet is assumed to have arrived
- * when the node stopped or a network rule began. */
+/* Estimates when the observer last heard from the node and marked it FAIL, as a trace does not record every packet. The
+ * last packet is assumed to have arrived when the node stopped or a network fault began. */
 static PeerTimes estimate_times(const DiagnosisInput *input, HostId observer, NodeId node)
 {
     HostId host = input->state.nodes.items[node].host;

@@ -9,13 +9,13 @@
 #include "sim/world/query/details.h"
 #include "sim/world/published.h"
 
-/* The past of a host according to a trace, from which PeerTimes are estimated. */
+/* The past of a host according to a trace, from which the diagnosis estimates when its peers last heard from it. */
 typedef struct HostHistory {
-    SimTime cut_at;       /* when the last network rule that names it began */
-    SimTime clock_set_at; /* when its clock last jumped */
-    int32_t old_clock_ms; /* its clock offset before that jump */
-    SimTime failed_at;    /* when a node last marked it FAIL from failure reports; 0 if never */
-    SimTime limit_set_at; /* when its maxmemory was last changed */
+    SimTime cut_at;       /* when the last network fault that involves the host began */
+    SimTime clock_set_at; /* when the host's clock last jumped */
+    int32_t old_clock_ms; /* the offset of the host's clock before its last jump */
+    SimTime failed_at; /* when a node last marked the host FAIL from failure reports; 0 if never */
+    SimTime limit_set_at; /* when the host's maxmemory or maxmemory-policy last changed */
 } HostHistory;
 
 typedef struct DiagnosisInput {
@@ -23,25 +23,25 @@ typedef struct DiagnosisInput {
     TraceState state; /* read slot sets with input_slots, not from state.slots */
     const BitPool *slots;
     HostDetails *details;         /* by HostId */
-    OpenSlotStates *copied_marks; /* by HostId; see sim_copied_marks */
+    OpenSlotStates *copied_marks; /* by HostId: open slots that a replica has from its primary */
     PublishedHosts published;
     uint64_t replica_readers[BITSET_WORDS_HOSTS]; /* clients that read from replicas */
     uint64_t tls_hosts[BITSET_WORDS_HOSTS];       /* hosts whose main port requires TLS */
     /* Clients with a failed request in the last second. */
     uint64_t failing_clients[BITSET_WORDS_HOSTS];
-    bool has_conditions; /* false for node lists, and traces without observation records */
+    bool has_conditions; /* the input has recorded server conditions, such as OOM and pauses */
     uint32_t operations; /* runs of redis-cli --cluster that have not ended */
     bool has_beliefs;    /* `state` has the node tables; false for a trace of level 0 */
 
-    const Trace *trace; /* NULL for node lists */
+    const Trace *trace; /* the run's trace; NULL if the input is from pasted node lists */
     uint64_t seq;       /* the last record that this input includes */
 
     const Sim *sim;       /* NULL unless the input is from a simulator */
-    HostHistory *history; /* by HostId; NULL for a simulator */
-    bool has_acl_users;   /* a trace has ACL users, so the passwords for replication are unknown */
+    HostHistory *history; /* by HostId; NULL if the input is from a simulator */
+    bool has_acl_users;   /* the run has ACL users, so its trace hides the replication passwords */
 
     const struct Lists *lists; /* NULL unless the input is from node lists */
-    /* For node lists: failed primaries whose election is overdue. */
+    /* For pasted node lists: the primaries that are marked FAIL, and that a replica should have replaced by now. */
     uint64_t overdue[BITSET_WORDS_HOSTS];
 } DiagnosisInput;
 
@@ -66,11 +66,11 @@ static inline bool input_has_process(const DiagnosisInput *input, HostId host)
     return status == PROCESS_RUNNING || status == PROCESS_IS_FROZEN;
 }
 
-/* Returns what the clock of a host will show `later` from now. */
+/* Returns what the clock of a host will show once the time `later` has passed. */
 NodeMs input_clock(const DiagnosisInput *input, HostId host, SimSpan later);
 PeerTimes input_peer_times(const DiagnosisInput *input, HostId observer, NodeId node);
 
-/* Like observed_result. If no server condition was recorded, uses the condition that the host's details imply. */
+/* Returns what the server does with a GET or SET for a slot that it owns: serves it, refuses it or holds it. */
 RequestResult input_result(const DiagnosisInput *input, HostId host, Access access);
 
 /* Returns the configuration that one host of `state` had at an earlier time. */
@@ -78,17 +78,17 @@ NodeConfig input_config_at(const Trace *trace, const TraceState *state, HostId h
 
 /* --- for the other files of this folder --- */
 
-/* input_apply_condition replaces inferred details with a recorded server condition. input_read_failures sets
- * failing_clients from the records up to `seq`. */
+/* Sets the pause, OOM, disk and script states in *details from the CONDITION_* flags that a trace has recorded. */
 void input_apply_condition(HostDetails *details, uint16_t condition);
 void input_read_failures(DiagnosisInput *input, const Trace *trace, uint64_t seq);
 
-/* Calls `take` for each command up to `until` whose kind has a bit in `kinds`. */
+/* The callback to which input_each_command passes each command of a trace, up to `until`, of a kind in `kinds`. */
 typedef void CommandTaker(void *context, const Command *command);
 void input_each_command(const Trace *trace, SimTime until, uint64_t kinds, CommandTaker *take,
                         void *context);
 #define COMMAND_BIT(kind) (UINT64_C(1) << CMD_##kind)
-/* Reads the published ports, TLS hosts, replica readers and running operations from the commands up to `until`. */
+/* Reads the port mappings, the TLS hosts, the clients that read from replicas, and the unfinished runs of redis-cli
+ * --cluster from the trace's commands up to `until`. */
 void input_read_commands(DiagnosisInput *input, const Trace *trace, SimTime until);
 /* Reads the configuration of each host from the commands up to `until`. */
 void input_read_config(DiagnosisInput *input, const Trace *trace, SimTime until);

@@ -1,4 +1,4 @@
-/* input_config.c -- the configuration of the hosts of a trace, from its commands (input.h).
+/* input_config.c -- This file rebuilds the configuration of each host from the commands in a trace (input.h).
  *
  * Simplified: a CONFIG SET counts if it was sent to a host that had been started, whatever the reply.
  * What real clients sent through a gateway, and passwords of ACL users, are not seen. */
@@ -15,8 +15,9 @@ typedef struct Settings {
     NodeConfig config;
     uint64_t password, masterauth;
     bool may_skip_nodes;
-    bool has_users;                  /* replication may use a password that is not `requirepass` */
-    char announced[5][IP_TEXT_SIZE]; /* IP, port, bus port and TLS port; tls-cluster */
+    bool has_users; /* ACL users exist, so replication may not use `requirepass` */
+    /* The values of cluster-announce-ip, -port, -bus-port and -tls-port, and of tls-cluster. */
+    char announced[5][IP_TEXT_SIZE];
 } Settings;
 
 typedef struct HostSettings {
@@ -28,7 +29,7 @@ typedef struct Reader {
     DiagnosisInput *input;
     HostSettings *hosts;
     uint32_t added;
-    Rules rules; /* for hosts that are added later */
+    Rules rules; /* the server version's rules that newly added hosts get */
     Slices words;
     Text scratch;
 } Reader;
@@ -52,7 +53,7 @@ static void set_directive(Settings *settings, Slice name, Slice value)
     }
 }
 
-/* Reads a redis.conf. The version of the host may change after the file is written, so every version is tried. */
+/* Reads a redis.conf. The host's server version may change after the file is written, so every version is tried. */
 static void read_file(Settings *settings, Slice text, Profile version)
 {
     ConfProblem problem;
@@ -80,7 +81,7 @@ static void set_live(Settings *settings, Slice name, Slice value)
     text_deinit(&texts[1]);
 }
 
-/* CLIENT PAUSE ms [WRITE | ALL] */
+/* Notes which requests `CLIENT PAUSE ms [WRITE | ALL]` has paused at its host, and how much of the pause remains. */
 static void take_pause(Reader *reader, const Command *command)
 {
     ServerCondition *server = &reader->input->details[command->host].server;

@@ -1,4 +1,4 @@
-/* input_observed.c -- the conditions of servers and the recent failures of clients (input.h). */
+/* input_observed.c -- This file adds the servers' conditions (OOM, pauses) and the clients' failures to an input. */
 #include "sim/analysis/diagnosis/input/input.h"
 #include "sim/trace/client_end.h"
 #include "sim/trace/record.h"
@@ -8,7 +8,7 @@
 void input_apply_condition(HostDetails *details, uint16_t condition)
 {
     ServerCondition *server = &details->server;
-    if (server->pause == PAUSE_OFF) /* no command gave the duration, so assume that of a handover */
+    if (server->pause == PAUSE_OFF) /* unknown duration: assume that of a manual failover */
         server->pause_ends_in = 2 * SIM_MS * details->config.manual_failover_ms;
     server->pause = condition & CONDITION_ALL_PAUSED      ? PAUSE_ALL
                     : condition & CONDITION_WRITES_PAUSED ? PAUSE_WRITES
@@ -19,7 +19,7 @@ void input_apply_condition(HostDetails *details, uint16_t condition)
     server->is_in_script = condition & CONDITION_BUSY;
 }
 
-/* Returns the condition flags that follow from commands, replies or INFO. */
+/* Returns the CONDITION_* flags (paused, OOM, loading) of a host whose input does not record them, from its details. */
 static uint16_t implied_condition(const HostDetails *details)
 {
     uint16_t condition = 0;

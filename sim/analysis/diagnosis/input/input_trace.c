@@ -12,31 +12,31 @@
 #include <string.h>
 
 #define RECONNECT_TIME                                                                             \
-    (2 * SIM_SEC) /* time from a new address to the sync, without the diskless delay */
+    (2 * SIM_SEC) /* time for a replica to reach its primary's new address and ask for a sync */
 
 typedef struct HostScan {
     int32_t clock_ms;
     bool is_state_ok, is_linked;
-    uint32_t down_since_s; /* as NodeFacts.repl_down_since_s */
-    SimTime refused_at;    /* when its last write was refused despite cluster_state:ok, or 0 */
-    SimTime oom_at;        /* when it last replied OOM; 0 if a write has succeeded since */
-    SimTime paused_at;     /* when an atomic migration paused its writes, or 0 */
+    uint32_t down_since_s; /* the host's clock in seconds when its replication link broke, or 0 */
+    SimTime refused_at;    /* when the host last refused a write despite cluster_state:ok, or 0 */
+    SimTime oom_at;        /* when the host last replied OOM; 0 if a write has succeeded since */
+    SimTime paused_at;     /* when an atomic migration paused the host's writes, or 0 */
     SimTime started_at;
-    SimTime learned_at; /* when flags or slots in its table last changed */
-    SimTime cleared_at; /* when it last cleared a PFAIL during this cluster_state:fail, or 0 */
-    /* Its primary's address, and the previous one until it reconnects. */
+    SimTime learned_at; /* when flags or slots last changed in the host's node table */
+    SimTime cleared_at; /* when the host last cleared a PFAIL while in cluster_state:fail, or 0 */
+    /* The address of the host's primary in its node table, and the address before that until the host reconnects. */
     AddrId listed_addr, old_addr;
     SimTime readdressed_at;
-    SimTime gave_up_at;   /* when its last attempt to connect to its primary failed, or 0 */
-    OpenSlotStates marks; /* the open slots of its present or last process */
+    SimTime gave_up_at;   /* when the host's last attempt to connect to its primary failed, or 0 */
+    OpenSlotStates marks; /* the open slots of the host's present or last process */
 } HostScan;
 
 typedef struct Scan {
     DiagnosisInput *input;
     HostScan *hosts;
-    HostId *owners; /* by slot; NULL if no host has maxmemory */
+    HostId *owners; /* by slot: its owner, if that has maxmemory; NULL if no host has */
     const Trace *trace;
-    TraceState earlier; /* the state one rejoin delay ago; read on first use */
+    TraceState earlier; /* the state one rejoin delay (§5.7) ago; read on first use */
 } Scan;
 
 static bool begins_with(TraceText text, const char *start)
@@ -56,7 +56,7 @@ static void take_rule(const Scan *scan, const TraceRecord *record)
     }
 }
 
-/* The record of a refused write names no node, so it is charged to the present owner of its key. */
+/* Notes whether a write was refused. The record of a refusal names no node, so the key's present owner is assumed. */
 static void take_write(const Scan *scan, const TraceWRITE_ENDED *write, SimTime time)
 {
     if (!scan->owners || write->end == WRITE_UNKNOWN) return;
@@ -212,7 +212,7 @@ static uint32_t last_io_s(const DiagnosisInput *input, HostId replica)
     return last_ms / 1000;
 }
 
-/* Guesses from the replies to writes whether the host is out of memory, for a trace without observation records. */
+/* Guesses from the replies to writes whether the host is out of memory, for an old trace that does not record that. */
 static bool seems_out_of_memory(const HostDetails *details, const HostScan *host,
                                 SimTime limit_set_at)
 {
@@ -225,8 +225,8 @@ static bool seems_out_of_memory(const HostDetails *details, const HostScan *host
            config->min_replicas_to_write == 0 && !details->server.has_disk_error;
 }
 
-/* Returns whether the host lacked a majority one rejoin delay ago (protocol.md §5.7). The nodes of a run nearly always
- * have the same delay, so the same earlier state is used for all. */
+/* Returns whether the host lacked a majority one rejoin delay ago, that is the time for which a primary waits after a
+ * partition (§5.7). Nodes nearly always have the same delay, so the same earlier state is used for all. */
 static bool was_in_minority(Scan *scan, HostId host)
 {
     const DiagnosisInput *input = scan->input;
@@ -260,7 +260,7 @@ static void finish_host(Scan *scan, HostId number)
     const DiagnosisInput *input = scan->input;
     const HostScan *host = &scan->hosts[number];
     HostDetails *details = &input->details[number];
-    /* A process that exited in the instant of its start has refused to start. */
+    /* A process that exited with an error in the instant of its start has refused to start, so it is not starting. */
     if (details->ended_badly && host->started_at == input_host(input, number)->since)
         details->is_starting = false;
     if (details->is_starting) details->ended_badly = false;
@@ -282,7 +282,7 @@ static void finish_host(Scan *scan, HostId number)
         details->minority_ms =
             input_clock(input, number, 0) - (NodeMs)((input->now - ended) / SIM_MS);
     }
-    /* With ACL users all passwords are stored as 0, so any other value represents a wrong masterauth. */
+    /* With ACL users, passwords are unknown and stored as 0, so 1 marks a rejected replica's masterauth as wrong. */
     if (input->has_acl_users && is_turned_away(scan, number)) details->server.masterauth = 1;
     SimTime pause_end = host->paused_at + 2 * SIM_MS * details->config.manual_failover_ms;
     if (host->paused_at > 0 && details->server.pause == PAUSE_OFF) {

@@ -1,4 +1,4 @@
-/* list_collection.c -- see list_collection.h. */
+/* list_collection.c -- This file writes the shell commands that collect the state of a real cluster. */
 #include "sim/analysis/diagnosis/lists/list_collection.h"
 
 #include "sim/analysis/diagnosis/lists/list_problems.h"
@@ -10,9 +10,8 @@
 #define OUTPUT_FILE "cluster-state.txt"
 #define LINE_WIDTH  70
 
-/* The loop that queries each node. It runs in its own sh, because zsh does not split $command and an interactive shell
- * reports each job. It has its own timer, because macOS lacks `timeout` and redis-cli waits forever for a frozen
- * server. */
+/* The shell loop that queries each node. It needs its own sh: zsh does not split $command, and an interactive shell
+ * reports each job. It has its own timer, as macOS lacks `timeout` and redis-cli waits forever for a frozen server. */
 #define LOOP                                                                                       \
     "sh -fc 'for node do\n"                                                                        \
     "  for command in \"cluster nodes\" info \"config get cluster-*\" \"config get "               \

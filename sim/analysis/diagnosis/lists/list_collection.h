@@ -5,7 +5,7 @@
 
 #include "sim/analysis/diagnosis/lists/lists.h"
 
-/* Writes the advice and the commands into *out. `survey` is NULL for an input without a usable node list. */
+/* Writes into *out how an operator can collect the missing state. `survey` is NULL if there is no usable node list. */
 void list_collection_write(Collection *out, const Twin *twin, const Survey *survey);
 
 #endif

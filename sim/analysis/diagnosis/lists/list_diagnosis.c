@@ -1,4 +1,4 @@
-/* list_diagnosis.c -- see list_diagnosis.h. */
+/* list_diagnosis.c -- This file diagnoses a real cluster from its pasted node lists (list_diagnosis.h). */
 #include "sim/analysis/diagnosis/lists/list_diagnosis.h"
 
 #include "sim/analysis/diagnosis/lists/list_collection.h"

@@ -7,33 +7,33 @@
 
 #include "sim/analysis/diagnosis/diagnosis.h"
 
-typedef struct Twin Twin; /* sim/twin/twin.h */
+typedef struct Twin Twin; /* the model of a real cluster, read from pasted text */
 
 typedef struct Remark {
-    const char *id; /* for scripts: "flags", "no-replica" */
-    Text text;      /* in the markup of narration */
+    const char *id; /* a fixed name for programs, such as "no-replica" */
+    Text text;      /* the remark, with markup: *n1* is a node, and `x` a command */
 } Remark;
 typedef ARRAY_OF(Remark) Remarks;
 
 typedef struct NamedNode {
     char id[NODE_ID_SIZE + 1];
-    Text name;     /* "10.0.0.1:6379"; "node 07c37dfe" if it has no address of its own */
-    bool has_list; /* its own list is in the input */
-    bool answers;  /* it has a list, or another node reaches it */
+    Text name;     /* as "10.0.0.1:6379", or "node 07c37dfe" if it has no address of its own */
+    bool has_list; /* the input has the node list that this node itself printed */
+    bool answers;  /* the node has printed a list, or another node's list shows it reachable */
 } NamedNode;
 
-/* What the operator should collect next; empty if the input is sufficient. */
+/* The advice on which further output the operator should collect from the cluster; empty if the input is sufficient. */
 typedef struct Collection {
-    Text text;     /* in the markup of narration */
-    Text commands; /* lines for a shell */
+    Text text;     /* the advice, with markup: *n1* is a node, and `x` a command */
+    Text commands; /* shell commands that collect the missing output */
 } Collection;
 
 typedef struct ListDiagnosis {
     bool is_unknown; /* the input is inconclusive, so diagnosis.impact is meaningless */
     Collection collection;
-    Diagnosis diagnosis;       /* its repairs are untested and have no Lua */
+    Diagnosis diagnosis;       /* its repairs are untested, and have only shell commands, no Lua */
     ARRAY_OF(NamedNode) nodes; /* by HostId; none if the input has no usable node list */
-    Remarks disagreements;     /* between the lists of several nodes */
+    Remarks disagreements;     /* where the node lists of different nodes contradict each other */
     Remarks risks;             /* weaknesses that do not make the cluster unhealthy */
     Remarks limits;            /* what was assumed, and what the input cannot show */
 } ListDiagnosis;

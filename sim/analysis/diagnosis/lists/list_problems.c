@@ -1,4 +1,4 @@
-/* list_problems.c -- see list_problems.h. */
+/* list_problems.c -- This file reports the errors in pasted text that its node lists do not explain. */
 #include "sim/analysis/diagnosis/lists/list_problems.h"
 
 #include "sim/analysis/diagnosis/repair/repair.h"
@@ -21,7 +21,7 @@ NodeId list_problems_node(const Lists *lists, const TwinProblem *problem)
 
 /* --- whether the node lists explain a problem --- */
 
-/* Returns the cause that a problem proves by itself. */
+/* Returns the kind of cause that an error or log line in the pasted text proves without further evidence. */
 static CauseKind cause_of(TwinProblemKind kind)
 {
     static const struct {
@@ -76,8 +76,7 @@ static bool has_node_in_state_fail(const Lists *lists)
     return false;
 }
 
-/* Returns whether the same address gave a list later in the file, as when a command is repeated with a password after
- * NOAUTH. */
+/* Returns whether the address with this error gave a node list later in the file, as in a retry after NOAUTH. */
 static bool has_later_list(const Lists *lists, const TwinProblem *problem)
 {
     for (EACH_LIST(list, lists)) {
@@ -90,8 +89,8 @@ static bool has_later_list(const Lists *lists, const TwinProblem *problem)
     return false;
 }
 
-/* Returns whether an unlisted address is certainly not another address of a running node. That holds if every running
- * node has its own list, or if the nodes were queried at the IPs that the lists show. */
+/* Returns whether an address that is in no node list is certainly not a second address of a running node. That holds if
+ * every running node has printed its own list, or if the nodes were queried at the IPs that the lists show. */
 static bool is_foreign_address(const Lists *lists, const char *address)
 {
     TwinNode asked = {0};
@@ -108,8 +107,8 @@ static bool is_foreign_address(const Lists *lists, const char *address)
     return has_all || (is_direct && (kind == IP_V4 || kind == IP_V6));
 }
 
-/* Returns whether the problem is a failed connection to a node that is in no list any more, as when the same loop
- * collects the lists again after CLUSTER FORGET. */
+/* Returns whether the problem is a failed connection to a node that is in no node list any more, as when an operator
+ * queries the same addresses again after CLUSTER FORGET. */
 static bool is_about_removed_node(const Lists *lists, const TwinProblem *problem)
 {
     return problem->kind == PROBLEM_NO_CONNECTION && problem->is_probe &&
@@ -146,7 +145,7 @@ static bool is_explained(const Lists *lists, const TwinProblem *problem)
                (has_node_in_state_fail(lists) || diagnosis_has(diagnosis, CAUSE_UNCOVERED_SLOTS) ||
                 (diagnosis->impact != IMPACT_NONE && diagnosis_has(diagnosis, CAUSE_UNREACHABLE)) ||
                 (node != NODE_NONE && lists->nodes[node].own));
-    /* Any cause explains a known node's broken link; otherwise some node must be unreachable or disconnected. */
+    /* A broken replication link is explained by any cause if its node is known; else by a down node or replica. */
     if (kind == PROBLEM_LINK_DOWN)
         return node != NODE_NONE ? has_fault
                                  : diagnosis_has(diagnosis, CAUSE_UNREACHABLE) ||
@@ -163,7 +162,7 @@ static bool is_explained(const Lists *lists, const TwinProblem *problem)
 
 /* --- causes and remarks --- */
 
-/* Appends the place of a problem, as in "line 3 of a.txt (10.0.0.1:6379)". */
+/* Appends where the input shows an error, as in "line 3 of a.txt (10.0.0.1:6379)". */
 static void append_place(const Twin *twin, const TwinProblem *problem, Text *out)
 {
     if (problem->place.view != TWIN_NO_VIEW) text_append(out, "the output from ");
@@ -172,8 +171,7 @@ static void append_place(const Twin *twin, const TwinProblem *problem, Text *out
     else if (problem->address.chars[0]) text_append(out, " (%s)", problem->address.chars);
 }
 
-/* Returns a cause for the unexplained problems of this kind; its text is empty if there are none. `lists` may be
- * NULL. */
+/* Returns a cause for the input's errors of this kind that `lists` (may be NULL) do not explain; no text if none. */
 static Cause describe_kind(const Twin *twin, const Lists *lists, TwinProblemKind kind)
 {
     Cause cause = {.kind = cause_of(kind)};
@@ -198,8 +196,8 @@ static Cause describe_kind(const Twin *twin, const Lists *lists, TwinProblemKind
     return cause;
 }
 
-/* Adds causes for the unexplained problems, and returns whether there are any. They are all added at the end, so that
- * none of them counts as the explanation of another problem. */
+/* Adds causes for the errors in the input that nothing explains, and returns whether there are any. All are added at
+ * the end, so that none of them counts as the explanation of another error. */
 static bool add_causes(ListDiagnosis *out, const Twin *twin, const Lists *lists)
 {
     Cause causes[PROBLEM_KIND_COUNT] = {0};
@@ -313,7 +311,7 @@ static bool reports_state_ok(const Twin *twin)
     return false;
 }
 
-/* Only INFO and CLUSTER INFO describe the present. An error message can be of any age. */
+/* Judges the impact only by INFO and CLUSTER INFO, which describe the present. An error message can be of any age. */
 void list_problems_diagnose(ListDiagnosis *out, const Twin *twin)
 {
     bool is_ok = reports_state_ok(twin);

@@ -6,12 +6,12 @@
 #include "sim/analysis/diagnosis/lists/lists.h"
 #include "sim/twin/problems.h"
 
-/* Adds a cause for each kind of problem that the causes so far do not explain, and withdraws the claim that requests
- * succeed. Call it after the repairs are found, since the new causes need not have a node. */
+/* Adds a cause for each kind of error in the pasted text that the causes so far do not explain; the diagnosis then no
+ * longer says that requests succeed. Call it after the repairs are found, since the new causes need not have a node. */
 void list_problems_review(const Lists *lists);
-/* Makes the whole diagnosis of an input that has no usable node list. */
+/* Diagnoses pasted text that has no usable node list, from its INFO output, errors and log lines alone. */
 void list_problems_diagnose(ListDiagnosis *out, const Twin *twin);
-/* Returns the node that a problem is about, or NODE_NONE. */
+/* Returns the node that an error or log line in the pasted text is about, or NODE_NONE. */
 NodeId list_problems_node(const Lists *lists, const TwinProblem *problem);
 
 /* Usage: for (EACH_PROBLEM(problem, twin)) */

@@ -1,11 +1,13 @@
-/* lists.c -- chooses one list for each reporting node, and reads its rows as beliefs (lists.h). */
+/* lists.c -- This file chooses one pasted node list for each node that printed any, and reads its rows as beliefs. */
 #include "sim/analysis/diagnosis/lists/list_problems.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#define LISTS_NOW    (86400 * SIM_SEC) /* late enough for any age that matters to a rule */
-#define PING_LATE_MS 2000 /* a node whose ping is unanswered for longer counts as silent */
+/* The virtual time at which pasted node lists are placed: late enough that an event can be as old as any rule
+ * requires. */
+#define LISTS_NOW    (86400 * SIM_SEC)
+#define PING_LATE_MS 2000 /* a node with an older unanswered ping counts as not answering */
 
 /* --- choosing --- */
 
@@ -19,7 +21,7 @@ static uint64_t newest_time(const TwinView *view)
     return newest;
 }
 
-/* Adds a list. If its node has one already, only the newer is kept. */
+/* Adds a pasted node list. Of two lists that the same node has printed, only the newer is kept. */
 static void add_list(Lists *lists, const TwinView *view)
 {
     NodeList list = {.view = view,
@@ -35,8 +37,8 @@ static void add_list(Lists *lists, const TwinView *view)
     if (lists->items.count < TWIN_NODES_MAX) array_push(NULL, &lists->items, list);
 }
 
-/* Restores the open slots that the twin has dropped. A twin cannot start with only one end of a migration, but a
- * diagnosis must report it. */
+/* Restores the open slots that the twin (the model of the pasted cluster) has dropped. A simulation cannot start with
+ * only one end of a migration, but a diagnosis must report it. */
 static void add_dropped_moves(Lists *lists)
 {
     const Twin *twin = lists->twin;
@@ -51,7 +53,7 @@ static void add_dropped_moves(Lists *lists)
     }
 }
 
-/* Builds one list from the twin's nodes, for input formats that lack epochs or nodes, which the twin has filled in. */
+/* Builds one node list from the twin's merged nodes, for pasted formats that omit epochs or nodes. */
 static void merge_views(Lists *lists)
 {
     const Twin *twin = lists->twin;
@@ -71,7 +73,7 @@ static void merge_views(Lists *lists)
     text_deinit(&line);
 }
 
-/* Returns whether the same file shows, further down, that the node of this list no longer answers. */
+/* Returns whether the file shows, below this node list, a failed connection to the node that printed it. */
 static bool is_outdated(const Twin *twin, const TwinView *view)
 {
     TwinEndpoint address = twin_endpoint(slice_of(view->address));
@@ -92,7 +94,7 @@ static void drop_outdated_lists(Lists *lists)
     }
 }
 
-/* Chooses the lists to use. CLUSTER NODES is preferred, because a nodes.conf does not show that its node runs. */
+/* Chooses the node lists to diagnose. CLUSTER NODES is preferred, as a nodes.conf does not show that its node runs. */
 static void choose_lists(Lists *lists)
 {
     static const TwinList kinds[] = {LIST_NODES, LIST_NODES_CONF};
@@ -129,7 +131,7 @@ static Contact contact_of(const NodeList *list, const TwinRow *row)
     return is_back ? CONTACT_ANSWERS : CONTACT_SILENT;
 }
 
-/* `earlier` is the entry of the previous list for this node, which nearly always has the same address. */
+/* Reads one row of a node list. `earlier` is the same node's entry in the previous list, whose address it may reuse. */
 static ListEntry read_row(Lists *lists, const NodeList *list, const TwinRow *row,
                           const ListEntry *earlier)
 {
@@ -167,7 +169,7 @@ static void read_rows(Lists *lists, uint32_t index)
         if (list_reaches(list, (NodeId)row->node)) bitset_add(node->reached_by, index);
         else node->silent_ms = span_max(node->silent_ms, ping_age_ms(list, row));
     }
-    /* A prompt can name a node that the list does not have. */
+    /* The prompt above a node list may name a node that is not in it; then it is unknown who printed the list. */
     if (list->reporter != NODE_NONE && !list_reaches(list, list->reporter)) {
         list->reporter = NODE_NONE;
         list->is_anonymous = true;
@@ -191,8 +193,8 @@ static uint32_t standing_of(const Lists *lists, const NodeList *list)
     return bitset_count(lists->nodes[list->reporter].reached_by, BITSET_WORDS(TWIN_NODES_MAX));
 }
 
-/* Chooses for each node without a list the list that represents it: of the lists that reach the node, the one whose
- * reporter most lists reach. Other reporters may be forgotten or cut off. */
+/* Chooses for each node that printed no list another node's list to stand for its view. Among the nodes that reach it,
+ * the one that is itself reached by the most nodes is taken, since the others may be forgotten or cut off. */
 static void find_sources(Lists *lists)
 {
     for (EACH_LIST(list, lists)) {
@@ -265,7 +267,7 @@ bool lists_use(const Lists *lists, const TwinView *view)
     return false;
 }
 
-/* Returns whether the output is from this node. If there is only one list, INFO without a prompt is from its node. */
+/* Returns whether the pasted output is from this node. With only one node list, unlabelled INFO is from its node. */
 static bool is_about(const Lists *lists, const TwinView *view, NodeId node)
 {
     return view->node == node || (view->node == TWIN_NO_NODE && lists->items.count == 1 &&
@@ -283,7 +285,7 @@ bool lists_field(const Lists *lists, NodeId node, const char *name, Slice *value
 
 bool lists_keys(const Lists *lists, NodeId node, uint64_t *keys)
 {
-    if (lists_field_is(lists, node, "loading", "1")) return false; /* the count is incomplete */
+    if (lists_field_is(lists, node, "loading", "1")) return false; /* not all keys are loaded yet */
     for (uint32_t i = lists->twin->views.count; i-- > 0;) {
         const TwinView *view = &lists->twin->views.items[i];
         if (view->node != node || view->keys_line == 0) continue;

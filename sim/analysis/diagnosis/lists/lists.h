@@ -15,50 +15,50 @@
  * too long for the fixed buffers in which sentences are built. */
 #define NAME_MARK '\x1F'
 
-/* What a list says about its link to a node. */
+/* What a pasted node list says about the link from the node that printed it to one listed node. */
 typedef enum Contact {
     CONTACT_UNLISTED,
     CONTACT_ANSWERS,
-    CONTACT_SILENT,    /* a link is open or opening, but pings get no answer */
-    CONTACT_CLOSED,    /* `disconnected`, or flagged in a list without link states */
-    CONTACT_NO_ADDRESS /* `noaddr` */
+    CONTACT_SILENT, /* a link is open or opening, but pings get no answer */
+    CONTACT_CLOSED, /* the link is `disconnected`, or the node is flagged as failing in a list without link states */
+    CONTACT_NO_ADDRESS /* the node has the flag `noaddr` */
 } Contact;
 
 typedef struct ListEntry {
-    const TwinRow *row; /* NULL if the list does not have the node */
+    const TwinRow *row; /* the node's line in the pasted list; NULL if the list lacks the node */
     Belief belief;
     Contact contact;
 } ListEntry;
 
 typedef struct NodeList {
     const TwinView *view;
-    NodeId reporter;    /* the node whose list this is; NODE_NONE if no node answers */
-    bool is_anonymous;  /* the input does not name the reporter, so an answering node stands in */
-    uint64_t newest_ms; /* the latest ping or pong, about when the list was taken; 0 if unknown */
-    ListEntry *entries; /* by NodeId */
+    NodeId reporter;    /* the node that printed this list; NODE_NONE if no node answers */
+    bool is_anonymous;  /* it is unknown who printed the list, so `reporter` is a stand-in */
+    uint64_t newest_ms; /* the list's latest ping or pong time, about when it was printed; or 0 */
+    ListEntry *entries; /* what the list says about each node, by NodeId */
 } NodeList;
 
 typedef struct ListedNode {
-    const NodeList *own; /* its own list, or NULL */
-    /* `own`, or else the best list that reaches it; NULL if it does not run. */
+    const NodeList *own; /* the list that this node has printed, or NULL */
+    /* The list that stands for this node's view: its own, else that of a node that reaches it; NULL if it is down. */
     const NodeList *source;
-    uint64_t reached_by[BITSET_WORDS(TWIN_NODES_MAX)]; /* the lists in which it answers */
-    uint64_t silent_ms;                                /* the age of its oldest unanswered ping */
-    AddrId prompt;     /* the address at which its list was read, or ADDR_NONE */
-    bool is_replaced;  /* another node ID answers at its address */
-    bool is_at_prompt; /* its address is taken from the prompt, since no list has it */
+    uint64_t reached_by[BITSET_WORDS(TWIN_NODES_MAX)]; /* the lists that show this node reachable */
+    uint64_t silent_ms; /* the age of the oldest ping to this node that is unanswered */
+    AddrId prompt;      /* the address in the prompt above this node's own list, or ADDR_NONE */
+    bool is_replaced;   /* another node ID answers at this node's address */
+    bool is_at_prompt;  /* the node's address is from the pasted prompt, as no list has it */
     bool has_guessed_bus_port;
-    bool contradicts_table; /* it reports cluster_state:fail, but its table implies ok */
+    bool contradicts_table; /* the node reports cluster_state:fail, but its list implies ok */
 } ListedNode;
 
 typedef struct Lists {
     const Twin *twin;
     DiagnosisInput input;
     ARRAY_OF(NodeList) items;
-    ListedNode *nodes; /* by NodeId */
+    ListedNode *nodes; /* what the lists show about each node, by NodeId */
     NodeId node_count;
-    TwinView merged; /* the only list if the input has neither CLUSTER NODES nor a nodes.conf */
-    /* Open slots whose other end is unknown; `peer` is the node with the mark. */
+    TwinView merged; /* the only list, if the input has neither CLUSTER NODES nor a nodes.conf */
+    /* Open slots whose migration partner is unknown. Here `peer` is the node that is itself importing or migrating. */
     OpenSlotStates lone_marks;
     bool knows_timeout;
     bool has_guessed_min_replicas;
@@ -74,43 +74,43 @@ bool lists_field_is(const Lists *lists, NodeId node, const char *name, const cha
 bool lists_number(const Lists *lists, NodeId node, const char *name, int64_t *number);
 /* Gets the number of keys that the node reports in all its databases. Returns false if the input does not show it. */
 bool lists_keys(const Lists *lists, NodeId node, uint64_t *keys);
-/* Returns the node's entry with the highest epoch in any list, or NULL if no list has the node. */
+/* Returns the entry about the node that has the highest epoch in any pasted node list, or NULL if none has the node. */
 const ListEntry *lists_newest(const Lists *lists, NodeId node);
-/* Returns the union of the flags that the lists have for the node. */
+/* Returns the union of the flags (such as `fail`) that the pasted node lists show for the node. */
 uint16_t lists_flags(const Lists *lists, NodeId node);
 
 /* Parses an address such as "10.0.0.1:6379@16379". Returns ADDR_NONE for ":0@0" and for a text that is not an address.
  * `node` may be NODE_NONE. */
 AddrId lists_read_address(Lists *lists, const char *text, NodeId node);
 void lists_find_addresses(Lists *lists);
-/* Why clients may not reach a node at the address in its own line. */
+/* Why clients may be unable to reach a node at the address in its `myself` line of CLUSTER NODES. */
 typedef enum AddressDoubt {
     DOUBT_NONE,
-    DOUBT_PROMPT, /* its list was read at another IP */
-    DOUBT_RANGE   /* that address is private, unlike those of its peers */
+    DOUBT_PROMPT, /* the operator queried the node at another IP than the one that it reports */
+    DOUBT_RANGE   /* the node reports a private IP, but its peers are all in another range */
 } AddressDoubt;
 AddressDoubt lists_doubt_own_address(const Lists *lists, NodeId node);
 bool lists_has_ip(const Lists *lists, AddrId addr);
-/* The steps that infer the state from the lists; call them in this order. */
+/* The stages that infer the state of the cluster from the pasted node lists; call them in this order. */
 void lists_infer_state(Lists *lists);
 void lists_infer_open_slots(Lists *lists);
 void lists_infer_network(Lists *lists);
 /* Returns the table entry that a running node has for itself. */
 Belief lists_own_belief(const Lists *lists, NodeId node);
 
-/* Whether the input shows the whole cluster, so that what it lacks does not exist: each node that answers has its own
- * CLUSTER NODES, and the silent ones cannot be a working cluster elsewhere. */
+/* Returns whether the input shows the whole cluster, so that a node or slot that it lacks does not exist. Each node
+ * that answers must have its own CLUSTER NODES, and the others must be unable to form a working cluster elsewhere. */
 bool lists_are_complete(const Survey *survey);
 
 void lists_find_disagreements(const Survey *survey);
-/* Appends a sentence about the defect lowered-epoch if the node's own epoch is lower than in another list. */
+/* Appends a sentence about the defect lowered-epoch, if the node reports an epoch below that in other lists. */
 void lists_append_lowered_epoch(const Lists *lists, NodeId node, Text *out);
 void lists_find_risks(const Survey *survey);
 void lists_find_remarks(const Survey *survey);
-/* Returns the text of the new remark, which is valid until the next one is added. */
+/* Adds a remark to a diagnosis. Returns its text for the caller to extend, valid until the next remark is added. */
 Text *remarks_add(Remarks *remarks, const char *id, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
-/* Appends the name of a list: "*n1*", or its place in the input if the list is anonymous. */
+/* Appends the name of the node that printed a list, such as "*n1*", or else the list's place in the input. */
 void lists_append_source(const Survey *survey, const NodeList *list, Text *out);
 void lists_append_line(const Twin *twin, uint32_t file, uint32_t line, Text *out);
 void lists_append_place(const Lists *lists, const TwinView *view, Text *out);

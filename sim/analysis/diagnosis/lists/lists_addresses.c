@@ -1,4 +1,4 @@
-/* lists_addresses.c -- where each node listens, and what it announces (lists.h).
+/* lists_addresses.c -- This file infers from pasted node lists where each node listens, and what it announces.
  *
  * The address at which another node reaches it is certain. Without one, the prompt is the best evidence, because the
  * line of `myself` keeps an old IP and shows a wrongly announced one (protocol.md §4.5). */
@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define UNKNOWN_IP "ADDRESS" /* in commands for a node that does not know its IP */
+#define UNKNOWN_IP "ADDRESS" /* the placeholder in repair commands for a node whose IP is unknown */
 
 /* --- the table of addresses --- */
 
@@ -76,8 +76,7 @@ static bool reaches_any(const Lists *lists, const NodeList *list)
     return false;
 }
 
-/* Returns whether the prompt shows the node's real IP. A host name, a tunnel or a shell on the node's machine does
- * not. */
+/* Returns whether the prompt above the node's list shows its real IP, not a host name, a tunnel or a local shell's. */
 static bool is_prompt_usable(const Lists *lists, NodeId node, AddrId listed)
 {
     AddrId prompt = lists->nodes[node].prompt;
@@ -119,7 +118,7 @@ static AddrId self_reported(Lists *lists, NodeId node)
                       lists_addr(lists, own)->bus_port);
 }
 
-/* Infers the address of a node that has a list of its own, but that no other list reaches. */
+/* Infers the address of a node that has printed a node list, but that no other node reaches. */
 static AddrId locate(Lists *lists, NodeId node, AddrId reported, int32_t bus_offset)
 {
     ListedNode *listed = &lists->nodes[node];
@@ -148,7 +147,7 @@ static void place_running(Lists *lists, NodeId node, int32_t bus_offset)
     if (actual == ADDR_NONE && own) {
         AddrId reported = self_reported(lists, node);
         actual = locate(lists, node, reported, bus_offset);
-        /* A node that reaches others has sent them the address that it announces, so assume the reported one. */
+        /* If the node reaches others, it has sent them its announced address; assume it is the one that it lists. */
         announced = reaches_any(lists, own) && lists_has_ip(lists, reported) ? reported : actual;
     }
     if (actual == ADDR_NONE) actual = announced = intern(lists, "", 6379, 16379);
@@ -170,7 +169,7 @@ static bool is_taken(const Lists *lists, AddrId addr)
 static void place_silent(Lists *lists, NodeId node)
 {
     AddrId addr = listed_by_others(lists, node, false);
-    /* The twin has no address for a primary that `--cluster check` leaves out. */
+    /* `noaddr` means that another node has the address, except in a merged list, where it may just be unknown. */
     bool has_lost_it = lists_flags(lists, node) & FLAG_NOADDR && lists->merged.rows.count == 0;
     lists->nodes[node].is_replaced = has_lost_it || (addr != ADDR_NONE && is_taken(lists, addr));
     if (lists->nodes[node].is_replaced) return;
@@ -187,7 +186,7 @@ static int private_range(const Lists *lists, AddrId addr)
     return is_private ? (int)(ip >> 24) : 0;
 }
 
-/* Returns whether the reporter's own IP is private, and all the peers that it reaches are in one other range. */
+/* Returns whether the node that printed the list has a private IP, and all its reachable peers another range. */
 static bool is_outlier(const Lists *lists, const NodeList *list, AddrId own)
 {
     int own_range = private_range(lists, own), range = own_range;

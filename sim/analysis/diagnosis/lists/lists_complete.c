@@ -1,4 +1,4 @@
-/* lists_complete.c -- whether the input shows the whole cluster (lists.h). */
+/* lists_complete.c -- This file decides whether the pasted node lists show the whole cluster (lists.h). */
 #include "sim/analysis/diagnosis/lists/list_problems.h"
 
 static bool has_failed_connection(const Lists *lists, NodeId node)
@@ -11,7 +11,7 @@ static bool has_failed_connection(const Lists *lists, NodeId node)
     return false;
 }
 
-/* A node that replies with an error or with INFO runs, even if no list reaches it. */
+/* Returns whether some node replied with an error or with INFO, and so runs, although the input lacks its node list. */
 static bool has_reply_without_list(const Lists *lists)
 {
     const Twin *twin = lists->twin;
@@ -32,8 +32,8 @@ static bool has_reply_without_list(const Lists *lists)
     return false;
 }
 
-/* Returns whether a connection to each silent node was tried and has failed. That proves nothing if any node has a new
- * address, since the silent ones may then have moved too. */
+/* Returns whether the input shows a failed connection to each node that no list reaches. That proves nothing if any
+ * node has a new address, since the unreached nodes may then have moved too. */
 static bool are_silent_nodes_down(const Lists *lists)
 {
     for (NodeId node = 0; node < lists->node_count; node++) {

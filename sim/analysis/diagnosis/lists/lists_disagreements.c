@@ -1,4 +1,4 @@
-/* lists_disagreements.c -- where the lists of several nodes differ (lists.h). */
+/* lists_disagreements.c -- This file reports where the node lists of different nodes contradict each other. */
 #include "sim/analysis/diagnosis/lists/lists.h"
 
 #include <inttypes.h>
@@ -7,11 +7,11 @@
 #define SOURCES_SHOWN 3
 #define NO_OPINION    UINT64_MAX
 
-/* One question about the cluster, and the answer of each list to it as a number. */
+/* One question on which node lists may disagree, such as a node's role, with each list's answer coded as a number. */
 typedef struct Comparison {
     const Survey *survey;
     const Lists *lists;
-    uint64_t *answers; /* by list */
+    uint64_t *answers; /* the answer of each node list, or NO_OPINION */
 } Comparison;
 
 typedef void AnswerWriter(const Survey *survey, uint64_t answer, Text *out);
@@ -27,7 +27,7 @@ static bool is_disputed(const Comparison *comparison)
     return false;
 }
 
-/* Appends the names of the lists that give this answer, and resets their answers to NO_OPINION. */
+/* Appends the names of the node lists that give this answer, and clears their answers so that none is named twice. */
 static void take_sources(const Comparison *comparison, uint64_t answer, Text *out)
 {
     const Lists *lists = comparison->lists;
@@ -44,7 +44,7 @@ static void take_sources(const Comparison *comparison, uint64_t answer, Text *ou
     if (shown < count) text_append(out, " and %u more", count - shown);
 }
 
-/* Appends the answers, as in " `fail` according to *n2* and *n3*; working according to *n4*." */
+/* Appends what each node list says, as in " `fail` according to *n2* and *n3*; working according to *n4*." */
 static void append_answers(const Comparison *comparison, AnswerWriter *write, Text *out)
 {
     const char *joint = " ";
@@ -96,7 +96,7 @@ static void write_flags(const Survey *survey, uint64_t answer, Text *out)
     text_append(out, "%s", labels[answer]);
 }
 
-/* A node shows "-" for a primary that it has not heard of yet. */
+/* Returns the listed node's primary; NODE_NONE if it is a primary, and NO_OPINION if a replica's primary is "-". */
 static uint64_t ask_role(const Lists *lists, const ListEntry *entry)
 {
     (void)lists;
@@ -110,7 +110,7 @@ static void write_role(const Survey *survey, uint64_t answer, Text *out)
     else text_append(out, "a replica of %s", NAME(survey, (NodeId)answer));
 }
 
-/* Only the epoch of an owner of slots has an effect, so other epochs are not compared. */
+/* Returns the entry's epoch for comparison, or NO_OPINION for a node without slots, whose epoch has no effect. */
 static uint64_t ask_epoch(const Lists *lists, const ListEntry *entry)
 {
     (void)lists;
@@ -166,7 +166,7 @@ static void write_owner(const Survey *survey, uint64_t answer, Text *out)
     text_append(out, "%s", answer == NODE_NONE ? "missing" : NAME(survey, (NodeId)answer));
 }
 
-/* Returns a table with a row for each slot, which has the owner according to each list. The caller frees it. */
+/* Returns each slot's owner according to each node list, at [slot * number of lists + list]. The caller frees it. */
 static NodeId *read_owners(const Lists *lists)
 {
     uint32_t count = lists->items.count;
@@ -204,7 +204,7 @@ static void compare_owners(const Comparison *comparison)
     mem_free(NULL, owners, SLOT_COUNT * count * sizeof(*owners));
 }
 
-/* Reports the failure flags that appear only in a list that was not used, so that they do not go unnoticed. */
+/* Reports the failure flags that appear only in a node list that the diagnosis ignores, such as an older one. */
 static void compare_unused(const Survey *survey, const TwinView *view)
 {
     const Lists *lists = survey->input->lists;
@@ -220,8 +220,7 @@ static void compare_unused(const Survey *survey, const TwinView *view)
     }
 }
 
-/* Returns whether a list in use has the role and the slots of this row. The row may have fewer, if a filter cut it
- * off. */
+/* Returns whether a complete node list confirms the role and the slots in this row of a filtered, partial list. */
 static bool is_confirmed(const Lists *lists, const TwinView *view, const TwinRow *row)
 {
     uint64_t slots[SLOT_WORDS];

@@ -1,4 +1,4 @@
-/* lists_network.c -- the faults of the network that the lists imply (lists.h). */
+/* lists_network.c -- This file infers the faults of the network from pasted node lists (lists.h). */
 #include "sim/analysis/diagnosis/lists/lists.h"
 
 #include <string.h>
@@ -14,7 +14,7 @@ static bool is_blocked(const Lists *lists, NodeId from, NodeId to)
     return used->ip == right->ip && used->bus_port == right->bus_port;
 }
 
-/* Hosts that are blocked in the same way share a rule. */
+/* Adds a network cut or firewall rule, or merges it into an existing rule that blocks other hosts in the same way. */
 static void add_rule(Lists *lists, NetRuleState *rule)
 {
     TraceState *state = &lists->input.state;
@@ -56,7 +56,7 @@ static void drop_repeated_cuts(TraceState *state)
     for (uint32_t i = 0; i < state->rules.count; i++) state->rules.items[i].rule = i + 1;
 }
 
-/* A pair that is blocked in both directions is cut. If only one direction is, the bus port is closed. */
+/* Infers a node's network faults: a cut if a peer is blocked both ways, and a closed bus port if only one way. */
 static void find_faults(Lists *lists, NodeId node)
 {
     NetRuleState cut = {.cut = true}, firewall = {.port = PORT_BUS};

@@ -1,4 +1,4 @@
-/* lists_open_slots.c -- the open slots that the lists show or imply (lists.h). */
+/* lists_open_slots.c -- This file finds the open slots that pasted node lists show or imply (lists.h). */
 #include "sim/analysis/diagnosis/lists/lists.h"
 
 #include <stdlib.h>
@@ -16,15 +16,15 @@ static void add_mark(Lists *lists, NodeId node, OpenSlotState mark)
     if (lists_runs(lists, node)) array_push(NULL, &lists_host(lists, node)->open_slots, mark);
 }
 
-/* Adds an open slot. A node lists only its own marks, so the other end is assumed to have the matching mark, unless it
- * has a list of its own. */
+/* Adds an open slot. CLUSTER NODES shows only the printing node's own IMPORTING and MIGRATING states, so the other end
+ * of the migration is assumed to have the matching state, unless it has printed a list too. */
 static void read_move(Lists *lists, const TwinMove *move)
 {
     uint32_t node = twin_find(lists->twin, move->id);
     uint32_t peer = move->other[0] ? twin_find(lists->twin, move->other) : TWIN_NO_NODE;
     if (node == TWIN_NO_NODE || !lists_runs(lists, (NodeId)node)) return;
     NodeId primary = lists_own_belief(lists, (NodeId)node).primary;
-    if (primary != NODE_NONE) { /* Valkey replicates the marks */
+    if (primary != NODE_NONE) { /* a Valkey replica shows its primary's open slots */
         if (lists->nodes[primary].own && !lists->nodes[primary].own->is_anonymous) return;
         node = primary;
     }
@@ -58,7 +58,7 @@ void lists_infer_open_slots(Lists *lists)
         for (uint32_t i = 0; i < list->view->moves.count; i++)
             read_move(lists, &list->view->moves.items[i]);
     }
-    /* Use the open slots in a partial list only if its node has no complete list. */
+    /* Use the open slots in a filtered node list only if the same node has not printed a complete one. */
     for (uint32_t v = 0; v < lists->twin->views.count; v++) {
         const TwinView *view = &lists->twin->views.items[v];
         if (!view->is_partial || view->node == TWIN_NO_NODE || lists->nodes[view->node].own)

@@ -1,4 +1,4 @@
-/* lists_remarks.c -- what a diagnosis of node lists assumes, and what they cannot show (lists.h). */
+/* lists_remarks.c -- This file says what a diagnosis of pasted node lists assumes, and what they cannot show. */
 #include "sim/analysis/diagnosis/lists/lists.h"
 #include "sim/analysis/diagnosis/repair/repair.h"
 #include "sim/base/text/duration.h"
@@ -101,8 +101,8 @@ static void note_sources(const Survey *survey, Remarks *limits)
     array_deinit(NULL, &unheard);
 }
 
-/* Adds a remark if the lists were taken far apart. A node that reaches no other node is skipped, since its ping times
- * have stopped. */
+/* Adds a remark if the node lists were printed at very different times, judging by their ping times. The list of a node
+ * that reaches no other node is skipped, since its ping times have stopped. */
 static void note_time_span(const Survey *survey, Remarks *limits)
 {
     const Lists *lists = survey->input->lists;

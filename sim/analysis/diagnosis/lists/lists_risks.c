@@ -1,4 +1,4 @@
-/* lists_risks.c -- the single failures that a working cluster would not survive, and doubtful addresses (lists.h). */
+/* lists_risks.c -- This file finds doubtful addresses, and single failures that a working cluster would not survive. */
 #include "sim/analysis/diagnosis/lists/lists.h"
 
 typedef enum Exposure {
@@ -28,7 +28,7 @@ static Exposure exposure_of(const Survey *survey, NodeId primary)
     return least;
 }
 
-/* Returns whether the lost replica is a cause already, which is then not repeated as a risk. */
+/* Returns whether the diagnosis already has the cause that this primary has lost its replica, so it is no new risk. */
 static bool has_lost_replica(const Survey *survey, NodeId primary)
 {
     const Diagnosis *diagnosis = &survey->input->lists->out->diagnosis;
@@ -87,7 +87,7 @@ static void find_fragile_majority(const Survey *survey, Remarks *risks)
     }
 }
 
-/* Reports doubtful own addresses as a risk. If the lists contradict the address, it is a cause instead. */
+/* Warns of nodes that report an own address that clients may not reach, unless that is certain and thus a cause. */
 static void find_doubtful_addresses(const Survey *survey, Remarks *risks, AddressDoubt doubt)
 {
     const Lists *lists = survey->input->lists;

@@ -1,10 +1,9 @@
-/* lists_state.c -- This file infers the processes from the lists, and the tables of the nodes that have no list
- * (lists.h). */
+/* lists_state.c -- This file infers from pasted node lists each node's process, node table and cluster_state. */
 #include "sim/analysis/diagnosis/lists/list_problems.h"
 #include "sim/cluster/clusterstate.h"
 
 #define FLAGS_FAILING (FLAG_PFAIL | FLAG_FAIL)
-#define PAUSE_MAX_MS  (INT64_C(365) * 86400 * 1000) /* a longer pause has no known end */
+#define PAUSE_MAX_MS  (INT64_C(365) * 86400 * 1000) /* a longer pause of writes counts as endless */
 
 /* --- tables --- */
 
@@ -16,8 +15,8 @@ static bool share_a_list(const ListedNode *a, const ListedNode *b)
     return false;
 }
 
-/* Returns whether `node`, which has no list, is assumed to reach the running node `other`. Links are assumed to be
- * symmetric, unless the link between `other` and the reporter of node's source list is not. */
+/* Guesses whether `node`, which printed no list, reaches the running node `other`. It does if `other` reaches it. But
+ * if the list that stands in for `node` has an asymmetric link with `other`, that list's view of `other` is used. */
 static bool is_taken_to_reach(const Lists *lists, NodeId node, NodeId other)
 {
     const NodeList *source = lists->nodes[node].source, *theirs = lists->nodes[other].own;
@@ -37,7 +36,7 @@ Belief lists_own_belief(const Lists *lists, NodeId node)
     return belief;
 }
 
-/* A node without a list is assumed to have the table of its source list, except for the state of its own links. */
+/* Returns what `node` believes about `other`. Without its own list, it shares a peer's beliefs, except about links. */
 static Belief belief_of(const Lists *lists, NodeId node, NodeId other)
 {
     const ListedNode *listed = &lists->nodes[node];
@@ -73,7 +72,7 @@ static void find_state(Lists *lists, NodeId node)
     lists_host(lists, node)->state = is_ok && !reports_fail ? STATE_OK : STATE_FAIL;
 }
 
-/* A node that reports cluster_state:ok in spite of a gap does not require full coverage. */
+/* Returns whether a node reports cluster_state:ok despite uncovered slots, so cluster-require-full-coverage is off. */
 static bool tolerates_gaps(const Lists *lists)
 {
     for (EACH_LIST(list, lists)) {
@@ -98,18 +97,18 @@ static void find_replication(Lists *lists, NodeId node, NodeId primary)
     NodeFacts *link = &lists->input.details[node].replication;
     uint32_t now_s = input_clock(&lists->input, node, 0) / 1000;
     int64_t down_s;
-    /* A replica whose primary rejects it can report a synchronization too, but reads nothing. */
+    /* A replica that its primary rejects can report a sync in progress too, but it has read no bytes. */
     bool is_syncing = lists_field_is(lists, node, "master_sync_in_progress", "1") &&
                       !lists_field_is(lists, node, "master_sync_read_bytes", "0");
     lists_host(lists, node)->repl = is_syncing ? REPL_SYNC : REPL_CONNECTED;
     lists_host(lists, node)->repl_primary = primary;
     *link = (NodeFacts){.repl_link_up = true, .repl_last_io_s = now_s};
     if (!lists_number(lists, node, "master_link_down_since_seconds", &down_s)) return;
-    *link = (NodeFacts){0}; /* down_s is -1 if it has never been connected */
+    *link = (NodeFacts){0}; /* stays 0 if the replica has never been connected (down_s is -1) */
     if (down_s >= 0) link->repl_down_since_s = down_s < now_s ? now_s - (uint32_t)down_s : 1;
 }
 
-/* INFO has min_slaves_good_slaves only if `min-replicas-to-write` is set, so the field also reveals that setting. */
+/* Reads from INFO whether a primary has too few good replicas. INFO says so only if min-replicas-to-write is set. */
 static void find_good_replicas(Lists *lists, NodeId node)
 {
     NodeConfig *config = &lists->input.details[node].config;
@@ -184,8 +183,8 @@ static void find_handshakes(Lists *lists, const NodeList *list)
     }
 }
 
-/* An election follows FAIL within seconds. So a list with a failed primary and its replica nearly always shows a
- * replica that cannot take over, unless the ping times prove that the failure is that recent. */
+/* Notes a failed primary whose replacement is overdue. An election follows FAIL within seconds, so a node list that
+ * still shows one means that no replica can take over, unless its ping times prove that the failure is that recent. */
 static void find_overdue(Lists *lists, NodeId node)
 {
     uint64_t silent_ms = lists->nodes[node].silent_ms;

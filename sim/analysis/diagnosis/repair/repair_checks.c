@@ -1,4 +1,4 @@
-/* repair_checks.c -- what the script of a repair checks before and after each command (repair_script.h). */
+/* repair_checks.c -- This file writes the checks that a repair's shell script runs before and after each command. */
 #include "sim/analysis/diagnosis/repair/repair_checks.h"
 
 #include "sim/analysis/diagnosis/lists/lists.h"
@@ -6,7 +6,9 @@
 
 #include <string.h>
 
-#define RANGES_SIZE_MAX 400 /* of slot ranges in a pattern; terminals limit the line length */
+/* The longest text of slot ranges in a pattern of the shell script, because terminals limit the length of pasted
+ * lines. */
+#define RANGES_SIZE_MAX 400
 
 /* --- nodes --- */
 
@@ -49,8 +51,7 @@ static void wait_until_slotless(RepairScript *script, HostId observer, NodeId no
                 checks_id_of(script, node));
 }
 
-/* Begins the line of a command; the caller appends what happens if it fails. A command with a password is not
- * echoed. */
+/* Begins the script's line for a command, which is echoed unless it has a password. The caller appends "|| ...". */
 static Text *begin_command(RepairScript *script, const Action *action)
 {
     Text *out =
@@ -145,8 +146,8 @@ static void ask_about_loss(RepairScript *script, const Overwrite *overwrite)
     text_deinit(&sentence);
 }
 
-/* Writes the check for an erased copy whose node does not answer: a primary that this step replaces, or a node that it
- * brings back. No check can show that a successor has all writes of a primary, so the operator is asked then. */
+/* Writes the safety check for a step that erases the data of a node that does not answer: a primary that the step
+ * replaces, or a node that it brings back. If a primary's writes may be lost, the script asks the operator instead. */
 static void check_absent_copy(RepairScript *script, const Overwrite *overwrite)
 {
     CopyComparison copies = overwrite->copies;
@@ -211,8 +212,8 @@ static void confirm_shard_down(RepairScript *script, HostId host, NodeId primary
     for (EACH_REPLICA(other, script->survey, primary)) checks_confirm_down(script, other, host);
 }
 
-/* Writes a failover. An earlier promotion can restore the majority, which may then elect a replica of this shard by
- * itself, so the script checks for that first. */
+/* Writes the script's lines for CLUSTER FAILOVER. An earlier promotion can restore the majority, which may then elect a
+ * replica of this shard by itself, so the script checks for that first. */
 static void write_failover(RepairScript *script, const Action *action)
 {
     NodeId primary = script->survey->nodes[checks_node_at(script, action->host)].primary;
@@ -244,8 +245,7 @@ static void await_primary(RepairScript *script, const Action *action)
                     checks_id_of(script, primary));
 }
 
-/* Writes a check before REPLICATE or RESET makes a replica discard its keys, if no primary answers to compare them
- * with. */
+/* Writes a check before REPLICATE or RESET discards a replica's keys, if no primary answers to compare with. */
 static void check_departure(RepairScript *script, const Action *action)
 {
     NodeId node = checks_node_at(script, action->host),
@@ -265,7 +265,7 @@ static void check_forget(RepairScript *script, const Remedy *remedy, const Actio
     if (node == NODE_NONE || node == script->forgotten) return;
     script->forgotten = node;
     checks_confirm_down(script, node, action->host);
-    /* An outdated table can keep listing slots for a node that owns none, so do not wait for that to change. */
+    /* Before FORGET the script waits until the node has no slots, unless an outdated table would list them forever. */
     bool is_outdated =
         script->survey->nodes[node].owned == 0 &&
         state_belief(&script->survey->input->state, action->host, node)->slots != SLOTS_EMPTY;
@@ -275,8 +275,8 @@ static void check_forget(RepairScript *script, const Remedy *remedy, const Actio
 
 /* --- the interface --- */
 
-/* Returns whether the script must check the node's identity first. FORGET names a node by ID, so it does nothing in
- * another cluster. */
+/* Returns whether the script must verify the ID of the node that gets this action, in case the address now belongs to
+ * another cluster. FORGET needs no check: it names a node by ID, so it does nothing there. */
 static bool needs_identity(const Action *action)
 {
     return action_calls_redis(action) && !action_sends(action, "CLUSTER FORGET") &&
@@ -289,8 +289,8 @@ static bool has_peer(const Action *action)
            action_sends(action, "CLUSTER MEET");
 }
 
-/* Writes check_unchanged for the nodes of the plan. Stops and returns false at a step that repairs the network, since
- * later nodes may be unreachable until then. */
+/* Writes checks that the plan's nodes still have the diagnosed IDs, roles and slots. Stops and returns false at a step
+ * that repairs the network, since the nodes of later steps may be unreachable until then. */
 static bool check_all_unchanged(RepairScript *script)
 {
     const Remedies *remedies = &script->plan->remedies;
@@ -305,7 +305,7 @@ static bool check_all_unchanged(RepairScript *script)
     return true;
 }
 
-/* Copies are compared before any step, because a replica copies its primary as soon as it reaches it. */
+/* Writes the checks before a repair's first step. Data is compared now, before a replica can sync and lose its own. */
 void checks_write_start(RepairScript *script)
 {
     ShellFunction compare = check_all_unchanged(script) ? SHELL_CHECK_COPY : SHELL_CHECK_CUT_COPY;
@@ -354,8 +354,8 @@ void checks_write_action(RepairScript *script, const Remedy *remedy, const Actio
     else write_outside_redis(script, action);
 }
 
-/* Writes a final search for stray keys. A promoted replica of Redis has no marks, so nothing else shows the keys that
- * its primary had moved. The search is skipped while slots stay uncovered, since stray keys are expected then. */
+/* Writes a final search for keys on nodes that do not own their slots: a promoted Redis replica has no open slots to
+ * reveal the keys that its primary had migrated. It is skipped if slots stay uncovered, as such keys remain. */
 void checks_write_end(RepairScript *script)
 {
     if (!script->has_changed_owners ||

@@ -5,7 +5,7 @@
 
 #include "sim/analysis/diagnosis/repair/repair_script.h"
 
-/* These give the "IP:PORT" of a host and of a node. */
+/* HOST gives the "IP:PORT" of a host, and AT that of a node, for the commands in a repair's shell script. */
 #define HOST(script, host) (action_endpoint(&(script)->survey->input->state, (host)).chars)
 #define AT(script, node)   HOST((script), (script)->survey->nodes[node].host)
 
@@ -14,32 +14,30 @@
 NodeId checks_node_at(const RepairScript *script, HostId host);
 /* Returns the node's ID as NODE_ID_SIZE digits without a NUL. */
 const char *checks_id_of(const RepairScript *script, NodeId node);
-/* Returns whether the node answers at this point of the plan. */
+/* Returns whether the node will answer at this step of the repair: it runs, or an earlier step has started it. */
 bool checks_answers(const RepairScript *script, NodeId node);
 void checks_write_command(RepairScript *script, const Action *action);
-/* Writes a wait until the host answers with its expected node ID, for a node that an earlier step has made
- * reachable. */
+/* Writes a wait until the host, which an earlier step has made reachable, answers with its expected node ID. */
 void checks_identify(RepairScript *script, HostId host);
 /* Writes a check that the node is really down, since it may only be cut off from the nodes that reported it. */
 void checks_confirm_down(RepairScript *script, NodeId node, HostId observer);
-/* Writes a command whose failure is accepted if the node has taken this role by itself. */
+/* Writes a command that aborts the script if it fails, unless the node has meanwhile taken `role` by itself. */
 void checks_write_command_unless(RepairScript *script, const Action *action, const char *role);
-/* Writes the comparisons of the copies of data that this step puts at risk. */
+/* Writes, for each node whose data the action would erase, a check that another node has that data too. */
 void checks_write_overwrites(RepairScript *script, const Action *action);
 /* Appends a sentence of the diagnosis as one word for a shell, without its markup and its full stop. */
 void checks_append_sentence(Text *out, const char *sentence);
 
 /* --- repair_slot_checks.c --- */
 
-/* Before the remedy's first change of a node's table, writes the checks for all slots that it gives to that node. */
+/* Writes the safety checks for all slots that the remedy assigns to a node, before its first action at that node. */
 void slot_checks_write_assignment(RepairScript *script, const Remedy *remedy, const Action *action);
-/* Writes a search for stray keys on every node that answers and can be a primary at this point of the plan. */
+/* Writes a search for keys in slots that their node does not own, on each answering node that may be a primary. */
 void slot_checks_find_strays(RepairScript *script);
-/* Writes a confirmation for giving up the stray keys of these slots, except those on `keeper`, which may be
- * HOST_NONE. */
+/* Makes the script ask before it abandons keys of `slots` on nodes other than `keeper`, which may be HOST_NONE. */
 void slot_checks_write_stranded(RepairScript *script, const uint64_t *slots, HostId keeper);
-/* Writes `--cluster fix` with checks: it would also close open slots, and it ignores the keys of replicas (protocol.md
- * §9.14). */
+/* Writes `--cluster fix` for uncovered slots. Checks precede it, because the tool would also close open slots, and it
+ * ignores the keys on replicas (protocol.md §9.14). */
 void slot_checks_write_fix(RepairScript *script, const Action *action);
 
 #endif

@@ -100,7 +100,7 @@ static void append_open_port(Text *out, const TraceState *state, const NetRuleSt
     }
 }
 
-/* Appends an instruction instead of a command, because node lists do not show what blocks a port. */
+/* Appends a shell comment that asks to open the blocked bus ports, since node lists do not show what blocks them. */
 static void append_closed_ports(Text *out, const TraceState *state, const NetRuleState *rule)
 {
     const char *joint = "# let the other nodes connect to";
@@ -139,7 +139,7 @@ void action_append_command(Text *out, const Action *action, const DiagnosisInput
     snprintf(cli, sizeof(cli), "%s%s", action_program(input),
              action_needs_tls(action, input) ? " --tls" : "");
     switch (action->kind) {
-    case ACTION_START: /* node lists do not show how a server is started */
+    case ACTION_START: /* for a real cluster, only a comment: how its servers start is unknown */
         if (input->details[host].has_no_power)
             text_append(out, "# power on %s, and start its server", state->hosts.items[host].name);
         else if (!input->lists) append_systemctl(out, state, host, "start");
@@ -195,8 +195,8 @@ void action_append_command(Text *out, const Action *action, const DiagnosisInput
     }
 }
 
-/* The guard is needed because people and programs run these commands one by one, and continue after a failed
- * MIGRATE. */
+/* A command that closes a slot first checks that no key is left to move, because people and programs run the commands
+ * of a repair one by one, and continue after a failed MIGRATE. */
 void action_append_guarded_command(Text *out, const Action *action, const DiagnosisInput *input)
 {
     if (action->slot_step == SLOT_STEP_HANDOVER || action->slot_step == SLOT_STEP_RELEASE) {
