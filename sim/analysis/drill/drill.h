@@ -32,7 +32,7 @@ const char *drill_kind_title(DrillKind kind);
 /* Parses a list such as "zones,restart" into one bit for each DrillKind; NULL selects the default kinds. Returns false
  * and sets *err for an unknown word. */
 bool drill_read_kinds(const char *words, uint32_t *kinds, Error *err);
-/* Like drill_read_kinds, for a --faults option with other `names`. It does not clear *kinds first. */
+/* Sets a bit in *kinds for each of `names` in the comma-separated `words`. Fails and sets *err on any other word. */
 bool drill_read_names(const char *words, const char *const *names, uint32_t count, uint32_t *kinds,
                       Error *err);
 
@@ -41,16 +41,16 @@ bool drill_read_names(const char *words, const char *const *names, uint32_t coun
 typedef struct DrillNode {
     char name[24], zone[24];
     char machine[IP_TEXT_SIZE]; /* its IP address */
-    uint32_t shard;             /* from 0; DRILL_NONE if it has no slots and is no replica */
+    uint32_t shard;             /* numbered from 0; DRILL_NONE for a primary without slots */
     bool is_primary, runs;
     uint32_t slots, keys;
-    uint64_t traits; /* a hash of its version, settings and condition; not in the JSON */
+    uint64_t traits; /* a hash of the node's version, settings and health; not saved as JSON */
 } DrillNode;
 
 typedef enum DrillState {
-    DRILL_UNCHECKED, /* the results are from an older version, which did not check */
+    DRILL_UNCHECKED, /* the results are from an older Slotscope, which did not check the health */
     DRILL_HEALTHY,
-    DRILL_AT_RISK,  /* every request succeeds, but there are findings */
+    DRILL_AT_RISK,  /* every request succeeds, but the diagnosis has found problems */
     DRILL_DEGRADED, /* some requests fail */
     DRILL_DOWN,     /* the cluster is down already, so no failure is tried */
     DRILL_STATES
@@ -59,7 +59,7 @@ typedef enum DrillState {
 const char *drill_state_word(DrillState state);
 
 typedef struct DrillNote {
-    char id[24]; /* a cause of the diagnosis, or a kind of failure */
+    char id[24]; /* the ID of a diagnosed cause, or the name of a kind of failure */
     char text[400];
 } DrillNote;
 
@@ -73,14 +73,14 @@ typedef struct DrillCluster {
     uint32_t shards;
     uint32_t other_primaries; /* primaries with slots in other clusters of the scenario */
     DrillState state;
-    DrillNotes findings; /* the most important first */
+    DrillNotes findings; /* the problems found before any failure, the most important first */
     /* The scope of the drill: what it did not try, and why. */
     DrillNotes untried;
-    uint64_t runs; /* runs to play if failures are grouped; 0 to play all with every seed */
+    uint64_t runs; /* the runs planned if equivalent failures are skipped; 0 if all are played */
 } DrillCluster;
 
 void cluster_write(const DrillCluster *cluster, Text *out); /* as JSON */
-/* Adds the state, the findings and what was not tried to a JSON object. */
+/* Adds the cluster's health before any failure, its known problems, and the untried failures to the JSON object. */
 void cluster_add_scope(const DrillCluster *cluster, struct cJSON *root);
 bool cluster_read(DrillCluster *cluster, const char *text, Error *err);
 void cluster_deinit(DrillCluster *cluster);
@@ -88,7 +88,7 @@ uint32_t cluster_find_node(const DrillCluster *cluster, const char *name, size_t
 /* Counts the running replicas of a shard. */
 uint32_t cluster_count_replicas(const DrillCluster *cluster, uint32_t shard);
 
-/* Gives the plan a group for each failure of these kinds. */
+/* Replaces the groups of the sweep plan with one for each failure of these kinds that the cluster can have. */
 void drill_plan(const DrillCluster *cluster, uint32_t kinds, SweepPlan *plan);
 /* Whether there are several machines, and one of them has several running nodes. */
 bool drill_has_shared_machine(const DrillCluster *cluster);
@@ -100,28 +100,28 @@ void drill_note_inapplicable(DrillCluster *cluster, uint32_t kinds);
 /* The maximum client impact over several runs (sim/analysis/metrics/impact.h). */
 typedef struct DrillImpact {
     double outage, failed, discarded;
-    bool is_known; /* false for older results, where `outage` is the longest time without service */
-    bool is_open;  /* a client was still affected when the run ended */
+    bool is_known; /* false for old results, whose `outage` is the longest unserved time */
+    bool is_open;  /* the outage of a client had not ended when the run did */
 } DrillImpact;
 
-typedef struct DrillFault { /* one for each group of the plan */
+typedef struct DrillFault { /* one failure of a drill, with the results of its runs */
     DrillKind kind;
     /* The nodes that crash, or the first node of a zone or machine; else DRILL_NONE. */
     uint32_t nodes[2];
-    uint32_t runs, failed; /* so far; an inferred result counts as one run */
-    uint32_t broken;       /* additional runs that gave no result */
+    uint32_t runs, failed; /* the runs with a result so far, and those not survived */
+    uint32_t broken;       /* runs that gave no result; not included in `runs` */
     bool is_inferred;
-    char model[IP_TEXT_SIZE + 8]; /* if is_inferred, the failure that was played instead */
+    char model[IP_TEXT_SIZE + 8]; /* if is_inferred, the equivalent failure that was played */
     double longest;               /* the longest time without service of any slot, in seconds */
     DrillImpact impact;
     uint32_t slots; /* the maximum number of slots without an owner at the end */
     bool is_back;   /* all slots were served again, in every run */
     uint64_t seed;  /* of the first run that was not survived, or else of the first run */
-    double at;      /* when the failure happens in that run, in seconds */
+    double at;      /* the time of the failure in the run with `seed`, in seconds */
     ARRAY_OF(uint32_t) places; /* indexes of the weak places that explain the failure */
 } DrillFault;
 
-/* The value of the setting `fault`. */
+/* Returns the text that names the group's failure to the scenario, such as "n1 n4" or "zone a": its setting `fault`. */
 const char *drill_fault_value(const SweepGroup *group);
 /* Returns the failure that a value of the setting `fault` describes, without any results yet. */
 DrillFault drill_fault_of(const DrillCluster *cluster, const char *value);
@@ -162,14 +162,14 @@ const char *place_kind_word(PlaceKind kind);
 
 typedef struct WeakPlace {
     PlaceKind kind;
-    char words[200]; /* the rest of the cause after its first word, such as "n6 n36" */
+    char words[200]; /* the details that the run reports with the cause, such as "n6 n36" */
     uint32_t nodes[2];
-    /* How many failures it explains, and how many of those are not pairs. */
+    /* How many failures this weak place explains, and how many of those are not crashes of two nodes at once. */
     uint32_t faults, single;
-    uint32_t fault; /* the simplest of those failures; DRILL_NONE if it needs no failure */
-    uint32_t slots, keys, refused; /* the maximum losses in a run of `fault` */
+    uint32_t fault; /* the index of the simplest failure it explains; DRILL_NONE if it needs none */
+    uint32_t slots, keys, refused; /* the most slots lost, keys lost and slots refused in `fault` */
     uint32_t kinds;                /* a bit for the DrillKind of each failure that it explains */
-    bool is_inferred;              /* all of its failures were inferred, none played */
+    bool is_inferred; /* no failure that it explains was played, only equivalent ones */
 } WeakPlace;
 
 /* Returns whether the weak place is unavoidable: no cluster with these numbers of nodes survives the failure. */
@@ -178,9 +178,9 @@ static inline bool place_is_usual(const WeakPlace *place)
     return place->kind == PLACE_SHARD || place->kind == PLACE_HALF;
 }
 
-typedef struct DrillRow { /* failures of one kind */
+typedef struct DrillRow { /* the summary of all failures of one kind */
     uint32_t tried, survived, inferred;
-    DrillImpact impact; /* of the failures that were survived */
+    DrillImpact impact; /* the worst impact on clients among the failures that were survived */
 } DrillRow;
 
 typedef enum DrillVerdict {
@@ -192,15 +192,15 @@ typedef enum DrillVerdict {
 typedef struct Drill {
     const DrillCluster *cluster; /* borrowed */
     ARRAY_OF(DrillFault) faults;
-    ARRAY_OF(WeakPlace) places; /* the worst first; those with place_is_usual last */
-    uint32_t weak;              /* number of places without place_is_usual */
+    ARRAY_OF(WeakPlace) places; /* the worst first; the unavoidable ones last */
+    uint32_t weak;              /* the number of weak places that are avoidable */
     DrillRow rows[DRILL_KINDS], total;
     uint64_t runs, runs_wanted; /* runs played so far, with or without a result, and runs planned */
     bool is_finished;
     DrillVerdict verdict;
     uint32_t broken;      /* runs without a result: timed out, crashed, or with a script error */
-    char broken_why[200]; /* the reason for the first broken run */
-    bool has_timed_out;   /* the first broken run reached its time limit */
+    char broken_why[200]; /* why the first run without a result has none */
+    bool has_timed_out;   /* the first run without a result reached its time limit */
     uint32_t pending; /* runs that were survived, with client requests still pending at the end */
     uint32_t last_writes; /* runs that lost writes from just before a primary died */
 } Drill;
@@ -208,8 +208,8 @@ typedef struct Drill {
 /* Summarizes the runs so far. `results` must be sorted. */
 void drill_read(Drill *drill, const DrillCluster *cluster, const SweepPlan *plan,
                 const SweepResults *results);
-/* For a drill in progress: drill_begin, then drill_add_run for each run. Only the faults and the places are kept up to
- * date, and the places stay in the order in which they were found. */
+/* Begins the summary of a drill in progress; call drill_add_run after each run. Only `faults` and `places` are kept up
+ * to date, and the weak places stay in the order in which they were found. */
 void drill_begin(Drill *drill, const DrillCluster *cluster, const SweepPlan *plan);
 void drill_add_run(Drill *drill, const SweepLine *line);
 void drill_deinit(Drill *drill);
@@ -217,8 +217,7 @@ void drill_deinit(Drill *drill);
 /* Appends the name of a failure, such as "n1 and n31 crash at once". */
 void drill_fault_text(const Drill *drill, const DrillFault *fault, Text *out);
 void drill_verdict_text(const Drill *drill, Text *out); /* one sentence */
-/* These describe a weak place for people. place_what gives one or two sentences; place_help and place_command may
- * append nothing. */
+/* These functions append a weak place's title, its description, advice, and a command. The last two may be empty. */
 typedef void PlaceWords(const Drill *drill, const WeakPlace *place, Text *out);
 PlaceWords place_title, place_what, place_help, place_command;
 

@@ -1,4 +1,4 @@
-/* drill_alike.c -- which failures are alike (drill_alike.h, drill_pattern.h). */
+/* drill_alike.c -- This file finds the failures of a drill that are equivalent, so that only one of them is played. */
 #include "sim/analysis/drill/drill_alike.h"
 
 #include "sim/analysis/drill/drill_pattern.h"
@@ -30,7 +30,7 @@ static int compare_members(const void *left, const void *right)
                               : compare_numbers(a->node, b->node);
 }
 
-/* Adds to the hash, for each pair of members, whether they share a zone and whether they share a machine. */
+/* Adds to the hash, for each pair of these nodes, whether they share a zone and whether they share a machine. */
 static uint64_t hash_placement(uint64_t hash, const DrillCluster *cluster,
                                const DrillMember *members, uint32_t count, bool only_crashing)
 {

@@ -13,16 +13,16 @@
 
 #include "sim/analysis/drill/drill.h"
 
-/* For each group of the plan, its model; a played group is its own. */
+/* For each failure of the plan, the index of the equivalent failure that is played for it; its own if it is played. */
 typedef ARRAY_OF(uint32_t) DrillModels;
 
-/* Replaces *models, and returns how many failures are inferred. */
+/* Fills *models with the failure that is played for each failure of the plan. Returns how many need not be played. */
 uint32_t drill_find_models(const DrillCluster *cluster, const SweepPlan *plan, DrillModels *models);
-/* Returns a hash of everything in the cluster on which drill_find_models depends. */
+/* Returns a hash of all that decides which failures are equivalent, such as the nodes' roles, zones and machines. */
 uint64_t drill_layout(const DrillCluster *cluster);
 
-/* Adds a result line for each failure whose model has results, from the worst of the model's seeds. `results` must be
- * sorted and contain no inferred line; it is sorted again afterwards. */
+/* Adds a result for each failure that was not played, copied from the worst run of the equivalent one that was.
+ * `results` must be sorted and contain no such copies yet; it is sorted again afterwards. */
 void drill_infer(const DrillCluster *cluster, const SweepPlan *plan, const DrillModels *models,
                  SweepResults *results);
 bool drill_line_is_inferred(const SweepLine *line);

@@ -1,4 +1,4 @@
-/* drill_infer.c -- the results of the failures that are not played, from those of their models (drill_alike.h). */
+/* drill_infer.c -- This file derives the result of an unplayed failure from its *model*, an equivalent played one. */
 #include "sim/analysis/export/json.h"
 #include "sim/analysis/drill/drill_alike.h"
 #include "sim/analysis/drill/drill_pattern.h"
@@ -25,7 +25,7 @@ static void set_text(cJSON *object, const char *name, const char *text)
     else cJSON_AddStringToObject(object, name, text);
 }
 
-/* Failed is worse than no result, which is worse than survived. */
+/* Ranks the result of a run: 2 if the cluster did not survive, 1 if the run gave no result, 0 if it survived. */
 static int severity(const cJSON *run)
 {
     const char *end = text_in(run, "end");
@@ -49,7 +49,7 @@ static void merge_causes(Text *all, const char *causes)
     }
 }
 
-/* Keeps the larger numbers, and the causes of both. */
+/* Merges what two runs reported into `into`: the larger value of each number, and the causes of both. */
 static void merge_reports(cJSON *into, const cJSON *from)
 {
     Text causes = {0};
@@ -67,7 +67,7 @@ static void merge_reports(cJSON *into, const cJSON *from)
     text_deinit(&causes);
 }
 
-/* Returns the worst run of a group, merged with the reports of its other runs, or NULL if the group has no run. */
+/* Returns the worst run of one failure, merged with the reports of its other runs, or NULL if it has no run. */
 static cJSON *worst_run(const SweepResults *sorted, uint32_t group)
 {
     const SweepLine *lines = sorted->lines.items;
@@ -105,7 +105,7 @@ static size_t word_size(const char *at)
     }
 }
 
-/* Returns the index of the model's member with this name, or DRILL_NONE. */
+/* Returns the index of the node with this name among the shards that the played failure hits, or DRILL_NONE. */
 static uint32_t member_named(const Translation *translation, const char *name, size_t size)
 {
     return drill_pattern_find(&translation->from,
@@ -145,7 +145,7 @@ static void translate_causes(const Translation *translation, const char *causes,
     }
 }
 
-/* Whether the causes say that this primary of the model was not replaced. */
+/* Returns whether the reported causes say that this primary, crashed in the played failure, was not replaced. */
 static bool is_vacant(const Translation *translation, uint32_t member, const char *causes)
 {
     if (!translation->from.members.items[member].crashes) return false;
@@ -166,7 +166,7 @@ static void adjust(cJSON *reports, const char *name, double difference)
     cJSON_SetNumberHelper(item, value > 0 ? value : 0);
 }
 
-/* Adjusts the lost slots and keys, since the matched primaries may have other numbers of them than the model's. */
+/* Adjusts the lost slots and keys of a copied result, since its primaries may have more or fewer than those played. */
 static void translate_losses(const Translation *translation, cJSON *reports)
 {
     const DrillNode *nodes = translation->cluster->nodes.items;
@@ -196,11 +196,11 @@ static void translate_run(const Translation *translation, const cJSON *worst, Te
     translate_causes(translation, text_in(reports, "causes"), &text);
     if (text.size > 0) set_text(reports, "causes", text_chars(&text));
     text_clear(&text);
-    if (field(reports, "causes")) { /* otherwise `why` is the only explanation */
+    if (field(reports, "causes")) { /* without causes, keep `why`: nothing else explains */
         text_append(&text, "inferred from %s", model);
         set_text(root, "why", text_chars(&text));
     }
-    /* `also_failed` is dropped because it names the nodes of the model. */
+    /* Drop `also_failed`, since its text names the nodes of the failure that was played. */
     cJSON_DeleteItemFromObjectCaseSensitive(root, "also_failed");
     set_text(reports, "inferred from", model);
     cJSON_AddTrueToObject(root, "inferred");
@@ -210,7 +210,7 @@ static void translate_run(const Translation *translation, const cJSON *worst, Te
 }
 
 typedef struct WorstRun {
-    cJSON *json; /* NULL if the failure is not a model, or has no run */
+    cJSON *json; /* NULL if the failure was not played, or has no run yet */
 } WorstRun;
 
 void drill_infer(const DrillCluster *cluster, const SweepPlan *plan, const DrillModels *models,
@@ -218,7 +218,7 @@ void drill_infer(const DrillCluster *cluster, const SweepPlan *plan, const Drill
 {
     const SweepGroup *groups = plan->groups.items;
     Translation translation = {.cluster = cluster};
-    ARRAY_OF(WorstRun) worst = {0}; /* by group */
+    ARRAY_OF(WorstRun) worst = {0}; /* indexed by failure */
     Text line = {0};
     for (uint32_t i = 0; i < models->count; i++)
         array_push(NULL, &worst, (WorstRun){models->items[i] == i ? worst_run(results, i) : NULL});
@@ -244,5 +244,5 @@ void drill_infer(const DrillCluster *cluster, const SweepPlan *plan, const Drill
 bool drill_line_is_inferred(const SweepLine *line)
 {
     return strstr(line->chars, "\"inferred\":true") !=
-           NULL; /* inside a JSON string, the quotes would be escaped */
+           NULL; /* no string value can match, since its quotes would be escaped */
 }

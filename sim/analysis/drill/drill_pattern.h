@@ -5,21 +5,21 @@
 
 #include "sim/analysis/drill/drill.h"
 
-typedef struct DrillMember { /* a node of a shard that is hit */
+typedef struct DrillMember { /* a node of a shard in which the failure crashes a node */
     uint64_t shard_hash;
-    uint32_t shard; /* the first crashing node of its shard */
-    uint64_t hash;  /* of the node itself */
+    uint32_t shard; /* identifies the node's shard by the first node that crashes in it */
+    uint64_t hash;  /* of the node's role and settings, and whether it crashes */
     uint32_t node;
     bool crashes;
 } DrillMember;
 
-/* The members are in a canonical order: if two failures have the same hash, members with the same index match. */
+/* The nodes of the shards that a failure hits. If two failures have the same hash, their nodes match by index. */
 typedef struct DrillPattern {
     ARRAY_OF(DrillMember) members;
     uint64_t hash;
 } DrillPattern;
 
-/* Fills *pattern with the shards that the group's failure hits. Returns false if the failure is never inferred. */
+/* Fills *pattern for the group's failure. Returns false if it is always played, as that of a zone or the cluster is. */
 bool drill_pattern_read(DrillPattern *pattern, const DrillCluster *cluster,
                         const SweepGroup *group);
 /* Returns the index of a node among the members, or DRILL_NONE. */

@@ -1,4 +1,4 @@
-/* drill_plan.c -- the kinds of failure, and the failures that a cluster can have (drill.h). */
+/* drill_plan.c -- This file lists the failures that a drill tries on a cluster, and reads the names of their kinds. */
 #include "sim/analysis/drill/drill.h"
 
 #include <stdio.h>

@@ -1,4 +1,4 @@
-/* clauses.c -- the template and the values that describe all events of one verb. */
+/* clauses.c -- This file chooses one sentence template, and its values, to describe all events of one kind (verb). */
 #include "sim/analysis/episodes/internal.h"
 
 #include <stdio.h>
@@ -10,8 +10,7 @@ static void use(Clause *clause, Sentence sentence)
     clause->full = clause->brief = template_text(sentence);
 }
 
-/* Adds the event's host and its partner to clause->pairs. Pairs are sorted; single hosts stay in the order of
- * events. */
+/* Adds the event's two hosts to clause->pairs, sorted by the first. Events with only one host stay in their order. */
 static void insert_pair(Clause *clause, const RunEvent *event)
 {
     uint64_t at = clause->n;
@@ -23,8 +22,8 @@ static void insert_pair(Clause *clause, const RunEvent *event)
     clause->pairs[1][at] = event->other;
 }
 
-/* Collects the events of one verb, and returns the last. Sets clause->n to their count, m to the sum of their `number`
- * fields, and t to the highest. */
+/* Adds the hosts of the events of one kind (`verb`) to *clause, and returns the last such event. Sets clause->n to the
+ * count of these events, m to the sum of their `number` fields, and t to the highest `number`. */
 static const RunEvent *collect(const Episodes *self, Verb verb, IndexRange events, Clause *clause)
 {
     const RunEvent *last = &self->events.items[events.first];
@@ -106,8 +105,8 @@ static void describe_recovery(const Episodes *self, IndexRange events, const Run
         use(clause, SENTENCE_SERVED_OFTEN);
         return;
     }
-    HostBits replaced = {{0}}; /* hosts that a later failover has replaced */
-    uint32_t group = 0;        /* the group of the last failover */
+    HostBits replaced = {{0}}; /* hosts that a later failover has demoted */
+    uint32_t group = 0;        /* the event group of the last failover, or 0 */
     for (const RunEvent *event = last;
          event > self->events.items && event->at.time + clause->t >= last->at.time; event--) {
         if (event->verb == VERB_HEAL && hosts_count(&clause->other) == 0)
@@ -131,7 +130,7 @@ static void describe_recovery(const Episodes *self, IndexRange events, const Run
     }
 }
 
-/* Takes the text from the event's record. Several faults may have different values, so they get the short sentence. */
+/* Takes the text from the event's trace record. Several faults, whose values may differ, get a generic sentence. */
 static void describe_record(const Episodes *self, const RunEvent *event, Clause *clause)
 {
     TraceRecord record;
@@ -151,8 +150,8 @@ static void describe_record(const Episodes *self, const RunEvent *event, Clause 
     clause->text = text_chars(text);
 }
 
-/* Sets clause->text to the start of the error with which an operation ended. Returns false if there is no error, or if
- * it is too long. */
+/* Sets clause->text to the start of the error with which an administrative operation, such as a reshard, has ended.
+ * Returns false if there is no error, or if it is too long. */
 static bool read_error(const Episodes *self, const RunEvent *event, Clause *clause)
 {
     TraceRecord record;
@@ -163,7 +162,7 @@ static bool read_error(const Episodes *self, const RunEvent *event, Clause *clau
     char stop = why.size > LINE_LENGTH ? ':' : '\n';
     while (why.size > 0 && (*why.chars == '*' || *why.chars == ' '))
         why = (TraceText){why.chars + 1, why.size - 1};
-    /* A long error is cut after the reply that it quotes. */
+    /* Find the end of the error text: a long one is cut after the server reply that it quotes, or at a colon. */
     for (uint32_t quotes = 0; quotes < 2 && size < why.size && why.chars[size] != '\n' &&
                               (quotes == 1 || why.chars[size] != stop);
          size++)
@@ -207,7 +206,7 @@ static void describe_loss(const Episodes *self, IndexRange events, Clause *claus
     clause->noun = template_text(SENTENCE_FORMER);
 }
 
-/* Switches to a sentence in the past tense once all the refusing nodes serve again. */
+/* Puts the sentence on nodes that refuse requests into the past tense if all of them serve again by the moment `at`. */
 static void describe_refusal(const Episodes *self, const RunEvent *last, Moment at, Clause *clause)
 {
     HostBits refusing = clause->who;
@@ -241,7 +240,7 @@ static void describe_suspicion(const Episodes *self, IndexRange events, const Ru
                                Clause *clause)
 {
     clause->t = clause->m / (clause->n > 0 ? clause->n : 1);
-    /* The suspicions after one fault spread over half a node timeout; later ones get a sentence with their time. */
+    /* The PFAILs after one fault spread over half a node timeout. If the last is later, the sentence gives its time. */
     if (last->verb == VERB_SUSPECT &&
         last->at.time > self->events.items[events.first].at.time + clause->t / 2) {
         clause->t = last->at.time;
@@ -295,7 +294,7 @@ static void describe_restarts(const Episodes *self, IndexRange events, Moment at
     use(clause, is_rest ? SENTENCE_ROLL_REST_VERSION : SENTENCE_ROLL_VERSION);
 }
 
-/* Describes a handover, which is worded as a request until the replica is promoted. */
+/* Describes a planned failover (CLUSTER FAILOVER). Until the replica is promoted, it is worded as a request. */
 static void describe_handover(const Episodes *self, IndexRange events, const RunEvent *last,
                               Moment at, Clause *clause)
 {

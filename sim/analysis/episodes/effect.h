@@ -12,24 +12,24 @@ typedef struct ClientEffect {
     SimTime time;
     Caption *out;
     uint32_t group;
-    const RunEvent *opener, *last; /* the first and the latest event of the group */
-    /* The last empty restart whose keys a replica still has, or NULL. */
+    const RunEvent *opener, *last; /* the first and latest events of the episode being described */
+    /* The last restart of a primary without its keys while a replica still has them, or NULL. */
     const EmptyRestart *emptied;
-    HostBits emptied_hosts; /* the hosts of all empty restarts whose keys a replica still has */
+    HostBits emptied_hosts; /* all primaries that restarted without keys that a replica still has */
     HostBits majority;
-    /* The clients with a workload, those of them that get `worst`, and those that are served on every slot. */
+    /* The clients that run a workload, those of them that are worst off, and those that are served on every slot. */
     HostBits clients, harmed, served;
     Availability worst;
-    /* The clients in `harmed` that a current slot map would serve, and the nodes to which they send requests. */
+    /* The worst-off clients whose only problem is an outdated slot map, and the nodes to which that map sends them. */
     HostBits stale, asked;
-    HostBits risky;       /* primaries that acknowledge writes at risk now */
-    HostBits outdated;    /* former primaries whose datasets contain writes at risk */
-    HostBits holders;     /* the hosts that still have the datasets of `outdated` */
-    HostBits endangered;  /* the primaries whose writes `at_risk` counts */
-    bool has_other_risks; /* an owner on the majority side has writes at risk */
+    HostBits risky;       /* primaries that now acknowledge writes that a failover can lose */
+    HostBits outdated;    /* demoted primaries whose data has writes that their successors lack */
+    HostBits holders;     /* the hosts that still store the data of those in `outdated` */
+    HostBits endangered;  /* the primaries with the writes that `at_risk` counts as endangered */
+    bool has_other_risks; /* a primary on the majority side has endangered writes, too */
     uint64_t waiting, at_risk, on_outdated;
-    bool is_replaced; /* all primaries in `risky` have been replaced */
-    uint64_t harm;    /* a score of how bad `worst` is; higher is worse */
+    bool is_replaced; /* a failover has replaced every primary in `risky` */
+    uint64_t harm;    /* a score of how badly the worst-off client is served; higher is worse */
     bool reads_replicas, is_end;
 } ClientEffect;
 
@@ -38,17 +38,18 @@ static inline uint32_t unserved_slots(const Availability *availability)
     return availability->slots[SERVICE_WAITING] + availability->slots[SERVICE_REFUSED];
 }
 
-/* Returns the first event of the group with this verb, or NULL. */
+/* Returns the first event of this kind (verb) in the episode being described, or NULL. */
 const RunEvent *effect_event(const ClientEffect *self, Verb verb);
 HostId effect_observer(const ClientEffect *self, HostId client);
 HostBits effect_hosts(const Availability *availability, ServiceState state);
 
-/* The reason functions append to the caption's reason. Those that return bool return whether they have given one. */
+/* The reason_* functions write a caption's third line, which says why. Those that return bool say whether they did. */
 void reason_text(const ClientEffect *self);
 bool reason_say(const ClientEffect *self, Sentence sentence, Clause clause);
-/* Gives a reason about an open slot, but only if `source` marks the slot as MIGRATING. */
+/* Appends the sentence about an open slot to the caption, and returns true, only if `source` has it as MIGRATING. */
 bool reason_say_open(const ClientEffect *self, Sentence sentence, HostId source, uint16_t slot);
-Clause reason_quorum(const ClientEffect *self); /* {n} of {m} primaries, and the node timeout */
+/* Returns template values: the quorum as {n}, the number of voters as {m}, and the node timeout as {t}. */
+Clause reason_quorum(const ClientEffect *self);
 bool reason_of_stranded(const ClientEffect *self);
 bool reason_of_outage(const ClientEffect *self);
 bool reason_of_slowness(const ClientEffect *self);

@@ -4,8 +4,9 @@
 
 #include "sim/analysis/facts/sides.h"
 
-#define RECENT  SIM_SEC
-#define NOTICED (UINT64_C(1) << 63) /* set in the harm of a client whose requests wait or fail */
+#define RECENT SIM_SEC
+/* Set in the score of how badly a client is served, if its requests really wait or fail; it outweighs all else. */
+#define NOTICED (UINT64_C(1) << 63)
 
 #define SLOW_REQUEST (5 * SIM_MS)
 
@@ -51,7 +52,7 @@ HostBits effect_hosts(const Availability *availability, ServiceState state)
     return hosts;
 }
 
-/* Returns whether requests of the client wait or have recently failed. If its keys are all in served slots, none do. */
+/* Returns whether requests of the client are waiting, or have failed in the last three seconds. */
 static bool notices(const ClientEffect *self, HostId client)
 {
     const Samples *failures = &self->episodes->failures;
@@ -67,8 +68,8 @@ static bool is_served_elsewhere(const TraceState *state, HostId client, const Se
     return found.result == RESULT_SERVED && found.host != range->entry;
 }
 
-/* Adds the client to `stale` if a current slot map would serve all of its unserved ranges. Only one range is tested for
- * each node. */
+/* Adds the client to self->stale if an outdated slot map is its only problem: a current one would get all its requests
+ * served. To save time, only one slot range is tested for each node in the map. */
 static void survey_map(ClientEffect *self, HostId client, const Availability *availability)
 {
     HostBits asked = {{0}};
@@ -110,8 +111,8 @@ static void survey_client(ClientEffect *self, HostId client, Availability *scrat
     *scratch = previous;
 }
 
-/* Counts the writes at risk of one primary. Those of an owner on the majority side are left out, since it keeps them,
- * replicated or not. */
+/* Adds up the writes that `writer` has acknowledged and that may still be lost. Those now on a slot owner on the
+ * majority side are left out, since it keeps them, replicated or not. */
 static void survey_writes(ClientEffect *self, HostId writer, const uint8_t *roles)
 {
     const Episodes *episodes = self->episodes;
@@ -140,8 +141,7 @@ static bool reaches_majority_nodes(const ClientEffect *self, HostId host)
     return true;
 }
 
-/* Returns a node from which to judge the majority side: if possible, one that no cut separates from any node of that
- * side. */
+/* Returns a node that represents the majority side of a partition: if possible, one that reaches all nodes there. */
 static HostId majority_place(const ClientEffect *self, HostId observer)
 {
     if (observer == HOST_NONE || reaches_majority_nodes(self, observer)) return observer;
@@ -209,7 +209,7 @@ static void say_unserved(const ClientEffect *self)
     say(self, sentence, clause);
 }
 
-/* Names the owners that do not serve because of an earlier fault, which the first line does not mention. */
+/* Names the primaries that are still down, frozen or cut off from an earlier episode, if their slots are not served. */
 static void say_earlier_fault(const ClientEffect *self)
 {
     static const Sentence sentences[] = {SENTENCE_STILL_DOWN, SENTENCE_STILL_FROZEN,

@@ -1,4 +1,4 @@
-/* episodes.c -- reads the trace, and builds the list; see episodes.h and internal.h. */
+/* episodes.c -- This file reads a trace record by record, and builds its list of episodes and their captions. */
 #include "sim/analysis/episodes/internal.h"
 
 #include "sim/analysis/diagnosis/diagnosis.h"
@@ -96,8 +96,7 @@ void episodes_read_next(Episodes *self, TraceRecord *record)
     roles_take(self, record);
 }
 
-/* Skips the records of the peers with which a process starts, since they are no events. Returns whether it skipped
- * any. */
+/* Skips the records that list a starting process's peers, as they make no event. Returns whether there were any. */
 static bool skip_peers(Episodes *self, uint64_t until)
 {
     const PeerRun *run = trace_peer_run_after(self->trace, self->now.seq);
@@ -110,14 +109,14 @@ static bool skip_peers(Episodes *self, uint64_t until)
 
 /* --- the list --- */
 
-/* Returns where the episode of these groups ends. Records with the same time belong together, so if possible it ends
- * before the time at which the next episode begins. */
+/* Returns the end of the episode that consists of these event groups. Records with the same time belong together, so if
+ * possible the episode ends before the time at which the next one begins. */
 static Moment end_of(const Episodes *self, IndexRange groups)
 {
     if (groups.end == self->groups.count) return self->now;
     Moment next = groups_opener(self, groups.end)->at,
            last = groups_opener(self, groups.end - 1)->at;
-    /* A fault at the same time as the next episode would otherwise belong to no episode. */
+    /* If the episode has a fault at the very time when the next one begins, end it after that fault, not before. */
     for (const RunEvent *event = groups_opener(self, groups.end) - 1;
          event->at.time == next.time && next.time > last.time; event--)
         if (template_verb(event->verb)->kind == EPISODE_FAULT) last = event->at;
@@ -132,8 +131,8 @@ static Moment end_of_instant(const Episodes *self, SimTime time, const Episode *
     return moment_is_after(moment, episode->end) ? episode->end : moment;
 }
 
-/* Chooses the moment that a slide shows: shortly before the end, since the last milliseconds already contain the causes
- * of the next episode. Before a recovery it is earlier, because clients recover towards the end. */
+/* Chooses the moment whose picture represents the episode: shortly before its end, since the last milliseconds contain
+ * the causes of the next episode. If that is a recovery, earlier still, before the first clients recover. */
 static Moment late_moment(const Episodes *self, IndexRange groups, const Episode *episode)
 {
     IndexRange events = groups_events(self, groups, episode->end);
@@ -141,7 +140,7 @@ static Moment late_moment(const Episodes *self, IndexRange groups, const Episode
         events.end--;
     const RunEvent *last = &self->events.items[events.end - 1];
     if (last->verb == VERB_QUESTION) return last->at;
-    /* A cause is shown at once, unless it outlasts a failover: then clients first get time to find the new owners. */
+    /* Picture an outage's diagnosed cause at once, unless it outlasts a failover: let clients find the new owners. */
     if (last->verb == VERB_CAUSE && !(self->explanations.items[last->number].needs_repair &&
                                       groups_kind(self, groups.end - 2) == EPISODE_FAILOVER))
         return last->at;
@@ -177,7 +176,7 @@ static Episode episode_of(const Episodes *self, IndexRange groups)
     if (episode.kind == EPISODE_MIGRATION) choose_migration_moment(self, groups, &episode);
     if (episode.kind == EPISODE_HANDOVER && handover.seq > 0)
         episode.shown = end_of_instant(self, handover.time, &episode);
-    /* Only the first shard of a rolling restart shows its handover; the others show the progress. */
+    /* A rolling restart pictures the planned failover only for its first shard; later shards are pictured when done. */
     if (episode.kind == EPISODE_HANDOVER && groups_opener(self, middle)->verb == VERB_ROLL &&
         groups_opener(self, middle - 1)->verb == VERB_ROLL)
         episode.shown = end_of(self, (IndexRange){middle, middle + 1});
@@ -238,7 +237,7 @@ void episodes_caption_at(Episodes *self, const TraceState *state, SimTime time, 
     if (groups_kind(self, group) != EPISODE_QUESTION) effect_text(self, state, time, false, out);
 }
 
-/* Adds the duration to an outage of milliseconds, which a slide would otherwise make look as long as any other. */
+/* Adds the duration to the caption of an outage of milliseconds, which would otherwise look as long as any other. */
 static void note_brief_outage(const Episodes *self, uint32_t index, Caption *out)
 {
     const Episode *episode = &self->list.items[index];
@@ -285,7 +284,8 @@ void caption_deinit(Caption *caption)
 
 /* --- the result --- */
 
-/* Returns the client impact up to `now`. self->metrics knows the waiting requests only at the end of the trace. */
+/* Returns the outage, failed requests and lost writes up to self->now. Before the end of the trace, it must read the
+ * trace again, because self->metrics knows the waiting requests only at the end. */
 static ClientImpact impact_so_far(Episodes *self)
 {
     if (self->now.seq < trace_count(self->trace))
@@ -345,7 +345,7 @@ static void add_stranded_keys(const Episodes *self, HostId host, Diagnosis *out)
 void episodes_add_causes(Diagnosis *out, const Trace *trace, uint64_t seq, const uint64_t *hosts)
 {
     Episodes *self = episodes_create(trace);
-    self->explained_records = UINT64_MAX; /* disables the diagnosis of outages */
+    self->explained_records = UINT64_MAX; /* exhausts the budget for diagnosing outages */
     episodes_update(self, (Moment){seq, out->time}, false);
     for (uint32_t i = 0; i < self->hosts.count; i++)
         if (!hosts || bitset_has(hosts, i)) add_stranded_keys(self, (HostId)i, out);

@@ -8,7 +8,7 @@
 #include "sim/trace/moment.h"
 #include "sim/trace/state/state.h"
 
-#define EPISODES_MAX       15U /* not counting the script's own texts and questions */
+#define EPISODES_MAX       15U /* the most in a run, besides the scenario's narration and questions */
 #define EPISODE_LABEL_SIZE 48
 
 typedef enum EpisodeKind {
@@ -32,32 +32,33 @@ typedef struct Episode {
     EpisodeKind kind;
     /* An episode ends just before the next one begins, or with the trace so far. */
     Moment begin, end;
-    Moment shown; /* the moment that its slide shows */
-    /* Its SAY or PREDICT record, or the first record of its migration; otherwise 0. */
+    Moment shown; /* the moment whose picture represents the episode */
+    /* The number of the record with the episode's narration or question, or with the start of its migration; else 0. */
     uint64_t record;
-    char label[EPISODE_LABEL_SIZE]; /* "8 failovers"; plain text */
+    char label[EPISODE_LABEL_SIZE]; /* a short title without markup, such as "8 failovers" */
     SimTime last_event;
 } Episode;
 
 /* The three lines that describe a moment or an episode. A zero-initialized Caption is empty. */
 typedef struct Caption {
-    Text event;      /* what happens */
-    Text effect;     /* what clients get; may be empty */
+    Text event;      /* the first line: what happens in the cluster */
+    Text effect;     /* the second line: what clients get; may be empty */
     Text reason;     /* the protocol rule that explains the other two lines; may be empty */
     bool is_harmful; /* the emphasized part of `effect` describes harm */
-    bool effect_counts_writes, reason_has_count; /* the line contains a count as of this moment */
+    /* Whether `effect` and `reason`, respectively, contain a count that holds only at the moment described. */
+    bool effect_counts_writes, reason_has_count;
 } Caption;
 
-/* The result of the run so far. A slot has a new owner if that is not the first primary that served it. */
+/* A summary of the run so far. `new_owner_slots` counts the slots whose owner is not the first that served them. */
 typedef struct RunResult {
     ClientImpact impact;
     uint32_t new_owner_slots, failovers, migrated_slots;
     uint64_t migrated_keys;
     SimSpan migration_time;
-    uint32_t emptied_slots;  /* slots kept by a replaced primary that restarted without data */
+    uint32_t emptied_slots;  /* slots that a failover left with the old primary, restarted empty */
     uint32_t handovers;      /* how many of the failovers were planned */
     uint32_t emptied_shards; /* shards taken over by a replica that lacked their keys */
-    bool knows_owners;       /* a trace of level 0 records no failover and no owner */
+    bool knows_owners; /* false for a trace of level 0, which records no failovers or owners */
 } RunResult;
 
 static inline bool moment_is_after(Moment a, Moment b)
@@ -65,11 +66,11 @@ static inline bool moment_is_after(Moment a, Moment b)
     return a.seq != b.seq ? a.seq > b.seq : a.time > b.time;
 }
 
-typedef struct Episodes Episodes; /* opaque */
+typedef struct Episodes Episodes;
 
 /* The trace must outlive the Episodes. If the trace is truncated, create a new Episodes. */
 Episodes *episodes_create(const Trace *trace);
-/* Like episodes_create, but passes each record to the caller's `metrics`, which must not have read any yet. */
+/* Creates an Episodes that passes each record to the caller's `metrics`, which must not have read any record yet. */
 Episodes *episodes_create_with(const Trace *trace, Metrics *metrics);
 void episodes_destroy(Episodes *self);
 
@@ -82,7 +83,7 @@ void episodes_update(Episodes *self, Moment until, bool has_ended);
 
 /* Returns the episodes in order; there is at least one. They are valid until the next update, which can merge them. */
 const Episode *episodes_list(const Episodes *self, uint32_t *count);
-/* Returns where the episode that contains `moment` begins, ignoring merges. The result depends on no later record. */
+/* Returns the start of the episode at `moment`, as if episodes were never merged. It depends on no later record. */
 Moment episodes_begin_at(const Episodes *episodes, Moment moment);
 
 /* Replaces *out with the caption for `state` at `time`, which must be before the next record. The result depends on no
@@ -94,12 +95,12 @@ void episodes_caption_of(Episodes *self, uint32_t index, const TraceState *state
 void caption_deinit(Caption *caption);
 
 RunResult episodes_result(Episodes *self);
-void result_append_failovers(const RunResult *result, Text *out); /* "1 failover, 12 handovers" */
+void result_append_failovers(const RunResult *result, Text *out);
 /* The first and the present owner of each slot, or HOST_NONE; each array has SLOT_COUNT entries. */
 void episodes_owners(const Episodes *self, HostId *before, HostId *after);
 
-/* Adds the causes to a diagnosis that only the history up to record `seq` shows: the keys that a partial failover has
- * left on a node that does not own their slots (protocol.md §9.8). `hosts` is as for diagnose_trace. */
+/* Adds to a diagnosis the causes that only the history up to record `seq` shows: keys that a partial failover has left
+ * on a node that does not own their slots (protocol.md §9.8). `hosts` selects the hosts to check; NULL means all. */
 struct Diagnosis;
 void episodes_add_causes(struct Diagnosis *out, const Trace *trace, uint64_t seq,
                          const uint64_t *hosts);

@@ -7,14 +7,14 @@
 
 #define SUBJECT   "{who}"
 #define VERBS_MAX 4U
-#define ESSENTIAL 7U /* the weight from which a verb stays even in a line that is too long */
+#define ESSENTIAL 7U /* events of at least this weight are named even if the line gets too long */
 
 typedef struct VerbList {
-    Verb items[VERB_COUNT]; /* in the order of their first events */
+    Verb items[VERB_COUNT]; /* kinds of event, in the order in which they first occur */
     uint32_t count;
 } VerbList;
 
-/* Returns whether the FAIL marks are worth mentioning: they concern an owner of slots, or all suspected nodes. */
+/* Returns whether the caption should say that nodes were marked FAIL: if one owns slots, or all suspected ones were. */
 static bool marks_matter(const Episodes *self, IndexRange events)
 {
     uint32_t suspected = 0, marked = 0;
@@ -29,7 +29,7 @@ static bool marks_matter(const Episodes *self, IndexRange events)
 
 static VerbList verbs_of(const Episodes *self, IndexRange events)
 {
-    /* The first verb of each row implies the second, which is then left out. */
+    /* In each row, the first kind of event implies the second, so a caption that names the first omits the second. */
     static const Verb implied[][2] = {
         {VERB_JOIN, VERB_NEW},       {VERB_MEET, VERB_NEW},       {VERB_LEAVE, VERB_FORGET},
         {VERB_HEAL, VERB_RELINK},    {VERB_HANDOVER, VERB_SWAP},  {VERB_COVERAGE, VERB_MARK},
@@ -56,13 +56,13 @@ static VerbList verbs_of(const Episodes *self, IndexRange events)
         if (verbs & VERB_BIT(verb)) list.items[list.count++] = verb;
         verbs &= ~VERB_BIT(verb);
     }
-    /* A condition is read shortly after it has changed, so RESUME can follow the SERVED that it caused. Swap them. */
+    /* Name a server that accepts writes again before the client that it then serves, although it was noticed later. */
     if (list.count == 2 && list.items[0] == VERB_SERVED && list.items[1] == VERB_RESUME)
         list = (VerbList){{VERB_RESUME, VERB_SERVED}, 2};
     return list;
 }
 
-/* Removes the verb with the lowest weight. Returns false if no weight is below `limit`. */
+/* Removes the least important kind of event from the list. Returns false instead if no weight is below `limit`. */
 static bool drop_lightest(VerbList *list, uint32_t limit)
 {
     uint32_t at = 0;
@@ -111,7 +111,7 @@ static void append_count(const Episodes *self, Sentence sentence, uint64_t count
     template_fill(self, template_text(sentence), &(Clause){.n = count}, out);
 }
 
-/* Appends a sentence for each verb. Consecutive sentences with the same subject are joined with ", then". */
+/* Appends a sentence for each kind of event in the list, joining those with the same subject by ", then". */
 static void append_verbs(const Episodes *self, const VerbList *list, IndexRange events, Moment at,
                          uint32_t names_max, Text *out)
 {
@@ -147,8 +147,8 @@ static void append_narration(const Episodes *self, uint64_t seq, Text *out)
     text_append_bytes(out, text.chars, text.size);
 }
 
-/* If the line is too long, lists of more than two names become counts first, and then the verbs with the lowest weights
- * are dropped. */
+/* Writes a caption's first line. If it is too long, lists of more than two names become counts, and then the least
+ * important kinds of event are left out. */
 void event_text(const Episodes *self, IndexRange events, Moment at, Text *out)
 {
     const RunEvent *first = &self->events.items[events.first];

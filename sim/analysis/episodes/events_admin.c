@@ -4,12 +4,12 @@
 #include "sim/base/resp/resp.h"
 #include "sim/trace/narration/steps.h"
 
-#define REPLACE_STEPS 16U /* more steps than the operation `replace` has */
+#define REPLACE_STEPS 16U /* an upper bound on the steps of the operation that replaces a node */
 
 /* --- membership --- */
 
-/* Adds the FORGET event for a removed peer once time has advanced. A node that is reset also removes its peers, so the
- * removal counts only if the node still has other peers. */
+/* Turns a noted removal from a node table into a FORGET event, once time has advanced. CLUSTER RESET also removes
+ * peers, so the removal counts only if the removing node still has other peers by then. */
 static void confirm_forgetting(Episodes *self)
 {
     RunEvent event = self->forgetting;
@@ -113,7 +113,7 @@ static void follow_migrations(Episodes *self)
     }
 }
 
-/* Returns false only if no slot is open and the claims of the running nodes add up to all slots. */
+/* Returns whether `--cluster fix` has work to do: a slot is open, or the claimed slots do not add up to 16384. */
 static bool needs_fix(const TraceState *outline)
 {
     uint32_t slots = 0;
@@ -142,8 +142,8 @@ static void take_purpose(Episodes *self, const TraceRecord *record)
     }
 }
 
-/* Notes which node the operation `replace` removes. That operation starts its new node, and so begins a group, before
- * it records its steps. */
+/* Stores which node the operation `replace` will remove, for the caption of the last event group. That group exists
+ * already, because the operation starts its new node before it records its list of steps. */
 static void take_steps(Episodes *self, const TraceRecord *record)
 {
     Purpose *purpose = &groups_last(self)->purpose;
@@ -159,8 +159,7 @@ static void take_steps(Episodes *self, const TraceRecord *record)
     }
 }
 
-/* Reads the records of operations. The creation of the cluster belongs to the first episode, unless an event precedes
- * it. */
+/* Makes events from the records of administrative operations. Creating the cluster makes none if it comes first. */
 static void take_operation(Episodes *self, const TraceRecord *record)
 {
     if (record->type == TRACE_OPERATION_STEP || record->type == TRACE_OPERATION_ENDED)

@@ -1,4 +1,4 @@
-/* events_clients.c -- what clients get: failures, redirects and latencies; recoveries, and why an outage lasts. */
+/* events_clients.c -- This file counts what clients get, and makes the events for recoveries and lasting outages. */
 #include "sim/analysis/episodes/internal.h"
 
 #include "sim/analysis/diagnosis/diagnosis.h"
@@ -19,8 +19,8 @@ static bool is_outage_open(const Episodes *self, HostId client)
     return since != SIM_TIME_NEVER;
 }
 
-/* Returns whether each node in the client's slot map serves or redirects. RunFacts.outline has no peer tables, so a
- * MOVED appears as RESULT_NO_OWNER. */
+/* Returns whether each node in the client's slot map serves or redirects its requests. The reduced state used here has
+ * no node tables, so a request that would get MOVED yields RESULT_NO_OWNER. */
 static bool map_works(const Episodes *self, HostId client)
 {
     const ClientMap *map = &self->hosts.items[client].map;
@@ -153,7 +153,7 @@ static bool has_outage(const Episodes *self)
     return is_outage_open(self, HOST_NONE);
 }
 
-/* Returns whether a cause deserves an event. The listed causes are described by other events, or end within moments. */
+/* Returns whether a diagnosed cause of an outage gets its own event; not if other events show it, or it soon ends. */
 static bool deserves_event(CauseKind kind)
 {
     static const CauseKind known[] = {
@@ -167,7 +167,7 @@ static bool deserves_event(CauseKind kind)
 }
 _Static_assert(CAUSE_OPEN_SLOT < 64, "a set of causes is one word");
 
-/* Returns whether `text` equals the last explanation, and no repair or recovery has happened since. */
+/* Returns whether `text` equals the last diagnosed cause of an outage, with no repair or recovery since then. */
 static bool repeats(const Episodes *self, const Text *text)
 {
     for (const RunEvent *event = self->events.items + self->events.count - 1;

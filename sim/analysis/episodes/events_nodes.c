@@ -4,7 +4,7 @@
 #include "sim/analysis/diagnosis/input/input.h"
 #include "sim/analysis/facts/sides.h"
 
-#define CONDITION_DELAY (10 * SIM_MS) /* a server condition that is shorter gets no event */
+#define CONDITION_DELAY (10 * SIM_MS) /* a shorter OOM, pause or similar state gets no event */
 
 static void set_timer(Episodes *self, EpisodeTimer timer, SimTime due)
 {
@@ -58,8 +58,7 @@ static void begin_fault(Episodes *self, const TraceRecord *record)
     groups_add(self, verb_of_fault(fault, record), fault->host, HOST_NONE, faults->all.count - 1);
 }
 
-/* Returns RELOAD for a primary that restarts from disk and has not been replaced, since it serves that data; else
- * RESTART. */
+/* Returns the kind of event for a restart: VERB_RELOAD if the host still owns slots and loads keys from its disk. */
 static Verb verb_of_restart(const Episodes *self, HostId host)
 {
     const HostTrack *track = &self->hosts.items[host];
@@ -169,8 +168,7 @@ static bool add_marked_owners(Episodes *self)
     return has_any;
 }
 
-/* Returns whether a client with a workload reaches the host. In a run without workloads, returns true for every
- * host. */
+/* Returns whether a client with a workload reaches the host. In a run without workloads, it always returns true. */
 static bool has_client(const Episodes *self, HostId host)
 {
     bool has_any = false;
@@ -182,8 +180,8 @@ static bool has_client(const Episodes *self, HostId host)
     return !has_any;
 }
 
-/* Adds an outage event when a primary changes to cluster_state:fail. After a fault, each kind of outage begins only one
- * group; nodes that fail later for the same reason join it. */
+/* Adds an outage event when a primary changes to cluster_state:fail. After a fault, each reason for that change begins
+ * only one episode; nodes that change later for the same reason are added to it. */
 static void take_state(Episodes *self, const TraceRecord *record)
 {
     HostTrack *track = &self->hosts.items[record->host];
@@ -196,12 +194,11 @@ static void take_state(Episodes *self, const TraceRecord *record)
     if (track->suspected_at > 0 && record->time < track->suspected_at + STATE_DELAY)
         verb = VERB_MINORITY;
     if (track->heard_at > 0 && record->time < track->heard_at + STATE_DELAY) verb = VERB_COVERAGE;
-    /* A replaced primary that stops serving gets an event too, because that ends a split-brain. */
+    /* An old primary that stops serving after a failover gets an event too, because that ends a split-brain. */
     bool ends_split = track->role == HOST_REPLACED && verb == VERB_MINORITY &&
                       self->facts->outline.hosts.items[record->host].observed.at_risk > 0;
     if (track->role != HOST_OWNER && !ends_split) return;
-    /* Ignore the brief refusal that `fix` causes when it deletes a slot from a node just before it names the new
-     * owner. */
+    /* Ignore the brief CLUSTERDOWN when `--cluster fix` deletes a slot at a node just before naming its new owner. */
     const RunEvent *opener = groups_opener(self, self->groups.count - 1);
     if (verb == VERB_DOWN && opener->verb == VERB_FIX && record->time < opener->at.time + SIM_SEC)
         return;
@@ -219,8 +216,8 @@ static void take_state(Episodes *self, const TraceRecord *record)
     self->outage_verbs |= VERB_BIT(verb);
 }
 
-/* Adds events for changes of a server's condition. The pause for a handover, a shutdown or an atomic migration is
- * planned, and gets none. */
+/* Adds events when a server begins or ceases to refuse or delay writes (OOM, MISCONF, NOREPLICAS, busy, paused). A
+ * planned pause, for CLUSTER FAILOVER, a shutdown or an atomic migration, gets none. */
 static void read_condition(Episodes *self, HostId host)
 {
     static const struct {
@@ -291,7 +288,7 @@ void node_events_expire_handovers(Episodes *self)
     }
 }
 
-/* The age of a replica's data starts again when its link is established or closed (protocol.md §6.2). */
+/* Notes what may let a replica with old data stand for election: its link was established or closed (§6.2). */
 static void take_link(HostTrack *track, ReplState link)
 {
     if (link == REPL_CONNECTED) track->eligible = SENTENCE_LATE_SYNC;
@@ -349,8 +346,8 @@ static void take_role(Episodes *self, const TraceRecord *record)
     track->handover_at = SIM_TIME_NEVER;
 }
 
-/* Returns whether the writer lost its writes by a power loss with `appendfsync everysec`, and has kept its disk and its
- * slots since. */
+/* Returns whether `writer` lost its writes because the power failed before the fsync of `appendfsync everysec`, and has
+ * kept its disk and its slots since. */
 static bool awaited_fsync(const Episodes *self, HostId writer)
 {
     if (self->hosts.items[writer].role != HOST_OWNER) return false;
@@ -368,7 +365,7 @@ static bool awaited_fsync(const Episodes *self, HostId writer)
     return false;
 }
 
-/* Adds a DISCARD event. If a running replica has lost its own writes by a full synchronization, `other` is its
+/* Adds an event for lost acknowledged writes. If a full synchronization erased them, `other` is the host's new
  * primary. */
 static void take_discard(Episodes *self, const TraceRecord *record)
 {

@@ -1,8 +1,8 @@
-/* groups.c -- which events form a group. An event joins the last group, or begins the next one. */
+/* groups.c -- This file divides the events of a run into groups of consecutive events, from which episodes are made. */
 #include "sim/analysis/episodes/internal.h"
 
 #define MERGE_TIME    SIM_SEC
-#define FLAP_TIME     (3 * SIM_SEC) /* a condition that returns within this time is the same outage */
+#define FLAP_TIME     (3 * SIM_SEC) /* an outage that recurs within this time stays one episode */
 #define EXPLAIN_DELAY (2 * SIM_SEC)
 
 EpisodeKind groups_kind(const Episodes *self, uint32_t group)
@@ -27,8 +27,7 @@ static SimSpan node_timeout(const Episodes *self)
     return 0;
 }
 
-/* Returns whether the event belongs to the same shard as the group: a rolling operation has one group for each
- * shard. */
+/* Returns whether the event continues a rolling restart in the shard of `opener`; each shard gets its own episode. */
 static bool continues_roll(const Episodes *self, const RunEvent *opener, const RunEvent *event)
 {
     return (opener->verb == VERB_ROLL || opener->verb == VERB_HANDOVER) &&
@@ -47,7 +46,8 @@ static bool joins_last_group(const Episodes *self, const RunEvent *event)
         event->verb == VERB_RESTART || event->verb == VERB_RELOAD || event->verb == VERB_EMPTY;
     if (last == EPISODE_START || last >= EPISODE_SAY || kind >= EPISODE_SAY) return false;
     if (age == 0 && kind != EPISODE_MIGRATION) return true;
-    if (event->verb == VERB_EMPTY && gap <= STATE_DELAY) return true; /* join its restart */
+    /* Keep "restarted empty" in the same group as the restart itself. */
+    if (event->verb == VERB_EMPTY && gap <= STATE_DELAY) return true;
     if (event->verb == VERB_ROLL) return continues_roll(self, opener, event);
     if (verbs & VERB_BIT(VERB_ROLL) && (event->verb == VERB_HANDOVER || event->verb == VERB_SWAP))
         return continues_roll(self, opener, event);
@@ -91,7 +91,7 @@ static bool joins_last_group(const Episodes *self, const RunEvent *event)
     return false;
 }
 
-/* Schedules the diagnosis of a lasting outage for when the protocol has had time to take its next step. */
+/* Sets the timer for diagnosing an outage that lasts, late enough for the protocol to react to the event `verb`. */
 static void plan_explanation(Episodes *self, Verb verb)
 {
     EpisodeKind kind = template_verb(verb)->kind;

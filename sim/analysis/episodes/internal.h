@@ -13,8 +13,8 @@
 
 #include <string.h>
 
-#define STATE_DELAY (200 * SIM_MS) /* cluster_state follows its cause within this time */
-#define SHOWN_LEAD  (100 * SIM_MS) /* the usual time from a slide to the end of its episode */
+#define STATE_DELAY (200 * SIM_MS) /* cluster_state changes within this time of its cause */
+#define SHOWN_LEAD  (100 * SIM_MS) /* an episode is usually pictured this long before its end */
 
 typedef enum Verb {
 #define VERB(NAME, ...) VERB_##NAME,
@@ -40,23 +40,23 @@ typedef struct RunEvent {
     Verb verb;
     HostId host, other;
     uint64_t number;    /* a count, a duration, or the index of a fault, migration or explanation */
-    bool drains;        /* for MIGRATE: the sources give away all their slots */
-    bool awaited_fsync; /* for DISCARD: the power failed before the fsync of `everysec` */
+    bool drains;        /* for VERB_MIGRATE: the sources give away all their slots */
+    bool awaited_fsync; /* for VERB_DISCARD: a power loss came before the writes' fsync */
 } RunEvent;
 
 typedef struct Purpose {
-    const char *text;    /* a sentence template, or NULL */
-    HostId removed;      /* the host for {who} in the template, or HOST_NONE */
-    uint64_t known_from; /* the record from which the purpose can be stated */
+    const char *text;    /* the template of a sentence on an operation's goal, or NULL */
+    HostId removed;      /* the node that the operation replaces, or HOST_NONE */
+    uint64_t known_from; /* the first record at which a caption may state the goal */
 } Purpose;
 
 typedef struct EventGroup {
-    uint32_t first;   /* the index of its first event */
-    uint64_t verbs;   /* the VERB_BIT of each of its events */
-    uint64_t instant; /* the last record before the time at which the group begins */
+    uint32_t first;   /* the index of the group's first event in Episodes.events */
+    uint64_t verbs;   /* a bit for each kind of event (Verb) in the group */
+    uint64_t instant; /* the last record with an earlier time than the group's first event */
     uint64_t failed;  /* number of requests that failed before the group */
-    Moment handover;  /* its first planned promotion; seq is 0 if there is none */
-    Purpose purpose;  /* of the operation that begins with this group */
+    Moment handover;  /* the group's first promotion by CLUSTER FAILOVER; seq is 0 if none */
+    Purpose purpose;  /* the goal of the administrative operation that begins with this group */
 } EventGroup;
 
 typedef struct IndexRange {
@@ -88,26 +88,28 @@ typedef struct HostTrack {
     HostRole role;
     Membership membership;
     bool has_run, has_served, is_suspected, is_marked, is_forgotten, has_left;
-    bool is_ok, syncs; /* it reports cluster_state:ok; it loads or has the data of its primary */
-    bool has_saved;    /* while the host is down: its disk has data */
-    bool is_emptied;   /* the host has restarted without data after it was replaced */
-    SlotsId emptied_slots; /* the slots that it still owned at that empty restart */
-    HostId replacement;    /* the replica that took over the other slots */
+    /* is_ok: the node reports cluster_state:ok. syncs: it is loading, or has, the data of its primary. */
+    bool is_ok, syncs;
+    bool has_saved;  /* while the host is down: its disk has data */
+    bool is_emptied; /* a failover replaced this primary, and it then restarted without data */
+    SlotsId emptied_slots; /* slots that the failover left with it, now without their keys */
+    HostId replacement;    /* the replica that a failover promoted in this host's place */
     HostId shard, primary;
     HostId data_shard; /* the shard whose keys the host has, or HOST_NONE */
-    bool lacks_keys;   /* its data was copied from a replica in Episodes.unsynced */
+    bool lacks_keys; /* its data comes from a replica that was promoted without its shard's keys */
     SlotsId first_claim, claim;
     uint64_t epoch;
-    uint16_t conditions;            /* the server conditions for which an event was added */
+    uint16_t conditions;            /* CONDITION_* flags, such as OOM, that already have an event */
     SimTime suspected_at, heard_at; /* when it last suspected a node, and last learned of a FAIL */
-    SimTime handover_at;            /* when this primary began to hand over, or SIM_TIME_NEVER */
+    SimTime handover_at;            /* when its CLUSTER FAILOVER began, or SIM_TIME_NEVER */
     HostId successor;
     bool is_too_old;   /* its data was too old for it to start an election */
-    Sentence eligible; /* the sentence on what made the replica eligible again */
+    Sentence eligible; /* the sentence on why the replica could stand for election again */
     /* The remaining fields are only for a client. */
     ClientMap map;
     uint32_t weight;
-    bool is_affected, rests; /* rests: its workload is idle */
+    /* is_affected: a request failed or was overdue, and no recovery has followed. rests: the workload is idle. */
+    bool is_affected, rests;
     SimTime affected_at, recovered_at, next_failure_sample;
     uint64_t replica_read; /* the record of its first read from a replica, or 0 */
 } HostTrack;
@@ -126,7 +128,7 @@ typedef struct Explanation {
 
 typedef struct RuleChange {
     uint64_t seq;
-    HostId host; /* HOST_NONE for all hosts */
+    HostId host; /* the host whose version rules change; HOST_NONE for all hosts */
     Rules rules;
 } RuleChange;
 
@@ -141,9 +143,9 @@ struct Episodes {
     const Trace *trace;
     Metrics *metrics;
     bool owns_metrics;
-    const RunFacts *facts; /* owned by `metrics` */
-    Moment now;            /* the moment up to which the trace has been read */
-    uint64_t instant;      /* the last record before now.time */
+    const RunFacts *facts;
+    Moment now;       /* the moment up to which the trace has been read */
+    uint64_t instant; /* the last record with an earlier time than now.time */
 
     ARRAY_OF(HostTrack) hosts;
     Samples roles;
@@ -151,37 +153,37 @@ struct Episodes {
     ARRAY_OF(RuleChange) rule_changes;
     ARRAY_OF(RunEvent) events;
     ARRAY_OF(EventGroup) groups;
-    ARRAY_OF(IndexRange) parts; /* the groups of each episode */
+    ARRAY_OF(IndexRange) parts; /* for each episode, its range of indexes in `groups` */
     ARRAY_OF(Episode) list;
 
     HostBits majority; /* the nodes that reach a quorum, if knows_majority */
     bool knows_majority;
     uint64_t formed; /* the record at which the first node joined a cluster, or 0 */
-    /* Silences that began before this time have a detection event already. */
+    /* A node that fell silent before this time begins no new episode when it is suspected: there is one already. */
     SimTime detected_until;
-    /* The outage verbs that have had a group since the last fault or repair. */
+    /* A bit for each kind of outage event (Verb) that has occurred since the last fault or repair. */
     uint64_t outage_verbs;
-    SimTime timers[TIMER_COUNT]; /* SIM_TIME_NEVER if not set */
+    SimTime timers[TIMER_COUNT]; /* when each EpisodeTimer is due; SIM_TIME_NEVER if not set */
     ARRAY_OF(Explanation) explanations;
     uint64_t explained_causes, explained_records;
-    RunEvent forgetting; /* a FORGET event that a later record must confirm; at.seq is 0 if none */
-    uint64_t creation;   /* the running operation that creates the first cluster, or 0 */
+    RunEvent forgetting; /* a peer's removal that may be a FORGET or a RESET; at.seq is 0 if none */
+    uint64_t creation;   /* the first record of the initial cluster creation while it runs, or 0 */
     uint32_t migration_count;
     ARRAY_OF(uint32_t) migrating;
 
-    uint64_t operation; /* the running operation that has a Purpose, or 0 */
-    Purpose purpose;    /* kept here until a group takes it */
-    Samples steps;      /* the times of OPERATION_STEP and OPERATION_ENDED */
+    uint64_t operation; /* the first record of the operation that `purpose` describes, or 0 */
+    Purpose purpose;    /* a running operation's goal, until its first event group takes it over */
+    Samples steps;      /* when administrative operations took a step or ended */
 
     ClientParts client_parts;
     uint64_t failed;
     Samples failures;    /* the times and clients of failed requests, a few for each second */
     Samples redirects;   /* running totals of redirects, sampled during migrations */
     Samples resumptions; /* the times at which an owner's cluster_state became ok */
-    Samples thaws;       /* the writes at risk of a node when it resumed */
+    Samples thaws;       /* for each node that thawed, how many writes it could then lose */
     Samples unsynced;    /* election winners that lack their shard's keys, and whom they replaced */
-    HostBits emptied_shards; /* the shards of the winners in `unsynced` */
-    Samples latencies;       /* the highest latency in a group so far */
+    HostBits emptied_shards; /* the shards whose promoted replica lacked their keys */
+    Samples latencies;       /* each new maximum of request latency within an event group */
 };
 
 static inline uint32_t hosts_count(const HostBits *hosts)
@@ -222,81 +224,81 @@ static inline const RunEvent *groups_opener(const Episodes *self, uint32_t group
     return &self->events.items[self->groups.items[group].first];
 }
 
-/* roles.c tracks the role and the slots of each host. */
 /* Counts the shards that were taken over without their keys, except those that a node with the keys owns again. */
 uint32_t roles_emptied_shards(const Episodes *self);
 void roles_take(Episodes *self, const TraceRecord *record);
 void roles_set(Episodes *self, HostId host, HostRole role);
 void roles_at(const Episodes *self, uint64_t seq, uint8_t roles[HOSTS_MAX]);
 
-/* The events_*.c files turn records into events. They get each record after the RunFacts, and before roles_take. */
+/* These functions turn records into events. They get each record after self->facts has, and before roles_take. */
 void node_events_take(Episodes *self, const TraceRecord *record);
 void node_events_read_conditions(Episodes *self);
 void node_events_expire_handovers(Episodes *self);
 void admin_events_take(Episodes *self, const TraceRecord *record);
 void client_events_take(Episodes *self, const TraceRecord *record);
-void client_events_explain(Episodes *self); /* adds the cause of an outage that lasts */
+/* Diagnoses an outage that lasts, and adds an event with its cause. */
+void client_events_explain(Episodes *self);
 
-/* groups.c decides which events form a group. */
+/* Appends an event, which joins the last group of events or begins a new one, and returns it. */
 RunEvent *groups_add(Episodes *self, Verb verb, HostId host, HostId other, uint64_t number);
-/* Whether the network heals only to get another fault at the same time. */
+/* Returns whether the event is a healing of the network that another network fault follows at the same time. */
 bool event_is_superseded(const Episodes *self, const RunEvent *event);
 EpisodeKind groups_kind(const Episodes *self, uint32_t group);
 IndexRange groups_events(const Episodes *self, IndexRange groups, Moment until);
 uint32_t groups_find(const Episodes *self, Moment moment);
 
-/* Decides which groups form an episode, and replaces Episodes.parts (shorten.c). */
+/* Rebuilds Episodes.parts, merging neighbouring groups of events until at most EPISODES_MAX episodes remain. */
 void shorten_groups(Episodes *self);
 
-/* template.c fills in the templates of sentences.def with the values of a Clause. */
+/* A sentence names at most this many hosts, and otherwise counts them. */
 #define NAMES_MAX 4U
 typedef struct Clause {
-    /* Templates for the label, the sentence and the short sentence. */
+    /* The templates for an episode's short title, for its sentence, and for a shorter one to combine with others. */
     const char *label, *full, *brief;
     HostBits who, other;
     HostId pairs[2][NAMES_MAX]; /* if is_paired, the hosts of `who` and `other` in matching order */
-    uint64_t seq;               /* hosts are named by their roles after this record */
+    uint64_t seq; /* the record at which to look up the hosts' roles, such as "primary" */
     uint64_t n, m;
     SimSpan t;
     const char *text, *state;
-    const char *noun; /* the noun for a count of `who`; NULL to use their roles */
+    const char *noun; /* the noun in "3 primaries" for `who`; NULL to derive it from their roles */
     Text buffer;      /* storage to which `text` may point */
     char name[32];    /* storage to which `state` may point */
-    uint32_t times;   /* the number of events, if one host has several */
-    uint64_t total;   /* {n} including earlier episodes; 0 if they add nothing */
+    uint32_t times;   /* the N of "(N times)", if a host has several such events; else 0 */
+    uint64_t total;   /* the lost writes of this and all earlier episodes; 0 if none before */
 
     bool is_paired, names_zones;
     uint32_t more_links; /* network faults that the sentence leaves out */
-    uint32_t names_max;  /* 0 means NAMES_MAX */
+    uint32_t names_max;  /* the most hosts to list by name; 0 means NAMES_MAX */
 } Clause;
 
 const VerbRow *template_verb(Verb verb);
 const char *template_text(Sentence sentence);
 void template_fill(const Episodes *self, const char *text, const Clause *clause, Text *out);
-/* Like template_fill, but starts with a capital letter, and adds a space after an earlier sentence. */
+/* Appends the filled-in template `text` as a sentence: capitalized, and after a space if *out is not empty. */
 void template_sentence(const Episodes *self, const char *text, const Clause *clause, Text *out);
 void template_say(const Episodes *self, Sentence sentence, const Clause *clause, Text *out);
-uint32_t template_length(const Text *text); /* without markup */
-#define LINE_LENGTH 90U                     /* optional sentences are left out beyond this length */
+uint32_t template_length(const Text *text); /* its length without the markup characters */
+#define LINE_LENGTH 90U /* a caption line beyond this length omits optional text */
 
-/* These functions fill a zero-initialized *clause from the events of one verb. The caller frees clause->buffer. */
+/* These two choose the sentence and its values for all events of one kind. Zero *clause first; free its `buffer`. */
 void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Clause *clause);
 void clause_of_network(const Episodes *self, Verb verb, IndexRange events, Clause *clause);
 
-/* event_text.c writes the labels, and the first line of a caption. */
-Verb event_text_verb(const Episodes *self, IndexRange groups); /* the verb that names the groups */
+/* Returns the kind of event that gives its title to the episode made of these event groups. */
+Verb event_text_verb(const Episodes *self, IndexRange groups);
 void event_text_label(const Episodes *self, IndexRange groups, Episode *episode);
 void event_text(const Episodes *self, IndexRange events, Moment at, Text *out);
 
-/* Writes what clients get, the second line of a caption, and returns whether every slot is served. With is_end, the
- * last event needs no reason. */
+/* Writes what clients get, and why, as the second and third lines of a caption. Returns whether every slot is served.
+ * With is_end, for the end of the run, the third line explains only an outage. */
 bool effect_text(const Episodes *episodes, const TraceState *state, SimTime time, bool is_end,
                  Caption *out);
 
-/* state_text.c describes the cluster at the start and the end, and its remaining faults. */
+/* Appends a sentence on the cluster's initial layout: its numbers of primaries and replicas, and its slots. */
 void state_text_start(const Episodes *self, const TraceState *state, Text *out);
 void state_text_end(Episodes *self, const TraceState *state, Caption *out);
-/* These append the part of a sentence after "but", and return false if there is nothing to say. */
+/* These two append what follows "served, but": a lasting fault, or primaries without replicas; else return false. */
 bool state_text_fault(const Episodes *self, const TraceState *state, Text *out);
 bool state_text_exposed(const Episodes *self, const TraceState *state, Text *out);
 

@@ -6,16 +6,16 @@
 #include "sim/analysis/facts/sides.h"
 
 typedef struct Network {
-    ARRAY_OF(NetRuleState) rules; /* the rules of the events being described */
+    ARRAY_OF(NetRuleState) rules; /* the network faults that the sentence describes */
     uint8_t roles[HOSTS_MAX];
     uint16_t side_of[HOSTS_MAX];
-    /* By side; primaries with slots outweigh any number of other nodes. */
+    /* The size of each side of the partition, in which a primary with slots outweighs any number of other nodes. */
     uint32_t weights[HOSTS_MAX];
-    HostBits outside; /* clients and absent hosts, which connect no nodes */
+    HostBits outside; /* clients and removed hosts, which do not join two sides into one */
     uint32_t host_count;
 } Network;
 
-/* Returns the number of sides that contain nodes. These sides have the lowest numbers. */
+/* Finds the sides of the partition, and returns how many contain nodes. Those have the lowest numbers. */
 static uint32_t find_sides(Network *net)
 {
     uint32_t count = 0;
@@ -73,7 +73,7 @@ static bool has_same_effect(const NetRuleState *a, const NetRuleState *b)
            a->latency == b->latency && a->jitter == b->jitter && a->bytes_per_s == b->bytes_per_s;
 }
 
-/* Merges into *first the rules with the same effect that share one end with it. Returns the number of other rules. */
+/* Merges into *first the network rules with its effect and its senders or its receivers. Returns how many remain. */
 static uint32_t unite(const Network *net, NetRuleState *first)
 {
     uint32_t others = 0;
@@ -105,8 +105,8 @@ static void describe_rule(const Network *net, Verb verb, Clause *clause)
             nodes[k] += net->roles[i] < HOST_IDLE;
         }
     }
-    for (uint32_t i = 0; i < net->host_count && verb == VERB_RELINK;
-         i++) { /* omit the clients of a zone */
+    /* If an end of the healed link has nodes, do not name its clients too. */
+    for (uint32_t i = 0; i < net->host_count && verb == VERB_RELINK; i++) {
         if (net->roles[i] >= HOST_IDLE && nodes[0] > 0) bitset_remove(clause->who.words, i);
         if (net->roles[i] >= HOST_IDLE && nodes[1] > 0) bitset_remove(clause->other.words, i);
     }
@@ -124,7 +124,7 @@ static void describe_rule(const Network *net, Verb verb, Clause *clause)
     }
 }
 
-/* Removes from `other` the hosts that another active cut still separates from the subject. */
+/* For a sentence on a healed cut, removes from clause->other the hosts that another cut still separates from `who`. */
 static void omit_still_cut(const FaultList *faults, uint64_t seq, Clause *clause)
 {
     uint32_t first = bitset_next(clause->who.words, HOSTS_MAX, 0);
@@ -148,8 +148,7 @@ void clause_of_network(const Episodes *self, Verb verb, IndexRange events, Claus
     for (uint32_t i = events.first; i < events.end; i++) {
         if (self->events.items[i].verb != verb) continue;
         const Fault *fault = &self->facts->faults.all.items[self->events.items[i].number];
-        /* A cut that begins after an earlier one has ended is only counted, since the two never divide the nodes
-         * together. */
+        /* A network fault that begins after an earlier one has ended is only counted: the two never act together. */
         if (fault->seq > first_end) later++;
         else array_push(NULL, &net->rules, *fault->rule);
         if (fault->end_seq < first_end) first_end = fault->end_seq;

@@ -1,4 +1,4 @@
-/* reason_admin.c -- the reasons of migrations and other operations (effect.h). */
+/* reason_admin.c -- This file writes the caption line that explains a migration or other administrative operation. */
 #include "sim/analysis/episodes/effect.h"
 
 #include "sim/base/text/emphasis.h"
@@ -23,8 +23,8 @@ bool reason_of_migration(const ClientEffect *self)
     return reason_say(self, is_atomic ? SENTENCE_BY_SNAPSHOT : SENTENCE_KEY_BY_KEY, (Clause){0});
 }
 
-/* Explains a migration that stopped at an unanswered or refused SETSLOT (protocol.md §13.5). That the simulated tool
- * reaches every node is a simplification (docs/reference/fidelity.md). */
+/* Explains a migration that stopped at an unanswered or refused SETSLOT (protocol.md §13.5). During a network fault it
+ * adds that the simulated redis-cli reaches every node, a simplification (docs/reference/fidelity.md). */
 static bool say_unconfirmed_setslot(const ClientEffect *self, const RunEvent *stop)
 {
     TraceRecord record;

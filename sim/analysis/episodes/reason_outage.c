@@ -47,8 +47,8 @@ static OwnerSummary owner_table(const TraceState *state, HostId host)
                           reachable >= sides_quorum(state->hosts.items[host].size)};
 }
 
-/* Returns whether the host is in the write delay after its start. The faults are searched because HostState.since also
- * changes when a frozen process resumes. */
+/* Returns whether the host has just restarted, and so still refuses requests for 2 s. HostState.since alone cannot show
+ * that, because it also changes when a frozen process resumes. */
 static bool has_just_started(const ClientEffect *self, HostId host)
 {
     const FaultList *faults = &self->episodes->facts->faults;
@@ -86,7 +86,7 @@ static bool say_failed_owners(const ClientEffect *self, HostId observer, const H
                       (Clause){.who = *failed});
 }
 
-/* Explains the case in which the observer has accepted a winner's claim, but still lists slots for the old primary. */
+/* Explains CLUSTERDOWN after a failover whose winner claimed only some slots, and left the rest on the failed node. */
 static bool of_partial_claim(const ClientEffect *self, HostId observer, const HostBits *failed)
 {
     const TraceState *state = self->state;
@@ -139,7 +139,7 @@ static bool of_majority(const ClientEffect *self)
             return of_refusal(self, range->host);
     }
     if (is_unnoticed) return reason_say(self, SENTENCE_UNNOTICED, unreached);
-    /* Another client, on the majority side, may be refused as well. */
+    /* If several clients are unserved, one may be on the majority side: look there for a primary in CLUSTERDOWN. */
     for (uint32_t i = 0; i < self->state->hosts.count && hosts_count(&self->harmed) > 1; i++)
         if (bitset_has(self->majority.words, i) &&
             service_claim(self->state, (HostId)i) != SLOTS_EMPTY &&
@@ -175,8 +175,8 @@ static bool of_open_slot(const ClientEffect *self)
     return false;
 }
 
-/* Returns whether the other slots are still served although an owner is marked FAIL. With full coverage required,
- * cluster_state would have become fail right after the mark. */
+/* Returns whether the cluster still serves the slots of other primaries although one is marked FAIL. With
+ * cluster-require-full-coverage, cluster_state would have become fail right after the FAIL. */
 static bool serves_partially(const ClientEffect *self)
 {
     HostId observer = effect_observer(self, HOST_NONE);
@@ -222,7 +222,7 @@ bool reason_of_stranded(const ClientEffect *self)
     return clause.n > 0 && reason_say(self, SENTENCE_STRANDED, clause);
 }
 
-/* Does a node that has its majority refuse requests, because of a failed owner? */
+/* Returns whether a node that reaches a majority refuses requests because an owner of slots is marked FAIL. */
 static bool lacks_coverage(const ClientEffect *self)
 {
     HostId observer = effect_observer(self, HOST_NONE);
@@ -248,7 +248,7 @@ static bool gets_only_clusterdown(const Availability *availability)
     return true;
 }
 
-/* Adds what follows from the diagnosed cause in the first line, unless that line already names the setting. */
+/* Explains what follows from the diagnosed cause of an outage, which the caption's first line has named. */
 static bool of_cause(const ClientEffect *self)
 {
     const Explanation *cause = &self->episodes->explanations.items[self->opener->number];

@@ -7,10 +7,10 @@
 #include "sim/base/text/count.h"
 #include "sim/config/rule.h"
 
-#define COMPARED_OWNERS 16U           /* comparing hundreds would be too slow for a frame */
+#define COMPARED_OWNERS 16U           /* the most suspected primaries compared for a caption */
 #define LATE_RECOVERY   (5 * SIM_SEC) /* the longest rejoin delay (protocol.md §5.7) */
 
-/* Is the rule switched off for the cluster, or for any node? */
+/* Returns whether the run has switched this protocol rule off, for the cluster or for any node. */
 static bool is_disabled(const ClientEffect *self, Rule rule)
 {
     const Episodes *episodes = self->episodes;
@@ -59,7 +59,7 @@ Clause reason_quorum(const ClientEffect *self)
         .n = sides_quorum(host->size), .m = host->size, .t = host->node_timeout_ms * SIM_MS};
 }
 
-/* Returns the fault of the group's first event, which must be the start or the end of a fault. */
+/* Returns the fault that the episode's first event starts or ends. That event must be about a fault. */
 static const Fault *fault_of(const ClientEffect *self)
 {
     return &self->episodes->facts->faults.all.items[self->opener->number];
@@ -95,8 +95,7 @@ static bool of_unsynced_winner(const ClientEffect *self)
                (Clause){.who = hosts_one(last.host), .other = hosts_one((HostId)last.value)});
 }
 
-/* Names the nodes that had the dataset of `writer` when the group began, and have since replaced it by
- * synchronizing. */
+/* Names the nodes that had the data of `writer` when the episode began, and have since lost it by synchronizing. */
 static bool say_overwritten(const ClientEffect *self, HostId writer)
 {
     const DataSources *sources = &self->episodes->facts->sources;
@@ -124,7 +123,7 @@ static bool of_fsync(const ClientEffect *self)
 static bool of_loss(const ClientEffect *self)
 {
     const RunEvent *discard = effect_event(self, VERB_DISCARD);
-    /* A late reply can add to the loss of the previous episode, which has given the reason. */
+    /* Do not explain lost writes again if the previous episode has: a late reply may have added to their number. */
     if (discard && effect_event(self, VERB_SERVED) &&
         groups_kind(self->episodes, self->group - 1) == EPISODE_LOSS)
         return false;
@@ -161,7 +160,7 @@ static bool of_unsent_writes(const ClientEffect *self)
            reason_say(self, SENTENCE_RETRANSMITS, (Clause){.who = hosts_one(host)});
 }
 
-/* Explains writes that were at risk at the previous slide, and are now neither at risk nor lost. */
+/* Explains writes that could still be lost in the previous episode, and have since survived. */
 static bool of_survival(const ClientEffect *self)
 {
     const RunFacts *facts = self->episodes->facts;
@@ -175,7 +174,7 @@ static bool of_survival(const ClientEffect *self)
     for (uint32_t i = 0; i < state->hosts.count; i++) {
         const HostState *host = &state->hosts.items[i];
         if (host->observed.at_risk > 0) return false;
-        /* After an empty restart, the writes at risk are those that a replica already has. */
+        /* Skip a primary that restarted empty: a replica had its endangered writes already, and did not catch up. */
         if (bitset_has(survivors.words, i) && roles[i] == HOST_OWNER &&
             reaches_replica(state, (HostId)i) &&
             !empty_restarts_last(&facts->empty_restarts, (HostId)i, state->seq))
@@ -256,8 +255,7 @@ static bool of_takeover(const ClientEffect *self)
            reason_say(self, SENTENCE_QUORUM_RESTORED, reason_quorum(self));
 }
 
-/* Explains the FAIL of a primary that ran all along: it was suspected before the network healed, and marked just
- * after. */
+/* Explains the FAIL of a primary that ran all along: suspicions from a partition reached a quorum once it healed. */
 static bool of_pooled_suspicions(const ClientEffect *self)
 {
     const Failovers *failovers = &self->episodes->facts->failovers;
@@ -367,8 +365,8 @@ static bool has_candidacy(const Episodes *episodes, HostId host, SimTime from, S
     return false;
 }
 
-/* Explains the rank of replicas if another replica of the same primary has also scheduled an election since the
- * previous group began (protocol.md §6.4). */
+/* Explains that the replica with the most data asks for votes first, if the winner had a rival: another replica of its
+ * primary that has scheduled an election since the previous episode began (protocol.md §6.4). */
 static bool of_rivals(const ClientEffect *self)
 {
     const RunEvent *won = self->opener;
@@ -383,8 +381,7 @@ static bool of_rivals(const ClientEffect *self)
     return false;
 }
 
-/* Says how long the detection and the election took. If the winner scheduled its election late, reports that delay
- * instead. */
+/* Says how long failure detection and the election took, or, if the winner scheduled its election late, that delay. */
 static bool say_phases(const ClientEffect *self, const NodeFailure *failure)
 {
     Sentence sentence = failure->replaced - failure->down > self->opener->number
@@ -421,8 +418,8 @@ static bool was_blocked(const ClientEffect *self, const NodeFailure *failure)
     return false;
 }
 
-/* Explains what the outage of a client had to wait for. The `number` of a MINORITY or TAKEOVER event is the count of
- * nodes that reach a majority. */
+/* Explains what a client's outage had to wait for: a failover, an operator, or primaries that regained the majority.
+ * The `number` of a VERB_MINORITY event is the count of nodes that reach a majority. */
 static bool of_recovery(const ClientEffect *self)
 {
     const Failovers *failovers = &self->episodes->facts->failovers;
@@ -455,7 +452,7 @@ static bool of_recovery(const ClientEffect *self)
     return false;
 }
 
-/* Explains a client that is served again only long after the last repair or failover, and later than the nodes were
+/* Explains a client that is served again only long after the last repair or failover, when the nodes were long
  * ready. */
 static bool of_late_recovery(const ClientEffect *self)
 {

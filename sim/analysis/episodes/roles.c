@@ -1,5 +1,4 @@
-/* roles.c -- This file tracks the role and the slots of each host. Unlike RunFacts.outline, it keeps them after a
- * process exits. */
+/* roles.c -- This file tracks the role and the slots of each host, and remembers them after its process has exited. */
 #include "sim/analysis/episodes/internal.h"
 
 #include <string.h>
@@ -19,8 +18,8 @@ void roles_at(const Episodes *self, uint64_t seq, uint8_t roles[HOSTS_MAX])
         roles[self->roles.items[i].host] = (uint8_t)self->roles.items[i].value;
 }
 
-/* Returns whether the claim is not empty and overlaps that of no owner. A promoted replica claims only the slots that
- * it knew of, so a replaced primary can keep the others. */
+/* Returns whether the slot set is not empty, and no current owner claims any of it. A promoted replica claims only the
+ * slots that it knew of, so the primary that it replaced can keep the others. */
 static bool is_uncontested(const Episodes *self, SlotsId claim)
 {
     const BitPool *pool = self->facts->outline.slots;
@@ -83,7 +82,7 @@ void roles_take(Episodes *self, const TraceRecord *record)
     HostTrack *track = &self->hosts.items[host];
     membership_take(&track->membership, record);
     if (self->formed == 0 && track->membership.has_joined) self->formed = record->seq;
-    /* A node of a formed cluster gets its slots and its state in one instant. */
+    /* A node of a ready-made cluster gets its slots at its start time, so first_claim is final only after that. */
     if (track->membership.has_joined && record->time > self->facts->outline.hosts.items[host].since)
         track->has_served = true;
     switch ((unsigned)record->type) {

@@ -1,12 +1,12 @@
-/* shorten.c -- merges neighbouring groups until at most EPISODES_MAX episodes remain.
+/* shorten.c -- This file merges neighbouring groups of events until at most EPISODES_MAX episodes remain.
  *
- * First repeated cycles merge, then detections with their faults, then the least harmful neighbours. The start and the
- * script's own texts never merge. */
+ * It merges repetitions first, then failure detections with their faults, then the least important neighbours. The
+ * first episode, and the scenario's narration and questions, never merge. */
 #include "sim/analysis/episodes/internal.h"
 
 #include <string.h>
 
-#define CYCLE_MAX    10U /* the most groups in one repeated cycle */
+#define CYCLE_MAX    10U /* the longest sequence of episodes that is recognized as repeating */
 #define RESTARTS_MAX 3U  /* up to this many shards of a rolling restart get an episode each */
 
 static EpisodeKind kind_of(const Episodes *self, uint32_t part)
@@ -39,8 +39,8 @@ static bool are_alike(const Episodes *self, uint32_t first, uint32_t second)
            strcmp(migrations[one->number].name, migrations[other->number].name) == 0;
 }
 
-/* Merges the longest run of repeated cycles, and returns false if there is none. The first cycle stays separate as an
- * example, except for migrations, whose figure shows their sum. */
+/* Merges the longest stretch in which a sequence of episodes repeats, and returns false if there is none. The first
+ * occurrence stays separate as an example, except for migrations, whose figure shows their sum. */
 static bool merge_cycles(Episodes *self)
 {
     IndexRange best = {0, 0};
@@ -59,8 +59,8 @@ static bool merge_cycles(Episodes *self)
     return best.end > 0;
 }
 
-/* Returns the cost of merging a part into the previous one. Faults and migrations cost most, since each starts a new
- * sequence of events. */
+/* Returns how undesirable it is to merge episode `part` into the previous one. Faults and migrations cost most, since
+ * each starts a new sequence of events. */
 static uint32_t cost_of(const Episodes *self, uint32_t part)
 {
     static const uint32_t costs[EPISODE_SAY] = {
@@ -85,7 +85,7 @@ static bool merge_cheapest(Episodes *self)
     return best > 0;
 }
 
-/* Merges the shards of a long rolling restart, except the first, which stays as an example. */
+/* Merges the per-shard episodes of a long rolling restart, except the first, which stays as an example. */
 static void merge_restarts(Episodes *self)
 {
     bool has_example = false;
@@ -102,7 +102,7 @@ static void merge_restarts(Episodes *self)
 
 void shorten_groups(Episodes *self)
 {
-    uint32_t limit = EPISODES_MAX - 1; /* EPISODE_END has no group */
+    uint32_t limit = EPISODES_MAX - 1; /* leaves room for the episode that ends the run */
     array_clear(&self->parts);
     for (uint32_t i = 0; i < self->groups.count; i++) {
         array_push(NULL, &self->parts, ((IndexRange){i, i + 1}));

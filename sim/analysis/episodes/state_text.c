@@ -57,7 +57,7 @@ bool state_text_exposed(const Episodes *self, const TraceState *state, Text *out
         out);
 }
 
-/* Finds the nodes that are on another side than the first node that reaches a majority. */
+/* Finds the nodes that a partition separates from the majority side. If no side has a majority, it finds none. */
 static void find_cut_off(const TraceState *state, const uint8_t *roles, HostBits *out)
 {
     HostBits majority, outside = {{0}};
@@ -211,7 +211,7 @@ static void say_critical_zone(const Episodes *self, const TraceState *state, Tex
     if (first.n > 0) template_say(self, SENTENCE_CRITICAL_ZONE, &first, out);
 }
 
-/* Says when the last operation completed, if it has succeeded and an episode describes it. */
+/* Says when the last administrative operation completed, if it has succeeded and an episode describes it. */
 static void say_completion(const Episodes *self, Text *out)
 {
     TraceRecord record;

@@ -45,11 +45,11 @@ uint32_t template_length(const Text *text)
 
 typedef struct Subject {
     HostId nodes[NAMES_MAX], clients[NAMES_MAX];
-    const char *zones[ZONES_MAX]; /* set if the nodes make up whole zones */
+    const char *zones[ZONES_MAX]; /* the zones to name instead, if the nodes fill them */
     uint32_t node_count, client_count, zone_count;
     uint32_t roles[HOST_CLIENT + 1];
     const char *noun;
-    uint32_t rest; /* number of nodes that are not in the subject */
+    uint32_t rest; /* the number of nodes that the placeholder does not include */
 } Subject;
 
 static bool is_node(uint8_t role)
@@ -106,7 +106,7 @@ typedef struct Listing {
     const TraceState *state;
     Text *out;
     const char *mark;
-    uint32_t left; /* items still to be written */
+    uint32_t left; /* names, zones or counts of the list still to be written */
 } Listing;
 
 static void end_item(Listing *list)
@@ -135,8 +135,7 @@ static const char *noun_of(const Subject *subject)
     return NULL;
 }
 
-/* Appends the names or the count of the subject's hosts. `form` is the modifier in the placeholder, as the + of
- * {who+}. */
+/* Appends the hosts of a placeholder as names, zones or a count. `form` is its modifier, such as the + of {who+}. */
 static void append_subject(const TraceState *state, const Subject *subject, uint32_t most,
                            char form, Text *out)
 {

@@ -57,7 +57,7 @@ static void print_value(const cJSON *value, JsonLayout layout, uint32_t depth, T
     } else if (cJSON_IsString(value)) {
         quote_json(out, slice_of(value->valuestring));
     } else if (cJSON_IsNumber(value) && json_is_exact_integer(value->valuedouble)) {
-        /* cJSON would print only 15 digits. */
+        /* Print integers here, since cJSON would keep only 15 digits of them. */
         text_append(out, "%" PRId64, (int64_t)value->valuedouble);
     } else {
         char *literal = cJSON_PrintUnformatted(value);
@@ -81,7 +81,7 @@ void json_print(const cJSON *root, JsonLayout layout, Text *out)
 
 /* --- reading --- */
 
-/* Replaces each code point that stands for a byte with that byte. The string only gets shorter. */
+/* Undoes the escaping of invalid UTF-8, in place: each code point that stands for a raw byte becomes that byte. */
 static void restore_bytes(char *string)
 {
     Slice text = slice_of(string);
@@ -98,7 +98,7 @@ static void restore_bytes(char *string)
     string[kept] = '\0';
 }
 
-/* The recursion is bounded, because cJSON limits the depth of what it parses. */
+/* Restores the raw bytes in all strings of a document. cJSON limits the depth that it parses, and so this recursion. */
 static void restore_strings(cJSON *first)
 {
     for (cJSON *value = first; value; value = value->next) {

@@ -15,14 +15,13 @@ typedef enum JsonLayout { JSON_ONE_LINE, JSON_INDENTED } JsonLayout;
 #define JSON_INTEGER_MAX ((INT64_C(1) << 53) - 1)
 bool json_is_exact_integer(double number);
 
-/* Adds a string that may contain NUL, for json_print. */
+/* Adds a member whose string may contain any bytes, even NUL, to an object that json_print will print. */
 void json_add_bytes(cJSON *object, const char *name, Slice bytes);
 
 /* Appends the document, without a final line feed. */
 void json_print(const cJSON *root, JsonLayout layout, Text *out);
 
-/* Returns the document, to be freed with cJSON_Delete, or NULL if the text is not JSON. A NUL in
- * a string becomes U+EF00. */
+/* Returns the document, to be freed with cJSON_Delete, or NULL if the text is not JSON. \u0000 becomes U+EF00. */
 cJSON *json_parse(const char *text);
 
 #endif

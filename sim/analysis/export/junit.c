@@ -3,7 +3,7 @@
 
 #include "sim/base/text/utf8.h"
 
-/* The production "Char" of XML 1.0; utf8_decode has excluded the surrogates. */
+/* Returns whether XML 1.0 allows the character. Surrogates need no test, since utf8_decode rejects them. */
 static bool is_xml_character(uint32_t code_point)
 {
     if (code_point < ' ') return code_point == '\t' || code_point == '\n' || code_point == '\r';

@@ -24,7 +24,7 @@ uint64_t line_numbers_first(const LineNumbers *numbers, uint64_t seq)
     return before > 0 ? seq + numbers->items[before - 1].added : seq;
 }
 
-/* The field that has the number of an earlier record, or NULL. */
+/* Returns the record's field that refers to an earlier question or operation by its record number, or NULL. */
 static uint32_t *reference_of(TraceRecord *record)
 {
     switch ((int)record->type) {

@@ -15,9 +15,9 @@ typedef ARRAY_OF(Expansion) LineNumbers;
 
 /* Reads the whole trace into *numbers, which must be empty. The array is allocated on the heap, not in a Mem. */
 void line_numbers_read(LineNumbers *numbers, const Trace *trace);
-/* The number of the first line of a record; 0 stays 0. */
+/* Returns the number that record `seq` has in the JSON export, that of its first line if it has several; 0 stays 0. */
 uint64_t line_numbers_first(const LineNumbers *numbers, uint64_t seq);
-/* Replaces every record number in a record: its own, its cause, and the question or operation that it refers to. */
+/* Converts the record numbers in *record to those of the JSON export: its own, its cause, and any that it refers to. */
 void line_numbers_apply(const LineNumbers *numbers, TraceRecord *record);
 
 #endif

@@ -1,5 +1,5 @@
-/* availability.c -- see availability.h. One request is evaluated for a whole range of slots that have the same entry
- * node and owner. Open slots and redirected slots are evaluated separately. */
+/* availability.c -- see availability.h. One request is evaluated for a whole range of slots that have the same owner,
+ * and that the client sends to the same node. Open slots and redirected slots are evaluated separately. */
 #include "sim/analysis/facts/availability.h"
 
 #include "sim/analysis/facts/sides.h"
@@ -9,10 +9,10 @@
 typedef struct Survey {
     const TraceState *state;
     HostId entry[SLOT_COUNT];
-    uint64_t starts[BITSET_WORDS(SLOT_COUNT + 1)]; /* the result can change at these slots */
+    uint64_t starts[BITSET_WORDS(SLOT_COUNT + 1)]; /* slots at which a new range may begin */
     uint64_t voters[BITSET_WORDS_HOSTS];           /* running primaries with slots */
     uint64_t replaceable[BITSET_WORDS_HOSTS];
-    uint64_t scanned[BITSET_WORDS_HOSTS]; /* hosts whose tables were added to `starts` */
+    uint64_t scanned[BITSET_WORDS_HOSTS]; /* hosts whose node tables have been read into `starts` */
     uint64_t epoch[SLOT_COUNT];           /* the highest epoch with which the slot is claimed */
 } Survey;
 
@@ -66,8 +66,7 @@ static void read_claims(Survey *self, HostId host)
         mark_range(self, first, end);
 }
 
-/* Marks the slot ranges in the node table of `host`, by which that node redirects requests for slots that it does not
- * claim. */
+/* Adds to self->starts the bounds of the slot ranges in the node table of `host`, which decide where it redirects. */
 static void read_table(Survey *self, HostId host)
 {
     const TraceState *state = self->state;

@@ -5,15 +5,14 @@
 
 #include "sim/analysis/facts/slot_request.h"
 
-/* The states are ordered from best to worst. */
+/* What a write to a slot would get. The values are ordered from best to worst. */
 typedef enum ServiceState {
     SERVICE_SERVED,
-    /* The write is acknowledged by a primary that has been replaced, or that a replica without the write can
-     * replace. */
+    /* The write is acknowledged, but by a primary that a failover has replaced, or can replace without the write. */
     SERVICE_AT_RISK,
-    SERVICE_DEGRADED, /* the link loses or delays packets */
+    SERVICE_DEGRADED, /* served, but the client's link loses or delays packets */
     SERVICE_PAUSED,
-    SERVICE_WAITING, /* no reply */
+    SERVICE_WAITING, /* the write gets no reply */
     SERVICE_REFUSED, /* an error reply, or a refused connection */
     SERVICE_STATE_COUNT
 } ServiceState;
@@ -21,7 +20,7 @@ typedef enum ServiceState {
 typedef struct ServiceRange {
     uint16_t first, last;
     HostId entry; /* where the request is sent; HOST_NONE: the slots have no known owner */
-    HostId host;  /* where it ends, after redirects */
+    HostId host;  /* the host at which the request ends, after redirects */
     RequestResult result;
     ServiceState state;
     bool replaced; /* with SERVICE_AT_RISK: another primary has the slots already */
@@ -29,7 +28,7 @@ typedef struct ServiceRange {
 
 /* A zero-initialized Availability is empty. */
 typedef struct Availability {
-    ARRAY_OF(ServiceRange) ranges; /* in order; they cover all slots */
+    ARRAY_OF(ServiceRange) ranges; /* sorted by slot; together they cover all slots */
     uint32_t slots[SERVICE_STATE_COUNT];
 } Availability;
 
@@ -39,8 +38,7 @@ typedef struct Availability {
 void availability_from(Availability *out, const TraceState *state, HostId from, HostId observer);
 void availability_deinit(Availability *availability);
 
-/* Returns the percentage of slots in `state`, rounded so that all states add up to 100 and only a state without any
- * slot gets 0. */
+/* Returns the percentage of slots in `state`, rounded so that the states add up to 100 and 0 means no slot at all. */
 uint32_t availability_percent(const Availability *availability, ServiceState state);
 
 #endif

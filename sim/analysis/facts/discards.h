@@ -11,22 +11,21 @@ typedef struct Discard {
     uint64_t seq;
     SimTime time;
     uint64_t count;   /* writes discarded by this record; may be 0 */
-    uint64_t at_risk; /* writes at risk on all hosts, from this record on */
+    uint64_t at_risk; /* the writes on all hosts that may still be lost, from now on */
     HostId host;      /* the host that acknowledged the writes */
-    /* `host`, or its successor if the writes were lost when the successor went down. */
+    /* The host to blame for the loss: `host`, or the node that replaced it, if the writes were lost in its crash. */
     HostId holder;
 } Discard;
 
 typedef ARRAY_OF(Discard) Discards;
 
-/* Reads the next record of the trace. Call it before the record is applied to `outline`. */
+/* Adds an entry if the record reports lost or endangered writes. Call it before the record is applied to `outline`. */
 void discards_take(Discards *discards, const TraceState *outline, const TraceRecord *record);
 
 /* Counts the writes of `host` (HOST_NONE: of all hosts) that were discarded in [window.from, window.to). */
 uint64_t discards_within(const Discards *discards, HostId host, Stretch window);
 uint64_t discards_at_risk(const Discards *discards, SimTime time);
-/* Adds to the bit set `hosts` each host that has fewer writes at risk after the window than before, and discarded
- * none. */
+/* Adds to the bit set `hosts` each host whose count of endangered writes fell during `window` without any loss. */
 void discards_find_survivors(const Discards *discards, Stretch window, uint64_t *hosts);
 
 #endif

@@ -8,12 +8,12 @@
 
 typedef struct EmptyRestart {
     uint64_t seq;
-    /* The record at which the last copy was lost or promoted; UINT64_MAX if neither yet. */
+    /* The record at which the last replica with the keys lost them or was promoted; UINT64_MAX until then. */
     uint64_t end_seq;
     uint32_t keys, replica_keys; /* key counts of the primary and of `replica` before the restart */
     HostId host;
     HostId replica;    /* the replica with the most keys; HOST_NONE if there was none */
-    bool is_recovered; /* a replica was promoted before it synchronized */
+    bool is_recovered; /* a replica was promoted before it copied the empty primary */
 } EmptyRestart;
 
 typedef ARRAY_OF(EmptyRestart) EmptyRestarts;

@@ -54,8 +54,8 @@ static NodeFailure *failure_of(const Failovers *failovers, NodeId node)
     return &failovers->failures.items[number - 1];
 }
 
-/* Returns whether this voter suspects the node because of a newer fault than the one behind `last`. That happens when
- * the earlier fault, such as a cut link, led to no FAIL. */
+/* Returns whether the record is a voter's suspicion that is due to a newer fault than the node's `last` failure. That
+ * happens when the earlier fault, such as a cut link, led to no FAIL. */
 static bool has_later_cause(const NodeFailure *last, const TraceState *outline,
                             const FaultList *faults, const TraceRecord *record)
 {
@@ -98,8 +98,8 @@ static void note_last_suspicion(NodeFailure *failure, const TraceRecord *record)
     failure->last_observer = record->host;
 }
 
-/* Returns the fault behind the last suspicion, since an earlier suspicion may concern only one link. Without such a
- * fault, returns the last fault of the run, or NULL. */
+/* Returns the fault that caused the latest suspicion of the failed node; an earlier suspicion may concern only one
+ * link. If there is no such fault, returns the last fault of the run, or NULL. */
 static const Fault *cause_of(const NodeFailure *failure, const FaultList *faults)
 {
     const Fault *fault = NULL;
@@ -121,8 +121,8 @@ static NodeId primary_of(const TraceState *outline, HostId host)
     return self < outline->nodes.count ? state_belief(outline, host, self)->primary : NODE_NONE;
 }
 
-/* Returns the failure to which the election of a replica responds, or NULL. For a manual failover, a failure that has
- * been cleared does not count. */
+/* Returns the failure of the replica's primary that has led to its election, or NULL. After CLUSTER FAILOVER, a failure
+ * does not count if the primary has answered since. */
 static NodeFailure *failure_behind(Failovers *failovers, const TraceState *outline, HostId replica)
 {
     NodeFailure *failure = failure_of(failovers, primary_of(outline, replica));
@@ -156,7 +156,7 @@ static void take_promotion(Failovers *failovers, const TraceState *outline, cons
                            .host = record->host,
                            .replaced =
                                old == NODE_NONE ? HOST_NONE : outline->nodes.items[old].host};
-    /* Valkey's timeout is configurable, so a late promotion without a failure is manual, too. */
+    /* A promotion long after CLUSTER FAILOVER is manual too if nothing has failed: Valkey's timeout is configurable. */
     if (failovers_is_pending(request, record->time) ||
         (request->kind != FAILOVER_AUTOMATIC && !failure)) {
         promotion.kind = request->kind;

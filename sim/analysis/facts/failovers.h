@@ -10,7 +10,7 @@
 
 typedef enum FailoverKind {
     FAILOVER_AUTOMATIC,
-    FAILOVER_MANUAL, /* CLUSTER FAILOVER */
+    FAILOVER_MANUAL, /* CLUSTER FAILOVER without FORCE or TAKEOVER */
     FAILOVER_FORCE,
     FAILOVER_TAKEOVER
 } FailoverKind;
@@ -20,8 +20,8 @@ typedef struct NodeFailure {
     NodeId node;
     HostId host, successor;
     SimTime down;     /* when the fault began; if no fault is known, when the node fell silent */
-    SimTime suspect;  /* the first PFAIL */
-    SimTime failed;   /* the first FAIL */
+    SimTime suspect;  /* when a node first flagged it PFAIL */
+    SimTime failed;   /* when a node first marked it FAIL */
     SimTime asked;    /* when a replica first requested votes */
     SimTime replaced; /* when a replica won the election */
     /* The node's last SUSPECTED record; the next three fields are copied from it. */
@@ -35,7 +35,7 @@ typedef struct NodeFailure {
 typedef struct Promotion {
     uint64_t seq;
     SimTime time;
-    /* The time of CLUSTER FAILOVER, or else of the fault; SIM_TIME_NEVER if unknown. */
+    /* When CLUSTER FAILOVER was sent, or when the fault behind the failover began; SIM_TIME_NEVER if unknown. */
     SimTime began;
     HostId host, replaced;
     FailoverKind kind;
@@ -51,10 +51,10 @@ typedef struct FailoverRequest {
 typedef struct Failovers {
     ARRAY_OF(NodeFailure) failures;
     ARRAY_OF(Promotion) promotions;
-    ARRAY_OF(FailoverRequest) requests; /* by host */
+    ARRAY_OF(FailoverRequest) requests; /* the last CLUSTER FAILOVER of each host */
     /* By node: 1 + the index of its last entry in `failures`, or 0. */
     ARRAY_OF(uint32_t) failure_of;
-    uint64_t won_seq; /* the last ELECTION_WON that no promotion has followed */
+    uint64_t won_seq; /* the record of a won election whose promotion is still to come, or 0 */
 } Failovers;
 
 /* Reads the next record of the trace. Call it after `outline` and `faults` have read the record. */

@@ -22,7 +22,7 @@ void holders_take(DataSources *sources, const TraceState *outline, const TraceRe
     case TRACE_SELF_REPL:
         if (record->u.SELF_REPL.link != REPL_CONNECTED) return;
         entry.source = state_host_of(outline, record->u.SELF_REPL.primary);
-        /* A primary that had lost its data has a new dataset of its own by now. */
+        /* If the replica's primary had lost its data, record that the primary has started a new dataset of its own. */
         if (entry_of(sources, entry.source, record->seq).is_lost)
             array_push(NULL, sources, ((DataSource){entry.seq, entry.source, entry.source, false}));
         break;
@@ -65,7 +65,7 @@ static bool may_take_over(const RunFacts *facts, const TraceState *state, HostId
            successor_of(&facts->failovers, primary, state->seq) == HOST_NONE;
 }
 
-/* A replica that is reset deletes its keys, and becomes a primary without slots. */
+/* Returns whether the host is a running primary without slots, as a replica is after CLUSTER RESET has emptied it. */
 static bool was_reset(const TraceState *state, HostId host)
 {
     const HostState *process = &state->hosts.items[host];
@@ -96,7 +96,8 @@ static void add_copies(WriteHolders *holders, const RunFacts *facts, const Trace
         add_holder(holders, holders->primary);
 }
 
-/* Each successor was promoted later than the one before it, so the search ends. */
+/* Finds the hosts that store the endangered writes of `writer`, following its successors by failover. That loop ends,
+ * since each successor was promoted later than the one before it. */
 WriteHolders holders_find(const RunFacts *facts, const TraceState *state, HostId writer)
 {
     WriteHolders holders = {.primary = writer, .first = HOST_NONE};

@@ -18,9 +18,9 @@ typedef struct DataSource {
 typedef ARRAY_OF(DataSource) DataSources;
 
 typedef struct WriteHolders {
-    HostId primary; /* the primary whose dataset contains the writes: the writer, or a successor */
-    HostId first;   /* `primary` if it is in `hosts`, or else another host of that set */
-    /* Never empty; if there are several, some may lack the writes. */
+    HostId primary; /* the primary that acknowledged the writes, or a successor that has them */
+    HostId first; /* the one host to name: `primary` if it is in `hosts`, or else another of them */
+    /* The hosts that store the writes. There is at least one; if there are several, some may lack the writes. */
     uint64_t hosts[BITSET_WORDS_HOSTS];
 } WriteHolders;
 
@@ -30,8 +30,8 @@ void holders_take(DataSources *sources, const TraceState *outline, const TraceRe
 /* Returns the primary whose dataset `host` has after record `seq`, or HOST_NONE if the host has lost its data. */
 HostId holders_source(const DataSources *sources, HostId host, uint64_t seq);
 WriteHolders holders_find(const RunFacts *facts, const TraceState *state, HostId writer);
-/* Counts the writes at risk that `host` stores, whichever primary acknowledged them. A write with several holders
- * counts only at WriteHolders.first. */
+/* Counts the acknowledged writes that `host` stores and that may still be lost, whichever primary acknowledged them. A
+ * write that several hosts store counts at only one of them (WriteHolders.first). */
 uint64_t holders_at_risk_on(const RunFacts *facts, const TraceState *state, HostId host);
 
 #endif

@@ -27,8 +27,8 @@ static PairProgress *need_pair(MigrationProgress *progress, uint32_t *cursor, Ho
     return &progress->pairs.items[*cursor];
 }
 
-/* Raises the plan of each pair that has moved more slots than planned, at the expense of the last pairs that still have
- * slots to move. With keeps_target, only pairs with the same target give up slots. */
+/* For each source-target pair that has moved more slots than planned, raises its planned count, at the expense of the
+ * last pairs that still have slots to move. With keeps_target, only pairs with the same target give up slots. */
 static void balance_pairs(MigrationProgress *progress, bool keeps_target)
 {
     PairProgress *pairs = progress->pairs.items;
@@ -46,11 +46,11 @@ static void balance_pairs(MigrationProgress *progress, bool keeps_target)
     }
 }
 
-/* Counts each moved slot for the pair that really moved it, and adjusts the planned counts. Each source keeps its
- * planned total; if a slot outside the plan has moved, each target keeps its total instead. */
+/* Counts each moved slot for the source and target between which it really moved, and adjusts the planned counts. Each
+ * source keeps its planned total; if a slot outside the plan has moved, each target keeps its total instead. */
 static void add_moves(const SlotMigration *migration, MigrationProgress *progress)
 {
-    uint16_t planned_pair[SLOT_COUNT] = {0}; /* 1 + the index of the slot's pair, or 0 */
+    uint16_t planned_pair[SLOT_COUNT] = {0}; /* by slot: 1 + its index in progress->pairs, or 0 */
     uint32_t cursor = 0, kept = 0;
     for (uint32_t i = 0; i < migration->plan.count; i++) {
         const PlannedRange *range = &migration->plan.items[i];

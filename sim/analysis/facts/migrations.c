@@ -117,8 +117,8 @@ static void take_plan(Migrations *migrations, uint32_t hosts, const TraceRecord 
     mem_free(NULL, words, (size_t)text.size + 1);
 }
 
-/* Counts a slot that an operation reports as moved. Atomic moves and the moves of `fix` are skipped, since they were
- * counted when the target took the slots; `fix` also writes this record when it only returns keys to their owner. */
+/* Counts a slot that an operation reports as moved. Atomic moves and those of `--cluster fix` are skipped: they were
+ * counted when the target took the slots, and `fix` also reports a move when it only returns keys to their owner. */
 static void take_moved(Migrations *migrations, uint32_t hosts, const TraceRecord *record)
 {
     const TraceOPERATION_MOVED *moved = &record->u.OPERATION_MOVED;
@@ -148,8 +148,8 @@ static const RunningOperation *running_fix(const Migrations *migrations)
     return NULL;
 }
 
-/* Returns the migration for a step that is in no plan: that of a running `fix`, or else a series. Begins one if
- * needed. */
+/* Returns the migration for a slot move that is in no plan: that of a running `--cluster fix`, or else the current
+ * series of unplanned moves. Begins a migration if there is none. */
 static SlotMigration *need_unplanned(Migrations *migrations, const TraceRecord *record)
 {
     const RunningOperation *fix = running_fix(migrations);
@@ -187,8 +187,8 @@ static void close_transfer(Migrations *migrations, SlotTransfer *transfer,
         end(migration, migration->moves.count > 0, record);
 }
 
-/* Returns the running migration to which a transfer belongs, or NULL. An operation such as `scale` plans again after
- * each step, so the transfer need not be in the recorded plan. */
+/* Returns the running migration to which an open slot belongs, or NULL. An operation such as `scale` plans again after
+ * each of its steps, so the slot need not be in the recorded plan. */
 static SlotMigration *find_running(const Migrations *migrations, const SlotTransfer *transfer)
 {
     SlotMigration *migration = find_planned(migrations, transfer->slot, transfer->to);
@@ -217,8 +217,8 @@ static void take_opened(Migrations *migrations, const TraceState *outline,
     if (earlier && (!migration || migration == of_open_slot(migrations, mark->slot))) return;
     if (earlier) close_transfer(migrations, earlier, record);
     bool is_restored = record->time > 0 && outline->hosts.items[record->host].since == record->time;
-    if (!migration && is_restored) return; /* the mark was loaded from nodes.conf */
-    /* `fix` marks a node as importing only to move its stray keys to the owner. */
+    if (!migration && is_restored) return; /* a slot that was open in nodes.conf */
+    /* `--cluster fix` sets IMPORTING only to move a node's keys to the slot's owner, which is no migration. */
     const RunningOperation *fix = running_fix(migrations);
     if (!migration && fix && strcmp(fix->name, "fix") == 0) return;
     if (!migration) migration = need_unplanned(migrations, record);
@@ -244,7 +244,7 @@ static bool claims(const TraceState *outline, HostId host, uint16_t slot)
            bitpool_has(outline->slots, state_belief(outline, host, node)->slots, slot);
 }
 
-/* Counts the move when the target takes an open slot, unless the migration has a plan and so reports its own moves. */
+/* Counts a slot as moved when the target takes it, unless the migration has a plan: its operation reports the moves. */
 static void take_assigned(Migrations *migrations, const SlotTransfer *transfer,
                           const TraceRecord *record)
 {
@@ -292,8 +292,7 @@ static HostId primary_or_self(const TraceState *outline, HostId host)
     return primary == HOST_NONE ? host : primary;
 }
 
-/* Adds the moves that are visible only at the end of `fix`, which can close a slot first and then assign it to the
- * target with ADDSLOTS. */
+/* When `--cluster fix` ends, counts the slots that it has moved unnoticed, by closing them and then using ADDSLOTS. */
 static void take_fixed(Migrations *migrations, const TraceState *outline, const TraceRecord *record)
 {
     uint64_t fix = record->u.OPERATION_ENDED.operation;
@@ -342,7 +341,7 @@ static void take_keys(Migrations *migrations, const TraceRecord *record)
     if (transfer && transfer->to == record->host) transfer->keys = record->u.SLOT_KEYS.keys;
 }
 
-/* Stops a series when a process that has one of its slots open exits, since no record marks the end of a series. */
+/* Ends a series of unplanned moves as stopped when the source or target of one of its open slots exits. */
 static void take_exit(Migrations *migrations, const TraceRecord *record)
 {
     for (uint32_t slot = 0; migrations->open && slot < SLOT_COUNT; slot++) {
@@ -376,8 +375,7 @@ static void move_atomic(SlotMigration *migration, const AtomicEvent *event, cons
     }
 }
 
-/* Adds a step of an atomic migration. A step after the end still belongs to that migration, unless it is a new
- * attempt. */
+/* Adds a phase of an atomic migration. One that comes after the end still belongs to it, unless it is a new attempt. */
 static void take_atomic(Migrations *migrations, const TraceState *outline,
                         const TraceRecord *record)
 {

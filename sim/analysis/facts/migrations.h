@@ -7,7 +7,8 @@
 #include "sim/trace/moment.h"
 #include "sim/trace/state/state.h"
 
-#define MIGRATION_SERIES_GAP (2 * SIM_SEC) /* a series ends after this long without an open slot */
+/* Slot moves without a plan count as one migration until no slot has been open for this long. */
+#define MIGRATION_SERIES_GAP (2 * SIM_SEC)
 #define MIGRATION_NAME_SIZE  16
 
 typedef enum MigrationStatus {
@@ -37,12 +38,12 @@ typedef struct SlotTransfer {
     uint32_t keys; /* the last recorded number of the slot's keys at the target */
 } SlotTransfer;
 
-/* Records that the source or the target of an atomic migration has reached a step. */
+/* Records that the source or the target of an atomic migration has reached a phase, such as connecting or done. */
 typedef struct AtomicEvent {
     uint64_t seq;
     SimTime time;
     HostId source, target;
-    bool is_target; /* the step is the target's, not the source's */
+    bool is_target; /* it is the target that has reached the phase, not the source */
     AtomicStep step;
     SlotsId slots;
     uint32_t keys;
@@ -50,14 +51,14 @@ typedef struct AtomicEvent {
 
 /* One migration. Its lists are in the order of the trace, and contain only valid host and slot numbers. */
 typedef struct SlotMigration {
-    Moment begin; /* its plan, or its first step; begin.seq identifies the migration */
-    /* end.seq is 0 while it runs; a series resumes if a slot opens within MIGRATION_SERIES_GAP. */
+    Moment begin; /* when its plan or first move was recorded; begin.seq identifies it */
+    /* end.seq is 0 while it runs. A migration without a plan resumes if a slot opens within MIGRATION_SERIES_GAP. */
     Moment end;
     MigrationStatus status;
-    uint64_t operation;             /* the number of its OPERATION_BEGUN record, or 0 */
-    char name[MIGRATION_NAME_SIZE]; /* the name of the operation, or "migration" */
+    uint64_t operation;             /* the first record of the operation, such as a reshard, or 0 */
+    char name[MIGRATION_NAME_SIZE]; /* its operation, such as "reshard"; else "migration" */
     uint32_t planned;               /* number of slots in the plan; 0 without a plan */
-    uint32_t open;                  /* number of transfers that are still open */
+    uint32_t open;                  /* the number of its slots that are still open */
     ARRAY_OF(PlannedRange) plan;
     ARRAY_OF(MovedSlot) moves;
     ARRAY_OF(SlotTransfer) transfers;
@@ -66,9 +67,9 @@ typedef struct SlotMigration {
 
 /* A zero-initialized Migrations is empty. */
 typedef struct Migrations {
-    ARRAY_OF(SlotMigration) list; /* in the order of `begin`; they may overlap */
+    ARRAY_OF(SlotMigration) list; /* sorted by their start; they may overlap in time */
     ARRAY_OF(struct RunningOperation) operations;
-    struct TransferIndex *open; /* indexed by slot; NULL until the first slot opens */
+    struct TransferIndex *open; /* by slot: its migration, if open; NULL until a slot opens */
 } Migrations;
 
 /* Reads the next record of the trace. Call it after the record has been applied to `outline`. */
@@ -92,7 +93,7 @@ typedef struct PairProgress {
     HostId from, to;
     uint32_t planned, moved;
     uint64_t keys;
-    bool is_active; /* the migration runs, and works on this pair */
+    bool is_active; /* the migration is now moving slots from this source to this target */
 } PairProgress;
 
 /* A zero-initialized MigrationProgress is empty. */
@@ -100,10 +101,10 @@ typedef struct MigrationProgress {
     MigrationStatus status;
     uint32_t planned, moved; /* numbers of slots */
     uint64_t keys;
-    uint32_t sources, targets; /* distinct hosts in `pairs` */
+    uint32_t sources, targets; /* the numbers of distinct hosts that give and get slots */
     uint32_t open_slot; /* the most recently opened slot that is still open; SLOT_COUNT if none */
     bool is_atomic;
-    ARRAY_OF(PairProgress) pairs; /* in the order of the plan; unplanned pairs follow */
+    ARRAY_OF(PairProgress) pairs; /* by source and target; the plan's order, then unplanned */
 } MigrationProgress;
 
 MigrationStatus migration_status(const SlotMigration *migration, Moment at);

@@ -4,7 +4,7 @@
 #include "sim/base/keyslot.h"
 #include "sim/trace/record.h"
 
-/* Failures belong to one series if they are closer than this, or if no success lies between them. */
+/* One outage spans two failed requests if they are closer than this, or if no request succeeded between them. */
 #define SERIES_GAP SIM_SEC
 
 static OutageTrack *find(const Outages *outages, HostId client)

@@ -16,20 +16,20 @@
 typedef struct OutageTrack {
     HostId client;
     Stretches over;
-    /* Failed requests; the slot of the last one is still not served. Empty once service has resumed. */
+    /* The client's failed requests, one for each slot and access, until their slots are served again. */
     ARRAY_OF(SlotRequest) failed;
-    uint64_t is_listed[2][BITSET_WORDS(SLOT_COUNT)]; /* the slots in `failed`, by Access */
-    /* When the last failed request ended; SIM_TIME_NEVER once the series of failures is over. */
+    uint64_t is_listed[2][BITSET_WORDS(SLOT_COUNT)]; /* the slots in `failed`: reads and writes */
+    /* When the client's last failed request ended; SIM_TIME_NEVER once a new failure would begin a new outage. */
     SimTime failed_at;
-    SimTime resumed_at; /* when `failed` last became empty */
+    SimTime resumed_at; /* when the slots of all failed requests were last served again */
     bool has_succeeded; /* a request has succeeded, or service has resumed, since failed_at */
-    /* The last failure was in a served slot, and the client's slot map is unchanged since. */
+    /* The client's last failure was its own: the slot was being served. Its slot map has not changed since. */
     bool fails_by_itself;
 } OutageTrack;
 
 /* A zero-initialized Outages is empty. */
 typedef struct Outages {
-    ARRAY_OF(OutageTrack) clients; /* only clients that have had an affected request */
+    ARRAY_OF(OutageTrack) clients; /* only the clients that have had a failed or overdue request */
     Stretches over; /* the union of the outages of all clients, including real ones */
 } Outages;
 
@@ -43,7 +43,7 @@ static inline bool operation_is_affected(const ClientOperation *operation)
  * expect a single command to block or fail. */
 void outages_take_operation(Outages *outages, const TraceState *outline, const TraceRecord *record,
                             const ClientOperation *operation);
-/* Reads a record that ends no client operation. `has_changed` is what state_apply_outline returned for it. */
+/* Reads the next record, to find where outages end. `has_changed` says whether it may change what requests get. */
 void outages_take(Outages *outages, const TraceState *outline, const TraceRecord *record,
                   bool has_changed);
 void outages_deinit(Outages *outages);

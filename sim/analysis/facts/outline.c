@@ -46,6 +46,6 @@ bool state_apply_outline(TraceState *outline, const TraceRecord *record)
     if (!affects && !record_is_definition(record) && !trace_type_is_observation(record->type))
         return false;
     outline->seq = record->seq - 1;
-    /* If the start of a process was skipped, state_apply rejects its records and leaves the state unchanged. */
+    /* If the caller has skipped a process's start, state_apply rejects the process's records and changes nothing. */
     return state_apply(outline, record, NULL) && affects;
 }

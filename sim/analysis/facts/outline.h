@@ -6,8 +6,8 @@
 
 #include "sim/trace/state/state.h"
 
-/* Applies the record if it affects the reduced state, and returns whether requests may now get different results. The
- * caller may skip all records of a host except those for which record_is_definition holds. */
+/* Applies the record to a state without node tables, and returns whether requests may now get different results. The
+ * caller may skip all records of a host, except those that define a host, node, address or slot set. */
 bool state_apply_outline(TraceState *outline, const TraceRecord *record);
 
 /* Does the record define a host, node, address or slot set? */

@@ -12,10 +12,10 @@
 #include "sim/analysis/facts/outages.h"
 
 typedef struct RunFacts {
-    TraceState outline; /* the reduced state after the last record */
+    TraceState outline; /* the state after the last record, without the nodes' tables of peers */
     FaultList faults;
     Failovers failovers;
-    Outages outages; /* the owner of the RunFacts must call outages_take_operation */
+    Outages outages; /* the caller must feed it each client operation (outages_take_operation) */
     Discards discards;
     DataSources sources;
     EmptyRestarts empty_restarts;
@@ -24,7 +24,7 @@ typedef struct RunFacts {
 
 void run_facts_init(RunFacts *facts);
 void run_facts_deinit(RunFacts *facts);
-/* Reads the next record of the trace. The records of some hosts may be skipped, as for state_apply_outline. */
+/* Reads the next record of the trace. A host's records may be skipped, unless record_is_definition holds for them. */
 void run_facts_take(RunFacts *facts, const Trace *trace, const TraceRecord *record);
 
 #endif

@@ -12,7 +12,7 @@ static bool passes(RuleList rules, uint32_t a, uint32_t b)
     return !rules_cut_path(rules.items, rules.count, (HostId)a, (HostId)b);
 }
 
-/* Returns a hash of the side on which the host is in each cut. Hosts with the same hash form a class. */
+/* Returns a hash of the host's side in each network cut. Hosts with the same hash reach the same other hosts. */
 static uint64_t signature_of(RuleList rules, uint32_t host)
 {
     uint64_t hash = HASH_START;
@@ -21,7 +21,7 @@ static uint64_t signature_of(RuleList rules, uint32_t host)
         if (!rule_stops(rule)) continue;
         uint64_t sides =
             (uint64_t)bitset_has(rule->from, host) | (uint64_t)bitset_has(rule->to, host) << 1;
-        /* A host that is on both sides of one cut forms a class of its own. */
+        /* A host that is on both sides of one cut is like no other, so it gets a hash of its own. */
         if (sides == 3) return hash_u64(hash, UINT64_C(1) << 32 | host);
         hash = hash_u64(hash, sides);
     }
@@ -30,7 +30,7 @@ static uint64_t signature_of(RuleList rules, uint32_t host)
 
 typedef struct Classes {
     uint32_t count;
-    uint32_t first[HOSTS_MAX]; /* one host of each class */
+    uint32_t first[HOSTS_MAX]; /* one host for each set of hosts that all cuts treat alike */
     uint64_t signatures[HOSTS_MAX];
     uint32_t parent[HOSTS_MAX];
     uint16_t class_of[HOSTS_MAX];

@@ -27,8 +27,8 @@ static inline uint32_t sides_quorum(uint32_t voters)
 }
 
 typedef struct VoterCount {
-    uint16_t all;     /* voters in the observer's table */
-    uint16_t present; /* voters that are running on the observer's side */
+    uint16_t all;     /* the primaries with slots in the observing node's table */
+    uint16_t present; /* how many of the voters run on the observing node's side */
     bool has_quorum;
 } VoterCount;
 

@@ -17,7 +17,7 @@ typedef struct SlotRequest {
 
 typedef struct SlotResult {
     RequestResult result;
-    HostId host; /* where the request ends; HOST_NONE: no process claims the slot */
+    HostId host; /* the host at which the request ends; HOST_NONE if none claims the slot */
 } SlotResult;
 
 /* Returns the slots that the process on `host` claims as a primary. */

@@ -11,7 +11,7 @@
 typedef struct Reader {
     TraceState outline;
     SimTime end;
-    SlotsId counted[HOSTS_MAX]; /* what each host adds to `primaries` */
+    SlotsId counted[HOSTS_MAX]; /* by host: the slots that it is counted as serving */
     uint16_t primaries[SLOT_COUNT];
     uint64_t claimed[UNSERVED_WORDS];    /* slots claimed by a working primary */
     uint64_t was_served[UNSERVED_WORDS]; /* slots that were served at any time so far */
@@ -23,8 +23,8 @@ static bool works(const TraceState *outline, HostId host)
     return observed_result(&outline->hosts.items[host], ACCESS_WRITE) == RESULT_SERVED;
 }
 
-/* Adds or removes a claim on all 64 slots of a bit set word at once. Does nothing and returns false if those slots do
- * not all have the same number of claims. */
+/* Adds or removes one claiming primary for 64 slots at once (one word of a bit set). Does nothing and returns false if
+ * those slots do not all have the same number of claiming primaries. */
 static bool count_word(Reader *reader, uint32_t word, bool is_claimed)
 {
     uint32_t first = word * 64, end = first + 64;
@@ -65,8 +65,7 @@ static bool is_working_primary(const TraceState *outline, NodeId node)
            state_belief(outline, host, node)->flags & FLAG_PRIMARY;
 }
 
-/* Removes from `served` the slots that `source` is migrating to a target that does not work, since ASK sends clients
- * there. */
+/* Removes from `served` the slots that `source` migrates to a target that does not serve: ASK sends clients there. */
 static void remove_stuck_slots(const Reader *reader, HostId source, uint64_t *served)
 {
     const TraceState *outline = &reader->outline;
@@ -79,7 +78,7 @@ static void remove_stuck_slots(const Reader *reader, HostId source, uint64_t *se
     }
 }
 
-/* Updates the periods once all records of `time` have been read, so that simultaneous changes count as one. */
+/* Updates the periods of unserved slots after all records of `time`, so that simultaneous changes count as one. */
 static void settle(Reader *reader, SimTime time, UnservedSlots *unserved)
 {
     uint64_t served[UNSERVED_WORDS];

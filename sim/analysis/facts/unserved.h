@@ -16,7 +16,7 @@ typedef struct UnservedPeriod {
 } UnservedPeriod;
 
 typedef struct UnservedSlots {
-    ARRAY_OF(UnservedPeriod) list; /* in order; they do not overlap */
+    ARRAY_OF(UnservedPeriod) list; /* sorted by time; they do not overlap */
     uint32_t served;               /* number of slots that are served at the end of the trace */
 } UnservedSlots;
 

@@ -15,7 +15,7 @@ static bool is_open_at(const Metrics *metrics, SimTime time)
     return since != SIM_TIME_NEVER || metrics->real_outage_at == metrics->end;
 }
 
-/* Counts the operations that would be pending if the trace ended at `time`. */
+/* Counts the operations that had been waiting for a second or more at `time`, and ended only later. */
 static uint64_t count_overdue(const Metrics *metrics, SimTime time)
 {
     uint64_t count = 0;

@@ -12,11 +12,10 @@ typedef struct ClientImpact {
     uint64_t discarded, at_risk;
     bool has_requests; /* a workload or a real client has sent requests */
     bool is_open;      /* the outage has not ended */
-    bool knows_writes; /* the trace records discarded writes and writes at risk */
+    bool knows_writes; /* the trace records which acknowledged writes are lost or may be */
 } ClientImpact;
 
-/* Returns the impact on all clients from the start of the run to `until`. For a Metrics from metrics_create_totals,
- * `until` must be SIM_TIME_NEVER. */
+/* Returns the impact on all clients up to `until`, which must be SIM_TIME_NEVER if `metrics` keeps only totals. */
 ClientImpact impact_of(const Metrics *metrics, SimTime until);
 
 /* Returns the impact from `since` to the end. The caller passes the number of requests that had failed before `since`,
@@ -24,12 +23,12 @@ ClientImpact impact_of(const Metrics *metrics, SimTime until);
 ClientImpact impact_since(const Metrics *metrics, SimTime since, uint64_t failed_before);
 ClientImpact impact_of_trace(const Trace *trace, SimTime until);
 
-/* Is there anything to report? */
+/* Returns whether there is anything to report: clients have sent requests, or writes are lost or may be. */
 bool impact_exists(const ClientImpact *impact);
 
 /* Appends a line such as "outage 7.1 s; 270 of 10000 requests failed; 12 writes discarded". */
 void impact_append(const ClientImpact *impact, Text *out);
-/* Adds the numbers that the trace provides to a JSON object, under the names that a sweep uses. */
+/* Adds the outage, failed requests and lost writes, if the trace has them, to a JSON object, as a sweep names them. */
 struct cJSON;
 void impact_add_json(const ClientImpact *impact, struct cJSON *object);
 

@@ -18,16 +18,16 @@
 #include "sim/trace/trace.h"
 
 typedef enum MetricKind {
-    METRIC_ALL,    /* all clients together; the number is 0 */
-    METRIC_CLIENT, /* the number is a HostId */
-    METRIC_NODE,   /* the number is a HostId */
+    METRIC_ALL,    /* all clients together; queries pass 0 as `number` */
+    METRIC_CLIENT, /* one client; queries pass its HostId as `number` */
+    METRIC_NODE,   /* one node; queries pass its HostId as `number` */
     METRIC_SLOT
 } MetricKind;
 
-/* The counters of a row, apart from successful operations. An operation of a weighted client counts with that weight;
- * redirects and connection events (from `moved` on) count once. A failed operation is in one of the first three
- * counters. So is one that has waited for a second or longer at the end of the trace; it counts from the end of that
- * second. */
+/* The counters of a MetricsRow, apart from successful operations. If a client sends only one in N operations in full,
+ * each counts N times; redirects and connection events (from `moved` on) count once. A failed operation is in one of
+ * the first three counters. So is one that has waited for a second or longer at the end of the trace; it counts from
+ * the end of that second. */
 /* clang-format off */
 #define METRIC_COUNTS(V) \
     V(denied)     /* the final reply was an error, or no node accepted it: not executed */ \
@@ -42,23 +42,22 @@ typedef enum MetricKind {
 /* clang-format on */
 
 typedef struct MetricsRow {
-    uint32_t number; /* of the client, node or slot */
+    uint32_t number; /* the HostId or the slot that the row describes */
     SimTime from;    /* the start of the row's time span, in a series */
     /* Successful operations: reads with or without a value, and acknowledged writes. */
     uint64_t operations;
 #define COUNT(name) uint64_t name;
     METRIC_COUNTS(COUNT)
 #undef COUNT
-    uint64_t failed;  /* operations: denied, unknown and unanswered */
+    uint64_t failed;  /* failed operations: the sum of denied, unknown and unanswered */
     SimSpan p50, p99; /* latency of successful operations as seen by the client, accurate to 0.4% */
-    /* For CLIENT, SLOT and ALL: the time spent waiting for operations that failed, took a second or more, or are still
-     * pending. For NODE: the time in which it did not run, or reported cluster_state:fail after it had once reported
-     * ok. */
+    /* For clients and slots: the time spent waiting for operations that failed, took a second or more, or are pending.
+     * For a node: the time in which it did not run, or reported cluster_state:fail after having reported ok. */
     SimSpan without_service;
-    /* For CLIENT and ALL, see sim/analysis/facts/outages.h; otherwise without_service. */
+    /* For clients: from the first failed or overdue request until service resumed. Else equal to without_service. */
     SimSpan outage;
-    uint64_t discarded; /* for NODE and ALL: acknowledged writes that were discarded */
-    SimSpan lag;        /* NODE, ALL: the longest time for which a replica lacked a write */
+    uint64_t discarded; /* acknowledged writes that were lost; for METRIC_NODE and METRIC_ALL */
+    SimSpan lag;        /* the longest time that a replica lacked a write; for nodes and ALL */
 } MetricsRow;
 
 typedef struct MetricsRows {
@@ -68,7 +67,7 @@ typedef struct MetricsRows {
 
 /* An Annotation is an event in the cluster that plots and tables show beside the metrics. */
 typedef enum AnnotationKind {
-    ANNOTATION_FAULT,    /* sim/trace/fault.h */
+    ANNOTATION_FAULT,    /* an injected fault, such as a crash or a partition */
     ANNOTATION_FAILOVER, /* a replica becomes the primary */
     ANNOTATION_OPERATION /* an administrative operation, such as "reshard" */
 } AnnotationKind;
@@ -77,11 +76,11 @@ typedef struct Annotation {
     SimTime from, to; /* `to` is SIM_TIME_NEVER until it ends; a failover has no duration */
     AnnotationKind kind;
     HostId host;     /* the host of a process fault or of a failover; otherwise HOST_NONE */
-    char text[64];   /* "n1 killed" */
-    bool is_planned; /* FAULT: a planned stop, which does not count as a fault */
+    char text[64];   /* the label, such as "n1 killed" */
+    bool is_planned; /* for a fault: the process was stopped on purpose, as for a restart */
 } Annotation;
 
-typedef struct Metrics Metrics; /* opaque; sim/analysis/metrics/metrics.c */
+typedef struct Metrics Metrics;
 
 Metrics *metrics_create(void);
 /* Creates a Metrics that keeps only the sums of the whole run, in little memory. It has no annotations and no tables,
@@ -101,13 +100,12 @@ void metrics_settle(Metrics *measure, const Trace *trace);
 /* From now on, counts only the records of the clients and nodes in the bit set `hosts`, or of all if it is NULL. */
 void metrics_limit(Metrics *measure, const uint64_t *hosts);
 SimSpan metrics_tick(const Metrics *measure);
-const char *metrics_name(const Metrics *measure, HostId host); /* of a client or node */
+const char *metrics_name(const Metrics *measure, HostId host);
 /* metrics_find returns the client or node with that name, or HOST_NONE. metrics_list_names appends all names of a kind,
  * as in "n1, n2 and n3". */
 HostId metrics_find(const Metrics *measure, MetricKind kind, const char *name);
 void metrics_list_names(const Metrics *measure, MetricKind kind, Text *out);
-/* Real clients are programs, not hosts. Each has a number to pass to metrics_row and metrics_gaps with
- * METRIC_CLIENT. */
+/* Counts the real clients. They are not hosts; metrics_program gives the number to query each as a METRIC_CLIENT. */
 uint32_t metrics_program_count(const Metrics *measure);
 const char *metrics_program(const Metrics *measure, uint32_t index, uint32_t *number);
 /* Returns the facts of the records so far. Their faults match the ANNOTATION_FAULT annotations, in the same order. */
@@ -117,21 +115,19 @@ const Annotation *metrics_annotations(const Metrics *measure, uint32_t *count);
 bool metrics_has_clients(const Metrics *measure); /* whether the run has client hosts */
 /* Finds the period in which operations of workloads ended or were pending. Returns false if there were none. */
 bool metrics_active(const Metrics *measure, SimTime *from, SimTime *to);
-/* States whether the workloads of a trace file send reads (see sim_recorded_reads), which old traces do not record. */
+/* Tells the Metrics whether the scenario's workloads send reads, so that it can warn if an old trace lacks them. */
 void metrics_expect_reads(Metrics *measure, bool reads);
-/* Returns whether the workloads send reads that the trace is too old to contain. METRICS_NO_READS is the message for
- * that. */
+/* Returns whether the workloads send reads, but the trace is too old to record them; then show METRICS_NO_READS. */
 bool metrics_lacks_reads(const Metrics *measure);
 #define METRICS_NO_READS                                                                           \
     "This old trace has no reads: only writes are counted. Run the scenario again to see both."
-/* Appends one line for each kind of data that the trace lacks, with advice. Appends nothing if the trace is
- * complete. */
+/* Appends one line, with advice, for each kind of data that the trace lacks; nothing if the trace is complete. */
 void metrics_missing(const Metrics *measure, Text *lines);
 /* These functions return whether the trace has the data for a part of a MetricsRow. If not, those fields are 0. */
-bool metrics_has_operations(const Metrics *measure); /* level 1: all but traffic and lag */
-bool metrics_has_traffic(const Metrics *measure);    /* trace level 2: bus_bytes */
-bool metrics_has_discards(const Metrics *measure);   /* see trace_has_observations */
-/* The trace has `lag` at level 2, and for large clusters at level 1 while clients are active. */
+bool metrics_has_operations(const Metrics *measure); /* the counts; from trace level 1 */
+bool metrics_has_traffic(const Metrics *measure);    /* bus_bytes; from trace level 2 */
+bool metrics_has_discards(const Metrics *measure);   /* `discarded`, the lost writes */
+/* Returns whether the trace has replication lag: at level 2, and for large clusters at level 1 while clients run. */
 bool metrics_has_lag(const Metrics *measure);
 
 /* Returns the row of one client, node or slot, or of all clients. The row is all zero if nothing happened. */

@@ -15,8 +15,8 @@
 #include "sim/trace/lag.h"
 #include "sim/trace/state/state.h"
 
-/* A tally key combines the number of a client, node or slot with a What in its low bits. The What says what is counted:
- * successful operations in one latency bin, or one of METRIC_COUNTS. */
+/* The key of a counter in a Tally is the number of a client, node or slot, followed by a What in this many low bits.
+ * The What says what is counted: successful operations in one latency bin, or one of METRIC_COUNTS. */
 #define WHAT_BITS 12
 #define WHAT_MASK ((1u << WHAT_BITS) - 1)
 typedef enum What {
@@ -28,7 +28,7 @@ typedef enum What {
 } What;
 _Static_assert(WHAT_END <= 1 << WHAT_BITS, "a key has no place for all that is counted");
 
-#define OF_CLIENT (1u << 12) /* set in the host number of a tally key if the host is a client */
+#define OF_CLIENT (1u << 12) /* set in the host number of a counter's key if the host is a client */
 _Static_assert(HOSTS_MAX <= OF_CLIENT, "a key has no place for all machines");
 
 typedef struct Rhythm { /* the timing of a workload, from the operations that have ended */
@@ -40,14 +40,14 @@ typedef struct Rhythm { /* the timing of a workload, from the operations that ha
 
 typedef struct Machine {
     bool is_client;
-    uint32_t weight; /* how many operations each of its operations counts as; 0 means 1 */
-    Stretches vain;  /* its periods without service */
+    uint32_t weight; /* N if the client sends only one in N operations in full; 0 means 1 */
+    Stretches vain;  /* the periods in which the host gave or got no service */
     SimTime since;   /* the start of its current period without service, or SIM_TIME_NEVER */
-    Rhythm rhythm;   /* only for a client */
+    Rhythm rhythm;   /* the timing of its workload; only for a client */
     /* The remaining fields are only for a node. */
     bool was_ok;
     Membership membership;
-    bool runs, is_ok; /* as counted in Metrics.running and running_ok */
+    bool runs, is_ok; /* it is a running cluster member; it also reports cluster_state:ok */
 
 } Machine;
 
@@ -57,45 +57,45 @@ typedef struct ProgramMetrics {
     Stretches vain;
 } ProgramMetrics;
 
-typedef struct CallUnderWay { /* a single command that has been sent and has not ended */
+typedef struct CallUnderWay { /* a client's single command that awaits its reply */
     uint32_t call;
     SimTime sent;
     HostId client;
     bool is_blocking;
 } CallUnderWay;
 
-typedef struct Pending { /* a request that has waited for OVERDUE at the end of the trace */
+typedef struct Pending { /* a request that has waited a second or more at the end of the trace */
     SimTime begun;
     uint32_t weight;
     HostId client;
     uint16_t slot; /* SLOT_COUNT if unknown */
-    uint16_t what; /* WHAT_unknown or WHAT_unanswered */
+    uint16_t what; /* the counter for it: WHAT_unknown for a write, WHAT_unanswered for a read */
     bool is_workload;
-    bool is_part; /* another request of the same operation counts for the client */
+    bool is_part; /* counts only for its slot; another request represents its operation */
 } Pending;
 
-typedef struct SlowOperation { /* an operation that became overdue and has since ended */
+typedef struct SlowOperation { /* an operation that took a second or more, and has ended */
     SimTime overdue, ended;
     uint32_t weight;
 } SlowOperation;
 
-typedef struct MarkPlace { /* an annotation that has not ended */
+typedef struct MarkPlace { /* a fault or operation whose annotation has no end yet */
     uint32_t mark;
-    uint64_t of;     /* the index of its fault, or the number of its operation */
-    bool lost_power; /* a power loss, which is never labelled as a restart */
+    uint64_t of;     /* the index of the fault, or the first record of the operation */
+    bool lost_power; /* the fault is a power loss, so it is not relabelled "restarts" if brief */
 } MarkPlace;
 
-typedef struct RequestLog RequestLog; /* requests.c */
+typedef struct RequestLog RequestLog; /* the log of all client requests by sending time */
 
 struct Metrics {
     uint64_t seq;         /* number of records read */
-    uint64_t pending_seq; /* the value of `seq` when `pending` was built */
-    /* By What: the counts of METRIC_ALL, kept instead of the tallies. NULL unless made by metrics_create_totals. */
+    uint64_t pending_seq; /* the records read when the list of overdue requests was built */
+    /* The counts of the whole run, indexed by What, if only totals are kept (metrics_create_totals); otherwise NULL. */
     uint64_t *totals;
     SimTime end;
     uint8_t level;
     bool has_clients, has_discards, has_reads, expects_reads;
-    bool lists_pending; /* the trace has the requests that workloads still wait for */
+    bool lists_pending; /* the trace lists the workloads' unanswered requests; old ones do not */
     bool is_limited;
     uint64_t only[BITSET_WORDS_HOSTS]; /* if is_limited, the hosts whose records count */
     /* When the first and the last workload operation ended; first > last if none. */
@@ -103,32 +103,32 @@ struct Metrics {
     ARRAY_OF(Machine) machines;
     ARRAY_OF(ProgramMetrics) programs;
     RunFacts facts;
-    /* The last report of a real client's unfinished outage, or SIM_TIME_NEVER. */
+    /* When the trace last reported that a real client's outage was still going on, or SIM_TIME_NEVER. */
     SimTime real_outage_at;
     Stretches *slots; /* by slot: its periods without service; NULL until there is one */
     Stretches vain;   /* the periods in which any client was without service */
     /* Running nodes that have joined, and how many report cluster_state:ok. */
     uint32_t running, running_ok;
-    bool was_whole;     /* all running nodes have once reported cluster_state:ok */
-    SimTime down_since; /* since when some node no longer reports ok, or SIM_TIME_NEVER */
+    bool was_whole;     /* at some time, all running nodes reported cluster_state:ok */
+    SimTime down_since; /* since when some node reports cluster_state:fail, or SIM_TIME_NEVER */
     Stretches down;
     Tally by_machine, by_slot, lag;
-    /* The latency bins of slots; separate, since they are the largest part of a busy run. */
+    /* The latency histogram of each slot. It is a separate Tally, since it is the largest part of a busy run. */
     Tally slot_times;
-    SimTime lag_until; /* the end of the tick for which replication lag is being collected */
+    SimTime lag_until; /* the end of the time step whose replication lag is being collected */
     bool has_lag;      /* the trace records replication lag */
     Lags *lags;
     ClientParts parts;
-    uint16_t seen[16]; /* slots of the keys of the present operation */
+    uint16_t seen[16]; /* the slots already counted for the multi-key operation being read */
     uint32_t seen_count;
-    ARRAY_OF(CallUnderWay) calls; /* sorted by call number */
+    ARRAY_OF(CallUnderWay) calls; /* clients' single commands that await a reply, by call number */
     /* The slow operations of workloads, sorted by their ends; empty if only totals are kept. */
     ARRAY_OF(SlowOperation) slow;
-    ARRAY_OF(Pending) pending; /* the oldest first */
+    ARRAY_OF(Pending) pending; /* the overdue requests at the end of the trace, the oldest first */
     /* When the oldest pending request began: overall, among workloads, and by slot. SIM_TIME_NEVER if there is none. */
     SimTime since, workload_since, *slot_since; /* slot_since is NULL until a slot has waited */
 
-    RequestLog *requests; /* NULL without requests_enable */
+    RequestLog *requests; /* the log of all requests; NULL unless requests_enable was called */
     ARRAY_OF(Annotation) marks;
     ARRAY_OF(MarkPlace) open_marks;
 };
@@ -137,35 +137,36 @@ struct Metrics {
 const Stretches *metrics_outages(const Metrics *measure, MetricKind kind, uint32_t number,
                                  SimTime *since);
 
-/* The request_log functions (requests.c) all accept a NULL log. */
+/* Frees the log of client requests. Like all request_log functions, it accepts NULL. */
 void request_log_destroy(RequestLog *log);
 /* Adds a request of the client `number`. The span of a pending request ends at SIM_TIME_NEVER. `recovered` is when the
  * server that replied last resumed its service, or 0. */
 void request_log_add(RequestLog *log, uint32_t number, Stretch span, uint32_t what, uint32_t weight,
                      SimTime recovered);
 void request_log_drop_pending(RequestLog *log);
-/* Reads a SERVER_CONDITION record. Call it before the record is applied to `outline`. */
+/* Notes when a server's client pause begins or ends. Call it before the SERVER_CONDITION record reaches `outline`. */
 void request_log_take_condition(RequestLog *log, const TraceState *outline,
                                 const TraceRecord *record);
 
-/* The functions of pending.c track the operations that have not completed. */
+/* Notes that a client has sent a single command, outside its workload. It is pending until pending_end_call. */
 void pending_begin_call(Metrics *measure, const TraceRecord *record);
-/* Returns the duration of the command. */
+/* Notes that a client's single command has ended, and returns how long it took; 0 if its start is unknown. */
 SimSpan pending_end_call(Metrics *measure, const TraceRecord *record);
 void pending_follow_workload(Rhythm *rhythm, SimTime begun, SimTime ended);
-void pending_read(Metrics *measure, const Trace *trace); /* call after reading new records */
+/* Rebuilds the list of requests that are overdue at the end of the trace. Call it after reading new records. */
+void pending_read(Metrics *measure, const Trace *trace);
 /* Appends the counts of pending operations for the clients or slots with numbers in [first, end), as tally keys.
  * METRIC_ALL has the number 0. */
 void pending_take(const Metrics *measure, MetricKind kind, uint32_t first, uint32_t end,
                   Stretch window, TallyCounts *out);
 
-/* The functions of programs.c count the records of real clients. */
+/* Counts the record if it reports the requests or an outage of a real client. */
 void programs_take(Metrics *measure, const TraceRecord *record);
 /* Returns the outages of the real client with this number, or NULL if there is no such client. */
 const Stretches *programs_outages(const Metrics *measure, uint32_t number);
 void programs_deinit(Metrics *measure);
 
-/* Updates the annotations with the next record (annotations.c). */
+/* Begins or ends the annotations (faults, failovers, operations) that the record calls for. */
 void marks_take(Metrics *measure, const TraceRecord *record);
 
 #endif

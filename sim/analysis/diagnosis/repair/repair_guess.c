@@ -1,4 +1,4 @@
-/* repair_guess.c -- the likely repairs, where no branch can test them. */
+/* repair_guess.c -- This file predicts the likely repairs when no branch of the run can test them, as for a trace. */
 #include "sim/analysis/diagnosis/repair/repair.h"
 
 /* Returns whether the remedy fits the plan. An outage ends either with its failed nodes or without them, so a guess
@@ -29,7 +29,7 @@ static void cover_causes(const Diagnosis *diagnosis, Plan *plan, const Remedies 
     }
 }
 
-/* Each remedy gets a second to take effect. */
+/* Sets the start time of each action, leaving a second after each remedy for it to take effect. */
 static void guess_times(Plan *plan)
 {
     SimSpan after = 0;
@@ -56,7 +56,8 @@ static HostId successor_by(const Diagnosis *diagnosis, const Survey *survey, con
     return survey->nodes[input_host(survey->input, host)->node].primary == owner ? host : HOST_NONE;
 }
 
-/* The first remedy that restarts or replaces an owner decides who has its slots. */
+/* Returns the host that has the slots of `owner` after the plan, or HOST_NONE. The first remedy that restarts, replaces
+ * or powers off the owner decides. */
 static HostId guess_successor(const Diagnosis *diagnosis, const Survey *survey, const Plan *plan,
                               NodeId owner)
 {
@@ -94,7 +95,7 @@ static void guess_risks(const Diagnosis *diagnosis, const Survey *survey, Plan *
     mem_free(NULL, outcome, sizeof(*outcome));
 }
 
-/* A plan begins with a remedy of the first cause that has any, or with a restart. */
+/* Builds a plan from each remedy of the first cause that has any, and from each restart that can end the outage. */
 void repairs_guess(Diagnosis *diagnosis, const Survey *survey, const uint64_t *hosts)
 {
     Plans plans = {0};

@@ -1,7 +1,7 @@
-/* repair_lists.c -- the repairs of a real cluster (lists.h).
+/* repair_lists.c -- This file proposes repairs for a real cluster, of which only the node lists are known (lists.h).
  *
- * No branch can show that a part of a repair is enough, so each plan treats every cause, in one of several approaches.
- * The plans are ranked by the keys that they risk. */
+ * No simulation can show that part of a repair is enough, so each plan treats every cause, with one Approach to the
+ * nodes that do not answer. The plans are ranked by the number of keys that they could lose. */
 #include "sim/analysis/diagnosis/repair/repair_overwrites.h"
 #include "sim/analysis/diagnosis/repair/repair_proposal.h"
 
@@ -44,7 +44,7 @@ static void attach(Proposal *proposal, NodeId node, NodeId primary, uint32_t wai
                 id_of(&proposal->planner, primary));
 }
 
-/* A replica without a primary may have the only copy of the uncovered slots. */
+/* Returns whether some replica has no known primary. It may have the only copy of the keys of the uncovered slots. */
 static bool has_stray_replica(const Survey *survey)
 {
     for (EACH_NODE(node, &survey->members)) {
@@ -54,7 +54,7 @@ static bool has_stray_replica(const Survey *survey)
     return false;
 }
 
-/* While an owner is lost, its shard may hold the keys of the uncovered slots. */
+/* Returns whether the uncovered slots may be given an owner: not while, say, a failed shard may have their keys. */
 static bool may_assign_slots(const Proposal *proposal)
 {
     const Diagnosis *diagnosis = proposal->planner.diagnosis;
@@ -77,8 +77,8 @@ static bool has_former_owner(const Survey *survey, const Cause *cause)
     return survey->nodes[former].runs && survey->nodes[former].is_primary;
 }
 
-/* Adds `--cluster fix` if it can work. It gives each slot to the primary that has its keys, which no list shows. But it
- * must reach all primaries, must find no open slot (protocol.md §9.14), and waits forever for a frozen node. */
+/* Adds `--cluster fix` if it can work; it gives each slot to the primary that has its keys, which no node list shows.
+ * It must reach all primaries, must find no open slot (protocol.md §9.14), and waits forever for a frozen node. */
 static bool fix_coverage(Proposal *proposal)
 {
     const Survey *survey = proposal->survey;
@@ -121,7 +121,7 @@ static bool treat_for_lists(Proposal *proposal, const Cause *cause)
     if (cause->kind == CAUSE_NOT_MET) return add_replica(proposal);
     if (cause->kind != CAUSE_REPLICA_DISCONNECTED) return false;
     NodeId subject = cause->hosts.items[0], primary = survey->nodes[subject].primary;
-    /* A link that is merely down gets no remedy: it returns with the network, or only the log shows the reason. */
+    /* A replication link that is merely down gets no remedy: the network must return, or only the log shows why. */
     if (primary == NODE_NONE && (!proposal->sees_all || survey->assigned < SLOT_COUNT)) return true;
     if (primary == NODE_NONE) attach(proposal, subject, find_orphan(survey), 0);
     else if (!survey->nodes[primary].is_primary)
@@ -175,7 +175,8 @@ static void adopt(Proposal *proposal, const Remedies *offered, uint32_t cause)
         remedies_push_copy(&proposal->plan.remedies, chosen);
 }
 
-/* One empty node that joins a complete cluster becomes the replica that a primary lacks. */
+/* If the cause is one empty node that has not met the cluster, and all slots are assigned, makes that node a replica of
+ * a primary that lacks one. */
 static void attach_newcomer(Proposal *proposal, const Cause *cause)
 {
     const Survey *survey = proposal->survey;
@@ -187,8 +188,8 @@ static void attach_newcomer(Proposal *proposal, const Cause *cause)
     attach(proposal, cause->hosts.items[0], primary, GOSSIP_WAIT_MS);
 }
 
-/* Valkey fails a SETSLOT that a connected replica does not acknowledge, and a frozen one stays connected until
- * repl-timeout. */
+/* Returns whether SETSLOT may fail at this primary. Valkey fails a SETSLOT that a connected replica does not
+ * acknowledge, and a frozen replica stays connected until repl-timeout. */
 static bool may_refuse_setslot(const Proposal *proposal, NodeId primary)
 {
     const Survey *survey = proposal->survey;
@@ -206,8 +207,8 @@ static bool may_refuse_setslot(const Proposal *proposal, NodeId primary)
     return false;
 }
 
-/* Returns whether the action names a node that its receiver does not know. After a MEET, it is known only once the
- * handshake is complete. */
+/* Returns whether the action's command names a node ID that the node receiving it does not know. An earlier MEET in the
+ * plan does not help, since its handshake may not be complete yet. */
 static bool names_forgotten_node(const Survey *survey, const Action *action)
 {
     NodeId named = action->kind == ACTION_CALL ? overwrites_operand(survey, action) : NODE_NONE;
@@ -281,8 +282,7 @@ static bool is_worth_offering(const Proposal *proposal, const Plans *earlier)
     return true;
 }
 
-/* Inserts the repair in the order of the keys at risk. Of equals, a complete repair comes first, then the earlier
- * approach. */
+/* Inserts the repair into the diagnosis, sorted by keys at risk. On a tie, complete repairs precede partial ones. */
 static void insert_repair(Diagnosis *diagnosis, Proposal *proposal, uint64_t *risks)
 {
     uint64_t keys;

@@ -1,5 +1,5 @@
-/* repair_loss.c -- what a repair loses: keys that any node had before and no client finds after, and
- * acknowledged writes by the ledger (protocol.md §10.5). Earlier losses do not count. */
+/* repair_loss.c -- This file counts what a repair loses: keys that some node had before it and no client finds after
+ * it, and acknowledged writes that are gone (protocol.md §10.5). Losses from before the repair do not count. */
 #include "sim/analysis/diagnosis/repair/repair.h"
 
 #include "sim/analysis/branch/losses.h"
@@ -10,7 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define LEDGER_RECORDS_MOST 500000 /* limits the ledger, which reads the whole trace */
+/* In a trace with more records, lost writes are not counted, because that would read the whole trace. */
+#define LEDGER_RECORDS_MOST 500000
 
 static int by_hash(const void *a, const void *b)
 {
@@ -18,7 +19,7 @@ static int by_hash(const void *a, const void *b)
     return (first > second) - (first < second);
 }
 
-/* Of the copies of a key, the one that expires last comes first. */
+/* Orders keys by the hash of their name. Of several copies of one key, the one that expires last comes first. */
 static int by_hash_expiry(const void *a, const void *b)
 {
     const KeyMark *first = a, *second = b;
@@ -51,7 +52,7 @@ static bool is_migration_target(const Survey *survey, NodeId target)
     return false;
 }
 
-/* Removes the keys from `first` on that have a tombstone. */
+/* Removes, from index `first` on, the keys that were deleted, expired or evicted; those do not count as lost. */
 static void remove_deleted(KeyMarks *keys, uint32_t first, const Sim *sim)
 {
     uint32_t kept = first;
@@ -62,7 +63,7 @@ static void remove_deleted(KeyMarks *keys, uint32_t first, const Sim *sim)
     keys->count = kept;
 }
 
-/* Adds the keys of one node. The memory of a crashed node counts as long as clients are still sent to it. */
+/* Adds the keys of one node to *holdings. Keys that a crashed node had in memory count while clients are sent to it. */
 static void read_node(Holdings *holdings, NodeId node)
 {
     const Survey *survey = holdings->survey;
@@ -73,7 +74,7 @@ static void read_node(Holdings *holdings, NodeId node)
     bool is_needed = member->owned > 0 || survey->witness == NODE_NONE ||
                      (!member->has_process && is_migration_target(survey, node));
     if (member->has_process || is_needed) sim_mark_keys(sim, member->host, NULL, &holdings->keys);
-    /* Keep an owner's keys despite tombstones: a client may have deleted them only at an outdated primary. */
+    /* An owner's keys count even if a client has deleted them: it may have done so only at an outdated primary. */
     if (member->owned > 0 && !is_stale) first = holdings->keys.count;
     if (!member->has_process) sim_mark_saved_keys(sim, member->host, NULL, &holdings->keys);
     remove_deleted(&holdings->keys, first, sim);
@@ -183,7 +184,7 @@ static void count_keys(const Trial *trial, const Holdings *holdings, Loss *loss,
         if (owner != HOST_NONE) bitset_add(is_lost ? losing : keeping, owner);
     }
     HostId owner = (HostId)bitset_next(losing, HOSTS_MAX, 0);
-    /* Blame the restart unless the successor has some of the keys, in which case it may just have been behind. */
+    /* Blame the owner's restart, unless its successor has some of its keys: that node may just have lagged behind. */
     if (bitset_count(losing, BITSET_WORDS_HOSTS) == 1 && bitset_has(holdings->down, owner) &&
         !(is_replaced && bitset_has(keeping, owner))) {
         loss->restarted = owner;
@@ -246,8 +247,8 @@ Loss loss_measure(const Trial *trial, const Holdings *before)
     return loss;
 }
 
-/* Erased shards count first, then lost keys and writes, then outdated copies that are kept. RISK_OVERRULED does not
- * count, since that claim had lost before the repair. */
+/* Compares two losses by the shards that lose all keys, then by lost keys and writes, then by shards left with outdated
+ * data. RISK_OVERRULED is ignored, since a newer claim had beaten that one before the repair. */
 int loss_compare(const Loss *a, const Loss *b)
 {
     uint64_t sizes[2][3];
@@ -296,7 +297,7 @@ void loss_describe(const Loss *loss, const Survey *survey, Repair *repair)
                     "%sThis loses the target's value of %u key%s, which may be the newer one.",
                     repair->loss.size > 0 ? " " : "", loss->overwritten,
                     loss->overwritten == 1 ? "" : "s");
-    if (loss->keys > 0 && loss->restarted != HOST_NONE) /* append_counts has named it */
+    if (loss->keys > 0 && loss->restarted != HOST_NONE) /* the text names it already */
         bitset_remove(risks.hosts[RISK_SNAPSHOT], loss->restarted);
     risks_describe(&risks, survey, repair);
 }

@@ -6,8 +6,8 @@
 #include "sim/analysis/diagnosis/repair/repair_remedies.h"
 #include "sim/rdb/rdb_version.h"
 
-/* Returns the primary's mark for the slot, or NULL. If the input does not name the other end, `peer` is the node
- * itself. */
+/* Returns the primary's IMPORTING or MIGRATING mark for the slot, or NULL. If the input does not name the other node of
+ * the migration, the mark's `peer` is the primary itself. */
 static const OpenSlotState *find_mark(const Planner *planner, HostId host, uint16_t slot)
 {
     const OpenSlotStates *marks = &host_of(planner, host)->open_slots;
@@ -44,8 +44,8 @@ static HostId find_importer(const Planner *planner, uint16_t slot, HostId source
     return HOST_NONE;
 }
 
-/* Guesses which node has replaced a primary that is down, which no table records. It takes the highest epoch, that of
- * the last promotion; the script checks that this node has the keys. */
+/* Guesses which node has replaced a primary that is down, which no node table records. It picks the primary with the
+ * highest epoch, which was promoted last; the repair's shell script checks that this node has the keys. */
 static HostId guess_successor(const Planner *planner, HostId source, NodeId node)
 {
     const Belief *former = state_belief(planner->state, source, node);
@@ -75,7 +75,7 @@ static HostId find_target(const Planner *planner, uint16_t slot, HostId source)
     if (importer != HOST_NONE) return importer;
     HostId successor = guess_successor(planner, source, mark->peer);
     if (!planner->brings_back || host_of(planner, named)->addr == ADDR_NONE) return successor;
-    /* If the target was replaced, wait for new lists: once it is back, it shows which primary it follows. */
+    /* If the target seems to have been replaced, choose none: only when it is back will it show its new primary. */
     return successor == HOST_NONE ? named : HOST_NONE;
 }
 
@@ -92,8 +92,7 @@ static bool can_restore(const DiagnosisInput *input, HostId from, HostId to)
                              rdb_version_of(&input->details[from].rules));
 }
 
-/* Returns whether the host is a primary, other than the owner, that imports the slot or to which the owner
- * redirects. */
+/* Returns whether the host is a primary, not the owner, that imports the slot or is the target of its migration. */
 static bool may_have_keys(const Planner *planner, HostId host, uint16_t slot, HostId owner,
                           HostId target)
 {
@@ -102,8 +101,8 @@ static bool may_have_keys(const Planner *planner, HostId host, uint16_t slot, Ho
            (host == target || (mark && mark->importing));
 }
 
-/* Names the present owner at each importing node that has missed it. Such a node ignores a change of the owner (§9.8),
- * and may refuse all requests until it is corrected. */
+/* Sends SETSLOT NODE to each importing node that may list a wrong owner for the slot. An importing node ignores a
+ * change of the owner (§9.8), and may refuse all requests until it is corrected. */
 static void correct_owners(Planner *planner, uint16_t slot)
 {
     HostId owner = claimant_of(planner, slot);
@@ -130,15 +129,15 @@ static void move_keys(Planner *planner, uint16_t slot, HostId from, HostId to, S
                                  .slot_step = step});
 }
 
-/* Describes how an open slot is closed, and where the keys go that primaries other than the owner have in it. */
+/* The plan for closing one open slot: the nodes of its migration, and the node that ends up with all its keys. */
 typedef struct Closing {
     uint16_t slot;
     HostId owner, target; /* each may be HOST_NONE */
     HostId keeper;        /* owner or target, whichever gets all keys; HOST_NONE if no key moves */
 } Closing;
 
-/* Closes the slot at one node. Stray keys are gathered only in a real cluster, because a scenario has no step that
- * leaves a differing value alone. An outdated owner is skipped: it loses the slot when it hears of the newer claim. */
+/* Sends SETSLOT STABLE to one node. In a real cluster its keys of the slot first move to `keeper`; a scenario cannot
+ * move keys without overwriting. An outdated owner is skipped: it gives the slot up on hearing the newer claim. */
 static void close_at(Planner *planner, Closing closing, HostId host)
 {
     uint16_t slot = closing.slot;
@@ -158,7 +157,7 @@ static void close_at(Planner *planner, Closing closing, HostId host)
     stable->other = host;
 }
 
-/* The target comes first, because clients read its copies. */
+/* Closes the slot at the nodes that give up its keys. The target is first, since clients read its copies. */
 static void close_at_others(Planner *planner, Closing closing)
 {
     if (closing.target != HOST_NONE) close_at(planner, closing, closing.target);
@@ -179,7 +178,7 @@ static bool can_gather(const Planner *planner, Closing closing)
     return true;
 }
 
-/* The owner comes first: while it has its mark, it refuses keys that come back (§9.4). */
+/* Closes the slot everywhere. The owner is first, since it refuses returning keys while it is MIGRATING (§9.4). */
 static void close_at_all(Planner *planner, Closing closing)
 {
     if (closing.keeper != HOST_NONE && !can_gather(planner, closing)) closing.keeper = HOST_NONE;
@@ -211,12 +210,12 @@ static bool can_finish(const Planner *planner, uint16_t slot)
     if (closing.target != HOST_NONE)
         return remedies_find_incompatible_target(planner, slot) == HOST_NONE &&
                can_gather(planner, closing);
-    /* Without a target, the handover must be done already, and only a leftover mark is closed. */
+    /* Without a target, finishing can only clear a leftover IMPORTING mark; the owner must not be MIGRATING. */
     const OpenSlotState *leaving = find_mark(planner, closing.owner, slot);
     return !leaving || leaving->importing;
 }
 
-/* Sets the marks that are missing or outdated, moves the keys, and hands the slot over. */
+/* Finishes a migration: sets any missing IMPORTING and MIGRATING marks, moves the keys, and assigns the slot. */
 static void finish(Planner *planner, uint16_t slot)
 {
     Closing closing = find_closing(planner, slot);
@@ -227,7 +226,7 @@ static void finish(Planner *planner, uint16_t slot)
         close_at_all(planner, closing);
         return;
     }
-    bool is_unsure = planner->input->lists != NULL; /* marks from node lists may be guesses */
+    bool is_unsure = planner->input->lists != NULL; /* lists may show marks only in part */
     if (is_unsure || !find_mark(planner, target, slot))
         set_slot(planner, target, slot, "IMPORTING", source);
     if (is_unsure || !leaving || leaving->peer != host_of(planner, target)->node)
@@ -246,7 +245,7 @@ static void finish(Planner *planner, uint16_t slot)
 static void cancel(Planner *planner, uint16_t slot)
 {
     Closing closing = find_closing(planner, slot);
-    /* The owner is being restarted, so its mark is not known yet. */
+    /* The slot's owner is down and the plan restarts it, so whether it is MIGRATING is not known yet. */
     if (closing.owner == HOST_NONE && planner->brings_back) return;
     closing.keeper = planner->input->lists ? closing.owner : HOST_NONE;
     close_at_all(planner, closing);
@@ -274,8 +273,7 @@ void remedies_cancel(Planner *planner, const uint64_t *slots)
     for (EACH_SLOT(slot, slots)) cancel(planner, slot);
 }
 
-/* Offers two remedies for the open slots of the node: to finish them, and to cancel them, which strands the moved
- * keys. */
+/* Offers two remedies for the node's open slots: finishing the migrations, or cancelling them and losing moved keys. */
 void remedies_close_slots(Planner *planner, HostId host)
 {
     const OpenSlotStates *marks = &host_of(planner, host)->open_slots;

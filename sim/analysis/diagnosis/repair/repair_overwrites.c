@@ -58,7 +58,7 @@ static void add_reconnection(Walk *walk, NodeId node)
         add(walk, NULL, source, node);
 }
 
-/* Adds the overwrites when a node returns: it copies its source, or its replicas copy it. */
+/* Adds the data that is overwritten when a node comes back: its own by its primary's, or its replicas' by its own. */
 static void add_return(Walk *walk, const Action *action, NodeId node)
 {
     const Survey *survey = walk->survey;
@@ -76,7 +76,7 @@ static void add_return(Walk *walk, const Action *action, NodeId node)
     }
 }
 
-/* Every other node of the shard will copy the replica (protocol.md §6.10). */
+/* Adds the data that a promotion overwrites: the other nodes of the shard copy the replica (protocol.md §6.10). */
 static void add_promotion(Walk *walk, const Action *action, NodeId replica)
 {
     NodeId primary = walk->survey->nodes[replica].primary;
@@ -88,7 +88,7 @@ static void add_promotion(Walk *walk, const Action *action, NodeId replica)
     }
 }
 
-/* A primary refuses REPLICATE and RESET unless it is empty, but a replica discards its keys. */
+/* Adds the data that one action overwrites. REPLICATE and RESET erase only replicas; a primary with keys refuses. */
 static void add_action(Walk *walk, const Action *action)
 {
     const Survey *survey = walk->survey;
@@ -104,8 +104,8 @@ static void add_action(Walk *walk, const Action *action)
         add(walk, action, kept, node);
 }
 
-/* Adds the isolated replicas of the shards whose open slot is closed. If one has the only copy of the slot's keys,
- * promoting it afterwards may not bring them back. */
+/* For a remedy that closes open slots, adds the disconnected replicas of the shards involved that have unique data. If
+ * one has the only copy of the slot's keys, promoting it afterwards may not bring them back. */
 static void add_closing(Walk *walk, const Remedy *remedy)
 {
     const Survey *survey = walk->survey;
@@ -147,7 +147,7 @@ static bool brings_back(const Plan *plan, HostId host)
     return false;
 }
 
-/* Returns whether a node was queried that is in no list, as after the FORGET of a primary that was down. */
+/* Returns whether the input shows a failed query to a node that is in no node list, such as a forgotten primary. */
 static bool has_unlisted_node(const Lists *lists)
 {
     for (EACH_PROBLEM(problem, lists->twin)) {
@@ -156,7 +156,7 @@ static bool has_unlisted_node(const Lists *lists)
     return false;
 }
 
-/* A replica matters only if its shard has no slots, or if it has a unique copy. */
+/* Warns of keys that assigning slots can lose: on dead nodes of shards without slots, or on disconnected replicas. */
 void overwrites_append_unsearched(const Plan *plan, const Survey *survey, Text *out)
 {
     Nodes nodes = {0};

@@ -11,15 +11,15 @@
 typedef struct Overwrite {
     /* The step that causes the overwrite. NULL if the cause is that nodes reconnect, at an unknown step. */
     const Action *action;
-    CopyComparison copies; /* as they were before the plan */
+    CopyComparison copies; /* the two nodes' data, compared as it was before the plan */
 } Overwrite;
 typedef ARRAY_OF(Overwrite) Overwrites;
 
 /* Lists the overwrites of a plan. The result borrows from the plan, and the caller frees the array. */
 Overwrites overwrites_of_plan(const Plan *plan, const Survey *survey);
-/* Appends one sentence about the loss, or nothing if the evidence shows none. */
+/* Appends one sentence about the data that the overwrite loses, or nothing if the input shows no loss. */
 void overwrites_append_loss(const Survey *survey, const Overwrite *overwrite, Text *out);
-/* Appends a sentence if a node that the plan cannot search may have keys of uncovered slots. */
+/* Appends a warning if keys of uncovered slots may be on a node that the repair script cannot search for keys. */
 void overwrites_append_unsearched(const Plan *plan, const Survey *survey, Text *out);
 /* Returns the node whose ID is the last word of the command, or NODE_NONE. */
 NodeId overwrites_operand(const Survey *survey, const Action *action);

@@ -91,8 +91,8 @@ bool plan_starts_node(const Plan *plan)
 
 /* --- as repairs --- */
 
-/* If the next title differs from this one only in its node name, returns the length of the common prefix, such as
- * "restart ". Otherwise returns 0. */
+/* If the title of the remedy at `index` and that of the next differ only in their node names, returns the length of the
+ * common prefix, such as "restart ". Otherwise returns 0. */
 static size_t shared_verb(const Remedies *remedies, uint32_t index)
 {
     if (index + 1 >= remedies->count) return 0;
@@ -117,7 +117,7 @@ void plan_append_title(const Plan *plan, Text *out)
                                                        : " and ";
         const char *title = remedies->items[i].title;
         size_t end = strlen(title), name = shared_verb(remedies, i);
-        /* The words after the name are written only once, after the last name. */
+        /* When titles are joined, the words that follow the node name are written only once, after the last name. */
         if (name > 0) end = name + strcspn(title + name + 1, "*") + 2;
         text_append(out, "%s%.*s", joint, (int)(end - verb), title + verb);
     }
@@ -162,7 +162,7 @@ static void add_repair(Diagnosis *diagnosis, const Plan *plan, const Survey *sur
     array_push(NULL, &diagnosis->repairs, repair);
 }
 
-/* A failed machine may not come back. So if all the best plans restart a node, the last place goes to one that does
+/* Offers the best plans as repairs. If they all restart a node, which may be impossible, the last is one that does
  * not. */
 void plans_offer(Diagnosis *diagnosis, Plans *plans, const Survey *survey, bool is_tested)
 {

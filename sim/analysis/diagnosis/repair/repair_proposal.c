@@ -78,8 +78,8 @@ static uint64_t keys_at_risk_of(const Risk *risk, CopyComparison copies)
     return 0;
 }
 
-/* Adds the risk of the copies that this step replaces, or, if `action` is NULL, that reconnecting nodes replace.
- * Returns whether there are any. */
+/* Adds to *risk the data that is overwritten because of `action`, or, if that is NULL, because nodes reconnect. Returns
+ * whether any node's data is overwritten. */
 static bool weigh_overwrites(Risk *risk, const Action *action)
 {
     bool has_any = false;
@@ -126,7 +126,7 @@ static void weigh_departure(Risk *risk, NodeId node)
                NAME(risk->survey, node), shard_copy_words_keys(risk->survey, node).chars);
 }
 
-/* Keys of uncovered slots can be on any primary, and only those that answer can be searched. */
+/* Adds the risk of assigning uncovered slots: their keys can be on any primary, even on one that does not answer. */
 static void weigh_coverage(Risk *risk, const Action *action)
 {
     const Survey *survey = risk->survey;
@@ -160,7 +160,7 @@ static void weigh_action(Risk *risk, const Remedy *remedy, const Action *action)
         weigh_coverage(risk, action);
 }
 
-/* The certain losses come first, because only some reasons are shown. */
+/* Collects all the ways in which the plan can lose keys. Certain losses come first, since only a few are shown. */
 static void weigh_plan(Risk *risk)
 {
     const Survey *survey = risk->survey;
@@ -238,7 +238,7 @@ static PlanEffects find_effects(const Plan *plan)
     return effects;
 }
 
-/* Writes what the plan can lose. Each statement that keys are safe names the check on which it relies. */
+/* Writes the text on what the plan can lose. A sentence that calls keys safe names the check on which it relies. */
 static void describe_loss(const Risk *risk, Repair *repair)
 {
     const Plan *plan = &risk->proposal->plan;

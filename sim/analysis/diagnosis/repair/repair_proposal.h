@@ -8,9 +8,9 @@
 
 typedef enum Approach {
     APPROACH_RESTORE, /* brings back the nodes that do not answer */
-    APPROACH_PROMOTE, /* promotes the replicas that have keys, and brings back the other owners */
-    APPROACH_REPLACE, /* does without the nodes that do not answer */
-    APPROACH_DISCARD, /* takes the destructive remedy of the causes that have one */
+    APPROACH_PROMOTE, /* promotes replicas that have keys; brings back the failed primaries without one */
+    APPROACH_REPLACE, /* replaces or forgets the nodes that do not answer */
+    APPROACH_DISCARD, /* chooses the remedies that give up data, such as cancelling a migration */
     APPROACH_COUNT
 } Approach;
 
@@ -20,23 +20,22 @@ typedef struct Proposal {
     Approach approach;
     Planner planner;
     Plan plan;
-    bool sees_all;      /* lists_are_complete; otherwise no slot is assigned and no node removed */
+    bool sees_all; /* the node lists are complete; if not, no slot is assigned, no node removed */
     bool is_incomplete; /* this approach cannot end the outage */
-    bool is_partial;    /* the rest of the repair needs new lists */
+    bool is_partial;    /* the plan is only a first step; the rest needs new node lists */
     NodeId promoted;    /* the last replica that the plan promotes, or NODE_NONE */
     uint64_t abandoned[BITSET_WORDS(NODES_MAX)]; /* the owners whose slots the plan gives away */
 } Proposal;
 
 /* Adds the remedies for the nodes that do not answer. */
 void proposal_treat_silent_nodes(Proposal *proposal);
-/* Promotes a disconnected replica that has the only copy of some data. That discards the keys of its primary, so unless
- * the primary is empty, only one of the alternatives does it. */
+/* Adds the promotion of a disconnected replica that has the only copy of some data. That discards the keys of its
+ * primary, so unless the primary is empty, only APPROACH_PROMOTE does it. */
 void proposal_rescue_replica(Proposal *proposal, NodeId replica);
 bool survey_has_lost_owner(const Survey *survey);
 bool survey_has_running_replica(const Survey *survey, NodeId primary);
 
-/* Returns the repair, which the caller owns. Sets *keys_at_risk, for ranking; it uses estimates for missing key
- * counts. */
+/* Returns the proposal as a Repair, which the caller owns. Sets *keys_at_risk to an estimate, for ranking repairs. */
 Repair proposal_describe(Proposal *proposal, uint64_t *keys_at_risk);
 
 #endif

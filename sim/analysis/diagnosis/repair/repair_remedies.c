@@ -1,4 +1,4 @@
-/* repair_remedies.c -- what may help against each cause. Whether it does is found out by a trial. */
+/* repair_remedies.c -- This file lists the remedies that may help against each cause. Other files test or rank them. */
 #include "sim/analysis/diagnosis/repair/repair_remedies.h"
 
 #include "sim/base/bitset.h"
@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define SINGLES_MOST 4 /* at most this many crashed nodes are also restarted singly */
+#define SINGLES_MOST 4 /* at most this many crashed nodes get a remedy that restarts only them */
 
 /* --- lists of remedies --- */
 
@@ -175,8 +175,8 @@ static bool is_within(const Planner *planner, const uint64_t *side, const Hosts 
     return named == nodes;
 }
 
-/* Adds actions that heal the network faults of the subject, and returns their number. With is_own, only faults whose
- * side with the subject has no nodes outside the cause count. */
+/* Adds actions that remove the network faults that affect `subject`, and returns their number. With is_own, a fault is
+ * skipped if the subject's side of it includes a node that the cause does not name. */
 static uint32_t add_heals(Planner *planner, const Cause *cause, HostId subject, bool is_own)
 {
     uint32_t count = 0;
@@ -206,8 +206,8 @@ static void heal(Planner *planner, const Cause *cause, HostId subject)
         snprintf(remedy->title, sizeof(remedy->title), "heal the partition");
 }
 
-/* Adds a remedy that powers off a cut-off node with the winning claim. Once the partition healed, that claim would
- * delete what the other owner has written since. */
+/* If `winner`, the one of two owners whose claim would win, is cut off, adds a remedy that powers it off. Once the
+ * partition healed, its claim would delete what the other owner has written since. */
 static void fence(Planner *planner, HostId winner)
 {
     const Diagnosis *diagnosis = planner->diagnosis;
@@ -305,7 +305,7 @@ static void list_for(Planner *planner, const Cause *cause, HostId subject)
         break;
     case CAUSE_FAILURE_UNDETECTED:
     case CAUSE_AWAITING_TIMEOUT:
-        /* The cause has no subject if the primary is an absent node. */
+        /* The cause names no host if the primary is only an entry in node tables, and is not simulated. */
         if (subject != HOST_NONE) promote_replicas_of(planner, subject);
         break;
     case CAUSE_NO_REPLICA:
@@ -339,7 +339,7 @@ static void list_for(Planner *planner, const Cause *cause, HostId subject)
     case CAUSE_REPLICA_DISCONNECTED: reconnect(planner, subject); break;
     case CAUSE_WRONG_OWNER: remedies_unassign_replicas(planner, subject); break;
     case CAUSE_FORGOTTEN: remedies_forget(planner, subject); break;
-    /* These causes end by themselves, or need another server or an inspection. */
+    /* These causes have no remedy: they end by themselves, or need a different server or a person's inspection. */
     case CAUSE_ELECTION:
     case CAUSE_STILL_MARKED:
     case CAUSE_REJOIN_DELAY:
@@ -351,7 +351,7 @@ static void list_for(Planner *planner, const Cause *cause, HostId subject)
     case CAUSE_INCOMPATIBLE_REPLICA:
     case CAUSE_STRANDED_KEYS:
     case CAUSE_UNKNOWN:
-    /* These causes occur only with node lists (repair_lists.c). */
+    /* These causes occur only in the diagnosis of a real cluster's node lists. */
     case CAUSE_SEPARATE_CLUSTERS:
     case CAUSE_NOT_PROMOTED:
     case CAUSE_UNREACHABLE:

@@ -13,7 +13,7 @@ typedef struct Planner {
     const TraceState *state;
     const uint64_t *hosts;
     Hosts members;
-    bool brings_back; /* the plan has started the nodes that are down */
+    bool brings_back; /* the plan restarts the nodes that are down, so later steps can use them */
     uint32_t cause;   /* the index of the cause whose remedies are being written */
 } Planner;
 
@@ -36,10 +36,10 @@ void remedies_abandon(Planner *planner, HostId primary);
 
 /* repair_open_slots.c has the remedies that finish or cancel migrations. */
 void remedies_close_slots(Planner *planner, HostId host);
-/* Finishes the migration of those slots for which that is possible. */
+/* Adds a remedy that finishes the migration of each of these open slots, leaving out those where it is impossible. */
 void remedies_finish(Planner *planner, const uint64_t *slots);
 void remedies_cancel(Planner *planner, const uint64_t *slots);
-/* Returns the target of the open slot if its version cannot restore the keys of the owner, and otherwise HOST_NONE. */
+/* Returns the target of the slot's migration if its server version cannot RESTORE the owner's keys; else HOST_NONE. */
 HostId remedies_find_incompatible_target(const Planner *planner, uint16_t slot);
 
 static inline Action *last_action(const Planner *planner)

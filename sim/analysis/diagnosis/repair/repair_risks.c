@@ -32,8 +32,8 @@ static void add_replicas(Risks *risks, const Survey *survey, NodeId primary, uin
     }
 }
 
-/* Adds a risk of losing a whole shard. If some keys survive, the copy is only outdated. If keys existed and all are
- * lost, the count of lost keys reports that already. */
+/* Records that the slots of `group` may lose all keys, for the reason `kind`. If some keys survive the repair, records
+ * only outdated data. If keys existed and all are lost, the reason is omitted: the count of lost keys reports it. */
 static void add_erasure(Risks *risks, const SlotGroup *group, RiskKind kind, HostId host)
 {
     if (group->keeps_keys) {
@@ -64,7 +64,7 @@ static void judge_successor(Risks *risks, const Survey *survey, const SlotGroup 
     }
 }
 
-/* The other primaries that claim the slots delete their keys in them (§6.10). */
+/* Adds the risk for other primaries that also claim the slots: they lose, and delete their keys in them (§6.10). */
 static void judge_rivals(Risks *risks, const Survey *survey, const SlotGroup *group,
                          HostId successor)
 {
@@ -86,7 +86,7 @@ static void judge_group(Risks *risks, const Survey *survey, const Outcome *outco
     HostId successor = outcome->owner[group->first], restarted = successor;
     HostId former = owner == NODE_NONE ? HOST_NONE : survey->nodes[owner].host;
     if (successor == HOST_NONE) return;
-    /* A replica can copy an empty primary first, and replace it afterwards. */
+    /* A restarted owner can erase the data even if it is replaced later: its replica may first copy it, empty. */
     if (former != HOST_NONE && bitset_has(outcome->restarted_owners, former) && !group->keeps_keys)
         restarted = former;
     if (restarts_without_aof(survey, restarted)) {
@@ -106,7 +106,7 @@ static bool have_same_owners(const Survey *survey, const Outcome *outcome, uint3
            outcome->owner[a] == outcome->owner[b];
 }
 
-/* Returns the group of the slot `first`, and adds its slots to `done`. */
+/* Returns the group of all slots with the same old and new owners as slot `first`, and adds those slots to `done`. */
 static SlotGroup group_at(const Survey *survey, const Outcome *outcome, uint32_t first,
                           uint64_t *done)
 {
@@ -120,8 +120,8 @@ static SlotGroup group_at(const Survey *survey, const Outcome *outcome, uint32_t
     return group;
 }
 
-/* Judges the open slots and adds them to `done`. They need their own rule, since their keys move with the change of
- * owner. */
+/* Adds the risk that the target of a migration restarts empty. Open slots are added to `done`, so that the general rule
+ * skips them: their keys move with the change of owner. */
 static void judge_migrations(Risks *risks, const Survey *survey, const Outcome *outcome,
                              uint64_t *done)
 {
@@ -149,7 +149,7 @@ Risks risks_judge(const Survey *survey, const Outcome *outcome)
         SlotGroup group = group_at(survey, outcome, slot, done);
         judge_group(&risks, survey, outcome, &group);
     }
-    /* If no node runs, any of them may own slots. */
+    /* If no node runs, the slots' owners are unknown, so any node that restarts without an AOF may erase a shard. */
     for (EACH_NODE(node, &survey->members)) {
         HostId host = survey->nodes[node].host;
         if (survey->witness == NODE_NONE && outcome->owner[0] == HOST_NONE &&

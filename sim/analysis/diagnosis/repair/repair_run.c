@@ -11,7 +11,7 @@
  * come later than in the trial. */
 #define FAILOVER_MARGIN (2 * SIM_SEC)
 #define LOOK_EVERY      (500 * SIM_MS)
-#define LOOKS_MOST      40 /* diagnoses during one recovery of unknown length */
+#define LOOKS_MOST      40 /* the most diagnoses while waiting for a recovery of unknown length */
 
 static SimTime next_step_time(const Trial *trial)
 {
@@ -19,7 +19,7 @@ static SimTime next_step_time(const Trial *trial)
     return trial->start + (elapsed + STEP_GAP - 1) / STEP_GAP * STEP_GAP;
 }
 
-/* Runs until both nodes serve, since a node in cluster_state:fail refuses MIGRATE and RESTORE. */
+/* Runs the branch until a migration's source and target are ready; in CLUSTERDOWN they refuse MIGRATE and RESTORE. */
 static bool await_service(Trial *trial, const Action *action)
 {
     SimTime end = sim_now(trial->sim) + 3 * trial->node_timeout + 6 * SIM_SEC;
@@ -55,7 +55,7 @@ static bool perform(Search *search, const Action *action)
     return action_perform(&search->trial, action);
 }
 
-/* Performs the actions one after the other, and notes their times. */
+/* Performs the remedy's actions in order on the branch, and stores their start times. Returns false if one fails. */
 static bool apply(Search *search, Remedy *remedy)
 {
     Trial *trial = &search->trial;
@@ -91,8 +91,8 @@ static bool is_repaired(Search *search)
            trial_serves(trial);
 }
 
-/* With an unknown outlook, do not wait in two cases: a repair must not rely on the chance failover of a primary with a
- * wrong address, and simulating an endless script takes far longer than its events suggest. */
+/* Returns whether to apply another remedy instead of waiting. If the outlook is unknown, it does so for a primary that
+ * may be suspected at random, a wrong address (a failover would be luck), or an endless script (slow to simulate). */
 static bool needs_next_remedy(const Diagnosis *diagnosis)
 {
     if (diagnosis->outlook != OUTLOOK_UNKNOWN) return diagnosis->outlook == OUTLOOK_STAYS;
@@ -138,8 +138,8 @@ static bool starts_owner(const Search *search, const Remedy *remedy)
 }
 
 /* Returns the rank of a remedy as the next step; lower comes first. Migrations come late, since they need a cluster
- * that is up. In an outage, restarts come last if the plan began without one. So do restarts of owners if it began with
- * a replica, whose disk can have the only copy. */
+ * that is up. In an outage, restarts come last unless the plan began with a restart; restarts of slot owners come last
+ * unless it began with one of those, since a replica's disk can have the only copy of the data. */
 static uint32_t rank_of(const Search *search, const Remedy *remedy, const Remedy *first)
 {
     const Cause *cause = &search->now.causes.items[remedy->cause];
@@ -154,7 +154,7 @@ static uint32_t rank_of(const Search *search, const Remedy *remedy, const Remedy
     return cause->is_decisive ? rank : last + 1 + rank;
 }
 
-/* Returns the unused remedy with the lowest rank, or NULL. Of equals, that of the most important cause wins. */
+/* Returns the unused remedy with the lowest rank, or NULL. On a tie, the remedy for the most important cause wins. */
 static const Remedy *choose_next(const Search *search, const Remedies *offered,
                                  const Remedies *used)
 {

@@ -1,4 +1,4 @@
-/* repair_script.c -- the steps of a plan, and the script that runs them in order (repair_script.h). */
+/* repair_script.c -- This file writes a plan as a list of steps, and as a shell script that runs them in order. */
 #include "sim/analysis/diagnosis/repair/repair_checks.h"
 
 #include <inttypes.h>
@@ -24,7 +24,7 @@ static bool is_for_open_slots(const Remedy *remedy)
     return remedy->actions.items[0].slot_step != SLOT_STEP_NONE;
 }
 
-/* The pause before an action. Only the first step for open slots has one, because each waits for its reply. */
+/* Returns how long to sleep before an action. A remedy for open slots sleeps only before its first action. */
 static SimSpan pause_before(const Remedy *remedy, const Action *action, SimSpan elapsed)
 {
     bool is_in_loop = is_for_open_slots(remedy) && action > remedy->actions.items;
@@ -79,8 +79,8 @@ static void write_remedy(RepairScript *script, const Remedy *remedy, Repair *rep
     slot_loops_write_script(script, remedy);
 }
 
-/* Returns whether the repair needs a script. Mere instructions for the operator do not, nor does a single command for a
- * machine. */
+/* Returns whether the repair needs a shell script. Instructions alone do not, nor does one command other than
+ * redis-cli. */
 static bool needs_script(const Repair *repair)
 {
     bool has_command = false;

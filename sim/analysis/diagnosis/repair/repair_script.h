@@ -9,7 +9,7 @@
 #include "sim/analysis/diagnosis/repair/repair_shell.h"
 
 typedef struct RepairScript {
-    const Survey *survey; /* of the state before the plan */
+    const Survey *survey; /* the cluster's state before the plan */
     const Plan *plan;
     Overwrites overwrites;
     Shell shell;
@@ -22,11 +22,11 @@ typedef struct RepairScript {
 
 /* Writes the checks that run before the first step. */
 void checks_write_start(RepairScript *script);
-/* Writes an action together with its checks. Actions for open slots use slot_loops_write_script instead. */
+/* Writes an action and its safety checks to the script. Actions on open slots are written as loops instead. */
 void checks_write_action(RepairScript *script, const Remedy *remedy, const Action *action);
 void checks_write_end(RepairScript *script);
 
-/* These write a remedy for open slots, with one loop for all slots that have the same steps. */
+/* These two write a remedy for open slots as shell loops: as bare commands, or into the script with safety checks. */
 void slot_loops_write_commands(const Remedy *remedy, const DiagnosisInput *input, Text *out);
 void slot_loops_write_script(RepairScript *script, const Remedy *remedy);
 

@@ -25,7 +25,7 @@ static const struct {
             "abort_repair 'not confirmed; the steps above are done, so run the script again or explain new lists'; }"},
     [SHELL_WAIT_FOR] = {"wait_for", 0,
         "{ for i in $(seq 60); do \"$@\" >/dev/null && return; sleep 1; done; abort_repair \"timeout of $*\"; }"},
-    /* This uses eval because zsh does not split a variable into words. It runs redis-cli if valkey-cli is missing. */
+    /* Runs the CLI with $CLI_OPTIONS, through eval because zsh does not split variables. Falls back to redis-cli. */
     [SHELL_WITH_OPTIONS] = {"with_options", 0,
         "{ tool=$(command -v \"$1\" >/dev/null && echo \"$1\" || echo redis-cli); shift; "
             "eval \"$tool -e ${CLI_OPTIONS-}\" '\"$@\"'; }"},
@@ -101,7 +101,8 @@ static const struct {
         "  [ \"$(info_field role)\" = master ] || [ \"$(count_keys)\" = 0 ] || [ \"${asked-}\" = \"$2\" ] || "
             "{ ask_operator \"$1 has $(count_keys) keys. $2\"; asked=$2; }\n"
         "}"},
-    /* A server sets the last pong of each node in its nodes.conf to its own start, so such a time proves no contact. */
+    /* Asks the operator if a returning replica may have newer data than its restarted primary. A last pong at the
+     * primary's start time proves no contact: a server sets that time for each node in its nodes.conf. */
     [SHELL_CHECK_RETURN] = {"check_return", NEEDS(COUNT_KEYS) | NEEDS(ASK_OPERATOR),
         "{\n"
         "  read_info \"$1\"; started=$(($(info_field server_time_usec) / 1000000 - $(info_field uptime_in_seconds)))\n"
@@ -119,8 +120,8 @@ static const struct {
 
     /* --- stray keys: those that a primary has in a slot that it does not own --- */
 
-    /* Even a search needs memory: a server allocates statistics for each command that it runs for the first time, and
-     * Redis 8.6 also counts the memory of Lua. */
+    /* Even searching a node for keys can make it evict: a server allocates statistics for each command that it runs for
+     * the first time, and Redis 8.6 also counts the memory of Lua. */
     [SHELL_CHECK_HEADROOM] = {"check_headroom", NEEDS(INFO_FIELD) | NEEDS(ASK_OPERATOR),
         "{\n"
         "  read_info \"$1\"; limit=$(info_field maxmemory)\n"
@@ -129,10 +130,10 @@ static const struct {
         "  [ $((limit - $(info_field used_memory))) -gt 300000 ] || { ask_operator \"$1 is close to its maxmemory, "
             "so even the search for keys can make it evict some\"; full=yes; }\n"
         "}"},
-    /* This sets $strays to lines of "SLOT NODE KEYS", followed by "open" if the node imports the slot. Redis 8.6 hides
-     * the keys of a slot that a node neither owns nor imports. Only INFO counts those, so the script imports such slots
-     * briefly to find them; no client writes during EVAL. It builds no table of all slots, which would need half a
-     * megabyte. */
+    /* Finds keys in slots that their primary does not own, and sets $strays to lines of "SLOT NODE KEYS", plus "open"
+     * if the node imports the slot. Redis 8.6 hides keys in slots that it neither owns nor imports, except from INFO,
+     * so the EVAL imports such slots briefly; no client can write meanwhile. It builds no table of all slots, which
+     * would need half a megabyte. */
     [SHELL_FIND_STRAYS] = {"find_strays", NEEDS(CHECK_HEADROOM),
         "{\n"
         "  for node in \"$@\"; do check_headroom \"$node\"; done\n"
@@ -185,7 +186,7 @@ static const struct {
         "  abort_repair 'two primaries have keys of one slot; send CLUSTER ADDSLOTS to one, and CLUSTER SETSLOT ... "
             "IMPORTING to the other, and explain new lists'\n"
         "}"},
-    /* DELSLOTS comes first, because the node's table can still name a former owner. */
+    /* Makes each node own the slots in which it has keys. DELSLOTS is first, as its table may list an old owner. */
     [SHELL_CLAIM_SLOTS] = {"claim_slots", NEEDS(QUERY_NODE),
         "{\n"
         "  for node in $(echo \"$found\" | awk 'NF && seen[$2]++ == 0 { print $2 }'); do\n"
@@ -207,8 +208,8 @@ static const struct {
 
     /* --- moving keys; the first five functions work on the variables of move_keys --- */
 
-    /* The keys are kept in the quoting of --no-raw, which redis-cli also reads on standard input. So any key survives,
-     * and the password is in no argument list. */
+    /* Stores a slot's key names in $keys, quoted as by --no-raw, which redis-cli also reads on standard input. So names
+     * with any bytes work, and MIGRATE can be piped in, which keeps its password out of argument lists. */
     [SHELL_LIST_KEYS] = {"list_keys", NEEDS(QUERY_NODE),
         "{\n"
         "  keys=$(query_node \"$from\" -n \"$db\" --no-raw CLUSTER GETKEYSINSLOT \"$slot\" 1000000000) || "
@@ -219,7 +220,7 @@ static const struct {
     [SHELL_QUERY_KEYS] = {"query_keys", NEEDS(QUERY_NODE),
         "{ printf '%s\\n' \"$keys\" | awk -v a=\"$2\" -v b=\"${3-}\" '{ print \"ASKING\"; print a, $0, b }' | "
             "query_node \"$1\" -n \"$db\" --no-raw; }"},
-    /* While it restores keys, the target also has them in its query buffer and in its replication stream. */
+    /* To avoid eviction, thrice the keys' size must be free: the query buffer and replication stream hold them too. */
     [SHELL_CHECK_MEMORY] = {"check_memory", NEEDS(QUERY_KEYS) | NEEDS(INFO_FIELD) | NEEDS(ASK_OPERATOR),
         "{\n"
         "  read_info \"$to\"; free=$(($(info_field maxmemory) - $(info_field used_memory)))\n"
@@ -243,7 +244,7 @@ static const struct {
         "    case $reply in *OK | *NOKEY | *BUSYKEY*) ;; *) abort_repair \"MIGRATE has failed ($reply)\" ;; esac; "
             "done || exit\n"
         "}"},
-    /* The digest omits the last ten bytes of a DUMP, which depend on the version of the server. */
+    /* Compares keys by a hash of their DUMP, without its last ten bytes, which depend on the version of the server. */
     [SHELL_COMPARE_KEYS] = {"compare_keys", NEEDS(QUERY_KEYS) | NEEDS(ASK_OPERATOR),
         "{\n"
         "  digest=\"EVAL \\\"return redis.sha1hex(redis.call('DUMP', KEYS[1]):sub(1, -11) .. "
@@ -257,8 +258,8 @@ static const struct {
             "although they can be the newer ones. To keep those instead, decline, delete the keys with redis-cli "
             "-c, and run the script again\"\n"
         "}"},
-    /* MIGRATE leaves behind the keys that the target already has. The copy that clients read is kept, but it can be the
-     * older one, as after a restart from a snapshot. No client can write the other copy meanwhile. */
+    /* If a key is on both nodes, MIGRATE leaves it behind. The copy that clients read is then kept, although it can be
+     * the older one, as after a restart from a snapshot. No client can write the other copy meanwhile. */
     [SHELL_MOVE_KEYS] = {"move_keys", NEEDS(WAIT_FOR) | NEEDS(NODE_SERVES) | NEEDS(LIST_KEYS) |
         NEEDS(CHECK_MEMORY) | NEEDS(SEND_KEYS) | NEEDS(COMPARE_KEYS),
         "{\n"

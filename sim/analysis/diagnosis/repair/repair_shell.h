@@ -9,69 +9,69 @@
 
 #include "sim/base/text/text.h"
 
-/* The functions that a script can call; each comment gives the arguments first. A NODE is "IP:PORT", and RANGES are
- * pairs of a first and a last slot. A function that asks the operator ends the script unless the answer is yes. */
+/* The shell functions that a script can call; arguments are in capitals, in order. A NODE is "IP:PORT"; RANGES are slot
+ * pairs. One that asks the operator aborts unless the answer is yes. *Stray* keys are not at their slot's owner. */
 typedef enum ShellFunction {
-    SHELL_ABORT_REPAIR, /* [REASON] */
-    SHELL_ASK_OPERATOR, /* SENTENCE */
-    SHELL_WAIT_FOR,     /* CONDITION...: aborts after a minute */
-    SHELL_WITH_OPTIONS, /* redis-cli ARGUMENT...: fails after an error reply */
-    SHELL_SHOW_COMMAND, /* like with_options, but prints the command first */
-    SHELL_QUERY_NODE,   /* NODE COMMAND... */
-    SHELL_NODE_LISTS,   /* NODE REGEX: a line of its CLUSTER NODES matches */
-    SHELL_NODE_SERVES,  /* NODE: it reports cluster_state:ok */
-    SHELL_CHECK_NODE,   /* NODE REGEX: aborts unless node_lists succeeds */
-    SHELL_READ_INFO,    /* NODE: saves its INFO for info_field and count_keys */
-    SHELL_INFO_FIELD,   /* NAME: prints the value */
-    SHELL_COUNT_KEYS,   /* prints the number of keys in all databases */
+    SHELL_ABORT_REPAIR, /* ends the script with an error, and prints the optional REASON */
+    SHELL_ASK_OPERATOR, /* prints SENTENCE, and aborts unless the operator types yes */
+    SHELL_WAIT_FOR,     /* repeats COMMAND until it succeeds; aborts after a minute */
+    SHELL_WITH_OPTIONS, /* runs a redis-cli command with $CLI_OPTIONS; fails on an error reply */
+    SHELL_SHOW_COMMAND, /* prints a redis-cli command, and runs it with $CLI_OPTIONS */
+    SHELL_QUERY_NODE,   /* sends NODE a COMMAND, and prints the reply */
+    SHELL_NODE_LISTS,   /* succeeds if a line of NODE's CLUSTER NODES matches REGEX */
+    SHELL_NODE_SERVES,  /* succeeds if NODE reports cluster_state:ok */
+    SHELL_CHECK_NODE,   /* aborts unless a line of NODE's CLUSTER NODES matches REGEX */
+    SHELL_READ_INFO,    /* saves the INFO of NODE in a shell variable */
+    SHELL_INFO_FIELD,   /* prints the field NAME of the saved INFO reply */
+    SHELL_COUNT_KEYS,   /* prints the number of keys in all databases, from the saved INFO reply */
 
-    SHELL_PING_NODE,  /* NODE: prints the reply or the error, or nothing after two seconds */
-    SHELL_CHECK_DOWN, /* NODE: aborts if anything answers there */
+    SHELL_PING_NODE,  /* pings NODE; prints the reply or error, or nothing after two seconds */
+    SHELL_CHECK_DOWN, /* aborts if anything answers at the address NODE */
 
-    SHELL_CHECK_COPY,      /* KEPT ERASED: asks unless the first node has all data of the second */
-    SHELL_CHECK_CUT_COPY,  /* like check_copy, but also asks if a node is unreachable */
-    SHELL_CHECK_PROMOTION, /* NODE: asks if it is empty, or has never synchronized */
-    SHELL_CHECK_REPLICA,   /* NODE SENTENCE: asks if it is a replica with keys; once per sentence */
-    SHELL_CHECK_RETURN,    /* KEPT ERASED ID: check_copy for a replica that is down */
+    SHELL_CHECK_COPY,      /* asks the operator unless node KEPT has all data of node ERASED */
+    SHELL_CHECK_CUT_COPY,  /* asks the operator if KEPT lacks data of ERASED, or either is down */
+    SHELL_CHECK_PROMOTION, /* asks the operator if the replica NODE is empty or has never synced */
+    SHELL_CHECK_REPLICA,   /* if NODE is a replica with keys, asks the operator SENTENCE, once */
+    SHELL_CHECK_RETURN,    /* asks the operator if KEPT may be older than the dead ERASED (ID) */
 
-    SHELL_CHECK_HEADROOM, /* NODE: asks, once, if it is so full that a search could make it evict */
-    SHELL_FIND_STRAYS,    /* NODE...: saves the stray keys of the primaries for later functions */
-    SHELL_SHOW_STRAYS,    /* prints the selected stray keys */
-    SHELL_SELECT_STRAYS,  /* NODE RANGES: selects stray keys on other nodes; fails if none */
-    SHELL_CHECK_STRANDED, /* NODE RANGES: asks if select_strays finds any keys */
-    SHELL_CHECK_MOVED,    /* ID SLOT...: asks if one of the slots has no stray keys */
-    SHELL_CHECK_HOLDERS,  /* RANGES: selects stray keys; aborts if a slot has some on two nodes */
-    SHELL_CLAIM_SLOTS,    /* each node takes the slots of its selected keys */
-    SHELL_CHECK_READABLE, /* aborts on stray keys outside open slots, unless they were given up */
+    SHELL_CHECK_HEADROOM, /* asks the operator, once, if searching NODE could make it evict keys */
+    SHELL_FIND_STRAYS,    /* finds and saves the keys that each NODE has in slots it does not own */
+    SHELL_SHOW_STRAYS,    /* prints the nodes and slots of the stray keys that were selected last */
+    SHELL_SELECT_STRAYS,  /* selects stray keys outside NODE in the slot RANGES; fails if none */
+    SHELL_CHECK_STRANDED, /* asks the operator if others than NODE have keys in the slot RANGES */
+    SHELL_CHECK_MOVED,    /* asks the operator if only dead node ID has a SLOT's moved keys */
+    SHELL_CHECK_HOLDERS, /* selects stray keys in RANGES; aborts if two nodes have keys of one slot */
+    SHELL_CLAIM_SLOTS, /* assigns the slots of the selected stray keys to the nodes that have them */
+    SHELL_CHECK_READABLE, /* aborts if clients cannot reach keys that the operator has not given up */
 
-    SHELL_LIST_KEYS,    /* lists the keys of the slot on the source; fails if there are none */
-    SHELL_QUERY_KEYS,   /* NODE COMMAND [OPTIONS]: sends the command for each listed key */
-    SHELL_CHECK_MEMORY, /* aborts if the target would refuse the keys, and asks if it could evict */
-    SHELL_SEND_KEYS,    /* OPTIONS: sends the listed keys with MIGRATE */
-    SHELL_COMPARE_KEYS, /* KEPT ERASED: asks if a listed key differs on the two nodes */
-    SHELL_MOVE_KEYS, /* SLOT SOURCE TARGET served|stray: aborts unless the source ends without keys in it */
-    SHELL_GATHER_KEYS, /* SLOT NODE ID [FIRST]: moves the stray keys of the slot there, and closes it at their nodes */
+    SHELL_LIST_KEYS,    /* lists the keys of the slot being moved, at its source; fails if none */
+    SHELL_QUERY_KEYS,   /* sends NODE a COMMAND [OPTIONS] for each key of the slot being moved */
+    SHELL_CHECK_MEMORY, /* aborts if the target lacks memory for the keys; asks if it could evict */
+    SHELL_SEND_KEYS,    /* sends the keys of the slot being moved, by MIGRATE with OPTIONS */
+    SHELL_COMPARE_KEYS, /* asks the operator if a key being moved differs on nodes KEPT and ERASED */
+    SHELL_MOVE_KEYS, /* moves all keys of SLOT from SOURCE to TARGET; SOURCE's values win if `served`, not if `stray` */
+    SHELL_GATHER_KEYS, /* moves all keys of SLOT to NODE (ID), starting at node FIRST, and closes it on the others */
     SHELL_FUNCTION_COUNT
 } ShellFunction;
 
 typedef struct Shell {
-    const char *program; /* "redis-cli" */
+    const char *program; /* the CLI program that the script calls, such as "redis-cli" */
     bool is_tls;
     Text body;
-    uint64_t used;  /* a bit for each ShellFunction */
+    uint64_t used;  /* a bit for each ShellFunction that the script calls */
     uint32_t depth; /* nesting of `if` and loops at the next line */
-    uint32_t words; /* words that shell_word has begun on this line */
+    uint32_t words; /* the number of words in the list that is being written, for wrapping it */
 } Shell;
 
 /* Marks the function as used, so that the script will define it, and returns its name. */
 const char *shell_use(Shell *shell, ShellFunction function);
-/* Begins a line; the caller appends to the result. */
+/* Begins a new, indented line of the script, and returns the text to which the caller appends its content. */
 Text *shell_line(Shell *shell);
 /* Begins a line with the name of the function and a space. */
 Text *shell_call(Shell *shell, ShellFunction function);
-/* Begins a word of a list that can need several lines. */
+/* Begins the next word of a long argument list, wrapping the line if needed. Returns the text to append the word to. */
 Text *shell_word(Shell *shell);
-/* Whether the script needs the operator's credentials. */
+/* Returns whether the script runs redis-cli, and so needs the operator's credentials. */
 bool shell_calls_redis(const Shell *shell);
 /* Appends the whole script, without a final line end, and frees the body. */
 void shell_finish(Shell *shell, Text *out);

@@ -7,7 +7,7 @@ static bool can_return(const Proposal *proposal, NodeId node)
     return !proposal->survey->nodes[node].runs && !proposal->lists->nodes[node].is_replaced;
 }
 
-/* Primaries come first, so that their data can be checked before a replica copies it. */
+/* Adds a remedy that restarts the nodes: primaries first, so that their data is checked before replicas copy it. */
 static void bring_back(Proposal *proposal, const Nodes *nodes)
 {
     remedy_begin(&proposal->planner, HARM_NONE, "bring back %s", LIST(proposal->survey, nodes));
@@ -15,7 +15,7 @@ static void bring_back(Proposal *proposal, const Nodes *nodes)
         for (EACH_NODE(node, nodes)) {
             if ((proposal->survey->nodes[node].owned == 0) != is_replica) continue;
             remedy_add(&proposal->planner, (Action){.kind = ACTION_START, .host = node});
-            /* Without an address, no later step could check the node. */
+            /* Without the node's address, no later step could check it, so the plan must end here. */
             proposal->is_partial |= host_of(&proposal->planner, node)->addr == ADDR_NONE;
         }
     }
@@ -108,8 +108,8 @@ static bool promote(Proposal *proposal, NodeId primary)
     return true;
 }
 
-/* A node that lists an owner without an address cannot have tried to reach it, as after a start with an old nodes.conf.
- * Unless another list confirms the loss, that owner may well be running. */
+/* If the only node list shows the primary without an address, as after a start with an old nodes.conf, nobody has tried
+ * to reach it and it may well be running. Then adds a remedy that meets it, and returns true. */
 static bool offer_meeting(Proposal *proposal, NodeId primary)
 {
     Planner *planner = &proposal->planner;
@@ -141,7 +141,7 @@ static void abandon(Proposal *proposal, NodeId primary)
 
 /* --- forgetting --- */
 
-/* Returns whether a mark names the node. FORGET would clear that mark, and so strand the moved keys (protocol.md
+/* Returns whether an open slot migrates from or to the node. FORGET would then strand moved keys (protocol.md
  * §4.6). */
 static bool is_in_migration(const Survey *survey, NodeId node)
 {
@@ -184,7 +184,7 @@ void proposal_rescue_replica(Proposal *proposal, NodeId replica)
     if (!is_wanted || !shard_copy_is_isolated(survey, replica) ||
         best_replica(survey, primary) != replica)
         return;
-    /* The reason for the broken link may keep the former primary from replicating, too. */
+    /* The plan ends after the promotion: whatever broke the link may also keep the old primary from replicating. */
     proposal->is_partial |= promote(proposal, primary);
 }
 

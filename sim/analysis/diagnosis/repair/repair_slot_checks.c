@@ -1,11 +1,11 @@
-/* repair_slot_checks.c -- the checks around commands that assign slots (repair_checks.h). */
+/* repair_slot_checks.c -- This file writes the safety checks of a repair script around commands that assign slots. */
 #include "sim/analysis/diagnosis/lists/lists.h"
 #include "sim/analysis/diagnosis/repair/repair_checks.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-/* A replica is searched only if it may have replaced its primary. */
+/* Returns whether the node may be a primary when the script runs: a replica may have replaced its primary by then. */
 static bool may_be_primary(const RepairScript *script, NodeId node)
 {
     NodeId primary = script->survey->nodes[node].primary;
@@ -42,8 +42,8 @@ void slot_checks_write_stranded(RepairScript *script, const uint64_t *slots, Hos
     append_ranges(&script->shell, slots);
 }
 
-/* Writes the checks before slots are assigned. It asks about each replica whose primary is gone, since no primary has
- * its keys. */
+/* Writes the checks that precede an assignment of slots. The operator must confirm each replica that has keys and whose
+ * primary is gone, since no primary has those keys. */
 static void begin_assignment(RepairScript *script)
 {
     const Survey *survey = script->survey;
@@ -115,8 +115,8 @@ void slot_checks_write_assignment(RepairScript *script, const Remedy *remedy, co
     slot_checks_write_stranded(script, slots, action->host);
 }
 
-/* Writes checks for two weaknesses of `fix`. It moves the keys of a slot with several holders without any check. And it
- * does not see the keys that Redis 8.6 hides, so it would give their slots to a random primary. */
+/* Writes checks for two weaknesses of `--cluster fix`. If several nodes have keys of a slot, it merges them unchecked.
+ * And Redis 8.6 hides keys in slots that it does not own, so `fix` would give those slots to a random primary. */
 static void check_uncovered_keys(RepairScript *script)
 {
     const Survey *survey = script->survey;
@@ -145,8 +145,8 @@ static void begin_coverage_check(RepairScript *script, const Action *action)
                 HOST(script, action->host));
 }
 
-/* The coverage is checked again just before `fix`. If claim_slots has covered all slots, `fix` is skipped, since it
- * would fail until every node has heard of the claims. */
+/* Writes `--cluster fix` and its checks. If the script has just assigned all uncovered slots to the nodes with their
+ * keys, it skips `fix`, which would fail until every node has heard of the new owners. */
 void slot_checks_write_fix(RepairScript *script, const Action *action)
 {
     Shell *shell = &script->shell;

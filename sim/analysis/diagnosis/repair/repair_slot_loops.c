@@ -12,7 +12,7 @@
 
 /* --- loops --- */
 
-/* The consecutive actions for one slot. The corrections of all slots come first, and are steps of their own. */
+/* The consecutive actions of a remedy for one slot. Those that correct a wrongly listed owner are kept apart. */
 typedef struct SlotSteps {
     const Action *first, *end;
     uint16_t slot;
@@ -139,7 +139,7 @@ static void write_gathering(RepairScript *script, HostId keeper)
                 HOST(script, keeper), checks_id_of(script, checks_node_at(script, keeper)));
 }
 
-/* A source that gives away its last slot becomes a replica, so its SETSLOT may fail in that case. */
+/* Writes one SETSLOT of a loop. It may fail at a source that has given away its last slot and so become a replica. */
 static void write_command(RepairScript *script, const Action *action)
 {
     Action looped = with_variable(action);
@@ -149,7 +149,7 @@ static void write_command(RepairScript *script, const Action *action)
     else checks_write_command(script, &looped);
 }
 
-/* While the source has its mark, new keys go to the target, so the source stays empty (protocol.md §9.2). */
+/* Writes the steps that finish a migration. No key can appear on the emptied source while it is MIGRATING (§9.2). */
 static void write_finish(RepairScript *script, SlotSteps steps, const Action *move)
 {
     const Lists *lists = script->survey->input->lists;
@@ -171,9 +171,9 @@ static void write_finish(RepairScript *script, SlotSteps steps, const Action *mo
     }
 }
 
-/* Writes the steps that return the moved keys to the owner. Once the owner drops its mark, clients miss the keys that
- * are not back yet, so a script that stops meanwhile sets the mark again. The keys of the target, which clients were
- * reading, return first, so that no other copy takes their place. */
+/* Writes the steps that return the moved keys to the owner. Once the owner stops MIGRATING, clients miss the keys that
+ * are not back yet, so a script that aborts meanwhile sets MIGRATING again. The target's keys, which clients were
+ * reading, return first, so that no copy from another node takes their place. */
 static void write_return(RepairScript *script, SlotSteps steps, NodeId owner)
 {
     const Survey *survey = script->survey;
@@ -196,7 +196,7 @@ static void write_return(RepairScript *script, SlotSteps steps, NodeId owner)
     for (; action < steps.end; action++) write_command(script, action);
 }
 
-/* Returns whether the steps leave stray keys where they are. Keys can return only to an owner that answers. */
+/* Returns whether the steps leave keys of the slot on nodes that do not own it, as when the owner does not answer. */
 static bool abandons_strays(const RepairScript *script, SlotSteps steps, NodeId owner)
 {
     for (const Action *action = steps.first; action < steps.end; action++) {
@@ -222,7 +222,7 @@ static void write_body(RepairScript *script, SlotSteps steps)
         write_command(script, action);
 }
 
-/* Writes one confirmation for each target that is down, and one for all stray keys that stay where they are. */
+/* Makes the script ask the operator before it gives up keys: on a target that is down, or on any non-owner. */
 static void check_losses(RepairScript *script, const Remedy *remedy)
 {
     const Survey *survey = script->survey;

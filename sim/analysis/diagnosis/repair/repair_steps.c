@@ -1,5 +1,5 @@
-/* repair_steps.c -- an action of a repair: the line of Lua, and its effect on a branch. The branch
- * sends the same requests at the same times as the Lua line does. */
+/* repair_steps.c -- This file performs an action of a repair on a branch of the run, and writes it as a line of Lua.
+ * Both send the same requests at the same times. */
 #include "sim/analysis/diagnosis/repair/repair.h"
 
 #include "sim/base/text/quote.h"
@@ -62,7 +62,7 @@ static bool write_migrate(const Sim *sim, HostId target, Slice reply, Text *line
     return has_keys;
 }
 
-/* Does what node:migrate_keys does in a scenario. */
+/* Moves all keys of a slot with GETKEYSINSLOT and MIGRATE, exactly as node:migrate_keys does in a scenario. */
 static bool migrate_keys(Trial *trial, const Action *action)
 {
     Text line = {0};
@@ -82,7 +82,7 @@ static bool migrate_keys(Trial *trial, const Action *action)
     return works;
 }
 
-/* Does what node:set_masterauth does in a scenario. */
+/* Gives a replica its primary's credentials by CONFIG SET, exactly as node:set_masterauth does in a scenario. */
 static bool set_masterauth(Trial *trial, const Action *action)
 {
     Text line = {0};
@@ -175,7 +175,7 @@ void action_append_lua(Text *out, const Action *action, const TraceState *state)
     text_append(out, ")");
 }
 
-/* Wraps the statement in spawn() if it must wait for its time or for a reply, which only a task can do. */
+/* Appends the action as Lua, inside spawn() if it must wait for its time or a reply, which only a Lua task can do. */
 static void append_lua(Text *out, const Action *action, const TraceState *state)
 {
     bool is_task = action->after > 0 || action->kind == ACTION_CALL ||

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define RANGES_BYTES 80 /* limits the ranges of one command, so that it fits in Action.line */
+#define RANGES_BYTES 80 /* a longer list of slot ranges is split, to fit in Action.line */
 
 static AddrState address_of(const Planner *planner, HostId host)
 {
@@ -26,7 +26,7 @@ static void meet(Planner *planner, HostId from, HostId to)
     last_action(planner)->other = to;
 }
 
-/* Returns a running node that reaches the first of `lost`, preferably one that is not in `lost`; or HOST_NONE. */
+/* Picks the sender of the MEETs: a running node that reaches lost[0], preferably one outside `lost`; or HOST_NONE. */
 static HostId find_anchor(const Planner *planner, const Hosts *lost)
 {
     uint64_t is_lost[BITSET_WORDS_HOSTS] = {0};
@@ -44,7 +44,7 @@ static HostId find_anchor(const Planner *planner, const Hosts *lost)
     return anchor;
 }
 
-/* A node learns its own address only from a MEET that it receives, so the last reachable node sends one back. */
+/* Adds a remedy in which one node meets all of `lost`. One of them meets it back, so that it learns its own address. */
 void remedies_meet(Planner *planner, const Hosts *lost)
 {
     HostId anchor = find_anchor(planner, lost), last = HOST_NONE;
@@ -128,7 +128,7 @@ static HostId find_orphan(const Planner *planner)
     return best;
 }
 
-/* The old node ID is forgotten, once it has no slots, and the new one becomes a replica. */
+/* Adds a remedy for a host that came back with a new node ID: forget the old ID, if slotless, and join as a replica. */
 void remedies_replace_identity(Planner *planner, HostId host)
 {
     const TraceState *state = planner->state;
@@ -147,7 +147,7 @@ void remedies_replace_identity(Planner *planner, HostId host)
 
 /* --- owners of slots --- */
 
-/* Adds the command with these slots as ranges. */
+/* Adds `CLUSTER <command>` with these slots as ranges; a long list is split over several commands. */
 static void add_ranges(Planner *planner, HostId host, const char *command, const uint64_t *slots)
 {
     Text ranges = {0};
@@ -185,7 +185,7 @@ static HostId find_receiver(const Planner *planner, HostId except)
         HostId host = planner->members.items[i];
         if (host == except || !is_primary(planner, host)) continue;
         uint32_t count = bitpool_members(planner->input->slots, self_of(planner, host)->slots);
-        if (count == 0) count = SLOT_COUNT; /* an empty primary may be outside the cluster */
+        if (count == 0) count = SLOT_COUNT; /* last choice: it may be outside the cluster */
         if (count >= fewest) continue;
         best = host;
         fewest = count;
@@ -245,8 +245,8 @@ static HostId find_holder(const Planner *planner, const uint64_t *slots)
     return holder;
 }
 
-/* Unassigns the slots on the primary's replicas, so that the next claim clears their not-claiming bits. Redis 7.0 would
- * otherwise keep those bits, and lose the slots after the next failover (protocol.md §6.10). */
+/* Sends DELSLOTSRANGE to the primary's replicas. Redis 7.0 would otherwise go on noting there that the primary has
+ * stopped claiming the slots, and lose the slots after the next failover (protocol.md §6.10). */
 static void unassign_on_replicas(Planner *planner, HostId primary, const uint64_t *slots)
 {
     for (uint32_t i = 0; i < planner->members.count; i++) {
@@ -262,7 +262,7 @@ static void unassign_on_replicas(Planner *planner, HostId primary, const uint64_
     }
 }
 
-/* Unassigns the slots that the host lists for replicas, since any claim then wins them. */
+/* Adds a remedy that deletes the slots which the host's table wrongly assigns to replicas; then any claim wins them. */
 void remedies_unassign_replicas(Planner *planner, HostId host)
 {
     remedy_begin(planner, HARM_SETTING, "correct the slot map of *%s*", name_of(planner, host));
@@ -310,7 +310,7 @@ void remedies_abandon(Planner *planner, HostId primary)
     assign(planner, receiver, slots);
 }
 
-/* The host takes over the slots of the absent nodes in its table, without their data. */
+/* Adds a remedy that forgets the nodes that exist only in node tables. The host takes their slots, without the data. */
 void remedies_forget_absent(Planner *planner, HostId host)
 {
     uint64_t slots[SLOT_WORDS] = {0};

@@ -1,4 +1,4 @@
-/* repair_trial.c -- runs trials on a branch of the run, within a budget, and sends requests to them. */
+/* repair_trial.c -- This file runs a trial (a repair tested on a branch) within a budget of events, and probes it. */
 #include "sim/analysis/diagnosis/repair/repair.h"
 
 #include "sim/base/bitset.h"
@@ -11,10 +11,10 @@
 
 #define NODES_MOST      128
 #define MEMORY_MOST     ((size_t)256 << 20)
-#define BUDGET_EVENTS   1500000 /* about a second of CPU; six nodes need a twentieth */
-#define BYTES_PER_EVENT 2048    /* copying this many bytes costs as much as one event */
-#define CLIENT_EVENTS   20000   /* events of one trial during which the run's clients go on */
-#define CONNECT_LIMIT   (140 * SIM_SEC) /* the kernel has given up a SYN by then */
+#define BUDGET_EVENTS   1500000 /* for all trials together: about a second of CPU */
+#define BYTES_PER_EVENT 2048    /* copying this much of the simulator counts as one event */
+#define CLIENT_EVENTS   20000   /* a trial stops the run's own clients after this many events */
+#define CONNECT_LIMIT   (140 * SIM_SEC) /* the kernel has given up a TCP connect by then */
 #define WATCH_EVERY     (200 * SIM_MS)
 #define PROBES_MOST     4
 #define PROBE_LIMIT     (10 * SIM_SEC)
@@ -79,12 +79,12 @@ void trial_rewind(Trial *trial, TrialClients clients)
     spend_on_copy(trial);
     trial->stop_event = clients == CLIENTS_GO_ON ? sim_event_count(sim) + CLIENT_EVENTS : 0;
     for (uint32_t i = 1; i <= sim_workload_count(sim); i++) {
-        /* The operations of a client with a weight are not events, so no budget would limit them. */
+        /* Always stop a workload that sends only a sample of its operations: the event budget would not limit it. */
         if (clients == CLIENTS_STOP || sim_workload_weight(sim, i) > 1) stop_workload(trial, i);
     }
 }
 
-/* Accounts for the events since `before`. */
+/* Charges the budget for the events since the count `before`, and stops the run's clients once their share is used. */
 static void count_events(Trial *trial, uint64_t before)
 {
     Sim *sim = trial->sim;
@@ -183,7 +183,7 @@ bool trial_has_client(const Trial *trial, uint32_t workload)
     return known == HOST_NONE || bitset_has(trial->hosts, known);
 }
 
-/* Lists the machines of the clients that use this cluster, or a new one if there is none. Returns their number. */
+/* Lists the client hosts from which to send test writes, adding one if the cluster has none. Returns their number. */
 static uint32_t find_machines(Trial *trial, HostId *machines)
 {
     uint32_t count = 0;
@@ -196,7 +196,7 @@ static uint32_t find_machines(Trial *trial, HostId *machines)
 
 typedef ARRAY_OF(uint32_t) Calls;
 
-/* Sends one write to each owner. Varying the last two bytes of a key reaches every slot. */
+/* Sends one write to each primary with slots, finding a key for it by varying the last two bytes of the key's name. */
 static void send_writes(Trial *trial, uint32_t probe, const Service *service, uint32_t owners,
                         Calls *calls)
 {
@@ -255,7 +255,7 @@ bool trial_would_serve(Trial *trial)
     return serves;
 }
 
-/* sim_is_ready alone is not enough: a demoted owner is ready as a replica, while its successor may not be. */
+/* Returns whether the host is a ready primary. A demoted owner is ready as a replica, but its successor may not be. */
 static bool is_ready_primary(const Sim *sim, HostId host)
 {
     Belief self;

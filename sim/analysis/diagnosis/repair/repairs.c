@@ -4,7 +4,7 @@
  * to the remedies that it needs, and replayed with fixed times and running clients, as a caller would apply it. */
 #include "sim/analysis/diagnosis/repair/repair.h"
 
-#define TRIALS_MOST 6 /* for each level of Harm */
+#define TRIALS_MOST 6 /* the most first remedies that are tried for each level of Harm */
 
 /* --- the search --- */
 
@@ -46,7 +46,7 @@ static bool is_worth_keeping(Search *search, const Plans *plans, Plan *plan)
     plan->loss = loss_measure(&search->trial, &search->holdings);
     reduce(search, plan);
     if (plans_cover(plans, plan) || !plan_replay(search, plan, CLIENTS_GO_ON)) return false;
-    /* The clients change the timing, and so perhaps which node ends up with the slots. */
+    /* Running clients have changed the timing of this replay. If the slots got other owners, measure the loss again. */
     if (loss_owners(&search->trial) == plan->loss.owners) return true;
     Loss loss = loss_measure(&search->trial, &search->holdings);
     if (loss_compare(&loss, &plan->loss) > 0) plan->loss = loss;
@@ -58,9 +58,8 @@ static bool best_loses_data(const Plans *plans)
     return plans->count > 0 && !loss_is_none(&plans->items[0].loss);
 }
 
-/* Returns whether a remedy is worth a trial as a first step. It is not if a plan has it already, or begins with FORCE
- * in its place, or if its cause has no part in the outage. But while the best plan loses data, every remedy is
- * tried. */
+/* Returns whether to try a plan that begins with `first`. Not if a plan found earlier contains it, or begins with FORCE
+ * where it is a TAKEOVER, or if its cause has no part in the outage; but always while the best plan loses data. */
 static bool begins_trial(const Search *search, const Diagnosis *diagnosis, const Plans *plans,
                          const Remedy *first)
 {
@@ -112,7 +111,7 @@ static void find_plans(Search *search, const Diagnosis *diagnosis, const Remedie
 {
     Remedies tried = {0};
     try_remedies(search, diagnosis, offered, &tried, plans);
-    /* Try again the remedies that were skipped before the loss was known. */
+    /* If the best plan loses data, also try the remedies that the first pass skipped as unnecessary. */
     if (best_loses_data(plans)) try_remedies(search, diagnosis, offered, &tried, plans);
     remedies_deinit(&tried);
 }
@@ -155,8 +154,8 @@ void diagnosis_suggest_repairs(Diagnosis *diagnosis, const Trace *trace, uint64_
     input_deinit(&input);
 }
 
-/* The survey borrows from the simulator, but stays usable during the trials: only its copied state and the slot sets,
- * which never change, are read. */
+/* Finds repairs by trying them on branches of `sim`. The survey of the cluster points into the simulator, but stays
+ * valid during the trials: only its copied state and the slot sets, which never change, are read. */
 void diagnosis_test_repairs(Diagnosis *diagnosis, Sim *sim, const uint64_t *hosts)
 {
     Search search = {.must_be_healthy = !is_lasting_outage(diagnosis)};

@@ -10,7 +10,7 @@
 
 /* --- reading a copy --- */
 
-/* The replication stream that a copy has followed, and the one that it followed before. An ID of 0 matches no other. */
+/* The replication ID and offset of a node's data, and the previous ID and offset. An ID of 0 matches no other. */
 typedef struct History {
     uint64_t id, offset;
     uint64_t previous_id, previous_offset;
@@ -58,7 +58,7 @@ static uint64_t count_saved_keys(const Sim *sim, HostId host)
     return count;
 }
 
-/* A trace has counts only for a primary that has restarted empty, and for its replicas. */
+/* Gets a node's key count from a trace, which has one only for a primary that restarted empty and for its replicas. */
 static bool read_traced_keys(const Survey *survey, NodeId node, uint64_t *keys)
 {
     *keys = survey_details(survey, node)->unique_keys;
@@ -86,8 +86,7 @@ bool shard_copy_is_empty(const Survey *survey, NodeId node)
     return shard_copy_keys(survey, node, &keys) && keys == 0;
 }
 
-/* A request that got no reply is better evidence of a frozen node than the link states, which change with each
- * attempt. */
+/* An unanswered query in the input is better evidence of a frozen node than bus link states, which keep changing. */
 bool shard_copy_may_be_frozen(const Survey *survey, NodeId node)
 {
     const Lists *lists = survey->input->lists;
@@ -102,7 +101,7 @@ bool shard_copy_may_be_frozen(const Survey *survey, NodeId node)
     return 2 * open >= lists->items.count;
 }
 
-/* A link to a frozen primary stays up for most of repl-timeout, so its failure explains less of the downtime. */
+/* A frozen primary explains less of the replica's link downtime, since the link stays up for most of repl-timeout. */
 int64_t shard_copy_disconnected_s(const Survey *survey, NodeId replica, NodeId primary)
 {
     const Lists *lists = survey->input->lists;
@@ -127,8 +126,8 @@ static bool has_restarted_since(const Survey *survey, NodeId node, NodeId absent
 
 /* --- comparing --- */
 
-/* Returns whether the kept history contains the erased one. An append-only file has no replication ID, so a primary
- * that has loaded one is assumed to be complete. */
+/* Returns whether the kept node's replication history contains all of the erased node's. An append-only file has no
+ * replication ID, so a primary that has loaded one is assumed to have all that its replica has. */
 static bool continues(const Survey *survey, CopyComparison pair, const History *kept,
                       const History *erased)
 {
@@ -152,7 +151,7 @@ static CopyVerdict compare_running(const Survey *survey, CopyComparison pair)
     if (kept_keys < erased_keys) return is_continued && kept_keys > 0 ? COPY_DELETED : COPY_SMALLER;
     if (!has_histories) return COPY_UNCOMPARED;
     if (is_continued) return COPY_CONTAINED;
-    /* Unrelated IDs prove nothing: a primary also changes its ID when it frees its backlog, but keeps its offset. */
+    /* Different replication IDs alone prove no divergence: a primary also gets a new ID when it frees its backlog. */
     bool has_forked = kept.has_previous && erased.id == kept.previous_id;
     return has_forked || erased.offset > kept.offset ? COPY_DIVERGED : COPY_UNCOMPARED;
 }
@@ -189,8 +188,8 @@ CopyComparison shard_copy_compare(const Survey *survey, NodeId kept, NodeId eras
     return pair;
 }
 
-/* The offset decides before the key count, because later writes can be deletions. A replica that has restarted reports
- * an offset of 0 or 1, whatever it has loaded. */
+/* The replication offset decides before the key count, because later writes can be deletions. Offsets of 0 and 1 are
+ * ignored: a replica that has restarted reports them whatever it has loaded. */
 bool shard_copy_is_newer(const Survey *survey, NodeId node, NodeId other, bool *is_tie)
 {
     const Lists *lists = survey->input->lists;
@@ -210,8 +209,8 @@ bool shard_copy_is_newer(const Survey *survey, NodeId node, NodeId other, bool *
 
 /* --- whose data a node takes --- */
 
-/* Guesses which node has replaced a primary that is down, which no table records. It prefers a candidate with which
- * data would be lost, and then the one promoted last. A primary with epoch 0 has never had slots. */
+/* Guesses which node has replaced a primary that is down, which no node table records. To be safe it prefers a node
+ * that lacks some of that primary's data, then the one promoted last. A primary with epoch 0 has never had slots. */
 static NodeId guess_successor(const Survey *survey, NodeId former)
 {
     NodeId best = NODE_NONE;
@@ -257,8 +256,8 @@ static bool has_any_key(const Survey *survey)
     return false;
 }
 
-/* A connected replica is excluded: its counts and offsets differ from its primary's only because they were read at
- * another time. */
+/* A connected replica is never isolated: its key count and offset differ only because they were read at another
+ * time. */
 bool shard_copy_is_isolated(const Survey *survey, NodeId node)
 {
     const Lists *lists = survey->input->lists;

@@ -11,18 +11,18 @@
 
 #include "sim/analysis/diagnosis/causes/findings.h"
 
-/* How the copy that is kept relates to the one that is erased. */
+/* When one node (erased) copies another (kept), a CopyVerdict says whether the erased node loses data. */
 typedef enum CopyVerdict {
     COPY_CONTAINED, /* nothing shows that the kept copy lacks data */
     /* With these verdicts, the kept copy may lack some data. */
-    COPY_UNCOMPARED,   /* the evidence does not show one of the copies */
+    COPY_UNCOMPARED,   /* the input lacks the data to compare the two nodes */
     COPY_SUCCESSOR,    /* the kept node has replaced the erased one, which is down */
-    COPY_MAY_BE_OLD,   /* the kept node is a replica that would not be elected */
+    COPY_MAY_BE_OLD,   /* the kept node is a replica that is unfit for election, as by stale data */
     COPY_ON_DISK,      /* the kept node is down, and may restart without its data */
     COPY_OF_STRANGER,  /* another node ID answers at the address of the kept node */
     COPY_DISCONNECTED, /* the kept node lost its link to the erased one before that failed */
-    COPY_DELETED,      /* the kept copy continues the erased one's history, but has fewer keys */
-    /* The evidence shows that the erased copy can be the only one of some data: */
+    COPY_DELETED,      /* the kept node has all writes of the erased one, but fewer keys */
+    /* With the remaining verdicts, the erased node can have the only copy of some data. */
     COPY_RESTARTED, /* the kept node has restarted since the other one, which is down, last answered */
     COPY_EMPTY,
     COPY_SMALLER,
@@ -34,19 +34,16 @@ typedef struct CopyComparison {
     CopyVerdict verdict;
 } CopyComparison;
 
-/* Gets the number of keys that the node has, or would load from its disk. Returns false if the input does not show
- * it. */
+/* Gets the number of keys that the node has, or would load from its disk. Returns false if that is unknown. */
 bool shard_copy_keys(const Survey *survey, NodeId node, uint64_t *keys);
-bool shard_copy_is_empty(const Survey *survey, NodeId node); /* false if unknown */
-/* Returns whether `node` has newer data than `other`, a replica of the same primary. Sets *is_tie if that is
- * undecidable. */
+bool shard_copy_is_empty(const Survey *survey, NodeId node); /* false if the count is unknown */
+/* Returns whether `node` has newer data than `other`, a replica of the same primary. Sets *is_tie if undecidable. */
 bool shard_copy_is_newer(const Survey *survey, NodeId node, NodeId other, bool *is_tie);
-/* Returns the node whose data this node will copy once it is connected to the cluster, or NODE_NONE if it keeps its
- * own. */
+/* Returns the node whose data this node will copy once it is connected, or NODE_NONE if it keeps its own data. */
 NodeId shard_copy_source(const Survey *survey, NodeId node);
 /* Returns whether a node of a real cluster does not answer, but may still have its keys in memory. */
 bool shard_copy_may_be_frozen(const Survey *survey, NodeId node);
-/* Returns the seconds since the replica lost its link, or 0 if the failure of its primary explains that. */
+/* Returns for how many seconds the replication link has been down, or 0 if the primary has been silent that long. */
 int64_t shard_copy_disconnected_s(const Survey *survey, NodeId replica, NodeId primary);
 
 CopyComparison shard_copy_compare(const Survey *survey, NodeId kept, NodeId erased);
@@ -56,14 +53,14 @@ static inline bool shard_copy_is_unique(CopyComparison comparison)
     return comparison.verdict >= COPY_RESTARTED;
 }
 
-/* Whether the node is a replica that does not follow its running primary, and has a unique copy. */
+/* Returns whether the node is a replica, disconnected from its running primary, with the only copy of some data. */
 bool shard_copy_is_isolated(const Survey *survey, NodeId node);
 
-/* Appends one sentence about the loss, or nothing for COPY_CONTAINED. */
+/* Appends one sentence about what the erased node loses by copying the kept one, or nothing if it loses no data. */
 void shard_copy_append_loss(const Survey *survey, CopyComparison comparison, Text *out);
 /* Returns "its 114 keys", or "its keys" if the count is unknown. */
 Words shard_copy_words_keys(const Survey *survey, NodeId node);
-/* For each replica for which shard_copy_is_isolated holds, prepends a warning to the first cause that names it. */
+/* For each disconnected replica with the only copy of some data, adds a warning to the first cause that names it. */
 void shard_copies_warn(Findings *findings);
 
 #endif

@@ -1,4 +1,4 @@
-/* shard_copy_words.c -- the sentences about a comparison of two copies (shard_copies.h). */
+/* shard_copy_words.c -- This file writes the warnings about data that a node loses when it copies another node. */
 #include "sim/analysis/diagnosis/repair/shard_copies.h"
 
 #include <inttypes.h>
@@ -14,8 +14,8 @@ Words shard_copy_words_keys(const Survey *survey, NodeId node)
     return words;
 }
 
-/* The template of a sentence has %K and %E for the two nodes, %k for the key count of the first, %e for the keys of the
- * second, and %s for the seconds without a link. */
+/* Appends the template `at`. %K is the node whose data is kept, and %k its key count; %E is the node whose data is
+ * erased, and %e "its N keys"; %s is the number of seconds for which the replication link has been down. */
 static void append_template(const Survey *survey, CopyComparison pair, const char *at, Text *out)
 {
     uint64_t keys;
@@ -73,7 +73,7 @@ static Cause *find_cause_about(const Findings *findings, HostId host)
     return NULL;
 }
 
-/* In a run, the cause of a replica that is about to synchronize has its own warning (why_nodes.c). */
+/* This covers only disconnected replicas. In a simulated run, why_nodes.c warns of one that is about to synchronize. */
 void shard_copies_warn(Findings *findings)
 {
     const Survey *survey = findings->survey;
