@@ -24,8 +24,7 @@
 /* NOLINTNEXTLINE(bugprone-sizeof-expression): the items may be pointers */
 #define ARRAY_ITEM_SIZE(array) sizeof(*(array)->items)
 
-/* Makes room for at least `wanted` elements of `size` bytes; returns the new items and sets
- * *capacity. */
+/* Makes room for at least `wanted` elements of `size` bytes; returns the new items and sets *capacity. */
 void *array_grow(Mem *mem, void *items, uint32_t *capacity, uint32_t wanted, size_t size);
 
 #define array_reserve(mem, array, wanted)                                                          \

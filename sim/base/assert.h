@@ -11,7 +11,7 @@
 typedef struct AssertContext {
     const uint64_t *now_ns;      /* simulated time, or NULL */
     const uint64_t *event_count; /* events run so far, or NULL */
-    const char *reproduce;       /* command line, or NULL */
+    const char *reproduce;       /* the command line that reproduces the run, or NULL */
 } AssertContext;
 
 /* Sets the context that failed assertions print. The pointer must stay valid until the next call; NULL clears it. */

@@ -7,7 +7,7 @@
 
 #include "sim/base/time.h"
 
-#define BIN_FINE_BITS 7  /* 128 bins for each doubling */
+#define BIN_FINE_BITS 7  /* each doubling of the duration has 2^7 histogram bins */
 #define BIN_LOW_BITS  10 /* the first bin ends at 2^10 ns */
 #define BIN_HIGH_BITS 40 /* the last bin begins below 2^40 ns */
 #define BIN_COUNT     (((BIN_HIGH_BITS - BIN_LOW_BITS) << BIN_FINE_BITS) + 1)

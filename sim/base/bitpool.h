@@ -14,7 +14,7 @@
 
 #define BITPOOL_BITS_MAX 16384
 
-typedef struct BitPool BitPool; /* opaque; sim/base/bitpool.c */
+typedef struct BitPool BitPool;
 
 /* A pool of sets of `bits` bits (a multiple of 64, at most BITPOOL_BITS_MAX) living in `mem`. */
 BitPool *bitpool_create(Mem *mem, uint32_t bits);
@@ -24,19 +24,18 @@ void bitpool_destroy(BitPool *pool);
 uint32_t bitpool_intern(BitPool *pool, const uint64_t *words);
 /* Interns a copy of set `id` in which the words in `span` are taken from `words`. No other part of `words` is read. */
 uint32_t bitpool_intern_changed(BitPool *pool, uint32_t id, const uint64_t *words, WordSpan span);
-/* A span outside of which the two sets are equal. */
+/* Returns a range of 64-bit words outside of which the bitmaps of the sets `a` and `b` are equal. */
 WordSpan bitpool_difference(const BitPool *pool, uint32_t a, uint32_t b);
-uint32_t bitpool_count(const BitPool *pool); /* sets so far, the empty one included */
+uint32_t bitpool_count(const BitPool *pool); /* number of sets, including the empty set */
 uint32_t bitpool_members(const BitPool *pool, uint32_t id); /* how many bits are set */
 bool bitpool_has(const BitPool *pool, uint32_t id, uint32_t bit);
 
-/* The set as a bitmap, valid until the set is forgotten or bitpool_release is called. */
+/* Returns set `id` as a bitmap, which is valid until the set is removed from the pool or bitpool_release is called. */
 const uint64_t *bitpool_words(const BitPool *pool, uint32_t id);
-/* Frees the cached bitmaps if many sets were added since they were last freed. No result of bitpool_words may be in
- * use. */
+/* Frees the cached bitmaps if many sets were added since the last time. No result of bitpool_words may be in use. */
 void bitpool_release(BitPool *pool);
 
-/* Forgets all sets but the first `count`, at least the empty one. */
+/* Removes all sets but the first `count`, which must be at least 1, so that the empty set stays. */
 void bitpool_trim(BitPool *pool, uint32_t count);
 /* How many sets, from id 0 on, are the same in both pools. */
 uint32_t bitpool_common(const BitPool *a, const BitPool *b);

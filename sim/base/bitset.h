@@ -28,7 +28,7 @@ typedef struct WordSpan {
     uint32_t first, end;
 } WordSpan;
 
-/* The smallest span that holds all set bits. */
+/* Returns the smallest range of words that holds all set bits. */
 WordSpan bitset_span(const uint64_t *words, uint32_t word_count);
 /* Sets all bits in [first, end). */
 void bitset_add_range(uint64_t *words, uint32_t first, uint32_t end);

@@ -1,4 +1,4 @@
-/* compress.c -- see compress.h. */
+/* compress.c -- This file compresses and expands the blocks of a trace with libzstd (compress.h). */
 #include "sim/base/compress.h"
 
 #ifdef __EMSCRIPTEN__

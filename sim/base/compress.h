@@ -7,8 +7,7 @@
 
 #include "sim/base/bytes.h"
 
-/* Appends the bytes as a compressed frame. Returns false and keeps the size of `out` if the frame would not be
- * shorter. */
+/* Appends the bytes as a Zstandard frame. Returns false and appends nothing if that would not be shorter. */
 bool compress_append(ByteWriter *out, const void *bytes, size_t size);
 /* Decompresses a frame into `bytes`. Returns false unless it expands to exactly `size` bytes, and never writes more. */
 bool compress_expand(const void *frame, size_t frame_size, void *bytes, size_t size);

@@ -4,7 +4,7 @@
 #ifndef BASE_CONN_H
 #define BASE_CONN_H
 
-/* An empty buffer above this size is freed, because an operation may leave thousands of connections idle. */
+/* A connection's empty buffer is freed if it has more bytes than this, since thousands of connections may be idle. */
 #define CONN_IDLE_BUFFER_MAX 1024
 
 typedef enum ConnAction { CONN_OPEN, CONN_SEND, CONN_CLOSE } ConnAction;

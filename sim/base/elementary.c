@@ -18,13 +18,13 @@
 #define NOT_A_NUMBER copysign((double)NAN, -1.0)
 #define INFINITE     ((double)INFINITY)
 #define TINY         0x1p-30 /* below this value, sin x and similar functions round to x */
-#define SERIES_MAX   0.78    /* the series of sin and cos hold up to PI / 4 */
+#define SERIES_MAX   0.78    /* just below PI / 4, up to which the series of sin and cos are used */
 #define EXP_MAX      760.0   /* beyond this magnitude, exp is infinite or 0 */
 
 /* --- series --- */
 
-/* The coefficients of a series are scaled so that the first WIDE_TERMS of them are exact. The later
- * terms are so small that doubles are enough for them. */
+/* How many leading terms of a Taylor series are summed in double-double precision; their coefficients are scaled to be
+ * exact. The later terms are so small that doubles are enough for them. */
 #define WIDE_TERMS 4u
 
 static Wide sum_series(Wide x, const double *coefficients, size_t count)
@@ -247,7 +247,7 @@ static Wide reduce_angle(double x, uint32_t *quadrant)
     return wide_multiply(turns, HALF_PI);
 }
 
-/* sin(quadrant * PI / 2 + rest) */
+/* Returns sin(quadrant * PI / 2 + rest). */
 static Wide wide_sin(uint32_t quadrant, Wide rest)
 {
     Wide z = wide_negated(wide_multiply(rest, rest));
@@ -290,7 +290,7 @@ static double angle_of(Wide y, Wide x, bool is_mirrored)
 {
     bool is_steep = y.high > x.high;
     Wide t = is_steep ? wide_divide(x, y) : wide_divide(y, x);
-    for (int i = 0; i < 2; i++) /* the tangent of half the angle */
+    for (int i = 0; i < 2; i++) /* halves the angle whose tangent is t, twice */
         t = wide_divide(t, wide_add(ONE, wide_sqrt(wide_add(ONE, wide_multiply(t, t)))));
     Wide quarter = wide_multiply(t, odd_reciprocal_series(wide_negated(wide_multiply(t, t))));
     Wide angle = {4 * quarter.high, 4 * quarter.low};
@@ -298,7 +298,7 @@ static double angle_of(Wide y, Wide x, bool is_mirrored)
     return is_mirrored ? wide_add(PI, wide_negated(angle)).high : angle.high;
 }
 
-/* sqrt(1 - x^2) */
+/* Returns sqrt(1 - x^2), the other leg of a right triangle with hypotenuse 1. */
 static Wide other_side(double x)
 {
     return wide_sqrt(wide_multiply(wide_sum(1, -x), wide_sum(1, x)));

@@ -4,7 +4,7 @@
 
 #include <stdint.h>
 
-/* Compilers turn this into one load. */
+/* Reads 8 bytes as a little-endian integer. Compilers turn the shifts into one load. */
 static inline uint64_t endian_read_little(const uint8_t *at)
 {
     return (uint64_t)at[0] | (uint64_t)at[1] << 8 | (uint64_t)at[2] << 16 | (uint64_t)at[3] << 24 |

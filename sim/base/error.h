@@ -7,11 +7,10 @@
 #include <stdbool.h>
 
 typedef struct Error {
-    char text[512]; /* names the value, what is allowed, and the location; "" if no error */
+    char text[512]; /* names the invalid value, what is allowed, and the location; "" if no error */
 } Error;
 
-/* Fills *err and returns false, so that a function can `return error_set(err, ...)`. A text that is
- * too long is cut with "...". err may be NULL. */
+/* Fills *err (may be NULL) and returns false, for `return error_set(err, ...)`. A long text is cut with "...". */
 bool error_set(Error *err, const char *format, ...) __attribute__((format(printf, 2, 3)));
 bool error_vset(Error *err, const char *format, va_list args) __attribute__((format(printf, 2, 0)));
 

@@ -24,7 +24,7 @@ typedef uint32_t
 #define SLOTS_EMPTY   ((SlotsId)0)
 #define SHARD_ID_NONE ((ShardId)0)
 
-#define SLOT_COUNT         16384 /* protocol.md §1.1, CLUSTER_SLOTS */
+#define SLOT_COUNT         16384 /* hash slots (protocol.md §1.1; Redis: CLUSTER_SLOTS) */
 #define HOSTS_MAX          4096  /* the size limit of all tables that are indexed by host */
 #define NODES_MAX          8192
 #define NODE_ID_SIZE       40 /* hex digits of a node ID, without a terminating NUL */

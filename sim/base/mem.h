@@ -9,7 +9,7 @@
 
 #include <stddef.h>
 
-typedef struct Mem Mem;           /* opaque; sim/base/mem.c */
+typedef struct Mem Mem;
 typedef struct MemImage MemImage; /* a saved copy of a Mem's contents */
 
 Mem *mem_create(void);

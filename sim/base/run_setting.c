@@ -1,4 +1,4 @@
-/* run_setting.c -- see run_setting.h. */
+/* run_setting.c -- This file formats the --set settings and the command line of a run, without passwords. */
 #include "sim/base/run_setting.h"
 
 #include "sim/base/text/quote.h"

@@ -1,4 +1,4 @@
-/* runs.c -- see runs.h. The loops over one block have a fixed length, so that compilers vectorise them. */
+/* runs.c -- This file finds and fills runs of equal values, in blocks of fixed length that compilers vectorise. */
 #include "sim/base/runs.h"
 
 #include <stdbool.h>

@@ -22,8 +22,7 @@ bool slice_equal(Slice a, Slice b);
 int slice_compare(Slice a, Slice b); /* like memcmp; a prefix sorts first */
 /* Compares the slice with a lower-case word, ignoring the case of the slice. */
 bool slice_is(Slice slice, const char *lower_word);
-/* Integers as redis-server reads them (string2ll): no sign but '-', no leading zeros, no blanks, no
- * overflow. */
+/* Parses an integer as redis-server does (string2ll): no sign but '-', no leading zeros, no blanks, no overflow. */
 bool slice_integer(Slice slice, int64_t *value);
 /* Parses an IPv4 address as inet_pton does: "a.b.c.d" in decimal, without leading zeros. */
 bool slice_ip(Slice slice, uint32_t *ip);

@@ -1,4 +1,4 @@
-/* spill.c -- see spill.h. */
+/* spill.c -- This file moves rarely read bytes to a temporary file, once there are enough of them (spill.h). */
 #include "sim/base/spill.h"
 
 #include "sim/base/assert.h"
@@ -6,10 +6,10 @@
 
 struct Spill {
     const SpillDevice *device;
-    SpillFile *file;  /* NULL until the threshold is passed */
-    uint64_t offered; /* bytes, stored or not */
-    uint64_t size;    /* of the file */
-    bool has_failed;  /* the device is not tried again */
+    SpillFile *file;  /* NULL until more than the device's threshold of bytes was offered */
+    uint64_t offered; /* all bytes passed to spill_put, whether stored or not */
+    uint64_t size;    /* bytes written to the file */
+    bool has_failed;  /* opening or writing the file has failed, and is not tried again */
 };
 
 Spill *spill_create(const SpillDevice *device)

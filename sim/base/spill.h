@@ -10,16 +10,16 @@
 #include <stddef.h>
 #include <stdint.h>
 
-typedef struct SpillFile SpillFile; /* defined by the device */
+typedef struct SpillFile SpillFile; /* opaque; the implementation of SpillDevice defines it */
 
 typedef struct SpillDevice {
-    SpillFile *(*open)(void); /* NULL: there is no storage */
-    /* Appends at `offset`, the size of all successful writes so far. False: nothing was stored. */
+    SpillFile *(*open)(void); /* creates the temporary file; returns NULL if it cannot */
+    /* Appends at `offset`, the size of all successful writes so far. Returns false if nothing was stored. */
     bool (*write)(SpillFile *file, uint64_t offset, const void *bytes, size_t size);
     /* Reads back the bytes of one write. On failure it ends the program. */
     void (*read)(SpillFile *file, uint64_t offset, void *bytes, size_t size);
     void (*close)(SpillFile *file);
-    size_t threshold; /* bytes kept in memory first, so that a small run opens no file */
+    size_t threshold; /* this many bytes stay in memory, so that a small run opens no file */
 } SpillDevice;
 
 typedef struct Spill Spill;

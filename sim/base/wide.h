@@ -30,7 +30,7 @@ static inline Wide wide_sum(double a, double b)
     return (Wide){sum, (a - (sum - part)) + (b - part)};
 }
 
-/* A faster wide_sum that requires |a| >= |b|. */
+/* Returns the exact sum of two doubles with |a| >= |b|, in fewer operations than wide_sum. */
 static inline Wide wide_ordered_sum(double a, double b)
 {
     double sum = a + b;
@@ -39,7 +39,7 @@ static inline Wide wide_ordered_sum(double a, double b)
 
 static inline double wide_upper_half(double a)
 {
-    double scaled = a * 134217729; /* 2^27 + 1 */
+    double scaled = a * 134217729; /* 2^27 + 1, which splits the mantissa into two halves */
     return scaled - (scaled - a);
 }
 

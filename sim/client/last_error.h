@@ -5,7 +5,7 @@
 
 #include "sim/client/workload.h"
 
-/* One error of each kind is kept, so that frequent timeouts do not hide an error reply. */
+/* A workload keeps its last error of each of these kinds, so that frequent timeouts do not hide an error reply. */
 typedef enum LastErrorKind {
     LAST_ERROR_REPLY,
     LAST_ERROR_CONNECTION,

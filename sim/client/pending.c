@@ -1,4 +1,4 @@
-/* pending.c -- see pending.h. */
+/* pending.c -- This file lists and counts the unfinished operations of a workload (pending.h). */
 #include "sim/client/pending.h"
 
 #include "sim/client/workload_internal.h"
@@ -14,7 +14,8 @@ void workload_list_pending(const Workload *workload, HostId client, PendingReque
         const Request *request = &workload->requests.items[i];
         if (request->state == REQUEST_FREE) continue;
         const Op *op = &workload->ops.items[request->op];
-        if (op->kind == OP_CALL || op->is_messenger) continue; /* these are counted elsewhere */
+        /* Commands of workload_call, and stand-ins for aggregated requests, are counted elsewhere. */
+        if (op->kind == OP_CALL || op->is_messenger) continue;
         PendingRequest pending = {op->begun, client, request->slot, request->is_read,
                                   is_listed[request->op]};
         array_push(NULL, out, pending);
@@ -23,7 +24,7 @@ void workload_list_pending(const Workload *workload, HostId client, PendingReque
     mem_free(NULL, is_listed, size);
 }
 
-/* Drops the oldest entries for as long as their operations have all ended, or are old enough to count as waiting. */
+/* Drops the oldest start times from `recent` while their operations have all ended or have waited for WAITING_MIN. */
 static void drop_obsolete(RecentOps *recent, SimTime now)
 {
     OpsBegun *items = recent->instants.items;
@@ -58,7 +59,7 @@ void workload_count_end(Workload *workload, SimTime begun)
     uint32_t at;
     workload->under_way--;
     array_search(at, recent->first, recent->instants.count, items[at].time < begun);
-    /* The operation was no longer recent: it counted as waiting. */
+    /* An operation that has waited for WAITING_MIN may have been dropped from `recent` already. */
     if (at == recent->instants.count || items[at].time != begun) return;
     items[at].count--;
     recent->count--;

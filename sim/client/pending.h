@@ -8,8 +8,8 @@
 
 /* Appends the unfinished requests of the fully simulated operations, whether sent, paused or waiting for a slot map. */
 void workload_list_pending(const Workload *workload, HostId client, PendingRequests *out);
-/* Returns how many unfinished operations, including aggregated ones, began at least WAITING_MIN before `now`. The cost
- * does not depend on that number. `now` must not decrease between calls. */
+/* Returns how many unfinished operations, whether simulated in full or not, began at least WAITING_MIN before `now`.
+ * The cost does not depend on that number. `now` must not decrease between calls. */
 uint32_t workload_count_waiting(Workload *workload, SimTime now);
 
 #endif

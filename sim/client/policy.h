@@ -19,7 +19,7 @@ typedef enum PolicyId {
 typedef enum Trouble {
     TROUBLE_MOVED,
     TROUBLE_ASK,
-    TROUBLE_LOOP, /* more redirections than Policy.redirects allows, or a malformed one */
+    TROUBLE_LOOP, /* more redirections than Policy.redirects allows, or a malformed redirection */
     TROUBLE_TRYAGAIN,
     TROUBLE_DOWN,     /* CLUSTERDOWN */
     TROUBLE_BUSY,     /* LOADING and other temporary states of a server */
@@ -36,18 +36,18 @@ typedef enum PolicyMap {
 
 /* The nodes that a library asks for the slot map, one after the other until one replies. */
 typedef enum PolicyAsks {
-    ASKS_IN_TURN, /* one node, and the next one at the next refresh */
-    ASKS_FIRST,   /* the nodes of the last map, in its order */
-    ASKS_ANY,     /* the nodes of the last map in random order, then all other known nodes */
-    ASKS_SEEDS,   /* the node that sent MOVED, the seed nodes, then the rest of the last map */
-    ASKS_ALL      /* connects to all nodes, waits for each attempt, and uses a random node's view */
+    ASKS_IN_TURN, /* asks only one node for the slot map, and the next node the next time */
+    ASKS_FIRST,   /* asks the nodes of the last slot map, in the order of that map */
+    ASKS_ANY, /* asks the nodes of the last slot map in random order, then all other known ones */
+    ASKS_SEEDS, /* asks the node that sent MOVED, the seed nodes, then the rest of the last slot map */
+    ASKS_ALL /* tries to connect to all nodes, then takes the slot map of a random reachable one */
 } PolicyAsks;
 
 /* What a library does when a command times out. */
 typedef enum PolicyLate {
-    LATE_CLOSES, /* closes the connection, which is an error for all commands on it */
-    LATE_POOLED, /* closes only this command's connection: each has its own from a pool */
-    LATE_KEEPS   /* fails the command and keeps the connection; the timeout covers all attempts */
+    LATE_CLOSES, /* a timeout closes the connection, which is an error for all commands on it */
+    LATE_POOLED, /* a timeout closes only that command's connection: each has its own from a pool */
+    LATE_KEEPS /* a timeout, which covers all attempts, fails the command but keeps the connection */
 } PolicyLate;
 
 /* What a library does when it has no connection to a node. reconnect.c describes the values. */
@@ -59,8 +59,8 @@ typedef enum PolicyReconnect {
 
 typedef enum PolicyBackoff {
     BACKOFF_STEADY,
-    BACKOFF_DRAWN, /* the rule's wait, plus a random time below wait * 2^sends */
-    BACKOFF_SHARE  /* a random share of what remains of the total time, timeout * sends */
+    BACKOFF_DRAWN, /* before a retry, waits the retry rule's time t plus a random time below t * 2^(sends so far) */
+    BACKOFF_SHARE /* before a retry, waits a random share of what is left of the budget, timeout * Policy.sends */
 } PolicyBackoff;
 
 /* Where reads go if reading from replicas is enabled: to a random replica, to each node of the shard in turn, or never
@@ -70,57 +70,58 @@ typedef enum PolicyReads { READS_DRAWN, READS_TURN, READS_NEVER } PolicyReads;
  * into one command for each slot. */
 typedef enum PolicyApart { APART_SENT, APART_REFUSED, APART_SPLIT } PolicyApart;
 
-/* A limit or a time of 0 means that there is none. */
+/* How one client library finds slots, times out and retries. A limit or a time of 0 means that there is none. */
 typedef struct Policy {
     const char *name;
 
     PolicyMap map;
     PolicyAsks asks;
-    bool own_connection;  /* each request for the map uses a separate connection */
-    bool needs_all_slots; /* rejects a map with unassigned slots */
-    bool ignores_moved;   /* MOVED does not change the slot in its map */
-    bool defers;          /* a refresh that comes before apart_ms is postponed, not dropped */
-    uint32_t apart_ms;    /* minimum time between two refreshes that errors trigger */
-    uint32_t max_age_ms;  /* a command that finds an older map triggers a refresh */
-    uint32_t moves;       /* every n-th MOVED makes the command wait for a new map */
-    uint32_t drop_ms;     /* delay before it closes connections to nodes missing from a new map */
+    bool own_connection;  /* each request for the slot map uses a separate connection */
+    bool needs_all_slots; /* the library rejects a slot map with unassigned slots */
+    bool ignores_moved;   /* a MOVED reply does not update the library's slot map */
+    bool defers;          /* a slot map refresh that comes too soon is postponed, not dropped */
+    uint32_t apart_ms;    /* least time between two slot map refreshes that errors trigger */
+    uint32_t max_age_ms;  /* a command that finds the slot map older than this refreshes it */
+    uint32_t moves;       /* every n-th MOVED makes the command wait for a new slot map */
+    uint32_t drop_ms;     /* delay before closing connections to nodes that left the slot map */
 
-    uint32_t sends;          /* limit on how often one command is sent */
-    uint32_t attempts;       /* like `sends`, but redirections do not count */
-    uint32_t redirects;      /* limit on redirections; one more is a TROUBLE_LOOP */
-    uint32_t rounds;         /* limit on rounds; each new round resets the three counts above */
-    bool counts_consecutive; /* a redirect or a refresh resets its count of lost connections */
+    uint32_t sends;     /* limit on how often one command is sent */
+    uint32_t attempts;  /* limit on sends of one command, not counting redirections */
+    uint32_t redirects; /* limit on the redirections of one command */
+    uint32_t rounds;    /* how often a command may start over, with its retry counts reset */
+    /* A redirection or a refresh of the slot map resets a command's count of lost connections. */
+    bool counts_consecutive;
 
-    uint32_t timeout_ms;     /* for a reply */
-    uint32_t map_timeout_ms; /* for the map */
-    uint32_t connect_ms;     /* for a connection */
+    uint32_t timeout_ms;     /* timeout for the reply to a command */
+    uint32_t map_timeout_ms; /* timeout for a request for the slot map */
+    uint32_t connect_ms;     /* timeout for establishing a connection */
     PolicyLate late;
     PolicyReconnect reconnect;
     PolicyBackoff backoff;
-    uint32_t longest_ms; /* upper limit of a BACKOFF_DRAWN wait */
+    uint32_t longest_ms; /* upper limit of the random, exponential wait before a retry */
 
     PolicyReads reads;
-    bool is_all_readonly;      /* with reads from replicas, it sends READONLY to primaries too */
+    bool is_all_readonly;      /* if it reads from replicas, it sends READONLY to primaries too */
     uint32_t avoid_ms;         /* how long reads avoid a replica that has failed */
-    PolicyApart several, dels; /* `several` applies to MGET and MSET, `dels` to DEL */
+    PolicyApart several, dels; /* for keys in different slots: in MGET and MSET, and in DEL */
 } Policy;
 
 typedef enum HabitMap {
     HABIT_KEPT,
-    HABIT_ASKED,   /* a refresh of the map starts, and the command does not wait for it */
-    HABIT_AWAITED, /* the command waits for a refresh */
-    HABIT_LOADED   /* like HABIT_AWAITED, unless another command has already started a refresh */
+    HABIT_ASKED,   /* a refresh of the slot map starts, and the retry does not wait for it */
+    HABIT_AWAITED, /* the retry waits for a refresh of the slot map */
+    HABIT_LOADED   /* the retry waits for a slot map refresh, unless another command started one */
 } HabitMap;
 
-/* Where the command goes after the wait. */
+/* Where a client library sends a command when it retries it. */
 typedef enum HabitNext {
-    NEXT_NAMED, /* to the node that the redirection names */
+    NEXT_NAMED, /* retry at the node that the MOVED or ASK reply names */
     NEXT_MAPPED,
     NEXT_SAME,
-    NEXT_TWICE, /* NEXT_SAME after the first send; later NEXT_MAPPED, and reads avoid the node */
-    NEXT_UNCHANGED, /* as in the last attempt: to the target of a redirection, or NEXT_MAPPED */
-    NEXT_ANY,       /* a random primary; a replica for reads from replicas */
-    NEXT_ANEW,      /* like NEXT_MAPPED, but begins the next round (Policy.rounds) */
+    NEXT_TWICE, /* retry once at the same node; then follow the slot map, and reads avoid that node */
+    NEXT_UNCHANGED, /* retry at the target of the last redirection, or else by the slot map */
+    NEXT_ANY,       /* retry at a random primary, or a random replica if it reads from replicas */
+    NEXT_ANEW,      /* retry by the slot map, with the retry counts reset (Policy.rounds) */
     NEXT_FAILS
 } HabitNext;
 

@@ -10,14 +10,14 @@
 
 #include <string.h>
 
-/* Netty's timer ends each delay at a multiple of this. */
+/* Lettuce rounds the time of each reconnect up to a multiple of this, the resolution of Netty's timer. */
 #define QUEUES_TICK          (100 * SIM_MS)
 #define QUEUES_DELAY_MAX     (30 * SIM_SEC)
-#define QUEUES_REFRESH_AFTER 5 /* this reconnect and all later ones trigger a refresh of the map */
+#define QUEUES_REFRESH_AFTER 5 /* from this reconnect on, Lettuce also refreshes its slot map */
 
 #define REDIALS_PER_ATTEMPT 5
 #define REDIALS_PAUSE       (100 * SIM_MS)
-#define REDIALS_POOL_SIZE   20 /* failed attempts before a node is offline: 5 for each of 4 cores */
+#define REDIALS_POOL_SIZE   20 /* failures until go-redis takes a node offline: 5 x 4 cores */
 #define REDIALS_PROBE_PAUSE SIM_SEC
 
 static void set_due(Workload *workload, uint16_t node, SimTime due)
@@ -42,7 +42,7 @@ static void enqueue(Workload *workload, uint32_t place)
                ((Queued){place, request->serial}));
 }
 
-/* Empties the node's queue, and calls `step` for each request that still waited in it. `step` may enqueue again. */
+/* Empties the queue of requests that wait for a reconnect to `node`, and calls `step` for each; it may requeue them. */
 static void drain_queue(Workload *workload, uint16_t node, void (*step)(Workload *, uint32_t))
 {
     KnownNode last = workload->nodes.items[node];
@@ -53,7 +53,7 @@ static void drain_queue(Workload *workload, uint16_t node, void (*step)(Workload
     array_deinit(workload->mem, &last.queued);
 }
 
-/* Counts a failed reconnect as an attempt of a queued request. The request fails at the scenario's limit, if any. */
+/* Counts a failed reconnect as an attempt of a queued request, which fails after WorkloadConfig.attempts, if set. */
 static void count_attempt(Workload *workload, uint32_t place)
 {
     uint32_t most = workload->config.attempts;
@@ -74,7 +74,8 @@ static SimTime next_reconnect(const Workload *workload, const KnownNode *node)
     return ((workload->now + delay) / QUEUES_TICK + 1) * QUEUES_TICK;
 }
 
-/* Starts the connect timeout. With a pool, the command's own timeout covers the connect, unless the node is offline. */
+/* Starts the timeout for connecting to a node. A library with a connection pool relies on the command's own timeout
+ * instead, unless it is reconnecting in the background. */
 void workload_on_opening(Workload *workload, uint16_t node)
 {
     const Policy *policy = workload->policy;
@@ -120,7 +121,7 @@ void workload_node_due(Workload *workload, uint16_t node)
         if (refreshes) workload_ask_map(workload);
     } else if (known->is_listed) {
         workload_open(workload, node);
-    } else { /* go-redis discards the pool of a node that has left the map */
+    } else { /* go-redis discards the connection pool of a node that has left the slot map */
         known->is_offline = false;
         known->failures = 0;
     }
@@ -139,7 +140,7 @@ void workload_send_offline(Workload *workload, uint32_t place)
     workload_in_trouble(workload, place, TROUBLE_CLOSED, NODE_UNKNOWN);
 }
 
-/* Schedules another dial for this attempt. Returns false if the attempt has used all its dials. */
+/* Schedules another connect within the request's current attempt, as go-redis does. False if none is left. */
 static bool redial(Workload *workload, uint32_t place)
 {
     Request *request = &workload->requests.items[place];

@@ -24,7 +24,7 @@ static void add_once(Workload *workload, bool *is_added, uint32_t node)
     array_push(workload->mem, &workload->question.order, (uint16_t)node);
 }
 
-/* Adds the nodes of the last map in its order, and then the nodes that MOVED has named since. */
+/* Adds to the nodes to ask for a slot map those of the last map, in its order, and then those that MOVED has named. */
 static void add_mapped(Workload *workload, bool *is_added)
 {
     for (uint32_t i = 0; i < workload->members.count; i++) {
@@ -37,8 +37,7 @@ static void add_mapped(Workload *workload, bool *is_added)
     }
 }
 
-/* Decides in which order the nodes are asked. `redirector` is the node whose redirection caused the refresh, or
- * NODE_UNKNOWN. */
+/* Orders the nodes to ask for the slot map. `redirector` is the one whose redirection caused this, or NODE_UNKNOWN. */
 static void choose_order(Workload *workload, uint16_t redirector)
 {
     PolicyAsks asks = workload->policy->asks;
@@ -67,7 +66,8 @@ bool workload_is_refreshing(const Workload *workload)
     return workload->question.node != NODE_UNKNOWN || workload->question.handshakes > 0;
 }
 
-/* A library without a default timeout for commands may have one for the map; the shorter one applies. */
+/* Starts the timeout of a request for the slot map: the workload's command timeout, or else the library's own for the
+ * map. If the library has no default command timeout, the shorter of the two applies. */
 static void set_timeout(Workload *workload)
 {
     const Policy *policy = workload->policy;
@@ -77,7 +77,7 @@ static void set_timeout(Workload *workload)
     if (timeout > 0) workload_wake(workload, PLACE_MAP, 0, workload->question.due);
 }
 
-/* Ends a refresh, successful or not, and resumes the requests that waited for it. */
+/* Ends a refresh of the slot map, successful or not, and resumes the requests that waited for it. */
 static void finish(Workload *workload)
 {
     uint32_t count = workload->awaiting.count;
@@ -113,8 +113,8 @@ static void connect_to_all(Workload *workload)
     set_timeout(workload);
 }
 
-/* Lettuce reads CLUSTER NODES of every reachable node. Simplified: the view that it keeps is drawn beforehand, and
- * read with CLUSTER SLOTS. */
+/* Lettuce sends CLUSTER NODES to every reachable node and keeps one reply. As a simplification, the node whose reply is
+ * kept is drawn beforehand, and gets CLUSTER SLOTS instead. */
 static void ask_all(Workload *workload)
 {
     const Question *question = &workload->question;
@@ -279,7 +279,7 @@ void workload_map_is_late(Workload *workload)
         time_out(workload, question->node);
         return;
     }
-    /* Timing out the last handshake starts the next step of the refresh, whose later deadline ends this loop. */
+    /* Time out the pending connects. The last one starts the slot map request, whose deadline ends this loop. */
     for (uint32_t i = 0; i < workload->nodes.count; i++) {
         const KnownNode *node = &workload->nodes.items[i];
         if (question->handshakes == 0 || workload->now != question->due) return;

@@ -30,50 +30,50 @@
 
 #define WORKLOAD_RATE_MAX   1000000
 #define WORKLOAD_LOOPS_MAX  10000
-#define WORKLOAD_OPS_MAX    100000 /* operations in progress at once */
+#define WORKLOAD_OPS_MAX    100000 /* the most operations in progress at once */
 #define WORKLOAD_KEY_SIZE   64
-#define WORKLOAD_SEVERAL    16 /* keys of one MGET, MSET or DEL */
+#define WORKLOAD_SEVERAL    16 /* the most keys in one MGET, MSET or DEL */
 #define WORKLOAD_PIPELINE   1000
 #define WORKLOAD_VALUE_MAX  (1u << 20)
 #define WORKLOAD_WEIGHT_MAX 100000
 
 typedef struct WorkloadConfig {
     uint32_t rate; /* operations begun per second; if 0, each begins when another ends */
-    /* Concurrent operations if the rate is 0; if this is 0 too, none begins by itself. */
+    /* If `rate` is 0: how many loops each begin an operation when their last one ends. If 0 too, none is begun. */
     uint32_t loops;
     uint64_t limit;      /* the total number of operations; 0 for no limit */
     uint32_t sets, gets; /* relative frequencies of SET and GET */
     bool in_order;       /* use the keys in sequence instead of at random */
-    bool refresh;        /* if false, the map is requested once, and then updated only by MOVED */
-    SimSpan timeout;     /* of one attempt; 0 for the policy's timeout */
-    SimSpan pause;       /* the wait before a retry; 0 for the policy's waits */
-    uint32_t attempts;   /* limit for one command, without redirections; 0 for the policy's limit */
+    bool refresh;        /* if false, the slot map is loaded once, then updated only by MOVED */
+    SimSpan timeout;     /* of one attempt; 0 for the client library's default */
+    SimSpan pause;       /* the wait before a retry; 0 for the client library's default */
+    uint32_t attempts;   /* limit per command, redirections aside; 0 for the library's default */
 
     PolicyId policy;
-    SimSpan refresh_every;       /* interval of unconditional refreshes of the map; 0 for none */
+    SimSpan refresh_every;       /* interval of periodic slot map refreshes; 0 for none */
     bool reads_replicas;         /* reads go to replicas, too */
     uint32_t msets, mgets, dels; /* relative frequencies of MSET, MGET and DEL */
     uint32_t several;  /* keys in each MSET, MGET or DEL: "user:7", "user:7:2", "user:7:3" */
     uint32_t pipeline; /* operations that are sent together; 0 means 1 */
-    /* Size of a value in bytes; 0 for just the digits of its number. */
+    /* The range of the sizes of written values, in bytes; with 0, a value is just the digits of a unique number. */
     uint32_t value_least, value_most;
     /* The first hot_keys keys get hot_ppm millionths of the operations. */
     uint32_t hot_keys, hot_ppm;
     uint32_t weight; /* one operation in this many is simulated in full; 0 means 1 */
 } WorkloadConfig;
 
-WorkloadConfig workload_config_default(void); /* 100 a second, time-out 1 s, pause 100 ms */
+WorkloadConfig workload_config_default(void); /* 100 SET/s, timeout 1 s, retry after 100 ms */
 
 /* The counters of a workload. */
 /* clang-format off */
 #define WORKLOAD_COUNTS(V) \
-    V(begun)       /* operations */ \
+    V(begun)       /* operations begun */ \
     V(acked)       /* writes acknowledged */ \
     V(answered)    /* reads answered */ \
     V(failed)      /* operations given up or refused */ \
     V(unknown)     /* failed writes that may have been executed */ \
     V(moved) V(asked) V(refreshes) \
-    V(errors)      /* attempts that ended in an error: the sum of the next six */ \
+    V(errors)      /* failed attempts: timeouts, lost or refused connections, error replies */ \
     V(timeouts) V(refused) V(closed) V(clusterdown) V(tryagain) V(other_errors) \
     V(took_us)     /* total latency of the successful operations */ \
     V(slowest_us) \
@@ -93,30 +93,30 @@ typedef struct NodeAddress {
 } NodeAddress;
 
 typedef enum WorkloadEffectKind {
-    WORKLOAD_CONN, /* apply `wish` to the connection `node`; OPEN uses `address`, SEND `text` */
+    WORKLOAD_CONN, /* do `wish` on the connection to `node`: open it to `address`, send `text`, or close it */
     WORKLOAD_WAKE, /* call workload_on_wake(token) at `time` */
-    /* A write has ended, with `end`, `value` and `took`. `text` is the key; `node` accepted it, if any did. */
+    /* A write of `value` to the key `text` has ended with result `end` after `took`. `node` accepted it, if any did. */
     WORKLOAD_WROTE,
-    /* A part of an MSET or DEL has ended, with `end`, `took` and `open`. Each of its `keys` then gets a
-     * WORKLOAD_WROTE. */
+    /* One request of an MSET or DEL has ended with the result `end` after `took`; `open` others have not. A
+     * WORKLOAD_WROTE follows for each of its `keys`. */
     WORKLOAD_WROTE_SEVERAL,
-    /* A read has ended, with `read_end`, `took` and `keys`. `text` is the first key and its value; `node` replied. */
+    /* A read of `keys` keys ended with `read_end` after `took`. `node` replied; `text` is the first key and value. */
     WORKLOAD_READ,
-    /* `node` has redirected a request for `slot` to `to` (may be unknown); `ask` means ASK. */
+    /* `node` has redirected a request for `slot` to the node `to` (may be unknown): by ASK if `ask`, else by MOVED. */
     WORKLOAD_REDIRECTED,
-    /* `node` has caused `changes` of the slot map; `whole` means a complete new map. */
+    /* A reply of `node` has changed the client's slot map by `changes`; `whole` is set if it was a complete new map. */
     WORKLOAD_LEARNED,
-    /* Call `token` has ended. `text` is the reply of `node`, or the error if `node` is NODE_UNKNOWN. */
+    /* The workload_call with `token` has ended. `text` is the reply of `node`, or the error if that is NODE_UNKNOWN. */
     WORKLOAD_REPLIED,
-    WORKLOAD_NEXT,   /* with a weight: loop `token` wants its next operation at `time` */
-    WORKLOAD_STREAM, /* with a weight and a rate: stream number `token` begins at `time` */
-    /* The probe `token` has ended with the result `light` and the errors in `met`. */
+    WORKLOAD_NEXT, /* with a weight above 1: call workload_next for loop number `token` at `time` */
+    WORKLOAD_STREAM, /* with a weight above 1: operations at the fixed rate start at `time`; `token` names this start */
+    /* The request `token` of workload_send_messenger has ended with the result `light` and the errors in `met`. */
     WORKLOAD_ARRIVED
 } WorkloadEffectKind;
 
 typedef enum LightEnd { LIGHT_WELL, LIGHT_FAILED, LIGHT_UNKNOWN } LightEnd;
 
-/* The redirections and errors that an operation received. Light requests that follow a probe count the same ones. */
+/* The redirections and errors that an operation received. Aggregated requests that share its outcome count them too. */
 typedef struct Met {
     uint32_t moved, asked, clusterdown, tryagain, other_errors;
 } Met;
@@ -128,12 +128,12 @@ typedef struct WorkloadEffect {
     ConnAction wish;
     WriteEnd end;
     ReadEnd read_end;
-    uint8_t keys, open; /* `open`: parts of the same operation that have not ended */
+    uint8_t keys, open; /* number of keys; other unfinished requests of the same operation */
     uint16_t node, to, slot;
     bool ask, whole;
     NodeAddress address;
     uint32_t text, text_size; /* offset and size in WorkloadEffects.texts */
-    uint32_t key_size;        /* WORKLOAD_READ: the size of the key in `text`; the value follows */
+    uint32_t key_size;        /* WORKLOAD_READ: `text` is a key of this size, then its value */
     uint32_t changes, change_count; /* index and count in WorkloadEffects.changes */
     uint64_t token, value;
     SimTime time;
@@ -154,13 +154,13 @@ typedef struct WorkloadEffects {
 
 typedef struct Workload Workload;
 
-/* Validates a configuration and a pattern of keys. Returns false and sets *err if they cannot be used. */
+/* Validates a configuration and a key pattern such as "order:{1..500}". Returns false and sets *err if invalid. */
 bool workload_check(const WorkloadConfig *config, Slice keys, Error *err);
 /* Creates a workload, which starts at once. `keys` is a pattern such as "order:{1..500}". `number` becomes part of
  * every value that it writes. `known` lists the seed nodes, at least one. */
 Workload *workload_create(const WorkloadConfig *config, Slice keys, uint32_t number, Rng rng,
                           const NodeAddress *known, uint32_t known_count, SimTime now, Mem *mem);
-void workload_reseed(Workload *workload, Rng rng); /* replaces the random generator */
+void workload_reseed(Workload *workload, Rng rng);
 /* Starts or stops beginning new operations. */
 void workload_go(Workload *workload, bool go, SimTime now);
 /* Sends one extra command. `request` is its RESP bytes and `slot` the slot of its keys; a command without keys may name
@@ -178,34 +178,35 @@ SimSpan workload_percentile(const Workload *workload, uint32_t permille);
 typedef enum WorkloadTurn { TURN_NONE, TURN_FULL, TURN_LIGHT } WorkloadTurn;
 
 typedef struct LightRequest {
-    uint64_t key; /* the number in the key's pattern */
+    uint64_t key; /* the number in the key's name, such as 7 for "user:7" */
     uint16_t slot;
-    uint16_t node; /* its destination; NODE_UNKNOWN if the client has no connection there */
+    uint16_t node; /* the node to send it to; NODE_UNKNOWN if the client is not connected to it */
     bool is_read;
 } LightRequest;
 
 uint32_t workload_weight(const Workload *workload);
-SimSpan workload_pause(const Workload *workload); /* the wait before a retry */
+SimSpan workload_pause(const Workload *workload); /* the wait after a failure; 100 ms by default */
 /* Returns the timeout for one reply; 0 if there is none. */
 SimSpan workload_patience(const Workload *workload);
 /* Returns true if the workload has a connection to the node. */
 bool workload_is_open(const Workload *workload, uint16_t node);
 /* Returns true if READONLY has been sent on the connection to the node. */
 bool workload_is_readonly(const Workload *workload, uint16_t node);
-/* Decides on the next operation of this loop. With TURN_LIGHT, it has begun and is described in *light. With TURN_FULL,
- * the caller must call workload_begin. */
+/* Begins the next operation of a workload with a weight above 1. TURN_LIGHT: the operation is aggregated, and *light
+ * describes it. TURN_FULL: it must be simulated in full, for which the caller must call workload_begin. */
 WorkloadTurn workload_next(Workload *workload, uint32_t loop, SimTime now, LightRequest *light);
-void workload_begin(Workload *workload, uint32_t loop, SimTime now); /* after TURN_FULL */
-/* When the n-th operation of a stream begins, counted from its first. */
+/* Begins an operation that is simulated in full, after workload_next has returned TURN_FULL. */
+void workload_begin(Workload *workload, uint32_t loop, SimTime now);
+/* Returns the time from the first operation to operation number n, at the workload's fixed rate. */
 SimSpan workload_offset(const Workload *workload, uint64_t n);
-/* Returns true if `stream`, the token of a WORKLOAD_STREAM, is still running. */
+/* Returns true if the workload has not been stopped since the WORKLOAD_STREAM effect with the token `stream`. */
 bool workload_streams(const Workload *workload, uint64_t stream);
-/* Sends a light request in full, as a probe. WORKLOAD_ARRIVED reports the result. */
+/* Simulates an aggregated request in full, to learn its outcome. The effect WORKLOAD_ARRIVED reports the result. */
 void workload_send_messenger(Workload *workload, const LightRequest *light, uint64_t token,
                              SimTime now);
-/* Counts the errors of a probe again, for a light request that followed it. */
+/* Counts the redirections and errors in `met` for an aggregated request that shares the outcome of a full one. */
 void workload_met(Workload *workload, const Met *met);
-/* Counts the end of a light request. Returns when its loop continues; SIM_TIME_NEVER for a workload with a rate. */
+/* Counts the end of an aggregated request. Returns when its loop begins the next; SIM_TIME_NEVER at a fixed rate. */
 SimTime workload_light_ended(Workload *workload, const LightRequest *light, uint32_t loop,
                              LightEnd end, SimSpan took, SimTime now);
 
@@ -217,12 +218,13 @@ NodeAddress workload_address(const Workload *workload, uint16_t node);
 /* If `ip` stands for a host name that a node has announced (cluster-preferred-endpoint-type), returns that name, which
  * the caller must resolve before it connects. Returns an empty slice for a real IP. */
 Slice workload_name(const Workload *workload, uint32_t ip);
-/* Makes the known nodes at this IP go by `name`, the text by which replies refer to them. */
+/* Makes the workload address its known nodes at `ip` by `name`, the host name that CLUSTER SLOTS and MOVED use. */
 void workload_name_ip(Workload *workload, uint32_t ip, Slice name);
 const WorkloadCounts *workload_counts(const Workload *workload);
-uint32_t workload_under_way(const Workload *workload); /* operations not ended */
+uint32_t workload_under_way(const Workload *workload); /* operations begun but not ended */
 /* Returns true if the workload is idle: it was stopped or has reached its limit, and all its operations have ended. */
 bool workload_rests(const Workload *workload);
-uint32_t workload_loops(const Workload *workload); /* 0 with a fixed rate, or after the end */
+/* Returns how many loops begin operations: 0 at a fixed rate, or once the workload is stopped or at its limit. */
+uint32_t workload_loops(const Workload *workload);
 
 #endif

@@ -17,15 +17,15 @@ typedef enum OpKind { OP_SET, OP_GET, OP_MSET, OP_MGET, OP_DEL, OP_CALL } OpKind
 
 typedef struct Op { /* an operation that the application asks of the library */
     OpKind kind;
-    bool failed;        /* one of its requests has failed */
-    WriteEnd write_end; /* the worst outcome of its requests so far */
-    ReadEnd read_end;   /* the combined outcome of its requests; READ_NOTHING at first */
-    uint32_t requests;  /* how many of its requests have not ended */
+    bool failed;        /* one of the operation's requests has failed */
+    WriteEnd write_end; /* the worst outcome of the operation's requests so far */
+    ReadEnd read_end;   /* the combined outcome of a read's requests; READ_NOTHING at first */
+    uint32_t requests;  /* how many requests of this operation have not ended */
     uint32_t batch;
-    uint64_t key, value; /* the first key and value, if there are several */
-    uint64_t token;      /* the caller's token, for OP_CALL and for probes */
-    bool is_messenger;   /* a probe for a light request, which the world counts instead */
-    bool maybe;          /* one of its writes may have been executed */
+    uint64_t key, value; /* the numbers of the operation's first key and of its value */
+    uint64_t token;      /* the caller's token from workload_call or workload_send_messenger */
+    bool is_messenger;   /* stands in for an aggregated request, which is counted instead */
+    bool maybe;          /* one of the operation's writes may have been executed without a reply */
     Met met;
     SimTime begun;
 } Op;
@@ -40,55 +40,55 @@ typedef enum RequestState {
 
 typedef struct Request { /* one command, sent until it has a result or fails */
     RequestState state;
-    uint32_t serial; /* distinguishes its timers from those of earlier requests in this place */
+    uint32_t serial; /* tells this request's timers from those of earlier ones at its index */
     uint32_t op;
     uint32_t keys; /* a bit for each key of the operation that this request covers */
-    uint16_t slot; /* of its keys */
+    uint16_t slot; /* the hash slot of the request's keys */
     bool is_read, ask;
     bool maybe;         /* an attempt got no answer: it may have been executed */
-    bool anywhere;      /* may be sent to any primary */
+    bool anywhere;      /* the request may be sent to any node, whatever the slot map says */
     bool is_redirected; /* the next send does not count as a new attempt */
-    bool is_detached;   /* sent on a stalled connection of a pool, so it can only time out */
-    bool is_dialing;    /* that connection was never established */
-    uint8_t dials;      /* failed connects in this attempt */
-    uint8_t map;        /* REQUEST_PAUSED: the HabitMap to apply after the pause */
-    bool answered;      /* the last attempt got a reply, though no result */
-    uint16_t to;        /* the node to send it to; NODE_UNKNOWN to use the map */
+    bool is_detached; /* its own pooled connection has stalled, so the request can only time out */
+    bool is_dialing;  /* if is_detached: the request's stalled connection was never established */
+    uint8_t dials;    /* failed connects in this attempt */
+    uint8_t map;      /* while paused: whether to refresh the slot map afterwards (HabitMap) */
+    bool answered;    /* the last attempt got an error or a redirection as its reply */
+    uint16_t to;      /* the node for the next attempt; NODE_UNKNOWN to use the slot map */
     uint16_t sent_to;
-    SimTime due; /* SENT, QUEUED: its timeout; PAUSED: the time of the retry */
+    SimTime due; /* when the request times out or, if it is paused, when it is retried */
     uint32_t sends, attempts, redirects, rounds;
-    uint8_t troubles[TROUBLE_COUNT]; /* how often each kind of error has occurred in this round */
+    uint8_t troubles[TROUBLE_COUNT]; /* errors by kind, since the command last started over */
     Text bytes;
-    Text error; /* the last error reply; kept for OP_CALL */
+    Text error; /* the last error reply, kept only for a command of workload_call */
 } Request;
 
 typedef struct Queued {
-    uint32_t place, serial; /* of a request, which may have ended since */
+    uint32_t place, serial; /* index and serial number of a request, which may have ended since */
 } Queued;
 
 typedef struct KnownNode {
     NodeAddress address;
-    bool is_open;      /* there is a connection to it */
-    bool is_refresher; /* this connection is used only to request the map */
+    bool is_open;      /* a connection to the node exists or is being established */
+    bool is_refresher; /* this connection is used only to request the slot map */
     bool is_readonly;  /* READONLY has been sent on the connection */
-    bool is_primary;   /* according to the map */
-    bool is_listed;    /* listed in the last complete map */
+    bool is_primary;   /* the node is a primary according to the client's slot map */
+    bool is_listed;    /* the last complete slot map lists the node */
     bool is_up;        /* the connection is established */
     bool is_offline;   /* the library reconnects in the background, and sends nothing there */
     uint32_t failures; /* failed connects since the last success */
     SimTime due; /* if is_open, the connect timeout; otherwise the time of the next reconnect */
     SimTime avoided_until;   /* reads avoid the node until then */
-    ARRAY_OF(Queued) queued; /* the requests that wait while it is offline, oldest first */
+    ARRAY_OF(Queued) queued; /* requests that wait for a reconnect to the node, oldest first */
     Text input;              /* received bytes that do not form a complete reply yet */
     Text output;             /* requests of a pipeline that leave together */
-    /* The requests that await a reply, oldest first. An entry is 0 if the reply is to be ignored, a WAITS_FOR_ value
-     * for a request of a refresh, and otherwise the request's place + 1. */
+    /* The requests that await a reply from this node, oldest first. An entry is 0 if the reply is to be ignored, a
+     * WAITS_FOR_ value for a refresh of the slot map, and otherwise 1 + an index in Workload.requests. */
     ARRAY_OF(uint32_t) waiting;
 } KnownNode;
 
-#define WAITS_FOR_MAP       UINT32_MAX       /* CLUSTER SLOTS */
-#define WAITS_FOR_HANDSHAKE (UINT32_MAX - 1) /* ASKS_ALL: is the node reachable? */
-#define WAITS_FOR_VIEW      (UINT32_MAX - 2) /* ASKS_ALL: a CLUSTER NODES whose reply is not used */
+#define WAITS_FOR_MAP       UINT32_MAX       /* the awaited reply is that to CLUSTER SLOTS */
+#define WAITS_FOR_HANDSHAKE (UINT32_MAX - 1) /* a PING that tests if the node is reachable */
+#define WAITS_FOR_VIEW      (UINT32_MAX - 2) /* a CLUSTER NODES whose reply is ignored */
 
 static inline bool is_for_refresh(uint32_t waits)
 {
@@ -102,25 +102,25 @@ typedef struct KeyPattern { /* a key is `before`, a number, and `after` */
 } KeyPattern;
 
 typedef struct Shard {     /* the nodes of a range of slots, the primary first */
-    uint32_t first, count; /* a range of Workload.members */
-    uint32_t turn;         /* selects the node for the next read in turn */
+    uint32_t first, count; /* the shard's nodes, as a range of Workload.members */
+    uint32_t turn;         /* counts reads, to spread them round-robin over the nodes */
 } Shard;
 
-typedef struct MapRange { /* of a reply to CLUSTER SLOTS */
+typedef struct MapRange { /* one slot range in a reply to CLUSTER SLOTS */
     uint16_t first, last, node, shard;
 } MapRange;
 typedef ARRAY_OF(MapRange) MapRanges;
 
 typedef struct Question {     /* the state of a refresh of the slot map */
-    uint16_t node;            /* the node being asked, or NODE_UNKNOWN */
-    ARRAY_OF(uint16_t) order; /* the nodes to ask, until one answers */
+    uint16_t node;            /* the node being asked for the slot map, or NODE_UNKNOWN */
+    ARRAY_OF(uint16_t) order; /* the nodes to ask for the slot map, until one answers */
     uint32_t tried;           /* how many nodes of `order` have been asked */
-    uint32_t handshakes;      /* ASKS_ALL: connection attempts that have not ended */
-    SimTime due;              /* the timeout of the current step */
-    SimTime asked_at;         /* the start of the last refresh; 0 if there was none */
-    SimTime triggered_at; /* the refresh from which Policy.apart_ms counts; 0 if there was none */
-    SimTime loaded_at;    /* when the last map arrived */
-    bool is_deferred;     /* a PLACE_DEFERRED timer is running */
+    uint32_t handshakes;      /* unfinished connects, if the library asks all nodes (ASKS_ALL) */
+    SimTime due;              /* when the current connects or slot map request time out */
+    SimTime asked_at;         /* when the last slot map refresh began; 0 if there was none */
+    SimTime triggered_at;     /* start of the last rate-limited slot map refresh; 0 if none */
+    SimTime loaded_at;        /* when the last slot map arrived */
+    bool is_deferred;         /* a timer is set for a postponed refresh of the slot map */
     NodeAddress last;
 } Question;
 
@@ -129,9 +129,9 @@ typedef struct OpsBegun { /* the unfinished operations that began at one instant
     uint32_t count;
 } OpsBegun;
 
-typedef struct RecentOps {       /* the operations that are too young to count as waiting */
-    ARRAY_OF(OpsBegun) instants; /* by time; those before `first` are obsolete */
-    uint32_t first, count;       /* `count` is the number of operations */
+typedef struct RecentOps {       /* unfinished operations that are younger than WAITING_MIN */
+    ARRAY_OF(OpsBegun) instants; /* sorted by time; entries before index `first` are obsolete */
+    uint32_t first, count;       /* first valid index in `instants`; sum of their operations */
 } RecentOps;
 
 struct Workload {
@@ -153,19 +153,19 @@ struct Workload {
     ARRAY_OF(Shard) shards;
     ARRAY_OF(Text) names; /* the host names that nodes have announced (workload_name) */
     ARRAY_OF(uint16_t) members;
-    MapRanges ranges; /* the source of `map` and `shard`; empty if they have changed since */
+    MapRanges ranges; /* the CLUSTER SLOTS reply behind `map`; empty if `map` changed since */
     Question question;
-    ARRAY_OF(uint32_t) awaiting; /* requests that wait for a new map */
-    uint32_t moved;              /* MOVED replies, counted for Policy.moves */
+    ARRAY_OF(uint32_t) awaiting; /* requests that wait for a new slot map */
+    uint32_t moved;              /* MOVED replies so far; some libraries refresh after every n-th */
     ARRAY_OF(Op) ops;
     ARRAY_OF(Request) requests;
     IdPool op_ids, request_ids;
-    ARRAY_OF(uint32_t) batches; /* by closed loop: its operations that have not ended */
+    ARRAY_OF(uint32_t) batches; /* by loop (WorkloadConfig.loops): its unfinished operations */
     uint32_t serials, under_way;
-    RecentOps recent; /* the youngest of the operations in progress */
+    RecentOps recent; /* the unfinished operations that are younger than WAITING_MIN */
     uint64_t next_key;
-    uint64_t turns; /* with a weight: operations so far, full and light */
-    /* With a weight: by key, its slot + 1, or 0 if not computed yet; NULL if there are too many keys. */
+    uint64_t turns; /* operations so far; every `weight`-th is simulated in full */
+    /* By key number: its slot + 1, or 0 if not computed yet. NULL if the weight is 1, or there are too many keys. */
     uint16_t *slots;
     uint64_t *bins; /* histogram of the latency of successful operations (bins.h) */
     Text scratch;
@@ -175,39 +175,38 @@ struct Workload {
 
 #define NO_SHARD UINT16_MAX
 
-/* A timer normally names the place of a request. These values name the other timers. */
-#define PLACE_MAP      0xFFFFFFu /* the request for the map times out */
-#define PLACE_NEXT     0xFFFFFEu /* the next operations of a fixed rate begin */
-#define PLACE_AGAIN    0xFFFFFDu /* closed loop number `serial` continues */
-#define PLACE_TIMER    0xFFFFFCu /* the periodic refresh of the map is due */
-#define PLACE_DEFERRED 0xFFFFFBu /* a postponed refresh is due */
-#define PLACE_NODE     0xFFFFFAu /* KnownNode.due of node `serial` is reached */
-#define PLACE_DROP     0xFFFFF9u /* close node `serial` if the map still omits it */
+/* A timer normally carries the index ("place") of a request. The PLACE_ values identify the other timers. */
+#define PLACE_MAP      0xFFFFFFu /* timer: the request for the slot map times out */
+#define PLACE_NEXT     0xFFFFFEu /* timer: the next operations at a fixed rate begin */
+#define PLACE_AGAIN    0xFFFFFDu /* timer: a loop of the workload begins its next operation */
+#define PLACE_TIMER    0xFFFFFCu /* timer: the periodic refresh of the slot map is due */
+#define PLACE_DEFERRED 0xFFFFFBu /* timer: a postponed refresh of the slot map is due */
+#define PLACE_NODE     0xFFFFFAu /* timer: a connect times out, or a reconnect is due */
+#define PLACE_DROP     0xFFFFF9u /* timer: disconnect from a node that left the slot map */
 void workload_wake(Workload *workload, uint32_t place, uint32_t serial, SimTime time);
 
-/* answers.c */
+/* --- answers.c: connections and replies --- */
 void workload_count_error(Workload *workload, LastErrorKind kind, Slice text);
 void workload_open(Workload *workload, uint16_t node);
-void workload_send(Workload *workload, uint16_t node, Slice bytes,
-                   uint32_t waits); /* opens a connection when there is none */
+void workload_send(Workload *workload, uint16_t node, Slice bytes, uint32_t waits);
 void workload_send_words(Workload *workload, uint16_t node, const char *first, const char *second,
                          uint32_t waits);
 void workload_hang_up(Workload *workload, uint16_t node);
 void workload_give_up_connecting(Workload *workload, uint16_t node);
 void workload_flush(Workload *workload); /* sends the requests gathered for a pipeline */
 
-/* reconnect.c */
+/* --- reconnect.c: nodes without a connection --- */
 void workload_on_opening(Workload *workload, uint16_t node);
 void workload_on_connected(Workload *workload, uint16_t node);
 void workload_on_disconnected(Workload *workload, uint16_t node, bool was_up);
 void workload_node_due(Workload *workload, uint16_t node);
-/* Handles a request whose node is offline. */
+/* Queues or fails an attempt of the request at index `place`, whose node is being reconnected in the background. */
 void workload_send_offline(Workload *workload, uint32_t place);
 /* Handles a request whose connection has ended, or was never established. */
 void workload_request_lost(Workload *workload, uint32_t place, bool was_up);
 
-/* request.c */
-void workload_transmit(Workload *workload, uint32_t place); /* sends it to Request.sent_to */
+/* --- request.c: sending and retrying one request --- */
+void workload_transmit(Workload *workload, uint32_t place); /* sends a request to its `sent_to` */
 void workload_pause_request(Workload *workload, uint32_t place, SimSpan wait, HabitMap map);
 void workload_try(Workload *workload, uint32_t place);
 void workload_in_trouble(Workload *workload, uint32_t place, Trouble trouble, uint16_t named);
@@ -215,56 +214,56 @@ void workload_fail(Workload *workload, uint32_t place);
 void workload_line_lost(Workload *workload);
 void workload_request_due(Workload *workload, uint32_t place, uint32_t serial);
 
-/* words.c: creates the requests of an operation and returns their number, or 0 if the library refuses it. */
+/* Creates an operation's requests, with their indexes in `places`. Returns their number; 0 if the library refuses. */
 uint32_t workload_say(Workload *workload, uint32_t op, uint32_t places[WORKLOAD_SEVERAL]);
 uint32_t workload_key_count(const Workload *workload, const Op *op);
-uint64_t workload_value(const Op *op, uint32_t key); /* the value to write to this key */
+uint64_t workload_value(const Op *op, uint32_t key); /* what to write to the op's n-th key */
 void workload_key(const Workload *workload, const Op *op, uint32_t key, Text *out);
 
-/* workload.c */
+/* --- workload.c, ended.c: the beginning and end of requests --- */
 uint32_t workload_new_request(Workload *workload, uint32_t op, uint16_t slot);
 void workload_request_ended(Workload *workload, uint32_t place, uint16_t by, Slice reply);
 
-/* ended.c: records the outcome of a request, which its operation must still count as unfinished. `by` is the node that
+/* Records the outcome of a request. Call it before the request is subtracted from Op.requests. `by` is the node that
  * gave the result, or NODE_UNKNOWN if the request has failed. */
 void workload_note_end(Workload *workload, const Request *request, uint16_t by, Slice reply);
 /* Records an operation that the library refuses to send. */
 void workload_note_refusal(Workload *workload, const Op *op);
-/* workload.c: returns true if no further operation will begin by itself. */
+/* Returns true if the workload will begin no further operation by itself. */
 bool workload_is_over(const Workload *workload);
 
-/* pending.c: these count an operation that begins or ends now. Calls and probes are not counted. */
+/* Counts an operation that begins now as unfinished. Not for those of workload_call or workload_send_messenger. */
 void workload_count_begin(Workload *workload);
 void workload_count_end(Workload *workload, SimTime begun);
 
-/* light.c */
+/* --- light.c: aggregated requests, and latencies --- */
 void workload_light_init(Workload *workload);
 void workload_count_well(Workload *workload, bool is_read, SimSpan took);
 
 void workload_put_text(Workload *workload, WorkloadEffect effect, Slice text);
 
-/* refresh.c */
+/* --- refresh.c: requesting the slot map --- */
 void workload_begin_map(Workload *workload);
-/* Refreshes the map after an error, unless the last refresh was too recent. */
+/* Refreshes the slot map after an error, unless the last refresh was too recent. */
 void workload_ask_map(Workload *workload);
-void workload_renew_map(Workload *workload); /* the periodic refresh */
+void workload_renew_map(Workload *workload); /* the periodic refresh of the slot map */
 void workload_check_map_age(Workload *workload);
 bool workload_is_refreshing(const Workload *workload);
-/* Makes a request wait for a new map, and then retries it. Without WorkloadConfig.refresh, the retry may be at once. */
+/* Makes a request wait for a new slot map, then retries it; possibly at once if WorkloadConfig.refresh is off. */
 void workload_await_map(Workload *workload, uint32_t place);
-/* Handles the reply to a request of a refresh. `values` is NULL if the connection has ended. */
+/* Handles the reply to a command that was sent to refresh the slot map. `values` is NULL if the connection ended. */
 void workload_on_refresh_reply(Workload *workload, uint16_t from, uint32_t waits,
                                const RespValues *values);
 void workload_map_is_late(Workload *workload);
 void workload_drop_unlisted(Workload *workload, uint16_t node);
 
-/* map.c */
+/* --- map.c: the slot map and the known nodes --- */
 uint16_t workload_know(Workload *workload, NodeAddress address); /* finds or adds a node */
 uint16_t workload_refresher_of(Workload *workload, uint16_t node);
 uint16_t workload_next_in_turn(Workload *workload);
-/* Updates the map after a MOVED. */
+/* Updates the slot map after the node `from` has replied that `slot` has MOVED to `owner`. */
 void workload_learn(Workload *workload, uint16_t from, uint16_t slot, uint16_t owner);
-/* Maps all slots to one node, for a library without a map. */
+/* Maps all slots to `node`, for a client such as redis-cli, which keeps no slot map and stays where it was sent. */
 void workload_stay(Workload *workload, uint16_t from, uint16_t node);
 void workload_read_map(Workload *workload, uint16_t from, const RespValues *values);
 typedef enum AnyRole { ANY_PRIMARY, ANY_REPLICA } AnyRole;
@@ -275,7 +274,7 @@ uint16_t workload_reader(Workload *workload, uint16_t slot); /* the node that a 
  * is malformed. */
 uint16_t workload_redirection(Workload *workload, Slice text, uint16_t from, uint16_t *slot);
 
-/* keys.c */
+/* --- keys.c: key patterns such as "order:{1..500}" --- */
 bool keys_read(Slice text, KeyPattern *keys, Error *err);
 #define KEY_TEXT_SIZE (2 * WORKLOAD_KEY_SIZE + 24)
 uint32_t keys_text(const KeyPattern *keys, uint64_t number, char text[KEY_TEXT_SIZE]);

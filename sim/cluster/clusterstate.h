@@ -5,13 +5,14 @@
 
 #include "sim/cluster/node.h"
 
-void clusterstate_update(Node *self, NodeEnv *env); /* clusterUpdateState */
-/* Returns the majority of the primaries that own slots. A failed primary counts until its slots are taken over
- * (§5.9). */
+/* Recomputes whether cluster_state is ok or fail (Redis: clusterUpdateState). */
+void clusterstate_update(Node *self, NodeEnv *env);
+/* Returns how many primaries are a majority of those with slots. A failed one counts until its failover (§5.9). */
 uint16_t clusterstate_quorum(const Node *self);
 uint16_t clusterstate_quorum_of(uint32_t size);
 
-/* How long a primary waits before it serves: after its start, and after it was in a minority (§5.7). */
+/* How long a primary waits before it serves keys: after its start (the macro), and after it was in a minority of the
+ * primaries (the function). See §5.7. */
 #define WRITABLE_DELAY_MS 2000
 uint32_t clusterstate_rejoin_delay_ms(const NodeConfig *config);
 

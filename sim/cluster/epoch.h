@@ -8,7 +8,7 @@
 void epoch_on_collision(Node *self, NodeId sender, uint64_t sender_epoch, NodeEnv *env);
 /* The largest epoch this node knows of (clusterGetMaxEpoch). */
 uint64_t epoch_max(const Node *self);
-/* Takes a new, greatest config epoch. Returns false if its epoch is already the greatest, and not 0. */
+/* Gives this node a new, greatest config epoch. Returns false if it already has the greatest, and that is not 0. */
 bool epoch_bump(Node *self, NodeEnv *env);
 
 #endif

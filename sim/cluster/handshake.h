@@ -5,8 +5,7 @@
 
 #include "sim/cluster/node.h"
 
-/* Starts a handshake with an address (CLUSTER MEET: flags HANDSHAKE|MEET); false when one with the
- * same address is in progress (clusterStartHandshake). */
+/* Starts a handshake with `addr`. Returns false if one is already in progress (Redis: clusterStartHandshake). */
 bool handshake_start(Node *self, AddrId addr, uint16_t flags, NodeEnv *env);
 /* Ends the handshake `ref` when a PONG arrives on its outbound link: the record gets the sender's ID or is deleted
  * (§4.2 step 3). Returns the ref of the known peer, or PEER_NONE if the record is gone. */
@@ -15,7 +14,8 @@ PeerRef handshake_on_pong(Node *self, PeerRef ref, const Msg *msg, NodeEnv *env)
  * true (§4.5, nodeUpdateAddressIfNeeded). */
 bool handshake_update_address(Node *self, NodeId sender, const Msg *msg, NodeEnv *env);
 bool handshake_blacklisted(Node *self, NodeId node, const NodeEnv *env);
-void handshake_blacklist(Node *self, NodeId node, NodeEnv *env); /* for 60 s, §4.6 */
+/* Keeps gossip from adding a forgotten node again for 60 s (§4.6). */
+void handshake_blacklist(Node *self, NodeId node, NodeEnv *env);
 
 /* Adds the blacklisted nodes, each with its remaining time, to a heartbeat (§13.1, rule forget-told). */
 void handshake_tell_forgotten(const Node *self, MsgId heartbeat, NodeEnv *env);

@@ -6,7 +6,7 @@
 #include "sim/analysis/metrics/metrics.h"
 #include "sim/trace/state/peer_runs.h"
 
-/* Does what metrics_take would do for each record of the PeerRun. */
+/* Counts the peers that a run of consecutive PEER_* records adds to one host, and skips those records. */
 void metrics_take_peers(Metrics *measure, const PeerRun *run);
 
 #endif

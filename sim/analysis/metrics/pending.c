@@ -82,7 +82,8 @@ static void add_calls(Metrics *measure)
     }
 }
 
-/* Adds the waiting requests of workloads. Each counts once, since the trace lists all those of a weighted client. */
+/* Adds the waiting requests of workloads to the pending operations. Each counts once: even if a workload simulates only
+ * one operation in n in full, the trace lists all that wait. */
 static void add_workloads(Metrics *measure, const Trace *trace)
 {
     PendingRequests requests = {0};
@@ -167,7 +168,7 @@ void pending_read(Metrics *measure, const Trace *trace)
     if (!measure->lists_pending) add_silent_workloads(measure);
     if (measure->pending.count == 0) return;
     qsort(measure->pending.items, measure->pending.count, sizeof(Pending), compare_begun);
-    /* The loop runs backwards, so that the start of the oldest request overwrites the others. */
+    /* The list is sorted by start time. Going backwards leaves each `since` at the start of its oldest request. */
     for (uint32_t i = measure->pending.count; i-- > 0;) {
         const Pending *pending = &measure->pending.items[i];
         measure->since = measure->machines.items[pending->client].since = pending->begun;
@@ -183,7 +184,7 @@ void pending_take(const Metrics *measure, MetricKind kind, uint32_t first, uint3
 {
     uint32_t at;
     const Pending *items = measure->pending.items;
-    if (kind == METRIC_NODE) return; /* a node counts the requests that it has answered */
+    if (kind == METRIC_NODE) return; /* a node's metrics count only answered requests */
     array_search(at, 0, measure->pending.count, items[at].begun + OVERDUE < window.from);
     for (; at < measure->pending.count && items[at].begun + OVERDUE < window.to; at++) {
         const Pending *pending = &items[at];

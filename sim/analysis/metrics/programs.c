@@ -1,4 +1,4 @@
-/* programs.c -- from the records of real clients to counts (metrics.h). */
+/* programs.c -- This file adds the replies, errors and outages of real clients to the metrics (metrics.h). */
 #include "sim/analysis/metrics/metrics_internal.h"
 #include "sim/trace/real_end.h"
 #include "sim/trace/record.h"
@@ -8,7 +8,7 @@ static uint32_t number_of(uint32_t index)
     return HOSTS_MAX - 1 - index;
 }
 
-/* Returns the index of a program, and adds it if it is new. Programs beyond REAL_PROGRAMS_MAX share the last index. */
+/* Returns the index of a real client's name, and adds it if new. Those beyond REAL_PROGRAMS_MAX share an index. */
 static uint32_t index_of(Metrics *measure, TraceText name)
 {
     ProgramMetrics added = {0};
@@ -75,7 +75,7 @@ void programs_take(Metrics *measure, const TraceRecord *record)
 
 const Stretches *programs_outages(const Metrics *measure, uint32_t number)
 {
-    uint32_t index = number_of(number); /* the mapping is its own inverse */
+    uint32_t index = number_of(number); /* number_of also maps a number back to its index */
     return index < measure->programs.count ? &measure->programs.items[index].vain : NULL;
 }
 

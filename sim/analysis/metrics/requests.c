@@ -1,4 +1,4 @@
-/* requests.c -- see requests.h. */
+/* requests.c -- This file logs when each request was sent and ended, and answers queries on that log (requests.h). */
 #include "sim/analysis/metrics/requests.h"
 
 #include "sim/analysis/metrics/metrics_internal.h"
@@ -10,7 +10,7 @@
 /* A request that ended promptly, as most do. The entries hold running sums, so that a query need not visit each. */
 typedef struct PromptRequest {
     SimTime sent, ended;
-    uint64_t served, failed; /* up to and including this one */
+    uint64_t served, failed; /* sums over the prompt requests up to and including this one */
 } PromptRequest;
 
 typedef struct SlowRequest {
@@ -21,14 +21,14 @@ typedef struct SlowRequest {
 
 typedef struct ClientLog {
     uint32_t number;
-    ARRAY_OF(PromptRequest) prompt; /* by sending time */
-    ARRAY_OF(SlowRequest) slow;     /* by their ends; the pending ones are last */
+    ARRAY_OF(PromptRequest) prompt; /* sorted by sending time */
+    ARRAY_OF(SlowRequest) slow;     /* sorted by end time; unfinished requests are last */
     uint64_t affected;
 } ClientLog;
 
 struct RequestLog {
     ARRAY_OF(ClientLog) clients;
-    SimTime pause_end; /* when the latest pause of a server ended */
+    SimTime pause_end; /* when a server last stopped pausing its clients */
     SimSpan longest_pause;
     SimTime paused_at[HOSTS_MAX];
 };

@@ -26,7 +26,7 @@ typedef struct RequestBin {
 } RequestBin;
 
 typedef struct RequestClient {
-    uint32_t number; /* its number in queries of METRIC_CLIENT */
+    uint32_t number; /* the client's number in metrics queries of kind METRIC_CLIENT */
     const char *name;
     uint64_t affected; /* requests that have failed or were delayed, in all records so far */
 } RequestClient;
@@ -52,7 +52,7 @@ typedef struct OutageExtent {
 } OutageExtent;
 
 OutageExtent requests_outage_extent(const Metrics *metrics);
-/* The longest pause of writes that a server has ended. */
+/* Returns the longest time for which a server paused writes or all commands. A pause still in force is ignored. */
 SimSpan requests_longest_pause(const Metrics *metrics);
 
 #endif

@@ -21,31 +21,31 @@ typedef enum TallyJoin { TALLY_SUM, TALLY_PEAK } TallyJoin;
 
 typedef struct Tally {
     TallyJoin join;
-    SimSpan tick;            /* the current length of a tick, which can double */
-    SimTime end;             /* the end of the last tick */
-    uint32_t counts_max;     /* with more counts than this, the ticks become longer */
-    ARRAY_OF(uint32_t) ends; /* for each tick, where its counts end in `store` */
+    SimSpan tick;            /* the current length of a time bucket; merging doubles it */
+    SimTime end;             /* when the latest time bucket ends */
+    uint32_t counts_max;     /* with more stored counts, neighbouring time buckets are merged */
+    ARRAY_OF(uint32_t) ends; /* by time bucket: the index in `store` after its last count */
     TallyStore store;
-    TallyCounts fresh;             /* the counts of the last tick, not sorted yet */
-    uint32_t fresh_max;            /* the size at which `fresh` is sorted */
+    TallyCounts fresh;             /* the counts of the latest time bucket, not sorted yet */
+    uint32_t fresh_max;            /* the unsorted counts are sorted when there are this many */
     TallyCounts spare;             /* scratch space for sorting */
-    uint32_t places[TALLY_PLACES]; /* by hash of a key: where `fresh` may contain it already */
+    uint32_t places[TALLY_PLACES]; /* by hash of a key: its probable index in `fresh` */
 } Tally;
 
-#define TALLY_COUNTS_MAX (6u << 20) /* 72 MiB, in memory or in the spill */
-#define TALLY_TICKS_MAX  (1u << 16) /* two hours and a quarter */
+#define TALLY_COUNTS_MAX (6u << 20) /* default limit on stored counts: 72 MiB, spilled or not */
+#define TALLY_TICKS_MAX  (1u << 16) /* limit on time buckets: 2 1/4 hours at their initial length */
 
 void tally_init(Tally *tally, TallyJoin join);
 void tally_deinit(Tally *tally);
-/* Makes the tally move older ticks to `spill` (NULL: keep them in memory). Call it before the first tally_add. */
+/* Makes the tally move older counts to `spill` (NULL: keep them in memory). Call it before the first tally_add. */
 void tally_set_spill(Tally *tally, Spill *spill);
 /* Records `count` for a key at `time`, which must not be earlier than in the previous call. */
 void tally_add(Tally *tally, SimTime time, uint32_t key, uint64_t count);
 /* Sorts the counts that were added since the last call. Call it before reading the tally. */
 void tally_settle(Tally *tally);
 
-/* Appends the counts with keys in [first, end) from the ticks that begin in [from, to); both times are rounded down to
- * whole ticks. A key may appear several times, and equal keys in *out may be merged. */
+/* Appends the counts with keys in [first, end) from the time buckets that begin in [from, to); both times are rounded
+ * down to whole buckets. A key may appear several times, and equal keys in *out may be merged. */
 void tally_take(const Tally *tally, SimTime from, SimTime to, uint32_t first, uint32_t end,
                 TallyCounts *out);
 /* Sorts the counts by key and merges equal keys. `spare` is scratch space. */

@@ -1,4 +1,4 @@
-/* tally_store.c -- see tally_store.h. */
+/* tally_store.c -- This file spills the older counts of a Tally in pages, and reads them back (tally_store.h). */
 #include "sim/analysis/metrics/tally_store.h"
 
 #include "sim/base/assert.h"
@@ -6,7 +6,7 @@
 #include <string.h>
 
 #define PAGE_COUNTS 4096u
-#define CACHE_PAGES 2u /* a short window of time touches no more pages */
+#define CACHE_PAGES 2u /* spilled pages kept in memory: enough for a query of a short period */
 
 typedef struct CachedPage {
     bool is_loaded;
@@ -34,7 +34,7 @@ static uint32_t spilled_count(const TallyStore *store)
 
 /* --- writing --- */
 
-/* Writes the page that starts at index `at` of the arrays to the spill. Returns false if the spill refuses it. */
+/* Spills one page of keys and counts, from index `at` of those in memory. Returns false if it was not stored. */
 static bool spill_page(TallyStore *store, uint32_t at)
 {
     TallyPage page;
@@ -48,7 +48,7 @@ static bool spill_page(TallyStore *store, uint32_t at)
     return true;
 }
 
-/* Moves all complete pages from the arrays to the spill, until the spill refuses one. */
+/* Spills all complete pages of keys and counts that are still in memory, until one cannot be stored. */
 static void spill_pages(TallyStore *store)
 {
     uint32_t moved = 0;

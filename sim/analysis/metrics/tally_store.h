@@ -15,7 +15,7 @@ typedef struct TallyCounts {
     uint32_t count, capacity;
 } TallyCounts;
 
-typedef struct TallyPage { /* offsets in the spill */
+typedef struct TallyPage { /* file offsets of the keys and counts of one spilled page */
     uint64_t keys, counts;
 } TallyPage;
 
@@ -29,7 +29,7 @@ typedef struct TallyStore {
     /* Entries not yet spilled. Keys and counts are separate arrays, since a count is as large as two keys. */
     ARRAY_OF(uint32_t) keys;
     ARRAY_OF(uint64_t) counts;
-    /* Pages read back; allocated separately, so that a const store can be read. */
+    /* The spilled pages that were read back last; allocated separately, so that a const store can fill it. */
     TallyCache *cache;
 } TallyStore;
 
@@ -37,7 +37,7 @@ void tally_store_deinit(TallyStore *store);
 /* Replaces the entries from index `first` on. The earlier entries can no longer be replaced after this call. */
 void tally_store_replace(TallyStore *store, uint32_t first, const TallyCounts *counts);
 uint32_t tally_store_key(const TallyStore *store, uint32_t index);
-/* Appends the counts from `first` to before `end`. */
+/* Appends to *out the entries with indexes in [first, end). */
 void tally_store_take(const TallyStore *store, uint32_t first, uint32_t end, TallyCounts *out);
 
 #endif

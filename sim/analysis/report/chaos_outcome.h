@@ -12,7 +12,7 @@ typedef struct ChaosOutcome {
     uint32_t faults;
     bool is_default;             /* --faults was not given */
     ChaosTexts tried, not_tried; /* kinds of fault, as --faults names them */
-    ChaosTexts repairs;          /* the time, the cause and the remedy of each, as sentences */
+    ChaosTexts repairs;          /* a text for each repair of the cluster: time, cause and remedy */
     Text failure;                /* why the cluster has failed, as sentences; empty if it has not */
 } ChaosOutcome;
 

@@ -1,4 +1,4 @@
-/* client_report.c -- collects the report from a run (client_report.h). */
+/* client_report.c -- This file collects the errors, outages and lost writes of real clients (client_report.h). */
 #include "sim/analysis/report/client_report.h"
 
 #include "sim/base/text/redact.h"
@@ -9,8 +9,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define SAME_REQUEST (500 * SIM_MS) /* the most from a request to its reply, or its EXEC's */
-#define OUTAGE_MIN   SIM_MS         /* a shorter outage is one failed request and its retry */
+/* Events this close belong to one request: an outage and its first error, or an error in MULTI and its EXECABORT. */
+#define SAME_REQUEST (500 * SIM_MS)
+#define OUTAGE_MIN   SIM_MS /* shorter outages are mere retries, and are not listed */
 
 static bool is_text(const Text *text, TraceText other)
 {
@@ -65,8 +66,7 @@ static const Annotation *cause_of_abort(const ReportedClient *client, SimTime ti
     return NULL;
 }
 
-/* Returns the cause of a record of errors. An outage that begins with an error reply gets the cause of that reply
- * too. */
+/* Returns the likely cause of a REAL_ERRORS record. If an outage begins with this error reply, it gets that cause. */
 static const Annotation *assign_cause(const ClientReport *report, ReportedClient *client,
                                       const TraceRecord *record)
 {
@@ -147,7 +147,7 @@ static void take_outage(ClientReport *report, ReportedClient *client, const Trac
     outage->to = record->time;
     outage->recovered = recorded->recovered;
     outage->is_open = !recorded->recovered && record->time == sim_audit_ended(report->sim);
-    /* The trace may go on after the clients have ended. */
+    /* Metrics judge by the end of the trace, which may be later than the clients' exit. */
     if (outage->is_open) report->impact.is_open = true;
 }
 
@@ -181,7 +181,8 @@ static void take_retries(ReportedClient *client, const TraceREAL_RETRIES *retrie
 static void read_records(ClientReport *report)
 {
     const Trace *trace = sim_trace(report->sim);
-    ARRAY_OF(uint64_t) errors = {0}; /* read afterwards, since their causes depend on the outages */
+    /* Records of errors are read after all others, because their causes depend on the outages. */
+    ARRAY_OF(uint64_t) errors = {0};
     Dict *places = dict_create(NULL);
     for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
         TraceRecord record;
@@ -243,7 +244,8 @@ static uint32_t group_of(ReportedClient *client, const AuditLoss *write, const L
     return client->losses.count - 1;
 }
 
-/* All entries for one key share the pointer to its name, so the pointer is compared instead of the text. */
+/* Returns true the first time that a client's key is seen in this LossGroup. Lost writes to one key share the pointer
+ * to its name, so the pointer is compared instead of the text. */
 static bool is_new_key(Dict *seen, const AuditLoss *write, uint32_t group)
 {
     const uintptr_t words[] = {(uintptr_t)write->key.chars, (uintptr_t)write->program, group};

@@ -24,9 +24,9 @@ typedef struct ErrorGroup { /* errors of one kind with one cause */
     uint64_t count;
     uint64_t unknown; /* how many of the errors are writes without a reply */
     SimTime first, last;
-    bool is_denial;      /* the errors are replies caused by the state of the node */
-    HostId node;         /* the node of the example in `request` and `reply` */
-    Text request, reply; /* the first example; either may be empty */
+    bool is_denial;      /* the errors are replies due to the node's state, such as CLUSTERDOWN */
+    HostId node;         /* the node that got the group's example request */
+    Text request, reply; /* the first request that got this error, and its reply; may be empty */
 } ErrorGroup;
 
 typedef struct ClientOutage {
@@ -34,23 +34,23 @@ typedef struct ClientOutage {
     HostId node;
     const Annotation *cause;
     bool recovered; /* a later request for the same slots has succeeded */
-    bool is_open;   /* the outage lasted until the clients ended */
+    bool is_open;   /* the outage lasted until the real clients exited */
     bool has_error;
 } ClientOutage;
 
-/* A period in which attempts to connect may have failed unobserved. */
+/* A period in which real clients may have failed to connect, which leaves no record in the trace. */
 typedef struct Unserved {
     SimTime from, to;
-    /* The minimum of unserved slots; 0 for a firewall, a cut or a dead standalone server. */
+    /* The fewest slots unserved during the period; 0 for a firewall, a partition or a dead standalone server. */
     uint32_t slots;
     const Annotation *cause;
 } Unserved;
 
-typedef struct LossGroup { /* lost or undecided writes with the same verdict, node and cause */
+typedef struct LossGroup { /* lost or possibly lost writes with one verdict, node and cause */
     AuditVerdict verdict;
     HostId by;
     const Annotation *cause;
-    const LostWrite *step; /* NULL while the writes are undecided */
+    const LostWrite *step; /* when and how the writes were lost; NULL if they may yet survive */
     uint64_t count, unconfirmed;
     SimTime first, last;
     ARRAY_OF(uint32_t) writes; /* indexes into ClientReport.losses, one for each key */
@@ -61,7 +61,8 @@ typedef struct ReportedClient {
     MetricsRow totals;
     uint64_t acked, error_count;
     uint64_t by_verdict[VERDICT_COUNT];
-    uint64_t failed, repeated, succeeded; /* distinct requests, as REAL_RETRIES counts them */
+    /* Distinct requests that failed, that were then retried, and that succeeded on a retry. */
+    uint64_t failed, repeated, succeeded;
     uint64_t unanswered[UNANSWERED_RESULT_COUNT];
     Recovery recovery;
     ARRAY_OF(ErrorGroup) errors;
@@ -69,7 +70,7 @@ typedef struct ReportedClient {
     ARRAY_OF(LossGroup) losses;
 } ReportedClient;
 
-/* Each topic is one line of the verdict, which shows the most important finding of that topic. */
+/* The report's summary has one line for each topic, which shows the most important finding of that topic. */
 typedef enum FindingTopic {
     TOPIC_DISCARDED,
     TOPIC_DUPLICATES,
@@ -81,7 +82,7 @@ typedef enum FindingTopic {
 typedef struct FindingType {
     const char *id;
     FindingTopic topic;
-    const char *advice; /* NULL: the application has nothing to change */
+    const char *advice; /* what the application should change; NULL if nothing */
 } FindingType;
 
 typedef struct ClientFinding {
@@ -99,10 +100,10 @@ typedef struct Expectation {
     uint64_t count; /* equal expectations are listed once, and counted here */
 } Expectation;
 
-/* What the caller knows about the run. */
+/* How a run of `slotscope serve` has ended, which the report cannot read from the simulator. */
 typedef struct RunOutcome {
     const char *reproduce; /* the command line that repeats the run */
-    const char *problem;   /* a sentence, or "" */
+    const char *problem;   /* a sentence on why the run failed, such as lost writes; "" if none */
     bool has_command;
     int command_status, status;
     const ChaosOutcome *chaos; /* NULL without --chaos */
@@ -115,16 +116,16 @@ typedef struct ClientReport {
     ClientImpact impact;
     RealLosses losses;
     UnansweredWrites unanswered;
-    uint64_t untracked;      /* writes without a reply that are not in `unanswered` */
-    Annotation *events;      /* faults, failovers and operations, in the order of their starts */
-    const Fault **faults;    /* by event: its fault in the trace, or NULL */
-    HostId *replaced;        /* by event: the old primary of a manual failover, or HOST_NONE */
-    SimTime *disrupts_until; /* by event: until when it left slots unserved, or 0 */
+    uint64_t untracked;   /* writes without a reply whose fate was not tracked */
+    Annotation *events;   /* faults, failovers and operations, in the order of their starts */
+    const Fault **faults; /* by index in `events`: its fault in the trace, or NULL */
+    HostId *replaced; /* by index in `events`: the old primary of a manual failover, or HOST_NONE */
+    SimTime *disrupts_until; /* by index in `events`: until when it left slots unserved, or 0 */
     uint32_t event_count;
-    ARRAY_OF(Unserved) unserved; /* in the order of their starts */
+    ARRAY_OF(Unserved) unserved; /* when connects may have failed; sorted by start */
     ARRAY_OF(ReportedClient) clients;
     ARRAY_OF(Expectation) expectations;
-    ARRAY_OF(ClientFinding) findings; /* the most important of each topic first */
+    ARRAY_OF(ClientFinding) findings; /* sorted by topic, then by importance */
 } ClientReport;
 
 /* Builds the report, which stays valid until the simulator advances. */
@@ -134,7 +135,7 @@ void client_report_deinit(ClientReport *report);
 /* The outage of the client at this node and time, or NULL. */
 ClientOutage *client_outage_at(const ReportedClient *client, HostId node, SimTime time);
 
-/* A write that was lost counts even if its key was overwritten or deleted later, as by the teardown of a test. */
+/* Counts a client's lost writes, even those whose key was overwritten or deleted later, as by a test's teardown. */
 static inline uint64_t client_ever_lost(const ReportedClient *client)
 {
     return client->by_verdict[AUDIT_LOST] + client->by_verdict[AUDIT_OBSOLETE];
@@ -148,17 +149,17 @@ static inline uint64_t client_undecided(const ReportedClient *client)
 /* --- report_causes.c --- */
 
 void report_list_events(ClientReport *report);
-/* Returns the event for a reply that `node` lost at exactly `time`, or NULL. */
+/* Returns the entry of report->events that says that `node` lost a reply at exactly `time`, or NULL. */
 const Annotation *report_lost_reply(const ClientReport *report, HostId node, SimTime time);
 /* Returns the event that most likely made the node reply with this kind of error, or NULL. */
 const Annotation *report_cause_of_denial(const ClientReport *report, HostId node, SimTime time,
                                          TraceText kind);
 /* Returns the event that most likely kept the node from replying in this span, or NULL. */
 const Annotation *report_cause_of_outage(const ClientReport *report, HostId node, Stretch span);
-/* Returns the event that most likely caused the loss of a write, or NULL. `step` is NULL for an undecided write. */
+/* Returns the event that most likely caused the loss of a write, or NULL. `step` is NULL if it may yet survive. */
 const Annotation *report_cause_of_loss(const ClientReport *report, const AuditLoss *write,
                                        const LostWrite *step);
-/* The cut that kept these writes from the promoted replica before their primary stopped, or NULL. */
+/* Returns the network fault that kept the lost writes from the replica that was later promoted, or NULL. */
 const Annotation *report_cause_of_lag(const ClientReport *report, const LossGroup *group);
 
 /* --- report_failovers.c, report_unserved.c: both need the events --- */
@@ -179,7 +180,7 @@ typedef enum SummaryTone { SUMMARY_PLAIN, SUMMARY_GOOD, SUMMARY_WARNING, SUMMARY
 typedef struct SummaryLine {
     const char *label;
     SummaryTone tone;
-    Text text; /* without a line feed */
+    Text text; /* the text of one line of the summary, without a line feed */
 } SummaryLine;
 
 typedef struct ReportVerdict {
@@ -192,14 +193,15 @@ void report_verdict_deinit(ReportVerdict *verdict);
 
 /* --- report_lines.c: parts of sentences --- */
 
-void report_append_count(Text *out, uint64_t count, const char *noun); /* "2 writes" */
-void report_append_cause(Text *out, const Annotation *cause); /* " Cause: n1 killed at 1.000 s." */
+void report_append_count(Text *out, uint64_t count, const char *noun); /* appends e.g. "2 writes" */
+/* Appends a sentence such as " Cause: n1 killed at 1.000 s." */
+void report_append_cause(Text *out, const Annotation *cause);
 void report_append_key(Text *out, Slice key);
 
 /* --- report_lines.c: each appends sentences that end with a line feed; at most `most` details --- */
 
 void report_describe_events(const ClientReport *report, uint32_t most, Text *out);
-/* The next two functions may append nothing. */
+/* Lists the last `most` repairs that `serve --chaos` made to the cluster; appends nothing without --chaos. */
 void report_describe_repairs(const ClientReport *report, uint32_t most, Text *out);
 void report_describe_findings(const ClientReport *report, const ReportedClient *client, Text *out);
 void report_describe_totals(const ReportedClient *client, Text *out);
@@ -209,7 +211,7 @@ void report_describe_outages(const ClientReport *report, const ReportedClient *c
                              uint32_t most, Text *out);
 void report_describe_losses(const ClientReport *report, const ReportedClient *client, uint32_t most,
                             Text *out);
-/* Appends why the writes of the group are lost or undecided, without a line feed. */
+/* Appends why the writes of the group are lost, or may be lost, without a line feed. */
 void report_explain_loss(const ClientReport *report, const LossGroup *group, Text *out);
 
 /* --- whole documents --- */

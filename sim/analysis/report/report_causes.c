@@ -1,4 +1,4 @@
-/* report_causes.c -- the fault behind an error or a lost write (client_report.h). */
+/* report_causes.c -- This file finds the fault behind an error, an outage or a lost write (client_report.h). */
 #include "sim/analysis/report/client_report.h"
 
 #include "sim/analysis/facts/run_facts.h"
@@ -7,23 +7,23 @@
 
 #include <stdio.h>
 
-#define AFTERMATH (10 * SIM_SEC) /* an event may cause errors for this long after its end */
+#define AFTERMATH (10 * SIM_SEC) /* a fault may cause errors for this long after its end */
 #define HANDOVER  SIM_SEC        /* the nodes learn of a failover within this time */
 
-/* How an event is related to a node and a span of time. */
+/* How a fault, failover or operation is related to the node and the time at which a client had a problem. */
 typedef enum Relation {
     UNRELATED,
     AUTOMATIC_FAILOVER, /* less likely a cause, since it is itself the result of a fault */
     AFTERMATH_ELSEWHERE,
     ACTIVE_ELSEWHERE,
-    DISRUPTS_CLUSTER, /* the event has left slots of another node unserved */
+    DISRUPTS_CLUSTER, /* the event has left slots unserved, which can affect every node */
     AFTERMATH_HERE,
     DEGRADES_HERE,
     STOPS_HERE,
     RELATION_COUNT
 } Relation;
 
-/* A Ranking orders the relations from the least to the most likely cause of one symptom. */
+/* The ways in which an event can relate to a node (Relation), from the least to the most likely cause of a symptom. */
 typedef Relation Ranking[RELATION_COUNT];
 static const Ranking FOR_SILENCE = {UNRELATED,        AUTOMATIC_FAILOVER, AFTERMATH_ELSEWHERE,
                                     ACTIVE_ELSEWHERE, DISRUPTS_CLUSTER,   AFTERMATH_HERE,
@@ -31,8 +31,8 @@ static const Ranking FOR_SILENCE = {UNRELATED,        AUTOMATIC_FAILOVER, AFTERM
 static const Ranking FOR_CLUSTERDOWN = {UNRELATED,        AUTOMATIC_FAILOVER, AFTERMATH_ELSEWHERE,
                                         ACTIVE_ELSEWHERE, AFTERMATH_HERE,     DEGRADES_HERE,
                                         DISRUPTS_CLUSTER, STOPS_HERE};
-/* The ranking for NOREPLICAS and TRYAGAIN, where the node depends on other nodes: its replicas, or those of a
- * migration. */
+/* Ranks the possible causes of NOREPLICAS and TRYAGAIN. These errors depend on other nodes (replicas, or the other side
+ * of a migration), so a current event elsewhere ranks higher than a past one at this node. */
 static const Ranking FOR_DEPENDENCY = {UNRELATED,      AUTOMATIC_FAILOVER, AFTERMATH_ELSEWHERE,
                                        AFTERMATH_HERE, DISRUPTS_CLUSTER,   ACTIVE_ELSEWHERE,
                                        DEGRADES_HERE,  STOPS_HERE};
@@ -41,7 +41,7 @@ static const Ranking FOR_DEPENDENCY = {UNRELATED,      AUTOMATIC_FAILOVER, AFTER
 
 typedef ARRAY_OF(Annotation) Annotations;
 
-/* Makes an event for each lost reply, because the trace records only the resulting error and no fault. */
+/* Lists each lost reply as a fault for the report, because the trace records only the resulting error. */
 static void list_lost_replies(const Sim *sim, Annotations *list)
 {
     const Trace *trace = sim_trace(sim);
@@ -57,7 +57,7 @@ static void list_lost_replies(const Sim *sim, Annotations *list)
             .from = time, .to = time, .kind = ANNOTATION_FAULT, .host = record.host};
         snprintf(event.text, sizeof(event.text), "%s loses a reply",
                  sim_host_name(sim, record.host));
-        uint32_t at = list->count; /* the records of one tick are not in order */
+        uint32_t at = list->count; /* insertion index: errors are not recorded in order of time */
         /* The reads and the writes of a pipeline have separate records, which become one event. */
         if (at > 0 && list->items[at - 1].from == time && list->items[at - 1].host == record.host)
             continue;
@@ -116,8 +116,7 @@ static uint32_t count_nodes(const Sim *sim, const uint64_t *hosts)
     return count;
 }
 
-/* Returns whether a fault that concerns the node also stops it from serving. A cut between nodes does not stop its
- * larger side. */
+/* Returns whether a fault that concerns the node also stops it from serving. A partition spares its larger side. */
 static bool stops(const Sim *sim, const Fault *fault, HostId node)
 {
     if (!fault_is_cut(fault)) return fault->kind == FAULT_EXIT || fault->kind == FAULT_FREEZE;
@@ -136,13 +135,13 @@ static Relation relation_of(const ClientReport *report, uint32_t index, HostId n
     HostId replaced = report->replaced[index];
     SimTime until = report->disrupts_until[index], end = event->to;
     if (!fault && event->kind == ANNOTATION_FAULT)
-        return UNRELATED; /* a lost reply explains only itself */
+        return UNRELATED; /* a lost reply causes no other error */
     bool is_here = fault ? concerns(fault, node)
                          : replaced != HOST_NONE && (node == replaced || node == event->host);
     if (fault && is_here && end >= span.from && stops(report->sim, fault, node)) return STOPS_HERE;
     if (until > 0 && until + HANDOVER >= span.from && (!is_here || end >= span.from))
         return DISRUPTS_CLUSTER;
-    if (is_here && !fault) end += HANDOVER; /* a manual failover */
+    if (is_here && !fault) end += HANDOVER; /* a manual failover acts until all nodes know of it */
     if (end < span.from && span.from - end > AFTERMATH && until < span.from) return UNRELATED;
     if (event->kind == ANNOTATION_FAILOVER && replaced == HOST_NONE) return AUTOMATIC_FAILOVER;
     if (end >= span.from) return is_here ? DEGRADES_HERE : ACTIVE_ELSEWHERE;
@@ -190,7 +189,7 @@ const Annotation *report_cause_of_loss(const ClientReport *report, const AuditLo
     if (!step)
         return find_cause(report, write->owner == HOST_NONE ? write->by : write->owner,
                           (Stretch){now, now}, FOR_CLUSTERDOWN);
-    if (step->window == LOSS_FINDING) /* the step at which it was lost is unknown */
+    if (step->window == LOSS_FINDING) /* the way in which the write was lost is unknown */
         return find_cause(report, write->by, (Stretch){write->last, step->step}, FOR_SILENCE);
     SimTime before = step->step > AFTERMATH ? step->step - AFTERMATH : 0;
     return find_cause(report, step->from,

@@ -1,12 +1,11 @@
-/* report_failovers.c -- labels the manual ones among the failovers of a report (client_report.h). */
+/* report_failovers.c -- This file marks which failovers in the report on real clients were manual (client_report.h). */
 #include "sim/analysis/report/client_report.h"
 
 #include "sim/analysis/facts/run_facts.h"
 
 #include <stdio.h>
 
-/* Moves the start of a manual failover back to its request, when the pause of the clients begins. Keeps the list
- * sorted. */
+/* Backdates the manual failover report->events[at] to its request, when clients are paused. Keeps the events sorted. */
 static void begin_earlier(ClientReport *report, uint32_t at, SimTime from)
 {
     Annotation event = report->events[at];

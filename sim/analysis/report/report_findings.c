@@ -11,7 +11,7 @@
 /* A program that fails within this time after an outage begins has not waited for the outage to end. */
 #define AT_ONCE (500 * SIM_MS)
 
-/* In each topic, the most important comes first. */
+/* The kinds of problem that the report can find for a client, grouped by topic, the most important first. */
 typedef enum Kind {
     EMPTIED,
     DISCARDED,
@@ -72,7 +72,7 @@ static uint64_t count_of(const LossGroup *group, Kind kind)
     if (!group->step) return kind == UNDECIDED ? group->count : 0;
     if (kind == UNDECIDED) return 0;
     if (kind == UNCONFIRMED) return group->unconfirmed;
-    /* An empty restart is a kind of its own, because WAIT does not help when replicas copy an empty primary. */
+    /* Loss by a restart without data gets its own advice: WAIT does not help if replicas copy an empty primary. */
     Kind own = group->step->window == LOSS_EMPTY_START ? EMPTIED : DISCARDED;
     return kind == own ? group->count - group->unconfirmed : 0;
 }
@@ -126,8 +126,7 @@ static Text *add_unanswered(ClientReport *report, const ReportedClient *client,
         cause =
             report_cause_of_outage(report, sample->node, (Stretch){sample->sent, sample->failed});
     Text *out = add(report, client, DUPLICATED, count, cause);
-    /* The count is a lower bound: retries that a client library has queued during an outage are not always
-     * recognized. */
+    /* Retries that a client library has queued during an outage are not always recognized, so more may exist. */
     if (client->totals.without_service >= AT_ONCE) text_append(out, "at least ");
     report_append_count(out, count, "write");
     text_append(out, " (%s%s) executed without a reply, and again when retried",
@@ -265,8 +264,9 @@ void report_list_findings(ClientReport *report)
         const ReportedClient *client = &report->clients.items[i];
         for (Kind kind = EMPTIED; kind <= UNCONFIRMED; kind++) find_losses(report, client, kind);
         find_duplicates(report, client);
-        if (chaos && chaos->failure.size > 0) continue; /* no client could have recovered */
-        /* Only a request with a key can show a recovery. */
+        /* If the cluster itself has failed, no client could have recovered, so none is blamed. */
+        if (chaos && chaos->failure.size > 0) continue;
+        /* Retries and recovery can be judged only for a client that has sent requests with keys. */
         if (!client->recovery.uses_keys && client->failed == 0) continue;
         uint32_t before = report->findings.count;
         find_abandoned(report, client, NO_RETRY, &client->recovery.not_retried);

@@ -6,7 +6,7 @@
 #include <inttypes.h>
 
 #define FORMAT      1
-#define KEYS_LISTED 100000u /* the maximum for one group of writes */
+#define KEYS_LISTED 100000u /* the most keys that are listed for one group of lost writes */
 
 static void add_count(cJSON *object, const char *name, uint64_t count)
 {
@@ -130,8 +130,8 @@ static void fill_loss(const ClientReport *report, cJSON *object, const LossGroup
     text_deinit(&why);
 }
 
-/* `lost_writes` is null if writes are only undecided, so that a reader that compares it with 0 does not pass the
- * run. */
+/* Adds the counts of lost writes. `lost_writes` is null instead of 0 if none is certainly lost but some may be, so that
+ * a script that compares it with 0 does not accept the run. */
 static void add_verdicts(cJSON *object, const uint64_t *by_verdict)
 {
     uint64_t undecided = by_verdict[AUDIT_UNAVAILABLE] + by_verdict[AUDIT_AT_RISK];

@@ -1,4 +1,4 @@
-/* report_junit.c -- the report as JUnit XML: the command, the scenario, and the writes of each client. */
+/* report_junit.c -- This file writes the report on real clients as JUnit XML, for CI systems. */
 #include "sim/analysis/report/client_report.h"
 
 #include "sim/analysis/export/junit.h"
@@ -33,7 +33,7 @@ static void describe_run(const ClientReport *report, Text *out)
     report_describe_repairs(report, DETAILS_MAX, out);
 }
 
-/* Adds a test case for the command, and one for any other reason of a non-zero exit status. */
+/* Adds a test case for the client command that `serve` ran, and one that fails if the run failed for another reason. */
 static void add_outcome(const ClientReport *report, JunitSuite *suite)
 {
     const RunOutcome *outcome = &report->outcome;
@@ -77,8 +77,7 @@ static void add_cluster(const ChaosOutcome *chaos, JunitSuite *suite)
                                   .details = text_chars(&chaos->failure)});
 }
 
-/* JUnit readers merge cases with the same name, so an expectation that has both passed and failed is one failed
- * case. */
+/* Adds an expectation as a test case. If it both passed and failed, only the failure is added: JUnit merges by name. */
 static void add_expectation(const ClientReport *report, const Expectation *expectation,
                             JunitSuite *suite)
 {

@@ -46,8 +46,8 @@ static const char *name_of(const ClientReport *report, HostId host)
     return host == HOST_NONE ? "no node" : sim_host_name(report->sim, host);
 }
 
-/* Returns the index of the first of the last `most` details, and appends a note if earlier ones are skipped. The last
- * ones matter most, since a command that fails usually ends soon after. */
+/* Returns the index at which to begin a list of `count` entries so that only the last `most` are shown, and says how
+ * many are skipped. The last ones matter most, since a client that fails usually exits soon after. */
 static uint32_t skip_early(uint32_t count, uint32_t most, Text *out)
 {
     if (count <= most) return 0;
@@ -187,8 +187,8 @@ static void relate_counts(const ReportedClient *client, Text *out)
     text_append(out, ".\n");
 }
 
-/* Describes the last `most` error groups, and up to `most` earlier ones without a cause, which only their replies
- * explain. */
+/* Describes the last `most` groups of a client's errors. Up to `most` earlier groups are added if no fault explains
+ * them, because their error replies are then the only clue. */
 static void describe_groups(const ClientReport *report, const ReportedClient *client, uint32_t most,
                             Text *out)
 {
@@ -230,7 +230,7 @@ static bool is_unobserved(const ReportedClient *client, const Unserved *period)
     return true;
 }
 
-/* Describes the longest unserved period that overlaps no outage of the client. */
+/* Describes the longest period in which connects may have failed although no outage of this client was recorded. */
 static void describe_unobserved(const ClientReport *report, const ReportedClient *client, Text *out)
 {
     const Unserved *longest = NULL;
@@ -366,7 +366,7 @@ static void append_verdicts(const ReportedClient *client, Text *out)
     text_append(out, "\n");
 }
 
-/* Lost writes come first, so that the limit hides the less important ones. */
+/* Describes up to `most` groups of lost or possibly lost writes. Certain losses come first, so that they are shown. */
 void report_describe_losses(const ClientReport *report, const ReportedClient *client, uint32_t most,
                             Text *out)
 {

@@ -1,4 +1,4 @@
-/* report_unserved.c -- the periods in which a client may have failed unobserved (client_report.h). */
+/* report_unserved.c -- This file finds periods in which real clients may have failed to connect, without any record. */
 #include "sim/analysis/report/client_report.h"
 
 #include "sim/analysis/facts/run_facts.h"
@@ -26,8 +26,8 @@ static SimTime replaced_at(const ClientReport *report, const Fault *fault)
     return SIM_TIME_NEVER;
 }
 
-/* Returns whether the fault explains the unserved period. A crash or freeze leaves slots unserved at once, and a cut
- * only after the node timeout. */
+/* Returns whether the fault explains a period with unserved slots. A crash or freeze must coincide with the start of
+ * one of its parts. A partition takes effect only after the node timeout, so it need only be active at the start. */
 static bool disrupts(const Fault *fault, const UnservedPeriod *parts, uint32_t count)
 {
     if (fault_is_cut(fault)) return fault->from <= parts[0].from && parts[0].from <= fault->to;
@@ -37,7 +37,7 @@ static bool disrupts(const Fault *fault, const UnservedPeriod *parts, uint32_t c
     return false;
 }
 
-/* Handles one outage of the cluster, which consists of `count` adjacent parts. */
+/* Finds the faults behind one outage of the cluster (`count` adjacent parts), and lists it if one is a crash. */
 static void take_period(ClientReport *report, const UnservedPeriod *parts, uint32_t count)
 {
     Unserved period = {.from = parts[0].from, .to = parts[count - 1].to, .slots = SLOT_COUNT};
@@ -75,7 +75,7 @@ static bool has_client(const Sim *sim, const uint64_t *hosts)
     return false;
 }
 
-/* Returns whether the fault keeps clients from connecting in a way that the unserved slots do not show. */
+/* Returns whether the fault keeps clients from connecting even if no slot is unserved, as a firewall does. */
 static bool blocks_clients(const Sim *sim, const Fault *fault)
 {
     const NetRuleState *rule = fault->rule;

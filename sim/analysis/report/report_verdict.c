@@ -1,4 +1,4 @@
-/* report_verdict.c -- the first lines of the report, however many clients there are (client_report.h). */
+/* report_verdict.c -- This file writes the summary of all clients with which the report begins (client_report.h). */
 #include "sim/analysis/report/client_report.h"
 
 #include "sim/base/assert.h"
@@ -41,7 +41,7 @@ static bool has_cluster_failed(const ClientReport *report)
 
 /* --- the first line --- */
 
-/* Returns a sentence on why a run without findings proves little, or NULL. */
+/* Returns a sentence on why a run proves little although no client showed a problem, or NULL. */
 static const char *find_caveat(const ClientReport *report)
 {
     bool uses_keys = false;

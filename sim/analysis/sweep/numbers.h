@@ -18,11 +18,11 @@ typedef struct RunNumber {
 } RunNumber;
 
 typedef struct RunNumbers {
-    /* Reports first, then measures, each in the order of their addition. */
+    /* First the values that the script reported, then the standard measures, each in the order in which they came. */
     ARRAY_OF(RunNumber) items;
 } RunNumbers;
 
-/* The results that the trace alone does not give; see sim/analysis/branch/ending.h. */
+/* The results of a run that come from the simulator, since its trace lacks them (sim/analysis/branch/ending.h). */
 typedef struct RunEnd {
     uint64_t events, bus_bytes;
     uint64_t lost; /* acknowledged writes that were lost */
@@ -30,18 +30,18 @@ typedef struct RunEnd {
     uint32_t broken; /* how often a rule of the protocol was broken (sim/analysis/check) */
 } RunEnd;
 
-/* The next two functions add to *numbers, which must be zero-initialized before the first call. */
-void numbers_add_report(RunNumbers *numbers, const TraceRecord *record); /* a REPORT record */
-/* Adds all reports and measures of a run, and returns its outcome. */
+/* Adds the value of a REPORT record, which a script wrote. *numbers must be zero-initialized at first. */
+void numbers_add_report(RunNumbers *numbers, const TraceRecord *record);
+/* Adds the values that a run's script reported, and its standard measures. Returns how its expectations fared. */
 Outcome numbers_read(RunNumbers *numbers, const Trace *trace, const RunEnd *end);
 void numbers_deinit(RunNumbers *numbers);
-/* Returns the number with this name, or NULL. If a report and a measure share the name, returns the report. */
+/* Returns the number with this name, or NULL. A value that the script reported hides a standard measure of its name. */
 const RunNumber *numbers_find(const RunNumbers *numbers, const char *name);
 
 /* Returns whether `name` is a standard measure, even if a particular run does not have it. */
 bool numbers_is_measure(const char *name);
-/* Tables list the outage, failed requests and discarded writes first: their ranks are 0 to 2, and that of any other
- * number is NUMBERS_RANK_OTHER. */
+/* numbers_rank orders the results of a run in tables: the outage, failed requests and discarded writes have the ranks 0
+ * to 2, and any other result has this rank. */
 #define NUMBERS_RANK_OTHER 3u
 uint32_t numbers_rank(const char *name, bool is_report);
 /* Appends a number with about four significant digits: "7", "1.620", "113.5". */

@@ -6,12 +6,12 @@
 #include "sim/trace/trace.h"
 
 typedef struct Outcome {
-    uint32_t held, failed; /* numbers of expectations */
+    uint32_t held, failed; /* how many of the script's expectations held, and how many failed */
 
     /* The moment to view: the first failed expectation, or else the first refused vote or expired election, or else the
      * first won election, or else the end. */
     SimTime moment;
-    int interest; /* the priority of `moment`, by the order above */
+    int interest; /* how notable the record at `moment` is; only a more notable one replaces it */
 } Outcome;
 
 /* Reads the next record. Before the first call, set `moment` to the end of the run and the other fields to 0. */

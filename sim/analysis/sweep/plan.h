@@ -7,7 +7,7 @@
 
 #include "sim/base/time.h"
 
-#define PLAN_LONGEST (3600 * SIM_SEC) /* the default of `until` */
+#define PLAN_LONGEST (3600 * SIM_SEC) /* a sweep's time limit (`until`) without --until */
 
 typedef struct SweepPlan {
     char *scenario;       /* the name of the scenario's file */
@@ -15,18 +15,18 @@ typedef struct SweepPlan {
     uint64_t first, last; /* the range of seeds */
     SimTime until;
     SweepGroup fixed;            /* settings of all runs */
-    ARRAY_OF(SweepGroup) groups; /* at least one, perhaps without settings */
+    ARRAY_OF(SweepGroup) groups; /* combinations of varied settings; at least one, maybe empty */
 } SweepPlan;
 
-void plan_init(SweepPlan *plan, const char *scenario); /* with one empty group */
+void plan_init(SweepPlan *plan, const char *scenario); /* the plan varies no setting yet */
 void plan_deinit(SweepPlan *plan);
 void plan_clear_groups(SweepPlan *plan);
 /* Adds a setting to a group, and copies the name and the value. */
 void plan_set(SweepGroup *group, const char *name, const char *value, size_t value_size);
-/* Replaces each group with one copy for each of the comma-separated values, such as "1s,5s,15s". */
+/* Varies the setting `name`: each combination of settings is replaced by one for each of `values`, e.g. "1s,5s,15s". */
 void plan_vary(SweepPlan *plan, const char *name, const char *values);
 
-/* Copies the settings of a run, the fixed ones first, and returns their number. */
+/* Fills `settings` with those that all runs share, followed by those of `group`, and returns their number. */
 uint32_t plan_settings(const SweepPlan *plan, const SweepGroup *group,
                        RunSetting settings[RUN_SETTINGS_MAX]);
 

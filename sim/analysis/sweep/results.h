@@ -12,7 +12,7 @@
 #include "sim/base/array.h"
 #include "sim/base/run_setting.h"
 
-typedef struct SweepGroup { /* settings with which all seeds are run */
+typedef struct SweepGroup { /* one combination of settings, which is run with every seed */
     RunSetting *items;
     uint32_t count;
 } SweepGroup;
@@ -30,12 +30,12 @@ typedef struct SweepResults {
 /* Appends the settings of a group, as in "T=1s rate=5", or nothing if it has none. */
 void sweep_group_text(const SweepGroup *group, Text *out);
 
-/* Adds a copy of the line. Returns false if the line belongs to none of the groups, or is incomplete, as the last line
- * of a killed sweep can be. */
+/* Adds a copy of one run's JSON line. Returns false if its settings match none of `groups`, or if it is incomplete, as
+ * the last line of a killed sweep can be. */
 bool results_add(SweepResults *results, const char *line, const SweepGroup *groups, uint32_t count);
-/* Adds each line of `text`, and overwrites its line feeds. Lines that results_add rejects are skipped. */
+/* Adds the runs in `text`, one JSON line each, and overwrites its line feeds. Skips incomplete and foreign lines. */
 void results_read(SweepResults *results, char *text, const SweepGroup *groups, uint32_t count);
-/* Sorts the lines by group and seed, and removes duplicates. */
+/* Sorts the runs by their settings and seed, and removes duplicates. */
 void results_sort(SweepResults *results);
 void results_remove(SweepResults *results, bool (*is_unwanted)(const SweepLine *line));
 bool results_have(const SweepResults *sorted, uint32_t group, uint64_t seed);

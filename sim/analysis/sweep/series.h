@@ -9,17 +9,17 @@ typedef struct Series {
     char *name;
     bool is_report; /* reported by the script, not a standard measure */
     ARRAY_OF(double) values;
-    uint32_t *ends; /* by group: the end of its values in `values` */
+    uint32_t *ends; /* by combination of settings: the index in `values` after its last value */
     uint32_t groups;
 } Series;
 
 typedef struct SeriesList {
-    ARRAY_OF(Series) items; /* reports first, in the order in which they first appear */
+    ARRAY_OF(Series) items; /* the script's own values first, in order of first appearance */
 } SeriesList;
 
 void series_read(SeriesList *list, const SweepResults *sorted, uint32_t groups);
 void series_deinit(SeriesList *list);
-/* The values of a group, sorted. */
+/* Returns the sorted values of the runs with the combination of settings number `group`, and sets *count. */
 const double *series_values(const Series *series, uint32_t group, uint32_t *count);
 /* Returns a quantile of sorted values by nearest rank, without interpolation: for `part` 0.9, the 90th of 100. */
 double series_quantile(const double *values, uint32_t count, double part);

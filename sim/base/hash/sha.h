@@ -13,7 +13,7 @@ typedef void ShaAddBlock(uint32_t *state, const uint32_t words[SHA_BLOCK_WORDS])
 
 /* Passes all bytes, followed by the standard's padding, to add_block, one block at a time. */
 void sha_add(uint32_t *state, Slice bytes, ShaAddBlock *add_block);
-/* Writes the first `size` hexadecimal digits of the state, and a NUL. */
+/* Writes the first `size` hexadecimal digits of the hash value in `state`, and a NUL. */
 void sha_hex(const uint32_t *state, uint32_t size, char *hex);
 
 #endif

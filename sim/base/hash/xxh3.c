@@ -2,7 +2,7 @@
 #include "sim/base/hash/xxh3.h"
 
 #define XXH_INLINE_ALL
-#define XXH_VECTOR 0 /* the portable code, which every target compiles */
+#define XXH_VECTOR 0 /* selects xxHash's scalar code, which compiles on every target */
 #include <xxhash.h>
 
 uint64_t xxh3_of(Slice bytes)

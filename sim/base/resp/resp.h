@@ -14,8 +14,8 @@
 
 /* --- replies, written --- */
 
-/* Counts of error replies for INFO errorstats, keyed and sorted by the first word of the error. */
-#define ERROR_WORD_MAX 30 /* an error whose first word is longer counts as ERR */
+/* INFO errorstats counts error replies by their first word. A word longer than this counts as ERR. */
+#define ERROR_WORD_MAX 30
 typedef struct ErrorCount {
     char word[ERROR_WORD_MAX + 1];
     uint64_t count;
@@ -25,42 +25,43 @@ typedef struct ErrorCounts {
     uint64_t total;
 } ErrorCounts;
 
-/* `out` holds RESP bytes. In protocol 2 maps, sets and pushes become flat arrays, doubles and
- * verbatim texts become bulk strings, booleans 0 and 1, as redis-server does. */
+/* A reply that is being written as RESP bytes to `out`. In RESP2, as in redis-server, maps, sets and pushes become flat
+ * arrays, doubles and verbatim texts become bulk strings, and booleans become 0 and 1. */
 typedef struct Reply {
     Text out;
-    uint8_t protocol;    /* 2 or 3 */
+    uint8_t protocol;    /* the version of RESP: 2 or 3 */
     uint32_t errors;     /* error replies written so far */
     uint32_t bulks;      /* bulk strings written so far */
     ErrorCounts *counts; /* the statistics in which errors are counted; may be NULL */
 } Reply;
 
-void reply_status(Reply *reply, const char *chars);     /* "+OK" */
-void reply_error(Reply *reply, const char *format, ...) /* "ERR ...", "MOVED ...": one line */
+void reply_status(Reply *reply, const char *chars);     /* a simple string, such as "+OK" */
+void reply_error(Reply *reply, const char *format, ...) /* one line, such as "ERR ..." */
     __attribute__((format(printf, 2, 3)));
-/* Counts an error that another function has written, or that has no reply of its own. */
+/* Counts in INFO errorstats an error that reply_error did not write, such as one that has no reply of its own. */
 void reply_count_error(Reply *reply, Slice text);
 void reply_integer(Reply *reply, int64_t value);
 void reply_bulk(Reply *reply, Slice bytes);
 void reply_bulk_text(Reply *reply, const char *chars);
 void reply_bulk_format(Reply *reply, const char *format, ...) __attribute__((format(printf, 2, 3)));
-void reply_null(Reply *reply);                  /* "$-1", "_" */
-void reply_null_array(Reply *reply);            /* "*-1", "_" */
+void reply_null(Reply *reply);                  /* "$-1" in RESP2, "_" in RESP3 */
+void reply_null_array(Reply *reply);            /* "*-1" in RESP2, "_" in RESP3 */
 void reply_array(Reply *reply, uint32_t count); /* the caller then writes `count` elements */
 void reply_map(Reply *reply, uint32_t pairs);
 void reply_set(Reply *reply, uint32_t count);
 void reply_push(Reply *reply, uint32_t count);
-/* Writes a double that the caller has already formatted as Redis does. */
+/* Writes a floating-point number that the caller has already formatted as Redis does. */
 void reply_double_text(Reply *reply, const char *digits);
 void reply_bool(Reply *reply, bool value);
-void reply_verbatim(Reply *reply, const char *kind, Slice text); /* kind "txt" */
+void reply_verbatim(Reply *reply, const char *kind, Slice text); /* `kind` is e.g. "txt" */
 /* These write an array or map whose length is known only after its elements. reply_mark returns the current position,
  * and reply_array_at or reply_map_at later inserts the header there. */
 uint32_t reply_mark(const Reply *reply);
 void reply_array_at(Reply *reply, uint32_t mark, uint32_t count);
 void reply_map_at(Reply *reply, uint32_t mark, uint32_t pairs);
-void reply_raw(Reply *reply, Slice bytes);                   /* bytes that are RESP already */
-void reply_raw_at(Reply *reply, uint32_t mark, Slice bytes); /* inserts them at the mark */
+void reply_raw(Reply *reply, Slice bytes); /* appends encoded RESP */
+/* Inserts encoded RESP at a position that reply_mark has returned. */
+void reply_raw_at(Reply *reply, uint32_t mark, Slice bytes);
 void reply_deinit(Reply *reply);
 
 /* Appends the words as a RESP request, such as "*2\r\n$3\r\nGET\r\n$1\r\na\r\n". */
@@ -81,21 +82,20 @@ typedef ARRAY_OF(Slice) Slices;
  * RESP_BAD: *err has the text after "ERR Protocol error: ", and the caller must close the connection. */
 RespStatus resp_take_request(Slice bytes, Slices *words, Text *scratch, uint32_t *used, Error *err,
                              Mem *mem);
-/* Like resp_take_request, but refuses a bulk string that is longer than `word_max` (proto-max-bulk-len). */
+/* Parses one request as resp_take_request does, but refuses a bulk string above `word_max` (proto-max-bulk-len). */
 RespStatus resp_take_short_request(Slice bytes, uint64_t word_max, Slices *words, Text *scratch,
                                    uint32_t *used, Error *err, Mem *mem);
 /* Returns the size of the first request if it is a complete array, as client libraries write it; otherwise 0. */
 uint32_t resp_usual_size(Slice bytes);
-/* How far resp_lacks_words has checked an incomplete request. It starts as all zero. */
+/* How much of an incomplete request has been checked, so that the check can resume. It starts as all zero. */
 typedef struct RespProgress {
     uint32_t at, words_left;
 } RespProgress;
-/* Returns whether resp_take_short_request would return RESP_MORE for an array. Only bytes that are new since the last
- * call are examined, so a huge request that arrives in pieces is not parsed again for each piece. */
+/* Returns whether `bytes` begins with a request in array form that is valid so far, but incomplete. Only bytes that are
+ * new since the last call are examined, so a huge request that arrives in pieces is not parsed again for each. */
 bool resp_lacks_words(Slice bytes, uint64_t word_max, RespProgress *progress);
-void resp_append_quoted(Text *out, Slice text); /* as resp_split_line reads it */
-/* Splits a line as redis-cli does: quotes "..." with \n \r \t \b \a \\ \" \xHH, and '...'. False
- * when quotes are not balanced. */
+void resp_append_quoted(Text *out, Slice text); /* quotes an argument for redis-cli */
+/* Splits a line as redis-cli does: '...', and "..." with \n \r \t \b \a \\ \" \xHH. False for unbalanced quotes. */
 bool resp_split_line(Slice line, Slices *words, Text *scratch, Mem *mem);
 
 /* --- replies, read --- */
@@ -104,10 +104,10 @@ typedef enum RespKind {
     RESP_STATUS,
     RESP_ERROR,
     RESP_INTEGER,
-    RESP_BULK, /* also a verbatim string */
+    RESP_BULK, /* a bulk string or a verbatim string */
     RESP_NULL,
     RESP_ARRAY,
-    RESP_MAP, /* count is pairs; children are 2 * count */
+    RESP_MAP, /* RespValue.count is the number of pairs, so 2 * count elements follow */
     RESP_SET,
     RESP_PUSH,
     RESP_DOUBLE,
@@ -117,23 +117,23 @@ typedef enum RespKind {
 
 typedef struct RespValue {
     RespKind kind;
-    Slice text;      /* STATUS, ERROR, BULK, DOUBLE, BIGNUM */
-    int64_t integer; /* INTEGER, BOOL */
-    uint32_t count;  /* ARRAY, MAP, SET, PUSH */
-    uint32_t next;   /* index of the value after this one and all its children */
+    Slice text;      /* the value of a status, error, bulk string, big number or RESP_DOUBLE */
+    int64_t integer; /* the value of an integer or a boolean */
+    uint32_t count;  /* the elements of an array, set or push; the pairs of a map */
+    uint32_t next;   /* index in RespValues of the value after this one and all its elements */
 } RespValue;
 
-typedef ARRAY_OF(RespValue) RespValues; /* in reading order: an element's children follow it */
+typedef ARRAY_OF(RespValue) RespValues; /* a parsed reply; each aggregate precedes its elements */
 
 #define RESP_DEPTH_MAX 32
 
-/* Reads one whole reply; items [0] is its root. */
+/* Parses one whole reply into *values, of which the first is the outermost. */
 RespStatus resp_read(Slice bytes, RespValues *values, uint32_t *used, Error *err, Mem *mem);
 /* Appends what redis-cli prints on a terminal, with a final newline: OK, (error) ..., (integer) 1, "a", (nil), 1) "a",
  * or 1# "k" => ... */
 void resp_cli_text(const RespValues *values, Text *out);
-/* Like resp_cli_text, for the reply to the command `line`. Like redis-cli, it prints the replies to INFO, CLUSTER NODES
- * and similar commands unquoted. */
+/* Appends what redis-cli prints on a terminal for the reply to the command `line`. The replies to INFO, CLUSTER NODES
+ * and similar commands are printed unquoted. */
 void resp_cli_reply(const char *line, const RespValues *values, Text *out);
 /* Returns whether a script's text contains a redis-cli prompt or a line of CLUSTER NODES. Such a text is displayed
  * verbatim: its lines are not wrapped, and its asterisks, backticks and backslashes are not markup. */

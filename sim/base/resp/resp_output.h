@@ -7,7 +7,7 @@
 
 typedef enum RespOutput { RESP_TO_TERMINAL, RESP_TO_PIPE } RespOutput;
 
-/* Appends the output for the reply to command `line`. Unlike resp_cli_reply, it adds no line feed after INFO etc. */
+/* Appends exactly what redis-cli prints for the reply to `line`; no line feed is added after raw text, as of INFO. */
 void resp_cli_output(Slice line, const RespValues *values, RespOutput output, Text *out);
 
 #endif

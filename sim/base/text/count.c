@@ -1,4 +1,4 @@
-/* count.c -- see count.h. */
+/* count.c -- This file formats a count with thousands separators. */
 #include "sim/base/text/count.h"
 
 #include <inttypes.h>

@@ -1,4 +1,4 @@
-/* duration.c -- see duration.h. */
+/* duration.c -- This file formats durations for users, in the styles of duration.h. */
 #include "sim/base/text/duration.h"
 
 #include <inttypes.h>
@@ -8,7 +8,7 @@ static DurationText decimal(uint64_t scaled, int decimals, const char *unit)
 {
     static const uint64_t powers[] = {1, 10, 100, 1000};
     DurationText text;
-    /* With a precision of 0, printf writes nothing for the value 0. */
+    /* Without decimals, "%.*d" gets the precision 0 and the value 0, for which printf writes nothing. */
     (void)snprintf(text.chars, sizeof(text.chars), "%" PRIu64 "%s%.*d %s",
                    scaled / powers[decimals], decimals > 0 ? "." : "", decimals,
                    (uint16_t)(scaled % powers[decimals]), unit);

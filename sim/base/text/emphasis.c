@@ -1,4 +1,4 @@
-/* emphasis.c -- see emphasis.h. */
+/* emphasis.c -- This file escapes plain text so that narration does not read it as markup (emphasis.h). */
 #include "sim/base/text/emphasis.h"
 
 void emphasis_escape(Slice plain, Text *out)

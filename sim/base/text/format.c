@@ -1,4 +1,4 @@
-/* format.c -- see format.h. */
+/* format.c -- This file is a faster snprintf for common formats, and leaves the others to vsnprintf (format.h). */
 #include "sim/base/text/format.h"
 
 #include "sim/base/assert.h"
@@ -8,10 +8,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#define DIGITS_MAX 20 /* of a uint64_t */
+#define DIGITS_MAX 20 /* decimal digits of the largest uint64_t */
 
-/* The state of the fast path. A function that takes a Formatter returns false to make vsnprintf format the whole
- * text. */
+/* The state of formatting without libc. A function that takes it returns false to leave the whole text to vsnprintf. */
 typedef struct Formatter {
     char *at;
     const char *end; /* the last byte, which is kept for the NUL */

@@ -8,7 +8,7 @@
 #include <stdarg.h>
 #include <stddef.h>
 
-/* Both return the size of the whole text without its NUL, even if only a part fits. `size` is at least 1. */
+/* Like snprintf, returns the size of the whole text without its NUL, even if only a part fits. `size` is at least 1. */
 size_t format_into(char *out, size_t size, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 size_t format_into_v(char *out, size_t size, const char *format, va_list args)

@@ -1,4 +1,4 @@
-/* ip.c -- see ip.h. The libraries cannot call inet_pton and inet_ntop, which belong to the socket interface. */
+/* ip.c -- This file parses and formats IP addresses without inet_pton and inet_ntop, which belong to the socket API. */
 #include "sim/base/text/ip.h"
 
 #include <stdio.h>

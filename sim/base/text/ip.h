@@ -5,8 +5,8 @@
 
 #include "sim/base/slice.h"
 
-#define IP_TEXT_SIZE     96 /* with the NUL */
-#define IP_BUS_TEXT_SIZE 46 /* of the field in a packet of the cluster bus (NET_IP_STR_LEN) */
+#define IP_TEXT_SIZE     96 /* bytes for an IP address or a host name, including the NUL */
+#define IP_BUS_TEXT_SIZE 46 /* bytes of the IP field in a cluster bus packet (NET_IP_STR_LEN) */
 
 typedef struct IpText {
     char chars[IP_TEXT_SIZE];

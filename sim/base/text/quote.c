@@ -1,4 +1,4 @@
-/* quote.c -- see quote.h. */
+/* quote.c -- This file quotes text for Lua, the shell, CSV, JSON and terminals (quote.h). */
 #include "sim/base/text/quote.h"
 
 #include "sim/base/array.h"
@@ -190,7 +190,7 @@ void quote_json_contents(Text *out, Slice text)
     uint32_t at = 0, plain = 0; /* the bytes from `plain` to `at` are copied in one piece */
     while (at < text.size) {
         uint32_t c, size = utf8_decode(text, at, &c);
-        /* A character that looks like an escaped byte is itself escaped byte by byte. */
+        /* These private-use code points stand for invalid bytes, so a real one must be escaped byte by byte. */
         bool is_reserved = c >= QUOTE_JSON_BYTE + 0x80 && c <= QUOTE_JSON_BYTE + 0xFF;
         if (size > 0 && c >= 0x20 && c != '"' && c != '\\' && c != 0x7F && !is_reserved) {
             at += size;

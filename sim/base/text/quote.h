@@ -11,18 +11,18 @@
 
 /* A Lua string literal on one line, with its quotation marks. */
 void quote_lua(Text *out, Slice text);
-/* Like quote_lua, but writes a [[long string]] if the text has several lines and can be written that way. */
+/* Appends a Lua string literal: a [[long string]] if the text has several lines and allows it, else a quoted one. */
 void quote_lua_lines(Text *out, Slice text);
 /* A key in a Lua table constructor: `name` if the text is an identifier, else `["text"]`. */
 void quote_lua_key(Text *out, Slice text);
 
-/* One word of a POSIX shell command; a plain word gets no quotation marks. The text has no NUL. */
+/* Appends one word of a POSIX shell command, quoted only if it is empty or has special characters. It has no NUL. */
 void quote_shell(Text *out, Slice text);
-/* Like quote_shell, but leaves the control character `kept` unescaped, so that the caller can replace it later. */
+/* Quotes one word for a shell, but leaves the control character `kept` unescaped, for the caller to replace later. */
 void quote_shell_keeping(Text *out, Slice text, char kept);
-/* Like quote_shell, for a file name. A leading "-" is protected from being taken for an option. */
+/* Quotes a file name for a shell. A leading "-" gets the prefix "./", so that it is not taken for an option. */
 void quote_shell_path(Text *out, const char *path);
-/* " --set name=value", for a command that repeats a run. */
+/* Appends " --set name=value", quoted for a shell, to a command line that repeats a run. */
 void quote_shell_setting(Text *out, const char *name, const char *value);
 
 /* One field of a CSV record (RFC 4180), safe with comma, semicolon and tab as the separator.
@@ -34,17 +34,16 @@ void quote_csv(Text *out, Slice text);
 #define QUOTE_JSON_BYTE 0xEF00u
 /* A JSON string, with its quotation marks. The result is always valid UTF-8. */
 void quote_json(Text *out, Slice text);
-/* Like quote_json without the quotation marks, for a string that is written in pieces. */
+/* Appends the text escaped for JSON, without quotation marks, for a string that is written in pieces. */
 void quote_json_contents(Text *out, Slice text);
 
 typedef enum TerminalText {
-    TERMINAL_VALUE, /* a key or value: one line, and a backslash is doubled, so it is reversible */
+    TERMINAL_VALUE, /* a key or value: on one line, with backslashes doubled to stay unambiguous */
     TERMINAL_LINE,  /* a name or a message, on one line; also safe in a Lua comment after "-- " */
-    TERMINAL_LINES, /* a text whose line feeds and tabs stay */
+    TERMINAL_LINES, /* a text of several lines, whose line feeds and tabs are not escaped */
 } TerminalText;
 
-/* Text for a terminal: control characters, bidirectional overrides and invalid UTF-8 become \n or
- * \xNN. */
+/* Appends text for a terminal: control characters, bidirectional overrides and invalid UTF-8 become \n or \xNN. */
 void quote_terminal(Text *out, Slice text, TerminalText kind);
 
 #endif

@@ -1,4 +1,4 @@
-/* redact.c -- see redact.h. */
+/* redact.c -- This file finds passwords in requests, messages and shell commands, and replaces them (redact.h). */
 #include "sim/base/text/redact.h"
 
 #include "sim/base/text/redact_typed.h"
@@ -8,8 +8,8 @@
 #define NAME       SCAN_ALNUM "_.-"
 #define BLANKS     " \t\r"
 #define QUOTES     "'\""
-#define SEPARATORS ";|&\n" /* of shell commands */
-#define LOOKBACK   32u     /* words before an argument in which its Redis command may begin */
+#define SEPARATORS ";|&\n" /* the characters that end a shell command */
+#define LOOKBACK   32u     /* how many words before an argument its Redis command is searched */
 
 static Slice part(Slice text, uint32_t from, uint32_t to)
 {
@@ -96,7 +96,7 @@ static bool takes_secret(Slice word)
     if (scan_over(word, 0, NAME) < word.size) return false;
     if (scan_at(word, 0, "-"))
         return slice_equal(word, slice_of("-a")) || redact_is_secret_name(word);
-    /* The word may be a directive. A bare "auth" or "pass" is more often the name of a test or a make target. */
+    /* A directive such as requirepass precedes a secret. A bare "auth" or "pass" is more often a name of a test. */
     return redact_is_secret_name(word) && scan_over(word, 0, SCAN_LOWER) == word.size &&
            !slice_is(word, "auth") && !slice_is(word, "pass");
 }
@@ -126,7 +126,7 @@ typedef struct Scanner {
     bool is_script;
     uint32_t at;
     char quote;   /* the quotation mark that is open at `at`, or NUL */
-    Slices words; /* of the current shell command */
+    Slices words; /* the words of the current shell command so far */
 } Scanner;
 
 /* The end of the shell word at the cursor, or of the quotation that encloses the cursor. */
@@ -145,7 +145,7 @@ static uint32_t value_end(const Scanner *scanner, const char *stops)
     return text.size;
 }
 
-/* Returns whether a secret's NAME= precedes the cursor. In a script, NAME = "..." and "NAME": "..." count too. */
+/* Returns whether the cursor follows NAME=, where NAME suggests a secret. In scripts also NAME = "x" or "NAME": "x". */
 static bool follows_secret_name(const Scanner *scanner)
 {
     Slice text = scanner->text;
@@ -168,8 +168,7 @@ static uint32_t userinfo_end(Slice text, uint32_t from)
     return end;
 }
 
-/* If a word begins at the cursor, adds it to scanner->words. Returns its end if it is a secret, otherwise the
- * cursor. */
+/* Adds a word that begins at scanner->at to scanner->words. Returns its end if it is a secret, else scanner->at. */
 static uint32_t take_word(Scanner *scanner)
 {
     Slice text = scanner->text;
@@ -187,18 +186,18 @@ static uint32_t take_word(Scanner *scanner)
     return is_secret ? value_end(scanner, BLANKS SEPARATORS) : at;
 }
 
-/* The end of the secret that begins at the cursor; the cursor if none does. */
+/* Returns the end of the secret that begins at scanner->at, or scanner->at if none begins there. */
 static uint32_t secret_end(Scanner *scanner)
 {
     Slice text = scanner->text, before = part(text, 0, scanner->at);
     if (ends_with(before, "://")) return userinfo_end(text, scanner->at);
     if (follows_secret_name(scanner)) {
         const char *stops = scanner->is_script ? BLANKS SEPARATORS : BLANKS "\n";
-        scanner->words.count = 0; /* so that the name does not mark the next word as a secret too */
+        scanner->words.count = 0; /* else PASSWORD=x would also make the next word a secret */
         return value_end(scanner, scanner->quote ? "" : stops);
     }
     if (scanner->is_script) return take_word(scanner);
-    /* Two error replies of Redis repeat arguments. */
+    /* Redis quotes arguments, which may be passwords, in its errors for an unknown command and for a bad ACL rule. */
     if (ends_with(before, "with args beginning with: ")) return text.size;
     if (!ends_with(before, "setuser modifier '")) return scanner->at;
     uint32_t end = value_end(scanner, "");
@@ -243,7 +242,7 @@ void redact_argument(Text *out, const Slice *argv, uint32_t at)
         text_append(out, REDACTED);
         return;
     }
-    /* Except after `sh -c`, the value of NAME= or --set=NAME= is the whole rest, with any blanks. */
+    /* In an argument like PASSWORD=a b, the secret is the whole rest. But the argument after `sh -c` is a script. */
     bool is_script = at > 0 && scan_over(argv[at - 1], 0, "-") == 1 && ends_with(argv[at - 1], "c");
     for (uint32_t end = scan_over(word, 0, NAME); !is_script && scan_at(word, end, "=");
          end = scan_over(word, end + 1, NAME)) {

@@ -15,10 +15,10 @@ bool redact_is_secret_name(Slice name);
 /* Whether MONITOR and SLOWLOG hide argv[at] of a request: passwords, user names and ACL rules.
  * Redis: redactClientCommandArgument(). */
 bool redact_is_sensitive(const Slice *argv, uint32_t at);
-/* Whether argv[at] is a sensitive argument (see redact_is_sensitive) with which a client could log in. */
+/* Whether argv[at] of a request is an argument that MONITOR hides and with which a client could log in. */
 bool redact_is_credential(const Slice *argv, uint32_t at);
 
-/* Each of these appends its input, with REDACTED in place of every secret. */
+/* The functions below append their input to *out, with the text REDACTED in place of every secret. */
 
 /* Redacts a Redis request on one line. Returns whether it contained a credential. */
 bool redact_request(Text *out, Slice line);

@@ -22,14 +22,14 @@ static inline bool scan_at(Slice text, uint32_t at, const char *set)
     return at < text.size && scan_is_in(text.chars[at], set);
 }
 
-/* The index of the first character from `at` on that is not in the set, or the size. */
+/* Returns the index of the first character from `at` on that is not in the set, or text.size if there is none. */
 static inline uint32_t scan_over(Slice text, uint32_t at, const char *set)
 {
     while (scan_at(text, at, set)) at++;
     return at;
 }
 
-/* The index of the first character from `at` on that is in the set, or the size. */
+/* Returns the index of the first character from `at` on that is in the set, or text.size if there is none. */
 static inline uint32_t scan_until(Slice text, uint32_t at, const char *set)
 {
     while (at < text.size && !scan_is_in(text.chars[at], set)) at++;
@@ -59,7 +59,7 @@ static inline bool scan_ends(Slice text, const char *end)
     return text.size >= size && memcmp(text.chars + text.size - size, end, size) == 0;
 }
 
-/* The index of the first occurrence of `part` from `at` on, or the size. */
+/* Returns the index of the first occurrence of `part` from `at` on, or text.size if there is none. */
 static inline uint32_t scan_find(Slice text, uint32_t at, const char *part)
 {
     while (at < text.size && (text.chars[at] != *part || !scan_starts(scan_from(text, at), part)))

@@ -10,8 +10,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* A NUL-terminated text that grows. All zero is empty (chars is NULL until the first append: use
- * text_chars). */
+/* A growable, NUL-terminated string. All zero is empty; `chars` is then NULL, so read it with text_chars. */
 typedef struct Text {
     char *chars;
     uint32_t size; /* without the NUL */
@@ -39,13 +38,11 @@ static inline void text_clear(Text *text)
     if (text->chars) text->chars[0] = '\0';
 }
 
-/* Parses a duration: "5s", "500ms", "1.5s", "250us", "10ns", "2min" or "1h". Otherwise it returns false, and *err names
- * the allowed forms. */
+/* Parses a duration: "5s", "500ms", "1.5s", "250us", "10ns", "2min" or "1h". Else returns false and sets *err. */
 bool text_parse_span(const char *chars, SimSpan *span, Error *err);
-/* Reads a moment of a run, for all options that take one: seconds ("12.5"), a duration as above, or
- * "end" (SIM_TIME_MAX). */
+/* Parses an option's moment of a run: seconds ("12.5"), a duration ("500ms"), or "end" (SIM_TIME_MAX). */
 bool text_parse_time(const char *chars, SimTime *time, Error *err);
-/* Writes a span for people: "5 s", "612 ms", "1.234 s", "250 us". */
+/* Appends a duration for users: "5 s", "612 ms", "1.234 s", "250 us". */
 void text_append_span(Text *text, SimSpan span);
 /* Writes a point of time as seconds with three decimals: "19.460". */
 void text_append_time(Text *text, SimTime time);

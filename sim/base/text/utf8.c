@@ -1,9 +1,10 @@
-/* utf8.c -- see utf8.h. */
+/* utf8.c -- This file decodes and measures UTF-8, as strictly as RFC 3629 requires (utf8.h). */
 #include "sim/base/text/utf8.h"
 
 uint32_t utf8_decode(Slice text, uint32_t at, uint32_t *code_point)
 {
-    static const uint32_t smallest[] = {0, 0, 0x80, 0x800, 0x10000}; /* by size */
+    /* By length in bytes: the least code point whose encoding is not overlong. */
+    static const uint32_t smallest[] = {0, 0, 0x80, 0x800, 0x10000};
     const unsigned char *bytes = (const unsigned char *)text.chars + at;
     *code_point = bytes[0];
     if (bytes[0] < 0x80) return 1;

@@ -1,4 +1,4 @@
-/* word_fold.c -- see word_fold.h. */
+/* word_fold.c -- This file reduces a text to its lower-case words, so that answers can be compared (word_fold.h). */
 #include "sim/base/text/word_fold.h"
 
 #include "sim/base/text/utf8.h"

@@ -22,7 +22,7 @@ typedef struct AdminResolver {
     NodeId (*listener)(void *state, AddrId addr);
     /* Moves the process of this host to another client port. Returns ADDR_NONE if that port is in use. */
     AddrId (*listen)(void *state, HostId host, uint16_t port);
-    /* Sets the labels that this host's process announces: LABEL_COUNT values of directives (labels.h). */
+    /* Sets what the host's process announces about itself, such as its host name and zone: one value for each Label. */
     void (*set_labels)(void *state, HostId host, const Slice *values);
     /* Returns all addresses, by AddrId. A call of `resolve` may move the array. */
     const AddrState *(*table)(void *state);
@@ -36,7 +36,7 @@ bool admin_cluster_command(Node *self, uint32_t argc, const Slice *argv,
                            const AdminResolver *resolver, const AddrState *addrs, Reply *reply,
                            NodeEnv *env);
 
-/* Checks a SETSLOT before it is replicated (§13.5). Writes an error reply and returns false if it is refused. */
+/* Checks a CLUSTER SETSLOT before it is replicated (§13.5). If it is refused, writes an error and returns false. */
 bool admin_setslot_allows(Node *self, uint32_t argc, const Slice *argv, Reply *reply, NodeEnv *env,
                           uint64_t *timeout_ms);
 /* Executes, on a replica, a CLUSTER SETSLOT that its primary has replicated. */
@@ -44,7 +44,7 @@ void admin_setslot_obey(Node *self, uint32_t argc, const Slice *argv, Reply *rep
 /* A replica carries out the CLUSTER FAILOVER that its primary sends at shutdown (§13.8). */
 void admin_failover_obey(Node *self, uint32_t argc, const Slice *argv, Reply *reply, NodeEnv *env);
 
-/* DEBUG CLUSTERLINK KILL to|from|all id: closes the node's links with another one. */
+/* Executes DEBUG CLUSTERLINK KILL to|from|all <id>, which closes this node's bus links with the node <id>. */
 void admin_debug_clusterlink(Node *self, Slice direction, Slice id, Reply *reply, NodeEnv *env);
 
 #endif

@@ -16,26 +16,26 @@ typedef struct AdminCall {
     bool obeys; /* the command was sent by this node's primary */
 } AdminCall;
 
-/* These write the replies that resp.h lacks. An error gets the prefix "ERR". */
+/* Writes an error reply with the prefix "ERR". */
 void admin_error(AdminCall *call, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void admin_ok(AdminCall *call);
-void admin_arity(AdminCall *call);      /* wrong number of arguments */
-void admin_wrong_form(AdminCall *call); /* "... Try CLUSTER HELP." */
+void admin_arity(AdminCall *call);      /* replies "wrong number of arguments" */
+void admin_wrong_form(AdminCall *call); /* replies "unknown subcommand ... Try CLUSTER HELP." */
 
 /* Parses a slot number. Writes an error reply and returns false if the argument is not one. */
 bool admin_read_slot(AdminCall *call, Slice argument, uint32_t *slot);
-/* Returns the record with this 40-digit ID, or PEER_NONE. A handshake is found by its temporary ID. */
+/* Finds the peer with this 40-digit ID, or a handshake by its temporary ID. Returns PEER_NONE if there is none. */
 PeerRef admin_find(const AdminCall *call, Slice id);
-/* Like admin_find, but excludes handshakes. Replies "Unknown node" and returns false if there is no such node. */
+/* Finds the known node with this ID. For an unknown ID or a handshake, replies "Unknown node" and returns false. */
 bool admin_find_node(AdminCall *call, Slice id, NodeId *node);
 
 /* Returns the IP that replies show for a node; "" for this node itself until it has learned its own IP. */
 IpText admin_ip(const AdminCall *call, NodeId node);
 uint16_t admin_port(const AdminCall *call,
-                    NodeId node); /* for the kind of connection that the client has */
-/* Returns 0 if the node has no such port. */
+                    NodeId node); /* the node's TLS or plain port, as this client uses */
+/* Returns the node's TLS port if `is_tls`, else its plain port; 0 if it has no such port. */
 uint16_t admin_port_of_kind(const AdminCall *call, NodeId node, bool is_tls);
-/* Returns the replication offset of a node. This node's own offset comes from NodeFacts, not from its record. */
+/* Returns a node's replication offset from the peer table or, for this node itself, from its replication state. */
 uint64_t admin_offset(const AdminCall *call, NodeId node);
 
 /* The subcommands, grouped by the file that implements them. */

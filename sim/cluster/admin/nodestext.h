@@ -8,19 +8,19 @@
 
 #include "sim/cluster/node.h"
 
-/* The values of one line of CLUSTER NODES (§11.4), except for open slots. The caller fills them in from any kind of
- * record: a Peer, a Belief of the trace, or a DiskPeer. */
+/* The values of one line of CLUSTER NODES (§11.4), except for migrating and importing slots. The caller takes them
+ * from a node's table (Peer), from the trace (Belief), or from nodes.conf (DiskPeer). */
 typedef struct NodesLine {
-    const char *id;           /* NODE_ID_SIZE digits */
-    AddrState addr;           /* ip 0: unknown, printed as nothing */
-    const char *host_name;    /* NULL: none */
+    const char *id;           /* the node ID: NODE_ID_SIZE hex digits */
+    AddrState addr;           /* an IP of 0 is unknown, and is left out of the line */
+    const char *host_name;    /* the announced host name, or NULL */
     const char *shard_id;     /* only for nodes.conf of versions with shard IDs; otherwise NULL */
-    const LabelTable *labels; /* the labels of `node`, used only with a shard ID; may be NULL */
+    const LabelTable *labels; /* announced zone etc.; used only with shard_id; may be NULL */
     NodeId node;
-    bool is_tls;               /* addr.port is the TLS port; used only with a shard ID */
-    uint16_t flags;            /* FLAG_* */
-    const char *primary_id;    /* NULL: "-" */
-    uint64_t ping_ms, pong_ms; /* Unix time; 0 never */
+    bool is_tls;               /* addr.port is the TLS port; matters only if shard_id is set */
+    uint16_t flags;            /* FLAG_* bits, such as myself, master and fail */
+    const char *primary_id;    /* the ID of a replica's primary; NULL is printed as "-" */
+    uint64_t ping_ms, pong_ms; /* last ping sent and pong received, in Unix time; 0 for none */
     uint64_t epoch;            /* the config epoch; for a replica, that of its primary */
     bool connected;
     const uint64_t *slots;
@@ -29,14 +29,14 @@ typedef struct NodesLine {
 void nodestext_line(const NodesLine *line, Text *out);
 /* Appends the flags as text, such as "myself,master", or "noflags" if there are none. */
 void nodestext_flags(uint16_t flags, Text *out);
-IpText nodestext_ip(const AddrState *addr); /* empty if it is unknown */
-/* Appends the line of one record, without a line end. The line of `myself` includes the open slots. */
+IpText nodestext_ip(const AddrState *addr); /* the IP as text; empty if it is unknown */
+/* Appends a peer's line of CLUSTER NODES, without a line end. Only `myself` lists migrating and importing slots. */
 void nodestext_peer(Node *self, PeerRef ref, const NodeEnv *env, const AddrState *addrs,
                     uint64_t unix_base_ms, Text *out);
 /* Converts a time of the node clock to Unix time; 0 stays 0. */
 uint64_t nodestext_unix_ms(NodeMs ms, uint64_t unix_base_ms);
 
-/* Appends the reply to CLUSTER NODES, with the records in the order of their creation. `addrs` is indexed by AddrId. */
+/* Appends the reply to CLUSTER NODES, with the peers in the order in which they were added. `addrs` is by AddrId. */
 void nodestext_nodes(Node *self, const NodeEnv *env, const AddrState *addrs, uint64_t unix_base_ms,
                      Text *out);
 /* Appends the reply to CLUSTER INFO (§11.3). Its lines end in CRLF. */

@@ -15,7 +15,7 @@
 #include "sim/cluster/cron.h"
 
 #define HANDSHAKE_TIMEOUT_MIN_MS 1000
-#define RANDOM_PING_TICKS        10 /* one random ping each second */
+#define RANDOM_PING_TICKS        10 /* clusterCron pings a random node every tenth tick */
 
 static inline NodeMs cron_handshake_timeout_ms(const Node *self)
 {
@@ -44,10 +44,10 @@ static inline bool cron_is_failover_replica(const Node *self, PeerRef ref)
            self->election.mf_replica == ref;
 }
 
-/* Fills Derived.looks with the records that this tick must examine, in the order of Node.known. */
+/* Fills Derived.looks with the peers that this clusterCron tick must examine, in the order of Node.known. */
 void cron_list_looks(Node *self, NodeEnv *env);
 
-/* Called at the end of a tick: computes how long the following ticks will be idle. */
+/* Called at the end of a clusterCron tick: computes how many of the following ticks will have nothing to do. */
 void cron_look_forward(Node *self, NodeEnv *env);
 
 /* Returns true if this tick can skip the replica's election and migration steps: the last tick had nothing to decide

@@ -13,14 +13,14 @@
 #include "sim/cluster/table/sample.h"
 
 #define FLAGS_FAILING (FLAG_FAIL | FLAG_PFAIL)
-#define PASS_MAX      256 /* entries in one pass, so that an index fits into a byte */
+#define PASS_MAX      256 /* gossip entries filtered at a time, so that an index fits into a byte */
 
 typedef struct Reading {
     const Section *section;
-    Section without_reports; /* for gossip_take_entry */
+    Section without_reports; /* a copy of *section that leaves the failure reports alone */
     uint16_t quorum;
     uint16_t unreported_flags; /* a node with one of these flags gets no failure report */
-    /* A failing node with one of these traits may have changed its address. */
+    /* If a failing node has one of these bits in Derived.traits, gossip may bring a new address for it. */
     uint16_t address_traits;
     ReportBatch batch;
 } Reading;
@@ -32,11 +32,11 @@ typedef struct Tables {
     const uint16_t *traits, *column_of;
     const uint64_t *held;
     uint32_t address_traits;
-    uint32_t second_end; /* pong times from this second on are ignored; at most HEARD_PINGED */
+    uint32_t second_end; /* gossiped pong times from this second on are ignored */
 } Tables;
 
-/* Stores the pong time of an entry. Returns 0 if an entry about a healthy node needs no further work. A time before
- * Derived.heard_base_s wraps around to a large value, and is ignored. */
+/* Stores the pong time of a gossip entry. Returns 0 if the entry, provided that it calls the node healthy, needs no
+ * further work. A time before Derived.heard_base_s wraps around to a large value, and is ignored. */
 static inline uint32_t take_second(const Tables *tables, uint32_t node, uint32_t second)
 {
     _Static_assert(HEARD_CLOSED == UINT16_MAX && REPORT_COLUMN_NONE == UINT16_MAX, "all bits");
@@ -59,14 +59,15 @@ static uint32_t select_brief(Tables tables, const BriefEntry *entries, uint32_t 
     return count;
 }
 
-/* Like select_brief, for full entries. Entries that have one of `flags` are selected, too. */
+/* Stores the pong times of gossip entries in the full format, and lists in `selected` those that need further work,
+ * including all that have one of `flags`. Returns their number. */
 static uint32_t select_whole(Tables tables, const GossipEntry *entries, uint32_t size,
                              uint32_t base_s, uint32_t flags, uint8_t *selected)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < size; i++) {
         uint32_t failing = entries[i].flags & FLAGS_FAILING;
-        /* A failing entry gets a time that is out of range, and so is ignored. */
+        /* An entry flagged FAIL or PFAIL gets a pong time that is out of range, so that it is not stored. */
         uint32_t second = (entries[i].pong_s - base_s) | failing << 16;
         selected[count] = (uint8_t)i;
         count += (take_second(&tables, entries[i].node, second) | (failing & flags)) != 0;
@@ -74,7 +75,7 @@ static uint32_t select_whole(Tables tables, const GossipEntry *entries, uint32_t
     return count;
 }
 
-/* Fills `selected` with indexes relative to the entry `first`, and returns their number. */
+/* Lists the gossip entries that need more than a pong time stored, as offsets from `first`. Returns their number. */
 static uint32_t select_entries(Node *self, const Msg *msg, uint32_t first, const Reading *reading,
                                uint8_t *selected)
 {
@@ -124,7 +125,7 @@ static inline void take_failing(Node *self, const GossipEntry *entry, Reading *r
         failure_mark_if_needed(self, node, env);
 }
 
-/* An entry calls a suspected node healthy. Returns true if it may add the node, or update its pong time or address. */
+/* For gossip that calls a suspected node healthy: returns true if that may add it, or update its pong or address. */
 static bool may_refresh(const Node *self, NodeId node, const Reading *reading)
 {
     uint16_t traits = self->derived.traits[node];
@@ -156,7 +157,7 @@ static void begin(const Node *self, const Section *section, Reading *reading, co
     reading->without_reports.counts = false;
     reading->quorum = clusterstate_quorum(self);
     reading->unreported_flags = rule_on(env->rules, RULE_FAILED_UNREPORTED) ? FLAG_FAIL : 0;
-    /* A record with a link has an address. If neither node has an AddrRow, both use the directory's address. */
+    /* Unless a side has its own table of addresses (AddrRow), gossip can give an address only to an unlinked peer. */
     reading->address_traits =
         section->addr_row || self->derived.addr_row ? TRAIT_KNOWN : TRAIT_NO_LINK;
     failure_batch_begin(

@@ -23,17 +23,17 @@
 
 /* The values that apply to all entries of one gossip section. */
 typedef struct Section {
-    NodeId sender; /* NODE_NONE: not in the table */
-    bool reports;  /* the sender may report failures, which requires a primary (§5.2) */
-    /* The entries can withdraw the sender's reports, and trigger a count of the reports. */
+    NodeId sender; /* the node that sent the gossip; NODE_NONE if the receiver does not know it */
+    bool reports;  /* the sender's failure reports are accepted, since it is a primary (§5.2) */
+    /* The entries can withdraw the sender's failure reports, and make the receiver check the quorum for FAIL. */
     bool counts;
-    bool introduces;    /* unknown nodes in it are added to the table (§4.4) */
-    NodeMs pong_max;    /* later pong times are ignored; 0 if the rule is off and all are ignored */
-    int32_t second_max; /* pong_max in the units of Derived.heard, for the fast paths */
-    const AddrRow *addr_row; /* Msg.addr_row */
+    bool introduces;         /* the receiver adds unknown nodes that the gossip names (§4.4) */
+    NodeMs pong_max;         /* gossiped pong times after this are ignored; 0 to ignore all */
+    int32_t second_max;      /* pong_max in seconds since Derived.heard_base_s */
+    const AddrRow *addr_row; /* the sender's addresses of all nodes; NULL if the usual ones */
 } Section;
 
-/* Processes one entry by the full rules. */
+/* Processes one gossip entry by the rules of the protocol, without any fast path. */
 void gossip_take_entry(Node *self, const GossipEntry *entry, const Section *section, NodeEnv *env);
 
 static inline GossipEntry gossip_about(const Node *self, NodeId node)
@@ -45,26 +45,27 @@ static inline GossipEntry gossip_about(const Node *self, NodeId node)
     };
 }
 
-#define GOSSIP_TRIES 3 /* random draws allowed for each wanted entry */
+#define GOSSIP_TRIES 3 /* random draws of a peer allowed for each wanted gossip entry */
 
-/* Returns a value that no element of out->stamps has, and grows that array to `count` identities. A section marks the
- * nodes that it names with this value. */
+/* Returns a new value with which one gossip section marks in out->stamps the nodes that it names, so that it names none
+ * twice. Grows that array to `count` nodes. */
 uint8_t gossip_stamp(EffectList *out, uint32_t count);
 
 /* --- the fast paths --- */
 
-/* gossip_fill_quickly writes the random entries of a section (§3.5 step 2) and returns their number. It returns
- * GOSSIP_LONG_WAY if it has done nothing; the caller must then apply the full rules. */
+/* gossip_fill_quickly writes the random entries of a gossip section (§3.5 step 2) and returns their number. It returns
+ * this value if it has done nothing; the caller must then write them without the fast path. */
 #define GOSSIP_LONG_WAY UINT32_MAX
 uint32_t gossip_fill_quickly(Node *self, Msg *msg, uint32_t wanted, NodeId receiver, NodeEnv *env);
-/* Writes the entries about these nodes, in the brief form if possible. */
+/* Writes the gossip entries about `nodes` into msg, if possible in the brief form: only the node and its pong time. */
 void gossip_write(const Node *self, Msg *msg, const NodeId *nodes, uint32_t count,
                   const NodeEnv *env);
-/* Appends the PFAIL records (§3.5 step 3), at most `wanted`, to the `count` entries so far. Returns their number. */
+/* Adds gossip about at most `wanted` PFAIL peers (§3.5 step 3) after the first `count` entries. Returns how many. */
 uint32_t gossip_add_pfails(Node *self, Msg *msg, uint32_t count, uint32_t wanted,
                            const NodeEnv *env);
 
-#define GOSSIP_SHARED_MIN 8 /* fewer PFAIL entries are copied, since they fit into a cache line */
+/* From this many PFAIL entries on, messages share them. Fewer fit into a cache line, and are copied. */
+#define GOSSIP_SHARED_MIN 8
 
 /* Returns true if this many PFAIL entries are shared between messages, instead of being copied into each. */
 static inline bool gossip_shares(uint32_t pfails, const NodeEnv *env)
@@ -72,15 +73,15 @@ static inline bool gossip_shares(uint32_t pfails, const NodeEnv *env)
     return pfails >= GOSSIP_SHARED_MIN && !env->long_way;
 }
 
-/* Returns false if it is certain that the section withdraws no report. */
+/* Returns false if it is certain that this gossip section withdraws none of its sender's failure reports. */
 static inline bool gossip_may_withdraw(const Node *self, const Section *section)
 {
     return section->counts && failure_may_have_reported(self, section->sender);
 }
 
 void gossip_take_quickly(Node *self, const Msg *msg, Section *section, NodeEnv *env);
-/* Processes the entries from `first` on (gossip_batch.c). Requires a trace level below 2 and
- * failure_batch_is_possible. */
+/* Processes a message's gossip entries from index `first` on, and changes the sender's failure reports in one batch.
+ * Requires a trace level below 2, and that failure_batch_is_possible returns true. */
 void gossip_take_batch(Node *self, const Msg *msg, uint32_t first, const Section *section,
                        NodeEnv *env);
 

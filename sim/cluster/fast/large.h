@@ -9,7 +9,7 @@
 
 #include "sim/cluster/node.h"
 
-#define LARGE_CLUSTER 512 /* a cluster is large if a node has more records than this */
+#define LARGE_CLUSTER 512 /* a cluster is large if a node's peer table has more entries than this */
 
 static inline bool node_is_in_large_cluster(const Node *self)
 {

@@ -1,4 +1,4 @@
-/* message_pack.c -- see message_pack.h. */
+/* message_pack.c -- This file packs and unpacks bus messages that wait long, to save memory (message_pack.h). */
 #include "sim/cluster/fast/message_pack.h"
 
 #include <stddef.h>
@@ -6,12 +6,12 @@
 
 #define WORD_SIZE    sizeof(uint32_t)
 #define HEADER_WORDS (sizeof(Msg) / WORD_SIZE)
-/* The flags that a node with an address can have after its handshake. */
+/* The node flags that a packed gossip entry can hold: all that a node with an address can have after its handshake. */
 #define PACKED_FLAGS 0x0F0Fu
 
 _Static_assert(HEADER_WORDS <= 56 && sizeof(Msg) % WORD_SIZE == 0, "a bit for each word");
 
-/* Returns an entry that the message itself stores. A brief entry is returned without flags. */
+/* Returns a gossip entry that is stored in the message, not shared with others. One in brief form gets no flags. */
 static inline GossipEntry own_entry(const Msg *msg, uint32_t index)
 {
     if (!msg->flag_row) return msg->gossip[index];
@@ -19,7 +19,7 @@ static inline GossipEntry own_entry(const Msg *msg, uint32_t index)
                          .pong_s = msg->base_s + msg->brief[index].second};
 }
 
-/* Writes the nonzero words of the header, and returns a pointer past the last one. */
+/* Writes the nonzero 32-bit words of the Msg struct to packed->bytes, and returns a pointer past the last one. */
 static uint8_t *pack_header(Msg header, uint32_t base_s, PackedMsg *packed)
 {
     uint8_t *at = packed->bytes;

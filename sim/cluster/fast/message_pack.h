@@ -9,16 +9,16 @@
 
 #define PACKED_ENTRIES_MAX 1024
 
-/* Only the first bytes of this struct, as many as msg_pack returns, need to be stored. */
+/* A bus message in compact form. Only its first bytes, as many as msg_pack returns, need to be stored. */
 typedef struct PackedMsg {
     uint64_t header_words : 56; /* bit i is set if the i-th 32-bit word of the Msg is not 0 */
     uint64_t node_bits : 8;
-    /* First the nonzero words of the Msg. Then 16 bits for each entry: the node in the low bits, and above it the pong
-     * time in seconds after Msg.base_s. Then, unless the section is brief, a byte of flags for each entry. */
+    /* First the nonzero words of the Msg. Then 16 bits for each gossip entry: the node in the low bits, and above it
+     * the pong time in seconds after Msg.base_s. Then a byte of flags for each entry, if the entries have flags. */
     uint8_t bytes[sizeof(Msg) + 3 * PACKED_ENTRIES_MAX];
 } PackedMsg;
 
-/* Packs a message and returns the size, or 0 if its entries do not fit. *packed takes over its rows and payload. */
+/* Packs a message and returns the size, or 0 if its gossip does not fit. *packed takes over what msg references. */
 size_t msg_pack(const Msg *msg, PackedMsg *packed);
 /* Restores a message. `entries` is the storage for its gossip entries, and becomes Msg.gossip. */
 void msg_unpack(const PackedMsg *packed, Msg *msg, GossipEntry *entries);

@@ -1,4 +1,4 @@
-/* redial.c -- see redial.h. */
+/* redial.c -- This file speeds up the repeated attempts to connect to crashed nodes (redial.h). */
 #include "sim/cluster/fast/redial.h"
 
 #include "sim/cluster/cron.h"
@@ -7,8 +7,7 @@
 
 #include <string.h>
 
-/* Returns the index in Derived.redials at which the node's entry is or belongs. The list has the order of
- * Node.known. */
+/* Returns the index at which `node` is or belongs in Derived.redials, which has the order of Node.known. */
 static uint32_t place_of(const Node *self, NodeId node)
 {
     uint32_t at, order = self->peers[node].order;
@@ -16,13 +15,13 @@ static uint32_t place_of(const Node *self, NodeId node)
     return at;
 }
 
-/* Returns true if step 2 of a tick (§3.6) would do nothing for this record but open its link. */
+/* Returns true if step 2 of clusterCron (§3.6) would do nothing for this peer but open its link. */
 static bool may_park(const Node *self, NodeId node)
 {
     const Peer *peer = &self->peers[node];
     if (peer->flags & FLAG_NOADDR || peer->addr == ADDR_NONE) return false;
     if (self->in_links[node] != LINK_NONE) return false;
-    /* meet_again has already noted the missing link. */
+    /* If the node tracks since when a peer has no link to it, to repeat its MEET, that time must be set already. */
     return node >= self->unlinked_size || self->unlinked_ms[node] != 0;
 }
 

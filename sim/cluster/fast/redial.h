@@ -19,14 +19,14 @@ static inline LinkId redial_placeholder(NodeId node)
     return LINK_PLACEHOLDER | (LinkId)node << 1;
 }
 
-/* Handles a refusal that the world has predicted for this record's link: drops the link, and parks the record if
- * possible. */
+/* Handles a connect to `node` that is certain to be refused: drops the link and, if possible, moves ("parks") the peer
+ * to Derived.redials, from which further attempts are cheap. */
 void redial_on_refusal(Node *self, NodeId node, NodeEnv *env);
-/* Opens the link of a parked record, as link_open does for other records. */
+/* Attempts another connect to a peer in Derived.redials, without touching its entry in the peer table. */
 void redial_open(Node *self, Redial *redial, NodeEnv *env);
-/* Brings a parked record up to date, and removes it from Derived.redials. Does nothing if it is not parked. */
+/* If the peer is in Derived.redials, removes it from there and copies its link state back to the peer table. */
 void redial_unpark(Node *self, PeerRef ref);
-/* Adjusts Derived.redials after the record at index `order` was removed from Node.known. */
+/* Renumbers the peers in Derived.redials after the entry at index `order` was removed from Node.known. */
 void redial_shift(Node *self, uint32_t order);
 
 #endif

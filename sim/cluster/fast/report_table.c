@@ -12,7 +12,7 @@
 
 #include <string.h>
 
-#define REPORT_VALIDITY_MULT 2 /* CLUSTER_FAIL_REPORT_VALIDITY_MULT */
+#define REPORT_VALIDITY_MULT 2 /* a failure report expires after this many node timeouts */
 
 /* --- memory --- */
 
@@ -48,7 +48,7 @@ void failure_deinit(Node *self, Mem *mem)
     *table = (ReportTable){0};
 }
 
-/* Assigns the first free column to `peer`. The search begins at `at`, because all earlier columns are in use. */
+/* Gives `peer` the first free column of the table of failure reports. All columns before `at` are in use. */
 static uint16_t take_column(Node *self, NodeId peer, uint16_t at, NodeEnv *env)
 {
     ReportTable *table = &self->report_table;
@@ -60,7 +60,7 @@ static uint16_t take_column(Node *self, NodeId peer, uint16_t at, NodeEnv *env)
     }
     table->columns.items[at] = (ReportColumn){.peer = peer, .oldest_ms = env->now_ms};
     table->column_of[peer] = at;
-    peer_refresh(self, peer); /* gossip about this peer now needs the full rules */
+    peer_refresh(self, peer); /* gossip about a reported peer cannot take the fast path */
     return at;
 }
 
@@ -76,14 +76,14 @@ static NodeMs time_of(const ReportTable *table, uint32_t column, uint32_t report
 
 /* --- adding and removing --- */
 
-/* Valkey dates a report to the next whole second, and drops it exactly two node timeouts after that. */
+/* Returns the time for a new failure report. Valkey rounds it up to a whole second, which delays the expiry. */
 static NodeMs report_time(const NodeEnv *env)
 {
     return rule_on(env->rules, RULE_REPORTS_ROUNDED) ? env->now_ms / 1000 * 1000 + 999
                                                      : env->now_ms;
 }
 
-/* Returns the column for a new report about `peer`, and assigns one if necessary. */
+/* Returns the table column that holds the failure reports about `peer`, and assigns one if it has none. */
 static inline uint16_t column_for(Node *self, NodeId peer, uint16_t *used_before, NodeEnv *env)
 {
     ReportTable *table = &self->report_table;
@@ -103,7 +103,7 @@ static inline void count_added(Node *self, uint32_t column, Report report, NodeE
     report_notes_add(self, true, report, env);
 }
 
-/* Counts and records the removal of a report. Frees the column if the report was its last. */
+/* Counts and traces the removal of a failure report. Frees the peer's column if no report about it is left. */
 static inline void count_removed(Node *self, uint32_t column, uint32_t reporter, NodeEnv *env)
 {
     ReportTable *table = &self->report_table;
@@ -177,10 +177,10 @@ static void expire_tile(Node *self, uint32_t first_column, uint32_t reporter, No
     }
 }
 
-#define ROW_BLOCK 16 /* Node.capacity is a multiple of this */
+#define ROW_BLOCK 16 /* reporters whose oldest reports are checked at once; divides Node.capacity */
 
-/* Returns the least nonzero time, or 0. Subtracting 1 turns 0 into the largest value, so the loop needs no branch and
- * can be vectorized. */
+/* Returns the least nonzero time among ROW_BLOCK times, or 0. Subtracting 1 turns 0 into the largest value, so the loop
+ * needs no branch and can be vectorized. */
 static NodeMs oldest_of_block(const NodeMs *times_ms)
 {
     NodeMs least = UINT32_MAX;
@@ -221,7 +221,7 @@ bool failure_reports_may_expire(const Node *self, const NodeEnv *env)
     return self->report_table.count > 0 && is_expired(self, self->report_table.oldest_ms, env);
 }
 
-/* Drops the expired reports of this column; in a large cluster, those of all columns. */
+/* Drops the expired failure reports about the peer of this column; in a large cluster, those about all peers. */
 static void expire(Node *self, uint16_t column, NodeEnv *env)
 {
     const ReportTable *table = &self->report_table;
@@ -328,7 +328,7 @@ void failure_batch_end(Node *self, const ReportBatch *batch, NodeEnv *env)
 
 /* --- listing all reports --- */
 
-/* Adds the subjects of one reporter's reports to the set `peers`. Returns false if it has no reports. */
+/* Adds the nodes that `reporter` has reported as failing to the set `peers`. Returns false if there are none. */
 static bool list_row(const ReportTable *table, uint32_t reporter, uint64_t *peers)
 {
     bool any = false;

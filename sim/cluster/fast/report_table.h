@@ -9,15 +9,15 @@
 #include "sim/cluster/node.h"
 #include "sim/cluster/fast/report_tile.h"
 
-/* Adds or refreshes a report; true when it is new (clusterNodeAddFailureReport). */
+/* Adds or refreshes a failure report, and returns true if it is new (Redis: clusterNodeAddFailureReport). */
 bool failure_report_add(Node *self, NodeId peer, NodeId reporter, NodeEnv *env);
 bool failure_report_remove(Node *self, NodeId peer, NodeId reporter, NodeEnv *env);
 /* Drops the reports about the peer that are older than twice the node timeout, and returns the number of the others
  * (clusterNodeFailureReportsCount). */
 uint32_t failure_report_count(Node *self, NodeId peer, NodeEnv *env);
-/* Forgets reports about a peer, and those it made (clusterDelNode). */
+/* Removes the failure reports about `node`, and those that it has made (Redis: clusterDelNode). */
 void failure_forget(Node *self, NodeId node, NodeEnv *env);
-/* Adds every report held to an empty matrix: for keyframes and tests. */
+/* Copies all failure reports that the node holds into *reports, which must be empty. Used for keyframes and tests. */
 void failure_list_reports(const Node *self, ReportMatrix *reports, Mem *mem);
 void failure_deinit(Node *self, Mem *mem);
 
@@ -60,20 +60,21 @@ typedef union ColumnSet {
     TileCells tiles[NODES_MAX / TILE_COLUMNS];
 } ColumnSet;
 
-/* The changes to one reporter's reports. While a batch is open, reports may be counted, but changed only through it. */
+/* Collects changes to one reporter's failure reports. Until it ends, reports may be changed only through it. */
 typedef struct ReportBatch {
-    NodeId reporter; /* NODE_NONE: the batch holds nothing, and takes no changes */
+    NodeId reporter; /* whose failure reports change; with NODE_NONE, no change is allowed */
     bool has_renewed;
-    uint16_t used_before; /* no column before this one is free */
-    /* The columns in which the reporter has a report; may also be read at REPORT_COLUMN_NONE % NODES_MAX. */
+    uint16_t used_before; /* the search for a free column of the report table starts here */
+    /* The table columns (peers) that the reporter reports. Bit REPORT_COLUMN_NONE % NODES_MAX is initialized too, so
+     * that a peer without a column can be looked up without a branch. */
     ColumnSet held;
     ColumnSet renewed, removed;
 } ReportBatch;
 
-/* Returns true if a batch may be used: the table holds reports, has its full size, and no report can have expired. */
+/* Returns true if changes may use a ReportBatch: the table has reports and its full size, and none can have expired. */
 bool failure_batch_is_possible(const Node *self, const NodeEnv *env);
 void failure_batch_begin(const Node *self, NodeId reporter, ReportBatch *batch);
-/* These work like failure_report_add and failure_report_remove, for the reporter of the batch. */
+/* Adds or refreshes the failure report about `peer` by the batch's reporter. Returns true if it is new. */
 bool failure_batch_add(Node *self, NodeId peer, ReportBatch *batch, NodeEnv *env);
 bool failure_batch_remove(Node *self, NodeId peer, ReportBatch *batch, NodeEnv *env);
 void failure_batch_end(Node *self, const ReportBatch *batch, NodeEnv *env);

@@ -1,4 +1,4 @@
-/* report_tile.c -- see report_tile.h. */
+/* report_tile.c -- This file stores the times of failure reports as small codes, in bit planes (report_tile.h). */
 #include "sim/cluster/fast/report_tile.h"
 
 #include "sim/base/bitset.h"
@@ -91,7 +91,7 @@ TileCells tile_cells_before(const ReportTile *tile, NodeMs limit_ms, NodeMs *old
 
 /* --- writing --- */
 
-/* Finds a code that no cell uses, and stores it in tile->latest. Returns false if all codes are in use. */
+/* Finds a code (an index of a stored time) that no report uses, and puts it in tile->latest. False if there is none. */
 static bool reuse_code(ReportTile *tile)
 {
     uint32_t last = last_code(tile->plane_count);
@@ -103,7 +103,7 @@ static bool reuse_code(ReportTile *tile)
     return false;
 }
 
-/* Returns a copy of the tile with one more plane, and frees the old tile. `latest` is the first of the new codes. */
+/* Reallocates the tile with one more bit for each report's time code, and sets `latest` to the first new code. */
 static ReportTile *add_plane(ReportTile *old, Mem *mem)
 {
     uint32_t count = old ? old->plane_count : 0;
@@ -117,7 +117,7 @@ static ReportTile *add_plane(ReportTile *old, Mem *mem)
     return tile;
 }
 
-/* Makes the code `latest` stand for this time. Returns the tile, which may have been reallocated. */
+/* Stores the time in the tile, and sets tile->latest to its code. Returns the tile, which may have been reallocated. */
 static ReportTile *with_time(ReportTile *tile, NodeMs time_ms, Mem *mem)
 {
     if (tile && times_of(tile)[tile->latest - 1] == time_ms) return tile;

@@ -16,18 +16,18 @@ typedef struct TileCells {
     uint64_t words[TILE_WORDS];
 } TileCells;
 
-/* NULL stands for a tile without reports. */
+/* The times of one reporter's failure reports about up to TILE_COLUMNS peers. A tile without reports is NULL. */
 typedef struct ReportTile {
     uint32_t plane_count;
-    uint32_t latest;    /* the code that was assigned last */
-    TileCells planes[]; /* followed by the times, of which some may be unused */
+    uint32_t latest;    /* 1 + the index of the time that was stored last */
+    TileCells planes[]; /* plane i has bit i of each report's code; the array of times follows */
 } ReportTile;
 
 void tile_free(ReportTile *tile, Mem *mem);
 
-/* The cells that have a report. */
+/* Returns the set of the tile's cells, one for each peer, that hold a failure report. */
 TileCells tile_cells(const ReportTile *tile);
-/* The time of a report; 0 if there is none. */
+/* Returns the time of the failure report in this cell, or 0 if there is none. */
 NodeMs tile_time(const ReportTile *tile, uint32_t cell);
 /* Returns the cells with a time before `limit_ms`, and lowers *oldest_ms to the oldest time of the other cells. */
 TileCells tile_cells_before(const ReportTile *tile, NodeMs limit_ms, NodeMs *oldest_ms);

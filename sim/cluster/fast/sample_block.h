@@ -11,17 +11,17 @@
 
 #include "sim/cluster/table/sample.h"
 
-#define SAMPLE_BLOCK 64                 /* draws */
-#define SAMPLE_WORDS (SAMPLE_BLOCK / 4) /* random numbers: each has the bits for four draws */
+#define SAMPLE_BLOCK 64                 /* random draws that are processed at once */
+#define SAMPLE_WORDS (SAMPLE_BLOCK / 4) /* 64-bit random numbers per block, four draws in each */
 
-/* The results of SAMPLE_BLOCK consecutive draws. */
+/* The results of SAMPLE_BLOCK consecutive random draws from the hash table of peers. */
 typedef struct SampleBlock {
-    uint64_t ends;  /* bit i is set if draw i yields a record, which is found[i] */
-    uint64_t carry; /* 1 if the first draw of the next block selects a position in a chain */
-    uint64_t states[SAMPLE_WORDS]; /* of the generator, after each random number */
+    uint64_t ends;  /* bit i is set if random draw i yields a peer, which is found[i] */
+    uint64_t carry; /* 1 if the next block's first draw picks within a hash bucket's chain */
+    uint64_t states[SAMPLE_WORDS]; /* the random generator's state after each random number */
     uint64_t draws[SAMPLE_WORDS];
     uint16_t found[SAMPLE_BLOCK];
-    uint16_t last; /* the result of the last draw of the previous block */
+    uint16_t last; /* the hash bucket entry that the previous block's last draw found */
 } SampleBlock;
 
 /* An iterator over random records:
@@ -33,19 +33,19 @@ typedef struct SampleBlock {
  * The node's random generator advances only in samples_end. */
 typedef struct Samples {
     const Node *self;
-    Rng *rng;        /* the node's generator */
-    Rng next;        /* a copy of that generator, which runs ahead */
-    Draws draws;     /* used only if `single` is set */
-    uint64_t left;   /* the bits of block.ends whose records have not been returned yet */
-    uint32_t latest; /* the draw in the block that found the latest record */
-    uint32_t count;  /* records so far */
-    bool single;     /* records are drawn one at a time, by sample_record */
+    Rng *rng;        /* the node's random number generator */
+    Rng next;        /* a copy of the node's generator that runs ahead of the peers returned */
+    Draws draws;     /* random bits for drawing peers one at a time (`single`) */
+    uint64_t left;   /* a bit for each draw of the block whose peer was not returned yet */
+    uint32_t latest; /* index in the block of the draw that found the last returned peer */
+    uint32_t count;  /* peers returned so far */
+    bool single;     /* peers are drawn one at a time instead of in blocks */
     SampleBlock block;
 } Samples;
 
 void samples_begin(Samples *samples, const Node *self, const NodeEnv *env);
 void samples_end(Samples *samples);
-/* Draws the next block, for about `wanted` records; or one record if they are drawn singly. */
+/* Draws the next block of random peers, of which about `wanted` are needed; only one peer if samples->single is set. */
 void samples_draw(Samples *samples, uint32_t wanted);
 
 static inline PeerRef samples_next(Samples *samples, uint32_t wanted)
@@ -57,10 +57,10 @@ static inline PeerRef samples_next(Samples *samples, uint32_t wanted)
     return samples->block.found[samples->latest];
 }
 
-/* sample_several draws up to `tries` records, until it has `wanted` different ones that `stamps` does not mark with
- * `stamp`. It marks them, writes them to `out` and returns their number. The table must have no handshakes, and
- * `stamps` must have room for every identity. Once in several hundred calls it gives up and returns SAMPLE_REDO; the
- * generator has then not advanced, but some records are marked. */
+/* sample_several draws up to `tries` random peers, until it has `wanted` different ones whose element of `stamps` (by
+ * NodeId, for all nodes) is not `stamp`. It sets those elements, writes the peers to `out` and returns their number.
+ * The peer table must have no handshakes. Once in several hundred calls it gives up and returns this value; the random
+ * generator has then not advanced, but some elements of `stamps` are set. */
 #define SAMPLE_REDO UINT32_MAX
 uint32_t sample_several(const Node *self, uint32_t wanted, uint32_t tries, uint8_t stamp,
                         uint8_t *stamps, Rng *rng, NodeId *out);
