@@ -10,8 +10,8 @@
 #define PORT_BYTES             2u
 
 static const struct {
-    const char *directive, *field; /* in redis.conf and in nodes.conf */
-    Rule rule;                     /* RULE_COUNT: all versions have it */
+    const char *directive, *field; /* the label's names in redis.conf and in nodes.conf */
+    Rule rule; /* the rule that enables the label; RULE_COUNT if all versions have it */
     bool is_port;
 } rows[LABEL_COUNT] = {
     [LABEL_HOSTNAME] = {"cluster-announce-hostname", NULL, RULE_COUNT, false},
@@ -130,7 +130,7 @@ void labels_put(LabelTable *table, NodeId node, const Slice *values, const Rules
     table->understood = understood_under(rules);
 }
 
-/* Since Redis 7.2, a change is saved at once; in 7.0, a host name waits for the next save.
+/* Since Redis 7.2, a changed label is saved to nodes.conf at once; in 7.0, a host name waits for the next save.
  * Simplified: the labels are those that the sender announces now, not those at the time of sending. */
 void labels_hear(Node *self, NodeId sender, NodeEnv *env)
 {
@@ -180,7 +180,7 @@ AddrState labels_client_addr(const Node *self, PeerRef ref, const AddrState *add
         labels_get(&self->labels, ref, client.is_v6 ? LABEL_CLIENT_IPV6 : LABEL_CLIENT_IPV4);
     const char *port_text =
         labels_get(&self->labels, ref, is_tls ? LABEL_CLIENT_TLS_PORT : LABEL_CLIENT_PORT);
-    /* A node that has announced only one port is listed with that port for both kinds of connection. */
+    /* A node that has announced only one port is listed with that port for both plain and TLS clients. */
     AddrState shown =
         client.uses_other_port && addr->other_port != 0 ? addr_swap_ports(addr) : *addr;
     if (ip_text) addr_set_ip(&shown, slice_of(ip_text));

@@ -20,20 +20,21 @@ typedef enum Label {
     LABEL_COUNT
 } Label;
 
-/* Immutable, and freed only with the run: other nodes may still refer to an old set. */
+/* The values that one node announces. A set is immutable and freed only with the run, as others may still use it. */
 struct Labels {
-    const char *values[LABEL_COUNT]; /* NULL: not set */
+    const char *values[LABEL_COUNT]; /* by Label; NULL if the node does not announce that value */
 };
 
 const char *label_directive(Label label);
 const char *
-label_field(Label label); /* in nodes.conf; NULL for the host name, which has no field name */
+/* Returns the name of the label's field in nodes.conf; NULL for the host name, which has no field name. */
+label_field(Label label);
 /* Returns a set of labels with these LABEL_COUNT values: NULL if none is set, and `old` if it has the same values. */
 const Labels *labels_make(const Slice *values, const Labels *old, Mem *mem);
 
-/* Returns a label of a node; NULL if the node has not announced it, or if the table's owner does not understand it. */
+/* Returns a label of a node; NULL if the node has not announced it, or if this server's version lacks that label. */
 const char *labels_get(const LabelTable *table, PeerRef ref, Label label);
-/* Stores the labels of a node that were read from nodes.conf: LABEL_COUNT values, as for labels_make. */
+/* Stores the labels of a node that were read from nodes.conf. `values` has one element for each Label. */
 void labels_put(LabelTable *table, NodeId node, const Slice *values, const Rules *rules, Mem *mem);
 void labels_forget(LabelTable *table, NodeId node);
 void labels_copy(LabelTable *to, const LabelTable *from, Mem *mem);
@@ -42,13 +43,13 @@ void labels_deinit(LabelTable *table, Mem *mem);
 /* Updates the labels of `sender` when its PING, PONG or MEET arrives (clusterProcessPingExtensions). Also called when
  * this node's own labels change. */
 void labels_hear(Node *self, NodeId sender, NodeEnv *env);
-/* The size of the extensions in each heartbeat of this node. */
+/* Returns the bytes that this node's own labels add to each of its heartbeats, as extensions. */
 uint32_t labels_bytes(const Node *self);
-/* The fields of a line of nodes.conf between the host name and the shard ID, each after a comma. */
+/* Appends the fields of a node's line in nodes.conf between the host name and the shard ID, each after a comma. */
 void labels_append_fields(const LabelTable *table, NodeId node, uint16_t tls_port, Text *out);
 
-/* The address at which a client is to reach a node: `addr` with the port of the client's kind of connection, unless the
- * node announces another IP or port for such clients. */
+/* Returns the address at which a client is to reach a node: `addr` with the plain or TLS port, whichever the client
+ * uses. An IP or port that the node announces for clients (cluster-announce-client-*) takes precedence. */
 AddrState labels_client_addr(const Node *self, PeerRef ref, const AddrState *addr,
                              ClientSide client);
 /* Returns the endpoint that clients are given for a node, by cluster-preferred-endpoint-type (§9.3): its IP, its host

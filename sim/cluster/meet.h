@@ -9,15 +9,15 @@
 void meet_receive(Node *self, NodeId sender, LinkId link, const Msg *msg, NodeEnv *env);
 /* Clears FLAG_MEET of a node that has answered with a heartbeat, so that it gets no further MEET. */
 void meet_confirm(Node *self, NodeId sender, NodeEnv *env);
-/* The handshake that a MEET on this inbound link has started; PEER_NONE if there is none. */
+/* Returns the handshake that a MEET on this inbound link has started; PEER_NONE if there is none. */
 PeerRef meet_handshake_of(const Node *self, LinkId link);
 
-/* Grows Node.unlinked_ms for meet_again, if the node has the rule meet-repeated. Called at the start of a tick. */
+/* Makes room in Node.unlinked_ms for all nodes, if this version repeats MEET. Called at the start of a cron tick. */
 void meet_reserve(Node *self, NodeEnv *env);
 /* Sends MEET to a node that has had no link to this node for a handshake timeout, and so does not seem to know it. */
 void meet_again(Node *self, NodeId node, NodeEnv *env);
 
-/* Returns true if each tick must call meet_again for this record. */
+/* Returns true if the peer may need a repeated MEET (meet_again): it is not PFAIL or FAIL, but has no inbound link. */
 static inline bool meet_is_watched(const Node *self, PeerRef ref)
 {
     return ref < self->unlinked_size && self->in_links[ref] == LINK_NONE &&

@@ -7,7 +7,8 @@
 #include "sim/cluster/slots.h"
 #include "sim/config/rule.h"
 
-/* A promoted replica of an empty primary claims no slots. Valkey still processes that empty claim. */
+/* Handles a heartbeat from a primary. A promoted replica of an empty primary claims no slots, but Valkey still
+ * processes that empty claim. */
 static void take_primary(Node *self, NodeId sender, const Msg *msg, NodeEnv *env)
 {
     const Peer *peer = &self->peers[sender];
@@ -58,7 +59,7 @@ static bool take_replica(Node *self, NodeId sender, const Msg *msg, NodeEnv *env
     }
     peer_make_replica(self, sender, primary, env);
     if (is_new) LOG_EVENT(env, LOG_NOW_REPLICA, .node = sender, .other = primary);
-    /* slots_follow_chain compares the shard IDs from before the change, so it must precede shard_hear. */
+    /* Follow a demoted primary before shard_hear updates the shard IDs, because that step compares the old ones. */
     if (is_new && rule_on(env->rules, RULE_CHAIN_AT_ONCE)) slots_follow_chain(self, env);
     if (is_new && rule_on(env->rules, RULE_SHARD_BY_HEARTBEAT))
         shard_hear(self, sender, shard_of(self, primary), env);

@@ -9,22 +9,22 @@
 #include "sim/cluster/node.h"
 
 typedef struct SendBuf {
-    uint64_t used, allocated; /* bytes */
-    bool is_waiting;          /* it holds data */
+    uint64_t used, allocated; /* the bytes in the link's send buffer, and the buffer's capacity */
+    bool is_waiting;          /* the send buffer holds data that is not written yet */
 } SendBuf;
 
 SendBuf sendbuf_of(LinkId link, const NodeEnv *env);
 
 typedef struct LinkMemory {
-    uint64_t fixed;  /* of the links themselves: receive buffers and empty queues */
-    uint64_t queued; /* of messages that wait for a slow peer */
+    uint64_t fixed;  /* bytes that links always take: receive buffers and empty queues */
+    uint64_t queued; /* bytes taken by messages that wait for a slow peer */
 } LinkMemory;
 
-/* mem_cluster_links of INFO is the sum of both parts of sendbuf_memory and of sendbuf_fresh_bytes, the size of the
- * messages that this turn has yet to write. */
+/* Returns the memory of the node's links. INFO's mem_cluster_links is the sum of both fields of the result and of
+ * sendbuf_fresh_bytes, the size of the messages that this turn has yet to write. */
 LinkMemory sendbuf_memory(const Node *self, const NodeEnv *env);
 uint64_t sendbuf_fresh_bytes(const NodeEnv *env);
-/* Closes the links, in both directions, whose buffers take more memory than the limit allows. */
+/* Closes the inbound and outbound links whose send buffers exceed cluster-link-sendbuf-limit. */
 void sendbuf_close_full(Node *self, NodeEnv *env);
 
 #endif

@@ -25,7 +25,7 @@ static bool is_in_cluster(const Cmd *cmd)
     return !cmd->cfg || cmd->cfg->cluster_enabled;
 }
 
-/* Looks a key up in another database. If the key has expired, its DEL belongs to that database. */
+/* Looks a key up in the database `keys`. If it has expired, the propagated DEL is wrapped in SELECTs as needed. */
 static Key *look_up_in(Cmd *cmd, Keyspace *keys, Slice name)
 {
     Keyspace *own = cmd->keys;
@@ -75,7 +75,7 @@ static Keyspace *read_copy_database(Cmd *cmd, Slice word)
     return NULL;
 }
 
-/* Returns the database of the destination; NULL after an error reply. */
+/* Parses the options of COPY, and returns the database of the destination; NULL after an error reply. */
 static Keyspace *read_copy_options(Cmd *cmd, bool *replace)
 {
     Keyspace *target = cmd->keys;
@@ -94,7 +94,7 @@ static Keyspace *read_copy_options(Cmd *cmd, bool *replace)
 
 static void count_copy(Work *work, const Value *value)
 {
-    if (value->type == VALUE_LIST) { /* Redis copies the nodes of a list as whole blocks */
+    if (value->type == VALUE_LIST) { /* costs by size: Redis copies a list in whole blocks */
         work_add(work, WORK_KIB, value_bytes(value) / 1024 * 2);
         return;
     }

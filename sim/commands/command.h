@@ -29,13 +29,13 @@
 #define CF_FAST              0x0400
 #define CF_NO_MULTI          0x0800
 #define CF_MOVABLE           0x1000 /* the key positions depend on the arguments; command_keys finds them */
-#define CF_MAY_REPLICATE     0x2000 /* EVAL, PUBLISH: treated as writes by a pause */
+#define CF_MAY_REPLICATE     0x2000 /* may propagate (EVAL, PUBLISH), so a write pause holds it */
 #define CF_NO_AUTH           0x4000
 #define CF_SHARDED           0x8000 /* sharded pub/sub: channels are hashed like keys */
 #define CF_SKIP_MONITOR      0x10000
 #define CF_SKIP_SLOWLOG      0x20000
 #define CF_ALLOW_BUSY        0x40000
-#define CF_PROTECTED         0x80000 /* Redis's CMD_PROTECTED, as on DEBUG and MODULE */
+#define CF_PROTECTED         0x80000 /* needs enable-debug-command or the like (DEBUG, MODULE) */
 #define CF_NO_ASYNC_LOADING  0x100000
 #define CF_NEWER             0x400000 /* not in Redis 7.0; newer.h decides which versions have it */
 #define CF_NO_MANDATORY_KEYS 0x200000 /* the command may have no keys, as EVAL may */
@@ -55,30 +55,30 @@ struct Cmd {
     const NodeConfig *cfg; /* NULL means the default configuration */
     const Rules *rules;    /* for the few commands that differ between versions */
     uint64_t now_ms; /* Unix ms of virtual time; one value for the whole command, or transaction */
-    bool is_replica; /* on a replica, expired keys are hidden but not deleted */
-    bool is_paused;  /* during a pause, expired keys are hidden but not deleted */
+    bool is_replica; /* the server is a replica, so expired keys are hidden but not deleted */
+    bool is_paused;  /* writes are paused, so expired keys are hidden but not deleted */
     /* The command comes from the primary: nothing expires, and everything is allowed. */
     bool from_primary;
     bool in_multi; /* inside EXEC or a script: blocking commands do not block */
     bool in_script;
     bool no_touch; /* CLIENT NO-TOUCH: look-ups leave the LRU and LFU data of keys unchanged */
     bool looks_up; /* count the look-ups of this write command as hits and misses */
-    /* The event name for keyspace notifications; if NULL, it follows from the row. */
+    /* The event name for keyspace notifications; if NULL, it is derived from the command's name. */
     const char *event;
-    void *client; /* the server's Client; NULL in tests of the store alone */
+    void *client; /* the sender's Client (sim/server); NULL in tests that have no server */
 
-    bool reads_loose; /* the command has read a value stored as a hashtable or skiplist (work.h) */
+    bool reads_loose; /* the command has read a hashtable or skiplist, which changes its CPU cost */
 
     /* The following fields are the results of the command. */
     uint64_t dirty; /* the number of changes; the command is not propagated if it is 0 */
     bool blocked;   /* the client must wait, as in BLPOP; `block` says for what */
     struct {
         uint32_t first_key, key_count; /* the awaited keys, as a range of argv */
-        uint64_t timeout_ms;           /* in Unix ms; 0 waits forever */
+        uint64_t timeout_ms;           /* when the wait ends, in Unix ms; 0 waits forever */
     } block;
-    Text before;             /* DELs of keys found expired: RESP, propagated before the command */
-    uint32_t expired;        /* the number of DELs in `before` */
-    uint32_t fields_expired; /* HDELs of expired hash fields in `before` */
+    Text before;      /* DELs of keys found expired, in RESP; propagated before the command */
+    uint32_t expired; /* the number of DELs in `before` */
+    uint32_t fields_expired; /* the number of HDELs of expired hash fields in `before` */
     /* The keyspace hits and misses of this command, for INFO. */
     uint32_t hits, misses;
     bool rewritten; /* `instead` is propagated in place of argv (SPOP -> SREM, ...) */
@@ -91,7 +91,7 @@ typedef void CommandFunction(Cmd *cmd);
 struct CommandRow {
     const char *name; /* in lower case; "cluster|info" for a subcommand */
     int arity;        /* the number of words, including the name; -n means at least n */
-    uint32_t flags;   /* CF_* */
+    uint32_t flags;   /* CF_* bits, such as CF_WRITE */
     /* Key positions as in COMMAND INFO; `last` is -1 for the last argument. */
     int first, last, step;
     const char *group; /* the group in COMMAND DOCS: "string", "generic", ... */
@@ -109,7 +109,7 @@ typedef enum CommandId {
     COMMAND_COUNT
 } CommandId;
 
-/* Declares the function of every BY_STORE row. */
+/* These macros expand the command tables into a declaration of each function that a BY_STORE row names. */
 #define BY_STORE(function) void function(Cmd *cmd);
 #define BY_SERVER(function)
 #define BY_SUBCOMMANDS
@@ -123,7 +123,7 @@ static inline bool command_is(const CommandRow *row, CommandId id)
     return row == &command_rows[id];
 }
 
-/* These three functions see only Redis 7.0 commands (newer.h has all). command_at returns NULL past the last one. */
+/* command_count, command_at and command_find see only Redis 7.0's commands. command_at is NULL past the last one. */
 uint32_t command_count(void);
 const CommandRow *command_at(uint32_t index);
 /* Finds a command such as "get" or "cluster|info", ignoring case. Returns NULL if it is unknown. */
@@ -133,7 +133,7 @@ const CommandRow *command_find_any(Slice name);
 /* Returns the row for a request; for a container, the row of its subcommand ("cluster|info"). Returns NULL if the
  * command is unknown, or if it is a known container and the subcommand is unknown. */
 const CommandRow *command_resolve(const Slice *argv, uint32_t argc);
-/* Returns a container's subcommand by its index in alphabetical order, or NULL past the last one. */
+/* Returns a subcommand of a command such as CONFIG, by its index in alphabetical order; NULL past the last one. */
 const CommandRow *command_sub(const CommandRow *container, uint32_t index);
 const CommandRow *command_sub_any(const CommandRow *container, uint32_t index);
 /* Returns the length of the part of `name` before '|'. */
@@ -159,17 +159,17 @@ uint64_t cmd_string_max(const Cmd *cmd);
 /* Looks up a key for reading or writing, and returns NULL if it is missing or expired. A primary deletes an expired key
  * and propagates a DEL; a replica only hides it. */
 Key *cmd_lookup(Cmd *cmd, Slice name);
-/* Applies the expiry check of cmd_lookup to a key that the caller has already found. */
+/* Returns `key`, or NULL if it has expired; in that case an unpaused primary also deletes it and propagates a DEL. */
 Key *cmd_unless_expired(Cmd *cmd, Key *key);
-/* Like cmd_lookup, but if the key has another type, replies WRONGTYPE, sets *wrong and returns NULL. */
+/* Looks up a key that must have this type. If it has another, replies WRONGTYPE, sets *wrong and returns NULL. */
 Key *cmd_lookup_type(Cmd *cmd, Slice name, ValueType type, bool *wrong);
-/* Records a change of the key: increments `dirty`, touches watches, and emits the command's keyspace notification. */
+/* Registers a change of the key: increments `dirty`, invalidates WATCHes, and emits the keyspace notification. */
 void cmd_changed(Cmd *cmd, Key *key);
-/* Like cmd_changed, but emits `event` in the generic class. */
+/* Registers a change of the key as cmd_changed does, but emits `event`, in the generic class of notifications. */
 void cmd_changed_by(Cmd *cmd, Key *key, const char *event);
-void cmd_note_change(Cmd *cmd, Key *key);       /* like cmd_changed, without the notification */
-void cmd_tell_change(Cmd *cmd, const Key *key); /* only emits the notification */
-void cmd_delete(Cmd *cmd, Key *key);            /* also increments `dirty` and emits "del" */
+void cmd_note_change(Cmd *cmd, Key *key);       /* cmd_changed without the keyspace notification */
+void cmd_tell_change(Cmd *cmd, const Key *key); /* only emits the keyspace notification */
+void cmd_delete(Cmd *cmd, Key *key); /* deletes the key, counts the change, and emits "del" */
 /* Parses argument `arg` as an integer. Returns false after replying "value is not an integer or out of range". */
 bool cmd_integer(Cmd *cmd, uint32_t arg, int64_t *value);
 /* Parses `word` as an integer from `min` to `max`. Returns false after an error reply. */
@@ -182,7 +182,7 @@ Key *cmd_need_type(Cmd *cmd, Slice name, ValueType type);
 void cmd_drop_if_empty(Cmd *cmd, Key *key); /* deletes the key if its value has no elements */
 /* Replaces whatever is stored under `name` with `value`. An empty value deletes the key. */
 void cmd_store(Cmd *cmd, Slice name, Value value);
-/* Like cmd_store, but costs less because the elements were added in order. */
+/* Stores `value` under `name`, at a lower simulated CPU cost than cmd_store because its elements came in order. */
 void cmd_store_ordered(Cmd *cmd, Slice name, Value value);
 /* Implements HDEL, SREM and ZREM: removes the members from argument 2 on, and replies with their number. */
 void cmd_remove_members(Cmd *cmd, ValueType type);
@@ -191,8 +191,8 @@ bool cmd_read_count(Cmd *cmd, uint32_t arg, int64_t *count);
 /* The parsed arguments "numkeys key... WHERE [COUNT n]" of LMPOP and ZMPOP. */
 typedef struct MultiPop {
     uint32_t first_key, keys;
-    int64_t count; /* 1 unless given */
-    bool second;   /* WHERE matched the parameter `second` of cmd_read_multi_pop, not `first` */
+    int64_t count; /* the COUNT option; 1 by default */
+    bool second;   /* WHERE is the second of its two allowed words (RIGHT, or MAX) */
 } MultiPop;
 bool cmd_read_multi_pop(Cmd *cmd, uint32_t arg, const char *first, const char *second,
                         MultiPop *pop);
@@ -206,15 +206,15 @@ void cmd_add_words(Cmd *cmd, Text *out, const Slice *words, uint32_t count);
 void cmd_reply_wrongtype(Cmd *cmd);
 void cmd_reply_syntax(Cmd *cmd);
 
-/* Returns the counters to which a command adds extra work. Changed elements and reply strings are counted anyway. */
+/* Returns the counters of simulated CPU work, for extra work. Changed elements and reply strings are counted anyway. */
 Work *cmd_work(Cmd *cmd);
 
 /* --- for who runs them --- */
 
-/* Calls the command's function, and counts its work in the keyspace (work.h). */
+/* Calls the command's function, and adds its simulated CPU work to the counters of the keyspace (work.h). */
 void cmd_execute(Cmd *cmd, CommandFunction *function);
 
-/* Appends the commands to propagate after the command has run, and sets *commands to their number. */
+/* After the command has run, appends the RESP commands for replicas to `out`, and sets *commands to their number. */
 void cmd_stream(Cmd *cmd, Text *out, uint32_t *commands);
 void cmd_deinit(Cmd *cmd);
 

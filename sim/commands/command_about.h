@@ -9,19 +9,23 @@ typedef enum KeyBegin { KEY_BEGIN_UNKNOWN, KEY_BEGIN_INDEX, KEY_BEGIN_KEYWORD } 
 typedef enum KeyFind { KEY_FIND_UNKNOWN, KEY_FIND_RANGE, KEY_FIND_KEYNUM } KeyFind;
 
 typedef struct KeySpec {
-    const char *command, *flags; /* `flags` is a list such as "RO access" */
+    const char *command, *flags; /* `flags` is a list of words such as "RO access" */
     KeyBegin begin;
     const char *keyword;
-    int position; /* INDEX: the first key; KEYWORD: where the search starts, from the end if negative */
+    /* For KEY_BEGIN_INDEX, the first key's index in argv. For KEY_BEGIN_KEYWORD, where the search for the keyword
+     * starts, counted from the end if negative. */
+    int position;
     KeyFind find;
-    int a, b, c; /* RANGE: last key, step, limit; KEYNUM: index of the count, first key, step */
+    /* For KEY_FIND_RANGE: lastkey, keystep and limit of COMMAND INFO. For KEY_FIND_KEYNUM: keynumidx, firstkey,
+     * keystep. */
+    int a, b, c;
 } KeySpec;
 
 /* Returns the command's key specification at `index`, or NULL past the last one. */
 const KeySpec *command_key_spec(const CommandRow *row, uint32_t index);
 
 typedef struct SpecifiedKey {
-    uint32_t position; /* in argv */
+    uint32_t position; /* the key's index in argv */
     const char *flags;
 } SpecifiedKey;
 
@@ -31,8 +35,9 @@ typedef ARRAY_OF(SpecifiedKey) SpecifiedKeys;
  * incomplete or the arguments are invalid; command_keys may still find the keys. */
 bool command_specified_keys(const CommandRow *row, const Slice *argv, uint32_t argc,
                             SpecifiedKeys *out, Mem *mem);
-const char *command_tips(const CommandRow *row); /* separated by spaces; "" if none */
-/* Is the command in this ACL category, by its row or by its flags (Redis: setImplicitACLCategories)? */
+/* Returns the command's tips for COMMAND INFO, separated by spaces; "" if it has none. */
+const char *command_tips(const CommandRow *row);
+/* Is the command in this ACL category, explicitly or through its flags (Redis: setImplicitACLCategories)? */
 bool command_in_category(const CommandRow *row, const char *category);
 /* Returns the ACL category at `index` in the order of COMMAND INFO, or NULL past the last one. */
 const char *command_category(uint32_t index);

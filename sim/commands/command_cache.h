@@ -12,7 +12,7 @@ typedef struct CommandCache {
     const CommandRow *subcommands[COMMAND_CACHE_SIZE]; /* indexed by a hash of argv[1] */
 } CommandCache;
 
-/* Returns the same row as command_resolve. A zeroed CommandCache is a valid, empty cache. */
+/* Returns the row of a request's command or subcommand, or NULL if it is unknown. A zeroed cache is valid and empty. */
 const CommandRow *command_cache_resolve(CommandCache *cache, const Slice *argv, uint32_t argc);
 
 #endif

@@ -16,7 +16,7 @@ bool expiry_read(Cmd *cmd, uint32_t at, ExpiryUnit unit, ExpiryBase base, Expiry
                  uint64_t *expire_ms);
 bool expiry_refuse(Cmd *cmd); /* replies "invalid expire time" and returns false */
 
-/* The conditions of EXPIRE and HEXPIRE. */
+/* The options NX, XX, GT and LT, which make EXPIRE and HEXPIRE conditional. */
 typedef struct ExpiryFlags {
     bool nx, xx, gt, lt;
 } ExpiryFlags;

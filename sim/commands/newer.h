@@ -12,14 +12,14 @@ bool newer_exists(const Rules *rules, const CommandRow *row);
 /* These return the version's command, or subcommand, at `index`; NULL past the last one. */
 const CommandRow *newer_at(const Rules *rules, uint32_t index);
 const CommandRow *newer_sub(const Rules *rules, const CommandRow *container, uint32_t index);
-/* Like command_find, for this version. */
+/* Finds a command by name, ignoring case; NULL if a server with these rules does not have it. */
 const CommandRow *newer_find(const Rules *rules, Slice name);
 
-/* Like newer_exists and newer_find, but by version instead of rules; for configuration files and ACL rules. */
+/* These two test for and find a command given a version instead of rules; for configuration files and ACL rules. */
 bool newer_in_version(Profile version, const CommandRow *row);
 const CommandRow *newer_find_in(Profile version, Slice name);
 
-/* Returns a copy of the row with the version's arity and flags. command_is does not work on such a copy. */
+/* Returns a copy of the row with the version's arity and flags. command_is, which compares addresses, fails on it. */
 CommandRow newer_definition(Profile version, const CommandRow *row);
 uint32_t newer_flags(const Rules *rules, const CommandRow *row);
 bool newer_arity_ok(const Rules *rules, const CommandRow *row, uint32_t argc);

@@ -10,10 +10,10 @@ typedef struct ScanOptions {
     uint64_t cursor;
     int64_t count; /* the COUNT option; 10 by default */
     bool has_pattern;
-    Slice pattern;    /* MATCH */
+    Slice pattern;    /* the glob pattern of the MATCH option */
     const char *type; /* the TYPE option of SCAN; NULL matches any type */
     bool type_is_unknown;
-    bool names_only; /* NOVALUES, NOSCORES */
+    bool names_only; /* the option NOVALUES or NOSCORES was given */
 } ScanOptions;
 
 /* These parse the cursor at argument `at`, and the options after it, and return false after an error reply. They are
@@ -22,7 +22,7 @@ bool scan_read_cursor(Cmd *cmd, uint32_t at, ScanOptions *options);
 bool scan_read_options(Cmd *cmd, uint32_t at, ScanOptions *options);
 
 /* Appends members of a set or sorted set, or fields of a hash, and returns the next cursor. A compact encoding is
- * returned whole, whatever the cursor; a hash table in the order of this process (sim/store/hash_order.h). */
+ * returned whole, whatever the cursor; a hash table in an order that depends on the server's hash seed. */
 uint32_t scan_names(Cmd *cmd, const Value *value, uint64_t cursor, ScanBatch *batch);
 /* Writes the reply of HSCAN, SSCAN or ZSCAN. `value` is NULL for a missing key. */
 void scan_value(Cmd *cmd, const Value *value, const ScanOptions *options);
@@ -30,7 +30,7 @@ void scan_value(Cmd *cmd, const Value *value, const ScanOptions *options);
 /* Writes the reply of HRANDFIELD or SRANDMEMBER with a count: up to `count` distinct elements, or -count elements that
  * may repeat. A NULL `dict` counts as empty. */
 void random_elements(Cmd *cmd, const Dict *dict, int64_t count, bool with_values);
-/* Checks the range of a count of random elements; `doubled` if each comes with a value. False after an error reply. */
+/* Checks the range of the count of SRANDMEMBER or the like; `doubled` for WITHVALUES. False after an error reply. */
 bool random_count_ok(Cmd *cmd, int64_t count, bool doubled);
 /* Fills `picked` with `count` distinct random numbers below `bound`, in ascending order. Requires count <= bound. */
 void random_picks(Rng *rng, uint32_t bound, uint32_t count, uint32_t *picked);

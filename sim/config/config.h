@@ -13,7 +13,7 @@
 #define CONFIG_TYPE_U64    uint64_t
 #define CONFIG_TYPE_OR_OFF uint64_t
 
-#define CONFIG_OFF         UINT64_MAX /* the value -1 ("off"); larger than any number */
+#define CONFIG_OFF         UINT64_MAX /* a directive's value -1 ("off"); larger than any number */
 #define CONFIG_TYPE_BOOL   bool
 #define CONFIG_TYPE_FSYNC  uint32_t
 #define CONFIG_TYPE_POLICY uint32_t
@@ -41,11 +41,11 @@ enum {
 typedef enum OutputClass { OUTPUT_NORMAL, OUTPUT_REPLICA, OUTPUT_PUBSUB, OUTPUT_COUNT } OutputClass;
 
 typedef struct OutputLimit {
-    uint64_t hard, soft; /* bytes */
+    uint64_t hard, soft; /* the limits of a client's output buffer, in bytes */
     uint64_t soft_s;
 } OutputLimit;
 
-/* Tracks for how long one connection has been above its soft limit. */
+/* Tracks for how long one connection's output buffer has been above the soft limit of client-output-buffer-limit. */
 typedef struct OutputExcess {
     bool is_now; /* above the soft limit at the last call of output_is_over */
     uint64_t since_s;
@@ -70,7 +70,9 @@ typedef struct NodeConfig {
     SavePoints save;
     OutputLimit output[OUTPUT_COUNT];
     uint64_t node_timeout_rest_ms; /* the part of cluster-node-timeout above NODE_TIMEOUT_MAX_MS */
-    Profile version; /* whose directives and defaults apply; in a Command always Redis 7.0 */
+    /* The server version whose directives and defaults apply. In a Command for the simulator, it is always Redis
+     * 7.0. */
+    Profile version;
 } NodeConfig;
 
 /* A longer cluster-node-timeout is reported as it was set, but acts as this one (5 days), because nodes count
@@ -83,9 +85,9 @@ static inline uint32_t node_timeout_told(const NodeConfig *config)
     return config->cluster_enabled ? config->node_timeout_ms : 0;
 }
 
-#define CONFIG_VALUE_SIZE 256 /* room for the text of any value */
+#define CONFIG_VALUE_SIZE 256 /* the buffer size for the text of any directive's value */
 
-NodeConfig config_default(void); /* of Redis 7.0 */
+NodeConfig config_default(void); /* returns the defaults of Redis 7.0 */
 NodeConfig config_default_of(Profile version);
 /* Sets a directive from its name in redis.conf, current or old, and its text ("yes"/"no", a number, "1mb" for a size).
  * Directives that NodeConfig lacks (port, logfile, ...; see config.c) are only validated. Returns false and sets *err
@@ -95,16 +97,16 @@ bool config_set(NodeConfig *config, const char *name, const char *value, Error *
 bool config_check(Profile version, const char *name, const char *value, Error *err);
 /* Finds a directive of NodeConfig by its current or old name. */
 bool config_find(const char *name, uint32_t *index);
-bool config_read_size(const char *text, uint64_t *value); /* "1048576", "1mb", "64kb" */
-/* How many directives there are, their names, and their value as text (for listing and CONFIG GET).
- */
+/* Parses a memory size such as "1048576", "1mb" or "64kb". Returns false if the text is not one. */
+bool config_read_size(const char *text, uint64_t *value);
+/* These return the number of directives in NodeConfig, and the name and the value of each, as for CONFIG GET. */
 uint32_t config_count(void);
 const char *config_name(uint32_t index);
 void config_value_text(const NodeConfig *config, uint32_t index, char *out, uint32_t size);
-/* Like config_value_text, in the form that CONFIG REWRITE writes: sizes have a unit. */
+/* Writes a directive's value as text, in the form that CONFIG REWRITE uses: sizes have a unit. */
 void config_file_text(const NodeConfig *config, uint32_t index, char *out, uint32_t size);
 
-const char *output_class_word(OutputClass class); /* as CONFIG GET has it */
+const char *output_class_word(OutputClass class); /* the class's name in CONFIG GET */
 /* Returns true if a connection with `waits` bytes of unsent output must be closed. */
 bool output_is_over(const OutputLimit *limit, OutputExcess *excess, uint64_t waits, uint64_t now_s);
 

@@ -7,12 +7,12 @@
 #include "sim/base/slice.h"
 
 typedef struct ConfPorts {
-    /* The main port is the one that the cluster uses: tls-port with `tls-cluster yes` or `port 0`, otherwise port. */
+    /* `main` is the port that the cluster uses: tls-port with `tls-cluster yes` or `port 0`, otherwise port. */
     uint16_t main, other;
     bool is_set;            /* the file has a line for the main port */
     bool is_tls;            /* the main port is the TLS port */
-    bool has_tls_cluster;   /* tls-cluster */
-    bool replicates_in_tls; /* tls-replication */
+    bool has_tls_cluster;   /* the file has `tls-cluster yes` */
+    bool replicates_in_tls; /* the file has `tls-replication yes` */
 } ConfPorts;
 
 ConfPorts ports_read(Slice conf);

@@ -13,8 +13,8 @@
 
 #define RULES_MAX 256
 
-/* A bit set, indexed by Rule. Its size does not depend on rules.def, so a new rule rebuilds only the files that
- * include rule.h. */
+/* The set of version-dependent rules that are on, a bit for each Rule. Its size does not depend on rules.def, so a new
+ * rule rebuilds only the files that include rule.h. */
 typedef struct Rules {
     uint64_t bits[RULES_MAX / 64];
 } Rules;
@@ -36,14 +36,14 @@ bool rules_profile(const char *name, Rules *rules, Error *err);
 /* The version that a node with these rules reports. It decides which directives the node has, and their defaults. */
 Profile rules_version(const Rules *rules);
 bool rules_equal(const Rules *a, const Rules *b);
-/* The form in traces: the name of the profile, then each rule that differs from it, with + for on and - for off:
- * "redis-7.0 -rank-delay +light-publish". */
+/* The buffer size for a set of rules as traces write it: the name of the profile, then each rule that differs from it,
+ * with + for on and - for off: "redis-7.0 -rank-delay +light-publish". */
 #define RULES_TEXT_SIZE 8192
 void rules_text(const char *profile, const Rules *rules, char text[RULES_TEXT_SIZE]);
-/* Parses the text of rules_text, and that of older traces: "redis-7.0 ~80", the switched rules as hexadecimal bits.
- * Returns false and sets *err (which may be NULL) if the profile or a rule is unknown. */
+/* Parses what rules_text writes, or the form of older traces, "redis-7.0 ~80", which has the rules that differ as
+ * hexadecimal bits. Returns false and sets *err (which may be NULL) if the profile or a rule is unknown. */
 bool rules_of_text(const char *text, Rules *rules, Error *err);
-/* Switches one rule on or off. For an unknown name, returns false and suggests the nearest one in *err. */
+/* Switches one rule on or off. For an unknown name, returns false and suggests the most similar name in *err. */
 bool rules_set(Rules *rules, const char *name, bool on, Error *err);
 
 #endif

@@ -14,11 +14,11 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#define SETTING_IMMUTABLE 1   /* CONFIG SET cannot change it */
+#define SETTING_IMMUTABLE 1   /* CONFIG SET cannot change the directive */
 #define SETTING_PROTECTED 2   /* CONFIG SET needs enable-protected-configs */
-#define SETTING_WORDS     4   /* several words in redis.conf: bind, save, ... */
-#define SETTING_HIDDEN    8   /* CONFIG GET returns it only for its exact name */
-#define SETTINGS_MAX      384 /* rows */
+#define SETTING_WORDS     4   /* the value has several words in redis.conf: bind, save, ... */
+#define SETTING_HIDDEN    8   /* CONFIG GET shows the directive only for its exact name */
+#define SETTINGS_MAX      384 /* an upper bound on the number of rows in settings.def */
 
 typedef enum SettingKind {
     SETTING_BOOL,
@@ -29,7 +29,7 @@ typedef enum SettingKind {
     SETTING_TEXT
 } SettingKind;
 
-/* Described in settings.def. */
+/* Whether the simulator obeys a directive, ignores it, or refuses it. settings.def explains each value. */
 typedef enum SettingStatus {
     SETTING_SIMULATED,
     SETTING_NO_EFFECT,
@@ -39,26 +39,27 @@ typedef enum SettingStatus {
 } SettingStatus;
 
 typedef struct Setting {
-    const char *name, *old_name; /* old_name "" when there is none */
+    const char *name, *old_name; /* old_name is the directive's alias; "" if it has none */
     SettingStatus status;
     SettingKind kind;
-    uint8_t versions; /* a bit for each Profile */
+    uint8_t versions; /* the versions that have this definition: a bit for each Profile */
     uint8_t flags;
     int64_t min;
     uint64_t max;
-    const char *words; /* of an ENUM: "ip, hostname, unknown-endpoint" */
-    const char *value; /* default */
+    const char *words; /* the allowed values of a SETTING_ENUM, such as "no, always, everysec" */
+    const char *value; /* the default value, as text */
 } Setting;
 
 uint32_t setting_count(void);
 const Setting *setting_at(uint32_t index);
 /* The directive as a version defines it; NULL if the version does not have it. */
 const Setting *setting_in(uint32_t index, Profile version);
-/* Like setting_in, but also finds a directive that belongs to a rule of another version, if that rule is on. */
+/* Returns a directive's definition in the version of `rules`. If that version lacks the directive, it still has one
+ * while the rule for the directive's feature is switched on; otherwise returns NULL. */
 const Setting *setting_under(uint32_t index, const Rules *rules);
-/* Like setting_under with all such rules on, because a configuration file may contain any of their directives. */
+/* Returns the definition for checking a redis.conf: the version's own, or that of a directive that a rule could add. */
 const Setting *setting_in_file(uint32_t index, Profile version);
-/* The definition in `version`, or else in the first version that has the directive. */
+/* Returns a directive's definition in `version`, or else in the first version that has the directive. */
 const Setting *setting_nearest(uint32_t index, Profile version);
 
 /* Returns the index of the SETTING row with this name, which must exist. */

@@ -13,23 +13,23 @@
 
 #define CALLER_QUESTION 96u
 
-typedef struct Caller { /* the statistics of one connection */
+typedef struct Caller { /* the statistics of one real client's connection */
     HostId host;
-    uint32_t ip;    /* of the client's machine, if known */
-    uint32_t place; /* the index in the account's list of callers */
-    /* 1 + the index of its program's statistics for this node; 0 if it has sent only greetings. */
+    uint32_t ip;    /* the IP address of the client's machine, if known */
+    uint32_t place; /* the index of this connection in the Account's list of open ones */
+    /* 1 + the index of the statistics for this client's program and node; 0 while it has sent only HELLO, AUTH etc. */
     uint32_t talk;
     /* `waits` is when the client began to wait for its next reply, or SIM_TIME_NEVER if it expects none. */
     SimTime opened, waits;
     uint64_t asked, answered; /* the numbers of requests and replies so far */
-    uint64_t question_number; /* the number of the request whose beginning is in `question` */
+    uint64_t question_number; /* which request, counted from 1, has its first bytes in `question` */
     uint32_t question_size;
     char question[CALLER_QUESTION];
     Greeting greeting;
     Answers answers;
 } Caller;
 
-typedef struct Account Account; /* opaque; sim/gateway/account.c */
+typedef struct Account Account; /* the statistics of all real clients; opaque */
 
 Account *account_create(Sim *sim);
 void account_destroy(Account *account); /* NULL is allowed */

@@ -9,15 +9,15 @@
 
 #include "sim/base/slice.h"
 
-#define ANSWER_FIRST 80u /* the bytes that are kept of each reply */
+#define ANSWER_FIRST 80u /* how many bytes are kept of the beginning of each reply */
 
-typedef struct Answers { /* all zero at first */
+typedef struct Answers { /* the state of the scanner of replies; all zero at first */
     /* The first line of the last reply; for a bulk string, its contents. */
     char first[ANSWER_FIRST];
     char line[ANSWER_FIRST]; /* the line that is being read */
     uint8_t size, line_size;
     bool is_open, is_push;
-    uint64_t values; /* the values that remain until the reply ends */
+    uint64_t values; /* the RESP values still to be read before the reply ends */
     uint64_t bulk;   /* the bytes that remain of a bulk string, including its CRLF */
 } Answers;
 

@@ -49,7 +49,7 @@ static void on_closed(uv_handle_t *handle)
     mem_free(NULL, client, sizeof(*client));
 }
 
-/* Removes the client from the run and from all lists. */
+/* Closes the client's simulated connection, and removes the client from the gateway's lists. Its socket stays open. */
 static void detach(Client *client)
 {
     Gateway *gateway = client->gateway;
@@ -87,7 +87,7 @@ static void give_buffer(uv_handle_t *handle, size_t wanted, uv_buf_t *buffer)
     *buffer = uv_buf_init(client->gateway->bytes, READ_SIZE);
 }
 
-/* Answers data for a dead process with a reset, as a kernel does. */
+/* Handles input from a client whose node has died: data is answered with a TCP reset, as by a real kernel. */
 static void on_orphan_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *buffer)
 {
     Client *client = stream->data;
@@ -105,8 +105,8 @@ static void on_orphan_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *bu
     uv_close((uv_handle_t *)stream, on_closed);
 }
 
-/* Keeps the socket of a dead node's client half open until the client notices. The audit needs that moment, because the
- * client's attempts to reconnect cannot be seen. */
+/* Keeps the socket of a dead node's client half open until the client notices the death. The report on real clients
+ * needs that moment, because the client's attempts to reconnect to a closed port cannot be seen. */
 static void keep_orphan(Client *client)
 {
     detach(client);
@@ -149,8 +149,8 @@ static void note_dropped_reply(const Client *client)
     text_deinit(&text);
 }
 
-/* The socket of a dead process is reset only if requests were unread, as a kernel does it. A needless reset could cost
- * the client replies that it has received but not read, and a job queue would not know what was done. */
+/* If the node has died, the client's socket is reset only if requests were unread, as by a real kernel. A needless
+ * reset could cost the client replies that it has received but not read, so it would not know what was executed. */
 void connections_end(Client *client, const GateNews *news)
 {
     ProcessStatus status = sim_host_status(client->gateway->sim, client->host);
@@ -186,8 +186,7 @@ static bool has_spare_descriptor(const Client *client)
     return spare >= 0;
 }
 
-/* Rejects a client for lack of file descriptors. redis-server lowers maxclients to its limit, so it gives the same
- * reply. */
+/* Rejects a client for lack of file descriptors, with the maxclients error, as redis-server would at that limit. */
 static void reject(Client *client)
 {
     char reply[] = "-ERR max number of clients reached\r\n";

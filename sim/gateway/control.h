@@ -13,8 +13,8 @@
     "ERR AUTH <password> called without any password configured for the default user. Are you "    \
     "sure your configuration is correct?"
 
-/* Carries out a request and writes its reply. If the verb takes time, the function sets *ticket, which is 0 at first,
- * and returns false. It is then called again later with the same words and ticket. */
+/* Carries out a SLOTSCOPE request and writes its reply. If the subcommand takes time, the function sets *ticket, which
+ * is 0 at first, and returns false. It is then called again later with the same words and ticket. */
 typedef bool ControlObey(void *state, const Slices *words, int64_t *ticket, Reply *reply);
 
 typedef struct Control {
@@ -23,7 +23,7 @@ typedef struct Control {
     ControlObey *obey;
 } Control;
 
-typedef struct ControlCall { /* all zero before the request begins */
+typedef struct ControlCall { /* the progress of one SLOTSCOPE request; all zero at first */
     int64_t ticket;
     SimTime next_poll;
 } ControlCall;
@@ -40,7 +40,7 @@ typedef struct ControlLogin {
 bool control_read_login(const Slices *words, ControlLogin *login);
 /* Returns the user of a connection that has not logged in, or NULL if a password is required. `users` may be NULL. */
 const AclUser *control_anonymous(const AclUsers *users);
-/* The user with these credentials, or NULL. */
+/* Returns the ACL user with these credentials, or NULL. */
 const AclUser *control_log_in(const AclUsers *users, const ControlLogin *login);
 /* Returns true if this user may run the request; otherwise writes the error to `refusal`, unless that is NULL. `user`
  * is NULL for a client that has not authenticated. */

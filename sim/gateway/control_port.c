@@ -7,7 +7,7 @@
 
 #define BACKLOG    128
 #define READ_SIZE  (64u << 10)
-#define OUTPUT_MAX (256u << 10) /* bytes of replies in one write; further requests wait for it */
+#define OUTPUT_MAX (256u << 10) /* further requests wait while this many reply bytes are unsent */
 
 typedef struct ControlSocket {
     uv_tcp_t tcp;
@@ -17,13 +17,13 @@ typedef struct ControlSocket {
     ControlClient client;
     Text input, output;
     bool is_reading, is_writing;
-    bool has_finished; /* the client sends nothing more */
+    bool has_finished; /* the client has shut down its sending side, or reading has failed */
 } ControlSocket;
 
 struct ControlPort {
     uv_tcp_t tcp;
     const Control *control;
-    ControlSocket *sockets; /* a linked list */
+    ControlSocket *sockets; /* the open connections, as a linked list */
 };
 
 /* --- a connection --- */

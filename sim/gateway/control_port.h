@@ -7,12 +7,12 @@
 
 #include <uv.h>
 
-typedef struct ControlPort ControlPort; /* opaque; sim/gateway/control_port.c */
+typedef struct ControlPort ControlPort; /* the TCP port for SLOTSCOPE commands; opaque */
 
 /* Listens on `port`, or on a free port if that is 0. Returns NULL and sets *err on failure. `control` is borrowed. */
 ControlPort *control_port_open(uv_loop_t *loop, const Control *control, const char *address,
                                uint16_t port, Error *err);
-/* NULL is allowed. The memory is freed when the loop runs next. */
+/* Closes the port and its connections; `port` may be NULL. The memory is freed when libuv's loop runs next. */
 void control_port_close(ControlPort *port);
 uint16_t control_port_number(const ControlPort *port);
 /* Answers the requests that have been received. Call this after each step of the simulation. */

@@ -4,7 +4,7 @@
 #include "sim/server/admin/version.h"
 #include "sim/world/external/gate_peer.h"
 
-#define NAME_SHOWN 64u /* bytes of an unknown command's name */
+#define NAME_SHOWN 64u /* the most bytes of an unknown command's name that its error quotes */
 
 typedef struct Request {
     const Control *control;
@@ -20,7 +20,8 @@ static Slice slice_of_text(const Text *text)
 
 /* --- users --- */
 
-/* The credentials are checked again for each request, because the set of nodes that require a login can change. */
+/* Returns true if the client may run the request; otherwise writes the error. The credentials are checked again for
+ * each request, because the set of nodes that require a login can change. */
 static bool permits(const Request *request)
 {
     const Sim *sim = request->control->sim;
@@ -40,8 +41,8 @@ static bool permits(const Request *request)
     return is_open || control_permits(refused, request->words, request->reply);
 }
 
-/* Returns the error for a login, or NULL. A node without a password accepts any password for `default`, so such a node
- * counts only if no node has a password. */
+/* Checks a login against the users of all nodes; returns the error text, or NULL if one node accepts it. A node without
+ * a password accepts any password for `default`, so such a node counts only if no node has a password. */
 static const char *check_login(const Sim *sim, const ControlLogin *login)
 {
     bool is_default = slice_equal(login->user, slice_of("default")), has_password = false;
@@ -174,8 +175,7 @@ static void answer_other(const Request *request)
                     (int)(word[0].size < NAME_SHOWN ? word[0].size : NAME_SHOWN), word[0].chars);
 }
 
-/* Recognises an HTTP request. It must be refused, because a web page can make a browser send any body to a local
- * port. */
+/* Recognises an HTTP request, which must be refused: a web page can make a browser send any body to a local port. */
 static bool is_http(const Slices *words)
 {
     if (slice_is(words->items[0], "post") || slice_is(words->items[0], "host:")) return true;

@@ -8,18 +8,18 @@
 
 #include "sim/gateway/control.h"
 
-#define CONTROL_REQUEST_MAX (1u << 20) /* bytes */
+#define CONTROL_REQUEST_MAX (1u << 20) /* the size of the largest request, in bytes */
 
-typedef struct ControlClient { /* all zero for a new connection */
+typedef struct ControlClient { /* the state of a control connection; all zero at first */
     bool has_login;
     Text user, password;
     bool speaks_resp3;
     ControlCall call;
-    bool is_waiting; /* a verb is still running, so its request must be passed in again */
-    bool is_closing; /* the connection ends after the replies so far */
+    bool is_waiting; /* a SLOTSCOPE request is still running, and must be passed in again */
+    bool is_closing; /* the connection is to be closed once the replies so far are sent */
 } ControlClient;
 
-/* Answers the first request of `bytes` and returns its size. Returns 0 if it is incomplete, or has to wait. */
+/* Answers the first request of `bytes` and returns its size. Returns 0 if it is incomplete, or still running. */
 uint32_t control_protocol_answer(const Control *control, ControlClient *client, Slice bytes,
                                  Text *out);
 void control_protocol_deinit(ControlClient *client);

@@ -4,7 +4,7 @@
 
 #include "sim/world/audit/audit.h"
 
-/* Executes a SLOTSCOPE request. One that starts a node fails if the node's port cannot be opened. */
+/* Executes a SLOTSCOPE request. A request that starts a node fails if the node's real port cannot be opened. */
 static bool obey(void *state, const Slices *words, int64_t *ticket, Reply *reply)
 {
     Gateway *gateway = state;

@@ -1,7 +1,7 @@
 /* exec_reply.c -- see exec_reply.h. */
 #include "sim/gateway/exec_reply.h"
 
-/* Reads the value at `at`, and returns its size; 0 if it is incomplete. */
+/* Reads the RESP value at offset `at` into *root, and returns its size in bytes; 0 if it is incomplete. */
 static uint32_t read_value(Slice bytes, uint32_t at, RespValue *root)
 {
     RespValues values = {0};

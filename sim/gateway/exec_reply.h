@@ -7,21 +7,21 @@
 #include "sim/base/resp/resp.h"
 
 typedef struct ExecReply {
-    Slice bytes; /* borrowed: the reply, and any pushes before and after it */
+    Slice bytes; /* borrowed: the node's reply to EXEC, and any RESP3 pushes around it */
     bool is_found;
-    bool has_run;        /* the reply is an array */
-    uint32_t start, end; /* of the reply in `bytes` */
+    bool has_run;        /* the transaction was executed: the reply to EXEC is an array */
+    uint32_t start, end; /* the offsets in `bytes` at which the reply to EXEC begins and ends */
     uint32_t count;      /* the number of elements in the reply */
-    uint32_t copied;     /* bytes that were written or skipped */
-    uint32_t element;    /* the number of the element at `copied` */
+    uint32_t copied;     /* how much of `bytes` has been copied to the output or skipped */
+    uint32_t element;    /* the index of the next element of the reply to copy */
 } ExecReply;
 
 ExecReply exec_reply_find(Slice bytes);
-/* Writes the head of an array with `more` further elements. It writes nothing unless the transaction has run. */
+/* Writes the array header of the reply to EXEC, enlarged by `more` elements; nothing if the transaction has not run. */
 void exec_reply_begin(ExecReply *exec, uint32_t more, Text *out);
-/* Writes the node's elements before `position`, and then `reply`. Positions must not decrease. */
+/* Copies the node's results up to index `position`, then inserts `reply` after them. Positions must not decrease. */
 void exec_reply_insert(ExecReply *exec, uint32_t position, Slice reply, Text *out);
-/* Writes EXECABORT in place of the reply. */
+/* Writes the error EXECABORT in place of the node's reply. */
 void exec_reply_abort(ExecReply *exec, Text *out);
 void exec_reply_end(ExecReply *exec, Text *out);
 

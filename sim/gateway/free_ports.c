@@ -12,12 +12,12 @@
 #include <unistd.h>
 #include <uv.h>
 
-/* In a range of this width, no node's port is the bus port (port + 10000) of another. */
+/* Ports are chosen from a range of 10000, so that no node's port is the bus port (port + 10000) of another. */
 #define PORT_FIRST 32768u
 #define PORT_COUNT 10000u
 
-/* A reservation is a bound socket that does not listen. On BSD systems, a TCP socket in that state discards connection
- * attempts, which a dead node must refuse. */
+/* A port is reserved by a bound socket that does not listen. On BSD systems, such a TCP socket would discard connection
+ * attempts, which a dead node must refuse. So only Linux uses TCP for it, and other systems use UDP. */
 #ifdef __linux__
 #define RESERVATION_TYPE SOCK_STREAM
 #else
@@ -31,7 +31,7 @@ typedef struct Reservation {
 
 struct FreePorts {
     uint32_t ip;
-    uint32_t next; /* the offset of the next port to try */
+    uint32_t next; /* the next port to try, as an offset from PORT_FIRST */
     ARRAY_OF(Reservation) reserved;
 };
 

@@ -11,9 +11,9 @@
 
 #include <stdint.h>
 
-typedef struct FreePorts FreePorts; /* opaque; sim/gateway/free_ports.c */
+typedef struct FreePorts FreePorts; /* the ports reserved for the nodes; opaque */
 
-/* `ip` is the address to listen on. */
+/* Creates an empty set of port reservations. `ip` is the address on which the nodes will listen. */
 FreePorts *free_ports_create(uint32_t ip);
 void free_ports_destroy(FreePorts *ports); /* NULL is allowed */
 
@@ -21,8 +21,8 @@ void free_ports_destroy(FreePorts *ports); /* NULL is allowed */
  * reserved. */
 uint16_t free_ports_get(FreePorts *ports, uint32_t number, Error *err);
 
-/* A reserved port accepts a listener with SO_REUSEADDR only between these two calls. They ignore other ports, and
- * `ports` may be NULL. */
+/* A listener with SO_REUSEADDR can bind a reserved port only between free_ports_unlock and free_ports_lock. Both ignore
+ * ports that are not reserved, and `ports` may be NULL. */
 void free_ports_unlock(const FreePorts *ports, uint16_t port);
 void free_ports_lock(const FreePorts *ports, uint16_t port);
 

@@ -20,31 +20,32 @@
 
 typedef struct GatewayConfig {
     const char *address; /* the IP address to listen on, such as "127.0.0.1" */
-    bool records;        /* what clients send is kept in the trace */
+    bool records;        /* what real clients send is kept in the trace */
     bool is_seen; /* the run is being shown, so the activity of clients is reported (account.h) */
     const FreePorts *free_ports; /* the reservations of the nodes' ports; NULL: there are none */
     void *state;
     void (*run)(void *state, SimTime until); /* advances the run to `until` */
-    ControlObey *obey;                       /* carries out SLOTSCOPE */
+    ControlObey *obey;                       /* the callback that executes a SLOTSCOPE request */
     bool has_control_port;
-    uint16_t control_port; /* 0: any free one */
-    /* Called in each turn when the ports are up to date, and before replies are sent. May be NULL. */
+    uint16_t control_port; /* the TCP port for SLOTSCOPE commands; 0 chooses any free port */
+    /* Called in each gateway_turn after the nodes' ports are opened or closed, before replies are sent. May be NULL. */
     void (*before_replies)(void *state);
 } GatewayConfig;
 
-typedef struct Gateway Gateway; /* opaque; sim/gateway/gateway.c */
+typedef struct Gateway Gateway; /* opaque; defined in gateway_internal.h */
 
 /* Returns NULL and sets *err if a socket cannot be opened. The strings and `state` of the configuration are
  * borrowed. */
 Gateway *gateway_create(Sim *sim, const GatewayConfig *config, Error *err);
 void gateway_destroy(Gateway *gateway);
-/* Runs one turn, waiting for input at most `wait_ms`, and no longer than until the next event. Returns false and sets
- * *err if a port cannot be opened in the first turn. In later turns, the node that needs the port is killed instead. */
+/* Runs one pass of the gateway's loop, waiting for input at most `wait_ms`, and not beyond the next simulated event.
+ * Returns false and sets *err if a node's port cannot be opened in the first pass; later, the node is killed. */
 bool gateway_turn(Gateway *gateway, uint32_t wait_ms, Error *err);
 /* Stops or resumes virtual time for all nodes. Clients wait during the pause. */
 void gateway_pause(Gateway *gateway, bool paused);
-uint16_t gateway_control_port(const Gateway *gateway); /* 0: there is none */
-bool gateway_has_had_client(const Gateway *gateway);   /* the control port does not count */
+uint16_t gateway_control_port(const Gateway *gateway); /* 0 if there is no control port */
+/* Returns true if a client has ever connected to a node. Clients of the control port do not count. */
+bool gateway_has_had_client(const Gateway *gateway);
 /* Returns the number of connections that were rejected because this process had reached its limit of open files. */
 uint64_t gateway_rejected_count(const Gateway *gateway);
 

@@ -26,34 +26,34 @@ typedef struct Listener { /* the listening socket of one host */
 /* The replies that the kernel has not accepted yet. They count as the virtual node's output buffer for the client. */
 typedef struct Backlog {
     struct Block *first, *last;
-    uint64_t size, reported; /* reported: the size that the simulator was last given */
+    uint64_t size, reported; /* unsent bytes: now, and as last reported to the simulator */
     uv_write_t write;
-    uint32_t writing; /* bytes of the first block that `write` is writing; 0 if it is idle */
-    bool is_listed;   /* in Gateway.slow */
+    uint32_t writing; /* the bytes that the pending libuv request `write` covers; 0 if none */
+    bool is_listed;   /* the client is in Gateway.slow, the list of clients with unsent replies */
 } Backlog;
 
 typedef struct Client {
     uv_tcp_t tcp;
     Gateway *gateway;
     HostId host;
-    uint32_t conn;  /* the connection's number in the run; 0 once it has ended there */
+    uint32_t conn;  /* the number of its simulated connection; 0 once that has ended */
     uint32_t place; /* the index in Gateway.clients */
     Relay relay;
     struct Client *next_controlling;
-    Text input;       /* received bytes that had to be stored */
-    uint32_t done;    /* the bytes at the start of `input` that have been passed on */
-    uint32_t portion; /* the number of requests to pass on at once */
-    size_t answered;  /* bytes of replies since the last portion */
+    Text input;       /* received bytes that could not be passed to the node at once */
+    uint32_t done;    /* how many bytes at the start of `input` have been passed to the node */
+    uint32_t portion; /* the number of requests to pass to the node in one batch */
+    size_t answered;  /* bytes of replies since the last batch of requests was passed on */
     Backlog backlog;
-    bool is_waiting;     /* in Gateway.waiting */
-    bool is_controlling; /* in Gateway.controlling */
+    bool is_waiting;     /* its input waits for the node, so it is in Gateway.waiting */
+    bool is_controlling; /* its relay has queued requests, so it is in Gateway.controlling */
     bool is_reading;
     bool has_finished; /* the client has shut down its sending side */
-    bool is_ending;    /* the connection ends when the backlog is written */
+    bool is_ending;    /* the connection is closed once the unsent replies are written */
     bool is_closing;
     bool is_orphan; /* the client's server has died */
     Caller caller;
-    char program[GREETING_NAME]; /* the program name that the simulator was last given */
+    char program[GREETING_NAME]; /* the client's program name, as last reported to the simulator */
 } Client;
 
 typedef ARRAY_OF(Client *) Clients;
@@ -64,51 +64,51 @@ struct Gateway {
     Sim *sim;
     GatewayConfig config;
     struct sockaddr_in address;
-    ARRAY_OF(Listener *) listeners; /* by HostId; NULL: its port is closed */
+    ARRAY_OF(Listener *) listeners; /* by HostId; NULL if that host's port is closed */
     Clients clients;
-    Clients by_conn;       /* the clients with a connection in the run, sorted by its number */
+    Clients by_conn;       /* the clients with a simulated connection, sorted by Client.conn */
     Clients waiting;       /* the clients whose input has to wait for their node */
     Clients orphans;       /* the clients that have not yet noticed that their server died */
-    Clients slow;          /* the clients that have a backlog */
-    uint64_t backlog_size; /* of all clients */
-    uint64_t began;        /* ns of uv_hrtime at virtual time 0 */
+    Clients slow;          /* the clients with replies that the kernel has not accepted yet */
+    uint64_t backlog_size; /* the bytes of unsent replies of all clients together */
+    uint64_t began;        /* the real time (uv_hrtime, ns) that corresponds to virtual time 0 */
     uint64_t paused;       /* the uv_hrtime at which the pause began; 0 if not paused */
-    bool is_current;       /* virtual time has caught up with real time in this turn */
-    bool is_owed;          /* clients wait for replies */
-    bool has_begun;        /* the initial nodes are listening */
+    bool is_current;       /* virtual time has caught up with real time in this gateway_turn */
+    bool is_owed;          /* a client may be waiting for a reply, so virtual time may run ahead */
+    bool has_begun;        /* the ports of the initial nodes have been opened */
     bool has_had_client;
     uint64_t rejected_count;
     Control control;
-    ControlPort *control_port; /* NULL: there is none */
-    Client *controlling;       /* a linked list of the clients whose relay is waiting */
+    ControlPort *control_port; /* NULL if the gateway has no control port */
+    Client *controlling;       /* a linked list of the clients whose relay has queued requests */
     Account *account;
-    /* A trace or window shows the clients; otherwise only their names are read. */
+    /* True if a trace or window shows the clients' activity; if false, their replies are not counted. */
     bool shows_clients;
     char bytes[READ_SIZE];
 };
 
-/* gateway.c: submits a command about a connection, and returns the number that sim_submit assigns. */
+/* Submits a simulator command about a client's connection, and returns the number that sim_submit assigns. */
 uint32_t gateway_submit(Gateway *gateway, CommandKind kind, HostId host, uint32_t number,
                         Slice text);
 /* Adds a remark to the trace. */
 void gateway_say(Gateway *gateway, const char *text);
 
-/* clock.c */
+/* Ties virtual time to real time, so that both advance together from now on. */
 void clock_start(Gateway *gateway);
 /* Advances the run to the present real time. Call this before input from a client is submitted. */
 void clock_catch_up(Gateway *gateway);
-/* Advances the run to real time at the end of a turn, and a little further while a client waits for a reply. */
+/* Advances the run to real time at the end of a gateway_turn, and a little further while a client waits for a reply. */
 void clock_run(Gateway *gateway);
-/* Returns true if replies must wait: one that has crossed a slow simulated path must not leave ahead of real time. */
+/* Returns true if replies must wait for real time to catch up, because one was delayed by the simulated network. */
 bool clock_holds_replies(const Gateway *gateway);
 /* Returns the milliseconds, at most `most`, until there is work even if no client sends anything. */
 uint32_t clock_wait_ms(const Gateway *gateway, uint32_t most);
 
-/* ports.c: opens and closes ports as processes start and end. Returns false and sets *err if one cannot be opened. */
+/* Opens and closes the nodes' ports as processes start and end. Returns false and sets *err if one cannot be opened. */
 bool ports_follow(Gateway *gateway, Error *err);
 void ports_close(Gateway *gateway);
 
-/* connections.c */
+/* Accepts a client's connection to a node's port; called by libuv. */
 void connections_accept(uv_stream_t *listener, int status);
 Client *connections_find(const Gateway *gateway, uint32_t conn); /* NULL if the client has gone */
 /* Closes or resets the client's socket, because its connection has ended in the run. */
@@ -119,24 +119,24 @@ void connections_close(Client *client);
 void connections_close_orphans(Gateway *gateway);
 void clients_remove(Clients *clients, const Client *client);
 
-/* requests.c */
+/* Sets up the relay of a new client, and starts to read its requests. */
 void requests_start(Client *client);
 void requests_stop(Client *client);
-/* Passes the next portion of requests to the simulator, for each waiting client whose node is ready for it. */
+/* Passes the next batch of requests to the simulator, for each waiting client whose node is ready for it. */
 void requests_feed(Gateway *gateway);
 
-/* controls.c */
+/* Sets up the execution of SLOTSCOPE, and opens the control port, if any. Returns false and sets *err on failure. */
 bool controls_open(Gateway *gateway, Error *err);
 void controls_close(Gateway *gateway);
-/* Updates Gateway.controlling. Call this whenever the client's relay may have begun or ceased to wait. */
+/* Keeps the client in Gateway.controlling while its relay has queued requests. Call it whenever that may change. */
 void controls_watch(Client *client);
 void controls_turn(Gateway *gateway);
 
-/* replies.c */
+/* Writes bytes to the client's socket, and buffers what the kernel does not accept. */
 void replies_send(Client *client, Slice bytes);
 /* Fetches the simulator's output for real clients, and writes it to their sockets. */
 void replies_deliver(Gateway *gateway);
-/* Frees the backlog. The socket must be closed, so that no write refers to it. */
+/* Frees the client's unsent replies. The socket must be closed, so that no write refers to them. */
 void replies_deinit(Client *client);
 
 #endif

@@ -9,11 +9,12 @@
 
 typedef struct Greeting {
     char name[GREETING_NAME]; /* "" if the client has given no name */
-    bool is_own;              /* `name` is that of the program, not of its library */
-    uint32_t requests;        /* the number of greeting requests so far */
+    bool is_own;              /* `name` was set by SETNAME, and is not just the library's name */
+    uint32_t requests;        /* the setup requests so far: CLIENT, HELLO, AUTH, READONLY, SELECT */
 } Greeting;
 
-/* Removes greeting requests from the front of `bytes`. If no bytes remain, more greeting requests may follow. */
+/* Consumes the setup requests (CLIENT, HELLO, AUTH, READONLY, SELECT) at the front of `bytes`, and notes the client's
+ * name. If no bytes remain, more of them may follow. */
 void greeting_take(Greeting *greeting, Slice *bytes);
 
 #endif

@@ -52,8 +52,8 @@ static void set_silent(Listener *listener, bool is_silent)
     listener->is_silent = is_silent;
 }
 
-/* Opens, silences or closes a host's port to match its process. Returns false and sets *err if a running process cannot
- * get its port. */
+/* Opens or closes a host's port, or makes it ignore connection attempts, to match the state of the host's process.
+ * Returns false and sets *err if a running process cannot get its port. */
 static bool follow_process(Gateway *gateway, HostId host, Error *err)
 {
     Listener **place = &gateway->listeners.items[host];
@@ -76,7 +76,7 @@ static bool follow_process(Gateway *gateway, HostId host, Error *err)
     return true;
 }
 
-/* Kills a node whose port is taken, as redis-server would exit. The other nodes keep running. */
+/* Kills a node whose real port is in use, because redis-server would exit too. The other nodes keep running. */
 static void end_process(Gateway *gateway, HostId host, const Error *why)
 {
     Error err;

@@ -10,15 +10,15 @@ typedef enum ItemKind { ITEM_BYTES, ITEM_REQUEST, ITEM_FINISH } ItemKind;
 struct RelayItem {
     RelayItem *next;
     ItemKind kind;
-    SplitCommand command; /* ITEM_REQUEST */
+    SplitCommand command; /* for an ITEM_REQUEST: which command it is */
     Text bytes;
     uint64_t requests; /* the number of requests for the node that end in `bytes` */
-    Slices words;      /* ITEM_REQUEST; they point into `bytes` or `scratch` */
+    Slices words;      /* for an ITEM_REQUEST: its arguments, pointing into `bytes` or `scratch` */
     Text scratch;
-    bool follows_multi; /* the request may belong to a transaction */
-    bool has_begun;     /* a SLOTSCOPE has been permitted, or an EXEC passed to the node */
+    bool follows_multi; /* the request came after a MULTI, so it may belong to a transaction */
+    bool has_begun;     /* this SLOTSCOPE has passed the ACL check, or this EXEC went to the node */
     bool is_done;       /* `reply` is complete */
-    uint32_t position;  /* in a transaction: the number of the node's commands before it */
+    uint32_t position; /* in a transaction: how many commands the node had queued before this one */
     ControlCall call;
     Reply reply;
 };
@@ -160,12 +160,12 @@ static void follow_peer(Relay *relay, const GatePeer *peer)
     if (!relay->has_own_login) set_user(relay, peer->user);
 }
 
-/* Returns true if the relay may send its own reply now: every earlier request is answered, and the client's stream is
- * between two messages of the node. Relay.limit holds the stream there, even if the node goes on sending pushes. */
+/* Returns true if the relay may send a reply of its own now: every earlier request is answered, and no message from the
+ * node is half forwarded. Relay.limit then holds back what follows, even if the node goes on sending pushes. */
 static bool reach_turn(Relay *relay, const GatePeer *peer)
 {
     if (relay->has_limit) return relay->forwarded == relay->limit;
-    if (!peer->is_known) /* not accepted yet, or killed by its last request */
+    if (!peer->is_known) /* the node has not yet accepted the connection, or has closed it */
         return relay->passed == relay->settled &&
                sim_gate_is_powered(relay->control->sim, relay->conn);
     if (!has_executed_all(relay, peer)) return false;
@@ -202,7 +202,7 @@ static void join_transaction(Relay *relay, RelayItem *item, const GatePeer *peer
         send(relay, slice_of_text(&item->reply.out));
         return;
     }
-    RelayItem *queued = mem_alloc(NULL, sizeof(*queued)); /* it takes over the item's memory */
+    RelayItem *queued = mem_alloc(NULL, sizeof(*queued)); /* takes over the item's buffers */
     *queued = *item;
     queued->position = peer->queued;
     *item = (RelayItem){.next = item->next};
@@ -222,7 +222,7 @@ static bool answer_control(Relay *relay, RelayItem *item)
         is_done = obey(relay, item);
         if (is_done && !peer.is_muted && !peer.skips_reply)
             send(relay, slice_of_text(&item->reply.out));
-        /* A PING uses up the node's CLIENT REPLY SKIP, so that the next reply is not skipped as well. */
+        /* The skipped reply was the relay's, so send the node a PING to use up its pending CLIENT REPLY SKIP. */
         if (is_done && peer.skips_reply) pass(relay, slice_of("*1\r\n$4\r\nPING\r\n"), 1);
     }
     set_limit(relay, false, 0);
@@ -258,8 +258,8 @@ static void send_exec_reply(Relay *relay, ExecReply *exec)
     text_deinit(&relay->held);
 }
 
-/* The SLOTSCOPE requests of a transaction run after the node's commands. Their replies are inserted into that of
- * EXEC. */
+/* Handles EXEC for a transaction with SLOTSCOPE requests. They run after the node's commands, and their replies are
+ * inserted into the reply to EXEC. Returns false while it has to wait. */
 static bool answer_exec(Relay *relay, RelayItem *item)
 {
     GatePeer peer = peer_of(relay);
@@ -331,7 +331,7 @@ static bool is_login(const RelayItem *item)
            (item->command == SPLIT_AUTH || item->command == SPLIT_HELLO);
 }
 
-/* Executes the queued SLOTSCOPE requests of a frozen node out of order, because one of them may be the THAW. */
+/* Executes the queued SLOTSCOPE requests of a frozen node out of order, because one may be the THAW that resumes it. */
 static void obey_early(Relay *relay)
 {
     RelayItem *item = relay->scanned ? relay->scanned->next : relay->queue.first;
@@ -371,7 +371,7 @@ static bool handle(Relay *relay, RelayItem *item)
     return true;
 }
 
-/* Returns true if the client left while blocked. A node frees it at once, and ignores its further requests. */
+/* Returns true if the client has disconnected while blocked, as in BLPOP. Its further requests are then ignored. */
 static bool has_left_blocked(const Relay *relay)
 {
     return relay->queue.last->kind == ITEM_FINISH && peer_of(relay).is_blocked;
@@ -415,8 +415,7 @@ static void take_bytes(void *state, Slice bytes)
     else pass(relay, bytes, count_requests(relay));
 }
 
-/* Returns true if the relay needs this request separately. Most need no attention, and pass with the bytes around
- * them. */
+/* Returns true if the relay must handle this request itself. Most requests just pass through with the stream. */
 static bool wants_request(void *state, SplitCommand command)
 {
     Relay *relay = state;
@@ -462,7 +461,7 @@ void relay_init(Relay *relay, const Control *control, const RelaySink *sink, voi
                      .host = host,
                      .conn = conn,
                      .protocol = 2};
-    /* A host without a process accepts no connection; its last users do not count. */
+    /* Only a host with a process gives the connection a default user; the ACL of a dead process does not count. */
     ProcessStatus status = sim_host_status(control->sim, host);
     if (status == PROCESS_RUNNING || status == PROCESS_IS_FROZEN)
         set_user(relay, control_anonymous(users_of(relay)));
@@ -471,7 +470,7 @@ void relay_init(Relay *relay, const Control *control, const RelaySink *sink, voi
 
 void relay_end(Relay *relay)
 {
-    /* Drop a held reply to EXEC, because it lacks the replies to SLOTSCOPE. */
+    /* Drop the node's withheld reply to EXEC, because the replies to the SLOTSCOPE requests are missing from it. */
     if (has_transaction(relay)) text_clear(&relay->held);
     set_limit(relay, false, 0);
     clear_queue(relay);

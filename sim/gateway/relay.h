@@ -15,13 +15,13 @@ typedef struct RelaySink {
     /* Sends bytes to the node. `requests` is the number of requests that end in them. */
     void (*pass)(void *state, Slice bytes, uint64_t requests);
     void (*finish)(void *state);            /* half-closes the connection to the node */
-    void (*send)(void *state, Slice bytes); /* to the client */
+    void (*send)(void *state, Slice bytes); /* sends bytes to the client */
     bool (*is_congested)(void *state);      /* true if the client has many unread replies */
 } RelaySink;
 
-typedef struct RelayItem RelayItem; /* sim/gateway/relay.c */
+typedef struct RelayItem RelayItem; /* a queued request, run of bytes, or end of input; opaque */
 
-typedef struct RelayItems { /* a linked list */
+typedef struct RelayItems { /* a linked list of queued input from the client */
     RelayItem *first, *last;
     uint32_t count;
 } RelayItems;
@@ -29,45 +29,45 @@ typedef struct RelayItems { /* a linked list */
 typedef struct Relay {
     const Control *control;
     const RelaySink *sink;
-    void *state; /* for the sink */
+    void *state; /* the first argument of the callbacks in `sink` */
     HostId host;
     uint32_t conn;
     Split split;
-    uint64_t counted; /* requests of `split` that were passed or queued */
-    bool sent_multi;  /* of MULTI, EXEC and DISCARD, the client last sent MULTI */
+    uint64_t counted; /* how many of split.requests were passed to the node or queued */
+    bool sent_multi;  /* the client has sent MULTI, and no EXEC or DISCARD since */
 
     RelayItems queue;
-    RelayItem *scanned; /* the last item that was looked at while the node was frozen; or NULL */
+    RelayItem *scanned; /* the last queued item searched for SLOTSCOPE during a freeze, or NULL */
     uint64_t queued_bytes;
 
     uint64_t passed;    /* bytes passed to the node */
     uint64_t settled;   /* the value of `passed` when the node last had nothing to answer */
     uint64_t forwarded; /* bytes forwarded from the node to the client */
-    bool has_limit;     /* the relay's own reply is due when `forwarded` reaches `limit` */
+    bool has_limit;     /* forwarding stops at `limit`, where the relay inserts its own reply */
     uint64_t limit;
-    Text held;           /* the node's bytes beyond the limit, held back */
-    uint32_t drop_lines; /* replies of the node to drop, because the relay has already sent them */
+    Text held;           /* bytes from the node beyond `limit`, not yet sent to the client */
+    uint32_t drop_lines; /* replies of the node to drop, because the relay has answered that AUTH */
 
-    Text user;          /* empty: not authenticated */
-    bool has_own_login; /* `user` follows from a request that the node has not executed */
-    Text unsent_login;  /* an AUTH that the relay has answered for a frozen node */
+    Text user;          /* the client's ACL user; empty if it has not authenticated */
+    bool has_own_login; /* `user` comes from an AUTH or HELLO that the node has not executed yet */
+    Text unsent_login;  /* an AUTH answered for a frozen node, which the node has yet to get */
     uint8_t protocol;
 
     RelayItems transaction; /* SLOTSCOPE requests between MULTI and EXEC */
     bool is_aborted;        /* a request in `transaction` was refused, so EXEC must fail */
 } Relay;
 
-/* `control`, `sink` and `state` are borrowed. */
+/* Sets up the relay for the connection `conn` to `host`. `control`, `sink` and `state` are borrowed. */
 void relay_init(Relay *relay, const Control *control, const RelaySink *sink, void *state,
                 HostId host, uint32_t conn);
 void relay_deinit(Relay *relay);
-/* Takes bytes from the client, as split_take does. */
+/* Consumes bytes from the client until `most` more requests for the node have ended, and returns how many it took. */
 uint32_t relay_take(Relay *relay, Slice bytes, uint32_t most);
-void relay_finish(Relay *relay); /* the client sends nothing more */
-/* Takes bytes from the node. It never executes a SLOTSCOPE request or changes the run. */
+void relay_finish(Relay *relay); /* call this when the client has shut down its sending side */
+/* Forwards bytes from the node to the client. It never executes a SLOTSCOPE request or changes the run. */
 void relay_give(Relay *relay, Slice bytes);
-void relay_end(Relay *relay); /* the node has closed the connection */
-/* While this is true, relay_advance must be called after each step of the run. */
+void relay_end(Relay *relay); /* call this when the node has closed the connection */
+/* Returns true if requests are queued. While they are, call relay_advance whenever the simulation has advanced. */
 bool relay_is_waiting(const Relay *relay);
 void relay_advance(Relay *relay);
 

@@ -11,7 +11,7 @@
 
 typedef struct Block {
     struct Block *next;
-    uint32_t start, end; /* of the bytes that are still to be written */
+    uint32_t start, end; /* the range of `bytes` that is still to be written to the socket */
     char bytes[BLOCK_SIZE];
 } Block;
 
@@ -38,7 +38,7 @@ static void append(Client *client, Slice bytes)
     backlog->is_listed = true;
 }
 
-/* Removes bytes from the front of the first block. */
+/* Removes `size` bytes from the first block of the client's unsent replies, and frees the block if it is used up. */
 static void consume(Client *client, uint32_t size)
 {
     Backlog *backlog = &client->backlog;
@@ -60,7 +60,7 @@ void replies_deinit(Client *client)
 
 /* --- writing --- */
 
-/* Returns how many bytes the kernel has taken. A failure shows in the write that follows. */
+/* Writes without blocking, and returns how many bytes the kernel has taken. Errors are left to a later uv_write. */
 static uint32_t try_write(Client *client, Slice bytes)
 {
     uv_buf_t buffer = uv_buf_init((char *)(uintptr_t)bytes.chars, bytes.size);
@@ -82,7 +82,7 @@ static void on_written(uv_write_t *write, int status)
     flush(client);
 }
 
-/* Writes what the kernel takes now, and leaves the rest of one block to libuv. */
+/* Writes as much of the client's unsent replies as the kernel takes now, and has libuv write the next block later. */
 static void flush(Client *client)
 {
     Backlog *backlog = &client->backlog;

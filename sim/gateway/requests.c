@@ -11,15 +11,15 @@
 #include <string.h>
 
 #define PORTION_FIRST 8u
-#define PORTION_MAX   200u /* requests; a limit, so that other clients are served too */
+#define PORTION_MAX   200u /* the most requests in one batch, so that others are served too */
 #define REPLIES_LARGE ((size_t)1 << 20)
-/* When all backlogs together reach this size, the requests of clients with a backlog are stored instead of executed. */
+/* When the unsent replies of all clients reach this size, clients with unsent replies get no more requests executed. */
 #define BACKLOG_TOTAL_MAX ((uint64_t)384 << 20)
-#define STORED_MAX        (1u << 30) /* of one client: the default of client-query-buffer-limit */
+#define STORED_MAX        (1u << 30) /* per client: the default of client-query-buffer-limit */
 
 /* --- passing requests on --- */
 
-/* Submits bytes of a client. The name of its program is attached whenever that has changed. */
+/* Submits bytes from a client to the simulator, with the name of the client's program if that has changed. */
 static void submit_bytes(Client *client, Slice bytes)
 {
     Error err;
@@ -39,7 +39,7 @@ static void pass(void *state, Slice bytes, uint64_t requests)
     client->gateway->is_owed = true;
     account_ask(client->gateway->account, &client->caller, bytes, requests);
     if (client->conn > 0) submit_bytes(client, bytes);
-    /* The node has just died. The audit may already have ended the connection, so it needs to hear of this request. */
+    /* The node has just died. Count the request for the report on real clients, even if its connection has ended. */
     if (sim_gate_port(client->gateway->sim, client->host) == GATE_PORT_CLOSED)
         sim_audit_note_late_request(client->gateway->sim, client->host, client->program);
 }
@@ -71,7 +71,7 @@ static void refuse_excess(Client *client)
     connections_close(client);
 }
 
-/* Returns the number of requests in the next portion: fewer after large replies, otherwise more. */
+/* Returns how many requests to pass to the node in the next batch: fewer after large replies, otherwise more. */
 static uint32_t next_portion(const Client *client)
 {
     uint32_t portion = client->portion;
@@ -80,7 +80,7 @@ static uint32_t next_portion(const Client *client)
     return portion < PORTION_MAX / 2 ? portion * 2 : PORTION_MAX;
 }
 
-/* Passes the next portion to the relay, and returns its size in bytes. Sets *is_all if no complete request is left. */
+/* Passes a batch of requests to the relay, and returns its bytes. Sets *is_all if no complete request is left. */
 static uint32_t hand_on(Client *client, Slice bytes, bool *is_all)
 {
     uint64_t before = client->relay.split.requests;
@@ -93,7 +93,7 @@ static uint32_t hand_on(Client *client, Slice bytes, bool *is_all)
     return size;
 }
 
-/* As hand_on, for the client's stored input. Returns true if no complete request is left. */
+/* Passes the next batch of the client's stored requests to the relay. Returns true if no complete request is left. */
 static bool hand_on_input(Client *client)
 {
     bool is_all;
@@ -213,8 +213,8 @@ static void feed(Client *client)
 {
     GateIntake intake =
         client->conn > 0 ? sim_gate_intake(client->gateway->sim, client->conn) : GATE_READY;
-    /* Like redis-server, keep reading from a blocked or deferred client, and free a blocked one as soon as it has
-     * gone. */
+    /* Like redis-server, keep reading from a client that is blocked, or held back because of its unsent replies, and
+     * free a blocked one as soon as it has disconnected. */
     set_reading(client, intake == GATE_BLOCKED || is_deferred(client));
     bool has_left = intake == GATE_BLOCKED && client->has_finished;
     if (!has_left && (intake != GATE_READY || is_deferred(client))) return;

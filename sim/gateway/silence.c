@@ -1,6 +1,6 @@
 /* silence.c -- see silence.h. */
 #if defined(__linux__)
-#define _DEFAULT_SOURCE /* SO_ATTACH_FILTER */
+#define _DEFAULT_SOURCE /* makes glibc declare SO_ATTACH_FILTER */
 #endif
 
 #include "sim/gateway/silence.h"
@@ -10,7 +10,7 @@
 
 #if defined(__linux__) && defined(SO_ATTACH_FILTER)
 
-/* The layouts of <linux/filter.h>, a header that systems with musl may lack. */
+/* These structs repeat those of <linux/filter.h>, because systems with musl may lack that header. */
 typedef struct FilterInstruction {
     uint16_t code;
     uint8_t jump_true, jump_false;

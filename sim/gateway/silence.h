@@ -5,8 +5,8 @@
 
 #include <stdbool.h>
 
-/* On Linux a socket filter drops the SYNs, so the client's connect() waits. Elsewhere, or if the kernel requires
- * privileges for the filter, connections are accepted, and the simulated network keeps them silent. */
+/* Makes a listening socket ignore connection attempts, or accept them again. On Linux a socket filter drops the SYNs.
+ * Elsewhere, or if the filter needs privileges, connections are accepted but get no replies. */
 void silence_set(int listener, bool is_silent);
 
 #endif

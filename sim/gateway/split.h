@@ -11,11 +11,11 @@
 #define SPLIT_LARGEST 4096u /* the largest request, in bytes, that the gateway handles itself */
 
 typedef enum SplitState {
-    SPLIT_START,  /* a request begins here */
-    SPLIT_INLINE, /* in an inline command */
-    SPLIT_COUNT,  /* in "*3\r\n" */
-    SPLIT_DOLLAR, /* before "$5\r\n" */
-    SPLIT_SIZE,   /* in "$5\r\n" */
+    SPLIT_START,  /* the scanner is at the beginning of a request */
+    SPLIT_INLINE, /* the scanner is in an inline command */
+    SPLIT_COUNT,  /* the scanner is in the argument count, such as "*3\r\n" */
+    SPLIT_DOLLAR, /* the scanner expects the "$" that begins an argument */
+    SPLIT_SIZE,   /* the scanner is in the length of an argument, such as "$5\r\n" */
     SPLIT_BULK,   /* in a bulk string, or in the CRLF after it */
     SPLIT_RAW     /* the client does not speak RESP, so all further bytes pass through */
 } SplitState;
@@ -26,22 +26,22 @@ typedef enum SplitCommand {
     SPLIT_HELLO,
     SPLIT_MULTI,
     SPLIT_EXEC,
-    SPLIT_DISCARD, /* DISCARD or RESET */
-    SPLIT_HTTP /* POST or Host:, at which a server closes the connection; never given to a sink */
+    SPLIT_DISCARD, /* DISCARD or RESET, both of which end a transaction */
+    SPLIT_HTTP /* "POST" or "Host:", at which a server disconnects; never given to a SplitSink */
 } SplitCommand;
 
-typedef struct Split { /* all zero at first */
+typedef struct Split { /* the state of the scanner of requests; all zero at first */
     SplitState state;
     uint64_t number; /* the number that is being read, or the remaining bytes of a bulk string */
     uint32_t digits;
     uint32_t http;     /* how many characters of " HTTP/" the first line has matched */
-    uint64_t values;   /* the remaining arguments, including the present one */
+    uint64_t values;   /* the arguments left in this request, including the current one */
     uint64_t requests; /* the complete requests for the server so far */
 } Split;
 
 typedef struct SplitSink {
     void *state;
-    void (*pass)(void *state, Slice bytes); /* to the server */
+    void (*pass)(void *state, Slice bytes); /* takes the bytes that go to the server unchanged */
     /* Called when a request of this command begins, perhaps repeatedly. If it returns true, the whole request goes to
      * `take` instead of `pass`. */
     bool (*wants)(void *state, SplitCommand command);

@@ -5,7 +5,7 @@
 #include "sim/cluster/table/peers.h"
 #include "sim/cluster/shard.h"
 
-/* Redis logs no refusal until the node timeout plus this time after FAIL. */
+/* Redis does not log why a replica cannot fail over until its primary has been FAIL for the node timeout plus this. */
 #define QUIET_AFTER_FAIL_MS 5000
 
 void decisionlog_state(const Node *self, ClusterState state, DownReason reason, const NodeEnv *env)
@@ -19,7 +19,7 @@ void decisionlog_state(const Node *self, ClusterState state, DownReason reason, 
 
 /* --- elections --- */
 
-/* Returns the number of seconds after which the same reason is logged again. */
+/* Returns the number of seconds after which an unchanged reason for "unable to failover" is logged again. */
 static uint32_t repeat_s(ElectRefusal reason, Profile version)
 {
     if (version == PROFILE_REDIS_7_0) return 300;

@@ -16,10 +16,10 @@ void decisionlog_state(const Node *self, ClusterState state, DownReason reason, 
 void decisionlog_refusal(const Node *self, ElectRefusal reason, const NodeEnv *env);
 void decisionlog_vote(const Node *self, const Msg *request, VoteVerdict verdict,
                       const NodeEnv *env);
-/* Logs the ranges of these slots that move to another shard. Call it before the slots are assigned to `owner`. */
+/* Logs the ranges of `slots` that move to another shard. Call it before the slots are assigned to `owner`. */
 void decisionlog_migrated(const Node *self, const uint64_t *slots, NodeId owner,
                           const NodeEnv *env);
-/* Logs each of these lost slots that still has keys. Call it before the keys are deleted. */
+/* Logs each of the `slots`, which this node has lost, that still has keys. Call it before the keys are deleted. */
 void decisionlog_dirty(const Node *self, const uint64_t *slots, const NodeEnv *env);
 /* Logs that a primary has become a replica. Call it before the heartbeat that announces this is applied. */
 void decisionlog_demotion(const Node *self, const Msg *heartbeat, const NodeEnv *env);

@@ -7,7 +7,7 @@
 #include <string.h>
 
 typedef struct Row {
-    bool is_first; /* this is the first row of its event */
+    bool is_first; /* this row of log_lines.def is the first one of its event */
     char levels[PROFILE_COUNT + 1];
     const char *text;
 } Row;
@@ -20,7 +20,7 @@ static const Row rows[] = {
 #undef ALSO
     {true, "", ""}};
 
-/* Appends a word that Valkey has replaced, such as {master}, in the version's form. Returns false for other names. */
+/* Appends the version's word for a placeholder such as {master} ("primary" in Valkey). False for other placeholders. */
 static bool append_term(const NodeEnv *env, Slice name, Text *out)
 {
     static const char *const terms[][2] = {{"master", "primary"},

@@ -7,15 +7,16 @@
 
 #include "sim/cluster/node.h"
 
-#define SINGLE_REPORTS_MAX 24 /* a node with at most this many peer records merges no reports */
+/* A node that knows at most this many nodes writes a separate trace record for each change of a failure report. */
+#define SINGLE_REPORTS_MAX 24
 
-/* Ends the open record, and begins another with this report. */
+/* Begins a trace record for an added or removed failure report, after completing the previous record of that kind. */
 void report_notes_begin(const Node *self, bool added, Report report, NodeEnv *env);
-/* Completes the open record. It must be called before the effects are carried out. */
+/* Completes the trace record into which failure reports are being merged. Call it before effects are carried out. */
 void report_notes_end(NodeEnv *env);
 
-/* Returns true if a report can be merged into the open record: it has the same kind, and no other record has
- * followed. */
+/* Returns true if a change of a failure report may be merged into the latest trace record: that record is still
+ * collecting reports, and they too were added (if `added`) or removed (if not). */
 static inline bool report_notes_continue(const EffectList *out, bool added)
 {
     return out->reports.end != 0 && out->reports.end == out->records.count &&

@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define MESSAGE_SIZE 1024 /* LOG_MAX_LEN */
+#define MESSAGE_SIZE 1024 /* the longest log message, in bytes (Redis: LOG_MAX_LEN) */
 #define DAY_MS       86400000u
 
 /* --- writing --- */

@@ -16,17 +16,17 @@
 
 /* The values of `loglevel`. */
 typedef enum LogLevel { LL_DEBUG, LL_VERBOSE, LL_NOTICE, LL_WARNING, LL_NOTHING } LogLevel;
-#define SERVERLOG_MARKS ".-*#" /* by LogLevel */
+#define SERVERLOG_MARKS ".-*#" /* the character that marks a log line, by LogLevel */
 
 typedef struct LogEntry {
     SimTime time;
-    uint32_t start, size; /* in ServerLog.text, without the newline that follows */
-    uint32_t message;     /* offset of the message in the line */
+    uint32_t start, size; /* the line's place in ServerLog.text, without its newline */
+    uint32_t message;     /* the offset of the message in the line, after the prefix */
     LogLevel level;
-    char role; /* M, S or C; a blank for a line of the signal handler */
+    char role; /* M (primary), S (replica) or C (child); a blank for the signal handler */
 } LogEntry;
 
-/* What the logs of one run share. */
+/* What the server logs of one run share: the table of addresses, the Unix time of the start, and the allocator. */
 typedef struct LogContext {
     const AddrState *(*addrs)(void *world);
     void *world;
@@ -37,17 +37,17 @@ typedef struct LogContext {
 /* The log of one host. It outlives a process, as a file does. */
 typedef struct ServerLog {
     const LogContext *context;
-    const struct Node *node; /* of the running process; NULL if there is none */
+    const struct Node *node; /* the cluster node of the running process; NULL if there is none */
     LogLevel level;
     uint32_t pid;
     bool is_replica;      /* selects the role letter S instead of M */
     bool is_child;        /* selects the role letter C, for a child process */
     char client[256];     /* the sender of the last CLUSTER command, as Valkey describes a client */
-    bool is_from_primary; /* that command arrived in the replication stream */
-    uint8_t refusal;      /* the last "Currently unable to failover", as ElectRefusal */
-    uint32_t refusal_s;   /* when that refusal was logged */
-    uint8_t down_reason;  /* the last "Cluster is currently down", as DownReason */
-    uint64_t dropped;     /* lines before entries.items[0] */
+    bool is_from_primary; /* the last CLUSTER command arrived in the replication stream */
+    uint8_t refusal;      /* the ElectRefusal of the last "Currently unable to failover" */
+    uint32_t refusal_s;   /* when "Currently unable to failover" was last logged, in seconds */
+    uint8_t down_reason;  /* the DownReason of the last "Cluster is currently down" */
+    uint64_t dropped;     /* the number of old lines that were dropped to limit the log's size */
     ARRAY_OF(LogEntry) entries;
     Text text;
 } ServerLog;
@@ -57,8 +57,7 @@ static inline bool serverlog_wants(const NodeEnv *env, LogLevel level)
     return env->log && level >= env->log->level;
 }
 
-/* Writes a line: SERVER_LOG(env, LL_NOTICE, "Migrating slot %u to node %s", slot, serverlog_node(env,
- * target).chars). */
+/* Writes a line to the log if its level is enabled; the arguments after `level` are those of printf. */
 #define SERVER_LOG(env, level, ...)                                                                \
     (serverlog_wants(env, level) ? serverlog_write(env, level, __VA_ARGS__) : (void)0)
 void serverlog_write(const NodeEnv *env, LogLevel level, const char *format, ...)
@@ -66,21 +65,21 @@ void serverlog_write(const NodeEnv *env, LogLevel level, const char *format, ...
 /* Writes a warning in the format of the signal handler, which has neither role nor date. */
 void serverlog_write_signal(const NodeEnv *env, const char *message);
 
-/* Parts of a line. Valid only in the arguments of SERVER_LOG. */
+/* A formatted part of a log line, returned by value. Use it only within the arguments of SERVER_LOG. */
 typedef struct LogWords {
     char chars[NODE_ID_SIZE + SERVERLOG_NAME_SIZE + 4];
 } LogWords;
 /* Returns the node's ID and, after Redis 7.0, its name in parentheses: "07c3...d2a1 (10.0.0.2:6379)". */
 LogWords serverlog_node(const NodeEnv *env, NodeId node);
-LogWords serverlog_shard(const NodeEnv *env, NodeId node); /* the ID of its shard */
-LogWords serverlog_addr(const NodeEnv *env, AddrId addr);  /* "10.0.0.2:6379" */
+LogWords serverlog_shard(const NodeEnv *env, NodeId node); /* formats the node's shard ID */
+LogWords serverlog_addr(const NodeEnv *env, AddrId addr);  /* formats as "10.0.0.2:6379" */
 
 /* Sets the level from a value of the directive loglevel. `log` may be NULL. */
 void serverlog_set_level(ServerLog *log, Slice word);
 
 /* Returns the number of lines since the beginning of the run, including the dropped ones. */
 uint64_t serverlog_count(const ServerLog *log);
-/* The lines from this number on, each with its newline; those that were dropped are left out. */
+/* Returns the log from line `number` on, each line with its newline; lines that were dropped are left out. */
 Slice serverlog_since(const ServerLog *log, uint64_t number);
 
 #endif

@@ -3,7 +3,7 @@
  *
  * It rejects every file that redis-server rejects, and names the line and the error. It accepts what redis-server
  * accepts: blank lines, a missing bus port, a host name after the address, unknown variables, and a slot that is
- * claimed twice (the first claim counts). Simplified: records in handshake, which a save omits, are dropped. */
+ * claimed twice (the first claim counts). Simplified: nodes in handshake, which a save omits, are dropped. */
 #ifndef CLUSTER_NODESFILE_H
 #define CLUSTER_NODESFILE_H
 
@@ -16,19 +16,19 @@ typedef struct NodesNames {
     void *state;
     /* Returns the node with this ID, or NODE_NONE and sets *err. `is_self` is true for the line of `myself`. */
     NodeId (*node)(void *state, const char *id, bool is_self, Error *err);
-    /* Sets *addr for `node`, which is never NODE_NONE. Returns false and sets *err if the node is at another
-     * address. */
+    /* Maps the address `given` in the file to *addr. Returns false and sets *err if `node` is at another address in the
+     * run. `node` is never NODE_NONE. */
     bool (*addr)(void *state, NodeId node, AddrState given, AddrId *addr, Error *err);
-    /* The shard of this ID; SHARD_ID_NONE when no node of the run has drawn it. */
+    /* Returns the shard with this ID; SHARD_ID_NONE if no node of the run has generated that ID. */
     ShardId (*shard)(void *state, const char *id);
-    /* The host name and the other labels of a node (labels.h), for disk->labels; NULL: they are skipped. */
+    /* Stores a node's host name and other labels (labels.h) in disk->labels. If NULL, the labels are ignored. */
     void (*labels)(void *state, NodeDisk *disk, NodeId node, const Slice *values);
     bool is_tls; /* the server that reads the file has tls-cluster yes */
 } NodesNames;
 
 typedef struct NodesProblem {
     uint32_t line;   /* 0 if the problem concerns the file as a whole */
-    const char *log; /* what redis-server logs before it ends */
+    const char *log; /* the message that redis-server logs before it exits */
     Error reason;    /* the simulator's own explanation, which names the line */
 } NodesProblem;
 

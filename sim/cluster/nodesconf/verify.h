@@ -5,9 +5,9 @@
 
 #include "sim/cluster/node.h"
 
-typedef struct VerifiedSlot { /* a slot with keys that the node did not own */
+typedef struct VerifiedSlot { /* a slot that has keys here, but that the node did not own */
     uint16_t slot;
-    /* The node took the unowned slot; if false, it imports the slot or deletes the keys. */
+    /* True if the slot had no owner and the node took it; if false, the node imports the slot or deletes its keys. */
     bool is_taken;
 } VerifiedSlot;
 

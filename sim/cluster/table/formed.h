@@ -12,10 +12,10 @@
 typedef struct FormedMember {
     NodeId node;
     AddrId addr;
-    uint64_t epoch;   /* config epoch it was given (SET-CONFIG-EPOCH) */
-    SlotsId slots;    /* SLOTS_EMPTY for a replica */
-    uint32_t primary; /* of a replica: index of its primary; FORMED_PRIMARY otherwise */
-    uint16_t flags;   /* further flags that the others have for it: FAIL, PFAIL, NOADDR, ... */
+    uint64_t epoch;   /* its config epoch, as given by CLUSTER SET-CONFIG-EPOCH */
+    SlotsId slots;    /* the slots that the member owns; SLOTS_EMPTY for a replica */
+    uint32_t primary; /* for a replica, its primary's index in `members`; else FORMED_PRIMARY */
+    uint16_t flags;   /* extra flags that the other members have for it: FAIL, PFAIL, NOADDR, ... */
     AddrId seen;      /* the address at which the other members know it */
 } FormedMember;
 
@@ -26,17 +26,17 @@ typedef struct FormedCluster {
     uint32_t count;
     /* The member that started first, whose table of slot owners all members share; NULL if this node is the first. */
     const Node *first;
-    uint32_t me; /* index of the node that starts */
+    uint32_t me; /* the index in `members` of the node that is being created */
     /* By member index: the starting node's link to that member; LINK_NONE for itself. */
     const LinkId *outbound;
-    const LinkId *inbound; /* by member index: its end of the link that the member has opened */
-    uint64_t epoch;        /* the current epoch, if it is above the config epochs of all members */
+    const LinkId *inbound; /* by member index: the starting node's inbound link from that member */
+    uint64_t epoch;        /* the cluster's currentEpoch; used only if above all config epochs */
     const OpenSlot *moves; /* slots that the starting node migrates or imports */
     uint32_t move_count;
 } FormedCluster;
 
-/* Like node_create, for a member of a formed cluster. The order of its records and their pong times are drawn from
- * env->rng, because a real join leaves them to chance. */
+/* Creates a node that already knows the whole cluster. The order of the peers in its table and their pong times are
+ * drawn from env->rng, because a real join leaves them to chance. */
 Node *node_create_formed(HostId host, AddrId addr, const NodeConfig *config,
                          const FormedCluster *cluster, NodeEnv *env);
 

@@ -12,13 +12,13 @@ NodeId openslots_peer(const Node *self, uint32_t slot, bool importing);
 void openslots_open(Node *self, uint32_t slot, NodeId peer, bool importing, NodeEnv *env);
 void openslots_close(Node *self, uint32_t slot, bool importing);
 
-/* Updates the replicated marks of these slots, which now belong to `owner`. */
+/* Ends or redirects the MIGRATING and IMPORTING marks of `slots`, which now belong to `owner` (setslot-replicated). */
 void openslots_on_claim(Node *self, const uint64_t *slots, NodeId owner, NodeEnv *env);
-/* Updates the replicated marks of the slots that a claim does not include. The sender may be the successor of a
- * migration's target, or a source that has released the slot; in the latter case, this node takes the slot. */
+/* Updates the MIGRATING and IMPORTING marks of the slots that `sender` does not claim (rule setslot-replicated). If the
+ * sender has replaced a migration's target, the mark now names it. If it is the source, this node takes the slot. */
 void openslots_on_unclaimed(Node *self, const uint64_t *claimed, NodeId sender, uint64_t epoch,
                             NodeEnv *env);
-/* Makes the replicated marks that name `before` name its successor `after`. */
+/* After a failover, makes the MIGRATING and IMPORTING marks that name `before` name `after` (setslot-replicated). */
 void openslots_on_failover(Node *self, NodeId before, NodeId after, NodeEnv *env);
 
 #endif

@@ -1,4 +1,4 @@
-/* peers.h -- These functions look up, add, remove and change the records in a node's table of known nodes.
+/* peers.h -- These functions look up, add, remove and change the entries (Peer) of a node's table of known nodes.
  *
  * Every change that a trace shows goes through one of them, and is recorded there (PEER_*, SELF_*). No other code
  * writes the Peer fields that a Belief of TraceState has, so replaying the trace yields the node's true state. A
@@ -8,7 +8,7 @@
 
 #include "sim/cluster/node.h"
 
-/* Makes room for identities below `count` in every table by NodeId. */
+/* Grows every array that is indexed by NodeId, so that it can hold the NodeIds below `count`. */
 void peers_reserve(Node *self, uint32_t count, Mem *mem);
 void peers_deinit(Node *self, Mem *mem);
 
@@ -37,36 +37,36 @@ static inline bool peer_is_unfit(uint16_t traits)
            traits & (FLAG_NOADDR | TRAIT_BARE);
 }
 
-/* Adds a record for a known identity, with flags; returns its ref (== node). */
+/* Adds a node whose ID is known to the table, with these flags. Returns its PeerRef, which equals `node`. */
 PeerRef peer_add(Node *self, NodeId node, AddrId addr, uint16_t flags, NodeEnv *env);
-/* Adds a handshake record with a random temporary ID; `flags` has HANDSHAKE and perhaps MEET. */
+/* Adds a peer in handshake, with a random temporary ID; `flags` has HANDSHAKE and perhaps MEET. */
 PeerRef peer_add_handshake(Node *self, AddrId addr, uint16_t flags, NodeEnv *env);
-/* Ends a handshake: its record keeps its link and position, and gets the real identity, which must not be in the table
- * yet (clusterRenameNode). Returns the new ref. */
+/* Ends a handshake: the peer keeps its link and its place in the table, and gets the real identity, which must not be
+ * in the table yet (clusterRenameNode). Returns the new PeerRef. */
 PeerRef peer_rename_handshake(Node *self, PeerRef ref, NodeId node, uint16_t flags, NodeEnv *env);
-/* Removes a record with its links, reports (about it and by it), slots and references (§4.6). */
+/* Removes a peer with its links, its slots, the failure reports about it and by it, and references to it (§4.6). */
 void peer_remove(Node *self, PeerRef ref, NodeEnv *env);
 
 void peer_set_flags(Node *self, PeerRef ref, uint16_t flags, NodeEnv *env);
 void peer_set_epoch(Node *self, PeerRef ref, uint64_t epoch, NodeEnv *env);
-/* Also updates slot_count, but not Node.owner. The functions of slots.h update both. */
+/* Sets Peer.slots and slot_count, but not the table Node.owner. The functions of slots.h update both. */
 void peer_set_slots(Node *self, PeerRef ref, SlotsId slots, NodeEnv *env);
 void peer_set_primary(Node *self, PeerRef ref, NodeId primary, NodeEnv *env);
 void peer_set_addr(Node *self, PeerRef ref, AddrId addr, NodeEnv *env);
-/* Updates Derived.addr_row, so that gossip carries the address that this record has now. */
+/* Updates Derived.addr_row, so that gossip carries the address that this peer has now. */
 void peer_keep_addr(Node *self, NodeId node, const NodeEnv *env);
 void peer_set_link(Node *self, PeerRef ref, LinkId link, PeerLink state, NodeEnv *env);
 void peer_set_ping(Node *self, PeerRef ref, NodeMs ping_ms, NodeEnv *env);
 void peer_set_pong(Node *self, PeerRef ref, NodeMs pong_ms, NodeEnv *env);
 void peer_set_offset(Node *self, PeerRef ref, uint64_t offset, NodeEnv *env);
-/* Stores the ID of the outbound link, which node_link returns. */
+/* Stores the ID of the outbound link to a peer, without changing the link's state or writing to the trace. */
 void peer_keep_link(Node *self, PeerRef ref, LinkId link);
-/* Binds an inbound link to a known identity. Does not close the previous link. */
+/* Notes that this inbound link comes from the known peer `node`. Does not close the previous link from it. */
 void peer_set_inbound(Node *self, NodeId node, LinkId link);
-/* Brings Derived.heard and traits up to date with the Peer of a known node. */
+/* Updates the cached pong time and flags of a known node (Derived.heard and Derived.traits) from its Peer. */
 void peer_refresh(Node *self, NodeId node);
-/* Updates only the traits that depend on whether the outbound link exists. For a crashed node they change twice in each
- * tick. No message and no election depends on them, so the row is written in place. */
+/* Updates only the TRAIT_* bits that depend on whether an outbound link to the peer exists. For a crashed peer they
+ * change twice in each tick. No message or election depends on them, so the shared FlagRow is not copied first. */
 static inline void peer_set_link_traits(Node *self, NodeId node, bool has_link)
 {
     uint16_t before = self->derived.traits[node], traits = peer_with_link_traits(before, has_link);
@@ -74,15 +74,15 @@ static inline void peer_set_link_traits(Node *self, NodeId node, bool has_link)
         (uint16_t)(self->derived.unfit_count + peer_is_unfit(traits) - peer_is_unfit(before));
     self->derived.traits[node] = traits;
 }
-/* Makes the next tick examine this record, because it has changed. */
+/* Makes the next cron tick examine this peer, because it has changed. */
 void peer_touch(Node *self, PeerRef ref, const NodeEnv *env);
-/* Inserts a record into Derived.pfails, which has the order of Node.known. */
+/* Inserts a peer into the list of PFAIL peers (Derived.pfails), which has the order of Node.known. */
 void peer_list_pfail(Node *self, PeerRef ref, NodeEnv *env);
-/* Writes a whole record to the trace as new, after it was loaded or renamed. */
+/* Writes the whole state of a peer to the trace, after it was loaded from nodes.conf or has finished its handshake. */
 void peer_note_all(Node *self, NodeId node, NodeEnv *env);
-/* Advances Derived.heard_base_s if it is hours behind the clock. */
+/* Advances the base of the 16-bit pong times (Derived.heard_base_s) if it is hours behind the clock. */
 void peers_rebase_heard(Node *self, NodeMs now_ms);
-/* Returns pong_received in whole seconds. It reads the Peer only if Derived does not hold that time. */
+/* Returns the peer's pong_received in whole seconds; from the cache in Derived if possible, else from its Peer. */
 static inline uint32_t peer_pong_s(const Node *self, NodeId node)
 {
     uint16_t heard = self->derived.heard[node];
@@ -91,7 +91,7 @@ static inline uint32_t peer_pong_s(const Node *self, NodeId node)
                                 : self->peers[node].pong_ms / 1000;
 }
 
-/* Returns pong_received, from Peer.pong_ms or from a later second in Derived.heard. */
+/* Returns the peer's pong_received: the time of its last direct PONG, or a later second learned from gossip. */
 static inline NodeMs peer_pong_ms(const Node *self, PeerRef ref)
 {
     if (ref & PEER_HANDSHAKE) return self->handshakes.items[ref & 0x7FFF].pong_ms;
@@ -108,7 +108,7 @@ static inline uint64_t peer_shard_epoch(const Node *self, NodeId node)
     return self->peers[primary == NODE_NONE ? node : primary].epoch;
 }
 
-/* These change the role of a record, and keep Peer.primary up to date (§3.8 "Role in step 6"). */
+/* These change the role of a peer, and keep Peer.primary up to date (§3.8 "Role in step 6"). */
 void peer_make_primary(Node *self, PeerRef ref, NodeEnv *env);
 void peer_make_replica(Node *self, PeerRef ref, NodeId primary, NodeEnv *env);
 /* How many replicas of `primary` are known, failed ones included. */
@@ -120,7 +120,7 @@ static inline uint32_t peer_replica_count(const Node *self, NodeId primary)
 /* These set the node's own epochs and cluster state, and record the change in the trace. */
 void self_set_epochs(Node *self, uint64_t current, uint64_t last_vote, NodeEnv *env);
 void self_set_state(Node *self, ClusterState state, uint16_t size, NodeEnv *env);
-/* Records Node.election in the trace. Call it after each change. */
+/* Records the state of this node's election (Node.election) in the trace. Call it after each change of that state. */
 void self_note_election(Node *self, NodeEnv *env);
 
 #endif

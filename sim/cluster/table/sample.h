@@ -1,19 +1,19 @@
-/* sample.h -- This module draws a random record with the same bias as Redis (protocol.md §3.5, §3.6 step 3).
+/* sample.h -- This module draws a random peer with the same bias as Redis (protocol.md §3.5, §3.6 step 3).
  *
- * Redis keeps its records in a hash table of chains. dictGetRandomKey draws buckets until one is not empty, and then an
- * element of its chain. A record that shares its bucket is therefore drawn less often, for the life of the process,
+ * Redis keeps its nodes in a hash table of chains. dictGetRandomKey draws buckets until one is not empty, and then an
+ * element of its chain. A peer that shares its bucket is therefore drawn less often, for the life of the process,
  * because the hash is seeded once. Among six nodes in eight buckets, one is easily mentioned half as often as the rest,
- * so a join takes twice as long as with fair draws. A record's bucket is drawn from the node's own random stream.
+ * so a join takes twice as long as with fair draws. A peer's bucket is drawn from the node's own random stream.
  *
- * Each word of Node.buckets holds a record, SAMPLE_NONE, or the index of a chain in Node.chains. A chain is its length
- * followed by its records, the youngest first. So a draw needs no other table. */
+ * Each word of Node.buckets holds a peer, SAMPLE_NONE, or the index of a chain in Node.chains. A chain is its length
+ * followed by its peers, the youngest first. So a draw needs no other table. */
 #ifndef CLUSTER_SAMPLE_H
 #define CLUSTER_SAMPLE_H
 
 #include "sim/cluster/node.h"
 
-#define SAMPLE_NONE ((uint16_t)0xFFFF) /* an empty bucket */
-/* A bucket with a chain holds SAMPLE_CHAIN + the chain's index. No PeerRef has these top two bits. */
+#define SAMPLE_NONE ((uint16_t)0xFFFF) /* a bucket of the hash table that holds no peer */
+/* A bucket with several peers holds SAMPLE_CHAIN + the index of their chain. No PeerRef has these top two bits. */
 #define SAMPLE_CHAIN ((uint16_t)0x4000)
 #define SAMPLE_KIND  ((uint16_t)0xC000)
 
@@ -46,10 +46,10 @@ static inline const uint16_t *sample_chain(const Node *self, uint16_t bucket)
     return &self->chains[bucket & (uint16_t)~SAMPLE_KIND];
 }
 
-/* Draws one record from a chain that has several. */
+/* Picks a random peer from the chain of a hash bucket that holds several. */
 PeerRef sample_from_chain(const uint16_t *chain, Draws *draws);
 
-/* Draws a record, myself and handshakes included. */
+/* Picks a random peer as dictGetRandomKey would; the result may be myself or a handshake. */
 static inline PeerRef sample_record(const Node *self, Draws *draws)
 {
     uint16_t bucket;
@@ -60,35 +60,35 @@ static inline PeerRef sample_record(const Node *self, Draws *draws)
     return sample_from_chain(sample_chain(self, bucket), draws);
 }
 
-/* Returns true if the table holds every identity of the run, and no handshake. */
+/* Returns true if this node knows every node that the run has created, and has no handshake in progress. */
 static inline bool sample_knows_all(const Node *self, const NodeEnv *env)
 {
     return self->known.count == env->directory->nodes.count && self->derived.handshakes_live == 0;
 }
 
-/* Draws a record without regard to buckets (large.h). If all identities are known, that needs no table. */
+/* Picks a random peer uniformly, without the bias of the hash table; a simplification for large clusters (large.h). */
 static inline PeerRef sample_evenly(const Node *self, Draws *draws, const NodeEnv *env)
 {
     uint32_t place = draws_next(draws) * self->known.count >> 16;
     return sample_knows_all(self, env) ? (PeerRef)place : self->known.items[place];
 }
 
-/* Collects `count` records, or all if there are fewer, from consecutive buckets, beginning at a random one. Returns
- * how many it has found; a record can occur twice. Valkey: dictGetSomeKeys(). */
+/* Collects `count` peers, or all if there are fewer, from consecutive hash buckets, beginning at a random one. Returns
+ * how many it has found; a peer can occur twice. Valkey: dictGetSomeKeys(). */
 uint32_t sample_adjacent(const Node *self, uint32_t count, Rng *rng, PeerRef *found);
 
-/* Like sample_adjacent, but without regard to buckets (large.h): takes consecutive records of Node.known. */
+/* Collects `count` consecutive peers of Node.known from a random position: a cheaper sample for large clusters. */
 uint32_t sample_in_a_row(const Node *self, uint32_t count, Rng *rng, PeerRef *found);
 
-/* Adds the last record of Node.known, which is new, to the hash table. */
+/* Adds the peer that was just appended to Node.known to the hash table. */
 void sample_append(Node *self, Mem *mem);
-/* Removes a record from the hash table. Call it before the record leaves Node.known. */
+/* Removes a peer from the hash table. Call it before the peer leaves Node.known. */
 void sample_remove(Node *self, PeerRef ref);
-/* Adds a record again that was removed with sample_remove and then renamed; its position in Node.known is unchanged. */
+/* Puts a peer back into the hash table after its handshake has given it a new ID; it keeps its place in Node.known. */
 void sample_insert(Node *self, PeerRef ref);
 void sample_rebuild(Node *self);
 void sample_deinit(Node *self, Mem *mem);
-/* Asserts that every record is in its own bucket and in no other, and that the chains are in order. */
+/* Asserts that every peer is in its own hash bucket and in no other, and that the chains are in order. */
 void sample_check(const Node *self);
 
 #endif

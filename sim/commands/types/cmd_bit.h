@@ -5,13 +5,13 @@
 
 #include "sim/commands/command.h"
 
-/* Parses a bit offset. If `width` is not 0, "#3" is also accepted and means 3 * width. False after an error reply. */
+/* Parses a bit offset; false after an error reply. If `width` is not 0, BITFIELD's "#3" is accepted as 3 * width. */
 bool bit_read_offset(Cmd *cmd, Slice text, uint32_t width, uint64_t *offset);
 /* Returns the key's string, created or extended to contain bit `last`, or NULL after a WRONGTYPE reply. */
 Blob *bit_need(Cmd *cmd, Slice name, uint64_t last, bool *grown);
 bool bit_at(Slice bytes, uint64_t bit); /* returns 0 beyond the end of the string */
 void bit_put(Blob *blob, uint64_t bit, bool on);
 
-void cmd_bitfield(Cmd *cmd); /* BITFIELD, BITFIELD_RO */
+void cmd_bitfield(Cmd *cmd); /* implements BITFIELD and BITFIELD_RO */
 
 #endif

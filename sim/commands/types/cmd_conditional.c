@@ -1,5 +1,5 @@
-/* cmd_conditional.c -- comparisons with the value of a string: DELIFEQ (Valkey), DELEX and DIGEST (Redis), and the
- * options of SET that do the same. */
+/* cmd_conditional.c -- This file implements the commands that compare or digest the value of a string: DELIFEQ
+ * (Valkey), DELEX and DIGEST (Redis), and the options IFEQ, IFNE, IFDEQ and IFDNE of SET. */
 #include "sim/base/hash/xxh3.h"
 #include "sim/commands/types/set_options.h"
 

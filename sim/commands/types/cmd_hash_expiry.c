@@ -7,7 +7,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-/* The reply for one field. */
+/* The integer that HEXPIRE, HPERSIST and their relatives reply for each field. */
 typedef enum FieldResult {
     FIELD_MISSING = -2,
     FIELD_PERSISTENT = -1,
@@ -28,7 +28,7 @@ typedef enum ChangeKind { CHANGE_EXPIRE, CHANGE_PERSIST, CHANGE_DELETE } ChangeK
 typedef struct Change {
     ChangeKind kind;
     uint64_t expire_ms;
-    Slices names; /* the fields to which the change was applied */
+    Slices names; /* the hash fields whose expiry was changed, or that were deleted */
 } Change;
 
 static Change change_to(const Cmd *cmd, uint64_t expire_ms)
@@ -37,7 +37,7 @@ static Change change_to(const Cmd *cmd, uint64_t expire_ms)
     return (Change){.kind = CHANGE_EXPIRE, .expire_ms = expire_ms > 0 ? expire_ms : 1};
 }
 
-/* Redis converts a small hash to listpackex before it looks at the fields. */
+/* Marks the hash as having field expiries: Redis converts a small hash to listpackex even if no field then changes. */
 static void prepare_encoding(Fields *fields)
 {
     if (fields->key && expire_on_access(fields->cmd)) dict_note_expiries(fields->key->value.u.hash);
@@ -149,7 +149,7 @@ void cmd_hgetex(Cmd *cmd)
 
 /* --- the others --- */
 
-/* HTTL, HPTTL, HEXPIRETIME, HPEXPIRETIME. Redis rounds seconds up, Valkey to the nearest. */
+/* Implements HTTL, HPTTL, HEXPIRETIME and HPEXPIRETIME. Redis rounds seconds up, Valkey to the nearest. */
 void cmd_httl(Cmd *cmd)
 {
     Fields fields;
@@ -233,7 +233,7 @@ void cmd_hsetex(Cmd *cmd)
         bool is_valkey = !expire_on_access(cmd);
         if (change.kind == CHANGE_EXPIRE || (change.kind == CHANGE_DELETE && is_valkey))
             fields_notify(&fields, "hexpire");
-        /* A replica of Valkey may still have expired fields, for which the conditions would differ. */
+        /* Valkey propagates HSETEX without its conditions, which could fail on a replica that has expired fields. */
         uint32_t omitted = is_valkey ? SET_NX | SET_XX | SET_FNX | SET_FXX : 0;
         if (change.kind != CHANGE_DELETE)
             set_options_propagate(cmd, &args.options, omitted, args.first);

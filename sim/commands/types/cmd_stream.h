@@ -10,7 +10,7 @@
 
 /* Parses "ms-seq", or "ms" with a sequence number of 0. Returns false for anything else. */
 bool cmd_parse_stream_id(Slice text, StreamId *id);
-/* Like cmd_parse_stream_id, but also replies "Invalid stream ID ..." on failure. */
+/* Parses a stream ID, "ms-seq" or "ms". Returns false after replying "Invalid stream ID ...". */
 bool cmd_stream_id(Cmd *cmd, Slice text, StreamId *id);
 /* cmd_stream_bound parses one end of a range: an ID, "-", "+", or "(" before an ID that the range excludes. */
 typedef enum StreamBound { STREAM_LOW, STREAM_HIGH } StreamBound;
@@ -23,7 +23,7 @@ void reply_stream_entry(Cmd *cmd, const StreamEntry *entry);
 void reply_stream_range(Cmd *cmd, const Stream *stream, StreamId low, StreamId high,
                         uint64_t count);
 
-/* Returns the group in argument 2 of the stream in argument 1, or NULL after a NOGROUP or WRONGTYPE reply. */
+/* Returns the consumer group argv[2] of the stream argv[1], or NULL after a NOGROUP or WRONGTYPE reply. */
 XGroup *cmd_group(Cmd *cmd, Stream **stream);
 /* Returns the consumer with this name, creating it if needed, and sets its seen time to now. */
 XConsumer *cmd_consumer(Cmd *cmd, XGroup *group, Slice name, bool *added);

@@ -9,17 +9,18 @@
 
 Key *zset_find_key(Cmd *cmd, Slice name, bool *wrong);
 void zset_reply_score(Cmd *cmd, double score);
-bool zset_read_score(Cmd *cmd, Slice text, double *score); /* false after an error reply */
+/* Parses the score of a member. Returns false after an error reply. */
+bool zset_read_score(Cmd *cmd, Slice text, double *score);
 
-/* cmd_zrange.c */
+/* These commands on ranges are defined in cmd_zrange.c. */
 void cmd_zrange(Cmd *cmd);    /* ZRANGE and its older forms, ZRANGESTORE */
-void cmd_zremrange(Cmd *cmd); /* ZREMRANGEBYRANK, BYSCORE, BYLEX */
+void cmd_zremrange(Cmd *cmd); /* ZREMRANGEBYRANK, ZREMRANGEBYSCORE, ZREMRANGEBYLEX */
 void cmd_zcount(Cmd *cmd);    /* ZCOUNT, ZLEXCOUNT */
-/* cmd_zcombine.c */
+/* These commands that combine sorted sets are defined in cmd_zcombine.c. */
 void cmd_zcombine(Cmd *cmd);       /* ZUNION, ZINTER, ZDIFF */
 void cmd_zcombine_store(Cmd *cmd); /* ZUNIONSTORE, ZINTERSTORE, ZDIFFSTORE */
 void cmd_zintercard(Cmd *cmd);
-/* cmd_geo.c. The geo_read_* functions return false after an error reply. */
+/* These helpers for the geo commands are defined in cmd_geo.c. geo_read_* return false after an error reply. */
 bool geo_read_place(Cmd *cmd, uint32_t arg, Place *place); /* parses longitude and latitude */
 bool geo_read_unit(Cmd *cmd, Slice word, double *metres);
 bool geo_find_place(const Key *key, Slice member, Place *place); /* the key may be NULL */

@@ -3,7 +3,7 @@
 
 #include "sim/config/rule.h"
 
-/* The latest expiry that Redis accepts, in Unix ms. */
+/* The latest expiry of a hash field that Redis accepts, in Unix ms. */
 #define REDIS_TIME_MAX ((UINT64_C(1) << 46) - 1)
 
 #define HGETEX_OPTIONS (SET_TIMES | SET_PERSIST)
@@ -44,7 +44,7 @@ static uint32_t valkey_find_keyword(Cmd *cmd, uint32_t from)
     return 0;
 }
 
-/* Parses the count after argument `keyword`, and checks that the remaining arguments are `step` for each field. */
+/* Parses the count after FIELDS, which is argv[keyword], and checks that `step` arguments remain for each field. */
 static bool valkey_read_count(Cmd *cmd, uint32_t keyword, uint32_t step, const char *message,
                               FieldArgs *args)
 {
@@ -102,7 +102,7 @@ static bool redis_refuse_word(Cmd *cmd, Slice word)
     return false;
 }
 
-/* Reads the count after the word FIELDS at *at, and moves *at to the last argument of the fields. */
+/* Parses the count after FIELDS, which is argv[*at], as Redis does, and moves *at to the fields' last argument. */
 static bool redis_read_count(Cmd *cmd, uint32_t *at, uint32_t step, const char *message,
                              FieldArgs *args)
 {
@@ -149,7 +149,7 @@ static bool redis_hexpire(Cmd *cmd, FieldArgs *args)
            refuse(cmd, "Multiple condition flags specified");
 }
 
-/* Reads the option at *at, and moves *at to its last argument. */
+/* Parses the option of HSETEX or HGETEX at argv[*at] as Redis does, and moves *at to the option's last argument. */
 static bool redis_read_option(Cmd *cmd, uint32_t *at, uint32_t allowed, SetOptions *options)
 {
     uint32_t option = set_option_named(cmd->argv[*at]) & (HGETEX_OPTIONS | HSETEX_OPTIONS);

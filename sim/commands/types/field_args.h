@@ -9,16 +9,16 @@
 #include "sim/commands/types/set_options.h"
 
 typedef struct FieldArgs {
-    uint32_t first, count; /* the argument with the first field, and the number of fields */
+    uint32_t first, count; /* the index in argv of the first field, and the number of fields */
     SetOptions options;    /* the options of HSETEX and HGETEX; HEXPIRE uses only the time */
     ExpiryFlags flags;     /* the NX, XX, GT or LT of HEXPIRE */
 } FieldArgs;
 
-/* For HTTL, HPERSIST, HGETDEL and the other commands that take only a list of fields. */
+/* Parses the arguments of HTTL, HPERSIST, HGETDEL and the other commands that take only a list of fields. */
 bool field_args_of_list(Cmd *cmd, Fields *fields, FieldArgs *args);
 bool field_args_of_hexpire(Cmd *cmd, Fields *fields, FieldArgs *args);
 bool field_args_of_hgetex(Cmd *cmd, Fields *fields, FieldArgs *args);
-/* Also returns false after replying 0, if NX or XX does not hold. */
+/* Parses the arguments of HSETEX. Returns false after an error reply, or after replying 0 if NX or XX does not hold. */
 bool field_args_of_hsetex(Cmd *cmd, Fields *fields, FieldArgs *args);
 
 #endif

@@ -21,11 +21,11 @@ bool fields_open(Cmd *cmd, Fields *fields);
 /* Deletes the key if it has no field left. The handle stays usable. */
 void fields_close(Fields *fields);
 
-/* Returns the field, or NULL if it is missing or expired. Changes nothing. Entries are valid until the next change. */
+/* Returns the field, or NULL if it is missing or expired; deletes nothing. Valid until the hash next changes. */
 DictEntry *fields_peek(const Fields *fields, Slice name);
-/* Like fields_peek, for a command that reads the value. An unpaused Redis primary deletes an expired field. */
+/* Returns a field to read, or NULL if it is missing or expired. An unpaused Redis primary deletes an expired one. */
 DictEntry *fields_read(Fields *fields, Slice name);
-/* Like fields_peek, for a command that only modifies the field. In Redis, this also returns an expired field. */
+/* Returns a field for modifying, or NULL if it is missing. An expired field counts as missing only in Valkey. */
 DictEntry *fields_find(const Fields *fields, Slice name);
 
 void fields_reply_value(Cmd *cmd, const DictEntry *entry); /* replies null if `entry` is NULL */
@@ -39,7 +39,7 @@ void fields_delete(Fields *fields, Slice name);
 void fields_propagate_deletion(Fields *fields, Slice name);
 void fields_notify(const Fields *fields, const char *event);
 
-/* Whether a field that gets this expiry is deleted at once. */
+/* Returns true if a hash field that gets this expiry is deleted at once: the time is past, and this is a primary. */
 bool fields_is_past(const Cmd *cmd, uint64_t expire_ms);
 bool fields_any_expiring(const Fields *fields);
 /* Deletes all expired fields, as Redis does before it picks random fields. Does nothing in Valkey. */
@@ -48,20 +48,20 @@ void fields_purge(Fields *fields);
  * initialises with zeros and frees with value_free. */
 const Value *fields_visible(const Fields *fields, Value *copy);
 
-/* What the expiry cycle has done to one hash. */
+/* The result of the active expiry of one hash's fields. */
 typedef struct FieldsExpired {
-    Text stream; /* the commands to propagate */
+    Text stream; /* the HDEL and DEL commands for the replicas, in RESP */
     uint32_t commands, count;
 } FieldsExpired;
 
 typedef struct FieldsCycle {
     const Rules *rules;
     uint64_t now_ms;
-    uint32_t most; /* the most fields that may still be deleted */
-    bool unlinks;  /* lazyfree-lazy-expire */
+    uint32_t most; /* the most fields that this expiry cycle may still delete */
+    bool unlinks;  /* lazyfree-lazy-expire is on, so UNLINK is propagated instead of DEL */
 } FieldsCycle;
 
-/* Deletes the expired fields of a hash, and deletes the key if no field is left. */
+/* Deletes expired fields of a hash, at most cycle->most of them, and deletes the key if no field is left. */
 void fields_expire(Keyspace *keys, Key *key, const FieldsCycle *cycle, FieldsExpired *out);
 
 #endif

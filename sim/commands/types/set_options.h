@@ -27,21 +27,20 @@ typedef enum SetOption {
 } SetOption;
 
 typedef struct SetOptions {
-    uint32_t given;     /* SetOption bits */
+    uint32_t given;     /* the options that the request has, as SetOption bits */
     uint32_t time_at;   /* the index of the argument after EX, PX, EXAT or PXAT */
-    uint64_t expire_ms; /* in Unix ms; set by set_options_read_time */
+    uint64_t expire_ms; /* the expiry in Unix ms; set by set_options_read_time */
     Slice operand;      /* the value or digest after IFEQ, IFNE, IFDEQ or IFDNE */
 } SetOptions;
 
 /* The SetOption that a word names, or 0. */
 uint32_t set_option_named(Slice word);
-/* Reads the arguments from `first` to before `end`. Returns false after replying with a syntax error. */
+/* Parses the options in argv[first] to argv[end - 1]. Returns false after replying with a syntax error. */
 bool set_options_read(Cmd *cmd, uint32_t first, uint32_t end, uint32_t allowed,
                       SetOptions *options);
-/* Fills expire_ms if a time was given. Returns false after an error reply. */
+/* Converts the time after EX, PX, EXAT or PXAT, if any, to options->expire_ms. Returns false after an error reply. */
 bool set_options_read_time(Cmd *cmd, ExpirySign sign, SetOptions *options);
-/* Propagates the command with its time as PXAT, and without the options in `omitted` that come before argument
- * `end`. */
+/* Propagates the command with its expiry as an absolute PXAT, and without the `omitted` options before argv[end]. */
 void set_options_propagate(Cmd *cmd, const SetOptions *options, uint32_t omitted, uint32_t end);
 
 /* The result of IFEQ and the other comparisons on a string key. After COMPARISON_INVALID, reply with an error. */

@@ -8,7 +8,7 @@ static bool is_before(StreamId a, StreamId b)
     return xstream_id_compare(a, b) < 0;
 }
 
-/* May an entry at or after `from` have been deleted? Redis 7.0 ignores deletions before the first entry. */
+/* Returns true if XDEL may have removed an entry at or after `from`. Redis 7.0 ignores any before the first entry. */
 static bool has_gap(Stream *stream, StreamId from, const Rules *rules)
 {
     if (!rule_on(rules, RULE_NEWER_STREAMS)) return xstream_has_gap(stream, from);
