@@ -1,7 +1,7 @@
-/* net_list.c -- lists of connections, for changes that concern many of them at once.
- *
- * The order of a list decides the order of simultaneous events. In a network that predicts refusals (net_refusal.c),
- * the numbers of connections depend on that shortcut, so its lists are ordered by opener and age instead. */
+/* net_list.c -- lists of connections, for changes that concern many of them at once. The order of a list decides the
+ * order of simultaneous events. Large networks predict refused connects instead of simulating them (net_refusal.c),
+ * which changes the numbers of connections. Their lists are therefore ordered by opening host and age, not by
+ * number. */
 #include "sim/net/net_internal.h"
 
 #include <stdlib.h>
@@ -30,7 +30,7 @@ static ConnectionList sorted(ConnectionList list)
     return list;
 }
 
-/* Returns true if a pair in the block includes the host. The loop has no branch, so that it can be vectorized. */
+/* Returns true if any of 64 connections has an end at the host. The loop has no branch, so it can be vectorized. */
 static bool block_has(const HostPair *block, HostId host)
 {
     uint16_t found = 0;

@@ -1,8 +1,8 @@
-/* net_refusal.c -- connection attempts that are known to be refused, without a Connection or an event (net.h). */
+/* net_refusal.c -- a shortcut that predicts the refusal of a connect to a dead server, instead of simulating it. */
 #include "sim/net/net_internal.h"
 
-/* Refusals are predicted only with at least this much jitter. With less, many events have the same time, and their
- * order depends on the numbers of their connections. */
+/* The refusal of a connect is predicted instead of simulated only on paths with at least this much jitter. With less,
+ * many events have the same time, and their order depends on connection numbers, which a prediction lacks. */
 #define JITTER_MIN SIM_US
 
 static bool is_foreseeable(const NetProfile *path)
@@ -18,7 +18,7 @@ bool net_foresee_refusal(Net *net, HostId from, HostId to, SimTime now, NetAttem
     const NetProfile *there = &net->config.profile, *back = there;
     NetProfile paths[2];
     if (target->listening || !target->powered || from == to) return false;
-    if (net->rules.count > 0 || net->zone_count > 0) { /* otherwise all paths are alike */
+    if (net->rules.count > 0 || net->zone_count > 0) { /* else all paths have the default profile */
         if (!net_way(net, &connection, 0, &paths[0]) || !net_way(net, &connection, 1, &paths[1]))
             return false;
         there = &paths[0];
@@ -47,7 +47,7 @@ LinkId net_open_foreseen(Net *net, HostId from, const NetAttempt *attempt, bool 
     return 2 * id;
 }
 
-/* Events of the same time run in the order in which they were posted. */
+/* Orders a predicted refusal and a network event of the same time: the one that was scheduled first runs first. */
 bool net_refusal_precedes(const Net *net, const NetAttempt *attempt, const NetHappening *happening)
 {
     if (happening->kind == NET_ARRIVED || happening->kind == NET_CLOSED)

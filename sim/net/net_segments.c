@@ -1,10 +1,10 @@
-/* net_segments.c -- the table of segments, which shrinks again after a storm of millions.
+/* net_segments.c -- the table of messages in flight (segments), which shrinks again after a burst of millions.
  *
  * Events and lists refer to a segment by its index, so no segment can move. Instead the lowest indexes are handed out
  * first, until the upper part of the table is free. */
 #include "sim/net/net_internal.h"
 
-#define SEGMENTS_KEPT 65536 /* a table of this size never shrinks */
+#define SEGMENTS_KEPT 65536 /* the table of segments never shrinks below this many entries */
 #define TAKES_A_LOOK  65536 /* allocations between attempts to shrink a large, mostly free table */
 
 /* Releases the free entries at the end of the table, and sorts the free list by index. */
@@ -17,7 +17,7 @@ static void shrink(Net *net)
         uses += segment->on_wire ? 2 : 1;
         end = i + 1;
     }
-    if (uses != net->segment_uses) return; /* an obsolete event still refers to an entry */
+    if (uses != net->segment_uses) return; /* a cancelled arrival event still names a segment */
     if (end < SEGMENTS_KEPT) end = SEGMENTS_KEPT;
     if (end <= net->segments.count / 4) {
         net->segments.items =

@@ -8,10 +8,10 @@
 /* The worst way in which nodes of one shard share a host. */
 typedef enum Affinity { AFFINITY_NONE, AFFINITY_AMONG_REPLICAS, AFFINITY_WITH_PRIMARY } Affinity;
 
-/* Assigns slots and replicas. There must be enough nodes for one primary. */
+/* Chooses the primaries, and assigns slots and replicas to them. There must be enough nodes for one primary. */
 void plan_allocate(CreateNode *nodes, uint32_t count, uint32_t replicas);
 
-/* Swaps replicas at random to reduce the affinity. */
+/* Swaps the primaries of random replicas, so that fewer nodes of one shard share a host. */
 void plan_spread(CreateNode *nodes, uint32_t count, Rng *rng);
 
 Affinity plan_affinity(const CreateNode *nodes, uint32_t count);

@@ -13,16 +13,16 @@
 
 /* What `redis-cli --cluster create` decides for one node, §9.11. */
 typedef struct CreateNode {
-    uint32_t ip;         /* in: for the order and for anti-affinity */
-    bool is_primary;     /* out */
-    uint16_t first_slot; /* out, primaries */
+    uint32_t ip; /* input: the node's address; the nodes of a shard should get different ones */
+    bool is_primary;
+    uint16_t first_slot; /* output: the first slot of the range that a primary gets */
     uint16_t last_slot;
-    uint32_t primary; /* out, replicas: index of its primary in the table; PLAN_NONE otherwise */
-    uint32_t epoch;   /* out: SET-CONFIG-EPOCH, 1.. in the order given */
+    uint32_t primary; /* output: the index of a replica's primary among the nodes; else PLAN_NONE */
+    uint32_t epoch;   /* output: the value for SET-CONFIG-EPOCH, counted from 1 in input order */
 } CreateNode;
 
-/* Fills in the outputs of `nodes`. `rng` drives the random swaps of the anti-affinity search. Returns false and sets
- * *err to the message of redis-cli if there would be fewer than three primaries. */
+/* Plans `redis-cli --cluster create`: gives each node a role, and slots or a primary. `rng` drives the search that
+ * spreads shards over hosts. Returns false and sets *err, as redis-cli does, if there are fewer than 3 primaries. */
 bool plan_create(CreateNode *nodes, uint32_t count, uint32_t replicas, Rng *rng, Error *err);
 
 /* The move of one slot from one node to another. The caller chooses how nodes are numbered. */
@@ -30,24 +30,24 @@ typedef struct SlotMove {
     uint16_t slot;
     uint32_t from, to;
 } SlotMove;
-typedef ARRAY_OF(SlotMove) SlotMoves; /* in the order in which they are moved */
+typedef ARRAY_OF(SlotMove) SlotMoves; /* in the order in which the slots are to be moved */
 
 /* Plans `redis-cli --cluster reshard`: moves `slots` slots, or slightly fewer, from the sources to `to` (§9.9).
  * `owner` has the node of each slot, or PLAN_NONE, and is updated. */
 void plan_reshard(uint32_t *owner, const uint32_t *sources, uint32_t source_count, uint32_t to,
                   uint32_t slots, SlotMoves *moves);
 
-typedef struct RebalanceNode { /* a primary that takes part */
+typedef struct RebalanceNode { /* a primary that takes part in a rebalance, and its weight */
     uint32_t node;
     float weight;
 } RebalanceNode;
 
 typedef struct RebalanceResult {
-    bool is_needed; /* some node is further from its share than the threshold, in per cent */
+    bool is_needed; /* some node's slot count misses its target by more than the threshold */
     float weight;   /* the sum of the weights of all nodes */
 } RebalanceResult;
 
-/* `redis-cli --cluster rebalance` (§9.10). */
+/* Plans `redis-cli --cluster rebalance` (§9.10): appends to `moves`, and updates `owner`, the node of each slot. */
 RebalanceResult plan_rebalance(uint32_t *owner, const RebalanceNode *nodes, uint32_t count,
                                float threshold, SlotMoves *moves);
 

@@ -9,8 +9,8 @@
 
 /* Writes the keys of all databases with their expiries, and the function libraries. */
 void image_save(const Keyspace *keys, ByteWriter *out);
-uint64_t image_count(Slice bytes); /* the number of keys in an image */
-/* Replaces the contents of `keys` with an image. If the image is invalid, returns false and leaves `keys` empty. */
+uint64_t image_count(Slice bytes); /* the number of keys in a serialized keyspace */
+/* Replaces the contents of `keys` with what image_save wrote. On invalid bytes, returns false and empties `keys`. */
 bool image_load(Keyspace *keys, Slice bytes, Mem *mem);
 
 #endif

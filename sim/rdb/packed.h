@@ -11,9 +11,9 @@
 #include "sim/base/slice.h"
 
 typedef enum PackedForm {
-    PACKED_LISTPACK, /* since 7.0; in streams since 5.0 */
-    PACKED_ZIPLIST,  /* before 7.0 */
-    PACKED_ZIPMAP,   /* hashes before 2.6 */
+    PACKED_LISTPACK, /* used since Redis 7.0, and in streams since Redis 5.0 */
+    PACKED_ZIPLIST,  /* used before Redis 7.0 */
+    PACKED_ZIPMAP,   /* used for hashes before Redis 2.6 */
     PACKED_INTSET    /* sets of integers */
 } PackedForm;
 
@@ -24,14 +24,14 @@ typedef struct Packed {
     uint32_t left;      /* intset: the number of integers left to read */
     uint32_t unused;    /* zipmap: the padding after the next value */
     bool is_value;      /* zipmap: the next element is a value, not a field name */
-    char digits[2][24]; /* the text of the last two integer elements */
+    char digits[2][24]; /* buffers in which the last two integer elements are returned as text */
     uint32_t numbers;
 } Packed;
 
 Packed packed_open(PackedForm form, Slice bytes);
-/* Reads the next element, which stays valid for one more call. Returns false at the end, or if the block is invalid. */
+/* Reads the next element; *word survives one more call. Returns false at the end, or if the encoding is invalid. */
 bool packed_next(Packed *packed, Slice *word);
-/* Like packed_next, but the block is invalid unless the element is an integer. */
+/* Reads the next element as an integer. Any other element marks the input as invalid. */
 bool packed_next_integer(Packed *packed, int64_t *value);
 
 #endif

@@ -19,7 +19,7 @@ typedef enum RdbVerdict {
     RDB_BAD_SEAL, /* a wrong checksum, or an RDB version that the server cannot read */
     RDB_BAD_DATA
 } RdbVerdict;
-/* Decodes a payload as a server of RDB version `own` does. *value is VALUE_NONE unless the result is RDB_FINE. */
+/* Decodes a DUMP payload as a server with RDB version `own` does. *value is VALUE_NONE unless it returns RDB_FINE. */
 RdbVerdict rdb_restore(Slice payload, uint8_t own, Value *value, Mem *mem);
 
 /* Writes the sources of all function libraries, as in the payload of FUNCTION DUMP. */

@@ -11,8 +11,8 @@
 
 /* The opcodes that introduce the parts of a file other than keys. Lower numbers are value types. */
 typedef enum RdbMark {
-    RDB_SLOT_IMPORT = 243, /* Valkey 9 */
-    RDB_SLOT_SIZES = 244,  /* Redis 7.4 */
+    RDB_SLOT_IMPORT = 243, /* an unfinished atomic slot import; written by Valkey 9 */
+    RDB_SLOT_SIZES = 244,  /* the key counts of one slot; written since Redis 7.4 */
     RDB_LIBRARY = 245,     /* a function library (RDB_OPCODE_FUNCTION2) */
     RDB_LIBRARY_OLD = 246, /* a function library from a release candidate of Redis 7.0 */
     RDB_MODULE_AUX = 247,
@@ -39,10 +39,9 @@ Slice rdb_get_string(ByteReader *in, Text *scratch);
 Slice rdb_get_raw(ByteReader *in, uint64_t size);
 uint64_t rdb_get_big_endian(ByteReader *in);
 
-/* Appends the footer of a payload: the version, and a checksum of everything from offset `start`. */
+/* Appends the footer of a DUMP payload: the RDB version, and a checksum of everything from offset `start`. */
 void rdb_seal(ByteWriter *out, size_t start, uint8_t version);
-/* Removes the footer from *payload. Returns false if the checksum is wrong, or version `own` cannot read the
- * payload. */
+/* Strips the footer of a DUMP payload. Returns false on a bad checksum, or if RDB version `own` cannot read it. */
 bool rdb_unseal(Slice *payload, uint8_t own);
 
 #endif

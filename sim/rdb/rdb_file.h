@@ -11,7 +11,7 @@
 /* The keys of a file that were skipped because their type is not simulated. */
 typedef struct RdbSkipped {
     uint64_t count;
-    char first[RDB_SKIPPED_SIZE]; /* describes the first one: key "name" of type vectorset */
+    char first[RDB_SKIPPED_SIZE]; /* the first skipped key, as in: key "name" of type vectorset */
 } RdbSkipped;
 
 /* What a file says about the server that wrote it. */
@@ -20,11 +20,11 @@ typedef struct RdbAbout {
     uint64_t memory;     /* the server's used memory, in bytes */
     const char *history; /* the replication ID; NULL if the file is not for a replica */
     uint64_t offset;     /* the replication offset at which the stream continues */
-    RdbSkipped skipped;  /* filled in by rdb_file_read */
+    RdbSkipped skipped;  /* the keys that were not read, because their type is not simulated */
 } RdbAbout;
 
 typedef enum RdbContents { RDB_ALL_DATA, RDB_FUNCTIONS_ONLY } RdbContents;
-/* Writes all databases; `keys` is database 0. The file has version 10, which all servers read, unless fields expire. */
+/* Writes all databases (`keys` is database 0) in RDB version 10, or in a later version if hash fields expire. */
 void rdb_file_write(const Keyspace *keys, RdbContents contents, const RdbAbout *about,
                     ByteWriter *out);
 
@@ -33,8 +33,8 @@ typedef struct RdbKey {
     Slice name;
     uint64_t expire_ms; /* Unix time; 0 if the key does not expire */
     uint8_t type;       /* the RdbType of `body`, in an encoding that Redis 7.0 reads */
-    Slice body;   /* the encoded value; `type`, `body` and a footer make a payload for RESTORE */
-    Value *value; /* the decoded value, including field expiries; the callback may change it */
+    Slice body;   /* the RDB encoding of the value; with `type` and a footer, a RESTORE payload */
+    Value *value; /* the decoded value, with field expiries; RdbReader.take_key may change it */
 } RdbKey;
 
 /* Callbacks that receive the contents of a file, in order. To stop the reading, return false and set *err. */

@@ -32,7 +32,7 @@ typedef struct Ranked {
     uint32_t position;
 } Ranked;
 
-/* A total order, so the result does not depend on the C library's qsort. "Never" wraps around to the end. */
+/* Orders hash fields by expiry time, then by position, so that any qsort agrees. Fields without expiry come last. */
 static int compare_times(const void *left, const void *right)
 {
     const Ranked *a = left, *b = right;

@@ -1,4 +1,4 @@
-/* rdb_skip.c -- see rdb_skip.h. */
+/* rdb_skip.c -- skips the parts of an RDB file that are not simulated, such as the values of modules. */
 #include "sim/rdb/rdb_skip.h"
 
 #include <stdio.h>
@@ -24,7 +24,7 @@ static void name_module_type(uint64_t id, char name[RDB_TYPE_NAME_SIZE])
     name[RDB_TYPE_NAME_SIZE - 1] = '\0';
 }
 
-/* Skips an array: its count, a flag and the optional position of ARINSERT, and each element's index, kind and value. */
+/* Skips a value of Redis's array type: count, optional ARINSERT position, and each element's index, kind and value. */
 static void skip_array(ByteReader *in, Text *scratch)
 {
     enum { STRING, INTEGER, DOUBLE, SHORT_STRING };
@@ -57,7 +57,7 @@ void rdb_skip_module_data(ByteReader *in, Text *scratch)
     skip_module_parts(in, scratch);
 }
 
-/* The record consists of the migration's name, and the first and last slot of each range. */
+/* Skips Valkey's RDB entry for an unfinished slot import: its name, and the first and last slot of each range. */
 void rdb_skip_slot_import(ByteReader *in, Text *scratch)
 {
     rdb_get_string(in, scratch);

@@ -7,10 +7,10 @@
 
 #define RDB_TYPE_NAME_SIZE 10
 
-/* Skips a value of a module or an array, and writes the name of its type as TYPE would. Returns false, and reads
- * nothing, for other types. */
+/* Skips a value of a module type or of Redis's array type, and writes the name of the type as TYPE would. Returns
+ * false, and reads nothing, for other types. */
 bool rdb_skip_value(ByteReader *in, RdbType type, char name[RDB_TYPE_NAME_SIZE], Text *scratch);
-void rdb_skip_module_data(ByteReader *in, Text *scratch); /* RDB_MODULE_AUX */
-void rdb_skip_slot_import(ByteReader *in, Text *scratch); /* RDB_SLOT_IMPORT */
+void rdb_skip_module_data(ByteReader *in, Text *scratch);
+void rdb_skip_slot_import(ByteReader *in, Text *scratch);
 
 #endif

@@ -10,12 +10,12 @@ typedef enum RdbType {
     RDB_STRING = 0,
     RDB_LIST = 1, /* stored element by element, like most types up to RDB_ZSET_2 */
     RDB_SET = 2,
-    RDB_ZSET = 3, /* scores as texts */
+    RDB_ZSET = 3, /* a sorted set whose scores are stored as text */
     RDB_HASH = 4,
-    RDB_ZSET_2 = 5, /* scores as doubles */
+    RDB_ZSET_2 = 5, /* a sorted set whose scores are stored as binary doubles */
     RDB_MODULE = 6,
     RDB_MODULE_2 = 7,
-    RDB_HASH_ZIPMAP = 9, /* from here on, most types store whole blocks (packed.h) */
+    RDB_HASH_ZIPMAP = 9, /* from here on, most types store a ziplist, listpack or similar as is */
     RDB_LIST_ZIPLIST = 10,
     RDB_SET_INTSET = 11,
     RDB_ZSET_ZIPLIST = 12,
@@ -32,24 +32,24 @@ typedef enum RdbType {
     RDB_HASH_LISTPACK_EX_RC = 23,
     RDB_HASH_METADATA = 24,
     RDB_HASH_LISTPACK_EX = 25,
-    /* Since version 13: adds the producers' IDs that detect duplicates. */
+    /* A stream since RDB version 13, which adds the IDs by which XADD detects a producer's duplicate entries. */
     RDB_STREAM_LISTPACKS_4 = 26,
-    RDB_STREAM_LISTPACKS_5 = 27, /* since version 14: adds pending entries without a consumer */
+    RDB_STREAM_LISTPACKS_5 = 27, /* since RDB version 14: pending entries may lack a consumer */
     RDB_ARRAY = 28,
-    /* Added to Valkey's type numbers from 22 on, which differ from those of Redis. */
+    /* An offset that Slotscope adds to Valkey's type numbers from 22 on, because Redis uses them for other types. */
     RDB_VALKEY = 256,
     RDB_HASH_2 = RDB_VALKEY + 22
 } RdbType;
 
-/* The type that this byte denotes in a file or payload of this version. */
+/* Returns the value type that a type byte denotes in this RDB version; Redis and Valkey differ from 22 on. */
 RdbType rdb_type_named(uint8_t byte, uint32_t version);
-/* Returns the first RDB version that has this type, but at least RDB_VERSION. */
+/* Returns the first RDB version that has this value type, but at least 10, the version of Redis 7.0. */
 uint8_t rdb_type_since(RdbType type);
 
 bool rdb_type_is_simulated(RdbType type);
 
-/* Returns the type with which the value is written; only its low byte is stored. Versions 10 and 11 omit field
- * expiry. */
+/* Returns the type with which RDB version `version` stores the value. Only the low byte of the type is written.
+ * Versions 10 and 11 omit the expiry of hash fields. */
 RdbType rdb_type_of(const Value *value, uint8_t version);
 void rdb_put_value(const Value *value, uint8_t version, ByteWriter *out);
 /* Decodes a value. *value is set even on failure; the caller checks in->failed, and frees the value. */

@@ -1,6 +1,6 @@
 /* channel_primary.c -- a full synchronization over two connections, at the primary (protocol.md §13.3, §13.5).
  *
- * Each connection is an Attached. The RDB channel goes through the phases of an ordinary full synchronization, and
+ * The RDB channel, which carries only the RDB, goes through the phases of an ordinary full synchronization, and
  * ends instead of going online. The main connection is in ATTACH_BUFFERING from the fork until its first ACK.
  *
  * In Redis the main connection is a replica from the start, and the channel names it. In Valkey the main connection

@@ -12,7 +12,7 @@
 #include "sim/repl/repl_state.h"
 #include "sim/repl/stop_points.h"
 
-/* The buffer grows in blocks of these sizes, as INFO of the real servers shows. */
+/* During a dual-channel sync, the replica's stream buffer grows in blocks of these sizes, as real INFO shows. */
 #define BLOCK_OF_VALKEY 20464
 #define BLOCK_OF_REDIS  1048560
 
@@ -47,7 +47,7 @@ static uint64_t limit_of(const Repl *repl)
     return repl->buffer_limit > 0 ? repl->buffer_limit : repl->cfg.output[OUTPUT_REPLICA].hard;
 }
 
-/* Returns how many bytes the replica buffers: it stops reading after the first full block above its limit. */
+/* Returns how much of the stream a replica buffers during a full sync: up to the first whole block above its limit. */
 static uint64_t capacity(const Repl *repl)
 {
     if (limit_of(repl) == 0) return UINT64_MAX;
@@ -133,7 +133,7 @@ void channel_on_link_up(Repl *repl, NodeEnv *env)
     conf.is_rdb_channel = true;
     conf.channel = repl->channel.kind;
     repl_send(repl, repl->channel.link, conf, env);
-    stop_points_reach(repl, STOP_BEFORE_RDB_CHANNEL, env); /* PSYNC follows the reply */
+    stop_points_reach(repl, STOP_BEFORE_RDB_CHANNEL, env); /* DEBUG REPL-PAUSE, before PSYNC */
 }
 
 void channel_stop(Repl *repl, NodeEnv *env)
@@ -158,8 +158,8 @@ void channel_on_link_down(Repl *repl, NodeEnv *env)
     if (!repl->is_copy_waiting && !repl->has_copy) retry(repl, env);
 }
 
-/* A replica that has stopped reading, or is loading, notices the loss of the main connection only after the load. It
- * keeps what its socket has received; the rest was still in the primary's output buffer, and is lost. */
+/* Handles the loss of the main connection in a dual-channel sync. A replica that is loading, or whose buffer is full,
+ * notices it only after the load. It keeps what its socket has received; the rest of the stream is lost. */
 void channel_on_main_down(Repl *repl, NodeEnv *env)
 {
     repl->link = LINK_NONE;
@@ -176,7 +176,7 @@ bool channel_awaits_stream(const Repl *repl)
     return repl->channel.kind != CHANNEL_NONE && !repl->channel.has_stream;
 }
 
-/* Valkey asks for the stream as in a partial resynchronization, from the offset of the file. */
+/* Handles FULLRESYNC on the RDB channel. Valkey then sends PSYNC with the RDB's offset on the main connection. */
 static void on_fullresync(Repl *repl, const ReplMsg *msg, NodeEnv *env)
 {
     follow_on_fullresync(repl, msg);
@@ -190,7 +190,7 @@ static void on_fullresync(Repl *repl, const ReplMsg *msg, NodeEnv *env)
     repl_send(repl, repl->link, psync, env);
 }
 
-/* Closes the channel once both the file and the stream have arrived, which ends the primary's child process. */
+/* Closes the RDB channel once the RDB has arrived and the stream has begun. That ends the primary's child process. */
 static void close_if_complete(Repl *repl, NodeEnv *env)
 {
     bool has_file = repl->is_copy_waiting || repl->has_copy;
@@ -214,7 +214,7 @@ void channel_on_message(Repl *repl, const ReplMsg *msg, NodeEnv *env)
     }
 }
 
-/* The stream does not count as progress of the transfer for repl-timeout. */
+/* Handles the main connection during a dual-channel sync. Its messages do not restart the timer of repl-timeout. */
 void channel_on_main_message(Repl *repl, const ReplMsg *msg, NodeEnv *env)
 {
     if (msg->kind == REPLMSG_STREAM) {
@@ -226,6 +226,6 @@ void channel_on_main_message(Repl *repl, const ReplMsg *msg, NodeEnv *env)
         close_if_complete(repl, env);
         follow_open_if_due(repl, env);
     } else if (msg->kind != REPLMSG_NEWLINE) {
-        retry(repl, env); /* the primary cannot continue from the file's offset */
+        retry(repl, env); /* the primary has refused to stream from the offset of the RDB */
     }
 }

@@ -19,23 +19,23 @@
 
 typedef struct DiskRdb {
     bool exists;
-    uint8_t version; /* rdb_version.h */
+    uint8_t version; /* the RDB version in which the file counts as written */
     Blob image;      /* the keyspace, as written by image_save */
-    uint64_t data;   /* bytes of data that have only a size and no contents (repl_feed) */
-    ReplPoint point; /* replication ID and offset, if the server had some (§2.8) */
+    uint64_t data;   /* the size of filler data, which is simulated without keys or contents */
+    ReplPoint point; /* the replication ID and offset stored in the file, if any (§2.8) */
     Lineage lineage;
 } DiskRdb;
 
 /* An append-only file: a base and the commands since, like the multi-part files of redis-server. */
 typedef struct DiskAof {
     bool exists;
-    uint8_t version; /* of the base */
+    uint8_t version; /* the RDB version of the base file */
     Blob base;       /* the keyspace, as written by image_save */
-    Text tail;       /* commands written since, RESP */
+    Text tail;       /* the commands appended since the base was written, in RESP */
     uint32_t safe;   /* bytes of `tail` that have been fsynced */
-    uint64_t data;   /* like DiskRdb.data, as of the last write */
+    uint64_t data;   /* the size of filler data (simulated without keys) at the last write */
     uint64_t safe_data;
-    Lineage lineage, safe_lineage; /* of the whole file, and up to `safe` */
+    Lineage lineage, safe_lineage; /* which writes the whole file has, and its fsynced part */
 } DiskAof;
 
 struct DataDisk {
@@ -46,22 +46,22 @@ struct DataDisk {
     uint32_t slow_factor; /* multiplies the time of disk operations; 0 for a healthy disk */
 };
 
-/* How many bytes a file of this size may grow on a full disk. */
+/* Returns the free bytes in the last block of a file of this size: all that it can grow on a full disk. */
 static inline uint64_t disk_block_rest(uint64_t size)
 {
     return (DISK_BLOCK - size % DISK_BLOCK) % DISK_BLOCK;
 }
 
-/* How long work takes on this disk if it takes `normal` on a healthy one. Slowness extends it to a day at most. */
+/* Returns how long an operation that normally takes `normal` takes on this disk. A slowdown is capped at a day. */
 SimSpan disk_span(const DataDisk *disk, SimSpan normal);
 
 void disk_deinit(DataDisk *disk, Mem *mem);
-/* Discards what was only in the page cache. */
+/* Simulates a loss of power: discards the part of the append-only file that was not fsynced. */
 void disk_lose_power(DataDisk *disk);
 
-/* Replaces dump.rdb, and takes ownership of the image. */
+/* Replaces dump.rdb, and takes ownership of rdb.image. */
 void disk_put_rdb(DataDisk *disk, DiskRdb rdb, Mem *mem);
-/* Replaces the base of the append-only file, and takes ownership of the image. The tail is kept from byte `from` on. */
+/* Replaces the base of the append-only file, taking base.image. Keeps the appended commands from byte `from` on. */
 void disk_put_base(DataDisk *disk, DiskRdb base, uint32_t from, Mem *mem);
 void disk_append(DataDisk *disk, Slice commands, uint64_t data, Mem *mem);
 void disk_drop_aof(DataDisk *disk, Mem *mem);

@@ -1,4 +1,4 @@
-/* repl_lineage.c -- which writes the data of a Repl contains, and the copies that it holds (sim/store/provenance/provenance.h). */
+/* repl_lineage.c -- tracks which writes (a Lineage) the keyspace and the data in transit to replicas contain. */
 #include "sim/repl/repl_state.h"
 
 Lineage repl_lineage(const Repl *repl)

@@ -1,4 +1,4 @@
-/* repl_pause.c -- see repl_pause.h. */
+/* repl_pause.c -- holds back the replication stream at a replica during CLIENT PAUSE. */
 #include "sim/repl/repl_pause.h"
 
 #include "sim/base/bytes.h"

@@ -9,15 +9,15 @@
 #include "sim/repl/repl.h"
 
 typedef struct StreamPause {
-    NodeMs until_ms; /* 0: none */
-    bool is_total;   /* PINGs wait, too */
+    NodeMs until_ms; /* the end of the CLIENT PAUSE on the node's clock; 0 if there is none */
+    bool is_total;   /* CLIENT PAUSE ALL: even the PINGs of the replication stream wait */
 } StreamPause;
 
 void repl_pause_stream(Repl *repl, StreamPause pause);
 
-/* For sim/repl: applies a message of the stream, or keeps it for the end of the pause. */
+/* Applies a message of the replication stream, or queues it until the end of a CLIENT PAUSE. */
 void paused_on_stream(Repl *repl, const ReplMsg *msg, NodeEnv *env);
-void paused_go_on(Repl *repl, NodeEnv *env); /* applies what waits, if the pause is over */
+void paused_go_on(Repl *repl, NodeEnv *env); /* applies the queued stream after a CLIENT PAUSE */
 void paused_drop(Repl *repl, Mem *mem);
 
 #endif

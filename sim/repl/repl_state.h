@@ -16,22 +16,22 @@
 
 /* The state of a replica's connection, as its primary sees it. */
 typedef enum AttachPhase {
-    ATTACH_HANDSHAKE,    /* not yet a replica */
-    ATTACH_WAIT_CHANNEL, /* Redis: a main connection before the fork for its RDB channel */
-    ATTACH_WAIT_START,   /* asked for a full sync; the RDB is not begun (WAIT_BGSAVE_START) */
+    ATTACH_HANDSHAKE,    /* the connection is a plain client, because PSYNC is not answered yet */
+    ATTACH_WAIT_CHANNEL, /* Redis's dual-channel sync: the main connection awaits the RDB's fork */
+    ATTACH_WAIT_START,   /* the replica awaits the fork for its full sync (WAIT_BGSAVE_START) */
     ATTACH_SAVING,       /* a child writes the RDB to the disk first (WAIT_BGSAVE_END) */
-    ATTACH_SENDING,      /* a child sends the RDB; the stream waits for the first ACK */
+    ATTACH_SENDING,      /* a child sends the RDB; the command stream waits for the first ACK */
     ATTACH_SENDING_FILE, /* the RDB is sent from the disk, without a child (SEND_BULK) */
-    ATTACH_BUFFERING,    /* gets the stream while the RDB goes over its RDB channel */
+    ATTACH_BUFFERING,    /* the main connection gets the stream while a second one gets the RDB */
     ATTACH_ONLINE
 } AttachPhase;
 
-/* The RDB of a full synchronization that is sent in pieces over some time. */
+/* The RDB of a full synchronization that is sent gradually, because rdb-key-save-delay slows the child down. */
 typedef struct SlowCopy {
     Blob image;
-    uint64_t data, bytes; /* `data` as in ReplMsg; `bytes` remain to be sent */
+    uint64_t data, bytes; /* the size of the keyless filler data; the RDB bytes still to send */
     Lineage lineage;
-    uint32_t pieces; /* still to be sent; 0 if no transfer is running */
+    uint32_t pieces; /* the RDB messages still to be sent; 0 if no transfer is running */
     NodeMs due_ms, step_ms;
 } SlowCopy;
 
@@ -40,18 +40,18 @@ typedef struct Attached {
     AddrId addr, listens; /* the announced address, and the real one */
     AttachPhase phase;
     uint8_t version; /* the replica's RDB version, from the handshake */
-    uint64_t sent;   /* stream offset up to which it was served */
+    uint64_t sent;   /* the replication offset up to which this replica has been sent data */
     uint64_t acked, fsynced;
-    ReplChannel channel;       /* the protocol that the replica offered in the handshake */
-    bool is_rdb_channel;       /* this connection carries only the RDB */
-    uint32_t main_client;      /* for an RDB channel: the client ID of its main connection */
-    bool is_claimed;           /* for an RDB channel: its main connection now gets the stream */
-    bool fits_socket;          /* ATTACH_SENDING: the kernel has buffered the whole RDB */
-    bool is_child_done;        /* the child has ended without an ACK, because of fits_socket */
-    uint32_t since_s;          /* the start of the phase; for ATTACH_ONLINE, the last ACK */
-    uint32_t client, opened_s; /* for CLIENT LIST */
+    ReplChannel channel;  /* the dual-channel protocol that the replica offered in REPLCONF */
+    bool is_rdb_channel;  /* this connection carries only the RDB */
+    uint32_t main_client; /* on an RDB-only connection: the client ID of the replica's main one */
+    bool is_claimed;    /* on an RDB-only connection: the replica's main one now gets the stream */
+    bool fits_socket;   /* the RDB is so small that the kernel has buffered all of it */
+    bool is_child_done; /* the child that sent a small RDB has exited before the replica's ACK */
+    uint32_t since_s;   /* in seconds: when `phase` began or, once online, the last ACK came */
+    uint32_t client, opened_s; /* the client ID and the time of connecting, for CLIENT LIST */
     ReplMsgKind last;          /* the replica's last message */
-    bool is_held;              /* CLIENT PAUSE: `held` waits to be answered */
+    bool is_held; /* the handshake message in `held` waits for the end of a CLIENT PAUSE */
     ReplMsg held;
     OutputExcess excess;
     SlowCopy slow;
@@ -68,33 +68,32 @@ typedef enum FollowStep {
 
 /* A replica's full synchronization over two connections. */
 typedef struct RdbChannel {
-    ReplChannel kind; /* CHANNEL_NONE if no such synchronization is running */
-    LinkId link;      /* LINK_NONE before repl_link_opened, and after the RDB */
+    ReplChannel kind; /* the protocol of the running dual-channel sync; CHANNEL_NONE if none */
+    LinkId link; /* the connection for the RDB; LINK_NONE before it opens and after it closes */
     uint32_t main_client;
     bool has_stream;     /* the primary sends the stream on the main connection */
     bool is_main_closed; /* the main connection has ended, and the replica has not noticed yet */
-    ARRAY_OF(ReplMsg) buffer; /* of the stream, including what is unread (repl_unread) */
+    ARRAY_OF(ReplMsg) buffer; /* the stream that has arrived during the sync, read or not */
     uint64_t bytes;           /* the bytes of stream in `buffer` */
 } RdbChannel;
 
-/* A part of the stream that is sent and stored as one: one propagated command or transaction, a
- * PING, or a length without content (repl_feed). */
+/* An indivisible part of the replication stream: one command or transaction, a PING, or filler that has only a size. */
 typedef struct StreamPiece {
     uint64_t size;
-    Slice commands; /* empty: no content */
+    Slice commands; /* in RESP; empty if only the size of this part of the stream is simulated */
 } StreamPiece;
 
-/* Consecutive pieces, in the format in which a message carries them. */
+/* A block of the replication backlog: consecutive StreamPieces, encoded as replication messages carry them. */
 typedef struct StreamBlock {
-    uint64_t start, end; /* offsets before and after them */
+    uint64_t start, end; /* the replication offsets at which the block begins and ends */
     ByteWriter pieces;
-    /* The offset of the last piece that was added when all earlier ones had been sent. */
+    /* A hint for seeking: the replication offset at which the latest batch of unsent stream began in this block. */
     uint64_t unsent;
-    /* The position of that piece in `pieces`, where the next message usually begins. */
+    /* The byte position in `pieces` of the offset `unsent`, where the next message to the replicas usually begins. */
     size_t unsent_at;
 } StreamBlock;
 
-/* A position in the stream, at the start of a piece. */
+/* A position in the replication backlog, at the start of a StreamPiece. */
 typedef struct StreamCursor {
     uint32_t block;
     size_t at;
@@ -106,76 +105,76 @@ struct Repl {
     NodeMs paused_until_ms; /* the end of the write pause; 0 if there is none */
     NodeId primary;
     bool has_backlog;
-    bool has_unsent; /* the stream has grown in this turn */
+    bool has_unsent; /* the replication stream has grown since it was last sent to the replicas */
     ARRAY_OF(Attached) attached;
-    uint32_t outside;      /* the number of external replicas (repl_outside.c) */
+    uint32_t outside; /* the number of external replicas: real programs that sent SYNC or PSYNC */
     bool outside_dropped;  /* the server must disconnect the external replicas */
     uint64_t outside_sent; /* all external replicas have the stream up to this offset */
-    Keyspace *keys;        /* NULL in tests */
-    DataDisk *disk;        /* NULL in tests */
-    bool write_failed;     /* the last RDB from a primary did not fit on the disk */
-    bool is_replaced;      /* repl_take_replaced */
+    Keyspace *keys;    /* the server's data; NULL in tests that simulate only offsets and sizes */
+    DataDisk *disk;    /* the host's disk, to which a full sync writes the RDB; NULL in tests */
+    bool write_failed; /* the last RDB from a primary did not fit on the disk */
+    bool is_replaced;  /* a full sync has replaced the data, and the server has not been told yet */
     /* The backlog, oldest first; the first block may begin before backlog_start. */
     ARRAY_OF(StreamBlock) blocks;
     Text apply;   /* commands received and not yet taken by the server */
-    Text applied; /* what repl_next_apply gave last */
+    Text applied; /* owns the commands that repl_next_apply returned last, until its next call */
     HostId host;
-    AddrId addr, announced; /* the real address, and the one set by repl_announce */
+    AddrId addr, announced; /* the server's real address, and the one it gives its primary */
     ReplHistory id, id2;
     uint64_t id2_end;
     uint64_t offset;
-    uint64_t data;          /* size of the data set */
+    uint64_t data; /* the size of filler data, which is simulated without keys or contents */
     uint64_t backlog_start; /* the offset of the backlog's first byte; it ends at `offset` */
     uint32_t no_replicas_since_s;
-    uint64_t held;          /* bytes of repl_feed that wait for the end of the write pause */
-    bool has_child;         /* the server saves or rewrites: no full synchronisation starts */
-    bool wants_save;        /* a disk-based full synchronization waits for a BGSAVE */
+    uint64_t held;   /* bytes of filler writes (repl_feed) that wait for the end of a write pause */
+    bool has_child;  /* a BGSAVE or BGREWRITEAOF is running, so no full sync can start */
+    bool wants_save; /* a disk-based full synchronization waits for a BGSAVE */
     bool is_selected;       /* the stream has selected a database (slaveseldb) */
-    uint32_t database;      /* repl_stream_database */
-    uint32_t good_replicas; /* as last counted: repl_good_replicas */
+    uint32_t database;      /* the database that the replication stream has selected */
+    uint32_t good_replicas; /* replicas within min-replicas-max-lag when they were last counted */
     ReplStats stats;
 
     AddrId primary_addr;
     ReplState state;
     FollowStep step;
-    LinkId link; /* to the primary; LINK_NONE until repl_link_opened */
-    /* The ID of the history that the primary sends. It equals `id`, unless that was changed since. */
+    LinkId link; /* the connection to the primary; LINK_NONE if there is none */
+    /* The primary's replication ID. It equals this replica's `id`, unless DEBUG CHANGE-REPL-ID has changed that. */
     ReplHistory source_id;
     bool cached; /* a partial resynchronization from cached_id and cached_offset can be tried */
     ReplHistory cached_id;
     uint64_t cached_offset;
-    ReplHistory sync_id; /* of the full sync in progress */
+    ReplHistory sync_id; /* the replication ID that FULLRESYNC named for the running full sync */
     uint64_t sync_offset;
     uint32_t sync_database;
     uint8_t sync_version;
-    bool is_copy_waiting;  /* the whole RDB is on the disk, and the cron has not noticed yet */
+    bool is_copy_waiting;  /* the whole RDB has arrived, but loading waits, as for the next cron */
     bool was_copy_refused; /* the last RDB had a version that this server cannot read */
     bool has_copy;         /* the whole RDB has arrived, and is not loaded yet */
     Blob copy;
     uint64_t copy_data;
     Lineage copy_lineage;
     ReplLoad load;
-    ReplLoading loading;  /* in state REPL_SYNC */
-    bool has_loaded_file; /* repl_loaded_from_file */
+    ReplLoading loading;  /* whether the RDB of the running full sync is loaded from the socket */
+    bool has_loaded_file; /* the last full sync loaded its RDB from the disk, not from the socket */
     RdbChannel channel;
     bool is_channel_enabled;
     uint64_t buffer_limit, buffer_peak;
     bool has_aof;
-    uint64_t fsynced; /* repl_set_fsynced */
-    /* Connection attempts since the link was last up, and in total. */
+    uint64_t fsynced; /* the replication offset up to which this server's AOF is fsynced */
+    /* Attempts to connect to the primary: since the link was last up, and in total. */
     uint64_t attempts, attempts_total;
     uint32_t up_since_s;
     uint32_t save_delay_us;
     uint32_t last_io_s, down_since_s;
 
     uint32_t client_ids; /* client IDs assigned so far */
-    /* The client that represents the primary. It survives partial resynchronizations. */
+    /* The ID and creation time of the primary's entry in CLIENT LIST, which survives partial resynchronizations. */
     uint32_t primary_client, primary_client_since_s;
     bool holds_handshakes;
     StreamPause stream_pause;
-    ARRAY_OF(ReplMsg) paused_stream; /* what the primary has sent during stream_pause */
+    ARRAY_OF(ReplMsg) paused_stream; /* stream messages that wait for the end of a CLIENT PAUSE */
 
-    uint32_t stop_points; /* a bit for each enabled StopPoint */
+    uint32_t stop_points; /* a bit for each StopPoint at which DEBUG REPL-PAUSE stops the process */
     bool wants_stop;
 
     Blob own_password, primary_password;
@@ -188,29 +187,28 @@ struct Repl {
     NodeConfig cfg;
 };
 
-/* repl.c */
 uint32_t repl_now_s(const NodeEnv *env);
 ReplHistory repl_draw_id(NodeEnv *env);
 bool repl_same_id(const ReplHistory *a, const ReplHistory *b);
 bool repl_no_id(const ReplHistory *id);
 void repl_wish(Repl *repl, ReplWish item, NodeEnv *env);
-/* Queues a message for sending. Computes msg.bytes if that is 0. */
+/* Queues a replication message for sending. If msg.bytes is 0, computes the message's size on the network. */
 void repl_send(Repl *repl, LinkId link, ReplMsg msg, NodeEnv *env);
 void repl_close(Repl *repl, LinkId link, NodeEnv *env);
-/* Records SELF_REPL and SELF_OFFSET in the trace if they have changed. Every entry point calls it last. */
+/* Writes a trace record if the state of the link to the primary, or the replication offset, has changed. */
 void repl_note_changes(Repl *repl, NodeEnv *env);
 
-/* repl_primary.c */
-uint32_t primary_replica_count(const Repl *repl); /* attached, handshakes not counted */
+/* The primary's side of replication (repl_primary.c). */
+uint32_t primary_replica_count(const Repl *repl); /* without those still in the handshake */
 void primary_create_backlog(Repl *repl);
-/* Draws a new replication ID, clears ID2 and creates an empty backlog. */
+/* Sets a random replication ID, clears replid2 and creates an empty backlog. */
 void primary_begin_history(Repl *repl, NodeEnv *env);
 void primary_drop_backlog(Repl *repl);
-/* masterTryPartialResynchronization: §10.3. `offset` is the first byte wanted. */
+/* Can a PSYNC with this ID, whose first wanted byte is `offset`, be served from the backlog (§10.3)? */
 bool primary_can_continue(const Repl *repl, const ReplHistory *id, uint64_t offset);
 void primary_disconnect(Repl *repl, uint32_t index, NodeEnv *env); /* `index` is in Repl.attached */
-void primary_disconnect_all(Repl *repl, NodeEnv *env);             /* disconnectSlaves */
-void primary_count_good(Repl *repl, const NodeEnv *env);           /* refreshGoodSlavesCount */
+void primary_disconnect_all(Repl *repl, NodeEnv *env);             /* Redis: disconnectSlaves */
+void primary_count_good(Repl *repl, const NodeEnv *env);           /* for min-replicas-to-write */
 /* Appends to the stream, for the backlog and the replicas. Does nothing without a backlog (§10.1). */
 void primary_append(Repl *repl, uint64_t bytes, Slice commands, NodeEnv *env);
 bool primary_on_message(Repl *repl, LinkId link, const ReplMsg *msg, NodeEnv *env);
@@ -220,72 +218,70 @@ void primary_cron(Repl *repl, NodeEnv *env);
 /* Attaches a replica as if it had been online for a long time. Creates the backlog if there is none. */
 void primary_adopt(Repl *repl, LinkId link, const Repl *replica, NodeEnv *env);
 
-/* repl_sync.c */
+/* The primary's side of a full synchronization (repl_sync.c), which sends the RDB in messages of about this size. */
 #define RDB_PIECE_BYTES ((uint64_t)1 << 20)
 /* Queues a replica whose PSYNC was refused for a full synchronization, which may start at once. */
 void sync_ask(Repl *repl, Attached *attached, NodeEnv *env);
-void sync_need_backlog(Repl *repl, NodeEnv *env); /* creates it for the first replica */
-void sync_start_if_due(Repl *repl, NodeEnv *env); /* replicationStartPendingFork */
+void sync_need_backlog(Repl *repl, NodeEnv *env); /* creates the backlog for the first replica */
+void sync_start_if_due(Repl *repl, NodeEnv *env); /* forks for the replicas that await an RDB */
 void sync_end_child_if_due(Repl *repl, const NodeEnv *env);
-/* Returns the lowest offset that some replica has yet to get. That concerns replicas in a full synchronization, and all
- * others in a turn that writes more than the backlog holds. Returns UINT64_MAX if there is no such replica. */
+/* Returns the lowest offset that some replica has yet to be sent, or UINT64_MAX if none needs the stream. The backlog
+ * must keep the stream from there on, even beyond its size, as during a full synchronization. */
 uint64_t sync_first_unsent(const Repl *repl);
 
-/* channel_primary.c */
-/* Whether both sides want two connections; if so, channel_offer answers a PSYNC that cannot continue. */
+/* Returns true if the primary and this replica can do a full sync over two connections, with the same protocol. */
 bool channel_is_agreed(const Repl *repl, const Attached *attached, const NodeEnv *env);
 void channel_offer(Repl *repl, Attached *attached, NodeEnv *env);
 void channel_on_request(Repl *repl, Attached *channel, const ReplMsg *msg,
-                        NodeEnv *env); /* PSYNC */
+                        NodeEnv *env); /* handles PSYNC on the connection for the RDB */
 void channel_on_fork(Repl *repl, Attached *channel, NodeEnv *env);
-/* Notes that a main connection continues from the RDB of the channel with this client ID. Returns false if there is no
- * such channel. */
+/* Records that a replica now gets the stream on its main connection, while the connection with this client ID carries
+ * its RDB. Returns false if there is no such RDB connection. */
 bool channel_claim(Repl *repl, uint32_t client);
 bool channel_is_open_for(const Repl *repl, const Attached *main_link);
 uint32_t channel_unclaimed_count(const Repl *repl);
 
-/* channel_replica.c */
 /* Returns the protocol for a synchronization over two connections that this server supports. */
 ReplChannel channel_kind(const Repl *repl, const NodeEnv *env);
-void channel_begin(Repl *repl, const ReplMsg *msg, NodeEnv *env); /* after USE_CHANNEL */
+void channel_begin(Repl *repl, const ReplMsg *msg, NodeEnv *env); /* opens the RDB's connection */
 void channel_on_link_up(Repl *repl, NodeEnv *env);
 void channel_on_link_down(Repl *repl, NodeEnv *env);
 void channel_on_message(Repl *repl, const ReplMsg *msg, NodeEnv *env);
 void channel_on_main_down(Repl *repl, NodeEnv *env);
 void channel_on_main_message(Repl *repl, const ReplMsg *msg, NodeEnv *env);
-bool channel_awaits_stream(const Repl *repl); /* the main connection has no CONTINUE yet */
+bool channel_awaits_stream(const Repl *repl); /* the PSYNC of a dual-channel sync is unanswered */
 /* Applies the buffered stream after the RDB is loaded. Returns false if the main connection has ended meanwhile. */
 bool channel_finish(Repl *repl, NodeEnv *env);
-void channel_stop(Repl *repl, NodeEnv *env); /* closes the channel, and drops the buffer */
+void channel_stop(Repl *repl, NodeEnv *env); /* abandons a dual-channel sync and its buffer */
 void channel_free(Repl *repl, Mem *mem);
 
-/* repl_aside.c: called when an RDB begins to arrive, which may be loaded as it arrives (repl-diskless-load). */
+/* Called when an RDB begins to arrive. Starts loading it from the socket if repl-diskless-load allows that. */
 void aside_begin(Repl *repl, NodeEnv *env);
 
-/* repl_slow.c */
+/* Starts a gradual transfer of an RDB, which takes rdb-key-save-delay for each of its `keys`. */
 void slow_begin(Repl *repl, Attached *attached, SlowCopy copy, uint64_t keys, NodeEnv *env);
-void slow_go_on(Repl *repl, NodeEnv *env); /* sends the pieces that are due; called in each tick */
+void slow_go_on(Repl *repl, NodeEnv *env); /* each tick: sends the due parts of delayed RDBs */
 void slow_drop(Attached *attached, Mem *mem);
 
-/* repl_stream.c */
-/* Stores a piece of the stream. Repl.offset must already include its size. */
+/* Stores `size` bytes of the replication stream in the backlog. Repl.offset must already include them. */
 void stream_add(Repl *repl, uint64_t size, Slice commands, NodeEnv *env);
-void stream_trim(Repl *repl); /* drops blocks that lie before the backlog */
+void stream_trim(Repl *repl); /* frees the stream data before the backlog's first byte */
 void stream_clear(Repl *repl);
-/* Returns a cursor at the first piece that ends after `from`, or past the last block if there is none. */
+/* Returns a cursor at the first StreamPiece of the backlog that ends after offset `from`, or else at the end. */
 StreamCursor stream_seek(const Repl *repl, uint64_t from);
-/* Reads a piece and moves behind it. Returns false at the end. */
+/* Reads the StreamPiece of the backlog at the cursor, and advances the cursor. Returns false at the end. */
 bool stream_next(const Repl *repl, StreamCursor *cursor, StreamPiece *piece);
-/* The pieces after `from`, as the content of a message. */
+/* Returns the replication stream after offset `from`, encoded as the content of a message to a replica. */
 Blob stream_pack(const Repl *repl, uint64_t from, NodeEnv *env);
-bool stream_has_commands(Blob content); /* false if it holds only pieces such as PING */
-/* Unpacks the content of a message: adds its pieces to the backlog, and queues its commands to be applied. */
+bool stream_has_commands(Blob content); /* false if a stream message has only PINGs and filler */
+/* Adds a stream message from the primary to this replica's backlog, and queues its commands for execution. */
 void stream_unpack(Repl *repl, Blob content, NodeEnv *env);
 
-/* repl_replica.c */
+/* The replica's side of replication (repl_replica.c). This function frees an RDB that was received but not loaded. */
 void follow_drop_copy(Repl *repl, Mem *mem);
-void follow_attach_anew(Repl *repl, NodeEnv *env); /* replicationAttachToNewMaster */
-void follow_connect(Repl *repl, NodeEnv *env);     /* connectWithMaster */
+/* Before a full sync is loaded: forgets the position for a partial resync, and disconnects this server's replicas. */
+void follow_attach_anew(Repl *repl, NodeEnv *env);
+void follow_connect(Repl *repl, NodeEnv *env); /* opens a connection to the primary */
 /* Closes the link to the primary, and keeps the position for a partial resynchronization. */
 void follow_stop(Repl *repl, NodeEnv *env);
 /* Abandons the synchronization. The next attempt is made in the next second. */
@@ -293,21 +289,20 @@ void follow_give_up(Repl *repl, NodeEnv *env);
 ReplMsg follow_conf(const Repl *repl, const NodeEnv *env);
 void follow_on_fullresync(Repl *repl, const ReplMsg *msg);
 void follow_on_rdb(Repl *repl, const ReplMsg *msg, NodeEnv *env);
-/* Proceeds to load an RDB that has arrived, unless it must still wait. */
+/* Proceeds to load the RDB of a full sync, unless it must wait for the next cron or for the stream to begin. */
 void follow_open_if_due(Repl *repl, NodeEnv *env);
 void follow_on_stream(Repl *repl, const ReplMsg *msg, NodeEnv *env);
 void follow_on_link_up(Repl *repl, NodeEnv *env);
 void follow_on_link_down(Repl *repl, NodeEnv *env);
 void follow_on_message(Repl *repl, const ReplMsg *msg, NodeEnv *env);
-/* Returns true if the replica has refused an RDB, and therefore reconnects in each tick. */
+/* Returns true if the replica could not read the version of the last RDB, and therefore reconnects in each tick. */
 bool follow_asks_again(const Repl *repl);
 void follow_cron(Repl *repl, NodeEnv *env);
 
-/* repl_clients.c */
-void repl_new_primary_client(Repl *repl, const NodeEnv *env); /* replicationCreateMasterClient */
+void repl_new_primary_client(Repl *repl, const NodeEnv *env); /* gives the primary a client ID */
 void repl_hold_message(Attached *attached, const ReplMsg *msg, Mem *mem);
 
-/* repl_log.c */
+/* A replication ID as 40 hexadecimal digits. */
 typedef struct HistoryText {
     char chars[REPL_ID_SIZE + 1];
 } HistoryText;
@@ -316,15 +311,14 @@ HistoryText repl_history_text(const ReplHistory *id);
 void repl_log_refusal(const Repl *repl, const Attached *attached, const ReplMsg *psync,
                       const NodeEnv *env);
 void repl_log_lost_replica(const Attached *attached, const NodeEnv *env);
-void repl_log_timeout(const Repl *repl, const NodeEnv *env);   /* of the link to the primary */
-void repl_log_link_down(const Repl *repl, const NodeEnv *env); /* before it was established */
-/* Updates the role letter of the log lines. */
+void repl_log_timeout(const Repl *repl, const NodeEnv *env);   /* logs a timeout of the primary */
+void repl_log_link_down(const Repl *repl, const NodeEnv *env); /* a failed connect or transfer */
+/* Updates the letter (M or S) by which each line of the server's log shows its role. */
 void repl_log_role(const Repl *repl, const NodeEnv *env);
 
-/* repl_msg.c */
 uint32_t replmsg_wire_bytes(const ReplMsg *msg);
 
-/* repl_lineage.c: these get and set the lineage of the Repl's keyspace, if it has one. */
+/* These get and set the keyspace's Lineage, which identifies the writes that it contains; 0 without a keyspace. */
 Lineage repl_lineage(const Repl *repl);
 void repl_set_lineage(Repl *repl, Lineage lineage);
 uint32_t replmsg_clamp(uint64_t bytes); /* limits a size on the wire to 4 GB */

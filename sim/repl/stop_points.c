@@ -1,4 +1,4 @@
-/* stop_points.c -- see stop_points.h. */
+/* stop_points.c -- DEBUG REPL-PAUSE, which stops the process at a chosen step of a full sync or slot migration. */
 #include "sim/repl/stop_points.h"
 
 #include "sim/cluster/log/serverlog.h"

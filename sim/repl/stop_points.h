@@ -9,15 +9,15 @@
 typedef enum StopPoint {
     STOP_AFTER_FORK,
     STOP_BEFORE_RDB_CHANNEL,
-    STOP_ON_STREAMING, /* after a part of the buffered stream has been applied */
+    STOP_ON_STREAMING, /* stop after applying changes that were buffered during the snapshot */
     STOP_POINT_COUNT
 } StopPoint;
 
-/* Enables the point with this name; "clear" disables all. Returns false for any other word. */
+/* DEBUG REPL-PAUSE: makes the process stop at the named step; "clear" cancels all. Returns false for other words. */
 bool stop_points_set(Repl *repl, Slice name);
-/* Returns whether the point is enabled, so that the process will stop. */
+/* Call at a step of a sync. Returns true, and schedules a SIGSTOP, if DEBUG REPL-PAUSE has named that step. */
 bool stop_points_reach(Repl *repl, StopPoint point, const NodeEnv *env);
-/* Whether an enabled point was reached since the last call. */
+/* Returns true if the process must stop itself, having reached a step named by DEBUG REPL-PAUSE since the last call. */
 bool stop_points_take_stop(Repl *repl);
 
 #endif

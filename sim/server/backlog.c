@@ -5,7 +5,7 @@
 
 #include <inttypes.h>
 
-/* How long INFO remembers the largest buffer (Redis: CLIENTS_PEAK_MEM_USAGE_SLOTS). */
+/* How long INFO remembers the largest client output buffer (Redis: CLIENTS_PEAK_MEM_USAGE_SLOTS). */
 #define PEAK_MS 8000
 
 void backlog_set(Server *server, Client *client, uint64_t bytes)
@@ -24,7 +24,7 @@ void server_set_backlog(Server *server, ClientId id, uint64_t bytes, SimTime now
     uint64_t now_ms = server_unix_ms(server->parts.unix_base_ms, now);
     all->is_known = true;
     if (!client) return;
-    /* A client that reads is not idle. */
+    /* A shrinking output buffer means that the client reads its replies, so reset its idle time. */
     if (bytes < client->backlog && !client->follower.is_on) client->last_ms = now_ms;
     backlog_set(server, client, bytes);
     if (bytes < all->peak && now_ms < all->peak_ms + PEAK_MS) return;

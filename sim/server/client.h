@@ -45,21 +45,21 @@ typedef struct NextRequest {
     Error err;
 } NextRequest;
 
-typedef enum ReplySkip { SKIP_NONE, SKIP_NEXT, SKIP_THIS } ReplySkip; /* CLIENT REPLY SKIP */
+typedef enum ReplySkip { SKIP_NONE, SKIP_NEXT, SKIP_THIS } ReplySkip; /* for CLIENT REPLY SKIP */
 
 /* A client that receives the replication stream after SYNC or PSYNC, but is not a simulated node (follower.c). */
 typedef struct Follower {
     bool is_on;
-    bool wants_file;   /* REPLCONF rdb-only: it gets the RDB file, but no stream */
-    bool no_keys;      /* REPLCONF rdb-filter-only functions */
-    bool acknowledges; /* it sent PSYNC rather than SYNC */
+    bool wants_file; /* REPLCONF rdb-only: the client gets the RDB file, but no stream */
+    bool no_keys;    /* the client wants an RDB without keys (REPLCONF rdb-filter-only functions) */
+    bool acknowledges; /* the client sent PSYNC rather than SYNC, so it is expected to send ACKs */
     uint64_t sent;     /* the replication offset up to which the stream has been sent */
-    uint64_t began;    /* the replication offset at which its stream began */
+    uint64_t began;    /* the replication offset at which the stream to this client began */
 } Follower;
 
 typedef struct ClientTotals { /* counters since the client connected, for CLIENT LIST */
     uint64_t bytes_in, bytes_out, commands;
-    uint64_t data_commands; /* the commands that read or write keys */
+    uint64_t data_commands; /* the number of the client's commands that read or write keys */
     uint64_t in_scripts;    /* the part of data_commands that the client's scripts issued */
     uint64_t last_write;    /* the value of data_commands after the client's last write */
 } ClientTotals;
@@ -73,10 +73,10 @@ typedef struct RequestUsage { /* the slot statistics of the client's latest requ
 
 typedef struct Client {
     ClientId id;     /* CLIENT_NONE if the client disconnected while its script is still running */
-    ClientId number; /* the original value of `id`, kept after a disconnection */
+    ClientId number; /* the connection's ClientId; unlike `id`, it survives a disconnection */
     uint32_t shown_id; /* the ID that CLIENT ID reports; each process counts its own */
     uint32_t place;    /* the index in Server.clients */
-    bool is_heard;     /* the client is listed in Server.heard */
+    bool is_heard;     /* the client is in Server.heard, the list of those with unexecuted input */
     AddrState addr;    /* the client's address, for CLIENT LIST */
     ClientSide side;
     uint8_t protocol; /* the RESP version, 2 or 3, as set by HELLO */
@@ -84,29 +84,29 @@ typedef struct Client {
     bool readonly;
     bool authenticated;         /* the client has logged in, or needs no password (auth.c) */
     const struct AclUser *user; /* the ACL user; NULL grants every permission */
-    OutputExcess excess;    /* the state of the check for client-output-buffer-limit (limits.c) */
+    OutputExcess excess;        /* tracks this client's violation of client-output-buffer-limit */
     uint64_t backlog;       /* bytes of replies that a real client has not read yet (backlog.c) */
-    bool backlog_is_stream; /* `backlog` is counted as the output buffer of a replica */
+    bool backlog_is_stream; /* this client's unread replies count as a replica's output buffer */
     /* multi_failed: queueing a command failed, so EXEC answers EXECABORT. */
     bool in_multi, multi_failed;
     bool close_after_reply;
-    bool replies_off; /* CLIENT REPLY OFF */
+    bool replies_off; /* the client has sent CLIENT REPLY OFF */
     ReplySkip reply_skip;
     bool is_monitor; /* the client has sent MONITOR */
     Follower follower;
     bool imports; /* the client is the source of an atomic slot migration to this server */
-    /* This is the connection to the target of an atomic slot migration (slotmove.h). */
+    /* This entry stands for the server's own connection to the target of a Valkey atomic slot migration. */
     bool exports;
-    bool is_internal;       /* the client is another node of the cluster (slottask.h) */
-    NodeId stands_for;      /* the node that an internal client claims to be */
-    bool no_evict;          /* CLIENT NO-EVICT: shown in CLIENT LIST */
-    uint32_t db;            /* the database chosen by SELECT */
+    bool is_internal;  /* the client has logged in as another node, with the cluster's secret */
+    NodeId stands_for; /* in Redis's atomic slot migration: the node the client claims to be */
+    bool no_evict;     /* set by CLIENT NO-EVICT; its only effect is a flag in CLIENT LIST */
+    uint32_t db;       /* the database chosen by SELECT */
     const CommandRow *last; /* the client's last command, or NULL */
     TrackingClient tracking;
     char name[64];
-    Blob lib_name, lib_version; /* CLIENT SETINFO */
-    bool no_touch;              /* CLIENT NO-TOUCH */
-    bool follows_redirects;     /* CLIENT CAPA redirect, which has no effect in cluster mode */
+    Blob lib_name, lib_version; /* the client library's name and version, from CLIENT SETINFO */
+    bool no_touch; /* CLIENT NO-TOUCH: the client's commands do not update LRU or LFU data */
+    bool follows_redirects; /* CLIENT CAPA redirect, which has no effect in cluster mode */
     ClientTotals totals;
     RequestUsage usage;
     ReceiptState receipt;
@@ -114,18 +114,18 @@ typedef struct Client {
     ARRAY_OF(Watched) watched;
     Blobs channels, patterns, shard_channels;
     BlockKind block;
-    uint64_t block_until_ms; /* the timeout in Unix ms; 0 waits forever */
+    uint64_t block_until_ms; /* when the blocked command times out, in Unix ms; 0 for never */
     uint64_t block_order;    /* a sequence number: the client that blocked first has the lowest */
-    /* BLOCK_KEYS: the index of the first key argument, and the key count. */
+    /* For a command that blocks on keys, such as BLPOP: the index of its first key argument, and the key count. */
     uint32_t block_first, block_keys;
-    /* BLOCK_WAIT, BLOCK_SETSLOT: the replication offset to be acknowledged. */
+    /* For a blocked WAIT, WAITAOF or CLUSTER SETSLOT: the replication offset that replicas must acknowledge. */
     uint64_t block_offset;
-    /* BLOCK_WAIT, BLOCK_SETSLOT: the number of replicas that must acknowledge. */
+    /* For a blocked WAIT, WAITAOF or CLUSTER SETSLOT: the number of replicas that must acknowledge. */
     uint32_t block_count;
     SimSpan block_cost;    /* the CPU time that the blocked command has used so far */
     Pending blocked;       /* a copy of the blocked command */
     uint64_t write_offset; /* the replication offset after the client's last command, for WAIT */
-    uint64_t created_ms, last_ms; /* in Unix ms, for CLIENT LIST */
+    uint64_t created_ms, last_ms; /* when the client connected and was last active, in Unix ms */
     Text input;                   /* received bytes that have not been executed yet */
     NextRequest next;
     Reply reply; /* replies that have not been sent yet */

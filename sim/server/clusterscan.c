@@ -22,7 +22,7 @@ typedef struct Scan {
     Slice pattern;
     ValueType type;       /* the TYPE option; VALUE_NONE matches any type */
     int32_t wanted_slot;  /* the SLOT option, or NO_SLOT */
-    int32_t pattern_slot; /* the only slot in which MATCH can find keys */
+    int32_t pattern_slot; /* the only slot whose keys can match the MATCH pattern, or NO_SLOT */
     char fingerprint[FINGERPRINT_SIZE + 1];
     uint32_t slot; /* the slot that the cursor names */
     uint64_t cursor;
@@ -126,7 +126,7 @@ static bool read_cursor(Request *request, Scan *scan)
     return true;
 }
 
-/* Derives the fingerprint from the hash seed, so nodes with the same hash-seed can continue each other's scans. */
+/* Computes the cursor's prefix from the hash seed, so nodes with the same seed can continue each other's scans. */
 static void find_fingerprint(const Server *server, Scan *scan)
 {
     uint64_t bits = hash_u64(HASH_START, keyspace_limits(server->parts.keys)->hash_seed);
@@ -158,7 +158,7 @@ static bool is_wanted(const Request *request, const Scan *scan, const Key *key)
     return scan->type == VALUE_NONE || scan->type == key->value.type;
 }
 
-/* Scans one slot if an option names it, and otherwise the adjacent slots with the same owner. */
+/* Replies with the next keys of the cursor's slot and, unless SLOT or MATCH fixes it, its owner's adjacent slots. */
 static void scan_range(Request *request, const Scan *scan)
 {
     const NodeId *owner = request->server->parts.node->owner;

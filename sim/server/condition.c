@@ -1,11 +1,11 @@
-/* condition.c -- see condition.h. */
+/* condition.c -- reports what keeps a server from serving or replicating: pauses, full memory and disk errors. */
 #include "sim/server/condition.h"
 
 #include "sim/base/hash/crc64.h"
 #include "sim/server/server_internal.h"
 #include "sim/trace/observed.h"
 
-/* The length assumed for a pause without an end (cluster-slot-migration-write-pause-timeout). */
+/* The time left that is reported for a pause without a deadline (cluster-slot-migration-write-pause-timeout). */
 #define PAUSE_ASSUMED_MS 10000
 
 uint64_t password_hash(Slice password)
@@ -38,7 +38,7 @@ uint16_t server_condition_flags(const Server *server, SimTime now)
         flags |= CONDITION_LOADING;
     if (server_is_busy(server)) flags |= CONDITION_BUSY;
     if (repl_lacks_replicas(server->parts.repl)) flags |= CONDITION_NOREPLICAS;
-    /* During a pause the server does not check its memory. */
+    /* Do not report OOM while clients are paused, because the server then does not check maxmemory. */
     if (pause == PAUSE_OFF && is_out_of_memory(server)) flags |= CONDITION_OOM;
     if (diskerror_awaits_save(server)) flags |= CONDITION_SAVE_FAILS;
     if (diskerror_misconf(server)) flags |= CONDITION_MISCONF;

@@ -12,18 +12,18 @@ typedef struct ServerCondition {
     uint64_t used_memory;
     bool is_out_of_memory; /* if it is a primary, the server answers writes with OOM */
     bool has_disk_error;   /* the server answers writes with MISCONF */
-    /* MISCONF lasts until a snapshot succeeds, even if the disk has room again. */
+    /* A snapshot has failed, so writes get MISCONF until one succeeds, even if the disk has room again. */
     bool has_save_error;
     bool may_skip_nodes; /* the process survives a failed save of nodes.conf */
     bool is_in_script;   /* a script has been running for longer than busy-reply-threshold */
     PauseKind pause;
     SimSpan pause_ends_in;
-    /* The password_hash of the password that this server requires from replicas, and of its own masterauth. */
+    /* Hashes (0 for none) of the password that this server requires from replicas, and of its own masterauth. */
     uint64_t password, masterauth;
 } ServerCondition;
 
 ServerCondition server_condition(const Server *server, SimTime now);
-/* Returns the CONDITION_* flags of sim/trace/observed.h that apply to the server. */
+/* Returns CONDITION_* flags for the server's current states that affect clients, such as paused, loading or OOM. */
 uint16_t server_condition_flags(const Server *server, SimTime now);
 uint64_t password_hash(Slice password); /* returns 0 for an empty password */
 /* Is maxmemory so low that even a server without keys exceeds it? */

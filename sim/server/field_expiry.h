@@ -5,7 +5,7 @@
 
 #include "sim/server/server.h"
 
-/* Runs the cycle for one cron tick. Call it only on a primary whose writes are not paused. */
+/* Deletes expired hash fields, as one cron tick does. Call it only on a primary whose writes are not paused. */
 void field_expiry_cycle(Server *server, uint64_t now_ms, NodeEnv *env);
 void field_expiry_reset_stats(Server *server);
 /* Appends the counters of expired fields to INFO stats. */

@@ -1,4 +1,4 @@
-/* handover.c -- see handover.h. */
+/* handover.c -- a primary that shuts down orders a replica to take over, without waiting for failure detection. */
 #include "sim/server/handover.h"
 
 #include "sim/cluster/table/peers.h"
@@ -17,7 +17,7 @@ static NodeId node_at(const Server *server, AddrId listens)
     return is_known && !(self->peers[node].flags & FLAG_NOADDR) ? node : NODE_NONE;
 }
 
-/* Returns the replica that has acknowledged the whole stream and connected last, or NODE_NONE. */
+/* Of the replicas that have acknowledged the whole stream, returns the one that connected last, or NODE_NONE. */
 static NodeId successor(const Server *server)
 {
     const Repl *repl = server->parts.repl;

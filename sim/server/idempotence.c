@@ -1,10 +1,10 @@
-/* idempotence.c -- see idempotence.h. */
+/* idempotence.c -- decides whether executing a request a second time, as in a retry, changes the data again. */
 #include "sim/server/idempotence.h"
 
 #include "sim/base/hash/hash.h"
 #include "sim/base/hash/xxh3.h"
 
-#define FILTER_BITS 3u /* the bits that each assignment sets in the Bloom filter */
+#define FILTER_BITS 3u /* the bits that each SET-like command of a script sets in a Bloom filter */
 
 typedef enum ChangeKind { IDEMPOTENT, ASSIGNS, CUMULATIVE } ChangeKind;
 
@@ -48,7 +48,7 @@ static uint32_t hash_of(Slice key)
     return (uint32_t)xxh3_of(key) | 1;
 }
 
-/* A command such as RPUSH has no further effect when repeated if the same request has just deleted or set its key. */
+/* Marks a request as unsafe to repeat after INCR, RPUSH or the like, unless it has just deleted or set that key. */
 void idempotence_note_change(RequestEffect *effect, const CommandRow *row, const Slice *argv,
                              uint32_t argc)
 {
@@ -56,7 +56,7 @@ void idempotence_note_change(RequestEffect *effect, const CommandRow *row, const
     effect->is_cumulative |= effect->replaced_key == 0 || effect->replaced_key != hash_of(argv[1]);
 }
 
-/* Records the arguments, because a repeated script that derives a value from the old one passes different ones. */
+/* Hashes the arguments of a script's SET-like command. If a retry passes others, they depended on the old data. */
 void idempotence_note_assignment(RequestEffect *effect, const CommandRow *row, const Slice *argv,
                                  uint32_t argc)
 {

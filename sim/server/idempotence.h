@@ -8,12 +8,12 @@
 
 /* A summary of the changes made by one execution of a request. Initialize it to zero. */
 typedef struct RequestEffect {
-    uint64_t assignments;  /* a Bloom filter of the commands by which a script has stored values */
+    uint64_t assignments;  /* a Bloom filter of the arguments of a script's SET-like commands */
     uint32_t replaced_key; /* a hash of the last key that the request has deleted or overwritten */
-    bool is_cumulative;    /* a change depends on the value from before the request */
+    bool is_cumulative;    /* a write such as INCR built on the old value, so a retry adds to it */
 } RequestEffect;
 
-/* Call these after a command has changed data; idempotence_note_assignment only for a command inside a script. */
+/* These record a write, to judge if a retry is harmless. Call idempotence_note_assignment only inside a script. */
 void idempotence_note_change(RequestEffect *effect, const CommandRow *row, const Slice *argv,
                              uint32_t argc);
 void idempotence_note_assignment(RequestEffect *effect, const CommandRow *row, const Slice *argv,

@@ -13,7 +13,7 @@ typedef struct Server Server;
 /* The kinds of pause, in order of increasing strictness. */
 typedef enum PauseKind { PAUSE_OFF, PAUSE_WRITES, PAUSE_ALL } PauseKind;
 typedef enum PausePurpose {
-    PAUSE_BY_CLIENT, /* CLIENT PAUSE */
+    PAUSE_BY_CLIENT,
     PAUSE_BY_FAILOVER,
     PAUSE_BY_SLOTS, /* an atomic slot migration is handing over its slots */
     PAUSE_PURPOSE_COUNT
@@ -21,10 +21,10 @@ typedef enum PausePurpose {
 
 typedef struct Pause {
     PauseKind kind;
-    uint64_t until_ms; /* Unix ms */
+    uint64_t until_ms; /* when the pause ends, in Unix ms */
 } Pause;
 
-/* Starts a pause. If the purpose already has one, the later end and the stricter kind of the two apply. */
+/* Starts a pause of clients. If one with this purpose is in effect, the later end and the stricter kind apply. */
 void pause_begin(Server *server, PausePurpose purpose, Pause pause, uint64_t now_ms);
 void pause_end(Server *server, PausePurpose purpose);
 /* Returns the strictest pause in effect. A SHUTDOWN that waits for replicas also pauses writes. */

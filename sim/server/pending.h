@@ -7,9 +7,9 @@
 #include "sim/base/time.h"
 #include "sim/commands/command.h"
 
-typedef struct Pending { /* all zero if there is no command */
+typedef struct Pending { /* a command with a copy of its arguments; all zero if there is none */
     const CommandRow *row;
-    uint32_t flags; /* the flags of the row, or those that a script declares */
+    uint32_t flags; /* the command's CF_* flags, or those that its script declares */
     Slices words;
     Text chars;
 } Pending;

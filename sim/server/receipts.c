@@ -1,4 +1,4 @@
-/* receipts.c -- see receipts.h. */
+/* receipts.c -- reports to the audit what each request of a real client has changed, and where its reply ends. */
 #include "sim/server/receipts.h"
 
 #include "sim/base/bitpool.h"
@@ -88,14 +88,14 @@ bool receipts_begin_command(const Request *request)
     if (request->argc > 1) provenance_prefetch(origin->provenance, request->argv[1]);
     if (server->current->receipt.sink) note_sources(request);
     origin->is_recording = true;
-    /* Migrating or flushing a key that no client has written (as from DEBUG POPULATE) is not recorded. */
+    /* Migrating or flushing a key that no client wrote (as from DEBUG POPULATE) starts no history of its writes. */
     origin->skips_new_keys = imports(request) || (effect_of(request->row) == FLUSHES &&
                                                   server->current->receipt.program == PROGRAM_NONE);
     origin->drops_on_request = effect_of(request->row) != CHANGES_PART;
     return true;
 }
 
-/* Marks the keys in the arguments as changed. Commands on consumer groups change a stream without touching its key. */
+/* Records all keys of a command as changed, for commands such as XACK, whose changes the keyspace does not notice. */
 static void open_named_keys(const Request *request, Keyspace *keys)
 {
     KeyPositions at = {0};
@@ -107,7 +107,7 @@ static void open_named_keys(const Request *request, Keyspace *keys)
     array_deinit(request->server->mem, &at);
 }
 
-/* A client that deletes a key no longer expects its earlier writes, even if the key is missing already. */
+/* Records DEL and FLUSH*, even of missing keys, so that the audit does not report their earlier writes as lost. */
 static void note_deletions(const Request *request, Keyspace *keys, CommandEffect effect)
 {
     const Node *node = request->server->parts.node;

@@ -17,9 +17,9 @@ typedef struct Request Request;
 typedef struct Receipt {
     uint64_t request_end;  /* the offset at which the request ends in the client's byte stream */
     uint64_t reply_end;    /* the offset at which the reply ends in the server's byte stream */
-    const CommandRow *row; /* NULL for an unknown command */
+    const CommandRow *row; /* the command's entry in the table of commands; NULL if it is unknown */
     Blob error;            /* the beginning of an error reply, without the "-"; else empty */
-    Lineage lineage;       /* the lineage of the data after the request's last write */
+    Lineage lineage; /* identifies the writes in the server's data after this request's last one */
     RequestEffect effect;
     uint32_t client;
     uint32_t write_count; /* the number of entries in Receipts.writes that belong to this request */
@@ -34,8 +34,8 @@ typedef struct Receipts {
     WriteRefs writes;
 } Receipts;
 
-typedef struct ReceiptState { /* what a Client collects for its next receipt */
-    Receipts *sink;           /* where receipts are appended; NULL if the client gets none */
+typedef struct ReceiptState { /* the audit data of a client's unfinished request */
+    Receipts *sink;           /* the list that gets a Receipt per finished request; NULL for none */
     uint8_t program;
     bool is_open, has_blocked, is_unconfirmed;
     uint64_t reply_bytes;
@@ -44,19 +44,19 @@ typedef struct ReceiptState { /* what a Client collects for its next receipt */
     WriteRefs writes;
 } ReceiptState;
 
-/* Makes the server append a receipt to `sink` for each request of this client. The owner of `sink` frees the errors. */
+/* Makes the server report each finished request of this client in `sink`, whose owner frees each Receipt.error. */
 void server_want_receipts(Server *server, uint32_t client, uint8_t program, Receipts *sink);
 
 /* --- inside the server --- */
 
-/* Call before a client's command. If it returns true, changes are recorded until receipts_end_command is called. */
+/* Call before a command. If it returns true, the keys that it changes are tracked until receipts_end_command. */
 bool receipts_begin_command(const Request *request);
-/* Ends the recording of changes. `is_dirty` says whether the command has changed data. */
+/* Ends the tracking of the keys that a command changes. `is_dirty` says whether it has changed data. */
 void receipts_end_command(const Request *request, bool is_dirty);
-/* Issues the receipt of a finished request. Call before the reply buffer is sent, or discarded if `is_muted`. */
+/* Reports a finished request to the audit. Call it before the reply is sent, or discarded if `is_muted`. */
 void receipts_on_flush(Server *server, Client *client, bool is_muted);
-/* Returns the WriteRefs that accompany the reply to a simulated client, which gets no receipts. The caller frees
- * them. */
+/* Returns an array of WriteRef that identifies the writes which the reply to a simulated client acknowledges. It is
+ * empty for real clients, whose writes are reported in Receipts. The caller frees it. */
 Blob receipts_take_writes(Server *server, Client *client);
 
 #endif

@@ -16,7 +16,7 @@ typedef struct AclPattern { /* a glob pattern for keys or channels */
 
 typedef struct AclRule { /* a rule for commands; the last rule that matches a command decides */
     bool allows;
-    Blob name; /* "@read", "get", "config|get", "select|0" */
+    Blob name; /* what the rule names, such as "@read", "get", "config|get" or "select|0" */
 } AclRule;
 
 typedef struct AclHash {
@@ -34,8 +34,8 @@ typedef struct AclUser {
     Blob secret; /* the last password that was given in clear text */
     ARRAY_OF(AclPattern) keys, channels;
     ARRAY_OF(AclRule) rules;
-    bool has_database_list;       /* false: alldbs */
-    ARRAY_OF(uint32_t) databases; /* ascending */
+    bool has_database_list;       /* false if the user may use all databases (alldbs) */
+    ARRAY_OF(uint32_t) databases; /* the numbers of the permitted databases, in ascending order */
 } AclUser;
 
 typedef ARRAY_OF(AclUser *) AclUsers; /* sorted by name; always includes the user `default` */
@@ -53,10 +53,9 @@ bool acl_password_fits(const AclUser *user, Slice password);
 /* Appends the user's line in ACL LIST and redis.conf, such as "user app on #... ~* resetchannels +@all". */
 void acl_describe(const AclUser *user, Text *out);
 void acl_describe_patterns(const AclUser *user, bool channels, Text *out);
-void acl_describe_rules(const AclUser *user, Text *out); /* appends the rules for commands */
+void acl_describe_rules(const AclUser *user, Text *out); /* appends "+@all -debug" or the like */
 bool acl_knows_category(Slice name);
 
-/* acl_databases.c */
 typedef struct AclDatabase { /* the database in which a command runs, and the number of databases */
     uint32_t number, count;
 } AclDatabase;
@@ -66,15 +65,15 @@ void acl_describe_databases(const AclUser *user, const char *if_none, Text *out)
 bool acl_allows_databases(const AclUser *user, const CommandRow *row, const Slice *argv,
                           uint32_t argc, AclDatabase current, uint32_t *at);
 
-/* The checks below are in acl_may.c. A NULL user has every permission. */
+/* The outcome of a permission check: allowed, or what was denied. In all checks, a NULL user has every permission. */
 typedef enum AclVerdict { ACL_OK, ACL_COMMAND, ACL_KEY, ACL_CHANNEL, ACL_DATABASE } AclVerdict;
 bool acl_allows_command(const AclUser *user, const CommandRow *row, const Slice *argv,
                         uint32_t argc);
 /* Checks the command, its keys, channels and database. On a denial, *at is the index of the refused argument. */
 AclVerdict acl_judge(const AclUser *user, const CommandRow *row, const Slice *argv, uint32_t argc,
                      AclDatabase database, uint32_t *at, Mem *mem);
-/* Appends the permission error of versions with the rule noperm-names-user. `object` is the refused key, channel or
- * database, or NULL to conceal its name. */
+/* Appends a permission error in the wording of Redis 7.2 and later, which names the user. `object` is the refused key,
+ * channel or database, or NULL to conceal its name. */
 void acl_append_denial(Text *out, const AclUser *user, const CommandRow *row, AclVerdict verdict,
                        const Slice *object);
 

@@ -82,7 +82,7 @@ static bool uses_keys(const AclUser *user, const CommandRow *row)
            command_in_category(&defined, "read") || command_in_category(&defined, "write");
 }
 
-/* As in Valkey 9.1, a command that names a database is not checked against the selected one. */
+/* As in Valkey 9.1, SELECT, SWAPDB, MOVE and COPY need no permission for the client's current database. */
 bool acl_allows_databases(const AclUser *user, const CommandRow *row, const Slice *argv,
                           uint32_t argc, AclDatabase current, uint32_t *at)
 {

@@ -12,7 +12,7 @@ typedef struct Server Server;
 typedef struct AclDenial {
     const char *reason, *context;
     Blob object, user, client; /* `client` is the connection's line in CLIENT LIST */
-    uint64_t count, last_ms;   /* Unix ms */
+    uint64_t count, last_ms;   /* how often this denial has occurred, and when last (Unix ms) */
 } AclDenial;
 
 typedef ARRAY_OF(AclDenial) AclLog; /* the latest first */

@@ -1,4 +1,4 @@
-/* acl_slotscope.c -- see acl_slotscope.h. */
+/* acl_slotscope.c -- lets ACL rules name the SLOTSCOPE command, which is not in the table of commands. */
 #include "sim/server/acl/acl_slotscope.h"
 
 const CommandRow acl_slotscope_row = {

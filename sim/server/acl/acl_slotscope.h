@@ -7,7 +7,7 @@
 
 extern const CommandRow acl_slotscope_row;
 
-/* Whether the name in a rule is "slotscope", or one of its verbs as in "slotscope|kill". */
+/* Returns true if an ACL rule names the SLOTSCOPE command, or one of its subcommands as in "slotscope|kill". */
 bool acl_names_slotscope(Slice name);
 
 #endif

@@ -19,7 +19,7 @@ typedef struct CallStat {
     /* The requests that were executed, that were refused before execution, and that were executed with an error. */
     uint64_t calls, rejected, failed;
     SimSpan total;
-    ARRAY_OF(CallBucket) buckets; /* shortest first */
+    ARRAY_OF(CallBucket) buckets; /* the histogram of the command's durations, shortest first */
 } CallStat;
 
 typedef ARRAY_OF(CallStat) CallStats; /* in the order of each command's first call */

@@ -1,4 +1,4 @@
-/* client_filter.c -- see client_filter.h. Valkey: parseClientFiltersOrReply(), clientMatchesFilter(). */
+/* client_filter.c -- the filters of CLIENT LIST and CLIENT KILL (Valkey: parseClientFiltersOrReply). */
 #include "sim/server/admin/client_filter.h"
 
 #include "sim/config/rule.h"
@@ -10,7 +10,7 @@
 #define ALWAYS RULE_COUNT
 
 static const struct {
-    /* `negation` is NULL if there is none; negations need RULE_CLIENT_FILTERS. */
+    /* The keyword of a filter, and that of its negation (only Valkey accepts those), or NULL if it has none. */
     const char *word, *negation;
     Rule rule;
 } rows[FIELD_COUNT] = {
@@ -132,7 +132,7 @@ static bool read_ids(Request *request, uint32_t *at, ClientIds *ids)
     return true;
 }
 
-/* Returns the field that the filter `word` tests, or FIELD_COUNT if this version has no such filter. */
+/* Returns the client attribute that the filter keyword `word` tests, or FIELD_COUNT if this server version lacks it. */
 static ClientField find_field(const Rules *rules, Slice word, bool *is_negated)
 {
     for (uint32_t i = 0; i < FIELD_COUNT; i++) {

@@ -17,8 +17,8 @@ typedef enum ClientField {
     FIELD_ID,
     FIELD_TYPE,
     FIELD_DB,
-    FIELD_AGE,  /* seconds */
-    FIELD_IDLE, /* seconds */
+    FIELD_AGE,  /* the seconds since the client connected */
+    FIELD_IDLE, /* the seconds since the client was last active */
     FIELD_ADDR,
     FIELD_LADDR,
     FIELD_IP,
@@ -31,7 +31,7 @@ typedef enum ClientField {
     FIELD_COUNT
 } ClientField;
 
-/* A ClientField's value: `number` for fields up to FIELD_IDLE, else `text`. An empty name or address never matches. */
+/* An attribute of a client: `number` up to FIELD_IDLE, else `text`. An empty name or address matches no filter. */
 typedef struct FieldValue {
     int64_t number;
     Slice text;
@@ -45,10 +45,10 @@ typedef struct FieldFilter {
 typedef ARRAY_OF(int64_t) ClientIds;
 
 typedef struct ClientFilter {
-    /* Index 1 holds the negated filter: NOT-TYPE, NOT-NAME, ... */
+    /* For each attribute of a client, [0] is the filter (TYPE, NAME, ...), and [1] its negation (NOT-TYPE, ...). */
     FieldFilter fields[FIELD_COUNT][2];
-    ClientIds ids[2];  /* the lists of ID and NOT-ID, in versions that take several */
-    bool skips_caller; /* SKIPME */
+    ClientIds ids[2];  /* the client IDs of the filters ID [0] and NOT-ID [1], if given as lists */
+    bool skips_caller; /* SKIPME: the client that sent the command never matches */
 } ClientFilter;
 
 /* Parses the filters from argv[2] on, accepting only those that the server's version has. Returns false after an error

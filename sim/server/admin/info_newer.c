@@ -1,4 +1,4 @@
-/* info_newer.c -- see info_newer.h. */
+/* info_newer.c -- the fields and sections of INFO that were added after Redis 7.0. */
 #include "sim/server/admin/info_newer.h"
 
 #include "sim/cluster/admin/nodestext.h"

@@ -1,4 +1,4 @@
-/* slotusage.c -- see slotusage.h. The quirks are those of Redis 8.6.2 and Valkey 9.1.0, which count alike. */
+/* slotusage.c -- counts CPU time and traffic for CLUSTER SLOT-STATS, with the quirks of Redis 8.6.2 and Valkey 9.1. */
 #include "sim/server/admin/slotusage.h"
 
 #include "sim/base/keyslot.h"
@@ -32,8 +32,8 @@ void slotusage_on_config(Server *server)
     server->slot_usage.groups = read_groups(configure_kept(server, SLOT_STATS_DIRECTIVE));
 }
 
-/* Redis can enable `mem` only if it already measures the memory of keys, for slot statistics or
- * key-memory-histograms. */
+/* Redis lets CONFIG SET add `mem` to cluster-slot-stats-enabled only if it already measures the memory of keys, for
+ * slot statistics or key-memory-histograms. */
 bool slotusage_can_enable(const Request *request, Slice value)
 {
     const Server *server = request->server;
@@ -159,7 +159,7 @@ void slotusage_begin(Request *request)
 
 /* --- counting --- */
 
-/* A blocked request is counted when it runs again; a request that times out is therefore never counted. */
+/* Counts a request's bytes as input of its slot. A blocked request counts when it resumes, so never if it times out. */
 void slotusage_end(Request *request)
 {
     Server *server = request->server;
@@ -190,7 +190,7 @@ static void on_script_call(const Request *request, uint32_t reply_bytes)
     script->slot = (uint16_t)run->slot;
 }
 
-/* Each command of a transaction adds the whole reply of EXEC so far, not only its own part. */
+/* As in the real servers, each command in a transaction counts EXEC's whole reply so far as output of its slot. */
 void slotusage_on_call(const Request *request, uint32_t reply_start)
 {
     Server *server = request->server;

@@ -10,7 +10,7 @@ typedef struct Server Server;
 typedef struct Request Request;
 typedef struct Client Client;
 
-/* The groups of metrics that this directive switches on. */
+/* The directive that enables per-slot statistics, and a flag for each kind of metric that it can enable. */
 #define SLOT_STATS_DIRECTIVE "cluster-slot-stats-enabled"
 #define SLOT_STATS_CPU       1u
 #define SLOT_STATS_NETWORK   2u
@@ -21,21 +21,22 @@ typedef struct SlotCounters {
 } SlotCounters;
 
 typedef struct SlotUsage {
-    uint32_t groups;        /* SLOT_STATS_* */
-    SlotCounters *counters; /* by slot; NULL while all are 0 */
-    /* The primary of this node's shard at the last slotusage_check_owners, and (next field) its slots. */
+    uint32_t groups;        /* the enabled kinds of metrics, as SLOT_STATS_* flags */
+    SlotCounters *counters; /* an array indexed by slot; NULL while all counters are 0 */
+    /* This shard's primary and (next field) its slots when last checked; a change resets the counters concerned. */
     NodeId primary;
     SlotsId slots;
     Client *requester; /* the client whose request is being answered, or NULL */
 } SlotUsage;
 
-/* These three functions apply, check and format the value of cluster-slot-stats-enabled. */
+/* Applies the current value of cluster-slot-stats-enabled. */
 void slotusage_on_config(Server *server);
-/* May CONFIG SET apply this valid value? */
+/* May CONFIG SET change cluster-slot-stats-enabled to this well-formed value? */
 bool slotusage_can_enable(const Request *request, Slice value);
-void slotusage_append_config(const Server *server, Text *out); /* as CONFIG GET reports it */
+/* Appends the value of cluster-slot-stats-enabled, as CONFIG GET reports it. */
+void slotusage_append_config(const Server *server, Text *out);
 
-/* request_answer calls these before it checks a request and after it has executed the request. */
+/* Call these before a request is checked and after it has run. They find its slot, and count its bytes as input. */
 void slotusage_begin(Request *request);
 void slotusage_end(Request *request);
 /* Counts the output of an executed command, including one inside a transaction or script. The command's reply begins at
@@ -48,7 +49,7 @@ void slotusage_add_replication(Server *server, uint32_t bytes);
 void slotusage_add_output(Server *server, uint16_t slot, uint64_t bytes);
 
 SlotCounters slotusage_of(const Server *server, uint16_t slot);
-/* Resets the slots that this node's shard has gained or lost since the last call. */
+/* Resets the counters of the slots that this node's shard has gained or lost since the last call. */
 void slotusage_check_owners(Server *server, const NodeEnv *env);
 void slotusage_reset_slot(Server *server, uint16_t slot);
 void slotusage_reset(Server *server);

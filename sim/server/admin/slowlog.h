@@ -8,14 +8,14 @@
 #include "sim/base/time.h"
 #include "sim/store/value.h"
 
-/* Arguments kept per entry; the last one says how many were omitted. */
+/* The most arguments that a slow log entry keeps. If there are more, the last kept one says how many were omitted. */
 #define SLOW_ARGUMENTS_MAX 32
-#define SLOW_CHARS_MAX     128 /* bytes kept per argument, followed by the number of omitted bytes */
-#define LATENCY_SAMPLES    160 /* samples kept per event, at most one per second */
+#define SLOW_CHARS_MAX     128 /* SLOWLOG cuts longer arguments, and says how many bytes it omits */
+#define LATENCY_SAMPLES    160 /* kept per kind of event for LATENCY HISTORY; at most 1 a second */
 
 typedef struct SlowEntry {
     uint64_t id;
-    uint64_t time_s; /* Unix time of the end */
+    uint64_t time_s; /* when the command finished, in Unix seconds */
     uint64_t duration_us;
     ARRAY_OF(Blob) words;
     char peer[56], name[64];

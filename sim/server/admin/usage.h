@@ -18,16 +18,16 @@ typedef struct UsageSample {
     UsageTotals totals;
 } UsageSample;
 
-#define USAGE_SAMPLES 17 /* 16 spans of 100 ms */
+#define USAGE_SAMPLES 17 /* samples for the rates in INFO; they enclose 16 intervals of 100 ms */
 
 typedef struct Usage { /* the usage counters of one Server */
     uint64_t in, out, reads, writes;
-    /* The part of `in` and `out` due to Valkey's atomic slot migrations. */
+    /* The bytes received and sent for Valkey's atomic slot migrations; they are included in `in` and `out`. */
     uint64_t slots_in, slots_out;
-    SimSpan work, sockets; /* CPU time for the server's own work, and for socket I/O */
+    SimSpan work, sockets; /* CPU time used for everything but socket I/O, and for socket I/O */
     uint64_t memory_peak;
     uint64_t over_limit; /* connections closed by client-output-buffer-limit */
-    uint64_t denied_logins, denied_commands, denied_keys, denied_channels; /* by ACL rules */
+    uint64_t denied_logins, denied_commands, denied_keys, denied_channels; /* ACL denials so far */
     UsageSample samples[USAGE_SAMPLES]; /* a ring buffer with one sample per cron tick */
     uint32_t next;
 } Usage;
@@ -36,7 +36,7 @@ void usage_on_cron(Server *server, const NodeEnv *env);
 void usage_note_peak(Server *server);
 void usage_note_over_limit(Server *server);
 UsageTotals usage_totals(const Server *server);
-/* Returns the growth of each total per second. */
+/* Returns the commands and bytes per second over the last 1.6 s, for the instantaneous_* fields of INFO. */
 UsageTotals usage_rates(const Server *server, const NodeEnv *env);
 
 #endif

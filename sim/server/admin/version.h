@@ -9,11 +9,11 @@
 #define VERSION_REDIS_OF_VALKEY "7.2.4"
 
 typedef struct ServerVersion {
-    const char *name, *number; /* "valkey", "9.1.0" */
-    const char *title;         /* "Valkey" */
+    const char *name, *number; /* for example "valkey" and "9.1.0" */
+    const char *title;         /* the capitalized name, for example "Valkey" */
     const char *info;          /* the first lines of INFO server */
     const char *mode; /* the name of the INFO field whose value is "cluster" in cluster mode */
-    /* The built-in module; NULL if there is none. */
+    /* The name, path and options of the module that this version has built in; NULL if there is none. */
     const char *module, *module_path, *module_options;
 } ServerVersion;
 

@@ -9,24 +9,24 @@
 
 #include "sim/server/server_internal.h"
 
-#define COST_COMMAND (2 * SIM_US)   /* looking up, checking and calling a command */
-#define COST_SOCKET  (5 * SIM_US)   /* one read and one write; pipelined requests share it */
-#define COST_KEY     ((SimSpan)300) /* per key argument */
-#define COST_WORD    ((SimSpan)15)  /* per argument beyond the first eight */
-#define COST_KIB     ((SimSpan)250) /* per KiB of arguments and reply, rounded up */
-/* Extra per KiB of arguments beyond 16 KiB, which need further read() calls. */
+#define COST_COMMAND (2 * SIM_US)   /* CPU time to look up, check and call a command */
+#define COST_SOCKET  (5 * SIM_US)   /* CPU time of one socket read and write, per pipelined batch */
+#define COST_KEY     ((SimSpan)300) /* CPU time in ns for each key argument */
+#define COST_WORD    ((SimSpan)15)  /* CPU time in ns for each argument beyond the first eight */
+#define COST_KIB     ((SimSpan)250) /* CPU time in ns per KiB of arguments and reply, rounded up */
+/* Extra CPU time in ns per KiB of arguments beyond 16 KiB, which need further read() calls. */
 #define COST_READ ((SimSpan)700)
-/* Extra per KiB of reply beyond 16 KiB, which needs further write() calls. */
+/* Extra CPU time in ns per KiB of reply beyond 16 KiB, which needs further write() calls. */
 #define COST_WRITE ((SimSpan)500)
 
-/* Returns the basic cost of a command. It excludes socket I/O, the work on elements (sim/store/work.h) and whatever the
- * command has added to Server.extra_cost. */
+/* Returns the CPU time of a command that follows from its arguments and the size of its reply. It excludes socket I/O,
+ * the time to visit the elements of values (sim/store/work.h), and what the command adds to Server.extra_cost. */
 SimSpan cost_of(const Request *request, uint32_t reply_bytes);
 
-/* Returns the extra cost of large arguments or a large reply: `kib` for each KiB beyond 16 KiB. */
+/* Returns the extra CPU time for large arguments or a large reply: `kib` ns for each KiB beyond 16 KiB. */
 SimSpan cost_of_large(uint64_t bytes, SimSpan kib);
 
-/* Returns the cost of the work done on the keyspace since the last call. */
+/* Returns the CPU time of the keyspace operations since the last call, such as visiting the elements of values. */
 SimSpan cost_of_work(Server *server);
 
 #endif

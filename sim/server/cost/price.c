@@ -1,4 +1,4 @@
-/* price.c -- see price.h. */
+/* price.c -- charges the CPU time of commands that report on the server or the cluster, such as CLUSTER NODES. */
 #include "sim/server/cost/price.h"
 
 #include "sim/base/runs.h"
@@ -23,7 +23,7 @@ static uint32_t texts_since(const Request *request, ReplyStart start)
     return bulks > start.bulks ? bulks - start.bulks : 0;
 }
 
-/* Skips transactions and scripts: the commands inside them have already been charged for their bulk strings. */
+/* Charges CPU time for a reply's bulk strings. EXEC and scripts are skipped: their inner commands were charged. */
 void price_add_texts(const Request *request, ReplyStart start)
 {
     uint32_t texts = texts_since(request, start);

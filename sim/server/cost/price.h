@@ -12,7 +12,7 @@ typedef enum Price {
 #undef PRICE
 } Price;
 
-/* Adds `count` times the price to the service time of the request. */
+/* Adds to the request's CPU time `count` times the measured time of one operation, `price` (prices.def). */
 void price_add(const Request *request, Price price, uint64_t count);
 
 /* Where the reply to a request begins in the client's buffer. */
@@ -25,15 +25,15 @@ static inline ReplyStart price_reply_start(const Request *request)
     return (ReplyStart){request->client->reply.out.size, request->client->reply.bulks};
 }
 
-/* Marks the reply as copied from a cache, so that its bulk strings are not charged. */
+/* Marks the reply as copied from a cache, so that no CPU time is charged for formatting its bulk strings. */
 static inline void price_reply_as_block(const Request *request, ReplyStart start)
 {
     request->client->reply.bulks = start.bulks;
 }
 
-/* Charges the bulk strings in the reply to a server command that lists something. */
+/* Charges CPU time for each bulk string after the first in the reply to a command such as CONFIG GET. */
 void price_add_texts(const Request *request, ReplyStart start);
-/* Charges a CLUSTER subcommand for the slots and nodes that it has visited to describe the cluster. */
+/* Charges a CLUSTER subcommand, such as NODES, the CPU time for the slots and nodes that it has visited. */
 void price_add_topology(const Request *request, ReplyStart start);
 
 #endif

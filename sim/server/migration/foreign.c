@@ -1,4 +1,4 @@
-/* foreign.c -- see foreign.h. */
+/* foreign.c -- hides the keys in slots that the shard neither owns nor imports, as Redis 8.6 does. */
 #include "sim/server/migration/foreign.h"
 
 #include "sim/cluster/table/openslots.h"
@@ -9,8 +9,8 @@ static bool hides(const Server *server, const NodeEnv *env)
     return rule_on(env->rules, RULE_FOREIGN_KEYS_HIDDEN) && server_in_cluster(server);
 }
 
-/* Returns the primary at the top of this node's replication chain. Stale records can form a cycle, so the loop is
- * bounded. */
+/* Returns the primary at the top of this node's replication chain. The loop is bounded, because outdated entries of the
+ * node table can form a cycle. */
 static NodeId top_primary(const Node *node)
 {
     NodeId top = node->self;
@@ -29,7 +29,7 @@ bool foreign_is_hidden(const Server *server, uint32_t slot, const NodeEnv *env)
     return hides(server, env) && is_foreign(server->parts.node, slot);
 }
 
-/* Must this request skip foreign keys? DBSIZE on a primary still counts them, unless an import task is active. */
+/* Must this request skip keys in slots of other shards? DBSIZE on a primary does so only during an atomic import. */
 static bool lists_keys(const Request *request)
 {
     const SlotTask *task = request->server->slottasks.active;

@@ -6,11 +6,11 @@
 
 #include "sim/server/server_internal.h"
 
-/* Returns true if the slot is foreign and this version hides foreign keys. */
+/* Returns true if the shard neither owns nor imports the slot, and this server version hides the keys of such slots. */
 bool foreign_is_hidden(const Server *server, uint32_t slot, const NodeEnv *env);
-/* Hides the foreign slots in the keyspace. If it returns true, call slotkeys_hide afterwards to undo that. */
+/* Hides the keys in slots that the shard neither owns nor imports. If it returns true, undo that with slotkeys_hide. */
 bool foreign_hide_keys(Server *server, const NodeEnv *env);
-/* Calls foreign_hide_keys if the request lists keys, as KEYS and SCAN do. */
+/* For KEYS, SCAN and the like: hides the keys in other shards' slots. If it returns true, undo with slotkeys_hide. */
 bool foreign_hide(const Request *request);
 
 #endif

@@ -1,4 +1,4 @@
-/* keycommands.c -- see keycommands.h. */
+/* keycommands.c -- writes the commands that recreate a key on another server, for atomic slot migration. */
 #include "sim/server/migration/keycommands.h"
 
 #include "sim/base/resp/resp.h"
@@ -12,7 +12,7 @@
 
 #include <inttypes.h>
 
-#define ITEMS_PER_COMMAND 64 /* AOF_REWRITE_ITEMS_PER_CMD */
+#define ITEMS_PER_COMMAND 64 /* most elements in one RPUSH or SADD (AOF_REWRITE_ITEMS_PER_CMD) */
 
 /* --- RESP --- */
 
@@ -28,7 +28,7 @@ static void put_text(Text *out, const char *word)
     put(out, slice_of(word));
 }
 
-/* Writes `word` and frees it. */
+/* Appends `word` to `out` as a RESP bulk string, and frees `word`. */
 static void put_built(Text *out, Text *word)
 {
     put(out, (Slice){text_chars(word), word->size});

@@ -6,8 +6,8 @@
 #include "sim/base/text/text.h"
 #include "sim/store/keyspace.h"
 
-/* Appends the commands in RESP. A collection of up to `restore_max` elements is sent as one RESTORE; a larger
- * one as RPUSH, SADD, ZADD, HMSET or XADD commands. PEXPIREAT follows if the key expires. */
+/* Appends, in RESP, the commands that recreate a key: one RESTORE for a collection of up to `restore_max` elements, and
+ * RPUSH, SADD, ZADD, HMSET or XADD commands for a larger one. PEXPIREAT follows if the key expires. */
 void keycommands_append(const Key *key, uint32_t restore_max, Text *out);
 
 #endif

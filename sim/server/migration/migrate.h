@@ -17,8 +17,8 @@
 #include "sim/server/client.h"
 #include "sim/server/migration/outbound.h"
 
-#define MIGRATE_SOCKETS_MAX   64 /* MIGRATE_SOCKET_CACHE_ITEMS */
-#define MIGRATE_SOCKET_IDLE_S 10 /* MIGRATE_SOCKET_CACHE_TTL */
+#define MIGRATE_SOCKETS_MAX   64 /* the most cached connections (MIGRATE_SOCKET_CACHE_ITEMS) */
+#define MIGRATE_SOCKET_IDLE_S 10 /* a cached connection is closed after this idle time */
 #define MIGRATE_TIMEOUT_MS    1000
 
 /* A connection that is cached for the next MIGRATE to the same address. */
@@ -37,20 +37,20 @@ typedef struct Migrate {
     MigrateStep step;
     ClientId client;
     Keyspace *from;  /* the client's selected database */
-    Pending command; /* a copy of the arguments; the slices below point into it */
+    Pending command; /* a copy of MIGRATE's arguments, into which the Slice fields point */
     bool copy, replace, may_retry;
-    bool in_call; /* the command's function has not returned yet, so nothing has been waited for */
+    bool in_call; /* MIGRATE is still in its initial call, and has not waited for the network */
     Slice user, password; /* from AUTH or AUTH2; password.chars is NULL without them */
     int64_t db;
-    SimSpan timeout; /* applies to each step separately */
+    SimSpan timeout; /* MIGRATE's timeout, which restarts at each wait for the target */
     SimTime started;
     Slices keys;       /* the keys that exist on this server and were sent */
-    Slices deleted;    /* "DEL", followed by the keys that have been deleted */
+    Slices deleted;    /* the DEL to propagate: "DEL", followed by the keys deleted so far */
     uint32_t answered; /* the number of RESTORE replies read so far */
     /* A reply to AUTH or SELECT is expected before the RESTORE replies. */
     bool wants_auth, wants_select;
     Text refusal; /* the error reply to AUTH or SELECT, which fails every key */
-    Text error;   /* the target's first error */
+    Text error;   /* the first error reply that the target server has sent */
     Text input;   /* received bytes that do not form a complete line yet */
     OutboundId socket;
     ARRAY_OF(MigrateSocket) sockets;

@@ -21,33 +21,33 @@ typedef uint32_t OutboundId;
 typedef struct OutboundWish {
     ConnAction kind;
     OutboundId id;
-    uint32_t ip;   /* for CONN_OPEN */
-    uint16_t port; /* for CONN_OPEN */
+    uint32_t ip;   /* for CONN_OPEN: the address to connect to */
+    uint16_t port; /* for CONN_OPEN: the port to connect to */
     Text bytes;    /* for CONN_SEND; the caller of outbound_next_wish frees the bytes */
     /* For CONN_SEND: the bytes leave after this delay, because a child process sends them. */
     SimSpan delay;
 } OutboundWish;
 
 typedef struct OutboundNews {
-    ConnNews kind; /* after CONN_CLOSED the id is invalid; CONN_LATE ends the hold, and has id 0 */
+    ConnNews kind; /* CONN_CLOSED invalidates `id`; CONN_LATE (id 0) means that a wait timed out */
     OutboundId id;
-    Slice bytes; /* for CONN_BYTES; valid until the listener returns */
+    Slice bytes; /* for CONN_BYTES: the received data, valid only during the callback */
 } OutboundNews;
 
-/* A callback that receives the events of a connection. It may queue further requests, and call outbound_release. */
+/* A callback for the events of an outgoing connection. It may open, send and close, and resume a suspended server. */
 typedef void OutboundListener(Server *server, const OutboundNews *news, NodeEnv *env);
 
 /* The outbound connections of one Server. */
 typedef struct Outbound {
-    ARRAY_OF(OutboundListener *) listeners; /* indexed by OutboundId - 1 */
-    OutboundListener *holder;               /* receives CONN_LATE when the hold times out */
+    ARRAY_OF(OutboundListener *) listeners; /* each connection's callback, at OutboundId - 1 */
+    OutboundListener *holder; /* the callback that gets CONN_LATE if a blocking wait times out */
     ARRAY_OF(OutboundWish) wishes;
     uint32_t wish_head;
     OutboundId last_id;
-    SimTime held_until; /* the deadline of the hold; 0 if the server is not suspended */
+    SimTime held_until; /* when the server's blocking wait (MIGRATE) times out; 0 if it has none */
 } Outbound;
 
-/* The server's commands call the following functions. `listener` receives the events of the new connection. */
+/* Requests a connection to another server. `listener` receives the events of that connection. */
 OutboundId outbound_open(Server *server, uint32_t ip, uint16_t port, OutboundListener *listener);
 void outbound_send(Server *server, OutboundId id, Slice bytes);
 void outbound_send_later(Server *server, OutboundId id, Slice bytes, SimSpan delay);
@@ -55,11 +55,11 @@ void outbound_close(Server *server, OutboundId id);
 void outbound_hold(Server *server, SimTime until, OutboundListener *listener);
 void outbound_release(Server *server);
 
-/* sim/world calls the following functions. outbound_tell passes an event to its listener. */
+/* Passes an event of an outgoing connection to its callback. Only sim/world calls this and the next two functions. */
 void outbound_tell(Server *server, const OutboundNews *news, NodeEnv *env);
 /* Takes the oldest queued request to open, send or close. Returns false if there is none. */
 bool outbound_next_wish(Server *server, OutboundWish *wish);
-SimTime outbound_held_until(const Server *server); /* 0 if the server is not suspended */
+SimTime outbound_held_until(const Server *server); /* when a blocking MIGRATE times out, or 0 */
 void outbound_deinit(Server *server);
 
 #endif

@@ -22,22 +22,22 @@ typedef struct Server Server;
 
 typedef struct SlotCopy {
     Text keys;                 /* the snapshot, as RESP commands */
-    ARRAY_OF(uint32_t) pieces; /* the offset in `keys` at which each piece ends */
-    uint32_t sent, read;       /* the number of pieces sent, and acknowledged */
-    ARRAY_OF(SimTime) sent_at; /* when each piece was sent */
-    SimSpan quickest; /* the shortest time so far between sending a piece and its acknowledgement */
+    ARRAY_OF(uint32_t) pieces; /* the offset in `keys` at which each chunk of the transfer ends */
+    uint32_t sent, read;       /* the number of chunks of the snapshot sent, and acknowledged */
+    ARRAY_OF(SimTime) sent_at; /* when each chunk of the snapshot was sent */
+    SimSpan quickest; /* the shortest time so far between sending a chunk and its acknowledgement */
     SimTime began, read_at;
     /* rdb-key-save-delay: the child sends the keys one by one, at this interval. */
     SimSpan key_delay;
     bool is_buffered;  /* the child collects SLOTKEYS_PIECE_BYTES before it sends, as in Valkey */
     Text changes;      /* the writes since the snapshot that have not been sent yet */
-    uint32_t selected; /* the database that the last SELECT has chosen */
-    uint32_t restore_max; /* passed to keycommands_append */
+    uint32_t selected; /* the database that the last SELECT sent to the target has chosen */
+    uint32_t restore_max; /* a collection with up to this many elements is sent as one RESTORE */
 } SlotCopy;
 
 typedef struct SlotPiece {
-    Slice bytes;   /* valid until the next call of slotkeys_next */
-    SimSpan delay; /* the piece is sent after this delay */
+    Slice bytes;   /* a chunk of the snapshot; valid until the next call of slotkeys_next */
+    SimSpan delay; /* the time until the child process has this chunk ready to send */
     bool is_last;
 } SlotPiece;
 
@@ -45,15 +45,15 @@ void slotkeys_init(SlotCopy *copy, Mem *mem);
 void slotkeys_deinit(SlotCopy *copy, Mem *mem);
 /* Simulates the fork of the child process: takes a snapshot of the keys in these slots. */
 void slotkeys_begin(Server *server, SlotCopy *copy, const uint64_t *slots, SimTime now);
-#define SLOTKEYS_AHEAD 8 /* the pieces that are sent before the first acknowledgement */
-/* Sets *piece to the next piece to send. Returns false if all pieces have been sent. */
+#define SLOTKEYS_AHEAD 8 /* the chunks of a snapshot sent before the first acknowledgement */
+/* Sets *piece to the next chunk of a slot migration's snapshot. Returns false if all chunks have been sent. */
 bool slotkeys_next(SlotCopy *copy, SimTime now, SlotPiece *piece);
-/* Records that the receiver has acknowledged a piece, and returns how many more pieces may be sent now. */
+/* Records that the target has acknowledged a chunk of the snapshot. Returns how many more chunks may be sent now. */
 uint32_t slotkeys_on_read(SlotCopy *copy, SimTime now);
 /* Returns the time at which the child will have written everything, or 0 if that cannot be predicted yet. The child
  * ends before the receiver has read the last part, because the socket buffers take that part. */
 SimTime slotkeys_child_ends(const SlotCopy *copy, SimTime now);
-/* Predicts when the child stops writing if the receiver stalls: at its end, or on full sockets (is_blocked). */
+/* When a snapshot's child stops writing if the target stalls: it has finished, or the sockets are full (is_blocked). */
 typedef struct ChildStop {
     SimTime time;
     bool is_blocked;
@@ -77,7 +77,7 @@ void slotkeys_add_change(SlotCopy *copy, const SlotChange *change);
 void slotkeys_drop(Server *server, const uint64_t *slots, NodeEnv *env);
 /* Recomputes which slots are hidden from clients, such as those that are being imported. */
 void slotkeys_hide(Server *server);
-/* Adds the slots of "0-99 200-200" to a set. */
+/* Adds the slots in `ranges`, a text such as "0-99 200-200", to the bit set `slots`. */
 void slotkeys_add_ranges(Slice ranges, uint64_t *slots);
 /* Formats a set of slots as "0-99 200-200". `out` must be empty. */
 void slotkeys_append_ranges(const uint64_t *slots, Text *out);

@@ -45,7 +45,7 @@ typedef enum SlotMoveState {
     SLOTMOVE_WAITING_FOR_PAUSED,
     SLOTMOVE_REQUESTED,
     SLOTMOVE_ON_PRIMARY, /* on a replica: its primary is importing the slots */
-    SLOTMOVE_GRANTED,    /* a state of both the source and the target */
+    SLOTMOVE_GRANTED, /* source and target: the source has allowed the target to take the slots */
     SLOTMOVE_CLEANING_UP,
     SLOTMOVE_SUCCESS, /* this state and the following ones are final */
     SLOTMOVE_FAILED,
@@ -56,18 +56,18 @@ typedef enum SlotMoveState {
 /* The state that only the source of a migration has. */
 typedef struct SlotExport {
     OutboundId conn; /* the connection to the target; 0 if it is lost or closed */
-    /* Represents the connection in CLIENT LIST and CLIENT KILL; NULL before ESTABLISH and after the connection ends. */
+    /* The entry for the connection to the target in CLIENT LIST; NULL before SYNCSLOTS ESTABLISH, and after it ends. */
     Client *client;
     Text input;
-    /* A sequence number: the export whose target was ready first gets the next snapshot. */
+    /* A sequence number: of the waiting migrations, the one whose target was ready first gets the next snapshot. */
     uint32_t ready;
     SlotCopy copy;
-    uint64_t paused_until_ms; /* Unix ms */
-    /* Bytes of changes that were sent, and that the target has acknowledged. */
+    uint64_t paused_until_ms; /* when the source's write pause for the handover ends, in Unix ms */
+    /* Bytes of the writes made since the snapshot: those sent to the target, and those that it has acknowledged. */
     uint64_t streamed, confirmed;
-    uint64_t asked_at; /* the value of `streamed` at the last request for an acknowledgement */
+    uint64_t asked_at; /* the bytes of writes sent when the target was last asked to acknowledge */
     bool is_asked, is_granted;
-    uint32_t greetings; /* unanswered keepalive ACKs, whose replies confirm no changes */
+    uint32_t greetings; /* keepalives that the target has yet to answer; those ACKs are ignored */
     OutputExcess excess;
     bool had_no_owner; /* some of the slots were unassigned for a time, as after DELSLOTS */
 } SlotExport;
@@ -75,16 +75,16 @@ typedef struct SlotExport {
 typedef struct SlotMove {
     SlotMoveState state;
     bool is_import;
-    bool was_told;    /* learned from the replication stream or a file, so the nodes are unknown */
-    bool was_demoted; /* the target has become a replica, and now only tracks the import */
-    /* For an import: the reason to fail it before the event loop sleeps, or NULL. */
+    bool was_told;    /* the import is known only from the primary or a file, without its nodes */
+    bool was_demoted; /* the importing node has become a replica, and only tracks the import */
+    /* For an import that must be aborted before the event loop sleeps: the error message; otherwise NULL. */
     const char *failure;
     char name[NODE_ID_SIZE];
     NodeId source, target;
     uint64_t slots[BITSET_WORDS(SLOT_COUNT)];
-    SlotsId seen;                            /* the source's slots at the last check of ownership */
-    Text ranges, message;                    /* `ranges` lists the slots, as in "0-99 200-200" */
-    uint64_t created_s, updated_s, heard_ms; /* Unix time */
+    SlotsId seen;         /* the slots that the source owned when the owners were last checked */
+    Text ranges, message; /* `ranges` lists the slots, as in "0-99 200-200" */
+    uint64_t created_s, updated_s, heard_ms; /* Unix times of creation, last change, last contact */
     ClientId client;                         /* for an import: the source's connection */
     SlotExport export;
     SlotNews news;
@@ -94,40 +94,39 @@ typedef struct SlotMove {
 typedef struct SlotMoves {
     ARRAY_OF(SlotMove *) items; /* the oldest first */
     uint32_t open;              /* the number of unfinished migrations */
-    uint32_t ready;             /* the last sequence number given to SlotExport.ready */
-    bool announces; /* a takeover or SETSLOT is to be broadcast (PONG) in the next turn */
-    bool prevents_pause, prevents_takeover; /* DEBUG SLOTMIGRATION */
+    uint32_t ready; /* counts the migrations whose target has become ready for a snapshot */
+    bool announces; /* a PONG to all nodes is due, to announce a change of slot ownership */
+    bool prevents_pause, prevents_takeover; /* DEBUG SLOTMIGRATION: stall before that step */
 } SlotMoves;
 
-/* The rest of the server calls the following functions. */
 void slotmove_on_cron(Server *server, NodeEnv *env);
 void slotmove_before_sleep(Server *server, NodeEnv *env);
 void slotmove_deinit(Server *server);
-/* These forward the writes in migrating slots to the targets, at the end of each command or transaction. */
+/* Returns true if this primary has an unfinished Valkey migration, so that writes must be passed to slotmove_feed. */
 bool slotmove_is_fed(const Server *server);
 void slotmove_feed(Server *server, const SlotChange *change, NodeEnv *env);
 void slotmove_end_feed(Server *server, NodeEnv *env);
 /* Adds the slots that are being imported to the set `hidden`. */
 void slotmove_add_hidden(const Server *server, uint64_t *hidden);
 bool slotmove_has_child(const Server *server);
-/* The fields of INFO memory: bytes that wait in the connections of imports and exports. */
+/* Appends to INFO memory the bytes that wait in the connections of incoming and outgoing slot migrations. */
 void slotmove_append_memory(const Server *server, Text *out);
 /* Is this server the source of an unfinished migration? */
 bool slotmove_exports(const Server *server);
 /* Fails the unfinished imports that a starting primary has found in its data file. */
 void slotmove_after_loading(Server *server, NodeEnv *env);
-/* Called when a replica becomes an empty primary: fails its imports before the flush, which is not propagated. */
+/* Call before a replica becomes an empty primary. Aborts the slot imports that it tracks for its old primary. */
 void slotmove_on_detach(Server *server, NodeEnv *env);
 /* Fails all migrations and empties the list, because the data set was replaced. */
 void slotmove_clear(Server *server, NodeEnv *env);
-/* Adds an import that the primary, or an earlier process, has begun. `ranges` is "0-99 200-200". */
+/* Tracks a slot import that this node's primary, or an earlier process, has begun. `ranges` is like "0-99 200-200". */
 void slotmove_track(Server *server, Slice name, Slice ranges, NodeEnv *env);
-/* Fails the import of this client if the reply in its buffer is an error. */
+/* If `client` is the source of a slot import, and its last command got an error reply, aborts that import. */
 void slotmove_check_reply(Server *server, Client *client, const NodeEnv *env);
-/* Returns the export connection with the smallest client ID above `shown_id`, or NULL. */
+/* For CLIENT LIST: returns the connection to a migration target with the lowest client ID above `shown_id`, or NULL. */
 Client *slotmove_client_after(const Server *server, uint32_t shown_id);
 
-/* The following functions are for the slotmove*.c files only. A migration is open until it reaches a final state. */
+/* Returns true until the migration has succeeded, failed or been cancelled. The rest is for slotmove*.c only. */
 static inline bool slotmove_is_open(const SlotMove *move)
 {
     return move->state < SLOTMOVE_SUCCESS;
@@ -143,17 +142,17 @@ void slotmove_end(Server *server, SlotMove *move, SlotMoveState state, const cha
                   NodeEnv *env);
 
 void slotmove_connect(Server *server, SlotMove *move, NodeEnv *env);
-/* Starts the snapshot of the first waiting export, unless a child process is running. */
+/* Starts the snapshot of the outgoing migration that has waited longest, unless a child process is running. */
 void slotmove_start_snapshot(Server *server, NodeEnv *env);
 void slotmove_send_changes(Server *server, SlotMove *move);
-/* Closes the connection of an export whose unsent changes exceed client-output-buffer-limit. */
+/* Closes the connection to the migration's target if the writes queued for it exceed client-output-buffer-limit. */
 void slotmove_limit(Server *server, SlotMove *move, NodeEnv *env);
 void slotmove_step_export(Server *server, SlotMove *move, NodeEnv *env);
 void slotmove_free_client(Server *server, SlotExport *export);
 void slotmove_close_export(Server *server, SlotMove *move);
 /* Sends a keepalive to the target, so that the migration does not time out. */
 void slotmove_greet(Server *server, SlotMove *move);
-/* Returns the bytes of changes that wait in the output buffer of an export, beyond what the sockets hold. */
+/* Returns the bytes of writes that wait in the source's output buffer for the target, beyond what the sockets hold. */
 uint64_t slotmove_waits(const SlotMove *move);
 
 void slotmove_step_import(Server *server, SlotMove *move, NodeEnv *env);

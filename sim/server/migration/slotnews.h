@@ -11,8 +11,8 @@ typedef struct Server Server;
 typedef struct SlotMove SlotMove;
 typedef struct SlotTask SlotTask;
 
-typedef struct SlotNews { /* the progress that was last recorded in the trace */
-    AtomicStep step;      /* ATOMIC_COUNT before the first record */
+typedef struct SlotNews { /* the progress of an atomic slot migration, as last traced */
+    AtomicStep step;      /* the step that was traced last; ATOMIC_COUNT if none was */
     uint32_t keys;
     SimTime at;
 } SlotNews;

@@ -1,6 +1,6 @@
-/* slotstates.c -- see slotstates.h.
- *
- * The state is a sequence of records. One that begins with a number below RECORD_IMPORT is an open slot. */
+/* slotstates.c -- saves and restores, with the data, the slots opened by SETSLOT and unfinished atomic imports. Each
+ * saved entry begins with a number: RECORD_IMPORT (Valkey), RECORD_TASK (Redis), or for an open slot twice the slot,
+ * plus 1 if it is importing. */
 #include "sim/server/migration/slotstates.h"
 
 #include "sim/cluster/table/openslots.h"
@@ -60,7 +60,7 @@ static void load(Server *server, Origin origin, NodeEnv *env)
     ByteReader in = {.bytes = (const uint8_t *)saved.chars, .size = saved.size};
     bool adopts = origin == FROM_PRIMARY && rule_on(env->rules, RULE_SETSLOT_REPLICATED) &&
                   !node_is_primary(node);
-    slottrim_cancel(server, env); /* a replica of Redis keeps the tasks that it had as a primary */
+    slottrim_cancel(server, env); /* Redis cancels only key deletions, not its migration tasks */
     slotmove_clear(server, env);
     while (in.at < in.size) {
         uint64_t record = bytes_get_varint(&in);
@@ -72,7 +72,7 @@ static void load(Server *server, Origin origin, NodeEnv *env)
             if (origin == FROM_PRIMARY) slottask_track_import(server, ranges);
         } else {
             NodeId peer = (NodeId)bytes_get_varint(&in);
-            /* Valkey makes a record without address and role for a node that it does not know. */
+            /* Valkey adds an unknown node that an open slot names to its node table, without address or role. */
             if (adopts && !peer_known(node, peer)) peer_add(node, peer, ADDR_NONE, 0, env);
             if (adopts) openslots_open(node, (uint32_t)(record >> 1), peer, record & 1, env);
         }

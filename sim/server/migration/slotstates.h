@@ -8,7 +8,7 @@
 
 typedef struct Server Server;
 
-/* Stores the current state in the keyspace, for its next snapshot. */
+/* Stores the open slots and unfinished atomic imports in the keyspace, so that its next snapshot contains them. */
 void slotstates_save(Server *server);
 /* Call after loading a file: replaces the list of migrations with the file's unfinished imports. */
 void slotstates_after_file(Server *server, NodeEnv *env);

@@ -52,16 +52,16 @@ typedef enum SlotTaskState {
     TASK_STATE_COUNT
 } SlotTaskState;
 
-/* Texts for last_error that several files use. */
+/* Error messages of a migration task (last_error in CLUSTER MIGRATION STATUS) that several files use. */
 #define SLOTTASK_MAIN_TIMEOUT "Main channel - Connection timeout"
 #define SLOTTASK_MAIN_CLOSED  "Main channel - Connection is closed"
 
-/* A connection of the destination to the source. */
+/* One of the two connections that the destination of a slot migration opens to the source. */
 typedef struct TaskChannel {
     SlotTaskState state;
     OutboundId conn; /* 0 if there is no connection */
     Text input;
-    uint32_t consumed; /* bytes at the start of `input` that are applied */
+    uint32_t consumed; /* the bytes at the start of `input` whose commands have been executed */
 } TaskChannel;
 
 typedef struct SlotTask {
@@ -72,38 +72,38 @@ typedef struct SlotTask {
     uint64_t slots[BITSET_WORDS(SLOT_COUNT)];
     Text ranges, error; /* `ranges` lists the slots, as in "0-99 200-200" */
     SlotNews news;
-    SlotsId seen; /* the source's slots at the last check of ownership */
+    SlotsId seen; /* the slots that the source owned when the owners were last checked */
     uint32_t retries;
     uint64_t created_ms, started_ms, ended_ms, paused_ms; /* Unix time; 0 until the event occurs */
     uint64_t heard_ms;
-    uint64_t applied; /* bytes of changes that the destination has applied */
+    uint64_t applied; /* bytes of the writes made since the snapshot that the destination applied */
 
-    /* Only the destination uses the following fields. */
+    /* The destination's connections to the source: `main` for new writes, and `rdb` for the snapshot. */
     TaskChannel main, rdb;
-    uint64_t accumulated; /* bytes of changes that had arrived at the end of the snapshot */
-    /* Other clients have had their turn, so the next batch of changes may be applied. */
+    uint64_t accumulated; /* bytes of writes buffered at the destination when the snapshot ended */
+    /* The destination has served its other clients, so it may apply the next batch of buffered writes. */
     bool is_batch_due;
     bool has_logged_wait, has_logged_limit;
 
-    /* Only the source uses the following fields. */
+    /* The rest is for the source only. These are the destination's connections for new writes and for the snapshot. */
     ClientId main_client, rdb_client;
     SlotTaskState rdb_state;
     SlotCopy copy;
     uint64_t snapshot_ms;  /* when the snapshot began */
-    uint64_t caught_up_ms; /* when the destination had applied the first changes */
-    uint64_t streamed;     /* bytes of changes sent */
-    uint64_t unsent; /* bytes of changes in the output buffer, which the sockets have not taken */
+    uint64_t caught_up_ms; /* when the destination reported having applied its buffered writes */
+    uint64_t streamed; /* bytes of the writes made since the snapshot that the source has sent */
+    uint64_t unsent;   /* bytes of forwarded writes that wait in the source's output buffer */
     bool has_child_failed;
 } SlotTask;
 
-/* What a replica knows of its primary's last task. The replica may have to delete the keys that the task leaves. */
+/* What a replica knows of its primary's last slot migration, because it may have to delete the keys left behind. */
 typedef struct ToldTask {
     bool is_import;
     SlotTaskState state;
     uint64_t slots[BITSET_WORDS(SLOT_COUNT)];
 } ToldTask;
 
-/* The channel on which DEBUG ASM-FAILPOINT makes a task fail. */
+/* The side and connection of a slot migration at which DEBUG ASM-FAILPOINT injects a failure. */
 typedef enum TaskPoint {
     POINT_NONE,
     POINT_IMPORT_MAIN,
@@ -114,24 +114,23 @@ typedef enum TaskPoint {
 
 /* The Redis slot migration tasks of one Server. */
 typedef struct SlotTasks {
-    SlotTask *active; /* NULL if there is no task */
-    /* A failed task of the source that this turn has cancelled, because the node has lost its slots. */
+    SlotTask *active; /* the unfinished migration of this node, or NULL */
+    /* A failed outgoing migration that was cancelled in this turn because the node has lost its slots; or NULL. */
     const SlotTask *abandoned;
-    ARRAY_OF(SlotTask *) past; /* completed or cancelled, the oldest first */
+    ARRAY_OF(SlotTask *) past; /* the completed and cancelled migrations, the oldest first */
     bool has_child;      /* a child process is sending keys, or its exit has not been noticed yet */
-    SimTime child_until; /* when the child exits; 0 if that is not known yet */
-    ToldTask *told;      /* on a replica: the task that its primary has reported, or NULL */
+    SimTime child_until; /* when the child that sends the snapshot exits; 0 if not known yet */
+    ToldTask *told;      /* on a replica: the migration that its primary has reported, or NULL */
     /* The number of cron ticks and the Unix time of the last one, valid while a task exists. Every tenth tick retries a
      * failed import. Timeouts use clock_ms, because redis-server reads the clock for them only once per tick. */
     uint64_t ticks, clock_ms;
     uint64_t buffer_peak; /* the largest input buffer of any import, in bytes */
-    /* The main channel after STREAM-EOF. It counts as a replica, so a demoted source closes it when it synchronizes. */
+    /* The destination's main connection after STREAM-EOF; the source closes it once it is itself a synced replica. */
     ClientId ended_channel;
     TaskPoint fail_channel;
     SlotTaskState fail_state;
 } SlotTasks;
 
-/* The rest of the server calls the following functions. */
 void slottask_on_cron(Server *server, NodeEnv *env);
 void slottask_before_sleep(Server *server, NodeEnv *env);
 void slottask_deinit(Server *server);
@@ -140,44 +139,43 @@ void slottask_feed(Server *server, const SlotChange *change, NodeEnv *env);
 void slottask_end_feed(Server *server, NodeEnv *env);
 void slottask_add_hidden(const Server *server, uint64_t *hidden);
 bool slottask_has_child(const Server *server);
-bool slottask_migrates(const Server *server); /* is this server the source of a running task? */
+bool slottask_migrates(const Server *server); /* is it the source of a running migration? */
 bool slottask_is_quiet(const Server *server);
-/* The role of a destination's connection on the source, which lists these connections among those of replicas. */
+/* Which connection of a migration's destination a client is, if any. The source lists them among its replicas. */
 typedef enum TaskClient { TASK_CLIENT_NONE, TASK_CLIENT_MAIN, TASK_CLIENT_RDB } TaskClient;
 TaskClient slottask_client_kind(const Server *server, const Client *client);
 uint32_t slottask_client_count(const Server *server);
-/* Cancels the active task, if there is one. */
+/* Cancels this node's unfinished slot migration, if there is one. */
 void slottask_stop(Server *server, const char *reason, NodeEnv *env);
-/* Cancels the active task and any pending trim, because the node has become a replica. */
+/* Called when the node becomes a replica: cancels its slot migration, and key deletions that have not started. */
 void slottask_on_demotion(Server *server, NodeEnv *env);
 
 void slottask_append_memory(const Server *server, Text *out); /* appends fields to INFO memory */
-/* Is this destination applying its buffered changes? It does so in batches, and needs a turn for each. */
+/* Is this destination applying the writes that it buffered during the snapshot? Each batch of them needs a turn. */
 bool slottask_has_batches(const Server *server);
 
-/* sim/world calls the following three functions. */
-void slottask_on_idle(Server *server); /* no input waits in this turn, so the next batch may run */
+void slottask_on_idle(Server *server); /* no input waits: lets more buffered writes run */
 /* Returns how many received bytes a destination leaves unread on this connection because its buffer is full. */
 uint64_t slottask_unread(const Server *server, OutboundId conn);
 /* Records how many bytes of output for this client do not fit into the socket buffers. */
 void slottask_set_unsent(Server *server, ClientId client, uint64_t bytes);
 
-/* The following functions are for the slottask*.c files only. */
+/* Creates one side of a slot migration. This and the following functions are for the slottask*.c files only. */
 SlotTask *slottask_create(Server *server, bool is_import, const uint64_t *slots, NodeEnv *env);
 void slottask_enter(Server *server, SlotTask *task, SlotTaskState state, NodeEnv *env);
-/* Fails the current attempt of a task. The formatted reason and the task's states become its last_error. */
+/* Fails the current attempt of a migration. The formatted reason and its states become last_error in its status. */
 void slottask_fail(Server *server, SlotTask *task, NodeEnv *env, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
-/* Fails a task and archives it, so that it is not retried. */
+/* Cancels a slot migration, and moves it to the list of past ones, so that it is not retried. */
 void slottask_cancel(Server *server, SlotTask *task, const char *reason, NodeEnv *env);
 void slottask_complete(Server *server, SlotTask *task, NodeEnv *env);
 /* Reports the state of a task to the replicas, through the replication stream. */
 void slottask_tell(Server *server, const SlotTask *task, NodeEnv *env);
-/* On a replica: stores the task that its primary has reported with CLUSTER SYNCSLOTS CONF ASM-TASK. */
+/* On a replica: stores the state of a migration that its primary reports with CLUSTER SYNCSLOTS CONF ASM-TASK. */
 void slottask_take_told(Server *server, Slice words);
-/* True if this node has just lost all slots of a failed migration, and `lost` has no others.
- * Redis then leaves their keys to the task, which is only cancelled: the keys stay, hidden.
- * Also true if a trim will delete them. */
+/* Returns true if the keys of the slots in `lost`, which this node has just lost, must not be deleted now. Either their
+ * deletion is already scheduled (slottrim.h), or the node has lost all slots of its failed migration and no others:
+ * Redis then only cancels the migration, and the keys stay, hidden. */
 bool slottask_keeps_lost_keys(const Server *server, const uint64_t *lost);
 /* Records that this replica has synchronized with a primary that is importing the slots in `ranges`. */
 void slottask_track_import(Server *server, Slice ranges);
@@ -194,7 +192,7 @@ extern const char *const slottask_words[]; /* the name of each SlotTaskState */
  * without its code, to *why. */
 NodeId slottask_check(const Server *server, const uint64_t *slots, const SlotTask *own, Text *why);
 bool slottask_fails_at(const Server *server, TaskPoint channel, SlotTaskState state);
-/* Has the other side been silent for longer than repl-timeout? */
+/* Has the other node of this slot migration been silent for longer than repl-timeout? */
 bool slottask_has_timed_out(const Server *server, const SlotTask *task);
 uint64_t slottask_now_ms(const Server *server, const NodeEnv *env);
 
@@ -206,7 +204,7 @@ void slottask_acknowledge(Server *server, const SlotTask *task);
 /* On the destination: handles "CLUSTER SYNCSLOTS <word>", a control message among the commands from the source. */
 void slottask_on_word(Server *server, SlotTask *task, Slice word, NodeEnv *env);
 
-/* Executes the complete commands that have arrived, until the task or the channel ends. */
+/* Executes the complete commands that the source has sent on this connection; stops if one of them closes it. */
 void slottask_apply(Server *server, SlotTask *task, TaskChannel *channel, NodeEnv *env);
 void slottask_on_buffered(Server *server, SlotTask *task, const NodeEnv *env);
 void slottask_stream_buffer(Server *server, SlotTask *task, NodeEnv *env);

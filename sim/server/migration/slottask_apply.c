@@ -9,9 +9,9 @@
 
 #include <inttypes.h>
 
-#define BLOCK_BYTES ((uint64_t)1 << 20) /* the buffer grows in blocks of this size */
+#define BLOCK_BYTES ((uint64_t)1 << 20) /* the destination's buffer grows in such blocks */
 
-/* Executes a command of the source as an unlisted internal client. Its CPU time is charged at the end of the turn. */
+/* Executes a command from the migration's source as a hidden client. Its CPU time is charged at the end of the turn. */
 static void run_command(Server *server, const Slices *words, NodeEnv *env)
 {
     Client *client = server_importer(server);
@@ -29,7 +29,7 @@ static void run_command(Server *server, const Slices *words, NodeEnv *env)
     text_clear(&client->reply.out);
 }
 
-/* Executes the complete commands in the channel's input, and stops after the command that reaches `bytes_max`. */
+/* Executes the complete commands received from the source, until at least `bytes_max` bytes have been consumed. */
 static void apply_some(Server *server, SlotTask *task, TaskChannel *channel, uint64_t bytes_max,
                        NodeEnv *env)
 {
@@ -38,7 +38,7 @@ static void apply_some(Server *server, SlotTask *task, TaskChannel *channel, uin
     Error err;
     uint32_t used, start = channel->consumed, at = start;
     OutboundId conn = channel->conn;
-    /* Detach the input, because a command may close the channel. */
+    /* Take the input buffer out of the connection, because a command may close the connection and free its buffer. */
     channel->input = (Text){.mem = server->mem};
     channel->consumed = 0;
     while (at < input.size && at - start < bytes_max && channel->conn == conn) {
@@ -74,7 +74,7 @@ static uint64_t waiting_bytes(const SlotTask *task)
     return buffers ? task->main.input.size - task->main.consumed : 0;
 }
 
-/* Returns the size of the buffer in whole blocks. It stops growing with the first block that exceeds the limit. */
+/* Returns the memory of the destination's buffer of writes: whole blocks, up to the first that exceeds its limit. */
 static uint64_t buffer_size(const Server *server)
 {
     uint64_t blocks = (waiting_bytes(server->slottasks.active) + BLOCK_BYTES - 1) / BLOCK_BYTES;
@@ -125,7 +125,7 @@ void slottask_on_idle(Server *server)
     if (slottask_has_batches(server)) server->slottasks.active->is_batch_due = true;
 }
 
-/* Applies one batch of buffered changes. key-load-delay is charged once for each 16 KiB. */
+/* Applies one batch of the writes buffered during the snapshot. Each 16 KiB costs one key-load-delay. */
 static void apply_batch(Server *server, SlotTask *task, NodeEnv *env)
 {
     uint64_t before = task->applied, left = task->accumulated - before;

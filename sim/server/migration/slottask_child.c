@@ -1,12 +1,12 @@
-/* slottask_child.c -- the child process of a source, which sends the snapshot on the RDB channel (slottask.h). */
+/* slottask_child.c -- the child process that sends the snapshot in Redis's atomic slot migration (slottask.h). */
 #include "sim/rdb/rdb_version.h"
 #include "sim/repl/stop_points.h"
 #include "sim/server/scripting/scripting_internal.h"
 #include "sim/server/server_internal.h"
 
-#define RESTORE_MAX 512 /* elements; a larger collection is sent in several commands */
-/* repl-timeout limits each write of the child. Measured on Linux: the first two that block still transfer some bytes,
- * so only the third fails. */
+#define RESTORE_MAX 512 /* the most elements in one RESTORE; larger values go by RPUSH etc. */
+/* If the destination stops reading, the snapshot's child fails after this many times repl-timeout. Measured on Linux:
+ * the first two writes that block still transfer some bytes, so only the third fails. */
 #define BLOCKED_WRITES 3
 
 void slottask_append_word(Text *out, const char *word)
@@ -15,7 +15,7 @@ void slottask_append_word(Text *out, const char *word)
     resp_request(out, words, 3);
 }
 
-/* Sends up to `count` pieces. Each piece but the last ends with an ACK, which the destination answers. */
+/* Sends up to `count` chunks of the snapshot. All but the last end with a request for an acknowledgement. */
 static void send_pieces(Server *server, SlotTask *task, uint32_t count, const NodeEnv *env)
 {
     SlotPiece piece;
@@ -46,7 +46,7 @@ static void append_functions(const Server *server, Text *out)
     bytes_deinit(&payload);
 }
 
-/* Does nothing while another child process is running; a later tick tries again. */
+/* Forks the child that sends the snapshot. If another child is running, does nothing; a later tick tries again. */
 void slottask_start_child(Server *server, SlotTask *task, NodeEnv *env)
 {
     Client *client = server_client(server, task->rdb_client);
@@ -107,7 +107,7 @@ void slottask_cron_child(Server *server, SlotTask *task, NodeEnv *env)
     slottask_enter(server, task, TASK_SEND_STREAM, env);
 }
 
-/* The child exits at its next write to the closed connection. */
+/* Schedules the exit of the snapshot's child after its connection was closed: it notices that at its next write. */
 void slottask_stop_child(Server *server, const SlotTask *task, const NodeEnv *env)
 {
     SlotTasks *tasks = &server->slottasks;

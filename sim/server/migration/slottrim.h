@@ -13,32 +13,33 @@
 
 typedef struct Request Request;
 typedef struct Server Server;
-typedef struct SlotTrims SlotTrims; /* opaque */
+typedef struct SlotTrims SlotTrims; /* a server's scheduled and running deletions of slots' keys */
 
-void slottrim_add(Server *server, const uint64_t *slots); /* schedules a trim of these slots */
-/* Schedules a trim of those of `slots` that contain keys although this node does not own them. */
+void slottrim_add(Server *server, const uint64_t *slots); /* schedules deleting their keys */
+/* Schedules deleting the keys of those of `slots` that contain keys although this node does not own them. */
 void slottrim_add_strangers(Server *server, const uint64_t *slots, const NodeEnv *env);
 void slottrim_start(Server *server, const uint64_t *slots, const NodeEnv *env);
 void slottrim_cancel_pending(Server *server);
-/* Cancels both pending and active trims. */
+/* Cancels the deletions of slots' keys, both the scheduled and the running ones. */
 void slottrim_cancel(Server *server, const NodeEnv *env);
 void slottrim_deinit(Server *server);
 
-/* Does a trim cover any of these slots? */
+/* Is the deletion of the keys of any of these slots scheduled or running? */
 bool slottrim_has(const Server *server, const uint64_t *slots);
 bool slottrim_has_all(const Server *server, const uint64_t *slots);
 bool slottrim_is_quiet(const Server *server);
-/* Must this replica stop applying the stream, because its primary imports slots that the replica is still trimming? */
+/* Must this replica stop applying the stream, as its primary imports slots whose old keys it is still deleting? */
 bool slottrim_blocks_primary(const Server *server);
 void slottrim_add_hidden(const Server *server, uint64_t *hidden);
 void slottrim_append_info(const Server *server, Text *out); /* appends fields to CLUSTER INFO */
 
 void slottrim_before_sleep(Server *server, NodeEnv *env);
 void slottrim_on_cron(Server *server, NodeEnv *env);
-/* Simplified: a command that is accepted for a slot of an active trim completes the trim of that slot first. */
+/* Simplified: before a command runs on a slot whose keys are being deleted gradually, deletes the rest at once. */
 void slottrim_before_command(const Request *request);
 
-/* DEBUG ASM-TRIM-METHOD. An active trim takes `key_delay_us` longer for each key; a negative value suspends it. */
+/* How DEBUG ASM-TRIM-METHOD has the keys of migrated slots deleted. With TRIM_ACTIVE (key by key), each key takes
+ * `key_delay_us` longer; a negative value suspends the deletion. */
 typedef enum TrimMethod { TRIM_DEFAULT, TRIM_NONE, TRIM_BACKGROUND, TRIM_ACTIVE } TrimMethod;
 void slottrim_set_method(Server *server, TrimMethod method, int32_t key_delay_us, NodeEnv *env);
 

@@ -13,8 +13,8 @@ typedef struct Request Request;
 
 /* The time to read and write files (docs/reference/fidelity.md). One core of an ordinary machine reads or writes about
  * 100 MB of an RDB file per second, and replays about 40 MB of an append-only file. */
-#define PERSIST_BYTE ((SimSpan)10) /* to write or read one byte of an RDB file */
-#define PERSIST_KEY  (1 * SIM_US)  /* extra for each key in an RDB file */
+#define PERSIST_BYTE ((SimSpan)10) /* ns to write or read one byte of an RDB file */
+#define PERSIST_KEY  (1 * SIM_US)  /* the extra time to write or read each key of an RDB file */
 /* The time to read and execute one byte of the commands in an append-only file. */
 #define PERSIST_TAIL_BYTE ((SimSpan)25)
 
@@ -23,7 +23,7 @@ typedef enum ChildKind { CHILD_NONE, CHILD_RDB, CHILD_AOF } ChildKind;
 
 /* The numbers of keys that a snapshot contains and omits. */
 typedef struct SavedKeys {
-    uint32_t saved, skipped; /* skipped keys are those that await a trim (slottrim.h) */
+    uint32_t saved, skipped; /* skipped keys are those that a slot migration left for deletion */
 } SavedKeys;
 
 typedef struct Child {
@@ -31,52 +31,51 @@ typedef struct Child {
     SimTime done; /* when the child's file is complete; the server notices at its next tick */
     bool fails;   /* the disk is full, so the child will produce no file */
     uint64_t started_ms;
-    /* The data as of the fork. snapshot.exists is true until the snapshot has been written to the disk. */
+    /* The child's copy of the data as of the fork. snapshot.exists is true until it has been written to the disk. */
     DiskRdb snapshot;
-    uint64_t dirty; /* CHILD_RDB: the number of changes before the fork */
-    uint32_t tail;  /* CHILD_AOF: the bytes of commands in the file before the fork */
+    uint64_t dirty; /* for BGSAVE: the number of unsaved changes at the fork */
+    uint32_t tail;  /* for an AOF rewrite: the bytes of commands in the old file at the fork */
     SavedKeys keys;
 } Child;
 
 typedef struct Persist {
     uint64_t dirty; /* changes since the last snapshot */
-    /* Initial keys that no snapshot contains yet; save points count them as changes. */
+    /* Keys that the server was given at the start of the run, and has not saved yet. `save` counts them as changes. */
     uint64_t initial_keys;
-    uint64_t last_save_ms; /* Unix ms */
+    uint64_t last_save_ms; /* the Unix ms of the last successful save, or of the server's start */
     Child child;
     bool save_scheduled, rewrite_scheduled;
     AofState aof;
-    Text buffer; /* commands executed and not yet written */
-    Text first;  /* in AOF_WAIT_REWRITE: commands that wait for the first append-only file */
+    Text buffer; /* commands that were executed, but not yet written to the append-only file */
+    Text first;  /* commands that wait while the rewrite that creates the first AOF is running */
     uint64_t last_fsync_s, postponed_s;
     SimTime fsync_done;    /* when the running background fsync completes; 0 if none is running */
-    uint32_t fsync_target; /* the bytes of commands in the file that this fsync makes durable */
+    uint32_t fsync_target; /* the bytes of AOF commands that the running fsync makes durable */
     uint64_t fsync_data;
-    /* The lineage of the data as of fsync_target, of write_back_size, and of the end of `first`. */
+    /* The writes that the AOF has: after the running fsync, after the next kernel write-back, and with `first`. */
     Lineage fsync_lineage, write_back_lineage, first_lineage;
     uint64_t fsync_offset; /* the replication offset that the running fsync covers */
-    uint64_t safe_offset;  /* the replication offset up to which the file is durable, for WAITAOF */
-    /* The durable offset changed in this turn, so clients in WAITAOF need another turn. */
+    uint64_t safe_offset;  /* the replication offset up to which the AOF is durable, for WAITAOF */
+    /* More of the AOF became durable in this turn, so clients that are blocked in WAITAOF need another turn. */
     bool has_new_fsync;
     uint64_t base_size;     /* the size of the append-only file after the last rewrite or start */
     uint64_t write_back_ms; /* when the kernel last wrote dirty pages to the disk */
-    /* The bytes of commands that the kernel's next write-back makes durable. */
+    /* The bytes of commands in the AOF that the kernel's next periodic flush of dirty pages makes durable. */
     uint32_t write_back_size;
     bool is_loading;
     SimTime load_begin;
     SimSpan load_span;
     SimSpan waits; /* the time that the process waits for the disk before this turn ends */
-    /* Whether the last attempt of each kind failed. */
+    /* Whether the last snapshot, the last AOF rewrite, and the last write to the AOF have failed. */
     bool save_failed, rewrite_failed, write_failed;
     uint64_t last_try_s;       /* when the last background save was started, in Unix seconds */
     uint32_t rewrite_failures; /* the number of consecutive failed rewrites */
-    /* The back-off after three consecutive failed rewrites. */
+    /* After three failed AOF rewrites in a row: the time of the next attempt, and the delay, which doubles. */
     uint64_t next_rewrite_s, rewrite_delay_s;
     /* SHUTDOWN waits for replicas until this time (Unix ms); 0 if it is not waiting. */
     uint64_t shutdown_ms;
     uint32_t shutdown_flags;
     bool has_sigterm;
-    /* The following fields are reported by INFO. */
     uint64_t copied; /* the copy-on-write bytes of the last child when it exited */
     uint64_t saves, rewrites, delayed_fsyncs, keys_loaded, keys_expired, load_bytes;
     /* The duration of the last save and rewrite; -1 if there was none. */
@@ -86,11 +85,11 @@ typedef struct Persist {
 void persist_init(Server *server, NodeEnv *env);
 void persist_deinit(Server *server);
 
-/* Accounts for the keys that a server of a formed cluster was given without commands. They are written to the
- * append-only file, if there is one, and count as changes for the next save point. */
+/* Accounts for the keys that a server was given at the start of the run, without commands. They are written to the
+ * append-only file, if there is one, and count as changes for the `save` directive. */
 void persist_take_initial_keys(Server *server, NodeEnv *env);
 
-/* Appends the lineage of every copy of the data that is still being written to disk. `copies` is on the C heap. */
+/* Appends to `copies` (on the C heap) the Lineage of all data still being written to disk: which writes it contains. */
 void persist_list_copies(const Server *server, Lineages *copies);
 /* Appends propagated commands to the buffer of the append-only file. */
 void persist_feed(Server *server, Slice commands);
@@ -100,8 +99,8 @@ void persist_cron(Server *server, NodeEnv *env);
 /* Writes the append-only file before the event loop sleeps, and thus before replies are sent. Returns how long the
  * process waits for the disk (appendfsync always). */
 SimSpan persist_before_sleep(Server *server, NodeEnv *env);
-/* Applies to the disk the fsync and the snapshot that have completed by `now`. Call it before killing the process, and
- * before any other change of the disk. */
+/* Updates the simulated disk with the background fsync and the snapshot that have completed by `now`. Call it before
+ * killing the process, and before any other change of the disk. */
 void persist_settle(Server *server, SimTime now);
 /* Starts or stops the AOF if appendonly has changed. */
 void persist_on_config(Server *server, NodeEnv *env);
@@ -127,7 +126,7 @@ bool diskerror_awaits_save(const Server *server);
 /* Returns true and sets *why if a disk error refuses this write or PING. If the write comes from the primary or from a
  * slot import, the process exits, unless replica-ignore-disk-write-errors is set. */
 bool diskerror_refuses(Request *request, const char **why);
-/* Records how a child has exited. */
+/* Records whether a BGSAVE or an AOF rewrite has failed on a full disk, and logs the first failure. */
 void diskerror_on_child(Server *server, ChildKind kind, bool failed);
 /* Returns whether `bytes` more fit into the append-only file. If not, the caller keeps its buffer; with appendfsync
  * always, the process exits. */
@@ -139,9 +138,9 @@ bool diskerror_delays_rewrite(Server *server, uint64_t now_s);
 SimSpan persist_load_span(const Server *server);
 uint64_t persist_load_bytes(const Server *server);
 void persist_load(Server *server, NodeEnv *env);
-/* Returns false if this version cannot read the format of the file. persist_load then ends the process. */
+/* Returns false if the data file has an RDB version that this server cannot read; loading it ends the process. */
 bool persist_can_load(const Server *server, const NodeEnv *env);
-/* For DEBUG RELOAD and DEBUG LOADAOF: these return the time to read the data set again, and read it. */
+/* The *_span functions return the time to load data, and persist_read_* load it, as for DEBUG RELOAD and LOADAOF. */
 SimSpan persist_image_span(const Server *server, Slice image, uint64_t data);
 SimSpan persist_rdb_span(const Server *server);
 SimSpan persist_aof_span(const Server *server);

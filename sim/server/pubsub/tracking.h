@@ -14,9 +14,9 @@ typedef struct NodeEnv NodeEnv;
 
 typedef struct TrackingClient { /* the CLIENT TRACKING options of one client */
     bool is_on, broadcasts, opt_in, opt_out, no_loop;
-    bool caches;    /* CLIENT CACHING, for the next command or transaction */
+    bool caches;    /* CLIENT CACHING was sent, and applies to the next command or transaction */
     bool is_broken; /* the client named by REDIRECT has disconnected */
-    /* The ID of the client that receives the messages instead (REDIRECT); 0 if none. */
+    /* The ID of the client that receives this client's invalidation messages (REDIRECT); 0 if none. */
     uint32_t redirect;
     Text own; /* invalidations caused by the client's own command; they are sent after the reply */
 } TrackingClient;
@@ -29,7 +29,7 @@ typedef struct ChangedKey {
 typedef struct TrackedPrefix {
     Blob prefix;
     ARRAY_OF(uint32_t) clients;
-    /* The changed keys, sorted; broadcast before the event loop sleeps. */
+    /* The changed keys with this prefix, sorted. Their invalidations are sent before the event loop sleeps. */
     ARRAY_OF(ChangedKey) keys;
 } TrackedPrefix;
 
@@ -39,7 +39,7 @@ typedef struct Tracking {
     Dict *keys;
     uint64_t items;                   /* the total number of client IDs in `keys` */
     uint64_t keys_max;                /* tracking-table-max-keys; 0 means no limit */
-    ARRAY_OF(TrackedPrefix) prefixes; /* sorted */
+    ARRAY_OF(TrackedPrefix) prefixes; /* the key prefixes of clients in BCAST mode, sorted */
 } Tracking;
 
 void tracking_deinit(Server *server);
@@ -49,9 +49,9 @@ void tracking_on_changes(Server *server);
 /* Records the keys that an executed command has read, because its client may now cache them. */
 void tracking_remember(const Request *request);
 void tracking_before_sleep(Server *server); /* sends the BCAST invalidations */
-void tracking_on_config(Server *server);    /* call this also after replacing the keyspace */
+void tracking_on_config(Server *server); /* applies the settings; also call it for a new keyspace */
 
-/* The following functions are for client_tracking.c. */
+/* This and the following functions serve the CLIENT TRACKING command (client_tracking.c). */
 void tracking_begin(Server *server, Client *client);
 void tracking_add_prefix(Server *server, const Client *client, Slice name);
 bool tracking_has_prefix(const TrackedPrefix *prefix, const Client *client);
