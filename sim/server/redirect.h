@@ -9,21 +9,21 @@
 
 typedef enum Redirect {
     REDIRECT_LOCAL,
-    REDIRECT_NOT_SERVED, /* CLUSTERDOWN Hash slot not served */
+    REDIRECT_NOT_SERVED, /* the reply "CLUSTERDOWN Hash slot not served" */
     REDIRECT_CROSSSLOT,
-    REDIRECT_DOWN,       /* CLUSTERDOWN The cluster is down */
-    REDIRECT_DOWN_READS, /* CLUSTERDOWN The cluster is down and only accepts read commands */
+    REDIRECT_DOWN,       /* the reply "CLUSTERDOWN The cluster is down" */
+    REDIRECT_DOWN_READS, /* the reply "CLUSTERDOWN ... only accepts read commands" */
     REDIRECT_TRYAGAIN,
     REDIRECT_ASK,  /* RedirectAnswer names the slot and the importing node */
     REDIRECT_MOVED /* RedirectAnswer names the slot and its owner */
 } Redirect;
 
-/* A command to be routed. A query for EXEC has one for each queued command. */
+/* A command to be routed. The routing of EXEC considers one for each queued command. */
 typedef struct RedirectCommand {
     const CommandRow *row;
     const Slice *argv;
     uint32_t argc;
-    /* Command flags in addition to the row's, such as CF_WRITE for a script that may write. */
+    /* Flags in addition to those in the command table, such as CF_WRITE for a script that may write. */
     uint32_t also;
 } RedirectCommand;
 
@@ -33,13 +33,13 @@ typedef struct RedirectQuery {
     bool exec;     /* the commands are those of a transaction being executed */
     bool asking;   /* the client sent ASKING before */
     bool readonly; /* the client sent READONLY */
-    /* The command is being queued, and only EXEC checks for its keys: rule exec-finds-keys. */
+    /* MULTI is queuing the command, in a version that checks for missing keys only at EXEC. */
     bool is_queued;
-    bool has_pubsub;      /* EXEC is routed like sharded pub/sub: rule pubsub-routes-exec */
-    bool crossslot_first; /* CROSSSLOT is found before an unassigned slot: rule crossslot-first */
-    bool knows_open;    /* a replica knows the open slots of its primary: rule setslot-replicated */
-    bool has_databases; /* rule cluster-databases */
-    bool follows_chain; /* rule reads-follow-chain */
+    bool has_pubsub; /* EXEC has a Pub/Sub command, and is routed like SPUBLISH (newer versions) */
+    bool crossslot_first; /* this version reports CROSSSLOT before an unassigned slot */
+    bool knows_open;    /* in this version, replicas know which slots are migrating or importing */
+    bool has_databases; /* this version allows several databases in cluster mode */
+    bool follows_chain; /* in this version, a replica's replica serves reads for the top primary */
 } RedirectQuery;
 
 typedef struct RedirectAnswer {

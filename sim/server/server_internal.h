@@ -20,19 +20,19 @@
 #include "sim/server/admin/usage.h"
 #include "sim/store/eviction.h"
 
-typedef struct Output { /* bytes for a client that server_next_output has not returned yet */
+typedef struct Output { /* bytes for a client that the simulator has not yet collected */
     ClientId client;
     Blob bytes;
     SimSpan delay; /* the bytes leave after this delay */
     bool close;
-    Blob writes; /* as in ServerOutput */
+    Blob writes; /* which writes this reply acknowledges (an array of WriteRef) */
 } Output;
 
-/* A slot with sharded subscriptions, and its ownership at the last check. */
+/* A slot with sharded Pub/Sub subscribers, and its ownership at the last check for slots that have moved away. */
 typedef struct ShardSlot {
     uint16_t slot;
     NodeId owner;
-    NodeId primary; /* the primary of this node's shard (node_owner_here) */
+    NodeId primary; /* the primary of this node's shard, which may be the node itself */
     bool is_replica;
 } ShardSlot;
 
@@ -42,7 +42,7 @@ typedef struct Renamed { /* a command renamed by rename-command */
 } Renamed;
 
 typedef struct Backlogs { /* totals of the output that real clients have not read yet (backlog.c) */
-    bool is_known;        /* a client outside the simulator has connected */
+    bool is_known;        /* the gateway has reported a real client's unread output at least once */
     uint64_t of_replicas, of_others;
     uint64_t peak, peak_ms; /* the largest recent output buffer of one client, and its Unix time */
 } Backlogs;
@@ -54,12 +54,12 @@ struct Server {
     ARRAY_OF(Client *) clients; /* in the order in which they connected */
     ARRAY_OF(Client *) by_id;   /* the same clients, sorted by ClientId */
     ARRAY_OF(Client *) heard;   /* all clients with unexecuted input; may include some without */
-    uint32_t turn;              /* index of the client whose turn is next */
+    uint32_t turn;              /* the index of the next client to serve in round-robin order */
     ARRAY_OF(Output) outputs;
     uint32_t output_head;
-    Blob taken;      /* the bytes that server_next_output returned last */
+    Blob taken; /* the output that the simulator took last, kept so that its Slice stays valid */
     Client *primary; /* the internal client that applies the primary's replication stream */
-    /* The bytes of received stream that remain, including the command being applied. */
+    /* The bytes of the received replication stream that are not yet applied, including the current command. */
     uint32_t apply_left;
     uint64_t block_orders, started_ms;
     ARRAY_OF(ShardSlot) shard_slots;
@@ -67,44 +67,45 @@ struct Server {
     bool holds_replicas; /* all clients are paused, so the handshakes of replicas wait too */
     /* A failover or slot migration has ended its pause; paused clients resume at once. */
     bool pause_ended;
-    SimSpan cron_cost;  /* CPU time of the last tick's work that is not yet accounted for */
+    SimSpan cron_cost;  /* CPU time of background work, charged at the end of the turn */
     uint32_t monitors;  /* clients in MONITOR */
     uint32_t followers; /* the number of clients that have sent SYNC or PSYNC (follower.c) */
-    bool has_followers; /* sim/repl is keeping the replication stream for such clients */
+    bool has_followers; /* the replication stream is being kept for SYNC or PSYNC clients */
     bool has_blocked;   /* a client may be blocked; false only if none is */
     /* A key has changed, so clients that are blocked on keys must be checked. */
     bool keys_signalled;
     ARRAY_OF(Renamed) renamed;
-    /* The values of directives outside config.def, by row of settings.def. */
+    /* The values of the directives that are not fields of NodeConfig, indexed like settings.def. */
     ARRAY_OF(Blob) settings;
     bool port_is_new; /* CONFIG SET has changed the port */
     AclUsers users;
     AclLog acl_log;
-    bool expiry_off;    /* DEBUG SET-ACTIVE-EXPIRE 0 */
+    bool expiry_off;    /* active expiry is disabled by DEBUG SET-ACTIVE-EXPIRE 0 */
     bool wants_rewrite; /* CONFIG REWRITE has run; sim/world then writes redis.conf */
-    /* A client waits for replicas, so they are asked to acknowledge before sleeping. */
+    /* A client waits for replicas, as in WAIT, so the server sends them REPLCONF GETACK at the end of the turn. */
     bool wants_acks;
     ServerExit exit;       /* whether and how the process ends after this turn */
     bool restarts;         /* DEBUG RESTART: the process starts again after it exits */
-    SimSpan restart_delay; /* the time between that exit and the new start */
+    SimSpan restart_delay; /* the time between the exit for DEBUG RESTART and the new start */
     Persist persist;
-    /* The time left to load the primary's snapshot, and the length of one slice (0 if not loading). */
+    /* The time left to load the primary's snapshot, and the time between polls of the sockets (0 if not loading). */
     SimSpan copy_left, copy_slice;
-    ARRAY_OF(Blob) logs; /* log lines that server_next_log has not returned yet */
+    ARRAY_OF(Blob) logs; /* log lines that the simulator has not yet taken for the trace */
     uint32_t log_head;
     Blob taken_log;
-    struct Scripting *scripting; /* scripting_internal.h */
+    struct Scripting *scripting; /* the script cache, function libraries and running script */
     Outbound outbound;
     Migrate migrate;
     SlotMoves slotmoves;
     SlotTasks slottasks;
-    SlotTrims *trims; /* NULL until the first trim */
+    SlotTrims *trims; /* the deletion of keys left by atomic slot migrations; NULL until needed */
     /* The internal client that executes the commands of a slot import; NULL until needed. */
     Client *importer;
     SlowLog slowlog;
     CallStats callstats;
     CommandCache command_cache;
-    uint64_t cached_slots[2]; /* price.c: digests of the last CLUSTER SLOTS in RESP2 and RESP3 */
+    /* Hashes of the last CLUSTER SLOTS reply in RESP2 and RESP3. An unchanged reply is charged as cached. */
+    uint64_t cached_slots[2];
     /* An empty buffer, reused for the commands that the next request propagates. */
     Text spare_stream;
     SlotUsage slot_usage;
@@ -113,14 +114,14 @@ struct Server {
     bool has_published; /* a Pub/Sub message was published since the last tick */
     Tracking tracking;
     Usage usage;
-    bool tracks_latency;    /* latency-tracking */
+    bool tracks_latency;    /* the value of the directive latency-tracking */
     Client *current;        /* the client whose command is being executed, or NULL */
     uint32_t current_reply; /* the offset of that command's reply in the client's reply buffer */
     ErrorCounts errors;
     SimSpan extra_cost; /* the CPU time that the current request has used so far (request_run) */
-    uint64_t commands, connections, expired, hits, misses; /* for INFO */
+    uint64_t commands, connections, expired, hits, misses; /* counters that INFO reports */
     uint64_t rejected, evicted;
-    /* The fork count and persist.dirty at the last fork (forks.c). */
+    /* The number of forks, and of unsaved changes, at the last fork; for the estimate of copy-on-write memory. */
     uint64_t forks_noted, dirty_at_fork;
     EvictionPool eviction;
     /* At the last request, memory was above maxmemory and eviction could not free enough. */
@@ -132,15 +133,16 @@ struct Request {
     Server *server;
     Client *client;
     const CommandRow *row;
-    uint32_t flags; /* the flags of the row, or those that a script declares */
+    /* The command's flags in the command table, or those that its script declares. */
+    uint32_t flags;
     const Slice *argv;
     uint32_t argc;
-    Slice encoded; /* argv in the encoding of resp_request, if that is available; otherwise empty */
+    Slice encoded;    /* argv as a RESP array, if that is already available; otherwise empty */
     bool is_old_name; /* the request uses a command name that rename-command has removed */
     NodeEnv *env;
     uint64_t now_ms;    /* Unix ms */
-    Text *stream;       /* collects the commands to propagate; set by request_run */
-    uint32_t *streamed; /* the number of commands in `stream` */
+    Text *stream;       /* collects the commands to propagate to the replicas and the AOF */
+    uint32_t *streamed; /* points to the number of commands collected for propagation */
     bool waited;        /* the request was blocked on keys, and is now running again */
     bool called;        /* the command was executed, not refused or queued */
     bool replicated;    /* the request is a SETSLOT that the replicas have already executed */
@@ -155,7 +157,6 @@ typedef void ServerFunction(Request *request);
 #define SUBCOMMAND(name, arity, flags, first, last, step, categories, function)           function
 #include "sim/commands/all_commands.def"
 
-/* databases.c */
 void databases_init(Server *server, const NodeEnv *env);
 /* Returns the database of the client's next command. Inside MULTI, this follows the queued SELECT commands. */
 AclDatabase databases_current(const Server *server, const Client *client);
@@ -165,11 +166,10 @@ bool databases_check_loaded(Server *server, const NodeEnv *env);
 /* Is this a request that cluster mode refuses, such as REPLICAOF, and that is not simulated outside cluster mode? */
 bool absent_without_cluster(const Request *request);
 
-/* server.c */
 Client *server_client(const Server *server, ClientId id); /* NULL if there is no such client */
-/* Finds a client by shown_id, or NULL. */
+/* Returns the client with this ID, as CLIENT ID reports it, or NULL. */
 Client *server_client_shown(const Server *server, int64_t id);
-/* Moves the contents of the client's reply buffer to Server.outputs. */
+/* Moves the contents of the client's reply buffer to the queue of output that the simulator sends. */
 void server_flush(Server *server, Client *client, NodeEnv *env);
 /* Sends bytes that are not the reply to a request, such as a Pub/Sub message. */
 void server_push(Server *server, Client *client, Slice resp, NodeEnv *env);
@@ -179,7 +179,7 @@ Client *server_importer(Server *server);
 bool server_is_replica(const Server *server);
 /* True on a replica, unless replica-read-only is no. */
 bool server_is_readonly(const Server *server);
-bool server_in_cluster(const Server *server); /* cluster-enabled */
+bool server_in_cluster(const Server *server);
 /* Returns the client's selected database. */
 Keyspace *server_keys(Server *server, const Client *client);
 /* Executes commands of an append-only file or an import, which begin in database 0. */
@@ -191,30 +191,28 @@ void server_endpoint(const Server *server, NodeId node, ClientSide client, Text 
 /* Frees a client that disconnected while its script was running. Does nothing for other clients. */
 void server_forget_if_gone(Server *server, Client *client);
 
-/* scripting.c */
 void scripting_create(Server *server, const Rules *rules);
 void scripting_destroy(Server *server);
 uint32_t scripting_command_flags(const Request *request);
-/* Is this the internal client that executes the commands of scripts? The same test as scripting_runs. */
+/* Is this the internal client that executes the commands of scripts? */
 bool scripting_is_script(const Server *server, const Client *client);
 bool scripting_is_caller(const Server *server, const Client *client);
 /* Is this the internal client that executes the commands of scripts? */
 bool scripting_runs(const Server *server, const Client *client);
 Client *scripting_caller(const Server *server); /* the client that started the running script */
-void scripting_info(const Server *server, Text *out); /* for INFO memory */
+void scripting_info(const Server *server, Text *out); /* appends script fields to INFO memory */
 const char *scripting_busy_text(const Server *server);
 
-/* request.c */
 void request_answer(Request *request);
 /* Executes a command that has passed all checks, updates the statistics, and propagates its writes. */
 void request_call(Request *request);
-/* request_run and server_propagate are the two halves of request_call. Scripts and transactions call them separately,
- * to propagate their commands together. request_run appends the commands to propagate to *stream. */
+/* request_run executes a command, and appends what it replicates to *stream; server_propagate sends that to the
+ * replicas and the AOF. They are separate so that a script or transaction can propagate its commands together. */
 void request_run(Request *request, Text *stream, uint32_t *commands);
 void server_propagate(Server *server, const Text *stream, uint32_t commands, bool transaction,
                       NodeEnv *env);
 ServerFunction *request_function(const CommandRow *row);
-/* Returns the row for a request, or NULL if this version has no such command. */
+/* Returns the request's entry in the command table, or NULL if this version has no such command. */
 const CommandRow *request_find_row(const NodeEnv *env, const Slice *argv, uint32_t argc);
 void reply_arity(Reply *reply, const char *name);
 
@@ -227,33 +225,31 @@ typedef struct PendingEnd {
 void pending_note(Server *server, Client *client, const Pending *pending, SimTime started,
                   const PendingEnd *end);
 
-/* client_list.c */
 void client_append_addr(AddrState addr, Text *out);
 /* Counts the server-to-server links that INFO reports as clients: the link to the primary, replicas still in the
  * handshake, and slot exports. Adds those that are waiting to *waiting. */
 uint32_t client_plain_links(const Server *server, const NodeEnv *env, uint32_t *waiting);
 
 void client_append_line(const Request *request, Client *client, Text *out);
-/* The reply to CLIENT GETREDIR (client_tracking.c). */
+/* Returns the reply to CLIENT GETREDIR: the client ID given to TRACKING REDIRECT, or -1 if tracking is off. */
 int64_t client_redirect(const Client *client);
 
-/* client_command.c */
-bool client_check_name(Client *client, Slice name); /* false after an error reply */
-bool client_set_name(Client *client, Slice name);   /* false after an error reply */
+/* These check a name for CLIENT SETNAME; the second also stores it. They return false after an error reply. */
+bool client_check_name(Client *client, Slice name);
+bool client_set_name(Client *client, Slice name);
 
-/* rename.c applies rename-command; configure.c keeps the other directives that are not in NodeConfig. */
+/* Applies the rename-command lines of a redis.conf. */
 void rename_read(Server *server, Slice conf);
 void rename_deinit(Server *server);
 bool server_check_renames(Slice conf, Profile version, Error *err);
 typedef enum RenamedAs {
     RENAMED_NOT,
     RENAMED_OLD, /* the original name of a command that was renamed or disabled */
-    RENAMED_NEW  /* the new name of a renamed command; *name is set to the original name */
+    RENAMED_NEW  /* the new name of a renamed command; rename_find gives the original name */
 } RenamedAs;
 RenamedAs rename_find(const Server *server, Slice word, Slice *name);
 void configure_keyspaces(Server *server);
-void configure_read(Server *server, Slice conf); /* `conf` must have passed conf_read */
-/* address.c */
+void configure_read(Server *server, Slice conf); /* `conf` must be a validated redis.conf */
 void address_init(Server *server);
 /* The listening port; 0 if there is none. */
 uint16_t address_port(const Server *server, bool is_tls);
@@ -273,7 +269,6 @@ bool configure_has(const Server *server, const char *name, const char *word);
 /* Returns the value of the directive `name` as a number, or `otherwise` if it is negative or not a number. */
 uint64_t configure_number(const Server *server, const char *name, uint64_t otherwise);
 
-/* memory.c */
 uint64_t memory_startup(Profile version);
 uint64_t memory_used(const Server *server);
 /* Measures the send buffers of the cluster bus, which count as used memory. Each call visits all links. */
@@ -283,84 +278,75 @@ uint64_t memory_data(const Server *server); /* the part of memory_used that the 
 bool memory_make_room(Server *server, uint64_t now_ms, NodeEnv *env);
 void memory_append_human(uint64_t bytes, Text *out);
 
-uint64_t memory_of_key(const Key *key);              /* the reply to MEMORY USAGE (info_memory.c) */
-void info_memory(const Request *request, Text *out); /* info_memory.c */
+uint64_t memory_of_key(const Key *key);              /* the size that MEMORY USAGE reports */
+void info_memory(const Request *request, Text *out); /* appends the section "memory" of INFO */
 
-/* forks.c */
-/* Records the latency of a new fork, if there was one. */
+/* Records a latency event if the server has forked since the last call. */
 void forks_note(Server *server, const NodeEnv *env);
 /* The bytes duplicated by copy-on-write while a child runs. */
 uint64_t forks_copied(const Server *server);
 
-/* limits.c */
 /* The error for a new client beyond maxclients, or NULL. */
 const char *limits_refuse(Server *server);
 /* Disconnects a client whose input buffer has grown too large. */
 void limits_close_for_input(Server *server, Client *client, NodeEnv *env);
 void limits_on_cron(Server *server, uint64_t now_ms, NodeEnv *env);
 
-/* auth.c */
 const AclUser *auth_replica_user(const Server *server);
 void auth_create(Server *server, Slice conf); /* creates the users that redis.conf defines */
 /* Applies a CONFIG SET to the users. `has_password` says that it has set requirepass. */
 void auth_on_config(Server *server, bool has_password);
-void auth_on_users(Server *server); /* call after ACL has changed users */
+void auth_on_users(Server *server); /* call after ACL edits; updates replication's passwords */
 bool auth_check_users(Slice conf, Profile version, Error *err);
 void auth_new_client(const Server *server, Client *client);
 bool auth_refuses(const Request *request); /* must the request be refused with NOAUTH? */
 /* Returns a protocol error if the request is too large for an unauthenticated client; otherwise NULL. */
 const char *auth_too_large(const Request *request);
-bool auth_login(Request *request, Slice user, Slice password); /* false after an error reply */
+/* Authenticates the client as `user`. Replies with WRONGPASS and returns false if that fails. */
+bool auth_login(Request *request, Slice user, Slice password);
 bool auth_refuses_hello(const Request *request);
 /* The user name with which nodes of a cluster log in to each other. The password is a secret that they all know. */
 #define AUTH_INTERNAL_USER "internal connection"
 void auth_append_secret(const Server *server, Text *out);
 
-/* connection.c */
 void reply_unknown_subcommand(Reply *reply, Slice name, Slice command);
 /* Replies that a known subcommand has invalid arguments (Redis: addReplySubcommandSyntaxError). */
 void reply_wrong_form(Request *request);
 void reply_cluster_disabled(Request *request);
 
-/* follower.c */
 /* Stops sending the replication stream to this client, if it receives it. */
 void follower_end(Server *server, Client *client);
 /* Applies a REPLCONF option. Returns false after an error reply. */
 bool follower_note(Request *request, Slice option, Slice value);
-/* Sends the new part of the stream to all followers. */
+/* Sends the new part of the replication stream to all clients that have sent SYNC or PSYNC. */
 void follower_serve(Server *server, NodeEnv *env);
 void follower_on_cron(Server *server, uint64_t now_ms, NodeEnv *env);
 
-/* monitor.c */
 void monitor_end(Server *server, Client *client); /* does nothing unless the client is in MONITOR */
 void monitor_show(const Request *request);
 
-/* notify.c */
 void notify_on_config(Server *server);
 
 /* Passes repl-diskless-load, rdb-key-save-delay and the settings of the RDB channel to sim/repl (copyload.c). */
 void copyload_on_config(Server *server);
-/* Publishes the keyspace notifications since the last call. */
+/* Publishes the keyspace notifications that have been queued since the last call. */
 void notify_publish(Server *server, NodeEnv *env);
 
-/* slotmove_cmd.c */
-bool slotmove_refuses_setslot(const Request *request); /* true after an error reply */
+/* Replies with an error and returns true for a CLUSTER SETSLOT during an atomic slot migration of Valkey. */
+bool slotmove_refuses_setslot(const Request *request);
 void debug_slotmigration(Request *request);
 
-/* slottask_cmd.c */
-bool slottask_refuses_setslot(const Request *request); /* true after an error reply */
+/* Replies with an error and returns true for a SETSLOT on a slot that Redis is migrating atomically or trimming. */
+bool slottask_refuses_setslot(const Request *request);
 void debug_failpoint(Request *request);
-/* slottrim_cmd.c */
 void debug_trim_method(Request *request);
 /* Sends CLUSTER SETSLOT to the replicas before the primary executes it, in versions that do so (setslot.c). Returns
  * true if the request has been answered or blocked. */
 bool setslot_goes_first(Request *request);
 
-/* digest.c */
 void debug_digest(Request *request);
 void debug_digest_value(Request *request);
 
-/* pubsub.c */
 void pubsub_info(const Server *server, Text *out);
 void pubsub_leave_all(Server *server, Client *client);
 /* Ends the slot's sharded subscriptions. */
@@ -371,18 +357,16 @@ void pubsub_check_slots(Server *server, NodeEnv *env);
 /* Propagates these arguments as a command. Server commands that write call this to replicate their effect. */
 void request_also(Request *request, const Slice *words, uint32_t count);
 
-/* multi.c */
 void multi_queue(Request *request);
-/* True after a queueing error or a change of a watched key. */
+/* Will EXEC abort the transaction? It does after an error while queuing, or after a change of a watched key. */
 bool multi_is_aborted(const Request *request);
 /* Makes the open transaction fail at EXEC (Redis: flagTransaction). */
 void multi_fail(Client *client);
-/* Does a queued command have one of these flags? */
+/* Does a command that the client has queued in MULTI have any of `flags`? */
 bool multi_has(const Client *client, uint32_t flags);
-/* Resumes an EXEC that was suspended because one of its scripts took more than one slice. */
+/* Resumes an EXEC that was suspended because one of its scripts ran too long to finish in one go. */
 void multi_go_on(Server *server, Client *client, NodeEnv *env);
 
-/* blocked.c */
 void blocked_on_keys(Request *request, Cmd *cmd);
 void blocked_by_pause(Request *request);
 /* Blocks a SETSLOT until `count` replicas have acknowledged the current offset. A timeout of 0 waits forever. */
@@ -397,8 +381,8 @@ bool blocked_end(Server *server, Client *client, bool error, NodeEnv *env);
 /* The node has a new primary: blocked clients get an error and are disconnected, or are redirected (§13.6). */
 void blocked_on_new_primary(Server *server, NodeEnv *env);
 
-/* backlog.c */
 void backlog_set(Server *server, Client *client, uint64_t bytes);
-void backlog_append_info(const Server *server, uint64_t now_ms, Text *out); /* for INFO clients */
+/* Appends the size of the largest recent output buffer to INFO clients. */
+void backlog_append_info(const Server *server, uint64_t now_ms, Text *out);
 
 #endif

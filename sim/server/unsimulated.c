@@ -1,4 +1,4 @@
-/* unsimulated.c -- see unsimulated.h. */
+/* unsimulated.c -- the error replies for commands and options that real servers have but the simulator lacks. */
 #include "sim/server/unsimulated.h"
 
 #include "sim/server/server_internal.h"
@@ -14,7 +14,7 @@ void unsimulated_command(Request *request)
 static const struct {
     CommandId command;
     Profile version;
-    uint32_t first; /* the first argument that can be an option */
+    uint32_t first; /* the index in argv of the first argument that can be an option */
     const char *words[OPTIONS_MAX];
 } options[] = {
     {COMMAND_BGSAVE, PROFILE_VALKEY_9_1, 1, {"cancel"}},
@@ -26,14 +26,14 @@ static const struct {
     {COMMAND_XTRIM, PROFILE_REDIS_8_6, 2, {"acked", "delref", "keepref"}},
 };
 
-/* Is the argument after `word` a value? A value may look like an option, or like the ID of XADD. */
+/* Is `word` an option followed by a value? The value is skipped, as it may look like an option or an entry ID. */
 static bool takes_value(Slice word)
 {
     return slice_is(word, "maxlen") || slice_is(word, "minid") || slice_is(word, "limit") ||
            slice_is(word, "~") || slice_is(word, "=") || slice_is(word, "frommember");
 }
 
-/* Do the options end before this argument? Keys, fields and values follow them. */
+/* Do the command's options end before argv[at]? The remaining arguments are keys, fields and values. */
 static bool ends_options(const Request *request, uint32_t at)
 {
     Slice word = request->argv[at];

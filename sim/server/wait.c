@@ -80,8 +80,8 @@ static bool read_timeout(const Request *request, Slice word, int64_t *timeout_ms
     return !problem;
 }
 
-/* Replies at once if the wait is satisfied, or inside a transaction or script; otherwise blocks the client. A script
- * uses the write offset of its caller. */
+/* Starts a WAIT or WAITAOF: replies at once if enough replicas have acknowledged, or inside a transaction or script;
+ * otherwise blocks the client. In a script, the relevant offset is that of the calling client's last write. */
 static void begin(Request *request, Wait wait, int64_t timeout_ms)
 {
     Server *server = request->server;

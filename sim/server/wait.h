@@ -10,7 +10,7 @@ void blocked_on_acks(Request *request, uint64_t offset, uint32_t count, uint64_t
 
 /* Whether a waiting client has its acknowledgements, or can never get them. */
 bool wait_is_over(const Server *server, const Client *client);
-/* Replies with what has been acknowledged so far. */
+/* Replies to a blocked WAIT or WAITAOF with the number of acknowledgements so far. */
 void wait_reply(const Server *server, Client *client);
 
 #endif

@@ -10,21 +10,21 @@
 
 /* The classes of notify-keyspace-events with their letters, in the order in which CONFIG GET prints them. */
 typedef enum EventClass {
-    EVENT_GENERIC = 1 << 0,    /* g */
-    EVENT_STRING = 1 << 1,     /* $ */
-    EVENT_LIST = 1 << 2,       /* l */
-    EVENT_SET = 1 << 3,        /* s */
-    EVENT_HASH = 1 << 4,       /* h */
-    EVENT_ZSET = 1 << 5,       /* z */
-    EVENT_EXPIRED = 1 << 6,    /* x */
-    EVENT_EVICTED = 1 << 7,    /* e */
-    EVENT_STREAM = 1 << 8,     /* t */
-    EVENT_MODULE = 1 << 9,     /* d */
-    EVENT_ALL = (1 << 10) - 1, /* A */
-    EVENT_NEW = 1 << 10,       /* n */
-    EVENT_BY_KEY = 1 << 11,    /* K: __keyspace@ */
-    EVENT_BY_NAME = 1 << 12,   /* E: __keyevent@ */
-    EVENT_MISS = 1 << 13       /* m */
+    EVENT_GENERIC = 1 << 0,    /* letter g of notify-keyspace-events */
+    EVENT_STRING = 1 << 1,     /* letter $ of notify-keyspace-events */
+    EVENT_LIST = 1 << 2,       /* letter l of notify-keyspace-events */
+    EVENT_SET = 1 << 3,        /* letter s of notify-keyspace-events */
+    EVENT_HASH = 1 << 4,       /* letter h of notify-keyspace-events */
+    EVENT_ZSET = 1 << 5,       /* letter z of notify-keyspace-events */
+    EVENT_EXPIRED = 1 << 6,    /* letter x of notify-keyspace-events */
+    EVENT_EVICTED = 1 << 7,    /* letter e of notify-keyspace-events */
+    EVENT_STREAM = 1 << 8,     /* letter t of notify-keyspace-events */
+    EVENT_MODULE = 1 << 9,     /* letter d of notify-keyspace-events */
+    EVENT_ALL = (1 << 10) - 1, /* letter A of notify-keyspace-events */
+    EVENT_NEW = 1 << 10,       /* letter n of notify-keyspace-events */
+    EVENT_BY_KEY = 1 << 11,    /* letter K: publish on the __keyspace@ channels */
+    EVENT_BY_NAME = 1 << 12,   /* letter E: publish on the __keyevent@ channels */
+    EVENT_MISS = 1 << 13       /* letter m of notify-keyspace-events */
 } EventClass;
 
 typedef struct KeyEvent {
@@ -38,7 +38,7 @@ typedef struct KeyEvents {
     ARRAY_OF(KeyEvent) told;
 } KeyEvents;
 
-uint32_t events_read(Slice letters); /* ignores unknown letters */
+uint32_t events_read(Slice letters); /* parses notify-keyspace-events; ignores unknown letters */
 void events_append_letters(uint32_t wanted, Text *out);
 EventClass events_class_of(ValueType type);
 /* With EVENT_ONCE, a command emits one event for a key, however many of its elements it changes. */

@@ -24,7 +24,7 @@ typedef struct EvictionPool {
 
 typedef struct EvictionRound {
     const NodeConfig *cfg;
-    Keyspace *keys; /* database 0 */
+    Keyspace *keys; /* database 0, through which the other databases are reached */
     uint64_t now_ms;
     Rng *rng;
     Mem *mem;
@@ -40,7 +40,7 @@ void eviction_note_use(Key *key, const NodeConfig *cfg, uint64_t now_ms, Rng *rn
 uint64_t eviction_idle_s(const Key *key, uint64_t now_ms);
 uint8_t eviction_frequency(const Key *key, const NodeConfig *cfg, uint64_t now_ms);
 bool eviction_counts_use(const NodeConfig *cfg); /* is the policy an LFU policy? */
-/* Is the policy an LRM policy, under which only a write resets a key's idle time? `cfg` may be NULL. */
+/* Is the policy LRM (least recently modified), under which only writes reset a key's idle time? `cfg` may be NULL. */
 bool eviction_ignores_reads(const NodeConfig *cfg);
 bool eviction_is_volatile(const NodeConfig *cfg); /* only keys with a TTL are evicted */
 

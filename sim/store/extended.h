@@ -7,7 +7,7 @@
 #include "sim/base/slice.h"
 #include "sim/base/text/text.h"
 
-/* mantissa * 2^exponent; the highest bit of the mantissa is set, unless it is 0. */
+/* The number mantissa * 2^exponent. The highest bit of the mantissa is set, unless the number is 0. */
 typedef struct Extended {
     bool negative;
     uint64_t mantissa;
@@ -18,7 +18,7 @@ typedef struct Extended {
 #define EXTENDED_POWERS 320 /* the largest power of ten in an exponent or a result */
 
 /* Parses a number such as "-12.5e3", like strtold but without hexadecimal, infinities and NaN. Returns false if the
- * text is invalid or exceeds the limits above. */
+ * text is invalid, or has more than EXTENDED_DIGITS digits or a power of ten beyond EXTENDED_POWERS. */
 bool extended_read(Slice text, Extended *value);
 Extended extended_add(Extended a, Extended b);
 /* Appends the value with 17 decimal places, without trailing zeros (Redis: ld2string with LD_STR_HUMAN). */

@@ -1,4 +1,4 @@
-/* footprint.c -- see footprint.h. */
+/* footprint.c -- estimates of the memory that keys and values would take in a real server. */
 #include "sim/store/footprint.h"
 
 #include "sim/base/assert.h"
@@ -12,26 +12,26 @@
 
 #define OBJECT_SIZE         16
 #define EXPIRY_SIZE         8
-#define EMBEDDED_ENTRY_MAX  128 /* a field and its value share one block up to this size */
+#define EMBEDDED_ENTRY_MAX  128 /* the most bytes of a hash field and value in one allocation */
 #define QUICKLIST_SIZE      48
 #define QUICKLIST_NODE_SIZE 40
 #define INTSET_HEADER       8
-#define PACKED_TIME_SIZE    10 /* an expiry in a listpack; "never" takes 2 bytes */
-#define PACKED_SCORE_SIZE   3  /* an average: 2 for a small integer, up to 26 for a fraction */
+#define PACKED_TIME_SIZE    10 /* bytes of a field's expiry in a listpack; 2 if it has none */
+#define PACKED_SCORE_SIZE   3  /* the mean bytes of a score in a listpack (range: 2 to 26) */
 #define STREAM_SIZE         180
-#define STREAM_NODE_SIZE    60 /* a stream node's share of the radix tree */
+#define STREAM_NODE_SIZE    60 /* radix tree bytes for each listpack of a stream */
 
 /* The memory overheads of one server version, in bytes. */
 typedef struct Layout {
-    uint32_t key;  /* a key's share of the table of keys; counted again if it has an expiry */
-    uint32_t slot; /* the table of a slot with keys; Redis also has statistics for each slot */
-    uint32_t slot_expiry; /* the table of expiries of a slot */
-    uint32_t table;       /* a hash table without its buckets */
-    uint32_t chain;       /* the overhead per element for hash collisions */
-    uint32_t member;      /* a skiplist node, without its member string */
-    uint32_t skiplist;    /* the header of a skiplist */
-    uint32_t time, timer; /* a field's expiry: inside the field's block, and in the index by time */
-    uint32_t timers;      /* the fixed size of a hash's index by expiry time */
+    uint32_t key;  /* bytes per key in the table of keys, and again in the table of expiries */
+    uint32_t slot; /* bytes per non-empty slot, for its table of keys and (Redis) its statistics */
+    uint32_t slot_expiry; /* bytes of one slot's table of expiry times */
+    uint32_t table;       /* bytes of a hash table without its buckets */
+    uint32_t chain;       /* bytes per element of a hash table for handling collisions */
+    uint32_t member;      /* bytes of a skiplist node, without its member string */
+    uint32_t skiplist;    /* bytes of the header of a skiplist */
+    uint32_t time, timer; /* bytes of a hash field's expiry: in the field, and in an index */
+    uint32_t timers;      /* the fixed bytes of a hash's index of field expiry times */
 } Layout;
 
 static const Layout layouts[PROFILE_COUNT] = {
@@ -39,8 +39,8 @@ static const Layout layouts[PROFILE_COUNT] = {
     [PROFILE_VALKEY_9_1] = {16, 150, 150, 96, 2, 41, 560, 8, 10, 40},
 };
 
-/* How blocks are counted. MEMORY USAGE of Redis leaves out the rounding of most blocks, and assumes an entry of
- * 24 bytes for every element of a table. */
+/* How allocations are measured. With is_nominal, as in Redis's MEMORY USAGE, most are not rounded up to a size class of
+ * jemalloc, and every element of a hash table is assumed to have an entry of 24 bytes. */
 typedef struct Meter {
     const Layout *layout;
     bool is_valkey, is_nominal;
@@ -114,7 +114,7 @@ static uint64_t set_size(const Meter *meter, const Value *value)
     return table_size(meter, count) + count * sds_block(meter, average(dict_bytes(set), count));
 }
 
-/* Returns the size of a field with its value. `time` is the bytes that the block reserves for an expiry. */
+/* Returns the bytes of a hash field and its value, given their lengths. `time` is the bytes reserved for an expiry. */
 static uint64_t hash_entry_size(const Meter *meter, uint64_t field, uint64_t value, uint64_t time)
 {
     uint64_t embedded = time + sds_size(field) + value + 4;
@@ -151,7 +151,7 @@ static uint64_t zset_size(const Meter *meter, const Value *value)
     return meter->layout->skiplist + table_size(meter, count) + count * node;
 }
 
-/* The last node of a stream counts at its full size, because it is preallocated. */
+/* Returns the bytes of a stream. Its last listpack counts at the maximum size, because it is preallocated. */
 static uint64_t stream_size(const Meter *meter, const Stream *stream)
 {
     uint64_t nodes = xstream_nodes(stream), bytes = xstream_bytes(stream);

@@ -9,7 +9,7 @@
 
 #include "sim/store/keyspace.h"
 
-/* What the key adds to used_memory, apart from footprint_of_tables. */
+/* Returns the bytes that the key adds to used_memory, without its expiry time and the per-slot tables. */
 uint64_t footprint_of_key(const Key *key);
 
 typedef struct TableUse {
@@ -20,7 +20,7 @@ typedef struct TableUse {
 uint64_t footprint_of_tables(Profile version, TableUse use);
 
 uint64_t footprint_reported(const Key *key); /* the result of MEMORY USAGE */
-/* OBJECT ENCODING. In the newer versions, whether a string is embedded depends on its key. */
+/* Returns the reply to OBJECT ENCODING. After Redis 7.0, whether a string is "embstr" also depends on its key. */
 const char *footprint_encoding(const Key *key);
 
 #endif

@@ -1,9 +1,9 @@
-/* grisu.c -- see grisu.h. */
+/* grisu.c -- the algorithm Grisu2, which converts a double to decimal digits. */
 #include "sim/store/grisu.h"
 
 #include <string.h>
 
-/* significand * 2^exponent */
+/* The floating-point number significand * 2^exponent. */
 typedef struct Binary {
     uint64_t significand;
     int exponent;
@@ -45,7 +45,7 @@ static const Binary powers[POWER_COUNT] = {
     {0xbf21e44003acdd2du, 933},   {0x8e679c2f5e44ff8fu, 960},   {0xd433179d9c8cb841u, 986},
     {0x9e19db92b4e31ba9u, 1013},  {0xeb96bf6ebadf77d9u, 1039},  {0xaf87023b9bf0ee6bu, 1066}};
 
-/* With an exponent in this range, the integer part of a number fits into 32 bits. */
+/* With a binary exponent in EXPONENT_MIN..EXPONENT_MAX, the integer part of a 64-bit significand fits into 32 bits. */
 #define EXPONENT_MIN (-60)
 #define EXPONENT_MAX (-32)
 
@@ -89,11 +89,11 @@ static int find_power(int exponent)
     return index;
 }
 
-/* Distances from the upper boundary of the numbers that read back as the value. */
+/* The numbers that parse back to the double being printed form an interval. These are distances from its upper end. */
 typedef struct Distances {
-    uint64_t digits; /* to the digits generated so far */
+    uint64_t digits; /* from the rounding interval's upper end to the digits generated so far */
     uint64_t value;
-    uint64_t lower; /* to the lower boundary */
+    uint64_t lower; /* from the upper to the lower end of the double's rounding interval */
 } Distances;
 
 /* Decrements the last digit, whose weight is `unit`, as long as that brings the digits closer to the exact value. */
@@ -111,8 +111,8 @@ static void add_digit(Decimal *out, uint64_t digit)
     if (digit > 0 || out->count > 0) out->digits[out->count++] = (char)('0' + digit);
 }
 
-/* Generates digits of the upper boundary until they denote a number above the lower one. to.digits starts as the
- * boundary itself, a fixed-point number with `shift` fractional bits. */
+/* Generates decimal digits of the upper end of the double's rounding interval, until they denote a number within the
+ * interval. to.digits starts as that upper end, a fixed-point number with `shift` fractional bits. */
 static void generate(Decimal *out, Distances to, int shift)
 {
     uint64_t one = UINT64_C(1) << shift, divisor = 1000000000;
@@ -138,7 +138,7 @@ Decimal grisu_digits(double value)
 {
     Binary exact = decompose(value);
     Binary upper = normalize((Binary){2 * exact.significand + 1, exact.exponent - 1});
-    /* Doubles are denser below a power of two. */
+    /* At a power of two, the next lower double is half as far away as the next higher one. */
     int steps = exact.significand == HIDDEN_BIT ? 2 : 1;
     uint64_t lower = ((exact.significand << steps) - 1)
                      << (exact.exponent - steps - upper.exponent);

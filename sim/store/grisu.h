@@ -8,7 +8,7 @@
 
 #include <stdint.h>
 
-/* digits * 10^exponent */
+/* The decimal number digits * 10^exponent. */
 typedef struct Decimal {
     char digits[24]; /* terminated by NUL */
     int count, exponent;

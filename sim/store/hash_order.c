@@ -1,11 +1,11 @@
-/* hash_order.c -- a chained hash table of borrowed names; see hash_order.h. */
+/* hash_order.c -- a chained hash table of key or field names, which reproduces the iteration order of a real server. */
 #include "sim/store/hash_order.h"
 
 #include "sim/base/assert.h"
 #include "sim/base/hash/hash.h"
 
 #define REDIS_BUCKETS_MIN  4
-#define VALKEY_BUCKET_SIZE 7 /* entries in one cache line; Redis has a bucket for each entry */
+#define VALKEY_BUCKET_SIZE 7 /* entries per hash bucket in Valkey; Redis has one per bucket */
 #define SHRINK_RATIO       8 /* a table shrinks when less than 1/SHRINK_RATIO of its capacity is used */
 #define BUCKETS_PER_NAME   10
 

@@ -15,23 +15,23 @@
 
 typedef struct HashOrder HashOrder;
 
-/* An empty index with room for `count` names, with the seed and the bucket size that `limits` gives. */
+/* Creates an empty index for `count` names, with the hash seed and bucket size of the server in `limits`. */
 HashOrder *hashorder_create(const ValueLimits *limits, uint32_t count, Mem *mem);
 void hashorder_destroy(HashOrder *order); /* NULL is allowed */
 
-/* The bytes of the name are borrowed until it is removed. */
+/* Adds a name without copying it, so its bytes must stay valid until it is removed. */
 void hashorder_add(HashOrder *order, Slice name);
 void hashorder_remove(HashOrder *order, Slice name);
 
 /* The result of one call of a scan, which may cover several tables. */
 typedef struct ScanBatch {
     Slices names;
-    Mem *mem;         /* of `names`, which the caller frees */
+    Mem *mem;         /* the allocator of the array `names`, which the caller frees */
     uint64_t count;   /* the batch is full after this many names, or ten times as many buckets */
     uint64_t buckets; /* the number of buckets visited so far */
 } ScanBatch;
 
-#define SCAN_ALL UINT64_MAX /* a ScanBatch.count without a limit */
+#define SCAN_ALL UINT64_MAX /* as the COUNT of a scan: return all names in one batch */
 
 bool scanbatch_is_full(const ScanBatch *batch);
 /* Appends whole buckets, from `cursor` on, until the batch is full. Returns the next cursor, or 0 at the end. */

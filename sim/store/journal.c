@@ -1,4 +1,4 @@
-/* journal.c -- see journal.h. */
+/* journal.c -- collects the changes of the keys that figures show, for the trace. */
 #include "sim/store/journal.h"
 
 #include "sim/base/keyslot.h"

@@ -10,22 +10,22 @@
 #include "sim/store/keyspace.h"
 #include "sim/trace/enums.h"
 
-#define WATCHED_KEYS_MAX   64 /* the most keys watched by name; as many more may be watched by slot */
-#define JOURNAL_VALUE_SIZE 40 /* a longer string is summarised */
+#define WATCHED_KEYS_MAX   64 /* figures can watch this many keys by name, and as many by slot */
+#define JOURNAL_VALUE_SIZE 40 /* of a longer string value, only the size is recorded */
 
 typedef struct WatchedKey {
     Blob name;
     uint16_t slot;
-    /* The hosts of the key's last import, until the source deletes it; else HOST_NONE. */
+    /* The hosts between which the key last migrated, until the source deletes its copy; otherwise HOST_NONE. */
     HostId source, target;
 } WatchedKey;
 
-/* The watched keys, shared by all keyspaces of a run. Keys are never removed. */
+/* The keys whose changes the trace records for figures. All keyspaces of a run share the list; it never shrinks. */
 typedef struct WatchedKeys {
     Mem *mem;
     ARRAY_OF(WatchedKey) keys;
     uint32_t named_count;
-    /* The keys of these slots become watched when they change. */
+    /* A bit set of slots. When a key in one of them changes, it joins the keys whose changes are recorded. */
     uint64_t slots[BITSET_WORDS(SLOT_COUNT)];
 } WatchedKeys;
 
@@ -39,20 +39,20 @@ typedef struct JournalEntry {
 } JournalEntry;
 
 struct Journal {
-    WatchedKeys *watched; /* if NULL, nothing is collected */
+    WatchedKeys *watched; /* the keys whose changes are collected; if NULL, none are */
     ARRAY_OF(JournalEntry) entries;
-    uint32_t committed; /* the entries before this index are closed */
+    uint32_t committed; /* the entries before this index have their final value and cause */
 };
 
-int watched_keys_find(const WatchedKeys *watched, Slice name); /* its index, or -1 */
-/* Watches a key that is not watched yet; the caller has checked the limit. */
+int watched_keys_find(const WatchedKeys *watched, Slice name); /* the key's list index, or -1 */
+/* Adds a new key to those whose changes are recorded. The caller has checked WATCHED_KEYS_MAX. */
 void watched_keys_add(WatchedKeys *watched, Slice name);
-/* Returns the index of a watched key, or -1. A new key is added if its slot is watched and there is room. */
+/* Returns the key's index in `watched`, or -1. First adds the key if its whole slot is watched and there is room. */
 int watched_keys_admit(WatchedKeys *watched, const Key *key);
 
-/* Call when a key has changed or is about to be removed. Returns its open entry, or NULL if it is not watched. */
+/* Call when a key has changed or is about to be removed. Returns its uncommitted entry; NULL if no figure shows it. */
 JournalEntry *journal_open(Journal *journal, const Key *key);
-/* Closes the open entries with this cause. */
+/* Completes the uncommitted entries with the current values of their keys, and with `change` and `client` as cause. */
 void journal_commit(Keyspace *keyspace, KeyChange change, uint32_t client);
 
 #endif

@@ -1,4 +1,4 @@
-/* keyscan.c -- see keyscan.h. Valkey: kvstoreScan(). */
+/* keyscan.c -- iterates over the keys for SCAN and KEYS, like Valkey's kvstoreScan(). */
 #include "sim/store/keyscan.h"
 
 #include "sim/base/keyslot.h"

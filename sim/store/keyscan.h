@@ -17,8 +17,8 @@ typedef struct SlotSpan {
 /* The slots in which a glob pattern can match keys. */
 SlotSpan keyscan_slots_of(Slice pattern);
 
-/* Appends the names of keys, expired ones included, until the batch is full, and counts the work. Returns the next
- * cursor, or 0 at the end. Only a server with a table for each slot confines itself to `slots`. */
+/* Appends the names of keys, expired ones included, until the batch is full, and charges the CPU time. Returns the next
+ * cursor, or 0 at the end. Only a server with a hash table for each slot confines itself to `slots`. */
 uint64_t keyscan(Keyspace *keys, uint64_t cursor, SlotSpan slots, ScanBatch *batch);
 
 #endif

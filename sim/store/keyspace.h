@@ -24,13 +24,13 @@ typedef struct Key {
     Value value;
     uint64_t expire_ms;  /* 0 if the key does not expire */
     uint64_t touched_ms; /* last access, for OBJECT IDLETIME */
-    uint64_t memory;     /* the key's share of keyspace_memory */
+    uint64_t memory;     /* the estimated bytes that the key would take in a real server */
     uint32_t used_min;   /* the minute of the last access counted for LFU (eviction.h); 0 if none */
     /* 1 + the key's index in the list of hashes with expiring fields; 0 if it is not in that list. */
     uint32_t expiring_rank;
     struct Key *slot_prev, *slot_next; /* the list of the slot's keys, oldest first */
     struct Key *table_next;            /* the next key in the same hash bucket */
-    uint32_t table_hash;               /* the low half of key_hash */
+    uint32_t table_hash;               /* the low 32 bits of the hash of the key's name */
     uint32_t size;                     /* the length of `name` */
     uint16_t slot;
     uint8_t frequency;
@@ -39,23 +39,24 @@ typedef struct Key {
 
 uint64_t key_hash(const Key *key); /* the hash of the key's name */
 
-typedef struct Keyspace Keyspace; /* opaque; sim/store/keyspace.c */
+typedef struct Keyspace Keyspace; /* one database of a server; opaque */
 
 Keyspace *keyspace_create(Mem *mem);
 void keyspace_destroy(Keyspace *keyspace); /* NULL is allowed */
 
-/* The following functions accept any database of the server. */
+/* The functions down to keyspace_clear_all act on the whole server, and accept any of its databases. */
 void keyspace_set_database_count(Keyspace *keyspace, uint32_t count); /* the initial count is 1 */
 uint32_t keyspace_database_count(const Keyspace *keyspace);
-Keyspace *keyspace_database(Keyspace *keyspace, uint32_t number); /* created at its first use */
-/* NULL if the database was never used. */
+/* Returns the database with this number, and creates it on first use. */
+Keyspace *keyspace_database(Keyspace *keyspace, uint32_t number);
+/* Returns the database with this number, or NULL if it was never used. */
 Keyspace *keyspace_find_database(const Keyspace *keyspace, uint32_t number);
 uint32_t keyspace_total_count(const Keyspace *keyspace); /* keys in all databases */
 /* Keys with an expiry, in all databases. */
 uint32_t keyspace_total_expires(const Keyspace *keyspace);
 void keyspace_clear_all(Keyspace *keyspace);
 
-/* A hash of the name and the database. */
+/* Returns a hash of the key's name and database number, which identifies the key on every server. */
 uint64_t keyspace_key_id(const Keyspace *keyspace, const Key *key);
 uint32_t keyspace_number(const Keyspace *keyspace);
 /* The used database with the next higher number; NULL after the last. */
@@ -74,15 +75,15 @@ void keyspace_prefetch_several(const Keyspace *keyspace, const Slice *names, uin
 /* Creates a key without a value (VALUE_NONE), which the caller fills in. The name must not exist yet. */
 Key *keyspace_add(Keyspace *keyspace, Slice name);
 void keyspace_remove(Keyspace *keyspace, Key *key); /* also frees the value */
-/* Like keyspace_remove, when the cause is not the running command but `change`, such as expiry. */
+/* Removes a key for a reason other than the running command, such as expiry. `change` is the reason to record. */
 void keyspace_remove_as(Keyspace *keyspace, Key *key, KeyChange change);
-typedef struct Journal Journal; /* journal.h */
+typedef struct Journal Journal; /* the recorded changes of the keys that figures show */
 Journal *keyspace_journal(Keyspace *keyspace);
 /* Identifies the set of writes that a copy of the data contains (provenance.h); 0 is the empty set. */
 typedef uint64_t Lineage;
 typedef ARRAY_OF(Lineage) Lineages;
 typedef struct Provenance Provenance;
-/* Where the data and its current change come from; shared by all databases. */
+/* Which writes the server's data contains, and which command is changing it now; for tracing lost writes. */
 typedef struct DataOrigin {
     Lineage lineage;
     Provenance *provenance; /* NULL if writes are not recorded */
@@ -90,17 +91,18 @@ typedef struct DataOrigin {
     HostId host;
     /* Cluster mode is off, so keys of the same name on other servers are unrelated. */
     bool is_alone;
-    bool is_recording; /* a client's write command is running, and its changes are being recorded */
-    bool skips_new_keys;    /* record the command only for keys that already have recorded writes */
-    bool drops_on_request;  /* keys that the command drops count as deleted by its client */
-    Tombstones *tombstones; /* shared by the whole run; may be NULL */
+    bool is_recording; /* the running client command's changes are recorded to trace lost writes */
+    bool skips_new_keys; /* do not record this command's changes to keys without recorded writes */
+    /* Keys that this command drops with their slot count as client deletions. */
+    bool drops_on_request;
+    Tombstones *tombstones; /* the keys that were deleted anywhere in the run; may be NULL */
     /* A client's write command is running, whether or not writes are recorded. */
     bool is_client_write;
-    /* The command moves an existing key here, so it does not count as creating one. */
+    /* The running command is a RESTORE, so the key that it adds counts as moved here, not as newly created. */
     bool is_restore;
 } DataOrigin;
 DataOrigin *keyspace_origin(Keyspace *keyspace);
-/* Call after changing a key's value or expiry: invalidates watches, and updates the memory count. */
+/* Call after changing a key's value or expiry: makes a WATCH on the key fail, and updates the memory count. */
 void keyspace_touch(Keyspace *keyspace, Key *key);
 /* Sets the encoding limits for all values that change from now on. */
 void keyspace_set_limits(Keyspace *keyspace, const ValueLimits *limits);
@@ -113,30 +115,32 @@ void keyspace_clear(Keyspace *keyspace);
 bool keyspace_free_aside(Keyspace *keyspace, bool on);
 uint64_t keyspace_freed_aside(const Keyspace *keyspace); /* the number of values freed lazily */
 void keyspace_reset_freed_aside(Keyspace *keyspace);
-void keyspace_free_value(Keyspace *keyspace, Value *value); /* frees a value taken from a key */
-Work *keyspace_work(Keyspace *keyspace); /* the counters of work.h, to which commands add */
+/* Frees a value that was taken from a key, and charges the CPU time unless the value is freed lazily. */
+void keyspace_free_value(Keyspace *keyspace, Value *value);
+Work *keyspace_work(Keyspace *keyspace); /* the counters that decide a command's CPU time */
 /* The keys that have changed since the list was last emptied. It is kept only on request, for CLIENT TRACKING. */
 typedef struct KeyChanges {
     bool flushed; /* all keys were deleted; `names` has the changes after that */
     ARRAY_OF(Blob) names;
 } KeyChanges;
 void keyspace_want_changes(Keyspace *keyspace, bool wanted);
-KeyChanges *keyspace_changes(Keyspace *keyspace); /* the caller empties the list */
+/* Returns the keys that have changed, for CLIENT TRACKING. The caller empties the list. */
+KeyChanges *keyspace_changes(Keyspace *keyspace);
 /* Queues a keyspace notification for the key `name`. */
 void keyspace_tell(Keyspace *keyspace, EventClass class, const char *event, Slice name);
 KeyEvents *keyspace_events(Keyspace *keyspace); /* the notifications that are not published yet */
 /* The cost and the count of fork() calls. A fork stops the process for a time that grows with its memory. */
 typedef struct Forks {
     SimSpan mib;      /* the time that a fork takes per MiB of data */
-    SimSpan mib_work; /* `mib` converted to a core of normal speed */
+    SimSpan mib_work; /* the fork time per MiB, scaled to a CPU core of normal speed */
     SimSpan latest;
     uint64_t count;
 } Forks;
-/* The default time per MiB: 10 ms per GB (docs/reference/fidelity.md). */
+/* The default time that fork() takes per MiB of data, in ns; about 10 ms per GB (docs/reference/fidelity.md). */
 #define FORK_MIB ((SimSpan)10000)
 Forks *keyspace_forks(Keyspace *keyspace);
 void keyspace_work_fork(Keyspace *keyspace, uint64_t data);
-void keyspace_drop_slot(Keyspace *keyspace, uint16_t slot); /* in all databases */
+void keyspace_drop_slot(Keyspace *keyspace, uint16_t slot); /* deletes its keys in all databases */
 
 /* Sets the slots whose keys are hidden from clients, such as slots that another node still owns. DBSIZE, KEYS, SCAN and
  * RANDOMKEY skip them. All other slots become visible. */
@@ -145,19 +149,19 @@ bool keyspace_is_hidden(const Keyspace *keyspace, uint32_t slot);
 /* Sets the slots whose keys await deletion, which snapshots omit. The set is borrowed, and may be NULL. */
 void keyspace_set_trimmed(Keyspace *keyspace, const uint64_t *slots);
 const uint64_t *keyspace_trimmed(const Keyspace *keyspace);
-/* Returns the number of keys, in all databases, in the slots given to keyspace_set_trimmed. */
+/* Returns the number of keys, in all databases, that await deletion after an atomic slot migration. */
 uint32_t keyspace_trimmed_count(const Keyspace *keyspace);
-/* Returns the number of keys that are not hidden, and sets *expires to how many of them have an expiry. */
+/* Returns the number of keys that clients can see, and sets *expires to how many of them have an expiry. */
 uint32_t keyspace_seen_count(const Keyspace *keyspace, uint32_t *expires);
 
 uint32_t keyspace_count(const Keyspace *keyspace);
 uint32_t keyspace_expires_count(const Keyspace *keyspace); /* keys with an expiry */
-/* Returns an array with the number of keys in each slot, summed over all databases; for NodeFacts. */
+/* Returns an array with the number of keys in each slot, summed over all databases. */
 const uint32_t *keyspace_slot_counts(const Keyspace *keyspace);
 uint32_t keyspace_count_of_slot(const Keyspace *keyspace, uint16_t slot); /* in this database */
 /* Returns the oldest key of the slot, or NULL. Follow slot_next for the others. */
 Key *keyspace_first_of_slot(const Keyspace *keyspace, uint16_t slot);
-Key *keyspace_last_of_slot(const Keyspace *keyspace, uint16_t slot); /* continue with slot_prev */
+Key *keyspace_last_of_slot(const Keyspace *keyspace, uint16_t slot); /* its newest key, or NULL */
 /* These expose the hash table of keys: the number of buckets ("places"; a power of two, or 0), and the first key of a
  * bucket. Follow table_next for the other keys. */
 uint32_t keyspace_places(const Keyspace *keyspace);
@@ -170,17 +174,17 @@ uint32_t *keyspace_expiry_place(Keyspace *keyspace);
 const HashOrder *keyspace_order(Keyspace *keyspace, uint32_t slot);
 /* Iterates over all keys, slot by slot. Pass NULL to get the first key; returns NULL after the last. */
 Key *keyspace_next(const Keyspace *keyspace, const Key *key);
-/* A read-only loop over keyspace_next may call keyspace_prefetch_walk for each key. Zero the KeysAhead first. */
+/* How many slots ahead keyspace_prefetch_walk reads, in a read-only loop over all keys. Zero its KeysAhead first. */
 #define KEYS_AHEAD 8
 typedef struct KeysAhead {
     const Key *cursors[KEYS_AHEAD];
     uint32_t turn;
 } KeysAhead;
 void keyspace_prefetch_walk(const Keyspace *keyspace, const Key *key, KeysAhead *ahead);
-/* These index the hashes with expiring fields; keyspace_touch updates the list. Removal moves the last into the gap. */
+/* These give access to the list of hashes with expiring fields. When a hash leaves it, the last one takes its index. */
 uint32_t keyspace_expiring_hash_count(const Keyspace *keyspace);
 Key *keyspace_expiring_hash(const Keyspace *keyspace, uint32_t index);
-typedef struct FieldExpiry { /* the state of field expiry, shared by all databases */
+typedef struct FieldExpiry { /* the state of the expiry of hash fields, shared by all databases */
     uint32_t hash_count;
     uint64_t due_ms;                    /* no field expires before this time */
     uint64_t expired, expired_by_cycle; /* counts of expired fields, for INFO */

@@ -15,13 +15,13 @@ bool number_is_infinite(Slice text); /* "inf", "-infinity" and so on, ignoring c
 
 /* Parses a score such as "1.5", "-inf", "+inf", "inf" or "3e5". Returns false for anything else, including NaN. */
 bool number_read_double(Slice text, double *value);
-/* Like number_read_double, for a command argument: Valkey rejects hexadecimal numbers. */
+/* Parses a floating-point argument of a command. Returns false if it is invalid, as hexadecimal is for Valkey. */
 bool number_read_argument(Slice text, double *value, const Rules *rules);
 /* Appends a double as redis-server 7.0 does (addReplyDouble): with "%.17g", so 1.1 becomes 1.1000000000000001. */
 void number_append_double(Text *out, double value);
 /* Appends a double as versions after Redis 7.0 do (d2string): with the fewest digits, so 1.1 stays 1.1. */
 void number_append_shortest(Text *out, double value);
-/* Like number_append_shortest, but without the special case for integers, so 1e15 becomes 1e+15 (fpconv_dtoa). */
+/* Appends a double with the fewest digits, like fpconv_dtoa: even an integer may get an exponent, as in 1e+15. */
 void number_append_grisu(Text *out, double value);
 /* Appends a score in the format that a server with these rules uses in replies. */
 void number_append_score(Text *out, double value, const Rules *rules);

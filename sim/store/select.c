@@ -1,4 +1,4 @@
-/* select.c -- see select.h. */
+/* select.c -- inserts SELECT into propagated commands, and removes it where it is redundant. */
 #include "sim/store/select.h"
 
 #include "sim/base/assert.h"

@@ -10,11 +10,10 @@
 #include "sim/base/resp/resp.h"
 #include "sim/store/keyspace.h"
 
-#define SELECT_NONE UINT32_MAX /* the stream has not selected a database yet */
+#define SELECT_NONE UINT32_MAX /* the replication stream has not selected a database yet */
 
 void select_append(Text *stream, uint32_t database); /* appends "SELECT <database>" */
-/* Call these before and after appending commands for the database of `keys`. They append nothing
- * for database 0. */
+/* Call these before and after appending commands for the database `keys`, to SELECT it and then database 0 again. */
 void select_enter(Text *stream, const Keyspace *keys);
 void select_leave(Text *stream, const Keyspace *keys);
 /* Whether the words of a propagated command are a SELECT; if so, sets *database. */

@@ -21,10 +21,10 @@ typedef enum ValueType {
     VALUE_STREAM
 } ValueType;
 
-typedef struct Dict Dict;     /* dict.h: bytes -> bytes in the order of insertion */
-typedef struct List List;     /* list.h: bytes at both ends and by index */
-typedef struct Zset Zset;     /* zset.h: members by score */
-typedef struct Stream Stream; /* xstream.h: entries by ID */
+typedef struct Dict Dict;     /* the contents of a hash or set (dict.h) */
+typedef struct List List;     /* the contents of a list (list.h) */
+typedef struct Zset Zset;     /* the contents of a sorted set (zset.h) */
+typedef struct Stream Stream; /* the contents of a stream (xstream.h) */
 
 typedef struct Blob { /* a byte string that owns its memory, unlike a Slice */
     char *chars;
@@ -45,21 +45,21 @@ typedef struct ListLimit { /* the maximum size of one listpack in a list */
 /* The limits up to which a value keeps its compact encoding, from hash-max-listpack-entries and similar directives. */
 typedef struct ValueLimits {
     uint64_t hash_entries, hash_value, zset_entries, zset_value, set_entries;
-    uint64_t set_packed_entries, set_packed_value; /* set-max-listpack-* */
+    uint64_t set_packed_entries, set_packed_value; /* set-max-listpack-entries and -value */
     Profile version;    /* the server version whose encodings and memory layout apply */
     bool is_cluster;    /* in cluster mode, versions after Redis 7.0 have a table for each slot */
     uint64_t hash_seed; /* the hash seed of this process (hash_order.h) */
-    ListLimit list;     /* all zero means the default */
+    ListLimit list;     /* from list-max-listpack-size; all zero means the default */
 } ValueLimits;
 
 typedef struct Value {
     ValueType type;
-    StringForm form;           /* used only by strings */
-    const ValueLimits *limits; /* the keyspace's limits; NULL means the defaults */
+    StringForm form;           /* how a string was produced, which decides its OBJECT ENCODING */
+    const ValueLimits *limits; /* the size limits of compact encodings; NULL means the defaults */
     union {
         Blob string;
         List *list;
-        Dict *set; /* the Dict's values are empty */
+        Dict *set; /* the members are the Dict's fields; its values are empty */
         Dict *hash;
         Zset *zset;
         Stream *stream;
@@ -77,13 +77,13 @@ Value value_create(Mem *mem, ValueType type); /* an empty value; `type` must not
 uint32_t value_count(const Value *value);     /* the number of elements; 1 for a string */
 /* Removes a member from a set or sorted set, or a field from a hash. Returns false if it does not exist. */
 bool value_remove(Mem *mem, Value *value, Slice member);
-void value_free(Mem *mem, Value *value); /* becomes VALUE_NONE */
+void value_free(Mem *mem, Value *value); /* leaves the value with the type VALUE_NONE */
 Value value_copy(Mem *mem, const Value *value);
 bool value_equal(const Value *a, const Value *b); /* ignores the order in sets and hashes */
-const char *value_type_word(ValueType type);      /* "string", "list", ...; "none" */
+const char *value_type_word(ValueType type); /* the reply to TYPE, such as "string" or "none" */
 /* Returns the approximate size of the value's contents, in memory and in an RDB file (docs/reference/fidelity.md). */
 uint64_t value_bytes(const Value *value);
-/* Returns value_bytes plus the memory overhead of each element. */
+/* Returns the approximate bytes of the value's contents, plus the memory overhead of each element. */
 uint64_t value_memory(const Value *value);
 /* Returns the OBJECT ENCODING in the server's version. Simplified: changed limits also apply to existing values. */
 const char *value_encoding(const Value *value);

@@ -18,7 +18,7 @@ typedef enum WorkKind {
 
 typedef struct Work {
     uint64_t counts[WORK_KINDS];
-    bool any; /* some count is not 0 */
+    bool any; /* at least one of the work counters is not 0 */
 } Work;
 
 static inline void work_add(Work *work, WorkKind kind, uint64_t count)
@@ -27,22 +27,22 @@ static inline void work_add(Work *work, WorkKind kind, uint64_t count)
     work->any |= count > 0;
 }
 
-/* Counts reading `count` elements of the value in sequence. */
+/* Charges the CPU time for reading `count` elements of the value in sequence. */
 void work_read(Work *work, const Value *value, uint64_t count);
-/* Counts writing a reply of `texts` bulk strings. `is_loose` says that they come from a hashtable or skiplist. */
+/* Charges the CPU time for a reply of `texts` bulk strings. `is_loose`: they come from a hashtable or skiplist. */
 void work_reply(Work *work, uint64_t texts, bool is_loose);
-/* Counts creating all elements of the value, as a command that stores a new value does. */
+/* Charges the CPU time for creating all elements of the value, as a command that stores a new value does. */
 void work_build(Work *work, const Value *value);
-/* Counts building a temporary value of `count` elements for a reply, and freeing it. */
+/* Charges the CPU time for building a temporary value of `count` elements for a reply, and for freeing it. */
 void work_temporary(Work *work, uint64_t count);
-/* Counts freeing all elements of the value. */
+/* Charges the CPU time for freeing all elements of the value. */
 void work_free(Work *work, const Value *value);
-/* Counts adding or removing one element. */
+/* Charges the CPU time for adding or removing one element of the value. */
 void work_change(Work *work, const Value *value);
-/* Counts visiting `count` keys of a database that has `total` keys. */
+/* Charges the CPU time for visiting `count` keys of a database that has `total` keys. */
 void work_walk_keys(Work *work, uint64_t count, uint64_t total);
-void work_sort(Work *work, uint64_t count); /* counts sorting `count` elements */
-/* Counts `times` searches for a position in a sorted set. */
+void work_sort(Work *work, uint64_t count); /* charges the CPU time to sort `count` elements */
+/* Charges the CPU time for `times` searches for a position in a sorted set. */
 void work_search(Work *work, const Value *zset, uint64_t times);
 
 /* Returns the CPU time of all counted work, and resets the counts. */

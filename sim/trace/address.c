@@ -1,4 +1,4 @@
-/* address.c -- see address.h. */
+/* address.c -- parses, compares and formats the addresses of servers. */
 #include "sim/trace/address.h"
 
 #include "sim/trace/record.h"

@@ -9,8 +9,9 @@
 
 #include "sim/base/text/ip.h"
 
-#define IP_TEXT_FIRST 0x00010000u /* workloads use lower numbers for the names that they read */
-#define IP_UNNUMBERED 0x00FFFFFFu /* a name or IPv6 address that has not been assigned a number */
+/* The first pseudo IPv4 number for names and IPv6 addresses. Workloads give lower ones to names in their slot maps. */
+#define IP_TEXT_FIRST 0x00010000u
+#define IP_UNNUMBERED 0x00FFFFFFu /* the `ip` of a name or IPv6 address that has no number yet */
 
 typedef struct AddrState {
     uint32_t ip;             /* 10.0.0.1 is 0x0A000001; 0: unknown */
@@ -23,7 +24,7 @@ typedef struct AddrText {
     char chars[IP_TEXT_SIZE + sizeof("[]:65535")];
 } AddrText;
 
-/* Sets the host part and keeps the ports. For IP_INVALID, *addr is unchanged. */
+/* Sets the IP address or name from `text`, and keeps the ports. Returns IP_INVALID and changes nothing for bad text. */
 IpKind addr_set_ip(AddrState *addr, Slice text);
 /* Returns an address with the ports of `ports` and the host part of `host`. */
 AddrState addr_with_ip(const AddrState *ports, const AddrState *host);
@@ -33,12 +34,12 @@ AddrState addr_swap_ports(const AddrState *addr);
 
 bool addr_is_v6(const AddrState *addr);
 bool addr_is_name(const AddrState *addr);
-bool addr_same_ip(const AddrState *a, const AddrState *b); /* also works for IP_UNNUMBERED */
+bool addr_same_ip(const AddrState *a, const AddrState *b); /* ignores the ports */
 bool addr_equal(const AddrState *a, const AddrState *b);
 
 IpText addr_ip(const AddrState *addr);
-AddrText addr_text(const AddrState *addr);        /* "::1:6379", as in MOVED and in the log */
-AddrText addr_socket_text(const AddrState *addr); /* "[::1]:6379", as in CLIENT LIST */
+AddrText addr_text(const AddrState *addr);        /* formats as in MOVED and the log: "::1:6379" */
+AddrText addr_socket_text(const AddrState *addr); /* formats as in CLIENT LIST: "[::1]:6379" */
 
 /* Reads the address that an ADDR_DEFINED or ADDR_EXTENDED record defines. Returns false if it is malformed. */
 struct TraceRecord;

@@ -8,8 +8,8 @@
 /* The outcome of a client's request. */
 typedef enum ClientEnd {
     CLIENT_OK,       /* a value, a nil reply, or an acknowledged write */
-    CLIENT_REDIRECT, /* MOVED, ASK */
-    CLIENT_ERROR,    /* any other error reply */
+    CLIENT_REDIRECT, /* a MOVED or ASK reply */
+    CLIENT_ERROR,    /* an error reply other than MOVED and ASK */
     CLIENT_LOST      /* no reply: the connection was refused or closed, or the client gave up */
 } ClientEnd;
 
@@ -19,8 +19,8 @@ typedef struct ClientOperation {
     HostId to; /* the host that replied; HOST_NONE if none did */
     ClientEnd end;
     bool is_ask;               /* for CLIENT_REDIRECT: it was ASK, not MOVED */
-    bool is_workload, is_read; /* is_read: a GET or MGET of a workload */
-    SimSpan took;              /* the latency; 0 unless is_workload */
+    bool is_workload, is_read; /* is_read: the operation is a workload's GET or MGET */
+    SimSpan took;              /* the latency of a workload's operation; 0 for other commands */
 } ClientOperation;
 
 /* Counts the WRITE_ENDED records of a multi-key operation that have not been read yet. It starts as all zero. */

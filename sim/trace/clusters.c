@@ -1,4 +1,4 @@
-/* clusters.c -- see clusters.h. */
+/* clusters.c -- divides the hosts of a run into clusters of nodes that know each other. */
 #include "sim/trace/clusters.h"
 
 #include "sim/trace/record.h"

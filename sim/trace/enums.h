@@ -9,7 +9,7 @@
 #define ENUM_WORD(name, word) word,
 
 /* clang-format off */
-/* kinds of message, protocol.md §3.3 for the first eleven; then replication and client traffic */
+/* The kinds of message: the eleven of the cluster bus (protocol.md §3.3), then replication and client traffic. */
 #define MSG_VALUES(V) \
     V(MSG_PING, "PING") \
     V(MSG_PONG, "PONG") \
@@ -152,7 +152,7 @@ typedef enum ReadEnd { READ_VALUES(ENUM_NAME) READ_COUNT } ReadEnd;
     V(PICTURE_MAPS, "maps")
 typedef enum PictureKind { PICTURE_VALUES(ENUM_NAME) PICTURE_COUNT } PictureKind;
 
-/* the figure that a lesson shows in the following beats; lua/api/figures.lua has the same order */
+/* the kinds of figure that a lesson can show; lua/api/figures.lua lists them in the same order */
 #define FIGURE_VALUES(V) \
     V(FIGURE_CLUSTER, "cluster") \
     V(FIGURE_SLOTS, "slots") \
@@ -166,7 +166,7 @@ typedef enum PictureKind { PICTURE_VALUES(ENUM_NAME) PICTURE_COUNT } PictureKind
     V(FIGURE_BRANCHES, "branches")
 typedef enum FigureKind { FIGURE_VALUES(ENUM_NAME) FIGURE_COUNT } FigureKind;
 
-/* why a watched key changed on a node; docs/reference/trace.md defines each */
+/* why a key that a figure shows has changed on a node; docs/reference/trace.md defines each cause */
 #define KEY_CHANGE_VALUES(V) \
     V(KEY_INITIAL, "initial") \
     V(KEY_STORED, "stored") \
@@ -182,16 +182,17 @@ typedef enum KeyChange { KEY_CHANGE_VALUES(ENUM_NAME) KEY_CHANGE_COUNT } KeyChan
 
 /* clang-format on */
 
-const char *msg_word(MsgKind value);        /* "?" for a value out of range */
-const char *state_word(ClusterState value); /* "?" for a value out of range */
-const char *exit_word(ExitReason value);    /* "?" for a value out of range */
-const char *lost_word(LostReason value);    /* "?" for a value out of range */
-const char *repl_word(ReplState value);     /* "?" for a value out of range */
-const char *plink_word(PeerLink value);     /* "?" for a value out of range */
-const char *clear_word(ClearReason value);  /* "?" for a value out of range */
-const char *vote_word(VoteVerdict value);   /* "?" for a value out of range */
-const char *elect_word(ElectRefusal value); /* "?" for a value out of range */
-const char *role_word(RoleReason value);    /* "?" for a value out of range */
+/* These return the text for a value of an enumeration, or "?" if the value is out of range. */
+const char *msg_word(MsgKind value);
+const char *state_word(ClusterState value);
+const char *exit_word(ExitReason value);
+const char *lost_word(LostReason value);
+const char *repl_word(ReplState value);
+const char *plink_word(PeerLink value);
+const char *clear_word(ClearReason value);
+const char *vote_word(VoteVerdict value);
+const char *elect_word(ElectRefusal value);
+const char *role_word(RoleReason value);
 const char *hangup_word(HangupReason value);
 const char *write_word(WriteEnd value);
 const char *read_end_word(ReadEnd value);

@@ -1,4 +1,4 @@
-/* fault.c -- pairs the starts of faults with their ends; see fault.h. */
+/* fault.c -- builds the list of a run's faults, by pairing the record that starts each with the one that ends it. */
 #include "sim/trace/fault.h"
 
 #include "sim/base/bitset.h"
@@ -57,7 +57,7 @@ static bool ends(const TraceRecord *record, const Fault *fault)
            (kind == fault->kind || (kind == FAULT_EXIT && fault->kind == FAULT_FREEZE));
 }
 
-/* Returns the index of a running operation in faults->operations, and adds the operation if it is new. */
+/* Returns the index of a running operation, such as a rolling restart, and adds it to the list if it is new. */
 static uint32_t need_operation(FaultList *faults, uint32_t operation)
 {
     for (uint32_t i = 0; i < faults->operations.count; i++) {
@@ -84,8 +84,8 @@ static void read_operation(FaultList *faults, const TraceRecord *record)
     }
 }
 
-/* Returns whether an exit is the current step of a running operation. The exit reason must match too, because a crash
- * during that step is still a fault. */
+/* Returns whether a process exit is a planned step of a running operation, such as a rolling restart. The exit reason
+ * must match too, because a crash during that step is still a fault. */
 static PlannedStop find_plan(const FaultList *faults, const TraceRecord *record)
 {
     ExitReason reason = record->u.PROCESS_EXITED.reason;
@@ -141,7 +141,7 @@ void faults_read(FaultList *faults, const TraceRecord *record)
     if (fault.kind == FAULT_NETWORK) {
         fault.host = HOST_NONE;
         fault.rule = mem_alloc(NULL, sizeof(*fault.rule));
-        rule_read(record, fault.rule, NULL); /* trace_read() has refused malformed rules */
+        rule_read(record, fault.rule, NULL); /* cannot fail: loading has validated the record */
     }
     if (fault.kind == FAULT_MESSAGE) {
         fault.end_seq = record->seq;
@@ -190,7 +190,7 @@ static Impact impact_of_rule(const NetRuleState *rule, HostId a, HostId b, SimSp
                       (bitset_has(rule->from, b) && bitset_has(rule->to, a));
     if (!is_between || rule->port == PORT_CLIENTS) return IMPACT_NONE;
     if (rule_stops(rule)) return IMPACT_BLOCKS;
-    /* After a lost connection, a handshake and a ping cross the link four times. */
+    /* Can the latency explain the peer's silence? Reconnecting and one ping cross the link four times. */
     bool is_slow = rule->latency + rule->jitter >= silence / 4 || rule->bytes_per_s > 0;
     return rule->only_new || rule->loss_ppm > 0 || is_slow ? IMPACT_DELAYS : IMPACT_NONE;
 }

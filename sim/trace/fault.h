@@ -19,7 +19,7 @@ typedef enum FaultKind {
     FAULT_DISK_SLOW,
     FAULT_CLOCK,
     FAULT_NETWORK,
-    FAULT_MESSAGE /* belongs to the sender; it is never active, and `to` is the end of the delay */
+    FAULT_MESSAGE /* one dropped or delayed message; a momentary fault of its sender */
 } FaultKind;
 
 /* The kind of fault that this record starts, or FAULT_NONE. slow(1), free_disk() and a corrected clock end faults, so
@@ -33,32 +33,32 @@ bool fault_changes(const TraceRecord *record);
 typedef enum PlannedStop { PLANNED_NONE, PLANNED_RESTART, PLANNED_REMOVAL } PlannedStop;
 
 typedef struct Fault {
-    uint64_t seq, end_seq; /* its first and last record; end_seq is UINT64_MAX while it lasts */
-    SimTime from, to;      /* `to` is SIM_TIME_NEVER while it lasts */
+    uint64_t seq, end_seq; /* the records that start and end the fault; UINT64_MAX if not ended */
+    SimTime from, to;      /* the fault's start and end; `to` is SIM_TIME_NEVER until it ends */
     FaultKind kind;
     PlannedStop planned;
     HostId host;        /* HOST_NONE for FAULT_NETWORK */
-    bool is_final;      /* FAULT_EXIT: the host came back as another node */
-    NetRuleState *rule; /* FAULT_NETWORK, otherwise NULL; owned by the list */
+    bool is_final;      /* after this exit, the host restarted as a different node */
+    NetRuleState *rule; /* the network rule of a FAULT_NETWORK, otherwise NULL; owned by the list */
 } Fault;
 
 typedef struct FaultNode {
-    uint64_t seq; /* the record that defined it */
+    uint64_t seq; /* the record that introduced the node */
     HostId host;
-    uint64_t removed_seq; /* the first record in which another node forgets it; 0 if none has */
+    uint64_t removed_seq; /* the first record in which another node forgets this node; 0 if none */
 } FaultNode;
 
 typedef struct FaultOperation {
-    uint32_t operation, step; /* as in its last OPERATION_STEP */
+    uint32_t operation, step; /* an operation, such as a rolling restart, and its current step */
     Text steps;
 } FaultOperation;
 
-/* The faults of a run, in the order of their starts. All zero is empty. */
+/* The faults of a run, in the order of their starts. A zeroed FaultList is empty. */
 typedef struct FaultList {
     ARRAY_OF(Fault) all;
-    ARRAY_OF(uint32_t) active;           /* indices in `all` of the faults that have not ended */
-    ARRAY_OF(FaultNode) nodes;           /* by NodeId */
-    ARRAY_OF(FaultOperation) operations; /* the running operations that have steps */
+    ARRAY_OF(uint32_t) active;           /* the indices of the faults that have not ended */
+    ARRAY_OF(FaultNode) nodes;           /* indexed by NodeId */
+    ARRAY_OF(FaultOperation) operations; /* those in progress, such as a rolling restart */
 } FaultList;
 
 /* Reads the next record of a trace; it may be of any type. */
@@ -68,9 +68,9 @@ void faults_deinit(FaultList *faults); /* leaves the list empty */
 /* Returns whether the host is down or has neither slots nor a primary, and all other nodes have forgotten it. `state`
  * must include the beliefs about other nodes. */
 bool faults_is_forgotten(const FaultList *faults, const TraceState *state, HostId host);
-/* Whether record `seq`, which has been read, is a planned stop. */
+/* Is record `seq` an exit that an operation, such as a rolling restart, planned? The record must have been read. */
 PlannedStop faults_planned(const FaultList *faults, uint64_t seq);
-/* These return the text for a planned stop, without its subject: "removed", "is switched off after its removal". */
+/* These return the label ("removed") and the sentence ("is switched off after its removal") for a planned exit. */
 const char *planned_stop_label(PlannedStop stop);
 const char *planned_stop_sentence(PlannedStop stop, uint32_t host_count);
 
@@ -95,7 +95,7 @@ static inline bool fault_is_cut(const Fault *fault)
  * zones are read from the state. */
 void fault_label(const TraceRecord *record, const TraceState *state, Text *out);
 
-/* Appends how a rule degrades its links: "loss 1%, latency +80 ms". NAMES_LABEL gives only the first item. */
+/* Appends how a network rule degrades its links: "loss 1%, latency +80 ms". NAMES_LABEL gives only the first item. */
 void fault_link_quality(const NetRuleState *rule, NameStyle style, Text *out);
 
 /* The sentence of a record that starts or ends a fault of `host_count` hosts, without its subject: "is killed

@@ -51,7 +51,7 @@ void fault_link_quality(const NetRuleState *rule, NameStyle style, Text *out)
     if (out->size == start) text_append(out, "no effect");
 }
 
-/* Fills in a pattern: F and T are the two sides of the rule, P its port and Q its quality. */
+/* Appends `pattern`, replacing F and T with the network rule's two sides, P with its port, Q with its loss or delay. */
 static void append_rule(const char *pattern, const NetRuleState *rule, const TraceState *state,
                         NameStyle style, Text *out)
 {

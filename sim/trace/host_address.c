@@ -1,4 +1,4 @@
-/* host_address.c -- see host_address.h. */
+/* host_address.c -- the address of a server, and the redis-cli options that connect to it. */
 #include "sim/trace/host_address.h"
 
 #define CLI_DEFAULT_PORT 6379

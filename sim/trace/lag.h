@@ -8,11 +8,11 @@
 
 #include "sim/trace/trace.h"
 
-typedef struct Lags Lags; /* opaque; sim/trace/lag.c */
+typedef struct Lags Lags; /* the replication lag of all replicas; opaque */
 
 Lags *lags_create(Mem *mem);
 void lags_destroy(Lags *lags); /* NULL is allowed */
-/* Reads the next record of the trace, which may be of any type. */
+/* Updates the lags from the next record of the trace, which may be of any type. */
 void lags_take(Lags *lags, const TraceRecord *record);
 /* Returns the first host from `host` on that has lagged since it was last queried, or HOST_NONE. Sets *lag to its
  * highest lag in that period, and resets that maximum. */

@@ -1,4 +1,4 @@
-/* names.c -- see names.h. */
+/* names.c -- formats sets of hosts and nodes as short lists, such as "n2-n6". */
 #include "sim/trace/names.h"
 
 #include "sim/base/bitset.h"
@@ -7,15 +7,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define PIECES_MAX 5  /* names or ranges in one list; a longer list is replaced by a count */
-#define EXAMPLES   3  /* example names after the count, in a sentence */
-#define LABEL_MAX  31 /* bytes */
+#define PIECES_MAX 5  /* the most names or ranges in a list; a longer list is replaced by a count */
+#define EXAMPLES   3  /* the names shown after a count, as in "57 nodes (n1, n3, n7, ...)" */
+#define LABEL_MAX  31 /* the most bytes in a list of names for a label */
 
-/* A name is a stem and a number: "n12". */
+/* A host's or node's name, split into a prefix and a number, such as "n" and 12. */
 typedef struct Name {
     Text text;
     uint32_t stem;   /* the length of the part before the number */
-    uint64_t number; /* 0 when there is none */
+    uint64_t number; /* the number at the end of the name; 0 if there is none */
 } Name;
 
 static void split(Name *name)
@@ -111,7 +111,7 @@ static bool append_zones(const TraceState *state, const uint64_t *hosts, Text *o
         const char *zone = state->hosts.items[i].zone;
         uint32_t first = 0;
         while (strcmp(state->hosts.items[first].zone, zone) != 0) first++;
-        if (first < i && bitset_has(hosts, first)) continue; /* its zone is listed */
+        if (first < i && bitset_has(hosts, first)) continue; /* this zone is already in the text */
         text_append(out, "%s%s%s", out->size > start ? " + " : "", strlen(zone) == 1 ? "zone " : "",
                     zone);
         fits = *zone != '\0' && out->size - start <= LABEL_MAX;

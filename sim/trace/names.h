@@ -12,7 +12,8 @@ typedef enum NameStyle {
 
 /* Appends the names of a bit set of hosts. Clients are listed after the servers, and not counted as nodes. */
 void names_of_hosts(const TraceState *state, const uint64_t *hosts, NameStyle style, Text *out);
-void names_of_nodes(const TraceState *state, const uint64_t *nodes, Text *out); /* NAMES_SENTENCE */
+/* Appends the names of a bit set of nodes, in the style for sentences: "n2, n3 and n5". */
+void names_of_nodes(const TraceState *state, const uint64_t *nodes, Text *out);
 /* Appends the name of the node's host, or "the former n1" if the host has since become another node. */
 void name_of_node(const TraceState *state, NodeId node, Text *out);
 

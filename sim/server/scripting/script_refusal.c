@@ -107,7 +107,7 @@ typedef struct Call {
     bool is_from_primary;
     /* Only a script's first write can be refused because of the server's state. */
     bool is_first_write;
-    int32_t slot; /* set by check_owner; -1 if the slot was not checked */
+    int32_t slot; /* the slot of the command's keys; -1 if the command was not routed */
 } Call;
 
 typedef const char *CallCheck(Call *call);
@@ -197,7 +197,7 @@ static const char *check_owner(Call *call)
     return answer.what == REDIRECT_LOCAL ? NULL : redirect_error(request, answer.what);
 }
 
-/* All keys must be in the slot of the script's first key, unless the script has no shebang or allows other slots. */
+/* Refuses keys outside the slot of the script's first key, unless the script has no "#!" line or allows that. */
 static const char *check_same_slot(Call *call)
 {
     const Request *request = call->request;

@@ -19,24 +19,24 @@ typedef struct Function {
     uint32_t flags;
 } Function;
 
-typedef struct Library { /* the keyspace stores the library's source, at the same index */
+typedef struct Library { /* a FUNCTION library; the Keyspace has its source at the same index */
     Blob name;
     uint32_t number; /* identifies the library in the engine; never reused */
     ARRAY_OF(Function) functions;
 } Library;
 
-/* The script that runs now, from its first slice until its reply. */
+/* The script that is running, from its start until its reply. It may be suspended and resumed in between. */
 typedef struct Run {
     bool active, suspended;
     ScriptKind kind;
     Client *caller;
-    Pending command; /* a copy, because the caller's input is consumed before the next slice */
+    Pending command; /* a copy of the EVAL or FCALL request, which outlasts the input buffer */
     Blob name;
-    uint32_t flags; /* SCRIPT_* */
+    uint32_t flags; /* the script's flags, such as SCRIPT_NO_WRITES */
     SimTime started;
     uint64_t now_ms; /* fixed at the start, so that keys do not expire while the script runs */
     bool read_only, written, timed_out;
-    bool asking, readonly; /* the caller's flags at the start of the script */
+    bool asking, readonly; /* the caller's ASKING and READONLY flags at the script's start */
     int32_t slot;          /* the slot of the script's keys; -1 before the first key */
     uint32_t targets;      /* where writes are propagated to, as set by redis.set_repl */
     Text stream;           /* the commands to propagate when the script ends */
@@ -52,20 +52,21 @@ typedef struct PausedExec {
 } PausedExec;
 
 typedef struct Scripting {
-    ScriptState *states[SCRIPT_KIND_COUNT]; /* NULL until one is needed */
+    ScriptState *states[SCRIPT_KIND_COUNT]; /* the Lua interpreters; NULL until first used */
     ARRAY_OF(CachedScript) cache;
     ARRAY_OF(Library) libraries;
-    /* The value of keyspace_libraries_version when `libraries` was built. */
+    /* The keyspace's change counter for function libraries, as it was when they were last loaded into the engine. */
     uint64_t libraries_version;
     uint32_t libraries_made;
-    Library *loading; /* the library to which script_register adds functions */
+    Library *loading; /* the library that FUNCTION LOAD is filling with functions */
     Client *client;   /* the internal client that executes the commands of scripts */
-    NodeEnv *env;     /* set only while a slice runs */
+    NodeEnv *env;     /* the node's environment; set only while the interpreter is executing */
     Run run;
     PausedExec exec;
-    Text answer; /* the buffer for the reply that script_call returns */
+    Text answer; /* the buffer for the reply or error that redis.call returns to the script */
     Rules rules;
-    const char *invalid_function; /* Valkey reports it only when the library has been run */
+    /* The first error of redis.register_function, which Valkey reports only after the library's code has run. */
+    const char *invalid_function;
 } Scripting;
 
 /* Returns the interpreter of this kind, and creates it on first use. */
@@ -82,7 +83,7 @@ typedef struct RunPlan {
     uint32_t library, flags;
     bool read_only;
 } RunPlan;
-/* Checks that the script may run, passes it the keys and arguments that follow numkeys, and runs its first slice. */
+/* Checks that the script may run, passes it its keys and arguments, and runs it until it ends or is suspended. */
 void scripting_run(Request *request, const RunPlan *plan);
 SimSpan scripting_slice(Server *server, NodeEnv *env);
 void scripting_kill(Request *request, ScriptKind kind);
@@ -99,14 +100,14 @@ void eval_flush(Server *server);
  * call. It has an error code only if it begins with '-'. */
 const char *script_refusal(Request *request);
 
-/* function.c */
+/* Sets *flags to the flags of the function that an FCALL request names. Returns false if there is no such function. */
 bool function_flags(const Request *request, uint32_t *flags);
 void function_clear(Server *server);
 /* Reloads the engine's libraries if those in the keyspace have changed. */
 void function_refresh(Server *server);
-bool function_ready(Request *request); /* false after an error reply */
+/* Brings the engine's libraries up to date. Returns false after an error reply if the program has no script engine. */
+bool function_ready(Request *request);
 
-/* function_tell.c */
 void function_list(Request *request);
 void function_stats(Request *request);
 void function_kill(Request *request);

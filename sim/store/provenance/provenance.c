@@ -1,4 +1,4 @@
-/* provenance.c -- the tree of writes, and the list of writes of each key (provenance.h). */
+/* provenance.c -- records every write in the history of its key, and in a tree that shows which copies contain it. */
 #include "sim/store/provenance/provenance.h"
 
 #include "sim/base/assert.h"
@@ -26,7 +26,7 @@ Provenance *provenance_create(Mem *mem, const SimTime *now)
 
 /* --- the tree --- */
 
-/* Walks from `copy` towards the root. This relies on every branch having a higher number than its parent. */
+/* Does the data at `copy` contain `write`? Walks up the tree of writes, where parents have lower branch numbers. */
 bool provenance_contains(const Provenance *provenance, Lineage copy, Lineage write)
 {
     while (lineage_branch(copy) > lineage_branch(write))
@@ -39,7 +39,8 @@ HostId provenance_writer(const Provenance *provenance, Lineage write)
     return provenance->branches.items[lineage_branch(write)].host;
 }
 
-/* Numbers a new write and returns the data's new lineage. Starts a branch unless this host is extending its own tip. */
+/* Numbers a new write, and returns the data's new position in the tree of writes. The tree forks unless the data's
+ * previous write is the last one of a branch that this host has started. */
 static Lineage advance(DataOrigin *origin)
 {
     Provenance *provenance = origin->provenance;
@@ -58,7 +59,7 @@ static Lineage advance(DataOrigin *origin)
 
 /* --- keys --- */
 
-static uint32_t hash_of(Slice name) /* the same hash as Key.table_hash */
+static uint32_t hash_of(Slice name) /* must equal the hash that the keyspace stores in each Key */
 {
     return (uint32_t)hash_bytes(HASH_START, name.size > 0 ? name.chars : "", name.size);
 }
@@ -116,7 +117,7 @@ static void grow_table(Provenance *provenance)
 static void mark_changed(Provenance *provenance, KeyHistory *history)
 {
     if (history->rounds == 0) array_push(provenance->mem, &provenance->changed, history);
-    history->rounds = 2; /* copies that are in transit now will have arrived by the second round */
+    history->rounds = 2; /* compact twice: data that is in transit now will have arrived by then */
 }
 
 static KeyHistory *add_key(Keyspace *keys, const Key *key)
@@ -137,7 +138,7 @@ static KeyHistory *add_key(Keyspace *keys, const Key *key)
 
 /* --- writes --- */
 
-/* Appends a run for one new write. Most keys have one or two runs, so the list starts smaller than an ARRAY_OF. */
+/* Appends a WriteRun for one new write to the key's history. Most keys need one or two, so the capacity starts at 1. */
 static WriteRun *add_run(DataOrigin *origin, KeyHistory *history, uint32_t flags)
 {
     Provenance *provenance = origin->provenance;
@@ -226,7 +227,7 @@ void provenance_discard(Provenance *provenance)
 {
     for (uint32_t i = 0; i < provenance->open.count; i++) {
         provenance->open.items[i].history->open = 0;
-        /* Lets compaction free a history that has no runs. */
+        /* Queues the key for compaction, which frees its history if that has no writes. */
         mark_changed(provenance, provenance->open.items[i].history);
     }
     array_clear(&provenance->open);
@@ -263,7 +264,7 @@ void provenance_copy(Keyspace *keys, Slice name, uint64_t now_ms)
     mem_free(NULL, fates, history->count);
 }
 
-/* Simplified: the deletion of a missing key is not replicated, so it cannot be lost either. */
+/* Records a deletion that found no key. Simplified: it is not replicated, so it counts as impossible to lose. */
 static void note_deleted(Provenance *provenance, KeyHistory *history)
 {
     if (history->open == 0) history->replaced = ++provenance->write_count;
@@ -287,7 +288,7 @@ void provenance_flush(Keyspace *keys, const uint64_t *slots, bool all_databases)
     }
 }
 
-/* Returns the run that contains the write, or NULL. Merged runs of different programs can overlap in write numbers. */
+/* Returns the WriteRun that contains the write, or NULL. Those of different client programs can overlap in numbers. */
 static WriteRun *find_run(const KeyHistory *history, WriteRef ref)
 {
     uint32_t at;

@@ -15,13 +15,13 @@
 
 #include "sim/store/keyspace.h"
 
-/* The low bits of a Lineage hold the number of its last write, and the high bits the number of its branch. */
+/* A Lineage (a position in the tree of writes) has the write's number in this many low bits, and the branch above. */
 #define LINEAGE_WRITE_BITS 42
-#define PROGRAM_NONE       0 /* the `program` of a writer that is not a real client */
+#define PROGRAM_NONE       0 /* the client program number of writers that are not real clients */
 
 typedef enum WriteFlag {
-    WRITE_CREATES = 1,  /* the key did not exist before */
-    WRITE_REMOVES = 2,  /* the key does not exist afterwards */
+    WRITE_CREATES = 1,  /* the write created the key */
+    WRITE_REMOVES = 2,  /* the write removed the key */
     WRITE_REPLACES = 4, /* the result does not depend on the old value: SET, DEL */
     WRITE_DROPS = 8,    /* the server has dropped the key, because the key or its slot has moved */
     WRITE_IMPORTS = 16, /* the key has migrated here */
@@ -35,39 +35,39 @@ typedef struct WriteRun {
     SimTime first_time, last_time;
     union {
         uint64_t expire_ms; /* the key's expiry after the last write */
-        Lineage source;     /* for WRITE_IMPORTS: the lineage of the data that the key came from */
+        Lineage source; /* for a migrated key: identifies the source server's data at that time */
     };
     uint64_t acked; /* writes whose reply has reached the client */
-    /* The part of `acked` that provenance_count_losses has counted as discarded. */
+    /* The number of acknowledged writes that have already been counted as lost, so that none counts twice. */
     uint64_t discarded;
     uint32_t unacked;     /* writes whose reply has not reached the client */
-    uint32_t unconfirmed; /* the part of `acked` that the client's next WAIT has not confirmed */
-    uint32_t digest;      /* a hash of the short string that the last write has set; otherwise 0 */
+    uint32_t unconfirmed; /* acknowledged writes that the client's next WAIT failed to confirm */
+    uint32_t digest; /* a hash of the value, if the last write set a short string; otherwise 0 */
     uint8_t program, flags;
-    /* These writes were missing at the last provenance_count_losses, or have been since they were executed. */
+    /* The data that clients see lacked these writes at the last count of losses, or ever since their execution. */
     bool is_missing;
 } WriteRun;
 
 typedef struct KeyHistory {
     struct KeyHistory *next;
-    WriteRun *runs; /* the oldest first */
+    WriteRun *runs; /* the key's writes, oldest first */
     uint32_t count, capacity;
-    /* The number of the last write that has replaced the value and cannot be lost. */
+    /* The number of the last write that overwrote or deleted the key and cannot be lost; it masks earlier losses. */
     uint64_t replaced;
-    Lineage exported; /* the lineage of the data when the key was last sent to another server */
+    Lineage exported; /* identifies the source's data when the key last migrated; 0 if never */
     uint64_t request; /* the number of the request that changed the key last */
     uint32_t id, hash, database, size;
-    /* 1 + the index in Provenance.open; 0 if the current command has not changed the key. */
+    /* 1 + the key's index in the list of keys that the current command has changed; 0 if it is not in that list. */
     uint32_t open;
     uint16_t slot;
     HostId server;  /* the key's server if cluster mode is off; otherwise HOST_NONE */
-    uint8_t rounds; /* the number of compaction rounds that will still visit this key */
+    uint8_t rounds; /* how many more compactions of the write histories will visit this key */
     char name[];
 } KeyHistory;
 
 typedef struct Branch {
     Lineage parent, tip;
-    Lineage dropped; /* the branch's last write with WRITE_DROPS; 0 if none */
+    Lineage dropped; /* this branch's last event in which a server dropped a moved key; or 0 */
     HostId host;
 } Branch;
 
@@ -81,29 +81,29 @@ struct Provenance {
     Mem *mem;
     const SimTime *now;
     uint64_t write_count, compacted_count, request_count;
-    ARRAY_OF(Branch) branches; /* the first one is the root, without writes */
+    ARRAY_OF(Branch) branches; /* the branches of the tree of writes; the first is the empty root */
     KeyHistory **table;
     uint32_t places, key_count, last_id;
     ARRAY_OF(OpenWrite) open;
-    ARRAY_OF(KeyHistory *) changed; /* the keys with rounds > 0, which compaction visits */
+    ARRAY_OF(KeyHistory *) changed; /* recently written keys, whose histories need compacting */
 };
 
 typedef struct WriteRef {
     uint64_t number;
-    uint32_t hash, key;  /* KeyHistory.hash and .id */
-    KeyHistory *history; /* `history` and the index `run` are valid until the next compaction */
+    uint32_t hash, key;  /* the hash of the key's name, and the ID of the key's history */
+    KeyHistory *history; /* valid, like the index `run`, only until histories are next compacted */
     uint32_t run;
     uint8_t program;
 } WriteRef;
 typedef ARRAY_OF(WriteRef) WriteRefs;
 
-/* The command whose changes are committed. */
+/* Describes the command whose changes provenance_commit records as writes. */
 typedef struct Writer {
     uint8_t program;
     bool replaces, imports;
     bool exports;     /* the changes are forwarded to the target of an atomic slot migration */
     uint64_t request; /* the request's number; a request counts as one write per key */
-    WriteRefs *refs;  /* receives a reference to each counted write; may be NULL */
+    WriteRefs *refs;  /* collects the writes that the reply will acknowledge; may be NULL */
 } Writer;
 
 static inline uint64_t lineage_write(Lineage lineage)
@@ -120,9 +120,9 @@ static inline uint32_t lineage_branch(Lineage lineage)
 Provenance *provenance_create(Mem *mem, const SimTime *now);
 bool provenance_contains(const Provenance *provenance, Lineage copy, Lineage write);
 HostId provenance_writer(const Provenance *provenance, Lineage write);
-uint32_t provenance_digest(const Key *key); /* computes WriteRun.digest */
+uint32_t provenance_digest(const Key *key); /* a hash of a short string value; 0 for other values */
 
-/* The functions below need a keyspace whose origin has a Provenance. */
+/* Unless stated otherwise, the functions below need a keyspace that records writes (DataOrigin.provenance). */
 
 /* Prefetches the memory that a write to this key will need. It changes no result. */
 void provenance_prefetch(const Provenance *provenance, Slice name);
@@ -135,8 +135,8 @@ void provenance_discard(Provenance *provenance);
 void provenance_remove(Keyspace *keys, const Key *key, KeyChange change);
 /* Records that the key is being sent to another server. Does nothing if the keyspace has no Provenance. */
 void provenance_export(Keyspace *keys, const Key *key);
-/* Call before a client copies this key's value into another key. The key's lost writes then stay visible in the
- * copy. */
+/* Call before a client copies this key's value into another key. Marks the key's lost writes, which then count as lost
+ * even if the key is overwritten later, because the other key lacks them too. */
 void provenance_copy(Keyspace *keys, Slice name, uint64_t now_ms);
 /* These record that a client has deleted a key, or all keys of `slots` (NULL: every slot), even if they did not
  * exist. */
@@ -145,36 +145,37 @@ void provenance_flush(Keyspace *keys, const uint64_t *slots, bool all_databases)
 
 /* Returns the history of the write's key, or NULL if compaction has removed it. */
 const KeyHistory *provenance_find_key(const Provenance *provenance, WriteRef ref);
-/* Returns the run that contains this write, or NULL if the write can no longer be lost. */
+/* Returns the series of writes that contains this write, or NULL if the write can no longer be lost. */
 WriteRun *provenance_find(const Provenance *provenance, WriteRef ref);
-/* Returns the key's last run in `copy` that has an unacknowledged write of `program`, or NULL. */
+/* Returns the key's last series of writes in the data `copy` that has an unacknowledged write of `program`, or NULL. */
 WriteRun *provenance_find_unacked(const Provenance *provenance, Lineage copy, Slice name,
                                   uint8_t program);
 
 /* --- provenance_compact.c --- */
 
 bool provenance_wants_compaction(const Provenance *provenance);
-/* Merges the writes that no copy distinguishes. `copies` must list the lineage of every copy that exists in the run. */
+/* Shortens the key histories by merging writes that each copy of the data has or lacks together. `copies` must list
+ * every copy that exists in the run. */
 void provenance_compact(Provenance *provenance, const Lineages *copies);
 
 /* --- provenance_judge.c --- */
 
 typedef enum WriteFate {
     FATE_KEPT,
-    FATE_OBSOLETE, /* missing, but the key was replaced later, or would be gone anyway */
+    FATE_OBSOLETE, /* the write is missing, but its key was overwritten or is gone anyway */
     FATE_LOST
 } WriteFate;
 
-/* The state of one key in a set of copies of the data, against which its writes are judged. */
+/* Some copies of the data, and one key as they hold it. provenance_judge finds the writes to the key that they lack. */
 typedef struct Holding {
-    const Lineages *copies; /* a write is kept if any of these copies contains it */
+    const Lineages *copies; /* a write is not lost if any of these copies of the data contains it */
     const Key *key;         /* NULL if no copy has the key */
     uint64_t now_ms;
 } Holding;
 
-/* Has the key migrated to another server with this write? */
+/* Has the key migrated to another server with a value that includes `write`? */
 bool provenance_is_exported(const Provenance *provenance, const KeyHistory *history, Lineage write);
-/* Fills `fates` with one WriteFate for each run in the key's history. */
+/* Decides for each WriteRun in the key's history whether it is kept, obsolete or lost, and stores that in `fates`. */
 void provenance_judge(const Provenance *provenance, const KeyHistory *history,
                       const Holding *holding, uint8_t *fates);
 

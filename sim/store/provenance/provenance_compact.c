@@ -14,8 +14,8 @@
 typedef struct Compaction {
     Provenance *provenance;
     const Lineages *copies;
-    Lineages cuts; /* the sorted positions at which a copy ends or a branch forks */
-    /* The lineages from which the current key has migrated; they count as copies. */
+    Lineages cuts; /* where the tree of writes forks or a copy of the data ends; sorted */
+    /* The states of the data from which the current key has migrated. Writes must not be merged across them. */
     Lineages exports;
 } Compaction;
 
@@ -42,7 +42,8 @@ static void sort_unique(Lineages *list)
     list->count = kept;
 }
 
-/* Treats every fork as a cut. That adds a few needless cuts, but saves a walk to the root for each copy. */
+/* Lists the positions in the tree of writes across which writes must not be merged: the ends of copies of the data, and
+ * all forks. Some forks are needless, but finding out would take a walk to the root for each copy. */
 static void list_cuts(Compaction *compaction)
 {
     const Provenance *provenance = compaction->provenance;
@@ -71,8 +72,8 @@ static bool is_in_a_copy(const Compaction *compaction, Lineage write)
     return false;
 }
 
-/* Does every copy have both writes or neither? `a` is the earlier write. Lost writes of different branches are kept
- * apart, because their causes differ. */
+/* May two writes be merged, because every copy of the data has both or neither? `a` is the earlier one. Lost writes on
+ * different branches of the tree of writes are kept apart, because their causes differ. */
 static bool share_fate(const Compaction *compaction, Lineage a, Lineage b)
 {
     const Provenance *provenance = compaction->provenance;
@@ -89,7 +90,7 @@ static bool share_fate(const Compaction *compaction, Lineage a, Lineage b)
 
 /* --- one key --- */
 
-/* An atomic migration imports each change of a key; the last import includes the earlier ones. */
+/* Does a later import of the key make this one redundant? An atomic slot migration imports each change of a key. */
 static bool is_superseded_import(const Compaction *compaction, const KeyHistory *history,
                                  uint32_t index)
 {
@@ -124,7 +125,7 @@ static bool continues(const Compaction *compaction, const WriteRun *earlier, con
     return share_fate(compaction, earlier->last, run->last);
 }
 
-/* Appends `run` to a series, which has one run for each program. Returns the new length. */
+/* Merges `run` into a series of writes, which has one WriteRun for each client program. Returns the new length. */
 static inline uint32_t join(WriteRun *series, uint32_t count, WriteRun run)
 {
     uint8_t creates = count > 0 ? series[0].flags & WRITE_CREATES : 0;
@@ -155,7 +156,7 @@ static void forget_series(KeyHistory *history, const WriteRun *series, uint32_t 
     }
 }
 
-/* Must the series be kept for a missing write, because that is not counted yet or belongs to a real client? */
+/* Does the series have a missing write that must be remembered: one not yet counted as lost, or a real client's? */
 static bool has_missing_write(const WriteRun *series, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
@@ -165,7 +166,7 @@ static bool has_missing_write(const WriteRun *series, uint32_t count)
     return false;
 }
 
-/* Joins two adjacent series that each create and remove the key, as those of a lock do. Returns the new length. */
+/* Merges two adjacent series of writes that each create and remove the key, as a lock does. Returns the new length. */
 static uint32_t join_lives(WriteRun *series, uint32_t count, uint32_t more)
 {
     uint32_t length = count;
@@ -185,8 +186,8 @@ static bool is_all_missing(const WriteRun *series, uint32_t count)
 static void merge_runs(const Compaction *compaction, KeyHistory *history)
 {
     WriteRun *runs = history->runs;
-    uint32_t start = 0, length = 0; /* the position of the last series in `runs` */
-    /* runs[life .. life_end) is the last series that creates and removes the key and is wholly missing. */
+    uint32_t start = 0, length = 0; /* the range in `runs` of the series of writes being merged */
+    /* runs[life .. life_end) is the last series of writes that creates and removes the key, and is missing entirely. */
     uint32_t life = 0, life_end = 0;
     for (uint32_t i = 0; i < history->count; i++) {
         if (length > 0 && !continues(compaction, &runs[start + length - 1], &runs[i])) {
@@ -233,7 +234,7 @@ static void remove_key(Provenance *provenance, KeyHistory *history)
     mem_free(provenance->mem, history, sizeof(*history) + history->size);
 }
 
-/* Compacts one key's history. Returns whether the next round must visit the key again. */
+/* Merges the writes in one key's history. Returns whether the next compaction must visit the key again. */
 static bool compact_key(Compaction *compaction, KeyHistory *history)
 {
     list_exports(compaction, history);

@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-#define IN_COPY 0x80 /* a flag that is ORed into a WriteFate while a key is being judged */
+#define IN_COPY 0x80 /* a temporary flag in a WriteFate: some copy of the data contains the write */
 
-/* An iterator that goes backwards through the runs that have produced a key in one copy, across migrations. */
+/* An iterator that goes backwards through the writes to a key that one copy of the data contains, across migrations. */
 typedef struct Walk {
     const Provenance *provenance;
     const KeyHistory *history;
@@ -26,7 +26,7 @@ static bool walk_back(Walk *walk)
     return false;
 }
 
-/* Marks the copy's writes since the key was created as kept. Returns false if no recorded write created the key. */
+/* Marks a data copy's writes since the key's creation as not lost. Returns false if no recorded write created it. */
 static bool mark_copy(Walk walk, uint8_t *fates)
 {
     while (walk_back(&walk)) {
@@ -36,8 +36,8 @@ static bool mark_copy(Walk walk, uint8_t *fates)
     return false;
 }
 
-/* Marks the writes from a key's creation to its removal at `start` as kept if no copy has any of them, because the
- * key's absence is then the right result. `has_original` says that a copy has the key from before the first recorded
+/* Marks the writes from a key's creation to its removal at `start` as not lost if no copy of the data has any of them:
+ * the key's absence is then the right result. `has_original`: a copy has the key from before the first recorded
  * write. */
 static void excuse_life(Walk start, bool has_original, uint8_t *fates)
 {
@@ -52,7 +52,7 @@ static void excuse_life(Walk start, bool has_original, uint8_t *fates)
         fates[start.at] = FATE_KEPT;
 }
 
-/* Is the key in the state that this run would have left it in, allowing for expiry since then? */
+/* Is the key in the state in which the writes of `run` would have left it, allowing for expiry since then? */
 static bool has_same_result(const WriteRun *run, const Holding *holding)
 {
     const Key *key = holding->key;

@@ -1,19 +1,20 @@
-/* provenance_losses.c -- see provenance_losses.h. */
+/* provenance_losses.c -- counts the acknowledged writes that are lost or at risk, over all keys. */
 #include "sim/store/provenance/provenance_losses.h"
 
 #include "sim/base/hash/hash.h"
 
-/* For each branch, the copies that contain a part of it. A key is then judged by a few copies instead of all. */
+/* The copies of the data that contain a part of one branch of the tree of writes. Only these matter for its writes. */
 typedef struct BranchCopies {
-    Lineage reach; /* the last write of the branch that any of these copies has */
+    Lineage reach; /* the last write on this branch of the tree of writes that any data copy has */
     Lineages copies;
-    const KeyHistory *chosen_for; /* the last key for which choose_copies has added these copies */
+    const KeyHistory *chosen_for; /* the last key that selected these copies; avoids duplicates */
 } BranchCopies;
 
 typedef struct LossCount {
     const Provenance *provenance;
     const DataCopies *copies;
-    BranchCopies *current, *outdated; /* indexed by branch */
+    /* By branch of the tree of writes: the data copies that clients will see, and those that may be overwritten. */
+    BranchCopies *current, *outdated;
     Lineages chosen;
     ARRAY_OF(uint8_t) fates, fates_of_all;
 } LossCount;
@@ -73,8 +74,8 @@ static bool is_plainly_kept(const LossCount *count, const KeyHistory *history)
     return true;
 }
 
-/* provenance_judge treats the writes of a deleted or expired key as kept. This marks them as lost again if they were
- * already missing before, because clients of the other copies have not seen them. */
+/* The writes to a deleted or expired key normally count as not lost. This marks them as lost again if they were already
+ * missing before, because clients of the other copies of the data have not seen them. */
 static void keep_risks(LossCount *count, const KeyHistory *history)
 {
     for (uint32_t i = 0; i < history->count; i++) {
@@ -89,7 +90,8 @@ static void keep_risks(LossCount *count, const KeyHistory *history)
     }
 }
 
-/* Adds the copies of each branch that the key was written on, once: two primaries can alternate thousands of times. */
+/* Selects the copies of the data that can contain writes to this key. Each branch of the tree of writes adds its copies
+ * only once, because two primaries can alternate thousands of times. */
 static void choose_copies(LossCount *count, const KeyHistory *history, BranchCopies *index)
 {
     for (uint32_t i = 0; i < history->count; i++) {

@@ -6,14 +6,15 @@
 #include "sim/store/provenance/provenance.h"
 
 typedef struct DataCopies {
-    Lineages current, outdated; /* both kinds of copies are defined in sim/world/observe/copies.h */
-    ARRAY_OF(Keyspace *) keyspaces; /* the keyspaces of the current copies that are in memory */
+    /* The data copies that clients see, or would after a failover or restart, and those that may be overwritten. */
+    Lineages current, outdated;
+    ARRAY_OF(Keyspace *) keyspaces; /* the in-memory data that clients see or will see */
     uint64_t now_ms;
 } DataCopies;
 
 typedef struct WriterLosses {
-    uint64_t at_risk;   /* writes that only an outdated copy has */
-    uint64_t discarded; /* writes that no copy has, and that no earlier call has counted */
+    uint64_t at_risk;   /* writes that exist only in copies of the data that may be overwritten */
+    uint64_t discarded; /* writes that no copy of the data has, and that were not counted before */
 } WriterLosses;
 
 /* Adds to `losses`, which has an entry for each host. A write that is missing counts even if its key has been
@@ -21,7 +22,7 @@ typedef struct WriterLosses {
 void provenance_count_losses(Provenance *provenance, const DataCopies *copies,
                              WriterLosses *losses);
 
-/* Returns a hash that changes whenever the copies lack different parts of the tree of writes, or drop keys. */
+/* Returns a hash that changes whenever the copies of the data lack other writes than before, or a server drops keys. */
 uint64_t provenance_hash_gaps(const Provenance *provenance, const DataCopies *copies);
 
 #endif

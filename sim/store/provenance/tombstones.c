@@ -1,9 +1,9 @@
-/* tombstones.c -- see tombstones.h. A bucket has its newest key first, and zeros at its end. */
+/* tombstones.c -- a fixed-size hash table of deleted keys. A bucket has its newest key first, and zeros at its end. */
 #include "sim/store/provenance/tombstones.h"
 
 #include <string.h>
 
-#define BUCKET_COUNT 4093u /* a prime, so that all bits of a key count */
+#define BUCKET_COUNT 4093u /* a prime, so that all bits of a key's ID affect its bucket */
 #define BUCKET_KEYS  8u
 
 static uint64_t *bucket_of(const Tombstones *tombstones, uint64_t key)

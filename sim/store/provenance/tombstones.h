@@ -9,13 +9,13 @@
 
 #include <stdbool.h>
 
-/* A client has created a key that had no tombstone. */
+/* Records that a client has created a key that is not known to have been deleted before. */
 typedef struct KeyCreation {
     uint64_t key;
-    HostId host; /* HOST_NONE if RESTORE created the key */
+    HostId host; /* where the key was created; HOST_NONE if RESTORE created it */
 } KeyCreation;
 
-/* Keys are identified by their keyspace_key_id. */
+/* The recently deleted keys of a run, each identified by a hash of its name and database. */
 typedef struct Tombstones {
     Mem *mem;
     uint64_t *table; /* NULL before the first deletion */

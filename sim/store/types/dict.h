@@ -14,8 +14,8 @@ typedef struct DictEntry {
     Blob field;
     Blob value;
     union {
-        double score; /* used by sorted sets */
-        /* Used by hashes: Unix ms, or 0 for no expiry; set by dict_set_expiry. */
+        double score; /* the member's score, if the Dict stores a sorted set */
+        /* For a hash field: its expiry in Unix milliseconds, or 0 for none. Change it only with dict_set_expiry. */
         uint64_t expire_ms;
     };
     uint64_t hash;
@@ -24,7 +24,7 @@ typedef struct DictEntry {
 
 /* The high-water marks of a Dict. They decide its encoding, because redis-server never returns to a compact one. */
 typedef struct DictHistory {
-    uint32_t most;    /* the largest number of entries */
+    uint32_t most;    /* the largest number of entries that the Dict has ever had */
     uint32_t longest; /* the longest field or value, in bytes */
     bool texts;       /* some field was not an integer */
     bool expiries;    /* some field had an expiry */
@@ -45,7 +45,8 @@ const DictEntry *dict_next(const Dict *dict, uint32_t *at);
 const DictEntry *dict_at(const Dict *dict, uint32_t index); /* by insertion order, from 0 */
 uint64_t dict_bytes(const Dict *dict); /* the total size of fields and values */
 const DictHistory *dict_history(const Dict *dict);
-void dict_set_history(Dict *dict, DictHistory history); /* for a copy, before it is filled */
+/* Gives a new copy the high-water marks of its original, and so the same encoding. Call it before filling the copy. */
+void dict_set_history(Dict *dict, DictHistory history);
 /* The fields in the order of a real server's hash table. */
 const HashOrder *dict_order(Dict *dict, const ValueLimits *limits, Mem *mem);
 uint64_t dict_field_bytes(const Dict *dict);
@@ -59,7 +60,7 @@ static inline bool dict_entry_is_expired(const DictEntry *entry, uint64_t now_ms
     return entry->expire_ms != 0 && entry->expire_ms < now_ms;
 }
 void dict_set_expiry(Dict *dict, DictEntry *entry, uint64_t expire_ms);
-void dict_note_expiries(Dict *dict); /* sets DictHistory.expiries, even if no field has an expiry */
+void dict_note_expiries(Dict *dict); /* makes the hash's encoding one that supports field expiry */
 uint32_t dict_expiring_count(const Dict *dict);
 /* Returns a lower bound of the fields' expiry times, or UINT64_MAX if no field has an expiry. */
 uint64_t dict_due_ms(const Dict *dict);

@@ -9,7 +9,7 @@
 typedef struct GeoArea {
     Place centre;
     bool is_box;
-    double radius, width, height; /* in multiples of `unit` */
+    double radius, width, height; /* in the unit that the command names, such as km */
     double unit;                  /* the length of one unit, in metres */
 } GeoArea;
 

@@ -12,7 +12,7 @@ typedef struct GeoFind {
     Slice member;
     double score, metres;
     Place place;
-    uint32_t number; /* private to geo_order.c */
+    uint32_t number; /* the position before sorting, which breaks ties; set by geo_order */
 } GeoFind;
 
 typedef ARRAY_OF(GeoFind) GeoFinds;

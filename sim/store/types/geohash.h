@@ -17,7 +17,7 @@ typedef struct GeoCell {
 } GeoCell;
 
 #define GEO_EARTH_RADIUS 6372797.560856                 /* metres */
-#define GEO_DEGREE       (3.14159265358979323846 / 180) /* in radians */
+#define GEO_DEGREE       (3.14159265358979323846 / 180) /* one degree in radians */
 #define GEOHASH_SIZE     12 /* the length of a geohash text, including the NUL */
 
 /* Can the place be encoded? Not beyond 180 degrees of longitude, nor near the poles. */

@@ -21,7 +21,7 @@ typedef struct HllRegisters {
 typedef enum HllChange {
     HLL_SAME,
     HLL_CHANGED,
-    HLL_CORRUPT /* the runs of a sparse string end before the register */
+    HLL_CORRUPT /* a sparse encoding covers too few registers */
 } HllChange;
 
 bool hll_is(Slice bytes); /* does the string have a valid HyperLogLog header? */
@@ -33,11 +33,11 @@ HllChange hll_raise(Blob *hll, uint32_t index, uint8_t number, Mem *mem);
 /* Converts the string to the dense encoding. Returns false if it is corrupt. */
 bool hll_make_dense(Blob *hll, Mem *mem);
 
-/* Raises each of `registers` to at least its value in the string. Returns false if the string is corrupt. */
+/* Merges a HyperLogLog string into `registers`, keeping the maximum of each. Returns false if the string is corrupt. */
 bool hll_merge(Slice bytes, HllRegisters *registers);
 uint64_t hll_estimate(const HllRegisters *registers);
 
-/* Appends the runs of a sparse string as text: "Z:12 v:3,2 z:4" means 12 registers of 0, two of 3, and 4 of 0. */
+/* Appends a sparse HyperLogLog as text: "Z:12 v:3,2 z:4" means 12 registers of 0, two of 3, and 4 of 0. */
 void hll_append_runs(Slice bytes, Text *out);
 
 /* These read, store and invalidate the estimate that the header caches. hll_kept returns false if it is invalid. */

@@ -5,18 +5,18 @@
 
 #include "sim/store/value.h"
 
-#define LIST_NODE_BYTES 8192 /* the node size for the default list-max-listpack-size of -2 */
+#define LIST_NODE_BYTES 8192 /* quicklist node size for the default list-max-listpack-size (-2) */
 
 typedef enum ListEnd { LIST_HEAD, LIST_TAIL } ListEnd;
 
 List *list_create(Mem *mem);
-List *list_copy(const List *list, Mem *mem); /* with the same encoding */
+List *list_copy(const List *list, Mem *mem); /* the copy keeps the OBJECT ENCODING */
 void list_destroy(List *list, Mem *mem);
 uint32_t list_count(const List *list);
 uint64_t list_bytes(const List *list);
 uint64_t list_packed_bytes(const List *list);       /* the size of the elements in a listpack */
 ListLimit list_limit_of(int64_t max_listpack_size); /* decodes list-max-listpack-size */
-/* Call after a change. A list becomes large when it outgrows one listpack, and small again at half a listpack. */
+/* Call after a change. A list becomes a quicklist when it outgrows one listpack, and a listpack again at half that. */
 void list_update_encoding(List *list, ListLimit limit);
 bool list_is_large(const List *list);
 Slice list_at(const List *list, uint32_t index);

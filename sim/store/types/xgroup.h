@@ -8,7 +8,7 @@
 #define XGROUP_READ_UNKNOWN (-1)
 
 typedef struct XConsumer {
-    uint32_t number; /* identifies the consumer in XPending.consumer; counts from 1 */
+    uint32_t number; /* counts from 1; pending entries refer to their consumer by this number */
     uint32_t pending;
     uint64_t seen_ms;
     /* The time of the last delivery; -1 if none; 0 in Redis 7.0, which does not record it. */
@@ -23,7 +23,7 @@ static inline int64_t xconsumer_active_ms(const XConsumer *consumer)
 
 typedef struct XPending {
     StreamId id;
-    /* The owner's XConsumer.number; 0 while XCLAIM FORCE is creating the entry. */
+    /* The number of the consumer that owns this pending entry; 0 while XCLAIM FORCE is creating the entry. */
     uint32_t consumer;
     uint64_t given_ms; /* the time of the last delivery, in Unix ms */
     uint64_t times;    /* the delivery count */

@@ -9,8 +9,8 @@
 #include "sim/base/bytes.h"
 #include "sim/store/value.h"
 
-#define XSTREAM_NODE_ENTRIES 100  /* stream-node-max-entries */
-#define XSTREAM_NODE_BYTES   4096 /* stream-node-max-bytes */
+#define XSTREAM_NODE_ENTRIES 100  /* the default of stream-node-max-entries */
+#define XSTREAM_NODE_BYTES   4096 /* the default of stream-node-max-bytes */
 
 typedef struct StreamId {
     uint64_t ms, seq;
@@ -24,7 +24,7 @@ typedef struct StreamEntry {
     uint32_t words; /* the number of fields plus values, which alternate */
 } StreamEntry;
 
-/* An iterator position between two entries. xstream_seek returns the first one. */
+/* An iterator position between two entries of a stream. */
 typedef struct StreamPlace {
     uint32_t node, entry;
 } StreamPlace;
@@ -43,7 +43,7 @@ Stream *xstream_copy(const Stream *stream, Mem *mem);
 bool xstream_equal(const Stream *a, const Stream *b);
 uint32_t xstream_count(const Stream *stream);
 uint64_t xstream_bytes(const Stream *stream);  /* the size of the listpacks in a real server */
-uint64_t xstream_memory(const Stream *stream); /* xstream_bytes plus the pending entries */
+uint64_t xstream_memory(const Stream *stream); /* listpacks plus unacknowledged deliveries */
 
 /* The metadata of a stream that outlasts its entries. */
 typedef struct StreamHistory {
@@ -54,7 +54,7 @@ typedef struct StreamHistory {
 
 StreamHistory *xstream_history(Stream *stream);
 
-typedef struct XGroup XGroup; /* xgroup.h */
+typedef struct XGroup XGroup; /* a consumer group */
 typedef ARRAY_OF(XGroup) XGroups;
 XGroups *xstream_groups(Stream *stream);
 
@@ -79,17 +79,17 @@ Slice xstream_word(const StreamEntry *entry, uint32_t *at);
 void xstream_add(Stream *stream, StreamId id, const Slice *words, uint32_t count, Mem *mem);
 bool xstream_remove(Stream *stream, StreamId id, Mem *mem); /* false if there is no such entry */
 
-/* The options of a trim. It removes the oldest entries until `count` are left, or with `by_id`, those before `id`. */
+/* The options of XTRIM, which removes the oldest entries until `count` are left, or with `by_id`, those before `id`. */
 typedef struct StreamTrim {
     bool by_id;
     uint64_t count;
     StreamId id;
-    bool whole_nodes; /* the option '~': remove only whole nodes */
+    bool whole_nodes; /* the option '~' of XTRIM: remove only whole listpack nodes */
     uint64_t limit;   /* the most entries to remove; 0 means no limit */
 } StreamTrim;
 /* Trims the stream, and returns the number of entries removed. */
 uint32_t xstream_trim(Stream *stream, const StreamTrim *trim, Mem *mem);
-/* Returns the ID with which the first node began, even if that entry was deleted; 0-0 if there are no nodes. */
+/* Returns the ID with which the first listpack node began, even if that entry was deleted; 0-0 without nodes. */
 StreamId xstream_start(const Stream *stream);
 
 /* These count the listpack nodes, and the nodes of the radix tree in which a real server would keep them. */
@@ -97,7 +97,7 @@ uint32_t xstream_nodes(const Stream *stream);
 uint32_t xstream_tree_nodes(const Stream *stream);
 
 void xstream_write(const Stream *stream, ByteWriter *out);
-/* Reads what xstream_write has written. Sets in->failed on invalid input; the caller must still destroy the result. */
+/* Deserializes a stream. Sets in->failed on invalid input; the caller must still destroy the result. */
 Stream *xstream_read(ByteReader *in, Mem *mem);
 
 #endif

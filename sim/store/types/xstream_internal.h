@@ -8,8 +8,8 @@
 typedef ARRAY_OF(StreamEntry) StreamEntries;
 
 typedef struct StreamNode {
-    StreamId first, last; /* the lowest and highest IDs that the node has ever held */
-    /* The first entry's field names, packed; entries with the same names take less room. */
+    StreamId first, last; /* the lowest and highest entry IDs that this listpack has ever held */
+    /* The field names of the listpack's first entry. Later entries with the same names omit them. */
     Blob names;
     uint32_t name_count;
     uint32_t bytes; /* the size of the node's listpack in a real server */
@@ -22,7 +22,7 @@ struct Stream {
     StreamHistory history;
     XGroups groups;
     uint32_t count;
-    uint64_t bytes; /* the sum of StreamNode.bytes */
+    uint64_t bytes; /* the total size of the stream's listpacks in a real server */
 };
 
 /* Packs every `step`th word into one block, each as a four-byte length followed by its bytes. */
@@ -37,12 +37,12 @@ static inline uint32_t xstream_elements(uint32_t words, bool has_names)
     return has_names ? 3 + words / 2 : 4 + words;
 }
 
-/* Appends an empty node, for a first entry with this ID and these words. */
+/* Appends an empty listpack node to the stream, for a first entry with this ID and these fields and values. */
 StreamNode *xstream_add_node(Stream *stream, StreamId id, const Slice *words, uint32_t count,
                              Mem *mem);
 void xstream_append(Stream *stream, StreamNode *node, StreamId id, const Slice *words,
                     uint32_t count, Mem *mem);
-/* Moves the entry at `index` from node->entries to node->gone. */
+/* Deletes the entry at `index`. As in a real server, it stays in its listpack node, marked as deleted. */
 void xstream_take_out(Stream *stream, StreamNode *node, uint32_t index, Mem *mem);
 
 #endif

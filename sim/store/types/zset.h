@@ -10,16 +10,17 @@
 
 typedef struct ZsetItem {
     double score;
-    Slice member; /* points into the Dict */
+    Slice member; /* borrows the bytes from the sorted set's table of members */
 } ZsetItem;
 
 Zset *zset_create(Mem *mem);
 void zset_destroy(Zset *zset, Mem *mem);
 uint32_t zset_count(const Zset *zset);
 uint64_t zset_bytes(const Zset *zset);
-Dict *zset_members(const Zset *zset); /* only for reading, and for dict_order */
+Dict *zset_members(const Zset *zset); /* the member-to-score table; do not change entries */
 const DictHistory *zset_history(const Zset *zset);
-void zset_set_history(Zset *zset, DictHistory history); /* for a copy, before it is filled */
+/* Gives a new copy the high-water marks of its original, and so the same encoding. Call it before filling the copy. */
+void zset_set_history(Zset *zset, DictHistory history);
 /* Sets *score to the member's score. Returns false if there is no such member. */
 bool zset_score(const Zset *zset, Slice member, double *score);
 bool zset_rank(const Zset *zset, Slice member, uint32_t *rank); /* from 0, lowest score first */

@@ -1,4 +1,4 @@
-/* block.c -- see block.h. */
+/* block.c -- compresses the blocks of a trace, and stores them in memory or in the spill file. */
 #include "sim/trace/file/block.h"
 
 #include "sim/base/assert.h"
@@ -59,6 +59,6 @@ void packed_unpack(const PackedBlock *block, Spill *spill, uint8_t *content)
     ByteWriter packed = {0};
     packed_copy(block, spill, &packed);
     bool unpacked = block_unpack(packed.bytes, packed.size, content, block->content_size);
-    SIM_ASSERT(unpacked); /* this process packed it */
+    SIM_ASSERT(unpacked); /* cannot fail, because this process compressed the block itself */
     bytes_deinit(&packed);
 }

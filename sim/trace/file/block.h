@@ -8,27 +8,28 @@
 #include "sim/base/bytes.h"
 #include "sim/base/spill.h"
 
-#define BLOCK_SIZE      ((uint32_t)256 << 10) /* of records or commands, unless a single one is larger */
+/* The most bytes of records or commands in one block of a trace, unless a single one is larger. */
+#define BLOCK_SIZE      ((uint32_t)256 << 10)
 #define BLOCK_RATIO_MAX 1024 /* highest compression ratio; bounds the memory that a file can use */
 
-/* A packed block in memory or in a spill. All zero: none. */
+/* A compressed block of a trace, in memory or in the spill file. All zero means that there is no block. */
 typedef struct PackedBlock {
-    uint8_t *bytes;  /* NULL if the block is in the spill */
-    uint64_t offset; /* in the spill */
-    uint64_t hash;   /* of the content */
+    uint8_t *bytes;  /* the compressed bytes; NULL if they are in the spill file */
+    uint64_t offset; /* the block's position in the spill file, if it is there */
+    uint64_t hash;   /* the hash of the uncompressed content */
     uint32_t size, content_size;
 } PackedBlock;
 
 uint64_t block_hash(const uint8_t *content, size_t size);
-/* Appends the packed form. */
+/* Appends the content to *out, compressed with Zstandard if that makes it shorter. */
 void block_pack(ByteWriter *out, const uint8_t *content, size_t size);
 /* Decompresses a block into `content`. Returns false unless it has exactly `size` bytes of content. */
 bool block_unpack(const uint8_t *packed, size_t packed_size, uint8_t *content, size_t size);
 
-/* Packs the content, and stores it in the spill if the spill accepts it, otherwise in `mem`. */
+/* Compresses the content, and stores it in the spill file if that accepts it, otherwise in `mem`. */
 PackedBlock packed_create(Mem *mem, Spill *spill, const uint8_t *content, uint32_t size);
 void packed_deinit(Mem *mem, PackedBlock *block);
-/* Appends the packed form of the block to *out. */
+/* Appends the block's stored bytes to *out, without decompressing them. */
 void packed_copy(const PackedBlock *block, Spill *spill, ByteWriter *out);
 /* Decompresses the block into `content`, which must have room for content_size bytes. */
 void packed_unpack(const PackedBlock *block, Spill *spill, uint8_t *content);

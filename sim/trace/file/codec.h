@@ -12,18 +12,18 @@
 /* A position in encoded bytes. `problem` is NULL until decoding fails, and then gives the reason. */
 typedef struct CodecReader {
     const uint8_t *at, *end;
-    const char *problem; /* "a number is out of range" */
+    const char *problem; /* why decoding failed, such as "a number is out of range"; else NULL */
 } CodecReader;
 
 /* An upper bound of what codec_encode writes for this record. */
 size_t codec_bound(const TraceRecord *record);
-/* Writes the record at `at`; `before` is the time of the record before it. Returns the end. */
+/* Encodes the record at `at`; `before` is the time of the previous record. Returns the end of the written bytes. */
 uint8_t *codec_encode(uint8_t *at, const TraceRecord *record, SimTime before);
 /* Decodes record `seq`; `before` is the time of the previous record. Text fields point into the encoded bytes. Returns
  * false and sets reader->problem for bytes that codec_encode cannot have written. */
 bool codec_decode(CodecReader *reader, uint64_t seq, SimTime before, TraceRecord *record);
-/* Like codec_decode without checks, for bytes that codec_encode has written or codec_decode has accepted. Returns the
- * end of the record. */
+/* Decodes record `seq` without checks, so the bytes must be known to be valid. `before` is the time of the previous
+ * record. Returns the end of the record. */
 const uint8_t *codec_decode_valid(const uint8_t *at, uint64_t seq, SimTime before,
                                   TraceRecord *record);
 
@@ -37,7 +37,7 @@ static inline uint8_t *codec_put_varint(uint8_t *at, uint64_t value)
     return at;
 }
 
-uint64_t codec_get_long_varint(CodecReader *reader); /* the slow path, for two or more bytes */
+uint64_t codec_get_long_varint(CodecReader *reader); /* the slow path of codec_get_varint */
 
 static inline uint64_t codec_get_varint(CodecReader *reader)
 {

@@ -1,4 +1,4 @@
-/* command_log.c -- see command_log.h. */
+/* command_log.c -- stores the encoded commands of a run in blocks, for replays. */
 #include "sim/trace/file/command_log.h"
 
 #include "sim/base/assert.h"
@@ -47,7 +47,7 @@ static void close_open_block(CommandLog *log)
     uint32_t count = log->starts.count;
     if (count == 0) return;
     bytes_put_raw(&log->open, log->starts.items + 1, (count - 1) * sizeof(uint32_t));
-    if (log->open.size == 0) return; /* a single empty command */
+    if (log->open.size == 0) return; /* the block holds only one empty command, so leave it open */
     add_block(log, log->open.bytes, (uint32_t)log->open.size, count);
     log->open.size = 0;
     array_clear(&log->starts);
@@ -58,7 +58,7 @@ void command_log_append(CommandLog *log, const void *bytes, uint32_t size)
     if (log->open.size + size > BLOCK_SIZE) close_open_block(log);
     log->count++;
     if (size > BLOCK_SIZE &&
-        log->starts.count == 0) { /* a large command, such as an RDB file, skips the open block */
+        log->starts.count == 0) { /* a large command, such as an RDB file, gets its own block */
         add_block(log, bytes, size, 1);
         return;
     }
@@ -117,7 +117,7 @@ const uint8_t *command_log_get(const CommandLog *log, uint32_t index, uint32_t *
 
 /* --- cutting --- */
 
-/* Truncates the log inside a closed block: the commands of that block before index `count` become the open block. */
+/* Truncates the log to `count` commands inside a finished block, which becomes the block that is being filled again. */
 static void reopen(CommandLog *log, uint32_t count)
 {
     uint32_t number = array_until(&log->blocks, count) - 1;

@@ -11,8 +11,8 @@
 
 /* A block contains its commands, followed by the uint32_t start offset of each command except the first. */
 typedef struct CommandBlock {
-    uint64_t first;  /* the index of its first command */
-    uint64_t offset; /* in the spill */
+    uint64_t first;  /* the index in the log of the block's first command */
+    uint64_t offset; /* the block's position in the spill file, if it is there */
     uint8_t *bytes;  /* NULL if the block is in the spill */
     uint32_t size, count;
 } CommandBlock;
@@ -25,18 +25,18 @@ typedef struct CommandCache {
 
 typedef struct CommandLog {
     Mem *mem;
-    Spill *spill; /* borrowed; may be NULL */
+    Spill *spill; /* the temporary file for full blocks; borrowed, and may be NULL */
     uint32_t count;
     ARRAY_OF(CommandBlock) blocks;
     ByteWriter open;           /* the commands that are not in a full block yet */
-    ARRAY_OF(uint32_t) starts; /* the offset of each command in `open` */
+    ARRAY_OF(uint32_t) starts; /* the offset of each command in the block that is being filled */
     CommandCache *cache;       /* a pointer, so that reading a const log can update it */
 } CommandLog;
 
 void command_log_init(CommandLog *log, Mem *mem);
 void command_log_deinit(CommandLog *log);
 void command_log_append(CommandLog *log, const void *bytes, uint32_t size);
-/* The bytes are valid until the next call for this log. */
+/* Returns the encoded command at `index`, and sets *size. The bytes are valid until the next call for this log. */
 const uint8_t *command_log_get(const CommandLog *log, uint32_t index, uint32_t *size);
 /* Keeps only the first `count` commands. */
 void command_log_cut(CommandLog *log, uint32_t count);

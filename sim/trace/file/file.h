@@ -27,8 +27,8 @@ typedef void TraceRefusal(const char *name, const Error *err);
  * Records and keyframes are decompressed and checked when they are first used, and `refuse` is called if one is
  * damaged. The trace cannot be changed. A file of format 1 has no index, and is read whole. */
 Trace *trace_open(ByteWriter *bytes, const char *name, TraceRefusal *refuse, Error *err);
-/* These return false and set *err for a damaged file, instead of calling its TraceRefusal; the trace can then only be
- * destroyed. trace_reach loads the records up to `seq`, and trace_try_keyframe is like trace_get_keyframe. */
+/* trace_reach loads the records up to `seq`, and trace_try_keyframe decodes keyframe `index`. For a damaged file they
+ * return false and set *err instead of ending the program; the trace can then only be destroyed. */
 bool trace_reach(const Trace *trace, uint64_t seq, Error *err);
 bool trace_try_keyframe(const Trace *trace, uint32_t index, TraceState *state, Error *err);
 

@@ -1,4 +1,4 @@
-/* file_check.c -- see file_check.h. */
+/* file_check.c -- validates the records and keyframes of a trace file, which may be damaged. */
 #include "sim/trace/file/file_check.h"
 
 #include "sim/base/assert.h"
@@ -30,8 +30,8 @@ static bool has_process(const HostState *host)
     return host->status == PROCESS_RUNNING || host->status == PROCESS_IS_FROZEN;
 }
 
-/* Advances the state past a valid record of failure reports without applying it. Returns false for any other record, so
- * that state_apply applies it or reports its error. */
+/* Advances the state past a valid record that changes a node's failure reports, without applying it. Returns false for
+ * any other record, which the caller must then apply and check in full. */
 static bool skip_reports(TraceState *state, const TraceRecord *record)
 {
     ReportChange change;
@@ -44,8 +44,8 @@ static bool skip_reports(TraceState *state, const TraceRecord *record)
     return true;
 }
 
-/* Shortcut for a PEER_* record at time 0 about another host's node: it notes only that the peer is known, which is all
- * that FILE_CHECK_OUTLINE needs. Returns false if state_apply must handle the record. */
+/* Shortcut for a record at time 0 that sets a belief about another node: notes only that the peer is known, which is
+ * all that the partial check (FILE_CHECK_OUTLINE) needs. Returns false if the record must be applied in full. */
 static bool skip_belief(TraceState *state, const TraceRecord *record)
 {
     static const Belief known = {.known = true, .primary = NODE_NONE};
@@ -128,8 +128,7 @@ uint64_t file_check_outline(const TraceState *state)
     return hash;
 }
 
-/* Returns false if a host without a process has beliefs or failure reports. The decoders have already checked the
- * ids. */
+/* Returns false if a host without a running or frozen process has beliefs or failure reports, which is impossible. */
 static bool beliefs_are_possible(const TraceState *state, HostId host)
 {
     if (has_process(&state->hosts.items[host])) return true;

@@ -10,9 +10,9 @@
 
 typedef enum FileCheckDepth {
     FILE_CHECK_ALL,
-    /* Failure reports are checked for their syntax, but not applied to the state: they are most of a large trace, and
-     * only readers that apply them (trace_fold) depend on their order. Beliefs at time 0 about other nodes are skipped
-     * too. */
+    /* A faster, partial check. Records of failure reports, which are most of a large trace, are checked for their
+     * syntax but not applied; only readers that apply them depend on their order. Beliefs at time 0 about other nodes
+     * are skipped too. */
     FILE_CHECK_OUTLINE
 } FileCheckDepth;
 
@@ -26,7 +26,7 @@ typedef struct FileCheck {
 void file_check_init(FileCheck *check, Trace *trace, FileCheckDepth depth);
 void file_check_deinit(FileCheck *check);
 
-/* Decodes the next record, folds it, and appends it to the trace. */
+/* Decodes the next record, checks it by applying it to the state so far, and appends it to the trace. */
 bool file_check_record(FileCheck *check, CodecReader *reader, Error *err);
 /* Compares a keyframe with the records so far, and appends it to the trace. Needs FILE_CHECK_ALL. */
 bool file_check_keyframe(FileCheck *check, const uint8_t *bytes, size_t size, Error *err);
@@ -34,8 +34,8 @@ bool file_check_keyframe(FileCheck *check, const uint8_t *bytes, size_t size, Er
 /* Returns a hash of the outline of a state: everything except the failure reports and the beliefs about other nodes.
  * Readers rely on this part of a keyframe to agree with the records. */
 uint64_t file_check_outline(const TraceState *state);
-/* Decodes the keyframe after record `seq`, and checks that it is a possible state. `outline` is the file_check_outline
- * hash of the state that the records give at that point. */
+/* Decodes the keyframe after record `seq`, and checks that it is a possible state. Its hash by file_check_outline must
+ * equal `outline`, the hash of the state that the records give at that point. */
 bool file_check_lone_keyframe(const Trace *trace, uint64_t seq, uint64_t outline,
                               const ByteWriter *bytes, TraceState *state, Error *err);
 

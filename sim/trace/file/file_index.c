@@ -1,11 +1,11 @@
-/* file_index.c -- see file_index.h. */
+/* file_index.c -- writes and reads the index of a trace file, and loads the blocks that it lists. */
 #include "sim/trace/file/file_index.h"
 
 #include "sim/trace/file/block.h"
 
 #include <inttypes.h>
 
-/* The sections that are blocks, in the order of the file. */
+/* The kinds of section that hold compressed blocks, in the order in which a trace file has them. */
 static const SectionKind kinds[] = {SECTION_RECORDS, SECTION_KEYFRAMES, SECTION_COMMANDS,
                                     SECTION_PENDING};
 static const uint32_t counts_max[] = {(uint32_t)1 << 20, FILE_KEYFRAMES_MAX, (uint32_t)1 << 20, 1};
@@ -61,7 +61,7 @@ static bool follows(const FileIndex *index, const FileBlock *block, const FileBl
 {
     bool advances = block->last > (before ? before->last : 0);
     if (block->section.kind == SECTION_RECORDS) {
-        /* A record has at least four bytes. */
+        /* A record has at least four bytes, which limits the number of records in a block. */
         return advances && block->last - (before ? before->last : 0) <= block->size / 4 &&
                block->time >= (before ? before->time : 0) && block->time <= index->end;
     }

@@ -6,14 +6,14 @@
 #include "sim/base/array.h"
 #include "sim/trace/file/section.h"
 
-#define FILE_CONTENT_MAX UINT32_MAX /* bytes of all blocks, uncompressed */
+#define FILE_CONTENT_MAX UINT32_MAX /* the most uncompressed bytes in all blocks of a file */
 
 typedef struct FileBlock {
     Section section;
-    uint64_t hash, size; /* of its content */
-    uint64_t
-        last; /* by kind: its last record, the record before its keyframe, or the number of commands up to its end */
-    SimTime time; /* of its last record */
+    uint64_t hash, size; /* of the block's uncompressed content */
+    /* For records, the last one's number; for a keyframe, the record before it; for commands, their count so far. */
+    uint64_t last;
+    SimTime time; /* for a block of records: the time of the last one */
 } FileBlock;
 
 typedef ARRAY_OF(FileBlock) FileBlocks;
@@ -21,11 +21,11 @@ typedef ARRAY_OF(FileBlock) FileBlocks;
 typedef struct FileIndex {
     SimTime end;
     uint32_t thinned;
-    FileBlocks blocks[SECTION_INDEX]; /* by kind */
+    FileBlocks blocks[SECTION_INDEX]; /* indexed by SectionKind */
 } FileIndex;
 
 void file_index_deinit(FileIndex *index);
-/* Appends the payload of the section INDX. */
+/* Appends the encoded index, which is the payload of the file's section INDX. */
 void file_index_encode(const FileIndex *index, ByteWriter *out);
 /* Reads the index and locates all sections after the header, without reading their payloads. */
 bool file_index_read(FileReader *file, FileIndex *index);

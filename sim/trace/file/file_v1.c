@@ -1,4 +1,4 @@
-/* file_v1.c -- format 1 has one uncompressed section of each kind and no index, so it is read whole. */
+/* file_v1.c -- reads a trace file of format 1 whole: it has one uncompressed section of each kind, and no index. */
 #include "sim/trace/file/file_v1.h"
 
 #include "sim/trace/file/file_check.h"

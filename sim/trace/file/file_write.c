@@ -36,7 +36,7 @@ static void put_content(Writer *self, FileBlock block, const uint8_t *content, s
     finish_block(self, &block);
 }
 
-/* Writes a block that the trace has already compressed. Returns false if it has not, or if the file is TRACE_STORED. */
+/* Writes a block that is already compressed in `packed`. Returns false if that is empty or the file is uncompressed. */
 static bool put_packed(Writer *self, FileBlock block, const PackedBlock *packed)
 {
     if (packed->size == 0 || self->packing == TRACE_STORED) return false;

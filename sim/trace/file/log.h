@@ -20,43 +20,43 @@
 /* Where a record begins in its block. */
 typedef struct LogPlace {
     uint32_t offset;
-    SimTime before; /* time of the record before it */
+    SimTime before; /* the time of the previous record; records store only the difference */
 } LogPlace;
 
 typedef struct LogBlock {
-    uint64_t first; /* number of its first record */
+    uint64_t first; /* the sequence number of the block's first record */
     SimTime before; /* time of the last record before the block */
-    uint32_t count; /* of records; never 0 */
+    uint32_t count; /* the number of records in the block; never 0 */
     uint32_t size, capacity;
-    uint8_t *bytes;            /* NULL if the block is not resident */
-    ARRAY_OF(LogPlace) places; /* of record first + LOG_INDEX_STEP * i, as far as they are known */
-    PackedBlock packed;        /* the compressed form, made when the block is first evicted */
-    uint64_t used;             /* LogReading.count at its last use */
+    uint8_t *bytes; /* the encoded records; NULL while only the compressed form is kept */
+    ARRAY_OF(LogPlace) places; /* the start of every LOG_INDEX_STEP-th record, as far as known */
+    PackedBlock packed;        /* the compressed form, made when the block first leaves the cache */
+    uint64_t used; /* the log's read counter at the block's last use, for LRU eviction */
 } LogBlock;
 
-/* A saved read position before record `seq`, in a resident block or at its end. A cursor with seq 0 is unused. */
+/* A saved read position before record `seq`, in an uncompressed block or at its end. A cursor with seq 0 is unused. */
 typedef struct LogCursor {
     uint64_t seq;
     uint32_t block;
     LogPlace place;
-    uint64_t used; /* LogReading.count at its last use */
+    uint64_t used; /* the log's read counter at the cursor's last use, for LRU replacement */
 } LogCursor;
 
 typedef struct LogReading {
     LogCursor cursors[LOG_CURSORS];
     uint32_t recent;                 /* the cursor that was used last */
     uint64_t count;                  /* reads so far; the clock for least-recently-used eviction */
-    uint32_t resident[LOG_RESIDENT]; /* with a spill: the blocks that have bytes */
+    uint32_t resident[LOG_RESIDENT]; /* the blocks kept uncompressed, if the log has a spill file */
     uint32_t resident_count;
 } LogReading;
 
 typedef struct Log {
     Mem *mem;
-    Spill *spill; /* borrowed; may be NULL */
+    Spill *spill; /* the temporary file for old blocks; borrowed, and may be NULL */
     ARRAY_OF(LogBlock) blocks;
-    uint64_t count;      /* records */
+    uint64_t count;      /* the number of records */
     uint64_t size;       /* bytes of all records */
-    SimTime time;        /* of the last record */
+    SimTime time;        /* the time of the last record */
     LogReading *reading; /* a cache; a pointer, so that reading a const Log can update it */
     PeerRuns peer_runs;
 } Log;
@@ -64,13 +64,13 @@ typedef struct Log {
 void log_init(Log *log, Mem *mem);
 void log_deinit(Log *log);
 
-/* record->seq must be the next number and its time not before the last one's. */
+/* Appends a record. Its `seq` must be the next number, and its time must not be before that of the last record. */
 void log_append(Log *log, const TraceRecord *record);
-/* Like log_append, for a record whose encoding is already available in `bytes`. */
+/* Appends a record whose encoding is already available in `bytes`. */
 void log_append_encoded(Log *log, const TraceRecord *record, const uint8_t *bytes, size_t size);
 void log_get(const Log *log, uint64_t seq, TraceRecord *record);
 uint64_t log_last_at(const Log *log, SimTime time);
-/* Returns the content of a block, and makes the block resident. */
+/* Returns the encoded records of a block, which it decompresses into the cache if necessary. */
 const uint8_t *log_block_bytes(const Log *log, uint32_t number);
 /* Returns the time of the last record in a block. */
 SimTime log_block_end(const Log *log, uint32_t number);

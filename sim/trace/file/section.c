@@ -1,4 +1,4 @@
-/* section.c -- see section.h. */
+/* section.c -- reads and writes the header of a trace file and the framing of its sections. */
 #include "sim/trace/file/section.h"
 
 #include "sim/base/array.h"
@@ -9,10 +9,10 @@
 #include <string.h>
 
 #define TAG_SIZE   4
-#define FRONT_SIZE (TAG_SIZE + 8)   /* tag and length */
-#define FRAME_SIZE (FRONT_SIZE + 8) /* tag, length and checksum */
+#define FRONT_SIZE (TAG_SIZE + 8)   /* the bytes before a section's payload: tag and length */
+#define FRAME_SIZE (FRONT_SIZE + 8) /* a section's overhead: tag, length and checksum */
 
-static const char magic[8] = "SLSCOPE"; /* with its NUL */
+static const char magic[8] = "SLSCOPE"; /* the first bytes of a trace file, including the NUL */
 
 static const struct {
     char tag[TAG_SIZE + 1];
@@ -62,7 +62,7 @@ void header_encode(const TraceHeader *header, ByteWriter *out)
     put_chars(out, header->program);
     put_chars(out, header->scenario);
     if (!header->lacks_observations)
-        bytes_put_varint(out, FILE_VERSION); /* repeated here, where the checksum covers it */
+        bytes_put_varint(out, FILE_VERSION); /* repeated in the header, which has a checksum */
 }
 
 /* --- reading sections --- */

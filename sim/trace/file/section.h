@@ -10,26 +10,26 @@
 #include "sim/trace/trace.h"
 
 #define FILE_VERSION            3
-#define FILE_VERSION_UNOBSERVED 2  /* like format 3, but without the records of observed.h */
-#define FILE_START_SIZE         12 /* magic and version */
+#define FILE_VERSION_UNOBSERVED 2  /* the older format that does not record a host's pauses etc. */
+#define FILE_START_SIZE         12 /* the bytes of the magic string and the format version */
 #define FILE_KEYFRAMES_MAX      ((uint32_t)1 << 16)
 #define FILE_THINNED_MAX        24
 
 typedef enum SectionKind {
     SECTION_HEADER,
     SECTION_RECORDS,
-    SECTION_DEFINITIONS, /* format 1 only */
+    SECTION_DEFINITIONS, /* only in trace files of format 1 */
     SECTION_KEYFRAMES,
     SECTION_COMMANDS,
     SECTION_PENDING,
-    SECTION_INDEX, /* format 2 and later */
+    SECTION_INDEX, /* only in trace files of format 2 and later */
     SECTION_END,
     SECTION_COUNT
 } SectionKind;
 
 typedef struct Section {
     SectionKind kind;
-    size_t start, size; /* of the payload, in the file */
+    size_t start, size; /* the payload's offset in the file, and its length */
 } Section;
 
 typedef struct FileReader {
@@ -52,11 +52,11 @@ void header_encode(const TraceHeader *header, ByteWriter *out);
 /* Sets file->err to the message, after a prefix such as `trace file, section "records", byte 812: `. Returns false. */
 bool file_refuse(const FileReader *file, SectionKind kind, size_t offset, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
-/* Reads the magic and a known version. */
+/* Reads the magic string and the format version. Returns false if this is not a trace file of a known version. */
 bool file_read_start(FileReader *file, uint32_t *version);
 /* Reads the section HEAD. The caller has already set header->lacks_observations from the version. */
 bool file_read_header(FileReader *file, TraceHeader *header);
-/* Reads the section END., which must end the file. */
+/* Reads the final section, whose tag is "END.". Returns false if it is not empty or if more bytes follow. */
 bool file_read_end(FileReader *file);
 /* Reads `count` commands and appends them to the trace. Sets reader->failed if there are fewer. */
 void file_read_commands(ByteReader *reader, uint64_t count, Trace *trace);
@@ -64,8 +64,9 @@ void file_read_commands(ByteReader *reader, uint64_t count, Trace *trace);
 bool section_is_next(const FileReader *file, SectionKind kind);
 /* Passes over the next section without reading its payload. */
 bool section_skip(FileReader *file, SectionKind kind, Section *section);
-bool section_check(const FileReader *file, const Section *section);      /* verifies the checksum */
-bool section_read(FileReader *file, SectionKind kind, Section *section); /* skip, then check */
+bool section_check(const FileReader *file, const Section *section); /* verifies the checksum */
+/* Locates the next section, which must be of this kind, and verifies its checksum. */
+bool section_read(FileReader *file, SectionKind kind, Section *section);
 /* Returns a reader for the payload of a section. Its offsets are relative to the start of the file. */
 ByteReader section_open(const FileReader *file, const Section *section);
 /* Returns whether `reader` has read the whole payload without failure. */

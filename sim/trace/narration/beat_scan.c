@@ -1,9 +1,9 @@
-/* beat_scan.c -- see beat_scan.h. */
+/* beat_scan.c -- finds the records at which the beats of a lesson begin and end. */
 #include "sim/trace/narration/beat_scan.h"
 
 #include "sim/trace/record.h"
 
-/* Returns whether the record answers a question from an earlier beat. Such an OUTCOME is a beat of its own. */
+/* Is this an OUTCOME record that reveals the answer to a question of an earlier beat? It then begins a new beat. */
 static bool is_late_outcome(const BeatScan *scan, const Trace *trace, const TraceRecord *record)
 {
     if (record->type != TRACE_OUTCOME || !record->u.OUTCOME.known) return false;

@@ -6,9 +6,9 @@
 #include "sim/trace/trace.h"
 
 typedef struct BeatScan {
-    uint64_t open;  /* the first record of the current beat; 0 between beats (backstage) */
-    uint32_t count; /* of the beats that have begun */
-    bool is_in_try; /* inside a learner's attempt, whose scenes do not count as beats */
+    uint64_t open;  /* the first record of the current beat; 0 between beats */
+    uint32_t count; /* the number of beats that have begun */
+    bool is_in_try; /* inside a try of a knob or challenge, where no beats are counted */
 } BeatScan;
 
 /* Takes the next record, and returns whether it ends the present beat or begins another. */
