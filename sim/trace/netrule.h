@@ -9,8 +9,9 @@
 typedef struct NetRuleState {
     uint32_t rule;
     bool oneway, cut;
-    ServerPort port; /* unless PORT_ANY: only a firewall for this port of the hosts in `to` */
-    bool only_new;   /* the firewall blocks only new connections */
+    /* the port that a firewall closes on the hosts in `to`; PORT_ANY: no firewall */
+    ServerPort port;
+    bool only_new; /* the firewall blocks only new connections */
     uint32_t loss_ppm;
     SimSpan latency, jitter;
     uint64_t bytes_per_s;
@@ -46,7 +47,7 @@ static inline bool rule_stops(const NetRuleState *rule)
 /* Returns whether the rule is a firewall that applies to every sender. */
 bool rule_is_for_all(const NetRuleState *rule);
 
-/* Do firewalls drop what `from` sends to that port of `to`? */
+/* Returns whether a firewall among the rules drops the packets that host `from` sends to `port` of host `to`. */
 bool rules_close_port(const NetRuleState *rules, uint32_t count, HostId from, HostId to,
                       ServerPort port);
 /* Returns whether firewalls prevent every bus connection between two nodes, whichever of them opens it. */

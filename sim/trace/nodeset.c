@@ -1,8 +1,7 @@
-/* nodeset.c -- see nodeset.h.
- *
- * The first number decides the form; numbers are LEB128.
- *     0      a bitmap: the number of zero bytes left out, then the other bytes, lowest bit first
- *     else   runs: 1 + 2 * gap for a single member, or 2 + 2 * gap and then length - 2 */
+/* nodeset.c -- This file encodes a set of nodes (nodeset.h) as LEB128 numbers, of which the first selects the form:
+ *     0      a bitmap: the number of leading zero bytes left out, then the other bytes, lowest bit first
+ *     else   runs of consecutive members: 1 + 2 * gap for a single member, or 2 + 2 * gap and then length - 2.
+ *            The gap is the number of non-members before the run. */
 #include "sim/trace/nodeset.h"
 
 #include "sim/base/assert.h"
@@ -11,7 +10,7 @@
 #include <string.h>
 
 #define FORM_BITMAP 0
-#define RUN_MAX     (2 * VARINT16_MAX) /* bytes */
+#define RUN_MAX     (2 * VARINT16_MAX) /* bytes of one encoded run of consecutive members */
 
 _Static_assert(2 + 2 * NODES_MAX <= UINT16_MAX, "the code of a gap has 16 bits");
 
@@ -23,7 +22,7 @@ static uint8_t *put_run(uint8_t *at, uint32_t gap, uint32_t length)
     return varint16_put(varint16_put(at, (uint16_t)(2 + 2 * gap)), (uint16_t)(length - 2));
 }
 
-/* Writes the set as runs, and returns the end of the output. It stops early once the output passes `limit`. */
+/* Writes the set as runs of consecutive members, and returns the end of the output. Stops once it passes `limit`. */
 static uint8_t *put_runs(uint8_t *at, const uint8_t *limit, const uint64_t *words,
                          uint32_t word_count, uint32_t first_word)
 {

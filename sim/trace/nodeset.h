@@ -6,16 +6,16 @@
 #include "sim/base/bitset.h"
 #include "sim/trace/trace.h"
 
-/* A bit set by NodeId. Only the first `word_count` words are defined; the last of them is not 0. */
+/* A bit set indexed by NodeId. Only the first `word_count` words are defined; the last of them is not 0. */
 typedef struct NodeSet {
     uint32_t word_count;
     uint64_t words[BITSET_WORDS(NODES_MAX)];
 } NodeSet;
 
-/* Appends the members of a bit set by NodeId, in the shorter of two forms. An empty set has no bytes. */
+/* Appends a bit set of NodeIds as a bitmap or run-length encoded, whichever is shorter. An empty set has no bytes. */
 void nodeset_encode(const uint64_t *words, uint32_t word_count, Text *out);
 void nodeset_encode_one(NodeId node, Text *out);
-/* False if the bytes are malformed, or name a node at or above `node_count`. */
+/* Decodes a set of nodes. Returns false if the bytes are malformed, or name a node at or above `node_count`. */
 bool nodeset_decode(TraceText bytes, uint32_t node_count, NodeSet *set);
 
 void nodeset_of_one(NodeSet *set, NodeId node);

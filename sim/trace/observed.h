@@ -21,19 +21,19 @@ enum {
     CONDITION_OOM = 64,
     CONDITION_MISCONF = 128,
     CONDITION_READS_WHEN_DOWN = 256, /* cluster-allow-reads-when-down */
-    CONDITION_SAVE_FAILS = 512,      /* snapshots fail, so MISCONF holds or will follow */
-    /* The following flags apply to a host without a process. */
+    CONDITION_SAVE_FAILS = 512,      /* saving RDB files fails, which leads to MISCONF errors */
+    /* This flag and CONDITION_DATA_ON_DISK describe a host on which no server process is running. */
     CONDITION_NO_POWER = 1024,
     CONDITION_DATA_ON_DISK = 2048 /* a start would load an RDB or append-only file */
 };
 
 #define BLOCKED_MIN (100 * SIM_MS)
-#define WAITING_MIN (250 * SIM_MS) /* a request counts as waiting after this time */
+#define WAITING_MIN (250 * SIM_MS) /* an unanswered request is "waiting" after this long */
 
 typedef struct Observed {
     uint64_t discarded; /* writes that this host acknowledged and no copy of the data has */
     uint64_t at_risk;   /* acknowledged writes that only an outdated copy has */
-    uint32_t waiting;   /* on a client host: its requests that are waiting */
+    uint32_t waiting;   /* on a client host: its requests that are unanswered after WAITING_MIN */
     uint16_t condition;
 } Observed;
 
@@ -42,12 +42,12 @@ typedef enum Access { ACCESS_READ, ACCESS_WRITE } Access;
 /* The outcome of a request. */
 typedef enum RequestResult {
     RESULT_SERVED,
-    RESULT_PAUSED,      /* it is executed when the pause ends */
+    RESULT_PAUSED,      /* the request is held until the server's pause of clients ends */
     RESULT_NO_REPLY,    /* the server is frozen, blocked or without power */
     RESULT_UNREACHABLE, /* the network drops the request or its reply */
     RESULT_REFUSED,     /* no process accepts the connection */
     RESULT_NO_OWNER,    /* the slot is unassigned, or the redirects do not end */
-    RESULT_CLUSTERDOWN, /* this and the following ones are error replies */
+    RESULT_CLUSTERDOWN, /* this value and all later ones are error replies of the server */
 
     RESULT_OOM,
     RESULT_MISCONF,
@@ -67,13 +67,13 @@ struct HostState;
 /* What a server does with a GET or SET for a slot that it owns, in the order of protocol.md §1.4. Only the status,
  * cluster state, cluster mode and condition of `host` are read. */
 RequestResult observed_result(const struct HostState *host, Access access);
-/* Like observed_result, but makes only the checks that precede a redirect, and so apply to every slot. */
+/* Returns the result of only those checks that a server makes before it redirects, which apply to every slot. */
 RequestResult observed_admission(const struct HostState *host, Access access);
 
-/* Returns whether the server answers such a request with an error reply. */
+/* Returns whether the server answers a read or a write (`access`) for a slot that it owns with an error reply. */
 bool observed_rejects(const struct HostState *host, Access access);
 
 struct Text;
-void observed_append_condition(uint16_t condition, struct Text *out); /* "writes paused, OOM" */
+void observed_append_condition(uint16_t condition, struct Text *out); /* as "writes paused, OOM" */
 
 #endif

@@ -1,7 +1,7 @@
 /* pending.h -- This module lists the requests of workloads that are still unanswered at the end of a trace.
  *
- * An operation gets its record when it ends, so the records do not show one that hangs. A growing trace
- * asks its simulator for them; a file has them in the section PEND (docs/reference/trace.md). */
+ * A read or write gets its record only when it ends, so the records do not show one that hangs. A growing trace asks
+ * its simulator for the list; a trace file stores it in the section PEND (docs/reference/trace.md). */
 #ifndef TRACE_PENDING_H
 #define TRACE_PENDING_H
 
@@ -9,11 +9,11 @@
 #include "sim/trace/trace.h"
 
 typedef struct PendingRequest {
-    SimTime begun; /* when its operation began */
+    SimTime begun; /* when the workload began the read or write that this request belongs to */
     HostId client;
     uint16_t slot;
     bool is_read;
-    bool is_part; /* another request of the same operation is in the list without this flag */
+    bool is_part; /* not the first listed request of an operation that has several */
 } PendingRequest;
 
 typedef struct PendingRequests {
@@ -21,12 +21,11 @@ typedef struct PendingRequests {
     uint32_t count, capacity;
 } PendingRequests;
 
-/* A callback that appends the unanswered requests to *out, on the plain heap. Returns false if the run has no
- * workload. */
+/* A callback that appends the unanswered requests to *out (with a NULL Mem). Returns false if there is no workload. */
 typedef bool PendingLister(const void *context, PendingRequests *out);
 void trace_set_pending_lister(Trace *trace, PendingLister *list, const void *context);
 
-/* Appends the unanswered requests to *out, on the plain heap. Returns false if the trace has no such list, because it
+/* Appends the unanswered requests to *out (with a NULL Mem). Returns false if the trace has no such list, because it
  * has no workload, has level 0, or is from an older version. */
 bool trace_pending(const Trace *trace, PendingRequests *out);
 

@@ -9,7 +9,7 @@ typedef enum RealEnd {
     REAL_DENIED,     /* an error reply that is due to the state of the node */
     REAL_REJECTED,   /* an error reply that is due to the request itself */
     REAL_UNKNOWN,    /* a write without a reply */
-    REAL_UNANSWERED, /* another request without a reply */
+    REAL_UNANSWERED, /* a request other than a write that got no reply */
     REAL_MOVED,
     REAL_ASKED,
     REAL_CLOSED,  /* a connection that the node has closed */
@@ -18,8 +18,8 @@ typedef enum RealEnd {
 } RealEnd;
 
 #define REAL_PROGRAM_SIZE 24u /* bytes of a program's name, with its NUL */
-#define REAL_PROGRAMS_MAX 64u /* further programs count as unnamed */
+#define REAL_PROGRAMS_MAX 64u /* client programs beyond this number count as REAL_UNNAMED */
 #define REAL_UNNAMED      "clients"
-#define REAL_LOST_REPLY   "lost reply" /* the kind of error that drop_reply causes */
+#define REAL_LOST_REPLY   "lost reply" /* the error that the fault drop_reply causes */
 
 #endif

@@ -14,7 +14,7 @@ typedef enum TraceType {
     TRACE_TYPE_COUNT
 } TraceType;
 
-/* C types of the field kinds. */
+/* The C type for each kind of field that a row of trace_events.def can name in F(kind, name). */
 #define TRACE_KIND_ADDR         AddrId
 #define TRACE_KIND_HOST         HostId
 #define TRACE_KIND_NODE         NodeId
@@ -25,7 +25,7 @@ typedef enum TraceType {
 #define TRACE_KIND_U32          uint32_t
 #define TRACE_KIND_U64          uint64_t
 #define TRACE_KIND_EPOCH        uint64_t
-#define TRACE_KIND_FLAGS        uint16_t /* the bits of protocol.md §2.2 */
+#define TRACE_KIND_FLAGS        uint16_t /* node flags, as in protocol.md §2.2 */
 #define TRACE_KIND_TIME         SimTime
 #define TRACE_KIND_SPAN         SimSpan
 #define TRACE_KIND_TEXT         TraceText
@@ -78,6 +78,6 @@ static inline bool trace_type_is_observation(uint32_t type)
 
 /* Returns the default trace level of a record type, from trace_events.def. */
 int trace_type_level(TraceType type);
-const char *trace_type_name(TraceType type); /* "HOST_ADDED" */
+const char *trace_type_name(TraceType type); /* such as "HOST_ADDED" */
 
 #endif

@@ -5,7 +5,7 @@
 
 #include "sim/trace/state/reports.h"
 
-/* One report is added or removed for each combination of a peer and a reporter. */
+/* A change of failure reports: for each of the `reporters`, its report on each of the `peers` is added or removed. */
 typedef struct ReportChange {
     bool added;
     NodeSet peers, reporters;
@@ -13,11 +13,12 @@ typedef struct ReportChange {
 
 /* Returns whether the record is a REPORT_ADDED, REPORT_REMOVED or REPORTS_CHANGED. */
 bool report_change_is(const TraceRecord *record);
-/* False if the record has another type, or a set that is empty, malformed or has a node at or above `node_count`. */
+/* Reads the failure reports that a record adds or removes. Returns false for a record of another type, or if one of its
+ * node sets is empty, malformed or has a node at or above `node_count`. */
 bool report_change_read(const TraceRecord *record, uint32_t node_count, ReportChange *change);
 uint32_t report_change_count(const ReportChange *change);
 
-/* Moves *report to the next pair, by reporter and then by peer; false at the end. Begin with REPORT_START. */
+/* Advances *report (first REPORT_START) to the change's next failure report. Returns false after the last one. */
 bool report_change_next(const ReportChange *change, Report *report);
 /* Returns a REPORT_ADDED or REPORT_REMOVED record for one report, with the seq, time, cause and host of `record`. */
 TraceRecord report_change_single(const TraceRecord *record, bool added, Report report);

@@ -10,21 +10,21 @@
 #include "sim/trace/trace.h"
 #include "sim/trace/pending.h"
 
-/* Limits of keyframes, docs/reference/trace.md §5. */
+/* The memory budget of all keyframes, and their spacing in bytes or records (docs/reference/trace.md §5). */
 #define KEYFRAME_BUDGET          ((uint64_t)64 << 20)
 #define KEYFRAME_SPACING_BYTES   ((uint64_t)256 << 10)
 #define KEYFRAME_SPACING_RECORDS 16384
 
 typedef struct Keyframe {
-    uint64_t seq;   /* the record that it follows */
-    uint8_t *bytes; /* NULL: it is packed, or still in the opened file */
+    uint64_t seq;   /* the last record before the keyframe */
+    uint8_t *bytes; /* the encoded keyframe; NULL if in `packed`, or still in the opened file */
     uint32_t size;
-    PackedBlock packed;      /* in a trace with a spill */
-    DefinitionCounts counts; /* definitions so far */
-    uint64_t log_size;       /* bytes of records so far */
+    PackedBlock packed;      /* holds the keyframe instead of `bytes` if the trace spills to disk */
+    DefinitionCounts counts; /* the numbers of addresses, nodes and slot sets at the keyframe */
+    uint64_t log_size;       /* the size in bytes of all records before the keyframe */
 } Keyframe;
 
-typedef struct TraceFile TraceFile; /* file.c */
+typedef struct TraceFile TraceFile; /* an opened trace file, defined in file/file.c */
 
 struct Trace {
     Mem *mem;
@@ -36,17 +36,17 @@ struct Trace {
     uint64_t keyframe_bytes; /* the total size of all keyframes */
     uint32_t thinned;        /* how often every second keyframe was dropped */
     CommandLog commands;
-    Spill *spill;       /* NULL: everything stays in memory */
+    Spill *spill;       /* the storage for old records and commands; NULL: all stay in memory */
     ByteWriter draft;   /* the most recently encoded keyframe; the buffer is reused for the next */
-    uint64_t draft_seq; /* the record that `draft` follows */
-    KeyframeCursor cursor;       /* of an incomplete draft */
+    uint64_t draft_seq; /* the last record before the keyframe in `draft` */
+    KeyframeCursor cursor;       /* how far the keyframe in `draft` is encoded */
     TraceState *blank;           /* reused to build the next keyframe's state; NULL until needed */
-    PendingLister *list_pending; /* of a growing trace; else NULL */
+    PendingLister *list_pending; /* asks the running simulator for unanswered requests; else NULL */
     const void *pending_context;
-    PendingRequests pending; /* of a file */
+    PendingRequests pending; /* the unanswered requests, if the trace was read from a file */
     bool has_pending;
     TraceFile *file; /* the opened file; NULL: none */
-    uint64_t unread; /* records of that file that are not in the log yet */
+    uint64_t unread; /* the number of records of the opened file that are not loaded yet */
 };
 
 /* Appends a keyframe that is encoded already; the bytes are copied. */
@@ -54,12 +54,12 @@ void trace_push_keyframe(Trace *trace, uint64_t seq, uint64_t log_size, Definiti
                          const uint8_t *bytes, size_t size);
 /* Returns the encoded keyframe. If it must be unpacked or read from a file, *room is used as the buffer. */
 const uint8_t *trace_keyframe_bytes(const Trace *trace, uint32_t index, ByteWriter *room);
-/* Returns the log, after loading any records that are still unread in an opened file. */
+/* Returns the Log that holds the trace's records, after loading all that are still unread in an opened file. */
 const Log *trace_whole_log(const Trace *trace);
 
-/* These functions (in file.c) read from trace->file, and end the program if it is damaged. */
+/* These load records (up to `seq`, or to just after `time`) or a keyframe from the opened file, and exit on damage. */
 void trace_file_need_record(const Trace *trace, uint64_t seq);
-void trace_file_need_time(const Trace *trace, SimTime time); /* and the first later record */
+void trace_file_need_time(const Trace *trace, SimTime time);
 void trace_file_keyframe_bytes(const Trace *trace, uint32_t index, ByteWriter *bytes);
 void trace_file_keyframe(const Trace *trace, uint32_t index, TraceState *state);
 void trace_file_destroy(TraceFile *file);

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #define WIDTH        112
-#define RANGES_SHOWN 8 /* of one file */
+#define RANGES_SHOWN 8 /* the ranges of line numbers that the report lists for one input file */
 #define FILES_SHOWN  6
 
 /* --- collecting --- */
@@ -130,7 +130,7 @@ static int compare_places(const void *a, const void *b)
     return (left->first > right->first) - (left->first < right->first);
 }
 
-/* Sorts the places and joins those that touch; returns how many are left. */
+/* Sorts the ranges of input lines, and merges those that touch or overlap. Returns how many are left. */
 static uint32_t join_places(TwinPlace *places, uint32_t count)
 {
     uint32_t kept = 0;
@@ -144,7 +144,7 @@ static uint32_t join_places(TwinPlace *places, uint32_t count)
     return kept;
 }
 
-/* Appends line numbers such as ", lines 3-5, 9". All places must be in the same file. */
+/* Appends ranges of input lines, such as ", lines 3-5, 9". All ranges must be in the same file. */
 static void append_lines(const TwinPlace *places, uint32_t count, Text *out)
 {
     uint32_t shown = count <= RANGES_SHOWN + 2 ? count : RANGES_SHOWN, more = 0;

@@ -11,17 +11,18 @@
 #define TWIN_NO_VIEW UINT32_MAX
 
 typedef struct TwinPlace {
-    uint32_t file, first, last; /* line numbers; `first` is 0 if there is no location */
-    uint32_t view;              /* the view whose node the note names, or TWIN_NO_VIEW */
+    /* an input file and a range of its lines; `first` is 0 if unknown */
+    uint32_t file, first, last;
+    uint32_t view; /* the TwinView whose node the report names, or TWIN_NO_VIEW */
 } TwinPlace;
 
-/* One note of the account, printed as "TOPIC of NODES: NAMES (PLACES)". A TWIN_TAKEN note omits the line numbers. */
+/* One remark in the report on a twin's input: "TOPIC of NODES: NAMES (FILES AND LINES)". TWIN_TAKEN omits the lines. */
 struct TwinNote {
     TwinNoteKind kind;
-    bool is_routine;    /* printed after the others */
-    bool is_diagnostic; /* a twin does not use these lines, but a diagnosis does */
+    bool is_routine;    /* the note is unimportant, and printed after the other notes of its kind */
+    bool is_diagnostic; /* the note is about input lines that only a diagnosis uses, not the twin */
     Text topic;
-    Text names; /* the distinct names, in the form ", a, b," */
+    Text names; /* what the note lists after its topic, such as directives, in the form ", a, b," */
     ARRAY_OF(TwinPlace) places;
 };
 
@@ -34,17 +35,16 @@ static inline TwinPlace place_of_line(uint32_t file, uint32_t line)
     return (TwinPlace){file, line, line, TWIN_NO_VIEW};
 }
 
-/* Adds a place, and `name` unless it is NULL, to the note with this topic. */
+/* Adds a range of input lines, and `name` unless it is NULL, to the report's note on `topic`, creating it if needed. */
 void account_cite(Twin *twin, TwinNoteKind kind, TwinPlace place, const char *topic,
                   const char *name);
-/* Notes a kind of input that was read and needs no attention. All such names are listed together, after the other
- * TWIN_TAKEN notes. */
+/* Adds `name`, a kind of input that needs no attention, to the list "also read" in the report on the twin's input. */
 void account_routine(Twin *twin, const char *name);
-/* Notes lines that no user would expect a twin to use. They are listed after the other TWIN_UNUSED notes. */
+/* Reports input lines that no user would expect a twin to use. They are listed last among the unused input. */
 void account_ignore(Twin *twin, TwinPlace place, const char *topic);
-/* Like account_cite, for lines that a diagnosis uses but a twin does not. */
+/* Reports input lines as unused by the twin, and marks them as lines that a diagnosis does use. */
 void account_cite_diagnostic(Twin *twin, TwinPlace place, const char *topic, const char *name);
-/* Adds a note of `before`, the names of the nodes ("n1-n3, n5") and `after`, unless the set is empty. */
+/* Adds a sentence to the report: `before`, the names of the nodes ("n1-n3, n5") and `after`. An empty set adds none. */
 void account_nodes(Twin *twin, TwinNoteKind kind, const char *before, const TwinSet *nodes,
                    const char *after);
 void account_deinit(Twin *twin);

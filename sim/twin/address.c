@@ -39,7 +39,7 @@ static void swap_ports(TwinNode *node)
     node->other_port = port;
 }
 
-/* A nodes.conf lists the plain port first, and does not say whether the cluster uses TLS. The bus port reveals that. */
+/* If a nodes.conf lists the non-TLS port first, a bus port of the TLS port + 10000 shows that the cluster uses TLS. */
 void twin_set_ports(TwinNode *node, int32_t plain_port, int32_t tls_port)
 {
     if (plain_port >= 0) {
@@ -71,7 +71,7 @@ void twin_keep_address(TwinNode *node, const TwinNode *old)
     if (!node->ip[0]) memcpy(node->ip, old->ip, sizeof(node->ip));
 }
 
-/* CLUSTER NODES lists the port of the client's kind of connection, and does not say which kind that is. */
+/* Marks a node as using TLS. CLUSTER NODES may have listed either its TLS or its non-TLS port, without saying which. */
 static void use_tls(TwinNode *node, uint16_t plain_port, uint16_t tls_port)
 {
     node->is_tls = true;
@@ -98,7 +98,7 @@ void twin_add_tls_port(Twin *twin, uint32_t node, uint16_t plain_port, uint16_t 
         if (each->is_tls || each->other_port != 0) continue;
         if (each->port == tls_port && plain_port != 0 &&
             each->bus_port == plain_port + BUS_PORT_STEP)
-            each->port = plain_port; /* the list was read over TLS */
+            each->port = plain_port; /* the node list was read over TLS, so it has the TLS port */
         bool is_meant = i == node || each->port == plain_port;
         if (is_meant && each->port != tls_port) each->other_port = tls_port;
     }
@@ -143,7 +143,7 @@ IpText twin_network(const TwinNode *node, bool is_narrow)
     while (parts > 0 && node->ip[size] != '\0') {
         char c = node->ip[size++];
         if (c == ':' && size > 1 && node->ip[size - 2] == ':')
-            break; /* only zeros follow in the prefix */
+            break; /* "::" abbreviates zeros, so the network prefix ends here */
         parts -= c == '.' || c == ':';
     }
     (void)snprintf(pattern.chars, sizeof(pattern.chars), "%.*s*", (int)size, node->ip);

@@ -11,7 +11,7 @@ IpKind twin_ip_kind(const TwinNode *node); /* IP_INVALID if the address is unkno
 bool twin_set_ip(TwinNode *node, Slice text);
 /* Combines the port that `node` has with the fields tcp-port and tls-port of a nodes.conf (each -1 if missing). */
 void twin_set_ports(TwinNode *node, int32_t plain_port, int32_t tls_port);
-/* Fills in the IP and the ports that only an older description of the node has. */
+/* Copies into `node` the IP and the ports that it lacks and that `old`, another description of the same node, has. */
 void twin_keep_address(TwinNode *node, const TwinNode *old);
 /* Applies `tls-cluster yes` to all nodes. The arguments are the directives port and tls-port, or 0 if unknown. */
 void twin_use_tls(Twin *twin, uint16_t plain_port, uint16_t tls_port);
@@ -21,8 +21,8 @@ void twin_add_tls_port(Twin *twin, uint32_t node, uint16_t plain_port, uint16_t 
 /* Marks all nodes as using TLS if the address of any node shows that the cluster does. */
 void twin_settle_ports(Twin *twin);
 
-int twin_compare_ips(const TwinNode *a, const TwinNode *b); /* IPv4 addresses by their numbers */
-/* Appends "10.0.0.1:6379@16379,host", followed by a field for the second port or for TLS if needed. */
+int twin_compare_ips(const TwinNode *a, const TwinNode *b); /* orders IPv4 numerically */
+/* Appends a node's address as "10.0.0.1:6379@16379,host", plus ",tls-port=N" or ",tcp-port=N" if it has a TLS port. */
 void twin_append_address(const TwinNode *node, Text *out);
 /* Returns a pattern for the node's network, such as "10.0.*" or "2001:db8:1:*", with one more part if is_narrow.
  * Returns "" if the address is a name. */

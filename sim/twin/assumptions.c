@@ -20,7 +20,7 @@ static bool differs(const Twin *twin, const TwinView *view, const TwinRow *row)
            (has_flags && is_dead != twin_is_dead(node));
 }
 
-/* Notes where the node lists of the input disagree, because all nodes of a twin start with the same view. */
+/* Reports where the node lists of the input disagree, because all nodes of a twin start with the same beliefs. */
 static void note_disagreements(Twin *twin)
 {
     for (uint32_t v = 0; v < twin->views.count; v++) {

@@ -5,10 +5,9 @@
 #include "sim/config/conffile.h"
 #include "sim/twin/zones.h"
 
-#define INCLUDES_MAX 64 /* included files in one layer; the limit stops a cycle of includes */
+#define INCLUDES_MAX 64 /* included files per configuration; the limit stops a cycle of includes */
 
-/* These directives are simulated, but not copied: they would hide the nodes from a scenario's clients, or disclose
- * names. */
+/* These directives are not copied to the twin: they would hide nodes from a scenario's clients, or disclose names. */
 static const char client_names[] =
     "cluster-announce-client-ipv4 cluster-announce-client-ipv6 cluster-announce-client-port "
     "cluster-announce-client-tls-port cluster-announce-human-nodename "
@@ -18,7 +17,7 @@ typedef struct Parse {
     Twin *twin;
     ValuePool *pool;
     Layer *layer;
-    Text accepted; /* the lines, as one file */
+    Text accepted; /* the valid directives so far, as the text of one redis.conf */
     uint32_t includes;
 } Parse;
 
@@ -45,7 +44,7 @@ uint32_t layer_value_default(ValuePool *pool, uint32_t setting, Profile profile)
     return layer_value_add(pool, setting_nearest(setting, profile)->value);
 }
 
-/* The value of a line as CONFIG GET reports it: sizes in bytes, and words in lower case. */
+/* Appends the value of a redis.conf line as CONFIG GET reports it: sizes in bytes, and keywords in lower case. */
 static void append_value(const Setting *setting, const char *line, Text *out)
 {
     ConfLine parsed;
@@ -79,9 +78,9 @@ static void cite_refused(Parse *parse, const TwinDirective *directive, const cha
     bool is_valid = false;
     for (Profile other = 0; other < PROFILE_COUNT; other++)
         is_valid = is_valid || is_accepted(line, other, &ignored);
-    /* The parser's advice repeats the value, so it is shown only if the value is a single word. */
+    /* The parser's error message repeats the directive's value, so it is shown only if the value is a single word. */
     bool is_short = strchr(line, ' ') == strrchr(line, ' ');
-    /* A newer server can have further keywords. */
+    /* A server that is newer than the simulated version may accept further keywords as the directive's value. */
     SettingKind kind = setting_at(directive->setting)->kind;
     bool is_newer = parse->twin->has_newer_server && (kind == SETTING_BOOL || kind == SETTING_ENUM);
     if (is_valid)
@@ -118,7 +117,8 @@ static void accept(Parse *parse, uint32_t index, const char *line, const char *v
     layer->values[setting] = added;
     array_push(NULL, &layer->lines, (LayerLine){.directive = index});
     if (layer->source != SOURCE_FILE && strcmp(setting_at(setting)->name, "save") == 0)
-        text_append(&parse->accepted, "save \"\"\n"); /* a reply has the whole value */
+        /* a reply lists all save points, so reset them */
+        text_append(&parse->accepted, "save \"\"\n");
     text_append(&parse->accepted, "%s\n", line);
 }
 
@@ -173,8 +173,7 @@ static bool is_beside(const char *a, const char *b)
     return folder_size(a) == folder_size(b) && strncmp(a, b, folder_size(a)) == 0;
 }
 
-/* The included path is from another machine, so only its file name is compared. A file in the same folder is
- * preferred. */
+/* The path of an `include` is from another machine, so only its file name is compared with the input files. */
 uint32_t layer_find_included(const Twin *twin, const TwinDirective *include, uint32_t from)
 {
     const char *pattern = text_file_name(text_chars(&twin->directive_lines) + include->line);
@@ -233,7 +232,7 @@ void layer_read(Twin *twin, uint32_t first, uint32_t end, ValuePool *pool, Layer
     NodeConfig config = config_default_of(layer->profile);
     ConfProblem problem;
     read_range(&parse, first, end);
-    /* Lines that are valid one by one can fail together only if they have too many save points. */
+    /* Directives that are each valid can be refused together only if their `save` lines have too many save points. */
     bool is_read = conf_read(&config, slice_of(text_chars(&parse.accepted)), &problem);
     if (!is_read)
         twin_note(twin, TWIN_UNUSED, "all but the last line of save: %s", problem.advice.text);

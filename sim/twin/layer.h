@@ -1,6 +1,6 @@
 /* layer.h -- A Layer holds the directive values from one source: one configuration file, or the replies of one node.
  * settings.c combines the layers. The lines are checked by the simulator's own parser, and those that it refuses or
- * that have no effect are noted in the account. */
+ * that have no effect are noted in the twin's report. */
 #ifndef TWIN_LAYER_H
 #define TWIN_LAYER_H
 
@@ -12,17 +12,18 @@
 /* Interns the values of directives, so that a value can be stored and compared as a number. */
 typedef ARRAY_OF(Text) ValuePool;
 
-/* A line that set a value. */
+/* One directive of the input that has set a value in this Layer. */
 typedef struct LayerLine {
     uint32_t directive; /* index in Twin.directives */
-    bool is_overridden; /* by a later line of the layer */
+    bool is_overridden; /* a later line from the same source sets the directive to another value */
 } LayerLine;
 
 typedef struct Layer {
-    uint32_t node; /* TWIN_NO_NODE if the node of this configuration is unknown */
+    uint32_t node; /* the node with this configuration; TWIN_NO_NODE if unknown */
     SettingSource source;
     Profile profile;
-    uint32_t values[SETTINGS_MAX]; /* by index in settings.def */
+    /* for each directive of settings.def: its number in the ValuePool, or VALUE_NONE */
+    uint32_t values[SETTINGS_MAX];
     ARRAY_OF(LayerLine) lines;
 } Layer;
 
@@ -33,7 +34,7 @@ uint32_t layer_value_default(ValuePool *pool, uint32_t setting, Profile profile)
 /* Returns the first input file, from number `from` on, that an `include` names, or the number of files if there is
  * none. If a matching file is in the folder of the including file, other folders are ignored. */
 uint32_t layer_find_included(const Twin *twin, const TwinDirective *include, uint32_t from);
-/* Reads the directives of layer->source among those from `first` to `end`, and the files that they include. */
+/* Fills the layer from the twin's directives `first` to `end` - 1 that come from layer->source, following includes. */
 void layer_read(Twin *twin, uint32_t first, uint32_t end, ValuePool *pool, Layer *layer);
 
 #endif

@@ -6,9 +6,9 @@
 
 #include <string.h>
 
-#define SPANS_MAX      4096 /* problems that are logged in further spans are never marked as ended */
+#define SPANS_MAX      4096 /* errors in TwinLogSpans beyond this number are never marked as ended */
 #define THREAD_SKEW_MS 10   /* threads and children of a server write slightly out of order */
-#define HOST_PID_MIN   100  /* lower process IDs recur in every container */
+#define HOST_PID_MIN   100  /* lower process IDs recur in containers, so they identify no server */
 
 /* --- names --- */
 
@@ -26,7 +26,7 @@ static uint64_t hash_stem(uint64_t hash, Slice name)
     return hash_text(hash_text(hash, (Slice){name.chars, end}), suffix);
 }
 
-/* Whether a word in front of a log line differs between the lines of one server: a date, time or line number. */
+/* Whether a word in a log line's prefix (a date, time or line number) can vary between the lines of one server. */
 static bool is_changing(Slice word)
 {
     uint32_t ip;
@@ -71,7 +71,7 @@ static bool are_other_servers(const TwinLogSpan *a, const TwinLogSpan *b)
            (a->node_id && b->node_id && a->node_id != b->node_id);
 }
 
-/* Returns the existing span that the one-line span `added` continues, or NULL if it begins a new span. */
+/* Returns the span (the log lines of one process) that the single line in `added` continues, or NULL if none. */
 static TwinLogSpan *find_span(const Twin *twin, const TwinLogSpan *added)
 {
     for (uint32_t i = twin->log_spans.count; i-- > 0;) {
@@ -137,10 +137,10 @@ void logs_add_end(Twin *twin, uint32_t span, const LogEnd *end)
 
 /* --- links between spans --- */
 
-/* Why two spans seem to be from one server, from the weakest evidence to the strongest. */
+/* Why two stretches of log lines seem to be from the same server, from the weakest evidence to the strongest. */
 typedef enum Evidence {
     EVIDENCE_NONE,
-    EVIDENCE_RESTART, /* one exits, and the other starts in the same log */
+    EVIDENCE_RESTART, /* one process exits, and another starts later in the same log */
     EVIDENCE_PORT,
     EVIDENCE_PID,
     EVIDENCE_NODE_ID
@@ -173,8 +173,8 @@ static Evidence find_evidence(const TwinLogSpan *a, const TwinLogSpan *b)
                                                                           : EVIDENCE_NONE;
 }
 
-/* Returns the next span of the same server, or NULL. Evidence, such as a port, does not count if a third span from the
- * same period shares it. */
+/* Returns the span (the log lines of one process) in which the same server continues after `span`, or NULL. Evidence,
+ * such as an equal port, does not count if a third span from the same period has it too. */
 static const TwinLogSpan *find_next(const Twin *twin, const TwinLogSpan *span)
 {
     const TwinLogSpan *all = twin->log_spans.items, *next = NULL;

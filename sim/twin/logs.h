@@ -10,34 +10,37 @@
 #include "sim/twin/read/log_line.h"
 #include "sim/twin/problems.h"
 
-/* A line that ends the problems of one kind. */
+/* A log line which shows that earlier problems of one kind are over, such as "Cluster state changed: ok". */
 typedef struct LogEnd {
     TwinProblemKind kind;
-    char id[NODE_ID_SIZE + 1]; /* as in TwinProblem */
+    char id[NODE_ID_SIZE + 1]; /* for PROBLEM_NODE_FAILED: the ID of the node; otherwise "" */
     uint32_t line;
 } LogEnd;
 
-/* The lines of one process in one file, as long as their times do not go back. Names are kept as hashes. */
+/* The log lines of one process in one file, for as long as their timestamps do not go backwards. */
 struct TwinLogSpan {
     uint32_t file, pid;
-    uint64_t origin;                 /* the heading, container or host that the text names */
-    uint64_t origin_stem, file_stem; /* these names without the suffix of a rotation */
+    uint64_t origin; /* hash of the heading, container or host named with the lines */
+    /* hashes of the origin and the file name without a suffix such as ".1" */
+    uint64_t origin_stem, file_stem;
     uint64_t folder;
     int64_t first_ms, last_ms;
-    uint64_t node_id;      /* 0: not logged */
-    uint16_t port;         /* 0: not logged */
-    bool has_start;        /* the process started in this span */
-    ARRAY_OF(LogEnd) ends; /* the first line that ends a problem, for each kind and node ID */
-    /* logs_end_problems sets the following fields. */
+    uint64_t node_id; /* hash of the node ID that the server logged; 0: none */
+    uint16_t port;    /* the port that the server logged at its start; 0: none */
+    bool has_start;   /* these log lines include the start of the process */
+    /* for each kind of problem and node ID, the first line that shows it is over */
+    ARRAY_OF(LogEnd) ends;
+    /* Whether these log lines show that the process exited. logs_end_problems sets this field and `next`. */
     bool has_exited;
-    const TwinLogSpan *next; /* the next span of the same server, or NULL */
+    const TwinLogSpan *next; /* where the log of the same server continues, or NULL */
 };
 
-/* Adds a line to its span, and returns the value for TwinProblem.span. `names` is TwinView.names of the line's view. */
+/* Adds a log line to the TwinLogSpan of its process, and returns 1 + the index of that span, or LOG_SPAN_UNKNOWN.
+ * `names` is the heading, prefix or command line that came with the line. */
 uint32_t logs_add_line(Twin *twin, uint32_t file, Slice names, const LogLine *line);
-/* Marks the matching problems of `span` as ended, and remembers the line for the problems of earlier spans. */
+/* Marks the problems in log span `span` that the line `end` resolves as ended, and keeps the line for earlier spans. */
 void logs_add_end(Twin *twin, uint32_t span, const LogEnd *end);
-/* Marks the problems as ended that a later span of the same server ends. Call it after all texts are read. */
+/* Marks the logged problems as ended that a later log of the same server shows to be over. Call it after all input. */
 void logs_end_problems(Twin *twin);
 void logs_deinit(Twin *twin);
 

@@ -8,7 +8,7 @@
 
 typedef ARRAY_OF(TwinNode) TwinNodes;
 
-/* `epoch` is the highest epoch in the text. */
+/* Merges the node list of one input text into the twin. `epoch` is the currentEpoch that the text gives, or 0. */
 void merge_text(Twin *twin, const TwinNodes *nodes, uint64_t epoch);
 
 #endif

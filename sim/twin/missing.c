@@ -20,7 +20,7 @@ static const TwinView *find_longest_list(const Twin *twin, uint32_t node)
     return longest;
 }
 
-/* The list that the CLUSTER INFO of a view is compared with; NULL if the input has no CLUSTER NODES. */
+/* Returns the CLUSTER NODES with which to compare the view's cluster_known_nodes, or NULL if the input has none. */
 static const TwinView *find_list(const Twin *twin, const TwinView *view)
 {
     if (view->list == LIST_NODES && view->node == TWIN_NO_NODE && !view->is_partial) return view;
@@ -48,8 +48,8 @@ bool missing_check(Twin *twin, Error *err)
         int64_t known = twin_view_number(view, "cluster_known_nodes");
         if (known < 0) continue;
         const TwinView *list = find_list(twin, view);
-        /* Replies that Slotscope collected itself are complete; their counts differ only if a handshake began between
-         * them. */
+        /* Replies that Slotscope fetched itself are complete; their node counts differ only if a handshake just
+         * began. */
         bool is_collected = twin->is_collected && view->file == 0;
         if (list && !is_collected && known > list->rows.count)
             return refuse(twin, list, known, err);

@@ -5,9 +5,8 @@
 
 #include "sim/twin/twin.h"
 
-/* Returns false and sets *err if lines of CLUSTER NODES are missing, because their absence would look like a fault of
- * the cluster. Other formats can omit nodes, so for them the difference is only noted in the account. Call it after
- * twin_views_resolve. */
+/* Returns false and sets *err if lines of CLUSTER NODES are missing, which would look like a fault of the cluster.
+ * Other formats can omit nodes, so there the difference is only reported. Call it after twin_views_resolve. */
 bool missing_check(Twin *twin, Error *err);
 
 #endif

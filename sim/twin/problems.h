@@ -14,32 +14,33 @@ typedef enum TwinProblemKind {
     PROBLEM_KIND_COUNT
 } TwinProblemKind;
 
-/* "10.0.0.1:6379", "::1:6379" or "cache-0:6379"; "": unknown. */
+/* The address of a server as text: "10.0.0.1:6379", "::1:6379" or "cache-0:6379"; "" if it is unknown. */
 typedef struct TwinEndpoint {
     char chars[TWIN_NAME_SIZE + 8];
 } TwinEndpoint;
 
-#define LOG_SPAN_UNKNOWN UINT32_MAX /* of a log line without a time, or of an unknown process */
+#define LOG_SPAN_UNKNOWN UINT32_MAX /* TwinProblem.span if the time or process is unknown */
 
-/* A reported error. Repeated reports are one problem, whose `place` is that of the last report. */
+/* An error that the input reports. Repeated reports are one problem, whose `place` is the line of the last report. */
 struct TwinProblem {
     TwinProblemKind kind;
-    TwinPlace place; /* it has a view only if the fields of that view show the problem */
+    TwinPlace place; /* the input line; place.view is set only if INFO fields show the problem */
     TwinEndpoint address;
-    char id[NODE_ID_SIZE + 1]; /* of PROBLEM_NODE_FAILED and PROBLEM_FLAGGED */
-    uint32_t span; /* its index in Twin.log_spans plus one; 0: not from a log; LOG_SPAN_UNKNOWN */
-    bool is_probe; /* of PROBLEM_NO_CONNECTION: from redis-cli, not from an application */
-    bool is_unanswered; /* of PROBLEM_NO_CONNECTION: there was no reply, and no error either */
-    uint32_t end_file, end_line; /* the line that reports its end; end_line is 0 if there is none */
+    char id[NODE_ID_SIZE + 1]; /* the failed node, for PROBLEM_NODE_FAILED and PROBLEM_FLAGGED */
+    /* 1 + the index in Twin.log_spans of its log; 0: not from a log; or LOG_SPAN_UNKNOWN */
+    uint32_t span;
+    bool is_probe; /* for PROBLEM_NO_CONNECTION: redis-cli failed to connect, not an application */
+    bool is_unanswered; /* for PROBLEM_NO_CONNECTION: there was no reply, and no error either */
+    /* the input line that shows the problem to be over; line 0: none */
+    uint32_t end_file, end_line;
 };
 
 void twin_add_problem(Twin *twin, const TwinProblem *problem);
-bool twin_has_problem(const Twin *twin, TwinProblemKind kind); /* ignores ended ones */
+bool twin_has_problem(const Twin *twin, TwinProblemKind kind); /* ignores resolved problems */
 const char *twin_problem_meaning(TwinProblemKind kind);
-/* Normalises an address from a node list or a prompt to "host:port". The result is empty if it is invalid or has no
- * host. */
+/* Normalises an address from a node list or prompt to "host:port". Returns "" if it is invalid or has no host. */
 TwinEndpoint twin_endpoint(Slice address);
-/* problems_info.c: adds the problems that the fields of a view show. */
+/* Adds the problems that the INFO and CLUSTER INFO fields of twin->views[index] show. */
 void twin_find_info_problems(Twin *twin, uint32_t index);
 
 #endif

@@ -2,13 +2,13 @@
  * gets.
  *
  * settings_read.c classifies directives by name while the texts are read, and discards secrets without storing them.
- * settings.c passes the others through the simulator's parser (sim/config/conffile.h), once the profiles are known. */
+ * settings.c passes the others through the simulator's parser (sim/config/conffile.h), once the versions are known. */
 #ifndef TWIN_SETTINGS_H
 #define TWIN_SETTINGS_H
 
 #include "sim/twin/account.h"
 
-/* For one node, a later source overrides an earlier one. */
+/* Where a directive was read: redis.conf, INFO or CONFIG GET. For one node, a later value here overrides an earlier. */
 typedef enum SettingSource { SOURCE_FILE, SOURCE_INFO, SOURCE_REPLY, SOURCE_COUNT } SettingSource;
 
 #define DIRECTIVE_INCLUDE UINT32_MAX
@@ -19,11 +19,10 @@ struct TwinDirective {
     uint32_t view;
     SettingSource source;
     TwinPlace place;
-    uint32_t
-        line; /* offset in Twin.directive_lines: a line of a redis.conf, or the path to include */
+    uint32_t line; /* offset in Twin.directive_lines of its text, or of the path to include */
 };
 
-/* Whether some version has a directive of this name. */
+/* Returns whether any version of Redis or Valkey has a configuration directive of this name. */
 bool settings_knows(Slice name);
 bool settings_is_secret(Slice name);
 /* Adds a line of a configuration file. The line must begin with the name of a known directive. */
@@ -33,7 +32,7 @@ void settings_add_pair(Twin *twin, uint32_t view, SettingSource source, TwinPlac
                        Slice value);
 bool settings_has(const Twin *twin, uint32_t view, SettingSource source, Slice name);
 
-/* For twin_finish: fills twin->settings. */
+/* Decides which directives each node gets, and stores them in twin->settings. twin_finish calls it. */
 void settings_settle(Twin *twin);
 
 #endif

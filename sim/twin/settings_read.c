@@ -6,16 +6,16 @@
 #include "sim/twin/settings.h"
 #include "sim/twin/view.h"
 
-/* Directives of files that settings.def does not list. */
+/* Directives that only a configuration file can have, and that the table of settings (settings.def) does not list. */
 static const char file_only[] = "include user rename-command loadmodule";
 
-/* Directives of servers that are newer than every profile: Redis 8.10 and Valkey 9.2. */
+/* Directives of Redis 8.10 and Valkey 9.2, which are newer than every simulated server version. */
 static const char newer[] = "cluster-bus-port-protected-mode cluster-replica-priority";
 
 /* These directives are treated like passwords, and never copied. */
 static const char confidential[] = "masteruser primaryuser user aclfile rename-command hash-seed";
 
-/* These directives only identify the node that a configuration belongs to. Its address comes from the node list. */
+/* These directives are not copied to the twin. They only help to identify the node that a configuration belongs to. */
 static const char identities[] = "port tls-port cluster-port bind cluster-announce-ip "
                                  "cluster-announce-port cluster-announce-bus-port "
                                  "cluster-announce-tls-port cluster-announce-hostname "
@@ -81,8 +81,8 @@ static void cite_named(Twin *twin, TwinNoteKind kind, TwinPlace place, const cha
     text_deinit(&lower);
 }
 
-/* Stores or notes one directive. `value` is the first word after the name in a file, or the whole value from a
- * reply. */
+/* Keeps a directive for the twin, or reports to the user why it is not kept (such as a password). `value` is the first
+ * word after the name in a configuration file, or the whole value from a reply. */
 static void add(Twin *twin, TwinDirective directive, Slice name, Slice value, Slice line)
 {
     TwinView *view = &twin->views.items[directive.view];
@@ -114,8 +114,7 @@ static void add(Twin *twin, TwinDirective directive, Slice name, Slice value, Sl
     }
 }
 
-/* Returns the start of a trailing remark that a server would refuse ("# ours", "<-- changed", "// 2 s"), or
- * line.size. */
+/* Returns where a user's remark ("# ours", "<-- changed", "// 2 s") begins after a directive, or line.size. */
 static uint32_t find_remark(Slice line)
 {
     if (scan_has(line, "\"") && !scan_has(line, "\"\"")) return line.size;

@@ -20,26 +20,28 @@
 #include "sim/config/settings.h"
 
 #define TWIN_NODES_MAX 1000
-#define TWIN_NAME_SIZE 128 /* of a host name, an address or a zone, with its NUL */
+#define TWIN_NAME_SIZE 128 /* bytes of a host name, an address or a zone, with its NUL */
 #define TWIN_NO_NODE   UINT32_MAX
 
 typedef struct TwinNode {
-    char id[NODE_ID_SIZE + 1], primary[NODE_ID_SIZE + 1]; /* primary is "" unless it is a replica */
+    char id[NODE_ID_SIZE + 1], primary[NODE_ID_SIZE + 1]; /* primary: its primary's ID, or "" */
     char host_name[TWIN_NAME_SIZE];
-    char place[TWIN_NAME_SIZE]; /* the availability zone that the text names, or "" */
-    char zone[TWIN_NAME_SIZE];  /* the zone that twin_finish assigns */
-    char ip[IP_BUS_TEXT_SIZE];  /* IPv4, IPv6 or the name that it announces; "": unknown */
+    char place[TWIN_NAME_SIZE]; /* the node's availability zone according to the input, or "" */
+    char zone[TWIN_NAME_SIZE];  /* the node's zone in the scenario, set by twin_finish */
+    /* the IPv4 or IPv6 address or name that the node announces; "": unknown */
+    char ip[IP_BUS_TEXT_SIZE];
     uint16_t port, bus_port;
-    uint16_t other_port; /* the plain port if is_tls, otherwise the TLS port; 0: none, or unknown */
-    bool is_tls;         /* `port` is its TLS port (tls-cluster) */
-    uint16_t flags;      /* FLAG_*, from the newest text that lists the node */
+    /* the non-TLS port if is_tls, otherwise the TLS port; 0: none, or unknown */
+    uint16_t other_port;
+    bool is_tls;    /* `port` is its TLS port (tls-cluster) */
+    uint16_t flags; /* FLAG_* bits, from the newest input text that lists the node */
     uint64_t epoch;
     uint64_t slots[BITSET_WORDS(SLOT_COUNT)];
     bool has_epoch;
     bool has_keys;
     uint64_t keys;
     uint32_t follows; /* index of its primary (set by twin_finish), or TWIN_NO_NODE */
-    /* The location of this description, and its rank: a text of higher rank overrides it (merge.h). */
+    /* The input line that describes the node. Of several descriptions, the one with the highest `rank` wins. */
     uint32_t file, line;
     uint64_t rank;
     Profile profile;
@@ -50,60 +52,65 @@ typedef struct TwinNode {
 
 /* One side of an open slot: a node is migrating the slot to another node, or importing it from there. */
 typedef struct TwinMove {
-    char id[NODE_ID_SIZE + 1], other[NODE_ID_SIZE + 1]; /* other is "" if no text names the peer */
-    uint32_t node, to;                                  /* indexes, after twin_finish */
+    char id[NODE_ID_SIZE + 1], other[NODE_ID_SIZE + 1]; /* `other`: the peer's ID, or "" */
+    uint32_t node, to; /* `id` and `other` as indexes in Twin.nodes */
     uint16_t slot;
     bool importing;
-    bool is_guessed; /* inferred from the other side, which is the only one in the input */
+    /* the input shows only the peer's side of this migration, so this side is inferred */
+    bool is_guessed;
 } TwinMove;
 
 /* A directive that the scenario sets. Directives for the whole cluster precede those for single nodes. */
 typedef struct TwinSetting {
     const char *name;
     char value[CONFIG_VALUE_SIZE];
-    uint32_t node; /* TWIN_NO_NODE: the whole cluster */
+    uint32_t node; /* the index of the node that gets the directive; TWIN_NO_NODE: all nodes */
 } TwinSetting;
 
 typedef struct TwinZone {
-    char name[TWIN_NAME_SIZE], pattern[TWIN_NAME_SIZE]; /* pattern "": nodes listed by name */
+    char name[TWIN_NAME_SIZE], pattern[TWIN_NAME_SIZE]; /* pattern: a glob for its nodes, or "" */
 } TwinZone;
 
-typedef struct TwinView TwinView;           /* view.h */
-typedef struct TwinNote TwinNote;           /* account.h */
-typedef struct TwinProblem TwinProblem;     /* problems.h */
-typedef struct TwinLogSpan TwinLogSpan;     /* logs.h */
-typedef struct TwinDirective TwinDirective; /* settings.h */
+typedef struct TwinView TwinView;           /* what one node reported (view.h) */
+typedef struct TwinNote TwinNote;           /* a remark on the input (account.h) */
+typedef struct TwinProblem TwinProblem;     /* an error in the input (problems.h) */
+typedef struct TwinLogSpan TwinLogSpan;     /* log lines of one process (logs.h) */
+typedef struct TwinDirective TwinDirective; /* a configuration line (settings.h) */
 
-/* The parts of the account. */
+/* The three parts of the report on a twin's input: what was taken from it, what was assumed, and what was not used. */
 typedef enum TwinNoteKind { TWIN_TAKEN, TWIN_ASSUMED, TWIN_UNUSED } TwinNoteKind;
 
-/* Marks an ID, address or name in the format string of a note, so that an anonymous twin can omit it. */
+/* Marks an ID, address or name in the format string of a remark for the user, so that an anonymized twin hides it. */
 #define TWIN_PRIVATE(format) "\x01" format "\x02"
 
 typedef struct Twin {
-    ARRAY_OF(TwinView) views; /* in the order of the input */
-    ARRAY_OF(TwinNode) nodes; /* primaries by their slots, then replicas */
+    ARRAY_OF(TwinView) views; /* what each node reported, in the order of the input */
+    ARRAY_OF(TwinNode) nodes; /* the primaries in the order of their slots, then the replicas */
     ARRAY_OF(TwinMove) moves;
-    ARRAY_OF(TwinDirective) directives; /* of the input, in its order */
+    ARRAY_OF(TwinDirective) directives; /* all configuration directives, in input order */
     Text directive_lines;
-    uint64_t given[BITSET_WORDS(SETTINGS_MAX)]; /* the directives that the input sets */
+    uint64_t given[BITSET_WORDS(SETTINGS_MAX)]; /* bit set of the directives that the input sets */
     ARRAY_OF(TwinSetting) settings;
     ARRAY_OF(TwinZone) zones;
     ARRAY_OF(Text) files;
     ARRAY_OF(TwinProblem) problems;
     ARRAY_OF(TwinLogSpan) log_spans;
     ARRAY_OF(TwinNote) notes;
-    uint32_t reading_notes; /* the number of notes that were made before twin_finish */
-    uint64_t missing_nodes; /* nodes that only CLUSTER INFO counts; 0 with CLUSTER NODES */
-    uint16_t logged_port;   /* of the last start in a server log; 0: none */
+    uint32_t reading_notes; /* how many of `notes` were made while reading, before twin_finish */
+    /* nodes that CLUSTER INFO counts but no list has; 0 if there is a CLUSTER NODES */
+    uint64_t missing_nodes;
+    uint16_t logged_port; /* the port of the last server start in a pasted log; 0: none */
     uint64_t epoch;
-    uint64_t slot_epoch[SLOT_COUNT]; /* 1 + the epoch of the best claim so far; 0: none */
+    /* 1 + the highest configEpoch that claims each slot; 0: no claim */
+    uint64_t slot_epoch[SLOT_COUNT];
     uint32_t slot_node[SLOT_COUNT];
-    Profile profile;       /* of most nodes */
-    bool has_newer_server; /* a server is newer than the version that its profile simulates */
-    bool is_live;      /* Slotscope collected the first text itself, so its lines are not cited */
-    bool is_collected; /* the first text came directly from the servers, so it is complete */
-    bool is_hidden;    /* twin_hide has replaced the IDs, addresses and host names */
+    Profile profile;       /* the simulated server version of most nodes */
+    bool has_newer_server; /* a real server is newer than the version that simulates it */
+    /* the report on the input cites no file name or lines of the first text, as suits a live cluster */
+    bool is_live;
+    /* Slotscope fetched the first input text from the servers, so it is complete */
+    bool is_collected;
+    bool is_hidden; /* twin_hide has replaced the IDs, addresses and host names */
 } Twin;
 
 /* Parses a text and adds its contents to the twin. `file` is the name of the text in messages. Returns false and sets
@@ -115,11 +122,11 @@ bool twin_finish(Twin *twin, Error *err);
 /* Anonymizes the twin, after twin_finish. It replaces IDs, addresses, host names and zones; equal values stay equal. */
 void twin_hide(Twin *twin);
 void twin_script(const Twin *twin, Text *out);
-/* Appends the account: what was taken from the input, assumed and not used. Its lines are safe for a terminal. */
+/* Appends the report of what was taken from the input, assumed and not used. It is safe to print to a terminal. */
 void twin_account(const Twin *twin, Text *out);
-/* Appends one part of the account, with one sentence on each line. */
+/* Appends one part (taken, assumed or unused) of the report on the input, with one sentence on each line. */
 void twin_notes(const Twin *twin, TwinNoteKind kind, Text *out);
-/* Appends the notes on input that could not be read, but not those on input that only the scenario omits. */
+/* Appends the report's sentences on unreadable or unused input, except for input that a diagnosis does use. */
 void twin_unread_notes(const Twin *twin, Text *out);
 void twin_deinit(Twin *twin);
 Twin *twin_create(void);
@@ -130,18 +137,18 @@ bool twin_text_describes_cluster(Slice text);
 /* Returns whether the node is taken to be down: other nodes flag it as failing, or it has no address. */
 bool twin_is_dead(const TwinNode *node);
 uint32_t twin_find(const Twin *twin, const char *id); /* TWIN_NO_NODE when there is none */
-/* The configuration that the scenario gives to a node; its `version` is the profile of the node. */
+/* Returns the configuration that the scenario gives to a node, including its simulated server version. */
 NodeConfig twin_node_config(const Twin *twin, uint32_t node);
 /* Whether the input sets this simulated directive, for any node and to any value. */
 bool twin_has_directive(const Twin *twin, const char *name);
 /* Whether "10.0.0.1:6379" or "host:6379" is the address of the node. */
 bool twin_node_is_at(const TwinNode *node, const char *address);
-/* Adds a sentence to the account. */
+/* Adds a sentence to the report that tells the user what was taken from the input, assumed or not used. */
 void twin_note(Twin *twin, TwinNoteKind kind, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 /* Appends the node's line of CLUSTER NODES, with its open slots, with times of 0, and without a line feed. */
 void twin_node_line(const Twin *twin, uint32_t index, Text *out);
-/* Appends the lines of all nodes and the current epoch as a Lua string, which is the value of the option `like`. */
+/* Appends the node list and the current epoch as a Lua string, for the option `like` of the scenario's cluster. */
 void twin_nodes_literal(const Twin *twin, Text *out);
 
 #endif

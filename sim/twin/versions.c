@@ -6,15 +6,15 @@
 #include "sim/twin/settings.h"
 #include "sim/twin/view.h"
 
-#define RDB_COMMON 11 /* the last format that both Redis and Valkey read */
+#define RDB_COMMON 11 /* the last RDB version that both Redis and Valkey read */
 #define RDB_VALKEY 80
 
 typedef struct Version {
     bool is_valkey;
-    uint32_t major, minor; /* major 0: unknown */
+    uint32_t major, minor; /* major is 0 if the version is unknown */
 } Version;
 
-/* The RDB format and the profile of each server version. A row applies from `since` up to the next row. */
+/* For each real server version, its RDB version and the profile that simulates it. A row applies up to the next one. */
 static const struct {
     Version since;
     uint32_t rdb;
@@ -54,7 +54,7 @@ static uint32_t rdb_of(Version version)
     return families[family_of(version)].rdb;
 }
 
-/* Whether a replica can load a full synchronization. Valkey 9 sends the common format to servers that need it. */
+/* Whether a replica can load the RDB file of its primary. Valkey 9 sends version RDB_COMMON to servers that need it. */
 static bool can_follow(Version replica, Version primary)
 {
     uint32_t sent = rdb_of(primary) == RDB_VALKEY ? RDB_COMMON : rdb_of(primary);
@@ -92,7 +92,7 @@ static Version version_of(const TwinView *view)
 static void note_products(Twin *twin, const TwinView *view)
 {
     static const char *const others[] = {"dragonfly_version", "kvrocks_version", "garnet_version",
-                                         "rlec_version", "mvcc_depth" /* KeyDB */};
+                                         "rlec_version", "mvcc_depth" /* a field of KeyDB */};
     Slice value;
     for (size_t i = 0; i < ARRAY_LENGTH(others); i++) {
         if (twin_view_field(view, others[i], &value))
@@ -107,7 +107,7 @@ static void note_products(Twin *twin, const TwinView *view)
                   "service, which may promote and replace nodes by its own rules");
 }
 
-/* Returns the profile that knows the most directives of the input, or the first such profile in a tie. */
+/* Returns the simulated server version that knows the most directives of the input; the first one in a tie. */
 static Profile guess_profile(const Twin *twin)
 {
     uint32_t lacking[PROFILE_COUNT] = {0};
@@ -116,7 +116,7 @@ static Profile guess_profile(const Twin *twin)
         uint32_t setting = twin->directives.items[i].setting;
         Slice line = slice_of(text_chars(&twin->directive_lines) + twin->directives.items[i].line);
         Slice name = {line.chars, scan_until(line, 0, " \t")};
-        /* Newer versions still accept the directives that they have dropped. */
+        /* A directive of Redis 7.0 does not reveal the version, because newer ones accept it even if obsolete. */
         if (setting == DIRECTIVE_INCLUDE ||
             setting_is_named(setting_in(setting, PROFILE_REDIS_7_0), name))
             continue;
@@ -142,8 +142,8 @@ static Version most_common(const Version *versions, uint32_t count)
     return best;
 }
 
-/* Fills in the versions that nodes report. Returns the version of an unidentified node, preferring one whose RDB files
- * the others cannot read, or else the most common version. */
+/* Stores the version that each node reports in `versions`. Returns the version to assume for the other nodes: one from
+ * an INFO of unknown origin (if several, one whose RDB files the others cannot read), or else the most common one. */
 static Version collect(Twin *twin, Version *versions)
 {
     Version stray = {0};
@@ -206,7 +206,7 @@ static void note_profiles(Twin *twin, const Version *versions)
     }
 }
 
-/* Notes the replicas whose version cannot synchronize with their primary. Valkey cannot have received data from Redis
+/* Reports the replicas whose version cannot synchronize with their primary. Valkey cannot have received data from Redis
  * 7.4 or later, so such a replica starts empty. An older replica of a newer primary may be in sync after a failover. */
 static void check_replicas(Twin *twin, const Version *versions)
 {

@@ -8,7 +8,7 @@
 
 #include "sim/twin/twin.h"
 
-/* Sets the profile of each node. twin_finish calls it after twin_views_resolve. */
+/* Chooses the simulated server version (profile) of each node. twin_finish calls it after twin_views_resolve. */
 void versions_settle(Twin *twin);
 
 #endif

@@ -97,7 +97,7 @@ bool twin_port_is_tls(const Twin *twin, uint32_t node)
     if (asked->is_tls || asked->other_port != 0) return asked->is_tls;
     for (uint32_t i = 0; i < twin->views.count; i++) {
         const TwinView *view = &twin->views.items[i];
-        /* A list has the ports for the kind of connection over which it was read. */
+        /* A node list that was read over TLS shows the TLS ports. */
         if (view->is_over_tls && view->rows.count > 0) return true;
         /* Assume that either all nodes of a cluster require TLS, or none does. */
         const TwinNode *own = view->node == TWIN_NO_NODE ? asked : &twin->nodes.items[view->node];
@@ -185,7 +185,7 @@ static bool is_alone_in_file(const Twin *twin, uint32_t v)
            (v + 1 == twin->views.count || views[v + 1].file != views[v].file);
 }
 
-/* Returns the node that reported view `v`, or TWIN_NO_NODE. The most reliable evidence is tried first. */
+/* Returns the node whose output twin->views[v] holds, or TWIN_NO_NODE. The most reliable evidence is tried first. */
 static uint32_t find_reporter(const Twin *twin, uint32_t v)
 {
     const TwinView *view = &twin->views.items[v];

@@ -8,7 +8,7 @@
 
 #define ZONES_GUESSED_MAX 12
 
-/* Uses the zones that the input names, or else guesses. The account says which, and says so if there are none. */
+/* Assigns each node to the zone that the input names, or else to a guessed one, and reports which to the user. */
 void zones_settle(Twin *twin);
 /* Returns whether the text matches a glob pattern in which * stands for any characters. */
 bool zones_match(const char *pattern, const char *text);

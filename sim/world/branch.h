@@ -6,29 +6,28 @@
 #include "sim/store/provenance/tombstones.h"
 #include "sim/world/sim.h"
 
-/* Marks the run as a branch until an earlier image is loaded. On a branch the trace gets no keyframes, which could
+/* Marks the run as a branch until an earlier snapshot is restored. On a branch the trace gets no keyframes, which could
  * displace older ones, and a client machine may have several workloads. */
 void sim_mark_branch(Sim *sim);
 
 /* A fingerprint of a key, without its name and value, for comparing what two branches hold. */
 typedef struct KeyMark {
-    uint64_t hash;     /* keyspace_key_id */
-    uint32_t expire_s; /* Unix time; UINT32_MAX: never */
+    uint64_t hash;     /* a hash that identifies the key (keyspace_key_id) */
+    uint32_t expire_s; /* when the key expires, in Unix seconds; UINT32_MAX: never */
     uint16_t slot;
 } KeyMark;
 typedef ARRAY_OF(KeyMark) KeyMarks;
 
-/* Appends the keys of a node's process, or those that its last process held when it ended. */
+/* Appends a KeyMark for each key of the host's process, or for each that its last process held when it ended. */
 void sim_mark_keys(const Sim *sim, HostId host, Mem *mem, KeyMarks *out);
-/* Appends the keys that a node without a process would load. Simplified: an append-only file has
- * the keys that the last process held. */
+/* Appends a KeyMark for each key that a stopped node would load. An AOF is assumed to have all keys held at exit. */
 void sim_mark_saved_keys(const Sim *sim, HostId host, Mem *mem, KeyMarks *out);
 /* Returns the number of keys in the slot whose values differ between the two nodes. */
 uint32_t sim_count_differing_keys(const Sim *sim, HostId first, HostId second, uint16_t slot);
 /* Returns the file from which the node would load its keys: "aof", "rdb", or NULL if there is none. */
 const char *sim_data_file(const Sim *sim, HostId host);
-bool sim_is_key_saved(const Sim *sim, HostId host, Slice name); /* in database 0 */
-/* Returns the tombstones of the run. From sim_mark_branch on, they also list the keys that are created. */
+bool sim_is_key_saved(const Sim *sim, HostId host, Slice name); /* saved on disk, in database 0 */
+/* Returns the table of deleted, expired and evicted keys. After sim_mark_branch, it also lists the created keys. */
 const Tombstones *sim_tombstones(const Sim *sim);
 
 /* Returns the client machine on which a workload runs. */

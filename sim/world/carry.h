@@ -6,7 +6,7 @@
 #include "sim/world/world.h"
 
 typedef bool CommandAllow(Sim *sim, const Command *command, Error *err);
-/* A CommandCarry executes a command, and returns the ID that it assigns, or 0, as sim_submit's *number. */
+/* A CommandCarry executes a Command, and returns the number that it assigns (such as that of a new host), or 0. */
 typedef uint32_t CommandCarry(Sim *sim, const Command *command);
 
 #define COMMAND(kind, needs, refusal, fields, allow, carry_out, lua)                               \
@@ -15,8 +15,8 @@ typedef uint32_t CommandCarry(Sim *sim, const Command *command);
 #include "sim/world/commands.def"
 #undef COMMAND
 
-/* form.c: continues a CMD_FORM that a slice has left incomplete (slices.h). */
+/* Continues to form a cluster (CMD_FORM) after the work was interrupted to keep the window responsive (slices.h). */
 void form_continue(Sim *sim);
-void form_release(Sim *sim); /* frees sim->forming, which may be NULL */
+void form_release(Sim *sim); /* frees the state of an unfinished CMD_FORM, if there is one */
 
 #endif

@@ -23,8 +23,8 @@
 #define PICTURE_CELLS_MAX 8u
 
 typedef enum PicturePart {
-    PART_KEY,    /* the characters of the key */
-    PART_NUMBER, /* its CRC16 */
+    PART_KEY,    /* the picture shows only the characters of the key */
+    PART_NUMBER, /* the picture also shows the CRC16 of the key */
     PART_BITS,   /* the low 14 bits of the CRC16 */
     PART_SLOT,
     PART_OWNER
@@ -32,7 +32,7 @@ typedef enum PicturePart {
 
 typedef enum BoxRule {
     BOX_REMAINDER, /* a key lies on server (hash mod number of servers) */
-    BOX_MISSES,    /* like BOX_REMAINDER, and keys that now map to another server are marked */
+    BOX_MISSES,    /* keys lie by hash mod N; those that now map to another server are marked */
     BOX_SLOTS      /* a key lies on the owner of its slot */
 } BoxRule;
 
@@ -41,9 +41,9 @@ typedef struct PictureRow {
     TraceText cells[PICTURE_CELLS_MAX];
 } PictureRow;
 
-/* Row `index` of the text; false when there is none. */
+/* Splits line `index` of the text of a PICTURE record into cells. Returns false if there is no such line. */
 bool picture_row(TraceText rows, uint32_t index, PictureRow *row);
-/* A cell as a whole number of at most `most`; 0 when it is missing or something else. */
+/* Parses a cell of the row as a whole number of at most `most`. Returns 0 if it is missing or not such a number. */
 uint64_t picture_number(const PictureRow *row, uint32_t cell, uint64_t most);
 /* Returns whether `number` lies in one of the ranges, such as "12-81 90". */
 bool picture_has(TraceText ranges, uint32_t number);

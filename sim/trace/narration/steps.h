@@ -17,10 +17,10 @@
 
 #include "sim/trace/trace.h"
 
-/* Texts that lua/api/admin writes and readers recognize. They are part of the trace format. */
-#define OPERATION_KILLED "the operator was killed" /* OPERATION_ENDED.why */
-#define OPERATION_PAUSED "it is resumed"           /* OPERATION_STEP.waits */
-#define OPERATION_STOPS  "; then it stops"         /* ends `waits` after a request to stop */
+/* lua/api/admin writes these texts into the records of an operation. Readers match them, so they must not change. */
+#define OPERATION_KILLED "the operator was killed" /* the reason in OPERATION_ENDED.why */
+#define OPERATION_PAUSED "it is resumed"           /* what a paused operation waits for */
+#define OPERATION_STOPS  "; then it stops" /* suffix of OPERATION_STEP.waits on a stop request */
 
 typedef enum StepKind {
     STEP_OTHER,
@@ -34,12 +34,12 @@ typedef enum StepKind {
 
 typedef struct OperationStep {
     StepKind kind;
-    HostId host, other; /* HOST_NONE where there is none; MOVE: from and to */
+    HostId host, other; /* for STEP_MOVE: source and target; HOST_NONE if unused */
     uint32_t slots;     /* for STEP_MOVE: the number of slots */
     TraceText words;    /* for STEP_OTHER: the text to show */
 } OperationStep;
 
-/* The parts of OPERATION_STEP.waits. */
+/* The parsed field `waits` of an OPERATION_STEP record: what the current step of an operation is waiting for. */
 typedef struct StepWait {
     TraceText condition;
     bool is_paused, then_stops;

@@ -8,7 +8,7 @@
 /* Returns whether the record is an annotation: narration, a change of seed or rules, a periodic statistic, an
  * observation, or a record that only a figure requests. */
 bool trace_is_told(const TraceRecord *record);
-/* Is this TraceType recorded only at the request of a figure? Such records never influence a run. */
+/* Returns whether records of this TraceType are written only when a figure asks for them. They never affect a run. */
 bool trace_type_is_watched(uint32_t type);
 
 #endif

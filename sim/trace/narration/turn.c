@@ -16,7 +16,7 @@ static TraceText cell(const PictureRow *row, uint32_t index)
     return index < row->count ? row->cells[index] : trace_text("");
 }
 
-/* A space stands for an empty cell. */
+/* Returns a cell of a TURN record's row. A cell that holds a single space is returned as empty. */
 static TraceText optional_cell(const PictureRow *row, uint32_t index)
 {
     return is(cell(row, index), " ") ? trace_text("") : cell(row, index);

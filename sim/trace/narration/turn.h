@@ -15,13 +15,13 @@
 typedef enum TurnKind {
     TURN_SLIDER,
     TURN_MENU,
-    TURN_TEXT, /* a text field; this and the two kinds above are knobs */
+    TURN_TEXT, /* a knob whose value the learner types into a text field */
     TURN_CHALLENGE,
-    TURN_EXERCISE, /* with a text field */
-    TURN_CARDS     /* an exercise with one card for each letter */
+    TURN_EXERCISE, /* an exercise that the learner answers in a text field */
+    TURN_CARDS     /* an exercise of several cards, each answered by picking a choice */
 } TurnKind;
 
-typedef struct TurnChoice { /* a value of a knob, a move, or an answer to a card */
+typedef struct TurnChoice { /* a knob's value, a challenge's move or a card's answer */
     TraceText value, label;
 } TurnChoice;
 
@@ -32,16 +32,16 @@ typedef struct TurnCard {
 typedef struct TurnMeasure { /* a quantity that is plotted against the value of a slider */
     TraceText title, note;
     TraceText unit;     /* appended to a number; includes any leading space */
-    TraceText relation; /* how the value must compare with the goal, in words; empty if no goal */
-    uint64_t max, goal; /* in thousandths of the unit */
+    TraceText relation; /* in words, how the value must compare with `goal`; empty if no goal */
+    uint64_t max, goal; /* in thousandths of the measure's unit */
 } TurnMeasure;
 
 typedef struct MeasuredValue {
-    uint64_t number; /* in thousandths */
+    uint64_t number; /* in thousandths of the measure's unit */
     bool meets_goal;
 } MeasuredValue;
 
-typedef struct TurnTry { /* the field `value` of a VERDICT record */
+typedef struct TurnTry { /* a learner's try, parsed from VERDICT.value */
     TraceText value;
     uint32_t forecast; /* the learner's prediction, counted from 1; 0 if none was made */
     uint32_t value_count;
@@ -50,18 +50,18 @@ typedef struct TurnTry { /* the field `value` of a VERDICT record */
 
 /* A parsed TURN record. Texts that the record lacks are empty. */
 typedef struct Turn {
-    Text copy; /* owns the texts below, because a growing trace may move the originals */
+    Text copy; /* stores this Turn's texts, because a growing trace may move the originals */
     TurnKind kind;
     TraceText name, goal, label, hint, solution;
-    uint32_t limit; /* of the moves in one try */
-    bool can_play;  /* the learner can run the scene of a card */
+    uint32_t limit; /* for a challenge: the most moves that the learner may make in one try */
+    bool can_play;  /* the learner can run a simulation of each card of the exercise */
     ARRAY_OF(TurnChoice) choices;
     ARRAY_OF(TurnCard) cards;
-    TraceText first_hint; /* of an exercise, whose `hint` gives the answer away */
+    TraceText first_hint; /* shown before `hint`, which gives away the answer of an exercise */
     TraceText question, forecasts[TURN_FORECASTS_MAX];
     uint32_t forecast_count, measure_count;
     TurnMeasure measures[TURN_MEASURES_MAX];
-    ARRAY_OF(TraceText) examples; /* the values that exported slides demonstrate */
+    ARRAY_OF(TraceText) examples; /* the knob values that exported slides demonstrate */
 } Turn;
 
 /* Parses the TURN record `seq` into *turn, which must be zeroed or hold an earlier result. */

@@ -26,7 +26,7 @@ static bool is_equal(const Belief *a, const Belief *b)
 
 /* --- the table of shared entries --- */
 
-/* Returns the hash table position of an equal entry, or the free position at which to insert one. */
+/* Returns the hash table position of the entry that equals `belief`, or the free position at which to insert it. */
 static inline uint32_t *find(const BeliefPool *pool, const Belief *belief)
 {
     uint32_t mask = pool->table_size - 1, at = hash_of(belief) & mask;
@@ -119,8 +119,8 @@ BeliefCell belief_pool_add_private(Mem *mem, BeliefPool *pool, const Belief *bel
 
 enum { UNUSED, USED_SHARED, USED_PRIVATE };
 
-/* Moves the entries in use to the front, and replaces the mark of each with its new cell. If the hash table is full, a
- * shared entry is left out of it, which only prevents further sharing of that entry. */
+/* Moves the entries that `marks` shows as used to the front of the pool, and stores the new BeliefCell of each in
+ * `marks`. A shared entry that no longer fits into the hash table stays valid, but is not shared any further. */
 static void compact(BeliefPool *pool, uint32_t *marks)
 {
     uint32_t kept = 0;

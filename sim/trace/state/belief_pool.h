@@ -2,8 +2,8 @@
  * that the host-by-node matrix of a TraceState needs only a 32-bit cell for each.
  *
  * The processes of a cluster agree about nearly everything, so the 4 million cells of 2,000 nodes refer to a few
- * thousand entries. A shared entry never changes. The times of level 2 differ in every cell and change often: such a
- * cell has a private entry, which changes in place. */
+ * thousand entries. A shared entry never changes. At trace level 2, the times of pings and pongs differ in every cell
+ * and change often, so each cell has a private entry, which changes in place. */
 #ifndef TRACE_BELIEF_POOL_H
 #define TRACE_BELIEF_POOL_H
 
@@ -12,19 +12,20 @@
 
 #include <stdbool.h>
 
-/* What the process of one host believes of one node. All zero, primary NODE_NONE, when !known. */
+/* What the process of one host believes of one node. Unless `known`, `primary` is NODE_NONE and the rest is zero. */
 typedef struct Belief {
-    uint64_t epoch;   /* configEpoch */
-    uint64_t ping_ms; /* level 2: node clock when the unanswered ping was sent; 0 if none */
-    uint64_t pong_ms; /* level 2 */
-    uint64_t offset;  /* level 2 */
+    uint64_t epoch; /* configEpoch */
+    /* node clock when the unanswered ping was sent, or 0; only at trace level 2 */
+    uint64_t ping_ms;
+    uint64_t pong_ms; /* when the last pong was received; only at trace level 2 */
+    uint64_t offset;  /* the node's replication offset; only at trace level 2 */
     SlotsId slots;
     AddrId addr;
     uint16_t flags;
-    NodeId primary; /* NODE_NONE if it has none */
+    NodeId primary; /* the node that it replicates, or NODE_NONE */
     bool known;
     bool up;      /* outbound link established */
-    uint8_t link; /* level 2: PeerLink */
+    uint8_t link; /* a PeerLink: the state of the bus connection; only at trace level 2 */
 } Belief;
 
 static inline Belief belief_blank(void)
@@ -32,30 +33,29 @@ static inline Belief belief_blank(void)
     return (Belief){.primary = NODE_NONE};
 }
 
-/* Twice the index of an entry, plus BELIEF_PRIVATE. Equal cells have equal beliefs; different cells may too. */
+/* A reference to a Belief in the pool: twice the index of its entry, plus BELIEF_PRIVATE if the entry is not shared. */
 typedef uint32_t BeliefCell;
 #define BELIEF_BLANK   ((BeliefCell)0)
 #define BELIEF_PRIVATE ((BeliefCell)1)
 
 typedef struct BeliefPool {
-    ARRAY_OF(Belief) entries; /* the capacity never shrinks, so an outdated cell stays within it */
-    uint32_t *table;          /* open addressing: 1 + the index of a shared entry, or 0 */
+    ARRAY_OF(Belief) entries; /* never shrinks in capacity, so a stale BeliefCell stays in bounds */
+    uint32_t *table;          /* hash table of shared entries (open addressing): 1 + index, or 0 */
     uint32_t table_size, table_used;
-    uint32_t live; /* entries after the last collection */
+    uint32_t live; /* the number of entries that the last garbage collection kept */
 } BeliefPool;
 
-/* The cells in use: `rows` times `columns`, with rows `stride` apart. */
+/* The used part of a matrix of BeliefCells: `rows` times `columns` cells, with the rows `stride` cells apart. */
 typedef struct BeliefCells {
     BeliefCell *cells;
     uint32_t rows, columns, stride;
 } BeliefCells;
 
-void belief_pool_reset(Mem *mem,
-                       BeliefPool *pool); /* keeps only the blank entry; accepts a zeroed pool */
+void belief_pool_reset(Mem *mem, BeliefPool *pool);
 void belief_pool_deinit(Mem *mem, BeliefPool *pool);
 void belief_pool_copy(Mem *mem, BeliefPool *to, const BeliefPool *from);
 
-/* These two functions may move the entries, so `belief` must not point into the pool. */
+/* Both return a cell for `belief`, shared or private. They may move the entries, so it must not point into the pool. */
 BeliefCell belief_pool_share(Mem *mem, BeliefPool *pool, const Belief *belief);
 BeliefCell belief_pool_add_private(Mem *mem, BeliefPool *pool, const Belief *belief);
 

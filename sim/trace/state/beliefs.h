@@ -9,18 +9,17 @@
 
 #define REFERENCES_MAX 8
 
-/* The earlier rows against which the next row can be encoded. */
+/* The hosts whose rows of beliefs are already encoded, and from which the next row can be stored as differences. */
 typedef struct References {
     HostId hosts[REFERENCES_MAX];
-    uint32_t count, last; /* last: index of the row used last, which is likely to fit again */
+    uint32_t count, last; /* last: the index in `hosts` used last, which is likely to fit again */
     bool may_have_columns;
 } References;
 
-/* Encodes the row of one host. Call it for each host in order; the first call initialises *references. */
+/* Encodes the beliefs of one host. Call it for each host in order; the first call initialises *references. */
 void beliefs_encode_row(const TraceState *state, HostId host, References *references,
                         ByteWriter *out);
-/* Decodes the rows of all hosts into a state whose tables and matrix already have their sizes. Returns false if the
- * bytes are malformed. */
+/* Decodes the beliefs of all hosts into a state that already has its full size. Returns false for malformed bytes. */
 bool beliefs_decode(ByteReader *reader, TraceState *state);
 
 #endif

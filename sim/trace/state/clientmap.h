@@ -12,7 +12,7 @@
 #include "sim/trace/trace.h"
 
 typedef struct ClientMapPart {
-    uint16_t first; /* slot */
+    uint16_t first; /* the first slot of the range */
     HostId host;    /* HOST_NONE if the client knows no owner */
 } ClientMapPart;
 typedef ARRAY_OF(ClientMapPart) ClientMap;
@@ -21,10 +21,10 @@ typedef ARRAY_OF(ClientMapPart) ClientMap;
 void clientmap_add(Mem *mem, ClientMap *map, uint16_t first, HostId host);
 HostId clientmap_host(const ClientMap *map, uint16_t slot);
 
-/* Appends one range to the text of a CLIENT_MAP record, such as "0-5460=2 5462=-": ascending slots, and HostIds. */
+/* Appends a range of slots and its HostId to the text of a CLIENT_MAP record: "0-5460=2 5462=-" ("-" is no host). */
 void clientmap_append_change(Text *text, uint16_t first, uint16_t last, HostId host);
-/* Fills the empty map *to with `from` after applying `changes`. Returns false if the text is malformed, or names a host
- * at or above `host_count`. */
+/* Fills the empty map *to with the map `from`, modified by `changes` (the text of a CLIENT_MAP record). Returns false
+ * if the text is malformed, or names a host at or above `host_count`. */
 bool clientmap_change(Mem *mem, const ClientMap *from, TraceText changes, uint32_t host_count,
                       ClientMap *to);
 

@@ -17,19 +17,19 @@
 #include <stdint.h>
 
 typedef struct FlightState { /* a message in flight */
-    uint64_t msg, seq;       /* the message's number, which ascends; the record that sent it */
+    uint64_t msg, seq;       /* the message's number, and the seq of its MSG_SENT record */
     HostId from, to;
     uint8_t kind; /* MsgKind */
     bool rare;
-    bool ended; /* marks a gap; flights_next and flights_find never return one */
+    bool ended; /* the message was removed, and this array element is a gap that readers skip */
     uint32_t bytes;
     uint64_t epoch;
-    SimTime sent, due; /* due: the expected arrival; 0 if it is cut off or lost */
+    SimTime sent, due; /* due: the expected time of arrival; 0 if the message is cut off or lost */
 } FlightState;
 
-typedef struct Flights { /* all zero: none */
+typedef struct Flights { /* a zeroed Flights is an empty list */
     uint32_t count;      /* messages in flight */
-    uint32_t used;       /* entries of `places` in use, including gaps; the last is never a gap */
+    uint32_t used;       /* elements of `places` in use, including the gaps of removed messages */
     uint32_t capacity;
     FlightState *places;
     uint32_t of_kind[MSG_COUNT], rare_of_kind[MSG_COUNT]; /* messages in flight, by kind */
@@ -43,12 +43,12 @@ const FlightState *flights_find(const Flights *flights, uint64_t msg);
 uint64_t flights_last(const Flights *flights);
 
 void flights_reserve(Mem *mem, Flights *flights, uint32_t count);
-/* Adds a message whose number is above flights_last. An empty list may instead be filled in any order, followed by
- * flights_sort. */
+/* Appends a message whose number is above all in the list. Only when filling an empty list may messages be added in any
+ * order; call flights_sort afterwards. */
 void flights_add(Mem *mem, Flights *flights, FlightState flight);
 void flights_sort(Flights *flights);
-void flights_remove(Flights *flights, const FlightState *flight); /* a result of flights_find */
-void flights_clear(Flights *flights);                             /* keeps its memory */
+void flights_remove(Flights *flights, const FlightState *flight); /* `flight` must be in the list */
+void flights_clear(Flights *flights); /* empties the list, keeps its memory */
 void flights_copy(Mem *mem, Flights *to, const Flights *from);
 void flights_deinit(Mem *mem, Flights *flights);
 

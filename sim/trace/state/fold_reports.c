@@ -1,11 +1,11 @@
-/* fold_reports.c -- folding of failure reports. A record is checked as a whole before any report changes. */
+/* fold_reports.c -- This file applies records of failure reports to a TraceState, after checking each as a whole. */
 #include "sim/trace/state/fold.h"
 
 #include "sim/trace/record.h"
 #include "sim/trace/report_change.h"
 
-/* Returns the first peer whose report by `reporter` is added although it exists, or removed although it does not.
- * Returns NODE_NONE if there is no such conflict. */
+/* Returns the first peer for which the change adds a failure report by `reporter` that already exists, or removes one
+ * that does not exist. Returns NODE_NONE if there is no such conflict. */
 static NodeId find_conflict(const ReportMatrix *reports, NodeId reporter,
                             const ReportChange *change, uint32_t first_word)
 {

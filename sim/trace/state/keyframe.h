@@ -18,13 +18,13 @@ typedef struct DefinitionCounts {
 
 typedef struct Definitions {
     Mem *mem;
-    ARRAY_OF(AddrState) addrs; /* [0] is ADDR_NONE */
+    ARRAY_OF(AddrState) addrs; /* indexed by AddrId; element 0 stands for ADDR_NONE */
     ARRAY_OF(NodeState) nodes;
     BitPool *slots;
 } Definitions;
 
-/* These write and read a bit set as runs: their count, then the gap and length of each. keyframe_get_set clears `words`
- * first, and returns false if the bytes are malformed. */
+/* These write and read a bit set in run-length encoding: the number of runs of set bits, then the gap before each and
+ * its length. keyframe_get_set clears `words` first, and returns false if the bytes are malformed. */
 void keyframe_put_set(ByteWriter *out, const uint64_t *words, uint32_t bits);
 bool keyframe_get_set(ByteReader *reader, uint64_t *words, uint32_t bits);
 
@@ -32,26 +32,26 @@ void definitions_init(Definitions *definitions, Mem *mem);
 void definitions_deinit(Definitions *definitions);
 /* Adds the addresses, nodes and slot sets of `state` that `definitions` does not have yet. */
 void definitions_add(Definitions *definitions, const TraceState *state);
-/* Truncates the definitions to these counts. */
+/* Drops the addresses, nodes and slot sets beyond these counts. */
 void definitions_cut(Definitions *definitions, DefinitionCounts counts);
 DefinitionCounts definitions_counts(const Definitions *definitions);
-/* Returns whether `state` has all of these definitions. It may have more. */
+/* Returns whether `state` has all the addresses, nodes and slot sets of `definitions`. It may have more. */
 bool definitions_match(const Definitions *definitions, const TraceState *state);
-/* Reads the section DEFS of format 1 into empty definitions. Returns false and sets *err if it is malformed. */
+/* Reads the section DEFS of a format 1 trace file into empty definitions. Returns false and sets *err if malformed. */
 bool definitions_read(Definitions *definitions, ByteReader *reader, Error *err);
 
-/* Appends the encoded state. definitions_add must have been called for it. */
+/* Appends the state, encoded as a keyframe. definitions_add must have been called for this state. */
 void keyframe_encode(const TraceState *state, ByteWriter *out);
-/* How far a state is encoded; all zero at the start. */
+/* The progress of encoding a keyframe over several calls of keyframe_encode_parts; all zero at the start. */
 typedef struct KeyframeCursor {
     uint32_t hosts, rows;
     References references;
 } KeyframeCursor;
-/* Like keyframe_encode, but encodes at most `parts` hosts or rows of beliefs in one call. Returns true when the
+/* Continues to encode a keyframe from *cursor, for at most `parts` hosts or rows of beliefs. Returns true when the
  * keyframe is complete. If `source` is not NULL, it supplies the failure reports. */
 bool keyframe_encode_parts(const TraceState *state, const ReportSource *source,
                            KeyframeCursor *cursor, uint32_t parts, ByteWriter *out);
-/* Like keyframe_encode, but omits beliefs and failure reports. The result is only used to compare states. */
+/* Encodes a state without its beliefs and failure reports. The result is only used to compare states. */
 void keyframe_encode_outline(const TraceState *state, ByteWriter *out);
 /* Decodes a keyframe into the initialised *state. For bytes that keyframe_encode has not written, it returns false and
  * sets *err; *state is then valid but unspecified. */

@@ -4,9 +4,9 @@
 #include "sim/trace/record.h"
 #include "sim/trace/trace_internal.h"
 
-#define RUN_MIN 256 /* a run of fewer records is not worth the memory of a PeerRun */
+#define RUN_MIN 256 /* a shorter sequence of PEER_* records is not worth the memory of a PeerRun */
 
-/* All of these record types have the peer as their first field, so u.PEER_ADDED.peer is valid for each. */
+/* Every PEER_* record type has the peer as its first field, so u.PEER_ADDED.peer is valid for all of them. */
 NodeId peer_runs_subject(const TraceRecord *record)
 {
     bool is_belief = record->type >= TRACE_PEER_ADDED && record->type <= TRACE_PEER_OFFSET;

@@ -14,29 +14,30 @@ typedef struct PeerRun {
     uint64_t first, last;
     HostId host;
     uint32_t added_count;
-    uint64_t added[BITSET_WORDS(NODES_MAX)]; /* the nodes of its PEER_ADDED records */
+    uint64_t added[BITSET_WORDS(NODES_MAX)]; /* bit set of the nodes that these records add */
 } PeerRun;
 
-/* The run that contains record `seq`, or NULL. Valid until the trace is next read or changed. */
+/* Returns the PeerRun that contains record `seq`, or NULL. It is valid until the trace is next read or changed. */
 const PeerRun *trace_peer_run(const Trace *trace, uint64_t seq);
-/* Like trace_peer_run, but returns only a run that begins right after record `seq`. */
+/* Returns the PeerRun (a sequence of PEER_* records) that begins right after record `seq`, or NULL. */
 const PeerRun *trace_peer_run_after(const Trace *trace, uint64_t seq);
 
 /* --- private to sim/trace --- */
 
 typedef struct PeerRuns {
     ARRAY_OF(PeerRun) list;
-    PeerRun open; /* the run that ends with the latest record; its `first` is 0 if there is none */
+    /* the unfinished PeerRun that the latest record belongs to; `first` is 0 if none */
+    PeerRun open;
     bool has_process;
-    HostId host; /* of the process that started last */
+    HostId host; /* the host of the latest PROCESS_STARTED record */
     NodeId node;
 } PeerRuns;
 
 /* Returns the peer that a PEER_* record is about, or NODE_NONE if a PeerRun cannot contain the record's type. */
 NodeId peer_runs_subject(const TraceRecord *record);
-/* Updates the index. It must be called for each record of time 0, and for the first record after them. */
+/* Adds a record to the index of PeerRuns. Call it for each record of time 0, and for the first record after them. */
 void peer_runs_take(Mem *mem, PeerRuns *runs, const TraceRecord *record);
-/* Keeps the runs within the first `count` records. */
+/* Drops the PeerRuns that extend beyond the first `count` records, when the trace is truncated. */
 void peer_runs_cut(PeerRuns *runs, uint64_t count);
 
 #endif

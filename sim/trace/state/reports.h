@@ -11,20 +11,21 @@
 
 typedef struct Report {
     NodeId peer;     /* the node that is said to be failing */
-    NodeId reporter; /* the node that says so */
+    NodeId reporter; /* the node that reports the peer as failing */
 } Report;
 
-/* All zero is empty. */
+/* A zeroed ReportMatrix is valid, and holds no failure reports. */
 typedef struct ReportMatrix {
-    uint32_t count; /* of reports */
-    uint32_t width; /* words of a row */
+    uint32_t count; /* the number of failure reports in the matrix */
+    uint32_t width; /* the number of 64-bit words in each row */
     uint32_t row_count, row_capacity;
     uint64_t *words;
-    ARRAY_OF(uint16_t) row_of; /* by reporter: 1 + its row, or 0 */
+    /* indexed by the reporter's NodeId: 1 + its row, or 0 if it has none */
+    ARRAY_OF(uint16_t) row_of;
 } ReportMatrix;
 
-void reports_deinit(Mem *mem, ReportMatrix *reports); /* leaves it empty and usable */
-void reports_clear(ReportMatrix *reports);            /* keeps the memory */
+void reports_deinit(Mem *mem, ReportMatrix *reports); /* it stays usable, and is empty */
+void reports_clear(ReportMatrix *reports);            /* empties it, keeps its memory */
 void reports_copy(Mem *mem, ReportMatrix *to, const ReportMatrix *from);
 
 /* These add or remove the reports of one reporter about a bit set of peers. Added reports must all be absent before,
@@ -36,7 +37,7 @@ void reports_remove_row(ReportMatrix *reports, NodeId reporter, const uint64_t *
 void reports_add(Mem *mem, ReportMatrix *reports, Report report);
 void reports_remove(ReportMatrix *reports, Report report);
 
-/* The peers that a node reports, in `width` words; NULL if it has no row. */
+/* Returns the bit set (reports->width words) of the peers that `reporter` reports as failing; NULL if it has no row. */
 static inline const uint64_t *reports_row(const ReportMatrix *reports, uint32_t reporter)
 {
     if (reporter >= reports->row_of.count || reports->row_of.items[reporter] == 0) return NULL;
@@ -50,10 +51,10 @@ static inline bool reports_has(const ReportMatrix *reports, Report report)
 }
 
 uint32_t reports_count_about(const ReportMatrix *reports, NodeId peer);
-/* The peers about which there is a report. */
+/* Sets *peers to the nodes that at least one reporter reports as failing. */
 void reports_subjects(const ReportMatrix *reports, NodeSet *peers);
 
-/* reports_next advances *report, by reporter and then by peer; false at the end. Begin with REPORT_START. */
+/* The initial *report for reports_next, which iterates by reporter and then by peer, and returns false at the end. */
 #define REPORT_START ((Report){NODE_NONE, NODE_NONE})
 bool reports_next(const ReportMatrix *reports, Report *report);
 /* Finds a report that `a` has and `b` lacks; false if there is none. */
@@ -63,7 +64,7 @@ bool reports_find_extra(const ReportMatrix *a, const ReportMatrix *b, Report *ex
  * are malformed. */
 void reports_encode(const ReportMatrix *reports, ByteWriter *out);
 void reports_decode(ByteReader *reader, uint32_t node_count, Mem *mem, ReportMatrix *reports);
-/* Reads the reports as keyframes of format 1 store them: as a list of pairs, which may be empty. */
+/* Reads failure reports as keyframes of trace format 1 store them: as a list of pairs of nodes, which may be empty. */
 void reports_decode_list(ByteReader *reader, uint32_t node_count, Mem *mem, ReportMatrix *reports);
 
 #endif

@@ -30,7 +30,7 @@
 #define HANDSHAKES_MAX ADDRS_MAX
 #define OPEN_SLOTS_MAX (2u * SLOT_COUNT)
 
-/* Flags of a node record, protocol.md §2.2. */
+/* The flags of an entry in a node's table of peers (protocol.md §2.2). */
 #define FLAG_PRIMARY    1
 #define FLAG_REPLICA    2
 #define FLAG_PFAIL      4
@@ -51,19 +51,19 @@ typedef enum ProcessStatus {
 } ProcessStatus;
 
 typedef enum NodeOrigin {
-    NODE_STARTED_HERE, /* its host generated the ID, or loaded it as the ID of `myself` */
-    NODE_ABSENT,       /* only a nodes.conf of its host names it; no process has had the ID */
-    NODE_ADOPTED       /* it was absent, until its present host started with the ID */
+    NODE_STARTED_HERE, /* the node's host generated the ID, or loaded it as the ID of `myself` */
+    NODE_ABSENT,       /* a nodes.conf lists the node, but no process has had its ID */
+    NODE_ADOPTED /* the node was only listed in a nodes.conf, until a host started with its ID */
 } NodeOrigin;
 
-typedef struct NodeState { /* an identity */
+typedef struct NodeState { /* a node, that is, one identity in the protocol */
     char id[NODE_ID_SIZE];
-    HostId host;    /* the host that created or adopted the ID */
+    HostId host;    /* the host that created the node ID, or later started with it */
     uint8_t origin; /* NodeOrigin */
 } NodeState;
 
 typedef struct HandshakeState {
-    uint32_t handshake; /* number, unique within the host's process */
+    uint32_t handshake; /* a number that identifies the handshake within the host's process */
     AddrId addr;
     char id[NODE_ID_SIZE]; /* the temporary node ID */
 } HandshakeState;
@@ -76,10 +76,9 @@ typedef struct OpenSlotState { /* a slot that this process migrates to `peer`, o
 } OpenSlotState;
 typedef ARRAY_OF(OpenSlotState) OpenSlotStates;
 
-/* A host, its process, and what that process believes about itself. Unless the process is running or frozen, the fields
- * from `state` to `open_slots` are zero (repl_primary is NODE_NONE); the contents of its disk are not included. A new
- * row (state_need_host) has node NODE_NONE and slow_permille 1000. HOST_ADDED sets `since`, and slow_permille outlives
- * the process. */
+/* A host, its process, and what that process believes about itself; the contents of its disk are not included. Unless
+ * the process is running or frozen, the fields from `state` to `open_slots` are zero (repl_primary is NODE_NONE). A new
+ * HostState has node NODE_NONE and slow_permille 1000; a slowdown persists when the process ends. */
 typedef struct HostState {
     char name[24];
     char zone[24];
@@ -87,15 +86,15 @@ typedef struct HostState {
     uint32_t node_timeout_ms; /* 0: a redis-server without cluster mode */
     ProcessStatus status;
     NodeId node; /* identity of the present or last process; NODE_NONE before the first */
-    uint32_t slow_permille; /* 1000: normal */
-    int32_t clock_ms;       /* how far its wall clock is ahead; the node's clock follows it */
+    uint32_t slow_permille; /* the slowdown of the host's process, in thousandths; 1000: normal */
+    int32_t clock_ms;       /* how far the host's wall clock, and so its node's clock, is ahead */
     uint32_t disk_factor;   /* disk operations take this many times as long; 0: normal */
     bool disk_full;
     SimTime since; /* when status last changed */
     Observed observed;
 
-    ClusterState state; /* cluster_state */
-    uint16_t size;      /* primaries with slots */
+    ClusterState state; /* cluster_state of CLUSTER INFO */
+    uint16_t size;      /* the number of primaries with slots (cluster_size) */
     uint64_t current_epoch, last_vote_epoch;
     uint64_t auth_ms; /* when the replica may request votes, by its own clock; 0: no election */
     uint64_t auth_epoch;
@@ -103,36 +102,37 @@ typedef struct HostState {
     bool auth_sent;
     ReplState repl;
     NodeId repl_primary;
-    uint64_t repl_offset; /* level 2 */
+    uint64_t repl_offset; /* the replication offset; only at trace level 2 */
     ReportMatrix reports;
-    ARRAY_OF(HandshakeState) handshakes; /* sorted by number */
+    ARRAY_OF(HandshakeState) handshakes; /* sorted by their field `handshake` */
     OpenSlotStates open_slots;           /* sorted by slot, migrating before importing */
     ClientMap client_map;                /* on a client host: its slot map */
 } HostState;
 
 struct TraceState {
     Mem *mem;
-    uint64_t seq; /* records folded so far */
-    SimTime time; /* of the last record */
+    uint64_t seq; /* the number of records applied to this state so far */
+    SimTime time; /* the time of the last record applied */
     uint64_t title_seq, step_seq, say_seq, predict_seq,
-        predicted_seq; /* the latest record of each type; 0 if none */
+        predicted_seq; /* the seq of the latest such narration record; 0 if none */
     uint32_t expect_held, expect_failed;
-    ARRAY_OF(AddrState) addrs; /* [0] is ADDR_NONE */
+    ARRAY_OF(AddrState) addrs; /* indexed by AddrId; element 0 stands for ADDR_NONE */
     ARRAY_OF(NodeState) nodes;
     ARRAY_OF(HostState) hosts;
-    ARRAY_OF(NetRuleState) rules; /* in the order added */
+    ARRAY_OF(NetRuleState) rules; /* the active network faults, in the order added */
     Flights flights;              /* the messages in flight, in the order sent */
     BitPool *slots;
     BeliefPool belief_pool;
-    BeliefCell *beliefs; /* host_stride rows of node_stride */
+    BeliefCell *beliefs; /* a matrix of host_stride rows (hosts) by node_stride columns (nodes) */
     uint32_t host_stride, node_stride;
-    bool is_spare_blank; /* the spare cells of `beliefs` are blank, and need no clearing */
+    /* the cells of `beliefs` beyond the present hosts and nodes need no clearing */
+    bool is_spare_blank;
 };
 
-void state_init(TraceState *state, Mem *mem); /* empty, at seq 0 */
+void state_init(TraceState *state, Mem *mem); /* creates the empty state before the first record */
 void state_deinit(TraceState *state);
-void state_reset(TraceState *state); /* empty again, at seq 0; keeps its memory */
-void state_copy(TraceState *to, const TraceState *from); /* `to` is initialised */
+void state_reset(TraceState *state); /* empties the state, but keeps its memory */
+void state_copy(TraceState *to, const TraceState *from); /* `to` must be initialised */
 /* Compares everything except spare capacity. If the states differ, *why (may be NULL) names the first difference. */
 bool state_equal(const TraceState *a, const TraceState *b, Text *why);
 
@@ -148,9 +148,9 @@ void state_cover(TraceState *state, uint32_t host_count, uint32_t node_count);
 HostState *state_need_host(TraceState *state, HostId host);
 NodeState *state_need_node(TraceState *state, NodeId node);
 AddrState *state_need_addr(TraceState *state, AddrId addr);
-/* Returns a writable belief, for which the cell gets a private entry. state_set_belief needs less memory. */
+/* Returns what `host` believes about `node`, as an unshared, writable entry. state_set_belief needs less memory. */
 Belief *state_need_belief(TraceState *state, HostId host, NodeId node);
-/* The host and the node must exist, and `belief` must not point into the state. */
+/* Sets what `host` believes about `node`. Both must exist, and `belief` must not point into the state. */
 void state_set_belief(TraceState *state, HostId host, NodeId node, const Belief *belief);
 void state_blank_beliefs(TraceState *state, HostId host);
 
@@ -177,7 +177,7 @@ static inline const Belief *state_belief(const TraceState *state, HostId host, N
     return belief_pool_entry(&state->belief_pool, state_belief_cells(state, host)[node]);
 }
 
-/* What the process of a host believes of itself; blank if there is none. */
+/* Returns what the process of a host believes of its own node, or a blank Belief if the host has no node. */
 static inline const Belief *state_own_entry(const TraceState *state, HostId host)
 {
     static const Belief none = {.primary = NODE_NONE};

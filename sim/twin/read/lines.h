@@ -8,7 +8,7 @@
 
 #include "sim/twin/twin.h"
 
-#define LINE_FIELDS 8 /* before the slots */
+#define LINE_FIELDS 8 /* the fields of a CLUSTER NODES line before its slots */
 
 typedef ARRAY_OF(Slice) Words;
 
@@ -18,7 +18,7 @@ void line_split(Slice line, Words *words);
 bool line_id(Slice word, Slice *id);
 /* Returns the index of the first node ID that is followed by an address, or words->count if there is none. */
 uint32_t line_node_start(const Words *words);
-/* Returns whether the word can be one of the fields after the address in a node line. */
+/* Returns whether the word can be one of the fields that follow the address in a line of CLUSTER NODES. */
 bool line_is_part(Slice word);
 
 /* Parses a node line that starts at its ID, and adds its open slots to twin->moves. On failure it returns false and

@@ -5,7 +5,7 @@
 
 #define TIMESTAMP_SIZE_MAX 40
 #define DAY_MS             INT64_C(86400000)
-#define MISSING_YEAR       1972 /* for timestamps without a year; it has a 29 February */
+#define MISSING_YEAR       1972 /* assumed for timestamps without a year; a leap year */
 
 /* --- timestamps --- */
 
@@ -20,7 +20,7 @@ static int64_t find_month(Slice text)
     return 0;
 }
 
-/* Removes the next number from *text, of which at most `digits` digits count; -1 if there is none. */
+/* Consumes the next number in *text, and returns the value of its first `digits` digits, or -1 if there is none. */
 static int64_t take_number(Slice *text, uint32_t digits)
 {
     uint32_t start = scan_until(*text, 0, SCAN_DIGITS), end = scan_over(*text, start, SCAN_DIGITS);
@@ -31,7 +31,7 @@ static int64_t take_number(Slice *text, uint32_t digits)
     return number;
 }
 
-/* The year is counted from March, so that a leap day is its last day. */
+/* The formula starts each year in March, so that a leap day is the last day of its year. */
 static int64_t days_since_1970(int64_t year, int64_t month, int64_t day)
 {
     year -= month < 3;
@@ -71,8 +71,8 @@ bool log_times_are_ordered(int64_t first_ms, int64_t second_ms)
 
 /* --- formats --- */
 
-/* Returns the index of the level ("#") in "M 05 Jan 2026 10:00:00.123 # MESSAGE", or 0 if no timestamp and level follow
- * the role. */
+/* Returns the offset of the log level ("#") in "M 05 Jan 2026 10:00:00.123 # MESSAGE", or 0 if no timestamp and level
+ * follow the role letter ("M"), which is at offset `role`. */
 static uint32_t find_level(Slice line, uint32_t role)
 {
     if (!scan_at(line, role + 2, SCAN_DIGITS)) return 0;
@@ -107,7 +107,7 @@ static bool read_legacy(Slice line, uint32_t start, LogLine *out)
     return false;
 }
 
-/* Valkey's `log-format logfmt` and `log-format json` */
+/* Parses a log line in Valkey's `log-format logfmt` or `log-format json`. */
 static bool read_structured(Slice line, Slice prefix, LogLine *out)
 {
     if (!scan_starts(line, "pid=") && !scan_starts(line, "{\"pid\":")) return false;
@@ -131,7 +131,7 @@ bool log_line_read(const Paste *paste, uint32_t i, LogLine *out)
            read_legacy((Slice){prefix.chars, prefix.size + line.size}, prefix.size, out);
 }
 
-/* "Jan  5 10:00:00 host redis[12]: MESSAGE", or the same with a timestamp of ISO 8601 */
+/* Parses "Jan  5 10:00:00 host redis[12]: MESSAGE", whose timestamp may also be in ISO 8601. */
 bool log_line_read_syslog(const Paste *paste, uint32_t i, LogLine *out)
 {
     Slice prefix = paste_prefix(paste, i);

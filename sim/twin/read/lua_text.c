@@ -4,7 +4,7 @@
 #include "sim/base/text/scan.h"
 #include "sim/twin/settings.h"
 
-/* Whether `name` occurs as a whole identifier, followed by one of `signs`. */
+/* Returns whether `name` occurs in the text as a whole identifier, followed by one of the characters in `signs`. */
 static bool has_name_before(Slice text, const char *name, const char *signs)
 {
     for (uint32_t at = scan_find(text, 0, name); at < text.size;
@@ -27,7 +27,7 @@ static bool is_statement(Slice line)
     uint32_t next = scan_over(line, name.size, " ");
     if (!scan_at(line, 0, SCAN_LOWER SCAN_UPPER "_")) return false;
     if (scan_starts(line, "level=") || scan_has(line, " level="))
-        return false; /* a log in logfmt */
+        return false; /* a log line in logfmt, not Lua */
     if (scan_at(line, 0, SCAN_LOWER) &&
         scan_is_one_of(name, "local function for while repeat if do return"))
         return !scan_has(line, "; do");

@@ -4,7 +4,7 @@
 
 #include "sim/base/slice.h"
 
-/* Whether the text passes node lines to `like` or write_nodes, the only uses that a scenario has for them. */
+/* Whether the text uses the option `like` or calls write_nodes, the only places for a node list in a scenario. */
 bool lua_text_embeds_nodes(Slice text);
 /* Whether the text begins with a Lua statement, or creates a cluster. It may still have syntax errors. */
 bool lua_text_resembles_scenario(Slice text);

@@ -4,8 +4,8 @@
 #include "sim/base/array.h"
 #include "sim/base/text/scan.h"
 
-#define MARKUP_SIZE_MAX 600 /* of a tag or link; bounds the search for its end */
-#define SOFT_BREAK_MIN  60  /* encoders break lines at up to 76 characters */
+#define MARKUP_SIZE_MAX 600 /* the longest HTML tag or link; bounds the search for its end */
+#define SOFT_BREAK_MIN  60  /* quoted-printable wraps lines at up to 76 characters */
 #define SOFT_BREAK_MAX  78
 
 /* --- quoted-printable (RFC 2045) --- */
@@ -63,17 +63,17 @@ static const struct {
     const char *written, *meant;
 } replacements[] = {
     /* clang-format off */
-    /* invisible */
+    /* Invisible Unicode characters are removed. */
     {"\xEF\xBB\xBF", ""}, {"\xE2\x80\x8B", ""}, {"\xE2\x80\x8E", ""}, {"\xE2\x81\xA0", ""}, {"\xC2\xAD", ""},
-    /* blanks */
+    /* Unicode spaces, dashes, arrows and quotes become their ASCII forms. */
     {"\xC2\xA0", " "}, {"\xE2\x80\xAF", " "}, {"\xE2\x80\x89", " "}, {"\xE3\x80\x80", " "},
     {"\xE2\x80\x93", "-"}, {"\xE2\x80\x94", "-"}, {"\xE2\x80\x90", "-"}, {"\xE2\x80\x91", "-"}, {"\xE2\x88\x92", "-"},
     {"\xE2\x86\x92", "->"}, {"\xE2\x86\x90", "<-"}, {"\xE2\x94\x82", "|"},
     {"\xE2\x80\x9C", "\""}, {"\xE2\x80\x9D", "\""}, {"\xE2\x80\x98", "'"}, {"\xE2\x80\x99", "'"},
-    {"\\u003e", ">"}, {"\\u003c", "<"}, {"\\r\\n", "\n"}, {"\\n", "\n"}, {"\\t", " "},       /* quoted strings */
-    {"\\\\", "\\\\"},                                                      /* so that \\n is not a line end */
+    {"\\u003e", ">"}, {"\\u003c", "<"}, {"\\r\\n", "\n"}, {"\\n", "\n"}, {"\\t", " "},       /* JSON escapes */
+    {"\\\\", "\\\\"},                                                      /* an escaped backslash starts no escape */
     {"\\[", "["}, {"\\]", "]"}, {"\\-", "-"}, {"\\_", "_"}, {"\\#", "#"}, {"\\>", ">"}, {"\\<", "<"}, /* Markdown */
-    {"{noformat}", ""}, {"{quote}", ""}, {"{{{", ""}, {"[code]", ""}, {"[/code]", ""}, {"~~~", ""},   /* tickets */
+    {"{noformat}", ""}, {"{quote}", ""}, {"{{{", ""}, {"[code]", ""}, {"[/code]", ""}, {"~~~", ""},   /* Jira etc. */
     /* clang-format on */
 };
 

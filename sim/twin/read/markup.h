@@ -7,7 +7,7 @@
 #include "sim/base/text/text.h"
 
 bool markup_is_quoted_printable(Slice text);
-/* Appends a line of quoted-printable. Returns true if it ends with a soft line break. */
+/* Decodes a quoted-printable line into *out. Returns true if it ends with a soft line break ("="), and so continues. */
 bool markup_decode_printable(Slice line, Text *out);
 /* Sets *out to the plain text of a line. Escaped line ends and <br> become line feeds; no other control character but
  * the tab is left. */

@@ -8,11 +8,12 @@
 #include "sim/base/text/text.h"
 
 typedef struct PasteLine {
-    uint32_t number, last_number; /* the lines of the file that it stands for, from 1 */
+    uint32_t number, last_number; /* the lines of the input file that it was made from, from 1 */
     uint32_t start, size;
-    uint32_t prefix_start;        /* where it began, before its prefixes were removed */
-    uint32_t width;               /* its length in the file, before anything was removed */
-    uint32_t origin, origin_size; /* the pod, host or file that its prefix names */
+    uint32_t prefix_start; /* the offset in Paste.text of the prefixes removed from the line */
+    uint32_t width;        /* the line's length in the file, before anything was removed */
+    /* offset and size of the pod, host or file name in the line's prefix */
+    uint32_t origin, origin_size;
     bool begins_blank, ends_blank;
 } PasteLine;
 
@@ -20,7 +21,7 @@ typedef ARRAY_OF(PasteLine) PasteLines;
 
 typedef struct Paste {
     Text text;
-    PasteLines lines; /* blank ones are kept, with size 0 */
+    PasteLines lines; /* blank lines are kept, with size 0 */
 } Paste;
 
 void paste_read(Slice text, Paste *paste);

@@ -6,8 +6,7 @@
 
 #define NAME_CHARACTERS SCAN_ALNUM "._-"
 
-/* Returns whether the text starts with the pattern `form`, in which '9' is a digit, '_' a digit or blank, and 'a' a
- * letter. */
+/* Returns whether the text starts with the pattern `form`: '9' is a digit, '_' a digit or blank, and 'a' a letter. */
 static bool has_form(Slice text, const char *form)
 {
     for (uint32_t i = 0; form[i] != '\0'; i++) {
@@ -26,7 +25,7 @@ static bool is_word_end(Slice text, uint32_t at)
     return at == text.size || scan_at(text, at, " \t");
 }
 
-/* "[pod/cache-0/redis]" of kubectl, "[10:32]" of a chat */
+/* Returns the size of a line prefix such as "[pod/cache-0/redis]" (kubectl) or "[10:32]" (a chat), or 0. */
 static uint32_t bracket_size(Slice line, Slice *origin)
 {
     if (!scan_at(line, 0, "[")) return 0;
@@ -39,7 +38,7 @@ static uint32_t bracket_size(Slice line, Slice *origin)
     return end + 1;
 }
 
-/* "2026-01-31T10:00:00.1Z", "2026-01-31 10:00:00", and "stdout F" after it in container logs */
+/* Returns the size of a line prefix such as "2026-01-31T10:00:00.1Z", with any "stdout F" of a container log, or 0. */
 static uint32_t timestamp_size(Slice line)
 {
     if (!has_form(line, "9999-99-99T99:99") && !has_form(line, "9999-99-99 99:99")) return 0;
@@ -47,7 +46,7 @@ static uint32_t timestamp_size(Slice line)
     return scan_starts(scan_from(line, end), " stdout F") ? end + 9 : end;
 }
 
-/* "Jan  5 10:00:00 host program[12]:" */
+/* Returns the size of a syslog prefix, "Jan  5 10:00:00 host program[12]:", or 0. Sets *origin to the host. */
 static uint32_t syslog_size(Slice line, Slice *origin)
 {
     if (!has_form(line, "aaa _9 99:99:99 ")) return 0;
@@ -57,7 +56,7 @@ static uint32_t syslog_size(Slice line, Slice *origin)
     return end;
 }
 
-/* "cache-1  |" of Docker Compose. A row of a table has more bars. */
+/* Returns the size of a prefix such as "cache-1  |" (Docker Compose), or 0. A line with more "|" is a table row. */
 static uint32_t container_size(Slice line, Slice *origin)
 {
     uint32_t name = scan_over(line, 0, NAME_CHARACTERS), bar = scan_over(line, name, " ");
@@ -69,7 +68,7 @@ static uint32_t container_size(Slice line, Slice *origin)
     return bar + 1;
 }
 
-/* "a/redis.conf:" of grep, "10.0.0.1:" of pdsh */
+/* Returns the size of a line prefix such as "a/redis.conf:" (grep) or "10.0.0.1:" (pdsh), or 0. */
 static uint32_t name_size(Slice line, Slice *origin)
 {
     uint32_t end = scan_over(line, 0, NAME_CHARACTERS "/"), ip;
@@ -81,7 +80,7 @@ static uint32_t name_size(Slice line, Slice *origin)
     return end + 1;
 }
 
-/* "<nick>" of a chat */
+/* Returns the size of a chat's "<nick>" at the start of the line, or 0. */
 static uint32_t nick_size(Slice line)
 {
     uint32_t end = scan_at(line, 0, "<") ? scan_over(line, 1, NAME_CHARACTERS "@") : 0;
@@ -117,7 +116,7 @@ uint32_t prefix_number(Slice line, uint32_t *number)
     return scan_at(line, bar, "|") ? bar + 1 : bar > end ? bar : 0;
 }
 
-/* Recognises "12:" before a directive or a JSON value. A further colon in the word would make it an IPv6 address. */
+/* Recognises a line number ("12:") before a directive or JSON value. With a further colon it is an IPv6 address. */
 uint32_t prefix_lone_number(Slice line)
 {
     uint32_t mark = scan_over(line, 0, SCAN_DIGITS), end = scan_until(line, mark + 1, ": ");

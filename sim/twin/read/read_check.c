@@ -1,11 +1,11 @@
-/* read_check.c -- the output of `redis-cli --cluster check` (reading.h). */
+/* read_check.c -- This file parses the pasted output of `redis-cli --cluster check` (reading.h). */
 #include "sim/base/text/scan.h"
 #include "sim/trace/state/state.h"
 #include "sim/twin/read/reading.h"
 
 #define TOPIC "redis-cli --cluster check"
 
-/* "slots:[0-5460],[7000] (5462 slots) master", perhaps wrapped. Moves *i to its last line. */
+/* Parses "slots:[0-5460],[7000] (5462 slots) master" in line *i. If it is wrapped, advances *i to its last line. */
 static bool read_slots(Reading *reading, uint32_t *i, TwinNode *node, Error *why)
 {
     Text joined = {0};
@@ -27,7 +27,7 @@ static bool read_slots(Reading *reading, uint32_t *i, TwinNode *node, Error *why
     return ok;
 }
 
-/* "M: ID 10.0.0.1:6379", and the lines below it */
+/* Parses one node: the line "M: ID 10.0.0.1:6379" (or "S: ..."), and the lines below it with its slots or primary. */
 static bool read_entry(Reading *reading)
 {
     const Words *words = &reading->words, *more = &reading->more;
@@ -58,7 +58,7 @@ static bool read_entry(Reading *reading)
     return true;
 }
 
-/* "[WARNING] Node 10.0.0.1:6379 has slots in migrating state 100,101."; redis-trib has "(100,101)." */
+/* Parses "[WARNING] Node 10.0.0.1:6379 has slots in migrating state 100,101."; redis-trib prints "(100,101)." */
 static bool read_open_slots(Reading *reading)
 {
     const Words *words = &reading->words;
@@ -87,7 +87,7 @@ static bool read_open_slots(Reading *reading)
     return true;
 }
 
-/* "10.0.0.1:6379 (1033f9af...) -> 18 keys | 5461 slots | 1 slaves." */
+/* Parses the summary line of a primary: "10.0.0.1:6379 (1033f9af...) -> 18 keys | 5461 slots | 1 slaves." */
 static bool read_key_count(Reading *reading)
 {
     const Words *words = &reading->words;
@@ -112,8 +112,7 @@ static bool read_key_count(Reading *reading)
     return true;
 }
 
-/* Compares a summary line, such as "All 16384 slots covered", with the slots listed above it, and adds a problem if
- * some are missing. */
+/* At a summary line such as "All 16384 slots covered", adds a problem if the lines above it list fewer slots. */
 static void check_total(Reading *reading, Slice line)
 {
     if (scan_has(line, " keys in ")) {

@@ -26,7 +26,7 @@ bool reading_is_conf(Reading *reading)
     return directives > 0 && directives >= others;
 }
 
-/* The account shows an unknown name only if it is unlikely to be a stray password. */
+/* Reports an unknown directive to the user. Its name is shown only if it is unlikely to be a stray password. */
 static void cite_unknown(Reading *reading, Slice name, uint32_t first, uint32_t last)
 {
     Text shown = {0};
@@ -40,8 +40,8 @@ static void cite_unknown(Reading *reading, Slice name, uint32_t first, uint32_t 
     text_deinit(&shown);
 }
 
-/* Adds a name and value from CONFIG GET. A reply has each directive once, so a second cluster-node-timeout begins
- * another node's section, unless the text shows the command. */
+/* Adds a name and value from CONFIG GET. A reply has each directive once, so a second cluster-node-timeout is taken to
+ * begin the reply of another node, unless the pasted text includes the CONFIG GET command itself. */
 static void add_pair(Reading *reading, Slice name, Slice value, uint32_t first, uint32_t last)
 {
     if (!settings_knows(name)) {
@@ -57,8 +57,7 @@ static void add_pair(Reading *reading, Slice name, Slice value, uint32_t first, 
     reading->is_understood = true;
 }
 
-/* Returns false if `text` is the name of the next directive; the value of `name` is then empty, or its line was
- * deleted. */
+/* Returns whether `text` can be the value of directive `name`. If it is itself a directive, the value is missing. */
 static bool can_be_value(Slice name, Slice text)
 {
     return !settings_knows(text) || (scan_starts(name, "shutdown-on") && slice_is(text, "save"));
@@ -66,8 +65,7 @@ static bool can_be_value(Slice name, Slice text)
 
 /* --- CONFIG GET with quotes: numbered, RESP3 map, CSV, JSON --- */
 
-/* Consumes the next token if it continues a CONFIG GET reply. A name is always quoted; a JSON value may be a bare
- * number. */
+/* Consumes the next token if it continues a CONFIG GET reply: a quoted string, or as a JSON value a bare number. */
 static bool take_quoted(Tokens *tokens, Token *token, bool is_value)
 {
     Tokens ahead = *tokens;
@@ -114,7 +112,7 @@ static bool read_quoted_pairs(Reading *reading)
 
 /* --- CONFIG GET in raw form: the name in one line, the value in the next --- */
 
-/* Whether the line is something other than the value of a directive. */
+/* Returns whether the line is a node line, prompt, comment or directive, and so no value of a CONFIG GET reply. */
 static bool begins_other_text(Reading *reading, Slice line)
 {
     Slice first = first_word(line);
@@ -146,8 +144,8 @@ static bool read_raw_pair(Reading *reading)
 
 /* --- lines of a file --- */
 
-/* "cluster-node-timeout: 5000" and "maxmemory=1gb" of deployment files. Names such as `timeout` and `port` are too
- * common there to be taken for directives. */
+/* Parses a directive as deployment files write it: "cluster-node-timeout: 5000", "maxmemory=1gb". Names such as
+ * `timeout` and `port` are too common in those files to be taken for directives. */
 static bool read_assignment(Reading *reading)
 {
     Slice line = paste_line(&reading->paste, reading->at);
@@ -167,7 +165,7 @@ static bool read_assignment(Reading *reading)
     return true;
 }
 
-/* "redis-server --cluster-enabled yes --save 60 1" */
+/* Parses the directives in a command line such as "redis-server --cluster-enabled yes --save 60 1". */
 static bool read_server_options(Reading *reading)
 {
     Slice line = paste_line(&reading->paste, reading->at);
@@ -192,7 +190,8 @@ static bool read_directive(Reading *reading)
 {
     Slice line = paste_line(&reading->paste, reading->at), name = first_word(line);
     if (!settings_knows(name)) return false;
-    if (reading->asked == ASKED_CONFIG && !scan_has(line, "\"")) { /* a RESP3 map in raw form */
+    /* "name value" of RESP3 CONFIG GET */
+    if (reading->asked == ASKED_CONFIG && !scan_has(line, "\"")) {
         add_pair(reading, name, scan_from(line, name.size + 1), reading->at, reading->at);
         return true;
     }

@@ -1,4 +1,4 @@
-/* read_errors.c -- This file recognises the errors that a text has where a reply was expected (reading.h). */
+/* read_errors.c -- This file recognises error messages that a pasted text has in place of a reply (reading.h). */
 #include "sim/base/text/scan.h"
 #include "sim/twin/read/reading.h"
 
@@ -37,7 +37,8 @@ static bool append_silence(Reading *reading, Slice line, Text *out)
     if (!scan_starts(line, "Could not connect") && !scan_starts(line, "Error: ") &&
         !scan_starts(line, "I/O error"))
         return false;
-    if (reading->asked == ASKED_UNKNOWN) { /* not a reply, so its text is not quoted */
+    /* no known command precedes the line, so do not quote it */
+    if (reading->asked == ASKED_UNKNOWN) {
         text_append(out, "no answer");
         return true;
     }
@@ -48,7 +49,7 @@ static bool append_silence(Reading *reading, Slice line, Text *out)
     return true;
 }
 
-/* Managed services disable CONFIG, and old versions lack CLUSTER SHARDS. Neither is a fault. */
+/* Whether the line refuses CONFIG (managed services do) or CLUSTER SHARDS (old versions do), which is no fault. */
 static bool is_optional_command_refused(const Reading *reading, Slice line)
 {
     return (reading->asked == ASKED_CONFIG || reading->asked == ASKED_SHARDS) &&

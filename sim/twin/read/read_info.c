@@ -1,12 +1,11 @@
-/* read_info.c -- the replies to INFO, CLUSTER INFO and DBSIZE, and the output of `redis-server --version`
- * (reading.h). */
+/* read_info.c -- This file parses INFO, CLUSTER INFO, DBSIZE and the output of `redis-server --version` (reading.h). */
 #include "sim/base/text/scan.h"
 #include "sim/twin/read/reading.h"
 #include "sim/twin/settings.h"
 
 #define FIELD_CHARACTERS SCAN_ALNUM "_.|-"
 
-/* The fields that report the value of a directive. */
+/* The fields of INFO that report the value of a configuration directive, each with the name of that directive. */
 static const struct {
     const char *field, *directive;
 } reported[] = {{"maxmemory", "maxmemory"},
@@ -43,8 +42,7 @@ static bool is_field(const Reading *reading, uint32_t i)
     return split_field(unquoted(paste_line(&reading->paste, i)), &name, &value);
 }
 
-/* Recognises a section title of INFO, such as "# Server". Headings in a redis.conf have more words or more "#"
- * signs. */
+/* Recognises a section title of INFO, such as "# Server". Headings in a redis.conf have more words or "#" signs. */
 static bool is_title(const Reading *reading, uint32_t i)
 {
     Slice line = unquoted(paste_line(&reading->paste, i)), word = scan_from(line, 2);
@@ -99,7 +97,7 @@ static void take_field(Reading *reading, Slice name, Slice value, uint32_t i)
     }
 }
 
-/* Returns whether the current section already has this field, which means that the reply is from another node. */
+/* Returns whether this INFO field was already read for the current node, so that another node's reply begins here. */
 static bool is_repeated(const Reading *reading, Slice name)
 {
     char field[32];
@@ -109,7 +107,7 @@ static bool is_repeated(const Reading *reading, Slice name)
     return twin_view_field(reading_view(reading), field, &value);
 }
 
-/* "Valkey server v=8.1.1 sha=..." */
+/* Parses the output of `--version`, such as "Valkey server v=8.1.1 sha=...". */
 static bool read_version(Reading *reading)
 {
     const Words *words = &reading->words;

@@ -1,15 +1,15 @@
-/* read_log.c -- lines of the log of a Redis or Valkey server (reading.h). */
+/* read_log.c -- This file reads pasted lines from the log of a Redis or Valkey server (reading.h). */
 #include "sim/base/text/scan.h"
 #include "sim/twin/logs.h"
 #include "sim/twin/read/reading.h"
 
 #include <stdio.h>
 
-#define PARENT_DISTANCE 64 /* lines to search for a parent; the startup logo can lie between */
+#define PARENT_DISTANCE 64 /* log lines to search for the parent of a child process */
 
 typedef bool LogReader(const Paste *paste, uint32_t i, LogLine *out);
 
-/* Whether line `i` has the phrase, and is from the same heading or container as the current line. */
+/* Parses line `i` into *out if it has the phrase, has the current line's origin, and is not from a forked child. */
 static bool read_nearby(const Reading *reading, LogReader *read, uint32_t i, const char *phrase,
                         LogLine *out)
 {
@@ -47,11 +47,11 @@ static bool read_log_line(Reading *reading, LogReader *read)
     LogLine line;
     if (!read(&reading->paste, reading->at, &line) || slice_is(reading->words.items[0], "$"))
         return false;
-    /* Leave a line of CLUSTER NODES that only has the prefix of a log to the parser of node lines. */
+    /* A line of CLUSTER NODES may carry the prefix of a log. Leave it to the parser of node lists. */
     if (line_node_start(&reading->words) < reading->words.count &&
         scan_has(line.message, "connected"))
         return false;
-    /* Syslog does not mark the lines of children. */
+    /* In syslog, the lines of a forked child are not marked, so any message that mentions "DB" may be from a child. */
     bool is_syslog = read == log_line_read_syslog;
     if (is_syslog ? scan_has(line.message, "DB") : line.is_child && !line.is_notice)
         find_parent(reading, read, &line);

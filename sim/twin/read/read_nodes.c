@@ -1,16 +1,17 @@
-/* read_nodes.c -- lines of CLUSTER NODES and nodes.conf that may be wrapped or carry a remark (reading.h). */
+/* read_nodes.c -- This file parses lines of CLUSTER NODES and nodes.conf, even if wrapped or annotated (reading.h). */
 #include "sim/base/text/scan.h"
 #include "sim/trace/state/state.h"
 #include "sim/twin/read/reading.h"
 
 #define WRAP_WIDTH_MIN 60
 
-/* One interpretation of a node line that may be wrapped over several lines. */
+/* One attempt to parse a line of CLUSTER NODES, which may be wrapped over several lines of the pasted text. */
 typedef struct Record {
     Text text;
-    uint32_t last; /* the index of its last line */
+    uint32_t last; /* the index of the last pasted line that belongs to this node */
     TwinNode node;
-    const Slice *words; /* from the ID on, in reading->words */
+    /* the words of the node's line from its ID on; points into reading->words */
+    const Slice *words;
     bool has_remark;
     Error why;
 } Record;
@@ -46,7 +47,7 @@ static bool begins_record(Reading *reading, uint32_t i)
     return line_node_start(&reading->more) < reading->more.count;
 }
 
-/* Whether the line cannot continue the record above it. Leaves its words in reading->more. */
+/* Whether line `i` cannot be the wrapped rest of the CLUSTER NODES line above. Leaves its words in reading->more. */
 static bool stands_alone(Reading *reading, uint32_t i)
 {
     if (begins_record(reading, i) || reading->more.count == 0) return true;
@@ -71,8 +72,8 @@ Break reading_find_break(Reading *reading)
     return count > 1 && widest - least <= 1 ? BREAK_ANYWHERE : BREAK_WORDS;
 }
 
-/* A single number below a complete record is a wrapped slot or the reply to DBSIZE. It is a slot if the
- * list continues. */
+/* A lone number below a complete line of CLUSTER NODES is either a wrapped slot or the reply to DBSIZE. Returns true (a
+ * slot) if the line above is long enough to have been wrapped, and the node list continues below. */
 static bool is_wrapped_slot(Reading *reading, uint32_t i)
 {
     return reading->paste.lines.items[i - 1].width >= WRAP_WIDTH_MIN &&
@@ -85,7 +86,7 @@ static bool continues(Reading *reading, uint32_t i, const Text *text, Break how)
     if (how == BREAK_ANYWHERE) return true;
     line_split((Slice){text_chars(text), text->size}, &reading->words);
     if (reading->words.count < line_node_start(&reading->words) + LINE_FIELDS) return true;
-    if (reading->words.count < LINE_FIELDS) return true; /* only the ID so far */
+    if (reading->words.count < LINE_FIELDS) return true; /* only the node ID has been read so far */
     if (!are_parts(&reading->more) || !scan_at(reading->more.items[0], 0, SCAN_DIGITS "["))
         return false;
     bool is_number = reading->more.count == 1 && scan_is_all(reading->more.items[0], SCAN_DIGITS);
@@ -111,7 +112,7 @@ static void gather(Reading *reading, Break how, Record *record)
 
 /* --- records --- */
 
-/* Returns whether the word looks like slots, even if it is damaged. Any other word begins a remark. */
+/* Returns whether the word looks like slots, even if damaged. Any other word begins a remark that a user has added. */
 static bool is_meant_as_slots(Slice word)
 {
     uint32_t dash = scan_until(word, 1, "-");
@@ -119,7 +120,7 @@ static bool is_meant_as_slots(Slice word)
            (scan_at(word, dash + 1, SCAN_DIGITS) && scan_at(word, 0, "OolI"));
 }
 
-/* Whether the words from `first` on have the "0 7 connected" of a node line. */
+/* Whether the words from `first` on include the pong time, epoch and link state of CLUSTER NODES ("0 7 connected"). */
 static bool has_link_state(const Words *words, uint32_t first)
 {
     for (uint32_t i = first + 2; i < words->count; i++) {
@@ -150,8 +151,8 @@ static bool parse(Reading *reading, Break how, Record *record)
     return line_read_node(record->words, end - start, &record->node, reading->twin, &record->why);
 }
 
-/* Parses a wrapped node line by trying both kinds of line break, because a single line does not show which was used. A
- * result without a trailing remark is preferred. */
+/* Parses a wrapped line of CLUSTER NODES as broken between words and as broken anywhere, because a single line does not
+ * show which happened. A result that leaves no words over at the end is preferred. */
 static bool parse_best(Reading *reading, Record *record)
 {
     Break usual = reading->breaks, other = usual == BREAK_WORDS ? BREAK_ANYWHERE : BREAK_WORDS;
@@ -190,7 +191,7 @@ static bool is_sentence(const Words *words)
 {
     uint32_t start = line_node_start(words);
     if (start == 0 || start == words->count) return false;
-    if (slice_is(words->items[start - 1], "gossip")) return true; /* of a debug log */
+    if (slice_is(words->items[start - 1], "gossip")) return true; /* a gossip line of a debug log */
     for (uint32_t i = start + 2; i < words->count; i++) {
         if (i == start + 2 && line_is_part(words->items[i])) return false;
         if (i > start + 4 && scan_ends(words->items[i], "connected")) return false;
@@ -226,7 +227,7 @@ bool reading_node_line(Reading *reading)
     return is_read || !is_prose;
 }
 
-/* Refuses the input if the current line is a node line that has lost its beginning. Ignoring it would drop a node. */
+/* Refuses the input if the current line is from CLUSTER NODES but has lost its start. Ignoring it would drop a node. */
 bool reading_damaged_line(Reading *reading)
 {
     const Words *words = &reading->words;

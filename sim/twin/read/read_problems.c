@@ -65,7 +65,7 @@ static bool has_error_word(Slice line)
     return false;
 }
 
-/* "M: 07c37dfe... 10.0.0.1:6379", or a line that begins with a node ID */
+/* Returns whether the line looks like part of a node list: "M: 07c37dfe... 10.0.0.1:6379", or a leading node ID. */
 static bool resembles_node(Slice line)
 {
     uint32_t digits = scan_over(line, 0, SCAN_HEX);
@@ -122,8 +122,8 @@ void reading_add_problem(Reading *reading, TwinProblemKind kind)
     twin_add_problem(reading->twin, &problem);
 }
 
-/* Ends earlier problems of redis-cli --cluster in this file. Only that tool's output is known to be in order; other
- * lines without a server and a time may not be. */
+/* Marks earlier problems from redis-cli --cluster in this file as resolved by the line `end`. Of the lines without a
+ * timestamp, only that tool's output is known to be in chronological order. */
 static void end_tool_problems(Reading *reading, const LogEnd *end)
 {
     if (end->kind != PROBLEM_JOIN_PENDING && end->kind != PROBLEM_CREATE_UNFINISHED &&
@@ -138,7 +138,7 @@ static void end_tool_problems(Reading *reading, const LogEnd *end)
     }
 }
 
-/* Ends the problems that this line shows to be over. Returns whether it has a phrase that ends any kind of problem. */
+/* Marks the earlier problems that this line resolves as ended. Returns whether it has any phrase that resolves one. */
 static bool end_problems(Reading *reading, const char *line, uint32_t span)
 {
     bool is_end = false;
@@ -171,8 +171,7 @@ static TwinProblemKind classify(const char *line, LineSeverity severity)
                                                                         : PROBLEM_KIND_COUNT;
 }
 
-/* Adds the problems of a node line that a filter such as awk has reduced to some fields. The first field names the
- * node. */
+/* Adds the problems of a CLUSTER NODES line that a filter such as awk has cut down. Its first field names the node. */
 static void add_cut_line(Reading *reading, Slice line)
 {
     Slice first = {line.chars, scan_until(line, 0, " \t")};
@@ -201,7 +200,7 @@ bool reading_find_problem(Reading *reading, Slice line, LineSeverity severity, u
     if (kind == PROBLEM_KIND_COUNT) return false;
     if (kind == PROBLEM_OTHER && span != 0 && reading_is_warning(line)) kind = PROBLEM_WARNING;
     TwinProblem problem = reading_problem(reading, kind);
-    /* Take no address from a log or from a line of unknown meaning, where it may be that of a client. */
+    /* Take no server address from a log line or an unrecognised error, because an address there may be a client's. */
     if (span == 0 && kind != PROBLEM_OTHER) {
         TwinEndpoint named = find_endpoint(line);
         if (named.chars[0]) problem.address = named;

@@ -1,12 +1,11 @@
-/* read_prompts.c -- the prefixes, prompts, command lines and headings that name a node (reading.h). */
+/* read_prompts.c -- This file finds which node pasted lines are from, by prefixes, prompts and headings (reading.h). */
 #include "sim/base/text/scan.h"
 #include "sim/twin/read/reading.h"
 #include "sim/twin/read/shell_line.h"
 
 #include <string.h>
 
-/* Attributes the following lines to the node at `address`, or to the node that `names` mentions. Either may be
- * empty. */
+/* Attributes the following lines to the node at `address`, or to the one that `names` mentions. Either may be empty. */
 static void turn_to(Reading *reading, Slice address, Slice names)
 {
     TwinView *view = reading_view(reading);
@@ -14,7 +13,7 @@ static void turn_to(Reading *reading, Slice address, Slice names)
                    (names.size == 0 || slice_equal(slice_of(text_chars(&view->names)), names));
     if (is_same) return;
     bool is_new = view->rows.count == 0 && !view->has_data && !view->address[0];
-    if (!is_new) reading_section_next(reading); /* else reuse the empty section */
+    if (!is_new) reading_section_next(reading); /* an unused TwinView is reused instead */
     view = reading_view(reading);
     line_copy(address, view->address, sizeof(view->address));
     if (names.size > 0 && view->names.size > 0) text_append(&view->names, " ");
@@ -25,7 +24,7 @@ static void turn_to(Reading *reading, Slice address, Slice names)
         view->port = (uint16_t)port;
 }
 
-/* "10.0.0.1:6379", "[::1]:6379", "cache-0:6379" */
+/* Returns whether the word is a host and port, such as "10.0.0.1:6379", "[::1]:6379" or "cache-0:6379". */
 static bool is_address(Slice word)
 {
     uint32_t colon = word.size;
@@ -46,7 +45,7 @@ void reading_follow_origin(Reading *reading)
         Text *names = &reading_view(reading)->names;
         if (names->size == 0) text_append_bytes(names, origin.chars, origin.size);
     }
-    /* "10.0.0.1:6379: REPLY" of redis-cli --cluster call */
+    /* redis-cli --cluster call prints "10.0.0.1:6379: REPLY"; attribute the reply to the node at that address. */
     uint32_t end = scan_until(line, 0, " ");
     Slice address = {line.chars, end - 1};
     if (end == 0 || line.chars[end - 1] != ':' || !is_address(address)) return;
@@ -61,7 +60,7 @@ void reading_follow_origin(Reading *reading)
 
 /* --- prompts and command lines --- */
 
-/* Returns the first command that has a parser, among the words from `first` on. */
+/* Returns the first Redis command, among the words from `first` on, whose reply the twin can parse. */
 static Asked find_command(const Words *words, uint32_t first)
 {
     for (uint32_t i = first; i < words->count; i++) {
@@ -91,7 +90,7 @@ static bool set_command(Reading *reading, Asked asked)
     return true;
 }
 
-/* "10.0.0.1:6379> cluster nodes", "redis [::1]:6379[2]> info" */
+/* Parses a prompt of redis-cli with its command: "10.0.0.1:6379> cluster nodes", "redis [::1]:6379[2]> info". */
 static bool read_cli_prompt(Reading *reading)
 {
     const Words *words = &reading->words;
@@ -140,7 +139,7 @@ static bool asks_for_tls(const Words *words, uint32_t first)
     return false;
 }
 
-/* "$", "root@cache-0:/data#", "[me@host ~]$", "bash-5.1$" */
+/* Returns whether the line begins with a shell prompt: "$", "root@cache-0:/data#", "[me@host ~]$", "bash-5.1$". */
 static bool has_shell_prompt(const Words *words)
 {
     Slice first = words->items[0];
@@ -151,7 +150,7 @@ static bool has_shell_prompt(const Words *words)
     return false;
 }
 
-/* "$ redis-cli -h 10.0.0.1 -p 7000 dbsize", "kubectl exec cache-0 -- redis-cli info", "$ cat redis.conf" */
+/* Parses a shell command, such as "$ redis-cli -h 10.0.0.1 dbsize" or "kubectl exec cache-0 -- redis-cli info". */
 static bool read_command_line(Reading *reading)
 {
     const Words *words = &reading->words;
@@ -214,7 +213,7 @@ static bool has_ip(Slice word)
     return slice_ip((Slice){word.chars, scan_until(word, 0, ":")}, &ip);
 }
 
-/* "=== cache-0 ===", "==> 7000/redis.conf <==", "# 10.0.0.1:6379", "10.0.0.1 | CHANGED | rc=0 >>" */
+/* Parses a heading that names a node: "=== cache-0 ===", "==> 7000/redis.conf <==", "# 10.0.0.1:6379". */
 bool reading_heading(Reading *reading)
 {
     const Words *words = &reading->words;

@@ -1,7 +1,5 @@
-/* read_topology.c -- the replies to CLUSTER SHARDS and CLUSTER SLOTS, as a flat sequence of tokens
- * (reading.h, tokens.h).
- *
- * Neither reply has epochs, bus ports or open slots. */
+/* read_topology.c -- This file parses the replies to CLUSTER SHARDS and CLUSTER SLOTS as a flat sequence of tokens
+ * (reading.h, tokens.h). Neither reply has epochs, bus ports or open slots. */
 #include "sim/base/text/scan.h"
 #include "sim/trace/state/state.h"
 #include "sim/twin/read/reading.h"
@@ -25,7 +23,7 @@ static const char *const field_names[FIELD_COUNT] = {
     "id",       "port", "tls-port",           "ip",     "endpoint",
     "hostname", "role", "replication-offset", "health", "availability-zone"};
 
-/* A node as the reply describes it. */
+/* A node as a reply to CLUSTER SHARDS or CLUSTER SLOTS describes it. */
 typedef struct Entry {
     char fields[FIELD_COUNT][TWIN_NAME_SIZE];
     uint32_t line;
@@ -37,7 +35,7 @@ typedef ARRAY_OF(Entry) Entries;
 
 /* --- tokens --- */
 
-/* Reads the next non-empty token. Raw output shows an empty string only as a blank line, so all formats skip it. */
+/* Reads the next non-empty token. Empty strings are always skipped, as redis-cli --raw prints them as blank lines. */
 static bool take(Tokens *tokens, Token *token)
 {
     while (tokens_next(tokens, token)) {
@@ -46,7 +44,7 @@ static bool take(Tokens *tokens, Token *token)
     return false;
 }
 
-/* This and the following take_* functions consume a token only if it matches. */
+/* Consumes the next token if it equals `word`. Like the take_* functions below, it consumes nothing on a mismatch. */
 
 static bool take_word(Tokens *tokens, const char *word)
 {
@@ -79,7 +77,7 @@ static bool take_range(Tokens *tokens, uint64_t *slots)
     return true;
 }
 
-/* FIELD_COUNT if the next token is not the name of a field. */
+/* Returns the field of a node that the next token names, without consuming it; FIELD_COUNT if it names none. */
 static Field peek_field(Tokens tokens)
 {
     Token token;
@@ -102,7 +100,7 @@ static void take_field(Tokens *tokens, char *value)
     Tokens ahead = *tokens;
     if (!tokens_next(&ahead, &token)) return;
     if (!token.is_quoted && is_name_next(*tokens)) return;
-    /* In the raw form a blank line is the value. */
+    /* redis-cli --raw prints an empty value as a blank line, so the token after such a line is not the value. */
     if (!token.is_quoted && paste_line(tokens->paste, token.line - 1).size == 0 &&
         token.line > tokens->line)
         return;
@@ -144,7 +142,7 @@ static bool is_primary(const Entry *entry)
     return scan_is_one_of(slice_of(entry->fields[FIELD_ROLE]), "master primary");
 }
 
-/* Adds the entries, which were read from lines `first` to `last`, to the current node list. */
+/* Adds the nodes of a reply, which were read from the pasted lines `first` to `last`, to the current node list. */
 static void add_nodes(Reading *reading, TwinList list, const Entries *entries, uint32_t first,
                       uint32_t last)
 {
@@ -244,8 +242,7 @@ static bool take_shard(Reading *reading, Tokens *tokens, Shard *shard)
     return true;
 }
 
-/* Finds the primary of a shard, and makes it the owner of the slots. After a failover, the failed old primary is listed
- * too. */
+/* Gives the slots of a shard to its primary. After a failover the reply lists two; the one that has not failed wins. */
 static void assign_roles(Reading *reading, Shard *shard, uint32_t line)
 {
     Entry *primary = NULL;
@@ -287,7 +284,7 @@ static bool read_shards(Reading *reading, Tokens *tokens)
 
 /* --- CLUSTER SLOTS --- */
 
-/* "ENDPOINT PORT ID" and further fields; the endpoint may be null. */
+/* Consumes one node of CLUSTER SLOTS: "ENDPOINT PORT ID" and further fields. The endpoint may be null. */
 static bool take_endpoint(Tokens *tokens, Entry *entry)
 {
     Token token;
@@ -322,8 +319,7 @@ static void merge_entry(Entries *entries, const Entry *entry)
     array_push(NULL, entries, *entry);
 }
 
-/* Reads one range of CLUSTER SLOTS with its nodes. Returns false for a range in `listed`, which begins another
- * reply. */
+/* Reads one slot range of CLUSTER SLOTS with its nodes. A range already in `listed` begins another reply: false. */
 static bool take_slots_entry(Tokens *tokens, Entries *entries, uint64_t *listed)
 {
     Entry primary = {.fields[FIELD_ROLE] = "master"};
@@ -357,7 +353,7 @@ bool reading_topology(Reading *reading)
 {
     Token first;
     Tokens tokens = {&reading->paste, reading->at, 0}, ahead = tokens;
-    if (tokens_at_line_end(tokens)) /* "(empty array)" */
+    if (tokens_at_line_end(tokens)) /* the line has no value, as in "(empty array)" */
         return reading_view(reading)->list >= LIST_SHARDS;
     if (!take(&ahead, &first)) return false;
     Slice word = slice_of(first.text);

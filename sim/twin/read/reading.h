@@ -2,8 +2,8 @@
  * line to the readers in turn.
  *
  * A reader looks at line `at`, whose words are in `words`. If the line is not of its kind, it returns false and changes
- * nothing. Otherwise it reads all lines that belong together, cites each in the account, and leaves `at` on the last
- * one. So every line that is not blank appears in the account. */
+ * nothing. Otherwise it reads all lines that belong together, cites each in the report on the input (account.h), and
+ * leaves `at` on the last one. So the report covers every line that is not blank. */
 #ifndef TWIN_READING_H
 #define TWIN_READING_H
 
@@ -14,9 +14,9 @@
 #include "sim/twin/problems.h"
 #include "sim/twin/view.h"
 
-/* The command that the following lines answer. */
+/* The Redis command whose reply the following lines of the pasted text are. */
 typedef enum Asked {
-    ASKED_UNKNOWN, /* the text shows no command */
+    ASKED_UNKNOWN, /* the pasted text does not show which command was sent */
     ASKED_NODES,
     ASKED_SHARDS,
     ASKED_SLOTS,
@@ -38,18 +38,20 @@ typedef struct Reading {
     Words words, more;
     Error *err;
     bool has_failed;
-    bool is_understood; /* some line describes a cluster */
+    bool is_understood; /* at least one line of the text was recognised as being about a cluster */
     bool is_one_line;
-    bool is_conf; /* most lines are directives */
+    bool is_conf; /* most lines of the text are directives, as in a redis.conf */
     Break breaks;
-    uint32_t after_pair;    /* the line that follows the last raw pair of CONFIG GET; 0: none */
-    uint32_t after_secret;  /* a line that may continue a secret directive's value; 0: none */
-    bool awaits_reply;      /* the previous line asks for CLUSTER NODES */
-    bool is_filtered;       /* the last command line prints only a part of a node list */
-    TwinProblem no_reply;   /* the problem to add if no reply follows */
-    uint32_t counted_slots; /* in the summary lines of `--cluster info` so far */
+    /* the line after the last unquoted name and value of CONFIG GET; 0: none */
+    uint32_t after_pair;
+    uint32_t after_secret; /* the line onto which a password may have been wrapped; 0: none */
+    bool awaits_reply;     /* the previous line sends CLUSTER NODES, so its reply should follow */
+    bool is_filtered;      /* the last shell command filters a node list, as grep does */
+    TwinProblem no_reply;  /* the problem to report if that CLUSTER NODES gets no reply */
+    /* the sum of the slots in the lines of `redis-cli --cluster info` so far */
+    uint32_t counted_slots;
 
-    /* The current section, which becomes one view. */
+    /* The index in twin->views for the current section: the part of the pasted text that comes from one node. */
     uint32_t view;
     Asked asked;
     TwinNodes nodes;
@@ -66,45 +68,46 @@ static inline TwinView *reading_view(const Reading *reading)
 
 void reading_section_begin(Reading *reading);
 void reading_section_end(Reading *reading);
-/* Ends the section and begins one about an unknown node. */
+/* Ends the current section (the pasted lines from one node), and begins one whose node is not yet known. */
 void reading_section_next(Reading *reading);
-/* Ends the section and begins another about the same node. */
+/* Ends the current section (the pasted lines from one node), and begins another from the same node. */
 void reading_section_continue(Reading *reading);
-/* Adds an entry of a node list, which stands in lines `first` to `last`. A repeated node begins a new section. */
+/* Adds a node, read from lines `first` to `last`, to the current node list. A repeated node begins a new list. */
 TwinRow *reading_add_node(Reading *reading, TwinList list, const TwinNode *node, Slice address,
                           uint32_t first, uint32_t last);
 
 /* --- read_prompts.c, read_errors.c --- */
 
-/* Switches to the section of the pod, host or file that the prefix of the current line names. */
+/* Attributes the current line to the pod, host or file that its prefix names, starting a new TwinView if needed. */
 void reading_follow_origin(Reading *reading);
 bool reading_prompt(Reading *reading);
-/* At a prompt or the end of the text: notes a CLUSTER NODES that got no reply. */
+/* Adds a problem if the last CLUSTER NODES in the text got no reply. It is called at a prompt and at the end. */
 void reading_end_reply(Reading *reading);
 bool reading_heading(Reading *reading);
 bool reading_error(Reading *reading);
 
 /* --- read_problems.c, read_log.c --- */
 
-/* How to classify a line that has no phrase of problems.def. */
+/* How to classify a pasted line that contains none of the known error phrases (problems.def). */
 typedef enum LineSeverity {
-    SEVERITY_NOTICE,  /* never a problem */
-    SEVERITY_UNKNOWN, /* a problem if it has a word such as "failed" */
-    SEVERITY_ERROR    /* always a problem */
+    SEVERITY_NOTICE,  /* the line is never reported as a problem */
+    SEVERITY_UNKNOWN, /* the line is a problem if it has a word such as "failed" */
+    SEVERITY_ERROR    /* the line is always reported as a problem */
 } LineSeverity;
 
 /* Returns a problem that is located at the current line, with the address of the node that was queried. */
 TwinProblem reading_problem(const Reading *reading, TwinProblemKind kind);
 void reading_add_problem(Reading *reading, TwinProblemKind kind);
-/* Adds or ends the problem that the current line reports; true if it adds one. `span` is as in TwinProblem. */
+/* Adds the problem that the line reports, and ends those that it resolves. Returns true if it adds one. `span` is the
+ * result of logs_add_line, or 0 if the line is not from a log. */
 bool reading_find_problem(Reading *reading, Slice line, LineSeverity severity, uint32_t span);
-bool reading_is_warning(Slice message); /* whether it begins with "WARNING" or "Warning" */
+bool reading_is_warning(Slice message);
 bool reading_log(Reading *reading);
 bool reading_syslog(Reading *reading);
 
 /* --- read.c --- */
 
-/* The place of lines `first` to `last` of the paste, and of the blank lines after them. */
+/* Returns the range in the input file of the pasted lines `first` to `last`, including the blank lines after them. */
 TwinPlace reading_place(const Reading *reading, uint32_t first, uint32_t last);
 void reading_cite(Reading *reading, TwinNoteKind kind, uint32_t first, uint32_t last,
                   const char *topic);

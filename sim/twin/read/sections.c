@@ -27,8 +27,8 @@ void reading_section_begin(Reading *reading)
     array_clear(&reading->list_places);
 }
 
-/* Returns whether the node list is from another node than the rest of the section: the port of the prompt or of INFO
- * belongs to a node that is not `myself`. */
+/* Returns whether the node list just read is from another node than the prompt or INFO beside it: their port belongs to
+ * a listed node that is not `myself`. */
 static bool has_foreign_list(const Reading *reading)
 {
     const TwinView *view = reading_view(reading);
@@ -42,7 +42,7 @@ static bool has_foreign_list(const Reading *reading)
     return is_other && view->has_data && reading->asked != ASKED_NODES;
 }
 
-/* Moves the node list into a view of its own, which becomes the current one. */
+/* Moves the node list out of the current TwinView into a new one, which becomes the current TwinView. */
 static void separate_list(Reading *reading)
 {
     TwinView *rest = reading_view(reading), list = *rest;
@@ -70,7 +70,7 @@ static void find_stray_loopback(Reading *reading)
 {
     const TwinNode *local = NULL;
     bool has_remote = false;
-    /* `--cluster check` shows its first node at the address that it was given. */
+    /* Skip the first node of `--cluster check`: it appears at the address given to redis-cli, which may be loopback. */
     for (uint32_t i = reading_view(reading)->list == LIST_CHECK; i < reading->nodes.count; i++) {
         const TwinNode *node = &reading->nodes.items[i];
         if (!node->ip[0] || node->flags & FLAG_HANDSHAKE || twin_is_dead(node)) continue;

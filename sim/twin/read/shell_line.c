@@ -15,7 +15,7 @@ static Slice next_word(Slice line, uint32_t *at)
     return (Slice){line.chars + start, *at - start};
 }
 
-/* Whether a command can follow this text: nothing, a prompt, a pipe or sudo. */
+/* Returns whether a shell command can begin after this text: it is empty, or ends with a prompt, a pipe or sudo. */
 static bool precedes_command(Slice text)
 {
     while (scan_ends(text, " ")) text.size--;
@@ -34,8 +34,7 @@ bool shell_line_searches(Slice line)
     return false;
 }
 
-/* Returns whether a filter keeps every line: an idiom that prints whole files with their names, or a sed
- * substitution. */
+/* Returns whether a shell filter keeps every line, as `tail -n +1`, `grep ""` and a sed substitution do. */
 static bool keeps_everything(Slice command)
 {
     static const char *const starts[] = {"tail -n +1 ", "tail -n+1 ", "tail +1 ",  "grep . ",

@@ -5,8 +5,7 @@
 
 #include "sim/base/slice.h"
 
-/* Whether the line runs a search such as grep, with or without a prompt. Its pattern must not be read as an error
- * message. */
+/* Whether the line is a search command such as grep, whose pattern must not be mistaken for an error message. */
 bool shell_line_searches(Slice line);
 /* Whether the line prints a node list through a command that can omit lines or fields. */
 bool shell_line_filters_list(Slice line);

@@ -16,7 +16,7 @@ static bool is_decoration(Slice word)
     return scan_is_one_of(word, "(integer) (nil) (empty array) hash) list or set) => null none -");
 }
 
-/* Moves to the next token of the current line, or to its end. */
+/* Skips punctuation, numbering and type names, up to the next token of the current line or to its end. */
 static void skip_decoration(Tokens *tokens)
 {
     Slice line = paste_line(tokens->paste, tokens->line);
@@ -25,7 +25,7 @@ static void skip_decoration(Tokens *tokens)
         bool is_colon = scan_at(line, at, ":") &&
                         (scan_at(line, at - 1, QUOTES) || scan_at(line, at + 1, QUOTES "["));
         bool is_integer = at == 0 && scan_at(line, 0, ":") &&
-                          scan_is_all(scan_from(line, 1), SCAN_DIGITS); /* ":7" of RESP */
+                          scan_is_all(scan_from(line, 1), SCAN_DIGITS); /* RESP integer, as ":7" */
         bool is_bytes = scan_at(line, at, "b") && scan_at(line, at + 1, "'");
         uint32_t end = scan_until(line, at, SEPARATORS);
         if (is_colon || is_integer || is_bytes) {

@@ -8,12 +8,12 @@
 #define TOKEN_SIZE 256
 
 typedef struct Token {
-    char text[TOKEN_SIZE]; /* without quotes; cut if it is longer */
-    uint32_t line;         /* index of the line in which it begins */
+    char text[TOKEN_SIZE]; /* the string or number without quotes, truncated to fit */
+    uint32_t line;         /* the index of the pasted line in which the token begins */
     bool is_quoted;
 } Token;
 
-/* A position in a paste. Copy it to look ahead. */
+/* The tokenizer's position in a pasted text. Copy it to look ahead. */
 typedef struct Tokens {
     const Paste *paste;
     uint32_t line, at;

@@ -1,4 +1,4 @@
-/* audit.c -- This file starts and ends the audit, executes its commands and runs its periodic tick (audit.h). */
+/* audit.c -- This file starts, ends and periodically updates the audit of what real clients get (audit.h). */
 #include "sim/world/audit/audit_internal.h"
 
 #include "sim/server/persistence/persist.h"
@@ -46,7 +46,7 @@ void audit_want_tick(Sim *sim)
                (Event){.time = (sim->now / AUDIT_TICK + 1) * AUDIT_TICK, .kind = EVENT_AUDIT});
 }
 
-/* Replies are recorded only once a second, so that a run can last for days. */
+/* Runs the audit's periodic tick. Counts of replies go into the trace only once a second, so a run can last days. */
 void audit_on_event(Sim *sim)
 {
     Audit *audit = sim->audit;
@@ -133,7 +133,7 @@ uint32_t command_audit(Sim *sim, const Command *command)
 
 static void submit(Sim *sim, AuditStep step, HostId host, const char *text)
 {
-    Error refusal; /* ignored: a refused step has nothing to do */
+    Error refusal; /* ignored: the command is refused only if it would have no effect */
     Command command = {.kind = CMD_AUDIT, .host = host, .u.number = step, .text = slice_of(text)};
     sim_submit(sim, &command, NULL, &refusal);
 }

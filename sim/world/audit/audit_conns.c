@@ -1,5 +1,4 @@
-/* audit_conns.c -- This file follows each request on a connection of a real client, from its sending to its end
- * (audit.h).
+/* audit_conns.c -- This file follows each request on a connection of a real client, until it ends (audit.h).
  *
  * The server writes a receipt for each request that it executes. A request ends when the reply that its receipt
  * describes has reached the client, which acknowledges its writes, or when the connection ends. The bytes of a request
@@ -10,7 +9,7 @@
 
 #include <string.h>
 
-#define WRITES_KEPT 4096u /* acknowledged writes that a later WAIT can refer to */
+#define WRITES_KEPT 4096u /* the acknowledged writes kept for each connection, for a later WAIT */
 
 #define drop_front(array, dropped)                                                                 \
     do {                                                                                           \
@@ -67,7 +66,7 @@ static bool is_preamble(const CommandRow *row)
            command_is(row, COMMAND_ASKING) || strncmp(row->name, "client|", 7) == 0;
 }
 
-/* After SYNC, the node may close the connection once it has sent its data. */
+/* Returns whether the node is expected to close the connection after this command: QUIT, SYNC or PSYNC. */
 static bool leads_to_close(const CommandRow *row)
 {
     return command_is(row, COMMAND_QUIT) || command_is(row, COMMAND_SYNC) ||
@@ -81,7 +80,7 @@ static bool asks_for_topology(const CommandRow *row)
             strcmp(row->name, "cluster|nodes") == 0);
 }
 
-/* Returns when the client sent the byte before offset `end`. */
+/* Returns when the client sent the byte just before offset `end` of the connection's byte stream. */
 static SimTime sent_time(AuditConn *conn, uint64_t end)
 {
     while (conn->sendings.items[conn->done_sendings].end < end) conn->done_sendings++;
@@ -117,7 +116,7 @@ static Slice kind_of(Slice error)
     return is_code ? (Slice){error.chars, size} : slice_of("ERR");
 }
 
-/* Finds what an error with this code makes unavailable. Returns false if the request itself is at fault. */
+/* Sets *scope to what an error code makes unavailable (shard, slot or writes). False if the request is at fault. */
 static bool find_scope(Slice kind, OutageScope *scope)
 {
     static const struct {
@@ -174,7 +173,7 @@ static void take_error(Sim *sim, AuditConn *conn, const Asked *asked, Slice erro
     if (is_outage) outage_note_failure(sim, conn->stats, asked->slot, scope, since);
 }
 
-/* A retry that changes nothing, as a second SADD does, acknowledges the first attempt, whose reply was lost. */
+/* Counts a write whose reply was lost as acknowledged, because its retry succeeded without a change (a second SADD). */
 static void acknowledge_first_attempt(Sim *sim, const AuditConn *conn, const Asked *asked)
 {
     const Host *host = world_host(sim, conn->stats->host);
@@ -247,7 +246,7 @@ static void take_reply(Sim *sim, AuditConn *conn, const Receipt *receipt)
     Slice bytes = {audit_unanswered_bytes(conn).chars,
                    (uint32_t)(receipt->request_end - conn->answered)};
     Asked asked;
-    audit_parse(sim, &bytes, &asked); /* a protocol error has no words */
+    audit_parse(sim, &bytes, &asked); /* may fail: after a protocol error, `asked` is empty */
     if (is_late) outage_note_failure(sim, conn->stats, asked.slot, OUTAGE_OF_SHARD, since);
     if (has_failed) {
         take_error(sim, conn, &asked, blob_slice(receipt->error), since);
@@ -259,7 +258,7 @@ static void take_reply(Sim *sim, AuditConn *conn, const Receipt *receipt)
     outage_note_success(sim, conn->stats, &asked);
 }
 
-/* A queue is compacted only when at least half of it is processed, so that long pipelines take linear time. */
+/* Drops the processed part of each of the connection's queues once it is half the queue, to keep pipelines linear. */
 static void trim(AuditConn *conn)
 {
     uint32_t done = (uint32_t)(conn->answered - conn->requests_start),
@@ -402,7 +401,7 @@ void audit_on_reply(Sim *sim, Conn *of, uint32_t size)
 {
     AuditConn *conn = of->audit;
     if (conn->finished != SIM_TIME_NEVER && sim->now - conn->finished > CLIENT_TIMEOUT_MIN) {
-        audit_release(sim, conn); /* the client has gone */
+        audit_release(sim, conn); /* the client closed its side too long ago to read this */
         return;
     }
     conn->received += size;

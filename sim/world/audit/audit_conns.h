@@ -5,33 +5,36 @@
 
 #include "sim/world/audit/audit_internal.h"
 
-/* A longer wait for a reply counts as an outage, as it does for workloads. */
+/* If a real client waits this long for a reply, the wait counts as an outage, as it does for simulated workloads. */
 #define OVERDUE SIM_SEC
 /* A client that closes its connection less than this time after a request has not timed out. It may still read the
  * reply, as netcat does. */
 #define CLIENT_TIMEOUT_MIN (10 * SIM_MS)
 
 typedef struct Sending {
-    uint64_t end; /* an offset into all bytes that the client has sent */
+    uint64_t end; /* the total number of bytes that the client had sent at `time` */
     SimTime time;
 } Sending;
 
-/* Each array is a queue, whose first `done_*` elements have already been processed. */
+/* A real client's connection as the audit sees it. Each array is a queue; its first `done_*` elements are processed. */
 struct AuditConn {
     ClientNodeStats *stats;
     uint32_t number, place;
-    uint8_t server_program; /* the program number that the server was last given */
+    uint8_t server_program; /* the number of the client program, as last reported to the server */
     bool has_data_replies, expects_close, was_redirected;
     Text requests;
-    uint64_t requests_start, answered; /* offsets in all bytes that the client has sent */
+    /* stream offsets of `requests`, and of the first unanswered request */
+    uint64_t requests_start, answered;
     ARRAY_OF(Sending) sendings;
     ARRAY_OF(Receipt) receipts;
     WriteRefs writes;
     uint32_t done_sendings, done_receipts, done_writes;
-    uint32_t waited_writes; /* the number of `writes` that precede the last WAIT */
+    /* how many elements of `writes` precede the client's last WAIT command */
+    uint32_t waited_writes;
     Transaction transaction;
     uint64_t received;
-    SimTime progress; /* waiting time is counted from this moment at the earliest */
+    /* the last reply or excusable delay; a request's wait counts only from then */
+    SimTime progress;
     SimTime finished; /* when the client sent its FIN; SIM_TIME_NEVER if it has not */
 };
 

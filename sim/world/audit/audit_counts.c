@@ -1,5 +1,4 @@
-/* audit_counts.c -- This file counts the replies, errors and retries of real clients, and writes the counts to the
- * trace (audit.h). */
+/* audit_counts.c -- This file counts the replies, errors and retries of real clients for the trace (audit.h). */
 #include "sim/world/audit/audit_internal.h"
 
 #include "sim/base/hash/xxh3.h"
@@ -9,8 +8,8 @@
 #include <string.h>
 
 #define KEY_SHOWN    64u
-#define KINDS_MAX    32u    /* in one tick; further kinds count as ERR */
-#define FAILURES_MAX 50000u /* failed requests that are remembered, each for RETRY_WITHIN */
+#define KINDS_MAX    32u    /* distinct error codes per audit tick; further ones count as ERR */
+#define FAILURES_MAX 50000u /* failed requests remembered per program, to recognise retries */
 #define EXPIRE_EVERY (10 * SIM_SEC)
 
 static void note_unrecorded(Sim *sim)

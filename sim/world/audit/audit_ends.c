@@ -1,5 +1,4 @@
-/* audit_ends.c -- This file handles the requests of real clients that are overdue, or that fail because their
- * connection ends (audit.h). */
+/* audit_ends.c -- This file handles real clients' requests that are overdue, or whose connection ends (audit.h). */
 #include "sim/world/audit/audit_conns.h"
 
 #include "sim/base/text/duration.h"
@@ -60,7 +59,7 @@ static void fail_requests(Sim *sim, AuditConn *conn, const char *kind, SimTime s
     Slice bytes = audit_unanswered_bytes(conn);
     Asked asked;
     count_failures(sim, conn, kind, since);
-    /* If the program has already moved to the node's successor, it may have retried the requests there. */
+    /* Requests from before the program switched to the node that took over the slots start no new outage. */
     while (since >= conn->stats->left_at && audit_parse(sim, &bytes, &asked)) {
         audit_note_attempt(sim, conn->stats, &asked, ATTEMPT_FAILED);
         outage_note_failure(sim, conn->stats, asked.slot, OUTAGE_OF_SHARD, since);
@@ -76,7 +75,7 @@ static bool waits_in_vain(Sim *sim, const AuditConn *conn, const Asked *asked)
     return !may_block(asked) && conns_at(sim, conn->number)->gate.backlog == 0;
 }
 
-/* Fails the waiting requests if the node is to blame. Returns false if no request has waited for `min_wait`. */
+/* Returns whether a request has waited for `min_wait`. If so, and the node is at fault, all unanswered ones fail. */
 static bool fail_if_waiting(Sim *sim, AuditConn *conn, SimSpan min_wait, const char *kind)
 {
     Asked asked;

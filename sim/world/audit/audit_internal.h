@@ -11,17 +11,17 @@
 #include "sim/world/world.h"
 
 #define AUDIT_TICK (125 * SIM_MS)
-/* An identical request counts as a retry only this long after a failure. */
+/* An identical request counts as a retry of a failed one only if it is sent within this time after the failure. */
 #define RETRY_WITHIN (60 * SIM_SEC)
-#define AUDIT_GRACE  (2 * SIM_SEC) /* a program that is silent for longer is idle */
-#define LATENCY_BINS 32            /* one for each power of two, in microseconds */
+#define AUDIT_GRACE  (2 * SIM_SEC) /* a client program that is silent for longer counts as idle */
+#define LATENCY_BINS 32            /* latency histogram: a bin per power of two microseconds */
 
 typedef struct ErrorTally {
     RealEnd end;
-    char kind[24]; /* "CLUSTERDOWN", "timeout" */
+    char kind[24]; /* the error, such as "CLUSTERDOWN" or "timeout" */
     uint32_t count;
     SimTime first, last;
-    Text request, reply; /* of the first error in this tally */
+    Text request, reply; /* the request and reply of the first error counted, as an example */
 } ErrorTally;
 
 typedef struct LatencyBin {
@@ -30,20 +30,23 @@ typedef struct LatencyBin {
 } LatencyBin;
 
 typedef struct Outage {
-    /* When the outage began, when there was last evidence of it, and when it was last recorded. */
+    /* When the outage began, when there was last evidence of it, and when it was last written to the trace. */
     SimTime began, last_evidence, recorded;
-    /* The outage lasts while this slot is not served; SLOT_COUNT without cluster mode. */
+    /* The slot whose availability shows whether the cluster has recovered; SLOT_COUNT without cluster mode. */
     uint32_t slot;
-    bool needs_write; /* the node refuses only writes */
+    bool needs_write; /* the node refuses only writes, so only a write can end the outage */
     bool has_new_failure, is_unserved;
-    bool is_presumed; /* nothing shows yet that the program needs the node */
-    bool needs_round; /* presumed from a single topology request, which a second one must confirm */
+    /* the outage is only a guess: no request of the program has failed at the node yet */
+    bool is_presumed;
+    /* the outage was guessed from one topology request; a second must confirm it */
+    bool needs_round;
     bool is_steady; /* the program was using the node steadily, so only a success ends the outage */
-    bool may_have_paused; /* overrides is_steady: the program may have paused to inject the fault */
+    /* the program may be idle while it injects the fault, so is_steady is ignored */
+    bool may_have_paused;
     bool ignores_moved;
-    HostId successor; /* the node that took over the slots, at `moved_at` (0 if none has) */
+    HostId successor; /* the host that took over the failed node's slots, if `moved_at` is not 0 */
     SimTime moved_at;
-    /* How long the slots were served again; how long the slot map was stale. */
+    /* How long the outage went on although the slots were served again, and how long with a stale slot map. */
     SimSpan served_for, stale_for;
     SimSpan longest_wait; /* the longest that the program waited for a reply without sending more */
     uint64_t slots[BITSET_WORDS(SLOT_COUNT)];
@@ -55,7 +58,7 @@ typedef struct Series {
     uint32_t count;
 } Series;
 
-/* The type of the values in Program.failures. */
+/* The last failure of a request that a real client may still retry; these are the values of Program.failures. */
 typedef struct FailedRequest {
     SimTime time;
     HostId node;
@@ -68,23 +71,24 @@ typedef struct ClientNodeStats {
     uint8_t program;
     bool has_data_replies;
     uint64_t acked;
-    uint32_t
-        brief_count;    /* connections that the program has used and closed, in quick succession */
-    SimTime brief_time; /* when the last of those connections was closed */
-    LatencyBin replies[LATENCY_BINS]; /* `replies` and `errors` are not in the trace yet */
+    uint32_t brief_count; /* how many short-lived connections the program has used in a row */
+    SimTime brief_time;   /* when the program last closed a connection that it had used */
+    LatencyBin replies[LATENCY_BINS]; /* latency histogram, not yet written to the trace */
     ARRAY_OF(ErrorTally) errors;
-    Outage *outage;   /* NULL: none */
-    Series successes; /* of requests with a key; an outage does not break the series */
+    Outage *outage; /* the program's current outage at this node, or NULL */
+    /* the program's successful requests with a key here; continues across an outage */
+    Series successes;
     uint32_t last_slot;
-    /* When an outage ended by a success at another node; earlier requests start no new outage. */
+    /* When an outage at this node last ended by a success elsewhere. Requests sent earlier start no new outage. */
     SimTime left_at;
     Series redirections; /* redirections to this node since it last answered a request with a key */
 } ClientNodeStats;
 
 /* A program's series of topology requests, such as CLUSTER SLOTS. Requests at almost the same time are one round. */
 typedef struct Polling {
-    SimTime last_round, last_success; /* last_success: of a request with a key */
-    uint32_t routine_count;           /* the rounds made while all primaries accepted connections */
+    /* when the program last asked for the topology, and when a request with a key last succeeded */
+    SimTime last_round, last_success;
+    uint32_t routine_count; /* topology requests made while no primary's port was closed */
 } Polling;
 
 typedef struct Program {
@@ -92,40 +96,41 @@ typedef struct Program {
     uint32_t outage_count;
     Recovery recovery;
     Polling polling;
-    Dict *failures;      /* digests of failed requests that have not succeeded since; NULL: none */
+    Dict *failures; /* the failed requests that have not succeeded since, by hash; NULL: none */
     SimTime next_expiry; /* when old entries are next removed from `failures` */
-    HostId last_host;    /* the node of the last attempt that changed the three counts below */
-    uint32_t failed, repeated, succeeded; /* counts of requests that are not in the trace yet */
+    HostId last_host;    /* the node of the program's latest failed or retried request */
+    uint32_t failed, repeated, succeeded; /* failures and retries not yet written to the trace */
 } Program;
 
-typedef struct AuditConn AuditConn; /* audit_conns.c */
+typedef struct AuditConn AuditConn; /* a real client's connection (audit_conns.h) */
 
-typedef struct Unanswered Unanswered; /* audit_unanswered.c */
-typedef struct Repeats Repeats;       /* audit_repeats.c */
-typedef struct Judging Judging;       /* audit_writes.c; valid until the simulator runs again */
+typedef struct Unanswered Unanswered; /* writes without a reply (audit_unanswered.c) */
+typedef struct Repeats Repeats;       /* writes repeated after an outage (audit_repeats.c) */
+typedef struct Judging Judging;       /* finds lost writes; valid until the simulator runs again */
 
 typedef struct Audit {
-    ARRAY_OF(Program) programs; /* by number; the first is PROGRAM_NONE */
+    /* the client programs, by number; element 0 (PROGRAM_NONE) is a dummy */
+    ARRAY_OF(Program) programs;
     ARRAY_OF(ClientNodeStats *) stats;
     ARRAY_OF(AuditConn *) conns;
-    Unanswered *unanswered; /* NULL before the first write */
-    Repeats *repeats;       /* NULL until it is needed */
-    Receipts receipts;      /* of the present turn */
-    Slices words;           /* of the request that was parsed last */
+    Unanswered *unanswered; /* tracks writes that get no reply; NULL before the first write */
+    Repeats *repeats;       /* tracks writes that are repeated after an outage; NULL until needed */
+    Receipts receipts;      /* the results of the requests that the server executed in this turn */
+    Slices words;           /* the command and arguments of the request that was parsed last */
     Text scratch;
-    AuditUsage *usage; /* NULL: no key has been used */
+    AuditUsage *usage; /* when real clients last used each slot; NULL until they use a key */
     SimTime replies_due, ended;
-    SimTime controlled_until; /* until then, a client may have injected a fault itself */
-    bool replays_1_0;         /* the audit began with AUDIT_BEGIN_1_0 */
+    SimTime controlled_until; /* a client's SLOTSCOPE command may explain faults until this time */
+    bool replays_1_0;         /* follows the rules of Slotscope 1.0, to replay one of its traces */
     bool has_tick, has_unrecorded, has_ended;
 } Audit;
 
-/* A request, parsed only when that is needed. */
+/* A request of a real client, with the results of parsing it. Requests are parsed only when that is needed. */
 typedef struct Asked {
     Slice bytes;
-    const CommandRow *row; /* NULL: unknown */
-    Slice name, key;       /* key.chars is NULL if it has none */
-    uint32_t slot;         /* SLOT_COUNT: none */
+    const CommandRow *row; /* the command's row in the command table; NULL if it is unknown */
+    Slice name, key;       /* the command name and first key; key.chars is NULL without a key */
+    uint32_t slot;         /* the slot of the first key; SLOT_COUNT without a key */
 } Asked;
 
 static inline bool asked_writes(const Asked *asked)
@@ -143,7 +148,7 @@ void audit_on_input(Sim *sim, Conn *conn); /* the server is about to read from t
 void audit_on_reply(Sim *sim, Conn *conn, uint32_t size);
 void audit_on_finish(Sim *sim, Conn *conn);
 void audit_on_close(Sim *sim, Conn *conn);
-void audit_on_end(Sim *sim, Conn *conn, ConnNews news); /* the node or the network has ended it */
+void audit_on_end(Sim *sim, Conn *conn, ConnNews news); /* closed by the node or the network */
 
 /* --- audit.c --- */
 
@@ -156,7 +161,7 @@ void audit_take_receipts(Sim *sim);
 
 /* --- audit_ends.c --- */
 
-bool audit_check_waits(Sim *sim); /* returns false if no request is waiting */
+bool audit_check_waits(Sim *sim); /* notes overdue requests as outages; false if none is waiting */
 void audit_end_conns(Sim *sim);
 
 /* --- audit_counts.c --- */
@@ -165,12 +170,12 @@ void audit_end_conns(Sim *sim);
 void audit_describe_request(const Asked *asked, Text *out);
 void audit_describe_key(Slice key, Text *out); /* appends a space and the key */
 void audit_count_reply(Sim *sim, ClientNodeStats *stats, SimSpan took);
-/* Counts a failed request or connection. `asked` may be NULL. `kind` is empty if the program sees no error. */
+/* Counts a real client's failed request or connection. `asked` may be NULL. `kind` is "" if it sees no error. */
 void audit_count_error(Sim *sim, ClientNodeStats *stats, RealEnd end, Slice kind,
                        const Asked *asked, Slice reply);
 /* How a request ended. Redirections are not counted as attempts. */
 typedef enum Attempt { ATTEMPT_SUCCEEDED, ATTEMPT_FAILED, ATTEMPT_REJECTED } Attempt;
-/* Returns whether the same request has failed before. */
+/* Records how a request ended, in order to count retries. Returns whether the same request has failed before. */
 bool audit_note_attempt(Sim *sim, const ClientNodeStats *stats, const Asked *asked,
                         Attempt attempt);
 void audit_end_failures(Sim *sim);
@@ -193,8 +198,8 @@ static inline bool ends_transaction(const CommandRow *row)
 typedef struct EndedRequest {
     const ClientNodeStats *stats;
     Transaction *transaction;
-    const Asked *asked; /* if there was a reply, only `bytes` and `row` are set */
-    uint64_t end;       /* as Receipt.request_end */
+    const Asked *asked; /* the request; if it got a reply, only `bytes` and `row` are set */
+    uint64_t end;       /* the offset at which the request ends in the client's byte stream */
     SimTime sent;
 } EndedRequest;
 
@@ -205,23 +210,23 @@ typedef struct Execution {
     bool is_done;
 } Execution;
 
-/* Each request of a connection is passed to one of these two functions, in order. `write` is the first write of the
- * receipt, or NULL. */
+/* Each request of a connection is passed, in order, to unanswered_note_reply or to unanswered_note_failure. `receipt`
+ * is the server's account of executing it, and `write` the first write that it made, or NULL. */
 void unanswered_note_reply(Sim *sim, const EndedRequest *request, const Receipt *receipt,
                            const WriteRef *write);
 void unanswered_note_failure(Sim *sim, const EndedRequest *request, Conn *conn, const char *kind);
-/* These are called for a connection whose requests have already failed: the first when its server finishes one of them
- * after all, the second when the server is about to read from it. */
+/* For a connection whose requests already count as failed, unanswered_note_receipt is called when the server executes
+ * one of them after all, and unanswered_on_input when the server is about to read from the connection. */
 void unanswered_note_receipt(Sim *sim, Conn *conn, const Receipt *receipt, const WriteRef *write);
 void unanswered_on_input(Sim *sim, const Conn *conn);
-/* Returns true if the cluster has kept both executions, and the later one changed the data again. */
+/* Returns true if the cluster has kept both a write and its retry, and the later one changed the data again. */
 bool execution_is_duplicated(Judging *judging, const Execution *own, const Execution *retry);
 
 /* --- audit_repeats.c --- */
 
-/* Notes that the program's wait for this node, since `began`, has ended with a successful request. */
+/* Records that a program's wait for a node, since `began`, has ended in a success; queued writes may now be resent. */
 void repeats_note_recovery(Sim *sim, const ClientNodeStats *stats, SimTime began);
-/* Notes a request that has changed data and got its reply. */
+/* Records an answered request that changed data, to detect writes that a client repeats after an outage. */
 void repeats_note_write(Sim *sim, const EndedRequest *request, uint64_t digest,
                         const Execution *execution);
 
@@ -229,7 +234,7 @@ void repeats_note_write(Sim *sim, const EndedRequest *request, uint64_t digest,
 
 Judging *judging_create(const Sim *sim);
 void judging_destroy(Judging *judging);
-/* Returns true if the data that clients are served from contains the write. `lineage` is the state after the write. */
+/* Returns true if the data that clients are served from contains the write. `lineage` identifies the data after it. */
 bool judging_has_write(Judging *judging, WriteRef write, Lineage lineage);
 
 /* --- audit_outages.c --- */
@@ -239,17 +244,19 @@ bool audit_node_answers(const Sim *sim, HostId host);
 /* Notes that a request for `slot` (SLOT_COUNT if it has no key) has been failing from `since` on. */
 void outage_note_failure(Sim *sim, ClientNodeStats *stats, uint32_t slot, OutageScope scope,
                          SimTime since);
-/* As outage_note_failure, for a request that is still waiting. The program last sent something at `last_sent`. */
+/* Starts or extends an outage for a request that has waited since `since`. The program last sent at `last_sent`. */
 void outage_note_wait(Sim *sim, ClientNodeStats *stats, uint32_t slot, SimTime since,
                       SimTime last_sent);
 void outage_note_disconnect(Sim *sim, ClientNodeStats *stats);
 void outage_note_topology_request(Sim *sim, const ClientNodeStats *stats);
 /* Notes that another node has redirected the program to `target` for this slot. */
 void outage_note_redirection(Sim *sim, ClientNodeStats *target, uint32_t slot);
-/* Notes a reply to a request with a key. Returns true if outage_note_success is needed even without an outage. */
+/* Records a reply to a request with a key. Returns true if it is to be sampled: the caller then parses the request and
+ * calls outage_note_success even though there is no outage. */
 bool outage_note_reply(Sim *sim, ClientNodeStats *stats);
 void outage_note_success(Sim *sim, ClientNodeStats *stats, const Asked *asked);
-bool outages_on_tick(Sim *sim); /* returns false if no further tick is needed */
+/* updates all outages; returns false if no further tick is needed */
+bool outages_on_tick(Sim *sim);
 void outages_record(Sim *sim);
 void outages_end(Sim *sim);
 bool outage_lasts(const Sim *sim, const ClientNodeStats *stats);

@@ -13,13 +13,13 @@
 
 #include <string.h>
 
-#define STEADY_MIN   3u /* a Series of this many ticks is steady use */
+#define STEADY_MIN   3u /* successes in this many audit ticks, with short gaps, are steady use */
 #define FORGET_AFTER (60 * SIM_SEC)
 /* A program that has just used this many short-lived connections in a row is presumed to go on connecting. */
 #define BRIEF_COUNT_MIN 5u
 #define BRIEF_WITHIN    (500 * SIM_MS)
-/* A library that cannot connect to a primary asks other nodes for the topology, round after round. A periodic refresh
- * is slower, or has had ROUTINE_MIN rounds before the fault. */
+/* A library that cannot connect to a primary keeps asking other nodes for the topology, at intervals between
+ * ROUND_GAP_MIN and ROUND_GAP_MAX. A routine refresh is slower, or was seen ROUTINE_MIN times before the fault. */
 #define ROUND_GAP_MIN (20 * SIM_MS)
 #define ROUND_GAP_MAX (2500 * SIM_MS)
 #define ROUTINE_MIN   3u
@@ -41,8 +41,7 @@ static bool is_served(const Sim *sim, const ClientNodeStats *stats)
                RESULT_SERVED;
 }
 
-/* Returns the slots of a host in its own view or, if it is down, in another node's. Returns NULL if no node knows
- * it. */
+/* Returns the slots of a host as it sees them or, if it is down, as another node does; NULL if no node knows it. */
 static const uint64_t *slots_of(const Sim *sim, HostId number)
 {
     NodeId identity = sim->hosts.items[number].identity;
@@ -103,7 +102,7 @@ static void extend(Series *series, SimTime now)
     series->last = now;
 }
 
-/* `slots` are those of the node, or NULL without a cluster. */
+/* Returns whether the program was steadily using this node at `time`, last in one of `slots` (NULL: any slot). */
 static bool was_in_steady_use(const ClientNodeStats *stats, const uint64_t *slots, SimTime time)
 {
     return stats->successes.count >= STEADY_MIN && time <= stats->successes.last + AUDIT_GRACE &&
@@ -167,7 +166,7 @@ void outage_note_wait(Sim *sim, ClientNodeStats *stats, uint32_t slot, SimTime s
         outage->longest_wait = sim->now - last_sent;
 }
 
-/* The program will now reconnect. Unless the node is back, that attempt fails without the simulator seeing it. */
+/* Counts a closed connection as a failure if the node is down, since the simulator cannot see the failed reconnect. */
 void outage_note_disconnect(Sim *sim, ClientNodeStats *stats)
 {
     if (stats->has_data_replies && !audit_node_answers(sim, stats->host))
@@ -177,7 +176,7 @@ void outage_note_disconnect(Sim *sim, ClientNodeStats *stats)
 void outage_note_redirection(Sim *sim, ClientNodeStats *target, uint32_t slot)
 {
     Series *series = &target->redirections;
-    /* The client is sent to a closed port, where the simulator cannot see its attempt. */
+    /* If the redirection's target is down, count a failure now: the simulator cannot see the refused attempt. */
     if (!host_has_process(world_host(sim, target->host)))
         outage_note_failure(sim, target, slot, OUTAGE_OF_SHARD, sim->now);
     if (sim->audit->replays_1_0) return;
@@ -212,16 +211,16 @@ static bool has_closed_primary(const Sim *sim)
     return false;
 }
 
-/* Returns when a stall began. For a program that was working until recently, that is the later of its last success and
- * the death of the node. */
+/* Returns since when a program that keeps asking for the topology has been blocked by this host: the later of its last
+ * success and the death of the node if it was working until recently, otherwise now. */
 static SimTime stall_start(const Sim *sim, const Polling *polling, const Host *host)
 {
     if (host_has_process(host) || sim->now - polling->last_success > ROUND_GAP_MAX) return sim->now;
     return host->since > polling->last_success ? host->since : polling->last_success;
 }
 
-/* Begins a presumed outage for each primary that accepts no connections. A program that merely monitors the cluster
- * never confirms these outages. */
+/* A program asks for the topology, so assume that it has an outage at each primary that accepts no connections. These
+ * outages are recorded only if later evidence confirms them, which a mere monitoring program never gives. */
 static void presume_stall(Sim *sim, const Program *program)
 {
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
@@ -234,8 +233,7 @@ static void presume_stall(Sim *sim, const Program *program)
     }
 }
 
-/* A repeated round of topology requests confirms the presumed outages. The first round of a new series discards
- * them. */
+/* Keeps the outages that were guessed from one topology request if the program has asked again, or else drops them. */
 static void settle_stalls(Sim *sim, uint8_t program, bool is_repeated)
 {
     for (uint32_t i = 0; i < sim->audit->stats.count; i++) {
@@ -267,8 +265,8 @@ static bool ends(const ClientNodeStats *failed, const ClientNodeStats *served, c
     return outage->slot < SLOT_COUNT ? bitset_has(outage->slots, asked->slot) : failed == served;
 }
 
-/* After an outage, steady use of the failed node carries over to its successor. The series of successes at the other
- * nodes continue too, because the outage may have blocked the whole program. */
+/* After an outage, treats the program as still steadily using the node that now serves the slots. Its other nodes also
+ * stay in steady use, because the outage may have blocked the whole program. */
 static void resume_use(Sim *sim, const ClientNodeStats *failed, ClientNodeStats *served)
 {
     for (uint32_t i = 0; i < sim->audit->stats.count; i++) {
@@ -310,7 +308,7 @@ void outage_note_success(Sim *sim, ClientNodeStats *stats, const Asked *asked)
         if (ends(failed, stats, asked)) recover(sim, failed, stats);
         else if (outage->served_for > 0 && !is_over(sim, outage) &&
                  stats->successes.count >= STEADY_MIN)
-            outage->may_have_paused = false; /* the program is working with other nodes */
+            outage->may_have_paused = false; /* the program uses other nodes, so it is not idle */
     }
 }
 

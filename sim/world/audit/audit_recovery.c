@@ -5,11 +5,12 @@
 
 #include <string.h>
 
-#define SLOW_RECOVERY (5 * SIM_SEC) /* a shorter delay is a usual timeout or backoff */
+/* a client that recovers sooner had a usual timeout or backoff */
+#define SLOW_RECOVERY (5 * SIM_SEC)
 
 /* --- stalls --- */
 
-/* A library may read the topology on a connection with another name, as ioredis does. */
+/* Whether the program, or one that uses no keys, read the topology since then (ioredis does so under another name). */
 static bool has_read_topology(const Audit *audit, uint8_t number, SimTime since)
 {
     for (uint32_t i = 0; i < audit->programs.count; i++) {
@@ -20,7 +21,7 @@ static bool has_read_topology(const Audit *audit, uint8_t number, SimTime since)
     return false;
 }
 
-/* A client that sends one request at a time cannot return to this node while it waits for another one. */
+/* Whether the program waits for slots that no node serves, which blocks a client that sends one request at a time. */
 static bool waits_elsewhere(const Audit *audit, uint8_t program)
 {
     for (uint32_t i = 0; i < audit->stats.count; i++) {
@@ -47,7 +48,7 @@ void recovery_on_served_tick(Sim *sim, const ClientNodeStats *stats)
         outage->stale_for += delay;
 }
 
-/* Returns the reason for a stall. A reason counts only if it accounts for most of the stall. */
+/* Returns why a client stayed in an outage after the cluster recovered. The reason must explain most of that time. */
 static StallReason reason_of(const Outage *outage)
 {
     if (outage->ignores_moved) return STALL_IGNORES_MOVED;
@@ -55,7 +56,7 @@ static StallReason reason_of(const Outage *outage)
     return outage->stale_for > outage->served_for / 2 ? STALL_STALE_MAP : STALL_UNKNOWN;
 }
 
-/* A stall with a known reason ranks higher, because a client that is stuck at one node may stall at the others too. */
+/* Ranks two delayed recoveries of a client. One with a known reason ranks higher, as it may have caused the other. */
 static bool is_worse(const Stall *stall, const Stall *other)
 {
     bool has_reason = stall->reason != STALL_UNKNOWN;
@@ -82,8 +83,7 @@ void recovery_on_outage_end(Sim *sim, const ClientNodeStats *stats, OutageEnd en
 
 /* --- abandoned requests --- */
 
-/* Returns true if the program may still retry the request, or may be retrying at a node where attempts are
- * invisible. */
+/* Returns true if the program may still retry the request, or may be retrying unseen at a node that is down. */
 static bool may_be_retried(Sim *sim, const Program *program, const FailedRequest *request)
 {
     const ClientNodeStats *stats = audit_client_node_stats(sim, program->name, request->node);

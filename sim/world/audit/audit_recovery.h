@@ -15,7 +15,7 @@ typedef enum StallReason {
 
 /* A client's outage that continued although the cluster served its slots again. */
 typedef struct Stall {
-    SimSpan excess; /* how long the outage continued; 0 if there was no stall */
+    SimSpan excess; /* how long the client's outage outlasted that of the cluster; 0: it did not */
     SimTime began;
     HostId node, owner; /* the failed node; the node that served the slots meanwhile */
     StallReason reason;
@@ -25,17 +25,17 @@ typedef struct Stall {
 /* Failed requests that never succeeded, although the client continued to work. */
 typedef struct Abandoned {
     uint64_t count;
-    SimTime time; /* `time` and `node` describe the last failure of the earliest such request */
+    SimTime time; /* when, and at which `node`, the earliest abandoned request last failed */
     HostId node;
 } Abandoned;
 
 typedef struct Recovery {
-    Stall stall; /* the most serious stall */
+    Stall stall; /* the worst outage of the client that continued after the cluster had recovered */
     Abandoned not_retried, given_up;
     bool uses_keys;
 } Recovery;
 
-/* The result is complete only after sim_audit_end. It is all zero for an unknown program. */
+/* Returns how a client program coped with failures; all zero if it is unknown. Complete only after sim_audit_end. */
 Recovery sim_audit_recovery(const Sim *sim, const char *program);
 /* When the audit ended, or SIM_TIME_NEVER. */
 SimTime sim_audit_ended(const Sim *sim);

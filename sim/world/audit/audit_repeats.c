@@ -6,7 +6,8 @@
 #include <string.h>
 
 #define BACKLOG_WITHIN SIM_SEC /* a library sends its queued requests this soon after an outage */
-#define REPEAT_WITHIN  (15 * SIM_SEC) /* some attempts first wait for a connect timeout */
+/* how late a repeated write can come, after a connect timeout */
+#define REPEAT_WITHIN  (15 * SIM_SEC)
 #define ORDINARY_MIN   3u
 #define RATE_FACTOR    10u
 #define SEEN_PLACES    65536u
@@ -45,8 +46,8 @@ typedef struct Repeat {
 struct Repeats {
     ARRAY_OF(Repeat) list;
     EndedOutage outages[UINT8_MAX + 1]; /* the last outage of each program */
-    CommandUse *uses[UINT8_MAX + 1];    /* by program and command */
-    uint32_t seen[SEEN_PLACES];         /* `seen` and `delayed` are caches, indexed by digest */
+    CommandUse *uses[UINT8_MAX + 1];    /* counts of writes and repeats, by program and command */
+    uint32_t seen[SEEN_PLACES]; /* `seen` and `delayed` are caches, indexed by a write's hash */
     DelayedWrite delayed[DELAYED_PLACES];
 };
 
@@ -107,8 +108,8 @@ void repeats_note_write(Sim *sim, const EndedRequest *request, uint64_t digest,
     }
 }
 
-/* Returns true if the program may repeat this command routinely. A few repeats at ordinary times do not show that,
- * because they may be due to an outage that no node has observed. */
+/* Returns true if the program may send identical writes with this command routinely, not just after an outage. A few
+ * repeats at ordinary times do not show that, because they may be due to an outage that no node has observed. */
 static bool may_be_routine(const CommandUse *use)
 {
     return use->ordinary.writes < ORDINARY_MIN ||

@@ -10,8 +10,9 @@
 #include "sim/world/sim.h"
 
 typedef struct RepeatedWrites {
-    uint64_t count; /* further executions with an effect that the cluster still has */
-    /* The first such execution, and the outage before it. `request` is valid until the simulator runs again. */
+    /* the repeated executions that changed the data again, and that the cluster has kept */
+    uint64_t count;
+    /* The first repeated request (valid until the simulator runs again), and the preceding outage's node and start. */
     const char *request;
     HostId node;
     SimTime began;

@@ -1,5 +1,4 @@
-/* audit_unanswered.c -- This file follows each write without a reply to its execution and to its retry
- * (audit_unanswered.h).
+/* audit_unanswered.c -- This file finds whether writes without a reply were executed and retried (audit_unanswered.h).
  *
  * A frozen node executes a request long after its client has given up, so the connection keeps a reference to the
  * writes that have no receipt yet. Results are decided on demand, since a failover can still discard an execution. */
@@ -24,12 +23,13 @@ typedef struct Entry {
     Text request;
     Execution own, retry;
     uint32_t conn;
-    uint32_t failed_retry; /* the entry of a retry that got no reply either */
-    uint32_t next_equal;   /* the next entry in the same RetryQueue */
+    /* 1 + the index of the Entry of a retry that got no reply either; 0: none */
+    uint32_t failed_retry;
+    uint32_t next_equal; /* 1 + the index of the next Entry with an identical request; 0: none */
     bool is_ambiguous, lacks_key;
 } Entry;
 
-/* The entries with one digest that have not been retried. */
+/* A linked list of the identical writes that got no reply and have not been retried yet. */
 typedef struct RetryQueue {
     uint32_t first, last;
 } RetryQueue;
@@ -37,8 +37,9 @@ typedef struct RetryQueue {
 struct Unanswered {
     ARRAY_OF(Entry) entries;
     uint64_t untracked;
-    Dict *queues;                   /* by digest */
-    uint32_t recent[RECENT_PLACES]; /* a cache of the digests of writes that were no retries */
+    Dict *queues; /* a RetryQueue for each hash of a write that awaits a retry */
+    /* hashes of recent writes that were not retries of a failed one */
+    uint32_t recent[RECENT_PLACES];
 };
 
 static Unanswered *state_of(Sim *sim)
@@ -77,7 +78,7 @@ static uint64_t digest_of(Sim *sim, const Asked *asked)
     return digest;
 }
 
-/* Returns the digest of the write that this request is or completes, or 0. */
+/* Returns the hash of the request if it is a write, or of the queued writes if it is an EXEC; otherwise 0. */
 static uint64_t take_request(Sim *sim, const EndedRequest *request)
 {
     Transaction *transaction = request->transaction;
@@ -128,7 +129,7 @@ static void store_queue(Sim *sim, uint64_t digest, RetryQueue queue)
                        (Slice){(const char *)&queue, sizeof(queue)}, sim->mem);
 }
 
-/* Returns the failed write that a request with this digest, sent at this time, retries; NULL if there is none. */
+/* Returns the earlier failed write of which a request with this hash, sent at `sent`, is the retry; NULL if none. */
 static Entry *match_retry(Sim *sim, uint64_t digest, SimTime sent)
 {
     const Unanswered *state = state_of(sim);
@@ -215,7 +216,7 @@ void unanswered_note_failure(Sim *sim, const EndedRequest *request, Conn *conn, 
     if (conn->unanswered == 0) conn->unanswered = state->entries.count;
 }
 
-/* The entries of a connection are adjacent, since its requests fail together. */
+/* Records the late execution of a write that got no reply. The entries of one connection are adjacent in the array. */
 void unanswered_note_receipt(Sim *sim, Conn *conn, const Receipt *receipt, const WriteRef *write)
 {
     const Unanswered *state = sim->audit->unanswered;
@@ -249,7 +250,7 @@ static UnansweredResult judge_execution(Judging *judging, const Execution *execu
                                                                             : UNANSWERED_DISCARDED;
 }
 
-/* Compares two executions in the order in which they happened: the retry may have overtaken the first attempt. */
+/* Returns whether executing a write and its retry was idempotent or a duplicate. The retry may have executed first. */
 static UnansweredResult compare_executions(const Execution *own, const Execution *retry)
 {
     bool is_idempotent = own->write.number < retry->write.number

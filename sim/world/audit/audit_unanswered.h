@@ -10,10 +10,10 @@
 #include "sim/world/sim.h"
 
 typedef enum UnansweredResult {
-    UNANSWERED_NOT_EXECUTED, /* the node has not read it, or has refused it */
+    UNANSWERED_NOT_EXECUTED, /* the node has not read the write, or has refused it */
     UNANSWERED_NO_CHANGE,    /* executed, but it changed no key */
     UNANSWERED_DISCARDED,    /* executed, but the cluster no longer has the change */
-    UNANSWERED_APPLIED,      /* executed, and the cluster has no second execution */
+    UNANSWERED_APPLIED,      /* executed, and the cluster has kept exactly one execution */
     UNANSWERED_IDEMPOTENT,   /* executed again without a further effect, as SET or SADD */
     UNANSWERED_DUPLICATED,   /* executed again with a further effect, as INCR or LPUSH */
     UNANSWERED_RESULT_COUNT
@@ -23,7 +23,7 @@ typedef enum UnansweredResult {
 typedef struct UnansweredWrite {
     const char *program;
     const char *request; /* the command and its first key: "INCR hits", "EXEC hits" */
-    /* The kind of its error in REAL_ERRORS, such as "timeout" or REAL_LOST_REPLY. */
+    /* The error under which the trace counts this write, such as "timeout" or REAL_LOST_REPLY. */
     const char *kind;
     SimTime sent, failed;
     SimTime retried; /* when the write was sent again; SIM_TIME_NEVER if it was not */
@@ -36,8 +36,8 @@ typedef ARRAY_OF(UnansweredWrite) UnansweredWrites;
 
 #define UNANSWERED_MAX 100000u
 
-/* Appends the first UNANSWERED_MAX unanswered writes of the run, in the order of their failures. `writes` uses the
- * plain heap. Returns the number of further writes, whose results are unknown. */
+/* Appends the first UNANSWERED_MAX unanswered writes of the run, in the order of their failures. `writes` grows with a
+ * NULL Mem. Returns the number of further writes, whose results are unknown. */
 uint64_t sim_audit_unanswered(const Sim *sim, UnansweredWrites *writes);
 
 #endif

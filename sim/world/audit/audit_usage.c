@@ -4,10 +4,10 @@
 #include "sim/world/audit/audit_internal.h"
 
 #define SAMPLE_PERIOD (10 * SIM_MS)
-#define SAMPLES_MAX   64 /* in one period */
+#define SAMPLES_MAX   64 /* the most requests that are sampled in one SAMPLE_PERIOD */
 
 struct AuditUsage {
-    SimTime last[SLOT_ACCESS_COUNT][SLOT_COUNT]; /* 0: never */
+    SimTime last[SLOT_ACCESS_COUNT][SLOT_COUNT]; /* when each slot was last used; 0: never */
     SimTime period_end;
     uint32_t samples;
 };

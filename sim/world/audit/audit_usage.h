@@ -15,7 +15,7 @@ uint32_t sim_audit_used_slot(const Sim *sim, uint32_t from, SlotAccess access, S
 
 typedef struct AuditUsage AuditUsage;
 
-/* Call this when a request with keys has succeeded. If the result is true, pass the slot to audit_note_usage. */
+/* Returns whether to sample the request with keys that has just succeeded. If so, pass its slot to audit_note_usage. */
 bool audit_samples_usage(Sim *sim);
 void audit_note_usage(Sim *sim, uint32_t slot, SlotAccess access);
 

@@ -1,5 +1,4 @@
-/* audit_writes.c -- This file finds the acknowledged writes of real clients that the nodes have lost, or may soon lose
- * (audit.h). */
+/* audit_writes.c -- This file finds the acknowledged writes of real clients that are lost or at risk (audit.h). */
 #include "sim/world/audit/audit_internal.h"
 
 #include "sim/cluster/table/peers.h"
@@ -16,19 +15,20 @@ typedef struct Holder {
 
 typedef struct HostInfo {
     const Service *service; /* the slot owners in the host's cluster; NULL until needed */
-    bool is_endangered;     /* the host is a primary that may be replaced soon */
-    HostId primary;         /* HOST_NONE unless the host is a running replica */
+    bool is_endangered;     /* the host is a primary that a failover may soon replace */
+    /* the host that this host replicates; HOST_NONE unless it is a running replica */
+    HostId primary;
 } HostInfo;
 
 struct Judging {
     const Sim *sim;
     const uint64_t *hosts;
     AuditLosses *losses;
-    HostInfo *host_info; /* by host */
+    HostInfo *host_info; /* indexed by HostId */
     ARRAY_OF(Service *) services;
     Lineages all_copies, current_copies, copies;
     ARRAY_OF(uint8_t) fates, other_fates;
-    /* The fields below describe the key that select_key has chosen. */
+    /* The history of writes to the key that is being examined. select_key sets this field and the following ones. */
     const KeyHistory *history;
     Holding holding;
     HostId owner;
@@ -70,8 +70,8 @@ static bool is_endangered(const Sim *sim, HostId number)
     return false;
 }
 
-/* Finds the members of a host's cluster. A host that is down or replaced belongs to the cluster of the nodes that know
- * one of its node IDs. */
+/* Finds the hosts in the same cluster as `host`. A host that is down or has a new node ID belongs to the cluster of the
+ * nodes that know one of its IDs. */
 static void find_cluster(const Sim *sim, HostId host, uint64_t *members)
 {
     bitset_add(members, host);
@@ -84,7 +84,7 @@ static void find_cluster(const Sim *sim, HostId host, uint64_t *members)
     sim_add_acquainted(sim, members);
 }
 
-/* Returns the slot owners in the host's cluster, or among all hosts if every node has forgotten this one. */
+/* Returns the slot owners in the host's cluster, or among all hosts if every node has forgotten this host. */
 static const Service *service_of(Judging *judging, HostId host)
 {
     uint64_t members[BITSET_WORDS_HOSTS] = {0};
@@ -156,7 +156,7 @@ static bool find_copies(Judging *judging)
 }
 
 /* Returns true if the key's slot is being migrated and the running nodes of that migration lack the key. It may then be
- * on the one that is down. */
+ * on the migration's other node, which is down. */
 static bool has_left_open_slot(const Judging *judging)
 {
     const Node *node = host_at(judging, judging->owner)->node;
@@ -173,7 +173,8 @@ static bool is_in_copies(const Judging *judging, const Lineages *copies, Lineage
     return false;
 }
 
-/* A write that observe_writes.c has found missing still counts after its key has expired or been deleted. */
+/* Decides for each write to the key whether the copies in `holding` have kept it. A write that was once seen to be
+ * missing still counts as lost (FATE_OBSOLETE) after its key has expired or been deleted. */
 static void find_fates(const Judging *judging, const Holding *holding, uint8_t *fates)
 {
     const Provenance *provenance = judging->sim->observer.provenance;
@@ -190,7 +191,7 @@ static void find_fates(const Judging *judging, const Holding *holding, uint8_t *
 
 #define FATE_DISPUTED (FATE_LOST + 1)
 
-/* Marks the writes whose fate would differ if a replica of the owner took over. */
+/* Marks the writes to the key that a failover to one of the owner's replicas would lose or bring back. */
 static void mark_disputed(Judging *judging)
 {
     const KeyHistory *history = judging->history;
@@ -232,7 +233,7 @@ static void add_loss(Judging *judging, const WriteRun *run, AuditVerdict verdict
     array_push(NULL, judging->losses, loss);
 }
 
-/* Judges a key that no node serves. A write that no copy contains is lost, whichever node serves the key again. */
+/* Classifies the writes to a key that no node serves: lost if no copy of the data has them, otherwise unavailable. */
 static void judge_unavailable(Judging *judging)
 {
     const KeyHistory *history = judging->history;
@@ -240,7 +241,7 @@ static void judge_unavailable(Judging *judging)
     for (uint32_t i = 0; i < history->count; i++) {
         WriteFate fate = judging->fates.items[i];
         if (fate == FATE_LOST) add_loss(judging, &history->runs[i], AUDIT_LOST);
-        else if (fate == FATE_OBSOLETE) /* a deletion is undone if the key comes back */
+        else if (fate == FATE_OBSOLETE) /* a lost deletion matters if the key comes back */
             add_loss(judging, &history->runs[i],
                      history->runs[i].flags & WRITE_REMOVES ? AUDIT_UNAVAILABLE : AUDIT_OBSOLETE);
         else if (!(last->flags & WRITE_REMOVES) || history->runs[i].is_missing)
@@ -257,7 +258,7 @@ static bool has_lost_run(const Judging *judging)
     return false;
 }
 
-/* Makes this the current key, and computes the fate of each of its WriteRuns. */
+/* Selects the key to examine, and decides for each series of writes to it whether the cluster has kept them. */
 static void select_key(Judging *judging, const KeyHistory *history)
 {
     judging->history = history;
@@ -288,7 +289,7 @@ static void judge_key(Judging *judging, const KeyHistory *history)
     }
 }
 
-/* The history of a removed key may have no WriteRun for the write. The current copies alone decide then. */
+/* The history of a removed key may no longer list the write. Then only the current copies of the data are checked. */
 bool judging_has_write(Judging *judging, WriteRef write, Lineage lineage)
 {
     const Provenance *provenance = judging->sim->observer.provenance;
@@ -338,7 +339,7 @@ static int compare_losses(const void *first, const void *second)
 {
     const AuditLoss *a = first, *b = second;
     if (a->number != b->number) return a->number < b->number ? -1 : 1;
-    return slice_compare(a->key, b->key); /* one write may change several keys */
+    return slice_compare(a->key, b->key); /* breaks a tie: one write may change several keys */
 }
 
 void sim_audit_losses(const Sim *sim, const uint64_t *hosts, AuditLosses *losses)
