@@ -15,7 +15,7 @@
 #include "sim/trace/trace.h"
 #include "sim/world/machine.h"
 
-typedef enum CommandKind { /* commands.def describes each kind */
+typedef enum CommandKind { /* one kind for each row of commands.def */
 #define COMMAND(kind, needs, refusal, fields, allow, carry_out, lua) CMD_##kind,
 #include "sim/world/commands.def"
 #undef COMMAND
@@ -34,14 +34,13 @@ typedef enum CommandNeeds {
     NEEDS_FROZEN
 } CommandNeeds;
 
-/* As text2 of a CMD_CALL or text of a CMD_CONNECT: the caller is authenticated, whatever the server's password is. */
+/* If Command.text2 of CMD_CALL or Command.text of CMD_CONNECT has this value, the caller needs no password. */
 #define CALL_TRUSTED "trusted"
-/* As Command.text of a CMD_CONNECT: connects to the server's second client port (AddrState.other_port). */
+/* If Command.text of CMD_CONNECT has this value, the server's second client port (TLS or plain) is used. */
 #define CALL_OTHER_PORT "other-port"
 
-/* As Command.text of a CMD_GATE_OPEN: the real client has its own place in the network, so faults can reach it
- * (gate.h). As Command.text2 of a CMD_CLIENT_ADD: the machine represents the real clients of the program named in
- * `text`, or all real clients. */
+/* If Command.text of CMD_GATE_OPEN has this value, network faults can reach the real client. If Command.text2 of
+ * CMD_CLIENT_ADD has it, the new machine stands in such faults for the program named in `text`, or for all programs. */
 #define GATE_EXTERNAL "external"
 
 /* The progress events of an operation, such as a run of redis-cli --cluster. */
@@ -50,8 +49,8 @@ typedef enum OperationNews {
     OPERATION_PLANS,
     OPERATION_MOVES,
     OPERATION_ENDS,
-    OPERATION_LISTS, /* lists the steps of the operation */
-    OPERATION_STEPS, /* advances to one of those steps */
+    OPERATION_LISTS, /* announces the list of steps that the operation will take */
+    OPERATION_STEPS, /* the operation advances to one of its announced steps */
     OPERATION_NEWS_COUNT
 } OperationNews;
 
@@ -61,7 +60,7 @@ typedef struct RealClients {
     SimSpan waits;
 } RealClients;
 
-/* Keys and slots stay watched for the rest of the run; heartbeats and load until the next request. */
+/* Selects what the trace records in detail. A key or slot stays selected; the rest lasts until the next request. */
 typedef struct WatchRequest {
     bool heartbeats, load;
     bool has_slot;
@@ -74,21 +73,21 @@ typedef struct WatchRequest {
 typedef struct MessageFault {
     HostId to;
     MsgKind kind;
-    SimTime after; /* only messages sent at this time or later count */
-    uint32_t skip; /* the number of matching messages that pass first */
+    SimTime after; /* the fault ignores messages that are sent before this time */
+    uint32_t skip; /* the number of matching messages to let through before the fault applies */
     SimSpan delay; /* 0 drops the message */
 } MessageFault;
 
 typedef struct Command {
     CommandKind kind;
-    SimTime time;         /* filled in by sim_submit */
-    uint64_t after_event; /* filled in by sim_submit */
+    SimTime time;         /* the virtual time of execution; filled in by sim_submit */
+    uint64_t after_event; /* the number of events run before it; filled in by sim_submit */
     HostId host;          /* HOST_NONE if the command names no host */
     union {
         struct {
             char name[24], zone[24]; /* the hosts whose `zone` is "" share one zone */
             uint32_t ip;
-            IpText ip_name; /* if ip is IP_UNNUMBERED (sim/trace/address.h) */
+            IpText ip_name; /* the address as text, if it is IPv6 or a DNS name */
             uint16_t port, bus_port;
             NodeConfig config;
         } add;
@@ -97,36 +96,35 @@ typedef struct Command {
             char a[24], b[24];
             NetProfile profile;
         } zone;
-        bool power; /* KILL: the machine loses its power, too */
+        bool power; /* CMD_KILL: the machine also loses its power */
         uint32_t permille;
         NetRule rule;
         struct {
-            /* TRACE_TITLE, STEP, SAY, PREDICT, PREDICTED, EXPECT, REPORT, OUTCOME, PICTURE,
-             * PACE, or a record of a lesson: BEAT to TAKEAWAY, SCENE or VERDICT. */
+            /* The type of narration record that CMD_NOTE writes, such as TRACE_TITLE, TRACE_SAY or TRACE_BEAT. */
             uint32_t type;
-            /* EXPECT: held; PREDICT, OUTCOME: answer (1..); PREDICTED: choice; PICTURE, FIGURE: kind;
-             * PACE: factor; SCENE: continues; VERDICT: won */
+            /* The numeric field of the narration record, by type: EXPECT.held, PREDICT.answer and OUTCOME.answer (from
+             * 1), PREDICTED.choice, PICTURE.kind, FIGURE.kind, PACE.factor, SCENE.continues or VERDICT.won. */
             uint8_t number;
-            bool known; /* OUTCOME only: `known` and `question` are as in that record */
+            bool known; /* TRACE_OUTCOME: the answer to the prediction `question` is known now */
             uint32_t question;
         } note;
-        /* Command.text has the operation's name, its plan, its steps, what it waits for, or why it ended. */
+        /* For CMD_OPERATION. Command.text has the operation's name, plan, steps, cause of waiting or reason to end. */
         struct {
             OperationNews news;
-            uint32_t number; /* of the operation; 0 when it begins */
+            uint32_t number; /* identifies the operation; 0 in the event that begins it */
             uint16_t slot;   /* the slot for OPERATION_MOVES; the step number for OPERATION_STEPS */
             HostId from, to;
             uint32_t keys;
-            bool done; /* for OPERATION_ENDS */
+            bool done; /* OPERATION_ENDS: the operation has succeeded */
         } operation;
         uint64_t bytes;
-        uint32_t number; /* of a call, a connection, a workload, or the host to connect to */
+        uint32_t number; /* the argument of a command that takes one number, such as a connection */
         struct {
             WorkloadConfig config;
             uint64_t known[BITSET_WORDS_HOSTS]; /* the seed nodes that the client may ask first */
         } workload;
         struct {
-            uint32_t conn; /* overlays `number` */
+            uint32_t conn; /* the connection; read as Command.u.number too */
             uint64_t bytes;
         } backlog;
         Machine machine;
@@ -141,12 +139,12 @@ typedef struct Command {
         } clock;
         WatchRequest watch;
         MessageFault message;
-        /* Command.text names the program. Command.text2 has three lines: its origin, a sample request, and the
-         * reply. */
+        /* For CMD_REAL_CLIENTS. Command.text names the client program, and Command.text2 has three lines: its origin, a
+         * sample request, and the reply. */
         RealClients real;
     } u;
-    Slice text;  /* CALL: line; NOTE: text (PREDICT: question; REPORT: name). Borrowed. */
-    Slice text2; /* PREDICT: choices, one a line; REPORT: value */
+    Slice text;  /* the first string argument, such as the line of CMD_CALL; not owned */
+    Slice text2; /* the second string argument, such as the choices of a question, one per line */
 } Command;
 
 void command_encode(const Command *command, ByteWriter *out);

@@ -25,7 +25,7 @@
 #include "sim/base/slice.h"
 #include "sim/trace/state/state.h"
 
-#define FORM_KEYS_MAX 4000000 /* of one node */
+#define FORM_KEYS_MAX 4000000 /* the most keys with which one node can start */
 
 /* The values of Command.u.number for CMD_FORM: whether the initial keys are also on disk. */
 typedef enum FormKeys {
@@ -36,12 +36,12 @@ typedef enum FormKeys {
 typedef struct FormNode {
     HostId host;
     uint64_t epoch;
-    uint64_t slots[BITSET_WORDS(SLOT_COUNT)]; /* of a primary */
+    uint64_t slots[BITSET_WORDS(SLOT_COUNT)]; /* the bit set of a primary's slots */
     bool is_replica, is_dead, has_id, is_elsewhere;
     HostId follows;
     char id[NODE_ID_SIZE];
     uint16_t marks;
-    AddrState seen; /* the address that other nodes have for it, if is_elsewhere */
+    AddrState seen; /* the address that peers have for this node, if is_elsewhere is set */
     uint32_t keys;
 } FormNode;
 
@@ -52,7 +52,7 @@ typedef struct FormMove {
 } FormMove;
 
 typedef struct FormPlan {
-    ARRAY_OF(FormNode) nodes; /* on the plain heap */
+    ARRAY_OF(FormNode) nodes; /* allocated outside the simulator's Mem */
     ARRAY_OF(FormMove) moves;
     uint64_t epoch;
 } FormPlan;
@@ -61,7 +61,7 @@ typedef struct FormPlan {
 bool formplan_read(Slice text, FormPlan *plan, Error *err);
 bool formplan_has_keys(Slice text);
 void formplan_deinit(FormPlan *plan);
-/* NULL when the plan has no such host. */
+/* Returns the plan's entry for this host, or NULL if it has none. */
 const FormNode *formplan_node(const FormPlan *plan, HostId host);
 
 #endif

@@ -9,7 +9,7 @@
 #include "sim/world/slices.h"
 #include "sim/world/world.h"
 
-/* Calls `step` now, or when the suspended turn and its earlier steps are done. */
+/* Calls the function `step` now or, if a turn is suspended, after that turn and the calls queued before this one. */
 static inline void long_turn_then(Sim *sim, HostId host, TurnStep *step)
 {
     LongTurn *turn = &sim->long_turn;
@@ -22,8 +22,8 @@ static inline void long_turn_then(Sim *sim, HostId host, TurnStep *step)
     turn->steps[turn->step_count++] = step;
 }
 
-/* Calls `finish`, which must begin with effects_carry_out. If the turn has too many effects for the present slice, the
- * turn is suspended instead, and `finish` is called later. */
+/* Ends a turn by calling `finish`, which must begin with effects_carry_out. If the turn has too many effects to carry
+ * out between two frames of the window, it is suspended instead, and `finish` is called later. */
 static inline void long_turn_finish(Sim *sim, HostId host, TurnStep *finish)
 {
     SIM_ASSERT(sim->long_turn.step_count == 0);
@@ -33,8 +33,7 @@ static inline void long_turn_finish(Sim *sim, HostId host, TurnStep *finish)
     else finish(sim, host);
 }
 
-/* effects.c: carries out the next SLICE_EFFECTS effects of the suspended turn. After the last, it calls the turn's
- * steps. */
+/* Carries out the next SLICE_EFFECTS effects of the suspended turn, and after the last, the calls queued behind it. */
 void long_turn_continue(Sim *sim);
 
 #endif

@@ -17,13 +17,13 @@ static inline bool process_can_run(const Sim *sim, const Host *host)
     return host->status == PROCESS_RUNNING && host->busy_until <= sim->now && !host->exiting;
 }
 
-/* Returns true if a bus message that the trace does not show has arrived. It is never on a client connection. */
+/* Returns true if the network event is the arrival of a bus message for which no trace records are written. */
 static inline bool process_is_bus_message(const NetHappening *happening)
 {
     return happening->kind == NET_ARRIVED && (happening->payload & PAYLOAD_TAG) == PAYLOAD_MSG;
 }
 
-/* The bus message of a payload, whether the trace shows it or not; MSG_NONE if it is something else. */
+/* Returns the bus message in a packet's payload, traced or not, or MSG_NONE if the packet carries something else. */
 static inline MsgId process_bus_message(const Sim *sim, uint64_t payload)
 {
     uint32_t number = (uint32_t)(payload & UINT32_MAX);
@@ -37,7 +37,7 @@ static inline NodeMs process_clock(const Host *host, SimTime now)
     return NODE_CLOCK_BASE_MS + (NodeMs)(now / SIM_MS) + (NodeMs)host->clock_ms;
 }
 
-/* As process_env, but with NodeFacts that the caller already has, and without ending the host's quiet state. */
+/* Returns the environment for a step of the node, with the given `facts`. The host stays on the fast path (quiet.h). */
 static inline NodeEnv process_env_with(Sim *sim, Host *host, const NodeFacts *facts)
 {
     uint32_t size;
@@ -58,7 +58,7 @@ static inline NodeEnv process_env_with(Sim *sim, Host *host, const NodeFacts *fa
         .level = sim->config.trace_level,
         .tells_offset = sim->lags && sim->workloads.count > 1,
         .long_way = sim->long_way || host->clock_jumped,
-        .client = {false, false}, /* with a member left out, gcc first clears the whole struct */
+        .client = {false, false}, /* listed so that gcc does not zero the whole struct first */
         .log = host->log,
         .out = &sim->effects,
         .mem = sim->mem,
@@ -81,7 +81,7 @@ static inline SimTime process_wakes_at(const Host *host)
 {
     SimTime slept = host->busy_until, due = host->next_cron;
     SimSpan sleep = due > slept ? due - slept : 0;
-    if (sleep == CRON_PERIOD) return due + TIMER_SLACK; /* no input since the last tick */
+    if (sleep == CRON_PERIOD) return due + TIMER_SLACK; /* no turn has run since the last tick */
     return slept + (sleep + SIM_MS - 1) / SIM_MS * SIM_MS + TIMER_SLACK;
 }
 
@@ -101,7 +101,7 @@ void process_post_wake(Sim *sim, HostId number);
 NetHappening process_take_out(Sim *sim, Host *host, uint32_t index);
 void process_take_happening(Sim *sim, HostId number, const NetHappening *happening);
 void process_end_turn(Sim *sim, HostId number);
-/* Does the server's part of the end of a turn, after the effects have been carried out. */
+/* Ends a turn after its effects: sends replies, records the server's state, and schedules its exit or next tick. */
 void process_finish_turn(Sim *sim, HostId number, SimTime done);
 
 /* Discards a network event that no process can receive, and counts its payload as lost. */

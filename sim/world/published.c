@@ -1,4 +1,4 @@
-/* published.c -- see published.h. */
+/* published.c -- This file looks up the addresses at which hosts behind NAT are reached from outside (published.h). */
 #include "sim/world/published.h"
 
 static const Published *published(const PublishedHosts *all, HostId host)

@@ -8,7 +8,7 @@
 typedef struct Published {
     HostId host;
     AddrState addr; /* where others reach the host; the ports are 0 for a client machine */
-    bool hairpin;   /* hosts in the private network can use the published addresses too */
+    bool hairpin;   /* hosts behind the NAT can reach each other at their public addresses too */
 } Published;
 typedef ARRAY_OF(Published) PublishedHosts;
 
@@ -16,14 +16,13 @@ typedef ARRAY_OF(Published) PublishedHosts;
 typedef struct Route {
     HostId to;    /* the host that has the address, or HOST_NONE */
     bool listens; /* a process listens on the port; otherwise the machine refuses */
-    bool is_lost; /* the sender has no route there, so it gets no answer */
+    bool is_lost; /* the sender has no route to the address, so it gets no answer */
 } Route;
 
-/* Sets *route for an address on a NAT machine, which forwards its published ports. Returns false if no private network
- * is published at this IP. */
+/* Sets *route if `ip` is the public address of a NAT, which forwards ports to its hosts. Otherwise returns false. */
 bool published_route(const PublishedHosts *all, HostId from, uint32_t ip, uint16_t port,
                      ServerPort kind, Route *route);
-/* Returns the entry of `to` if that host is in a private network and `from` is outside it; otherwise NULL. */
+/* Returns the public address of `to` if that host is behind a NAT and `from` is outside it; otherwise NULL. */
 const Published *published_apart(const PublishedHosts *all, HostId from, HostId to);
 
 #endif

@@ -1,4 +1,4 @@
-/* routes.c -- see routes.h. */
+/* routes.c -- This file finds where a connection leads, given DNS names, TLS and loopback addresses (routes.h). */
 #include "sim/world/routes.h"
 
 #include "sim/cluster/labels.h"
@@ -27,7 +27,7 @@ static bool has_name(const Host *host, Slice name)
     return (host_name && slice_equal(name, slice_of(host_name))) || has_claimed(host, name);
 }
 
-/* If several hosts have the name and the port, as after a replacement, the one with a process is preferred. */
+/* Resolves a DNS name to an IP, or 0. Of several hosts with that name and port, one with a process is preferred. */
 static uint32_t look_up_name(const Sim *sim, HostId from, Slice name, uint16_t port)
 {
     uint32_t ip = 0;
@@ -75,7 +75,7 @@ Route routes_find(const Sim *sim, HostId from, const AddrState *addr, LinkUse us
     return route;
 }
 
-/* An IPv6 address has the number of the first AddrId with its text (world_addr). */
+/* An `ip` from IP_TEXT_FIRST on stands for an address in text form, such as ::1, and gives its index in Sim.addrs. */
 static bool is_loopback_ip(const Sim *sim, uint32_t ip)
 {
     AddrId numbered = ip - IP_TEXT_FIRST;

@@ -26,7 +26,7 @@ static inline AddrId routes_loopback(const Sim *sim, LinkId link)
 }
 /* Returns the address under which nodes see a host at one end of a loopback connection. */
 AddrId routes_loopback_end(Sim *sim, LinkId link, const Host *host);
-/* Returns the address at which a replica connects to a primary that its node table has at `listed`. */
+/* Returns where a replica connects to the primary at `listed`: the other client port if tls-replication needs that. */
 AddrId routes_replication_addr(Sim *sim, const Host *replica, AddrId listed);
 
 #endif

@@ -1,4 +1,4 @@
-/* action_commands.c -- see action_commands.h. */
+/* action_commands.c -- This file prints the shell commands that are equivalent to the user's clicks on a cluster. */
 #include "viz/app/action_commands.h"
 
 #include "sim/trace/host_address.h"
@@ -47,7 +47,7 @@ static void append_administration(const App *app, LiveCommand command, Text *out
     }
 }
 
-/* Appends the shell commands for an action. No command causes a network or hardware fault, so those become comments. */
+/* Appends the shell commands for a user's action. A network or hardware fault has none, so it becomes a # comment. */
 static void append_commands(const App *app, LiveCommand command, bool was_down, Text *out)
 {
     const Model *model = &app->model;
@@ -100,7 +100,7 @@ void action_commands_print(App *app, LiveCommand command, bool was_down)
     text_deinit(&call);
 }
 
-/* Recognizes the entry by its text, because saved work and links store only the text of a line. */
+/* Recognizes a displayed shell command by the suffix of its Lua line, because saved work keeps only that text. */
 bool action_commands_is_printed(const HandCommand *entry)
 {
     size_t size = strlen(entry->text);

@@ -5,10 +5,10 @@
 
 #include "viz/app/live.h"
 
-/* Call after the action has run. For an action on the whole cluster, `command.host` is the node that redis-cli connects
- * to. `was_down` says whether that host was down before the action. */
+/* Prints the shell command for an action that has just run. For an action on the whole cluster, `command.host` is the
+ * node that redis-cli connects to. `was_down` says whether that host was down before the action. */
 void action_commands_print(App *app, LiveCommand command, bool was_down);
-/* Was this entry added by action_commands_print, only to display the command of the previous action? */
+/* Does this entry in the list of the user's actions only display the shell command for the action before it? */
 bool action_commands_is_printed(const HandCommand *entry);
 
 #endif

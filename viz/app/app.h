@@ -18,9 +18,9 @@
 
 #include <stdio.h>
 
-typedef struct AppTerminal AppTerminal; /* viz/app/terminal_state.h */
-typedef struct LabPlayer LabPlayer;     /* viz/app/lab.h */
-typedef struct Learner Learner;         /* viz/app/learner_state.h */
+typedef struct AppTerminal AppTerminal; /* the terminal in the window */
+typedef struct LabPlayer LabPlayer;     /* the state of a lab that is being played */
+typedef struct Learner Learner;         /* the learner's answers and saved work */
 
 typedef struct App {
     Source source;
@@ -30,28 +30,28 @@ typedef struct App {
     SimTime time;    /* the virtual time that is shown */
     SimTime seen_to; /* the latest time of this run that has been shown */
     bool director;   /* playback slows down by itself for rare events; toggled by the key J */
-    int64_t speed_permille; /* the user's speed; ui.speed_permille is the speed in effect */
+    int64_t speed_permille; /* the playback speed that the user chose; 1000 is real time */
     int64_t slow_pace; /* the automatic slow motion, in virtual ns per wall ms; 0 if it is off */
-    /* The sequence number of the narration record on the card; read_ms is how long it has been shown. */
+    /* The narration record whose sentence is on the screen; read_ms is how long it has been shown. */
     uint64_t read_seq;
     uint64_t read_ms;
-    /* The sequence number of the record that reveals an answer; told_ms is how long it has been shown. */
+    /* The record that reveals the answer to the present question; told_ms is how long the answer has been shown. */
     uint64_t told_seq;
     uint64_t told_ms;
-    /* The stepwise operation for which the timeline has chosen its time range. */
+    /* The first record of the step-by-step operation, such as a resharding, to which the timeline has zoomed. */
     uint64_t window_of;
-    SimTime window_from, window_to; /* the time range chosen for that operation */
+    SimTime window_from, window_to; /* the timeline's range for a step-by-step operation */
     SimSpan span_max; /* the most virtual time that one frame advances, to keep the frame rate */
     ARRAY_OF(Answer) answers;
     ARRAY_OF(Tally) tallies;
     bool ended;          /* the end of the script has been announced */
     FILE *log;           /* receives the Lua lines of the user's actions; may be NULL */
     uint32_t next_fault; /* numbers the network faults that the user creates */
-    /* The last record that move_watch has checked; 0 if no move is being watched. */
+    /* The last record checked for a failure of the slot migration that the user started; 0 if none is running. */
     uint64_t move_seq;
-    uint32_t source_steps;   /* the number of steps that the script's text declares */
-    const char *want_select; /* the node named by --select (want_as: by --as), until it exists */
-    bool want_dock;          /* --tab is given, and no frame of the dashboard was drawn yet */
+    uint32_t source_steps;   /* the number of narration steps in the script's source text */
+    const char *want_select; /* the node named by --select, until it exists and is selected */
+    bool want_dock;          /* --tab was given, and the first frame has yet to open that tab */
     const char *want_as;
     AppTerminal *terminal;
     Tabs tabs;
@@ -60,7 +60,7 @@ typedef struct App {
     Lanes lanes;
     StagePlan plan;
     bool wants_size;   /* F9 was pressed, so the window must switch to the next text size */
-    SimTime served_to; /* with real clients: the latest time that serve_frame has shown */
+    SimTime served_to; /* while serving real clients: the latest virtual time shown */
     EditLine remark;   /* the remark that the user is typing */
     /* The two branches that are being compared; NULL if a single run is shown. */
     Branches *branches;
@@ -70,7 +70,7 @@ typedef struct App {
     Walkthrough walk;
     LabPlayer *lab; /* NULL unless the run is a lab */
     Learner *learner;
-    /* Esc with nothing to close leaves the run, for the sweep or start screen that opened it. */
+    /* If set, Esc with no overlay open returns to the screen that opened this run, such as a sweep. */
     bool leads_back;
     bool dirty, quit;
 } App;
@@ -93,10 +93,9 @@ void app_close(App *app);
 #define LAYOUT_HEIGHT_MIN 260
 /* Sets the size of the window or image, in device pixels. */
 void app_resize(App *app, int width, int height, float scale);
-/* Returns the default scale for a window of this size: 1 for 1920 x 1080, and 2 for 3840 x 2160. The small layout is
- * also enlarged (view tokens §5: 1280 x 720 is shown at 1.5). */
+/* Returns the default UI scale for a window: 1 for 1920 x 1080, 2 for 3840 x 2160, and 1.5 for 1280 x 720. */
 float app_natural_scale(int width, int height);
-/* Returns the scale that F9 switches to: the next larger one while the small layout still fits, then the default. */
+/* Returns the UI scale that F9 switches to: the next larger one at which the layout still fits, or else the default. */
 float app_next_scale(int width, int height, float scale);
 /* Draws the current frame into app->list. */
 void app_frame(App *app, const TextMetrics *metrics);

@@ -10,11 +10,11 @@
 
 typedef struct FutureChange { /* the change that distinguishes the second branch */
     SimTime at;
-    char lua[EDIT_SIZE]; /* the Lua code to run at that time; may be empty */
+    char lua[EDIT_SIZE]; /* the Lua code that the branch runs at time `at`; may be empty */
     char words[120];
-    char label[40];            /* a short form of `words`, for a button among the variants */
+    char label[40];            /* a short description of the change, for its button */
     ScriptSkippedFault spared; /* a fault of the original run that the branch omits */
-    /* Stop when the scripts end, as `slotscope fork` does; else run at least 30 s. */
+    /* If set, both branches stop when their scripts end, as in `slotscope fork`; otherwise they run at least 30 s. */
     bool ends_with_scripts;
 } FutureChange;
 
@@ -32,11 +32,11 @@ typedef struct Branches {
     SimTime until;
     SimSpan stride;  /* the virtual time to simulate between two checks of the wall clock */
     bool is_changed; /* the change has been applied to the second branch */
-    /* The finished steps of reading the results: each branch's end, each branch's metrics, the comparison. */
+    /* How many of the five steps after simulating are done: read each branch's end, then its metrics, then compare. */
     uint32_t read;
     BranchDiff parting;
     FutureChange change;
-    FutureChange variants[BRANCH_VARIANTS]; /* the original change, followed by similar ones */
+    FutureChange variants[BRANCH_VARIANTS]; /* the chosen change, then alternatives to it */
     uint32_t variant;                       /* the index of the variant that is shown */
 } Branches;
 
@@ -44,7 +44,7 @@ typedef enum WhatIfKind {
     WHAT_IF_CHANGE,
     WHAT_IF_RULES,
     WHAT_IF_LINE,
-    WHAT_IF_KEY /* the answer acts like the key in WhatIf.keys */
+    WHAT_IF_KEY /* the menu row acts like the keyboard key in WhatIf.keys */
 } WhatIfKind;
 typedef struct WhatIf { /* the "What if?" dialog, and the meaning of each of its answers */
     bool is_open;
@@ -55,30 +55,28 @@ typedef struct WhatIf { /* the "What if?" dialog, and the meaning of each of its
     uint32_t keys[ASK_ROWS];
 } WhatIf;
 
-/* branch.c */
-/* Shows both branches; later turns simulate them. Returns false and sets *err if the run cannot be branched. */
+/* Starts comparing the run with a branch, which branch_turn simulates. Returns false and sets *err if it cannot. */
 bool branch_open(App *app, const FutureChange *change, SimTime until, Error *err);
-void branch_close(App *app);                           /* returns to the single run */
+void branch_close(App *app);                           /* ends the comparison of branches */
 void branch_try(App *app, const FutureChange *change); /* replaces the second branch */
 void branch_keep(App *app, uint32_t side);             /* makes this branch the App's run */
 bool branch_works(const App *app);                     /* is either branch still to be simulated? */
 /* Simulates the branches a little further. Returns false when no work is left. */
 bool branch_work(App *app);
-/* Advances the playback of both branches by `wall_ms`, and spends a part of the turn on simulating them. */
+/* Advances the playback of both branches by `wall_ms`, and simulates them further for a limited wall time. */
 void branch_turn(App *app, uint64_t wall_ms, const Wall *wall);
 void branch_frame(App *app, const TextMetrics *metrics);
 /* Returns the moment that best shows how the two branches differ. */
 SimTime branch_telling_moment(const App *app);
 
-/* branch_keys.c */
+/* Handles keys and the mouse while two branches are shown side by side. */
 void branch_input(App *app, const Input *input);
 void branch_press(App *app, uint32_t key);
 
-/* what_if.c */
 void what_if_ask(App *app, SimTime at); /* opens the "What if?" dialog (key F) */
-void what_if_list_keys(App *app);       /* opens the menu of keys for two branches (F1) */
+void what_if_list_keys(App *app);       /* opens the F1 help of the branch comparison */
 void what_if_answer(App *app, uint32_t row);
-/* Reopens the dialog with the rejected line of Lua and the reason. */
+/* Reopens the "What if?" dialog with a line of Lua that was rejected, and shows the reason. */
 void what_if_refuse(App *app, const FutureChange *change, const char *why);
 bool what_if_input(App *app, const Input *input); /* false if the dialog is not open */
 /* Fills `variants` with the change and similar ones: 1 s later, with a restart after 10 s, or with another seed. */

@@ -6,9 +6,9 @@
 #include "viz/app/options.h"
 #include "viz/screens/exam/screen.h"
 
-/* Replays the lines of a recorded exam. Returns false and sets *err at the first line that fails. */
+/* Replays the lines of a saved exam session. Returns false and sets *err at the first line that fails. */
 bool exam_play_record(ExamScreen *desk, const char *text, Error *err);
-/* Opens the exam that the options name, and replays its record if there is one. */
+/* Opens the exam that the options name, and resumes the saved session if a file is given. */
 bool exam_open(ExamScreen *desk, const Options *options, Error *err);
 /* Opens the trace of a finished exam in the dashboard. */
 bool exam_open_replay(const ExamScreen *desk, App *app, Error *err);

@@ -1,4 +1,4 @@
-/* hand_in_form.c -- see hand_in_form.h. */
+/* hand_in_form.c -- This file handles the form in which a student enters a name and saves work for grading. */
 #include "viz/app/hand_in_form.h"
 
 #include "lua/classroom/work/hand_in.h"

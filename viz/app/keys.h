@@ -6,9 +6,9 @@
 #include "viz/scene/scene.h"
 #include "viz/sdl/input.h"
 
-typedef struct App App; /* viz/app/app.h */
+typedef struct App App; /* the state of the view for one run (app.h) */
 
-/* keys.c, mouse.c */
+/* Passes an input event to the terminal, the lesson or the dashboard, whichever is active. */
 void app_input(App *app, const Input *input);
 void keys_press(App *app, const Input *input);
 void keys_type(App *app, const Input *input); /* handles typed text, in a field or as a shortcut */
@@ -16,18 +16,17 @@ Input keys_typed(const Input *input); /* converts a text event to the equivalent
 bool keys_are_typing(const App *app); /* the terminal or the event filter has the focus */
 bool keys_edit_op(const Input *input, EditOp *op); /* maps a key to a line-editing operation */
 void mouse_input(App *app, const Input *input);
-void mouse_look(App *app); /* call before a frame: ends the hover if the node has moved away */
-/* Handles a click on a button or menu row, which acts like its key. */
+void mouse_look(App *app); /* clears the hover if its node is no longer under the pointer */
+/* Handles a click on a button or menu row by acting as if its shortcut `key` had been pressed. */
 void keys_click(App *app, uint32_t key);
 void keys_show_tab(App *app, DockTab tab, bool over);
-void keys_show_heat(App *app, int mode); /* HeatMode */
+void keys_show_heat(App *app, int mode); /* sets what the slot map shows: a HeatMode */
 
-/* remark.c */
+/* Opens the input line in which the user types a remark about the moment that is shown. */
 void remark_begin(App *app);
 bool remark_key(App *app, const Input *input); /* false if no remark is being typed */
 bool remark_text(App *app, const char *chars);
 
-/* paste.c */
 /* Inserts text from the clipboard into the input line that has the focus. */
 void app_paste(App *app, const char *text);
 

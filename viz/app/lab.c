@@ -8,11 +8,11 @@
 #include "viz/app/terminal_state.h"
 #include "viz/terminal/terminal.h"
 
-/* The clock stops after IDLE_SPAN without a command, and at most UNATTENDED_SPAN after the learner's last action. */
+/* A lab's virtual time pauses IDLE_SPAN after the last activity, or UNATTENDED_SPAN after the learner's last input. */
 #define IDLE_SPAN         ((SimSpan)30 * SIM_SEC)
 #define UNATTENDED_SPAN   ((SimSpan)600 * SIM_SEC)
 #define PREPARING_STEP    ((SimSpan)100 * SIM_MS)
-#define PREPARING_STEPS   200u /* the steps per turn; fewer if they add PREPARING_RECORDS records */
+#define PREPARING_STEPS   200u /* the most simulation steps per frame on the way to a goal */
 #define PREPARING_RECORDS 8000u
 
 bool lab_is_available(const App *app)
@@ -59,7 +59,7 @@ static void read_records(App *app)
         lab->screen.hint = 0;
         lab->active_at = source_end(&app->source);
     }
-    /* The end card draws the objects of its takeaways as they are at the end of a beat. */
+    /* Give each goal a dummy beat at the present moment, because the lesson's final summary draws from beats. */
     Moment now = {trace_count(app->source.trace), source_end(&app->source)};
     array_clear(&lesson->beats);
     for (uint32_t i = 0; i < state->goal_count; i++)
@@ -94,7 +94,7 @@ static void show_end_card(App *app)
 {
     LabPlayer *lab = app->lab;
     LessonScreen *lesson = &app->lesson.screen;
-    learner_update(app); /* later actions are free play */
+    learner_update(app); /* save now: later actions are not part of the lab */
     live_show_present(app);
     lab->wanted = lesson->beat = lesson->beats.count;
     lesson->failure = app->source.status == SCRIPT_FAILED ? app->source.failure.text
@@ -117,7 +117,7 @@ static void show_goal(App *app)
     app_terminal_flush(app);
 }
 
-/* Submits a line on behalf of the learner, at most once per record. Unlike hand_do, it does not move the model. */
+/* Runs a Lua line for the learner, such as a goal's solution, at most once per `record`. The view does not advance. */
 static void answer(App *app, uint64_t record, const char *line)
 {
     LabPlayer *lab = app->lab;
@@ -126,7 +126,7 @@ static void answer(App *app, uint64_t record, const char *line)
     if (source_do(&app->source, line, &lab->problem)) hand_log(app, source_end(&app->source), line);
 }
 
-/* Simulates one step without the learner, and solves or continues each goal automatically. */
+/* Simulates 100 ms towards the wanted goal. A goal on the way is solved and left automatically. */
 static void advance(App *app)
 {
     LabPlayer *lab = app->lab;
@@ -221,7 +221,7 @@ static void begin_preparing(App *app, uint32_t goal, bool rewinds)
         aim_standby(app, goal < reached ? goal : reached);
     }
     read_records(app);
-    /* Prepare at least until the number of goals is known, because callers need it. */
+    /* Simulate at least until the script has declared its number of goals, which the callers need. */
     do prepare(app);
     while (lab->screen.is_preparing && lab->screen.state.goal_count == 0);
 }
@@ -271,7 +271,7 @@ void lab_solve(App *app)
 {
     lab_finish_preparing(app);
     const LabState *state = &app->lab->screen.state;
-    /* The first terminal row of the last task, from which the output is shown. */
+    /* The terminal row at which the output of the goal's last task begins; the terminal scrolls there. */
     uint32_t first_row = 0;
     for (uint64_t task = 0; !has_ended(app) && state->phase == LAB_WORKING; advance(app)) {
         if (state->task == task) continue;

@@ -1,4 +1,4 @@
-/* lab_standby.c -- see lab_standby.h. */
+/* lab_standby.c -- This file replays a lab in a second run, so that "Restart goal" is instant (lab_standby.h). */
 #include "viz/app/lab_standby.h"
 
 #include "lua/host/lab.h"
@@ -16,7 +16,7 @@ void lab_standby_close(LabStandby *standby)
     source_close(&standby->source);
 }
 
-/* Counts the actions before a goal was met. Of those at `met_at` itself, it counts the ones before LAB_CONTINUE. */
+/* Counts the learner's actions until a goal was met at `met_at`, without the one that continues to the next goal. */
 static uint32_t actions_before(const Source *source, SimTime met_at)
 {
     uint32_t count = 0;

@@ -6,7 +6,7 @@
 #include "viz/app/app.h"
 
 typedef struct LabStandby {
-    Source source; /* has no script until the first lab_standby_work */
+    Source source; /* the second run of the lab; not opened until lab_standby_work */
     Model model;
     RunIndex index;
     SimTime until;
@@ -16,9 +16,9 @@ typedef struct LabStandby {
 /* Sets where the replay stops: when a goal was met at `met_at`, or before the first goal for SIM_TIME_NEVER. */
 void lab_standby_aim(LabStandby *standby, const Source *original, SimTime met_at);
 bool lab_standby_is_ready(const LabStandby *standby);
-/* Replays as much as fits into one turn of the event loop. */
+/* Advances the second run of the lab by one frame's worth of work. Returns false and sets *err if that fails. */
 bool lab_standby_work(LabStandby *standby, const Source *original, Error *err);
-void lab_standby_take(LabStandby *standby, App *app); /* makes the standby the App's run */
+void lab_standby_take(LabStandby *standby, App *app); /* replaces the App's run by the replay */
 void lab_standby_close(LabStandby *standby);
 
 #endif

@@ -5,7 +5,7 @@
 #include "viz/app/lab.h"
 #include "viz/panels/card/card.h"
 
-/* A skipped question counts as revealed after this much of the next animation. */
+/* The answer to a skipped question counts as revealed once the animation after the question has run this long. */
 #define REVEAL_MS 1000U
 
 void learner_init_record(const Source *source, WorkRecord *record)
@@ -119,7 +119,7 @@ static void record_outcome(App *app)
 
 /* --- the score --- */
 
-/* Lists the questions of a trace. Only predictions can be scored there; the other kinds need the script. */
+/* Lists the questions when only a trace is open. Without the script, only multiple-choice predictions can be scored. */
 static void read_predictions(App *app)
 {
     Records asked = records_up_to(app, TRACE_PREDICT, UINT64_MAX);
@@ -173,7 +173,7 @@ static bool is_at_end_card(const App *app)
            screen->beat >= screen->beats.count;
 }
 
-/* A notice stays until the next beat or action. */
+/* Removes the message to the learner, such as "Your earlier answers are restored", once another beat is shown. */
 static void update_notice(App *app)
 {
     Learner *self = app->learner;
@@ -240,7 +240,7 @@ bool learner_is_done(App *app)
 
 /* --- restoring --- */
 
-/* Returns the record whose answers are to be shown, or NULL if questions are to open unanswered. */
+/* Returns the saved work whose answers are to be shown, or NULL if questions are to open unanswered. */
 static const WorkRecord *shown_work(const App *app)
 {
     const Learner *self = app->learner;
@@ -281,7 +281,7 @@ const char *learner_restore_turn(App *app)
     for (uint32_t i = 0; i < record->entries.count; i++) {
         const WorkEntry *entry = &record->entries.items[i];
         if (entry->kind != kind || entry->number != number) continue;
-        /* The last answer is counted later, when it is checked again. */
+        /* Count every attempt but the last answer to an exercise, which is counted when it is checked again. */
         turn->tries += kind == WORK_TRY || last;
         last = entry;
         if (kind == WORK_TRY && entry->points > 0) break;

@@ -1,4 +1,4 @@
-/* learner_actions.c -- keeps the actions of the record equal to those of the run, and replays them; see learner.h. */
+/* learner_actions.c -- This file keeps the saved actions of a lab or free play equal to the run's, and replays them. */
 #include "viz/app/learner_state.h"
 
 #include "sim/trace/record.h"

@@ -1,4 +1,4 @@
-/* learner_card.c -- turns the results of the questions into the rows of the end card; see learner.h. */
+/* learner_card.c -- This file turns the learner's results into the rows of a lesson's final summary (learner.h). */
 #include "viz/app/learner_state.h"
 
 #include <stdio.h>
@@ -39,7 +39,7 @@ static void add_mark(CardRow *row, WorkState state)
     if (row->mark_count < CARD_MARKS_MAX) row->marks[row->mark_count++] = marks[state];
 }
 
-/* Describes a lesson's only turn, with one mark for each of the learner's last tries. */
+/* Fills the summary row of a lesson that has only one task, with a right or wrong symbol for each recent try. */
 static void describe_tries(CardRow *row, WorkMark mark)
 {
     row->mark_count = 0;

@@ -1,4 +1,4 @@
-/* learner_input.c -- the buttons and keys of the card (docs/reference/keys.md); see learner.h. */
+/* learner_input.c -- This file handles the buttons and keys of a lesson's final summary (docs/reference/keys.md). */
 #include "viz/app/learner_state.h"
 
 #include "viz/app/hand_in_form.h"
@@ -17,7 +17,7 @@ static void hand_in(App *app)
     Learner *self = app->learner;
     if (!learner_shown_card(app) || !self->card.can_hand_in) return;
     learner_reload(app);
-    if (!self->card.can_hand_in) return; /* the work has been reset */
+    if (!self->card.can_hand_in) return; /* the reload found the saved work deleted */
     self->is_dirty = true;
     learner_update(app);
     hand_in_form_submit(&self->card.form, &self->store, text_chars(&self->record.scenario),
@@ -49,7 +49,7 @@ static void show_early(App *app, bool is_shown)
     lab_suspend(app, is_shown);
 }
 
-/* Goes to the first open question of this row or a later one. */
+/* Goes to the first unanswered question in this row of the final summary, or in a later row. */
 static void finish(App *app, uint32_t row)
 {
     const WorkCard *card = learner_shown_card(app);

@@ -10,45 +10,44 @@
 struct Learner {
     WorkRecord record;
     WorkQuestions questions;
-    bool has_questions; /* `questions` is complete */
-    bool is_other_run;  /* the App has taken over a branch, which the record does not describe */
-    bool asks_again;    /* recorded answers are not shown */
+    bool has_questions; /* all questions of the scenario have been read into `questions` */
+    bool is_other_run;  /* the run is now a branch with other options, so work is not saved */
+    bool asks_again;    /* the learner chose "Ask again", so saved answers are hidden */
 
     LearnerStore store; /* all zero if no store is attached */
     Text key;
-    Text stored; /* the stored value of `key` when it was last read or written */
+    Text stored; /* the text in the store under `key`, as last read or written */
     /* The key under which `stored` is archived at the next save; empty if not needed. */
     Text old_key;
-    bool is_dirty; /* the record has changed since it was saved */
+    bool is_dirty; /* the learner's work has changed since it was saved */
     bool has_save_failed;
 
     bool records_actions;
-    uint32_t recorded; /* how many actions of the run are in the record */
-    /* The actions being replayed, or empty; the record does not change meanwhile. */
+    uint32_t recorded; /* how many of the user's actions in the run are in `record` */
+    /* The saved actions that are being replayed, or empty. Nothing is added to `record` meanwhile. */
     WorkActions replay;
     SimTime replay_end;
 
     WorkCard card;
-    uint32_t notice_beat; /* the beat at which the notice was first shown, counted from 1 */
+    uint32_t notice_beat; /* the beat (from 1) at which card.notice was first shown */
 };
 
-/* learner.c */
+/* Initializes an empty record of work for the scenario, seed and settings of `source`. */
 void learner_init_record(const Source *source, WorkRecord *record);
 void learner_notify(Learner *self, const char *notice);
 void learner_ask_again(App *app);
 
-/* learner_actions.c */
+/* Adds the user's new actions in a lab or in free play to the saved work. */
 void learner_record_actions(App *app);
-void learner_match_actions(App *app); /* call after the run or the record has been replaced */
+void learner_match_actions(App *app); /* rewinds the saved actions to those that the run has */
 void learner_restart_free_play(App *app);
 
-/* learner_store.c */
-/* Call before changing the record: adopts what another window has stored in the meantime. */
+/* Adopts the work that another window has saved in the meantime. Call this before changing the learner's work. */
 void learner_reload(App *app);
 void learner_save(Learner *self);
-void learner_set_aside(Learner *self, uint64_t id); /* archives the stored text at the next save */
+void learner_set_aside(Learner *self, uint64_t id); /* makes the next save archive the old work */
 
-/* learner_card.c */
+/* Fills in the score and the rows of the final summary of a lesson or lab. */
 void learner_fill_card(App *app);
 
 #endif

@@ -1,6 +1,5 @@
-/* learner_store.c -- loads and saves the record; see learner.h.
- *
- * A stored text that the record does not continue is copied to another key before it is replaced. */
+/* learner_store.c -- This file loads and saves a learner's work (learner.h). Saved work that cannot be continued, such
+ * as that for another version of the scenario, is copied to another key before it is overwritten. */
 #include "viz/app/learner_state.h"
 
 #include "lua/host/lab.h"
@@ -83,8 +82,8 @@ static bool meets_same_goals(const Script *lab, WorkRecord *record)
     return is_same;
 }
 
-/* Is the saved work valid for this edition of the scenario? It survives a corrected sentence or an upgrade, and keeps
- * the edition in which it began, which `grade` reports. */
+/* Is the saved work valid for this version of the scenario? It survives a corrected sentence or an upgrade if the
+ * questions and goals still fit. The work keeps the version in which it began, which `slotscope grade` reports. */
 static bool fits_edition(const App *app, WorkRecord *found)
 {
     const WorkRecord *own = &app->learner->record;
@@ -95,7 +94,7 @@ static bool fits_edition(const App *app, WorkRecord *found)
     return script_has_beats(script) && has_same_questions(script, found);
 }
 
-/* Makes the saved text the current record if it fits the run. Otherwise sets *id to an ID under which to archive it. */
+/* Continues the work saved in `text` if it fits the scenario and options. Otherwise sets *id to its archive ID. */
 static Fit adopt(App *app, const char *text, uint64_t *id)
 {
     Learner *self = app->learner;
@@ -169,7 +168,7 @@ static bool save(const Learner *self, const Text *key, const Text *text)
     return self->store.save(self->store.state, text_chars(key), text_chars(text));
 }
 
-/* Archives the replaced text. A second copy, keyed by its questions, serves other editions with the same questions. */
+/* Archives the work about to be overwritten, also under a hash of its questions, for other versions of the scenario. */
 static bool save_displaced(const Learner *self)
 {
     WorkRecord old;
@@ -224,7 +223,7 @@ static bool restore(App *app, uint64_t old_id)
     return fits;
 }
 
-/* Restores this edition's archived work, which work on another edition may have displaced. */
+/* Restores the archived work for this version of the scenario, which work on another version may have overwritten. */
 static void load_displaced(App *app)
 {
     const Script *script = app->source.script;

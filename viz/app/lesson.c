@@ -1,4 +1,4 @@
-/* lesson.c -- see lesson.h. The script runs ahead of the beat that is shown. */
+/* lesson.c -- This file plays a lesson beat by beat, and runs its script ahead of the beat that is shown (lesson.h). */
 #include "viz/app/app.h"
 
 #include "sim/trace/record.h"
@@ -8,9 +8,9 @@
 
 /* The virtual time simulated between two checks of the trace. */
 #define SLICE ((SimSpan)50 * SIM_MS)
-/* The most records simulated ahead in one turn, so that input is not delayed. */
+/* The most records simulated ahead in one pass of the window's event loop, so that input is not delayed. */
 #define RECORDS_A_TURN  20000u
-#define PREPARED_A_TURN 1000u /* the records that the model prepares in one turn */
+#define PREPARED_A_TURN 1000u /* records that the model reads ahead in one pass of the loop */
 #define SLICES_A_TURN   200u
 /* How long spawned tasks may run after the script's last line. */
 #define EPILOGUE_MAX ((SimSpan)60 * SIM_SEC)
@@ -75,8 +75,7 @@ void lesson_complete(App *app)
     need_beat(app, UINT32_MAX);
 }
 
-/* Simulates ahead of the shown beat. The model is prepared too, so that the first frame of a later beat need not
- * wait. */
+/* Simulates ahead of the shown beat, and lets the model read the new records, so that later beats open at once. */
 static void run_ahead(App *app)
 {
     model_prepare(&app->model, PREPARED_A_TURN);
@@ -109,7 +108,7 @@ void lesson_set_bare(App *app, Rect area)
     app->dirty = true;
 }
 
-/* Binds the lesson screen to the run. Changes from the dashboard are discarded: the narration describes the script. */
+/* Binds the lesson screen to the run. If the user has changed the run, it is restarted, so that the narration fits. */
 static void attach(App *app)
 {
     LessonPlayer *player = &app->lesson;

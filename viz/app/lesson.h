@@ -18,19 +18,19 @@ typedef struct LessonPlayer {
     TurnPlayer turn;
     bool is_shown;        /* false while the dashboard is shown */
     bool is_stale;        /* the run has been replaced since the beats were read */
-    bool is_slow;         /* the present motion plays at quarter speed */
-    bool is_still;        /* reduced motion: every beat shows its final frame at once */
-    bool has_reached_end; /* the user has reached the end from the last beat, not by a jump */
+    bool is_slow;         /* the present beat's animation plays at quarter speed */
+    bool is_still;        /* animations are off: every beat shows its final frame at once */
+    bool has_reached_end; /* the user has stepped past the last beat, rather than jumped there */
     bool lacks_beats;     /* the script announces beats, but its run has none */
     Moment last;          /* the end of the script; valid once screen.is_complete */
-    uint32_t slow_ms;     /* wall time left over from the last step of slow motion */
+    uint32_t slow_ms;     /* the wall time that slow motion has not yet turned into progress */
     LessonRequest request;
 } LessonPlayer;
 
 /* Whether the script or trace announces beats. */
 bool lesson_is_available(const App *app);
-/* Shows the beginning of a beat, counted from 0, or the end card if there are fewer beats. Returns false if the run
- * turns out to have no beats. */
+/* Shows the start of a beat, counted from 0, or the final summary if `beat` is past the last one. Returns false if the
+ * run turns out to have no beats. */
 bool lesson_show(App *app, uint32_t beat);
 /* Runs the script to its end, so that all beats are known. */
 void lesson_complete(App *app);
@@ -39,20 +39,20 @@ void lesson_finish_beat(App *app);
 /* Switches from a beat to the dashboard at the same moment, or back to that beat (key V). */
 void lesson_toggle_dashboard(App *app);
 
-/* Gives the screen the model, the metrics and the name of the run. */
+/* Points the lesson screen at the App's model, font metrics and file name. */
 void lesson_bind_screen(App *app);
-/* Makes later frames contain only the figure, laid out in this area. */
+/* Makes later frames show only the lesson's figure, laid out in this area. */
 void lesson_set_bare(App *app, Rect area);
 void lesson_frame(App *app);
 void lesson_pass_time(App *app, uint64_t wall_ms);
 /* Whether frames or simulation are still due without any input. */
 bool lesson_is_busy(App *app);
-/* Starts a beat of the lesson that is shown, or its end card. */
+/* Starts a beat of the lesson that is shown, or its final summary if `beat` is past the last one. */
 void lesson_go_to(App *app, uint32_t beat);
-/* Returns the beat to store in a link or as progress. If a lab shows its end card early, that is the current goal. */
+/* Returns the beat to store in a link or as progress. If a lab shows its summary early, that is the current goal. */
 uint32_t lesson_position(const App *app);
 
-/* lesson_input.c */
+/* Handles a keyboard or mouse event in lesson mode. */
 void lesson_input(App *app, const Input *input);
 void lesson_activate(App *app, Hit hit); /* acts like a click on this element */
 /* Answers the open question; `choice` may be CHOICE_SKIPPED. */

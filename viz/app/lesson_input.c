@@ -32,7 +32,7 @@ void lesson_answer(App *app, int choice)
     lesson_go_to(app, screen->beat);
 }
 
-/* Handles a key while a show of hands is entered. Returns false for other keys, always including Page Down and Up. */
+/* Handles a key while a teacher types in the class's votes for each choice. Returns false for any other key. */
 static bool count_hands(LessonScreen *screen, uint32_t key)
 {
     uint16_t *hands = &present_prediction(screen)->hands[screen->hands_at - 1];
@@ -151,7 +151,7 @@ static void press(App *app, uint32_t key)
 {
     LessonPlayer *player = &app->lesson;
     LessonScreen *screen = &player->screen;
-    /* The window handles these keys. */
+    /* F5 and F11 are handled by the window's event loop. */
     if (key == KEY_F5 || key == KEY_F11 || key == KEY_NONE) return;
     if (screen->is_blank || screen->shows_keys) {
         screen->is_blank = screen->shows_keys = false;

@@ -1,4 +1,4 @@
-/* live.c -- see live.h. */
+/* live.c -- This file runs the screen on which the user injects faults, in free play or a paused lesson (live.h). */
 #include "viz/app/app.h"
 
 #include "lua/classroom/work/work.h"
@@ -18,8 +18,8 @@ struct LessonRun {
     RunIndex index;
 };
 
-/* Returns the beat from which a paused lesson continues. On the end card, that is the last beat before the exercises,
- * because those may draw clusters of their own. */
+/* Returns the beat from which free play continues a lesson. On the final summary, that is the last beat before the
+ * exercises, because those may draw clusters of their own. */
 static const Beat *beat_to_continue(const App *app)
 {
     const LessonScreen *lesson = &app->lesson.screen;
@@ -86,8 +86,8 @@ bool live_is_free_play(const char *scenario)
            slice_equal(name, work_scenario_name(EMPTY_NODES_FILE));
 }
 
-/* Completes the replay of saved actions at once, because the dashboard cannot show it. Then jumps past those actions,
- * unless a moment was chosen, because a new action at an earlier moment would discard them. */
+/* Completes the replay of saved actions at once, because the dashboard cannot show its progress. Unless a start time
+ * was `chosen`, it then jumps past those actions, because a new action at an earlier time would discard them. */
 static void restore_in_dashboard(App *app, SimTime chosen)
 {
     bool has_actions = learner_is_replaying(app);
@@ -143,8 +143,8 @@ bool live_prepare(App *app)
     return source_end(replay) + 1 < time;
 }
 
-/* Returns the frame's last record, as the replay will number it. The numbers can differ for a trace: the scenario
- * generated from it sends the operator's commands, but writes no records of operations. */
+/* Returns the number that the last record shown will have in the lesson's replay. It can differ if the lesson came from
+ * a trace file: the scenario generated from that file repeats the commands of operations, but not their records. */
 static uint64_t last_record(const App *app)
 {
     const Model *model = &app->model;
@@ -168,8 +168,8 @@ static void pause_lesson(App *app, bool is_free)
     LiveFigure *figure = &player->screen.figure;
     uint64_t hosts[BITSET_WORDS_HOSTS];
     ScriptPause pause = {true, last_record(app), app->model.time};
-    live_hosts(app, hosts);                   /* called for its side effect: it begins the figure */
-    if (lesson->beat < lesson->beats.count) { /* the first transition starts from the beat */
+    live_hosts(app, hosts); /* only for its side effect: it sets up the live figure */
+    if (lesson->beat < lesson->beats.count) { /* animate from the beat's last picture */
         Diagram spare = figure->still;
         figure->still = lesson->motion.to;
         lesson->motion.to = spare;
@@ -290,7 +290,7 @@ bool live_undo(App *app)
     return true;
 }
 
-/* The dashboard may rewind and change the run, so on return the live screen shows whatever is now the run's end. */
+/* Switches between the live screen and the dashboard. The latter may change the run, so its end is shown on return. */
 void live_toggle_dashboard(App *app)
 {
     LivePlayer *player = &app->live;
@@ -390,7 +390,7 @@ void live_pass_time(App *app, uint32_t wall_ms)
     LivePlayer *player = &app->live;
     LiveScreen *screen = &player->screen;
     if (!player->is_open) {
-        /* The beat waits while a menu is open or a command is queued. The replay starts as soon as the menu opens. */
+        /* The user is about to act on a node, so replay the lesson up to the shown frame, where the action applies. */
         if (player->pending.action) run_pending(app);
         else live_prepare(app);
         return;

@@ -1,7 +1,7 @@
-/* batch.c -- see batch.h.
+/* batch.c -- This file processes the bus packets that wait at a node of a large cluster in one turn (batch.h).
  *
- * In a batch of several packets, the effects of each end with an EFFECT_NEXT_PACKET. The last one names no cause: the
- * work before sleep follows from all packets. */
+ * In the list of effects, an EFFECT_NEXT_PACKET follows those of each packet, and names the trace record that causes
+ * the next ones. The last names none, because the work before sleep results from all packets together. */
 #include "sim/world/fast/batch.h"
 
 #include "sim/base/cache.h"
@@ -25,13 +25,13 @@ static bool is_bus_packet(const Sim *sim, const NetHappening *happening)
 static bool has_next_packet(const Sim *sim, const Host *host)
 {
     if (host->inbox_head == host->inbox.count) return false;
-    if (host->is_first_round && host->round_count == 0) return false; /* the tick comes first */
+    if (host->is_first_round && host->round_count == 0) return false; /* a cron tick runs first */
     if (host->is_refused && refusals_come_first(host)) return false;
     return is_bus_packet(sim, &host->inbox.items[host->inbox_head]);
 }
 
-/* Returns true if the effects from `first` on can wait until another packet is processed. Changes to links, keys or
- * replication cannot wait. Neither can the records of a handshake, which point to its ID. */
+/* Returns true if the effects from index `first` on can wait while another packet is processed. Changes to links, keys
+ * or replication cannot. Nothing can during a handshake, whose trace records hold a pointer to its ID. */
 static bool can_defer(const Sim *sim, const Host *host, uint32_t first)
 {
     for (uint32_t i = first; i < sim->effects.items.count; i++) {
@@ -47,7 +47,7 @@ static MsgId message_ahead(const Sim *sim, const Host *host, uint32_t ahead)
     return index < host->inbox.count ? message_of(sim, &host->inbox.items[index]) : MSG_NONE;
 }
 
-/* Prefetches in stages, as prefetch.c does: each stage reads what the previous call has fetched for that packet. */
+/* Loads the data of the next four packets into the CPU cache, following one more pointer as a packet moves up. */
 static void prefetch_inbox(const Sim *sim, const Host *host, const NodeEnv *env)
 {
     msg_prefetch_address(sim->msgs, message_ahead(sim, host, 3));

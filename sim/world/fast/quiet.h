@@ -11,19 +11,19 @@
 
 #include "sim/world/world.h"
 
-/* Makes the host quiet if the full turn that has just ended left no work. */
+/* Lets the host's next turns skip all but the cluster bus, if the turn that has just ended left no other work. */
 void quiet_begin(Sim *sim, Host *host);
-/* Runs a short turn for a bus message or a refused connection, at a host whose process can run. Returns false if a full
- * turn is needed. */
+/* Handles a bus message or a refused connection in a turn that skips clients, persistence and replication. The process
+ * must be free to run. Returns false if a full turn is needed. */
 bool quiet_take(Sim *sim, const NetHappening *happening);
-/* The two halves of quiet_take for a bus message. `env` must refer to Host.facts. */
+/* In a bus-only turn, quiet_step processes one message, and quiet_end_turn ends the turn. `env` must use Host.facts. */
 bool quiet_step(Sim *sim, const NetHappening *happening, NodeEnv *env);
 void quiet_end_turn(Sim *sim, HostId host, NodeEnv *env);
-/* Runs a short turn for a tick for which the event loop has woken. Returns false if a full turn is needed. */
+/* Runs a cron tick that involves only the cluster protocol. Returns false if the server needs a full turn. */
 bool quiet_tick(Sim *sim, HostId host);
 
-/* Bypasses the queue for an event at `time` if that would be the next one: advances the clock, counts the event, and
- * returns true. The caller must then run the event at once. */
+/* Saves posting an event for `time` if it would be the next in the queue anyway: advances the clock, counts the event,
+ * and returns true. The caller must then do the event's work at once. */
 static inline bool quiet_jump(Sim *sim, SimTime time)
 {
     if (sim->light.queue || sim->samples_load) return false; /* these may have earlier work */
@@ -33,10 +33,9 @@ static inline bool quiet_jump(Sim *sim, SimTime time)
     return true;
 }
 
-#define QUIET_HOSTS_MAX 256 /* in a larger cluster, nearly every tick has work */
+#define QUIET_HOSTS_MAX 256 /* from this cluster size on, too few cron ticks are idle to skip */
 
-/* Runs EVENT_CRON and the following EVENT_CRON_WAKE in one step if the tick has no work. Returns false if the event
- * must be run normally. */
+/* Skips an idle cron tick in one step instead of two events. Returns false if the event must be run normally. */
 bool quiet_pass_tick(Sim *sim, const Event *event);
 static inline bool quiet_may_pass(const Sim *sim, const Event *event)
 {

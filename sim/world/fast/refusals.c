@@ -1,12 +1,11 @@
-/* refusals.c -- This file keeps the list of connection attempts, and adds their refusals to a host's busy time
- * (refusals.h). */
+/* refusals.c -- This fast path computes how long refused bus connections keep a node busy (refusals.h). */
 #include "sim/world/fast/refusals.h"
 
 #include "sim/cluster/fast/redial.h"
 #include "sim/world/process_internal.h"
 #include "sim/world/fast/refusals_internal.h"
 
-#define DELAY_MAX (CRON_PERIOD / 2) /* a slower refusal does not take the fast path */
+#define DELAY_MAX (CRON_PERIOD / 2) /* a later refusal is simulated as a full connection */
 
 /* --- the life of a list --- */
 
@@ -41,7 +40,7 @@ void refusals_end_list(Sim *sim, Host *host)
     sim->refused_count--;
 }
 
-/* Attempts are written in place: a struct that was just written in parts is slow to copy. */
+/* Returns room for one more connection attempt. Filling it in place is faster than copying a struct just written. */
 static Attempt *next_attempt(Sim *sim, Refusals *list)
 {
     array_reserve(sim->mem, &list->attempts, list->attempts.count + 1);
@@ -55,7 +54,7 @@ bool refusals_add(Sim *sim, HostId number, const Effect *effect)
     if (!host->is_refused && !may_begin(sim, host)) return false;
     if (effect->ref & PEER_HANDSHAKE || to == HOST_NONE) return false;
     if (sim->needs_routes && host->ports.is_tls != world_host(sim, to)->ports.is_tls) return false;
-    /* The link must exist if this tick has queued a ping on it. */
+    /* If this tick has queued a ping to the peer, the ping needs a real link, so the fast path cannot be used. */
     bool is_parked = redial_is_parked(host->node, effect->ref);
     if (!is_parked && host->node->peers[effect->ref].ping_sent_ms == process_clock(host, sim->now))
         return false;
@@ -93,8 +92,8 @@ static Mark first_from(const Refusals *list, Mark from)
     return first;
 }
 
-/* Books the refusals before `limit`. Each counts as one event, or as two if it finds the process busy and so needs an
- * EVENT_WAKE. */
+/* Adds the turns for the refused connections that arrive before `limit` to the host's busy time. Each counts as the
+ * events that it replaces: one, or two if it finds the process busy and so would need an EVENT_WAKE. */
 static void book_until(Sim *sim, Host *host, Mark limit)
 {
     Refusals *list = host->refusals;
@@ -185,6 +184,6 @@ void refusals_post_wake(Sim *sim, Event wake)
 
 void refusals_on_event(Sim *sim, const Event *event)
 {
-    sim->event_count--; /* this event does not exist without the fast path */
+    sim->event_count--; /* do not count this timer, which only the fast path has */
     refusals_advance(sim, (HostId)event->a);
 }

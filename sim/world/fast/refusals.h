@@ -13,28 +13,29 @@
 
 #include "sim/world/world.h"
 
-/* Handles an EFFECT_LINK_OPEN on the fast path. Returns false if the attempt needs a full connection. */
+/* Notes a bus connection that will be refused, without opening it. Returns false if it must be simulated in full. */
 bool refusals_add(Sim *sim, HostId host, const Effect *effect);
-/* Expands the host's list of attempts, and returns the link that replaces the placeholder. */
+/* Turns the host's noted connection attempts into real connections, and returns the link for this placeholder. */
 LinkId refusals_link(Sim *sim, HostId host, LinkId placeholder);
 
-/* The calls below are only for a host with Host.is_refused. */
+/* The functions below require a host whose refused connections are on the fast path (Host.is_refused). */
 
-/* Call this at the end of a turn. It expands the list unless the host is quiet and its node has no work left. */
+/* Call at the end of a turn. If the host has any other work, its noted attempts become real connections. */
 void refusals_end_turn(Sim *sim, HostId host);
-/* Adds the refusals that precede the host's next input to its busy time. Call this before each look at its inbox. */
+/* Adds the refused connections that precede the host's next input to its busy time. Call before reading its inbox. */
 void refusals_advance(Sim *sim, HostId host);
-/* As refusals_advance, when a network event arrives. The caller then runs its turn or appends it to the inbox. */
+/* Accounts for the refused connections that precede this network event. The caller then handles or queues it. */
 void refusals_on_happening(Sim *sim, const NetHappening *happening);
-/* Returns true if a refusal must be handled before the first entry of the inbox, which must not be empty. */
+/* Returns true if a refused connection must be handled before the first entry of the inbox, which must not be empty. */
 bool refusals_come_first(const Host *host);
-/* Posts an EVENT_WAKE that an expansion of the list can cancel. */
+/* Posts an EVENT_WAKE as a timer, so that it can be cancelled if the host's connection attempts leave the fast path. */
 void refusals_post_wake(Sim *sim, Event wake);
-void refusals_on_event(Sim *sim, const Event *event); /* EVENT_REFUSALS */
-void refusals_expand(Sim *sim, HostId host);          /* call it only between two turns */
+void refusals_on_event(Sim *sim, const Event *event); /* handles EVENT_REFUSALS */
+/* Turns the host's noted connection attempts into real connections and events. Call it only between two turns. */
+void refusals_expand(Sim *sim, HostId host);
 
-/* Expands the lists of all hosts, which makes Sim.event_count exact. Call this before a command, and before a host
- * begins to listen. */
+/* Turns the noted connection attempts of all hosts into real connections, which makes Sim.event_count exact. Call this
+ * before a Command is executed, and before a host begins to listen. */
 void refusals_expand_all(Sim *sim);
 
 #endif

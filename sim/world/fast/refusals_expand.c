@@ -1,4 +1,4 @@
-/* refusals_expand.c -- This file turns a list of attempts into connections, events and inbox entries (refusals.h). */
+/* refusals_expand.c -- This file turns connection attempts that the fast path only noted into real connections. */
 #include "sim/world/fast/refusals.h"
 
 #include "sim/cluster/link.h"
@@ -13,13 +13,13 @@ static int compare_marks(const void *a, const void *b)
     return (*(const Mark *)a > *(const Mark *)b) - (*(const Mark *)a < *(const Mark *)b);
 }
 
-/* Takes back the booked turns that have not begun. Returns how many of the sorted marks have had their turn. */
+/* Removes from the host's busy time the turns for refused connections that have not begun. Returns how many have. */
 static uint32_t unbook(Sim *sim, Host *host)
 {
     Refusals *list = host->refusals;
     uint32_t booked = list->booked_count;
     if (host->busy_until != list->run_end || host->busy_until <= sim->now) return booked;
-    SIM_ASSERT(list->cost > 0); /* otherwise nothing has been booked */
+    SIM_ASSERT(list->cost > 0); /* a refusal that added busy time has a cost */
     uint32_t later = (uint32_t)((host->busy_until - sim->now - 1) / list->cost);
     if (later > list->run_length) later = list->run_length;
     host->busy_until -= later * list->cost;
@@ -36,8 +36,8 @@ static void open_attempt(Sim *sim, HostId number, uint32_t index, NetHappening *
     link_replace(host->node, attempt->peer, attempt->link);
 }
 
-/* Merges the refusals that have arrived, from sorted mark `next` on, into the inbox in the order of arrival. Returns
- * the index of the first mark that has not arrived. */
+/* Merges the refused connections from list->marks[next] on, as far as they have arrived, into the inbox in the order of
+ * arrival. Returns the index of the first one that has not arrived. */
 static uint32_t fill_inbox(Sim *sim, HostId number, uint32_t next, Mark arrived)
 {
     Host *host = world_host(sim, number);
@@ -59,8 +59,8 @@ static uint32_t fill_inbox(Sim *sim, HostId number, uint32_t next, Mark arrived)
     return next;
 }
 
-/* Expands the list, given that the refusals before `time` have arrived. It books nothing, because during a turn
- * Host.busy_until is not yet the end of that turn. */
+/* Turns the host's noted connection attempts into real connections; those refused before `time` enter its inbox. It
+ * adds no busy time, because during a turn Host.busy_until is not yet the end of that turn. */
 static void expand(Sim *sim, HostId number, SimTime time)
 {
     Host *host = world_host(sim, number);
@@ -97,7 +97,7 @@ void refusals_end_turn(Sim *sim, HostId number)
     list->cost = machine_turn(host, sim->config.turn) * host->slow_permille / 1000;
     if (!host->quiet || has_work || list->cost == 0) {
         expand(sim, number, sim->now);
-    } else if (list->timer == TIMER_NONE) { /* set a timer for the end of the last refusal */
+    } else if (list->timer == TIMER_NONE) { /* fire when all refusals have been handled */
         SimTime last = time_at(list, list->last), busy = host->busy_until;
         SimTime over = (last > busy ? last : busy) + list->marks.count * list->cost;
         list->timer =

@@ -8,31 +8,31 @@
 
 #include "sim/world/world.h"
 
-/* A position in the order of arrival: the time since the tick in the high bits, the index of the attempt in the low. */
+/* Sorts refused connections by arrival: the time since the cron tick is in the high bits, the attempt's index below. */
 typedef uint64_t Mark;
 #define MARK_INDEX_BITS 16
 #define MARK_END        UINT64_MAX
 
 typedef struct Attempt {
     NetAttempt net;
-    LinkId link; /* set when the list is expanded */
+    LinkId link; /* set when the attempt becomes a real connection */
     NodeId peer;
 } Attempt;
 
-/* The connection attempts of one tick. Unused lists are kept in a pool for all hosts. */
+/* The bus connections that one cron tick tried to open to crashed nodes. Unused lists are pooled for all hosts. */
 typedef struct Refusals {
     SimTime begun;
-    SimSpan cost; /* the CPU time of one refusal's turn */
+    SimSpan cost; /* the CPU time of the turn that handles one refused connection */
     ARRAY_OF(Attempt) attempts;
-    ARRAY_OF(Mark) marks; /* one for each attempt */
-    /* For each of the last entries of the inbox: the refusals before this mark arrived earlier. */
+    ARRAY_OF(Mark) marks; /* when the refusal of each attempt arrives */
+    /* For each of the newest inbox entries, its position among the refusals: those with a lower Mark came first. */
     ARRAY_OF(Mark) waiters;
-    Mark booked, applied; /* the refusals before these marks are booked, and applied */
+    Mark booked, applied; /* refusals below these are in busy_until; have reached the node */
     uint32_t booked_count;
-    Mark last;           /* the highest of `marks` */
-    SimTime run_end;     /* Host.busy_until after the last booking */
+    Mark last;           /* the position of the refusal that arrives last */
+    SimTime run_end;     /* Host.busy_until after refusals were last added to it */
     uint32_t run_length; /* the number of refusals whose turns run without a gap until run_end */
-    TimerId timer, wake; /* EVENT_REFUSALS; the last EVENT_WAKE */
+    TimerId timer, wake; /* the pending EVENT_REFUSALS, and the last EVENT_WAKE posted */
     struct Refusals *next_idle;
 } Refusals;
 
@@ -67,9 +67,9 @@ static inline Mark mark_of_waiter(const Host *host, uint32_t index)
     return from_end > list->waiters.count ? 0 : list->waiters.items[list->waiters.count - from_end];
 }
 
-/* As refusals_advance, given that the refusals before the mark `arrived` have arrived. */
+/* Adds the refused connections that precede both `arrived` and the host's next input to its busy time. */
 void refusals_advance_to(Sim *sim, Host *host, Mark arrived);
-/* Returns the host's list to the pool. Host.refusals stays readable until another list begins. */
+/* Returns the host's list of connection attempts to the pool. It stays readable until another list begins. */
 void refusals_end_list(Sim *sim, Host *host);
 
 #endif

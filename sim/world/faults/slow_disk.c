@@ -1,5 +1,5 @@
 /* slow_disk.c -- This fault makes every fsync, save and load take several times as long (protocol.md §2.12). The
- * factor is in DataDisk, so it outlasts the process and a wipe. */
+ * factor belongs to the disk, so it survives a restart and the deletion of the data. */
 #include "sim/trace/record.h"
 #include "sim/world/carry.h"
 

@@ -14,13 +14,12 @@
 void standstill_note(Sim *sim, const NetHappening *connected);
 /* Resumes the host's event loop: input on connections that it has not accepted yet moves to the end of the inbox. */
 void standstill_end(Sim *sim, Host *host);
-/* Call this when a tick is due while inputs wait. The tick will run after these inputs, however many more arrive. */
+/* Call when a cron tick is due while inputs wait. The tick will run after those inputs, however many more arrive. */
 void standstill_end_round(Host *host);
-/* Counts one input of the round that precedes a tick. Returns true once, when the round is over and a tick is due. */
+/* Counts off one of the inputs that must precede a delayed cron tick. Returns true once, when the tick is next. */
 bool standstill_is_tick_next(Host *host);
-/* Call this when the process of `sender` has died, or has closed the connection whose other end is `only`. Of the bytes
- * that `host` has not read, those that fit into the kernels' buffers remain. The rest never left the sender, and is
- * dropped. */
+/* Drops the bytes from `sender` that `host` has not read and that do not fit into the socket buffers, since they never
+ * left the sender. Call this when the sender has died, or has closed the connection whose other end is `only`. */
 void standstill_drop_unsent(Sim *sim, HostId host, HostId sender, LinkId only);
 
 #endif

@@ -1,4 +1,4 @@
-/* copies.c -- see copies.h. */
+/* copies.c -- This file lists the copies of the data, and decides which of them clients will still see (copies.h). */
 #include "sim/world/observe/copies.h"
 
 #include "sim/cluster/table/peers.h"
@@ -33,7 +33,7 @@ static const Host *primary_of(const Sim *sim, const Host *host)
     return number == HOST_NONE ? NULL : &sim->hosts.items[number];
 }
 
-/* A primary is replaced once another process has given its slots to a node with a higher epoch, or has forgotten it. */
+/* Marks a primary as replaced once `observer` assigns its slots to a node with a higher epoch, or has forgotten it. */
 static void note_slots(Sim *sim, const Host *observer, const TracePEER_SLOTS *change)
 {
     HostId number = sim_node_host(sim, change->peer);
@@ -49,8 +49,8 @@ static void note_slots(Sim *sim, const Host *observer, const TracePEER_SLOTS *ch
     host->is_replaced = sim->observer.copies_changed = true;
 }
 
-/* Returns true if this primary has slots, and is down or has a rival that claims them with at least its epoch. Without
- * a rival, a replaced primary is the owner again, because the promotion may never have become known. */
+/* Returns true if this primary has slots, and is down or another node claims them with at least its epoch. Otherwise a
+ * primary that was failed over counts as the owner again, because the promotion may never have become known. */
 static bool has_rival(const Sim *sim, const Host *host)
 {
     SlotsId slots = own_slots(host);
@@ -113,9 +113,9 @@ static bool has_data_in_memory(const Host *host)
     return host_has_process(host) && !host->loading;
 }
 
-/* A primary is detached if it has running replicas, but is down, frozen, or cut off from all of them. A partition from
- * only its unsynchronized predecessor does not count, because the writes that the predecessor holds would then seem
- * safe. */
+/* Finds the *detached* primaries: those that have running replicas, but are down, frozen, or cut off from all of them.
+ * A running primary is not detached if its only replica is the former primary and has not synchronized yet, because the
+ * writes that only the former primary holds would then seem safe. */
 void copies_find_detached(Sim *sim)
 {
     if (!sim->observer.is_detached_stale) return;
@@ -146,7 +146,7 @@ static bool is_current(const Sim *sim, const Host *host)
 {
     const Host *primary = primary_of(sim, host);
     if (!primary) return !host->is_detached && !(host->is_replaced && has_rival(sim, host));
-    /* A host that came back as another node no longer stands for the primary. */
+    /* The primary is also gone if its host has restarted as a new node, without slots. */
     bool is_gone =
         primary->is_detached || !has_data_in_memory(primary) || own_slots(primary) == SLOTS_EMPTY;
     if (!is_gone || primary_of(sim, primary)) return false;
@@ -174,8 +174,7 @@ void copies_list_all(const Sim *sim, Lineages *copies)
     replpool_list_copies(sim->repl_msgs, copies);
 }
 
-/* Appends the copies in replication messages from `awaited` hosts. What a primary sent before a crash may still
- * arrive. */
+/* Appends the data that is in transit from the primaries in `awaited`, since it may arrive even after their crash. */
 static void list_messages(const Sim *sim, const uint64_t *awaited, Lineages *copies)
 {
     Lineages messages = {0};
@@ -197,7 +196,7 @@ static bool is_removed(const Host *host)
     return true;
 }
 
-/* The files of a running server are not counted as copies, because it will overwrite them. */
+/* Sorts the copies of the data into current and outdated. A running server's files are ignored: it overwrites them. */
 void copies_classify(const Sim *sim, DataCopies *copies)
 {
     uint64_t awaited[BITSET_WORDS_HOSTS] = {0};

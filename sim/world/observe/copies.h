@@ -10,22 +10,22 @@
 #include "sim/store/provenance/provenance_losses.h"
 #include "sim/world/sim.h"
 
-/* Sets Observer.copies_changed if the record can change which copies exist or are current. */
+/* Sets Observer.copies_changed if the record can change which copies of the data exist, or serve clients. */
 void copies_note_record(Sim *sim, const TraceRecord *record);
 /* Call this when a process has loaded its data. It writes a record if a primary has restarted without its keys. */
 void copies_note_loaded(Sim *sim, HostId host);
 
-/* Returns true if the record resets HostDetails.unique_keys of its host. */
+/* Returns true if, after this record, its host no longer counts as holding keys that its primary lost in a restart. */
 bool copies_ends_unique_keys(const TraceRecord *record);
-/* Updates Host.is_detached if it is stale. The lists of current copies depend on it. */
+/* Recomputes, if needed, which primaries reach none of their running replicas (Host.is_detached). */
 void copies_find_detached(Sim *sim);
-/* Returns true if this primary has been replaced, or is detached from its replicas. */
+/* Returns true if this primary has lost its slots to another node, or reaches none of its running replicas. */
 bool copies_is_outdated_primary(Sim *sim, HostId host);
-/* Appends the current and the outdated copies. */
+/* Appends each copy of the data to copies->current if clients will still see it, and otherwise to copies->outdated. */
 void copies_classify(const Sim *sim, DataCopies *copies);
-/* Appends the lineage of each copy of the data: in memory, in transit, or on a disk. */
+/* Appends the Lineage (the set of writes) of each copy of the data: in memory, in transit, or on a disk. */
 void copies_list_all(const Sim *sim, Lineages *copies);
-/* As copies_list_all, but only the copies that clients are served from, or would be after a failover or a restart. */
+/* Appends the Lineage of each copy of the data that serves clients now, or would after a failover or a restart. */
 void copies_list_current(const Sim *sim, Lineages *copies);
 
 #endif

@@ -1,4 +1,4 @@
-/* logs.c -- see logs.h. */
+/* logs.c -- This file logs the start and exit of servers, and recreates earlier logs by replaying the run (logs.h). */
 #include "sim/world/observe/logs.h"
 
 #include "sim/cluster/log/logevent.h"
@@ -36,7 +36,7 @@ static void log_start(const Host *host, const NodeEnv *env)
     bool is_fresh = host->disk.self == NODE_NONE;
     LogLevel level = is_oldest ? LL_WARNING : LL_NOTICE;
     host->log->is_child =
-        rules_version(env->rules) != PROFILE_VALKEY_9_1; /* Redis has not noted its PID yet */
+        rules_version(env->rules) != PROFILE_VALKEY_9_1; /* Redis logs role C at first */
     SERVER_LOG(env, level, "oO0OoO0OoO0Oo %s is starting oO0OoO0OoO0Oo", version->title);
     SERVER_LOG(env, level,
                "%s version=%s, bits=64, commit=00000000, modified=0, pid=%u, just started",
@@ -148,7 +148,7 @@ bool sim_keep_logs(Sim *sim, Error *err)
         return true;
     }
     SimConfig config = sim->config, first = sim_config_of(sim->trace);
-    config.seed = first.seed; /* commands may have changed the seed and rules of `sim` */
+    config.seed = first.seed; /* replay with the initial seed and rules */
     config.rules = first.rules;
     memcpy(config.profile, first.profile, sizeof(config.profile));
     Sim *again = sim_create(&config, err);

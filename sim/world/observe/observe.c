@@ -1,5 +1,4 @@
-/* observe.c -- This file records the condition of servers, and the number of requests that clients wait for
- * (observe.h). */
+/* observe.c -- This file records whether servers are loading, blocked and so on, and how many requests are waiting. */
 #include "sim/world/observe/observe.h"
 
 #include "sim/client/pending.h"

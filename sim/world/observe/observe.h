@@ -8,36 +8,36 @@
 #include "sim/world/sim.h"
 
 typedef struct Observer {
-    Provenance *provenance; /* NULL until a process needs it */
-    SimTime sample_due;     /* SIM_TIME_NEVER: nothing has to be sampled */
-    Blob reply_writes;      /* WriteRefs of the reply that a simulated client is reading */
+    Provenance *provenance; /* tracks which copy of the data has which writes; NULL at first */
+    SimTime sample_due;     /* when to take the next sample; SIM_TIME_NEVER if none is needed */
+    Blob reply_writes;      /* the writes acknowledged by the reply that a workload is reading */
     bool copies_changed;    /* a copy of the data may have been replaced or lost in this event */
-    bool is_detached_stale; /* Host.is_detached must be recomputed before it is read */
-    SimTime next_count;     /* samples before this time skip the count of lost writes */
-    bool has_risk;          /* some writes are at risk */
-    bool has_late_ack;      /* a write was acknowledged that is lost, or will be */
-    uint64_t gaps_hash;     /* provenance_hash_gaps at the last count */
+    bool is_detached_stale; /* recompute which primaries are cut off from their replicas */
+    SimTime next_count;     /* samples before this time do not recount lost writes, to save time */
+    bool has_risk;      /* some acknowledged writes exist only in copies that may be overwritten */
+    bool has_late_ack;  /* a write was acknowledged that is lost, or will be */
+    uint64_t gaps_hash; /* a hash of the writes that each copy of the data lacked last time */
 } Observer;
 
-/* Records the condition of a host if it has changed. */
+/* Records the host's condition (loading, blocked, without power and so on) if it has changed. */
 void observe_condition(Sim *sim, HostId host);
-/* Takes the periodic sample. Call this before a tick of a node or client, once Observer.sample_due is reached. */
+/* Records waiting requests, blocked servers and lost writes. Call before a tick once Observer.sample_due is reached. */
 void observe_sample(Sim *sim);
 void observe_want_sample(Sim *sim);
 
-/* From now on the writes to the keys of this process are recorded. */
+/* Starts tracking the writes of the host's new process, so that their loss can be detected. */
 void observe_attach(Sim *sim, HostId host);
 /* Compacts the history of writes if it has grown. Call this after a turn. */
 void observe_compact(Sim *sim);
 
-/* Call this with the writes of real clients that a server has executed in this turn, to mark those at risk. */
+/* Marks the writes that real clients made in this turn as at risk, if their primary is replaced or cut off. */
 void observe_real_writes(Sim *sim, const WriteRefs *writes);
-/* Counts one more write of this WriteRun as acknowledged. The write represents `weight` writes. */
+/* Counts one more write of this series as acknowledged. In a sampled workload it stands for `weight` writes. */
 void observe_ack(Sim *sim, WriteRun *run, uint32_t weight);
 /* Counts the writes in Observer.reply_writes as acknowledged, because the client has accepted their reply. */
 void observe_ack_reply(Sim *sim, uint32_t weight);
 
-/* Records the writes that are newly discarded, and changes of those at risk. */
+/* Records the acknowledged writes that are newly lost, and changes in the number of those that may still be lost. */
 void observe_losses(Sim *sim);
 
 #endif

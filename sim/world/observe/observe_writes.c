@@ -10,8 +10,8 @@
 #include "sim/world/observe/copies.h"
 #include "sim/world/world.h"
 
-/* The pause, per key, between two counts that only new writes have caused. A count visits every key, so this keeps
- * their share of the run time constant. */
+/* The least time, per stored key, between two counts of lost writes while only clients change the data. A count visits
+ * every key, so this keeps the share of counting in the run time constant. */
 #define PAUSE_PER_KEY (10 * SIM_US)
 
 /* --- the record of writes --- */
@@ -40,7 +40,7 @@ static bool has_outdated_writer(Sim *sim, const WriteRun *run)
     return copies_is_outdated_primary(sim, provenance_writer(sim->observer.provenance, run->last));
 }
 
-/* Marks the writes of an outdated primary at once, because a key such as a lock can be gone before the next count. */
+/* Marks writes to a replaced or cut-off primary as at risk at once: a key such as a lock may be gone before a count. */
 void observe_real_writes(Sim *sim, const WriteRefs *writes)
 {
     for (uint32_t i = 0; i < writes->count; i++) {
@@ -52,7 +52,7 @@ void observe_real_writes(Sim *sim, const WriteRefs *writes)
     }
 }
 
-/* An acknowledgement can add a loss: a reply can arrive after its write is gone, or come from an outdated primary. */
+/* Requests a new count of lost writes if this write is already gone, or its primary is replaced or cut off. */
 void observe_ack(Sim *sim, WriteRun *run, uint32_t weight)
 {
     run->acked += weight;
@@ -106,7 +106,7 @@ static void count_losses(Sim *sim, const DataCopies *copies)
     mem_free(NULL, losses, size);
 }
 
-/* A count visits every key, so it is skipped while the copies lack the same writes as before. */
+/* Counting lost writes visits every key, so it is skipped while the copies of the data lack the same ones as before. */
 void observe_losses(Sim *sim)
 {
     Observer *observer = &sim->observer;

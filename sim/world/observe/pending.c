@@ -1,10 +1,10 @@
-/* pending.c -- see pending.h. */
+/* pending.c -- This file lists the requests of all workloads that have not finished yet (pending.h). */
 #include "sim/world/observe/pending.h"
 
 #include "sim/client/pending.h"
 #include "sim/world/world.h"
 
-/* Appends the unfinished aggregated requests (sim/world/workload/light.h). */
+/* Appends the unfinished aggregated requests, which are simulated only by their timing (sim/world/workload/light.h). */
 static void list_aggregated(const Sim *sim, PendingRequests *out)
 {
     const Light *light = &sim->light;

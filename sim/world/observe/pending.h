@@ -5,6 +5,6 @@
 
 #include "sim/trace/pending.h"
 
-PendingLister world_list_pending; /* takes the Sim as its context argument */
+PendingLister world_list_pending; /* lists a run's unfinished requests; `context` is the Sim */
 
 #endif

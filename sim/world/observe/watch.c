@@ -1,4 +1,4 @@
-/* watch.c -- This file executes CMD_WATCH, and records the watched heartbeats (watch.h). */
+/* watch.c -- This file executes CMD_WATCH, a figure's request for detailed records, and records heartbeats for it. */
 #include "sim/world/observe/watch.h"
 
 #include "sim/cluster/gossip.h"
@@ -66,7 +66,7 @@ void watch_heartbeat(Sim *sim, const NetHappening *happening, const Msg *msg)
                                           .slots = msg->slots,
                                           .gossip = {text_chars(&gossip), gossip.size}};
     uint64_t seq = watch_note(sim, happening->host, &record);
-    /* An untraced message has no MSG_RECEIVED, so this record is the cause of what follows. */
+    /* If the trace has no MSG_RECEIVED for this heartbeat, later records name the HEARTBEAT record as their cause. */
     if (seq > 0 && !effects_flight(sim, happening->payload)) sim->cause = seq;
     text_deinit(&gossip);
 }

@@ -1,4 +1,4 @@
-/* watch_keys.c -- This file turns the journals of the keyspaces into KEY_CHANGED records (watch.h). */
+/* watch_keys.c -- This file writes a KEY_CHANGED record for each change to a key that a figure shows (watch.h). */
 #include "sim/trace/record.h"
 #include "sim/world/carry.h"
 #include "sim/world/observe/watch.h"
@@ -20,8 +20,8 @@ static HostId server_of_connection(Sim *sim, uint32_t number)
     return conn->number == number && conn->owner == CONN_OF_PROCESS ? conn->from : HOST_NONE;
 }
 
-/* Fills in the other node of a replicated or migrated key. The server cannot do that: it knows neither which of its
- * clients are servers, nor whether the keys of a slot that it lost were copied first. */
+/* Fills in the node from or to which a key was replicated or migrated. The server cannot do that: it knows neither
+ * which of its clients are servers, nor whether the keys of a slot that it lost were copied first. */
 static void find_peer(Sim *sim, HostId number, const JournalEntry *entry, TraceKEY_CHANGED *changed)
 {
     const Host *host = world_host(sim, number);
@@ -40,7 +40,7 @@ static void find_peer(Sim *sim, HostId number, const JournalEntry *entry, TraceK
         changed->change = KEY_MIGRATED;
         changed->from = key->target;
         key->source = key->target = HOST_NONE;
-    } else if (key->target == number && !entry->exists) { /* the copy is gone */
+    } else if (key->target == number && !entry->exists) { /* a migration's target lost its copy */
         key->source = HOST_NONE;
     }
 }
@@ -68,7 +68,7 @@ static void record_entries(Sim *sim, HostId host, KeyChange change_of_open)
     journal->committed = 0;
 }
 
-/* Outside a command, keys only appear when a cluster starts formed, with its data. */
+/* A change that no command has made is recorded as KEY_LOADED: it can only be the initial data of a formed cluster. */
 void watch_keys_record(Sim *sim, HostId host)
 {
     if (world_host(sim, host)->keys) record_entries(sim, host, KEY_LOADED);
@@ -119,7 +119,7 @@ void watch_keys_attach(Sim *sim, Host *host)
     keyspace_journal(host->keys)->watched = &sim->watch->keys;
 }
 
-/* Records the keys of one node that are watched from index `first` on. */
+/* Records the initial values, at one node, of the newly watched keys: those from index `first` on. */
 static void record_initial(Sim *sim, HostId host, uint32_t first)
 {
     Keyspace *keys = world_host(sim, host)->keys;

@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-#define SAMPLE_INTERVAL (20 * SIM_MS) /* a minimum, because a sample waits for the next event */
+#define SAMPLE_INTERVAL (20 * SIM_MS) /* the least time between two samples of the load */
 
 static HostLoad *load_of(Sim *sim, HostId host)
 {
@@ -32,7 +32,7 @@ void watch_load_enqueue(Sim *sim, HostId host, SimTime start)
     array_push(sim->mem, &load->starts, start);
 }
 
-/* Aggregated requests that are already queued are missed, but a queue turns over within milliseconds. */
+/* Starts sampling the load. It misses the aggregated requests already queued, but those finish within milliseconds. */
 void watch_load_begin(Sim *sim)
 {
     sim->watch->sampled = sim->now;
@@ -55,7 +55,7 @@ static uint32_t requests_in_inbox(const Sim *sim, const Host *host)
     return count;
 }
 
-/* Removes the aggregated requests that have started, and returns their number. */
+/* Removes the start times up to `now` from the host's queued aggregated requests, and returns how many there were. */
 static uint32_t take_started(HostLoad *load, SimTime now)
 {
     uint32_t started = array_until(&load->starts, now);

@@ -5,17 +5,17 @@
 
 #include "sim/world/sim.h"
 
-/* The result of the last query about one Sim. All zero before the first. */
+/* Caches the last check of whether the nodes of a Sim agree. It must be all zero before the first check. */
 typedef struct Agreement {
-    uint64_t revision; /* the REVISION_AGREEMENT at which `is_converged` was computed */
-    uint64_t hosts[BITSET_WORDS_HOSTS]; /* the hosts for which it was computed */
+    uint64_t revision; /* the change counter of the nodes' tables when the result was cached */
+    uint64_t hosts[BITSET_WORDS_HOSTS]; /* the hosts that `is_converged` is about */
     bool is_converged;
-    uint32_t host, other; /* the last disagreement: the next search begins there */
+    uint32_t host, other; /* the two hosts that disagreed last; they are checked first */
 } Agreement;
 
-/* The same answer as sim_converged_among. It is quick while nothing changes or one disagreement lasts. */
+/* Returns whether the nodes agree on the cluster's state, as sim_converged_among does, but caches its work in *last. */
 bool sim_converged_again(const Sim *sim, const uint64_t *hosts, Agreement *last);
-/* Returns true if a network rule cuts some hosts off from others. Rules for a single kind of port do not count. */
+/* Returns true if a network fault cuts some hosts off from others. Faults of a single kind of port do not count. */
 bool sim_has_partition(const Sim *sim);
 
 #endif

@@ -1,4 +1,4 @@
-/* changed_settings.c -- see changed_settings.h. */
+/* changed_settings.c -- This file lists the settings in which the nodes differ from the defaults. */
 #include "sim/world/query/changed_settings.h"
 
 #include "sim/config/conffile.h"
@@ -8,7 +8,7 @@
 #include <string.h>
 
 typedef struct Row {
-    char cells[128]; /* the name and the value */
+    char cells[128]; /* a setting's name and value, separated by a tab */
     uint64_t hosts[BITSET_WORDS_HOSTS];
 } Row;
 

@@ -5,8 +5,7 @@
 
 #include "sim/world/sim.h"
 
-/* Appends the rows of a SETTINGS record (docs/reference/trace.md). A node that is down has the
- * settings of its redis.conf. */
+/* Appends a row for each non-default setting, with the nodes that have it. A stopped node's redis.conf counts. */
 void sim_changed_settings(const Sim *sim, Text *rows);
 
 #endif

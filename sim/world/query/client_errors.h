@@ -1,5 +1,4 @@
-/* client_errors.h -- This function lists the errors that the workloads of a run have seen lately, as text for the
- * user. */
+/* client_errors.h -- This function lists the recent errors of a run's workloads, as text for the user. */
 #ifndef WORLD_CLIENT_ERRORS_H
 #define WORLD_CLIENT_ERRORS_H
 

@@ -1,10 +1,10 @@
-/* credentials.c -- see credentials.h; lua/host/bindings/core_call.c calls it. */
+/* credentials.c -- This file finds a user and password with which a scenario can administer a node (credentials.h). */
 #include "sim/world/query/credentials.h"
 
 #include "sim/server/server_internal.h"
 #include "sim/world/world.h"
 
-/* The commands that a user needs, by CredentialsPurpose. */
+/* The commands that an ACL user must be allowed to run in order to administer a cluster. */
 static const char *const admin_commands[] = {
     "info",  "ping",          "dbsize",        "migrate",          "shutdown", "multi", "exec",
     "debug", "function|dump", "function|list", "function|restore", "cluster",  NULL};

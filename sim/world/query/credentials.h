@@ -8,22 +8,22 @@
 #include "sim/world/sim.h"
 
 typedef enum CredentialsPurpose {
-    CREDENTIALS_ADMIN,  /* the commands of redis-cli --cluster, and SHUTDOWN */
-    CREDENTIALS_MIGRATE /* what MIGRATE sends to its target */
+    CREDENTIALS_ADMIN,  /* to run the commands of redis-cli --cluster, and SHUTDOWN */
+    CREDENTIALS_MIGRATE /* to run the commands that MIGRATE sends to its target */
 } CredentialsPurpose;
 
 typedef enum CredentialsStatus {
-    CREDENTIALS_NOT_NEEDED, /* also when the node does not run */
+    CREDENTIALS_NOT_NEEDED, /* no login is required, or the node does not run */
     CREDENTIALS_FOUND,
     CREDENTIALS_UNKNOWN /* no user has the permissions, or only hashes of its passwords are known */
 } CredentialsStatus;
 
 typedef struct Credentials {
     CredentialsStatus status;
-    Slice user, password; /* if found; valid until the simulator runs again */
+    Slice user, password; /* set for CREDENTIALS_FOUND; valid until the simulator runs again */
 } Credentials;
 
-/* Returns the credentials of `default` if that user has the permissions, or else of the first by name that has them. */
+/* Finds a login whose ACL permissions suffice for `purpose`. It tries `default`, then the other users by name. */
 Credentials sim_credentials(const Sim *sim, HostId host, CredentialsPurpose purpose);
 
 /* False if the replica's masterauth is empty although its primary requires a password. */

@@ -1,4 +1,4 @@
-/* details.c -- see details.h. */
+/* details.c -- This file reads the state of hosts that `explain` needs but the trace does not record (details.h). */
 #include "sim/world/query/details.h"
 
 #include "sim/cluster/table/peers.h"

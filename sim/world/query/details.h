@@ -9,7 +9,7 @@
 #include "sim/world/sim.h"
 
 typedef struct HostDetails {
-    NodeConfig config; /* of the running process, or else of the next one */
+    NodeConfig config; /* the settings of the running process, or else of the next one */
     Rules rules;
     AddrState announced;
     bool is_starting; /* the host is booting, or loading its data */
@@ -20,12 +20,12 @@ typedef struct HostDetails {
     /* The fields below are set only if the host has a process. */
     ServerCondition server;
     SimSpan busy_for;         /* the time until the present command is finished */
-    NodeFacts replication;    /* only the fields about the link to its primary */
-    AddrId primary_addr;      /* where it connects for replication; ADDR_NONE: not known */
+    NodeFacts replication;    /* only the fields about a replica's link to its primary are set */
+    AddrId primary_addr;      /* the address of a replica's primary; ADDR_NONE if unknown */
     NodeMs minority_ms;       /* when the node last found itself in a minority; 0 if never */
-    uint32_t keys;            /* in all databases */
-    ReplPoint point;          /* how far its data has followed a replication stream */
-    ReplPoint previous_point; /* as `point`, for the stream before its promotion or restart */
+    uint32_t keys;            /* the number of keys in all databases */
+    ReplPoint point;          /* the replication ID and offset of the node's data */
+    ReplPoint previous_point; /* the ID and offset before the node's promotion or restart */
     /* The number of keys of a replica whose primary has restarted empty since they last synchronized; otherwise 0. */
     uint32_t unique_keys;
 } HostDetails;
@@ -37,12 +37,13 @@ typedef struct PeerTimes {
 } PeerTimes;
 
 bool sim_has_slot(const Sim *sim, SlotsId slots, uint16_t slot);
-/* As sim_truth, but without failure reports, messages in transit and slot sets. The SlotsIds refer to sim_slot_sets. */
+/* Fills *state with the present state of hosts and node tables, without failure reports, messages in transit and slot
+ * sets. Its SlotsIds must be looked up in sim_slot_sets. */
 void sim_truth_in_brief(const Sim *sim, TraceState *state);
 const BitPool *sim_slot_sets(const Sim *sim);
 void sim_host_details(const Sim *sim, HostDetails *details); /* fills one element for each host */
 /* Appends the MIGRATING and IMPORTING states that a replica has copied from its primary (protocol.md §13.5), unsorted
- * and without their key counts. `marks` uses the plain heap. */
+ * and without their key counts. `marks` is allocated outside the simulator's Mem. */
 void sim_copied_marks(const Sim *sim, HostId replica, OpenSlotStates *marks);
 PeerTimes sim_peer_times(const Sim *sim, HostId observer, NodeId node);
 

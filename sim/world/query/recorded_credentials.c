@@ -1,4 +1,4 @@
-/* recorded_credentials.c -- see recorded_credentials.h. */
+/* recorded_credentials.c -- This file searches the commands stored in a trace for passwords. */
 #include "sim/world/query/recorded_credentials.h"
 
 #include "sim/base/text/redact_typed.h"

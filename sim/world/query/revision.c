@@ -1,4 +1,4 @@
-/* revision.c -- see revision.h. It relies on the rule of sim/cluster/table/peers.h: every change is recorded. */
+/* revision.c -- This file counts state changes for cached queries. It relies on a record for every change of a peer. */
 #include "sim/world/query/revision.h"
 
 #include "sim/world/world.h"
@@ -12,7 +12,7 @@ uint64_t sim_revision(const Sim *sim, RevisionScope scope)
 
 bool sim_is_unchanged(const Sim *sim, RevisionScope scope, uint64_t revision)
 {
-    if (sim->config.trace_level == 0) return false; /* the nodes make no records at this level */
+    if (sim->config.trace_level == 0) return false; /* changes are not recorded at level 0 */
     return !sim->long_way && revision == sim_revision(sim, scope);
 }
 
@@ -27,7 +27,7 @@ void revision_note_change(Sim *sim)
     advance(sim, REVISION_OWN);
 }
 
-/* All hosts are searched, because a copied nodes.conf can give a node ID to another host than the directory names. */
+/* Does a process run with this node ID? All hosts are searched, because a copied nodes.conf can duplicate an ID. */
 static bool is_running(Sim *sim, NodeId node)
 {
     Revisions *revisions = &sim->revisions;
@@ -54,7 +54,7 @@ static void note_peer(Sim *sim, HostId host, NodeId peer)
     else advance(sim, is_running(sim, peer) ? REVISION_AGREEMENT : REVISION_BELIEFS);
 }
 
-/* Counts only a change of the state. SELF_STATE is also written for the cluster size, which changes more often. */
+/* Counts a SELF_STATE record as a change only if cluster_state differs: it is also written for a new cluster size. */
 static void note_state(Sim *sim, HostId host, ClusterState state)
 {
     if (sim->revisions.states[host] == state + 1) return;

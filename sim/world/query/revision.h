@@ -15,35 +15,35 @@
 
 typedef struct Sim Sim;
 
-/* What a query reads. Each scope includes those before it. Offsets, times, counters and keys are in none. */
+/* The parts of the state that a cached query can depend on. Each includes those before it. None covers offsets, times,
+ * counters or keys. */
 typedef enum RevisionScope {
     REVISION_NOTHING,
     /* Which hosts exist, run, boot or load; the identity, role, slots, config epoch, primary and cluster state of
      * each node. */
     REVISION_OWN,
-    /* Also which peers each node knows, the slots that it assigns to them, and its view of the running peers: their
-     * flags, epochs, primaries and links. */
+    /* Covers REVISION_OWN, the peers that each node knows, the slots that it assigns to them, and its view of the
+     * running peers: their flags, epochs, primaries and links. */
     REVISION_AGREEMENT,
-    /* Also each node's current epoch, replication state and handshakes, and its view of the peers that do not run. */
+    /* Covers REVISION_AGREEMENT, and each node's current epoch, replication, handshakes and view of stopped peers. */
     REVISION_BELIEFS,
     REVISION_SCOPE_COUNT
 } RevisionScope;
 
 typedef struct Revisions {
     uint64_t changes[REVISION_SCOPE_COUNT];
-    uint8_t states[HOSTS_MAX]; /* ClusterState + 1 of the host's last SELF_STATE; 0: unknown */
+    uint8_t states[HOSTS_MAX]; /* each host's last recorded ClusterState + 1; 0 if unknown */
     uint64_t running[BITSET_WORDS(NODES_MAX)]; /* a cached set of the running NodeIds */
-    uint64_t running_at; /* the revision of REVISION_OWN at which `running` was computed */
+    uint64_t running_at; /* the REVISION_OWN counter when `running` was computed */
 } Revisions;
 
-/* Returns the present revision of a scope. It is never 0, so callers can use 0 for "no answer yet". */
+/* Returns a counter that grows whenever this part of the state changes. It is never 0, so 0 can mean "not cached". */
 uint64_t sim_revision(const Sim *sim, RevisionScope scope);
 bool sim_is_unchanged(const Sim *sim, RevisionScope scope, uint64_t revision);
 
-/* sim/world calls this for every record of level 0 or 1. */
+/* Advances the change counters that this record affects. Call it for every record of trace level 0 or 1. */
 void revision_note_record(Sim *sim, const TraceRecord *record);
-/* sim/world calls this for each command, and each step of a process's start or exit: not all their changes are
- * recorded. */
+/* Invalidates all cached queries, for changes that may write no record: a Command, or a process's start or exit. */
 void revision_note_change(Sim *sim);
 
 #endif

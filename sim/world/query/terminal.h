@@ -4,8 +4,8 @@
 
 #include "sim/world/sim.h"
 
-/* As Command.text2, this marks a command that a line in the terminal has caused. The simulator ignores the mark;
- * lua/codegen writes the typed line instead of the command. */
+/* If Command.text2 has this value, the command results from a line typed in the terminal. The simulator ignores that,
+ * but lua/codegen writes the typed line instead of the command. */
 #define COMMAND_TYPED "typed"
 
 /* The redis.conf on the host's disk; valid until the simulator runs again. */

@@ -18,14 +18,14 @@
 
 #include "sim/world/world.h"
 
-/* Runs the events of aggregated requests up to the next event of the main queue, but not beyond `until`. */
+/* Advances the aggregated (timing-only) requests to the next event of the main queue, but not beyond `until`. */
 void light_play(Sim *sim, SimTime until);
 static inline void light_run(Sim *sim, SimTime until)
 {
     if (sim->light.queue) light_play(sim, until);
 }
 
-/* Runs the events of aggregated requests that are due by now. Call this before a command is executed. */
+/* Advances the aggregated (timing-only) requests to the present. Call this before a Command is executed. */
 static inline void light_catch_up(Sim *sim)
 {
     SimTime now = sim->now;
@@ -34,20 +34,21 @@ static inline void light_catch_up(Sim *sim)
 }
 
 /* --- called by workloads.c --- */
-void light_begin(Sim *sim, uint32_t workload); /* for a workload that has a weight */
+void light_begin(Sim *sim, uint32_t workload); /* sets a workload up to aggregate requests */
 void light_next(Sim *sim, uint32_t workload, uint32_t loop, SimTime time);
 void light_stream(Sim *sim, uint32_t workload, uint64_t stream, SimTime time);
-/* Reports the outcome of a probe, which the requests that waited for it then share. */
+/* Reports how a request that was sent in full as a probe ended. The aggregated requests behind it share the outcome. */
 void light_arrived(Sim *sim, uint32_t request, LightEnd end, const Met *met);
 
 /* --- called during the turns of a process --- */
-/* These measure the cost of a full request. They are called when the process reads a client's bytes, when it replies,
- * and when its turn ends. */
+/* The next three measure the size and CPU time of a request sent in full, which aggregated requests then reuse. They
+ * are called when the process reads a client's bytes, when it replies, and when its turn ends. */
 void light_note_request(Sim *sim, Host *host, uint32_t conn, Slice bytes);
 void light_note_reply(Sim *sim, Host *host, uint32_t conn, Slice bytes);
 void light_end_turn(Sim *sim, HostId host, SimSpan took);
 /* Serves the aggregated requests that waited behind inbox entries which the process has now read. */
 void light_serve_waiting(Sim *sim, HostId host);
-void light_stop(Sim *sim, Host *host); /* call it when the process is frozen or ends */
+/* Releases the aggregated (timing-only) requests that wait at a process. Call this when it is frozen or ends. */
+void light_stop(Sim *sim, Host *host);
 
 #endif

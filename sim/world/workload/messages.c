@@ -1,4 +1,4 @@
-/* messages.c -- see messages.h. */
+/* messages.c -- This file buffers the Pub/Sub messages on a script's connection until it reads them (messages.h). */
 #include "sim/world/workload/messages.h"
 
 #include "sim/world/world.h"
@@ -14,7 +14,7 @@ static const char *const message_kinds[] = {"message", "pmessage", "smessage", N
 static const char *const confirmation_kinds[] = {
     "subscribe", "psubscribe", "ssubscribe", "unsubscribe", "punsubscribe", "sunsubscribe", NULL};
 
-/* Returns the element of `kinds` that equals the first element of the value, or NULL. */
+/* Returns the entry of `kinds` that names this Pub/Sub reply, such as "message" or "subscribe", or NULL. */
 static const char *kind_of(const RespValues *values, const char *const *kinds)
 {
     const RespValue *root = &values->items[0];
@@ -55,7 +55,7 @@ static void keep(Sim *sim, Messages *messages, Slice bytes)
     text_append_bytes(unread, bytes.chars, bytes.size);
 }
 
-/* A confirmation ends with the number of subscriptions; sharded ones are counted separately. */
+/* Notes from a reply to (UN)SUBSCRIBE whether subscriptions remain. Sharded channels are counted separately. */
 static void note_confirmation(Messages *messages, const RespValues *values, const char *kind)
 {
     const RespValue *root = &values->items[0];
@@ -84,7 +84,7 @@ bool messages_take(Sim *sim, Messages *messages, const RespValues *values, Slice
     if (!is_reply && !is_pushed) return false;
     note_confirmation(messages, values, kind);
     if (is_reply || kind == before) *confirmed = kind;
-    else keep(sim, messages, bytes); /* the server has ended a sharded subscription */
+    else keep(sim, messages, bytes); /* an unrequested SUNSUBSCRIBE counts as a message */
     return !is_reply;
 }
 

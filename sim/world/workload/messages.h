@@ -7,7 +7,7 @@
 #include "sim/base/text/text.h"
 #include "sim/base/time.h"
 
-#define MESSAGES_UNREAD_MAX (16u << 20) /* bytes for each connection */
+#define MESSAGES_UNREAD_MAX (16u << 20) /* the most unread bytes kept for one connection */
 
 typedef struct Sim Sim;
 
@@ -15,13 +15,13 @@ typedef struct Messages {
     Text unread;      /* for each message: its time of arrival, its size, and its RESP bytes */
     uint32_t first;   /* the offset of the oldest message in `unread` */
     uint32_t dropped; /* messages dropped because of MESSAGES_UNREAD_MAX, and not yet reported */
-    /* In RESP2, an array is a message only while subscribed. */
+    /* Whether the connection is subscribed. In RESP2, only that tells a Pub/Sub message from an array reply. */
     bool has_channels, has_shard_channels;
 } Messages;
 
-/* For calls.c: consumes one value that has arrived, or returns false if it is the reply to a call. `command` is the
- * line of the oldest waiting call, or empty. *confirmed is the kind of the confirmation that came just before in the
- * same packet, or NULL: SUBSCRIBE and its relatives send one for each channel, and only the first is their reply. */
+/* Consumes a RESP value that is a Pub/Sub message, or returns false if it is the reply to `command`, the oldest waiting
+ * call (empty if none). SUBSCRIBE and its relatives confirm each channel, and only the first confirmation is their
+ * reply, so *confirmed keeps the kind of the previous confirmation in the same packet, or NULL. */
 bool messages_take(Sim *sim, Messages *messages, const RespValues *values, Slice bytes,
                    Slice command, const char **confirmed);
 
@@ -30,12 +30,12 @@ typedef enum ReceiveStatus {
     RECEIVE_NONE,
     RECEIVE_CLOSED,  /* there is no message, and the connection has ended */
     RECEIVE_REFUSED, /* there is no message, and the connection was never accepted */
-    RECEIVE_OVERFLOW /* `dropped` messages were not kept; the next call goes on with the others */
+    RECEIVE_OVERFLOW /* some messages were dropped; the next call returns those that were kept */
 } ReceiveStatus;
 
 typedef struct ReceivedMessage {
     SimTime time;
-    Slice resp; /* valid until the next call, or until the simulator runs again */
+    Slice resp; /* the message as RESP; valid until the next sim_next_message or event */
     uint32_t dropped;
 } ReceivedMessage;
 
