@@ -1,7 +1,5 @@
-/* live_actions.c -- what the user can do to the cluster of the live screen; see live.h.
- *
- * Each action is a change by hand (hand.c), so it prints its line of Lua and can be undone in the
- * dashboard. */
+/* live_actions.c -- what the user can do to the cluster of the live screen; see live.h. Each action is recorded as a
+ * user action (hand.c), so it prints its line of Lua and can be undone in the dashboard. */
 #include "viz/app/app.h"
 
 #include "sim/base/text/quote.h"
@@ -15,8 +13,8 @@
 #include <stdarg.h>
 #include <string.h>
 
-#define WARNING_MARK "warning: " /* follows the script position in a warning's summary */
-#define REASON_MAX   160u        /* bytes */
+#define WARNING_MARK "warning: " /* precedes the text in a script's warning */
+#define REASON_MAX   160u        /* the most bytes of a failure's reason that are shown */
 
 static const char *name_of(const App *app, uint32_t host)
 {
@@ -51,7 +49,7 @@ static void report_failure(App *app, const char *summary, const char *reason)
     text_deinit(&escaped);
 }
 
-/* Reports a fault, and merges repetitions of the same action: "You crashed *n1* and *n2*." */
+/* Tells the user of an injected fault, merging repeats of one action: "You crashed *n1* and *n2*." */
 static void report_fault(App *app, LiveCommand command, const char *verb)
 {
     LivePlayer *player = &app->live;
@@ -120,7 +118,8 @@ static void restart(App *app, LiveCommand command)
         report_fault(app, command, "restarted");
 }
 
-/* Moves a host to another side of a partition. The new rules are added first, so that no packet slips through. */
+/* Moves a host to another side of a partition. The new network rules are added before the old ones are removed, so that
+ * no packet slips through. */
 static void join_side(App *app, LiveCommand command)
 {
     const Model *model = &app->model;
@@ -204,7 +203,7 @@ static HostId find_entry(App *app)
     return HOST_NONE;
 }
 
-/* Nodes on one IP address differ by port, so a new one gets the next port. */
+/* If nodes share the IP address of `entry`, appends Lua fields that give a new node that IP and the next port. */
 static void append_shared_address(const TraceState *state, HostId entry, Text *line)
 {
     const AddrState *address = &state->addrs.items[state->hosts.items[entry].addr];

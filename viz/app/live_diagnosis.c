@@ -6,7 +6,8 @@
 #define DIAGNOSIS_MS 200u
 #define STABLE_MS    400u /* repairs are tested only after the diagnosis has been stable this long */
 
-/* Selects the drawn nodes in the same cluster as the figure's subject, or all standalone nodes if it is standalone. */
+/* Sets `hosts` to the drawn nodes of the cluster of the figure's subject (the node last acted on), or to all standalone
+ * nodes if that node is standalone. */
 void live_scope(App *app, uint64_t *hosts)
 {
     const Model *model = &app->model;

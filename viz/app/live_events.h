@@ -5,7 +5,7 @@
 
 #include "viz/app/live.h"
 
-/* Reports a lossy restart or replica migration after record `after`, replacing the message about the last action. */
+/* Shows a message if a restart lost keys or a replica migrated after record `after`. It replaces the last message. */
 void live_report_events(App *app, uint64_t after);
 
 #endif

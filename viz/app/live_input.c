@@ -1,5 +1,4 @@
-/* live_input.c -- keys and mouse of the live screen, and the menu of a node in a beat
- * (docs/reference/keys.md). */
+/* live_input.c -- keys and mouse of the live screen, and the menu of a node in a beat (docs/reference/keys.md). */
 #include "viz/app/app.h"
 
 #include "viz/app/keys.h"
@@ -65,7 +64,7 @@ static bool press_in_menu(App *app, uint32_t key)
         return true;
     }
     UserAction action = user_action_of_key(ON_LIVE, key);
-    /* Ignore an action that is not possible for this host. */
+    /* Swallow the key of a host action that the menu does not offer for this host. */
     if (action != USER_ACTION_COUNT && user_action_targets(action) & FOR_HOST) return true;
     close_menu(app);
     return key == KEY_ESCAPE;
@@ -112,7 +111,7 @@ static bool press_action(App *app, uint32_t key)
     return true;
 }
 
-/* These keys do not concern the beat, so they work as in the lesson. */
+/* Is this one of the keys that the live screen passes on to the lesson, because they do not change the beat? */
 static bool is_lesson_key(uint32_t key)
 {
     return key == KEY_F1 || key == KEY_F10 || (key < 128 && strchr("vb.mlq?", (int)key));
@@ -142,7 +141,7 @@ static bool press(App *app, const Input *input)
     if (key == KEY_NONE || key == KEY_F5 || key == KEY_F11) return false;
     if (lab_is_shown(app)) {
         lab_press(app, key);
-        /* A stray letter must not end the lab. */
+        /* Swallow L and Q too, which in a lesson would leave it: a stray letter must not end the lab. */
         return !is_lesson_key(key) || key == 'l' || key == 'q';
     }
     if (key == 't') {

@@ -1,15 +1,15 @@
-/* live_run.c -- the pace of a live run; see live_run.h. */
+/* live_run.c -- decides how fast virtual time passes on the live screen and in labs; see live_run.h. */
 #include "viz/app/live_run.h"
 
 #include "viz/app/actions.h"
 #include "viz/app/terminal.h"
 #include "viz/terminal/terminal.h"
 
-/* The virtual time simulated between two checks of the work done. */
+/* The virtual time of one slice. After each slice, live_run_towards checks whether it has used up WORK_A_TURN. */
 #define SLICE ((SimSpan)2 * SIM_MS)
-/* The most events, records and slices per turn, so that input is not delayed. */
+/* The limit on events + records + time slices in one pass of the window's event loop, so that input is not delayed. */
 #define WORK_A_TURN   4000u
-#define WAIT_DECAY_MS 1500u /* the remaining part of a wait shrinks to 1/e in this wall time */
+#define WAIT_DECAY_MS 1500u /* wall time in which the rest of a sleep shrinks to 1/e */
 #define SLOT_MS       3u    /* the least wall time per moved slot; 4,096 slots take 12 s */
 #define SLOW_FACTOR   4U
 #define FAILOVER_SPAN ((SimSpan)4 * SIM_SEC)

@@ -33,7 +33,7 @@ void live_add_terminal(App *app)
 void live_open_terminal(App *app)
 {
     app->live.menu.is_open = false;
-    /* Close the card, which would leave the terminal only a few rows. */
+    /* Close the diagnosis card, which would leave the terminal only a few rows. */
     if (app->live.is_open && !app_terminal_is_open(app)) {
         app->live.screen.is_free = true;
         app->live.screen.has_card = false;
@@ -42,7 +42,7 @@ void live_open_terminal(App *app)
     else live_command(app, (LiveCommand){LIVE_TOGGLE_TERMINAL, HOST_NONE, 0});
 }
 
-/* A running command or an open question is not interrupted: the redis-cli line is then only placed at the prompt. */
+/* Starts redis-cli for `host` in the terminal. If the terminal is busy, the command is only placed at the prompt. */
 void live_connect(App *app, HostId host)
 {
     const TraceState *state = &app->model.state;

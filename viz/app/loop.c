@@ -7,7 +7,7 @@
 
 #include <stdlib.h>
 
-#define HEADER_HEIGHT 56.0f /* on the screens of the exam, a sweep, a drill and odds */
+#define HEADER_HEIGHT 56.0f /* px; of the exam, sweep, drill and odds screens */
 
 /* A program started from the desktop has no terminal, so its desktop file sets SLOTSCOPE_DIALOG to get a dialog. */
 int loop_refuse(const char *sentence)

@@ -19,32 +19,32 @@ typedef struct Loop {
     bool is_closed;  /* the window was closed by the desktop or a signal */
 } Loop;
 
-/* loop.c */
 /* Reports an error, and returns the exit status for it. */
 int loop_refuse(const char *sentence);
 bool loop_open(Loop *loop, const Options *options); /* returns false after reporting the error */
 void loop_close(Loop *loop);
-/* Waits for input like window_wait, and also handles quitting and the keys for full screen. */
+/* Waits for one input event, and returns false on a timeout. Also handles quitting and the keys for full screen. */
 bool loop_wait(Loop *loop, int timeout_ms, Input *input);
 /* Adapts the painter to the window, and returns the window's rectangle in logical pixels. */
 Rect loop_begin_frame(Loop *loop);
 void loop_present(Loop *loop, const DrawList *list, ThemeName theme);
-/* Like loop_present, but adds a button that leads to the start screen, unless `exits` is NULL. */
+/* Paints `list` in the window, with a button that leads back to the start screen unless `exits` is NULL. */
 void loop_present_with_exit(Loop *loop, const DrawList *list, ThemeName theme, Exits *exits);
 bool loop_takes_exit(const Exits *exits, const Input *input);
 
-/* loop_run.c */
-/* Plays a run until the reader leaves it. `start` is NULL for a run of a sweep, drill or odds. */
+/* The event loops for a run, in loop_run.c. */
+/* Plays a run until the user leaves it. `start`, the start screen, is NULL for a run opened from another screen. */
 Destination loop_run(Loop *loop, App *app, Start *start);
-/* Like loop_run, while serving real clients. Returns the exit status. */
+/* Shows a run in the window while real clients connect to its nodes. Returns the exit status. */
 int loop_serve(Loop *loop, App *app, const Options *options);
 
-/* These run the screen of an output folder or of the exam. With `exits`, the screen leads back to the start screen. */
+/* Each runs the event loop of one screen: the results of a sweep, drill or odds, or the exam. Unless `exits` is NULL,
+ * the screen has a button that leads back to the start screen. */
 Destination loop_overview(Loop *loop, Overview *overview, Exits *exits);
 Destination loop_exam(Loop *loop, ExamScreen *desk, const Options *options, Exits *exits);
 
-/* loop_start.c */
-/* Shows `first`, or the start screen if that is NULL, and then whatever the reader chooses. */
+/* The event loop of the start screen, in loop_start.c. */
+/* Shows the run `first`, or the start screen if that is NULL, and then whatever the user opens, until quitting. */
 void loop_course(Loop *loop, const Options *options, App *first);
 
 #endif

@@ -1,7 +1,7 @@
 /* loop_overview.c -- the output folder of sweep, drill or odds in the window; see loop.h. */
 #include "viz/app/loop.h"
 
-/* The interval of reloading, because a program may still be writing to the folder. */
+/* How often the folder of results is read again, because a running sweep or drill may still be adding to it. */
 #define RELOAD_MS 1000
 
 static void show(Loop *loop, Overview *overview, Exits *exits)

@@ -18,7 +18,7 @@ typedef struct RunLoop {
     Loop *loop;
     App *app;
     Navigation *navigation; /* NULL if the run has no links to other screens */
-    uint64_t title_seq;     /* the record that the title of the window shows */
+    uint64_t title_seq;     /* the TITLE record whose text is in the window's title bar */
     uint64_t frame_at;      /* wall ms at which the last frame began */
     bool has_drop;
 } RunLoop;
@@ -105,7 +105,7 @@ static int timeout_ms(const RunLoop *run, const Wall *wall)
 {
     App *app = run->app;
     if (app->dirty || tabs_are_busy(app)) return 0;
-    /* The walkthrough uses the spare time. */
+    /* Do not wait, because the walkthrough uses the time between frames to simulate ahead. */
     if (walkthrough_is_shown(app) && walkthrough_has_work(app)) return 0;
     if (app->lesson.is_shown) return lesson_is_busy(app) ? rest_of_frame(run, run->frame_at) : -1;
     bool is_paused =
@@ -114,7 +114,7 @@ static int timeout_ms(const RunLoop *run, const Wall *wall)
     return branch_works(app) || tab_why_has_work(app) ? (int)FRAME_MS : -1;
 }
 
-/* Input that follows a request to leave belongs to the next screen. */
+/* Handles the queued input. Stops once the user asks to leave the run: later input belongs to the next screen. */
 static void take_input(RunLoop *run, int timeout)
 {
     Input input = {0};
@@ -169,7 +169,7 @@ int loop_serve(Loop *loop, App *app, const Options *options)
     Error err = {{0}};
     Gateway *gateway = serve_open(app, options, &err);
     if (!gateway) return loop_refuse(err.text);
-    uint64_t drawing = 0; /* the ms that the last frame took; clients get three times as long */
+    uint64_t drawing = 0; /* ms spent on the last frame; clients are served 3 times as long */
     if (!options->wants_dashboard) walkthrough_open(app);
     wall_start(&wall, app);
     show(&run); /* draw once first, because handling input needs the layout */

@@ -11,7 +11,7 @@ typedef struct StartLoop {
     ExamScreen exam; /* stays open, so that leaving the exam loses nothing */
     bool has_exam;
     uint64_t exam_count; /* the number of finished exams */
-    bool is_still;       /* reduced motion carries over from one lesson to the next */
+    bool is_still;       /* the "reduced motion" setting, kept from one lesson to the next */
 } StartLoop;
 
 static void paste_name(HandInForm *form)
@@ -77,7 +77,7 @@ static Destination show_folder(StartLoop *self)
     return next;
 }
 
-/* After a finished exam, the next one has the next seed. */
+/* Opens or resumes the exam. After each finished exam, the seed of the next one is higher by 1. */
 static Destination show_exam(StartLoop *self)
 {
     Start *start = &self->start;

@@ -104,7 +104,7 @@ void navigation_input(Navigation *navigation, const Input *input)
     if (input->kind == INPUT_KEY || input->kind == INPUT_TEXT)
         taken = exit_by_key(navigation, input);
     if (!taken) {
-        /* At the end of a lesson, Esc leads to the list even if the lesson was opened directly. */
+        /* At the end of a lesson, Esc leads to the start screen, even if the lesson was not opened from there. */
         if (is_at_dashboard_end(navigation)) app->leads_back = true;
         bool had_quit = app->quit;
         app_input(app, input);

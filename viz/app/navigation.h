@@ -10,16 +10,16 @@ typedef struct Navigation {
     Start *start;
     App *app;
     Exits exits;
-    bool has_script_end; /* App.ended at the last turn */
+    bool has_script_end; /* the script's end had been announced at the last navigation_turn */
 } Navigation;
 
 /* Starts the navigation for a run that was opened from the start screen or from the command line. */
 Navigation navigation_begin(Start *start, App *app);
 void navigation_end(Navigation *navigation);
-/* Call these instead of app_frame and app_input. */
+/* These two wrap app_frame and app_input, and add the controls for the next lesson and the start screen. */
 void navigation_frame(Navigation *navigation, const TextMetrics *metrics);
 void navigation_input(Navigation *navigation, const Input *input);
-/* Call after each turn of the loop: saves the progress, and returns the screen that the user has asked for. */
+/* Call after each pass of the event loop: saves the course progress, and returns the screen to show next. */
 Destination navigation_turn(Navigation *navigation);
 
 #endif

@@ -19,14 +19,14 @@ typedef enum RenderFormat {
 
 typedef struct RenderOptions {
     const char *times; /* the value of --at: seconds, durations or "end", as in "12.5,14" */
-    /* For several images, "-1", "-2" and so on are inserted before the extension. */
+    /* The output file (-o). For several images, "-1", "-2" and so on are inserted before its extension. */
     const char *output;
     RenderFormat format;
-    bool is_misnamed; /* a PNG image whose name has another ending */
+    bool is_misnamed; /* the extension of -o is unknown, so PNG is written with a warning */
 } RenderOptions;
 #define PLOT_FILES_MAX 4
 typedef struct PlotOptions {
-    const char *files[PLOT_FILES_MAX]; /* the first file is also Options.file */
+    const char *files[PLOT_FILES_MAX]; /* the files to plot; files[0] equals Options.file */
     uint32_t count;
     /* Restrict the plot to this client or node; NULL means all clients. */
     const char *client, *node;
@@ -36,36 +36,36 @@ typedef struct PlotOptions {
 typedef struct Options {
     const CommandLine *line;
     AppOptions app;
-    Text progress_path; /* set by main.c for a window; empty for an export */
-    const char *file;   /* if NULL, the start screen opens, unless `exam` is set */
+    Text progress_path; /* the file of the course progress; empty for an export */
+    const char *file; /* the file or folder to open; if NULL, the start screen or the exam opens */
     bool render, plot;
     bool exam; /* open the exam; `file` is then a recorded exam, or NULL */
     RenderOptions pictures;
     PlotOptions plots;
     int width, height;
     bool has_size;
-    float scale; /* 0 chooses the scale from the size */
+    float scale; /* the UI scale (--scale); 0 derives it from the size in pixels */
     SimTime from;
     bool has_from;
     bool has_beat;
-    uint32_t beat;        /* counted from 1; 0 means all beats; or CLI_END_CARD */
+    uint32_t beat;        /* --beat, counted from 1; 0 for all beats; CLI_END_CARD for "end" */
     uint32_t last_beat;   /* the end of a range of beats; otherwise equal to `beat` */
-    SimTime beat_time;    /* --beat 15s, a moment of the walkthrough; else SIM_TIME_NEVER */
-    bool wants_dashboard; /* an option is given that only the dashboard has */
+    SimTime beat_time;    /* the time in "--beat 15s", for a walkthrough; else SIM_TIME_NEVER */
+    bool wants_dashboard; /* the command line needs the dashboard, not a lesson or walkthrough */
     uint16_t port;        /* the first node's port for real clients; 0 if none are served */
     const char *address;  /* the address to listen on (--bind) */
     const char *record;   /* the file to record the session to, or NULL */
     const char *rdb[RDB_FILES_MAX]; /* the RDB files whose keys the nodes start with */
     uint32_t rdb_count;
-    FutureChange fork; /* the change of a second branch, if has_fork is set */
+    FutureChange fork; /* how the second branch differs from the first, if has_fork is set */
     bool has_fork;
-    /* The end of both branches or of an export; SIM_TIME_MAX means the script's end. */
+    /* The virtual time at which an export, or both branches of a fork, end; SIM_TIME_MAX for the end of the script. */
     SimTime until;
 } Options;
-/* Parses the arguments into *line and, unless it asks for help, fills *options, which borrows from
- * it. Call command_line_deinit in either case. */
+/* Parses the arguments into *line and, unless they ask for help, fills *options, which points into *line. Call
+ * command_line_deinit even after a failure. */
 bool options_parse(int argc, char *const *argv, CommandLine *line, Options *options, Error *err);
-/* The number of times in the value of --at. */
+/* Returns how many comma-separated times the value of --at lists. Each gives one image. */
 uint32_t options_picture_count(const char *times);
 /* Sets *name to the file name of one image: out.png, or out-2.png for the second of several. */
 void options_picture_name(const char *output, uint32_t index, uint32_t count, Text *name);

@@ -22,7 +22,7 @@ typedef struct Overview {
     OverviewKind kind;
     SweepScreen cloud; /* the screen of a sweep */
     DrillScreen board; /* the screen of a drill */
-    Curve curve;       /* the screen of odds */
+    Curve curve;       /* the screen of `slotscope odds` */
 } Overview;
 bool overview_is_folder(const char *path);
 bool overview_open(Overview *overview, const char *folder, ThemeName theme, Error *err);
@@ -47,22 +47,23 @@ bool overview_read(const char *folder, SweepPlan *plan, SweepResults *results, s
 /* Reads the file `name` in the folder. The caller frees the text. */
 char *overview_read_text(const char *folder, const char *name, Error *err);
 
-/* sweep.c */
+/* The screen of a sweep, in sweep.c. */
 bool sweep_open(SweepScreen *cloud, const char *folder, Error *err);
 OverviewWish sweep_input(SweepScreen *cloud, const Input *input);
 void sweep_reload(SweepScreen *cloud, const char *folder);
 
-/* drill.c */
+/* The screen of a drill, in drill.c. */
 bool drill_open(DrillScreen *board, const char *folder, Error *err);
 OverviewWish drill_input(DrillScreen *board, const Input *input);
 void drill_reload(DrillScreen *board, const char *folder);
-/* Starts a drill of the repaired twin in a separate process. */
+/* Starts `slotscope drill` again in a separate process, on a repaired version of the twin (the modelled cluster). */
 bool drill_repair(DrillScreen *board, const char *folder, Error *err);
 
-/* curve.c */
+/* The screen of `slotscope odds`, in curve.c. */
 bool curve_read(Curve *curve, const char *folder, Error *err);
 OverviewWish curve_input(Curve *curve, const char *folder, const Input *input);
-/* Opens the run at the chosen step. With `without`, also shows a branch that omits the fault of that step. */
+/* Opens the run just before the selected jump in the curve of the odds. With `without`, also shows a branch that omits
+ * the fault that caused the jump. */
 bool curve_open_run(const Curve *curve, const char *folder, bool without, App *app, Error *err);
 
 #endif

@@ -1,5 +1,5 @@
-/* paste.c -- text from the clipboard, for the terminal, a remark, the event filter or a what-if line.
- * Pasting never acts as keys. */
+/* paste.c -- pastes the clipboard into the text field that has the focus, such as the terminal or the filter of the
+ * Events tab. Pasted characters are never taken as keyboard shortcuts. */
 #include "viz/app/app.h"
 
 #include "viz/app/keys.h"

@@ -53,7 +53,7 @@ static void make_folders(const char *path)
     for (const char *slash = strchr(path + 1, '/'); slash; slash = strchr(slash + 1, '/')) {
         text_clear(&folder);
         text_append_bytes(&folder, path, (uint32_t)(slash - path));
-        mkdir(text_chars(&folder), S_IRWXU); /* if this fails, so does the write */
+        mkdir(text_chars(&folder), S_IRWXU); /* if this fails, writing the file fails too */
     }
     text_deinit(&folder);
 }
@@ -69,7 +69,7 @@ bool progress_file_replace(const char *path, const char *text)
 {
     struct stat about;
     bool exists = stat(path, &about) == 0;
-    /* Writing to a pipe would block. */
+    /* Replace only a regular file: if the path is a named pipe, writing would block. */
     if (path[0] == '\0' || (exists && !S_ISREG(about.st_mode))) return false;
     if (exists && access(path, R_OK) != 0) return false;
     if (!exists) make_folders(path);

@@ -6,18 +6,18 @@
 
 #include "viz/screens/start/screen.h"
 
-/* Appends the file's path, given the values of XDG_STATE_HOME and HOME, which may be NULL. Appends
- * nothing if neither is an absolute path; the functions below accept that. */
+/* Appends the path of the progress file, given the values of XDG_STATE_HOME and HOME, which may be NULL. Appends
+ * nothing if neither is an absolute path; with an empty path, the other functions read and write nothing. */
 void progress_file_path(const char *state_home, const char *home, Text *path);
 CourseProgress progress_file_read(const char *path);
 /* Replaces the file atomically. Lessons that another window has finished are added to *progress. */
 void progress_file_write(const char *path, CourseProgress *progress);
 
-/* Returns the path of the file `name` in the folder of the progress file. */
-Text progress_file_sibling(const char *path, const char *name); /* the caller frees the result */
+/* Returns the path of the file `name` in the folder of the progress file. The caller frees the result. */
+Text progress_file_sibling(const char *path, const char *name);
 /* Replaces a file with `text`, and creates missing folders. An existing file that cannot be read is left alone. */
 bool progress_file_replace(const char *path, const char *text);
-ThemeName progress_file_read_theme(const char *path); /* dark if none is stored */
+ThemeName progress_file_read_theme(const char *path); /* the dark theme if none is stored */
 void progress_file_write_theme(const char *path, ThemeName theme);
 
 #endif

@@ -6,7 +6,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-typedef struct App App; /* viz/app/app.h */
+typedef struct App App;
 
 typedef struct Answer { /* the user's choice for the question in record `seq` */
     uint64_t seq;
@@ -14,7 +14,7 @@ typedef struct Answer { /* the user's choice for the question in record `seq` */
 } Answer;
 
 #define QUESTION_CHOICES 5
-typedef struct Tally { /* the show of hands for each choice of the question in record `seq` */
+typedef struct Tally { /* how many students voted for each choice of the question in record `seq` */
     uint64_t seq;
     uint16_t hands[QUESTION_CHOICES];
 } Tally;
@@ -23,7 +23,8 @@ void play_answer(App *app, int choice);
 void play_pass_over(App *app); /* skips the open question, and resumes playback */
 /* Returns the choice for the question in record `seq`: 0 if it is unanswered, and negative if it was skipped. */
 int question_answered(const App *app, uint64_t seq);
-void question_settle(App *app);            /* call after the shown time has changed */
-bool question_key(App *app, uint32_t key); /* handles A and the keys that enter a show of hands */
+void question_settle(App *app); /* updates which question is open at the shown time */
+/* Handles the key A, with which a teacher starts entering the class's votes, and the keys that enter them. */
+bool question_key(App *app, uint32_t key);
 
 #endif

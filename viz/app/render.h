@@ -6,9 +6,8 @@
 #include "viz/app/options.h"
 #include "viz/sdl/document.h"
 
-/* render.c */
 float render_scale(const Options *options); /* returns --scale, or the default for the size */
-int render_fail(const Error *err);          /* prints the error */
+int render_fail(const Error *err);          /* prints the error; returns exit status 2 */
 /* Creates a painter of the size given by --size, and resizes the app to it. On failure, returns NULL and sets *err. */
 Painter *render_begin(App *app, const Options *options, Error *err);
 /* Draws the current moment into app->list, after finishing all background work of its panels. */
@@ -30,7 +29,7 @@ int render_slides(App *app, const Options *options);
 /* Exports the lesson, walkthrough or dashboard as MP4, WebM or GIF, with subtitles. */
 int render_film(App *app, const Options *options);
 
-/* plot.c */
+/* Writes the image of `slotscope plot`, and returns the exit status. */
 int plot_pictures(const Options *options);
 
 #endif

@@ -26,13 +26,13 @@ typedef struct Recorder {
     App *app;
     const Options *options;
     Painter *painter;
-    BeatRange beats; /* the beats to film, for a lesson or walkthrough */
-    Moments moments; /* the time range to film, for the dashboard */
+    BeatRange beats; /* the first and last beat (or walkthrough step) that the video shows */
+    Moments moments; /* the time range and narration that a video of the dashboard shows */
 
     FilmPass pass;
-    uint32_t ms, length_ms; /* the film time so far in this pass, and the measured total */
+    uint32_t ms, length_ms; /* the video's length so far in this playthrough, and its total */
     uint32_t next_sample_ms, sent_ms;
-    uint64_t painted; /* a hash of the draw list that the painter's pixels show */
+    uint64_t painted; /* a hash of the draw list painted last, to skip unchanged frames */
     Text cue;
     Subtitles subtitles;
     Ffmpeg ffmpeg;
@@ -107,7 +107,8 @@ static void read_lesson(Recorder *recorder)
                         &recorder->cue);
 }
 
-/* Films a beat's animation, then holds it for its reading time. Up to half of that may pass before the animation. */
+/* Records a beat's animation, and then holds its last frame for the reading time of the subtitle. The pause before the
+ * animation counts for up to half of that time. */
 static bool play_shot(void *state)
 {
     Recorder *recorder = state;
@@ -126,7 +127,8 @@ static bool play_shot(void *state)
 
 /* --- a walkthrough --- */
 
-/* Takes the subtitle from the first line of the slide, because the numbers in a live caption change with each frame. */
+/* Sets the subtitle to the first line of the walkthrough's caption. It is taken from a step's still picture, because
+ * during playback the numbers in the caption change with each frame. */
 static void read_step(Recorder *recorder)
 {
     WalkScreen *screen = &recorder->app->walk.screen;
@@ -135,7 +137,7 @@ static void read_step(Recorder *recorder)
     markup_plain(trace_text(text_chars(&screen->caption.event)), &recorder->cue);
 }
 
-/* Holds the slide of a step for its reading time, with both lines of its caption as the subtitle. */
+/* Holds the still picture of a walkthrough step for its reading time, with its two-line caption as the subtitle. */
 static bool hold_step(Recorder *recorder, uint32_t step)
 {
     const Text *effect = &recorder->app->walk.screen.caption.effect;

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The time after an event by which the stage has finished its transition. */
+/* The virtual time after an event by which the dashboard's picture of the nodes has finished animating it. */
 #define SETTLE_SPAN ((SimSpan)500 * SIM_MS)
 
 /* --- a lesson --- */
@@ -27,7 +27,7 @@ static BeatRange range_of_steps(App *app, const Options *options)
 BeatRange shots_range(App *app, const Options *options)
 {
     if (app->walk.is_open) return range_of_steps(app, options);
-    lesson_complete(app); /* the progress bar counts all beats */
+    lesson_complete(app); /* run to the end, because the progress bar needs the number of beats */
     uint32_t count = app->lesson.screen.beats.count;
     RenderFormat format = options->pictures.format;
     bool has_end_card = (format != RENDER_PNG && format != RENDER_SVG) || count == 0;
@@ -56,7 +56,7 @@ static bool walk_cases(App *app, bool warns, ShotVisitor *visit, void *state)
     TurnScreen *turn = &app->lesson.screen.turn;
     for (uint32_t i = 0; i < turn->turn.cards.count; i++) {
         if (i > 0) act(app, TURN_GO_TO_CARD, i);
-        /* Drop the message that a trace cannot play the case. */
+        /* A trace file cannot simulate the exercise's cases. The message that says so does not belong in an export. */
         if (!app->source.script) text_clear(&turn->message);
         if (!visit(state)) return false;
         act(app, TURN_PICK, turn_find_choice(&turn->turn, turn->turn.cards.items[i].answer));
@@ -67,12 +67,12 @@ static bool walk_cases(App *app, bool warns, ShotVisitor *visit, void *state)
     return true;
 }
 
-/* Shows the solution of a turn as text. A trace contains the solution, but cannot simulate it. */
+/* Shows the solution of the learner's task as text. This is for a trace file, which cannot simulate the solution. */
 static void name_solution(TurnScreen *turn)
 {
     uint32_t choice = turn_find_choice(&turn->turn, turn->turn.solution);
     text_clear(&turn->message);
-    /* A challenge already shows its solution as numbered moves. */
+    /* A challenge needs no text, because the screen already numbers the moves of its solution. */
     if (turn->turn.kind == TURN_CHALLENGE) return;
     text_append(&turn->message, "**A solution:** ");
     markup_escape(choice == UINT32_MAX ? turn->field.chars
@@ -98,7 +98,7 @@ static bool walk_turn(App *app, bool warns, ShotVisitor *visit, void *state)
 static bool walk_goal(App *app, ShotVisitor *visit, void *state)
 {
     lab_finish_preparing(app);
-    /* The goal was met in an earlier pass of a film. */
+    /* A video export plays the lab several times, so restart a goal that an earlier playthrough has met. */
     if (lab_is_shown(app) && app->lab->screen.state.phase == LAB_MET) {
         lab_restart_goal(app);
         lab_finish_preparing(app);
@@ -221,7 +221,8 @@ void moments_deinit(Moments *moments)
     array_deinit(NULL, &moments->episodes);
 }
 
-/* A moment is shown a little later, with its first effects, but before the next moment or step. */
+/* Shows entry `index` of `moments`. Narration is shown up to SETTLE_SPAN after its record, so that its first effects
+ * are visible, but before the next narration or STEP record. */
 void moments_show(const Moments *moments, App *app, uint32_t index)
 {
     if (moments->episodes.count > 0) {

@@ -1,8 +1,7 @@
-/* render_shots.h -- This module lists what an export shows, so that slides and films have the same contents in the same
- * order.
- *
- * A lesson is a sequence of shots. A sentence is one shot; a question, a turn, a goal or a case of an exercise is two,
- * before and after its answer. A run in the dashboard is a sequence of moments. */
+/* render_shots.h -- This module lists what an export shows, so that slides and films have the same contents. A lesson
+ * is a sequence of "shots", each of which becomes a slide or a scene. A sentence is one shot; a question, a task, a
+ * goal or a case of an exercise is two, before and after its answer. A run in the dashboard is a sequence of "moments":
+ * the times of its narration, or else of its episodes. */
 #ifndef APP_RENDER_SHOTS_H
 #define APP_RENDER_SHOTS_H
 
@@ -21,9 +20,10 @@ BeatRange shots_range(App *app, const Options *options);
 /* Returns false and sets *err if the script has failed, unless --beat selects only beats before the failure. */
 bool shots_check_script(const App *app, const Options *options, Error *err);
 
-/* Called with the lesson screen at the beginning of a shot; false stops the walk. */
+/* Called when the lesson screen shows the start of a shot (one slide or scene of an export). Returns false to stop. */
 typedef bool ShotVisitor(void *state);
-/* Calls `visit` for each shot in the range. With `warns`, warns of each try that does not go as the script expects. */
+/* Calls `visit` for each shot (slide or scene) of these beats. With `warns`, prints a warning for each try in which an
+ * expectation fails, or in which the solution does not win. */
 bool shots_walk(App *app, BeatRange range, bool warns, ShotVisitor *visit, void *state, Error *err);
 /* Returns false and sets *err if the script has failed in a try, or in a goal of a lab. */
 bool shots_check_try(const App *app, Error *err);
@@ -32,17 +32,17 @@ bool shots_check_try(const App *app, Error *err);
 
 typedef struct Moments {
     SimTime from, until;
-    /* The sentences, questions and answers, including the one shown at `from`. */
+    /* The records of the narration (sentences, questions and answers), starting with the one shown at `from`. */
     RecordNumbers records;
-    ARRAY_OF(Moment) episodes; /* used instead of `records` if the script has no narration */
+    ARRAY_OF(Moment) episodes; /* the moments of the episodes, if the script has no narration */
 } Moments;
 
-/* Runs the script over the times of --from and --until, and lists the moments. Fails if these are
- * more than `span_max` apart. Call moments_deinit in either case. */
+/* Runs the script from --from to --until, and lists the moments that an export shows. Fails if the two times are more
+ * than `span_max` apart. Call moments_deinit even after a failure. */
 bool moments_find(Moments *moments, App *app, const Options *options, SimSpan span_max, Error *err);
 void moments_deinit(Moments *moments);
 void moments_show(const Moments *moments, App *app, uint32_t index);
-/* Appends one plain line about the last moment that the app has reached; nothing if there is none. */
+/* Appends the latest sentence, question or episode caption at the shown time, without markup, for a subtitle. */
 void moments_describe(const Moments *moments, App *app, Text *out);
 
 #endif

@@ -71,7 +71,7 @@ static bool add_pages(Slides *slides, BeatRange range)
     return shots_walk(app, range, true, add_shot, slides, &slides->err);
 }
 
-/* An image shows the final frame of a beat, and has the number of that beat. */
+/* Exports the selected beats of a lesson: as PDF pages, or as one numbered image of the final frame of each beat. */
 static bool add_beats(Slides *slides)
 {
     App *app = slides->app;
@@ -158,7 +158,7 @@ static bool add_moments(Slides *slides)
                        "%s would need %u slides, and the limit is %u; choose times with --at, or a "
                        "part with --from and --until",
                        slides->options->file, count, MOMENTS_MAX);
-    /* If a limit has cut the run short, an extra last slide says so. */
+    /* If a limit, such as that on virtual time, has cut the run short, an extra last slide says so. */
     bool is_limited = app->source.limit.text[0] != '\0';
     if (ok && count == 0 && !is_limited) ok = add_time(slides, moments.until, 0, 1);
     for (uint32_t i = 0; ok && i < count; i++) {
@@ -170,8 +170,8 @@ static bool add_moments(Slides *slides)
     return ok && render_check_names(app, &slides->err);
 }
 
-/* An SVG is only the figure of a beat, or the stage of the dashboard. Without --size it has no
- * empty margin. */
+/* Hides all but the figure of a beat, or the dashboard's picture of the nodes, for an SVG export. Without --size, also
+ * fits the image to that figure. */
 static void keep_figure_only(App *app, Options *options)
 {
     if (!app->lesson.is_shown) {

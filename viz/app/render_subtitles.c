@@ -9,7 +9,7 @@
 
 #define HEADER        "WEBVTT - written by slotscope render\n"
 #define GLANCE_MS     1000u
-#define MS_PER_COLUMN 50u /* 20 characters a second */
+#define MS_PER_COLUMN 50u /* the reading time per character: 20 characters a second */
 
 static void append_time(Text *out, uint32_t ms)
 {
@@ -17,8 +17,7 @@ static void append_time(Text *out, uint32_t ms)
                 ms % 1000);
 }
 
-/* Appends a cue's text with escapes and without empty lines: an empty line would end the cue, and "-->" start
- * another. */
+/* Appends the text of one subtitle, escaped for WebVTT: an empty line would end it, and "-->" would start another. */
 static void append_cue_text(Text *out, const Text *text)
 {
     for (uint32_t at = 0, size, code; at < text->size; at += size) {
@@ -72,7 +71,7 @@ static bool is_option(const ContentItem *item)
     return item->kind == CONTENT_CHOICE || item->kind == CONTENT_MOVE;
 }
 
-/* Choices and moves share one line. */
+/* Appends one item of the lesson screen to a subtitle, on a new line. Only a series of options shares a line. */
 static void append_item(const ContentItem *item, bool follows_option, Text *out)
 {
     if (out->size > 0) text_append(out, is_option(item) && follows_option ? " \xC2\xB7 " : "\n");
@@ -90,7 +89,7 @@ static bool is_control(const ContentItem *item)
            (item->kind == CONTENT_FIELD && item->value.size == 0);
 }
 
-/* Is the item left out of this subtitle, because an earlier cue had it or the cue after the animation will? */
+/* Is this item of the lesson screen omitted now, because an earlier subtitle had it or a later one will? */
 static bool is_repeated(LessonScreen *screen, const ContentItem *item)
 {
     const TurnScreen *turn = &screen->turn;

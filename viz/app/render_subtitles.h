@@ -8,11 +8,11 @@
 /* The subtitles written so far. A zeroed struct is valid and empty. */
 typedef struct Subtitles {
     Text vtt;
-    Text shown;     /* the cue that has not ended yet */
-    uint32_t since; /* when that cue began, in ms */
+    Text shown;     /* the text of the subtitle that has not ended yet */
+    uint32_t since; /* when the subtitle `shown` began, in ms */
 } Subtitles;
 
-/* Shows these lines of plain text from time `ms` on. "" shows nothing, and must be the text of the last call. */
+/* Makes `text` the subtitle from time `ms` on; "" shows none. End with a call with "", to write the last subtitle. */
 void subtitles_show(Subtitles *subtitles, const char *text, uint32_t ms);
 void subtitles_deinit(Subtitles *subtitles);
 /* Does a file that begins with `head` come from Slotscope, so that it may be overwritten (viz/os/output.h)? */

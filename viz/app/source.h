@@ -6,7 +6,7 @@
 #include "lua/run/replay.h"
 #include "lua/run/runner.h"
 
-#define SOURCE_FIRST_RECORDS 100000U /* the records read at once when a trace is opened lazily */
+#define SOURCE_FIRST_RECORDS 100000U /* records read before a trace file is first shown */
 
 typedef struct SourceOptions {
     uint64_t seed;
@@ -14,14 +14,14 @@ typedef struct SourceOptions {
     uint8_t level;
     ScriptSetting settings[SCRIPT_SETTINGS_MAX];
     uint32_t setting_count;
-    uint32_t real_ip; /* real_ip, real_port and unix_ms are passed to ScriptOptions */
+    uint32_t real_ip; /* with the next two: the nodes' address and clock for real clients */
     uint16_t real_port;
     uint64_t unix_ms;
     ScriptSkippedFault spared; /* a fault of the script that this branch omits */
     ScriptPause pause;
     ScriptWatchdog *watchdog;
-    bool has_learner; /* the goals of a lab wait for the user */
-    /* A walkthrough may open before the start of the run is read or simulated, and seeks over several turns. */
+    bool has_learner; /* a learner is present, so a lab waits until the user meets each goal */
+    /* Keeps a window responsive: a walkthrough may open before time 0 is loaded, and spreads long seeks over frames. */
     bool reads_lazily;
 } SourceOptions;
 
@@ -29,7 +29,7 @@ typedef struct SourceOptions {
 typedef struct HandCommand {
     SimTime time;
     bool is_line;    /* if true, `text` is a line of Lua; otherwise it is the text of `command` */
-    bool is_branch;  /* the line is the change that starts a branch */
+    bool is_branch;  /* `text` is the Lua code that makes a branch differ from its original */
     Command command; /* command.text points to `text` */
     char *text;
 } HandCommand;
@@ -38,16 +38,16 @@ typedef struct Source {
     Script *script;     /* NULL for a trace file */
     Trace *file;        /* NULL for a live run */
     const Trace *trace; /* the trace of the script or file; source_again replaces it */
-    ReplayGuard *guard; /* set only for replays of a trace from a file */
+    ReplayGuard *guard; /* for a trace file: tries replays in a child process, as they may crash */
     ScriptStatus status;
     bool has_begun; /* the script has completed its work at time 0 */
     Error failure;  /* the script's error if status is SCRIPT_FAILED; the cluster keeps running */
     Error limit;    /* the reason if a limit stopped the run before its end; otherwise "" */
     char name[256];
-    char *text; /* the script's source, kept for the Source tab and for source_again */
+    char *text; /* the Lua source, kept for the Source tab and to run the script again */
     size_t text_size;
     SourceOptions options;
-    /* A copy on the heap for the script to borrow, because a Source may be moved. */
+    /* A heap copy of options.settings. The script points to it, so it must stay in place if the Source is moved. */
     ScriptSetting *settings;
     ARRAY_OF(HandCommand) by_hand; /* the user's actions, oldest first */
 } Source;
@@ -55,7 +55,7 @@ typedef struct Source {
 /* Reads a whole file into a NUL-terminated block on the C heap. Returns NULL and sets *err on failure. */
 char *source_read_file(const char *path, size_t *size, Error *err);
 bool source_open(Source *source, const char *path, const SourceOptions *options, Error *err);
-/* Like source_open, for a script in memory that is called `name`. Copies the text. */
+/* Opens a scenario from its Lua source in memory, which is copied. `name` takes the place of a file name. */
 bool source_open_script(Source *source, const char *name, const char *text, size_t size,
                         const SourceOptions *options, Error *err);
 /* Opens a trace in memory. The bytes are not needed after the call. */
@@ -65,23 +65,23 @@ void source_close(Source *source);
 /* Simulates a live run up to `time`; does nothing for a file. An error in the script ends the script but not the run,
  * and is reported in source->status and source->failure. */
 void source_run(Source *source, SimTime time);
-/* Like source_run, but stops at the end of the script. */
+/* Simulates a live run up to `time`, or to the end of its script if that comes first. */
 void source_run_script(Source *source, SimTime time);
-/* Like source_run_script, but may stop early, even within one instant (lua/host/script_slice.h). */
+/* Runs the script towards `time`, but may return early, even between simultaneous events, for a responsive UI. */
 void source_run_slice(Source *source, SimTime time);
-/* Like source_run, for a time from the command line, where SIM_TIME_MAX means the end of the run. Returns `time`, or
- * for SIM_TIME_MAX the time at which the run ended or hit its limit. */
+/* Simulates up to a `time` from the command line, and returns it. For SIM_TIME_MAX, simulates until the run ends or
+ * hits its limit, and returns that time. */
 SimTime source_reach(Source *source, SimTime time);
 SimTime source_end(const Source *source); /* the latest time that can be shown now */
 /* Returns a label for exports, such as "Incomplete: stopped at the limit of 24 h", or "" if no limit was hit. */
 Error source_limit_label(const Source *source);
-/* Returns true and sets *warning if the live run has not used the setting at `index` (see unused_settings_has). */
+/* Returns true and sets *warning if the script has not used options.settings[index], such as a value of --set. */
 bool source_ignores_setting(const Source *source, uint32_t index, Error *warning);
-/* Submits a command now and remembers it. */
+/* Submits a command to the simulator now, and records it as a user action for replays. */
 bool source_submit(Source *source, const Command *command, Error *err);
-/* Runs a line of Lua as a process of the script (lua/host/user_action.c) and remembers it. */
+/* Runs a line of Lua as a new task of the script (lua/host/user_action.c), and records it as a user action. */
 bool source_do(Source *source, const char *line, Error *err);
-/* Like source_do, for the change that starts a branch. These lines may wait for virtual time. */
+/* Runs and records the Lua code that makes a branch differ from its original. The code may wait for virtual time. */
 bool source_diverge(Source *source, const char *lines, Error *err);
 /* Runs a lesson up to the given moment, and pauses its script there. */
 void source_pause(Source *source, ScriptPause pause);
@@ -91,12 +91,12 @@ bool source_again(Source *source, SimTime time, uint32_t kept, Error *err);
 /* Makes a copy that has not been run yet, with the user actions up to `time`. The copy of a trace is a scenario that is
  * generated from the trace's inputs (lua/codegen). */
 bool source_copy(Source *copy, const Source *source, SimTime time, Error *err);
-/* Runs a copy up to `time`, and replays each user action at its time; *done counts the replayed actions. It stops where
- * the script ends, and the next call continues from there. */
+/* Runs a Source from source_copy up to `time`, and replays each user action at its time; *done counts those replayed.
+ * It may stop where the script ends; the next call continues from there. */
 void source_follow(Source *source, SimTime time, uint32_t *done);
-/* Like source_follow, but may stop earlier, as source_run_slice does. */
+/* Runs a copy towards `time` and replays the user's actions, but may return early to keep a window responsive. */
 void source_follow_slice(Source *source, SimTime time, uint32_t *done);
-/* Whether the script has more to do at source_end: it has not begun, or a slice has ended there. */
+/* Does the script have more to do at the current virtual time? True before it begins, or if it was stopped midway. */
 bool source_is_suspended(const Source *source);
 
 #endif

@@ -93,7 +93,7 @@ void start_show_shipped(Start *start, StartPage page)
 
 /* --- choices --- */
 
-/* The screen has room for two lines, so the folders of the path are left out. */
+/* Shows the error on the start screen. Only two lines fit, so the path in the message is shortened to its file name. */
 Destination start_refuse(Start *start, const Error *err)
 {
     const char *path = text_chars(&start->path), *rest = err->text;
@@ -146,7 +146,7 @@ static bool is_named_scenario(const char *path)
     return dot && strcasecmp(dot, ".lua") == 0;
 }
 
-/* Looks only at the beginning of the file, which may be large. A scenario in UTF-16 looks binary. */
+/* Rejects a file whose beginning shows that it is no scenario or trace. A .lua file may have NUL bytes (UTF-16). */
 static bool check_contents(const char *path, Error *err)
 {
     Text head = {0};
@@ -199,7 +199,7 @@ bool start_open_run(Start *start, App *app)
     app->leads_back = true;
     live_open_free_play(app, true);
     if (screen->course.number == 0 && walkthrough_open(app)) return true;
-    /* The lesson may have had more beats when the progress was saved. */
+    /* Open the saved beat, or the first one if the lesson no longer has that many beats. */
     if (lesson_show(app, start->beat) && screen->beat == screen->beats.count) lesson_go_to(app, 0);
     return true;
 }

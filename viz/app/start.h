@@ -20,7 +20,7 @@ typedef enum Destination {
 typedef struct Start {
     StartScreen screen;
     Scenarios scenarios;
-    /* Indexed by lesson number; NULL if the file is missing. */
+    /* The scenario of each lesson, indexed by lesson number; NULL if its file is missing. */
     const Scenario *lessons[COURSE_NUMBER_MAX + 1];
     Text progress_path;
     uint64_t seed; /* the seed for every run that is opened */
@@ -33,33 +33,33 @@ typedef struct Start {
     bool dirty;
 } Start;
 
-/* `progress_path` is copied; with "", no progress is kept. */
+/* Initializes the start screen. `progress_path`, the file of the course progress, is copied; "" keeps no progress. */
 void start_init(Start *start, uint64_t seed, ThemeName theme, const char *progress_path);
 void start_deinit(Start *start);
 void start_frame(Start *start, float width, float height, const TextMetrics *metrics);
 
-/* These three select what to open. If it cannot be opened, they show a message and return DESTINATION_START. */
+/* Each start_choose function selects what to open. On failure, it shows a message and returns DESTINATION_START. */
 Destination start_choose_lesson(Start *start, uint32_t number, uint32_t beat);
 Destination start_choose_free_play(Start *start, const char *file);
 Destination start_choose_file(Start *start, const char *path);
 /* Opens the chosen run. Returns false and shows a message if it cannot be read. */
 bool start_open_run(Start *start, App *app);
-/* Shows why `path` cannot be opened. */
+/* Shows on the start screen why start->path cannot be opened, and returns DESTINATION_START. */
 Destination start_refuse(Start *start, const Error *err);
 
 void start_show_course(Start *start, StartAction focus);
 void start_show_shipped(Start *start, StartPage page); /* lists the examples or the incidents */
 
-/* start_files.c */
-/* Shows a folder, given by its absolute path, in the file chooser. NULL means the last one, or the working folder. */
+/* The file chooser, in start_files.c. */
+/* Lists the folder at this absolute path in the file chooser. NULL lists the previous folder, or the working folder. */
 void start_show_folder(Start *start, const char *path);
 void start_show_parent(Start *start);
 
-/* start_work.c */
+/* The page on which a learner hands in the saved work, in start_work.c. */
 void start_show_work(Start *start);
 void start_hand_in(Start *start);
 
-/* start_input.c */
+/* Handles a key or mouse event on the start screen, and returns the screen to show next. */
 Destination start_input(Start *start, const Input *input);
 
 #endif

@@ -44,7 +44,7 @@ static int compare_entries(const void *left, const void *right)
     return order != 0 ? order : strcmp(text_chars(&a->title), text_chars(&b->title));
 }
 
-/* A folder that cannot be read still leads to its parent. */
+/* Lists the current folder in the file chooser. ".." is added first, so that an unreadable folder can be left. */
 static void read_entries(StartScreen *screen)
 {
     const char *folder = text_chars(&screen->folder);
@@ -79,7 +79,7 @@ void start_show_folder(Start *start, const char *path)
     start_screen_arrange(screen, START_ENTRY, 0);
 }
 
-/* The focus goes to the folder that was left. */
+/* Shows the parent folder in the file chooser, with the focus on the folder that was just left. */
 void start_show_parent(Start *start)
 {
     StartScreen *screen = &start->screen;

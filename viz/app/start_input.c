@@ -1,5 +1,4 @@
-/* start_input.c -- keys, a presenter's remote and the mouse on the start screen
- * (docs/reference/keys.md). */
+/* start_input.c -- keys, a presenter's remote and the mouse on the start screen (docs/reference/keys.md). */
 #include "viz/app/start.h"
 
 #include "viz/app/hand_in_form.h"
@@ -160,7 +159,7 @@ Destination start_input(Start *start, const Input *input)
         return press(start, &typed);
     }
     if (input->kind == INPUT_WHEEL) scroll(&start->screen, input->by.y);
-    /* The second click of a double click would open whatever the first one has put there. */
+    /* A double click counts once (see below): its second click would hit a control of the newly opened page. */
     bool is_click = input->kind == INPUT_MOUSE_UP && input->button == BUTTON_LEFT;
     Rect field = transform_rect(transform_fit(START_GRID, start->window), START_SEARCH);
     if (is_click && start->screen.page == START_COURSE && rect_contains(field, input->at))

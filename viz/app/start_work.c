@@ -1,4 +1,4 @@
-/* start_work.c -- the page of the start screen that hands in all stored work; see start.h. */
+/* start_work.c -- the page of the start screen on which a learner exports all saved work for a teacher; see start.h. */
 #include "viz/app/start.h"
 
 #include "lua/classroom/work/work.h"
@@ -23,7 +23,7 @@ static void add_row(Start *start, const WorkRecord *record)
     text_deinit(&title);
 }
 
-/* Returns the stored work records, and also lists them on the screen. */
+/* Returns the learner's saved answers and points, and also lists them on the start screen. */
 static WorkRecords read_records(Start *start)
 {
     WorkRecords records = {0};

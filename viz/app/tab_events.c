@@ -27,7 +27,7 @@ static bool has_word(const char *text, const char *word, size_t size)
     return false;
 }
 
-/* All words must occur, except those that begin with a minus sign, which must not. */
+/* Returns whether `text` contains every word of the filter, and none of those that are written as "-word". */
 static bool passes_filter(const char *text, const char *filter)
 {
     while (*(filter += strspn(filter, " "))) {
@@ -38,7 +38,7 @@ static bool passes_filter(const char *text, const char *filter)
     return true;
 }
 
-/* Is the record listed as an event? Definitions and the control records of a lesson are not; some reveal answers. */
+/* Does the Events tab list this record? It hides address and slot definitions, and records that control a lesson. */
 static bool is_event(const TraceRecord *record)
 {
     switch ((int)record->type) {
@@ -147,7 +147,7 @@ static uint64_t first_shown(App *app)
     return seq;
 }
 
-/* The list stops scrolling, so that the clicked row stays under the pointer. It follows again when the time moves. */
+/* Jumps to a clicked event. The list does not scroll until the shown time changes, so the row stays under the mouse. */
 void tab_events_choose(App *app, uint64_t seq)
 {
     Tabs *tabs = &app->tabs;
@@ -190,14 +190,14 @@ EditLine *tab_events_line(App *app)
     return tab_events_has_focus(app) ? &app->tabs.ui.events.filter : NULL;
 }
 
-/* Up and Down go to the previous and the next match. */
+/* Jumps to the previous (direction < 0) or the next event that matches the filter, for the keys Up and Down. */
 static void step(App *app, int direction)
 {
     EventsUi *events = &app->tabs.ui.events;
     const RecordNumbers *found = &events->search.found;
     uint64_t now = app->model.state.seq;
     events->top = 0;
-    first_shown(app); /* called for its side effect: it searches around the cursor */
+    first_shown(app); /* called for its side effect: it finds the matches around the shown time */
     uint32_t at = array_until(found, direction > 0 ? now : now - (now > 0));
     if (direction > 0 ? at == found->count : at == 0) return;
     tab_events_choose(app, found->items[direction > 0 ? at : at - 1]);

@@ -1,7 +1,6 @@
-/* tab_log.c -- finds the log that the Log tab shows; see tabs.h.
- *
- * A trace has no logs. So a second simulator replays the run with logs, as far as the cursor has been, a bounded number
- * of events in each frame. A run with real clients cannot be replayed; it keeps logs itself. */
+/* tab_log.c -- finds the log that the Log tab shows; see tabs.h. A trace has no logs. So a second simulator replays the
+ * run with logs, up to the latest time that has been shown, a bounded number of events in each frame. A run with real
+ * clients cannot be replayed; it keeps logs itself. */
 #include "viz/app/app.h"
 
 #include "sim/world/observe/logs.h"
@@ -20,7 +19,7 @@ static void begin_replay(LogReplay *log, const Source *source)
     if (log->replay.sim) sim_keep_logs(log->replay.sim, NULL);
 }
 
-/* Advances the replay towards the cursor, and returns its simulator, or NULL if the run cannot be replayed. */
+/* Advances the replay towards the shown time, and returns its simulator, or NULL if the run cannot be replayed. */
 static const Sim *replayed_sim(App *app)
 {
     const Trace *recorded = app->source.trace;
@@ -31,8 +30,7 @@ static const Sim *replayed_sim(App *app)
     }
     if (!log->replay.sim) return NULL;
     replay_advance(&log->replay, recorded, app->time, FRAME_EVENTS);
-    /* The replay fails if a live run got a command at a moment that the replay had passed. A new replay then
-     * succeeds. */
+    /* The replay fails if a live run got a command at a time that the replay had already passed. Start it again. */
     if (!log->replay.sim && log->commands_at_start < trace_command_count(recorded))
         begin_replay(log, &app->source);
     return log->replay.sim;

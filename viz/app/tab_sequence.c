@@ -1,4 +1,4 @@
-/* tab_sequence.c -- the hosts and the records of the Sequence tab; see tabs.h. */
+/* tab_sequence.c -- chooses the hosts and finds the messages that the Sequence tab draws; see tabs.h. */
 #include "viz/app/app.h"
 
 #include "sim/trace/record.h"
@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-#define PEER_RECORDS 24u    /* the records on each side of the cursor that are searched for peers */
+#define PEER_RECORDS 24u /* how many messages before and after the shown time add_peers examines */
 #define BUDGET       60000u /* the records searched per frame */
 
 static void add_host(const App *app, HostList *list, HostId host)
@@ -77,8 +77,8 @@ static void add_sender(const App *app, HostList *list, uint64_t seq)
     if (hop_at(app, seq, &hop)) add_host(app, list, hop.from);
 }
 
-/* The peers of a single host are those with which it communicates nearest to the cursor. Those that
- * only receive, such as crashed nodes, come last. */
+/* Adds lanes for the hosts that exchange messages with the one selected host, those nearest to the shown time first.
+ * Hosts that only receive, such as crashed nodes, come last. */
 static void add_peers(const App *app, SequenceUi *sequence)
 {
     const RecordNumbers *found = &sequence->search.found;

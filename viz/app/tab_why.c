@@ -1,7 +1,6 @@
-/* tab_why.c -- keeps the diagnosis of the Why? tab up to date; see tabs.h.
- *
- * A diagnosis of the past reads the trace from its start, and a test of repairs simulates. So both
- * happen between frames, and only a cheap diagnosis is repeated while the run plays. */
+/* tab_why.c -- keeps the diagnosis of the Why? tab up to date; see tabs.h. Diagnosing a past moment reads the trace
+ * from its start, and testing a repair needs a simulation. So both happen between frames, and during playback a
+ * diagnosis is repeated only if it is fast. */
 #include "viz/app/app.h"
 
 #include "sim/analysis/diagnosis/diagnosis.h"
@@ -11,7 +10,7 @@
 #include <string.h>
 
 #define INTERVAL_MS 100u /* the least time between two diagnoses */
-/* The interval also grows by this multiple of the last diagnosis's duration. */
+/* After a diagnosis that took t ms, the next one waits INTERVAL_MS + IDLE_FACTOR * t. */
 #define IDLE_FACTOR   5u
 #define SLOW_MS       15u /* if a diagnosis takes longer, the next one waits until playback is paused */
 #define QUICK_RECORDS 300000u /* a replay of up to this many records causes no visible delay */
@@ -25,7 +24,7 @@ struct Why {
     uint64_t due_ms;
 };
 
-/* The selected node matters only if another cluster has slots. */
+/* Returns the selected node, to diagnose its cluster, if another cluster also has slots; otherwise HOST_NONE. */
 static HostId subject_of(const App *app)
 {
     const Model *model = &app->model;
@@ -54,7 +53,7 @@ static const uint64_t *scope_of(const App *app, uint64_t *hosts)
     return hosts;
 }
 
-/* Returns the live simulator if the cursor is at the end of the run; otherwise NULL. */
+/* Returns the live simulator if the view shows the latest moment of the run; otherwise NULL. */
 static Sim *present_sim(const App *app)
 {
     bool is_present = app->source.script && app->time >= source_end(&app->source) &&
@@ -128,7 +127,7 @@ bool tab_why_has_work(const App *app)
     return app->tabs.ui.why.repairs == REPAIRS_PENDING || wants_test(app);
 }
 
-/* A test of repairs is first marked as pending, so that the tab can announce it in one frame before it runs. */
+/* Diagnoses or tests repairs. A test is first only marked as pending, so that one frame can show that it has begun. */
 void tab_why_work(App *app)
 {
     if (!tab_why_has_work(app)) return;

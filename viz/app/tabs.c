@@ -61,7 +61,7 @@ void tabs_forget_run(App *app)
     tabs->ui.events.names = &app->model.state;
 }
 
-/* Scrolls the Why? tab while it can scroll, which is while it shows a button for that direction. */
+/* Scrolls the Why? tab by up to `steps` rows. It can scroll as long as it shows a button for that direction. */
 static void scroll_why(App *app, int direction, uint32_t steps)
 {
     for (bool can_scroll = true; can_scroll && steps > 0; steps--) {
@@ -107,7 +107,7 @@ void tabs_click(App *app, Point at)
     hit_deinit(&hits);
 }
 
-/* Updates the tabs first, because two input events may arrive without a frame between them. */
+/* Lists the clickable areas of the dock. It updates the tabs first, as no frame may have followed the last input. */
 void tabs_hits(App *app, HitList *hits)
 {
     Layout layout = app_layout(app);

@@ -52,7 +52,7 @@ TerminalModel *app_terminal_model(App *app)
 TerminalStatus app_terminal_status(App *app)
 {
     TerminalStatus status = terminal_status(app_terminal_model(app));
-    /* A highlighted line would look selected, and might be the answer. */
+    /* While the learner must pick a line of output as evidence, highlight none: it might give the answer away. */
     if (lab_is_shown(app) && lab_state_wants_evidence(&app->lab->screen.state))
         status.current_row = TERMINAL_NO_ROW;
     return status;
@@ -127,7 +127,7 @@ bool app_terminal_takes_input(const App *app)
            !app->live.menu.is_open;
 }
 
-/* Only the dashboard is read-only for a trace: the other screens convert it to a scenario when the user changes it. */
+/* A trace file is read-only in the dashboard. Other screens turn it into a scenario when the user enters a command. */
 bool app_terminal_is_read_only(const App *app)
 {
     return !app->lesson.is_shown && !app->source.script;
@@ -222,7 +222,7 @@ bool app_terminal_toggle_fold(App *app, uint32_t row)
         return false;
     if (row < panel->cleared) panel->cleared = 0;
     panel->head = panel->anchor;
-    panel->is_scrolled = true; /* keep the label of the fold at its place on the screen */
+    panel->is_scrolled = true; /* so that the clicked row stays in place as rows fold or unfold */
     return true;
 }
 

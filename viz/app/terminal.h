@@ -13,30 +13,29 @@
 #define APP_TERMINAL_TEXT_MAX 65536u /* bytes that can be entered at once */
 #define APP_TERMINAL_NO_ROW   UINT32_MAX
 
-typedef struct App App;                     /* viz/app/app.h */
-typedef struct TerminalModel TerminalModel; /* viz/terminal/terminal.h */
+typedef struct App App;
+typedef struct TerminalModel TerminalModel;
 typedef struct TerminalOptions TerminalOptions;
 
-/* terminal.c */
 void app_terminal_create(App *app);
 void app_terminal_destroy(App *app);
 void app_terminal_forget_run(App *app); /* call after app->source has been replaced */
-/* Returns the model, updated to the moment that is shown. */
+/* Returns the contents of the terminal, updated to the moment that is shown. */
 TerminalModel *app_terminal_model(App *app);
 TerminalOptions *app_terminal_options(App *app);
-bool app_terminal_is_empty(const App *app); /* true if no indexed record is terminal output */
+bool app_terminal_is_empty(const App *app); /* true if the trace so far has no terminal output */
 
 /* Is the terminal open beside the figure of the live screen or walkthrough? The dashboard shows it in a tab instead. */
 bool app_terminal_is_open(const App *app);
-void app_terminal_open(App *app); /* also gives it the focus */
+void app_terminal_open(App *app); /* opens the terminal, and gives it the keyboard focus */
 void app_terminal_close(App *app);
 void app_terminal_open_tab(App *app, bool is_enlarged);
-/* Closes the Terminal tab. Returns false unless the tab is shown in the small layout. */
+/* Closes the dashboard's Terminal tab, and returns true, if the tab is shown and the window uses the small layout. */
 bool app_terminal_close_tab(App *app);
 bool app_terminal_has_focus(const App *app); /* if so, keys are text and not shortcuts */
 void app_terminal_focus(App *app, bool has_focus);
 
-/* Sets the "pointed" row, which the footer explains, or APP_TERMINAL_NO_ROW. The pointed host is that row's node. */
+/* Selects the row that the terminal's footer explains (the "pointed" row); APP_TERMINAL_NO_ROW selects none. */
 void app_terminal_point(App *app, uint32_t row);
 void app_terminal_show_from(App *app, uint32_t row); /* scrolls so that this row stays visible */
 uint32_t app_terminal_pointed_row(App *app);
@@ -48,23 +47,23 @@ bool app_terminal_insert_id(App *app, HostId host);
 /* Replaces the input line, and takes the focus. */
 void app_terminal_set_line(App *app, const char *text);
 
-/* terminal_frame.c */
-/* Appends the panel to app->list. `rect` is on the grid of the screen. */
+/* Drawing the terminal, in terminal_frame.c. */
+/* Draws the terminal into app->list. `rect` is in the screen's coordinates, which `to_window` maps to the window. */
 void app_terminal_draw(App *app, Rect rect, Transform to_window, const ShardPalette *palette);
-void app_terminal_draw_tab(App *app); /* fills app->ui.terminal */
+void app_terminal_draw_tab(App *app); /* draws the dashboard's Terminal tab into app->ui.terminal */
 
-/* terminal_run.c */
+/* Entering commands, in terminal_run.c. */
 /* Enters one or more lines at the moment that is shown. If it returns false, app_terminal_notice has the reason. */
 bool app_terminal_submit(App *app, const char *text);
-void app_terminal_interrupt(App *app); /* Ctrl+C */
-void app_terminal_end_input(App *app); /* Ctrl+D */
-/* Returns the entered lines that wait for a replay, each with its line feed, or "". The view echoes them meanwhile. */
+void app_terminal_interrupt(App *app); /* does what Ctrl+C does in a shell */
+void app_terminal_end_input(App *app); /* does what Ctrl+D does in a shell */
+/* Returns the entered lines that must wait until the run has been replayed up to the shown moment, or "". */
 const char *app_terminal_pending(const App *app);
-/* Carries out LIVE_TERMINAL: enters the waiting lines at the end of the run. */
+/* Enters the lines that had to wait for a replay of the run. Call it when the replay has reached their moment. */
 void app_terminal_flush(App *app);
-const char *app_terminal_notice(const App *app); /* plain text, or "" */
+const char *app_terminal_notice(const App *app); /* the footer's message, such as an error, or "" */
 
-/* terminal_keys.c: each returns false if the input is not for the terminal. */
+/* The keyboard and clipboard, in terminal_keys.c. Each function returns false if the input is not for the terminal. */
 bool app_terminal_input(App *app, const Input *input);
 bool app_terminal_paste(App *app, const char *text);
 /* Appends what the user has copied since the last call. */

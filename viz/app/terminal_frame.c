@@ -3,8 +3,8 @@
 
 #include "viz/panels/dock/dock.h"
 
-#define TAB_SCALE       0.875F /* gives text of 14 px */
-#define TAB_SCALE_SMALL 0.72F  /* gives text of 11.5 px */
+#define TAB_SCALE       0.875F /* the scale of the dashboard's Terminal tab: text of 14 px */
+#define TAB_SCALE_SMALL 0.72F  /* its scale in the small layout: text of 11.5 px */
 #define TAB_PADDING     8.0F
 
 /* Returns a sentence that says why typing does not work as usual, or NULL if it does. */
@@ -56,8 +56,8 @@ static void add_hint(App *app, TerminalStatus status, StyledText *text)
     }
 }
 
-/* The footer shows the first that exists: a notice, completions, the explanation of the pointed row, an obstacle to
- * typing, the explanation of the current row, or a hint. */
+/* Chooses the text of the terminal's footer. In order of priority: a notice or completions, the explanation of the row
+ * that the user points at, why typing does not work, the explanation of the current row, a hint. */
 static void choose_footer(App *app, TerminalScene *scene, TerminalExplanation *explanation)
 {
     const AppTerminal *self = app->terminal;
@@ -80,8 +80,8 @@ static void choose_footer(App *app, TerminalScene *scene, TerminalExplanation *e
     else add_hint(app, status, &explanation->text);
 }
 
-/* Scrolls a server's long reply to its beginning. The output of a tool or a log stays at its end, where the result
- * is. */
+/* Scrolls to the beginning of a server's long reply. For a tool or a log, the end stays in view, as it has the
+ * result. */
 static void show_reply(App *app, TerminalStatus status)
 {
     AppTerminal *self = app->terminal;

@@ -18,7 +18,8 @@ static void clear_line(AppTerminal *self)
     self->history_back = 0;
 }
 
-/* Is the shell idle at an earlier moment? Return and Ctrl+C are then ignored: they would discard the later actions. */
+/* Is a past moment shown, with an empty shell prompt? Return and Ctrl+C are then ignored, because entering them would
+ * discard the user's later actions. */
 static bool is_idle_in_past(App *app)
 {
     TerminalStatus status = app_terminal_status(app);
@@ -46,7 +47,7 @@ static void recall(App *app, bool is_older)
     if (!line) return;
     if (self->history_back == 0) self->draft = self->line;
     self->history_back = back;
-    /* A truncated line would be a different command. */
+    /* Recall nothing if the history entry is too long for the input line: truncated, it would be another command. */
     edit_set(&self->line, strlen(line) < EDIT_SIZE ? line : "");
     app_terminal_show_end(app);
 }
@@ -190,20 +191,20 @@ static void press(App *app, const Input *input)
     }
 }
 
-/* Is the terminal waiting for the replay of a lesson? Always false in a web page, which has its own input field. */
+/* Will the terminal open once the lesson has been replayed? False in a web page, which has its own input field. */
 static bool is_opening(const App *app)
 {
     return live_action_opens_terminal(app->live.pending.action) &&
            !lesson_screen_is_bare(&app->lesson.screen);
 }
 
-/* Enters the pending line that starts redis-cli, which must come before what the user has typed. */
+/* If the user has asked to connect to a node, enters that redis-cli command now, before what the user has typed. */
 static void connect_first(App *app)
 {
     if (app->live.pending.action == LIVE_CONNECT) live_connect(app, app->live.pending.host);
 }
 
-/* What is typed before the terminal appears must not act as shortcuts. */
+/* Collects keys that are typed while the terminal is still opening, so that they do not act as shortcuts. */
 static bool type_ahead(App *app, const Input *input)
 {
     if (!is_opening(app)) return false;
@@ -224,7 +225,7 @@ bool app_terminal_input(App *app, const Input *input)
     if (input->kind != INPUT_KEY && input->kind != INPUT_TEXT)
         return app_terminal_mouse(app, input);
     if (control == 'c' && copy(app)) return true;
-    /* Beside a terminal, Ctrl+C never closes the window. */
+    /* Ctrl+C goes to the terminal even without the focus, so that it does not close the window. */
     if (control != 'c' && !app_terminal_has_focus(app)) return false;
     if (input->kind == INPUT_KEY && (input->key >= KEY_F1 || control == 'q')) return false;
     app_terminal_clear_footer(app);
@@ -235,7 +236,7 @@ bool app_terminal_input(App *app, const Input *input)
 
 /* --- pasting --- */
 
-/* Enters the complete lines of pasted text, and leaves the rest at the prompt. A single line is never entered. */
+/* Runs the complete lines of pasted text, and leaves the rest at the prompt. A paste of only one line is never run. */
 static void paste(App *app, const char *text, bool ends_line)
 {
     EditLine *line = &app->terminal->line;

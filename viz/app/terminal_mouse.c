@@ -35,7 +35,7 @@ static TerminalPosition gap_near(App *app, Point at)
                                    (Point){at.x + HALF_CHARACTER, at.y});
 }
 
-/* Selects the text around a point, up to the nearest of these characters. */
+/* Selects the text around `at`, up to the nearest character of `ends` on each side. */
 static void select_around(App *app, Point at, const char *ends)
 {
     TerminalPanel *panel = &app->terminal->panel;
@@ -115,8 +115,7 @@ static bool insert_node(App *app, HostId host)
            app_terminal_insert_id(app, host);
 }
 
-/* In the dashboard, a click on a node may insert it into the line. Any other click takes the focus from the
- * terminal. */
+/* Handles a click outside the dashboard's terminal: inserts a clicked node into the input line, or drops the focus. */
 static bool press_in_dashboard(App *app, const Input *input)
 {
     bool is_on_stage = !app->ui.dock_over && rect_contains(app_layout(app).stage, input->at);

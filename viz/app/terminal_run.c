@@ -1,4 +1,4 @@
-/* terminal_run.c -- enters lines into the run; see terminal.h. */
+/* terminal_run.c -- submits the lines typed in the terminal to the simulation; see terminal.h. */
 #include "viz/app/terminal_state.h"
 
 #include "viz/app/actions.h"
@@ -78,7 +78,7 @@ static bool enter(App *app, Slice text)
     if (!hand_enter(app, text, app_terminal_target(app)))
         return app_terminal_refuse(app, app->ui.message);
     app->ui.message[0] = '\0'; /* no message is needed, because the terminal shows the line */
-    text_clear(&app->live.screen.event); /* that text describes an earlier action */
+    text_clear(&app->live.screen.event); /* remove the message about the previous action */
     if (!before.is_running && !memchr(text.chars, '\n', text.size))
         app->terminal->entered = before.row_count;
     if (app_terminal_is_stopped(app) || !app->lesson.is_shown) await_reply(app);

@@ -13,10 +13,10 @@ struct AppTerminal {
     bool is_open, has_focus;
 
     EditLine line, draft; /* `draft` keeps the typed line while `line` shows one from the history */
-    /* How many entries back in the history `line` is; 0 if it is not recalled. */
+    /* Which history entry the input line shows, counted back from the newest (1); 0 if it shows none. */
     uint32_t history_back;
     Text pending;
-    StyledText echo;    /* the echo of the first line in `pending` */
+    StyledText echo;    /* the prompt and the first entered line, shown while it waits to be run */
     StyledText choices; /* the completions that Tab has found */
     Text notice, copied;
 
@@ -32,28 +32,27 @@ struct AppTerminal {
     float wheel;     /* the fraction of a line that touchpad scrolling has left over */
 };
 
-/* terminal.c */
 TerminalStatus app_terminal_status(App *app);
-bool app_terminal_takes_input(const App *app); /* the panel is shown, and nothing covers it */
+bool app_terminal_takes_input(const App *app); /* the terminal is shown, and nothing covers it */
 bool app_terminal_is_read_only(const App *app);
-bool app_terminal_is_past(const App *app); /* the dashboard shows an earlier moment */
-void app_terminal_unmark(App *app);        /* drops the selection and the pointed row */
+bool app_terminal_is_past(const App *app); /* the dashboard shows a moment before the latest one */
+void app_terminal_unmark(App *app);        /* deselects the text, and the row that is explained */
 void app_terminal_show_end(App *app);
-void app_terminal_clear_footer(App *app); /* drops the notice and the completions */
+void app_terminal_clear_footer(App *app); /* removes the message and the Tab completions */
 void app_terminal_toggle_full(App *app);
 bool app_terminal_toggle_fold(App *app, uint32_t row);
-/* Does the row have an explanation, or is it a fold? */
+/* Can the user point at this row? True if it has an explanation, or if it folds and unfolds other rows. */
 bool app_terminal_can_point(App *app, uint32_t row);
 
-/* terminal_run.c */
-bool app_terminal_refuse(App *app, const char *reason);   /* sets the notice, and returns false */
-bool app_terminal_check_size(App *app, const char *text); /* refuses a text that is too long */
-bool app_terminal_is_stopped(const App *app);             /* is the clock of the run stopped? */
-/* The host that gets commands without redis-cli, or HOST_NONE. */
+/* The helpers that terminal_run.c defines. */
+bool app_terminal_refuse(App *app, const char *reason);   /* shows `reason`; returns false */
+bool app_terminal_check_size(App *app, const char *text); /* refuses text over 64 KiB */
+bool app_terminal_is_stopped(const App *app);             /* is virtual time paused? */
+/* Returns the node that receives a Redis command typed at the shell prompt, without redis-cli; HOST_NONE if none. */
 HostId app_terminal_target(const App *app);
 void app_terminal_undo(App *app);
 
-/* terminal_mouse.c */
+/* Handles a mouse event, and returns whether the terminal has consumed it. */
 bool app_terminal_mouse(App *app, const Input *input);
 
 #endif

@@ -38,7 +38,7 @@ bool try_branches_has_request(const TryBranches *branches)
     return branches->is_wanted || branches->is_trying;
 }
 
-/* Returns the time up to which `next` may run. A spare branch stops just before the turn, where it needs a value. */
+/* Returns how far branches->next may run. Without a try, it stops just before the learner's value is needed. */
 static SimTime limit_of(const TryBranches *branches)
 {
     return branches->is_trying ? TRY_TIME_MAX : branches->time > 0 ? branches->time - 1 : 0;
@@ -69,7 +69,7 @@ TryProgress try_branches_work(TryBranches *branches, Error *err)
 {
     if (!try_branches_is_busy(branches)) return TRY_PENDING;
     if (!branches->next) branches->next = script_branch(branches->lesson, branches->wanted, err);
-    SIM_ASSERT(branches->next != NULL); /* cannot fail: the lesson was created from the same text */
+    SIM_ASSERT(branches->next != NULL); /* cannot fail: the lesson's source has compiled before */
     if (branches->is_wanted && !branches->is_trying) {
         script_set_try(branches->next, branches->wanted);
         branches->is_wanted = false;
@@ -79,7 +79,7 @@ TryProgress try_branches_work(TryBranches *branches, Error *err)
     if (status == SCRIPT_RUNNING) return TRY_PENDING;
 
     Script *ended = branches->next;
-    /* If the spare branch has ended before the turn, no branch will reach the turn. */
+    /* If a branch without a try has ended before the learner's task, so will all others: disable tries. */
     if (!branches->is_trying) branches->lesson = NULL;
     branches->next = NULL;
     branches->is_trying = false;

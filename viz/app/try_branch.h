@@ -12,10 +12,10 @@
 
 typedef struct TryBranches {
     const Script *lesson; /* NULL if no try is possible */
-    SimTime time;         /* the virtual time of the turn */
-    ScriptTry wanted;     /* the requested try; wanted.turn is the same for all tries */
-    bool is_wanted;       /* no branch has been given `wanted` yet */
-    Script *next;         /* the spare branch, or the try that is being simulated */
+    SimTime time;         /* the virtual time of the learner's task (the turn) */
+    ScriptTry wanted; /* the requested try; wanted.turn identifies the task, and never changes */
+    bool is_wanted;   /* the try `wanted` is requested, but its simulation has not begun */
+    Script *next;     /* the branch in progress: a try, or one that runs ahead to wait for a try */
     bool is_trying;
 
     Script *shown; /* the last finished try, or NULL */
@@ -25,7 +25,7 @@ typedef struct TryBranches {
 
 typedef enum TryProgress { TRY_PENDING, TRY_ENDED, TRY_FAILED } TryProgress;
 
-/* Prepares for tries at one turn of the lesson. `turn` is the turn's number in the run, counted from 1. */
+/* Prepares for tries at one task of the lesson. `turn` is the task's number in the run, counted from 1. */
 void try_branches_open(TryBranches *branches, const Script *lesson, uint32_t turn, SimTime time);
 void try_branches_close(TryBranches *branches);
 /* Requests a try with this value. It replaces an earlier request that has not begun. */

@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define QUICK_RECORDS 50000u /* the model of a longer run takes more than a few frames to build */
+#define QUICK_RECORDS 50000u /* in a longer run, a try takes several frames to appear */
 
 /* --- tries --- */
 
@@ -42,7 +42,7 @@ static void add_to_curve(TurnScreen *turn, TurnTry attempt)
     turn->tried.items[at] = tried;
 }
 
-/* Shows the turn at record `seq` of this model's run. If `verdict` is not 0, also shows the try that ends there. */
+/* Shows the learner's task at record `seq`. Unless `verdict` is 0, also shows the try that ends at that record. */
 static void show(App *app, Model *model, const RunIndex *index, uint64_t seq, uint64_t verdict)
 {
     LessonScreen *screen = &app->lesson.screen;
@@ -140,7 +140,7 @@ void turn_work(App *app)
         app->lesson.turn.own_try = app->lesson.turn.is_own ? branches->wanted : (ScriptTry){0};
     TryProgress progress = try_branches_work(branches, &err);
     if (progress == TRY_ENDED) show_branch(app);
-    /* Hide the finished try if the learner has since chosen another value, which awaits its forecast. */
+    /* Hide the finished try if the learner has since chosen another value, and has yet to predict its outcome. */
     if (progress == TRY_ENDED && turn->needs_forecast) show_no_try(app);
     if (progress == TRY_FAILED) {
         app->lesson.turn.failure = err;
@@ -180,7 +180,7 @@ static void try_value(App *app, TraceText value, TryEntrance entrance)
     request(app, turn->field.chars, entrance);
 }
 
-/* Starts a try of the learner. If the turn asks for a forecast, waits for that forecast first. */
+/* Starts a try with the learner's value. If the task asks the learner to predict the outcome, waits for that first. */
 static void propose(App *app, const char *value, TryEntrance entrance)
 {
     TurnScreen *turn = &app->lesson.screen.turn;
@@ -196,7 +196,7 @@ static void propose(App *app, const char *value, TryEntrance entrance)
     turn->needs_forecast = true;
 }
 
-/* Requests a try with the current value and a forecast, counted from 1; 0 means no forecast. */
+/* Requests a try with the current value. `forecast` is the outcome that the learner predicts, from 1; 0 for none. */
 static void try_with_forecast(App *app, uint32_t forecast)
 {
     TurnScreen *turn = &app->lesson.screen.turn;
@@ -239,8 +239,8 @@ static void go_to_card(App *app, uint32_t card)
     if (turn->turn.can_play) request(app, count_text(card + 1).chars, TRY_HELD);
 }
 
-/* Shows a try given with --set. A challenge is simulated again, because the run has only its verdict, not its
- * scenes. */
+/* Shows a try given with --set. For a challenge the run has only the result, so the try is simulated again to show
+ * it. */
 static void take_given_try(App *app, const Beat *beat)
 {
     TurnScreen *turn = &app->lesson.screen.turn;
@@ -290,7 +290,7 @@ void turn_open(App *app)
     restore(app);
 }
 
-/* Adds a move to the learner's list, or removes it if it was already picked. */
+/* Adds move `index` to the learner's sequence of moves in a challenge, or removes it if it is already there. */
 static void pick_move(TurnScreen *turn, uint32_t index)
 {
     char *picked = strchr(turn->moves, 'a' + (int)index);

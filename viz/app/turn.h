@@ -7,45 +7,45 @@
 #include "viz/screens/lesson/turn.h"
 #include "viz/sdl/input.h"
 
-typedef struct App App; /* viz/app/app.h */
+typedef struct App App;
 
 /* How a try is presented once it has been simulated. */
 typedef enum TryEntrance {
     TRY_PLAYS,
     TRY_AT_END,       /* show only its final frame, as while a slider is dragged or text is typed */
-    TRY_PLAYS_SCENES, /* after a drag: play it if it has several scenes, else show its final frame */
+    TRY_PLAYS_SCENES, /* after a slider drag: play a try of several beats, else show its end */
     TRY_HELD
 } TryEntrance;
 
 typedef struct TurnPlayer {
     TryBranches branches;
     TryEntrance entrance;
-    bool is_own;       /* the try that was requested last is the learner's */
+    bool is_own;       /* the last requested try is the learner's, not an example or the solution */
     ScriptTry own_try; /* the learner's try that is being simulated; .turn is 0 for other tries */
     Error failure;     /* the error of the last try in which the script failed */
-    bool announces; /* skip the next turn_work, so that one frame first shows that work has begun */
+    bool announces;    /* the next turn_work does nothing, so that a frame can show "busy" first */
 } TurnPlayer;
 
-/* Discards the tries, and prepares the present beat if it is a turn. */
+/* Discards earlier tries, and sets up the controls if the current beat is a task for the learner. */
 void turn_open(App *app);
 bool turn_is_busy(const App *app);
 void turn_work(App *app);
 /* Computes the try that has been requested, if there is one. */
 void turn_complete(App *app);
-/* Like turn_complete, but only for the learner's own try, which counts even if the learner does not wait for it. */
+/* Finishes simulating the learner's own try, if there is one: it is scored even if the learner does not wait for it. */
 void turn_complete_own(App *app);
-/* For an exported slide: simulates the turn's example values, which adds them to its curve. */
+/* For an exported slide: tries the task's example values, so that the plot of results by value is not empty. */
 void turn_try_examples(App *app);
 
 void turn_act(App *app, TurnCommand command, uint32_t index);
 /* Call when a drag of the slider has ended. */
 void turn_release_slider(App *app);
-/* Call when the text of the turn's field has changed. */
+/* Call when the learner has edited the text field of the task. */
 void turn_take_text(App *app);
 
-/* turn_input.c: returns whether the input was meant for the turn. */
+/* Handles a key or mouse event for the learner's task, and returns whether it has consumed the event. */
 bool turn_input(App *app, const Input *input);
-/* Returns the turn's text field if it has the focus; otherwise NULL. */
+/* Returns the text field of the learner's task if it has the focus; otherwise NULL. */
 EditLine *turn_field(App *app);
 
 #endif

@@ -1,4 +1,4 @@
-/* turn_input.c -- the keys of a turn, its text field, and the drag of a slider (docs/reference/keys.md). */
+/* turn_input.c -- the keys, the text field and the slider of a task for the learner (docs/reference/keys.md). */
 #include "viz/app/app.h"
 
 #include "viz/app/keys.h"
@@ -30,7 +30,7 @@ static bool drag_slider(App *app, const Input *input)
     return true;
 }
 
-/* Passes input to the turn's text field. Page Down, Page Up, Up and Down are never consumed. */
+/* Passes input to the text field of the learner's task. Page Down, Page Up, Up and Down are never consumed. */
 static bool edit_field(App *app, const Input *input)
 {
     TurnScreen *turn = &app->lesson.screen.turn;
@@ -51,7 +51,7 @@ static bool edit_field(App *app, const Input *input)
     return true;
 }
 
-/* Return activates the turn's primary button: submit, retry or the next card. */
+/* Handles Return in a task: it submits the answer, starts another try, or goes to the exercise's next case. */
 static bool press_return(App *app)
 {
     const LessonScreen *screen = &app->lesson.screen;

@@ -1,4 +1,4 @@
-/* walkthrough.c -- steps, time and frames; see walkthrough.h. */
+/* walkthrough.c -- moves between the steps of a walkthrough, plays them and draws their frames; see walkthrough.h. */
 #include "viz/app/app.h"
 
 #include "sim/trace/record.h"
@@ -9,7 +9,7 @@
 #define STEP_MS_MAX     8000U
 #define SLOT_STEP_MS    2500U
 #define EVENT_MS        4000U
-#define INSTANT         SIM_MS /* a shorter step is shown as one still */
+#define INSTANT         SIM_MS /* a walkthrough step shorter than this is one still picture */
 #define RECORDS_A_FRAME 10000U
 
 static Moment now_of(const App *app)
@@ -24,14 +24,14 @@ static const WalkStep *present_step(const App *app)
 
 /* --- moving --- */
 
-/* Updates the step and the question for the model's moment. A question that the viewer has passed counts as skipped. */
+/* Updates the current step and the open question for the shown moment. A question left behind counts as skipped. */
 static void settle(App *app)
 {
     WalkScreen *screen = &app->walk.screen;
     walkthrough_read_to(app, now_of(app));
     screen->step = walk_steps_find(&screen->steps, now_of(app), screen->step);
     app->time = app->model.time;
-    if (app->time > 0) screen->is_loading = false; /* a jump has already read time 0 */
+    if (app->time > 0) screen->is_loading = false; /* a jump past time 0 has loaded all of it */
     question_settle(app);
     if (app->ui.question_open && walk_screen_episode(screen)->kind != EPISODE_QUESTION) {
         bool was_paused = app->ui.paused;
@@ -42,7 +42,7 @@ static void settle(App *app)
 
 static void move_to(App *app, Moment moment)
 {
-    /* Loading will reach the end of time 0 by itself. */
+    /* While the records of time 0 are still being loaded, do not seek within them: loading gets there anyway. */
     if (app->walk.screen.is_loading && moment.time == 0) moment = now_of(app);
     model_seek_moment(&app->model, moment.seq, moment.time);
     app->walk.held_ms = 0;
@@ -72,7 +72,7 @@ uint32_t walkthrough_step(const App *app)
 }
 
 /* Moves the model towards record `seq`, and returns true if the remaining distance is short. The keyframes of a large
- * cluster are millions of records apart, so a window covers only a part of the way in each turn. */
+ * cluster are millions of records apart, so a window spreads the seek over several frames. */
 static bool approach(App *app, uint64_t seq)
 {
     Model *model = &app->model;
@@ -87,7 +87,7 @@ static bool approach(App *app, uint64_t seq)
     return false;
 }
 
-/* Like jump_to, but a far moment is reached in a later turn. */
+/* Shows `moment` of walkthrough step `step`. If it is many records away, the seek continues over the next frames. */
 static void seek_moment(App *app, uint32_t step, Moment moment)
 {
     Walkthrough *walk = &app->walk;
@@ -140,7 +140,7 @@ void walkthrough_play_step(App *app, uint32_t step)
     const WalkStep *played = &app->walk.screen.steps.items[step];
     bool is_instant = played->end.time - played->begin.time < INSTANT && played->slot.count == 0;
     Moment begin = is_instant ? played->shown : played->begin;
-    /* Include all records of the step's first instant. */
+    /* Begin after all records that have the step's start time; in later steps, only if one frame can apply them. */
     if (played->shown.time > begin.time && played->slot.count == 0) {
         uint64_t last = trace_last_at(app->source.trace, begin.time);
         if (step == 0 || last < begin.seq + RECORDS_A_FRAME) begin.seq = last;
@@ -223,7 +223,7 @@ bool walkthrough_open(App *app)
     return true;
 }
 
-/* The dashboard needs a complete instant, and an index of the whole trace. */
+/* Switches to the dashboard, once all events of the current virtual time are simulated and the trace is indexed. */
 static void open_dashboard_if_ready(App *app)
 {
     const Source *source = &app->source;
@@ -234,7 +234,7 @@ static void open_dashboard_if_ready(App *app)
     if (has_work && source->options.reads_lazily) return;
     app->walk.wants_dashboard = false;
     while (app->walk.pending.action) walkthrough_work(app, NULL);
-    source_run_script(&app->source, 0); /* completes a suspended slice */
+    source_run_script(&app->source, 0); /* finishes the events of the current virtual time */
     app->lesson.is_shown = app->live.menu.is_open = false;
     app->index.limit = 0;
     if (app->walk.screen.is_loading) model_seek(&app->model, 0);
@@ -350,7 +350,7 @@ static void play(App *app, uint32_t wall_ms)
         if (is_last) app->ui.paused = walk->has_ended;
         else if (walk->held_ms >= STEP_MS_MIN) play_next(app);
     } else {
-        double ms = (double)span / SIM_MS; /* for the last step, this is only a lower bound */
+        double ms = (double)span / SIM_MS; /* the step's length; the last step may still grow */
         walk->screen.speed = is_last ? 1 : ms / fmin(fmax(ms, STEP_MS_MIN), STEP_MS_MAX);
         if (moment_is_after(step->end, now_of(app)))
             advance(app, (SimSpan)(walk->screen.speed * wall_ms * SIM_MS), step->end);
@@ -358,7 +358,7 @@ static void play(App *app, uint32_t wall_ms)
     }
 }
 
-/* Is playback advancing? With real clients the gateway moves the time, unless the viewer follows one slot. */
+/* Is playback advancing? With real clients, it does so only to replay the migration of one slot. */
 static bool is_playing(const App *app)
 {
     const LessonScreen *lesson = &app->lesson.screen;
@@ -391,7 +391,7 @@ void walkthrough_pass_time(App *app, uint32_t wall_ms, const Wall *wall)
     walk->event_ms = live->event.size > 0 ? walk->event_ms + wall_ms : 0;
     if (walk->event_ms > EVENT_MS) text_clear(&live->event);
     settle(app);
-    /* Playing and seeking come first, so that simulating ahead gets only the rest of the turn. */
+    /* Play and seek first, so that simulating ahead gets only the wall time that is left in this frame. */
     if (walk->wanted == 0 && wall_ms > 0 && is_playing(app)) play(app, wall_ms);
     walk->is_held_up = is_playing(app) && !app->ui.is_served && app->time >= walk->read.time &&
                        walkthrough_has_work(app);

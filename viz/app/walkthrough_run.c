@@ -1,4 +1,4 @@
-/* walkthrough_run.c -- simulates, reads and changes the run in slices; see walkthrough.h. */
+/* walkthrough_run.c -- simulates the run and finds its episodes in small slices between frames; see walkthrough.h. */
 #include "viz/app/app.h"
 
 #include "sim/trace/state/peer_runs.h"
@@ -8,20 +8,20 @@
 #include "viz/scene/markup.h"
 #include "viz/terminal/terminal.h"
 
-#define WORK_MS        2U /* the least wall time per turn for simulating ahead, even if none is spare */
-#define HOSTS_PER_MS   600U /* every so many hosts add 1 ms to WORK_MS */
-#define URGENT_WORK_MS 25U  /* the wall time per turn while the user is waiting for the work */
-/* The slices simulated on opening, so that a small run has its first picture at once. */
+#define WORK_MS        2U   /* the least wall time per frame for simulating ahead */
+#define HOSTS_PER_MS   600U /* the least time for simulating ahead grows by 1 ms per so many hosts */
+#define URGENT_WORK_MS 25U  /* the wall time per frame for simulating while the user waits for it */
+/* How many slices of work are simulated before the first frame, so that a small run has a picture at once. */
 #define OPENING_SLICES 16U
-#define SLICE_WORK     400U /* the target number of events and records per slice */
+#define SLICE_WORK     400U /* the number of events and records that a slice of work aims at */
 #define SLICE_MIN      ((SimSpan)50)
-/* The longest slice, before it is divided by the number of hosts. */
+/* One slice of work simulates at most this virtual time, divided by the number of hosts. */
 #define SLICE_MAX     ((SimSpan)400 * SIM_MS)
 #define READ_RECORDS  1000U
-#define LOAD_RECORDS  100000U /* the most records of time 0 that the model applies in one slice */
+#define LOAD_RECORDS  100000U /* the most records of time 0 that load_start applies in one call */
 #define AHEAD_SPAN    ((SimSpan)600 * SIM_SEC)
 #define AHEAD_RECORDS 2000000U
-#define WANTED_FACTOR 10U /* the search for a wanted step may run this many times further ahead */
+#define WANTED_FACTOR 10U /* simulate this many times further ahead to find a requested step */
 #define AFTERMATH     ((SimSpan)45 * SIM_SEC)
 
 /* --- reading --- */
@@ -65,7 +65,7 @@ void walkthrough_read_to(App *app, Moment moment)
     Walkthrough *walk = &app->walk;
     WalkScreen *screen = &walk->screen;
     if (moment_is_after(walk->read, moment)) moment = walk->read;
-    /* While another screen is shown, the cluster can keep running after its script has ended. */
+    /* The run can end only while the walkthrough is shown: on other screens, the cluster may outlive its script. */
     bool has_ended = (walk->has_ended || walkthrough_is_shown(app)) && is_simulated(app) &&
                      !moment_is_after(end_of(&app->source), moment);
     if (screen->episodes && has_ended == walk->has_ended && !moment_is_after(moment, walk->read))
@@ -91,7 +91,7 @@ bool walkthrough_has_long_start(const App *app)
     return next.time == 0;
 }
 
-/* Reads the next slice of the trace. The model is prepared too, so that a later jump need not wait for it. */
+/* Finds the episodes in the next records of the trace. Also indexes the records, so that a later seek is fast. */
 static void read_slice(App *app)
 {
     Moment until = end_of(&app->source);
@@ -149,8 +149,8 @@ static bool can_simulate(const App *app)
            trace_count(source->trace) < app->model.state.seq + factor * AHEAD_RECORDS;
 }
 
-/* Simulates one slice, and adapts the slice length to the work done: after a mass failure, one microsecond holds
- * thousands of events. While the script is running, it ends the slices itself. */
+/* Simulates a short span, and adapts the next span to the work done: after a mass failure, one microsecond holds
+ * thousands of events. While the script is running, source_run_slice limits the work instead. */
 static void simulate_slice(App *app)
 {
     Walkthrough *walk = &app->walk;
@@ -232,7 +232,7 @@ static bool rewind_run(App *app, SimTime time, bool keeps_last)
     if (!keeps_last) hand_log(app, time, "-- the lines of this time were undone");
     else if (copy.by_hand.count < original.by_hand.count)
         hand_log(app, time, "-- rewound: a new branch starts here");
-    uint32_t answered = 0; /* keep the answers to earlier questions, which the replay asks again */
+    uint32_t answered = 0; /* the answers up to `time` are kept, as the replay asks again */
     for (uint32_t i = 0; i < app->answers.count; i++) {
         if (app->answers.items[i].seq <= last)
             app->answers.items[answered++] = app->answers.items[i];
@@ -274,8 +274,8 @@ static bool has_unread(const App *app)
     return moment_is_after(end_of(&app->source), app->walk.read);
 }
 
-/* Loads the next part of time 0 into the model. This starts only when time 0 has been read, because a keyframe usually
- * follows it. The first records define the nodes and cost the most, so the slices begin small. */
+/* Applies more of the records of time 0 to the model. This starts only when all of them have been read, as a keyframe
+ * usually allows skipping them. The first records define the nodes and cost the most, so the batches begin small. */
 static void load_start(App *app)
 {
     const Trace *trace = app->source.trace;
@@ -295,7 +295,7 @@ bool walkthrough_has_work(const App *app)
            can_simulate(app);
 }
 
-/* Does one slice of simulating, loading or reading. Returns false if there is nothing to do. */
+/* Does one small unit of background work: simulating, loading time 0 or finding episodes. False if there is none. */
 static bool work_slice(App *app)
 {
     const Walkthrough *walk = &app->walk;
@@ -309,7 +309,7 @@ static bool work_slice(App *app)
     return true;
 }
 
-/* Returns the wall time for simulating in this turn. If that is too little, playback slows but frames do not. */
+/* Returns the wall time for simulating in this frame. If it is too short, playback slows but the frame rate holds. */
 static uint32_t work_ms(const App *app, const Wall *wall)
 {
     const Walkthrough *walk = &app->walk;

@@ -9,13 +9,13 @@
 void warnings_print_options(const Options *options);
 /* Warns of options that need a scenario, when the input consists only of traces. */
 void warnings_print_trace(const Options *options, const char *path);
-/* Warns that the command line's seed is unused if the recorded exam has a different `seed`. */
+/* Warns that --seed has no effect, if the recorded exam that is opened has another seed (`seed`). */
 void warnings_print_exam(const Options *options, uint64_t seed);
-/* Call after a jump to the time of an option. If the run did not get there, says so on stderr or in the picture. */
+/* Call after a jump to the `time` of an option such as --at. Warns on stderr or in the picture if it is unreached. */
 void warnings_show_time(App *app, const char *option, SimTime time);
-/* Call after runs were shown: warns of the limits that they reached, and of settings that none of them used. */
+/* Call after runs were shown: warns if a limit cut one short, and of each setting (--set) that none of them used. */
 void warnings_print_runs(const Source *const *sources, uint32_t count);
-/* Calls warnings_print_runs for the run of an app, or for its two branches. */
+/* Warns of limits that were hit and of unused settings, for the run of an app or for its two branches. */
 void warnings_print_app(const Options *options, const App *app);
 /* For an export: warns of failed expectations in the try that is shown, and of a solution that does not win. */
 void warnings_print_try(const App *app);

@@ -68,7 +68,7 @@ static bool deliver_to(const char *folder, const char *name, const char *text, T
     return is_saved;
 }
 
-/* Saves in the working folder, else in HOME. The root is skipped, because the desktop may start programs there. */
+/* Saves a hand-in file in the working folder, else in HOME. "/" is skipped, as a desktop may start programs there. */
 static bool deliver(void *state, const char *name, const char *text, Text *message)
 {
     const char *home = getenv("HOME");

@@ -1,5 +1,5 @@
-/* work_folder.h -- This module is the LearnerStore of the desktop program. It keeps the learner's work in one file for
- * each key, in the folder "work" beside the progress file. */
+/* work_folder.h -- This module saves a learner's answers and points for the desktop program. It implements the
+ * key-value interface LearnerStore with one file per key, in the folder "work" beside the progress file. */
 #ifndef APP_WORK_FOLDER_H
 #define APP_WORK_FOLDER_H
 
@@ -7,9 +7,9 @@
 
 typedef ARRAY_OF(WorkRecord) WorkRecords;
 
-/* The store borrows the path. It delivers files to the working folder, or else to the home folder. */
+/* Returns the store, which keeps the pointer `progress_path`. Hand-in files go to the working folder, or to HOME. */
 LearnerStore work_folder_store(Text *progress_path);
-/* Appends the records that can be handed in, sorted by name, to `records`, and unreadable file names to `damaged`. */
+/* Appends the learner's saved work to `records`, sorted by file name, and unreadable files' names to `damaged`. */
 void work_folder_read(const char *progress_path, WorkRecords *records, Text *damaged);
 
 #endif

@@ -10,7 +10,7 @@
 #include "viz/os/progress.h"
 #include "viz/os/report.h"
 
-/* Exit statuses. */
+/* The exit statuses of `slotscope`. EXIT_NOT_HELD means that an expectation or another check has failed. */
 enum { EXIT_FINE = 0, EXIT_NOT_HELD = 1, EXIT_BAD_INPUT = 2, EXIT_INTERRUPTED = 130 };
 
 #define COMMAND(name, ...) int cmd_##name(const CommandLine *line);
@@ -21,26 +21,27 @@ enum { EXIT_FINE = 0, EXIT_NOT_HELD = 1, EXIT_BAD_INPUT = 2, EXIT_INTERRUPTED = 
 int cli_start_view(const CommandLine *line);
 /* Prints "slotscope: ..." to standard error; returns EXIT_BAD_INPUT. */
 int cli_refuse(const char *format, ...) __attribute__((format(printf, 1, 2)));
-/* The seed, the level and the settings of the command line. */
+/* Returns the options for a script that the command line gives: its seed, the trace's level of detail, and settings. */
 ScriptOptions cli_run_options(const CommandLine *line);
-/* These call runner_open and replay_is_same, with a temporary file for the old parts of the trace. */
+/* The first compiles a scenario for a run; the second checks whether this version reproduces a recorded trace. Both
+ * spill the old parts of the trace to a temporary file. */
 Script *cli_open_run(const char *path, const ByteWriter *source, RunUse use, ScriptOptions options,
                      Error *err);
 bool cli_reproduces(const Trace *recorded);
 /* Warns of each --set and --profile that has had no effect. */
 void cli_warn_of_settings(Script *script, RunStatus status);
-/* Like cli_warn_of_settings, but returns false and sets *err if a scenario has ended without reading a setting. */
+/* Returns false and sets *err if a scenario has finished without reading a setting; else warns of unused settings. */
 bool cli_check_settings(Script *script, RunStatus status, Error *err);
 /* Loads the files of --rdb into the nodes when the script first waits. Returns false and sets *err on failure. */
 bool cli_import(const CommandLine *line, Script *script, Error *err);
-/* Resolves the only operand into `path` (viz/os/scenarios.h). On failure it prints the error;
- * `what` describes the expected file. */
+/* Sets `path` to the file or shipped scenario that the only operand names. On failure, prints an error in which `what`
+ * describes the expected file. */
 bool cli_find_file(const CommandLine *line, const char *what, Text *path);
 
-/* The value of --jobs; for 0, the number of cores that this process may use. */
+/* Returns the number of processes to run: `asked` (from --jobs), or for 0 the number of usable cores. */
 uint32_t cli_jobs(uint32_t asked);
 
-/* Colour is for terminals only, and not with NO_COLOR or TERM=dumb. */
+/* Returns whether to colour the output: only on a terminal, and not with NO_COLOR or TERM=dumb. */
 bool cli_wants_colour(void);
 /* Returns the width of the terminal on standard output, clamped to 40 to 120 columns; 80 if it is not a terminal. */
 uint32_t cli_width(void);

@@ -14,9 +14,9 @@
 #include <stdio.h>
 #include <string.h>
 
-/* The run at the chosen moment. */
+/* The run that is diagnosed, simulated or replayed up to the time of --at. */
 typedef struct Subject {
-    SimTime time; /* SIM_TIME_MAX for the end of the run, until that is known */
+    SimTime time; /* the time to diagnose; SIM_TIME_MAX stands for the end until that is known */
     Origin origin;
     Script *script;
     Trace *recorded;
@@ -141,7 +141,7 @@ static int explain_one_file(const CommandLine *line)
     bool is_trace = is_found && file_holds_trace(path);
     bool is_read =
         is_found && !is_trace && origin_read_up_to(&subject.origin, line, TWIN_INPUT_SIZE_MAX);
-    /* A pipe can be examined only after it is read. */
+    /* The operand may be a pipe, so only now that it is read can node lists be told from a scenario. */
     TwinInput piped = {
         .name = strcmp(path, "-") == 0 ? "standard input" : path,
         .text = {(const char *)subject.origin.source.bytes, (uint32_t)subject.origin.source.size}};

@@ -7,8 +7,7 @@
 
 /* Are both standard input and standard output terminals? */
 bool prompt_is_possible(void);
-/* Waits for a number from 1 to `count`. Returns 0 for an empty line, after the end of the input, and
- * after an interrupt. */
+/* Waits for a number from 1 to `count`. Returns 0 for an empty line, at the end of the input, or after an interrupt. */
 uint32_t prompt_choice(uint32_t count);
 
 #endif

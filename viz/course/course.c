@@ -48,7 +48,7 @@ const Course *course_get(void)
     return &course;
 }
 
-/* Set by course_hide_numbers. It is never reset, because a web page belongs to one course while it is open. */
+/* If set, no file counts as a numbered lesson. It is never reset, because a web page shows only one course. */
 static bool hides_numbers;
 
 void course_hide_numbers(void)

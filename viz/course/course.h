@@ -12,7 +12,7 @@
 #define COURSE_CHAPTERS_MAX 26u /* chapters are named A to Z */
 
 typedef struct CourseLesson {
-    const char *file; /* without its folder */
+    const char *file; /* the scenario's file name, without its folder */
     uint32_t number;
     uint32_t chapter; /* index into Course.chapters */
     bool is_lab;      /* the file is in scenarios/labs */
@@ -32,8 +32,7 @@ typedef struct Course {
 } Course;
 
 const Course *course_get(void);
-/* The number of the lesson with this file name or path; 0 for any other scenario, including a
- * user's own 01-x.lua. */
+/* Returns the number of the built-in lesson with this file name or path; 0 for others, such as a user's 01-x.lua. */
 uint32_t course_number(const char *path);
 /* Makes course_number return 0 from now on. The web page of a teacher's course calls this, because that course has its
  * own order. */

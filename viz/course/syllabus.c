@@ -11,7 +11,7 @@ typedef struct Reader {
     Error problem;
 } Reader;
 
-/* Word processors add no-break and zero-width spaces, and joined files contain byte order marks. */
+/* Returns the size in bytes of the space at `at`, or 0. No-break and zero-width spaces and byte order marks count. */
 static size_t space_size(const char *at)
 {
     static const char *const spaces[] = {" ", "\t", "\u00a0", "\u200b", "\u3000", "\ufeff"};
@@ -90,7 +90,7 @@ static bool read_heading(Reader *reader, char *line)
     return level == 1 ? read_title(reader, title) : open_chapter(reader, title);
 }
 
-/* The value of a line "language: de"; NULL for any other line. */
+/* Returns the value of a line such as "language: de"; NULL for any other line. */
 static const char *language_of(char *line)
 {
     for (const char *key = "language"; *key != '\0'; key++, line++) {
@@ -111,7 +111,7 @@ static bool read_language(Reader *reader, const char *language)
 static bool read_entry(Reader *reader, char *line)
 {
     Syllabus *syllabus = reader->syllabus;
-    if ((*line == '-' || *line == '*') && space_size(line + 1) > 0) line++; /* a Markdown list */
+    if ((*line == '-' || *line == '*') && space_size(line + 1) > 0) line++; /* Markdown bullet */
     char *bar = strchr(line, '|');
     if (bar) *bar = '\0';
     SyllabusEntry entry = {trim(line), bar ? trim(bar + 1) : "", reader->line, 0};

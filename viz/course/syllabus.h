@@ -23,12 +23,12 @@ typedef struct SyllabusEntry {
 } SyllabusEntry;
 
 typedef struct Syllabus {
-    const char *title;    /* "" if there is none */
-    const char *language; /* "" if there is none */
-    /* Entries before the first heading form a chapter with the title "". No chapter has a letter. */
+    const char *title;    /* the course's title; "" if there is none */
+    const char *language; /* a language tag such as "de"; "" if there is none */
+    /* Entries before the first heading form a chapter with the title "". CourseChapter.letter is not set. */
     ARRAY_OF(CourseChapter) chapters;
     ARRAY_OF(SyllabusEntry) entries;
-    Text text; /* holds all strings */
+    Text text; /* a copy of the file, into which all strings of the Syllabus point */
 } Syllabus;
 
 /* Parses UTF-8 text; `path` appears only in error messages. Call syllabus_deinit even after a failure. */

@@ -9,7 +9,7 @@
 
 static float linear(Color color, uint32_t shift)
 {
-    static float known[256]; /* 0: not computed yet */
+    static float known[256]; /* caches the result for each channel value; 0 if not computed yet */
     uint32_t channel = color >> shift & 0xFF;
     if (known[channel] > 0) return known[channel];
     float value = (float)channel / 255;

@@ -5,10 +5,10 @@
 
 #include "viz/draw/draw.h"
 
-#define CONTRAST_TEXT  4.5f /* the minimum that WCAG allows for text */
-#define CONTRAST_SHAPE 3.0f /* the minimum that WCAG allows for graphics */
+#define CONTRAST_TEXT  4.5f /* the least contrast ratio that WCAG allows for text */
+#define CONTRAST_SHAPE 3.0f /* the least contrast ratio that WCAG allows for graphics */
 
-/* From 1 (equal luminance) to 21 (black and white). Alpha is ignored. */
+/* Returns the contrast ratio, from 1 (equal luminance) to 21 (black and white). Alpha is ignored. */
 float color_contrast(Color a, Color b);
 /* `color`, made lighter or darker until its contrast with `background` is at least `least`. */
 Color color_readable(Color color, Color background, float least);

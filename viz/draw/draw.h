@@ -16,7 +16,7 @@
 typedef uint32_t Color; /* 0xRRGGBBAA; alpha 0 draws nothing */
 
 #define COLOR_NONE ((Color)0)
-Color color_mix(Color a, Color b, float k);  /* a(1-k) + b k per sRGB channel, alpha of a */
+Color color_mix(Color a, Color b, float k);  /* a*(1-k) + b*k per sRGB channel; a's alpha */
 Color color_alpha(Color color, float alpha); /* the same colour with alpha 0..1 */
 
 typedef struct Point {
@@ -28,19 +28,19 @@ typedef struct Rect {
 } Rect;
 
 typedef enum FontFace {
-    FONT_SANS,          /* Inter 400 */
-    FONT_SANS_MEDIUM,   /* 500 */
-    FONT_SANS_SEMIBOLD, /* 600 */
-    FONT_SANS_BOLD,     /* 700 */
-    FONT_MONO,          /* JetBrains Mono 400 */
-    FONT_MONO_MEDIUM,   /* 500 */
-    FONT_MONO_SEMIBOLD, /* 600 */
+    FONT_SANS,          /* the font Inter, weight 400 */
+    FONT_SANS_MEDIUM,   /* Inter, weight 500 */
+    FONT_SANS_SEMIBOLD, /* Inter, weight 600 */
+    FONT_SANS_BOLD,     /* Inter, weight 700 */
+    FONT_MONO,          /* the font JetBrains Mono, weight 400 */
+    FONT_MONO_MEDIUM,   /* JetBrains Mono, weight 500 */
+    FONT_MONO_SEMIBOLD, /* JetBrains Mono, weight 600 */
     FONT_FACE_COUNT
 } FontFace;
 
 typedef enum TextAlign { ALIGN_LEFT, ALIGN_CENTER, ALIGN_RIGHT } TextAlign;
 
-/* A dash pattern: on, off in px; {0, 0} is a solid line. `phase` shifts it. */
+/* A dash pattern: `on` px are drawn, then `off` px skipped, shifted by `phase`. {0, 0} is a solid line. */
 typedef struct Dash {
     float on, off, phase;
 } Dash;
@@ -52,26 +52,26 @@ typedef struct Stroke {
     bool round_caps;
 } Stroke;
 
-/* Textures in screen space (view tokens §7). `period` and `weight` in px. */
+/* Fill patterns (view tokens §7). DrawItem.period is their spacing, and DrawItem.weight their thickness, in px. */
 typedef enum Pattern {
     PATTERN_NONE,
     PATTERN_HATCH,        /* lines at 45 degrees */
-    PATTERN_CROSS_HATCH,  /* 45 and 135 degrees */
+    PATTERN_CROSS_HATCH,  /* crossing lines at 45 and 135 degrees */
     PATTERN_DOTS,         /* square grid of dots; weight is the radius */
-    PATTERN_DOTS_SHIFTED, /* every second row shifted by half a period */
-    PATTERN_CROSSES       /* an x in each square of half its side; weight is its line */
+    PATTERN_DOTS_SHIFTED, /* dots, with every second row shifted by half a period */
+    PATTERN_CROSSES       /* a grid of x marks, half a period wide; weight is the line width */
 } Pattern;
 
 typedef enum DrawKind {
-    DRAW_RECT,    /* rect, radius; fill and stroke */
-    DRAW_DISC,    /* ellipse in rect; fill and stroke */
-    DRAW_PIE,     /* pie in rect from angle a0 to a1, fill (degrees clockwise from 12 o'clock) */
+    DRAW_RECT,    /* `rect` with corners rounded by `radius`; filled and stroked */
+    DRAW_DISC,    /* the ellipse inside `rect`; filled and stroked */
+    DRAW_PIE,     /* a filled sector in `rect` from a0 to a1, in degrees clockwise from the top */
     DRAW_ARC,     /* the arc of a DRAW_PIE, as a stroke */
     DRAW_LINE,    /* points[0..count-1] as an open polyline */
-    DRAW_CURVE,   /* points: p0, control, p1: quadratic */
-    DRAW_POLYGON, /* closed; fill and stroke */
+    DRAW_CURVE,   /* a quadratic Bezier curve through its points: start, control and end */
+    DRAW_POLYGON, /* the closed polygon of the item's points; filled and stroked */
     DRAW_TEXT,    /* rect.x, rect.y is the start, centre or end of the baseline, by `align` */
-    DRAW_PATTERN, /* pattern over rect with radius */
+    DRAW_PATTERN, /* fills `rect`, with corners rounded by `radius`, with `pattern` */
     DRAW_CELLS,   /* a grid of columns x rows coloured squares of `cell` px, at rect.x, rect.y */
     DRAW_CLIP,    /* clips all items up to the matching DRAW_UNCLIP to rect; may be nested */
     DRAW_UNCLIP
@@ -87,10 +87,10 @@ typedef struct DrawItem {
     Pattern pattern;
     float period, weight;
     FontFace face;
-    float size; /* px of em */
+    float size; /* the font size in px */
     TextAlign align;
-    uint32_t first; /* into points, chars or colors of the list */
-    uint32_t count; /* points, bytes of text, or colours */
+    uint32_t first; /* where the item's data begins in DrawList.points, .chars or .colors */
+    uint32_t count; /* the number of the item's points, bytes of text, or colours */
     uint16_t columns, rows;
     float cell;
     /* DRAW_CELLS: how much of `fill` is mixed into the last pixel row and column of each cell; 0 for none. */
@@ -106,7 +106,7 @@ typedef struct DrawList {
     Rect caret;
 } DrawList;
 
-void draw_clear(DrawList *list); /* keeps the capacity */
+void draw_clear(DrawList *list); /* removes all items, but keeps the memory */
 void draw_deinit(DrawList *list);
 
 /* Callbacks that measure a text, and find its line breaks and writing directions. The painter implements them with real
@@ -115,9 +115,9 @@ void draw_deinit(DrawList *list);
 typedef struct TextMetrics {
     void *state;
     float (*width)(void *state, FontFace face, float size, const char *chars, uint32_t count);
-    /* Implements text_marks. If NULL, letters_mark (letters.h) is used. */
+    /* Flags the bytes at which a character or a line may begin. If NULL, letters_mark (letters.h) does so. */
     void (*marks)(void *state, const char *chars, uint32_t count, uint8_t *marks);
-    /* Implements text_levels. If NULL, letters_level (letters.h) is used. */
+    /* Computes the Unicode bidirectional level of each byte. If NULL, letters_level (letters.h) does so. */
     void (*levels)(void *state, const char *chars, uint32_t count, bool is_leftward,
                    uint8_t *levels);
 } TextMetrics;

@@ -9,15 +9,14 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* Flags that describe one byte of a text. */
-#define LETTER_BEGINS 1u /* a character, with its combining marks and joiners, begins here */
-#define LETTER_BREAKS 2u /* a line may begin here */
+#define LETTER_BEGINS 1u /* flags a byte that begins a character, not a combining mark or joiner */
+#define LETTER_BREAKS 2u /* flags a byte at which a line may begin */
 
 /* Decodes the first code point into *code, and returns its size in bytes, at least 1. Each byte of invalid UTF-8 yields
  * U+FFFD. `count` must not be 0. */
 uint32_t letter_next(const char *chars, uint32_t count, uint32_t *code);
-/* The size in bytes of the first character with its marks and joiners (count > 0), and its width in
- * terminal columns: 0, 1 or 2. */
+/* Returns the size in bytes of the first character, with its combining marks and joiners, and sets *columns to its
+ * width in a terminal: 0, 1 or 2. `count` must not be 0. */
 uint32_t letters_character(const char *chars, uint32_t count, uint32_t *columns);
 /* Returns true for the letters of right-to-left scripts, such as Hebrew and Arabic. */
 bool letter_is_leftward(uint32_t code);
@@ -30,12 +29,12 @@ bool letters_are_plain(const char *chars, uint32_t count);
  * name does not reverse the English words after it. Numbers, node names such as n1, and text in *stars* or `backticks`
  * may have either direction. */
 bool letters_run_leftward(const char *chars, uint32_t count);
-/* Sets marks[i] to the LETTER_* flags of byte i. A line may also begin after a space. */
+/* Sets marks[i] to the LETTER_* flags of byte i. A line may begin after a space, or beside a wide (CJK) character. */
 void letters_mark(const char *chars, uint32_t count, uint8_t *marks);
 /* Returns how many bytes fit into `columns` terminal columns, at least the first character. A wide character takes two
  * columns, and a combining mark none. */
 uint32_t letters_fit(const char *chars, uint32_t count, uint32_t columns);
-/* Computes the bidirectional level of each byte (text_levels in draw.h), for texts without directional marks. */
+/* Computes the Unicode bidirectional level of each byte (odd: right to left), for texts without directional marks. */
 void letters_level(const char *chars, uint32_t count, bool is_leftward, uint8_t *levels);
 
 #endif

@@ -14,7 +14,7 @@ typedef struct Theme {
     ThemeName name;
     Color stage, panel, raised, well, line, line2, ghost;
     Color text, text2, text3;
-    /* Fill and text of inverted elements, such as the selected segment and the P? badge. */
+    /* The background and the text colour of highlighted elements, which are light on a dark theme and vice versa. */
     Color invert, ink;
     Color danger, danger_ink, danger_text, danger_bg;
     Color hull1;

@@ -17,7 +17,7 @@ Transform transform_fit(Rect from, Rect into);
 Point transform_point(Transform transform, Point point);
 Rect transform_rect(Transform transform, Rect rect);
 
-/* Whether `first` and `count` of the item refer to the points of its list. */
+/* Returns whether the item is a line, curve or polygon, whose `first` and `count` index DrawList.points. */
 bool draw_item_has_points(const DrawItem *item);
 /* Appends `count` items of another list, transformed and with their opacity multiplied by `alpha`. */
 void draw_copy(DrawList *list, const DrawList *from, uint32_t first, uint32_t count,

@@ -74,7 +74,7 @@ bool assignment_read(Assignment *assignment, const char *path, Error *err)
                      path);
 }
 
-/* The name comes from a student's file, so it is never taken as a path. */
+/* Finds the file of the scenario `name`. The name comes from a student's hand-in, so one with a "/" is refused. */
 static bool find_path(const char *name, const CourseFile *course, bool searches_here, Text *path)
 {
     if (strchr(name, '/')) return false;

@@ -7,12 +7,12 @@
 #include "viz/cli/cli.h"
 
 typedef struct Assignment {
-    const CommandLine *line; /* set by the caller */
+    const CommandLine *line; /* the command line of `grade`; set by the caller */
     Text title;
     AssignedList scenarios;
 } Assignment;
 
-/* Copies the scenario and plays it. After an error, only assignment_deinit may follow. */
+/* Adds a copy of the scenario, and plays it to find its questions. After an error, call only assignment_deinit. */
 bool assignment_add(Assignment *assignment, const char *path, const ByteWriter *source, Error *err);
 /* Adds all scenarios of a course file, or the one scenario of a file NAME.lua. */
 bool assignment_read(Assignment *assignment, const char *path, Error *err);

@@ -7,39 +7,39 @@
 #include "lua/classroom/grading/gradebook.h"
 #include "viz/cli/classroom/grading.h"
 
-/* These are the forms of the command. Each prints its errors and returns the exit status. */
+/* One function for each mode of `slotscope grade`. Each prints its errors and returns the exit status. */
 int grade_table(Grading *grading, const CommandLine *line);
 int grade_hand_in(Grading *grading, const CommandLine *line);
 int grade_exams(const CommandLine *line);
 int grade_make_zip(const CommandLine *line);
-/* Grades hand-in files on this scenario; if it is NULL, on those of --course, or else on those that the files name. */
+/* Grades hand-in files against the scenario `origin`; if NULL, against those of --course, or those the files name. */
 int grade_homework(const CommandLine *line, const Origin *origin);
 
-/* Returns whether the input is homework: the folder of --hand-in has a hand-in file or, without that option, the
- * operands have more hand-in files than recorded exams. */
+/* Returns whether `grade` was given hand-in files (learners' saved work): the folder of --hand-in has one or, without
+ * that option, the operands have more of them than of recorded exams. */
 bool grade_finds_homework(const CommandLine *line);
 bool grade_is_lab(const Origin *origin);
 
-/* These read a file in any of the encodings that a scenario may have. */
+/* These two read a student's answers and a class table, converting from encodings such as UTF-16 to UTF-8. */
 bool grade_read_text(const char *path, Text *text, Error *err);
 bool grade_read_table(const char *path, Text *text, Error *err);
 
 /* --- processes --- */
 
-/* Runs the jobs in parallel. A paper whose job exceeds a limit gets is_ungraded, and an error that says so. */
+/* Grades the submissions in parallel. One that exceeds the CPU or memory limit gets is_ungraded and an error. */
 bool grade_jobs_run(const GradeJobs *jobs, Error *err);
 
 /* --- output --- */
 
-/* Prints each error of a paper with `place` as its prefix. Returns whether there were any. */
+/* Prints each error in a student's report, prefixed by `place`, such as a file name. Returns whether there were any. */
 bool grade_print_errors(const char *place, const GradeReport *paper);
-/* Adds and prints a note for each paper that has the same identity as another. Both arrays have a text for each
- * paper. */
+/* Adds a note to each report, and prints it, if several submissions come from one student. For each report,
+ * `identities` has the text that identifies the student, and `places` the location to print. */
 void grade_note_repeats(Gradebook *book, const Text *identities, const Text *places);
 /* Writes the folder that -o names, and prints a summary. Writes nothing if no student was graded, or if one of the
  * files must not be replaced. */
 bool grade_write_book(const CommandLine *line, const Gradebook *book, Error *err);
-/* Writes the results.json of one student. `begun` is the progress_clock at which grading began. */
+/* Writes one student's results.json for an autograder. `begun` is when grading began, in seconds of progress_clock. */
 bool grade_write_results(const CommandLine *line, const GradeReport *paper, double begun,
                          Error *err);
 

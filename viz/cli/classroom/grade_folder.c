@@ -17,19 +17,19 @@
 #define WARNINGS_SIZE_MAX (1u << 20)
 
 typedef enum FileState {
-    FILE_CURRENT,     /* already has the new contents */
-    FILE_REPLACEABLE, /* absent, or as it was written */
-    FILE_EDITED,      /* edited, and its result is the same as before */
-    FILE_CONFLICTING, /* edited, and its result has changed */
-    FILE_MERGED,      /* like FILE_CONFLICTING, but the edits were merged into the new file */
-    FILE_UNVERIFIED,  /* it differs from the new contents, and has no checksum */
+    FILE_CURRENT,     /* the file on disk already has the new contents */
+    FILE_REPLACEABLE, /* the file is absent, or nobody has edited it since `grade` wrote it */
+    FILE_EDITED,      /* the teacher has edited it, and the grades in it have not changed */
+    FILE_CONFLICTING, /* the teacher has edited it, and the grades in it have changed */
+    FILE_MERGED,      /* edited with changed grades, and the edits were merged into the new file */
+    FILE_UNVERIFIED,  /* it differs from the new contents, and no checksum shows if it was edited */
     FILE_OBSOLETE,    /* it has grades of a student who is no longer graded */
     FILE_STATE_COUNT
 } FileState;
 
 typedef struct Step {
     FileState state;
-    uint64_t found; /* the checksum of the file that the state refers to */
+    uint64_t found; /* the checksum of the file on disk when `state` was determined */
 } Step;
 
 typedef struct Folder {
@@ -37,15 +37,15 @@ typedef struct Folder {
     const Gradebook *book;
     Text *warnings;
     ResultFiles before, now;
-    ARRAY_OF(Step) steps;     /* one for each new file */
-    ARRAY_OF(ino_t) obsolete; /* the inodes of the FILE_OBSOLETE files */
+    ARRAY_OF(Step) steps;     /* the state on disk of each file in `now` */
+    ARRAY_OF(ino_t) obsolete; /* the inodes of the files of students who are no longer graded */
     Staging staging;
-    Text earlier; /* "earlier/2", once a file is to move there */
-    /* "earlier/1/marks.csv", if an interrupted run of version 1.1 has left the table there. */
+    Text earlier; /* this run's backup folder, such as "earlier/2"; empty until it is needed */
+    /* The path of marks.csv in a backup folder, if an interrupted `grade` of Slotscope 1.1 left it there. */
     Text displaced;
     Text scratch;
     uint32_t counts[FILE_STATE_COUNT];
-    Text names[FILE_STATE_COUNT]; /* the names of the first files in each state */
+    Text names[FILE_STATE_COUNT]; /* for each state, the first NAMES_SHOWN file names, to print */
 } Folder;
 
 /* --- the new files and their states --- */
@@ -105,7 +105,7 @@ static uint64_t checksum_of(Folder *folder, const char *name)
     return checksum;
 }
 
-/* "anna" and "Anna" are one folder on some file systems, so a new file may have the path of an obsolete one. */
+/* Is there no old version of `file`? An obsolete file at its path is none: "anna" and "Anna" may be one folder. */
 static bool is_absent(Folder *folder, const ResultFile *file)
 {
     struct stat about;
@@ -147,7 +147,7 @@ static uint32_t next_earlier_number(Folder *folder)
     return number;
 }
 
-/* The name under which this run keeps the old version of a file. */
+/* Returns the backup path for the old version of a file, such as "earlier/2/marks.csv". */
 static Text earlier_name(Folder *folder, const char *name)
 {
     Text kept = {0};
@@ -157,8 +157,8 @@ static Text earlier_name(Folder *folder, const char *name)
     return kept;
 }
 
-/* Version 1.1 erased the checksum of the table, moved the table to `earlier`, wrote the new one, and then its base.
- * Wherever that was interrupted, the base is still a state from which the table was derived. */
+/* Recovers from an interrupted `grade` of Slotscope 1.1, which erased the checksum of marks.csv and moved the file to a
+ * backup folder before writing the new one. The unedited copy (GRADE_BASE_NAME) provides the missing checksum. */
 static void recover_table_of_1_1(Folder *folder)
 {
     ResultFile wanted = {0};
@@ -257,7 +257,8 @@ static bool merge_table(Folder *folder, const ResultFile *file, Slice table, con
     return ok;
 }
 
-/* The old table is copied rather than moved, so that marks.csv always exists. */
+/* Stages the new marks.csv, with the teacher's edits if possible, and a backup of the old one. The backup is a copy, so
+ * that marks.csv always exists. */
 static bool stage_table(Folder *folder, const ResultFile *file, FileState *state, Error *err)
 {
     ByteWriter old = {0};
@@ -323,7 +324,7 @@ static bool stage_files(Folder *folder, Error *err)
     return true;
 }
 
-/* The lock does not stop a spreadsheet from saving a file meanwhile. */
+/* Fails if a file to be replaced has changed during grading: the folder's lock does not stop a spreadsheet program. */
 static bool check_unchanged(Folder *folder, Error *err)
 {
     for (uint32_t i = 0; i < folder->now.count; i++) {
@@ -359,12 +360,12 @@ static bool move_if_obsolete(Folder *folder, const ResultFile *file, Error *err)
     if (!is_obsolete(folder, file)) return true;
     if (!move_to_earlier(folder, name, err)) return false;
     Text parent = parent_of(path_of(folder, name));
-    (void)rmdir(text_chars(&parent)); /* it stays if it has other files */
+    (void)rmdir(text_chars(&parent)); /* remove the student's folder if it is now empty */
     text_deinit(&parent);
     return true;
 }
 
-/* At this point, only stage_table can have chosen a folder in `earlier`. */
+/* Installs the backup of marks.csv, and then the new file. No other file can have set folder->earlier by now. */
 static bool install_table(Folder *folder, Error *err)
 {
     bool ok = true;

@@ -16,9 +16,9 @@ bool grade_folder_write(const char *path, const Gradebook *book, const MissedQue
                         Text *warnings, Error *err);
 void grade_folder_forget_warnings(const char *path);
 
-/* Have grades been written to this folder? It may hold submissions, too. */
+/* Has `slotscope grade` written its results to this folder before? */
 bool grade_folder_exists(const char *path);
-/* Returns whether grading gives this name to a file in the folder or in a subfolder. */
+/* Returns whether `slotscope grade` writes files with this name, such as marks.csv, in its output folder. */
 bool grade_folder_uses_name(const char *name);
 
 #endif

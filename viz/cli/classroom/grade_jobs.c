@@ -9,9 +9,9 @@
 #include <math.h>
 #include <string.h>
 
-#define MEMORY_MIB 512 /* an exam needs about 20 */
-#define JOBS_MAX   8   /* so that their memory limits add up to no more than a laptop has */
-#define REFUSAL    '!' /* marks a result that is an error message instead of a paper */
+#define MEMORY_MIB 512 /* the memory limit of one grading process; an exam needs about 20 MiB */
+#define JOBS_MAX   8   /* the most parallel processes, so that they fit into a laptop's memory */
+#define REFUSAL    '!' /* begins a process's output if that is an error and not a student's report */
 
 typedef struct Batch {
     const GradeJobs *jobs;

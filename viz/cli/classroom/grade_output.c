@@ -8,7 +8,7 @@
 #include <string.h>
 
 #define MISSED_SHOWN 5
-#define EXCERPT_SIZE 160 /* bytes of a question or an answer in the terminal */
+#define EXCERPT_SIZE 160 /* the most bytes of a question or an answer that are printed */
 
 /* --- messages --- */
 

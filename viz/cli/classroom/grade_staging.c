@@ -15,7 +15,7 @@
 
 #define LOCK_NAME ".slotscope-lock"
 
-/* The results of staged_path and target_path are valid until the next call of the same function. */
+/* Returns the path of the staged copy of `name`. Like the result of target_path, it is valid until the next call. */
 static const char *staged_path(Staging *staging, const char *name)
 {
     text_clear(&staging->staged);
@@ -43,7 +43,7 @@ bool staging_add(Staging *staging, const char *name, Slice contents, Error *err)
     OutFile file;
     struct stat old;
     if (!outfile_open(&file, staged_path(staging, name), err)) return false;
-    file.name = target_path(staging, name); /* for messages */
+    file.name = target_path(staging, name); /* error messages name the final path */
     bool replaces = stat(file.name, &old) == 0;
     if (replaces) fchmod(fileno(file.stream), old.st_mode & 0777);
     if (!outfile_append(&file, contents.chars, contents.size, err)) return false;
@@ -108,7 +108,7 @@ static void remove_staged(const Staging *staging)
     rmdir(text_chars(&staging->path));
 }
 
-/* Writes a list with the new checksums of the installed files, and the old ones of the others. */
+/* After an interruption, rewrites the list of checksums: new ones for files already installed, else the old ones. */
 static bool recover_checksums(Staging *staging, Error *err)
 {
     ResultFiles journal = {0}, before = {0}, files = {0};
@@ -136,8 +136,8 @@ static bool recover_checksums(Staging *staging, Error *err)
     return ok;
 }
 
-/* Cleans up after an interrupted run. Each step can safely be repeated, and the journal is removed before the files
- * that it lists. */
+/* Cleans up after an interrupted `grade`. Each step can safely be repeated: the journal (the staged list of checksums)
+ * is removed before the staged files that it lists. */
 static bool recover(Staging *staging, Error *err)
 {
     if (!is_staged(staging, GRADE_CHECKSUMS_NAME)) return true;

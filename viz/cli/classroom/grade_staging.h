@@ -15,28 +15,27 @@
 #include "viz/cli/classroom/result_files.h"
 #include "viz/os/file_lock.h"
 
-#define GRADE_STAGING_NAME ".slotscope-staging"
-/* These two files describe marks.csv. */
+#define GRADE_STAGING_NAME  ".slotscope-staging"
 #define GRADE_BASE_NAME     ".slotscope-table"    /* marks.csv without the teacher's edits */
-#define GRADE_WARNINGS_NAME ".slotscope-warnings" /* warnings about edits, until printed */
+#define GRADE_WARNINGS_NAME ".slotscope-warnings" /* unprinted warnings on marks.csv's edits */
 
 typedef struct Staging {
     const char *folder;
     FileLock lock;
-    Text path;           /* of the staging folder */
-    Text staged, target; /* buffers for paths */
+    Text path;           /* the path of the staging folder */
+    Text staged, target; /* buffers for a file's path in the staging folder and its final path */
 } Staging;
 
 /* Creates and locks the folder, and recovers from an interrupted run. Call staging_close even after a failure. */
 bool staging_open(Staging *staging, const char *folder, Error *err);
 bool staging_add(Staging *staging, const char *name, Slice contents, Error *err);
-/* Stages the list of checksums (step 2), after all files have been added. */
+/* Stages the list of checksums, which serves as the journal for recovery. Call it after all files have been added. */
 bool staging_begin(Staging *staging, const ResultFiles *files, Error *err);
-/* Renames a staged file into place (step 3). Does nothing if the file is not staged. */
+/* Renames a staged file to its final path. Does nothing if the file is not staged. */
 bool staging_install(Staging *staging, const char *name, Error *err);
-/* Installs the files that describe marks.csv, and then the list of checksums (step 4). */
+/* Installs the unedited copy of marks.csv and the warnings, and last the list of checksums. */
 bool staging_finish(Staging *staging, Error *err);
-/* Releases the lock. A journal stays for the next run. */
+/* Releases the lock, and removes the staging folder unless the next run needs it to recover from a failure. */
 void staging_close(Staging *staging);
 
 #endif

@@ -7,9 +7,9 @@ typedef struct Table {
     CsvTable cells;
     AnswerColumns sheet;
     Gradebook book;
-    /* The following arrays have an element for each student. */
+    /* `answers`, `identities` and `places` each have one element for each student. */
     ARRAY_OF(Answers) answers;
-    ARRAY_OF(Text) identities, places; /* "class.csv:7: Anna" */
+    ARRAY_OF(Text) identities, places; /* who the student is; where: "class.csv:7: Anna" */
 } Table;
 
 static void table_deinit(Table *table)
@@ -29,7 +29,7 @@ static void table_deinit(Table *table)
 
 /* --- reading --- */
 
-/* The table of grades repeats every column that holds no answers, unless it is empty. */
+/* Copies the columns that hold no answers, such as names, from the class table to the table of grades, unless empty. */
 static void copy_about(Table *table)
 {
     const AnswerColumns *sheet = &table->sheet;
@@ -74,7 +74,7 @@ static void add_student(Table *table, uint32_t row)
     array_push(NULL, &table->places, place);
 }
 
-/* A table in which no student has answered anything is a blank form, or the wrong file. */
+/* Has any student answered anything? If not, the table is a blank form or the wrong file. */
 static bool has_an_answer(const Table *table)
 {
     for (uint32_t i = 0; i < table->book.papers.count; i++) {
@@ -140,7 +140,7 @@ static void print_missing(const Table *table)
     text_deinit(&names);
 }
 
-/* Prints the columns that match no question. They may hold the answers to a question of another edition. */
+/* Prints the columns that match no question. They may hold answers for another version of the lesson. */
 static void print_unknown(const Table *table)
 {
     Text names = {0};
@@ -156,7 +156,7 @@ static void print_unknown(const Table *table)
     text_deinit(&names);
 }
 
-/* Returns whether there was an error among the messages. */
+/* Prints the remarks and errors about the table's columns and students. Returns whether there was an error. */
 static bool print_messages(Table *table)
 {
     bool has_error = false;

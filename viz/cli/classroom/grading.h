@@ -10,19 +10,19 @@
 #include <time.h>
 
 typedef struct Grading {
-    Origin origin; /* filled by the caller */
+    Origin origin; /* the scenario with its seed and settings; filled by the caller */
     AnswerKeys keys;
     Text title;
     uint32_t cpu_seconds; /* the CPU time limit for grading one student */
 } Grading;
 
-/* These call answer_keys_play and answer_keys_check for the scenario of the command line. */
+/* The first plays the scenario to find its correct answers; the second fails if the given `answers` change them. */
 bool answer_keys_find(AnswerKeys *keys, const Origin *origin, Error *err);
 bool answer_keys_confirm(const AnswerKeys *keys, const Origin *origin, const Text *answers,
                          Error *err);
 
 bool grading_play(Grading *grading, Error *err);
-/* If the answers are meant for the questions of version 1.0, these switch to those questions and say so in *notice. */
+/* If the answers fit the questions that the lesson had in Slotscope 1.0, these switch to them and say so in *notice. */
 void grading_fit_table(Grading *grading, const CsvTable *cells, Text *notice);
 void grading_fit_text(Grading *grading, const char *text, Text *notice);
 void grading_deinit(Grading *grading);
@@ -31,13 +31,13 @@ ColumnQuiz grading_quiz(Grading *grading);
 /* Returns false and sets *err if one answer must serve several exercises with the same name, and no answer solves them
  * all. `sheet` is NULL for submitted texts. */
 bool grading_check_names(Grading *grading, const AnswerColumns *sheet, Error *err);
-/* Appends the lines that a submitted text should have, as in " lost=... stop=...". */
+/* Appends a template of the name=answer lines that a student must submit, such as " lost=... stop=...". */
 void grading_append_lines(const Grading *grading, Text *out);
 
-/* Gives the paper its title, and a mark of 0 points for each question that counts. */
+/* Begins a student's report: sets its title, and adds an entry with 0 points for each question that is graded. */
 void grading_begin_paper(const Grading *grading, const Answers *answers, GradeReport *paper);
-/* Sets the points of the marks that grading_begin_paper has added. Returns false and sets *err if the scenario's keys
- * turn out to depend on the answers. */
+/* Judges the answers, and sets their points in a report from grading_begin_paper. Returns false and sets *err if the
+ * scenario's correct answers turn out to depend on the student's. */
 bool grading_mark(const Grading *grading, const Answers *answers, GradeReport *paper, Error *err);
 
 /* Appends the title of a run, or else the name of its file. */
@@ -46,7 +46,7 @@ void grading_append_title(Script *script, const char *path, Text *out);
 void grading_append_plain(Text *out, const char *prose);
 /* Returns the CPU time limit for another run of a scenario whose first run began at this clock() and has just ended. */
 uint32_t grading_cpu_seconds(clock_t begun);
-/* Warns of each exercise of a finished run whose key could be a word or a series of letters. */
+/* Warns of each exercise without a `type` whose correct answer could be graded as one word or letter by letter. */
 void grading_report_guessed_types(Script *script, const char *path);
 
 #endif

@@ -32,7 +32,7 @@ static void add_file(Homework *homework, const char *path)
     text_deinit(&bytes);
 }
 
-/* Adds a file, or all files of a folder. */
+/* Adds the hand-in file at `path`, or all files of the folder at `path`, to the homework. */
 static bool read_path(Homework *homework, const char *path, Error *err)
 {
     struct stat about;

@@ -55,7 +55,7 @@ void result_files_deinit(ResultFiles *files)
 
 /* --- the list of checksums --- */
 
-/* A damaged list of checksums must not name other files. */
+/* Is this the name of a file that `grade` writes? A damaged list of checksums must not affect other files. */
 static bool is_result_name(const char *name)
 {
     const char *slash = strchr(name, '/');
@@ -97,7 +97,7 @@ static bool has_report(const char *folder, const char *student)
     return found;
 }
 
-/* Version 1.0 wrote no checksums, and a copy of the folder may lack them. */
+/* Finds the students' reports in a folder without checksums: one written by Slotscope 1.0, or an incomplete copy. */
 static void find_unlisted(ResultFiles *files, const char *folder)
 {
     DIR *directory = opendir(folder);

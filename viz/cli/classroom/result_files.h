@@ -13,29 +13,29 @@
 #define RESULTS_NAME         "results.json"
 
 typedef struct ResultFile {
-    Text name; /* within the folder: "Anna/marks.txt" */
+    Text name; /* the path within the folder of grades: "Anna/marks.txt" */
     uint64_t checksum;
-    Text contents;            /* set only for a file that is to be written */
-    OutputRecognizer *is_own; /* set only for a file that is to be written */
+    Text contents;            /* the new contents; set only for a file that is to be written */
+    OutputRecognizer *is_own; /* for a file to be written: did Slotscope write an existing one? */
 } ResultFile;
 typedef ARRAY_OF(ResultFile) ResultFiles; /* sorted by name */
 
-bool result_file_exists(const char *path); /* as a regular file */
+bool result_file_exists(const char *path); /* true only for a regular file */
 
-/* `student` is "" for a file of the whole class. Sort the files after the last one is added. */
+/* Adds the file STUDENT/NAME, or NAME if `student` is "". Call result_files_sort after the last file is added. */
 ResultFile *result_files_add(ResultFiles *files, const char *student, const char *name,
                              OutputRecognizer *is_own);
 void result_files_sort(ResultFiles *files);
 void result_files_deinit(ResultFiles *files);
 
-/* These look up the name of `file`. If it is absent, they return NULL and CHECKSUM_UNKNOWN respectively. */
+/* These two look up `file` in `files` by name. If it is absent, they return NULL and CHECKSUM_UNKNOWN respectively. */
 ResultFile *result_files_find(const ResultFiles *files, const ResultFile *file);
 uint64_t result_files_checksum(const ResultFiles *files, const ResultFile *file);
 
 /* Finds the files that were last written to the folder. */
 void result_files_read(ResultFiles *files, const char *folder);
 
-/* These read and append a list in the format of GRADE_CHECKSUMS_NAME. */
+/* These two parse and format a list of checksums, which has one line with the checksum and the name of each file. */
 void result_files_read_list(ResultFiles *files, const char *path);
 void result_files_list(const ResultFiles *files, Text *out);
 

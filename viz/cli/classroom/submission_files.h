@@ -7,7 +7,7 @@
 #include "sim/base/error.h"
 #include "sim/base/text/text.h"
 
-typedef ARRAY_OF(Text) SubmissionFiles; /* paths */
+typedef ARRAY_OF(Text) SubmissionFiles; /* the paths of the submitted files */
 
 /* Adds the files of a folder and its subfolders, sorted by path, except earlier grades and the auxiliary files of file
  * managers, editors and version control. A subfolder is itself added only if it cannot be entered. The files are

@@ -8,7 +8,7 @@
 
 typedef enum Result { RESULT_SURVIVED, RESULT_FAILED, RESULT_UNKNOWN } Result;
 
-/* If the cluster has survived a failure so far, the result is still unknown until the drill has finished. */
+/* Returns whether the cluster survives this failure. It counts as survived only once the whole drill has finished. */
 static Result result_of(const Drill *drill, const DrillFault *fault)
 {
     if (fault->failed > 0) return RESULT_FAILED;
@@ -184,7 +184,7 @@ void drill_write_junit(const DrillReport *report, Text *out)
         add_failure_case(report, i, &suite);
     for (uint32_t i = 0; i < cluster->untried.count; i++) {
         const DrillNote *note = &cluster->untried.items[i];
-        /* The note "clusters" means that the drill's result is incomplete. */
+        /* Of the reasons why something was not tested, only "clusters" (the scenario has several) is an error. */
         bool is_error = strcmp(note->id, "clusters") == 0;
         junit_add(&suite, &(JunitCase){.group = note->id,
                                        .name = "Not tried",

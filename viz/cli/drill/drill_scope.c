@@ -7,11 +7,11 @@
 #include <string.h>
 
 #define UNGROUPED_NODES_MAX 12u
-/* Without --faults and --all, pairs are tried only within these limits. */
+/* Unless --faults or --all is given, two simultaneous failures are tested only up to this many nodes and pairs. */
 #define PAIRS_NODES_MAX  300u
 #define PAIRS_PLAYED_MAX 5000u
-/* A rolling restart of more nodes gets proportionally fewer seeds, and so restarts as many nodes in all. Its cost grows
- * with the third power of their number. */
+/* Above this many nodes, a rolling restart is tested with proportionally fewer seeds, because the cost of one run grows
+ * with the cube of the number of nodes. */
 #define ROLLING_NODES_MAX 20u
 #define ROLLING_SEEDS_MIN 2u
 
@@ -29,7 +29,7 @@ static void omit(Choice *choice, DrillKind kind, const char *why)
                drill_kind_word(kind));
 }
 
-/* Returns how many failures are played. */
+/* Plans the runs, and returns how many failures are simulated. A failure that is inferred from a similar one is not. */
 static uint32_t make_plan(const Choice *choice)
 {
     drill_plan(choice->cluster, choice->kinds, choice->plan);
@@ -38,8 +38,8 @@ static uint32_t make_plan(const Choice *choice)
            drill_find_models(choice->cluster, choice->plan, &choice->scope->models);
 }
 
-/* Reads the folder of a resumed drill, which groups similar failures only if it did before. Returns the kinds of
- * failure in its plan, or 0 if there is no plan. */
+/* Reads the folder of a drill that is resumed, and turns off the grouping of similar failures if that drill did not use
+ * it. Returns a bit for each kind of failure in its plan, or 0 if there is no plan. */
 static uint32_t follow_folder(DrillScope *scope, const char *folder)
 {
     DrillCluster before;
@@ -56,7 +56,7 @@ static uint32_t follow_folder(DrillScope *scope, const char *folder)
     return kinds;
 }
 
-/* Omits the kinds of failure that a resumed drill began without; its defaults may have been different. */
+/* When a drill is resumed, omits the kinds of failure that its saved plan (`before`) lacks, so that the plans match. */
 static void keep_kinds(Choice *choice, uint32_t before)
 {
     static const char why[] = "the resumed drill began without it";

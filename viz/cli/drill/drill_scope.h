@@ -7,15 +7,15 @@
 #include "viz/os/options.h"
 
 typedef struct DrillScope {
-    bool is_grouped; /* otherwise every failure is played with every seed */
+    bool is_grouped; /* one failure stands for similar ones; else each is played with every seed */
     DrillModels models;
     uint64_t rolling_seeds;
 } DrillScope;
 
-/* Adds a group of runs to the plan for each failure, and records in the cluster which failures are not tried. */
+/* Chooses the failures to test, adds the runs of each to the plan, and lists the omitted ones in cluster->untried. */
 bool drill_scope_choose(DrillScope *scope, const CommandLine *line, DrillCluster *cluster,
                         SweepPlan *plan, Error *err);
-/* From now on, every failure is played with every seed. */
+/* Turns off the grouping of similar failures: from now on, every failure is played with every seed. */
 void drill_scope_widen(DrillScope *scope, DrillCluster *cluster);
 bool drill_scope_has(const DrillScope *scope, const SweepPlan *plan, uint32_t group, uint64_t seed);
 void drill_scope_deinit(DrillScope *scope);

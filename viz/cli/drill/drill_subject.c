@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-#define TWIN_NAME "scenario.lua" /* as in the folder of the results */
+#define TWIN_NAME "scenario.lua" /* the name of a twin's scenario, as saved in the output folder */
 
 static void locate_twin(DrillSubject *subject, const CommandLine *line)
 {
@@ -43,7 +43,7 @@ static bool make_twin(DrillSubject *subject, const CommandLine *line, const Twin
     twin_destroy(twin);
     source->size = 0;
     bytes_put_raw(source, text_chars(&script), script.size + 1);
-    source->size--; /* the NUL is not counted */
+    source->size--; /* keep the terminating NUL, but do not count it */
     text_deinit(&script);
     locate_twin(subject, line);
     return output_check_stdout(err);

@@ -8,17 +8,17 @@
 #include "viz/os/options.h"
 
 typedef struct DrillSubject {
-    Text name;    /* of the scenario, in messages */
-    Text path;    /* the scenario's path for other commands; "-" if `pipe` is set */
-    Text pipe;    /* "slotscope twin nodes.txt | " for a twin that is not saved; else empty */
+    Text name; /* the name of the scenario in messages */
+    Text path; /* the scenario's path in suggested commands; "-" if it comes from a pipe */
+    Text pipe; /* for an unsaved twin, the prefix of suggested commands: "slotscope twin FILE | " */
     Text account; /* for a twin: which input was used, what was assumed, and what was ignored */
 } DrillSubject;
 
-/* Puts the scenario into `source`. On failure it prints the error. Call drill_subject_deinit in either case. */
+/* Reads or generates the scenario into `source`, or prints an error. Call drill_subject_deinit even after a failure. */
 bool drill_subject_read(DrillSubject *subject, const CommandLine *line, ByteWriter *source);
 void drill_subject_deinit(DrillSubject *subject);
 
-/* The shell command that shows a failure; for DRILL_NONE, the one that explains the cluster before any failure. */
+/* Appends the shell command that shows failure `fault`; for DRILL_NONE, one that explains the cluster before any. */
 void drill_subject_command(const DrillSubject *subject, const SweepPlan *plan, const Drill *drill,
                            uint32_t fault, Text *out);
 

@@ -6,9 +6,9 @@
 #include "lua/host/script.h"
 #include "sim/analysis/drill/drill.h"
 
-/* Fills *cluster with the nodes of the script's first cluster: zones, machines, shards, keys and traits. */
+/* Fills *cluster with the nodes of the script's first cluster, and the zone, machine, shard and key count of each. */
 void drill_survey(Script *script, DrillCluster *cluster);
-/* Adds the cluster's current state and findings. The failures are injected at this moment. */
+/* Diagnoses the cluster before any failure is injected, and stores its health and its risks in *cluster. */
 void drill_check(Script *script, DrillCluster *cluster);
 
 #endif

@@ -12,8 +12,8 @@ typedef struct Reading {
     Sim *sim;
     const TraceState *state;
     DrillCluster *cluster;
-    HostId hosts[HOSTS_MAX];   /* by node */
-    uint32_t nodes[HOSTS_MAX]; /* by host; DRILL_NONE for a host outside the cluster */
+    HostId hosts[HOSTS_MAX];   /* the host of each node in cluster->nodes */
+    uint32_t nodes[HOSTS_MAX]; /* each host's index in cluster->nodes; DRILL_NONE if it has none */
 } Reading;
 
 static uint64_t hash_all(uint64_t hash, const uint64_t *values, size_t count)
@@ -22,7 +22,7 @@ static uint64_t hash_all(uint64_t hash, const uint64_t *values, size_t count)
     return hash;
 }
 
-/* Makes the node's traits unique, so that it is grouped with no other node. */
+/* Makes the node's hash of traits unique, so that its failure is simulated and not inferred from a similar node's. */
 static void set_apart(DrillNode *node)
 {
     node->traits = hash_bytes(node->traits, node->name, strlen(node->name));
@@ -106,7 +106,7 @@ static void read_own_traits(const Reading *reading)
 
 /* --- its relations to other shards --- */
 
-/* Returns true for causes that are transient, or that the traits of the shard's own nodes describe in full. */
+/* Can nodes with this diagnosed cause still count as alike? Yes if it is transient, or already part of their hash. */
 static bool is_covered(CauseKind kind)
 {
     return kind == CAUSE_CRASHED || kind == CAUSE_LOST_REPLICA || kind == CAUSE_REPLICA_SYNCING ||
@@ -143,12 +143,12 @@ static uint32_t donor_rank(const Reading *reading, const uint32_t *replicas, uin
     return rank;
 }
 
-/* Replica migration (protocol.md §8) may be about to move the replicas with the smallest IDs to primaries that have
- * lost theirs. The failure can remove two of the candidates. */
+/* Makes the traits unique for nodes that replica migration (protocol.md §8) may soon involve: primaries without a
+ * replica, and the spare replicas with the smallest IDs, plus two more because a drilled failure can remove two. */
 static void set_migration_apart(const Reading *reading)
 {
     DrillCluster *cluster = reading->cluster;
-    uint32_t replicas[HOSTS_MAX], orphans = 0; /* by node: the running replicas of its shard */
+    uint32_t replicas[HOSTS_MAX], orphans = 0; /* replicas[i]: those running in node i's shard */
     bool has_spare = false;
     for (uint32_t i = 0; i < cluster->nodes.count; i++) {
         const DrillNode *node = &cluster->nodes.items[i];

@@ -7,8 +7,8 @@
 #include "sim/analysis/drill/drill.h"
 #include "sim/world/sim.h"
 
-/* Sets the traits of all nodes. `members` has a bit for each host of the cluster; the nodes are in the order of their
- * hosts. */
+/* Sets DrillNode.traits, the hash by which a drill recognises similar nodes. `members` has a bit for each host of the
+ * cluster; cluster->nodes must be in the order of these hosts. */
 void drill_read_traits(Sim *sim, const TraceState *state, const uint64_t *members,
                        DrillCluster *cluster);
 

@@ -1,5 +1,4 @@
-/* log_files.h -- This module implements `slotscope serve --logs DIR`: it appends the log of each node to
- * DIR/NAME.log. */
+/* log_files.h -- This module implements `slotscope serve --logs DIR`: it appends each node's log to DIR/NAME.log. */
 #ifndef CLI_LOG_FILES_H
 #define CLI_LOG_FILES_H
 
@@ -7,12 +6,11 @@
 #include "sim/world/sim.h"
 
 typedef struct LogFiles {
-    const char *folder;         /* borrowed; NULL: nothing is written */
+    const char *folder;         /* the folder of --logs, not copied; if NULL, nothing is written */
     ARRAY_OF(uint64_t) written; /* the number of lines written, by HostId */
 } LogFiles;
 
-/* Appends the new lines of all nodes. A file is open only during the call, so it can be moved or deleted at any
- * time. */
+/* Appends the new log lines of all nodes. A file is open only during the call, so it can be moved or deleted later. */
 bool log_files_write(LogFiles *files, const Sim *sim, Error *err);
 void log_files_deinit(LogFiles *files);
 

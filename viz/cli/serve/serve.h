@@ -15,40 +15,40 @@
 /* What the command line asks for, with its defaults applied. */
 typedef struct ServePlan {
     bool has_file;
-    bool is_generated; /* the options describe a formed cluster; there is no scenario file */
-    uint64_t seed;     /* --chaos without --seed picks one */
-    const char *const *command; /* the words after `--` */
-    uint32_t command_count;     /* 0: there is no command */
+    bool is_generated; /* there is no scenario file; a ready cluster is built from the options */
+    uint64_t seed;     /* the value of --seed; with --chaos, the default is random */
+    const char *const *command; /* the user's program and its arguments, given after `--` */
+    uint32_t command_count;     /* the number of words in `command`; 0 if there is no program */
     bool has_chaos;
-    uint32_t chaos_kinds; /* lua/host/script_chaos.h */
+    uint32_t chaos_kinds; /* a bit for each kind of fault that --chaos may inject */
     bool has_free_ports;
     bool has_control;
-    uint16_t control_port; /* 0 selects any free port */
+    uint16_t control_port; /* the value of --control-port; 0 selects any free port */
     uint32_t bind_ip;
     uint32_t node_ip;      /* the address of the nodes in the simulation */
-    const char *node_name; /* --announce with a name; else NULL */
-    const char *host;      /* where clients connect */
+    const char *node_name; /* the value of --announce if it is a host name; else NULL */
+    const char *host;      /* the IP address or host name to which clients connect */
 } ServePlan;
 
 typedef struct ServeOutcome {
     bool has_started; /* the cluster became ready */
     bool has_command;
-    int command_status; /* 0 if the command was never started */
-    int status;         /* the exit status of this program */
+    int command_status; /* the exit status of the program after `--`; 0 if it never started */
+    int status;         /* the exit status of `slotscope serve` */
     Error problem;      /* why the scenario or the start failed; "" if neither did */
 } ServeOutcome;
 
 typedef struct ServeScenario {
-    Text path; /* "" if the options describe the cluster */
+    Text path; /* the scenario file; "" if the options describe the cluster */
     bool is_over;
     Error error; /* the error that ended the scenario, if any */
     bool has_printed_error;
     uint32_t warnings_printed;
-    Text idle_settings; /* the directives without effect, as last printed */
+    Text idle_settings; /* the redis.conf directives that have no effect here, as last printed */
 } ServeScenario;
 
-typedef struct ServeControl ServeControl; /* opaque; serve_control.c */
-typedef struct ServeReport ServeReport;   /* opaque; serve_report.c */
+typedef struct ServeControl ServeControl; /* the state of --chaos (serve_control.c) */
+typedef struct ServeReport ServeReport;   /* the report's output files (serve_report.c) */
 
 typedef struct Serving {
     const CommandLine *line;
@@ -59,9 +59,9 @@ typedef struct Serving {
     ServeScenario scenario;
     Script *script;
     Gateway *gateway;
-    uint16_t control_port; /* the port that is actually in use; 0 if none */
-    FILE *out;             /* stdout, or stderr if there is a command */
-    Printer printer;       /* serve_flush writes it to `out` */
+    uint16_t control_port; /* the control port that is actually in use; 0 if none */
+    FILE *out;             /* stdout, or stderr if a program after `--` or a report uses stdout */
+    Printer printer;       /* buffers text until serve_flush writes it to `out` */
     Narrator *narrator;
     OutFile record, ready_file;
     LogFiles logs;
@@ -82,12 +82,12 @@ void serve_command_line(const CommandLine *line, uint64_t seed, Text *out);
 
 /* Creates the script and runs it until its first wait. */
 bool serve_scenario_start(Serving *serving, Error *err);
-void serve_scenario_run(void *serving, SimTime until); /* for GatewayConfig.run */
+void serve_scenario_run(void *serving, SimTime until); /* the gateway's callback to advance time */
 /* Prints the scenario's new warnings, and its error if it has one. */
 void serve_scenario_warn(Serving *serving);
-/* Prints the directives that have no effect, if there are new ones. */
+/* Prints the redis.conf directives that were set but have no effect in the simulator, if their list has changed. */
 void serve_scenario_print_idle(Serving *serving);
-/* After the command or Ctrl-C: checks the remaining expectations, and completes serving->outcome. */
+/* Call after the user's program ends, or Ctrl-C: checks the remaining expectations, and completes serving->outcome. */
 void serve_scenario_judge(Serving *serving);
 
 /* --- serve_ready.c: when clients may start, and the addresses for them --- */
@@ -96,26 +96,26 @@ bool serve_ready_open(Serving *serving, Error *err);
 /* Sets *is_ready to whether clients may start. Returns false and sets *err if the cluster will never be ready, or if
  * `seconds` of waiting exceed the timeout. */
 bool serve_ready_check(const Serving *serving, double seconds, bool *is_ready, Error *err);
-/* Writes the ready file and the ready line, and sets the command's variables. */
+/* Announces the nodes' addresses: in --ready-file, in the "ready:" line, and in the user's program's environment. */
 bool serve_ready_publish(Serving *serving, Error *err);
 
 /* --- serve_control.c: SLOTSCOPE, the control port and --chaos --- */
 
 void serve_control_configure(Serving *serving, GatewayConfig *config);
-void serve_control_begin(Serving *serving); /* just before the command starts */
+void serve_control_begin(Serving *serving); /* sets up --chaos, before the user's program starts */
 bool serve_control_turn(Serving *serving, Error *err);
-void serve_control_end(Serving *serving);   /* after the command, or Ctrl-C */
-void serve_control_judge(Serving *serving); /* records in serving->outcome if the cluster failed */
-void serve_control_close(Serving *serving); /* also if it was never opened */
-/* NULL without --chaos; complete after serve_control_end. */
+void serve_control_end(Serving *serving);   /* stops --chaos, and repairs its last fault */
+void serve_control_judge(Serving *serving); /* may fail the run if --chaos broke the cluster */
+void serve_control_close(Serving *serving); /* safe even without serve_control_begin */
+/* Returns what --chaos has done to the cluster, or NULL without --chaos. It is complete after serve_control_end. */
 const ChaosOutcome *serve_control_outcome(const Serving *serving);
 
 /* --- serve_report.c: the report on the clients --- */
 
-bool serve_report_open(Serving *serving, Error *err); /* before the script exists */
-void serve_report_end(Serving *serving);              /* after the command, or Ctrl-C */
+bool serve_report_open(Serving *serving, Error *err); /* opens the files of --json and --junit */
+void serve_report_end(Serving *serving);              /* ends the audit of the clients' requests */
 /* Writes the report. With --fail-on-loss, it may turn serving->outcome into a failure. */
 bool serve_report_write(Serving *serving, Error *err);
-void serve_report_close(Serving *serving); /* also if it was never opened */
+void serve_report_close(Serving *serving); /* safe even without serve_report_open */
 
 #endif

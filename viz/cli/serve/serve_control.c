@@ -31,7 +31,7 @@ void serve_control_begin(Serving *serving)
     fflush(serving->out);
 }
 
-/* The faults begin with the first client, so that they do not depend on how long a program takes to start. */
+/* Drives --chaos. Its faults begin when the first client connects, so a program's startup time does not affect them. */
 bool serve_control_turn(Serving *serving, Error *err)
 {
     ServeControl *chaos = serving->control;
@@ -51,7 +51,7 @@ static const char *why_no_fault(const ServeControl *chaos)
            "connects, if the cluster is healthy";
 }
 
-/* The last fault is repaired in virtual time, so that the report finds out which writes have survived it. */
+/* Stops --chaos, and simulates until its last fault is repaired, so that the report can tell which writes survived. */
 void serve_control_end(Serving *serving)
 {
     ServeControl *chaos = serving->control;

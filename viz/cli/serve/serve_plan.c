@@ -14,7 +14,7 @@
 #define LOOPBACK         0x7F000001u
 #define PICKED_SEED_MAX  999999u
 #define NODE_TIMEOUT_MAX (3600 * SIM_SEC)
-/* A larger number without a unit probably means milliseconds. */
+/* The largest --node-timeout that is accepted without a unit, as seconds. A larger one probably means milliseconds. */
 #define BARE_SECONDS_MAX (99 * SIM_SEC)
 
 static const OptionId shape_options[] = {OPTION_PRIMARIES, OPTION_REPLICAS, OPTION_NODE_TIMEOUT};
@@ -23,7 +23,7 @@ static const OptionId windowless_options[] = {
     OPTION_TIMEOUT,   OPTION_ANNOUNCE, OPTION_CONTROL_PORT, OPTION_CHAOS,
     OPTION_JSON,      OPTION_JUNIT,    OPTION_FAIL_ON_LOSS, OPTION_FAULTS};
 
-/* The name of the first of these options that is given, or NULL. */
+/* Returns the name of the first option among `ids` that the command line has, or NULL. */
 static const char *first_given(const CommandLine *line, const OptionId *ids, size_t count)
 {
     for (const Option *option = line->command->options; option->name; option++)
@@ -39,7 +39,7 @@ static bool ends_with_separator(const CommandLine *line)
     return strcmp(*last, "--") == 0;
 }
 
-/* As in the other commands, `--` may stand before the scenario. A Lua file that is executable is a command. */
+/* Does this word name a scenario and not a program to run? Both may follow `--`. An executable .lua is a program. */
 static bool is_scenario(const char *word)
 {
     Text path = {0};

@@ -21,7 +21,7 @@ static bool is_running(const Sim *sim, HostId host)
     return !sim_host_is_client(sim, host) && sim_host_status(sim, host) == PROCESS_RUNNING;
 }
 
-/* A process that starts from files, or on a machine that boots, does not listen at once. */
+/* Have all servers finished starting? One that loads files, or whose machine boots, does not listen at once. */
 static bool have_started(const Sim *sim, Error *why)
 {
     uint32_t count = sim_host_count(sim), first = 0;
@@ -33,7 +33,7 @@ static bool have_started(const Sim *sim, Error *why)
            error_set(why, "%s is still starting", sim_host_name(sim, (HostId)first));
 }
 
-/* A cluster node that knows no other node, and serves nothing itself. */
+/* Is this a "spare" node: in cluster mode, knowing no other node, and not serving requests? */
 static bool is_spare(Sim *sim, HostId host)
 {
     return sim_host_config(sim, host)->cluster_enabled && sim_known(sim, host) == 1 &&
@@ -50,8 +50,7 @@ static bool is_up(Sim *sim, HostId host)
     return !sim_host_config(sim, host)->cluster_enabled || sim_self(sim, host)->state == STATE_OK;
 }
 
-/* Returns whether the running nodes serve requests. Spare nodes are ignored, provided that other nodes form a
- * cluster. */
+/* Returns whether the running nodes serve requests. Nodes that have joined no cluster are ignored if others have. */
 static bool serves(Sim *sim, Error *why)
 {
     bool has_seed = false, has_spare = false, has_cluster = false;
@@ -68,7 +67,7 @@ static bool serves(Sim *sim, Error *why)
     return has_seed || error_set(why, "no node is running");
 }
 
-/* c:create() assigns the replicas last, when the cluster already serves. */
+/* Has the scenario's c:create() finished, if it was called? The cluster serves before its replicas are assigned. */
 static bool is_created(const Trace *trace, Error *why)
 {
     uint64_t unfinished = 0;
@@ -95,8 +94,8 @@ static bool are_in_sync(Sim *sim, Error *why)
     return true;
 }
 
-/* Replicas must be in sync only once the scenario is over: waiting for them earlier could make the command miss the
- * scenario's faults. */
+/* May the program after `--` start? The cluster must serve. Replicas must also be in sync, but only if the scenario has
+ * ended: waiting for them earlier could make the program miss the scenario's faults. */
 static bool may_start_command(const Serving *serving, Error *why)
 {
     Sim *sim = script_sim(serving->script);
@@ -130,7 +129,7 @@ bool serve_ready_check(const Serving *serving, double seconds, bool *is_ready, E
 /* --- the addresses --- */
 
 typedef struct Addresses {
-    ARRAY_OF(uint16_t) ports; /* of the usable seed nodes, or of all nodes if there is none */
+    ARRAY_OF(uint16_t) ports; /* of the serving nodes, or of all if the cluster is down */
     Text nodes, url, control;
 } Addresses;
 
@@ -158,7 +157,7 @@ static void find_addresses(const Serving *serving, Addresses *found)
         text_append(&found->control, "%s:%u", host, serving->control_port);
 }
 
-/* The host is an IPv4 address or a host name, so no text needs escapes. */
+/* Writes the addresses to --ready-file as JSON. They are IPv4 addresses or host names, and so need no escapes. */
 static bool write_ready_file(Serving *serving, const Addresses *addresses, Error *err)
 {
     Text json = {0};
@@ -182,7 +181,7 @@ static void append_ready_line(const Addresses *addresses, Text *out)
     text_append(out, "\n");
 }
 
-/* Appends instructions for a person, who may be reading the output if there is no command. */
+/* Appends the "ready:" line with example redis-cli commands for a person. Used when no program follows `--`. */
 static void append_greeting(const Serving *serving, const Addresses *addresses, Text *out)
 {
     const ServePlan *plan = &serving->plan;

@@ -9,7 +9,7 @@
 
 #define EVENTS_SHOWN   8u
 #define DETAILS_SHOWN  2u
-#define CLIENTS_SHOWN  3u /* clients that are reported in full */
+#define CLIENTS_SHOWN  3u /* the most clients that get a detailed section in the report */
 #define CLIENTS_LISTED 9u
 #define LABEL_WIDTH    15
 
@@ -48,7 +48,7 @@ void serve_report_close(Serving *serving)
 
 /* --- text --- */
 
-/* Prints the lines beside the label, and clears `lines`. Only the first line gets the style. */
+/* Prints `lines` with `label` in the left margin, and clears `lines`. Only the first line is printed in `style`. */
 static void print_section(Printer *printer, const char *label, Text *lines, Style style)
 {
     char first[LABEL_WIDTH + 1];
@@ -104,7 +104,7 @@ static void print_outcome(const ClientReport *report, Printer *printer)
     text_deinit(&lines);
 }
 
-/* The lines are not wrapped, so that a log can be searched for them and the last one can be copied. */
+/* Prints the report's summary. Its lines are not wrapped, so that they can be found with grep and copied whole. */
 static void print_verdict(const ClientReport *report, Printer *printer)
 {
     static const Style styles[] = {[SUMMARY_PLAIN] = STYLE_PLAIN,
@@ -204,7 +204,7 @@ static bool write_file(OutFile *file, const ClientReport *report,
     return is_written;
 }
 
-/* A loss after a failed WAIT gets no advice: the application knew of the risk. */
+/* Does the report give advice on a lost write? It gives none if a WAIT had failed, as the client knew of the risk. */
 static bool has_advice_on_loss(const ClientReport *report)
 {
     for (uint32_t i = 0; i < report->findings.count; i++) {
@@ -214,7 +214,7 @@ static bool has_advice_on_loss(const ClientReport *report)
     return false;
 }
 
-/* Applies --fail-on-loss. Returns whether to suggest that option. */
+/* With --fail-on-loss, fails the run if acknowledged writes were lost. Without it, returns whether to suggest it. */
 static bool judge_losses(Serving *serving, ClientReport *report)
 {
     ServeOutcome *outcome = &serving->outcome;

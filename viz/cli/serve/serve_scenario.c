@@ -8,7 +8,7 @@
 #include <string.h>
 #include <time.h>
 
-#define REST_MINUTES 10 /* of virtual time, for a scenario that outlasts the command */
+#define REST_MINUTES 10 /* the virtual time that a scenario may run on after the user's program */
 #define REST_SLICE   (100 * SIM_MS)
 
 /* --- the run --- */
@@ -133,8 +133,8 @@ static void print_unfinished(const Serving *serving, const char *consequence)
     text_deinit(&place);
 }
 
-/* Runs the rest of the scenario, so that a successful command cannot hide an expectation that would have failed a
- * moment later. */
+/* Runs the rest of the scenario after the user's program has succeeded, so that its early exit cannot hide an
+ * expectation that would have failed a moment later. */
 static void play_rest(Serving *serving)
 {
     const Sim *sim = script_sim(serving->script);

@@ -8,29 +8,28 @@
 /* How a run has failed. */
 typedef struct Failure {
     bool is_there;
-    RunStatus end; /* why the run stopped; after an error or a limit, *err has the message */
+    RunStatus end; /* why the run stopped; for an error or a limit, trial_play sets *err */
     Text what;     /* the message of the failed expect, or the condition of --when */
     Text kind;     /* `what` without its numbers; equal for runs that fail in the same way */
-    bool is_rule;  /* the failed expect is an invariant, which holds even without a cluster */
+    bool is_rule;  /* a named invariant failed, rather than an ordinary expectation */
     SimTime at;
-    uint32_t standing; /* the number of faults that were still active at that time */
+    uint32_t standing; /* the number of injected faults that were still active at the failure */
 } Failure;
 
 /* The evidence that a failure is caused by the injected faults. An expect can also fail for other reasons, for example
  * because shrinking has removed the cluster. */
 typedef enum Proof {
     PROOF_NONE,
-    PROOF_CALM, /* the expect holds without any fault, under the rules of Redis */
-    /* The expect holds if one fault is removed. Some, such as "another node takes over", need a fault in order to
-     * hold. */
+    PROOF_CALM, /* the expectation passes once all faults are removed, with Redis's behaviour */
+    /* The expectation passes if one fault is removed. Some, such as "another node takes over", need a fault to pass. */
     PROOF_ONE
 } Proof;
 
 typedef struct Trial {
-    const Origin *origin;  /* provides the settings and the path */
+    const Origin *origin;  /* the original scenario, for its settings and path */
     const char *condition; /* the value of --when; NULL to look for a failed expect or invariant */
     Failure wanted;
-    RunGoal goal; /* the limit of every run */
+    RunGoal goal; /* how far each candidate scenario is run */
     Proof proof;
 } Trial;
 
@@ -38,9 +37,9 @@ typedef struct Trial {
  * destroys the script. Returns NULL and sets *err if the scenario does not compile. */
 Script *trial_play(const Trial *trial, const Text *text, uint64_t seed, const Failure *wanted,
                    Failure *failure, Error *err);
-/* Returns the strongest Proof that this scenario satisfies. */
+/* Returns the strongest evidence that this scenario fails because of its injected faults, by rerunning it without. */
 Proof trial_find_proof(const Trial *trial, const Text *text, uint64_t seed);
-/* Returns whether the scenario fails like trial->wanted, and satisfies trial->proof. */
+/* Returns whether the scenario fails like trial->wanted, and its faults are the cause, as trial->proof requires. */
 bool trial_fails(const Trial *trial, const Text *text, uint64_t seed);
 void trial_forget(Failure *failure);
 

@@ -49,7 +49,7 @@ void html_begin(Text *out, const char *language, const char *root_class, const c
     text_append(out, "<!doctype html>\n<html");
     html_append_attribute(out, "lang", language);
     if (root_class) html_append_attribute(out, "class", root_class);
-    /* Only the player's styles keep clear of a phone's notch. */
+    /* Extend a page under a phone's notch only if it is a player page (no root_class), whose CSS avoids the notch. */
     text_append(out,
                 ">\n<head>\n<meta charset=\"utf-8\">\n"
                 "<meta name=\"viewport\" content=\"width=device-width%s\">\n<title>",

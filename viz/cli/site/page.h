@@ -9,8 +9,8 @@
 /* Appends a file that `make web` builds, such as "player.js". */
 bool page_read_asset(const char *name, Text *out, Error *err);
 
-/* Returns the JSON for html_append_run of a scenario with default options; the caller deletes it. Returns NULL and sets
- * *err if the scenario fails at its start. */
+/* Returns the JSON that a page embeds to play this scenario with default options; the caller deletes it. Returns NULL
+ * and sets *err if the scenario fails at its start. */
 cJSON *page_create_run(const char *path, const ByteWriter *source, bool *has_credentials,
                        Error *err);
 

@@ -14,7 +14,8 @@
 #include <string.h>
 #include <strings.h>
 
-#define COUNTED_MAX 8 /* shipped scenarios that are played only to count their points */
+/* The most built-in scenarios in a course whose points are counted, because counting them needs a run of each. */
+#define COUNTED_MAX 8
 
 static const char *const free_play[] = {"free-play", "empty-nodes"};
 

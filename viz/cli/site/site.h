@@ -17,49 +17,48 @@ typedef ARRAY_OF(SiteFile) SiteFiles;
 
 /* A page that plays a scenario. */
 typedef struct SiteRun {
-    const char *name; /* without .html */
+    const char *name; /* the page's file name, without .html */
     Text title;
     cJSON *json;
     bool is_shipped, is_lab, has_credentials;
-    bool is_counted; /* its points are known */
+    bool is_counted; /* the scenario's maximum score, `points`, is known */
     uint32_t points;
-    uint64_t questions; /* the hash of its questions */
+    uint64_t questions; /* a hash of the scenario's questions */
 } SiteRun;
 
 typedef struct Site {
     CourseFile course;
     const char *language;
-    bool is_standard; /* it has the lessons and chapters of scenarios/course.txt */
+    bool is_standard; /* the course has the lessons and chapters of scenarios/course.txt */
     bool has_answers;
-    cJSON *manual;          /* as viz/web/player/site.ts writes it */
-    ARRAY_OF(SiteRun) runs; /* the entries of the course, the incidents, and the rest */
+    cJSON *manual; /* the manual's pages, from the JSON that viz/web/player/site.ts writes */
+    ARRAY_OF(SiteRun) runs; /* pages for the course, then incidents, free play, playground */
     uint32_t incident_count;
     SiteFiles files;
 } Site;
 
-/* site.c */
 /* Returns the string member `key` of the object, or "" if there is none. */
 const char *site_string(const cJSON *object, const char *key);
 const SiteRun *site_find_run(const Site *site, const char *name);
 const char *site_run_language(const Site *site, const SiteRun *run);
 
-/* site_index.c */
+/* Adds index.html, the start page, to the site. */
 void site_add_index(Site *site);
 
-/* site_manual.c; pages are named without .html */
+/* The pages of the manual, in site_manual.c. They are named without .html. */
 bool site_read_manual(Site *site, Error *err);
-bool site_manual_has(const Site *site, const char *page); /* regardless of case */
+bool site_manual_has(const Site *site, const char *page); /* ignores the case of `page` */
 bool site_publishes(const Site *site, const char *page);
-/* Adds the page if it is published, and all pages and pictures that it leads to. */
+/* Adds a page of the manual if this site publishes it, and all pages and pictures that it links to. */
 bool site_add_manual(Site *site, const char *page, Error *err);
 /* Begins a page in the style of the site, up to its body. */
 void site_begin_page(Text *out, const char *language, const char *title, const char *kind);
 
-/* site_folder.c */
+/* The files of the site, in site_folder.c. */
 /* Adds an empty file named `stem` + `suffix`. Returns its contents, which are valid until the next call, or NULL if the
  * name is taken. */
 Text *site_files_add(SiteFiles *files, const char *stem, const char *suffix);
-/* Replaces or removes only files that an earlier call wrote and that are unchanged. A failure changes nothing. */
+/* Writes the site to `folder`. Replaces or removes only unedited files of an earlier site, and nothing on failure. */
 bool site_files_write(SiteFiles *files, const char *folder, Error *err);
 void site_files_deinit(SiteFiles *files);
 

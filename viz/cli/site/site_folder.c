@@ -24,14 +24,14 @@
 
 typedef struct Move {
     Text path, staged;
-    const Text *contents; /* NULL: an old file, which leaves the folder */
-    ino_t inode;          /* of an old file */
+    const Text *contents; /* of a new file; NULL for an old file that is to be removed */
+    ino_t inode;          /* the inode of an old file that is to be removed */
 } Move;
 
 typedef struct Update {
     const char *folder;
     Text staging;
-    ARRAY_OF(Move) moves; /* old files first */
+    ARRAY_OF(Move) moves; /* the renames to make: first old files out, then new files in */
     Error warning;
 } Update;
 
@@ -171,7 +171,7 @@ static bool stage(Update *update, Error *err)
         if (!move->contents) continue;
         OutFile file;
         if (!outfile_open(&file, text_chars(&move->staged), err)) return false;
-        file.name = text_chars(&move->path); /* for messages */
+        file.name = text_chars(&move->path); /* error messages name the final path */
         if (!outfile_write(&file, text_chars(move->contents), move->contents->size, err))
             return false;
     }
@@ -218,8 +218,8 @@ bool site_files_write(SiteFiles *files, const char *folder, Error *err)
     add_manifest(files);
     interrupt_catch();
     bool ok = output_make_folder(folder, err) && plan_removals(&update, files, err);
-    /* The old manifest is moved out last and the new one in first, so that it is correct even if the process is
-     * killed. */
+    /* Add the files in reverse, so that the new manifest (the list of files) is installed first. The old one is removed
+     * last, so no file of the site is ever unlisted, even if the process is killed. */
     for (uint32_t i = files->count; ok && i > 0; i--)
         ok = plan_addition(&update, &files->items[i - 1], err);
     ok = ok && stage(&update, err) && commit(&update, err);

@@ -1,6 +1,6 @@
-/* site_manual.c -- the rendered pages of the manual and the exam; see site.h.
- *
- * viz/web/player/site_html.ts describes a page. Its parts say which page they need, so no HTML is parsed here. */
+/* site_manual.c -- adds the prebuilt pages of the manual and the exam to a site; see site.h. Each page is a list of
+ * HTML fragments (viz/web/player/site_html.ts). A fragment names the page that it needs, and is omitted if that page is
+ * not published; so no HTML is parsed here. */
 #include "viz/cli/site/site.h"
 
 #include "viz/cli/site/page.h"
@@ -46,7 +46,8 @@ static bool plays_shipped(const Site *site, const char *name)
     return run && run->is_shipped;
 }
 
-/* A guide explains the outcomes that its lesson asks students to predict, so an assignment omits it. */
+/* Does the site include this page of the manual? A lesson's guide reveals its answers, so a teacher's own course omits
+ * it unless --answers is given. */
 bool site_publishes(const Site *site, const char *page)
 {
     if (!site_manual_has(site, page)) return false;

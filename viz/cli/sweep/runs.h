@@ -16,32 +16,30 @@
 typedef struct Runs {
     const char *path, *folder; /* if `folder` is NULL, no results are saved */
     SweepPlan plan;
-    ByteWriter source;    /* of the scenario, followed by a NUL */
-    uint64_t part, parts; /* 2 and 4 select every fourth run, beginning with the second */
-    uint32_t jobs;        /* processes; 0: as many as there are cores */
-    double timeout;       /* seconds of real time for one run */
-    bool by_seed; /* all groups with one seed, then all with the next; else group by group */
+    ByteWriter source;    /* the scenario's Lua source, followed by a NUL */
+    uint64_t part, parts; /* splits a sweep: part 2 of 4 plays every fourth run, from the second */
+    uint32_t jobs;        /* the number of parallel processes; 0 for one per core */
+    double timeout;       /* the limit for one run, in seconds of real time */
+    bool by_seed;         /* play all settings with one seed first, not all seeds of one setting */
     void *state;
     /* Plays one run, in a child process, and appends its result as a line of JSON. */
     void (*run)(void *state, const SweepGroup *group, uint64_t seed, Text *line);
-    bool (*wants)(void *state, uint32_t group, uint64_t seed); /* selects runs; NULL for all */
-    void (*ended)(void *state, const SweepLine *line);         /* in this process; may be NULL */
+    bool (*wants)(void *state, uint32_t group, uint64_t seed); /* filters runs; NULL for all */
+    void (*ended)(void *state, const SweepLine *line);         /* gets each result; may be NULL */
 
     SweepResults results;
     Progress progress;
-    /* runs.c only */
+    /* The remaining fields are private to runs.c. */
     ARRAY_OF(uint64_t) todo; /* the remaining runs, each as group index * seed count + seed index */
     FILE *journal;
     uint32_t done, bad;
 } Runs;
 
-/* Reads the scenario, unless `source` has it, and the options that sweep and drill share.
- * Call runs_deinit in either case. */
+/* Reads the scenario, unless runs->source has it, and the options of sweep and drill. Always call runs_deinit. */
 bool runs_init(Runs *runs, const CommandLine *line, Error *err);
-/* Opens the folder, plays the missing runs, and writes the results. After Ctrl-C (interrupt_signal), the finished runs
- * are kept. */
+/* Opens the folder, plays the runs that it lacks, and writes the results. After Ctrl-C, the finished runs are kept. */
 bool runs_carry_out(Runs *runs, bool resume, Error *err);
-/* These are the three steps of runs_carry_out. runs_play may be repeated, and leaves the results sorted. */
+/* runs_open, runs_play and runs_close are the steps of runs_carry_out. runs_play may be repeated; it sorts results. */
 bool runs_open(Runs *runs, bool resume, Error *err);
 bool runs_play(Runs *runs, Error *err);
 bool runs_close(Runs *runs, Error *err);

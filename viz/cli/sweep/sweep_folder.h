@@ -10,7 +10,7 @@
 #include "viz/os/files.h"
 
 bool folder_read_plan(const char *folder, SweepPlan *plan, Error *err);
-/* Creates the folder for this plan. If it already has a plan, that must be the same, and `resume` must be set. */
+/* Creates the folder of a sweep. If it already holds one, that must have the same plan, and `resume` must be set. */
 bool folder_open(const char *folder, const SweepPlan *plan, const ByteWriter *source, bool resume,
                  Error *err);
 /* Adds the saved results to *results, skipping incomplete lines. */

@@ -11,7 +11,7 @@
 
 /* --- endpoints --- */
 
-/* Checks a DNS name label by label, because it can be longer than an IpText. The name must not look like an option. */
+/* Is this a valid DNS name? It is checked label by label, as ip_parse limits the length. It must not begin with "-". */
 static bool is_name(Slice name)
 {
     IpText parsed;
@@ -25,7 +25,7 @@ static bool is_name(Slice name)
     return has_letter && name.chars[0] != '-';
 }
 
-/* An address or a name. An IPv6 address can have a zone, as in "fe80::1%eth0". */
+/* Is this a valid IP address or host name? An IPv6 address can have a zone, as in "fe80::1%eth0". */
 static bool is_host(Slice host)
 {
     IpText parsed;
@@ -84,8 +84,7 @@ static bool is_among(const char *word, const char *const *words)
     return *words != NULL;
 }
 
-/* Sets *err for a forbidden argument. One that is not an option is left out of the message, because it may be a
- * password. */
+/* Sets *err for an argument that may not be passed to redis-cli. Only options are quoted: others may be passwords. */
 static bool refuse_option(const char *word, uint32_t position, Error *err)
 {
     if (is_among(word, addresses))
@@ -128,7 +127,7 @@ static void write_arguments(const RedisCli *cli, const CliRequest *request, Capt
         array_push(NULL, &capture->arguments, request->words[i]);
 }
 
-/* Appends the first message that is not the warning about -a. */
+/* Appends the first line of redis-cli's stderr that is not a warning, such as that about a password given with -a. */
 static bool append_message(const Text *errors, Text *out)
 {
     for (const char *line = text_chars(errors); *line != '\0';) {
@@ -159,7 +158,7 @@ static void take_reply(const RedisCli *cli, const Capture *capture, CliRequest *
         text_append(reply, "%s printed nothing", cli->program);
 }
 
-/* Returns CAPTURE_EXITED if the program could be started. Otherwise the replies stay empty. */
+/* Sends each request by running cli->program. Returns CAPTURE_EXITED if it could be started; else no reply is set. */
 static CaptureEnd send_with(const RedisCli *cli, CliRequest *requests, uint32_t count, Error *err)
 {
     Capture *captures = mem_alloc(NULL, count * sizeof(*captures));

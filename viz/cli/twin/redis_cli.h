@@ -9,7 +9,7 @@
 #define ENDPOINT_HOST_SIZE 256
 
 typedef struct Endpoint {
-    char host[ENDPOINT_HOST_SIZE]; /* without brackets */
+    char host[ENDPOINT_HOST_SIZE]; /* a host name or IP address; IPv6 without brackets */
     char port[8];
 } Endpoint;
 
@@ -17,23 +17,23 @@ typedef struct RedisCli {
     const char *program; /* NULL for valkey-cli if it is installed, and otherwise redis-cli */
     const char *const *options;
     uint32_t option_count;
-    uint32_t timeout_s; /* for each command */
+    uint32_t timeout_s; /* the timeout of each command, in seconds */
 } RedisCli;
 
 #define REQUEST_WORDS 3
 
 typedef struct CliRequest {
     Endpoint endpoint;
-    const char *const *words; /* REQUEST_WORDS, of which the last ones may be NULL */
-    Text reply;               /* as the program printed it, or the cause of the failure */
-    bool has_reply;           /* true also for an error reply */
+    const char *const *words; /* the command: REQUEST_WORDS words, padded with NULL */
+    Text reply;               /* the reply as redis-cli printed it, or why there is none */
+    bool has_reply;           /* the server has replied, even if with an error */
 } CliRequest;
 
 /* Reads "host:port" or "[::1]:port"; the brackets are optional. */
 bool endpoint_parse(const char *text, Endpoint *endpoint);
 void endpoint_append(const Endpoint *endpoint, Text *out);
 
-/* Refuses all options except those that describe a connection, because others can make the program write data. */
+/* Accepts only connection options for redis-cli, such as --tls and --user, because others can make it write data. */
 bool redis_cli_check_options(const RedisCli *cli, Error *err);
 /* Sends the requests and fills in their replies. Returns false and sets *err if the program cannot be started. */
 bool redis_cli_send(RedisCli *cli, CliRequest *requests, uint32_t count, Error *err);

@@ -1,7 +1,5 @@
-/* twin_connect.c -- see twin_connect.h.
- *
- * Each round asks the nodes that the lists of the previous round named for the first time. So a node is also found if
- * the first node has forgotten it. */
+/* twin_connect.c -- see twin_connect.h. The nodes are discovered breadth first: every node that a CLUSTER NODES reply
+ * names is asked for its own list. So a node is found even if the first node has forgotten it. */
 #include "viz/cli/twin/twin_connect.h"
 
 #include "sim/trace/state/state.h"
@@ -13,7 +11,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* These are the only commands that are sent. The help of `twin` lists them. */
+/* The only commands that are sent to the real servers. The help of `twin` lists them. */
 static const char *const list_command[REQUEST_WORDS] = {"CLUSTER", "NODES"};
 static const char *const detail_commands[][REQUEST_WORDS] = {
     {"CLUSTER", "INFO"}, {"INFO"}, {"CONFIG", "GET", "*"}};
@@ -53,7 +51,7 @@ static void add_member(Members *members, const Twin *twin, const TwinRow *row)
     array_push(NULL, members, member);
 }
 
-/* The view of a reply to CLUSTER NODES; NULL if the reply is something else. */
+/* Parses a reply to CLUSTER NODES into the sender's table of nodes. Returns NULL if the reply is something else. */
 static const TwinView *read_list(Twin *twin, const Text *reply)
 {
     Error err;
@@ -85,7 +83,7 @@ static void take_list(Members *members, uint32_t index)
     twin_destroy(twin);
 }
 
-/* Asks the members from `first` to before `end` that have not replied, at their addresses or by their host names. */
+/* Sends CLUSTER NODES to the nodes first..end-1 that have not replied yet; with `by_name`, to their host names. */
 static bool ask_lists(RedisCli *cli, Members *members, uint32_t first, uint32_t end, bool by_name,
                       Error *err)
 {

@@ -12,14 +12,14 @@
 #define AXIS_HEIGHT    36.0f
 #define TEXT_GAP       14.0f
 #define GLYPH_SIZE     44.0f
-#define LABEL_HEIGHT   36.0f   /* for a label above its row */
-#define NARROW         1000.0f /* a narrower chart has no room for the largest text */
+#define LABEL_HEIGHT   36.0f   /* px; the height of a label that stands above its bars */
+#define NARROW         1000.0f /* px; a narrower chart uses smaller text */
 
 typedef struct BarLayout {
     Axis axis;
     uint32_t series_count;
     float row_height, bar_height;
-    float label_height; /* 0: the labels stand beside the bars */
+    float label_height; /* the height of a label above its bars; 0 if labels stand beside them */
     TextStyle label, value, series;
 } BarLayout;
 
@@ -33,7 +33,7 @@ static float room_beside(const Diagram *diagram, const Bars *bars, const BarLayo
     return width + TEXT_GAP + 4;
 }
 
-/* Labels stand above their bars if one of them would take a third of the width. */
+/* Do the labels go above their bars? They do in a tall chart, or if one would take over a third of the width. */
 static bool has_labels_above(const Diagram *diagram, const Bars *bars, Rect area)
 {
     TextStyle style = {.size = 24, .weight = WEIGHT_SEMIBOLD};
@@ -165,7 +165,7 @@ static void draw_label_above(Diagram *diagram, const BarLayout *layout, const ch
     float width = diagram_text_width(diagram, layout->label, text);
     diagram_object(diagram, OBJECT_LABEL, HOST_NONE, text);
     draw_rect(&diagram->list, (Rect){at.x - 4, at.y - 15, width + 8, 30}, 0, diagram->background,
-              STROKE_NONE); /* hides the grid */
+              STROKE_NONE); /* hides the grid lines behind the label */
     diagram_text(diagram, at, layout->label, text);
 }
 

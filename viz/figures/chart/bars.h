@@ -9,10 +9,10 @@
 #define BAR_SERIES_MAX 3u
 
 typedef struct Bar {
-    double value;    /* not negative */
+    double value;    /* the length of the bar in the unit of the axis; not negative */
     FigureText text; /* the value as text, drawn beside the bar */
     double part;     /* stacked bar: the size of its second part, included in `value` */
-    double tail;     /* likewise for its third part */
+    double tail;     /* stacked bar: the size of its third part, included in `value` */
     bool is_harm;    /* drawn in the danger colour; if stacked, only its second part */
 } Bar;
 
@@ -20,7 +20,7 @@ typedef struct BarRow {
     FigureText label;
     bool is_node; /* the label is a node's name, so `node` is drawn instead */
     NodeLook node;
-    uint16_t shard;           /* SHARD_NONE: no hue */
+    uint16_t shard; /* the shard whose colour the bars have; SHARD_NONE for a neutral colour */
     Bar bars[BAR_SERIES_MAX]; /* one for each series */
 } BarRow;
 
@@ -29,16 +29,15 @@ typedef struct Bars {
     uint32_t row_count;
     /* Names of the series, each drawn after the value of a bar. */
     FigureText series[BAR_SERIES_MAX];
-    uint32_t series_count; /* 0: a single series without a name */
-    FigureText
-        stack[BAR_SERIES_MAX]; /* the names of the parts; empty unless the bars are stacked */
-    double most;               /* the axis reaches at least this value */
-    double limit;              /* a line across the bars; 0: none */
-    FigureText goal;           /* replaces the label of the `limit` line */
-    const char *unit;          /* unit of the axis; may be NULL */
+    uint32_t series_count; /* the number of bars in each row; 0 for one bar without a series name */
+    FigureText stack[BAR_SERIES_MAX]; /* the names of the parts of stacked bars; else empty */
+    double most;                      /* the axis reaches at least this value */
+    double limit;     /* the value at which a dashed line crosses the bars; 0 for none */
+    FigureText goal;  /* if not empty, the `limit` line is labelled "goal: " and this text */
+    const char *unit; /* unit of the axis; may be NULL */
 } Bars;
 
-/* The caller draws the heading. */
+/* Draws the bars with their axis, labels and legend into `area`. The caller draws the chart's heading. */
 void bars_draw(Diagram *diagram, const Bars *bars, Rect area);
 
 #endif
