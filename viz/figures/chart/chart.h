@@ -7,8 +7,7 @@
 #include "viz/figures/input/input.h"
 #include "viz/ui/axis.h"
 
-/* Draws the grid lines and labels of a linear axis from 0, in the font of the figures. axis->unit follows each
- * label. */
+/* Draws the grid lines and labels of a linear axis from 0, in the figures' font. Each label ends in axis->unit. */
 void chart_draw_axis(Diagram *diagram, const Axis *axis);
 /* Adds a hatched rectangle in the danger colour to the current object. */
 void chart_draw_harm(Diagram *diagram, Rect rect);

@@ -42,7 +42,7 @@ static Point point_of(const Plot *plot, const BarRow *row)
     return (Point){axis_position(&plot->x, x_of(row)), axis_position(&plot->y, row->bars[0].value)};
 }
 
-/* Draws from right to left, so that each dot covers its lines. The last dot of each colour gets a label if it fits. */
+/* Draws the curve from right to left, so that dots cover lines. The last dot of each colour is labelled if it fits. */
 static void draw_points(Diagram *diagram, const Bars *bars, const Plot *plot)
 {
     float free_from = -INFINITY;
@@ -58,7 +58,7 @@ static void draw_points(Diagram *diagram, const Bars *bars, const Plot *plot)
         if (i + 1 < bars->row_count && row[1].bars[0].is_harm == row->bars[0].is_harm) continue;
         if (at.y < free_from || at.x < rect_center(plot->x.area).x) continue;
         TextStyle style = {.weight = WEIGHT_BOLD, .align = ALIGN_RIGHT, .color = color};
-        /* A dot at or below the goal's line gets a dashed line down to the axis, and its label there. */
+        /* A dot at or below the goal's value gets a dashed line down to the x axis, and its label there. */
         if (bars->limit > 0 && row->bars[0].value <= bars->limit) {
             Point foot = {at.x, rect_bottom(plot->y.area)};
             draw_line(&diagram->list, at, foot, stroke_dashed(color, 2, 5, 5));
@@ -78,7 +78,7 @@ void chart_draw_curve(Diagram *diagram, const Bars *bars, const char *x_name, Re
                   (TextStyle){.align = ALIGN_CENTER}, "%s", x_name);
     rect_take_bottom(&area, 40);
     Plot plot = plot_of(bars, area);
-    /* Grid lines would cross the labels of the dots. */
+    /* Shrink the grid lines to ticks, since full lines would cross the labels of the dots. */
     plot.x.area = (Rect){area.x, rect_bottom(area), area.w, 6};
     plot.y.area.w = 6;
     chart_draw_axis(diagram, &plot.x);

@@ -1,4 +1,4 @@
-/* figure.c -- see figure.h. */
+/* figure.c -- chooses the form of the chart figure, and reads the results that it shows as bars; see figure.h. */
 #include "viz/figures/chart/figure.h"
 
 #include "sim/trace/record.h"
@@ -11,11 +11,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define EXACT_MAX 10000.0 /* larger results are rounded, as in a sentence */
+#define EXACT_MAX 10000.0 /* larger results are shown rounded, as in a lesson's text */
 
 typedef struct Result {
     Bar bar;
-    uint64_t seq;     /* record of the report; 0 if not reported yet */
+    uint64_t seq;     /* number of the result's REPORT record; 0 if not reported yet */
     const char *unit; /* unit of bar.value, for the axis */
 } Result;
 
@@ -46,7 +46,7 @@ static Result parse_result(FigureText value, uint64_t seq)
     return result;
 }
 
-/* Returns the last result reported under this name up to record `until`. */
+/* Returns the last result that the script has reported under `name`, up to record `until`. */
 static Result result_of(const FigureInput *input, TraceText name, uint64_t until)
 {
     TraceRecord record;
@@ -70,8 +70,7 @@ static void use_milliseconds(Bars *bars)
     }
 }
 
-/* Combines the results of a row into one stacked bar. Its text is their sum, or "a + b = c" for two parts in a wide
- * area. */
+/* Stacks the results of a row into one bar. Its text is their sum, or "a + b = c" for two parts in a wide area. */
 static Bar stacked_bar(const FigureInput *input, const Bar parts[BAR_SERIES_MAX], const char *unit)
 {
     Bar bar = {.value = parts[0].value + parts[1].value + parts[2].value,
@@ -97,7 +96,7 @@ static void stack_series(Bars *bars, const FigureInput *input)
         bars->rows[i].bars[0] = stacked_bar(input, bars->rows[i].bars, bars->unit);
 }
 
-/* Fills in the bars from the options. The option `show` lists the names of the results, row by row. */
+/* Fills in the bars from the figure's options. `show` lists the names of the script's results, row by row. */
 static void read_bars(Bars *bars, const FigureInput *input)
 {
     TraceText text, name;

@@ -13,12 +13,12 @@
 #include <string.h>
 
 #define COLUMNS_MAX    48u
-#define GROUPS_MAX     (SHARD_HUES + 1) /* the last group is "others" */
+#define GROUPS_MAX     (SHARD_HUES + 1) /* a colour per shard, and one for all other shards */
 #define EVENTS_MAX     12u
-#define WINDOW_MAX     (120 * SIM_SEC) /* longest period shown, unless the option `since` is set */
+#define WINDOW_MAX     (120 * SIM_SEC) /* longest period shown without the option `since` */
 #define PANEL_HEIGHT   112.0f
 #define GLYPH_SIZE     44.0f
-#define EVENT_ROW      34.0f /* the height of a row of labels */
+#define EVENT_ROW      34.0f /* height of a row of event labels above the chart */
 #define EVENT_ROWS_MAX 2u
 
 typedef enum Measure { THROUGHPUT, ERRORS, REDIRECTS, LATENCY, MEASURE_COUNT } Measure;
@@ -31,7 +31,7 @@ static const struct {
                              {"latency", "Median latency", "ms"}};
 
 typedef struct Column {
-    double groups[GROUPS_MAX];    /* successful requests per second */
+    double groups[GROUPS_MAX];    /* successful requests per second, by shard */
     double values[MEASURE_COUNT]; /* per second, except the latency, which is in ms */
 } Column;
 
@@ -45,15 +45,15 @@ typedef struct Chart {
     const FigureInput *input;
     bool shows[MEASURE_COUNT];
     SimTime from;
-    SimSpan span; /* the interval of one column */
-    Axis time;    /* in seconds since `from` */
+    SimSpan span; /* virtual time that one column of the chart covers */
+    Axis time;    /* the x axis, in seconds since the start of the chart */
     Column columns[COLUMNS_MAX];
     uint32_t count, past; /* number of columns up to the end of the beat, and up to now */
     uint64_t errors, redirects;
     uint16_t shards[GROUPS_MAX];
     uint32_t group_count;
     uint32_t event_rows;
-    Rect legend; /* in portrait, the row of the owners */
+    Rect legend; /* the row below the chart that names the shards' owners, in portrait only */
 } Chart;
 
 bool chart_is_measure(TraceText name)
@@ -178,8 +178,7 @@ static float owners_width(const Chart *self)
     return width;
 }
 
-/* Draws the legend: the owner of each shard, beside the last column and in stacking order, or in portrait below the
- * chart. */
+/* Draws the legend, which shows each shard's owner: to the right of the chart or, in portrait, below it. */
 static void draw_owners(const Chart *self, const Axis *axis)
 {
     const Model *model = self->input->model;
@@ -263,7 +262,7 @@ static void draw_total(const Chart *self, Measure measure, Point at)
     else if (measure == ERRORS) symbol_success(diagram, (Point){x, at.y}, 12);
 }
 
-/* The metrics say "killed", as the dashboard does; the course says "crashes". */
+/* Returns an event's label, with "killed" (the word of the metrics) replaced by "crashes" (that of the lessons). */
 static FigureText event_text(const Annotation *event)
 {
     FigureText text = figure_text(trace_text(event->text));
@@ -287,7 +286,7 @@ static void add_event(const Chart *self, Events *events, Annotation event)
     events->items[at] = event;
 }
 
-/* Collects the annotations of the metrics, and the reports that the option `marks` names. */
+/* Collects the events to mark on the chart: faults, failovers, operations, and the results in the option `marks`. */
 static void find_events(const Chart *self, Events *events)
 {
     uint32_t count;
@@ -320,7 +319,7 @@ static uint32_t place_label(const Chart *self, const float *free_from, float x, 
     return self->event_rows;
 }
 
-/* Draws a dashed line for each fault, failover and marked report, and a bracket for each operation. */
+/* Marks the chart with a dashed line at each fault, failover and chosen result, and a bracket over each operation. */
 static void draw_events(const Chart *self, Rect area)
 {
     Diagram *diagram = self->diagram;

@@ -1,4 +1,4 @@
-/* picture.c -- see picture.h. */
+/* picture.c -- draws the bar charts that a script requests with picture.bars; see picture.h. */
 #include "viz/figures/chart/picture.h"
 
 #include "sim/trace/narration/picture.h"
@@ -17,7 +17,7 @@ static FigureText cell_text(const PictureRow *row, uint32_t cell)
     return cell < row->count ? figure_text(row->cells[cell]) : (FigureText){{0}};
 }
 
-/* Parses a cell. Its text keeps the decimals as the script wrote them. */
+/* Turns a number from the script's table into a bar, whose text keeps the decimals as the script wrote them. */
 static Bar read_bar(const char *cell, const char *unit)
 {
     char text[3 * OBJECT_TEXT_SIZE];

@@ -49,7 +49,7 @@ static void draw_arrows(const Cluster *self, const Request *request)
     diagram_arrow(diagram, exchange->ended, route.points, route.count, style);
 }
 
-/* Draws "no reply" or "refused". In a row of pills the text may lie on an arrow, so it gets a background. */
+/* Draws "no reply" or "refused". Among rows of message labels it may lie on an arrow, so it gets a background. */
 static void draw_missing_reply(Diagram *diagram, const Request *request, Point at, bool is_in_row)
 {
     const char *text = request->exchange.is_refused ? "refused" : "no reply";
@@ -90,8 +90,8 @@ static bool says(TraceText sentence, const char *words)
     return false;
 }
 
-/* Draws "slot N" below the bar, `gap` px beside the descent, if the sentence names that slot. This is the fallback when
- * there is no room above the bar. */
+/* Draws "slot N" below the slot bar, `gap` px beside the request's vertical arrow, if the beat's sentence names that
+ * slot. This is the fallback when there is no room above the bar. */
 static void draw_named_slot(const Cluster *self, const Side *side, const Request *request,
                             float gap)
 {
@@ -106,7 +106,7 @@ static void draw_named_slot(const Cluster *self, const Side *side, const Request
         diagram_label(self->diagram, (Point){x, below + 20}, style, "%s", text);
 }
 
-/* Draws the slot number beside the descent, if all requests of the side go to the same node and slot. */
+/* Draws "slot N" beside the vertical arrows, if all requests on this partition side go to one node and one slot. */
 static void draw_slot_label(const Cluster *self, const Side *side)
 {
     const Request *request = &side->requests[0];

@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define BALLOT_WIDTH  124.0f /* maximum */
+#define BALLOT_WIDTH  124.0f
 #define BALLOT_HEIGHT 42.0f
 #define TALLY_HEIGHT  40.0f
 
@@ -53,7 +53,7 @@ static Tally tally_of(const Cluster *self, const char *zone)
     return tally;
 }
 
-/* Draws a ballot: filled if any of its voters runs, dashed if none does, and as plain text if it has no voters. */
+/* Draws the box that stands for some voters: filled if any of them runs, dashed if none does, bare if none exist. */
 static void draw_ballot(Diagram *diagram, const char *name, Tally tally, const char *text, Rect box)
 {
     const Theme *colors = &diagram->colors;
@@ -79,7 +79,7 @@ bool cluster_has_ballot(const Cluster *self, const NodeBox *node)
            node->look.role != NODE_REPLICATES;
 }
 
-/* The ballot includes the voter's name if there is room. */
+/* Draws a box below a node that says "votes", "down" or "no vote", with a voter's name if there is room. */
 void cluster_draw_ballot(const Cluster *self, const NodeBox *node, Rect room)
 {
     Tally tally = {0};
@@ -109,7 +109,7 @@ static void draw_zone_ballot(const Cluster *self, uint32_t row)
     float middle = side->rows.y[row] + side->rows.height[row] / 2;
     Rect box = {rect_right(side->bar) + 20, middle - BALLOT_HEIGHT / 2,
                 cluster_ballots_width(self) - 20, BALLOT_HEIGHT};
-    if (self->is_portrait) /* below the name of the zone */
+    if (self->is_portrait) /* in portrait, the box goes below the name of the zone */
         box =
             (Rect){side->rect.x + 8, middle + 12, cluster_zone_label_width(self) + 8, FLAG_HEIGHT};
     snprintf(name, sizeof(name), "ballot %u", row);

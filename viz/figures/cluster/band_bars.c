@@ -1,20 +1,19 @@
-/* band_bars.c -- the slot bars; see bands.h. */
+/* band_bars.c -- draws the slot bars of the cluster figure's layout for many nodes; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
 #include "viz/figures/cluster/reshard.h"
 
 #include <math.h>
 
-#define LABELLED_BAR 22.0F /* a thinner bar has no labels */
+#define LABELLED_BAR 22.0F /* least height of a slot bar that has labels */
 #define LINE_HEIGHT  11.0F
 #define DASH         "\xE2\x80\x93"
 
-/* Slots of one shard or column for which a request gets the same result. */
+/* A piece of a slot bar: slots of one shard, or group of shards, for which a request gets the same result. */
 typedef struct Segment {
-    ServiceRange range; /* from the first of these slots to the last */
+    ServiceRange range; /* spans the segment's first slot to its last, including any gaps */
     uint32_t slots;
-    /* Index in Bands.columns; column_count if the slots have no drawn owner; INDEX_NONE if they are outside the
-     * zoom. */
+    /* Index in Bands.columns; column_count if the slots have no drawn owner; INDEX_NONE if zoomed out of view. */
     uint16_t column;
 
     Rect rect;
@@ -28,7 +27,7 @@ Color bands_column_hue(const Bands *self, uint32_t column)
     return diagram_fill(self->diagram, shard ? shard->members->look.shard : SHARD_NONE);
 }
 
-/* Returns the segments in slot order. If `vantage` is NULL, they are divided only by owner. */
+/* Divides the slot bar by owner and, unless `vantage` is NULL, by what its clients get. The result is in slot order. */
 static Segments find_segments(const Bands *self, const Vantage *vantage)
 {
     static const ServiceRange all = {.last = SLOT_COUNT - 1};
@@ -42,7 +41,7 @@ static Segments find_segments(const Bands *self, const Vantage *vantage)
                         .column = shard != INDEX_NONE ? self->shards.items[shard].column
                                   : self->is_zoomed   ? INDEX_NONE
                                                       : (uint16_t)self->column_count};
-        /* An open slot stays in the range of its owner, although a request can end at the target. */
+        /* A slot that is being migrated is drawn as its owner's, although a request can end at the target. */
         if (!vantage || (range->state == SERVICE_SERVED && range->first == range->last &&
                          self->holder[slot] != HOST_NONE))
             next.range.host = self->holder[slot];
@@ -60,7 +59,7 @@ static Segments find_segments(const Bands *self, const Vantage *vantage)
     return segments;
 }
 
-/* Replaces the segments by one segment for each combination of column and state. */
+/* Merges the pieces of the slot bar into one for each column of shards and service state, and places them in `bar`. */
 static void gather(const Bands *self, Segments *segments, Rect bar)
 {
     Segment sums[BAND_COLUMNS_MAX + 1][SERVICE_STATE_COUNT] = {0};
@@ -99,7 +98,8 @@ static bool is_contiguous(const Segment *segment)
     return segment->range.last + 1U - segment->range.first == segment->slots;
 }
 
-/* Whether a funnel can lead from the segment to its owner. */
+/* Whether this piece of the slot bar can get a funnel (a tapering link) to its owner: if it lies in the owner's largest
+ * range, or the bar is sorted by owner. */
 static bool is_main(const Bands *self, const Segment *segment)
 {
     if (segment->column >= self->column_count) return false;
@@ -164,7 +164,7 @@ static void find_labels(const Bands *self, const Segment *segment, FigureText la
     }
 }
 
-/* Labels a narrow patterned range with only its owner's name, on a small background that leaves the pattern visible. */
+/* Labels a narrow slot range with only its owner's name, on a small background that leaves its hatching visible. */
 static void draw_plate(const Bands *self, const Segment *segment, TextStyle style)
 {
     const Member *member = bands_member(self, segment->range.host);
@@ -191,8 +191,7 @@ static void draw_label(const Bands *self, const Segment *segment, TextStyle styl
         Rect room = rect_take_left(&rect, rect.w < 100 ? rect.w : 34);
         symbol_waiting(diagram, rect_center(room), fminf(room.w / 2, 11));
     }
-    float texture =
-        is_main(self, segment) ? 26 : 16; /* a range without a funnel needs its owner's name */
+    float texture = is_main(self, segment) ? 26 : 16;
     if (rect.h < LABELLED_BAR || rect.w < 30) return;
     find_labels(self, segment, labels);
     style.size = self->is_narrow || self->column_count > 10   ? TEXT_SIZE_DENSE
@@ -219,7 +218,7 @@ static void draw_label(const Bands *self, const Segment *segment, TextStyle styl
     diagram_text(diagram, (Point){rect_center(rect).x, rect_center(rect).y - 1}, style, label);
 }
 
-/* Draws a segment. Scattered slots become an OBJECT_SHAPE, whose first_slot and last_slot only encode their count. */
+/* Draws a piece of the slot bar. For scattered slots, the object's first_slot and last_slot only encode a count. */
 static void draw_segment(const Bands *self, const Segment *segment, bool is_dim)
 {
     Diagram *diagram = self->diagram;
@@ -252,7 +251,7 @@ static void draw_segment(const Bands *self, const Segment *segment, bool is_dim)
                   STROKE_NONE);
 }
 
-/* Narrow segments overlap their neighbours, so they are drawn last. */
+/* Draws a slot bar. Its narrowest segments overlap their neighbours, so they are drawn last. */
 static void draw_bar(const Bands *self, Segments *segments, Rect bar, bool is_dim)
 {
     bool is_gathered = bands_is_gathered(self);
@@ -278,7 +277,7 @@ static void draw_gutter(const Bands *self, const Band *band, Rect beside, const 
                       text);
 }
 
-/* Draws the thin line that shows the slots in slot order. Failing slots are drawn last, and at least a pixel wide. */
+/* Draws a thin extra bar in slot order, above a bar that is sorted by owner. Failing slots get at least a pixel. */
 static void draw_slot_order(const Bands *self, const Band *band, const Segments *segments)
 {
     Diagram *diagram = self->diagram;
@@ -340,7 +339,7 @@ static void draw_axis(const Bands *self, const Band *band, const Segments *segme
         diagram_text(diagram, (Point){end, y}, style, "16383");
 }
 
-/* Shortens the bar to end before the columns without slots, which get a heading instead. */
+/* Shortens the slot bar to end before the columns of nodes without slots, which get a heading instead. */
 static void leave_room_for_spares(const Bands *self, Band *band)
 {
     Diagram *diagram = self->diagram;
@@ -369,8 +368,8 @@ static void leave_room_for_spares(const Bands *self, Band *band)
     diagram_text(diagram, rect_center(rect), style, word);
 }
 
-/* Draws the slot bars of further vantages, each below the line that names its clients. The first such line is in the
- * header, and the worst bar comes last. */
+/* Where clients get different results, draws an extra slot bar for each but the worst result, whose bar is the main
+ * one. Below each extra bar it draws the line that names the clients of the next bar. */
 static void draw_other_bars(const Bands *self, const Band *band)
 {
     Rect room = band->other_bars;

@@ -1,5 +1,4 @@
-/* band_blocks.c -- draws a block of nodes, depending on its room with names, as small marks, or as a count; see
- * bands.h. */
+/* band_blocks.c -- draws a set of nodes with names, as small symbols or as a count, as room allows; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
 #include <math.h>
@@ -8,10 +7,10 @@
 #define CAPTION     22.0F
 #define NODE_TIGHT  34.0F
 #define PITCH_MOST  30U
-#define PITCH_CALM  18.0F /* largest spacing of marks for unaffected shards */
+#define PITCH_CALM  18.0F /* largest spacing of the node symbols of healthy shards */
 #define PITCH_LEAST 7U
-#define LISTED      3U    /* most names in a caption */
-#define SIDE_WIDTH  30.0F /* least width of a side in a shared band, with its bricks */
+#define LISTED      3U    /* most node names in a caption */
+#define SIDE_WIDTH  30.0F /* least width of a partition side that shares a row */
 
 static void draw_mark(Diagram *diagram, const Member *member, Rect rect)
 {
@@ -41,7 +40,7 @@ static void draw_mark(Diagram *diagram, const Member *member, Rect rect)
                   stroke_solid(color, line));
 }
 
-/* Draws a node with its name. It gets a warning ring if it runs but lacks a quorum, or owns slots and was emptied. */
+/* Draws a named node, in a warning ring if it lacks a quorum, or owns slots after a restart without data. */
 static void draw_named(const Bands *self, const Member *member, Rect rect)
 {
     Diagram *diagram = self->diagram;
@@ -125,7 +124,7 @@ static FigureText roles_text(const Bands *self, const Block *block)
     return text;
 }
 
-/* Returns a list of names such as "n2, n5, n8 and 30 more", with the affected nodes first. */
+/* Returns a list of names such as "n2, n5, n8 and 30 more". Nodes that a fault or change affects come first. */
 static FigureText names_text(const Block *block, uint32_t most)
 {
     FigureText text = {""};
@@ -139,8 +138,7 @@ static FigureText names_text(const Block *block, uint32_t most)
                                  : text;
 }
 
-/* Returns a text such as "9 FAIL, 1 PFAIL", or "" without flags. The number is omitted if `all` nodes have the same
- * flag. */
+/* Returns a text such as "9 FAIL, 1 PFAIL", or "" without flags. One flag on exactly `all` nodes gets no number. */
 static FigureText flags_text(const Block *block, uint32_t all)
 {
     uint32_t flagged = 0, failed = 0;
@@ -189,7 +187,7 @@ static bool find_harm(const Bands *self, const Block *block, FigureText texts[2]
     return cut == block->count || orphans == block->count;
 }
 
-/* Writes a long and a short text on the block's lost or endangered writes. Returns false if there are none. */
+/* Writes a long and a short text on the writes that these nodes have lost or may lose. Returns false if none. */
 static bool find_writes(const Bands *self, const Block *block, FigureText texts[2])
 {
     uint64_t lost = 0, at_risk = 0;
@@ -206,7 +204,7 @@ static bool find_writes(const Bands *self, const Block *block, FigureText texts[
     return count > 0;
 }
 
-/* Writes the block's version. Returns false unless versions are shown and all its nodes run the same one. */
+/* Writes the server version of these nodes. Returns false unless versions are shown and all run the same one. */
 static bool find_version(const Bands *self, const Block *block, FigureText texts[2])
 {
     texts[0] = texts[1] = bands_version(self, block->items[0]);
@@ -312,7 +310,7 @@ static float mark_pitch(uint32_t count, Rect rect)
     return (float)pitch;
 }
 
-/* If the marks would be too small, the unaffected nodes become a count. */
+/* Draws the nodes as small unnamed symbols. If those would be too small, healthy nodes are only counted. */
 static void draw_marks(const Bands *self, const Block *block, Rect rect)
 {
     uint32_t counted = 0;

@@ -10,20 +10,21 @@
 #define MARK_LEAST   12.0F
 #define NODE_GAP     4.0F
 #define FUNNEL_LEAST 8.0F
-/* Most extra height for all rows of a band together, unless the rows are zones. */
-#define EXTRA_MAX          190.0F
-#define MIXED_AFFECTED_MAX 24U    /* more affected nodes are easier to read as groups */
-#define FULL_COLUMN        280.0F /* a column this wide has room for notes */
-#define NOTED_COLUMNS      6U     /* fewer columns leave room for short notes */
-#define NOTED_SHARDS       3U     /* with more columns, this many shards can get NOTE_WIDTH */
-#define NOTED_IN_ZONES     9U     /* with more, notes would push columns away from their slots */
+/* Most spare height that the rows of nodes on one partition side take up together, unless the rows are zones. */
+#define EXTRA_MAX 190.0F
+/* With more nodes than this affected by faults or changes, shards are drawn in groups and not one by one. */
+#define MIXED_AFFECTED_MAX 24U
+#define FULL_COLUMN        280.0F /* least column width for full notes beside nodes */
+#define NOTED_COLUMNS      6U     /* with fewer columns, short notes fit without extra room */
+#define NOTED_SHARDS       3U     /* most shards that get extra room for notes on their nodes */
+#define NOTED_IN_ZONES     9U     /* with zones as rows, most columns that get room for notes */
 #define NOTE_WIDTH         140.0F
-#define ROW_NODES_MAX      8U /* most nodes of one shard, on average */
+#define ROW_NODES_MAX      8U /* this layout takes at most this many nodes per possible column */
 
 typedef struct Attempt {
     float size, mark;
     bool has_gaps, has_notes;
-    float cells[BAND_COLUMNS_MAX][LANES]; /* the width of each cell */
+    float cells[BAND_COLUMNS_MAX][LANES]; /* width of the nodes in each column and row */
     float heights[LANES];
 } Attempt;
 
@@ -42,7 +43,7 @@ static bool needs_name(const Bands *self, const BandShard *shard, const NodePlac
     return place->member->is_affected || shard->phase == SHARD_LEADERLESS;
 }
 
-/* Adds the nodes of a shard in one band. Returns false if they need too many rows. */
+/* Places those nodes of a shard that are on one side of a partition. Returns false if they need too many rows. */
 static bool add_places(Bands *self, Attempt *attempt, uint16_t column, uint16_t band)
 {
     const BandShard *shard = self->columns[column].shard;
@@ -87,13 +88,13 @@ static bool needs_note(const BandShard *shard)
     return shard->phase <= SHARD_FAILED_OVER && shard->members->side == 0;
 }
 
-/* The room for notes to the right of a column. */
+/* Returns the width to reserve to the right of a shard's column for notes on its nodes. */
 static float note_room(const Bands *self, const Attempt *attempt, uint32_t column)
 {
     return attempt->has_notes && needs_note(self->columns[column].shard) ? NOTE_WIDTH : 0;
 }
 
-/* Returns how far to move a packed column to the right, so that all are as evenly spaced as their order allows. */
+/* Returns how far to move a column right from its tightly packed place, to space all columns as evenly as possible. */
 static float offset_near_slots(const Bands *self, const float *packed, uint32_t column, float spare)
 {
     float count = (float)self->column_count, kept = spare / 4, most = 0, least = spare - kept;
@@ -210,7 +211,7 @@ static bool try_size(Bands *self, float size, bool has_gaps, bool has_notes)
     return true;
 }
 
-/* Tries the node sizes from the largest. If a few shards need notes, smaller nodes with notes are preferred. */
+/* Tries the node sizes from the largest. If a few shards need explanatory text, it prefers sizes that leave it room. */
 static bool try_sizes(Bands *self, bool has_gaps)
 {
     static const float sizes[] = {NODE_SIZE, 60, 50, 44, BAND_NODE_LEAST};

@@ -1,4 +1,4 @@
-/* band_faults.c -- lists the faults that do not divide the cluster into sides, below the bands; see bands.h. */
+/* band_faults.c -- lists, below the nodes, the faults that the drawn partition does not show; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
 #include "sim/base/keyslot.h"
@@ -10,8 +10,8 @@
 #define ENTRY_HEIGHT 34.0F
 #define ARROW_WIDTH  84.0F
 #define MORE_WIDTH   84.0F
-#define ENTRIES_MAX  12U    /* most entries that the list can show */
-#define LISTING_BAND 120.0F /* with less height for each band, the list is left out */
+#define ENTRIES_MAX  12U    /* most entries in the list of faults */
+#define LISTING_BAND 120.0F /* least height per partition side for a list of faults */
 #define MARKED_MAX   3U     /* most nodes that get a badge for their links to one client */
 
 static uint32_t size_of(const uint64_t *hosts)
@@ -57,8 +57,8 @@ const Member *bands_whole_zone(const Bands *self, const uint64_t *hosts)
     return first && count == self->sides.items[0].in_zone[first->zone] ? first : NULL;
 }
 
-/* Flags the nodes at one end of a link fault as singled out, unless that end is much the larger one or a large whole
- * zone. */
+/* Sets is_singled_out on the nodes at one end of a link fault, as the ones that the fault is about, unless that end has
+ * at least twice the hosts of the other or is a large whole zone. */
 static void mark_end(Bands *self, const FaultEntry *entry, uint32_t end)
 {
     uint32_t size = fault_end_size(entry, end), other = fault_end_size(entry, 1 - end);
@@ -86,7 +86,7 @@ void bands_find_link_faults(Bands *self)
     }
 }
 
-/* Whether a host can join an entry with the same text. A count of keys belongs to one shard, so other shards cannot. */
+/* Whether a host can join an entry of the fault list with the same text. Key counts of different shards stay apart. */
 static bool shares_entry(const Bands *self, const FaultEntry *entry, HostId host,
                          const FigureText *text)
 {
@@ -108,7 +108,7 @@ static void add_condition(Bands *self, HostId host, Badge badge, FigureText text
     bitset_add(self->faults.items[at].ends[0], host);
 }
 
-/* Adds the conditions of nodes to the list, unless the cluster is so small that they fit as notes beside the nodes. */
+/* Adds node conditions such as "frozen" to the fault list, unless the cluster is small enough to show them in place. */
 static void add_conditions(Bands *self)
 {
     uint64_t lost = 0;
@@ -133,8 +133,7 @@ static void add_conditions(Bands *self)
     }
 }
 
-/* Adds the lesson's keys to the list, with their values on their primaries, since these nodes are too small for
- * cards. */
+/* Adds the lesson's keys, with their values on the primaries, to the fault list: the nodes are too small for keys. */
 static void add_keys(Bands *self)
 {
     TraceText key;
@@ -200,7 +199,7 @@ void bands_list_faults(Bands *self)
     add_conditions(self);
     add_keys(self);
     Point at = {0, 6};
-    /* The lowest y at which a line may begin. */
+    /* A line of the fault list that begins at or below this y is its last. */
     float bottom = self->frame.h < 400 ? 0 : self->band_count > 1 ? 46.0F : 86.0F;
     for (uint32_t i = 0; i < self->faults.count && i < ENTRIES_MAX; i++) {
         FaultEntry *entry = &self->faults.items[i];

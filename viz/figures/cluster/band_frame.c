@@ -1,4 +1,4 @@
-/* band_frame.c -- the heights of the bands; their headers, zones and partitions; see bands.h. */
+/* band_frame.c -- places each partition side's horizontal band, and draws its header, zones and wall; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
 #include "viz/figures/cluster/zone_label.h"
@@ -8,7 +8,7 @@
 #define BAR_LABEL_WIDTH 84.0F
 #define SHARED_BODY     68.0F
 #define VANTAGES_MAX    3U
-#define ZONE_BADGES     10U /* most badges in a zone whose label already states them */
+#define ZONE_BADGES     10U /* most node badges in a zone whose label says the same */
 
 static float margin_of(const Bands *self)
 {
@@ -28,7 +28,7 @@ static FigureText label_of(const Bands *self, uint32_t zone)
 
 /* --- places --- */
 
-/* With many shards, no hue identifies a range's owner, so fewer ranges suffice to sort the bar by column. */
+/* Whether to sort the slot bar by owner. If shards lack colours of their own, less fragmentation triggers this. */
 bool bands_is_gathered(const Bands *self)
 {
     uint32_t most =
@@ -108,7 +108,7 @@ bool bands_place(Bands *self)
         needs += band->body_need;
         weights += band->weight;
     }
-    /* Reserve a row for the legend only with several bands; a single band has it below its nodes. */
+    /* Reserve a row for the legend only in a partition; otherwise it uses the room left below the nodes. */
     bool has_key = self->band_count > 1 && self->detail != DETAIL_GROUPED && !self->is_overview &&
                    !self->is_narrow && spare >= BAND_KEY_HEIGHT;
     self->key =
@@ -165,8 +165,8 @@ static void find_titles(const Bands *self, const Band *band, FigureText titles[3
     }
 }
 
-/* If a side has many running primaries and all refuse requests, draws "all refuse" instead of their badges. Returns the
- * width used. */
+/* If a partition side has many running primaries and all refuse requests, draws "all refuse" instead of a badge on
+ * each. Returns the width used. */
 static float draw_refusal(Bands *self, uint32_t side, Rect room)
 {
     Member *members = self->members.items;
@@ -280,7 +280,7 @@ static void draw_zone(Bands *self, const Band *band, uint32_t zone)
     }
 }
 
-/* Shortens the bricks at their right end, and draws the first of `texts` that fits into the gap. */
+/* Shortens a partition's brick wall at its right end, and draws the first of `texts` that fits into the gap. */
 static void draw_opening(const Bands *self, Rect *bricks, const FigureText texts[2])
 {
     TextStyle style = {TEXT_SIZE_DENSE, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER,
@@ -291,7 +291,7 @@ static void draw_opening(const Bands *self, Rect *bricks, const FigureText texts
     diagram_label(self->diagram, rect_center(gap), style, "%s", text);
 }
 
-/* Draws the bricks between a band and the previous band. */
+/* Draws the brick wall that separates this side of a partition from the previous side. */
 static void draw_partition(const Bands *self, const Band *band)
 {
     const Band *above = self->is_inverted ? band : band - 1,

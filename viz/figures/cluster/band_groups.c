@@ -5,11 +5,11 @@
 #include <string.h>
 
 #define GROUPS_MAX  5U
-#define GROUP_WIDTH 170.0F /* minimum */
+#define GROUP_WIDTH 170.0F /* least width of the column of a group of shards */
 #define GROUP_GAP   8.0F
-#define BLOCK_LEAST 46.0F /* least height of a block: a caption and some marks */
+#define BLOCK_LEAST 46.0F /* least height of a set of nodes with its caption */
 #define TITLED_BODY 230.0F
-#define SMALL_SIDE  0.7F /* the least weight of a band, which leaves room for names */
+#define SMALL_SIDE  0.7F /* least weight of a partition side in sharing the height */
 #define TITLE_LINE  28.0F
 
 /* The criteria by which shards are grouped, from the finest to the coarsest. */
@@ -23,8 +23,8 @@ static uint32_t key_of(const Bands *self, const BandShard *shard, Grouping group
     if (grouping == BY_AFFECTED) return is_calm && !is_spare;
     if (grouping == BY_KIND) return is_calm + is_spare;
     if (grouping == BY_STATE) return (is_calm + is_spare) * SERVICE_STATE_COUNT + state;
-    /* A client learns the new owners one by one. Ignore its state here, so that the failed-over shards stay one
-     * group. */
+    /* Ignore the service state of failed-over shards: a client learns the new owners one by one, which would split
+     * their group. */
     if (shard->phase == SHARD_FAILED_OVER) state = 0;
     uint32_t key = (shard->phase * SERVICE_STATE_COUNT + state) * BANDS_MAX +
                    (is_spare ? 0U : shard->members->band);
@@ -70,7 +70,7 @@ void bands_find_groups(Bands *self)
 
 /* --- places --- */
 
-/* Returns a group's share of the width. Affected shards get more, for the names of their nodes. */
+/* Returns the relative width of a group of shards. Groups with a fault or change get more, for their nodes' names. */
 static float weight_of(const Bands *self, const BandColumn *column)
 {
     return sqrtf((float)column->nodes) * (bands_is_bystander(self, column->shard) ? 1.0F : 1.6F);
@@ -109,8 +109,8 @@ static uint32_t count_zones(const Bands *self, uint32_t side)
     return count;
 }
 
-/* Returns the height of a band's body at which its fullest row has marks at BAND_MARK_PITCH, with funnels and
- * captions. */
+/* Returns the height that a partition side needs to draw its nodes as unnamed symbols BAND_MARK_PITCH apart, with
+ * captions and links to the slot bar. Returns 0 if two lines of symbols suffice. */
 static float spacious_height(const Bands *self, uint32_t side)
 {
     float width = self->right - self->left - 3 * GROUP_GAP * (float)self->column_count, nodes = 0;
@@ -172,7 +172,7 @@ bool bands_fit_groups(Bands *self, Crowding most)
 
 /* --- drawing --- */
 
-/* Draws the slots of a group's shards, such as "Slots 0-233" or "136 or 137 slots each". */
+/* Draws the label with the slots of a group of shards, such as "Slots 0-233" or "136 or 137 slots each". */
 static void draw_shares(const Bands *self, const BandColumn *column, Rect rect, TextAlign align)
 {
     uint32_t least = SLOT_COUNT, most = 0, stale = 0;
@@ -236,7 +236,7 @@ static void draw_title(const Bands *self, const BandColumn *column, Rect rect)
     draw_shares(self, column, rect.h > 0 ? rect : line, rect.h > 0 ? ALIGN_LEFT : ALIGN_RIGHT);
 }
 
-/* Primaries stand above the other nodes if there is room for two blocks. */
+/* Draws the primaries (blocks[0]) above the other nodes (blocks[1]), or all together if the height is too small. */
 static void draw_roles(const Bands *self, Block blocks[2], Rect rect)
 {
     if (blocks[0].count > 0 && blocks[1].count > 0 && rect.h >= 2 * BLOCK_LEAST) {
@@ -254,11 +254,12 @@ static void draw_roles(const Bands *self, Block blocks[2], Rect rect)
     bands_draw_block(self, &blocks[0], rect, NULL);
 }
 
-/* Sorts the nodes of a group in one band by zone or role. Returns the bottom of the last row with a primary, or 0. */
+/* Sorts the nodes of one group of shards on one partition side into `blocks`, by zone or by role. Returns the bottom of
+ * the last row with a primary, or 0. */
 static float fill_blocks(const Bands *self, const Band *band, uint32_t column, Block *blocks)
 {
     float bottom = 0;
-    /* Named nodes keep the order of their shards, so that those of one shard stand below each other. */
+    /* In a group small enough for names, keep the shard order, so that a shard's nodes stand below each other. */
     bool by_shard = self->rows == ROWS_ZONES && self->columns[column].shards <= BAND_NAMED_MAX &&
                     !bands_is_bystander(self, self->columns[column].shard);
     for (uint32_t turn = 0; turn < 2; turn++) {

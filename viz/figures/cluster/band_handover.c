@@ -35,7 +35,7 @@ void bands_find_handover(Bands *self)
     self->handover = (Handover){from, to, done};
 }
 
-/* A narrow area shows only the present step. */
+/* Draws the four steps of a manual failover in a row. A narrow area shows only the present step. */
 void bands_draw_handover(const Bands *self)
 {
     static const char *const verbs[BAND_STEPS] = {"pauses writes", "catches up",
@@ -77,8 +77,7 @@ static bool is_clear(const Bands *self, Rect rect)
     return rect.x >= self->left - 8;
 }
 
-/* Draws the arrow from the old primary to the new one. If they are close or a node is between them, it bends to their
- * left. */
+/* Draws the arrow from the old primary to the new one; it bends to the left if they are close or a node is between. */
 void bands_draw_handover_arrow(Bands *self)
 {
     const NodePlace *ends[2] = {0};

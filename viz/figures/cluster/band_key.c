@@ -24,7 +24,7 @@ static bool has_room(const Bands *self, Rect line)
     return !bands_is_taken(self, line);
 }
 
-/* Draws the words of an entry and sets the centre of its symbol; false if the line is full. */
+/* Draws the words of a legend entry, and sets *symbol to the centre for its symbol. Returns false if `line` is full. */
 static bool add_entry(Diagram *diagram, Rect *line, const char *text, Point *symbol)
 {
     TextStyle style = {TEXT_SIZE_DENSE, .color = diagram->colors.text2};
@@ -67,7 +67,7 @@ void bands_draw_key(const Bands *self)
     Rect line = {header.x, rect_bottom(self->bands[0].body) - BAND_KEY_HEIGHT - 2, header.w,
                  BAND_KEY_HEIGHT};
     uint32_t badges = 0, flags = 0, roles[NODE_REPLICATES + 1] = {0};
-    /* The legend has counts only if there is one band, since they then add up to the running nodes. */
+    /* The legend counts the nodes by role only without a partition, when the counts add up to the running nodes. */
     bool has_counts = self->band_count == 1;
     bool has_gaps = false;
     Point at;

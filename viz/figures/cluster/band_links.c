@@ -4,10 +4,10 @@
 #include <math.h>
 
 #define ARROWS_MAX 3U
-#define FAN_HEIGHT 24.0F /* least room above the nodes for a fan of arrows */
+#define FAN_HEIGHT 24.0F /* least room above the nodes for one node's link faults */
 
-/* Draws an arrow in each direction that the rule affects. At fraction `part` of the middle leg it adds bricks if the
- * rule cuts the link or applies to one port, and otherwise a clock. */
+/* Draws an arrow in each direction that a network rule affects. At fraction `part` of the middle leg it adds a wall
+ * symbol if the rule cuts the link or applies to one port, and otherwise a clock. */
 static void draw_arrow(const Bands *self, const NetRuleState *rule, const Point points[4],
                        float part)
 {
@@ -40,8 +40,7 @@ void bands_draw_faulty_link(const Bands *self, const NetRuleState *rule, Point f
                0.5F);
 }
 
-/* Draws a faulty link through the gap between two rows. Returns false unless both nodes border on a gap that is high
- * enough. */
+/* Draws a faulty link through the gap between two rows. Returns false unless both nodes border on a high enough gap. */
 static bool draw_between(Bands *self, const NetRuleState *rule, const NodePlace *from,
                          const NodePlace *to, uint32_t number)
 {
@@ -62,7 +61,7 @@ static bool draw_between(Bands *self, const NetRuleState *rule, const NodePlace 
                                          : i == 0                   ? way
                                                                     : -way) *
                                             rect.w;
-        float gap = ends[i]->member->shows_flag ? 7 : 2; /* the flag extends below the node */
+        float gap = ends[i]->member->shows_flag ? 7 : 2; /* clear the PFAIL or FAIL sign */
         points[3 * i] = (Point){x, rect.y < y ? rect_bottom(rect) + gap : rect.y - 2};
         points[1 + i] = (Point){x, y};
         array_push(NULL, &self->taken,
@@ -71,15 +70,14 @@ static bool draw_between(Bands *self, const NetRuleState *rule, const NodePlace 
     array_push(NULL, &self->taken,
                (Rect){fminf(points[1].x, points[2].x) - 12, y - 14,
                       fabsf(points[2].x - points[1].x) + 24, 28});
-    /* The last argument of draw_arrow keeps its symbol off the replication links. */
+    /* Place the fault's symbol halfway or a quarter along the arrow, whichever lies between two columns. */
     if (from->column == to->column && from->row != to->row)
         bands_draw_faulty_link(self, rule, points[0], points[3]);
     else draw_arrow(self, rule, points, (from->column + to->column) % 2 ? 0.5F : 0.25F);
     return true;
 }
 
-/* If this end of the fault is a single node, and it and all nodes of the other end are in the top row, returns its
- * place; else NULL. */
+/* Returns the place of the only node at this end of a link fault, if both ends are in the top row; else NULL. */
 static const NodePlace *find_hub(const Bands *self, const FaultEntry *entry, uint32_t end)
 {
     const NodePlace *hub = NULL;
@@ -93,8 +91,8 @@ static const NodePlace *find_hub(const Bands *self, const FaultEntry *entry, uin
     return fault_end_size(entry, end) == 1 && peers == fault_end_size(entry, 1 - end) ? hub : NULL;
 }
 
-/* Draws the faulty links of one node as a fan above the top row, clear of replication links. The arrows share a line
- * and its bricks. Returns false if that is not possible. */
+/* Draws the faulty links of one node as arrows that branch from a common line above the top row, clear of the
+ * replication links. Returns false if that is not possible. */
 static bool draw_fan(Bands *self, const FaultEntry *entry)
 {
     uint32_t end = fault_end_size(entry, 0) > 1;
@@ -158,8 +156,7 @@ uint32_t bands_zone_below_cut(const Bands *self)
     return from->zone > to->zone ? from->zone : to->zone;
 }
 
-/* Draws bricks between two zones. The two outer zones still reach each other, so an arrow passes the end of the
- * bricks. */
+/* Draws a wall between two of three zones, and an arrow around it, since the outer zones still reach each other. */
 static void draw_zone_cut(const Bands *self, uint32_t below)
 {
     Diagram *diagram = self->diagram;

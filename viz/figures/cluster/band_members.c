@@ -1,4 +1,4 @@
-/* band_members.c -- the nodes and shards, and which of them are affected; see bands.h. */
+/* band_members.c -- finds the nodes and shards to draw, and which of them a fault or change affects; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
 #include "sim/trace/record.h"
@@ -7,19 +7,18 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Low bits of Member.order, for the rank within the shard; the others are the shard's position. */
+/* The low bits of the sort key Member.order hold a node's rank in its shard; the rest hold the shard's position. */
 #define RANK_BITS   2
 #define SINGLES_MAX 3U /* up to this many nodes without a shard get a column each */
 
 /* --- shards --- */
 
-/* Finds the owner of each slot. The model has the owners of only one cluster; for others, the nodes' own claims are
- * used. */
+/* Finds each slot's owner: from the model for its main cluster, and from the nodes' own claims for other clusters. */
 static void find_holders(Bands *self)
 {
     const Model *model = self->model;
     if (self->is_shown_cluster) memcpy(self->holder, model->holder_host, sizeof(self->holder));
-    else memset(self->holder, 0xFF, sizeof(self->holder)); /* all HOST_NONE */
+    else memset(self->holder, 0xFF, sizeof(self->holder));
     for (uint32_t i = 0; i < self->members.count; i++) {
         HostId host = self->members.items[i].look.host;
         const HostModel *host_model = &model->hosts.items[host];
@@ -80,7 +79,7 @@ static int by_order(const void *a, const void *b)
                                       : one->look.host - other->look.host;
 }
 
-/* Nodes without slots and without replicas share columns: one node of each zone, or else two. */
+/* Packs nodes without slots and replicas into shared columns, each with one node per zone or, without zones, two. */
 static void pack_single_nodes(Bands *self)
 {
     uint16_t sizes[HOSTS_MAX] = {0}, singles[HOSTS_MAX] = {0};
@@ -165,7 +164,7 @@ static void read_faults(Bands *self)
         const Fault *fault = &facts->faults.all.items[i];
         Member *member = bands_member(self, fault->host);
         if (!member || fault->kind == FAULT_MESSAGE) continue;
-        /* Use the restart, not the operation's step, which ends only once the cluster is healthy again. */
+        /* Count a node as restarted at once; the rolling operation's step ends only when the cluster is healthy. */
         member->is_rolled |=
             fault->planned == PLANNED_RESTART && procedure->seq > 0 && fault->seq > procedure->seq;
         if (fault_is_active(fault, seq)) {
@@ -192,7 +191,7 @@ static void read_faults(Bands *self)
 
 void bands_find_members(Bands *self)
 {
-    memset(self->member_of, 0xFF, sizeof(self->member_of)); /* all INDEX_NONE */
+    memset(self->member_of, 0xFF, sizeof(self->member_of));
     for (uint32_t i = 0; i < self->model->hosts.count; i++) {
         if (!bitset_has(self->hosts, i) || figure_is_client(self->input, (HostId)i)) continue;
         Member member = {figure_node_look(self->model, (HostId)i), .predecessor = HOST_NONE,
@@ -234,8 +233,7 @@ static void read_promotions(Bands *self, const Failovers *failovers)
     }
 }
 
-/* Reads the role changes and lost writes since the beat or episode began. The initial roles of a run are not
- * changes. */
+/* Reads the role changes and lost writes since the beat or episode began, ignoring the initial roles of a run. */
 static void read_changes(Bands *self)
 {
     const FigureInput *input = self->input;
@@ -303,8 +301,8 @@ static void read_migration(Bands *self)
     }
 }
 
-/* Returns the failure flags that a peer on the first side has for `node`; with faulty links, the peers disagree. Peers
- * that a link fault singles out are ignored, unless `member` is singled out too. */
+/* Returns the PFAIL and FAIL flags that some peer on the main partition side has for `node`; with faulty links, peers
+ * disagree. Peers with a link fault of their own are ignored, unless `member` has one too. */
 static uint16_t flags_among_peers(const Bands *self, const Member *member, NodeId node)
 {
     uint16_t flags = 0;
@@ -318,8 +316,8 @@ static uint16_t flags_among_peers(const Bands *self, const Member *member, NodeI
     return flags;
 }
 
-/* Returns the flag to show for a node. A minority suspects all others, so for a running node of the first side, only
- * the flags set on that side count. */
+/* Returns the PFAIL or FAIL flag to show for a node. A minority suspects all others, so for a running node on the main
+ * side of a partition, only the flags set on that side count. */
 static uint16_t flag_of(const Bands *self, const Member *member)
 {
     const TraceState *state = &self->model->state;
@@ -330,7 +328,7 @@ static uint16_t flag_of(const Bands *self, const Member *member)
         member->lacks_quorum || member->fault)
         return self->model->hosts.items[member->look.host].worst_flag;
     if (observer == HOST_NONE || node >= state->nodes.count) return 0;
-    /* Trust a majority over the observer, which may be the node itself or one of a few that have cleared the flag. */
+    /* Show FAIL if most nodes say so: the table read below may be the node's own, or one of few without the flag. */
     if (self->sides.count == 1 &&
         2U * self->model->hosts.items[member->look.host].failed_by > self->members.count)
         return FLAG_FAIL;
@@ -354,7 +352,8 @@ static Badge badge_of(const Bands *self, const Member *member, RequestResult res
     return member->flag && self->model->is_belief ? BADGE_SUSPECTED : BADGE_NONE;
 }
 
-/* Sets a node's flag, badge and is_affected. CLUSTERDOWN alone marks it as affected only if few nodes reply so. */
+/* Sets a node's failure flag, its badge, and whether it is emphasised (is_affected). Replying CLUSTERDOWN earns
+ * emphasis only if few nodes do so. */
 static void judge_member(const Bands *self, Member *member)
 {
     const HostState *process = bands_process(self, member);
@@ -396,8 +395,7 @@ static ShardPhase phase_of(const BandShard *shard)
                                                                    : SHARD_CHANGING;
 }
 
-/* Shows the flag of each slot owner that has not been replaced. Other nodes show theirs only if few nodes are
- * flagged. */
+/* Decides whose PFAIL or FAIL flag is drawn: that of each current slot owner, and all if only few are flagged. */
 static void choose_flags(Bands *self)
 {
     uint32_t flagged = 0;
@@ -437,7 +435,7 @@ void bands_find_affected(Bands *self)
         if (shard->phase < SHARD_WEAKENED && shard->members->look.shard < HOSTS_MAX)
             bitset_add(self->diagram->palette.affected, shard->members->look.shard);
     }
-    /* A highlight on all shards, or on an arbitrary side of a partition without a majority, would convey nothing. */
+    /* Drop the highlight of affected shards if it would cover all, or an arbitrary side when none has a majority. */
     if (self->name.chars[0] == '\0' &&
         (self->has_no_majority || self->affected_shards == self->owning_shards))
         memset(self->diagram->palette.affected, 0, sizeof(self->diagram->palette.affected));

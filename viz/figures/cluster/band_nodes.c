@@ -1,4 +1,4 @@
-/* band_nodes.c -- the nodes, funnels and links of columns; see bands.h. */
+/* band_nodes.c -- draws each shard's nodes, their replication links and the link to their slots; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
 #include "viz/figures/cluster/cluster.h"
@@ -7,10 +7,9 @@
 
 #include <math.h>
 
-#define ARROW_LEAST 14.0F /* a shorter link has no head */
+#define ARROW_LEAST 14.0F /* a shorter replication link has no arrowhead */
 
-/* Draws the funnel from a range to its owner. If zones are rows, it continues straight down through them to the
- * node. */
+/* Draws the tapering link from a slot range to its owner. If the rows are zones, it runs straight down through them. */
 static void draw_funnel(const Bands *self, const NodePlace *place)
 {
     Diagram *diagram = self->diagram;
@@ -46,7 +45,7 @@ static bool is_replicating(const Bands *self, const Member *replica)
            cluster_stream_passes(model, primary->look.host, replica->look.host);
 }
 
-/* Only a link that comes directly from the primary has a head, so that stacked replicas do not look like a chain. */
+/* Draws a replication link. Only one straight from the primary has an arrowhead, lest replicas look like a chain. */
 static void draw_link(Bands *self, const NodePlace *upper, const NodePlace *lower,
                       const NodePlace *leader)
 {
@@ -92,7 +91,7 @@ static void draw_gap(const Bands *self, const NodePlace *place)
         diagram_text(diagram, rect_center(place->rect), style, place->member->look.name);
 }
 
-/* Draws the funnel and the replication links for the places of one column in one band. */
+/* Draws the link from the slot bar and the replication links, for one shard's nodes on one side of a partition. */
 static void draw_connections(Bands *self, const NodePlace *first, const NodePlace *end)
 {
     const NodePlace *leader = NULL;
@@ -107,7 +106,7 @@ static void draw_connections(Bands *self, const NodePlace *first, const NodePlac
     }
 }
 
-/* Draws lines between the columns. Without hues and links, a replica would seem to belong to the primary beside it. */
+/* Draws lines between shards if neither colours nor links show which primary a replica belongs to. */
 static void draw_dividers(const Bands *self)
 {
     Diagram *diagram = self->diagram;

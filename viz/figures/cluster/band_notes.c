@@ -1,4 +1,4 @@
-/* band_notes.c -- the notes beside nodes; see bands.h. */
+/* band_notes.c -- writes short notes, such as "frozen", beside nodes in the layout for many nodes; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
 #include "sim/base/text/duration.h"
@@ -21,7 +21,7 @@ typedef struct Remark {
 typedef struct Remarks {
     Remark items[2];
     uint32_t count;
-    bool is_wrapped; /* both lines are one remark */
+    bool is_wrapped; /* the two items are the two lines of one wrapped remark */
 } Remarks;
 
 static const char *name_of(const Bands *self, HostId host)
@@ -271,8 +271,7 @@ static bool is_below_others(const Bands *self, const NodePlace *place, Rect rect
     return false;
 }
 
-/* Finds room for a note to the right of the node, below it or to its left. At the sides it needs extra distance from
- * other nodes. */
+/* Finds room for a note to the right of a node, below it or to its left. Beside it, other nodes must be further off. */
 static bool find_room(const Bands *self, const NodePlace *place, Rect *rect, TextAlign *align)
 {
     Rect node = place->rect;
@@ -281,7 +280,7 @@ static bool find_room(const Bands *self, const NodePlace *place, Rect *rect, Tex
                           [ALIGN_CENTER] = {rect_center(node).x - rect->w / 2 - 4,
                                             rect_bottom(node) + 2, rect->w + 8, rect->h},
                           [ALIGN_RIGHT] = {node.x - rect->w - 44, y, rect->w + 30, rect->h}};
-    if (node.h <= 0) { /* not a node, but the bottom of its column */
+    if (node.h <= 0) { /* a place without height stands for the bottom of a column */
         *align = ALIGN_CENTER;
         *rect = rooms[ALIGN_CENTER];
         rect->x = fmaxf(fminf(rect->x, self->right - rect->w - 1), self->left);
@@ -295,7 +294,7 @@ static bool find_room(const Bands *self, const NodePlace *place, Rect *rect, Tex
     return false;
 }
 
-/* Draws the first `lines` remarks, in their brief form from line `brief_from` on. Returns false if there is no room. */
+/* Draws the first `lines` remarks on a node, shortened from line `brief_from` on. Returns false if there is no room. */
 static bool try_note(Bands *self, const NodePlace *place, const Remarks *remarks, uint32_t lines,
                      uint32_t brief_from)
 {
@@ -304,7 +303,7 @@ static bool try_note(Bands *self, const NodePlace *place, const Remarks *remarks
     const char *texts[2];
     Rect rect = {.h = (float)lines * LINE_HEIGHT};
     TextAlign align;
-    /* The worst background is a yellow funnel. */
+    /* Choose text colours that are readable on the worst background, the yellow link from a slot range to its owner. */
     Color behind = color_mix(diagram_tinted(diagram), diagram->colors.text, 0.08F);
     for (uint32_t i = 0; i < lines; i++) {
         const Remark *remark = &remarks->items[i];
@@ -404,7 +403,7 @@ static void find_votes(const Bands *self)
     }
 }
 
-/* If there are too many notes, the less important ones are left out. */
+/* The importance of a note beside a node. If there are too many notes, the less important ones are left out. */
 typedef enum NoteRank { NOTE_HARM, NOTE_MAJOR, NOTE_MINOR, NOTE_NONE, NOTE_RANKS } NoteRank;
 
 static NoteRank rank_of(const Bands *self, const NodePlace *place)

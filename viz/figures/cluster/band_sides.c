@@ -1,15 +1,15 @@
-/* band_sides.c -- the sides, their bands and their clients; see bands.h. */
+/* band_sides.c -- finds the sides of a partition, and assigns horizontal bands and clients to them; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#define THREE_BANDS 400.0F /* least height for three bands */
+#define THREE_BANDS 400.0F /* least height to draw three partition sides separately */
 
 /* --- sides --- */
 
-/* Whether `host` is a better observer of its side than `than`. A node that knows slot owners beats a new one; otherwise
- * the node in the larger faction (nodes whose tables agree) wins. */
+/* Whether the node table of `host` represents its partition side better than that of `than`. A node that knows slot
+ * owners beats a new one; otherwise the node whose table more nodes agree with wins. */
 static bool observes_better(const Bands *self, HostId host, HostId than)
 {
     const Model *model = self->model;
@@ -43,7 +43,7 @@ static int by_weight(const void *a, const void *b)
     return one->island - other->island;
 }
 
-/* Sorts sides with more clients first, so that they keep their own bands when there are many sides. */
+/* Sorts partition sides with more clients first, so that they are still drawn separately when there are many sides. */
 static int by_clients(const void *a, const void *b)
 {
     const BandSide *one = a, *other = b;
@@ -55,7 +55,7 @@ static void list_sides(Bands *self)
 {
     const Model *model = self->model;
     uint16_t of_island[HOSTS_MAX];
-    memset(of_island, 0xFF, sizeof(of_island)); /* all INDEX_NONE */
+    memset(of_island, 0xFF, sizeof(of_island));
     memset(self->side_of, 0xFF, sizeof(self->side_of));
     for (uint32_t i = 0; i < self->members.count; i++) {
         const Member *member = &self->members.items[i];
@@ -112,7 +112,7 @@ static bool is_drawn_client(const Bands *self, HostId host)
            !self->is_overview && !cluster_client_has_stopped(self->input, host);
 }
 
-/* Puts each client that reaches the first side on that side. Returns whether some client is left without a side. */
+/* Puts each client that reaches the main side of a partition on that side. Returns whether any client has no side. */
 static bool place_clients(Bands *self)
 {
     const BandSide *sides = self->sides.items;

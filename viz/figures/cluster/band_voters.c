@@ -1,4 +1,4 @@
-/* band_voters.c -- the voters of a side, and how many of them each reaches; see bands.h. */
+/* band_voters.c -- counts the voters on each side of a partition, and how many each voter reaches; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
 bool bands_is_voter(const Bands *self, const Member *member)
@@ -7,7 +7,7 @@ bool bands_is_voter(const Bands *self, const Member *member)
            state_runs_node(bands_process(self, member));
 }
 
-/* Counts the voters by the observer's table, plus promoted nodes that the observer does not know of yet. */
+/* Counts a partition side's voters from one of its node tables, plus promoted nodes that this table still lacks. */
 VoterCount bands_voters(const Bands *self, const BandSide *side)
 {
     if (side->observer == HOST_NONE || self->model->is_belief) return (VoterCount){0};
@@ -27,7 +27,7 @@ void bands_find_reach(Bands *self)
     VoterCount voters = bands_voters(self, self->sides.items);
     for (uint32_t host = 0; host < model->hosts.count; host++) {
         const Member *member = bands_member(self, host);
-        /* A lesson may leave voters out of its figure. */
+        /* Also count running voters that a lesson leaves out of its figure. */
         if (member ? bands_is_voter(self, member)
                    : !figure_has_actor(self->input, (HostId)host) &&
                          figure_is_voter(model, (HostId)host) &&
@@ -63,7 +63,7 @@ static void find_texts(const BandSide *side, VoterCount voters, FigureText texts
     if (side->without_quorum > 0) {
         texts[0] = bands_text("%s voters reach%s a majority", tally.chars,
                               voters.present == 1 ? "es" : "");
-    } else if (side->replaced > 0 && !voters.has_quorum) { /* their successors vote elsewhere */
+    } else if (side->replaced > 0 && !voters.has_quorum) { /* after failovers on another side */
         texts[1] =
             bands_text("%u primar%s replaced", side->replaced, side->replaced == 1 ? "y" : "ies");
         texts[0] = bands_text("%s; %s", verdict, texts[1].chars);

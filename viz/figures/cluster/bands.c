@@ -1,7 +1,8 @@
-/* bands.c -- chooses among the layouts in bands, and implements the zoom; see bands.h and figure.h.
+/* bands.c -- chooses how much detail the layout for many nodes shows, and implements the zoom; see bands.h and
+ * figure.h.
  *
  * The option `zoom` is either a slot, which enlarges the shards around it, or SLOT_COUNT plus a slot, which enlarges
- * the shards of its group. */
+ * the shards that are grouped with its owner. */
 #include "viz/figures/cluster/bands.h"
 
 #include "viz/figures/cluster/cluster.h"
@@ -14,10 +15,10 @@
 #include <string.h>
 
 #define ZOOMED_SHARDS  12U
-#define MIXED_SHARDS   8U     /* a partition that affects more shards is clearer in groups */
-#define NARROW_FRAME   720.0F /* below this, clients get a line of their own */
+#define MIXED_SHARDS   8U     /* if a partition affects more shards, they are grouped */
+#define NARROW_FRAME   720.0F /* in a narrower frame, clients get a header line of their own */
 #define CLUSTER_WIDTH  370.0F /* least width of each of several clusters */
-#define CLUSTER_HEIGHT 150.0F /* least height of each; twice as much in a partition */
+#define CLUSTER_HEIGHT 150.0F /* least height of a cluster; doubled in a partition */
 #define CLUSTER_GAP    12.0F
 
 FigureText bands_text(const char *format, ...)
@@ -66,7 +67,7 @@ bool cluster_zoom_at(const Diagram *still, Point at, uint32_t *zoom)
     return false;
 }
 
-/* Whether the object is a band. The first band of a cluster stores the default zoom and the title of the zoom. */
+/* Whether the object is the frame of a partition side. A cluster's first one stores the default zoom and its title. */
 static bool is_band(const DiagramObject *object)
 {
     return object->kind == OBJECT_SHAPE && strcmp(object->name, "band") == 0;
@@ -139,7 +140,7 @@ static bool fit_zoom(Bands *self, uint32_t zoom, FigureText *title)
 
 /* --- one cluster --- */
 
-/* Chooses the most detailed layout that fits. If none does, the groups are drawn in whatever room there is. */
+/* Chooses the most detailed layout that fits. If none does, shards are drawn in groups in whatever room there is. */
 static void fit_all(Bands *self)
 {
     for (Crowding most = self->members.count > CLUSTER_NODES_MAX ? CROWDING_SOME : CROWDING_MOST;
@@ -158,7 +159,7 @@ static void fit_all(Bands *self)
     }
 }
 
-/* Measures the strip of a migration, and gives its target the hue that it has in the full reshard layout. */
+/* Measures a migration's progress strip above the slot bar, and gives the target its colour of the reshard layout. */
 static void read_strip(Bands *self)
 {
     ShardPalette *palette = &self->diagram->palette;
@@ -240,7 +241,7 @@ static uint64_t choose_clusters(const FigureInput *input, Rect frame, const uint
                                 uint32_t count)
 {
     const Model *model = input->model;
-    uint16_t island_of[CLUSTER_GROUPS_MAX] = {0}; /* island + 1; 0: not seen yet */
+    uint16_t island_of[CLUSTER_GROUPS_MAX] = {0}; /* by cluster: first partition side seen + 1 */
     uint64_t faulty = 0, chosen = 0;
     for (uint32_t host = 0; host < model->hosts.count; host++) {
         uint8_t group = group_of[host];
@@ -262,7 +263,7 @@ static uint64_t choose_clusters(const FigureInput *input, Rect frame, const uint
     return chosen;
 }
 
-/* Clusters stand side by side as far as the width allows. */
+/* Returns the part of `frame` for cluster `index` of `count`. Clusters stand side by side as far as they fit. */
 static Rect frame_of(Rect frame, uint32_t index, uint32_t count)
 {
     uint32_t most = places_across(frame), rows = (count + most - 1) / most;

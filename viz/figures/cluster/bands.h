@@ -12,23 +12,23 @@
 #define BANDS_MAX        3U
 #define BAND_ROWS_MAX    6U
 #define BAND_COLUMNS_MAX 64U
-#define BAND_NODE_LEAST  40.0F /* the smallest node that has a name */
-#define BAND_MARK_PITCH  10.0F /* spacing that keeps a mark 6 px wide on the smallest dashboard */
+#define BAND_NODE_LEAST  40.0F /* least size of a node that is drawn with its name */
+#define BAND_MARK_PITCH  10.0F /* spacing at which unnamed nodes stay at least 6 px wide */
 #define BAND_KEY_HEIGHT  28.0F
 #define BAND_FEW         8U  /* at most this many nodes get the same note or badge */
-#define BAND_NAMED_MAX   24U /* most named nodes in a block */
+#define BAND_NAMED_MAX   24U /* most nodes in a captioned set that show their names */
 #define BAND_STEPS       4U  /* steps of a manual failover */
 #define INDEX_NONE       0xFFFF
 
 typedef struct Member {
     NodeLook look;
-    uint16_t shard, side, zone, band; /* indices in the arrays of Bands */
+    uint16_t shard, side, zone, band; /* indices into Bands.shards, .sides, .zones and .bands */
     uint32_t order;
     const Fault *fault; /* the exit of its process, or else its last active fault, or NULL */
-    /* The node that this one has replaced, while that is still shown; else HOST_NONE. */
+    /* The primary that this node replaced in a failover, while that failover is still shown; else HOST_NONE. */
     HostId predecessor;
     HostId voted_for;
-    /* A rule that degrades the links of this node in particular, or NULL. */
+    /* A network rule that slows or degrades the links of this node in particular, or NULL. */
     const NetRuleState *slow_link;
     /* A restart without data: of this node, or of the primary whose last copy it held. NULL if there was none. */
     const EmptyRestart *emptied;
@@ -37,28 +37,28 @@ typedef struct Member {
     uint16_t flag;    /* FLAG_FAIL, FLAG_PFAIL or 0 */
     uint64_t lost;    /* acknowledged writes that the node has lost */
     bool is_affected, is_replaced, is_demoted, is_restarted;
-    bool is_refusing;  /* refuses requests, even if its badge shows something else */
-    bool lacks_quorum; /* Partial cuts keep this voter from a quorum, although its side has one. */
+    bool is_refusing;    /* the node refuses requests, even if its badge shows something else */
+    bool lacks_quorum;   /* link cuts keep this voter from a quorum, although its side has one */
     bool is_singled_out; /* a link fault affects this node in particular */
     bool is_removed;     /* down, and no member of the cluster any more */
     bool shows_flag;
-    bool skipped_election; /* it replaced its predecessor by TAKEOVER */
-    bool shares_writes;    /* another node may also have the writes of `at_risk` */
-    bool is_rolled;        /* a rolling operation has restarted it */
-    bool is_silent;        /* down or frozen, other than by a planned step */
-    float least_width;     /* width that its name needs; 0: not measured yet */
-    /* is_replaced is set only because the node does not serve its slots yet: its claim has the higher epoch. */
+    bool skipped_election; /* the node became a primary by FAILOVER TAKEOVER */
+    bool shares_writes;    /* another node may also hold the writes counted in `at_risk` */
+    bool is_rolled;        /* a rolling restart or upgrade has restarted the node */
+    bool is_silent;        /* the node is frozen, or down without a planned shutdown */
+    float least_width;     /* width that the node's name needs; 0: not measured yet */
+    /* The node counts as replaced only because it does not serve its slots yet; its claim has the higher epoch. */
     bool is_rival;
 } Member;
 
 /* The condition of a shard, from worst to best. */
 typedef enum ShardPhase {
-    SHARD_STRANDED,   /* no node of the shard runs on the first side */
+    SHARD_STRANDED,   /* no node of the shard runs on the main side of the partition */
     SHARD_LEADERLESS, /* the shard has only replicas */
     SHARD_IMPAIRED,
-    SHARD_RESTARTED, /* a rolling operation has restarted all its nodes */
+    SHARD_RESTARTED, /* a rolling restart or upgrade has restarted all nodes of the shard */
     SHARD_FAILED_OVER,
-    SHARD_CHANGING, /* its primary is affected in another way */
+    SHARD_CHANGING, /* the primary is involved in some other fault or change */
     SHARD_WEAKENED, /* a replica has a fault */
     SHARD_STEADY,
     SHARD_SPARE /* without slots */
@@ -68,28 +68,28 @@ typedef struct BandShard {
     Member *members; /* the shard's nodes; the primary is first */
     uint32_t count, slots;
     uint16_t first_slot, last_slot; /* bounds of the shard's largest range */
-    uint16_t column;                /* INDEX_NONE: outside the zoom */
+    uint16_t column;                /* index in Bands.columns; INDEX_NONE if zoomed out of view */
     ShardPhase phase;
-    ServiceState state; /* the worst state of its slots on the first bar that has a client */
-    /* A former owner in that client's slot map, which it waits for or is refused by; else HOST_NONE. */
+    ServiceState state; /* the worst service that the shard's slots give to Bands.main_client */
+    /* A former owner still in the shown client's slot map, so that its requests wait or fail; else HOST_NONE. */
     HostId stale_entry;
 } BandShard;
 
 typedef struct BandSide {
     uint16_t island;
-    HostId first, observer; /* `observer` is the running node whose table is used, or HOST_NONE */
+    HostId first, observer; /* `observer`: the node whose table represents this partition side */
     uint32_t nodes, down, removed, rolled, owners, replaced, clients;
-    uint32_t without_quorum; /* how many of its slot owners lack a quorum */
+    uint32_t without_quorum; /* slot owners on this partition side that reach no quorum */
     uint32_t in_zone[BAND_ROWS_MAX];
 } BandSide;
 
 typedef struct Band {
-    uint32_t first_side, side_count; /* side_count 0: the band of clients that reach no node */
+    uint32_t first_side, side_count; /* partition sides shown; 0 for clients that reach no node */
     Vantages vantages;
-    float body_need, weight; /* least height of its nodes; its share of the spare height */
+    float body_need, weight; /* least height for the nodes; relative share of the spare height */
     Rect rect, header, second_line, other_bars, strip, line, axis, bar, body;
-    Rect rows[BAND_ROWS_MAX];      /* an unused one has no height */
-    Rect ranges[BAND_COLUMNS_MAX]; /* where the funnel of each column begins */
+    Rect rows[BAND_ROWS_MAX];      /* the area of each row of nodes; 0 px high if unused */
+    Rect ranges[BAND_COLUMNS_MAX]; /* the part of the slot bar that belongs to each column */
     ServiceState states[BAND_COLUMNS_MAX];
 } Band;
 
@@ -100,7 +100,7 @@ typedef struct BandColumn {
     float x, width;  /* x is the middle of the column */
 } BandColumn;
 
-/* The place of a node in a column, or of the gap that a node on another side leaves in the first band. */
+/* The place of a node in its shard's column, or the gap that it leaves there when it is on another partition side. */
 typedef struct NodePlace {
     Member *member;
     uint16_t column, band, row;
@@ -114,16 +114,16 @@ typedef enum RowKind { ROWS_ZONES, ROWS_ROLES, ROWS_STACKED, ROWS_SINGLE } RowKi
 typedef enum Crowding { CROWDING_NONE, CROWDING_SOME, CROWDING_MOST } Crowding;
 
 typedef struct FaultEntry {
-    const NetRuleState *rule; /* NULL: a condition of the hosts in `ends[0]` */
+    const NetRuleState *rule; /* a link fault; NULL if the entry is about the hosts in `ends[0]` */
     uint64_t ends[2][BITSET_WORDS_HOSTS];
-    Badge badge; /* BADGE_NONE and no rule: the entry is a version or a watched key */
+    Badge badge; /* with BADGE_NONE and no rule, the entry shows a server version or a key */
     FigureText names[2], text;
-    Rect rect; /* relative to the list; 0 px wide if there is no room */
+    Rect rect; /* place within the list of faults; 0 px wide if there is no room */
 } FaultEntry;
 
 typedef struct Handover {
-    const Member *from, *to; /* NULL if no manual failover is shown */
-    uint32_t done;           /* completed steps */
+    const Member *from, *to; /* old and new primary; NULL if no manual failover is shown */
+    uint32_t done;           /* number of completed steps of the manual failover */
 } Handover;
 
 typedef struct Bands {
@@ -145,16 +145,16 @@ typedef struct Bands {
     uint32_t zone_count, range_count, owning_shards;
     Band bands[BANDS_MAX];
     uint32_t band_count;
-    HostId crossing;         /* a client that reaches the first two sides, or HOST_NONE */
-    const char *main_client; /* name of the client for which BandShard.state holds, or NULL */
+    HostId crossing; /* a client that reaches both main sides of a partition, or HOST_NONE */
+    const char *main_client; /* the client from whose view the shards' states are judged, or NULL */
     Handover handover;
     /* Target of the migration that is shown above the bar, while it is a primary; else NULL. */
     const Member *target;
-    uint32_t affected;        /* number of affected nodes */
-    uint32_t affected_shards; /* shards whose primary is affected */
+    uint32_t affected;        /* number of nodes that a fault or change affects */
+    uint32_t affected_shards; /* number of shards whose primary a fault or change affects */
     bool has_no_majority;     /* no side of the partition has a majority */
     bool has_two_majorities;  /* two sides each count a majority, after a TAKEOVER */
-    /* The first side was the minority before that TAKEOVER, so its band stays the lower one. */
+    /* The main partition side was the minority until a FAILOVER TAKEOVER, so it is still drawn below the other. */
     bool is_inverted;
     bool shows_versions;
 
@@ -164,8 +164,8 @@ typedef struct Bands {
     bool is_zoomed;
     BandColumn columns[BAND_COLUMNS_MAX];
     uint32_t column_count;
-    ARRAY_OF(NodePlace) places; /* sorted by column, band and row */
-    ARRAY_OF(Rect) taken;       /* occupied areas, which notes avoid */
+    ARRAY_OF(NodePlace) places; /* where each node is drawn; sorted by column, band and row */
+    ARRAY_OF(Rect) taken;       /* occupied areas, which the texts beside nodes must avoid */
     float left, right;          /* outer edges of all columns */
     float list_height, strip_height;
     Rect steps, key;
@@ -191,22 +191,21 @@ static inline bool bands_has_lost_keys(const Bands *self, const Member *member)
                                member->emptied->end_seq <= self->model->state.seq);
 }
 
-/* Whether this shard's primary is unaffected while that of another shard is affected. */
+/* Whether a fault or change affects the primary of some other shard, but not that of this one. */
 static inline bool bands_is_bystander(const Bands *self, const BandShard *shard)
 {
     return self->affected_shards > 0 && !self->has_no_majority && shard->phase >= SHARD_WEAKENED &&
            shard->slots > 0;
 }
 
-/* For a shard whose slots are not served in this band: false if that is only a consequence of another shard's
- * failure. */
+/* Whether a shard whose slots are not served is at fault itself, and not a victim of another shard's failure. */
 static inline bool bands_is_cause(const Bands *self, const Band *band, const BandShard *shard)
 {
     return band != self->bands || shard->phase <= SHARD_IMPAIRED ||
            shard->stale_entry != HOST_NONE || self->affected_shards == 0;
 }
 
-/* A working primary on the majority side of a partition is not replaced, so it keeps its unreplicated writes. */
+/* Whether the node is a working primary on a partition's majority side, so that its unreplicated writes are safe. */
 static inline bool bands_keeps_writes(const Bands *self, const Member *member)
 {
     return self->sides.count > 1 && !self->has_no_majority && member->side == 0 &&
@@ -231,10 +230,10 @@ static inline const char *plural_s(uint64_t count)
 
 /* --- bands.c --- */
 
-/* Draws the layout into `frame`, which includes the backgrounds. An overview has no clients and no notes. */
+/* Draws the layout for many nodes into `frame`. With `is_overview`, it omits clients and the texts beside nodes. */
 void bands_draw(Diagram *diagram, const FigureInput *input, Rect frame, bool is_overview);
 bool bands_is_taken(const Bands *self, Rect rect);
-uint16_t bands_zoom_of(const Bands *self, const BandShard *shard); /* for DiagramObject.zoom */
+uint16_t bands_zoom_of(const Bands *self, const BandShard *shard);
 FigureText bands_text(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* Returns the first of the texts that is not empty and fits into `width`, or else "". */
 const char *bands_fitting(const Bands *self, TextStyle style, float width, const FigureText *texts,
@@ -243,7 +242,7 @@ const char *bands_fitting(const Bands *self, TextStyle style, float width, const
 /* --- band_members.c --- */
 
 void bands_find_members(Bands *self);
-/* Call after the sides and the link faults have been found. */
+/* Finds the nodes and shards that a fault or change affects. The partition sides and link faults must be known. */
 void bands_find_affected(Bands *self);
 float bands_node_width(const Bands *self, Member *member, float size);
 /* Returns the heading for the nodes without slots: "new nodes", "removed", "standalone" or "no slots". */
@@ -252,33 +251,34 @@ const char *bands_spare_word(const Bands *self);
 /* --- band_sides.c --- */
 
 void bands_find_sides(Bands *self);
-/* Returns a name for a side, such as "Zones b and c" or "15 nodes". */
+/* Returns a name for a side of a partition, such as "Zones b and c" or "15 nodes". */
 FigureText bands_side_name(const Bands *self, const BandSide *side);
 
 /* --- band_voters.c --- */
 
-/* Whether the node is a running primary with slots that has not been replaced. */
+/* Whether the node is a running primary with slots that no failover has replaced. */
 bool bands_is_voter(const Bands *self, const Member *member);
 VoterCount bands_voters(const Bands *self, const BandSide *side);
 /* Counts the voters that each voter reaches. Call after bands_find_link_faults. */
 void bands_find_reach(Bands *self);
 /* Returns a text such as "reaches 2 of 5 voters" if the node lacks a quorum, else "". */
 FigureText bands_reach_text(const Bands *self, const Member *member);
-float bands_draw_voters(const Bands *self, const BandSide *side, Rect room); /* returns the width */
+/* Draws how many voters a partition side has, and whether they are a majority. Returns the width used. */
+float bands_draw_voters(const Bands *self, const BandSide *side, Rect room);
 
 /* --- band_frame.c --- */
 
 /* Whether the slot bar is *gathered*: sorted by column, with each column's slots together, instead of by slot. */
 bool bands_is_gathered(const Bands *self);
 void bands_set_margins(Bands *self);
-/* Places the bands. Returns false if their nodes get less height than they need. */
+/* Gives each side of a partition its horizontal band. Returns false if the nodes get less height than they need. */
 bool bands_place(Bands *self);
-void bands_draw_frames(Bands *self); /* also hides the badges that a heading replaces */
+void bands_draw_frames(Bands *self); /* also hides node badges that a heading sums up */
 
 /* --- band_columns.c --- */
 
-/* Lays out self->columns with at least the detail `least` and at most the crowding `most`. Returns false if they do not
- * fit. */
+/* Lays out a column for each shard, with at least the detail `least`, and headers shrunk by at most `most`. Returns
+ * false if the columns do not fit. */
 bool bands_fit_columns(Bands *self, Detail least, Crowding most);
 
 /* --- band_groups.c --- */
@@ -292,14 +292,14 @@ void bands_draw_groups(const Bands *self, const Band *band);
 void bands_draw_member(const Bands *self, const Member *member, Rect rect, bool is_named);
 /* Returns the preferred height of a block of nodes at this width. */
 float bands_block_height(const Bands *self, const Block *block, float width);
-/* Without a `title`, the caption counts the nodes by role. */
+/* Draws a set of nodes with a caption. Without a `title`, the caption counts the nodes by role. */
 void bands_draw_block(const Bands *self, const Block *block, Rect rect, const char *title);
-/* Draws a band that several sides share, with a block of nodes for each side. */
+/* Draws several sides of a partition next to each other in one horizontal band. */
 void bands_draw_shared(const Bands *self, const Band *band);
 
 /* --- band_bars.c --- */
 
-#define BAND_OTHER_BAR 48.0F /* height of each further slot bar, with its clients */
+#define BAND_OTHER_BAR 48.0F /* height of an extra slot bar for clients with other results */
 #define BAND_LINE_NAME "slot order"
 
 void bands_draw_bars(const Bands *self, Band *band);
@@ -337,19 +337,19 @@ void bands_draw_handover_arrow(Bands *self);
 
 /* --- band_links.c --- */
 
-#define BAND_ZONE_CUT 16.0F /* height of the bricks between two zones */
+#define BAND_ZONE_CUT 16.0F /* height of the wall that shows a cut between two zones */
 
 /* If the only link fault is a cut between two adjacent zones, returns the row of the lower zone; else 0. */
 uint32_t bands_zone_below_cut(const Bands *self);
 void bands_draw_faulty_link(const Bands *self, const NetRuleState *rule, Point from, Point to);
-void bands_draw_faulty_links(Bands *self); /* draws them between their nodes or zones */
+void bands_draw_faulty_links(Bands *self);
 
 /* --- band_faults.c --- */
 
-/* If `hosts` are exactly the nodes of one zone on the first side, returns one of them; else NULL. */
+/* If `hosts` are exactly the nodes of one zone on the main partition side, returns one of them; else NULL. */
 const Member *bands_whole_zone(const Bands *self, const uint64_t *hosts);
 void bands_find_link_faults(Bands *self);
-/* Adds the conditions of nodes to `faults`, lays out the list, and sets `list_height`. */
+/* Adds node conditions such as "frozen" to the list of faults below the nodes, lays it out and sets `list_height`. */
 void bands_list_faults(Bands *self);
 void bands_draw_faults(Bands *self);
 

@@ -1,6 +1,6 @@
-/* bar.c -- slot bars and funnels; see cluster.h.
+/* bar.c -- draws slot bars, and the tapering links (funnels) from slot ranges to their owners; see cluster.h.
  *
- * The bar of a side shows the claims of its own primaries. Slots that only a node on another side
+ * Each side of a partition has a bar with the claims of its own primaries. Slots that only a node on another side
  * claims are unreachable. */
 #include "viz/figures/cluster/runs.h"
 #include "viz/figures/input/terminal.h"
@@ -10,9 +10,9 @@
 #include <math.h>
 #include <stdio.h>
 
-#define SMALL 16.0f /* narrower ranges are drawn above their neighbours */
+#define SMALL 16.0f /* narrower slot ranges are painted over their neighbours */
 
-/* The places of the labels above and below a bar. */
+/* The areas that labels already occupy above and below a slot bar. */
 typedef struct Labels {
     Rect rects[RUNS_MAX];
     uint32_t count;
@@ -41,7 +41,7 @@ static const char *denial_of(const Cluster *self, SlotRun run)
     const HostState *owner = cluster_process(self, run.owner);
     if (owner->status == PROCESS_IS_FROZEN) return "no reply";
     if ((!is_wanted && input->is_question) || !observed_rejects(owner, ACCESS_READ)) return NULL;
-    /* Beside the terminal, "refused" means that no process listens. */
+    /* The terminal uses "refused" for a port on which no process listens, so next to it the label is "errors". */
     return input->terminal ? "errors" : "refused";
 }
 
@@ -77,7 +77,7 @@ static bool descends_between(const Side *side, float left, float right)
     return false;
 }
 
-/* Whether arrows cross a stretch of a side's bar. They may come from a side next to it. */
+/* Whether request arrows, even from another partition side, cross the slot bar between x = `left` and x = `right`. */
 static bool is_crossed(const Cluster *self, const Side *side, float left, float right)
 {
     if (cluster_is_vertical(self)) return descends_between(side, left, right);
@@ -115,13 +115,13 @@ static const char *owner_name(const Cluster *self, SlotRun run)
     return run.owner == HOST_NONE ? "" : cluster_process(self, run.owner)->name;
 }
 
-/* Writes the slot numbers of a run, preceded by its owner's name if the run has no funnel. */
+/* Writes the numbers of a slot range, preceded by its owner's name unless a drawn link leads to the owner. */
 static void full_label(const Cluster *self, SlotRun run, char label[OBJECT_TEXT_SIZE])
 {
     range_label(run, run.mouth.w > 0 ? "" : owner_name(self, run), label);
 }
 
-/* A bar has numbers only if there is room for them in the main ranges of all nodes. */
+/* Whether slot numbers fit into the main range of every node. If not, the slot bar shows no numbers at all. */
 static bool has_room_for_numbers(const Cluster *self, const Side *side, const Bar *bar)
 {
     TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .is_mono = true};
@@ -149,7 +149,7 @@ static bool draw_vacant_range(const Cluster *self, SlotRun run, Rect rect)
     if (terminal->revealed)
         look.label = run.last - run.first > SLOT_COUNT / 2 ? "slot owners unknown" : "unknown";
     diagram_focus(self->diagram, true);
-    /* An opaque background hides arrows. */
+    /* Fill the outline, so that arrows behind the slot bar do not show through. */
     diagram_object(self->diagram, OBJECT_SHAPE, HOST_NONE, "vacant");
     draw_rect(&self->diagram->list, rect, 0, self->diagram->colors.panel, STROKE_NONE);
     diagram_range(self->diagram, look, rect)->kind = OBJECT_SHAPE;
@@ -185,7 +185,7 @@ static void draw_range(const Cluster *self, const Side *side, SlotRun run, bool 
     diagram_range(self->diagram, look, rect)->id += run.state == RANGE_UNREACHABLE;
 }
 
-/* Whether the owner of this run is already identified on the bar, by a funnel or by its name on one of its ranges. */
+/* Whether the slot bar already identifies this range's owner, by a link to it or by its name on one of its ranges. */
 static bool is_joined(const Cluster *self, const Side *side, const Bar *bar, const SlotRun *run)
 {
     for (const SlotRun *other = bar->runs; other < bar->runs + bar->count; other++) {
@@ -219,7 +219,7 @@ static bool draw_name_below(const Cluster *self, const Side *side, const SlotRun
     return false;
 }
 
-/* Whether the arrows of bulk traffic may descend between x = `left` and x = `right`. */
+/* Whether a workload's arrows may run down to a node between x = `left` and x = `right`. */
 static bool is_above_descent(const Cluster *self, float left, float right)
 {
     for (uint32_t i = 0; i < self->node_count; i++) {
@@ -230,8 +230,7 @@ static bool is_above_descent(const Cluster *self, float left, float right)
     return self->clients[0].has_neighbours;
 }
 
-/* Places the label "unreachable" on its stretch of the bar, or else above or below the bar. Returns false without
- * room. */
+/* Places the label "unreachable" on its slots in the bar, or else above or below them. Returns false without room. */
 static bool place_unreachable(const Cluster *self, const Side *side, const Bar *bar, Rect stretch,
                               Rect *plate)
 {
@@ -241,10 +240,10 @@ static bool place_unreachable(const Cluster *self, const Side *side, const Bar *
     if (plate->w > side->bar.w || is_crossed(self, side, plate->x, rect_right(*plate)))
         return false;
     if (stretch.w >= plate->w) return true;
-    if (self->is_overview) return false; /* the nodes are too close to the bar */
+    if (self->is_overview) return false; /* an overview has no room beside the bar */
     plate->h = 22;
     plate->y = bar->has_funnels ? stretch.y - plate->h - 2 : rect_bottom(stretch) + 1;
-    if (!bar->has_funnels) /* the flag of a primary rises above its row */
+    if (!bar->has_funnels) /* below the bar, leave room for a primary's PFAIL or FAIL flag */
         return rect_bottom(stretch) + plate->h + FLAG_HEIGHT / 2 <= side->rows.y[0];
     for (uint32_t i = 0; i < self->client_count; i++) {
         const ClientBox *client = &self->clients[i];
@@ -254,7 +253,7 @@ static bool place_unreachable(const Cluster *self, const Side *side, const Bar *
            !(self->client_count > 0 && is_above_descent(self, plate->x, rect_right(*plate)));
 }
 
-/* One label for each stretch of unreachable ranges. */
+/* Draws one label "unreachable" for each sequence of adjacent slot ranges whose owners are cut off. */
 static void draw_unreachable_labels(const Cluster *self, const Side *side, const Bar *bar,
                                     Labels *labels)
 {
@@ -278,7 +277,7 @@ static void draw_unreachable_labels(const Cluster *self, const Side *side, const
     }
 }
 
-/* Small ranges are named above the bar, where no arrows are. */
+/* Labels slot ranges that are too narrow for text, above the slot bar where no arrows pass. */
 static void draw_small_labels(const Cluster *self, const Side *side, const Bar *bar, Labels *labels)
 {
     Diagram *diagram = self->diagram;
@@ -323,8 +322,7 @@ static uint32_t slots_of(const Cluster *self, HostId owner)
     return owner == HOST_NONE ? 0 : cluster_host_model(self, owner)->slot_count;
 }
 
-/* Draws a fragmented bar in narrow cells. Each shows two owners of its slots: those with the most and the fewest
- * slots. */
+/* Draws a fragmented slot bar as narrow cells. Each shows the largest and the smallest owner among its slots. */
 static void draw_texture(const Cluster *self, const Side *side, const Bar *bar)
 {
     uint32_t count = (uint32_t)fmaxf(side->bar.w / RANGE_WIDTH_MIN, 1);

@@ -1,6 +1,6 @@
-/* cards.c -- the watched keys of open nodes; see cluster.h.
+/* cards.c -- draws the keys inside nodes that are enlarged to cards; see cluster.h.
  *
- * A key has the same cell in all cards of a column. */
+ * A key has the same position in the cards of all nodes of a shard. */
 #include "viz/figures/cluster/cluster.h"
 
 #include "sim/base/keyslot.h"
@@ -13,7 +13,7 @@
 #define CARD_WIDTH_MIN 170.0f
 #define INSET          18.0f
 #define CELL_GAP       8.0f
-#define VALUE_SAMPLE   "0123456789" /* a longer value may be cut */
+#define VALUE_SAMPLE   "0123456789" /* sets the width for a key's value; longer ones may be cut */
 #define NAME_WIDTH_MAX 420.0f
 
 static const struct {
@@ -46,7 +46,7 @@ static bool is_lost_at(const Cluster *self, uint32_t key, HostId host, KeyState 
 
 /* --- sizes --- */
 
-/* A node has a cell for each key of its slots, and for each key that it holds during the beat or has lost. */
+/* Whether a node's card has a place for the key: if it owns the slot, holds the key in this beat, or has lost it. */
 static bool has_cell(const Cluster *self, uint32_t key, HostId host)
 {
     const uint64_t *slots =
@@ -95,7 +95,7 @@ static float key_width(const Cluster *self, uint32_t key, const TraceText *value
     return diagram_key_width(self->diagram, look) - (value ? 0.0f : 14.0f);
 }
 
-/* Returns the width of the column's cards, with room for at least `value_size` characters of each value. */
+/* Returns the width of the cards that show a shard's keys, with room for `value_size` characters of each value. */
 static float card_width(const Cluster *self, const Column *column, uint32_t per_row,
                         uint32_t value_size)
 {
@@ -157,7 +157,7 @@ static uint32_t cell_of(const Column *column, uint32_t key)
 
 /* --- drawing --- */
 
-/* Whether the node's primary, or else the owner of the slot, has another value. */
+/* Whether the key has a value other than `value` on the node's primary or, without one, on the owner of its slot. */
 static bool differs(const Cluster *self, uint32_t key, HostId host, TraceText value)
 {
     HostId source = cluster_primary_of(self, host);
@@ -188,8 +188,7 @@ bool cluster_reply_is_stale(const Cluster *self, const Exchange *read)
                              cluster_primary_of(self, read->node));
 }
 
-/* Chooses the style for a key that the node no longer has, or does not have yet. Returns false if its cell stays
- * blank. */
+/* Chooses the style for a key that the node no longer has, or does not have yet. Returns false if nothing is drawn. */
 static bool style_of_missing(const Cluster *self, const NodeBox *node, uint32_t key,
                              KeyState *state, KeyStyle *style)
 {
@@ -211,7 +210,7 @@ static bool style_of_missing(const Cluster *self, const NodeBox *node, uint32_t 
            (primary != HOST_NONE && state_now(self, key, primary).exists);
 }
 
-/* A copy that has arrived during the beat flies in from the node that sent it. */
+/* Animates a key that was copied to this node during the beat, so that it flies in from the sending node. */
 static void set_flight(const Cluster *self, DiagramObject *object, uint32_t key, KeyState state)
 {
     const NodeBox *sender = cluster_node(self, state.from);
@@ -235,7 +234,7 @@ static void draw_key(const Cluster *self, const NodeBox *node, uint32_t key, Rec
     bool is_unused = false;
     if (state.exists) look.state = style_of(self, node, key, state);
     else is_unused = !style_of_missing(self, node, key, &state, &look.state);
-    if (is_unused && self->node_count > 1) return; /* a lone server also shows empty cells */
+    if (is_unused && self->node_count > 1) return;
     FigureText name = figure_text(self->keys[key]), value = figure_text(state.value);
     look.name = name.chars;
     look.label = is_unused ? "" : name.chars;

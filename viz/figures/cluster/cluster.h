@@ -21,20 +21,20 @@
 #define CLUSTER_CLIENTS_MAX 6u
 #define CLUSTER_ZONES_MAX   4u
 #define CLUSTER_KEYS_MAX    64u
-#define CLUSTER_SHOWN_MAX   3u /* requests of a client that are drawn together */
+#define CLUSTER_SHOWN_MAX   3u /* most requests of a client that are drawn together */
 #define NODE_SIZE_LEAST     44.0f
 #define SCREEN_HEIGHT       54.0f
 #define CLIENT_GAP_MIN      26.0f
 #define NOTE_HEIGHT         28.0f
 #define FIELD_HEIGHT_MIN    52.0f
-#define BAND_WIDTH          48.0f /* width of a funnel where it runs down through zones */
+#define BAND_WIDTH          48.0f /* width of a slot range's link to its owner through zones */
 
 /* Acknowledged writes that have not reached a replica because of a cut. Their *field* is a box with a mark for each. */
 typedef struct IsolatedWrites {
     uint64_t count;
-    bool is_expected; /* some will exist by the end of the beat, so a field is reserved */
+    bool is_expected; /* some writes will be isolated by the end of the beat: reserve room */
     bool is_lost, is_at_risk;
-    bool is_detached; /* the field stands below all nodes of the side */
+    bool is_detached; /* the box that shows the writes stands below all nodes of the side */
     Rect rect;
 } IsolatedWrites;
 
@@ -52,7 +52,7 @@ typedef struct Column {
     ColumnKind kind;
     uint32_t side;
     uint32_t first, count; /* range in Cluster.nodes; for COLUMN_WRITES, `first` is the writer */
-    uint64_t keys;         /* a bit for each key that has a cell in its cards */
+    uint64_t keys;         /* a bit for each of Cluster.keys that this column's nodes show */
     uint32_t keys_per_row;
     float x, width;
 } Column;
@@ -65,26 +65,26 @@ typedef struct Route {
 
 /* The place where the arrows to a node turn down from the horizontal lanes above the slot bar. */
 typedef struct Descent {
-    const NodeBox *node; /* NULL: the arrows end at the bar or, if blocked, at a partition */
+    const NodeBox *node; /* the target; NULL if the arrows end at the slot bar or a partition */
     float x;
     bool is_at_slot;
-    bool enters_sideways; /* else through the top edge of the node */
+    bool enters_sideways; /* the arrows enter the node from the side, and not from above */
     bool is_blocked;      /* the network stops the requests */
-    bool is_behind;       /* the arrows pass behind the bar, where another node's range is */
-    bool is_bent;         /* below the bar, the arrows move sideways to x = `entry` */
-    /* The arrows follow the margin to another vertical side, and there go to x = `entry`. */
+    bool is_behind;       /* the arrows pass behind another node's range of the slot bar */
+    bool is_bent;         /* below the slot bar, the arrows move sideways to x = `entry` */
+    /* In portrait, the arrows follow the margin to another side of the partition, and there go to x = `entry`. */
     bool is_across;
-    bool ends_at_bar; /* with is_across: the arrows end at the other side's bar */
+    bool ends_at_bar; /* with is_across: the arrows end at the slot bar of the other side */
     float entry;
 } Descent;
 
 typedef struct Request {
     Exchange exchange;
     Descent descent;
-    uint32_t number; /* step number in the request's pill; 0: none */
-    float x, width;  /* the room for its two pills */
+    uint32_t number; /* step number shown in the request's label; 0: none */
+    float x, width;  /* the room for the labels of the request and its reply */
     float text_size;
-    bool is_aside; /* its pills stand beside the arrows */
+    bool is_aside; /* the labels stand beside the arrows, and not on them */
 } Request;
 
 typedef struct Rows {
@@ -98,7 +98,7 @@ typedef struct Side {
     Rect rect, bar;
     Rows rows;
     bool has_caption;
-    /* Rows for pills between the clients and the bar; 0 if the pills are on the lanes. */
+    /* Rows for message labels between the clients and the slot bar; 0 if the labels are on the horizontal arrows. */
     uint32_t pill_rows;
     Request requests[CLUSTER_SHOWN_MAX];
     uint32_t request_count;
@@ -107,9 +107,9 @@ typedef struct Side {
 typedef struct ClientBox {
     ClientLook look;
     uint32_t side;
-    /* Other clients are beside it, so its arrows leave from its base and pass below them. */
+    /* Other clients stand beside this one, so its arrows leave from its base and pass below them. */
     bool has_neighbours;
-    bool has_dots; /* even its single requests are drawn as dots, like a workload */
+    bool has_dots; /* even this client's single requests are drawn as dots, like a workload */
     Rect screen;
 } ClientBox;
 
@@ -130,25 +130,25 @@ typedef struct Cluster {
     bool is_overview, is_portrait;
     bool is_compact; /* the area is short of width, but not of height */
 
-    uint8_t group_of[HOSTS_MAX]; /* nodes of one group share a bar */
+    uint8_t group_of[HOSTS_MAX]; /* by host; hosts with the same number share a slot bar */
     Side sides[CLUSTER_SIDES_MAX];
     Column columns[CLUSTER_COLUMNS_MAX];
     NodeBox nodes[CLUSTER_NODES_MAX];
     ClientBox clients[CLUSTER_CLIENTS_MAX];
     TraceText keys[CLUSTER_KEYS_MAX];
-    const char *zones[CLUSTER_ZONES_MAX]; /* the rows, if zone_count > 0 */
+    const char *zones[CLUSTER_ZONES_MAX]; /* names of the zones that form the rows of nodes */
     uint32_t side_count, column_count, node_count, client_count, key_count, zone_count;
-    /* A request passes a client of another side, so all clients get has_neighbours. */
+    /* A request passes a client on another partition side, so all arrows run below the clients. */
     bool shares_lanes;
     bool omits_client; /* a client is left out for lack of room */
-    bool has_fields;   /* false: isolated writes get only a note */
+    bool has_fields;   /* unreplicated writes get a box with a mark each, and not just a text */
     bool has_bar, has_client_row, has_low_lanes;
 
     KeyForm key_form;
     uint32_t key_rows;
     float node_size, partition_width;
     uint32_t row_count;
-    /* Pill rows that the requests need in the next layout. */
+    /* By partition side: how many rows of message labels the next layout pass must provide. */
     uint32_t wanted_pill_rows[CLUSTER_SIDES_MAX];
 } Cluster;
 
@@ -187,17 +187,17 @@ static inline bool cluster_is_vertical(const Cluster *self)
 /* Assigns each host the number of its group, whose hosts share a slot bar, and returns the number of groups. All
  * clusters beyond CLUSTER_GROUPS_MAX form one more group; clusters without an actor get UINT8_MAX. */
 uint32_t cluster_find_groups(const FigureInput *input, uint8_t group_of[HOSTS_MAX]);
-/* Fills in sides, columns, nodes and clients; false if there are too many. */
+/* Finds the partition sides, shard columns, nodes and clients to draw. Returns false if there are too many. */
 bool cluster_find_members(Cluster *self, uint32_t most_sides);
-const NodeBox *cluster_node(const Cluster *self, HostId host); /* NULL: not drawn */
+const NodeBox *cluster_node(const Cluster *self, HostId host); /* NULL if the host is not drawn */
 HostId cluster_primary_of(const Cluster *self, HostId host);   /* HOST_NONE if not a replica */
 
 /* --- operator.c --- */
 
-/* Whether record `seq` is a command of a redis-cli operation, or its reply, other than those that changes_cluster in
- * operator.c lists. Such commands are not drawn. `command` is the command that the record sends or answers. */
+/* Whether record `seq` is a command of a redis-cli operation that does not change the cluster, or the reply to one.
+ * These are not drawn. `command` is the command that the record sends or answers. */
 bool cluster_is_bookkeeping(const FigureInput *input, uint64_t seq, TraceText command);
-/* Like cluster_is_bookkeeping, for a CALL_SENT or CALL_REPLIED record. */
+/* Whether a CALL_SENT or CALL_REPLIED record is routine traffic of a redis-cli operation, which is not drawn. */
 bool cluster_call_is_bookkeeping(const FigureInput *input, const TraceRecord *record);
 /* The node of the operator's last command that is drawn; NULL if there is none. */
 const NodeBox *cluster_operator_target(const Cluster *self);
@@ -218,31 +218,31 @@ bool cluster_draw_history(const Cluster *cluster);
 
 /* --- layout.c --- */
 
-bool cluster_lay_out(Cluster *self); /* false: even the smallest style does not fit */
+bool cluster_lay_out(Cluster *self); /* false if the nodes do not fit even at their smallest */
 
 /* --- rows.c --- */
 
 bool cluster_place_rows(Cluster *self); /* false if the rows do not fit */
-/* Whether a node takes the height of all rows. On small sides, a card with no node above or below it does, and so do
- * all nodes of a vertical side that needs only one row. */
+/* Whether a node is drawn as high as all rows together. On a small partition side, this holds for a node that shows
+ * keys and has no node above or below it; in portrait, also for all nodes of a side that needs only one row. */
 bool cluster_spans_rows(const Cluster *self, const NodeBox *node);
 
 /* --- columns.c --- */
 
-/* Sets the widths of sides and columns. Returns false if the columns do not fit with `margin` px each. */
+/* Sets the widths of partition sides and shard columns. Returns false unless the columns fit with `margin` px each. */
 bool cluster_place_sides(Cluster *self, float margin);
-/* Puts as many keys side by side in each card as fit, in rows of equal length. Returns the largest number of rows. */
+/* Puts as many keys side by side in each node as fit, in rows of equal length. Returns the largest number of rows. */
 uint32_t cluster_arrange_keys(Cluster *self);
 void cluster_place_contents(Cluster *self); /* call after cluster_place_rows */
 
 /* --- cards.c --- */
 
 uint64_t cluster_column_keys(const Cluster *self, const Column *column);
-/* Whether the sentence names one of the column's keys, or the beat changes one. */
+/* Whether the current beat names one of the keys of this column's shard in its sentence, or changes one. */
 bool cluster_has_key_in_play(const Cluster *self, const Column *column);
-/* The least width of a card with the column's keys in `per_row` cells side by side. */
+/* Returns the least width of a node of this column that shows its keys, `per_row` of them side by side. */
 float cluster_card_width(const Cluster *self, const Column *column, uint32_t per_row);
-/* Like cluster_card_width with one cell in a row, but with room for a value of about ten characters. */
+/* Returns the width of a node of this column that shows one key in each row, with values of about ten characters. */
 float cluster_card_reserve(const Cluster *self, const Column *column);
 float cluster_card_height(const Cluster *self, uint32_t rows);
 void cluster_draw_keys(const Cluster *self, const NodeBox *node);
@@ -255,16 +255,16 @@ void cluster_draw_bar(const Cluster *self, const Side *side);
 
 /* --- runs.c, and runs.h --- */
 
-/* The range of a host that contains `slot` (which may be -1), or else its largest one, on the bar
- * of a side. Its width is 0 if the host has no slots. */
+/* Returns the place, on a side's slot bar, of the host's range that contains `slot` (which may be -1), or else of its
+ * largest range. The width is 0 if the host has no slots. */
 Rect cluster_range_of(const Cluster *self, const Side *side, HostId host, int slot);
-/* Sets *x to the middle of the node's largest range. Returns false if it has none, or is drawn below another
- * claimant. */
+/* Sets *x to the middle of the node's largest slot range. Returns false if it has none, or is drawn below another node
+ * that claims the same slots. */
 bool cluster_range_middle(const Cluster *self, const NodeBox *node, float *x);
 
 /* --- nodes.c --- */
 
-/* Like figure_in_focus, but two nodes that claim the same slots share the focus. */
+/* Whether the host is drawn in focus, and not dimmed. Two nodes that claim the same slots share the focus. */
 bool cluster_in_focus(const Cluster *self, HostId host);
 /* Sets the ends of a replica's replication link. Returns false if no link is drawn. */
 bool cluster_link_ends(const Cluster *self, const NodeBox *replica, Point *from, Point *to);
@@ -283,48 +283,48 @@ void cluster_draw_flags(const Cluster *self);
 
 /* --- crossings.c --- */
 
-/* Whether the arrows of some request run through a client of another side. */
+/* Whether the arrows of some request run through a client on another side of a partition. */
 bool cluster_request_passes_client(const Cluster *self);
-/* Where the requests of two sides need the same stretch of the lanes, removes those that were sent earlier. */
+/* Where the horizontal arrows of requests from two partition sides would overlap, removes the earlier requests. */
 void cluster_resolve_crossings(Cluster *self);
 
 /* --- ballots.c --- */
 
-/* These two return the room for the ballots below Rows.bottom and beside the zones, or 0 if no ballots are shown. */
+/* These two return the room for the boxes that show who can vote, below the nodes and beside the zones; 0 if none. */
 float cluster_ballots_height(const Cluster *self);
 float cluster_ballots_width(const Cluster *self);
-/* Draws the ballots of the zones, and the tally of the whole cluster. */
+/* Draws a box with the number of voters for each zone, and the count of voters for the whole cluster. */
 void cluster_draw_ballots(const Cluster *self);
 
-/* Whether a ballot is drawn below this node. Each primary has one, unless the zones are rows. */
+/* Whether a box below this node says if it can vote. Each primary has one, unless the rows are zones. */
 bool cluster_has_ballot(const Cluster *self, const NodeBox *node);
 void cluster_draw_ballot(const Cluster *self, const NodeBox *node, Rect room);
 
 /* --- network.c --- */
 
-float cluster_zone_label_width(const Cluster *self); /* 0 unless zones are rows */
+float cluster_zone_label_width(const Cluster *self); /* 0 unless each zone is drawn as a row */
 bool cluster_client_crosses(const Cluster *self); /* some client reaches a node on another side */
 void cluster_draw_backgrounds(const Cluster *self);
 void cluster_draw_cuts(const Cluster *self);
 
 /* --- routes.c --- */
 
-#define LANE_DISTANCE 30.0f /* between the vertical parts of a request and its reply */
+#define LANE_DISTANCE 30.0f /* distance between the vertical arrows of request and reply */
 
-/* If the descent is nearer than this, the arrows leave from the base of the client. */
+/* If a request's vertical arrow is nearer to its client than this, it starts at the base of the client. */
 #define SHORTEST_LANE 60.0f
 
 typedef enum LaneKind { LANE_REQUEST, LANE_REPLY, LANE_TRAFFIC } LaneKind;
 
 float cluster_lane_y(const Cluster *self, const ClientBox *client, LaneKind lane);
-/* Chooses the descent to a node, away from those of the `count` requests in `taken`. `slot` is -1 if there is none. */
+/* Chooses where arrows run down to a node, away from the `count` requests in `taken`. `slot` is -1 if there is none. */
 Descent cluster_descent(const Cluster *self, const NodeBox *node, int slot, const Request *taken,
                         uint32_t count);
-/* Moves a descent into a card as far left as it can go, which leaves room for pills beside it. */
+/* Moves the vertical arrows into an enlarged node as far left as possible, to leave room for their labels. */
 Descent cluster_leftmost_descent(const Cluster *self, Descent descent, int slot);
-/* Shortens a descent to what a request reaches when the network blocks it. */
+/* Shortens the downward path of a request that the network blocks, so that it ends before the node. */
 Descent cluster_blocked_descent(const Cluster *self, const ClientBox *client, Descent descent);
-/* If the node is on another vertical side, extends the descent of an unblocked request to reach it. */
+/* In portrait, extends the downward path of an unblocked request if its node is on another side of a partition. */
 Descent cluster_open_descent(const Cluster *self, const ClientBox *client, const NodeBox *node,
                              Descent descent);
 Route cluster_route(const Cluster *self, const ClientBox *client, Descent descent, LaneKind lane);
@@ -338,11 +338,11 @@ PillLook cluster_pill_look(const Request *request, LaneKind lane);
 
 /* --- pill_rows.c --- */
 
-#define PILL_MARGIN 6.0f /* between a pill and the edge of its side */
+#define PILL_MARGIN 6.0f /* between a message label and the edge of its partition side */
 
-/* Returns the height from the top of the clients to the bar, or 0 if the side has no rows of pills. */
+/* Returns the height from the top of the clients to the slot bar, or 0 if the side has no rows of message labels. */
 float cluster_pill_rows_height(const Cluster *self, uint32_t side);
-/* Returns the centre of a pill. `request` must point into the `requests` of the client's side. */
+/* Returns the centre of a message's label in its row. `request` must point into `requests` of the client's side. */
 Point cluster_pill_in_row(const Cluster *self, const ClientBox *client, const Request *request,
                           LaneKind lane);
 

@@ -1,4 +1,4 @@
-/* columns.c -- the widths of sides and columns, and the places of what is in them; see cluster.h. */
+/* columns.c -- sets the widths of partition sides and shard columns, and places their contents; see cluster.h. */
 #include "viz/figures/cluster/cluster.h"
 
 #include <math.h>
@@ -6,9 +6,9 @@
 #define NODE_GAP        14.0f
 #define CARD_WIDTH      320.0f
 #define WRITES_WIDTH    280.0f
-#define WRITES_GAP      44.0f /* between a node and its field of writes, for the arrow */
+#define WRITES_GAP      44.0f /* for the arrow from a node to its unreplicated writes */
 #define NOTES_WIDTH     190.0f
-#define PORTRAIT_WRITES 190.0f /* this width and the next two apply in portrait */
+#define PORTRAIT_WRITES 190.0f /* width of the box of unreplicated writes, in portrait */
 #define PORTRAIT_NOTES  130.0f
 #define REQUEST_WIDTH   410.0f /* width of a client with a request beside it */
 
@@ -80,8 +80,7 @@ static float clients_width(const Cluster *self, uint32_t side)
     return fmaxf(width - CLIENT_GAP_MIN, 0);
 }
 
-/* Widens the smallest widths until all add up to `total`. If they already exceed it, scales them down and returns
- * false. */
+/* Widens the smallest widths until all add up to `total`. If they exceed it, scales them down and returns false. */
 static bool share(float *widths, uint32_t count, float total)
 {
     float sum = 0, low = 0, high = total;
@@ -98,8 +97,8 @@ static bool share(float *widths, uint32_t count, float total)
     return fits;
 }
 
-/* Places the only shard of a side below its slots or, if there is just one side, halfway from there to the middle. The
- * shard does not move when its field of isolated writes appears. */
+/* Places the only shard of a partition side below its slots or, without a partition, halfway from there to the middle.
+ * The shard does not move when the box with its unreplicated writes appears. */
 static void place_single_shard(Cluster *self, Column *shard, Column *writes)
 {
     Rect bar = self->sides[shard->side].bar;
@@ -184,7 +183,7 @@ bool cluster_place_sides(Cluster *self, float margin)
     }
     float room = self->area.w + 2 * FIGURE_BLEED - gap * (float)(count - 1), needed = 0;
     for (uint32_t i = 0; i < count; i++) needed += widths[i];
-    /* An overview spreads its nodes out, to leave room for the caller's arrows. */
+    /* As an overview inside another figure, spread the nodes out to leave room for that figure's arrows. */
     for (uint32_t i = 0; self->is_overview && needed < room && i < count; i++)
         widths[i] = floorf(widths[i] * room / needed);
     bool fits = share(widths, count, room);
@@ -224,8 +223,7 @@ uint32_t cluster_arrange_keys(Cluster *self)
 
 /* --- nodes --- */
 
-/* Returns how far to shift a node sideways, if there is room, so that it avoids the funnel to an owner in a lower
- * zone. */
+/* Returns how far to shift a node sideways, off the link from the slot bar to an owner in a lower zone. */
 static float shift_from_funnel(const Cluster *self, const Column *column, uint32_t row, float width)
 {
     float shift = (BAND_WIDTH + width) / 2 + 2;
@@ -273,7 +271,7 @@ static void place_nodes(Cluster *self, const Column *column)
                fminf(rows->bottom - y - 2, node->writes.count == 1 ? FIELD_HEIGHT_MIN : 140)};
 }
 
-/* Centres detached fields of writes below their nodes, as far as the area allows. rows.c has set their heights. */
+/* Centres each box of unreplicated writes below its node, as far as the area allows. Its y is already set. */
 static void place_detached_fields(Cluster *self, const Column *column)
 {
     for (uint32_t i = column->first; i < column->first + column->count; i++) {
@@ -305,7 +303,7 @@ void cluster_place_contents(Cluster *self)
                                                    : fmaxf(node->rect.h, node->row > 0 ? 120 : 76),
                   width = fminf(column->width - 16, 280);
             float y = fminf(rect_center(node->rect).y - height / 2, rows->bottom - height);
-            if (self->is_portrait) { /* keep the field below the bar */
+            if (self->is_portrait) { /* the box of unreplicated writes must not rise above the nodes */
                 y = fmaxf(y, rows->y[0]);
                 height = fminf(height, rows->bottom - y);
             }

@@ -1,5 +1,4 @@
-/* compact.c -- chooses the form of the compact layout, and draws those for very low areas and large clusters; see
- * compact.h. */
+/* compact.c -- chooses and draws the form of the cluster figure that fits beside the terminal; see compact.h. */
 #include "viz/figures/cluster/compact.h"
 
 #include "viz/figures/cluster/bands.h"
@@ -10,8 +9,8 @@
 
 #define ROW_NODE     34.0F
 #define ROW_PITCH    (ROW_NODE + COMPACT_LINE + 3)
-#define ROW_CELL     48.0F  /* minimum */
-#define BANDS_HEIGHT 300.0F /* least height of the bands if the command has arrows */
+#define ROW_CELL     48.0F
+#define BANDS_HEIGHT 300.0F /* least height left for a large cluster below command arrows */
 #define CONCEALED    "Only what your commands have shown"
 
 static void draw_caption(Diagram *diagram, Rect row, const char *text)
@@ -67,7 +66,7 @@ static void draw_footer(const Compact *self)
                                               : "Empty nodes that do not know each other");
 }
 
-/* Draws the slot bar with show = "refusals", since under CLUSTERDOWN even a running owner does not serve its slots. */
+/* Draws the slot bar and marks refused slots, since under CLUSTERDOWN even a running owner does not serve its slots. */
 static void draw_bar(Cluster *cluster, const Side *side)
 {
     const FigureInput *input = cluster->input;
@@ -102,8 +101,8 @@ static void draw_columns(const Compact *self)
 
 /* --- only nodes --- */
 
-/* Chooses at most `places` nodes: the first ones and the one pointed at. If some are omitted, one place remains for
- * their count, *others. */
+/* Chooses at most `places` nodes to draw: the first ones, and the one that the user points at. If some are omitted, it
+ * keeps one place free for their count, *others. */
 static uint32_t choose_nodes(const FigureInput *input, uint32_t places, HostId *hosts,
                              uint32_t *others)
 {
@@ -177,7 +176,7 @@ static void draw_rows(Compact *self)
 
 /* --- any number of nodes --- */
 
-/* Draws the command and its nodes above the bands, since within the bands those nodes may be too small for a name. */
+/* Draws the typed command and its nodes above a large cluster, in which those nodes may be too small for a name. */
 static void draw_addressed(const Cluster *cluster, Rect *room, const HostId *hosts, uint32_t count)
 {
     Rect command = rect_take_top(room, COMMAND_LOW), row = rect_take_top(room, ROW_NODE);
@@ -195,7 +194,7 @@ static void draw_addressed(const Cluster *cluster, Rect *room, const HostId *hos
     compact_draw_hops(cluster, command, landings);
 }
 
-/* The command is drawn last, with the palette that the bands have chosen. */
+/* Draws a large cluster, and then the typed command above it, in the shard colours that the cluster has chosen. */
 static void draw_bands(const Cluster *cluster)
 {
     Rect room = cluster->area, top = room;
@@ -214,7 +213,7 @@ void compact_draw(Cluster *cluster)
 {
     Compact self = {.cluster = cluster};
     bool is_low = cluster->area.h < FIGURE_ROW_LIMIT;
-    cluster->is_overview = true; /* this layout draws its own clients and notes */
+    cluster->is_overview = true; /* leave clients and node texts to the compact layout */
     cluster->diagram->is_dense = true;
     if (compact_lay_out(&self) && !is_low) draw_columns(&self);
     else if (is_low || cluster->input->terminal->revealed) draw_rows(&self);

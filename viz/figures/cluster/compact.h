@@ -8,23 +8,23 @@
 #include "viz/figures/cluster/cluster.h"
 #include "viz/figures/input/terminal.h"
 
-#define COMPACT_LINE     19.0F /* height of an address or a note */
+#define COMPACT_LINE     19.0F /* height of a line of text beside a node */
 #define COMPACT_CARD     24.0F
 #define COMPACT_TALLY    33.0F
-#define COMPACT_HIGH     400.0F /* an area of at least this height counts as high */
+#define COMPACT_HIGH     400.0F /* in a lower area, as on a phone, the figure saves room */
 #define COMPACT_SIDE_GAP 28.0F
 
 /* The possible heights of the part that shows the typed command. */
-#define COMMAND_HIGH  136.0F /* large pills */
-#define COMMAND_LOW   104.0F /* a row of pills below redis-cli */
+#define COMMAND_HIGH  136.0F /* with large message labels */
+#define COMMAND_LOW   104.0F /* with a row of message labels below redis-cli */
 #define COMMAND_TIGHT 92.0F
-#define COMMAND_LANES 62.0F /* room for one hop */
-#define COMMAND_PILLS 32.0F /* one row, without redis-cli */
+#define COMMAND_LANES 62.0F /* with the arrows of one request and its reply */
+#define COMMAND_PILLS 32.0F /* one row of message labels, without redis-cli */
 
-#define PINS_HIGH 46.0F /* with the names of the keys */
+#define PINS_HIGH 46.0F /* height of a slot marker that also names its key */
 #define PINS_LOW  27.0F
 
-#define COMPACT_HOPS 2U /* a command with more hops shows only its last ones */
+#define COMPACT_HOPS 2U /* most requests shown of one command; the last ones are kept */
 
 typedef enum Tone { TONE_PLAIN, TONE_HARM, TONE_NOTICE, TONE_FAIL } Tone;
 
@@ -35,31 +35,31 @@ typedef struct Note {
 
 typedef struct KeyCard {
     const SubjectKey *key;
-    FigureText value; /* empty: not shown */
+    FigureText value; /* the key's value; empty if it is not shown */
     KeyStyle style;
     HostId source; /* the node from which the key has just arrived, or HOST_NONE */
     bool is_hidden;
 } KeyCard;
 
 typedef struct NodeLabels {
-    Note notes[3]; /* the most important one is first */
+    Note notes[3]; /* short texts on the node's state; the most important is first */
     KeyCard cards[SUBJECT_KEYS_MAX];
     uint32_t note_count, card_count;
 } NodeLabels;
 
 /* A line below the cluster that counts nodes, such as voters. It shows `subject`, `before`, `hosts` and `after`. */
 typedef struct NodeTally {
-    HostId subject; /* or HOST_NONE */
+    HostId subject; /* the node that the line is about, or HOST_NONE */
     FigureText before, after;
     HostId hosts[CLUSTER_NODES_MAX];
     uint32_t count, needed;
-    float elapsed; /* if not 0, a meter filled to this fraction replaces the hosts */
-    const struct NodeFailure *failure; /* if not NULL, its timeline replaces the hosts */
+    float elapsed; /* if not 0, a progress bar at this fraction is drawn instead of `hosts` */
+    const struct NodeFailure *failure; /* if set, its timeline is drawn instead of `hosts` */
 } NodeTally;
 
 typedef struct CompactStyle {
     float command, pins, bar, funnel, node, link, footer; /* heights; 0: that part is left out */
-    uint32_t notes, cards[2]; /* most notes of a node; most key cards, by the node's row */
+    uint32_t notes, cards[2]; /* most texts per node; most keys per node, in each of the two rows */
     bool has_tallies;
     bool is_flat; /* labels stand beside their nodes, and not below them */
 } CompactStyle;
@@ -68,21 +68,21 @@ typedef struct Compact {
     Cluster *cluster;
     CompactStyle style;
     Rect command, tally_room, footer;
-    Rect bar_title;                /* empty unless the bar stands below the nodes */
+    Rect bar_title; /* room for the slot bar's title; empty if the bar is above the nodes */
     Rect cells[CLUSTER_NODES_MAX]; /* the room of each node with its labels */
     NodeLabels labels[CLUSTER_NODES_MAX];
     NodeTally tallies[SUBJECT_NODES_MAX];
     uint32_t tally_count;
     bool has_side_ports[2]; /* by row: the port numbers are beside the nodes */
     bool is_unformed;       /* no cluster exists yet: all nodes are empty and alone */
-    /* In a lab, the workload takes the place of the command, which moves to the footer. */
+    /* In a lab, the workload's client is drawn in place of redis-cli, and the typed command moves to the footer. */
     bool shows_workload;
 } Compact;
 
-/* Where the arrows of a hop end. */
+/* Where the arrows of a request and its reply meet their node. */
 typedef struct Landing {
     float x;     /* the two arrows descend left and right of this x */
-    Rect target; /* entered from above if it lies below `x`, else from the side */
+    Rect target; /* the node; arrows enter from above if it lies under `x`, else from the side */
 } Landing;
 
 static inline const RevealedNode *compact_revealed(const Cluster *cluster, HostId host)
@@ -91,7 +91,7 @@ static inline const RevealedNode *compact_revealed(const Cluster *cluster, HostI
     return revealed ? &revealed->nodes[host] : NULL;
 }
 
-/* Whether the goal shows votes in a low area, as on a phone. The tallies then take the room of redis-cli. */
+/* Whether the lab's goal is about votes and the area is low, so that vote counts take the room of redis-cli. */
 static inline bool compact_is_crowded(const Cluster *cluster)
 {
     return cluster->area.h < COMPACT_HIGH && cluster->input->terminal->subject.shows_votes;
@@ -118,7 +118,7 @@ bool compact_is_outside(const Cluster *cluster, HostId host);
 /* Adds to `listers` the other members that have the host in their node table, even under an ID from before a reset. */
 void compact_find_listers(const Cluster *cluster, HostId host,
                           uint64_t listers[BITSET_WORDS_HOSTS]);
-/* Whether no output has revealed the node's role or a replica of it. Such a node is drawn between the two rows. */
+/* Whether the learner has seen neither the node's role nor a replica of it. It is then drawn between the two rows. */
 bool compact_hides_role(const Cluster *cluster, const NodeBox *node);
 void compact_find_notes(Compact *self, uint32_t index); /* call after compact_find_keys */
 void compact_add_note(NodeLabels *labels, Note note);
@@ -131,31 +131,32 @@ uint32_t compact_card_rows(const Compact *self, uint32_t index, float width);
 /* Draws the key cards of a node, and returns the y of their bottom. */
 float compact_draw_keys(const Compact *self, uint32_t index, Rect room);
 bool compact_has_pin(const Cluster *cluster, float left, float right);
-/* Call after drawing the arrows, which the pins avoid. */
+/* Marks the slots of the shown keys on the slot bar. Call it after drawing the arrows, which the markers avoid. */
 void compact_draw_pins(const Compact *self);
 
 /* --- compact_paths.c --- */
 
-/* Draws the line from a key to its slot, owner and copy, if exactly one key has a pin. */
+/* Draws the chain key -> slot -> owner -> replicas, if exactly one key has a marker on the slot bar. */
 void compact_draw_only_path(const Cluster *cluster, Rect row);
-/* Draws the last command, and the line from each pinned key to its owner. Returns false if it has drawn nothing. */
+/* Draws the last command, and the chain key -> slot -> owner for each marked key. Returns false if it drew nothing. */
 bool compact_draw_paths(const Cluster *cluster);
 
 /* --- compact_plan.c --- */
 
 /* While --cluster create waits for "yes", draws its plan instead of the empty nodes. Returns false at other times. */
 bool compact_draw_plan(const Compact *self);
-/* Adds notes on how many slots each node would give or get in a proposed reshard. */
+/* Notes beside each node how many slots it would give or get in the reshard that redis-cli proposes. */
 void compact_note_reshard(Compact *self);
 
 /* --- compact_mesh.c --- */
 
-/* Once a goal about all members is met, draws the bus links instead of the command. Returns false at other times. */
+/* Once a lab's goal about all members is met, draws the cluster bus links, not the command. Else returns false. */
 bool compact_draw_mesh(const Compact *self);
 
 /* --- compact_tallies.c, compact_tally_rows.c --- */
 
-void compact_find_tallies(Compact *self); /* also adds notes */
+/* Finds the lines below the cluster that count votes or members, and adds related notes to the nodes. */
+void compact_find_tallies(Compact *self);
 void compact_draw_tallies(const Compact *self);
 
 /* --- compact_nodes.c --- */
@@ -168,14 +169,13 @@ void compact_draw_nodes(const Compact *self);
 
 /* --- compact_hops.c --- */
 
-/* Writes the node of each hop that is drawn to `hosts`, and returns their number. */
+/* Writes the target node of each drawn request of the typed command to `hosts`, and returns their number. */
 uint32_t compact_hop_hosts(const Cluster *cluster, HostId hosts[COMPACT_HOPS]);
-/* Draws redis-cli and its hops. `landings` has an entry for each node from compact_hop_hosts. */
+/* Draws redis-cli with its requests and replies. `landings` says where the arrows of each drawn request end. */
 void compact_draw_hops(const Cluster *cluster, Rect room, const Landing *landings);
-/* Draws the hops in one row without arrows: each node is between the pills of its request and its reply. */
+/* Draws the typed command in one row without arrows: each node stands between its request and its reply. */
 void compact_draw_hop_pills(const Cluster *cluster, Rect row);
-void compact_land(Route *route, Landing landing,
-                  float x); /* completes a route that descends at `x` */
+void compact_land(Route *route, Landing landing, float x);
 Rect compact_segment(const Point ends[2]);
 
 /* --- compact_fans.c --- */

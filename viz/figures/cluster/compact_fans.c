@@ -9,7 +9,7 @@
 #include <math.h>
 
 #define CALLS_READ 128U          /* commands read at the start and at the end of a --cluster run */
-#define TOOL_SPAN  (8 * SIM_SEC) /* how long the tool's arrows stay after it ends */
+#define TOOL_SPAN  (8 * SIM_SEC) /* how long the arrows of redis-cli --cluster outlast it */
 
 /* Returns the moment of the prompt after the last command line, or the present moment if that line still runs. */
 static Moment command_end(const FigureInput *input)

@@ -9,24 +9,24 @@
 #include <math.h>
 
 #define MESSAGES_MAX (2 * COMPACT_HOPS)
-#define HALF_PAIR    9.0F /* half the distance between a request and its reply */
+#define HALF_PAIR    9.0F /* half the distance between the arrows of request and reply */
 #define PILL_SMALL   28.0F
 #define PILL_LARGE   34.0F
-#define PILL_WIDTH   250.0F /* maximum */
+#define PILL_WIDTH   250.0F /* greatest width of a message label */
 #define LANE_LEAST   40.0F
 #define SIDEWAYS     26.0F /* with less room beside a node, the arrows are slanted */
 #define CLIENT_STEP  3.0F
 #define ROW_ARROW    22.0F
 #define COST_OVERLAP 1000.0F
-/* Cost of moving redis-cli. A pill costs its place's position in the order of preference. */
+/* Layout penalty for moving redis-cli from its usual place; a label's penalty is the rank of the place it gets. */
 #define COST_MOVE 3.5F
 
 typedef struct Message {
     FigureText text;
-    PillLook look;  /* without its text */
-    uint32_t order; /* drawn once FigureTerminal.shown reaches this number */
+    PillLook look;  /* the style of the message's label */
+    uint32_t order; /* the message appears once the animation has shown this many messages */
     bool has_arrow;
-    Route route; /* from redis-cli, also for a reply */
+    Route route; /* the arrow's points, starting at redis-cli even for a reply */
     Rect pill;
 } Message;
 
@@ -35,7 +35,7 @@ typedef struct Plan {
     uint32_t count;
     Rect room, screen;
     float pill_height, cost;
-    bool is_stacked; /* pills below redis-cli take two rows */
+    bool is_stacked; /* the message labels below redis-cli take two rows */
 } Plan;
 
 /* --- messages --- */
@@ -76,7 +76,7 @@ static Message reply_of(const Cluster *cluster, const TerminalHop *hop, uint32_t
         reply.text = bands_text(hop->result == TERMINAL_RESULT_REFUSED ? "connection refused"
                                                                        : "connection lost");
         if (number > 2 && hop->result == TERMINAL_RESULT_REFUSED)
-            reply.text = bands_text("refused"); /* shorter, to leave room for the redirect */
+            reply.text = bands_text("refused"); /* shortened to leave room for the redirect */
         reply.look.number = 0;
         reply.look.kind = PILL_ERROR;
         reply.has_arrow = false;
@@ -127,7 +127,7 @@ static Plan read_messages(const Cluster *cluster, Rect room, float pill_height)
 
 /* --- routes --- */
 
-/* Rows 0 and 1 are the lanes beside redis-cli; the others lie below it. */
+/* Returns the y of a row of message labels. Rows 0 and 1 are beside redis-cli; the others lie below it. */
 static float row_y(const Plan *plan, uint32_t row)
 {
     return plan->room.y + plan->pill_height / 2 + (plan->pill_height + 4) * (float)row;
@@ -144,8 +144,7 @@ void compact_land(Route *route, Landing landing, float x)
     Point center = rect_center(target);
     float way = center.x > landing.x ? 1.0F : -1.0F,
           gap = fabsf(center.x - landing.x) - target.w / 2;
-    float edge = center.x - way * (target.w / 2 + 1),
-          lead = way * (x - landing.x); /* the nearer arrow turns first */
+    float edge = center.x - way * (target.w / 2 + 1), lead = way * (x - landing.x);
     if (gap < 0) {
         add_point(route, x, target.y - 3);
     } else if (gap >= SIDEWAYS) {
@@ -208,7 +207,7 @@ static float overlap_cost(const Plan *plan, uint32_t index, Rect pill)
     return cost;
 }
 
-/* Places a pill on the horizontal part of its arrow if there is one, or else beside the two arrows. */
+/* Places a message's label on the horizontal part of its arrow if there is one, or else beside the vertical arrows. */
 static void place_pill(Plan *plan, uint32_t index, float x)
 {
     Message *message = &plan->messages[index];
@@ -233,7 +232,7 @@ static void place_pill(Plan *plan, uint32_t index, float x)
         float cost = overlap_cost(plan, index, pill) + (i == 1  ? (index % 2 ? 4.0F : 1.5F)
                                                         : i > 6 ? COST_OVERLAP / 4
                                                                 : (float)i);
-        if (i == 0 && lane.w < width + LANE_LEAST - 4) cost += 3; /* the pill hides the corner */
+        if (i == 0 && lane.w < width + LANE_LEAST - 4) cost += 3; /* the label would hide a bend */
         if (cost >= best) continue;
         best = cost;
         message->pill = pill;
@@ -241,8 +240,7 @@ static void place_pill(Plan *plan, uint32_t index, float x)
     plan->cost += best;
 }
 
-/* Routes the arrows and places the pills of a plan whose redis-cli is placed. Replaces *best if the result costs
- * less. */
+/* Lays out arrows and labels for one position of redis-cli. Replaces *best if this layout has a lower penalty. */
 static void try_variant(Plan plan, const Landing *landings, bool is_stacked, Plan *best)
 {
     plan.is_stacked = is_stacked;
@@ -269,7 +267,7 @@ static Plan best_plan(Plan plan, float width, const Landing *landings)
     return best;
 }
 
-/* Returns the best plan. If arrows or pills would overlap, it tries smaller pills, and then only the last hop. */
+/* Returns the best layout of the messages. If they overlap, it tries smaller labels, then only the last request. */
 static Plan choose_plan(const Cluster *cluster, Rect room, float width, const Landing *landings)
 {
     if (room.h >= COMMAND_HIGH) {

@@ -1,4 +1,4 @@
-/* compact_keys.c -- the keys of each node, and the pins at their slots; see compact.h. */
+/* compact_keys.c -- draws the keys of each node, and markers ("pins") at their slots on the bar; see compact.h. */
 #include "viz/figures/cluster/compact.h"
 
 #include "viz/figures/cluster/bands.h"
@@ -7,11 +7,11 @@
 #include <string.h>
 
 #define CARD_PADDING 14.0F
-#define CARD_CUT     104.0F /* from this card width on, a long name is shown truncated */
+#define CARD_CUT     104.0F /* least width of a key in which a long name is truncated */
 #define PIN_STEM     7.0F
 #define PIN_STEP     2.0F
-#define PIN_PLACES   56U    /* places tried for a pin's head, alternately right and left */
-#define PIN_WIDTH    120.0F /* maximum */
+#define PIN_PLACES   56U    /* positions tried for a slot marker, alternately right and left */
+#define PIN_WIDTH    120.0F /* greatest width of a key's name on a slot marker */
 
 static const TextStyle key_style = {TEXT_SIZE_DENSE, .is_mono = true};
 
@@ -48,7 +48,7 @@ bool compact_is_stale(const Cluster *cluster, const SubjectKey *key, HostId host
     return is_stale(cluster, key, state_on(cluster, key, host, cluster->model->state.seq));
 }
 
-/* Fills in *card for the key's state on this node at record `seq`. Returns false if the node gets no card for it. */
+/* Fills in *card with the key's state on this node at record `seq`. Returns false if the key is not drawn there. */
 static bool find_card(const Cluster *cluster, NodeLook look, uint64_t seq, KeyCard *card)
 {
     const FigureTerminal *terminal = cluster->input->terminal;
@@ -70,7 +70,7 @@ static bool find_card(const Cluster *cluster, NodeLook look, uint64_t seq, KeyCa
     bool is_new = terminal->command.input_seq > 0 && state.seq > terminal->command.input_seq &&
                   state.change != KEY_INITIAL;
     if (key->is_pinned && terminal->subject.pin_count == 1) card->value = figure_text(state.value);
-    /* Make the key fly in even on its own node: a fading key would appear later than its copy. */
+    /* Animate a new key as flying in even where it was written; fading in, it would appear after the replica's copy. */
     if (is_new) card->source = cluster_node(cluster, state.from) ? state.from : look.host;
     card->style = is_stranded(cluster, look, key->slot)    ? KEY_AT_RISK
                   : is_stale(cluster, key, state)          ? KEY_STALE
@@ -79,8 +79,7 @@ static bool find_card(const Cluster *cluster, NodeLook look, uint64_t seq, KeyCa
     return true;
 }
 
-/* A key that the command changes is updated with the command's last message, but its room is reserved from the
- * start. */
+/* Finds the keys to draw for a node. A changed key has room at once, but changes with the command's last message. */
 void compact_find_keys(const Cluster *cluster, NodeLook look, NodeLabels *labels)
 {
     const FigureTerminal *terminal = cluster->input->terminal;
@@ -125,7 +124,7 @@ uint32_t compact_card_rows(const Compact *self, uint32_t index, float width)
 {
     const NodeLabels *labels = &self->labels[index];
     uint32_t rows = 0, most = self->style.cards[self->cluster->nodes[index].row];
-    /* Keys that come only from earlier commands give up their room to a tally. */
+    /* If the keys come only from earlier commands, show one row of them, to leave room for vote or member counts. */
     bool are_earlier = self->tally_count > 0 && most > 1;
     for (uint32_t i = 0; i < labels->card_count; i++)
         are_earlier = are_earlier && labels->cards[i].key->is_earlier;
@@ -137,7 +136,7 @@ uint32_t compact_card_rows(const Compact *self, uint32_t index, float width)
     return rows;
 }
 
-/* Where room is short, the last card counts the remaining keys. */
+/* Draws a node's keys. If not all fit, the last row counts the remaining ones. */
 float compact_draw_keys(const Compact *self, uint32_t index, Rect room)
 {
     const NodeLabels *labels = &self->labels[index];
@@ -169,7 +168,7 @@ bool compact_has_pin(const Cluster *cluster, float left, float right)
     return false;
 }
 
-/* Returns the title of a pin: the name of its key or, for several keys, their hash tag or their number. */
+/* Returns the title of a slot marker: the name of its key or, for several keys, their hash tag or their number. */
 static FigureText pin_title(const SubjectKey *key, uint32_t count)
 {
     const char *open = strchr(key->name.chars, '{'), *close = open ? strchr(open, '}') : NULL;
@@ -193,7 +192,7 @@ static bool is_free(const Diagram *diagram, Rect rect)
     return true;
 }
 
-/* Moves the head of a pin to the nearest place that covers neither an arrow nor another head. */
+/* Moves a slot marker's label to the nearest place that covers no arrow or other marker. Returns false if none does. */
 static bool place_head(const Cluster *cluster, Rect *head)
 {
     Rect room = rect_inset(cluster->area, -FIGURE_BLEED + 1, 0);
@@ -206,7 +205,7 @@ static bool place_head(const Cluster *cluster, Rect *head)
     return false;
 }
 
-/* Draws a pin at a slot of the bar. Returns false if there is no room for it. */
+/* Draws a labelled marker at a slot of the slot bar. Returns false if there is no room for it. */
 static bool draw_pin(const Compact *self, uint16_t slot, FigureText text, FigureText title)
 {
     Diagram *diagram = self->cluster->diagram;

@@ -1,4 +1,4 @@
-/* compact_layout.c -- the places of sides, columns and nodes; see compact.h. */
+/* compact_layout.c -- places the partition sides, shard columns and nodes beside the terminal; see compact.h. */
 #include "viz/figures/cluster/compact.h"
 
 #include "viz/figures/cluster/runs.h"
@@ -9,17 +9,17 @@
 
 #define SIDES_MAX    3U
 #define CELL_LEAST   56.0F
-#define CELL_EASY    72.0F /* in narrower cells, nodes without a shard share columns */
+#define CELL_EASY    72.0F /* with less width per column, nodes without a shard are paired */
 #define FLAT_ROOM    46.0F /* least width of the labels beside a node */
 #define NODE_GAP     18.0F
-#define PORT_ROOM    88.0F /* spare width of a cell for a port beside its node, and arrows */
+#define PORT_ROOM    88.0F /* width beside a node that its port number and arrows need */
 #define PORT_SHIFT   22.0F
 #define PORT_DIGITS  4U
 #define BAR_TITLE    48.0F
 #define CAPTION      22.0F
 #define ARROW_MARGIN 20.0F /* clearance from the middle of a pair of arrows */
 
-/* The styles in order of preference; the first that fits is used. */
+/* The sets of sizes for the figure's parts, in order of preference; the first that fits is used. */
 static const CompactStyle styles[] = {
     {COMMAND_HIGH, PINS_HIGH, 32, 28, 50, 36, OUTCOMES_HEIGHT, 3, {4, 4}, true, false},
     {COMMAND_LOW, PINS_HIGH, 32, 28, 46, 28, OUTCOMES_HEIGHT, 3, {4, 4}, true, false},
@@ -69,8 +69,7 @@ static void append_node(Cluster *cluster, NodeBox node, uint32_t side, bool star
     cluster->nodes[cluster->node_count++] = node;
 }
 
-/* Moves nodes without a shard to the end of their side, two to a column if there is a second row or too little
- * width. */
+/* Moves nodes without a shard to the right end, two to a column if there is a second row or too little width. */
 static void regroup(Compact *self)
 {
     Cluster *cluster = self->cluster;
@@ -102,7 +101,7 @@ static void regroup(Compact *self)
     }
 }
 
-/* Places the sides, columns and cells. Returns the width of the narrowest cell. */
+/* Divides the width among partition sides, shard columns and nodes. Returns the least width that a node gets. */
 static float place_columns(Compact *self)
 {
     Cluster *cluster = self->cluster;
@@ -159,7 +158,7 @@ static float footer_height(const Compact *self)
     return outcomes_exist(input) ? self->style.footer : 0;
 }
 
-/* Returns the height of a row. A high figure reserves one line, so that the first note or key moves nothing. */
+/* Returns the height of a row of nodes. A tall figure reserves a line, so that the first note or key moves nothing. */
 static float row_height(const Compact *self, uint32_t row)
 {
     const Cluster *cluster = self->cluster;
@@ -224,7 +223,7 @@ static bool place_across(Compact *self)
     return !is_flat || (has_room_beside(self, 0, FLAT_ROOM) && has_room_beside(self, 1, FLAT_ROOM));
 }
 
-/* Whether a drawn hop leads to the second row of this column, or of any column if `column` is UINT32_MAX. */
+/* Whether the typed command reaches a node in the replicas' row of this column, or of any column for UINT32_MAX. */
 static bool addresses_replica(const Cluster *cluster, uint32_t column)
 {
     HostId hosts[COMPACT_HOPS] = {0};
@@ -236,14 +235,14 @@ static bool addresses_replica(const Cluster *cluster, uint32_t column)
     return false;
 }
 
-/* Whether the style can show the command. For example, labels beside the nodes block arrows to the second row. */
+/* Whether the chosen sizes can show the typed command. For example, labels beside nodes block arrows to replicas. */
 static bool suits_command(const Compact *self)
 {
     uint32_t hops = self->cluster->input->terminal->command.count;
     if (self->style.command < COMMAND_LANES || self->shows_workload) return true;
     if (compact_is_crowded(self->cluster) && self->tally_count > 0) return false;
     if (hops == 0) return true;
-    if (self->style.is_flat && hops > 1 && self->tally_count > 0) return false; /* too crowded */
+    if (self->style.is_flat && hops > 1 && self->tally_count > 0) return false;
     if (self->style.is_flat && addresses_replica(self->cluster, UINT32_MAX)) return false;
     return hops == 1 || self->style.command > COMMAND_LANES;
 }
@@ -274,7 +273,7 @@ static bool has_cut(const Cluster *cluster)
     return false;
 }
 
-/* Moves the bar below the nodes if an owner is not below its own range: its arrows would come from behind another
+/* Moves the slot bar below the nodes if an owner is not below its own range: its arrows would come from behind another
  * node's range and seem to assign it. With a workload the bar is always below, so that it does not jump. */
 static void choose_bar_place(Compact *self)
 {
@@ -314,7 +313,7 @@ bool compact_lay_out(Compact *self)
         self->style = styles[i];
         if (self->style.bar <= 0 && self->tally_count == 0) continue;
         if (!compact_has_pin(cluster, -INFINITY, INFINITY)) self->style.pins = 0;
-        /* On a phone, the names on the pins matter more than large nodes. */
+        /* On a phone, key names on the slot markers matter more than large nodes. */
         if (self->style.pins == PINS_LOW && self->style.footer > 0 &&
             cluster->area.h < COMPACT_HIGH)
             continue;
@@ -326,8 +325,8 @@ bool compact_lay_out(Compact *self)
     return false;
 }
 
-/* Arrows pass behind the bar. They descend between two cells in three cases: to reach the second row, to avoid a pin,
- * and to give a redirect longer lanes. */
+/* Returns where the arrows from redis-cli meet a node. They run down between two nodes to reach a replica, to avoid a
+ * slot marker, or to leave a redirect more room for its labels. */
 Landing compact_landing(const Compact *self, const NodeBox *node)
 {
     const Cluster *cluster = self->cluster;

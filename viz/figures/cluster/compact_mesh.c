@@ -5,7 +5,7 @@
 
 #define MESH_NODE  28.0F
 #define MESH_WIDTH 230.0F
-#define MESH_NODES 8U /* maximum */
+#define MESH_NODES 8U /* most nodes for which the bus links are drawn */
 #define FULL_TURN  6.2831853F
 
 static Point place_of(Rect ring, uint32_t index, uint32_t count)

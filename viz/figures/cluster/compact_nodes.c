@@ -54,7 +54,7 @@ static Rect label_room(const Compact *self, uint32_t index)
     Rect node = self->cluster->nodes[index].rect, cell = self->cells[index];
     if (self->style.is_flat)
         return (Rect){rect_right(node) + LABEL_GAP, node.y - 2, cell.w - node.w - LABEL_GAP - 3, 0};
-    float margin = self->has_side_ports[0] ? 14 : 3; /* for arrows between the cells */
+    float margin = self->has_side_ports[0] ? 14 : 3; /* leave room for arrows between the nodes */
     return (Rect){cell.x + margin, rect_bottom(node) + LABEL_GAP, cell.w - margin - 3, 0};
 }
 

@@ -22,7 +22,7 @@ static bool is_empty_and_alone(const Cluster *cluster, HostId host)
     return true;
 }
 
-/* Whether a primary with slots has the host in its table. If no slot is covered, every node counts as a member. */
+/* Whether a primary with slots has the host in its node table. If no slot is covered, every node counts as a member. */
 static bool is_member(const Cluster *cluster, HostId host)
 {
     const Model *model = cluster->model;
@@ -47,7 +47,7 @@ void compact_find_listers(const Cluster *cluster, HostId host, uint64_t listers[
     }
 }
 
-/* Whether no member has the host in its table any more, and a running node has removed it. */
+/* Whether the host has been forgotten: a running node has removed it, and no member has it in its node table. */
 static bool is_forgotten(const Cluster *cluster, HostId host)
 {
     const TraceState *state = &cluster->model->state;
@@ -65,8 +65,8 @@ static bool is_forgotten(const Cluster *cluster, HostId host)
     return false;
 }
 
-/* A node that is down does not count as empty and alone: once a whole cluster is down, the model knows neither its
- * slots nor its members, although each nodes.conf still has both. */
+/* Whether a node is not part of the cluster. A node that is down never counts as outside just for looking empty: with
+ * the whole cluster down, the model lacks the slots and members that each nodes.conf still has. */
 bool compact_is_outside(const Cluster *cluster, HostId host)
 {
     if (cluster_host_model(cluster, host)->slot_count == 0 && is_forgotten(cluster, host))
@@ -116,7 +116,7 @@ static Note revealed_note(const RevealedNode *node, NodeLook look, bool shows_vo
     return (Note){0};
 }
 
-/* Returns the note of a slot owner: an open slot, a refusal, or after a migration its number of slots. */
+/* Returns the text beside a slot owner: a migrating slot, refused requests, or after a migration its slot count. */
 static Note owner_note(const Cluster *cluster, HostId host)
 {
     const HostState *process = cluster_process(cluster, host);
@@ -198,7 +198,7 @@ void compact_add_note(NodeLabels *labels, Note note)
 
 static bool never_fails_over(const Cluster *cluster, NodeLook look)
 {
-    if (compact_revealed(cluster, look.host)) return false; /* the learner must discover the flag */
+    if (compact_revealed(cluster, look.host)) return false; /* the learner must find nofailover */
     return state_runs_node(cluster_process(cluster, look.host)) &&
            state_own_entry(&cluster->model->state, look.host)->flags & FLAG_NOFAILOVER;
 }

@@ -1,4 +1,4 @@
-/* compact_paths.c -- the way from a key to its slot, owner and copy, in one line; see compact.h. */
+/* compact_paths.c -- draws the chain key -> slot -> owner -> replicas in one line; see compact.h. */
 #include "viz/figures/cluster/compact.h"
 
 #define PATH_ROW   29.0F
@@ -29,7 +29,7 @@ static void append_node(const Cluster *cluster, HostId host, const char *word, R
     TextStyle style = {TEXT_SIZE_DENSE, .align = ALIGN_CENTER, .width = PATH_WORD};
     NodeLook look = figure_node_look(cluster->model, host);
     float width = diagram_node_width(diagram, look, PATH_NODE);
-    look.hides_badge = true; /* a badge would cover the line above */
+    look.hides_badge = true; /* a status badge would cover the text above this row */
     if (look.is_down || look.is_frozen) word = look.is_down ? "down" : "silent";
     if (PATH_ARROW + width + PATH_WORD > row->w) return;
     append_arrow(diagram, row);
@@ -39,8 +39,7 @@ static void append_node(const Cluster *cluster, HostId host, const char *word, R
     else figure_draw_address(diagram, cluster->input, host, at, style);
 }
 
-/* Draws the line from a key to its owner. After a failed command it hides the stored data, which would look like a
- * result. */
+/* Draws the chain key -> slot -> owner. After a failed command it hides stored data, which would look like a result. */
 static void draw_path(const Cluster *cluster, const SubjectKey *key, Rect row)
 {
     const TerminalHops *command = &cluster->input->terminal->command;

@@ -10,10 +10,10 @@
 #include <string.h>
 
 #define PLAN_CELL   56.0F  /* the least width for a node with its port */
-#define PLAN_HEIGHT 330.0F /* maximum */
+#define PLAN_HEIGHT 330.0F /* greatest height of the drawing of a proposed cluster */
 
 typedef struct PlannedNode {
-    HostId host, primary; /* primary is HOST_NONE if the host becomes one, with these slots */
+    HostId host, primary; /* `primary` is HOST_NONE for a future primary of slots first..last */
     uint16_t first, last;
 } PlannedNode;
 
@@ -27,8 +27,7 @@ typedef struct OutputLines {
     uint32_t at;
 } OutputLines;
 
-/* Concatenates the terminal's output after record `since`, since a line can span two records. The caller frees the
- * text. */
+/* Joins the terminal's output after record `since`, as a line can span two records. The caller frees the text. */
 static OutputLines read_output(const Cluster *cluster, uint64_t since)
 {
     OutputLines lines = {0};
@@ -165,7 +164,7 @@ bool compact_draw_plan(const Compact *self)
 /* --- reshard --- */
 
 typedef struct ReshardPlan {
-    /* Slots that each node gives, by index, and their sum. */
+    /* The number of slots that each node of Cluster.nodes would give away, and the sum of these numbers. */
     uint32_t given[CLUSTER_NODES_MAX], total;
     HostId target;
 } ReshardPlan;
@@ -181,7 +180,7 @@ static uint32_t count_slots(Slice line)
     return count;
 }
 
-/* Adds one line of the tool's output to the plan. The target is the last primary that the tool lists. */
+/* Adds one output line of redis-cli --cluster reshard to the plan. The target is the last primary that it lists. */
 static void read_move(ReshardPlan *plan, const Cluster *cluster, Slice line)
 {
     const TraceState *state = &cluster->model->state;

@@ -19,7 +19,7 @@ static void add_tally(Compact *self, NodeTally tally)
 
 /* --- members --- */
 
-/* Adds to the tally what is left of the 60 s ban of the last primary that forgot the node during this goal. */
+/* Shows what is left of the 60 s CLUSTER FORGET ban at the last primary that forgot the node during the lab's goal. */
 static void find_ban(const Cluster *cluster, NodeTally *tally)
 {
     Records removals =
@@ -40,7 +40,7 @@ static void find_ban(const Cluster *cluster, NodeTally *tally)
     }
 }
 
-/* Adds a note to each member that has forgotten the node while others still have it in their tables. */
+/* Writes "bans NODE" beside each member that has forgotten the node while others still have it in their node tables. */
 static void note_bans(Compact *self, HostId host, const uint64_t *listers)
 {
     const Cluster *cluster = self->cluster;
@@ -80,7 +80,7 @@ static void find_listers(Compact *self, HostId host)
     add_tally(self, tally);
 }
 
-/* Adds a note on the node with which `host` had its first handshake in this goal, whichever of the two began it. */
+/* Writes "met NODE first" beside the node with which `host` had its first handshake during the lab's goal. */
 static void note_first_contact(Compact *self, HostId host)
 {
     const Cluster *cluster = self->cluster;
@@ -139,7 +139,7 @@ static void note_epoch(Compact *self, HostId host)
         add_note(self, host, (Note){TONE_PLAIN, {bands_text("epoch %s", count_text(epoch).chars)}});
 }
 
-/* Adds a tally for each FAILOVER TAKEOVER after record `since`. Returns the record of the last one, or 0. */
+/* Adds a summary line for each FAILOVER TAKEOVER after record `since`. Returns the record of the last one, or 0. */
 static uint64_t find_takeovers(Compact *self, uint64_t since)
 {
     Records orders = figure_records(self->cluster->input, TRACE_MANUAL_FAILOVER, since);
@@ -170,7 +170,7 @@ static void note_winner(Compact *self, const TraceRecord *start)
         add_note(self, old, (Note){TONE_PLAIN, {{"old primary"}}});
 }
 
-/* Adds a tally for the last election in `starts`. Returns false if there is none, or its candidate is down. */
+/* Adds a line with the votes of the last election in `starts`. Returns false if none, or if its candidate is down. */
 static bool find_election(Compact *self, Records starts, bool has_notes)
 {
     const Cluster *cluster = self->cluster;
@@ -199,9 +199,8 @@ static bool find_election(Compact *self, Records starts, bool has_notes)
     return true;
 }
 
-/* Adds the tally "Can vote:" while a primary is missing. For a concealed cluster, the output must have shown all
- * owners, and a suspicion counts only once the task names nodes; before that, the tally would give the diagnosis
- * away. */
+/* Adds the line "Can vote:" while a primary is missing. In a diagnosis task the line would give the answer away, so it
+ * waits until commands have shown all owners and, for a suspicion, until the task names nodes. */
 static void find_voters(Compact *self)
 {
     const Cluster *cluster = self->cluster;
@@ -255,8 +254,8 @@ static bool has_come(const Compact *self, SimTime time)
     return time > 0 && time <= self->cluster->model->time;
 }
 
-/* Adds the timeline of the last primary that failed during the goal and is still down or was replaced. A running
- * primary that is only suspected is shown if there is no other. */
+/* Adds the failover timeline of the last primary that failed during the lab's goal and is still down or was replaced. A
+ * running primary that is only suspected is shown if there is no other. */
 static void find_timeline(Compact *self)
 {
     const Cluster *cluster = self->cluster;
@@ -280,7 +279,7 @@ static void find_timeline(Compact *self)
     if (shown) add_tally(self, (NodeTally){shown->host, .failure = shown});
 }
 
-/* Adds a tally of the voters that suspect a node. FAIL follows once one of them has the reports of a quorum
+/* Adds a line that lists the voters that suspect a node. FAIL follows once one of them has the reports of a quorum
  * (protocol.md §5.3). Returns false if too few voters run. */
 static bool find_suspicions(Compact *self, const NodeFailure *failure)
 {
@@ -303,8 +302,8 @@ static bool find_suspicions(Compact *self, const NodeFailure *failure)
     return true;
 }
 
-/* Adds the goal's elections, including one from its preparation. With two elections the voters get no notes, which
- * would be ambiguous. */
+/* Adds lines with the votes of the elections during the lab's goal and its setup. With two elections, nothing is
+ * written beside the voters, since it would be ambiguous. */
 static bool find_elections(Compact *self, uint64_t takeover)
 {
     const FigureInput *input = self->cluster->input;
@@ -317,7 +316,7 @@ static bool find_elections(Compact *self, uint64_t takeover)
     if (!has_earlier) find_timeline(self);
     const NodeFailure *failure = self->tallies[0].failure;
     if (failure && !has_come(self, failure->asked) && !has_come(self, failure->replaced))
-        /* This node's election has not begun, so any election so far was for another node. */
+        /* The failed node's replicas have not asked for votes yet, so any election so far was for another node. */
         return !has_come(self, failure->failed) && find_suspicions(self, failure);
     return find_election(self, during, !has_earlier && !failure) || has_earlier;
 }
@@ -332,7 +331,7 @@ static void find_votes(Compact *self)
         HostId host = cluster->nodes[i].look.host;
         const RevealedNode *revealed = compact_revealed(cluster, host);
         if (!terminal->subject.names_keys) note_epoch(self, host);
-        /* A revealed log also has the votes of earlier goals, so check that the node has voted since. */
+        /* A server log that the learner has read also has votes of earlier goals, so check for a vote in this one. */
         if (revealed && revealed->has_voted &&
             records_last_of(figure_records(cluster->input, TRACE_VOTE_GRANTED, since), host).seq >
                 0)

@@ -1,4 +1,4 @@
-/* compact_tally_rows.c -- draws the tallies; see compact.h. */
+/* compact_tally_rows.c -- draws the lines below the cluster that count votes or members; see compact.h. */
 #include "viz/figures/cluster/compact.h"
 
 #include "viz/figures/cluster/bands.h"
@@ -29,7 +29,7 @@ static void append_text(Diagram *diagram, const char *text, Color color, Rect *r
         diagram_label(diagram, rect_center(rect_take_left(row, width)), style, "%s", text);
 }
 
-/* Draws the steps from "silent" to "replaced", and dims those that have not happened yet. */
+/* Draws the steps of a failover, from "silent" to "replaced", and dims those that have not happened yet. */
 static void draw_timeline(const Cluster *cluster, const NodeFailure *failure, Rect row)
 {
     static const char *const names[] = {"silent", "suspected", "FAIL", "replaced"};
@@ -90,7 +90,7 @@ void compact_draw_tallies(const Compact *self)
     if (room.h <= 0) return;
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "tallies");
     draw_rect(&diagram->list, rect_inset(room, -2, -1), 6, diagram->colors.panel, STROKE_NONE);
-    /* If only one of two tallies fits, prefer that of a node that is still listed, or the votes that end a timeline. */
+    /* If only one of two summary lines fits, skip a failover's timeline for its votes, or a node that all forgot. */
     const NodeTally *first = &self->tallies[0];
     bool skips_first = self->tally_count > 1 && room.h <= COMPACT_TALLY &&
                        (first->failure ? self->tallies[1].subject != HOST_NONE

@@ -1,12 +1,12 @@
-/* crossings.c -- handles requests that cross into another side; see cluster.h.
+/* crossings.c -- handles requests that cross into another side of a partition; see cluster.h.
  *
- * Each side plans its requests independently. A request that leaves its side, as through a one-way cut, must share the
- * lanes with the clients and requests that it passes. */
+ * Each side lays out its requests independently. A request that leaves its side, as through a one-way cut, must share
+ * the room above the slot bars with the clients and requests that it passes. */
 #include "viz/figures/cluster/cluster.h"
 
 #include <math.h>
 
-/* Returns the stretch of the lanes that a side's arrows and pills cover. The side must have requests. */
+/* Returns the horizontal extent of a partition side's request arrows and their labels. The side must have requests. */
 static Rect used_stretch(const Cluster *self, const Side *side)
 {
     const ClientBox *client = cluster_sender(self, side->requests);

@@ -1,4 +1,4 @@
-/* disk.c -- see disk.h. The files are rows of the FIGURE record (lua/api/lesson.lua). */
+/* disk.c -- draws a node's files, which the lesson lists in its FIGURE record, beside its memory; see disk.h. */
 #include "viz/figures/cluster/disk.h"
 
 #include "sim/trace/record.h"
@@ -11,7 +11,7 @@
 #define LABEL_HEIGHT 28.0F
 #define FUNNEL       12.0F
 #define LINK_MIN     30.0F
-#define LID          20.0F /* half the height of the cylinder's top */
+#define LID          20.0F /* half the height of the ellipse on top of the disk symbol */
 #define ARC_POINTS   17U
 
 typedef struct DiskFigure {
@@ -21,7 +21,7 @@ typedef struct DiskFigure {
     Rect disk, range, card, replica;
     float key_height;
     uint32_t key_count;
-    bool has_restarted; /* since the figure began */
+    bool has_restarted; /* the node has restarted since the figure began */
 } DiskFigure;
 
 static void lay_out(DiskFigure *self, Rect area)
@@ -113,7 +113,7 @@ static void draw_slots(const DiskFigure *self, Rect rect, uint32_t count)
     else diagram_range(self->diagram, look, rect)->kind = OBJECT_SHAPE;
 }
 
-/* Draws the data file with its keys. An append-only file shows the node's values; the trace has none for a snapshot. */
+/* Draws the data file with its keys: with values for an AOF, but not for an RDB file, since the trace lacks them. */
 static void draw_data_file(const DiskFigure *self)
 {
     const FigureInput *input = self->input;
@@ -130,7 +130,7 @@ static void draw_data_file(const DiskFigure *self)
     uint64_t seq = trace_last_at(input->model->trace, input->scene.time);
     for (uint32_t i = 0; i < self->key_count && figure_option(input, "key", i, &key); i++) {
         KeyState state = watched_state(&input->index->watched, key, self->host, input->scene.seq);
-        if (state.seq == 0) /* The key was not watched before. */
+        if (state.seq == 0) /* the key's recording began only with this figure */
             state = watched_state(&input->index->watched, key, self->host, seq);
         FigureText name = figure_text(key), value = figure_text(state.value);
         bool is_saved = figure_lists(input, "disk key", name.chars);
@@ -161,7 +161,7 @@ static void draw_disk(const DiskFigure *self)
 
 /* --- the nodes --- */
 
-/* A key that no process and no file has is struck out on every node that had it. */
+/* Draws a node with its keys. A key that is in no process and no file is struck out on every node that had it. */
 static void draw_card(const DiskFigure *self, HostId host, Rect card)
 {
     const WatchedIndex *watched = &self->input->index->watched;

@@ -5,7 +5,7 @@
 
 #include "viz/figures/input/input.h"
 
-/* Returns false and draws nothing without the option `disk`. */
+/* Draws a node's disk beside its memory. Returns false and draws nothing without the figure option `disk`. */
 bool disk_figure_draw(Diagram *diagram, const FigureInput *input, Rect area);
 
 #endif

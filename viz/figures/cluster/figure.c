@@ -1,4 +1,4 @@
-/* figure.c -- see figure.h and cluster.h. */
+/* figure.c -- chooses a layout for the cluster figure, and draws its parts in order; see figure.h and cluster.h. */
 #include "viz/figures/cluster/figure.h"
 
 #include "sim/trace/record.h"
@@ -52,8 +52,8 @@ static bool has_card(const Cluster *self)
     return false;
 }
 
-/* Lays out the figure, and again with the rows that the requests need for their pills, unless that closes all cards.
- * Returns false if the nodes do not fit. */
+/* Lays out the figure, and once more if the requests need extra rows for their labels, unless the nodes would then lose
+ * the room for their keys. Returns false if the nodes do not fit. */
 static bool lay_out_with_requests(Cluster *self)
 {
     if (!cluster_lay_out(self)) return false;
@@ -67,7 +67,7 @@ static bool lay_out_with_requests(Cluster *self)
     return true;
 }
 
-/* A request that would run through a client of another side passes below it instead. */
+/* Lays out the figure, and again with arrows below the clients if one would run through another side's client. */
 static bool lay_out_with_crossings(Cluster *self)
 {
     if (!lay_out_with_requests(self)) return false;
@@ -87,7 +87,7 @@ static Cluster cluster_of(Diagram *diagram, const FigureInput *input, Rect area)
                      .is_compact = figure_is_narrow(input) && input->area.h >= FIGURE_AREA.h};
 }
 
-/* Whether show = "service" asks for bands. It is ignored without cluster mode, where there are no slots to show. */
+/* Whether show = "service" selects the layout for many nodes. It is ignored if no server is in cluster mode. */
 static bool wants_bands(const FigureInput *input)
 {
     const TraceState *state = &input->model->state;
@@ -111,7 +111,7 @@ void cluster_figure_draw(Diagram *diagram, const FigureInput *input)
     find_keys(&self);
     if (cluster_draw_history(&self)) return;
     if (wants_bands(input) || !lay_out_with_crossings(&self)) {
-        if (self.area.y > input->area.y) rect_take_top(&self.area, 8); /* below the title */
+        if (self.area.y > input->area.y) rect_take_top(&self.area, 8);
         bands_draw(diagram, input, figure_frame(self.area), false);
         return;
     }

@@ -8,17 +8,17 @@
 void cluster_figure_draw(Diagram *diagram, const FigureInput *input);
 Cue cluster_figure_cue(const FigureInput *input, const TraceRecord *record);
 
-/* Draws an overview for use in other figures: only the slot bar, closed nodes, their links and any partition.
+/* Draws an overview for use in other figures: only the slot bar, nodes without keys, their links and any partition.
  * Afterwards diagram_find returns the place of a node, or NULL if the node is only part of a count. */
 void cluster_overview_draw(Diagram *diagram, const FigureInput *input, Rect rect);
 
-#define CLUSTER_RESTARTED "restarted" /* object name of the tick on a restarted node */
+#define CLUSTER_RESTARTED "restarted" /* DiagramObject.name of a restarted node's check mark */
 
-/* These two set *zoom to the value of the option `zoom` that enlarges the shard at a point of a still, or the still's
- * worst shard. They return false if there is nothing to enlarge. */
+/* These two set *zoom to the value of the option `zoom` that enlarges the shard at a point of the drawn figure, or the
+ * shard in the worst condition. They return false if there is nothing to enlarge. */
 bool cluster_zoom_at(const Diagram *still, Point at, uint32_t *zoom);
 bool cluster_zoom_default(const Diagram *still, uint32_t *zoom);
-/* Returns a title such as "Shards 31-42 of 100", or NULL if the still is not zoomed. */
+/* Returns a title such as "Shards 31-42 of 100", or NULL if the drawn figure is not zoomed. */
 const char *cluster_zoom_title(const Diagram *still);
 
 #endif

@@ -1,8 +1,8 @@
 /* flags.c -- the PFAIL and FAIL flags of nodes; see cluster.h. */
 #include "viz/figures/cluster/cluster.h"
 
-#define BADGE_SIZE     36.0f /* of the largest badge, with its rim */
-#define BADGE_OVERHANG 15.0f /* beyond the corner of its node */
+#define BADGE_SIZE     36.0f /* diameter of a node's largest status badge, with its rim */
+#define BADGE_OVERHANG 15.0f /* how far a status badge extends beyond its node's corner */
 
 typedef struct NodeFlag {
     FlagKind kind;
@@ -10,8 +10,8 @@ typedef struct NodeFlag {
     Rect rect;
 } NodeFlag;
 
-/* A minority suspects all other nodes, so its flags count only for nodes of its own island. Those of a node that has
- * just returned from a minority, and is itself still marked FAIL, are discounted too. */
+/* Returns the PFAIL or FAIL flag to show for a node. A minority suspects all others, so its flags count only for nodes
+ * on its own side. Flags that a node still marked FAIL has set on a running node are ignored too. */
 uint16_t cluster_flag_of(const Cluster *self, HostId host)
 {
     const Model *model = self->model;
@@ -41,8 +41,8 @@ static bool is_free_for_flag(const Cluster *self, const NodeBox *node, Rect flag
     return rect_right(flag) <= rect_right(side->rect);
 }
 
-/* Returns the place of a flag: the node's top right corner or, if it would cover a neighbour there, the top edge, where
- * it avoids the badge of a crashed node if it can. */
+/* Returns the place of a PFAIL or FAIL label: the node's top right corner or, if it would cover a neighbour there, the
+ * top edge, where it avoids the badge of a crashed node if it can. */
 static Point flag_place(const Cluster *self, const NodeBox *node, float width)
 {
     Rect rect = node->rect;

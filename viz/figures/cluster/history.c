@@ -19,7 +19,7 @@ typedef struct History {
     uint64_t cut;
     TraceRecord promotion;
     Point fork;
-    Rect periods[2], heads; /* columns for the two periods and for the nodes */
+    Rect periods[2], heads; /* areas for writes before and after the promotion; for the nodes */
 } History;
 
 static bool find_fork(History *self)

@@ -1,24 +1,24 @@
-/* layout.c -- which nodes are open, and how large they are; see cluster.h.
+/* layout.c -- decides how large nodes are, and which are *open*: enlarged to cards with their keys; see cluster.h.
  *
- * The layout tries a list of styles, from the most detailed one, and takes the first that fits. If
- * none does, it leaves out the fields of isolated writes. */
+ * The layout tries a list of styles, from the most detailed one, and takes the first that fits. If none does, it leaves
+ * out the boxes that show unreplicated writes. */
 #include "viz/figures/cluster/cluster.h"
 
 #include "sim/trace/record.h"
 
 #include <string.h>
 
-#define TIGHT_SIDES_MAX 4U     /* most sides in an area with little width */
-#define LOW_LANES_AREA  440.0f /* the least height that has room for lanes below the clients */
-#define OVERVIEW_MARGIN 56.0f  /* margin of a column, for the caller's arrows */
+#define TIGHT_SIDES_MAX 4U     /* most partition sides in a narrow area */
+#define LOW_LANES_AREA  440.0f /* least height at which arrows can run below the clients */
+#define OVERVIEW_MARGIN 56.0f  /* column margin for the arrows of an embedding figure */
 
 typedef enum Opening {
     OPEN_ALL,
     OPEN_PRIMARIES,
-    OPEN_SHARDS,    /* from here on, nodes without keys stay closed */
-    OPEN_CONCERNED, /* the shards that the sentence or the motion is about */
-    OPEN_ONE_SHARD, /* only the main_shard among those */
-    OPEN_WITH_KEYS, /* primaries only */
+    OPEN_SHARDS,    /* from this value on, nodes without keys are not enlarged */
+    OPEN_CONCERNED, /* enlarge only the shards that the beat is about */
+    OPEN_ONE_SHARD, /* enlarge only the shard that is most relevant to the beat */
+    OPEN_WITH_KEYS, /* enlarge only primaries that have keys */
     OPEN_ONE_PRIMARY,
     OPEN_TWO,
     OPEN_NONE
@@ -30,7 +30,7 @@ typedef struct Style {
     Opening opening;
     KeyForm first_form, last_form;
     float node_size;
-    float margin;  /* margin of a column, for flags and notes */
+    float margin;  /* extra width of a column, for the labels around its nodes */
     AreaKind area; /* the kind of area in which this style is tried */
 } Style;
 
@@ -63,7 +63,7 @@ static const Style styles[] = {
 
 /* --- rows and open nodes --- */
 
-/* Zones are rows if there are two to four, unless cards or several sides need the room. */
+/* Gives each zone a row of nodes if there are two to four zones, unless keys or a partition need the room. */
 static void find_zones(Cluster *self)
 {
     const char *zones[CLUSTER_NODES_MAX];
@@ -116,7 +116,7 @@ static uint16_t main_shard(const Cluster *self)
     return best;
 }
 
-/* Whether another side needs rows for the pills of a request, while this node's side does not. */
+/* Whether another partition side needs extra rows for request labels, while this node's side does not. */
 static bool yields_to_request(const Cluster *self, const NodeBox *node)
 {
     bool is_wanted = false;
@@ -125,8 +125,7 @@ static bool yields_to_request(const Cluster *self, const NodeBox *node)
     return is_wanted && self->wanted_pill_rows[cluster_side_of(self, node)] == 0;
 }
 
-/* Opens the nodes of columns with keys as cards, or all nodes if most columns have keys. Returns false if none is
- * opened. */
+/* Enlarges the nodes of shards with keys to show them, or all nodes if most shards have keys. Returns false if none. */
 static bool open_nodes(Cluster *self, Opening opening)
 {
     uint32_t shards = 0, with_keys = 0, opened = 0;
@@ -174,8 +173,8 @@ static bool try_form(Cluster *self, float margin)
     return fits;
 }
 
-/* Whether lanes are needed below the clients: for single requests of clients that are side by side, but not for
- * workloads. Requests before the last heal are ignored, since a heal rearranges the figure anyway. */
+/* Whether arrows must run below the clients: for single requests of clients side by side, but not for workloads.
+ * Requests before the last removal of a network fault are ignored, since that rearranges the figure anyway. */
 static bool needs_low_lanes(const Cluster *self)
 {
     const FigureInput *input = self->input;
@@ -194,8 +193,8 @@ static bool needs_low_lanes(const Cluster *self)
            !cluster_is_vertical(self);
 }
 
-/* Whether to reserve rows for pills in advance. The lanes of a portrait area, or of a compact one with several sides,
- * are too short for most pills. Vertical sides have no spare height, so they get rows only on demand. */
+/* Whether to reserve rows for message labels in advance, because the horizontal arrows will be too short for them: in
+ * portrait without a partition, or in a narrow area with one. A partition in portrait has no height to spare. */
 static bool expects_pill_rows(const Cluster *self)
 {
     if (self->is_portrait) return self->side_count == 1;
@@ -235,7 +234,7 @@ static bool try_styles(Cluster *self)
         self->node_size = style->node_size;
         float margin = self->is_overview && style->node_size > NODE_SIZE_LEAST ? OVERVIEW_MARGIN
                                                                                : style->margin;
-        /* Give up the rows that were only reserved in advance before giving up cards. */
+        /* Try without the reserved rows for message labels before trying a style that shows fewer keys. */
         for (int turn = !expects_pill_rows(self); turn < 2; turn++) {
             set_pill_rows(self, turn == 0);
             for (self->key_form = style->first_form; self->key_form <= style->last_form;

@@ -1,4 +1,4 @@
-/* members.c -- which nodes and clients are drawn, on which side and in which column; see cluster.h. */
+/* members.c -- chooses the nodes and clients to draw, and their partition sides and columns; see cluster.h. */
 #include "viz/figures/cluster/cluster.h"
 
 #include "sim/trace/record.h"
@@ -43,8 +43,8 @@ static bool overlap(const uint64_t *a, const uint64_t *b)
     return false;
 }
 
-/* Clusters share a bar unless they claim the same slots, because nodes that have been assigned slots but have not met
- * yet are about to form one cluster. */
+/* Clusters share a slot bar unless they claim the same slots, because nodes that have been assigned slots but have not
+ * met yet are about to form one cluster. */
 uint32_t cluster_find_groups(const FigureInput *input, uint8_t group_of[HOSTS_MAX])
 {
     const Model *model = input->model;
@@ -53,7 +53,7 @@ uint32_t cluster_find_groups(const FigureInput *input, uint8_t group_of[HOSTS_MA
     HostId first[HOSTS_MAX], next[HOSTS_MAX]; /* the nodes with slots, as a list for each cluster */
     uint32_t count = 1;
     memset(of_cluster, UINT8_MAX, sizeof(of_cluster));
-    memset(first, 0xFF, sizeof(first)); /* all HOST_NONE */
+    memset(first, 0xFF, sizeof(first));
     for (uint32_t host = 0; host < model->hosts.count; host++) {
         const HostModel *host_model = &model->hosts.items[host];
         if (host_model->cluster >= HOSTS_MAX || host_model->slots == SLOTS_EMPTY) continue;
@@ -87,7 +87,7 @@ uint32_t cluster_find_groups(const FigureInput *input, uint8_t group_of[HOSTS_MA
     return count;
 }
 
-/* Returns the side for an island and a group, adding it if necessary. Returns NULL if there is no room. */
+/* Finds or adds the figure's side for one part of a partition and one slot bar. Returns NULL if there is no room. */
 static Side *need_side(Cluster *self, uint16_t island, uint32_t group, uint32_t most)
 {
     for (uint32_t i = 0; i < self->side_count; i++) {
@@ -118,8 +118,8 @@ static uint32_t column_key(const Cluster *self, HostId host)
     return (uint32_t)column_host(self, host) << 16 | cluster_host_model(self, host)->shard;
 }
 
-/* Whether there are more than twelve nodes or, in a lesson, more shards than hues. The dashboard allows any number of
- * shards, since the user can select each. */
+/* Whether the detailed layout is unsuitable: there are more than twelve nodes or, in a lesson, more shards than
+ * colours. Outside lessons colours may repeat, since the user can select each shard. */
 static bool has_too_many(const Cluster *self)
 {
     uint64_t shards[BITSET_WORDS_HOSTS] = {0};
@@ -144,7 +144,7 @@ static bool leads_before(const Cluster *self, const NodeBox *a, const NodeBox *b
            cluster_host_model(self, b->look.host)->epoch;
 }
 
-/* Adds a shard's column, and any column for its isolated writes. `is_alone` means that its side has no other column. */
+/* Adds a shard's column, and any for its unreplicated writes. `is_alone`: its partition side has no other column. */
 static void add_column(Cluster *self, Column column, bool is_alone)
 {
     NodeBox *leader = NULL;
@@ -158,7 +158,7 @@ static void add_column(Cluster *self, Column column, bool is_alone)
     column.keys = cluster_column_keys(self, &column);
     self->columns[self->column_count++] = column;
 
-    /* Isolated writes take the place of the replica that is on another side, or else get their own column. In portrait,
+    /* The box of unreplicated writes takes the place of the cut-off replica, or else gets its own column. In portrait,
      * that column fits only beside a single node. */
     for (uint32_t i = column.first; i < column.first + column.count; i++) {
         IsolatedWrites *writes = &self->nodes[i].writes;
@@ -214,7 +214,7 @@ static void add_client(Cluster *self, HostId host, const Side *side)
     self->clients[self->client_count++] = client;
 }
 
-/* Adds the operator in the beats in which it sends commands. After its first command, the dashboard keeps its row. */
+/* Adds the operator as a client while it sends commands. Outside lessons, its row stays after its first command. */
 static void find_operator(Cluster *self)
 {
     if (cluster_hides(self, "operator")) return;

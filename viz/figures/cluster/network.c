@@ -1,4 +1,4 @@
-/* network.c -- islands, zones and cut links; see cluster.h. */
+/* network.c -- draws the sides of a partition, zones and cut links; see cluster.h. */
 #include "viz/figures/cluster/cluster.h"
 
 #include "viz/figures/cluster/zone_label.h"
@@ -22,8 +22,8 @@ static bool has_nodes(const Cluster *self, uint32_t side)
     return false;
 }
 
-/* The longest wording that fits, from "Minority: reaches 1 of 3 primaries" to "Minority". Each side
- * counts by its own table, so the numbers of two sides do not add up. */
+/* Writes the longest caption of a partition side that fits, from "Minority: reaches 1 of 3 primaries" to "Minority".
+ * Each side counts by its own node table, so the numbers of two sides need not add up. */
 static void quorum_text(const Cluster *self, const Side *side, TextStyle style,
                         char text[OBJECT_TEXT_SIZE])
 {
@@ -47,7 +47,7 @@ static Point caption_place(const Cluster *self, const Side *side)
                    rect_bottom(side->rect) - (cluster_is_vertical(self) ? 17.0f : 20.0f)};
 }
 
-/* The zone that all nodes of a side are in, or "". */
+/* Returns the zone that all nodes of a partition side are in, or "". */
 static const char *common_zone(const Cluster *self, const Side *side)
 {
     const char *zone = NULL;
@@ -90,7 +90,7 @@ static void draw_caption(const Cluster *self, const Side *side)
         diagram_label(diagram, (Point){rect_right(side->bar), at.y}, style, "%s", name);
 }
 
-/* Whether any node of one side can send to a node of another. */
+/* Whether any node on partition side `from` can send to a node on side `to`. */
 static bool can_send(const Cluster *self, uint32_t from, uint32_t to)
 {
     for (uint32_t a = 0; a < self->node_count; a++) {
@@ -119,8 +119,8 @@ bool cluster_client_crosses(const Cluster *self)
     return false;
 }
 
-/* Draws the bricks to the right of a side. They leave a gap at the top for clients that reach both sides, and at the
- * bottom for an arrow in the direction that a one-way cut leaves open. */
+/* Draws a brick wall to the right of a partition side. It leaves a gap at the top for clients that reach both sides,
+ * and at the bottom for an arrow in the direction that a one-way cut leaves open. */
 static void draw_partition(const Cluster *self, uint32_t left)
 {
     Diagram *diagram = self->diagram;
@@ -140,7 +140,7 @@ static void draw_partition(const Cluster *self, uint32_t left)
     diagram_arrow(diagram, 0, open, 2, (ArrowStyle){.width = 4});
 }
 
-/* Like draw_partition, but below a vertical side. The gaps are at the left and right ends of the bricks. */
+/* Draws a brick wall below a partition side in portrait, with gaps for crossing clients and for a one-way arrow. */
 static void draw_level_partition(const Cluster *self, uint32_t upper)
 {
     Rect side = self->sides[upper].rect;
@@ -235,7 +235,7 @@ void cluster_draw_backgrounds(const Cluster *self)
 
 /* --- cut links --- */
 
-/* Beside the terminal, the upper row has labels below it, so a cut is drawn this far above the lower row. */
+/* Height of a cut link above the replicas' row beside the terminal, where the primaries have labels below them. */
 #define LOW_CUT 14.0F
 
 static void draw_bricks(const Cluster *self, Point at, Point size)
@@ -247,8 +247,7 @@ static void draw_bricks(const Cluster *self, Point at, Point size)
     diagram_partition(self->diagram, rect);
 }
 
-/* Draws a cut link as a dashed line through the gap between the rows, with an arrowhead if only that direction is
- * cut. */
+/* Draws a cut link as a dashed line between the rows of nodes, with an arrowhead if only that direction is cut. */
 static void draw_cut(const Cluster *self, const NodeBox *from, const NodeBox *to, uint32_t number)
 {
     const NodeBox *ends[] = {from, to};
@@ -260,7 +259,7 @@ static void draw_cut(const Cluster *self, const NodeBox *from, const NodeBox *to
     float below = rows->y[row] + rows->height[row];
     float room = has_gap ? rows->y[row + 1] - below : fminf(rows->bottom - below, 100);
     float part = from->row != to->row ? 0.5f : from->row == row ? 0.3f : 0.7f;
-    if (!has_gap) part = 0.6f; /* below the notes */
+    if (!has_gap) part = 0.6f; /* pass below the texts under the nodes */
     float y = below + room * part + 6 * (float)number,
           way = to->rect.x > from->rect.x ? 1.0f : -1.0f;
     bool is_low = has_gap && self->input->terminal;
@@ -283,7 +282,7 @@ static void draw_cut(const Cluster *self, const NodeBox *from, const NodeBox *to
     draw_bricks(self, (Point){x, y}, is_low ? (Point){48, 20} : (Point){24, 36});
 }
 
-/* Draws bricks on the replication link between two nodes of a column. Returns false if they have no such link. */
+/* Draws a wall symbol on the replication link between two nodes of a shard. Returns false if there is no such link. */
 static bool draw_cut_in_column(const Cluster *self, const NodeBox *a, const NodeBox *b)
 {
     if (a->column != b->column) return false;

@@ -1,4 +1,4 @@
-/* node_notes.c -- see node_notes.h. */
+/* node_notes.c -- chooses and draws the short texts below a node, such as its epoch; see node_notes.h. */
 #include "viz/figures/cluster/node_notes.h"
 
 #include <inttypes.h>
@@ -7,7 +7,7 @@
 #include <string.h>
 
 #define NOTES_MAX     3u
-#define LETTER_HEIGHT 11.0f /* height of lower-case letters in a note */
+#define LETTER_HEIGHT 11.0f /* height of lower-case letters in a text below a node */
 
 typedef enum NoteKind { NOTE_PLAIN, NOTE_HARM, NOTE_WARNING, NOTE_BALLOT, NOTE_UPGRADE } NoteKind;
 
@@ -16,7 +16,7 @@ typedef struct Note {
     char text[32];
 } Note;
 
-/* The lines below a node. */
+/* The lines of text below a node, such as its epoch or version. */
 typedef struct Notes {
     Note items[NOTES_MAX];
     uint32_t count;
@@ -99,7 +99,7 @@ static Note firewall_note(const Cluster *self, const NodeBox *node, const char *
     return note;
 }
 
-/* Whether the bar is too fragmented for funnels, so that this owner gets a note with its number of slots. */
+/* Whether the slot bar is too fragmented to link ranges to owners, so that this owner shows its slot count instead. */
 static bool is_scattered(const Cluster *self, const NodeBox *node)
 {
     return node->look.role == NODE_OWNS_SLOTS && self->has_bar &&
@@ -119,7 +119,7 @@ static float note_width(const Cluster *self, Note note)
         self->diagram, (TextStyle){.size = TEXT_SIZE_SMALL, .weight = WEIGHT_SEMIBOLD}, note.text);
 }
 
-/* The room below a node, as far as the next node or field. */
+/* Returns the room for text below a node, as far as the next node or its box of unreplicated writes. */
 static Rect note_room(const Cluster *self, const NodeBox *node)
 {
     const Column *column = &self->columns[node->column];
@@ -134,7 +134,7 @@ static Rect note_room(const Cluster *self, const NodeBox *node)
     return (Rect){rect_center(node->rect).x - width / 2, top, width, bottom - top};
 }
 
-/* Adds a note if there is room for it. */
+/* Adds a line of text below a node. Returns false if there is no room for it. */
 static bool add_note(const Cluster *self, Notes *notes, Rect room, Note note)
 {
     if (!note.text[0] || notes->count == NOTES_MAX || note_width(self, note) > room.w ||
@@ -202,8 +202,7 @@ static Notes collect_notes(const Cluster *self, const NodeBox *node, bool has_re
     return notes;
 }
 
-/* Sets *at for the single line that says that all nodes refuse requests. Returns false if some do not, or without
- * room. */
+/* Sets *at for the one line that says that all nodes refuse requests. Returns false if some do not, or without room. */
 static bool place_common_refusal(const Cluster *self, Point *at)
 {
     uint32_t refusing = 0;
@@ -258,7 +257,7 @@ void node_notes_draw(const Cluster *self, const NodeBox *node)
         }
         diagram_object(diagram, OBJECT_LABEL, node->look.host, note.text);
         float width = note_width(self, note) + 12;
-        if (self->zone_count > 0) /* the line crosses the border between two zones */
+        if (self->zone_count > 0) /* a zone border may run behind the text, so cover it */
             draw_rect(&diagram->list, (Rect){at.x - width / 2, at.y - 12, width, 26}, 6,
                       diagram->background, STROKE_NONE);
         TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER};

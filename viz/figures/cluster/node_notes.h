@@ -6,12 +6,12 @@
 #include "viz/figures/cluster/cluster.h"
 
 float node_notes_height(const Cluster *self, const NodeBox *node);
-FigureText node_notes_epoch(const Cluster *self, const NodeBox *node); /* empty if none is shown */
+FigureText node_notes_epoch(const Cluster *self, const NodeBox *node);
 void node_notes_draw(const Cluster *self, const NodeBox *node);
 /* Draws "Every node refuses requests" once, instead of a note at each node. */
 void node_notes_draw_refusal(const Cluster *self);
 
-/* nodes.c: whether another node claims the same slots. */
+/* Whether another node claims the same slots as this one. Defined in nodes.c. */
 bool node_has_rival(const Cluster *self, const NodeBox *node);
 
 #endif

@@ -74,7 +74,7 @@ bool cluster_link_ends(const Cluster *self, const NodeBox *replica, Point *from,
     float x = fminf(fmaxf(b.x, a.x - reach), a.x + reach);
     if (b.y < a.y) {
         if (b.x > a.x + primary->rect.w / 2)
-            x = a.x + primary->rect.w * 0.42f; /* avoid the funnel */
+            x = a.x + primary->rect.w * 0.42f; /* avoid the link from the slot bar */
         *from = (Point){x, primary->rect.y};
         *to = (Point){b.x, rect_bottom(replica->rect) + node_notes_height(self, replica)};
         return true;
@@ -114,8 +114,7 @@ static void draw_node(const Cluster *self, const NodeBox *node)
     diagram_card(self->diagram, look, node->rect, role, node_notes_epoch(self, node).chars);
 }
 
-/* Places the label of a claim beside a closed node if there is room, else above the node. Returns false if neither
- * fits. */
+/* Places the label "claims A-B" beside a small node, or else above the node. Returns false if neither fits. */
 static bool place_claim(const Cluster *self, const NodeBox *node, Rect *rect)
 {
     const Column *column = &self->columns[node->column];

@@ -7,7 +7,7 @@
 #include "sim/trace/record.h"
 #include "viz/scene/request.h"
 
-#define CALLS_MAX 512u /* most records examined */
+#define CALLS_MAX 512u /* most commands searched for the one to draw or to match */
 
 static bool changes_cluster(TraceText command)
 {
@@ -41,8 +41,7 @@ bool cluster_is_bookkeeping(const FigureInput *input, uint64_t seq, TraceText co
     return is_in_operation(input, seq) && !changes_cluster(command);
 }
 
-/* A reply belongs to the last command sent to its node, because an operation waits for each reply before it sends
- * again. */
+/* A reply is matched with the last command sent to its node, since a redis-cli operation waits for each reply. */
 bool cluster_call_is_bookkeeping(const FigureInput *input, const TraceRecord *record)
 {
     Records calls = records_between(&input->index->records, TRACE_CALL_SENT, 0, record->seq);
@@ -54,7 +53,7 @@ bool cluster_call_is_bookkeeping(const FigureInput *input, const TraceRecord *re
     return false;
 }
 
-/* Returns the record after which the dashboard draws commands. It skips operations, which send too many to follow. */
+/* Returns the record after which commands are drawn outside lessons. It skips redis-cli operations, which send many. */
 static uint64_t after_operations(const FigureInput *input)
 {
     TraceRecord last = {0};

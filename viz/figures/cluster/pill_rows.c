@@ -1,17 +1,17 @@
-/* pill_rows.c -- requests where the lanes are too short for their pills; see cluster.h.
+/* pill_rows.c -- places message labels ("pills") when the horizontal arrows are too short for them; see cluster.h.
  *
- * The arrows then descend through rows between the clients and the bar. Each pill has a row to
- * itself, in the order of the messages, and stands on its own arrow. */
+ * The arrows then run down through rows between the clients and the slot bar. Each label has a row to itself, in the
+ * order of the messages, and stands on its own arrow. */
 #include "viz/figures/cluster/cluster.h"
 
 #include <math.h>
 
 #define PITCH          (PILL_HEIGHT + 6)
-#define BELOW_CLIENT   102.0f /* from the top of a client to the first row */
-#define BELOW_LANES    114.0f /* likewise for clients side by side, whose lanes pass below them */
+#define BELOW_CLIENT   102.0f /* from the top of a client to the first row of message labels */
+#define BELOW_LANES    114.0f /* from a client's top to the first label row, if arrows run below it */
 #define NO_REPLY_WIDTH 100.0f
 #define ABOVE_BAR      6.0f
-#define ARROW_OVERLAP  20.0f /* from an arrow to the end of its pill, at least */
+#define ARROW_OVERLAP  20.0f /* how far a message label extends past its arrow, at least */
 
 float cluster_pill_rows_height(const Cluster *self, uint32_t side)
 {
@@ -23,7 +23,7 @@ float cluster_pill_rows_height(const Cluster *self, uint32_t side)
     return rows > 0 ? height + (float)rows * PITCH + ABOVE_BAR : 0;
 }
 
-/* Returns the x at which a route crosses the height `y`. */
+/* Returns the x at which an arrow's path crosses the height `y`. */
 static float x_at(const Route *route, float y)
 {
     for (uint32_t i = 1; i < route->count; i++) {
@@ -33,7 +33,7 @@ static float x_at(const Route *route, float y)
     return route->points[route->count - 1].x;
 }
 
-/* The pill extends away from the other arrow of its request, as far as the side allows. */
+/* Returns the centre of a message's label. It extends away from the opposite arrow, as far as there is room. */
 Point cluster_pill_in_row(const Cluster *self, const ClientBox *client, const Request *request,
                           LaneKind lane)
 {

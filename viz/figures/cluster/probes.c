@@ -1,7 +1,7 @@
-/* probes.c -- see probes.h.
+/* probes.c -- draws a client that examines and restarts the two nodes of a shard; see probes.h.
  *
- * Each node keeps its row, whatever its role and its side of a partition. The client stands beside
- * all rows, because it may reach both sides. A row shows the beat's last request or restart. */
+ * Each node keeps its row, whatever its role and its side of a partition. The client stands beside all rows, because it
+ * may reach both sides. A row shows the beat's last request or restart. */
 #include "viz/figures/cluster/probes.h"
 
 #include "sim/base/keyslot.h"
@@ -145,7 +145,7 @@ static void draw_message(const Probes *self, uint32_t row, uint64_t seq, PillKin
     diagram_pill(self->diagram, look, (Point){(client.x + node.x) / 2, y});
 }
 
-/* Simplified: a reply to CLUSTER NODES is drawn as the key's owner in the node's present table. */
+/* Returns the text of a reply. CLUSTER NODES is reduced to the key's owner in the replying node's present table. */
 static FigureText reply_of(const Probes *self, const Exchange *exchange)
 {
     const TraceState *state = &self->input->model->state;
@@ -204,7 +204,7 @@ static void draw_messages(const Probes *self)
     }
 }
 
-/* In portrait the client stands above a line, from which its arrows start. Returns the remaining area. */
+/* Draws the client, in portrait above a vertical line from which its arrows start. Returns the remaining area. */
 static Rect draw_client(const Probes *self, Rect area)
 {
     ClientLook look = figure_client_look(self->input->model, self->client);
@@ -235,7 +235,7 @@ bool probes_figure_draw(Diagram *diagram, const FigureInput *input, Rect area)
     Rect column = rect_take_right(&area, fminf(area.w / 2 + 8, 350));
     float spare = fmaxf(column.h - MEMBERS * MEMBER_HEIGHT - (ROWS - MEMBERS) * VOTER_HEIGHT, 0);
     static const float gaps[ROWS] = {0.04F, 0.64F, 0.2F,
-                                     0.1F}; /* above each row, as shares of `spare` */
+                                     0.1F}; /* each row's share of the spare height above it */
     for (uint32_t row = 0; row < ROWS; row++) {
         rect_take_top(&column, gaps[row] * spare);
         self.cards[row] = rect_take_top(&column, row < MEMBERS ? MEMBER_HEIGHT : VOTER_HEIGHT);

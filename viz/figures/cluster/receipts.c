@@ -1,4 +1,4 @@
-/* receipts.c -- see receipts.h. */
+/* receipts.c -- draws a small symbol for each acknowledged write, and strikes out lost ones; see receipts.h. */
 #include "viz/figures/cluster/receipts.h"
 
 #include "sim/trace/narration/picture.h"
@@ -12,7 +12,7 @@
 
 typedef struct Receipts {
     HostId client;
-    uint32_t first, count; /* acknowledged writes, by their numbers for this client */
+    uint32_t first, count; /* the range of the client's acknowledged writes to draw */
     uint32_t lost, first_lost;
     bool is_compared;
     TraceText lost_ranges;
@@ -34,7 +34,7 @@ static bool read_receipts(Receipts *self, const FigureInput *input, const Pictur
     return true;
 }
 
-/* Draws the marks column by column. If not all fit, it shows the last ones, or those from the first lost write on. */
+/* Draws a symbol for each write, in columns. If not all fit, it shows the last, or those from the first loss on. */
 static void draw_marks(Diagram *diagram, const Receipts *self, Rect field)
 {
     const Theme *colors = &diagram->colors;

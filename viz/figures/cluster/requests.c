@@ -1,8 +1,8 @@
-/* requests.c -- single requests and their replies, and the places of the clients; see cluster.h.
+/* requests.c -- places single requests and their replies, and the clients; see cluster.h.
  *
- * A side shows the requests of one client: up to three together, or else the latest one. Their pills
- * stand on the lanes, next to the descent to their node. The clients stand in the middle of their
- * side, and move only as far as the pills of a beat need. */
+ * A partition side shows the requests of one client: up to three together, or else the latest one. Their labels
+ * ("pills") stand on the horizontal arrows, next to the turn down to their node. The clients stand in the middle of
+ * their side, and move only as far as the labels of a beat need. */
 #include "viz/figures/cluster/cluster.h"
 
 #include "viz/scene/exchange_labels.h"
@@ -11,28 +11,28 @@
 #include <math.h>
 #include <stdio.h>
 
-#define BULK           13u /* this many requests of a client in one beat count as bulk traffic */
+#define BULK           13u /* from this many requests per client and beat, dots are drawn */
 #define CLIENT_GAP     60.0f
 #define LANE_LENGTH    420.0f
 #define PILL_GAP       10.0f
 #define PILL_WIDTH_MIN 90.0f
 #define PILL_WIDTH_MAX 520.0f
-#define MOVE_COST      0.02f /* cost of moving clients by 1 px, where 1 is 1 px missing for pills */
-#define ASIDE_COST     7.0f  /* cost of putting a beat's last pills beside their arrows */
-#define LACKING_MAX    8.0f  /* a plan is good enough if its pills lack at most this many px */
+#define MOVE_COST      0.02f /* penalty per px that clients move; a px lacking for labels is 1 */
+#define ASIDE_COST     7.0f  /* penalty for putting a beat's last labels beside their arrows */
+#define LACKING_MAX    8.0f  /* a layout is good enough if labels lack at most this many px */
 
 typedef struct Conversation { /* the requests of one client, up to the end of the beat */
     ClientBox *client;
     Exchange exchanges[BULK];
     uint32_t count;
-    uint32_t sent; /* how many of them have been sent so far */
+    uint32_t sent; /* how many of the client's requests have been sent so far */
     bool is_numbered;
 } Conversation;
 
 typedef struct Plan {
     bool is_together; /* false: only one request is drawn at a time */
     float text_size;
-    bool is_leftmost; /* descents move as far left as they can */
+    bool is_leftmost; /* vertical arrows move as far left as they can */
 } Plan;
 
 typedef struct Filter {
@@ -93,7 +93,7 @@ static uint64_t latest_of(const Conversation *conversation)
     return conversation->sent > 0 ? conversation->exchanges[conversation->sent - 1].sent : 0;
 }
 
-/* The conversations of a side's clients that can be drawn with arrows. Returns their number. */
+/* Collects, for each client on a partition side, the requests to draw as arrows. Returns the number of clients. */
 static uint32_t find_conversations(Cluster *self, uint32_t side, uint64_t after, uint64_t until,
                                    Conversation *found)
 {
@@ -111,7 +111,7 @@ static uint32_t find_conversations(Cluster *self, uint32_t side, uint64_t after,
     return count;
 }
 
-/* Finds the last conversations before this beat, so that the clients stay where they were placed for those. */
+/* Finds the clients' last requests before this beat, so that the clients stay where they were placed for those. */
 static uint32_t find_earlier(Cluster *self, uint32_t side, Conversation *found)
 {
     const FigureInput *input = self->input;
@@ -155,8 +155,8 @@ static bool is_blocked(const Cluster *self, const Exchange *exchange)
            !state_reachable(&self->model->state, exchange->client, exchange->node);
 }
 
-/* Turns `count` exchanges into requests. Those to the same node share a descent. They are numbered only if they make up
- * the whole conversation. */
+/* Lays out `count` of a client's requests; those to one node share their vertical arrows. The messages get step numbers
+ * only if these are all of the client's requests. */
 static void make_requests(const Cluster *self, const Conversation *conversation, uint32_t first,
                           uint32_t count, Plan plan, Request *requests)
 {
@@ -187,7 +187,7 @@ static void make_requests(const Cluster *self, const Conversation *conversation,
     }
 }
 
-/* Returns the free stretch of the lanes from the descent at `x` to the client, or to the next descent in between. */
+/* Returns the room for labels on the horizontal arrows, from the turn at `x` to the client or to another turn. */
 static Rect lane_room(const ClientBox *client, const Request *requests, uint32_t count, float x)
 {
     float middle = rect_center(client->screen).x, way = x < middle ? -1.0f : 1.0f;
@@ -201,8 +201,8 @@ static Rect lane_room(const ClientBox *client, const Request *requests, uint32_t
     return (Rect){way > 0 ? middle + near : middle - far, 0, far - near, 0};
 }
 
-/* Where the lanes are too short, places the pills of a single request beyond its descent, or on the other side of the
- * client. Returns false if neither has room. */
+/* If the horizontal arrows are too short for the labels of a single request, places these beyond the turn, or on the
+ * other side of the client. Returns false if neither has room. */
 static bool place_aside(const Cluster *self, const ClientBox *client, Request *request)
 {
     Rect side = rect_inset(self->sides[client->side].rect, 8, 0);
@@ -221,7 +221,7 @@ static bool place_aside(const Cluster *self, const ClientBox *client, Request *r
     return true;
 }
 
-/* Sets the place of each request's pills, and returns how many px are lacking. */
+/* Places the labels of each request and its reply, and returns how many px of width they lack. */
 static float place_pills(const Cluster *self, const Conversation *conversation, Request *requests,
                          uint32_t count)
 {
@@ -246,7 +246,7 @@ static float place_pills(const Cluster *self, const Conversation *conversation, 
     return lacking;
 }
 
-/* Puts the clients of a side in a row whose middle is at x, or as near as the side allows. */
+/* Puts the clients of a partition side in a row whose middle is at x, or as near as the side allows. */
 static void place_clients(Cluster *self, uint32_t side, float x)
 {
     Rect room = rect_inset(self->sides[side].bar, 12, 0);
@@ -268,7 +268,7 @@ static void place_clients(Cluster *self, uint32_t side, float x)
     }
 }
 
-/* Returns the default x of a side's clients: the middle of the side, or beside the column that they use. */
+/* Returns the default x of a partition side's clients: the middle of the side, or beside the shard that they use. */
 static float home_of(const Cluster *self, uint32_t side)
 {
     float middle = rect_center(self->sides[side].bar).x, column = 0;
@@ -282,7 +282,7 @@ static float home_of(const Cluster *self, uint32_t side)
     return column > middle + 1 || !self->has_bar ? column - LANE_LENGTH : column + LANE_LENGTH;
 }
 
-/* Moves the clients to the best place for a plan, and returns how many px the pills lack there. */
+/* Moves the clients to the best place for one way of drawing their requests. Returns how many px the labels lack. */
 static float try_plan(Cluster *self, uint32_t side, const Conversation *conversations,
                       uint32_t count, Plan plan)
 {
@@ -311,21 +311,21 @@ static float try_plan(Cluster *self, uint32_t side, const Conversation *conversa
     return lacking[best];
 }
 
-/* Whether a side in a lesson has only about half of a wide area, as in a partition or in one of two branches. */
+/* Whether a lesson has only about half of a wide area for these clients, as in a partition or one of two branches. */
 static bool is_half_width(const Cluster *self)
 {
     return self->input->beats && !self->is_compact &&
            (self->side_count > 1 || figure_is_narrow(self->input));
 }
 
-/* Asks the next layout for rows of pills. */
+/* Asks the next layout pass for `rows` rows of message labels between the clients and the slot bar. */
 static void want_rows(Cluster *self, uint32_t side, uint32_t rows)
 {
     if ((self->is_compact || is_half_width(self)) && rows > self->sides[side].pill_rows)
         self->wanted_pill_rows[side] = rows;
 }
 
-/* Whether a conversation has two requests whose arrows are far enough apart to be drawn together. */
+/* Whether a client has exactly two requests, whose arrows are far enough apart to be drawn together. */
 static bool is_distinct_pair(const Cluster *self, const Conversation *conversation, Plan plan)
 {
     Request pair[2];
@@ -334,8 +334,8 @@ static bool is_distinct_pair(const Cluster *self, const Conversation *conversati
     return fabsf(pair[0].descent.x - pair[1].descent.x) >= 4 * LANE_DISTANCE;
 }
 
-/* Plans a side that has rows of pills. Its clients are in the middle; a single client moves above its last descent if
- * that is too near for a lane. */
+/* Lays out a partition side whose message labels have their own rows. Its clients are in the middle; a single client
+ * moves above its last vertical arrow if that is too near for a horizontal part. */
 static Plan plan_rows(Cluster *self, uint32_t index, const Conversation *conversations,
                       uint32_t count)
 {
@@ -361,7 +361,7 @@ static Plan plan_rows(Cluster *self, uint32_t index, const Conversation *convers
     return plan;
 }
 
-/* Returns the first plan whose pills lack at most LACKING_MAX px, or else the best plan. */
+/* Returns the first way of drawing the requests whose labels lack at most LACKING_MAX px, or else the best one. */
 static Plan choose_plan(Cluster *self, uint32_t side, Conversation *conversations, uint32_t count)
 {
     static const Plan plans[] = {{true, TEXT_SIZE_LABEL, false},  {true, TEXT_SIZE_SMALL, false},

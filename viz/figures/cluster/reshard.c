@@ -11,8 +11,8 @@
 #include <string.h>
 
 #define HEIGHT_MIN  420.0F
-#define GUTTER      84.0F  /* for the names of bars and rows */
-#define KEY_X       420.0F /* x of the legend, clear of the status, whose width varies */
+#define GUTTER      84.0F  /* width of the left margin, which names the bars and rows */
+#define KEY_X       420.0F /* x of the legend, to the right of the migration's status text */
 #define CLICK_REACH 4.0F
 
 FigureText reshard_format(const char *format, ...)

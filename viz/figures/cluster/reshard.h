@@ -5,24 +5,24 @@
 
 #include "viz/figures/input/input.h"
 
-/* The `name` of the objects that stand for moving slots. The `value` of an arrow is "MOVED/PLANNED". */
+/* DiagramObject.name of everything that stands for migrating slots. An arrow's `value` holds its counts, as "12/40". */
 #define RESHARD_MOVING "moving slots"
 
 /* Draws the migration that the option `migration` names, together with concurrent and later ones. Returns false and
  * draws nothing without that option, during a fault, or if the area is too low. */
 bool reshard_draw(Diagram *diagram, const FigureInput *input);
-/* Returns the slot of the moving range or arrow at a point of a still from reshard_draw, or -1. */
+/* Returns the slot of the migrating range or the arrow at a point of a picture from reshard_draw, or -1. */
 int reshard_slot_at(const Diagram *still, Point at);
 
-/* Returns the height of the strip for a running or interrupted migration, or 0 if there is no such migration. */
+/* Returns the height of the progress strip above the slot bar, or 0 if no migration is running or interrupted. */
 float reshard_strip_height(const FigureInput *input);
-/* Returns the node that receives all planned slots of the strip's migration, or HOST_NONE if there is no single one. */
+/* Returns the node that receives all planned slots of the migration shown above the slot bar, or else HOST_NONE. */
 HostId reshard_strip_target(const FigureInput *input);
-/* Draws the strip, and returns the part that it has filled. `room` is as wide as the slot bar and directly above it.
- * `bar_height` is 0 unless the bar is in slot order. */
+/* Draws a migration's progress strip, and returns the part that it has filled. `room` is as wide as the slot bar and
+ * directly above it. `bar_height` is 0 unless the bar is in slot order. */
 Rect reshard_strip_draw(Diagram *diagram, const FigureInput *input, Rect room, float bar_height);
-/* Draws an arrow from the strip's filled part, `taken`, to the target's range at `x`, if there is room. The arrow is
- * dashed once the migration has stopped. */
+/* Draws an arrow from the filled part of a migration's progress strip, `taken`, to the target's slot range at `x`, if
+ * there is room. The arrow is dashed once the migration has stopped. */
 void reshard_strip_draw_arrow(Diagram *diagram, const FigureInput *input, Rect taken, float x);
 
 #endif

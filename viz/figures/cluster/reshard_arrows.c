@@ -1,5 +1,4 @@
-/* reshard_arrows.c -- draws an arrow for each pair of columns. Its width shows the number of slots, and its fill the
- * progress. */
+/* reshard_arrows.c -- draws arrows from sources to targets: their width shows the slots, their fill the progress. */
 #include "viz/figures/cluster/reshard_parts.h"
 
 #include <math.h>
@@ -10,13 +9,13 @@
 #define HEAD_BARB    6.0F
 #define WIDTH_MIN    3.0F
 #define WIDTH_MAX    30.0F
-#define LABELLED_MIN 48.0F  /* a label would hide a shorter arrow */
+#define LABELLED_MIN 48.0F  /* least length of an arrow that a label would not hide */
 #define UNIT_ROOM    155.0F /* room that each arrow needs for labels with the word "slots" */
 #define FLOWS_MAX    (RESHARD_COLUMNS_MAX * RESHARD_COLUMNS_MAX)
 
 typedef struct Flow {
-    PairProgress sum;    /* `from` and `to` are those of the flow's first pair */
-    uint32_t columns[2]; /* at the source and at the target */
+    PairProgress sum;    /* totals of the arrow; `from` and `to` name its first pair of nodes */
+    uint32_t columns[2]; /* the arrow's column in the row of sources, and in that of targets */
     float x[2], width;
     Rect label;
 } Flow;
@@ -25,7 +24,7 @@ typedef struct Flows {
     Flow items[FLOWS_MAX];
     uint32_t count;
     Rect room;
-    bool by_pair; /* the members of a group have their own arrows */
+    bool by_pair; /* nodes that share a column still get their own arrows */
 } Flows;
 
 static uint32_t slots_of(const PairProgress *sum)
@@ -33,8 +32,7 @@ static uint32_t slots_of(const PairProgress *sum)
     return sum->planned > sum->moved ? sum->planned : sum->moved;
 }
 
-/* Finds a flow for each pair of columns, sorted by source and then target, so that the arrows of a column do not
- * cross. */
+/* Finds an arrow for each pair of source and target columns, sorted so that the arrows of a column do not cross. */
 static void find_flows(const Reshard *self, Flows *flows)
 {
     bool is_used[FLOWS_MAX] = {false};
@@ -52,7 +50,7 @@ static void find_flows(const Reshard *self, Flows *flows)
     }
 }
 
-/* Like find_flows, but with a flow for each pair of nodes. */
+/* Finds an arrow for each pair of a source node and a target node between which slots move. */
 static void find_pairs(const Reshard *self, Flows *flows)
 {
     const PairProgress *pairs = self->progress.pairs.items;
@@ -93,7 +91,7 @@ static bool ends_at(const Flow *flow, uint32_t end, uint32_t column, HostId memb
     return member == (end == 0 ? flow->sum.from : flow->sum.to);
 }
 
-/* Places one end of all arrows, side by side in each column. */
+/* Places the source ends (`end` 0) or the target ends (1) of all arrows, side by side in each column. */
 static void place_ends(const ReshardRow *row, uint32_t end, Flows *flows)
 {
     bool by_member = flows->by_pair && row->is_grouped;
@@ -127,8 +125,7 @@ static Point on_shaft(const Flow *flow, Rect room, float t)
                    room.y + (room.h - HEAD_HEIGHT) * down};
 }
 
-/* Draws the first `part` of the shaft, with the head if `part` is 1. A nearly horizontal shaft is thickened to stay
- * visible. */
+/* Draws the first `part` of an arrow, with its head if `part` is 1. A nearly horizontal one is thickened. */
 static void draw_shape(DrawList *list, const Flow *flow, Rect room, float part, Color fill,
                        Stroke stroke)
 {
@@ -173,7 +170,7 @@ static void draw_arrow(const Reshard *self, const Flow *flow, Rect room)
     Color hue = diagram_stroke(diagram, self->shards[sum->to]);
     for (uint32_t i = 0; self->targets.is_grouped && i < self->targets.host_count; i++) {
         if (diagram_stroke(diagram, self->shards[self->targets.hosts[i]]) != hue)
-            hue = diagram->colors.text2; /* the group's members differ in hue */
+            hue = diagram->colors.text2; /* the targets that share this arrow differ in colour */
     }
     DiagramObject *object = diagram_object(diagram, OBJECT_ARROW, sum->to, RESHARD_MOVING);
     object->id += sum->from;
@@ -188,8 +185,7 @@ static void draw_arrow(const Reshard *self, const Flow *flow, Rect room)
                    is_active(flow) ? hue : color_alpha(hue, 0.75F), STROKE_NONE);
 }
 
-/* Puts the label at the first free place along the arrow, starting from the end at which the arrows are further
- * apart. */
+/* Puts an arrow's label at the first free place along it, starting from the end where the arrows are further apart. */
 static bool place_label(const Reshard *self, const Flows *flows, Flow *flow, float width)
 {
     static const float places[] = {0.27F, 0.16F, 0.4F, 0.5F, 0.62F, 0.75F, 0.86F};
@@ -243,7 +239,7 @@ static void draw_label(const Reshard *self, const Flows *flows, Flow *flow)
     diagram_text(diagram, rect_center(flow->label), style, text.chars);
 }
 
-/* Moves each arrow's end in a group to the middle of the members that it concerns, unless arrows would then meet. */
+/* Where nodes share a column, aims each arrow at the middle of the nodes that it concerns, unless arrows would meet. */
 static void aim_at_members(const Reshard *self, uint32_t end, Flows *flows)
 {
     const ReshardRow *group = end == 0 ? &self->sources : &self->targets,
@@ -275,7 +271,7 @@ void reshard_draw_arrows(const Reshard *self, Rect room)
     place_ends(&self->targets, 1, &flows);
     for (uint32_t end = 0; end < 2 && !flows.by_pair; end++) aim_at_members(self, end, &flows);
     for (uint32_t i = 0; i < flows.count; i++) draw_arrow(self, &flows.items[i], flows.room);
-    for (uint32_t i = 0; i < 2 * flows.count; i++) { /* labels of active arrows go first */
+    for (uint32_t i = 0; i < 2 * flows.count; i++) { /* label running moves first */
         Flow *flow = &flows.items[i % flows.count];
         if (is_active(flow) == (i < flows.count)) draw_label(self, &flows, flow);
     }

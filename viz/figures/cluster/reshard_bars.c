@@ -3,16 +3,16 @@
 
 #include <math.h>
 
-#define MANY_RANGES 32U   /* with more ranges, the slots that stay are dimmed */
-#define WIDE_RANGE  80.0F /* a range this wide is labelled even if names_bystanders is false */
+#define MANY_RANGES 32U   /* with more slot ranges, those that do not move are dimmed */
+#define WIDE_RANGE  80.0F /* a slot range this wide always shows its owner's name */
 
 typedef struct Bar {
     const Reshard *reshard;
     ReshardBar which;
     Rect rect;
     bool is_fragmented;
-    bool names_bystanders; /* label the owners that have no column of their own */
-    bool names_subjects;   /* label those that have one; if false, their names are above the bars */
+    bool names_bystanders; /* the bar names owners that are not drawn singly as source or target */
+    bool names_subjects;   /* the bar names single sources and targets; else names go above it */
 } Bar;
 
 static float slot_x(Rect bar, uint32_t slot)
@@ -27,7 +27,7 @@ static uint32_t end_of_owner(const HostId *owners, uint32_t slot, uint32_t limit
     return slot;
 }
 
-/* Returns the end of the run from `slot` on, whose slots have one owner and either all move or all stay. */
+/* Returns the end of the range from `slot` on, whose slots have one owner and either all move or all stay. */
 static uint32_t end_of_run(const Reshard *self, ReshardBar bar, uint32_t slot)
 {
     uint32_t limit = bitset_has(self->moving, slot)
@@ -69,8 +69,7 @@ static Color fill_of(const Bar *bar, uint32_t slot)
     return bar->which == BAR_NOW ? hue : color_mix(hue, diagram->colors.stage, fade);
 }
 
-/* Returns the fraction of the slots under `rect` that move. It is drawn as a height, so that scattered slots do not
- * fill the bar. */
+/* Returns the fraction of the slots under `rect` that move, so that scattered ones need not fill the bar's height. */
 static float moving_share(const Bar *bar, Rect rect)
 {
     float scale = SLOT_COUNT / bar->rect.w, left = rect.x - bar->rect.x - 0.5F;
@@ -84,7 +83,7 @@ static void draw_runs(const Bar *bar, bool moving)
 {
     const Reshard *self = bar->reshard;
     const HostId *owners = self->owners[bar->which];
-    float painted = 0; /* right edge so far; several runs may share a pixel */
+    float painted = 0; /* right edge so far; several slot ranges may share a pixel */
     for (uint32_t slot = 0, end; slot < SLOT_COUNT; slot = end) {
         end = end_of_run(self, bar->which, slot);
         if (bitset_has(self->moving, slot) != moving) continue;
@@ -92,7 +91,7 @@ static void draw_runs(const Bar *bar, bool moving)
         rect.w = slot_x(bar->rect, end) - rect.x;
         if (moving) rect.w = fmaxf(rect.w, bar->is_fragmented ? 1 : 3);
         else if (bar->is_fragmented && end < SLOT_COUNT)
-            rect.w += 1; /* also fill behind the next mark, which may be lower */
+            rect.w += 1; /* also fill behind the next moving slots, which may be drawn lower */
         if (rect.w <= 0 || rect_right(rect) <= painted) continue;
         painted = rect_right(rect);
         if (moving && bar->is_fragmented && rect.w <= 1)
@@ -110,8 +109,7 @@ static void draw_runs(const Bar *bar, bool moving)
     }
 }
 
-/* Draws lines between owners, at least 4 px apart, so that many small ranges of one colour do not look like one
- * block. */
+/* Draws lines between owners, at least 4 px apart, so that small ranges of one colour do not look like one block. */
 static void draw_borders(const Bar *bar)
 {
     const Reshard *self = bar->reshard;
@@ -128,7 +126,7 @@ static void draw_borders(const Bar *bar)
     }
 }
 
-/* Returns the open slot, or else the last slot of a running migration, or else SLOT_COUNT. */
+/* Returns the slot being migrated, or else the last one of a running migration, or else SLOT_COUNT. */
 static uint32_t cursor_slot(const Reshard *self)
 {
     uint32_t count = array_until(&self->last->transfers, self->input->model->state.seq);
@@ -155,8 +153,8 @@ static float name_width(const Reshard *self, HostId host)
                               self->input->model->state.hosts.items[host].name);
 }
 
-/* Decides whether names fit into the bars: for all nodes with their own column or for none, and likewise for the other
- * nodes. */
+/* Decides whether owners' names fit into the slot bars: for all single sources and targets or none, and likewise for
+ * all other nodes. */
 static void choose_names(Bar *bar, float width)
 {
     const Reshard *self = bar->reshard;
@@ -177,7 +175,7 @@ static void choose_names(Bar *bar, float width)
     }
 }
 
-/* Draws the name of each node that has its own column above its first range. Returns false if the row is too short. */
+/* Names each single source and target above its first slot range. Returns false if `row` is too short. */
 static bool draw_callouts(const Reshard *self, Rect row)
 {
     Diagram *diagram = self->diagram;
@@ -277,7 +275,7 @@ static void draw_cursor(const Bar *bar)
     float moving = bar->rect.w *
                    (float)bitset_count(bar->reshard->moving, BITSET_WORDS(SLOT_COUNT)) / SLOT_COUNT;
     if (slot == SLOT_COUNT || (moving < 12 && diagram->palette.by_position))
-        return; /* the cursor would hide the moving slots */
+        return; /* the marker of the current slot would hide the few moving slots */
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "cursor");
     draw_rect(&diagram->list,
               (Rect){slot_x(bar->rect, slot) - 2, bar->rect.y - 4, 5, bar->rect.h + 8}, 1,

@@ -8,12 +8,12 @@
 #define MARK_MAX     20U
 #define CARD_INSET   10.0F
 #define CARD_NODE    46.0F
-#define CARD_TEXT    128.0F /* the least width of the text of a card */
+#define CARD_TEXT    128.0F /* least width of the text in a target node's box */
 #define CARD_MAX     300.0F
-#define NOTE_WIDTH   190.0F /* width of the note beside a source */
+#define NOTE_WIDTH   190.0F /* width of the text beside a source node */
 #define GROUP_HEIGHT 90.0F
 #define GROUP_MIN    540.0F
-#define GROUP_MOUTH  200.0F /* width of a group for arrows that lead to no particular member */
+#define GROUP_MOUTH  200.0F /* width over which arrows meet nodes that share a column */
 #define TITLE_HEIGHT 26.0F
 
 static float widest_node(const Reshard *self, const ReshardRow *row, float size)
@@ -48,8 +48,8 @@ static bool draw_fitted(Diagram *diagram, Point at, TextStyle style, FigureText 
 
 /* --- shares --- */
 
-/* Returns the slots of each host before and after, as in "2,048 → 3,277". Counts within 5% of each other are given as
- * their mean, and others as a range. */
+/* Returns the slot count per host before and after the migration, as in "2,048 → 3,277". Counts within 5% of each
+ * other are given as their mean, and others as a range. */
 static FigureText change_text(const Reshard *self, const HostId *hosts, uint32_t count)
 {
     FigureText ends[2];
@@ -73,7 +73,7 @@ static FigureText change_text(const Reshard *self, const HostId *hosts, uint32_t
     return reshard_format("%s → %s", ends[0].chars, ends[1].chars);
 }
 
-/* Draws the title of a group, such as "40 sources, each about 410 → 328 slots". */
+/* Draws the title of nodes that share a column, such as "40 sources, each about 410 → 328 slots". */
 static void draw_title(const Reshard *self, const ReshardRow *row, Rect rect)
 {
     uint32_t drained = 0;
@@ -100,7 +100,7 @@ static uint32_t cells_in(Rect room, Point cell)
     return (uint32_t)(room.w / cell.x) * (uint32_t)(room.h / cell.y);
 }
 
-/* Draws a node with its name, or as a plain mark if it is too small. */
+/* Draws a node with its name, or as a bare symbol if it is too small. */
 static void draw_member(const Reshard *self, HostId host, Rect rect)
 {
     Diagram *diagram = self->diagram;
@@ -118,7 +118,7 @@ static void draw_member(const Reshard *self, HostId host, Rect rect)
     }
 }
 
-/* Draws a group's members as large as they fit. If not even marks fit, only the title's count remains. */
+/* Draws the nodes that share a column, as large as they fit. If not even symbols fit, only their count is shown. */
 static void draw_group(const Reshard *self, ReshardRow *row)
 {
     Rect room = rect_inset(row->columns[0].rect, 5, 2);
@@ -134,7 +134,7 @@ static void draw_group(const Reshard *self, ReshardRow *row)
     }
     uint32_t lines = (count - 1) / (uint32_t)(room.w / cell.x) + 1,
              across = (count - 1) / lines + 1;
-    /* With several arrows, members keep the order of their row, so that their arrows can reach them. */
+    /* With several arrows, keep the nodes in the order of the migration, so that each arrow can reach its nodes. */
     bool is_aimed = self->sources.count + self->targets.count > 2;
     if (is_aimed && lines == 1 && size >= CHIP_MIN)
         cell.x = row->pitch =
@@ -155,7 +155,7 @@ static void draw_group(const Reshard *self, ReshardRow *row)
                      cell.x, cell.y};
         row->x_of[host] = rect_center(rect).x;
         draw_member(self, (HostId)host, rect_take_top(&rect, (float)size));
-        if (lines == 1 && self->has_plan) /* with several lines, a meter would be ambiguous */
+        if (lines == 1 && self->has_plan) /* a progress bar is ambiguous between lines of nodes */
             reshard_meter(
                 self->diagram, (Rect){rect.x + rect.h / 2, rect.y + 4, rect.w - rect.h, 4},
                 row->sums[host].moved, row->sums[host].planned, self->diagram->colors.text2);
@@ -188,7 +188,7 @@ static void draw_source(const Reshard *self, ReshardColumn *column, bool has_not
     diagram_node(diagram, look, (Point){column->x, y}, RESHARD_NODE_SIZE);
 }
 
-/* Draws a target's card, with the node above the text if `is_stacked`, and otherwise beside it. */
+/* Draws the box of a target node, with the node above the text if `is_stacked`, and otherwise beside it. */
 static void draw_target(const Reshard *self, ReshardColumn *column, bool is_stacked)
 {
     Diagram *diagram = self->diagram;

@@ -7,66 +7,65 @@
 #include "viz/ui/rect.h"
 
 #define RESHARD_COLUMNS_MAX 12U
-#define RESHARD_PAIRS_MAX   30U /* up to this many pairs get their own arrows, even in a group */
+#define RESHARD_PAIRS_MAX   30U /* most source-target pairs that each get their own arrow */
 #define RESHARD_NODE_SIZE   50.0F
 
 typedef enum ReshardBar { BAR_BEFORE, BAR_NOW, BAR_PLAN, BAR_COUNT } ReshardBar;
 
-/* A column holds one node, or all nodes of its row as a group. */
+/* A place in the row of a migration's sources or targets. It holds one node, or all nodes of the row as a group. */
 typedef struct ReshardColumn {
     PairProgress sum;
     HostId host; /* the column's first node */
     Rect rect;
-    float x, width; /* centre and width of the room for its arrows */
+    float x, width; /* centre and width of the stretch where arrows meet this column */
 } ReshardColumn;
 
-/* The sources, or the targets. */
+/* The row of a migration's source nodes, or that of its target nodes. */
 typedef struct ReshardRow {
     HostId hosts[HOSTS_MAX]; /* from left to right */
     uint32_t host_count;
-    PairProgress sums[HOSTS_MAX]; /* `sums` and `column_of` are indexed by host */
+    PairProgress sums[HOSTS_MAX]; /* by host: the totals of its moves */
     uint8_t column_of[HOSTS_MAX];
-    float x_of[HOSTS_MAX]; /* x of each host within a group; 0: not drawn */
+    float x_of[HOSTS_MAX]; /* by host: its x if the nodes share one column; 0: not drawn */
     ReshardColumn columns[RESHARD_COLUMNS_MAX];
     uint32_t count;
     bool is_grouped;
-    float pitch; /* spacing of a group's members if they are named and in one line; else 0 */
+    float pitch; /* spacing of nodes that share a column, if named and in one line; else 0 */
 } ReshardRow;
 
 typedef struct Reshard {
     Diagram *diagram;
     const FigureInput *input;
     const SlotMigration *first, *last; /* all migrations in this range are shown as one */
-    MigrationProgress progress;        /* the sum of those migrations; a pair of nodes may repeat */
+    MigrationProgress progress; /* the sum of the shown migrations; a pair of nodes may repeat */
     bool has_plan;
     HostId owners[BAR_COUNT][SLOT_COUNT];
-    uint16_t shares[BAR_COUNT][HOSTS_MAX]; /* how many slots a host owns */
+    uint16_t shares[BAR_COUNT][HOSTS_MAX]; /* each host's slot count: before, now and as planned */
     uint64_t moving[BITSET_WORDS(SLOT_COUNT)];
-    uint16_t shards[HOSTS_MAX]; /* the shard whose hue each host has */
+    uint16_t shards[HOSTS_MAX]; /* by host: the shard whose colour it is drawn in */
     ReshardRow sources, targets;
 } Reshard;
 
-/* reshard_read.c: reshard_read needs `diagram`, `input`, `first` and `last`. It also sets the diagram's palette. */
+/* Reads the owners, sources and targets of the migrations `first` to `last`, and sets the diagram's palette. */
 void reshard_read(Reshard *self);
-void reshard_order(Reshard *self); /* sorts both rows, once their `count` is set */
+void reshard_order(Reshard *self); /* sorts sources and targets; their column counts must be set */
 void reshard_add(PairProgress *sum, const PairProgress *pair);
 NodeLook reshard_look(const Reshard *self, HostId host);
 /* Has this source lost its last slot, and become a replica? */
 bool reshard_is_drained(const Reshard *self, HostId host);
 
-/* reshard.c */
 FigureText reshard_format(const char *format, ...) __attribute__((format(printf, 1, 2)));
 FigureText reshard_count(uint64_t count, const char *noun); /* "1 key", "3,125 keys" */
 /* Draws the label only if it fits into style.width. */
 bool reshard_label(Diagram *diagram, Point at, TextStyle style, const char *text);
 void reshard_meter(Diagram *diagram, Rect rect, uint32_t moved, uint32_t planned, Color color);
 
-/* Gives each node its own column. If the nodes of a row do not fit into `width`, they share one column. */
+/* Gives each source and target node its own column. If the nodes of a row do not fit into `width`, they share one. */
 void reshard_find_columns(Reshard *self, float width);
 void reshard_draw_key(const Reshard *self, Rect *row); /* Draws the legend at the left of *row. */
 /* Draws the three slot bars at the top of *room, and takes their height from it. */
 void reshard_draw_bars(const Reshard *self, Rect *room, float gutter);
-Rect reshard_draw_nodes(Reshard *self, Rect room); /* returns the room between the rows */
+Rect reshard_draw_nodes(Reshard *self, Rect room); /* returns the room left for the arrows */
 void reshard_draw_arrows(const Reshard *self, Rect room);
 
 #endif

@@ -1,4 +1,4 @@
-/* reshard_read.c -- the owners of the three bars, and the nodes of the two rows; see reshard_parts.h. */
+/* reshard_read.c -- reads a migration's sources and targets, and the slots' owners; see reshard_parts.h. */
 #include "viz/figures/cluster/reshard_parts.h"
 
 #include "viz/figures/input/targets.h"
@@ -48,8 +48,7 @@ static void read_progress(Reshard *self)
     migration_progress_deinit(&one);
 }
 
-/* Reads the current owners. The model has those of only one cluster; for another cluster, its primaries' claims are
- * used. */
+/* Reads the current slot owners: from the model for its main cluster, and otherwise from the primaries' claims. */
 static void read_present_owners(Reshard *self)
 {
     const Model *model = self->input->model;
@@ -66,8 +65,7 @@ static void read_present_owners(Reshard *self)
     }
 }
 
-/* Enters a plan's sources or targets into a bar. A completed plan is skipped, since its recorded moves already
- * count. */
+/* Enters a migration's planned sources or targets into a slot bar, unless the plan has been completed. */
 static void apply_plan(Reshard *self, const SlotMigration *migration, ReshardBar bar)
 {
     if (array_until(&migration->moves, self->input->model->state.seq) >= migration->planned) return;
@@ -119,7 +117,7 @@ static void read_hues(Reshard *self)
     figure_color_targets(self->diagram, model, &self->progress);
 }
 
-/* Counts each host's slots in each bar. As in the header, a slot counts for its source until its move is complete. */
+/* Counts each host's slots before, now and as planned. A slot counts for its source until its move is complete. */
 static void read_shares(Reshard *self)
 {
     for (ReshardBar bar = 0; bar < BAR_COUNT; bar++) {
@@ -137,7 +135,7 @@ static void read_shares(Reshard *self)
     }
 }
 
-/* Sorts the hosts of a row by their first moving slot. */
+/* Sorts the sources, or the targets, by their first migrating slot. */
 static void sort_row(const Reshard *self, ReshardRow *row, ReshardBar bar)
 {
     uint16_t rank[HOSTS_MAX] = {0}; /* a host with a higher rank goes further left */
@@ -164,8 +162,8 @@ static void reverse_row(ReshardRow *row)
     }
 }
 
-/* A plan finishes one node before it begins the next, so no arrows cross in the plan's order. If a row has only one
- * column, arrows never cross, and the hosts are sorted by slot. */
+/* Orders sources and targets so that no arrows cross: as in the migration's plan, which finishes one node before it
+ * begins the next, or by slot if either row has only one column. */
 void reshard_order(Reshard *self)
 {
     ReshardRow *sources = &self->sources, *targets = &self->targets;
@@ -203,6 +201,6 @@ NodeLook reshard_look(const Reshard *self, HostId host)
     NodeLook look = figure_node_look(self->input->model, host);
     if (look.role != NODE_REPLICATES) look.shard = self->shards[host];
     if (look.role != NODE_OWNS_SLOTS && sent->moved > 0 && sent->moved >= sent->planned)
-        look.is_down = false; /* a drained node is shut down on purpose */
+        look.is_down = false; /* a node that gave up all slots is shut down on purpose */
     return look;
 }

@@ -7,8 +7,8 @@
 #define LINE_HEIGHT  26.0F
 #define STRIP_HEIGHT 26.0F
 
-/* Returns the migration to show, or NULL: the last one while it runs. A stopped one stays for the beat, while it has an
- * open slot, and while its plan is unfinished; a repair closes the open slot, but does not resume the plan. */
+/* Returns the migration to show, or NULL: the last one while it runs, and for the beat in which it stops. It stays
+ * while a slot is left migrating or its plan is unfinished; a repair closes that slot, but does not resume the plan. */
 static const SlotMigration *find_shown(const FigureInput *input)
 {
     const Model *model = input->model;
@@ -101,7 +101,7 @@ static Rect draw_range(Diagram *diagram, const FigureInput *input, Rect row, Pla
     return rect;
 }
 
-/* Draws planned and moved slots at their places, and returns the right edge of the last ones. */
+/* Draws planned and moved slots above their places in the slot bar, and returns the right edge of all that it drew. */
 static float draw_ranges(Diagram *diagram, const FigureInput *input, const SlotMigration *migration,
                          Rect row)
 {
@@ -123,8 +123,7 @@ static float draw_ranges(Diagram *diagram, const FigureInput *input, const SlotM
     return right;
 }
 
-/* If the open slot's target is down, draws a warning that ASK redirects lead there. Returns whether it has drawn
- * one. */
+/* Warns that ASK redirects lead to a dead node, if the slot's migration target is down. Returns whether it did. */
 static bool draw_dead_end(Diagram *diagram, const Model *model, uint16_t slot, Rect room)
 {
     const HostState *hosts = model->state.hosts.items;
@@ -140,8 +139,7 @@ static bool draw_dead_end(Diagram *diagram, const Model *model, uint16_t slot, R
                          text);
 }
 
-/* Draws "slot N is open" at `x`, or at the end of the line above if the strip has no room. Returns the right edge of
- * what is drawn. */
+/* Draws "slot N is open" at `x`, or at the end of the line above if `row` has no room. Returns its right edge. */
 static float draw_open_slot(Diagram *diagram, const FigureInput *input, uint32_t slot, Rect row,
                             float x)
 {

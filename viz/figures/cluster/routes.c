@@ -8,10 +8,10 @@
 
 #define LANE_PITCH 44.0f
 #define CLEARANCE                                                                                  \
-    (LANE_DISTANCE + 26)  /* between a descent and a node that it passes or turns into */
-#define EDGE        44.0f /* between a descent and the corner of a card that it enters */
-#define PAIR_MARGIN (LANE_DISTANCE / 2 + 4) /* between a centred descent and the end of a range */
-#define BEND_HEIGHT 56.0f /* room below the bar for two arrows that bend towards their node */
+    (LANE_DISTANCE + 26)  /* from a vertical arrow to a node that it passes or turns into */
+#define EDGE        44.0f /* from a vertical arrow to the corner of the node that it enters */
+#define PAIR_MARGIN (LANE_DISTANCE / 2 + 4) /* from a pair of arrows to the end of a range */
+#define BEND_HEIGHT 56.0f /* room below the slot bar for arrows that bend towards their node */
 
 float cluster_lane_y(const Cluster *self, const ClientBox *client, LaneKind lane)
 {
@@ -26,8 +26,7 @@ float cluster_lane_y(const Cluster *self, const ClientBox *client, LaneKind lane
     return side->bar.y - 24 - (lane == LANE_REQUEST ? LANE_PITCH - 2 : 0);
 }
 
-/* Returns the distance between the arrows of a request and its reply. It is less in the narrow gaps of a portrait
- * area. */
+/* Returns the distance between the vertical arrows of a request and its reply, which is less in portrait's gaps. */
 static float pair_distance(const Cluster *self, Descent descent)
 {
     if (descent.is_across) return 9;
@@ -80,7 +79,7 @@ static bool is_covered(const Cluster *self, const NodeBox *node)
     return false;
 }
 
-/* The range through which arrows to a node may pass: its own, or that of its primary. */
+/* Returns the slot range through which arrows to a node may cross the slot bar: its own, or that of its primary. */
 static Rect gate_of(const Cluster *self, const NodeBox *node, int slot)
 {
     HostId primary = cluster_primary_of(self, node->look.host);
@@ -94,8 +93,8 @@ static bool passes_through(Rect gate, float x, float margin)
     return x >= gate.x + margin && x <= rect_right(gate) - margin;
 }
 
-/* Returns a descent into the node's top edge through its range, `gate`, as near to x as possible. If the range is not
- * above the node, the arrows bend below the bar if there is room, and otherwise pass behind it. */
+/* Returns a path down into the node's top edge through its slot range, `gate`, as near to x as possible. If the range
+ * is not above the node, the arrows bend below the slot bar if there is room, and otherwise pass behind it. */
 static Descent descent_from_above(const Cluster *self, const NodeBox *node, Rect gate, float x)
 {
     Rect rect = node->rect;
@@ -111,7 +110,7 @@ static Descent descent_from_above(const Cluster *self, const NodeBox *node, Rect
     return (Descent){node, through, .is_bent = true, .entry = rect_center(rect).x};
 }
 
-/* Returns the x of a descent that passes beside the nodes above `node`. */
+/* Returns the x at which arrows can run down to `node`, past the nodes above it. */
 static float gutter_of(const Cluster *self, const NodeBox *node, const Request *taken,
                        uint32_t count)
 {
@@ -188,7 +187,7 @@ static void add_point(Route *route, float x, float y)
     route->points[route->count++] = (Point){x, y};
 }
 
-/* Appends the part of a route below the lane. This arrow descends at `x`, and the opposite arrow at `other`. */
+/* Appends the part of an arrow that runs down to its node. It descends at `x`, and the opposite arrow at `other`. */
 static void add_descent(const Cluster *self, Route *route, Descent descent, float x, float other,
                         Rect bar)
 {
@@ -244,7 +243,7 @@ Route cluster_route(const Cluster *self, const ClientBox *client, Descent descen
     bool ends_in_lane = descent.is_blocked && !descent.node;
     float distance = fabsf(descent.x - middle);
     float shortest = client->has_neighbours ? 0 : lane == LANE_TRAFFIC ? 22 : SHORTEST_LANE;
-    /* A blocked request that ends before the bar first descends through the rows of pills. */
+    /* A blocked request that ends above the slot bar first runs down through the rows of message labels. */
     if (ends_in_lane && side->pill_rows > 0 && lane != LANE_TRAFFIC) {
         add_point(&route, middle, base);
         add_point(&route, middle, side->bar.y - 16);

@@ -1,33 +1,33 @@
-/* rows.c -- the heights of the clients, bars and rows of nodes; see cluster.h.
+/* rows.c -- sets the heights of the clients, slot bars and rows of nodes; see cluster.h.
  *
- * Sides that stand side by side share their rows. Those that stand below each other have their own.
+ * Partition sides that stand next to each other share their rows. Those that stand below each other have their own.
  * Every length begins at its minimum, and the spare height goes to the most useful ones first. */
 #include "viz/figures/cluster/cluster.h"
 
 #include <math.h>
 
 #define CLIENT_ROW         112.0f
-#define LOW_LANES          46.0f /* extra height for two lanes below the clients */
+#define LOW_LANES          46.0f /* extra height for request and reply arrows below the clients */
 #define CAPTION_HEIGHT     42.0f
 #define FUNNEL_MIN         24.0f
 #define ROW_GAP_MIN        30.0f
 #define ROW_GAP_MAX        88.0f
-#define ZONE_PADDING       28.0f /* at least, between the nodes of two zones */
+#define ZONE_PADDING       28.0f /* least distance between the nodes of two zones */
 #define FIELD_GAP          8.0f
 #define VERTICAL_CLIENTS   100.0f
 #define VERTICAL_CAPTION   30.0f
 #define VERTICAL_PARTITION 20.0f
 #define VERTICAL_GAP       (VERTICAL_PARTITION + 8)
 
-/* The heights of the parts of a side, from top to bottom. Sides that are side by side share one set. */
+/* The heights of the parts of a partition side, from top to bottom. Sides next to each other share one set. */
 typedef struct Heights {
     float above, bar, funnel;
     Rows rows;
     float gap, gaps; /* height between two rows; the number of such gaps */
-    float tallest;   /* height of the tallest card that spans several rows */
+    float tallest;   /* height of the tallest node that spans several rows */
     bool has_card;
     float notes;
-    float field, fields; /* height of a detached field of isolated writes; their number */
+    float field, fields; /* height and number of the boxes of unreplicated writes below the nodes */
     float caption;
 } Heights;
 
@@ -58,7 +58,7 @@ bool cluster_spans_rows(const Cluster *self, const NodeBox *node)
     return cluster_is_vertical(self);
 }
 
-/* Measures the nodes of `count` sides. A vertical side has no empty rows. */
+/* Measures the rows of nodes of `count` partition sides. Where sides are stacked, empty rows get no height. */
 static Heights measure(const Cluster *self, uint32_t first, uint32_t count)
 {
     Heights heights = {.bar = self->has_bar ? RANGE_HEIGHT : 0, .field = FIELD_HEIGHT_MIN};
@@ -98,7 +98,7 @@ static float total_height(const Heights *heights)
            heights->fields * (heights->field + FIELD_GAP) + heights->caption;
 }
 
-/* Gives a side its rows from `top` on. Its notes may reach down to `bottom`, or to its fields. */
+/* Places a partition side's rows from `top` on. Texts below its nodes may reach `bottom`, or its boxes of writes. */
 static void place_side(Cluster *self, uint32_t index, const Heights *heights, float top,
                        float bottom)
 {
@@ -168,12 +168,12 @@ static bool place_side_by_side(Cluster *self)
     heights.gap = has_zones ? ZONE_PADDING : ROW_GAP_MIN;
     if (self->model->contest.total > 0 && self->key_count == 0 &&
         self->node_size > NODE_SIZE_LEAST && !self->is_overview && !has_zones)
-        heights.gap = FLAG_HEIGHT + NOTE_HEIGHT + 10; /* for "two owners" and the epoch */
+        heights.gap = FLAG_HEIGHT + NOTE_HEIGHT + 10; /* room for "two owners" and "epoch N" */
     float spare = room.h - total_height(&heights);
     bool fits = spare >= (self->node_size > NODE_SIZE ? 130.0f : 0.0f);
     share_spare_height(self, &heights, &spare);
     float top = room.y + (self->is_overview ? 0 : floorf(fmaxf(spare, 0) / 2));
-    if (self->is_portrait && cluster_ballots_height(self) > 0) /* the tally follows the nodes */
+    if (self->is_portrait && cluster_ballots_height(self) > 0) /* keep the vote count near */
         rect_take_bottom(&room, fmaxf(spare / 2 - 12, 0));
     for (uint32_t i = 0; i < self->side_count; i++)
         place_side(self, i, &heights, top, rect_bottom(room));
@@ -199,8 +199,8 @@ static Heights measure_vertical(const Cluster *self, uint32_t side)
     return heights;
 }
 
-/* Distributes the spare height among vertical sides. Notes come first: they say which nodes refuse requests, and which
- * of two owners will win. */
+/* Distributes the spare height among stacked partition sides. The texts below nodes come first: they say which nodes
+ * refuse requests, and which of two owners will win. */
 static void share_vertical(Heights *sides, uint32_t count, float *spare)
 {
     Heights *end = sides + count;
@@ -209,7 +209,7 @@ static void share_vertical(Heights *sides, uint32_t count, float *spare)
         for (Heights *side = sides; side < end; side++)
             grow(&side->notes, notes, side->gaps == 0 ? 1 : 0, spare);
         for (Heights *side = sides; side < end; side++) {
-            /* Charge only the growth of the total height, which a higher card may already cover. */
+            /* Take from *spare only what the side's total height grows; a tall node may already provide the room. */
             float before = total_height(side), room = *spare;
             grow(&side->gap, notes + 20, side->gaps, &room);
             grow(&side->field, 96, side->fields, &room);
@@ -233,7 +233,7 @@ static bool place_vertical(Cluster *self)
         spare -= total_height(&sides[i]);
         is_crowded = is_crowded || self->sides[i].pill_rows > 0;
     }
-    /* If the height does not suffice, drop the captions rather than sides, values or pills. */
+    /* If height is short, drop the captions of partition sides rather than sides, key values or message labels. */
     if (spare < 0 && is_crowded && self->node_size <= NODE_SIZE_LEAST) {
         for (uint32_t i = 0; i < count; i++) {
             spare += sides[i].caption;

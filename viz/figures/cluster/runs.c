@@ -1,4 +1,4 @@
-/* runs.c -- see runs.h and cluster.h.
+/* runs.c -- divides a slot bar by owner, and places the tapering links (funnels) to the owners; see runs.h.
  *
  * Only the range with most of a node's slots has a funnel. The bar has no funnels at all if a node lacks such a range,
  * two funnels would cross, or one would be too slanted or run into another node. */
@@ -7,7 +7,7 @@
 #include <math.h>
 #include <string.h>
 
-#define BEND_HEIGHT 24.0f /* a funnel may shift sideways by its height minus this */
+#define BEND_HEIGHT 24.0f /* a range's link to its owner may slant by its height minus this */
 
 /* --- owners --- */
 
@@ -27,7 +27,7 @@ static bool claims_before(const Cluster *self, const Side *side, uint32_t slot, 
 
 static void find_owners(const Cluster *self, const Side *side, HostId *owners)
 {
-    memset(owners, 0xFF, SLOT_COUNT * sizeof(*owners)); /* all HOST_NONE */
+    memset(owners, 0xFF, SLOT_COUNT * sizeof(*owners));
     for (uint32_t i = 0; i < self->model->hosts.count; i++) {
         HostId host = (HostId)i;
         SlotsId claim = cluster_host_model(self, host)->slots;
@@ -84,7 +84,7 @@ static void find_runs(const Cluster *self, const Side *side, Bar *bar)
 
 /* --- the ranges of a node --- */
 
-/* Finds the host's claimed run that contains `slot`, or else its largest. Sets *first, and returns the run's length. */
+/* Finds the host's claimed slot range that contains `slot`, or else its largest. Sets *first; returns its length. */
 static uint32_t claimed_run(const Cluster *self, HostId host, int slot, uint32_t *first)
 {
     SlotsId claim = cluster_host_model(self, host)->slots;
@@ -135,7 +135,7 @@ static bool is_main(const Cluster *self, const SlotRun *run)
            run->first < first + count;
 }
 
-/* Returns one run's part of the funnel's lower end, `mouth`, which the runs of a range share in their order. */
+/* Returns one slot range's part of `mouth`, the end at their owner that several ranges' links share in slot order. */
 static Rect part_of_mouth(const Bar *bar, const SlotRun *run, Rect mouth)
 {
     float before = 0, own = 0, total = 0;

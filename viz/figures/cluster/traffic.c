@@ -11,10 +11,10 @@
 #include <math.h>
 
 #define BINS                5u
-#define SCANNED_MAX         128u /* most operations examined in one bin */
-#define DECODED_MAX         12u  /* most unanswered operations decoded in one bin */
+#define SCANNED_MAX         128u /* most client operations examined for one time interval */
+#define DECODED_MAX         12u  /* most unanswered operations decoded per time interval */
 #define DOTS_MAX            96u
-#define FLOWS_WITH_ALL_DOTS 4u /* from this many arrows on, each shows only some of its bins */
+#define FLOWS_WITH_ALL_DOTS 4u /* from this many arrows on, each shows only some dots */
 #define DOT_RADIUS          10.0f
 #define WINDOW_LEAST        ((SimSpan)600 * SIM_MS)
 
@@ -26,10 +26,10 @@ typedef struct Dot {
 } Dot;
 
 typedef struct Traffic {
-    Dot dots[DOTS_MAX]; /* the latest first */
+    Dot dots[DOTS_MAX]; /* the sampled client operations, the latest first */
     uint32_t count;
     SimSpan window;
-    uint64_t failing[BITSET_WORDS_HOSTS]; /* clients with errors at a node that has no route */
+    uint64_t failing[BITSET_WORDS_HOSTS]; /* clients with errors at a node that gets no arrow */
 } Traffic;
 
 /* --- sampling --- */
@@ -69,8 +69,7 @@ static bool is_same_flow(const Dot *a, const Dot *b)
     return a->client == b->client && a->node == b->node;
 }
 
-/* Whether a node is down and has lost its slots. Its last operations are not drawn, as they would point at its
- * successor's range. */
+/* Whether a node is down and has lost its slots. Requests to it are not drawn: they would point at the new owner. */
 static bool was_replaced(const Cluster *self, const NodeBox *node)
 {
     return self->has_bar && node->look.role == NODE_WITHOUT_SLOTS && node->look.is_down;
@@ -116,7 +115,7 @@ static bool is_blocked(const Cluster *self, const Dot *dot)
     return !state_reachable(&self->model->state, dot->client->look.host, dot->node->look.host);
 }
 
-/* Returns the route of a dot. It ends at the node's range if there is one, from where the funnel leads to the node. */
+/* Returns the path along which a request's dot travels. It ends at the node's slot range, if the node has one. */
 static Route route_of(const Cluster *self, const Dot *dot)
 {
     Descent descent = cluster_descent(self, dot->node, -1, NULL, 0);
@@ -130,7 +129,7 @@ static Route route_of(const Cluster *self, const Dot *dot)
     return cluster_route(self, dot->client, descent, LANE_TRAFFIC);
 }
 
-/* Returns the point at fraction `part` of a route, keeping clear of both ends. */
+/* Returns the point at fraction `part` of an arrow's path, keeping clear of both ends. */
 static Point along(const Route *route, float part)
 {
     float length = 0;
@@ -159,7 +158,7 @@ static void draw_flow(const Cluster *self, const Dot *dot)
            (route.points[first].y >= bar.y || route.points[first + 1].y <= rect_bottom(bar)))
         first++;
     if (self->has_bar && first + 1 < route.count && !style.has_no_head) {
-        /* An arrow to a node without a range passes behind the bar and its labels. */
+        /* An arrow to a node without a slot range passes behind the slot bar, so draw it in two parts. */
         Route above = route;
         ArrowStyle line = style;
         line.has_no_head = true;
@@ -201,8 +200,7 @@ static bool has_flow(const Traffic *traffic, const Dot *dot)
     return false;
 }
 
-/* Draws a clock on the way to each node that does not reply. Waiting requests have no records from which to draw
- * dots. */
+/* Draws a clock symbol on the way to each node that does not reply, since waiting requests have no records yet. */
 static void draw_waiting(const Cluster *self, const Traffic *traffic, const ClientBox *client)
 {
     HostId host = client->look.host;
@@ -230,7 +228,7 @@ static void draw_waiting(const Cluster *self, const Traffic *traffic, const Clie
     }
 }
 
-/* Draws a badge on a client whose slot map still names a replaced node, since those requests have no arrow. */
+/* Draws a badge on a client whose slot map still names a failed-over primary, since requests to it get no arrow. */
 static void draw_stale_badge(const Cluster *self, const Traffic *traffic, const ClientBox *client)
 {
     HostId host = client->look.host;
@@ -282,7 +280,7 @@ void cluster_draw_traffic(const Cluster *self)
                        is_success ? "success" : "error")
             ->id += dot->event->seq;
         draw_copies(self, dot, part);
-        /* Skip dots that would cover the bar's labels. */
+        /* Skip the dots of requests that would cover the labels of the slot bar. */
         Rect bar = cluster_side(self, dot->node)->bar;
         if (k < count || rect_contains(rect_inset(bar, 0, -DOT_RADIUS / 2), at)) continue;
         drawn[count++] = at;

@@ -1,4 +1,4 @@
-/* vantage.c -- see vantage.h. */
+/* vantage.c -- groups clients by what their requests would get, and summarises that in a line; see vantage.h. */
 #include "viz/figures/cluster/vantage.h"
 
 #include "sim/base/hash/hash.h"
@@ -102,7 +102,7 @@ void vantages_add_real(Vantages *all, const FigureInput *input, HostId observer)
 {
     const TraceState *state = &input->model->state;
     const RealIndex *real = &input->index->real;
-    /* The host that real_clients() adds to a scenario represents the real clients, and its faults apply to them. */
+    /* If the scenario's real_clients() has added a host that stands for the real clients, they need no own entry. */
     for (uint32_t i = 0; i < state->hosts.count && real->programs.count > 0; i++) {
         if (figure_is_client(input, (HostId)i) &&
             strncmp(state->hosts.items[i].name, "real_", 5) == 0)
@@ -138,7 +138,7 @@ typedef struct Form {
     bool has_words, has_symbols;
 } Form;
 
-/* The line is written from right to left: first to measure it, then to draw it. */
+/* The position in a summary line, which is written from right to left: first to measure it, then to draw it. */
 typedef struct Pen {
     Diagram *diagram;
     Point at;

@@ -12,27 +12,27 @@
 
 typedef struct Vantage {
     Availability availability;
-    uint64_t signature; /* hash of the slot map and the network rules of its last client */
+    uint64_t signature; /* hash of the slot map and network rules of the last client added */
     ClientLook clients[VANTAGE_NAMES];
-    uint32_t client_count; /* 0: the vantage is that of a hypothetical client */
+    uint32_t client_count; /* 0: no client is here; the results are a hypothetical client's */
     bool has_waiting;      /* one of the clients has an overdue request */
 } Vantage;
 
-typedef ARRAY_OF(Vantage) Vantages; /* sorted, worst first */
+typedef ARRAY_OF(Vantage) Vantages; /* groups of clients with equal results, worst first */
 
-/* Adds the vantage of host `from`: a client, or a node beside which a client could be. HOST_NONE is a place that no cut
- * affects. */
+/* Adds what requests from host `from` would get: a client, or a node beside which one could be. HOST_NONE is a place
+ * that no cut affects. */
 void vantages_add(Vantages *all, const FigureInput *input, HostId from, HostId observer);
 void vantages_add_real(Vantages *all, const FigureInput *input, HostId observer);
-/* Keeps the `count` worst vantages, and returns how many clients the removed ones had. */
+/* Keeps the `count` groups of clients with the worst results, and returns how many clients the others had. */
 uint32_t vantages_keep(Vantages *all, uint32_t count);
 void vantages_deinit(Vantages *all);
 
-/* Draws the longest wording that fits at the right of `row`, and returns its left edge. `others` is the number of
- * clients that get better results and are not drawn. */
+/* Draws what a group of clients gets, at the right of `row` in the longest wording that fits, and returns its left
+ * edge. `others` is the number of clients that get better results and are not drawn. */
 float vantage_draw(Diagram *diagram, const FigureInput *input, const Vantage *vantage,
                    uint32_t others, Rect row);
-/* Like vantage_draw, for the worst vantage among all clients of the model's cluster. */
+/* Draws the shares of served and failing slots for the worst-served clients, and returns the text's left edge. */
 float vantage_draw_worst(Diagram *diagram, const FigureInput *input, Rect row);
 
 bool cluster_client_has_stopped(const FigureInput *input, HostId client);

@@ -12,9 +12,9 @@
 
 #define NEVER        UINT64_MAX
 #define RULES_MAX    16u            /* only the latest network rules are examined */
-#define LOSS_SHOWN   (10 * SIM_SEC) /* how long a loss stays shown outside a lesson */
+#define LOSS_SHOWN   (10 * SIM_SEC) /* how long lost writes stay shown outside a lesson */
 #define MARKS_MAX    240u
-#define MARKS_WIDTH  256.0f /* maximum, so that marks keep their rows when the field moves */
+#define MARKS_WIDTH  256.0f /* greatest width of the write symbols, so they do not rewrap */
 #define TITLE_HEIGHT 42.0f
 
 typedef struct Span { /* a range of record numbers */
@@ -88,7 +88,7 @@ uint64_t cluster_count_writes(const Cluster *self, HostId host, uint64_t after, 
     return count;
 }
 
-/* Before a promotion, the writes are at risk on a minority side, or if no replica receives them. */
+/* Whether a primary's writes that `replica` lacks are at risk: on a minority side, or if no replica receives them. */
 static bool is_at_risk(const Cluster *self, HostId host, HostId replica)
 {
     const HostModel *host_model = cluster_host_model(self, host);
@@ -105,7 +105,7 @@ static bool is_at_risk(const Cluster *self, HostId host, HostId replica)
     return true;
 }
 
-/* Whether a loss is still shown: in a lesson, until the next figure or backstage(); otherwise for LOSS_SHOWN. */
+/* Whether lost writes are still shown: in a lesson, until the next figure or backstage(); otherwise for LOSS_SHOWN. */
 static bool is_recent(const Cluster *self, Moment loss)
 {
     const FigureInput *input = self->input;
@@ -191,7 +191,7 @@ IsolatedWrites cluster_isolated_writes(const Cluster *self, HostId host)
     if (self->is_overview) return writes;
     uint64_t at_risk = at_risk_on(self, host);
     IsolatedWrites recorded = self->key_count == 0 ? recorded_writes(self, host, at_risk) : writes;
-    /* Prefer the count derived from cuts, which is exact after each write; the recorded count is only sampled. */
+    /* Prefer counting the writes since a network cut, which is exact; the trace only samples the writes at risk. */
     if (!recorded.is_lost) writes = writes_of_cuts(self, host);
     if (!writes.is_expected) writes = recorded;
     writes.is_at_risk = at_risk > 0;
@@ -201,7 +201,7 @@ IsolatedWrites cluster_isolated_writes(const Cluster *self, HostId host)
 
 /* --- drawing --- */
 
-/* Draws a mark for each write, as large as the room allows, and at most as many as fit. */
+/* Draws a symbol for each unreplicated write, as large as the room allows, and at most as many as fit. */
 void cluster_draw_write_marks(Diagram *diagram, IsolatedWrites writes, Rect room, Color color)
 {
     uint32_t count = writes.count < MARKS_MAX ? (uint32_t)writes.count : MARKS_MAX, columns, rows;

@@ -1,4 +1,4 @@
-/* zone_label.c -- see zone_label.h. */
+/* zone_label.c -- shortens zone names by dropping their common prefix; see zone_label.h. */
 #include "viz/figures/cluster/zone_label.h"
 
 #include "viz/draw/letters.h"
@@ -6,10 +6,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#define KEPT_MAX 3U /* most bytes of the prefix kept to complete a word, as in "1a" */
+#define KEPT_MAX 3U /* most bytes of a common prefix kept to complete a word, as in "1a" */
 
-/* Returns the length of the prefix that `zone` shares with similar names, shortened to a word boundary if one is
- * near. */
+/* Returns the length of the prefix that `zone` shares with similar names, cut at a word boundary if one is near. */
 static uint32_t common_prefix(const char *const *zones, uint32_t count, const char *zone)
 {
     uint32_t least = 0;
@@ -41,7 +40,7 @@ FigureText zone_label(const Diagram *diagram, TextStyle style, const char *const
             diagram_text_width(diagram, style, zone + at) + 2 * style.size <= room)
             prefix = at;
     }
-    /* Names of two regions can end alike, so they keep their first letters. */
+    /* Zones of different regions can end alike, so keep the first two letters unless all share the prefix. */
     uint32_t start = 0;
     for (uint32_t i = 0; i < count; i++) {
         if (zones[i][0] && strncmp(zones[i], zone, prefix) != 0) start = letters_whole(zone, 2);

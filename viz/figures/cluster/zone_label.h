@@ -1,5 +1,5 @@
-/* zone_label.h -- This function shortens the names of zones to fit beside their rows. The detailed layout and the bands
- * both use it. */
+/* zone_label.h -- This function shortens the names of zones to fit beside their rows of nodes. The layouts for few and
+ * for many nodes both use it. */
 #ifndef CLUSTER_ZONE_LABEL_H
 #define CLUSTER_ZONE_LABEL_H
 

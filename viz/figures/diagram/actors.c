@@ -23,7 +23,7 @@ TextStyle diagram_card_text(const Diagram *diagram, NodeLook look)
                        .on = diagram->colors.panel};
 }
 
-/* Draws a node's body as a rounded rectangle in every role, so that a transition can morph one role into another. */
+/* Draws a node's body as a rounded rectangle in every role, so that an animation can morph one role into another. */
 static DiagramObject *draw_body(Diagram *diagram, NodeLook look, Rect rect, float radius,
                                 float line)
 {
@@ -43,7 +43,7 @@ static DiagramObject *draw_body(Diagram *diagram, NodeLook look, Rect rect, floa
     return object;
 }
 
-/* Each badge's sign is a few line segments, with coordinates in hundredths of the radius. */
+/* Draws a node's status badge: a disc with a sign of a few lines, whose coordinates are hundredths of the radius. */
 void symbol_badge(Diagram *diagram, Badge badge, Point center, float radius)
 {
     static const struct {
@@ -141,7 +141,7 @@ DiagramObject *diagram_card(Diagram *diagram, NodeLook look, Rect rect, const ch
         rect.x + inset + diagram_text_width(diagram, name, look.name) + (is_narrow ? 6.0f : 12.0f);
     float right = rect_right(rect) - inset;
 
-    /* In a narrow card the note has priority, since the shape shows the role. */
+    /* If the header is too narrow for both, `note` has priority over `role`, since the node's shape shows the role. */
     TextStyle bold = words;
     bold.weight = WEIGHT_BOLD;
     bold.align = ALIGN_RIGHT;

@@ -70,8 +70,7 @@ static void describe_range(const Model *model, const DiagramObject *range, Text 
     else text_append(out, ": %s %s", states[range->state], host_name(model, range->host));
 }
 
-/* Describes the pill of a message. Only the pill of a vote has a host; it shows just a letter, so it is put into
- * words. */
+/* Describes a message from its label. Only a vote's label has a host; it shows just a letter, so it is spelt out. */
 static void describe_message(const Diagram *still, const Model *model, const DiagramObject *pill,
                              Text *out)
 {

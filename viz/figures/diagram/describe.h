@@ -5,7 +5,7 @@
 
 #include "viz/figures/diagram/vocabulary.h"
 
-/* Appends what the still shows, as sentences in the order of painting. */
+/* Appends what a still picture of a figure shows, as sentences in the order of painting. */
 void diagram_describe(const Diagram *still, const Model *model, Text *out);
 
 #endif

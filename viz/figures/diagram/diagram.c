@@ -1,4 +1,4 @@
-/* diagram.c -- see diagram.h. */
+/* diagram.c -- implements the objects, shard colours and texts of a figure's still picture; see diagram.h. */
 #include "viz/figures/diagram/diagram.h"
 
 #include "sim/base/hash/hash.h"
@@ -14,7 +14,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define DIMMING   0.68f /* how far a dimmed hue is mixed towards the background */
+#define DIMMING   0.68f /* how far a colour out of focus is mixed towards the background */
 #define TEXT_SIZE 256
 #define ELLIPSIS  "\xE2\x80\xA6"
 

@@ -1,9 +1,8 @@
 /* diagram.h -- A Diagram is one still picture of a figure (a *still*): a draw list whose items are grouped into
  * objects, such as nodes, keys and arrows.
  *
- * A figure only draws stills. transition.h animates between two of them by matching their objects,
- * and tests and the mouse read the objects too. Lengths are px of the 1280 x 720 grid
- * (docs/internals/figures.md). */
+ * A figure only draws stills. transition.h animates between two of them by matching their objects, and tests and the
+ * mouse read the objects too. Lengths are px of the 1280 x 720 grid (docs/internals/figures.md). */
 #ifndef DIAGRAM_DIAGRAM_H
 #define DIAGRAM_DIAGRAM_H
 
@@ -11,10 +10,10 @@
 #include "viz/scene/shard.h"
 
 typedef enum ObjectKind {
-    OBJECT_SHAPE, /* anything else */
+    OBJECT_SHAPE, /* anything that has no kind of its own */
     OBJECT_LABEL,
     OBJECT_NODE,
-    OBJECT_CLIENT, /* or the operator, whose host is HOST_NONE */
+    OBJECT_CLIENT, /* a client, or the operator, whose host is HOST_NONE */
     OBJECT_KEY,
     OBJECT_RANGE,
     OBJECT_FUNNEL,
@@ -26,11 +25,11 @@ typedef enum ObjectKind {
     OBJECT_PARTITION
 } ObjectKind;
 
-/* How an object enters the animation from one still to the next, if the earlier still does not have it. */
+/* How an object enters the animation from one still picture to the next, if the earlier one does not have it. */
 typedef enum Entrance {
-    ENTRANCE_FADE,   /* after the messages of the transition have arrived */
-    ENTRANCE_TRAVEL, /* fades in while the messages travel */
-    ENTRANCE_GROW,   /* an arrow, along its path */
+    ENTRANCE_FADE,   /* fades in after the new messages have arrived */
+    ENTRANCE_TRAVEL, /* fades in while the new messages' arrows grow */
+    ENTRANCE_GROW,   /* an arrow that grows along its path */
     ENTRANCE_FLY,    /* flies in from `origin`, even if only its `value` has changed */
     ENTRANCE_RISE    /* grows upwards from its base */
 } Entrance;
@@ -46,19 +45,19 @@ typedef struct ArrowStyle {
 
 typedef struct DiagramObject {
     ObjectKind kind;
-    uint64_t id; /* objects of two stills with equal ids are the same thing */
+    uint64_t id; /* objects of two pictures with equal ids are animated as one thing */
     HostId host; /* the host that the object depicts or belongs to; else HOST_NONE */
-    char name[OBJECT_TEXT_SIZE];    /* of a node or key; the text of a label, pill or flag */
-    char value[OBJECT_TEXT_SIZE];   /* of a key */
+    char name[OBJECT_TEXT_SIZE];    /* a node's or key's name, or a label's text */
+    char value[OBJECT_TEXT_SIZE];   /* a key's value; other kinds keep a text here */
     uint32_t state;                 /* a NodeRole, KeyStyle, RangeState, ..., depending on `kind` */
-    uint16_t first_slot, last_slot; /* of a range */
+    uint16_t first_slot, last_slot; /* the slots that a slot range covers */
     uint16_t zoom; /* 1 + the value of the option `zoom` that enlarges the object; 0 if none does */
     bool in_focus;
     Entrance entrance;
-    bool follows;          /* this new message starts when the other new ones have arrived */
-    Point origin;          /* ENTRANCE_FLY: where its centre starts */
+    bool follows;          /* this message is animated after the other new messages have arrived */
+    Point origin;          /* for ENTRANCE_FLY: where the object's centre starts */
     Rect bounds;           /* computed by diagram_finish unless the figure sets it */
-    uint32_t first, count; /* items of the draw list */
+    uint32_t first, count; /* the object's items in Diagram.list */
     ArrowStyle arrow;      /* the arrow's style, for ENTRANCE_GROW */
     uint32_t path_first, path_count;
 } DiagramObject;
@@ -69,8 +68,8 @@ typedef struct Diagram {
     ARRAY_OF(Point) paths;           /* the points of all arrows */
     const TextMetrics *metrics;
     ShardPalette palette;
-    Theme colors;     /* the theme, with weaker text colours while out of focus */
-    Color background; /* the colour behind the next objects; initially the theme's `stage` */
+    Theme colors;     /* the theme, with weaker text colours while in_focus is false */
+    Color background; /* the colour behind the objects that are drawn next */
     bool in_focus;
     bool is_dense; /* nodes and clients are tighter, and text goes down to TEXT_SIZE_DENSE */
 } Diagram;
@@ -81,9 +80,8 @@ void diagram_begin(Diagram *diagram, const TextMetrics *metrics, const ShardPale
 void diagram_finish(Diagram *diagram);
 void diagram_deinit(Diagram *diagram);
 
-/* Starts an object: everything drawn into diagram->list until the next call belongs to it. Its id is a hash of `kind`,
- * `host` and `name`; transitions match objects with equal ids in their order. The result is valid until the next
- * call. */
+/* Starts an object: everything drawn into diagram->list until the next call belongs to it. Its id, by which animations
+ * match objects in order, is a hash of `kind`, `host` and `name`. The result is valid until the next call. */
 DiagramObject *diagram_object(Diagram *diagram, ObjectKind kind, HostId host, const char *name);
 /* The first object of a kind with this host (HOST_NONE: any) and name (NULL: any), or NULL. */
 const DiagramObject *diagram_find(const Diagram *diagram, ObjectKind kind, HostId host,
@@ -100,17 +98,16 @@ Color diagram_fill(const Diagram *diagram, uint16_t shard);
 Color diagram_ink(const Diagram *diagram, uint16_t shard);
 Color diagram_stroke(const Diagram *diagram, uint16_t shard);
 
-/* Returns a reference background: a colour that is readable on it is readable on all zones and funnels of a dense
- * figure. */
+/* Returns a worst-case background: what is readable on it is readable on all tinted areas of a figure. */
 Color diagram_tinted(const Diagram *diagram);
 
 #define TEXT_SIZE_LABEL 22.0f
-#define TEXT_SIZE_SMALL 20.0f /* the smallest text size, except in a dense figure */
+#define TEXT_SIZE_SMALL 20.0f /* the smallest text size, unless Diagram.is_dense is set */
 #define TEXT_SIZE_DENSE 16.0F
 
 typedef enum TextWeight { WEIGHT_MEDIUM, WEIGHT_SEMIBOLD, WEIGHT_BOLD } TextWeight;
 
-typedef struct TextStyle { /* all zero: a left-aligned label */
+typedef struct TextStyle { /* all zero gives left-aligned text in the default size */
     float size;
     TextWeight weight;
     bool is_mono;

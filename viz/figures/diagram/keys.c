@@ -11,7 +11,7 @@
 #define CORNER        11.0f
 #define PADDING_LEFT  12.0f
 #define PADDING_RIGHT 16.0f
-#define GAP           16.0f /* between name and value */
+#define GAP           16.0f /* distance between a key's name and its value */
 
 void symbol_key(Diagram *diagram, Rect rect, float corner, Color fill, Stroke stroke)
 {
@@ -37,7 +37,7 @@ float diagram_key_width(const Diagram *diagram, KeyLook look)
     return ceilf(width) + PADDING_LEFT + PADDING_RIGHT;
 }
 
-/* Draws the card, and returns the style of the text on it. */
+/* Draws the background and outline of a key according to its state, and returns the style of the text on it. */
 static TextStyle draw_card(Diagram *diagram, KeyLook look, Rect rect)
 {
     const Theme *colors = &diagram->colors;
@@ -104,7 +104,7 @@ static void draw_two_lines(Diagram *diagram, KeyLook look, Rect rect, TextStyle 
     diagram_text(diagram, (Point){center.x, center.y + 13}, value, look.value);
 }
 
-/* A name that is too long for a high card continues in a second line, after a colon. */
+/* Draws a key's name. If it is too long and `rect` is high enough, it continues in a second line after a colon. */
 static void draw_name(Diagram *diagram, const char *label, Rect rect, TextStyle style)
 {
     Point center = rect_center(rect);
@@ -128,7 +128,7 @@ static void strike(Diagram *diagram, Rect rect, Color color)
               stroke_solid(color, 2));
 }
 
-/* Strikes out each text drawn since draw item `first`, or the whole card if there is no text. */
+/* Strikes out each text drawn since draw item `first`, or the whole key if there is no text. */
 static void strike_out(Diagram *diagram, uint32_t first, Rect card, Color color)
 {
     uint32_t end = diagram->list.items.count;

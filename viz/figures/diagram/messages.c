@@ -1,4 +1,4 @@
-/* messages.c -- arrows, the pills that name their messages, and flags; see vocabulary.h. */
+/* messages.c -- draws arrows, the labels of messages ("pills"), and notices ("flags"); see vocabulary.h. */
 #include "viz/figures/diagram/vocabulary.h"
 
 #include "sim/base/assert.h"

@@ -1,4 +1,4 @@
-/* numbers.c -- see numbers.h. */
+/* numbers.c -- rounds numbers and durations for the labels of figures; see numbers.h. */
 #include "viz/figures/diagram/numbers.h"
 
 #include <math.h>

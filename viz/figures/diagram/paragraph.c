@@ -1,4 +1,4 @@
-/* paragraph.c -- see paragraph.h. */
+/* paragraph.c -- wraps and draws texts of several lines in figures; see paragraph.h. */
 #include "viz/figures/diagram/paragraph.h"
 
 #include <math.h>
@@ -7,7 +7,7 @@
 
 #define LEADING 1.2f
 
-/* Copies as many words as fit, but at least one. Returns their size in bytes. */
+/* Copies to `line` as many words as fit into style.width, but at least one. Returns their size in bytes. */
 static size_t take_words(const Diagram *diagram, TextStyle style, const char *text, char *line)
 {
     float room = style.width;

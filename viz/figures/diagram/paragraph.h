@@ -10,7 +10,7 @@
 
 typedef struct Paragraph {
     char lines[PARAGRAPH_LINES_MAX][PARAGRAPH_LINE_SIZE];
-    uint32_t count; /* at least 1 */
+    uint32_t count; /* number of lines; at least 1 */
     TextStyle style;
     float width, height;
     bool is_clipped; /* a line is wider than style.width, and will end in an ellipsis */

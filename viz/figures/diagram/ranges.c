@@ -1,4 +1,4 @@
-/* ranges.c -- ranges of slots, and the funnels that join them to their owners; see vocabulary.h. */
+/* ranges.c -- draws slot ranges, and the tapering links (funnels) to their owners; see vocabulary.h. */
 #include "viz/figures/diagram/vocabulary.h"
 
 #include "viz/draw/contrast.h"
@@ -10,7 +10,7 @@
 #define GAP          2.0f
 #define COMB         ((Color)0x0000006B)
 #define FUNNEL_STEPS 12u
-#define FUNNEL_MIX   0.32f /* opacity of the shard's hue in a funnel */
+#define FUNNEL_MIX   0.32f /* opacity of the link from a slot range to its owner */
 
 float range_slot_x(Rect bar, uint16_t slot)
 {
@@ -110,7 +110,7 @@ DiagramObject *diagram_range(Diagram *diagram, RangeLook look, Rect rect)
     if (look.first == look.last) snprintf(numbers, sizeof(numbers), "%u", look.first);
     else snprintf(numbers, sizeof(numbers), "%u\xE2\x80\x93%u", look.first, look.last);
     DiagramObject *object = diagram_object(diagram, OBJECT_RANGE, HOST_NONE, numbers);
-    object->host = look.host; /* not a part of the id: a range stays when its owner changes */
+    object->host = look.host; /* set after the id, so that a range keeps its id under a new owner */
     object->state = look.state;
     object->first_slot = look.first;
     object->last_slot = look.last;
@@ -160,7 +160,7 @@ DiagramObject *diagram_funnel(Diagram *diagram, HostId owner, uint16_t shard, Re
 {
     DiagramObject *object = diagram_object(diagram, OBJECT_FUNNEL, HOST_NONE, "");
     object->host = owner;
-    object->id += shard; /* keyed by shard, so that the funnel moves to a promoted replica */
+    object->id += shard; /* so that the animation moves this link to a promoted replica */
     Color fill = color_alpha(diagram_stroke(diagram, shard), diagram->in_focus ? FUNNEL_MIX : 0.4f);
     mouth.h = 0;
     symbol_funnel(diagram, range, mouth, fill);

@@ -1,4 +1,4 @@
-/* step_row.c -- see step_row.h. */
+/* step_row.c -- draws the steps of a procedure side by side; see step_row.h. */
 #include "viz/figures/diagram/step_row.h"
 
 #include "viz/ui/rect.h"

@@ -16,7 +16,7 @@ typedef struct Step {
 
 typedef struct StepRow {
     Step steps[STEP_ROW_MAX];
-    uint32_t count; /* at least 2 */
+    uint32_t count; /* number of steps; at least 2 */
     bool is_mono;
     bool is_short;   /* only the latest step that has begun is labelled */
     bool hides_plan; /* steps that have not begun are not labelled */

@@ -1,4 +1,4 @@
-/* symbols.c -- the partition, and small symbols; see vocabulary.h. */
+/* symbols.c -- draws the brick wall that shows a partition, and small symbols such as ticks; see vocabulary.h. */
 #include "viz/figures/diagram/vocabulary.h"
 
 #include "viz/ui/rect.h"

@@ -1,4 +1,4 @@
-/* transition.c -- see transition.h. */
+/* transition.c -- animates from one still picture of a figure to the next; see transition.h. */
 #include "viz/figures/diagram/transition.h"
 
 #include "sim/base/assert.h"
@@ -19,21 +19,20 @@ typedef ARRAY_OF(uint32_t) Indexes;
 
 typedef struct Transition {
     const Diagram *from, *to;
-    Indexes before;       /* for each object of `to`, the same one in `from` */
-    Indexes after;        /* for each object of `from`, the same one in `to` */
-    float travel, change; /* progress, from 0 to 1 */
-    float following;      /* progress of the messages with DiagramObject.follows */
+    Indexes before;       /* for each object of `to`, the index of its match in `from` */
+    Indexes after;        /* for each object of `from`, the index of its match in `to` */
+    float travel, change; /* progress from 0 to 1 of the new messages, and of all other changes */
+    float following;      /* progress of the messages that start after the others have arrived */
     DrawList *list;
 } Transition;
 
-/* Pairs the objects of two stills by id, using a hash table whose chains keep the order of `from`. */
+/* Pairs the objects of two still pictures by id, using a hash table whose chains keep the order of `from`. */
 static Transition match(const Diagram *from, const Diagram *to)
 {
     Transition self = {.from = from, .to = to};
     uint32_t count = from->objects.count, buckets = count + 1;
     size_t size = ((size_t)buckets + count) * sizeof(uint32_t);
-    uint32_t *first = memset(mem_alloc(NULL, size), 0xFF, size),
-             *next = first + buckets; /* all NO_MATCH */
+    uint32_t *first = memset(mem_alloc(NULL, size), 0xFF, size), *next = first + buckets;
     for (uint32_t i = count; i-- > 0;) {
         uint32_t *link = &first[from->objects.items[i].id % buckets];
         next[i] = *link;
@@ -84,7 +83,7 @@ static bool is_same_rect(Rect a, Rect b)
     return is_near(a.x, b.x) && is_near(a.y, b.y) && is_near(a.w, b.w) && is_near(a.h, b.h);
 }
 
-/* Can one item be interpolated into the other? */
+/* Whether one draw item can be morphed into the other by interpolation. */
 static bool is_similar(const Transition *self, const DrawItem *a, const DrawItem *b)
 {
     if (a->kind != b->kind || a->count != b->count || a->kind == DRAW_CELLS) return false;
@@ -220,8 +219,8 @@ static bool has_clip(const Diagram *diagram, const DiagramObject *object)
     return false;
 }
 
-/* Draws an object that both stills have. Matching items are interpolated; the others move with the object and fade. An
- * old text fades out before the new one fades in, since overlapping texts are unreadable. */
+/* Draws an object that both pictures have. Matching items are interpolated; the others move with the object and fade.
+ * An old text fades out before the new one fades in, since overlapping texts are unreadable. */
 static void draw_change(const Transition *self, const DiagramObject *old, const DiagramObject *new)
 {
     float k = self->change;
@@ -256,8 +255,7 @@ static void draw_risen(const Transition *self, const Diagram *diagram, const Dia
     draw_unclip(self->list);
 }
 
-/* Draws an object that only `to` has. It fades in late, so that its text does not overlap that of objects that
- * leave. */
+/* Draws an object that only the new picture has. It fades in late, so as not to overlap the texts that fade out. */
 static void draw_entrance(const Transition *self, const DiagramObject *object)
 {
     float travel = object->follows ? self->following : self->travel;
@@ -277,8 +275,7 @@ static void draw_entrance(const Transition *self, const DiagramObject *object)
     }
 }
 
-/* Draws the objects of `from` that leave, from number `first` up to the next one that stays.
- * Earlier messages leave while new ones travel. */
+/* Fades out the old picture's unmatched objects from `first` up to the next match; messages fade as new ones travel. */
 static void draw_exits(const Transition *self, uint32_t first, bool has_travel)
 {
     for (uint32_t i = first; i < self->after.count && self->after.items[i] == NO_MATCH; i++) {

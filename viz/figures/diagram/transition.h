@@ -8,7 +8,7 @@
 
 #include "viz/figures/diagram/diagram.h"
 
-typedef struct TransitionTime { /* in ms; both are 0 if the stills look the same */
+typedef struct TransitionTime { /* the animation's two phases in ms; both 0 if nothing changes */
     uint32_t travel, change;
 } TransitionTime;
 

@@ -12,12 +12,12 @@
 /* --- actors.c --- */
 
 #define NODE_SIZE   76.0f
-#define NARROW_CARD 169.0f /* up to this width, a card has smaller corners and a smaller header */
-#define CARD_HEADER 56.0f  /* from the top of a card to its contents */
+#define NARROW_CARD 169.0f /* up to this width, an enlarged node has a smaller header */
+#define CARD_HEADER 56.0f  /* from the top of an enlarged node to its keys */
 
 typedef enum NodeRole { NODE_OWNS_SLOTS, NODE_WITHOUT_SLOTS, NODE_REPLICATES } NodeRole;
 #define NODE_STATE_DOWN 0x100u /* added to the role in DiagramObject.state */
-/* Added to the role in DiagramObject.state while no command has revealed that role. */
+/* Added to the role in DiagramObject.state while the learner's commands have not revealed the node's role. */
 #define NODE_STATE_UNKNOWN 0x200U
 
 typedef enum Badge {
@@ -25,8 +25,8 @@ typedef enum Badge {
     BADGE_DOWN,
     BADGE_REFUSING,
     BADGE_FROZEN,
-    BADGE_IMPAIRED, /* any other fault of the node */
-    BADGE_LINK,     /* a fault of some of its links */
+    BADGE_IMPAIRED, /* a fault of the node that has no badge of its own */
+    BADGE_LINK,     /* a fault of some of the node's network links */
     BADGE_LOSS,     /* acknowledged writes were lost */
     BADGE_SUSPECTED,
     BADGE_PAUSED,
@@ -40,9 +40,9 @@ typedef struct NodeLook {
     uint16_t shard;
     NodeRole role;
     bool is_down, is_frozen;
-    float name_size;  /* 0: chosen from the size of the node */
-    Badge badge;      /* BADGE_NONE: derived from is_down and is_frozen */
-    bool hides_badge; /* for example, because a heading states it for many nodes */
+    float name_size;  /* text size of the name; 0: chosen from the size of the node */
+    Badge badge;      /* the status symbol; BADGE_NONE: derived from is_down and is_frozen */
+    bool hides_badge; /* omit the status symbol, as when a heading states it for many nodes */
 } NodeLook;
 
 /* Draws a *closed* node: a square or disc with only its name. A long name widens it, up to twice `size`;
@@ -50,14 +50,13 @@ typedef struct NodeLook {
 DiagramObject *diagram_node(Diagram *diagram, NodeLook look, Point center, float size);
 float diagram_node_width(const Diagram *diagram, NodeLook look, float size);
 void symbol_badge(Diagram *diagram, Badge badge, Point center, float radius);
-/* Draws an *open* node: a card with room for keys, and with its name, `role` and `note` in the header. Both may be
- * "". */
+/* Draws a node enlarged to a card, with room for keys. Its header has the name, `role` and `note`, which may be "". */
 DiagramObject *diagram_card(Diagram *diagram, NodeLook look, Rect rect, const char *role,
                             const char *note);
-/* A style for text on the card of this node. */
+/* Returns the style for text inside this node when it is enlarged to a card. */
 TextStyle diagram_card_text(const Diagram *diagram, NodeLook look);
 
-/* Height of the laptop's screen; its base adds 12 px below and at each side. */
+/* Height of the screen of the laptop that depicts a client; its base adds 12 px below and at each side. */
 #define CLIENT_HEIGHT 58.0f
 #define OPERATOR_NAME ">_ redis-cli"
 
@@ -82,21 +81,21 @@ DiagramObject *diagram_link(Diagram *diagram, HostId replica, uint16_t shard, Po
 typedef enum KeyStyle {
     KEY_SHOWN,
     KEY_HIGHLIGHTED, /* just changed or requested */
-    KEY_ABSENT,      /* an empty cell */
-    KEY_MISSED,      /* an empty cell in which a request looked for the key */
+    KEY_ABSENT,      /* an empty outline: the node does not have the key */
+    KEY_MISSED,      /* an empty outline: a request looked for the key here in vain */
     KEY_STALE,
     KEY_AT_RISK,
     KEY_LOST
 } KeyStyle;
 
 typedef struct KeyLook {
-    HostId host;       /* the node that stores the key; HOST_NONE if none does */
-    const char *name;  /* the key */
+    HostId host; /* the node that stores the key; HOST_NONE if none does */
+    const char *name;
     const char *label; /* the text shown; NULL: the name, or nothing for an absent key */
-    const char *value; /* NULL: not shown */
+    const char *value; /* the key's value; NULL: not shown */
     KeyStyle state;
-    bool is_stack; /* the card represents several keys */
-    Color on;      /* what is behind it; COLOR_NONE: diagram->background */
+    bool is_stack; /* drawn as a stack that stands for several keys */
+    Color on;      /* the colour behind the key; COLOR_NONE: diagram->background */
     float size;    /* text size; 0 means 22 px */
 } KeyLook;
 
@@ -113,11 +112,11 @@ void symbol_key(Diagram *diagram, Rect rect, float corner, Color fill, Stroke st
 
 typedef enum RangeState {
     RANGE_OWNED,
-    RANGE_COPY,        /* a range of a client's slot map, drawn without tick marks */
-    RANGE_PLANNED,     /* a dashed outline */
+    RANGE_COPY,        /* a range as a client's slot map has it, drawn without tick marks */
+    RANGE_PLANNED,     /* slots that are only planned or claimed: a dashed outline */
     RANGE_UNREACHABLE, /* its owner is on another side of a partition */
     RANGE_NOT_SERVED,  /* its owner is down, or there is none */
-    RANGE_SERVED,      /* from here on: what a request gets, in the order of ServiceState */
+    RANGE_SERVED,      /* this and the following states mirror ServiceState: what a request gets */
     RANGE_AT_RISK,
     RANGE_DEGRADED,
     RANGE_PAUSED,
@@ -132,15 +131,15 @@ static inline RangeState range_state_of(ServiceState state)
 
 /* These three functions accept only the states from RANGE_SERVED on. symbol_availability fills `rect` with the state's
  * pattern, and returns the style for a label on it. */
-const char *range_word(RangeState state); /* "at risk" */
+const char *range_word(RangeState state);
 bool range_is_harm(RangeState state);
 TextStyle symbol_availability(Diagram *diagram, Rect rect, RangeState state, Color hue);
 
 typedef struct RangeLook {
-    HostId host; /* the owner */
+    HostId host; /* the owner of the slots */
     uint16_t first, last, shard;
     RangeState state;
-    const char *label; /* NULL: "0-5460". Left out if it does not fit. */
+    const char *label; /* NULL: the slot numbers, as "0-5460". Left out if it does not fit. */
     bool is_prose;     /* the label has words, not slot numbers */
     TextAlign align;
 } RangeLook;
@@ -149,10 +148,10 @@ DiagramObject *diagram_range(Diagram *diagram, RangeLook look, Rect rect);
 /* Returns the rectangle of slots first..last on a bar of all slots, less a gap to the next range. */
 Rect range_rect(Rect bar, uint16_t first, uint16_t last);
 float range_slot_x(Rect bar, uint16_t slot);
-/* Draws a funnel: the band that joins the bottom edge of a range to `mouth`, on the top edge of its owner. */
+/* Draws a funnel: the tapering link from the bottom of a slot range to `mouth`, on the top edge of its owner. */
 DiagramObject *diagram_funnel(Diagram *diagram, HostId owner, uint16_t shard, Rect range,
                               Rect mouth);
-/* Draws only the shape of a funnel, and extends it down to the bottom of `mouth`. */
+/* Draws only the shape of the tapering link from a slot range to its owner, down to the bottom of `mouth`. */
 void symbol_funnel(Diagram *diagram, Rect range, Rect mouth, Color fill);
 /* Marks slots that are leaving their owner, with stripes in the hue of the target shard. */
 void symbol_stripes(Diagram *diagram, Rect rect, uint16_t target_shard);
@@ -166,7 +165,7 @@ void symbol_contested(Diagram *diagram, Rect rect);
 #define ARROW_POINTS_MAX 32u
 
 /* Draws an arrow with rounded corners. `message` identifies it, usually by its record number; a new message grows along
- * its path in a transition. If `message` is 0, the arrow is a fixed part of the figure and fades in. */
+ * its path in the animation. If `message` is 0, the arrow is a fixed part of the figure and fades in. */
 DiagramObject *diagram_arrow(Diagram *diagram, uint64_t message, const Point *points,
                              uint32_t count, ArrowStyle style);
 /* Draws the first `part` of an arrow's length, from 0 to 1. The style's colour and width must be set. */
@@ -178,12 +177,12 @@ typedef struct PillLook {
     uint64_t message; /* the same id as for the arrow of the message */
     PillKind kind;
     const char *text;
-    uint32_t number; /* step number shown in the pill, 1 to 9; 0: none */
+    uint32_t number; /* step number shown in the message's label, 1 to 9; 0: none */
     TextAlign align;
     Color color;  /* COLOR_NONE: the text colour */
     float size;   /* text size; 0 means 22 px */
-    float width;  /* maximum; 0: no limit */
-    float height; /* 0: PILL_HEIGHT */
+    float width;  /* greatest width of the label; 0: no limit */
+    float height; /* height of the label; 0 means PILL_HEIGHT */
 } PillLook;
 
 float diagram_pill_width(const Diagram *diagram, PillLook look);
@@ -208,7 +207,7 @@ void symbol_diamond(Diagram *diagram, Point center, float radius, Color fill, St
 /* These two draw the small dot for one request among many: a tick if it succeeded, a cross if it failed. */
 void symbol_success(Diagram *diagram, Point center, float radius);
 void symbol_error(Diagram *diagram, Point center, float radius);
-void symbol_waiting(Diagram *diagram, Point center, float radius); /* a clock */
+void symbol_waiting(Diagram *diagram, Point center, float radius); /* draws a clock */
 Stroke stroke_round(Color color, float width);
 
 #endif

@@ -1,4 +1,4 @@
-/* arrows.c -- see arrows.h. */
+/* arrows.c -- routes and labels the arrows of the election figure; see arrows.h. */
 #include "viz/figures/election/arrows.h"
 
 #include "viz/ui/rect.h"
@@ -7,9 +7,9 @@
 #include <math.h>
 #include <stdio.h>
 
-#define CLEARANCE      7.0f /* between an arrow and its nodes */
+#define CLEARANCE      7.0f /* gap between an arrow's ends and its nodes */
 #define LANE_COUNT     3u
-#define MERGED_MIN     3u    /* from this many on, the votes for one candidate share a lane */
+#define MERGED_MIN     3u    /* from this many on, the arrows of votes for one candidate merge */
 #define STRAIGHT_MIN   90.0f /* a shorter straight arrow has no room for a label */
 #define DIAMOND_RADIUS 21.0f
 #define PATH_POINTS    4u
@@ -18,12 +18,12 @@ typedef struct Path {
     Point points[PATH_POINTS];
     uint32_t count;
     bool is_blocked; /* the arrow ends at a partition */
-    bool is_merged;  /* the arrow joins other votes at its first corner */
+    bool is_merged;  /* a vote's arrow that joins those of other votes at its first corner */
 } Path;
 
 typedef struct RouteLane {
     bool is_taken;
-    HostId candidate; /* the candidate whose votes share the lane, or HOST_NONE */
+    HostId candidate; /* the candidate whose vote arrows share this line, or HOST_NONE */
 } RouteLane;
 
 void arrows_add(Arrows *arrows, const Diagram *diagram, Arrow arrow)
@@ -84,8 +84,7 @@ static bool is_obstacle(const DiagramObject *object)
            object->kind == OBJECT_LABEL;
 }
 
-/* Returns an object's bounds. Labels and links have none before diagram_finish, so those of their first item are
- * used. */
+/* Returns an object's bounds or, if diagram_finish has yet to compute them, those of its first draw item. */
 static Rect bounds_of(const Diagram *diagram, const DiagramObject *object)
 {
     if (object->bounds.w > 0 || object->first >= diagram->list.items.count) return object->bounds;
@@ -194,8 +193,7 @@ static bool route(const Diagram *diagram, const Arrows *all, Arrow arrow, Rect r
     return is_found;
 }
 
-/* Unmerges a vote that is alone in its lane, and moves a vertical arrow to the other side if another arrow ends beside
- * it. */
+/* Clears is_merged if no other vote ends with this one, and moves a vertical arrow aside if another ends near it. */
 static void adjust_path(const Diagram *diagram, const Arrows *arrows, Path *paths, uint32_t index)
 {
     Path *path = &paths[index], mirrored = *path;
@@ -337,7 +335,7 @@ void arrows_draw(Diagram *diagram, Arrows *arrows, Rect room)
     for (uint32_t i = 0; i < arrows->count; i++) {
         if (!is_broadcast(arrows->items[i])) draw_label(diagram, arrows, paths, i);
     }
-    HostId labelled = HOST_NONE; /* one label is enough for a broadcast */
+    HostId labelled = HOST_NONE; /* the sender whose broadcast already has its one label */
     for (uint32_t i = arrows->count; i-- > 0;) {
         Arrow arrow = arrows->items[i];
         bool is_short =

@@ -5,7 +5,7 @@
 
 #include "viz/figures/diagram/vocabulary.h"
 
-#define ARROWS_MAX 12u /* further arrows are left out */
+#define ARROWS_MAX 12u /* most arrows in an election figure; others are left out */
 
 typedef enum ArrowKind {
     ARROW_UNANSWERED, /* a PING without a reply */
@@ -20,8 +20,8 @@ typedef enum ArrowKind {
 typedef struct Arrow {
     ArrowKind kind;
     HostId from, to;
-    uint64_t message; /* id of the arrow, for transitions */
-    uint64_t epoch;   /* of a request; 0: not shown */
+    uint64_t message; /* id by which the animation matches the arrow between pictures */
+    uint64_t epoch;   /* the epoch of a vote request; 0: not shown */
 } Arrow;
 
 static inline bool arrow_is_vote(Arrow arrow)
@@ -36,7 +36,7 @@ typedef struct Arrows {
 
 /* Adds the arrow if the diagram has both of its nodes. */
 void arrows_add(Arrows *arrows, const Diagram *diagram, Arrow arrow);
-/* Removes the arrows that would cross a node or a text, and draws the others. */
+/* Draws the arrows, after removing those for which every route would cross a node or a text. */
 void arrows_draw(Diagram *diagram, Arrows *arrows, Rect room);
 void arrows_draw_ballot(Diagram *diagram, Arrow arrow, Point at);
 
