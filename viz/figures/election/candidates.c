@@ -15,15 +15,15 @@
 #define TALLY_HEIGHT 130.0f
 #define COPY_WIDTH   200.0f
 #define HEIGHT_MAX   484.0f
-#define DELAY_SCALE  2.0f /* the delay, in seconds, that fills the width of a tally */
+#define DELAY_SCALE  2.0f /* the election delay, in seconds, whose bar has the full width */
 
 typedef struct Candidate {
     HostId host;
-    /* The candidate's latest election; seq is 0 if it has none, or has already scheduled the next. */
+    /* The ELECTION_STARTED record of the latest election; seq is 0 if there is none, or the next is scheduled. */
     TraceRecord election;
     uint32_t votes, refusals;
     Point at;
-    float outward; /* -1 above the voters, 1 below them */
+    float outward; /* -1 if the candidate is drawn above the row of voters, 1 if below it */
 } Candidate;
 
 typedef struct Race {
@@ -31,14 +31,14 @@ typedef struct Race {
     const FigureInput *input;
     const Failover *failover;
     Candidate candidates[2];
-    const Candidate *leader; /* the candidate whose quorum is framed, or NULL */
+    const Candidate *leader; /* the candidate whose quorum of voters gets a frame, or NULL */
     HostId voters[ROW_MAX];
     uint32_t count, quorum;
-    Rect row; /* of the voters and their notes */
+    Rect row; /* the area of the voters and the labels below them */
     float size, pitch;
 } Race;
 
-/* The last record of a host since the subject fell silent; its seq is 0 if there is none. */
+/* Returns a host's last record of `type` since the failed primary fell silent; its seq is 0 if there is none. */
 static TraceRecord last_record(const Race *self, int type, HostId host)
 {
     uint64_t begin = self->failover->begin.seq;
@@ -57,7 +57,7 @@ static bool has_vote(const Race *self, const Candidate *candidate, HostId voter)
     return arrow_is_vote(ballot(self, candidate, voter));
 }
 
-/* Returns a voter's sort key: the subject comes first, then those that voted for the leading candidate. */
+/* Returns a voter's sort key: the failed primary comes first, then the voters of the candidate that has a quorum. */
 static uint32_t order_of(const Race *self, HostId voter)
 {
     if (voter == self->failover->subject) return 0;
@@ -226,8 +226,8 @@ static void draw_candidate(const Race *self, const Candidate *candidate)
     }
 }
 
-/* Draws a candidate's election delay, on the same scale for both. Redis's delay is shown in its parts: 0.5 s, up to 0.5
- * s at random, and 1 s for each replica with more data. Any other delay is one plain bar. */
+/* Draws a candidate's election delay as a bar, on one scale for both candidates. Redis's delay is shown in its parts:
+ * 0.5 s, up to 0.5 s at random, and 1 s for each replica with more data. Any other delay is undivided. */
 static void draw_delay(const Race *self, const Candidate *candidate, Rect rect)
 {
     Diagram *diagram = self->diagram;

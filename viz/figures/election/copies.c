@@ -16,8 +16,8 @@ typedef struct Copies {
     const Failover *failover;
     TraceText key;
     TraceRecord write;
-    /* Four groups in turn: the shard's nodes that stored the write, its other nodes, the winner's voters, and other
-     * voters. The four counters below are the ends of these groups. */
+    /* The drawn nodes, in four groups: the shard's nodes that stored the last write, its other nodes, the primaries
+     * that voted for the new primary, and other voters. The four counters below are the end indices of the groups. */
     HostId hosts[ROW_MAX];
     uint32_t stored, members, voted, count;
     uint32_t voters;
@@ -101,7 +101,7 @@ static void draw_frames(const Copies *self)
     }
 }
 
-/* Whether the Raft illustration shows a rejected vote: a node without the write asks a running node that has it. */
+/* Whether the comparison with Raft shows a rejected vote: a node without the write asks a running node that has it. */
 static bool is_rejecting(const Copies *self)
 {
     if (!self->is_raft || self->stored == self->members) return false;
@@ -148,7 +148,7 @@ static void draw_column(const Copies *self, uint32_t index)
           width = fminf(self->pitch - 10, 200);
     float size = width < 200 ? TEXT_SIZE_SMALL : TEXT_SIZE_LABEL;
     Point center = {x, self->row.y + self->size / 2};
-    /* Raft would not have promoted a replica, so that node is only an illustration. */
+    /* Raft would not have promoted the replica, so the comparison with Raft draws it as a replica again. */
     bool is_demoted = self->is_raft && index > 0 && look.role != NODE_REPLICATES;
     if (is_demoted) look.role = NODE_REPLICATES;
     DiagramObject *node = diagram_node(diagram, look, center, self->size);
@@ -168,7 +168,7 @@ static void draw_column(const Copies *self, uint32_t index)
     DiagramObject *drawn =
         diagram_key(diagram, card,
                     (Rect){x - width / 2, rect_bottom(self->row) - KEY_HEIGHT, width, KEY_HEIGHT});
-    /* The copy that Raft would have kept on disk is also only an illustration, so it is no OBJECT_KEY. */
+    /* Raft would have kept a crashed node's copy on disk. That copy is hypothetical, so it is no OBJECT_KEY. */
     if (self->is_raft && look.is_down) drawn->kind = OBJECT_SHAPE;
 }
 

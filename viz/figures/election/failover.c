@@ -50,8 +50,8 @@ static Moment moment_of(const TraceRecord *record)
 
 /* --- the subject --- */
 
-/* Ranks the fault of a slot owner: 3 if it is not running, 2 on a minority side, 1 if only flagged, else 0. A minority
- * suspects all other nodes, so a flag alone counts least. */
+/* Ranks how badly a slot owner has failed: 3 if it is not running, 2 if it is in the minority of a partition, 1 if it
+ * is only flagged PFAIL or FAIL, else 0. A minority suspects all other nodes, so a flag alone counts least. */
 static int severity_of(const Model *model, HostId host)
 {
     const HostModel *host_model = &model->hosts.items[host];
@@ -95,7 +95,7 @@ static HostId last_suspected(const FigureInput *input, uint64_t after)
     return HOST_NONE;
 }
 
-/* The node that has last crashed or frozen after a record, and is still silent. */
+/* Returns the node that crashed or froze last after record `after` and has not recovered, or HOST_NONE. */
 static HostId last_stopped(const FigureInput *input, uint64_t after)
 {
     const FaultList *faults = &input->index->facts->faults;
@@ -145,8 +145,8 @@ static bool separates_from_voter(const Model *model, const Fault *fault, HostId 
     return false;
 }
 
-/* Returns the fault that silences the subject at record `seq`: an exit or freeze, or else the oldest cut from a
- * voter. */
+/* Returns the fault that keeps `subject` from answering at record `seq`: its exit or freeze, or else the oldest network
+ * cut between it and a voter. Returns NULL if there is none. */
 static const Fault *fault_at(const FigureInput *input, HostId subject, uint64_t seq)
 {
     const FaultList *faults = &input->index->facts->faults;
@@ -168,7 +168,7 @@ static bool is_obsolete(const TraceState *state, const TraceRecord *suspicion, H
            !(state_belief(state, suspicion->host, peer)->flags & (FLAG_PFAIL | FLAG_FAIL));
 }
 
-/* Finds when and why the subject fell silent, from the last suspicion of it in a range of records. */
+/* Finds when and why the failed node stopped answering, from its last SUSPECTED record between `after` and `until`. */
 static void find_past_silence(Failover *self, const FigureInput *input, uint64_t after,
                               uint64_t until)
 {
@@ -197,7 +197,7 @@ static void find_silence(Failover *self, const FigureInput *input)
     if (self->fault) self->begin = (Moment){self->fault->seq, self->fault->from};
 }
 
-/* The silence has ended if no node flags the subject any more, and no fault is left. */
+/* Sets self->recovered if the silent node answers again: its fault is over, and its PFAIL or FAIL flags are cleared. */
 static void find_recovery(Failover *self, const FigureInput *input)
 {
     const Model *model = input->model;
@@ -220,11 +220,11 @@ static void find_promotion(Failover *self, const FigureInput *input)
     const Failovers *failovers = &input->index->facts->failovers;
     const Model *model = input->model;
     uint16_t shard = model_shard_of(model, self->subject);
-    /* The subject still owns its shard, so any promotion belongs to an earlier cluster on the same hosts. */
+    /* If the node still owns its shard, any promotion that replaced it was in an earlier cluster on the same hosts. */
     if (shard < model->shards.count && model->shards.items[shard].owner == self->subject) return;
     for (uint32_t i = array_until(&failovers->promotions, model->state.seq); i-- > 0;) {
         const Promotion *promotion = &failovers->promotions.items[i];
-        if (promotion->host == self->subject) return; /* the subject has been promoted since */
+        if (promotion->host == self->subject) return; /* the node has since been promoted again */
         if (promotion->replaced != self->subject) continue;
         self->promoted = (Moment){promotion->seq, promotion->time};
         self->candidate = promotion->host;
@@ -277,7 +277,7 @@ static void find_detection(Failover *self, const FigureInput *input, uint64_t un
     }
 }
 
-/* Returns the running replica of the subject whose election is due first. */
+/* Returns the running replica of the primary `subject` whose election is due first, or HOST_NONE. */
 static HostId next_candidate(const Model *model, HostId subject)
 {
     HostId best = HOST_NONE;
@@ -296,7 +296,7 @@ static HostId next_candidate(const Model *model, HostId subject)
     return best;
 }
 
-/* The running voter that holds the most failure reports; `first` unless another has more. */
+/* Returns the running voter that holds the most failure reports about `subject`. On a tie, `first` is preferred. */
 static HostId leading_observer(const Model *model, HostId subject, HostId first)
 {
     uint64_t unused[BITSET_WORDS_HOSTS] = {0};
@@ -331,7 +331,7 @@ Failover failover_find(const FigureInput *input)
     uint64_t until = self.promoted.seq ? self.promoted.seq : input->model->state.seq;
     find_election(&self, input, until);
     if (self.recovered.seq && (self.asked.seq || self.promoted.seq)) {
-        /* The subject recovered before the election, so this is a manual failover and the silence is unrelated. */
+        /* The primary recovered before the election, so this is a manual failover, unrelated to its earlier outage. */
         self.fault = NULL;
         self.begin = self.recovered = (Moment){0};
     }

@@ -7,31 +7,31 @@
 
 #include "viz/figures/input/input.h"
 
-/* A Moment whose seq is 0 has not happened yet. */
+/* The stages of one failure. A stage whose Moment has seq 0 has not been reached yet. */
 typedef struct Failover {
     HostId subject;     /* the node that is silent or is being replaced; HOST_NONE: none */
-    const Fault *fault; /* why the subject is silent; NULL if unknown, or for a manual failover */
-    Moment begin;       /* the subject fell silent; unset in a manual failover */
-    SimSpan silence;    /* how long a PING had been unanswered at `suspected` */
-    Moment suspected;   /* the first primary flagged the subject PFAIL */
-    Moment failed;      /* the first node has counted a quorum of failure reports */
-    Moment asked;       /* the candidate's latest election has started */
-    Moment promoted;    /* the candidate has replaced the subject */
-    Moment recovered;   /* the subject answered again, instead of being replaced */
-    HostId decider;     /* the node that counted the quorum at `failed` */
-    uint16_t reports;   /* how many failure reports the decider counted */
-    HostId candidate;   /* the replica that has won, has asked last or will ask first */
-    uint64_t epoch;     /* epoch of the election at `asked` */
-    /* The node whose failure reports are shown: the option `observer`, the decider, or the voter with the most
-     * reports. */
+    const Fault *fault; /* why the node is silent; NULL if unknown, or for a manual failover */
+    Moment begin;       /* when the node stopped answering; unset in a manual failover */
+    SimSpan silence;    /* how long a PING had been unanswered when PFAIL was first set */
+    Moment suspected;   /* when the first primary flagged the silent node PFAIL */
+    Moment failed;      /* when the first node counted a quorum of failure reports and set FAIL */
+    Moment asked;       /* when the candidate started its latest election */
+    Moment promoted;    /* when the candidate replaced the old primary */
+    Moment recovered;   /* when the silent node answered again, instead of being replaced */
+    HostId decider;     /* the first node that counted a quorum of failure reports */
+    uint16_t reports;   /* how many failure reports that first quorum had */
+    HostId candidate;   /* the replica that has won, asked for votes last, or will ask first */
+    uint64_t epoch;     /* epoch of the candidate's latest election */
+    /* The node whose failure reports are shown: the one in the figure's option `observer`, else the first that counted
+     * a quorum, else the voter with the most reports. */
     HostId observer;
-    /* The observer is the subject itself, so the figure counts the primaries that it reaches. */
+    /* The failure is seen from the cut-off node itself, so the figure counts the primaries that this node reaches. */
     bool is_inside;
 } Failover;
 
 Failover failover_find(const FigureInput *input);
 
-/* Whether the fault stops a process. */
+/* Whether the fault is the exit or freeze of a process. */
 static inline bool failover_is_stop(const Fault *fault)
 {
     return fault->kind == FAULT_EXIT || fault->kind == FAULT_FREEZE;
@@ -41,8 +41,8 @@ static inline bool failover_is_stop(const Fault *fault)
 uint16_t failover_flag(const Model *model, HostId observer, HostId host);
 /* The primary that a host last replicated, up to a record; HOST_NONE if there was none. */
 HostId failover_primary_of(const FigureInput *input, HostId host, uint64_t seq);
-/* Adds to `hosts` the voters whose failure reports about the subject the observer holds now, its own
- * included. Returns their number. */
+/* Adds to `hosts` the voters whose failure reports about `subject` the node `observer` holds now, its own included.
+ * Returns their number. */
 uint32_t failover_reporters(const Model *model, HostId observer, HostId subject, uint64_t *hosts);
 
 #endif

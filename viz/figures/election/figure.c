@@ -12,19 +12,19 @@
 #include <math.h>
 
 #define METERS_WIDTH 420.0f
-#define COLUMN_GAP   90.0f /* maximum */
+#define COLUMN_GAP   90.0f /* largest gap between the nodes and the quorum meters beside them */
 #define NODES_WIDTH  690.0f
 #define NODES_HEIGHT 330.0f
-#define NODES_SNUG   290.0f /* a greater height leaves room for notes below the replicas */
+#define NODES_SNUG   290.0f /* a higher area for the nodes has room for labels below the replicas */
 #define NOTE_ROOM    28.0f
 #define TOP_MARGIN   12.0f
-#define ROW_GAP      14.0f /* above the outage bar */
+#define ROW_GAP      14.0f /* gap above the bar that shows the phases of the outage */
 
 typedef struct Places {
     Rect nodes, meters;
 } Places;
 
-/* The nodes that take part in the failover are in focus together with those that the sentence names. */
+/* Puts the nodes that take part in the failover in focus (not dimmed), like those that the lesson's sentence names. */
 static void add_focus(FigureInput *input, const Failover *failover)
 {
     const Model *model = input->model;
@@ -47,7 +47,7 @@ static uint32_t count_meters(const FigureInput *input)
                       !figure_lists(input, "hide", "votes"));
 }
 
-/* Draws the outage bar, and leaves room for the meters below the nodes. */
+/* Draws the time bar of the outage, and returns the areas for the nodes and, below them, the quorum meters. */
 static Places lay_out_portrait(Diagram *diagram, const FigureInput *input, const Failover *failover)
 {
     Rect room = input->area;
@@ -60,14 +60,14 @@ static Places lay_out_portrait(Diagram *diagram, const FigureInput *input, const
     return (Places){room, meters};
 }
 
-/* Like lay_out_portrait, but with the meters beside the nodes. */
+/* Draws the time bar of the outage, and returns the areas for the nodes and, beside them, the quorum meters. */
 static Places lay_out_landscape(Diagram *diagram, const FigureInput *input,
                                 const Failover *failover)
 {
     Rect nodes = input->area;
     rect_take_top(&nodes, TOP_MARGIN);
     Rect timeline = input->area;
-    float spare = fmaxf(timeline.h - FIGURE_AREA.h, 0); /* a higher area has more margin */
+    float spare = fmaxf(timeline.h - FIGURE_AREA.h, 0); /* extra height widens the margins */
     rect_take_top(&nodes, spare / 3);
     rect_take_bottom(&timeline, spare / 3);
     outage_draw(diagram, input, failover, &timeline);
@@ -106,7 +106,7 @@ void election_figure_draw(Diagram *diagram, const FigureInput *input)
 Cue election_figure_cue(const FigureInput *input, const TraceRecord *record)
 {
     switch ((int)record->type) {
-    case TRACE_PEER_FLAGS: /* this record precedes SUSPECTED */
+    case TRACE_PEER_FLAGS: /* a node records its PFAIL flag before it records SUSPECTED */
         return record->u.PEER_FLAGS.flags & FLAG_PFAIL &&
                        figure_is_voter(input->model, record->host)
                    ? CUE_CONCURRENT

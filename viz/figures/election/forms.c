@@ -1,4 +1,4 @@
-/* forms.c -- what the forms share; see forms.h. */
+/* forms.c -- helpers that the alternative forms of the election figure share; see forms.h. */
 #include "viz/figures/election/forms.h"
 
 #include "sim/trace/record.h"

@@ -6,12 +6,12 @@
 #include <math.h>
 #include <string.h>
 
-#define METER_HEIGHT 130.0f /* maximum */
-#define TEXT_HEIGHT  82.0f  /* for the question and the answer together */
-#define METER_GAP    36.0f  /* maximum */
-#define BOX_WIDTH    128.0f /* maximum */
+#define METER_HEIGHT 130.0f /* largest height of a quorum meter: a row of voters with its texts */
+#define TEXT_HEIGHT  82.0f  /* height of the two lines of text above and below a row of voters */
+#define METER_GAP    36.0f  /* largest gap between the two quorum meters */
+#define BOX_WIDTH    128.0f /* largest width of a voter's box */
 #define BOX_GAP      10.0f
-#define QUORUM_GAP   14.0f /* extra gap at the line that marks the quorum */
+#define QUORUM_GAP   14.0f /* extra gap in a row of voters, at the line that marks the quorum */
 #define NAMED_MAX    6u
 #define MARK_WIDTH   22.0f
 
@@ -62,8 +62,8 @@ static void draw_voter(Diagram *diagram, const Voters *meter, Voter voter, const
         draw_mark(diagram, meter, voter.state, (Point){left + MARK_WIDTH / 2 - 1, center.y});
 }
 
-/* Whether a voter's box gets a symbol. Among failure reports, a silent node that is up gets no cross, which would seem
- * to confirm the suspicion. */
+/* Whether a voter's box gets a symbol, such as a cross. Where the boxes count failure reports, a node that is
+ * unreachable but up gets no cross, which would seem to confirm that it has failed. */
 static bool is_marked(const Model *model, const Voters *meter, Voter voter)
 {
     if (voter.state != VOTER_SILENT) return voter.state != VOTER_PENDING;
@@ -102,8 +102,8 @@ static void draw_placeholder(Diagram *diagram, const Voters *meter, Rect row)
     diagram_text(diagram, rect_center(row), style, meter->placeholder);
 }
 
-/* Draws the meter and frees it. While a lesson's question is open, a meter that has counted nothing is left out,
- * because its boxes would reveal which nodes can vote. */
+/* Draws a quorum meter (a box for each voter) and frees it. While a lesson's question is open, a meter that has counted
+ * nothing is left out, because its boxes would reveal which nodes can vote. */
 static void draw_meter(Diagram *diagram, const FigureInput *input, Voters meter, Rect rect)
 {
     if (!input->is_question || meter.counted > 0) {
@@ -161,7 +161,7 @@ void meters_draw(Diagram *diagram, const FigureInput *input, const Failover *fai
     bool is_cut_off = state_runs_node(&model->state.hosts.items[failover->subject]) &&
                       subject->island < model->islands.count &&
                       !model->islands.items[subject->island].has_majority;
-    if (rect.h < 2 * height) { /* there is room only for the meter of the present stage */
+    if (rect.h < 2 * height) { /* only one row of voters fits: votes, or else failure reports */
         has_quorum = has_quorum && !has_votes;
         is_cut_off = false;
         lower = upper;

@@ -5,7 +5,7 @@
 
 #include "viz/figures/election/voters.h"
 
-#define METERS_PITCH 112.0f /* the height of each meter in a portrait area */
+#define METERS_PITCH 112.0f /* in portrait, the height of each row of voters with its texts */
 
 /* Draws a box for each voter, and a line after the number of boxes that makes a quorum. */
 void meters_draw_boxes(Diagram *diagram, const Model *model, const Voters *meter, Rect row);

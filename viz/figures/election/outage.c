@@ -10,27 +10,27 @@
 #define TICKS_HEIGHT   30.0f
 #define BAR_HEIGHT     42.0f
 #define CLIENT_ROW     62.0f
-#define HEIGHT_FOR_ROW 390.0f /* a figure of less height omits the client's row */
-#define CAUSE_WIDTH    170.0f /* left of the bar, for "n1 is cut off" */
-#define GUTTER         84.0f  /* at the right, for the number of errors */
-#define NAME_ROW       26.0f /* above the ticks of a portrait area, for the name of a short last phase */
+#define HEIGHT_FOR_ROW 390.0f /* a lower figure omits the row that shows a client's requests */
+#define CAUSE_WIDTH    170.0f /* left of the outage's bar, for a cause such as "n1 is cut off" */
+#define GUTTER         84.0f  /* room right of the outage's time bar, for the number of errors */
+#define NAME_ROW       26.0f  /* in portrait, room for the name of the outage's last phase */
 #define DOTS_MAX       64u
-#define PHASE_MIN      4.0f /* least width of a phase, in px */
+#define PHASE_MIN      4.0f /* least width of a phase in the outage's time bar, in px */
 #define PHASES_MAX     6u
 #define TIMEOUT_USUAL  ((SimSpan)15 * SIM_SEC)
 
 typedef struct DotScale {
     float step, radius;
-    uint32_t before, after; /* number of dots before and after the outage */
+    uint32_t before, after; /* number of dots (client requests) before and after the outage */
 } DotScale;
 
 static const DotScale landscape_dots = {28, 11, 4, 3}, portrait_dots = {22, 9.5f, 2, 2};
 
 typedef struct TimeAxis {
     DotScale scale;
-    SimTime begin, end; /* of the bar; it ends at the present while the outage lasts */
-    SimSpan dot_span;   /* the time that one dot covers */
-    float x;            /* x coordinate of `begin` */
+    SimTime begin, end; /* of the outage; `end` is the present while the outage lasts */
+    SimSpan dot_span;   /* the time whose client requests one dot represents */
+    float x;            /* x coordinate of the start of the outage */
     uint32_t dots;
 } TimeAxis;
 
@@ -50,8 +50,8 @@ static SimTime end_of(const FigureInput *input, const Failover *failover)
                                      : input->model->time;
 }
 
-/* The scale follows from `span` or the node timeout, so it says nothing about when the outage will end. Only
- * an unusually long outage compresses it. */
+/* Returns the time axis of the outage. Its scale follows from the option `span` or the node timeout, so it does not
+ * reveal when the outage will end. Only an unusually long outage compresses it. */
 static TimeAxis axis_of(const FigureInput *input, const Failover *failover, Rect lane,
                         DotScale scale)
 {
@@ -85,8 +85,8 @@ static TimeAxis axis_of(const FigureInput *input, const Failover *failover, Rect
 typedef struct Phase {
     const char *name, *short_name;
     SimTime from;
-    bool is_named; /* the name fits into the bar */
-    int weight;    /* emphasis, 0 to 2; -1: the danger colour */
+    bool is_named; /* the phase's name fits into its part of the outage's time bar */
+    int weight;    /* brightness of the phase's fill, 0 to 2; -1: the danger colour */
 } Phase;
 
 typedef struct Phases {
@@ -101,7 +101,7 @@ static void add_phase(Phases *phases, Moment from, const char *name, const char 
         phases->items[phases->count++] = (Phase){name, short_name, from.time, false, weight};
 }
 
-/* Returns the moment at which the subject entered the cluster state "fail" and stopped accepting writes. */
+/* Returns the moment at which the cut-off primary entered the cluster state "fail" and stopped accepting writes. */
 static Moment write_stop(const FigureInput *input, const Failover *failover)
 {
     TraceRecord record;
@@ -137,7 +137,7 @@ static bool has_lost_election(const FigureInput *input, const Failover *failover
     return false;
 }
 
-/* How long the subject's PING had been unanswered at its last suspicion before `stop`, or 0. */
+/* Returns how long the cut-off primary had waited for a PONG when it last suspected a node before `stop`, or 0. */
 static SimSpan own_silence(const FigureInput *input, const Failover *failover, Moment stop)
 {
     if (!stop.seq) return 0;
@@ -205,7 +205,7 @@ static SpanText span_text(SimSpan span, bool is_tick)
     return text;
 }
 
-/* Draws one phase of the outage bar. Returns whether its name fits into it. */
+/* Draws one phase of the outage as a part of its time bar. Returns whether the phase's name fits into it. */
 static bool draw_phase(Diagram *diagram, Phase phase, uint32_t index, Rect rect)
 {
     const Theme *colors = &diagram->colors;
@@ -236,7 +236,8 @@ static const char *cause_of(const Model *model, const Failover *failover)
     return is_partial ? "loses a link" : "is cut off";
 }
 
-/* Draws the times above the bar. Where they would overlap, the total has priority, then the others from the right. */
+/* Labels the outage's time bar with the start of each phase and the total duration. Where labels would overlap, the
+ * total has priority, then the later phases. */
 static void draw_ticks(Diagram *diagram, const FigureInput *input, const Failover *failover,
                        const TimeAxis *axis, const Phases *phases, float y)
 {
@@ -250,7 +251,7 @@ static void draw_ticks(Diagram *diagram, const FigureInput *input, const Failove
     TextStyle bold = {.size = TEXT_SIZE_SMALL, .weight = WEIGHT_BOLD};
     float half = diagram_text_width(diagram, bold, total.chars) / 2;
     float limit = fmaxf(x_of(axis, axis->end) - half, axis->x + 12);
-    if (figure_is_portrait(input)) /* the last phases are narrow, and their ticks need the room */
+    if (figure_is_portrait(input)) /* the last phases are narrow: leave room for their times */
         limit =
             fminf(fmaxf(limit, x_of(axis, axis->end) - 8), rect_right(input->area) + 8 - 2 * half);
     diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "elapsed");
@@ -265,7 +266,7 @@ static void draw_ticks(Diagram *diagram, const FigureInput *input, const Failove
         float width = diagram_text_width(diagram, style, text);
         float at = x_of(axis, phases->items[i].from),
               left = fminf(at - width / 2, limit - 12 - width);
-        /* Skip this label if the previous phase has no name in the bar, and so needs the room for its own label. */
+        /* Omit this phase's time if the previous phase is too narrow for its name, and needs this room for a label. */
         bool is_hidden = i + 1 < phases->count && i > 1 && phase->is_named && !phase[-1].is_named;
         if (is_hidden || left + width < at - 2 || left < axis->x + 12) continue;
         diagram_label(diagram, (Point){left, y}, style, "%s", text);
@@ -347,8 +348,8 @@ static void mark_waiting(const FigureInput *input, HostId client, const TimeAxis
     }
 }
 
-/* Draws the client's requests, one dot for each dot_span: an error if any request failed, else a clock if any
- * waited. */
+/* Draws the client's requests as a row of dots, each for an equal period: an error symbol if a request failed in it,
+ * else a clock if one was waiting. */
 static void draw_requests(Diagram *diagram, const FigureInput *input, HostId client,
                           const TimeAxis *axis, Rect row)
 {
@@ -384,7 +385,7 @@ static void draw_requests(Diagram *diagram, const FigureInput *input, HostId cli
                        .color = diagram->colors.danger_text,
                        .width = GUTTER};
     diagram_object(diagram, OBJECT_LABEL, client, "errors");
-    if (figure_is_portrait(input)) { /* put the count above the client, beside the bar */
+    if (figure_is_portrait(input)) { /* put the number of errors left of the time bar */
         style.size = TEXT_SIZE_LABEL;
         style.align = ALIGN_LEFT;
         style.width = axis->x - row.x - 4;

@@ -15,8 +15,7 @@ static uint64_t vote_epoch(const FigureInput *input, HostId host)
     return vote.seq ? vote.u.VOTE_GRANTED.epoch : 0;
 }
 
-/* Lists the voters and returns their number. Unless `epoch` is 0, those whose last vote was in that epoch come
- * first. */
+/* Writes the voters to `voters` and returns their number. Those that last voted in `epoch`, unless 0, come first. */
 static uint32_t list_voters(const FigureInput *input, uint64_t epoch, HostId *voters)
 {
     uint32_t count = 0;

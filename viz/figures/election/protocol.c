@@ -11,15 +11,15 @@
 #include <stdio.h>
 
 #define TIMER_RADIUS     17.0f
-#define SILENT_ARROWS    3u /* more suspicions are shown only by the timers */
-#define BROADCAST_ARROWS 4u /* with more receivers, only voters and the candidate get arrows */
+#define SILENT_ARROWS    3u /* most arrows drawn for unanswered PINGs or for failure reports */
+#define BROADCAST_ARROWS 4u /* if more nodes receive FAIL, only voters and candidate get arrows */
 
 /* --- marks on nodes --- */
 
 static void draw_timer(Diagram *diagram, HostId host, Rect node, float part)
 {
     float radius = fmaxf(TIMER_RADIUS * node.h / NODE_SIZE, 11);
-    float outward = (NODE_SIZE - node.h) / 6; /* a small node has no room beside its name */
+    float outward = (NODE_SIZE - node.h) / 6; /* keep the timer off a small node's name */
     Point center = {rect_right(node) - 2 + outward, node.y + 4 - outward * 1.5f};
     diagram_object(diagram, OBJECT_SHAPE, host, "timer")->state = (uint32_t)(100 * part);
     draw_disc(&diagram->list, center, radius * 1.22f, diagram->background, STROKE_NONE);
@@ -71,7 +71,7 @@ static void draw_flag(Diagram *diagram, HostId host, uint16_t flag, Rect node, R
     float width = diagram_flag_width(diagram, kind, text);
     Rect beside = {rect_right(node) + 1, node.y - 9, width - 5, FLAG_HEIGHT};
     Point at = {rect_right(node) - 4, node.y + 8};
-    Rect needed = beside; /* leave room for the flag of a small neighbour */
+    Rect needed = beside; /* widen it, so that a small neighbour has room for its own flag */
     needed.w += fmaxf(width - node.w - 6, 0);
     if (!arrows_have_room(diagram, needed) || rect_right(beside) > rect_right(room) + 4)
         at = (Point){rect_right(node) + 12 - width,
@@ -82,7 +82,7 @@ static void draw_flag(Diagram *diagram, HostId host, uint16_t flag, Rect node, R
     diagram_flag(diagram, host, kind, text, at, ALIGN_LEFT);
 }
 
-/* Draws a note beside the bottom corner of a replica: at the right if there is room, else at the left. */
+/* Draws a label beside the bottom corner of a replica: at the right if there is room, else at the left. */
 static void draw_note(Diagram *diagram, HostId host, Rect node, Rect room, const char *text)
 {
     TextStyle style = {.size = TEXT_SIZE_SMALL, .color = diagram->colors.text2};
@@ -102,8 +102,8 @@ static void draw_note(Diagram *diagram, HostId host, Rect node, Rect room, const
     }
 }
 
-/* Returns the node whose flags are drawn: the observer if it runs, else the first running node other than the
- * subject. */
+/* Returns the node whose PFAIL and FAIL flags for the others are drawn: failover->observer if it runs, else the first
+ * running node other than the failed one. */
 static HostId viewer_of(const Model *model, const Failover *failover)
 {
     const TraceState *state = &model->state;
@@ -116,7 +116,7 @@ static HostId viewer_of(const Model *model, const Failover *failover)
     return HOST_NONE;
 }
 
-/* A flag on the top edge of a node; NULL if there is no room. */
+/* Draws a coloured label on the top edge of a node. Returns NULL if there is no room for it. */
 static DiagramObject *draw_above(Diagram *diagram, const DiagramObject *node, FlagKind kind,
                                  const char *text, Rect room)
 {
@@ -127,7 +127,7 @@ static DiagramObject *draw_above(Diagram *diagram, const DiagramObject *node, Fl
         !arrows_have_room(diagram, place))
         return NULL;
     for (uint32_t i = 0; i < diagram->objects.count;
-         i++) { /* a neighbour may get a timer or a flag */
+         i++) { /* keep away from other nodes, where a timer or a flag may be drawn */
         const DiagramObject *other = &diagram->objects.items[i];
         if (other->kind == OBJECT_NODE && other->host != node->host &&
             rect_meets(rect_inset(place, -2 * TIMER_RADIUS, -TIMER_RADIUS), other->bounds))
@@ -146,8 +146,8 @@ static HostId sole_decider(const FigureInput *input, const Failover *failover)
     return is_new ? failover->decider : HOST_NONE;
 }
 
-/* Marks the voters that suspect the subject or refuse requests, and adds them to `noted`. Beside an election,
- * "refuses" would seem to be about the vote, so it is left out. */
+/* Labels the voters that suspect the failed node or refuse client requests, and adds them to `noted`. During an
+ * election, the label "refuses" would seem to be about the vote, so it is left out. */
 static void draw_opinions(Diagram *diagram, const FigureInput *input, const Failover *failover,
                           Rect room, uint64_t *noted)
 {
@@ -179,7 +179,7 @@ static void draw_opinions(Diagram *diagram, const FigureInput *input, const Fail
     }
 }
 
-/* Labels a healthy node that the cut-off subject suspects. If the label does not fit, only the meter shows this. */
+/* Writes "suspected" above a healthy node that a cut-off primary has flagged PFAIL, if there is room. */
 static void draw_suspected(Diagram *diagram, const DiagramObject *node, Rect room)
 {
     const char *text = "suspected";
@@ -213,7 +213,7 @@ static void draw_marks(Diagram *diagram, const FigureInput *input, const Failove
         if (bitset_has(noted, node.host) ||
             (is_opinion && !failover->is_inside && bitset_has(noted, viewer)))
             continue;
-        /* The layout in bands has room only for the subject's flag, and none on nodes that are too small for a name. */
+        /* A dense layout has room only for the failed node's flag, and none on nodes too small for their names. */
         if (node.zoom > 0 || (diagram->is_dense && flag && node.host != failover->subject))
             continue;
         if (flag == FLAG_PFAIL && failover->is_inside) draw_suspected(diagram, &node, room);
@@ -235,7 +235,7 @@ static void add_silence(Arrows *arrows, const Diagram *diagram, const FigureInpu
         if (failover->is_inside)
             arrow = (Arrow){ARROW_UNANSWERED, failover->observer, (HostId)i, 0, 0};
         if (!figure_is_voter(model, (HostId)i)) continue;
-        /* A single cut link has its own symbol, which an arrow would seem to pass. */
+        /* A single cut link has its own symbol. Draw no arrow there, since it would seem to get through the cut. */
         if (model->islands.count <= 1 && !model_reachable(model, arrow.from, arrow.to)) continue;
         if (!failover_flag(model, arrow.from, arrow.to)) {
             const HostModel *host_model = &model->hosts.items[arrow.from];
@@ -250,7 +250,7 @@ static void add_silence(Arrows *arrows, const Diagram *diagram, const FigureInpu
     }
 }
 
-/* Adds an arrow for each failure report in the decider's quorum if there are few, in the beat in which it sets FAIL. */
+/* In the beat in which the first node sets FAIL, adds an arrow for each failure report it counted, if they are few. */
 static void add_reports(Arrows *arrows, const Diagram *diagram, const FigureInput *input,
                         const Failover *failover)
 {
@@ -266,7 +266,7 @@ static void add_reports(Arrows *arrows, const Diagram *diagram, const FigureInpu
     voters_deinit(&meter);
 }
 
-/* Adds the decider's FAIL messages, including those to nodes that have meanwhile counted a quorum themselves. */
+/* Adds arrows for the FAIL broadcast of the first node that counted a quorum, even to nodes that counted one too. */
 static void add_broadcast(Arrows *arrows, const Diagram *diagram, const FigureInput *input,
                           const Failover *failover)
 {
@@ -315,7 +315,7 @@ Arrow protocol_ballot(const FigureInput *input, const TraceRecord *election, Hos
     return arrow;
 }
 
-/* Adds the requests and votes of one election. For a rival of the figure's candidate, only the votes are drawn. */
+/* Adds arrows for the vote requests and votes of one election; for a rival of the main candidate, only the votes. */
 static void add_election(Arrows *arrows, const Diagram *diagram, const FigureInput *input,
                          const Failover *failover, const TraceRecord *election)
 {
@@ -335,7 +335,7 @@ static void add_election(Arrows *arrows, const Diagram *diagram, const FigureInp
     }
 }
 
-/* Adds the latest election of each candidate that still waits for votes, and an election that has just been won. */
+/* Adds the arrows of the latest election of each candidate that still waits for votes, or that has just won. */
 static void add_elections(Arrows *arrows, const Diagram *diagram, const FigureInput *input,
                           const Failover *failover)
 {
@@ -357,7 +357,7 @@ void protocol_draw(Diagram *diagram, const FigureInput *input, const Failover *f
 {
     Arrows arrows = {0};
     diagram_focus(diagram, true);
-    /* If the shards are drawn as groups, there is no room for marks and arrows. */
+    /* In a large cluster, several shards are drawn as one group, which leaves no room for flags, timers and arrows. */
     if (diagram_find(diagram, OBJECT_FUNNEL, HOST_NONE, "group")) return;
     draw_marks(diagram, input, failover, room);
     if (failover->subject == HOST_NONE) return;

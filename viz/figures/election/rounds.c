@@ -14,8 +14,8 @@
 #define TEXT_HEIGHT 36.0f
 
 typedef struct WaitLane {
-    TraceRecord record; /* the host's last request or vote */
-    SimTime end;        /* end of the wait after that record */
+    TraceRecord record; /* the host's last vote request (as a candidate) or vote (as a voter) */
+    SimTime end;        /* when the host may ask or vote again, but no later than now */
 } WaitLane;
 
 typedef struct Round {
@@ -72,7 +72,7 @@ static float x_of(const Round *self, SimTime time)
            self->plot.w * fminf((float)(time - self->begin) / (float)(TIMEOUTS * self->timeout), 1);
 }
 
-/* The text is left out until the bar has room for it. */
+/* Draws a host's waiting time as a bar. The text is left out until the bar is long enough for it. */
 static void draw_bar(Diagram *diagram, HostId host, Rect bar, bool is_bright, const char *text)
 {
     const Theme *colors = &diagram->colors;

@@ -18,8 +18,8 @@ typedef struct Viewpoint {
     HostId observer, silent[SILENT_MAX], reached[REACHED_MAX];
     uint32_t silent_count, reached_count;
     bool has_cut;
-    Rect inside; /* area of the observer and the nodes that it reaches */
-    Point at;    /* position of the observer */
+    Rect inside; /* area of the node whose view is shown, and of the nodes that it reaches */
+    Point at;    /* position of the node whose view is shown */
 } Viewpoint;
 
 static bool read_nodes(Viewpoint *self)

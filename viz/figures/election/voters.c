@@ -40,7 +40,7 @@ static bool is_silent(const FigureInput *input, HostId host, HostId listener, ui
     return false;
 }
 
-/* Adds a box for each owner of slots at record `seq`: the present owners, with later promotions undone. */
+/* Adds to `meter` a voter for each owner of slots at record `seq`: the present owners, with later failovers undone. */
 static void add_voters(Voters *meter, const FigureInput *input, HostId listener, uint64_t seq)
 {
     const Model *model = input->model;
@@ -91,7 +91,7 @@ static void sort_voters(Voters *meter)
 
 /* --- failure reports --- */
 
-/* Redis 7.0 also counts the report of a primary without slots, which gets a further box. */
+/* Counts a host's failure report. Redis 7.0 also counts that of a primary without slots, which is added as a voter. */
 static void count_report(Voters *meter, HostId host, uint64_t order)
 {
     if (!voter_of(meter, host)) array_push(NULL, &meter->boxes, ((Voter){host, VOTER_PENDING, 0}));
@@ -113,8 +113,8 @@ static uint64_t last_start(const FigureInput *input, HostId host, uint64_t until
     return records_last_of(starts, host).seq;
 }
 
-/* Counts the reports about the subject that a record adds. Reporters in `seen`, for which a later record decides, are
- * skipped. */
+/* Counts the failure reports about the failed node that a record adds. Records are read backwards, so reporters in
+ * `seen`, whose report a later record has added or removed, are skipped. */
 static void count_change(Voters *meter, const Model *model, const Failover *failover,
                          const TraceRecord *record, uint64_t *seen)
 {
@@ -130,8 +130,8 @@ static void count_change(Voters *meter, const Model *model, const Failover *fail
     }
 }
 
-/* Counts the reports that the decider held when it reached a quorum; it may have gained or lost some since. Reports do
- * not survive a restart, so the search ends at its last start. */
+/* Counts the failure reports that the first node to set FAIL held at that moment; it may have gained or lost some
+ * since. Reports do not survive a restart, so the search goes back only to that node's last start. */
 static void count_deciding_reports(Voters *meter, const FigureInput *input,
                                    const Failover *failover)
 {
@@ -284,7 +284,7 @@ static void count_votes(Voters *meter, const FigureInput *input, const Failover 
                  meter->boxes.count, name_of(input, failover->candidate));
     else if (model->hosts.items[failover->candidate].deadline == DEADLINE_VOTES ||
              model->time ==
-                 failover->asked.time /* the deadline is in a later record of this moment */)
+                 failover->asked.time /* just asked: the deadline for votes is not recorded yet */)
         SET_TEXT(meter->answer, "%u of %u so far. A quorum is %u.", meter->counted,
                  meter->boxes.count, voters_quorum(meter));
     else if (granted > meter->counted)
@@ -306,7 +306,7 @@ static void count_votes(Voters *meter, const FigureInput *input, const Failover 
     }
 }
 
-/* Sets the meter's answer to the reason why the candidate has not asked for votes yet. */
+/* Sets meter->answer, the text below the voters, to the reason why the candidate has not asked for votes yet. */
 static void explain_delay(Voters *meter, const FigureInput *input, const Failover *failover)
 {
     const char *name = name_of(input, failover->candidate);

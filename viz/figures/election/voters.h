@@ -5,7 +5,7 @@
 
 #include "viz/figures/election/failover.h"
 
-/* The `state` of an OBJECT_VOTER, whose `name` is that of its meter. The boxes are sorted in this order. */
+/* The state of a voter's box in a quorum meter, also stored in its OBJECT_VOTER. The boxes are sorted in this order. */
 typedef enum VoterState { VOTER_COUNTED, VOTER_PENDING, VOTER_REFUSED, VOTER_SILENT } VoterState;
 
 typedef struct Voter {
@@ -17,15 +17,15 @@ typedef struct Voter {
 #define VOTERS_TEXT_SIZE 128
 
 typedef struct Voters {
-    const char *name; /* "suspects", "votes" or "reaches" */
+    const char *name; /* what is counted: "suspects", "votes" or "reaches" (reachable primaries) */
     char question[VOTERS_TEXT_SIZE], answer[VOTERS_TEXT_SIZE];
-    const char *placeholder; /* text shown instead of the boxes, or NULL */
+    const char *placeholder; /* text shown instead of the row of voters, or NULL */
     ARRAY_OF(Voter) boxes;
-    uint32_t size; /* primaries with slots */
+    uint32_t size; /* the number of primaries with slots, from which the quorum follows */
     uint32_t counted;
     bool counts_reports;
     bool counts_votes;
-    bool is_harm; /* the answer is drawn in the danger colour */
+    bool is_harm; /* the outcome is bad, so its text is drawn in the danger colour */
 } Voters;
 
 static inline uint32_t voters_quorum(const Voters *meter)
@@ -33,7 +33,7 @@ static inline uint32_t voters_quorum(const Voters *meter)
     return sides_quorum(meter->size);
 }
 
-/* The caller releases each result with voters_deinit. */
+/* Each of these three counts failure reports, votes or reachable primaries. Release the result with voters_deinit. */
 Voters voters_of_suspicions(const FigureInput *input, const Failover *failover);
 Voters voters_of_votes(const FigureInput *input, const Failover *failover);
 Voters voters_of_reach(const FigureInput *input, HostId observer);

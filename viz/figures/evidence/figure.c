@@ -1,4 +1,4 @@
-/* figure.c -- see figure.h. lua/api/evidence.lua writes the rows. */
+/* figure.c -- see figure.h. The quoted replies and log lines are options that lua/api/evidence.lua writes. */
 #include "viz/figures/evidence/figure.h"
 
 #include "sim/trace/narration/picture.h"
@@ -22,8 +22,8 @@
 
 typedef struct Line {
     TraceText text;
-    HostId host;     /* the source of a heading, or the node that a line mentions */
-    bool is_heading; /* the line begins a panel */
+    HostId host; /* for a heading, the host that is quoted; else the node that the line mentions */
+    bool is_heading; /* the line is the heading of a new panel of quoted output */
     bool is_named;   /* the lesson's sentence names the line's node or some of its words */
 } Line;
 
@@ -32,8 +32,8 @@ typedef struct Evidence {
     const FigureInput *input;
     Line lines[LINES_MAX];
     uint32_t count, omitted;
-    Rect area; /* of the panels */
-    /* Width left of the panels for the hosts that they quote; 0 if these are in the headings. */
+    Rect area; /* the area for the panels of quoted output */
+    /* Width of the column that shows, left of the quoted output, which host wrote it; 0 if the headings show that. */
     float gutter;
     TextStyle style;
 } Evidence;
@@ -46,8 +46,8 @@ static bool splits_word(TraceText text, uint32_t at)
            isalnum((unsigned char)text.chars[at]);
 }
 
-/* Sets marks[i] for each byte of `text` in a whole word that the sentence has in backticks. Returns whether any is
- * set. */
+/* Finds the words of `text` that the lesson's sentence has in backticks, and sets marks[i] for each of their bytes.
+ * Returns whether there are any. */
 static bool find_marks(TraceText sentence, TraceText text, bool marks[LINE_SIZE])
 {
     bool has_any = false;
@@ -169,7 +169,7 @@ static bool wraps(const Evidence *self)
     return false;
 }
 
-/* Removes the last line that the sentence does not name, or else the last of all. */
+/* Makes room by removing the last quoted line that the lesson's sentence does not refer to, or else the very last. */
 static void omit_line(Evidence *self)
 {
     uint32_t index = self->count - 1;
@@ -181,7 +181,7 @@ static void omit_line(Evidence *self)
     self->omitted++;
 }
 
-/* Chooses the largest text size that fits. Lines may wrap only if they would also wrap at TEXT_SIZE_LABEL. */
+/* Chooses the largest text size at which the quoted lines fit. Text is never enlarged so far that it begins to wrap. */
 static void lay_out(Evidence *self)
 {
     for (uint32_t i = 0; i < self->count && !figure_is_narrow(self->input); i++) {
@@ -260,8 +260,8 @@ static void draw_line_of(const Evidence *self, const Line *line, Rect rect)
     if (is_error) style.color = diagram->colors.danger_text;
     Point at = {rect.x + indent_of(self, line), rect_center(rect).y};
     float half = actor_width(self, line->host, CHIP_SIZE) / 2, chip_x = at.x - PADDING - half;
-    /* Draw the node after an error's text: in front of a redirect, the node that it names would look like its
-     * sender. */
+    /* Draw the symbol of the mentioned node after an error's text: in front of a redirect, the node would look like the
+     * sender of the redirect instead of its target. */
     if (is_error && row_count(self, line) == 1) {
         at.x = rect.x + indent_of(self, &(Line){.host = HOST_NONE});
         chip_x = at.x + width_of(self, line->text.chars, line->text.size) + PADDING + half;

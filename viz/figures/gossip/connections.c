@@ -16,16 +16,16 @@
 #define CHIP_SIZE     36.0F
 
 typedef struct Message {
-    uint64_t seq; /* 0: there is none */
+    uint64_t seq; /* the message's record; 0 if there is no message */
     const char *word;
     bool names_subject;
-    char meaning[24]; /* drawn after the message type; may be "" */
+    char meaning[24]; /* an explanation after the type, such as ": are you there?"; may be "" */
 } Message;
 
 typedef struct Connection {
     HostId from, to; /* `from` opens the connection */
     bool is_open, is_blocked;
-    const AddrState *outdated; /* the address that `from` tries instead of the true one; or NULL */
+    const AddrState *outdated; /* the old address that the connecting node still tries, or NULL */
     Message sent, reply;
 } Connection;
 
@@ -42,7 +42,7 @@ static bool find_pair(const FigureInput *input, HostId pair[2])
            !figure_is_client(input, pair[1]);
 }
 
-/* A node learns the ID of a new peer from its PONG (protocol.md §4.2). */
+/* Describes a heartbeat for drawing. A PONG reads "I am <ID>": that is how a node learns an ID (protocol.md §4.2). */
 static Message message_of(const FigureInput *input, const TraceRecord *record, HostId subject)
 {
     const TraceHEARTBEAT *heartbeat = &record->u.HEARTBEAT;
@@ -60,8 +60,8 @@ static Message message_of(const FigureInput *input, const TraceRecord *record, H
     return message;
 }
 
-/* Finds the beat's first PING or MEET and the PONG after it. With the option `subject`, one of the two must name that
- * node. */
+/* Finds the beat's first PING or MEET on the connection, and the PONG after it. If the option `subject` names a node,
+ * the gossip in one of the two messages must mention that node. */
 static void find_heartbeats(const FigureInput *input, Connection *self)
 {
     HostId subject = figure_node_option(input, "subject");
@@ -195,7 +195,7 @@ static void draw_caption(Diagram *diagram, const FigureInput *input, const Conne
         style, text);
 }
 
-/* `direction` is 1 if the connection leads to the right, else -1. */
+/* Draws a bus connection as a pipe with its messages. `direction` is 1 if it leads to the right, else -1. */
 static void draw_connection(Diagram *diagram, const FigureInput *input, const Connection *self,
                             Rect pipe, float direction)
 {
@@ -249,7 +249,7 @@ void connections_draw(Diagram *diagram, const FigureInput *input)
     }
 }
 
-/* Of the heartbeats, only the first few of a beat get a step. */
+/* Returns whether a record gets its own step in the animation. Of the heartbeats, only a beat's first six do. */
 Cue connections_cue(const FigureInput *input, const TraceRecord *record)
 {
     bool is_message =

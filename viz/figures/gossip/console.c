@@ -15,13 +15,13 @@
 
 #define LINES_MAX     3u
 #define EXCHANGES_MAX 24u
-#define NAMES_MAX     6u /* most names in one prompt; more nodes are only counted */
+#define NAMES_MAX     6u /* most node names in front of one command; more nodes are only counted */
 #define LINE_HEIGHT   28.0f
 #define ID_DIGITS     12 /* digits of a node ID that a narrow figure shows */
 #define PADDING       16.0f
 
 typedef struct Line {
-    uint64_t seq; /* record of the line's first command */
+    uint64_t seq; /* the record at which the command was first sent */
     uint64_t hosts[BITSET_WORDS_HOSTS];
     uint32_t nodes;
     char names[NAMES_MAX * sizeof(((HostState *)0)->name)];
@@ -43,7 +43,7 @@ static Line *add_line(Console *self, uint64_t seq)
     return &self->lines[self->count++];
 }
 
-/* Adds a line for the figure's last operation. Returns the record after which commands come from the script itself. */
+/* Adds a line for the last redis-cli --cluster operation. Returns the record after which to list single commands. */
 static uint64_t add_operation(Console *self)
 {
     const FigureInput *input = self->input;
@@ -64,7 +64,7 @@ static uint64_t add_operation(Console *self)
     return has_ended ? ended.seq : input->model->state.seq;
 }
 
-/* Sets the line's reply to the first line of the real reply, whose line breaks the Exchange has turned into spaces. */
+/* Sets line->reply to the first line of the server's reply. In an Exchange, a line break has become two spaces. */
 static void set_reply(const FigureInput *input, Line *line, const Exchange *exchange)
 {
     const char *reply = exchange->has_reply ? exchange->reply : exchange->ended ? "no reply" : "";
@@ -79,7 +79,7 @@ static void set_reply(const FigureInput *input, Line *line, const Exchange *exch
     line->is_error = exchange->reply_type == '-' || (exchange->ended && !exchange->has_reply);
 }
 
-/* Sets the line's command. CLUSTER commands get their real addresses and IDs, where the Exchange has node names. */
+/* Sets line->command. A CLUSTER command is shown with real addresses and IDs, not with the simulator's node names. */
 static void set_command(const FigureInput *input, Line *line, const Exchange *exchange)
 {
     TraceRecord call;
@@ -132,11 +132,11 @@ static bool is_shown(const Exchange *exchange, const void *context)
 
 typedef struct LineLayout {
     Paragraph command;
-    float reply_x; /* from the left edge */
-    uint32_t rows; /* the reply is in the last row */
+    float reply_x; /* where the reply begins, measured from the left edge of the console */
+    uint32_t rows; /* rows of text for the command and its reply, which is in the last row */
 } LineLayout;
 
-/* Lines of earlier beats are dimmed. */
+/* Wraps a command and places its reply. The commands of earlier beats are dimmed. */
 static LineLayout lay_out(const Diagram *diagram, const FigureInput *input, const Line *line,
                           float width)
 {
@@ -175,7 +175,7 @@ static void draw_line_of(Diagram *diagram, const FigureInput *input, const Line 
         diagram_label(diagram, at, style, "\xE2\x86\x92 %s", line->reply);
 }
 
-/* Draws the latest lines that fit. If no laptop is drawn and a row is spare, that row names the program. */
+/* Draws the latest commands that fit. A narrow figure has no operator's laptop, so a spare row names the program. */
 static void draw_lines(Diagram *diagram, const Console *self, Rect rect)
 {
     bool is_narrow = figure_is_narrow(self->input);

@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-#define RECORDS_EXAMINED 20000u /* only the latest records of each type */
+#define RECORDS_EXAMINED 20000u /* only this many of the latest records of each type are searched */
 #define CALLS_EXAMINED   1024U
 #define CAUSES_MAX       8u
 
@@ -57,7 +57,7 @@ static const Belief *belief_about(const Model *model, HostId host, HostId subjec
 
 /* --- which fact --- */
 
-/* The node that the record makes the subject of a fact; HOST_NONE if it starts none. */
+/* Returns the node about which the record starts gossip (a new node, a slot owner or a suspect), or HOST_NONE. */
 static HostId subject_of(const Model *model, const TraceRecord *record)
 {
     if (record->host >= model->hosts.count) return HOST_NONE;
@@ -72,7 +72,7 @@ static HostId subject_of(const Model *model, const TraceRecord *record)
     return lasts && model->hosts.items[record->host].is_primary ? peer : HOST_NONE;
 }
 
-/* Chooses the most recent fact among those that the options `fact` and `subject` allow. */
+/* Chooses the latest new node, slot claim or suspicion as the fact to show, within the options `fact` and `subject`. */
 static void choose(Fact *fact, const FigureInput *input)
 {
     static const struct {
@@ -183,8 +183,8 @@ static bool is_about(const Fact *fact, const Model *model, const TraceRecord *re
            names_peer(record, model->state.hosts.items[fact->subject].node);
 }
 
-/* Finds when and from whom each node learned the fact: from its last such record, or for a suspicion from the first
- * report. */
+/* Finds when and from whom each node learned the gossiped fact: from the node's last record about it, or for a
+ * suspicion from its first failure report. */
 static void read_learning(Fact *fact, const FigureInput *input)
 {
     const Model *model = input->model;
@@ -206,7 +206,7 @@ static void read_learning(Fact *fact, const FigureInput *input)
     if (fact->kind == FACT_NODE && first != SIM_TIME_NEVER) fact->begin = first;
 }
 
-/* Sets fact->begin to the earliest suspicion among the primaries that still suspect the subject. */
+/* Sets fact->begin to the earliest suspicion among the primaries that still suspect the node fact->subject. */
 static void find_first_suspicion(Fact *fact, const FigureInput *input)
 {
     uint64_t seen[BITSET_WORDS_HOSTS] = {0};
@@ -219,8 +219,8 @@ static void find_first_suspicion(Fact *fact, const FigureInput *input)
     }
 }
 
-/* Returns the heartbeat to show if none has carried the fact: the first of the beat, or else of the figure. Returns 0
- * if one will carry it later in this beat, so that a beat shows only one heartbeat. */
+/* Returns the heartbeat to show if none has carried the gossiped fact: the first of the beat, or else of the figure.
+ * Returns 0 if one will carry it later in this beat, so that a beat shows only one heartbeat. */
 static uint64_t plain_heartbeat(const Fact *fact, const FigureInput *input)
 {
     TraceRecord record;
@@ -236,7 +236,7 @@ static uint64_t plain_heartbeat(const Fact *fact, const FigureInput *input)
 
 /* --- forgotten nodes --- */
 
-/* Newer versions spread the ban by gossip, so the FORGET command may have gone to another node. */
+/* Newer servers spread FORGET's 60 s ban by gossip, so the command may have gone to a node other than removal->host. */
 SimSpan fact_forget_left(const FigureInput *input, const TraceRecord *removal)
 {
     const char *id = input->model->state.nodes.items[removal->u.PEER_REMOVED.peer].id;

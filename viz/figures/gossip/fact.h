@@ -7,41 +7,42 @@
 #include "viz/figures/input/input.h"
 
 typedef enum FactKind {
-    FACT_NODE,     /* the subject node exists */
-    FACT_SLOTS,    /* the subject owns the slots that it claims */
-    FACT_SUSPICION /* a primary suspects the subject */
+    FACT_NODE,     /* the gossip says that a certain node exists */
+    FACT_SLOTS,    /* the gossip says that a certain node owns the slots that it claims */
+    FACT_SUSPICION /* the gossip says that a primary suspects a certain node */
 } FactKind;
 
 typedef struct Knowledge {
     bool knows;
-    /* The node knows the fact first hand: it owns the slots, or is a primary that suspects. */
+    /* The node knows the gossiped fact first hand: it owns the slots itself, or is a primary that suspects. */
     bool is_origin;
-    /* When a message or the node's own timer brought the fact; seq 0 if neither did. */
+    /* When the node learned the gossiped fact from a message or by its own timeout; seq is 0 if neither applies. */
     Moment since;
-    HostId from;     /* the sender of that message, or HOST_NONE */
-    SimSpan ignores; /* After FORGET, how much longer the node ignores gossip about the subject. */
-    uint64_t forgot; /* the PEER_REMOVED record at which that period began */
+    HostId from;     /* the node whose message brought the gossiped fact, or HOST_NONE */
+    SimSpan ignores; /* after FORGET, how much longer gossip about the forgotten node is ignored */
+    uint64_t forgot; /* the PEER_REMOVED record at which this node began to ignore that gossip */
 } Knowledge;
 
 typedef struct Fact {
     FactKind kind;
     HostId subject; /* the node that the fact is about, or HOST_NONE */
     SimTime begin;
-    ARRAY_OF(Knowledge) hosts; /* by HostId */
+    ARRAY_OF(Knowledge) hosts; /* what each host knows, indexed by HostId */
     uint64_t heartbeat;        /* the HEARTBEAT record whose contents are shown; 0: none */
-    bool brings_fact;          /* that heartbeat brought the fact to its receiver */
-    bool was_forgotten; /* FACT_NODE: a node has forgotten the subject, so the fact spreads anew */
+    bool brings_fact;          /* the receiver of the shown heartbeat learned the fact from it */
+    bool was_forgotten; /* FACT_NODE: a peer has forgotten the node, so gossip spreads it anew */
 } Fact;
 
-/* The caller releases the result with fact_deinit. */
+/* Chooses the fact whose spread by gossip is shown, and finds who knows it. Release the result with fact_deinit. */
 Fact fact_find(const FigureInput *input);
 void fact_deinit(Fact *fact);
 
-/* Whether a host counts as able to learn the fact: a drawn node that is up, but the subject only for FACT_SLOTS. */
+/* Whether a host is counted among those that can learn the gossiped fact: it is a drawn node that is up. The node that
+ * the fact is about counts only for FACT_SLOTS. */
 bool fact_counts(const Fact *fact, const FigureInput *input, HostId host);
 /* Whether the gossip of a HEARTBEAT record names a host. */
 bool fact_gossip_names(const Model *model, const TraceRecord *heartbeat, HostId host);
-/* Whether a heartbeat names the subject to a node that ignores such gossip after FORGET. */
+/* Whether a heartbeat mentions fact->subject to a node that ignores gossip about it after CLUSTER FORGET. */
 bool fact_is_ignored(const Fact *fact, const Model *model, const TraceRecord *heartbeat);
 /* Returns the time left of the 60 s ban that the last FORGET before a PEER_REMOVED record started. */
 SimSpan fact_forget_left(const FigureInput *input, const TraceRecord *removal);
@@ -53,7 +54,7 @@ bool fact_is_learned(const TraceRecord *record);
 HostId fact_sender(const Model *model, const TraceRecord *learned);
 /* Returns the type of the message that caused a record, such as "PING", or "" if there is none. */
 const char *fact_message_word(const Model *model, const TraceRecord *learned);
-/* For FACT_SLOTS: returns the other node to which `host` assigns the subject's slots, or HOST_NONE. */
+/* For FACT_SLOTS: returns the other node that `host` believes to own the slots of fact->subject, or HOST_NONE. */
 HostId fact_rival(const Fact *fact, const Model *model, HostId host);
 
 #endif

@@ -59,7 +59,8 @@ static Cue mesh_cue(const FigureInput *input, const TraceRecord *record)
     return figure_usual_cue(input, record) == CUE_CHANGE ? CUE_CHANGE : CUE_NONE;
 }
 
-/* The first heartbeat of a beat is a cue too, since its contents are shown if no heartbeat carries the fact. */
+/* Returns whether a record gets its own step in the animation. A beat's first heartbeat does, since its contents are
+ * shown if no heartbeat carries the fact that the figure follows. */
 Cue gossip_figure_cue(const FigureInput *input, const TraceRecord *record)
 {
     if (figure_lists(input, "show", "mesh")) return mesh_cue(input, record);

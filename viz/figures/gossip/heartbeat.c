@@ -16,10 +16,10 @@
 
 typedef struct Measures {
     float padding, glyph;
-    float header, sender, heading, entry; /* heights */
-    /* The sender's role shares a line with the heading, and its symbol shares one with its slots. */
+    float header, sender, heading, entry; /* heights of the parts of the heartbeat's card */
+    /* To save height, the sender's role is beside the heading, and the sender's symbol is beside its slot bitmap. */
     bool is_compact;
-    bool has_footer; /* for the texts that have no room beside a heading */
+    bool has_footer; /* texts such as the message's size go to a footer, not beside a heading */
 } Measures;
 
 static const Measures wide = {24, 44, 74, 168, 52, 56, false, false};
@@ -41,7 +41,8 @@ static void draw_rule(Diagram *diagram, const Measures *measures, Rect section)
               stroke_solid(diagram->colors.line2, 1.5f));
 }
 
-/* Draws a small node at the left of a row, with an id distinct from the node on the ring. Returns the x after it. */
+/* Draws a small node symbol in a row of the heartbeat's card, with an object id other than that of the full-size node.
+ * Returns the x after it. */
 static float draw_glyph(Diagram *diagram, const Model *model, HostId host, Point left, float size,
                         uint64_t row)
 {
@@ -83,7 +84,7 @@ static void draw_header(Diagram *diagram, const Measures *measures, const Model 
     draw_rule(diagram, measures, rect);
 }
 
-/* Draws the message's slot bitmap. It is only a copy, so its ranges get no funnels. */
+/* Draws the slot bitmap that a heartbeat carries, as a bar with the sender's slot ranges. */
 static void draw_slots(Diagram *diagram, const Model *model, const TraceHEARTBEAT *message,
                        Rect bar)
 {
@@ -120,7 +121,7 @@ static void draw_slots(Diagram *diagram, const Model *model, const TraceHEARTBEA
         diagram_label(diagram, (Point){free.x + 12, rect_center(bar).y}, style, "%s", text);
 }
 
-/* Points from above at the bit of the option `slot`, if it is set. */
+/* Outlines and labels, in the heartbeat's slot bitmap, the slot in the figure's option `slot`, if its bit is set. */
 static void draw_slot_mark(Diagram *diagram, const FigureInput *input, SlotsId slots, Rect bar,
                            float y)
 {
@@ -176,7 +177,7 @@ typedef struct Entry {
     HostId host;
     uint16_t flags;
     bool is_new;         /* the receiver did not know this node */
-    const char *verdict; /* if not NULL, replaces the usual flag at the right */
+    const char *verdict; /* a word such as "ignored", drawn instead of the entry's flag; or NULL */
 } Entry;
 
 /* Reads the first gossip entries, always including the one about `wanted`. Returns the total number of entries. */
@@ -194,7 +195,7 @@ static uint32_t read_entries(const Model *model, TraceText rows, HostId wanted,
     return count;
 }
 
-/* Draws, at the right of an entry, what the receiver learns from it, such as "PFAIL". Returns that flag's left edge. */
+/* Draws, right of a gossip entry, a label with what the receiver learns, such as "PFAIL". Returns its left edge. */
 static float draw_verdict(Diagram *diagram, Entry entry, const char *receiver, Point right,
                           float room)
 {

@@ -5,7 +5,7 @@
 
 #include "viz/figures/gossip/fact.h"
 
-#define HEARTBEAT_HEIGHT_COMPACT 294.0f /* height of the card in portrait */
+#define HEARTBEAT_HEIGHT_COMPACT 294.0f /* in portrait, height of a heartbeat's drawn contents */
 
 /* Draws a HEARTBEAT record as a card. If `record` is NULL, the card is empty. */
 void heartbeat_draw(Diagram *diagram, const FigureInput *input, const Fact *fact,

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #define BRICKS_WIDTH  24.0f
-#define BRICKS_HEIGHT 14.0f /* when the lineup is a column */
+#define BRICKS_HEIGHT 14.0f /* height of the wall that shows a partition in a column of nodes */
 #define PITCH_MIN     60.0f
 
 static bool stands_before(const Model *model, HostId a, HostId b)

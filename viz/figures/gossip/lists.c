@@ -1,4 +1,4 @@
-/* lists.c -- see lists.h. A node has the same row in every list, so that a gap shows which node a list lacks. */
+/* lists.c -- see lists.h. A node has the same row in every table of known nodes, so a gap shows who is unknown. */
 #include "viz/figures/gossip/lists.h"
 
 #include "sim/trace/record.h"
@@ -14,9 +14,9 @@
 
 #define LIST_WIDTH_MAX 384.0f
 #define PITCH_MAX      56.0f
-#define PITCH_NARROW   72.0f /* largest row height in a narrow area, where a note may need a line */
-#define STACKED_MAX    3u    /* in portrait, up to this many lists are stacked */
-#define ARROWS_MAX     3u    /* with more lists, no arrows are drawn */
+#define PITCH_NARROW   72.0f /* largest height of a row of a node's table in a narrow area */
+#define STACKED_MAX    3u    /* in portrait, up to this many nodes' tables are stacked */
+#define ARROWS_MAX     3u    /* with more nodes' tables, the messages between them are not drawn */
 #define PADDING        5.0f
 #define ID_DIGITS      6
 
@@ -39,7 +39,7 @@ typedef struct EntryNote {
     bool is_harm;
 } EntryNote;
 
-/* Returns the note at the right of an entry; it may be empty. */
+/* Returns the remark at the right of an entry in a node's table of known nodes; it may be empty. */
 static EntryNote note_of(const Lists *self, uint32_t list, uint32_t row, float width)
 {
     const Entry *entry = &self->entries[list][row];
@@ -76,7 +76,7 @@ static EntryNote note_of(const Lists *self, uint32_t list, uint32_t row, float w
     return note;
 }
 
-/* Draws an entry's background: a frame if it is new, and a shrinking bar for the ban after FORGET. */
+/* Draws a table entry's background: a frame if it is new, and a shrinking bar for the 60 s ban after CLUSTER FORGET. */
 static void draw_entry_back(Diagram *diagram, const Entry *entry, Rect rect)
 {
     const Theme *colors = &diagram->colors;
@@ -127,7 +127,7 @@ static void draw_entry(const Lists *self, uint32_t list, uint32_t row, Rect rect
     float id_x = fmaxf(used, rect.x + 56), id_right = id_x + diagram_text_width(diagram, mono, id);
     if (id[0]) used = id_right + 8;
 
-    /* A note that does not fit beside the name stands below it, if there is room. */
+    /* A remark that does not fit beside the node's name stands below it, if there is room. */
     Paragraph note = wrap_note(self, list, row, style, rect.w - 2);
     bool is_beside = note.count == 1 && used + note.width <= right;
     bool is_below =
@@ -160,8 +160,8 @@ static void draw_gap(const Lists *self, uint32_t list, uint32_t row, Rect rect)
 
 /* --- lists --- */
 
-/* Draws an arrow for ignored gossip that passes below the list and stops at its edge. It starts at the next list if
- * that belongs to the sender. */
+/* Shows that a node has ignored gossip: an arrow passes below the node's table, and stops at its edge. The arrow starts
+ * at the neighbouring table if that belongs to the sender. */
 static void draw_ignored_gossip(const Lists *self, uint32_t list, const Entry *entry, Rect table)
 {
     Diagram *diagram = self->diagram;
@@ -183,7 +183,7 @@ static void draw_ignored_gossip(const Lists *self, uint32_t list, const Entry *e
                  (Point){(from + to) / 2, y});
 }
 
-/* In a narrow list, the subject's row is twice as high, for its note. */
+/* Draws a node's table of known nodes. In a narrow table, the row of self->subject is twice as high, for its remark. */
 static void draw_table(const Lists *self, uint32_t list, Rect table)
 {
     Diagram *diagram = self->diagram;
@@ -216,7 +216,7 @@ static void draw_table(const Lists *self, uint32_t list, Rect table)
                       (Rect){table.x, rect_bottom(table), table.w, footer});
 }
 
-/* Returns the caption beside the node that owns a list; it may be "". */
+/* Returns the caption of a node whose table of known nodes is drawn; it may be "". */
 static FigureText caption_of(const Lists *self, NodeLook look)
 {
     FigureText text = {"lists"};
@@ -229,7 +229,7 @@ static FigureText caption_of(const Lists *self, NodeLook look)
     return text;
 }
 
-/* Draws a node above its list, and returns the node's bounds. */
+/* Draws a node above its table of known nodes, and returns the node's bounds. */
 static Rect draw_column(const Lists *self, uint32_t list, Rect column)
 {
     Diagram *diagram = self->diagram;
@@ -256,7 +256,7 @@ static bool is_changed(const Lists *self, const Entry *entry)
            (entry->state == ENTRY_FORGOTTEN && entry->seq > self->input->messages);
 }
 
-/* Returns the row of list `to` that a message from node `from` has changed, or self->count if there is none. */
+/* Returns the row in the table of node `to` that a message from node `from` has changed, or self->count if none. */
 static uint32_t changed_row(const Lists *self, uint32_t from, uint32_t to)
 {
     const Entry *entries = self->entries[to];
@@ -268,7 +268,7 @@ static uint32_t changed_row(const Lists *self, uint32_t from, uint32_t to)
     return row;
 }
 
-/* Returns the text of a message's pill. The addresses of sender and receiver are not part of a message, but come from
+/* Returns the text of a message's label. The addresses of sender and receiver are not part of a message, but come from
  * the connection, so they are written as "from" and "to". */
 static FigureText message_text(const Lists *self, uint32_t from, uint32_t to, uint32_t row)
 {
@@ -291,8 +291,8 @@ static FigureText message_text(const Lists *self, uint32_t from, uint32_t to, ui
     return text;
 }
 
-/* Draws a message that has changed a list; its arrow passes above any node in between. Two opposite arrows share a
- * pill, unless they name addresses. */
+/* Draws a message that has changed a node's table; its arrow passes above any node in between. Two opposite arrows
+ * share one label, unless they name addresses. */
 static void draw_message(const Lists *self, const Rect *nodes, uint32_t from, uint32_t to)
 {
     const Entry *entries = self->entries[to];
@@ -322,7 +322,7 @@ static void draw_message(const Lists *self, const Rect *nodes, uint32_t from, ui
                      (Point){(a + b) / 2, is_direct ? direct[0].y : above[1].y});
 }
 
-/* The node stands at the left of its list. */
+/* Draws a node, and to the right of it its table of known nodes. */
 static void draw_row(const Lists *self, uint32_t list, Rect row)
 {
     NodeLook look = figure_node_look(self->input->model, self->hosts[list]);
@@ -337,8 +337,8 @@ static void draw_row(const Lists *self, uint32_t list, Rect row)
     if (has_table) draw_table(self, list, row);
 }
 
-/* Draws the list for one side of a partition, headed by its owner at the left and the side's other nodes at the
- * right. */
+/* Draws one node's table of known nodes to represent its side of a partition. Above the table, that node is at the
+ * left, and the side's other nodes are at the right. */
 static void draw_side(const Lists *self, uint32_t list, Rect column)
 {
     const Model *model = self->input->model;
@@ -356,7 +356,7 @@ static void draw_side(const Lists *self, uint32_t list, Rect column)
     draw_table(self, list, column);
 }
 
-/* Draws one list for each side of a partition, that of its first node. Returns false if there is only one side. */
+/* Draws the table of known nodes of the first node on each side of a partition. Returns false if there is one side. */
 static bool draw_sides(const Lists *self, Rect rect)
 {
     const HostModel *hosts = self->input->model->hosts.items;
@@ -420,7 +420,7 @@ void lists_draw(Diagram *diagram, const FigureInput *input)
 
 Cue lists_cue(const FigureInput *input, const TraceRecord *record)
 {
-    /* The entries that a starting node loads get no steps of their own, which would show a half-loaded list. */
+    /* The entries that a starting node loads from nodes.conf are not animated: that would show a half-loaded table. */
     if (record->cause > 0) {
         TraceRecord cause;
         trace_get(input->model->trace, record->cause, &cause);

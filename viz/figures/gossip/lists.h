@@ -5,7 +5,8 @@
 
 #include "viz/figures/input/input.h"
 
-/* The `state` of an entry's OBJECT_SHAPE. The object's host owns the list, and its name is that of the listed node. */
+/* The state of an entry in a node's table of known nodes. It is also stored in the entry's OBJECT_SHAPE, whose host
+ * owns the table, and whose name is that of the listed node. */
 typedef enum EntryState { ENTRY_ABSENT, ENTRY_LISTED, ENTRY_NEW, ENTRY_FORGOTTEN } EntryState;
 
 void lists_draw(Diagram *diagram, const FigureInput *input);

@@ -39,7 +39,7 @@ void lists_choose_nodes(Lists *self)
     }
 }
 
-/* Returns the entry for `node` in the list of `host`, or NULL unless both are drawn. */
+/* Returns the entry for `node` in the table of known nodes of `host`, or NULL unless both are drawn. */
 static Entry *entry_of(Lists *self, HostId host, NodeId node)
 {
     uint32_t list = 0, row = 0;
@@ -48,7 +48,7 @@ static Entry *entry_of(Lists *self, HostId host, NodeId node)
     return list < self->count && row < self->count ? &self->entries[list][row] : NULL;
 }
 
-/* Marks the entries that the beat's records of `type` have changed: PEER_ADDED, PEER_SLOTS or PEER_ADDR. */
+/* Marks as new the table entries that the beat's records of `type` (PEER_ADDED, PEER_SLOTS or PEER_ADDR) changed. */
 static void find_changes(Lists *self, TraceType type, const char *part)
 {
     TraceRecord record;
@@ -66,7 +66,8 @@ static void find_changes(Lists *self, TraceType type, const char *part)
     }
 }
 
-/* Marks removed entries, which stay struck out while the ban runs or, without show = "timers", during the beat. */
+/* Marks the table entries of forgotten nodes, which are drawn struck out: with show = "timers" for the 60 s of FORGET's
+ * ban, and otherwise until the end of the beat. */
 static void find_removals(Lists *self)
 {
     bool has_timers = figure_lists(self->input, "show", "timers");
@@ -121,8 +122,8 @@ bool lists_shows_disk(const Lists *self, HostId host)
            self->state->hosts.items[host].status == PROCESS_DEAD;
 }
 
-/* Fills in a list from the host's nodes.conf. A node saves each change, so the file has the entries that its last
- * process added and did not remove. */
+/* Fills in the host's table of known nodes as its nodes.conf has it. A node saves each change, so the file has the
+ * entries that its last process added and did not remove. */
 static void find_stored(Lists *self, HostId host)
 {
     uint64_t start =

@@ -1,5 +1,5 @@
-/* lists_read.h -- These functions read from the trace what lists.c draws: which nodes get a list, and the state of
- * each entry. */
+/* lists_read.h -- These functions read from the trace what lists.c draws: the nodes whose tables of known nodes
+ * (*lists*) are shown, and the state of each entry. */
 #ifndef GOSSIP_LISTS_READ_H
 #define GOSSIP_LISTS_READ_H
 
@@ -10,13 +10,13 @@
 typedef struct Entry {
     EntryState state;
     HostId from;  /* sender of the message that added, changed or removed the entry, or HOST_NONE */
-    uint64_t seq; /* the record of that change */
-    const char *part; /* what has changed */
-    /* ENTRY_FORGOTTEN: time until gossip about the node is accepted again; may be 0. */
+    uint64_t seq; /* the record at which the entry was added, changed or removed */
+    const char *part; /* the name of what has changed in the entry, for the message's label */
+    /* For a forgotten node, the time until gossip about it is accepted again; may be 0. */
     SimSpan left;
-    uint64_t ignored; /* ENTRY_FORGOTTEN: a HEARTBEAT record whose gossip was ignored; 0: none */
-    HostId gossiper;  /* the sender of that heartbeat */
-    /* The HEARTBEAT record of a PING from the entry's node while it was not listed; 0 if there is none. */
+    uint64_t ignored; /* a HEARTBEAT whose gossip about the forgotten node was ignored, or 0 */
+    HostId gossiper;  /* the sender of the heartbeat whose gossip was ignored */
+    /* The HEARTBEAT record of a PING that this entry's node sent while the receiver did not know it; 0 if none. */
     uint64_t untrusted;
 } Entry;
 
@@ -25,17 +25,17 @@ typedef struct Lists {
     const FigureInput *input;
     const TraceState *state;
     HostId hosts[LISTS_MAX], subject;
-    uint32_t count, total;               /* nodes that get a list; all nodes of the figure */
-    Entry entries[LISTS_MAX][LISTS_MAX]; /* by list and row */
+    uint32_t count, total;               /* nodes whose tables are drawn; all nodes of the figure */
+    Entry entries[LISTS_MAX][LISTS_MAX]; /* [a][b]: the entry for node b in the table of node a */
 } Lists;
 
-/* The subject and the nodes that the sentence names always get a list. */
+/* Chooses the nodes whose tables are drawn, always including self->subject and those that the beat's sentence names. */
 void lists_choose_nodes(Lists *self);
 void lists_find_entries(Lists *self);
 NodeId lists_node_at(const Lists *self, uint32_t place);
 Belief lists_belief_at(const Lists *self, uint32_t list, uint32_t row);
 bool lists_shows_disk(const Lists *self, HostId host);
-/* Whether entries show addresses. An entry has room for an address only if it shows neither an ID nor slots. */
+/* Whether the nodes' tables show addresses. An entry has room for one only if it shows neither an ID nor slots. */
 bool lists_shows_stored_addresses(const Lists *self);
 
 #endif

@@ -11,10 +11,10 @@
 #include <math.h>
 #include <stdio.h>
 
-#define LARGE_MAX    8u /* up to this many nodes have the full size, and two notes each */
+#define LARGE_MAX    8u /* up to this many nodes are drawn at full size, with two labels each */
 #define COUNTS_WIDTH 250.0f
 #define NOTE_WIDTH   184.0f
-#define NOTE_WRAPPED 100.0f /* width of a note in a narrow area */
+#define NOTE_WRAPPED 100.0f /* width at which a node's label wraps in a narrow area */
 #define LINE_HEIGHT  26.0f
 #define PI           3.14159265f
 
@@ -37,7 +37,7 @@ static bool all_refuse(const Mesh *self)
 
 /* --- layout --- */
 
-/* Returns the direction from the centre to a place. Places run clockwise, and the first two flank the top. */
+/* Returns the direction from the ring's centre to node number `place`. Nodes run clockwise; 0 and 1 flank the top. */
 static Point direction_of(const Mesh *self, uint32_t place)
 {
     float angle = 2 * PI * ((float)place - 0.5f) / (float)self->count;
@@ -115,7 +115,7 @@ static float distance_to_pair(const Mesh *self, Point at, uint32_t a, uint32_t b
     return fabsf(dx * (at.y - from.y) - dy * (at.x - from.x)) / fmaxf(hypotf(dx, dy), 1);
 }
 
-/* Returns the point on the line of pair (a, b) that is furthest from the lines of all other pairs, connected or not. */
+/* Returns the point on the line between nodes a and b that is furthest from the lines between all other pairs. */
 static Point cross_point(const Mesh *self, uint32_t a, uint32_t b, const Point ends[2])
 {
     Point best = ends[0];
@@ -154,14 +154,14 @@ static void draw_pair(const Mesh *self, uint32_t a, uint32_t b, PairState state)
     draw_cross(diagram, cross_point(self, a, b, ends));
 }
 
-/* Whether the line of a pair in this state is drawn in the direction from place `a` to place `b`. */
+/* Whether the line between nodes `a` and `b` is drawn from a to b, such as when a opened the only connection. */
 static bool leads(const Mesh *self, uint32_t a, uint32_t b, PairState state)
 {
     if (state == PAIR_SINGLE) return mesh_has_opened(self, self->hosts[a], self->hosts[b]);
     return state == PAIR_MET ? self->meets[a][b] : a < b;
 }
 
-/* Draws all pairs in this state. Returns whether there are any. */
+/* Draws the line between each two nodes whose connection is in `state`. Returns whether there are any. */
 static bool draw_pairs(const Mesh *self, PairState state)
 {
     bool has_any = false;
@@ -214,7 +214,7 @@ static Notes notes_of(const Mesh *self, uint32_t place)
     return notes;
 }
 
-/* Draws a node's notes outside the ring, where no line passes. */
+/* Draws a node's labels, such as "suspects n2", outside the ring of nodes, where no line passes. */
 static void draw_notes(const Mesh *self, uint32_t place)
 {
     Notes notes = notes_of(self, place);
@@ -224,7 +224,7 @@ static void draw_notes(const Mesh *self, uint32_t place)
     uint32_t most = self->count <= LARGE_MAX ? 2 : 1;
     uint32_t count = notes.count < most ? notes.count : most;
     Point at = {is_left ? body.x - 12 : rect_right(body) + 12, rect_center(body).y};
-    if (fabsf(way.y) > 0.9f) at.y += way.y * 16; /* past the line to the next node */
+    if (fabsf(way.y) > 0.9f) at.y += way.y * 16; /* avoid the line to the neighbouring node */
     TextStyle style = {.size = TEXT_SIZE_SMALL, .align = is_left ? ALIGN_RIGHT : ALIGN_LEFT};
     style.width = FIGURE_BLEED + (is_left ? at.x - self->rect.x : rect_right(self->rect) - at.x);
     if (figure_is_narrow(self->input)) style.width = fminf(style.width, NOTE_WRAPPED + 4);
@@ -253,7 +253,7 @@ static void draw_flag(const Mesh *self, uint32_t place)
     if (!has_failed && (count == 0 || count < mesh_suspected_by(self, mesh_most_suspected(self))))
         return;
     Rect body = self->bodies[place];
-    float outward = self->count > LARGE_MAX ? 10 : 4; /* clear of the node's name */
+    float outward = self->count > LARGE_MAX ? 10 : 4; /* keep the flag off the node's name */
     Point at = {rect_center(body).x, body.y - outward};
     if (direction_of(self, place).y > 0.1f) at.y = rect_bottom(body) + outward;
     diagram_flag(self->diagram, host, has_failed ? FLAG_HARM : FLAG_NOTICE,
@@ -262,7 +262,7 @@ static void draw_flag(const Mesh *self, uint32_t place)
 
 /* --- counts --- */
 
-/* The legend's entries, in painting order. Only the last two that occur in the figure have room. */
+/* The legend for the lines between nodes, in painting order. Only the last two entries that apply are shown. */
 static const struct {
     PairState state;
     const char *text;
@@ -279,8 +279,7 @@ static void draw_legend(Diagram *diagram, Point at, PairState state, const char 
                   (TextStyle){.size = TEXT_SIZE_SMALL, .color = diagram->colors.text2}, "%s", text);
 }
 
-/* Draws the counts of connections among all nodes, including those not on the ring. Returns the point below the
- * counts. */
+/* Draws the numbers of connections among all nodes, including those not drawn. Returns the point below that text. */
 static Point draw_counts(const Mesh *self, Point at)
 {
     Diagram *diagram = self->diagram;
@@ -340,7 +339,7 @@ void mesh_draw(Diagram *diagram, const FigureInput *input)
     bool is_portrait = figure_is_portrait(input);
     Rect counts =
         is_portrait ? rect_take_top(&self.rect, 96) : rect_take_left(&self.rect, COUNTS_WIDTH);
-    if (is_portrait) rect_take_bottom(&self.rect, 2 * LINE_HEIGHT + 8); /* for the summary */
+    if (is_portrait) rect_take_bottom(&self.rect, 2 * LINE_HEIGHT + 8); /* for the summary text */
     mesh_choose_nodes(&self);
     if (self.count == 0) return;
     place_nodes(&self);

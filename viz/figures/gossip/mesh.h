@@ -5,7 +5,7 @@
 
 #include "viz/figures/input/input.h"
 
-/* The `state` of the OBJECT_ARROW of a pair, whose `name` is "n1 n2". */
+/* The state of the bus connections between two nodes. It is also stored in their OBJECT_ARROW, named like "n1 n2". */
 typedef enum PairState {
     PAIR_NONE,
     PAIR_CONNECTED,

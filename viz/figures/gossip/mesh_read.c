@@ -54,7 +54,7 @@ static uint32_t place_of(const Mesh *self, HostId host)
     return place;
 }
 
-/* Sets *a and *b to the places of `host` and `peer` on the ring. Returns false if either has none. */
+/* Sets *a and *b to the indices of `host` and `peer` among the drawn nodes. Returns false if either is not drawn. */
 static bool find_places(const Mesh *self, HostId host, NodeId peer, uint32_t *a, uint32_t *b)
 {
     *a = place_of(self, host);
@@ -73,7 +73,7 @@ void mesh_find_new_pairs(Mesh *self)
     }
 }
 
-/* Fills in `meets` from the handshakes that an operator's CLUSTER MEET has caused. */
+/* Finds which node the operator has told to meet which, from the handshakes that CLUSTER MEET has caused. */
 void mesh_find_meetings(Mesh *self)
 {
     TraceRecord record, call;
@@ -89,8 +89,8 @@ void mesh_find_meetings(Mesh *self)
     }
 }
 
-/* Fills in `suspects` from the records, not from flags: FAIL replaces PFAIL, and also reaches nodes that suspect
- * nothing. */
+/* Finds which node suspects which. It reads SUSPECTED records, because the flags do not tell: FAIL replaces PFAIL, and
+ * a FAIL message also sets it at nodes that never suspected anything. */
 void mesh_find_suspicions(Mesh *self)
 {
     uint64_t cleared[MESH_PLACES_MAX][MESH_PLACES_MAX] = {{0}};

@@ -13,7 +13,7 @@ typedef struct Mesh {
     const Model *model;
     Rect rect;
     float size;                    /* size of a node */
-    HostId hosts[MESH_PLACES_MAX]; /* the following arrays are indexed by place on the ring, too */
+    HostId hosts[MESH_PLACES_MAX]; /* the drawn nodes; the arrays below have the same indices */
     Rect bodies[MESH_PLACES_MAX];
     uint32_t count, total; /* nodes on the ring; all nodes of the figure */
     bool is_new[MESH_PLACES_MAX][MESH_PLACES_MAX], suspects[MESH_PLACES_MAX][MESH_PLACES_MAX];
@@ -33,7 +33,7 @@ void mesh_find_meetings(Mesh *self);
 void mesh_find_suspicions(Mesh *self);
 uint32_t mesh_suspected_by(const Mesh *self, uint32_t place);
 uint32_t mesh_most_suspected(const Mesh *self);
-/* Chooses the nodes on the ring. If not all fit, those that the sentence names are preferred. */
+/* Chooses the nodes to draw on the ring. If not all fit, those that the lesson's sentence names are preferred. */
 void mesh_choose_nodes(Mesh *self);
 
 #endif

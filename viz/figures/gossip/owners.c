@@ -14,21 +14,21 @@
 #include <stdio.h>
 #include <string.h>
 
-#define CLAIM_WIDTH   280.0f /* maximum */
+#define CLAIM_WIDTH   280.0f /* largest width of the card that shows a node's claim to the slot */
 #define CLAIM_HEIGHT  116.0f
 #define CLAIM_GAP     24.0f
 #define MARK_OFFSET   28.0f
 #define ROW_HEIGHT    120.0f
 #define ZONE_HEIGHT   56.0f
-#define ZONE_WIDTH    84.0f /* this and the next two apply in portrait */
+#define ZONE_WIDTH    84.0f /* in portrait, the width of the column of zone names */
 #define COLUMN_WIDTH  96.0f
 #define CLAIM_UPRIGHT 150.0f
 
 typedef struct Claim {
     HostId owner;
-    uint64_t epoch;     /* the highest epoch that any believer has for the claim */
-    uint64_t believers; /* a bit for each place in the lineup */
-    uint32_t place;     /* place of the claimant, or else of its first believer */
+    uint64_t epoch;     /* the highest epoch that any node has recorded for this claimant */
+    uint64_t believers; /* a bit for each drawn node that believes this claim to the slot */
+    uint32_t place; /* index of the claimant among the drawn nodes, or else of its first believer */
 } Claim;
 
 typedef struct Claims {
@@ -47,7 +47,7 @@ static NodeId believed_owner(const TraceState *state, HostId host, uint32_t slot
     return NODE_NONE;
 }
 
-/* Returns the claim of `owner`, adding it if necessary. The claims stay sorted by place. */
+/* Returns the claim of `owner` to the slot, adding it if necessary. Claims stay in the order of the drawn nodes. */
 static Claim *need_claim(Claims *claims, const Lineup *lineup, HostId owner, uint32_t believer)
 {
     uint32_t place = believer;
@@ -124,8 +124,8 @@ static void draw_believers(Diagram *diagram, const Lineup *lineup, const Claim *
     }
 }
 
-/* Whether the host has set the slot's not-claiming bit. The option `unclaimed` lists the hosts that had it when the
- * figure was chosen; the bit is cleared when the process exits, or accepts a claim of the slot's owner. */
+/* Whether the host has noted that the slot's owner no longer claims it. The option `unclaimed` lists the hosts with
+ * that bit set when the figure began; it is cleared when the process exits, or accepts a claim of the slot's owner. */
 static bool is_unclaimed(const FigureInput *input, HostId host, uint32_t slot)
 {
     char number[8];

@@ -13,7 +13,7 @@
 #define TRUTH_HEIGHT  116.0f
 #define TABLE_GAP     12.0f
 #define HEADER_HEIGHT 88.0f
-#define ROW_HEIGHT    76.0f /* maximum */
+#define ROW_HEIGHT    76.0f /* largest height of the table row with one node's view of the others */
 #define PADDING       20.0f
 #define REPORTERS_MAX 5u
 #define LABELS_NARROW 184.0f
@@ -35,7 +35,7 @@ static uint32_t find_reporters(const FigureInput *input, const Lineup *lineup, H
     return count;
 }
 
-/* Draws the row of true states. With hide = "truth", the row keeps its place but says only "unknown". */
+/* Draws the nodes in their true states. With the option hide = "truth", their place shows only the word "unknown". */
 static void draw_truth(Diagram *diagram, const FigureInput *input, const Lineup *lineup)
 {
     Point at = {input->area.x + PADDING, rect_center(lineup->row).y};
@@ -72,7 +72,7 @@ static void draw_operator(Diagram *diagram, const FigureInput *input, Rect scree
     }
 }
 
-/* `strip` is the row or column of the table that names the nodes. */
+/* Draws the names of the nodes into `strip`, the table's header row or header column. */
 static void draw_names(Diagram *diagram, const FigureInput *input, const Lineup *lineup, Rect strip)
 {
     for (uint32_t i = 0; i < lineup->count; i++) {
@@ -90,7 +90,7 @@ static void draw_names(Diagram *diagram, const FigureInput *input, const Lineup 
     }
 }
 
-/* A flag that is too wide for its cell is drawn as a text. */
+/* Draws the table cell with what `reporter` says of `subject`: ok, PFAIL or FAIL, in a coloured box if that fits. */
 static void draw_entry(Diagram *diagram, const TraceState *state, HostId reporter, HostId subject,
                        Rect cell)
 {
@@ -117,7 +117,7 @@ static void draw_entry(Diagram *diagram, const TraceState *state, HostId reporte
         text);
 }
 
-/* `strip` is the reporter's row or column. */
+/* Draws what `reporter` says of each node into `strip`, its row or column of the table. */
 static void draw_entries(Diagram *diagram, const FigureInput *input, const Lineup *lineup,
                          HostId reporter, Rect strip)
 {
@@ -185,7 +185,7 @@ static void draw_transposed(Diagram *diagram, const FigureInput *input)
 {
     Rect table = input->area, truth = rect_take_left(&table, TRUTH_WIDTH);
     rect_take_left(&table, TABLE_GAP);
-    rect_take_bottom(&table, PADDING + 4); /* for the omitted nodes */
+    rect_take_bottom(&table, PADDING + 4); /* room for the number of nodes that are left out */
     truth = (Rect){truth.x, table.y + OPERATOR_HEIGHT + HEADER_HEIGHT, truth.w,
                    table.h - OPERATOR_HEIGHT - HEADER_HEIGHT};
     Lineup lineup = lineup_of(input, truth);

@@ -9,27 +9,27 @@
 #include <stdio.h>
 
 #define PLACES_MAX   12u
-#define LARGE_MAX    8u /* up to this many nodes have the full size, and all have notes */
+#define LARGE_MAX    8u /* up to this many nodes are drawn at full size, and all have labels */
 #define NOTE_WIDTH   96.0f
-#define NOTE_SMALL   73.0f /* width of a note beside a small ring */
+#define NOTE_SMALL   73.0f /* width of a node's label if the ring of nodes is small */
 #define CURVE_POINTS 13u
-/* Least distance of arrows from the centre, as a fraction of the radius. */
+/* How near an arrow across the ring of nodes passes to its centre, as a fraction of the radius. */
 #define CENTER_CLEAR 0.62f
-#define TIMER_MARGIN 11.0F /* between a node and the frame of its timer */
+#define TIMER_MARGIN 11.0F /* between a node and the frame that shows the 60 s ban after FORGET */
 #define BADGE_RADIUS 14.0f
 #define PI           3.14159265f
 
 typedef struct Ring {
     const FigureInput *input;
     const Fact *fact;
-    Rect rect; /* for the nodes and their notes */
+    Rect rect; /* the area for the nodes and their labels */
     bool is_small;
-    /* Show each node's own suspicion, instead of which nodes have heard of one. */
+    /* Show whether each node suspects the silent node itself, instead of whether it has heard that another one does. */
     bool has_opinions;
     Point center;
     float radius, size; /* `radius` of the circle; `size` of a node */
     HostId hosts[PLACES_MAX];
-    uint32_t count, places; /* one more place than nodes if some are left out */
+    uint32_t count, places; /* drawn nodes; positions on the ring, with one for all omitted nodes */
     uint32_t others, others_down;
 } Ring;
 
@@ -40,7 +40,8 @@ static bool is_node(const FigureInput *input, uint32_t host)
     return figure_has_actor(input, (HostId)host) && !figure_is_client(input, (HostId)host);
 }
 
-/* Chooses the nodes on the ring, in host order. If not all fit, the subject and the heartbeat's nodes are preferred. */
+/* Chooses the nodes on the ring, in host order. If not all fit, the node that the gossip is about, and the sender and
+ * receiver of `heartbeat`, are preferred. */
 static void choose_nodes(Ring *ring, const TraceRecord *heartbeat)
 {
     const FigureInput *input = ring->input;
@@ -71,7 +72,7 @@ static void choose_nodes(Ring *ring, const TraceRecord *heartbeat)
     ring->places = ring->count + (ring->others > 0);
 }
 
-/* Returns the direction from the centre to a place. Places run clockwise, and the first two flank the top. */
+/* Returns the direction from the ring's centre to position `place`. Positions run clockwise; 0 and 1 flank the top. */
 static Point direction_of(const Ring *ring, uint32_t place)
 {
     float angle = 2 * PI * ((float)place - 0.5f) / (float)ring->places;
@@ -98,7 +99,7 @@ static Rect bounds_at(const Diagram *diagram, const Ring *ring, uint32_t place)
     return (Rect){at.x - width / 2, at.y - ring->size / 2, width, ring->size};
 }
 
-/* Returns a node's bounds, including the timer frame of a node that ignores the fact after FORGET. */
+/* Returns a node's bounds, including the frame that shows its 60 s ban after CLUSTER FORGET, if it has one. */
 static Rect frame_at(const Diagram *diagram, const Ring *ring, uint32_t place)
 {
     float margin = ring->fact->hosts.items[ring->hosts[place]].ignores > 0 ? TIMER_MARGIN : 0;
@@ -109,10 +110,10 @@ static Rect frame_at(const Diagram *diagram, const Ring *ring, uint32_t place)
 
 typedef struct Curve {
     Point points[CURVE_POINTS];
-    uint32_t count; /* 0 if one of the two nodes is not on the ring */
+    uint32_t count; /* number of points; 0 if the sender or the receiver is not drawn */
     Point middle;
-    bool is_straight; /* the two nodes are neighbours */
-    bool has_room;    /* a pill fits on the middle of the curve */
+    bool is_straight; /* the arrow joins two neighbours on the ring */
+    bool has_room;    /* a message's label fits on the middle of the arrow */
 } Curve;
 
 static Point on_curve(Point a, Point control, Point b, float t)
@@ -140,7 +141,7 @@ static Curve curve_between(const Diagram *diagram, const Ring *ring, HostId from
     curve.is_straight = (apart == 1 || apart == ring->places - 1) && ring->places > 2;
     if (!curve.is_straight) away = CENTER_CLEAR * ring->radius;
     else if (chord < 130 && has_pill && !ring->is_small)
-        away -= 62; /* the pill does not fit between the two nodes */
+        away -= 62; /* bend the arrow inwards, since its label does not fit between the two nodes */
     curve.middle = point_at(ring, way, away);
     Point control = {2 * curve.middle.x - half.x, 2 * curve.middle.y - half.y};
     float low = 0, high = 1;
@@ -152,7 +153,7 @@ static Curve curve_between(const Diagram *diagram, const Ring *ring, HostId from
     return curve;
 }
 
-/* Moves curve->middle along the curve to where a pill is furthest from the nodes and from the count in the centre. */
+/* Moves curve->middle, the place of the message's label, as far as possible from the nodes and the central text. */
 static void place_pill(const Diagram *diagram, const Ring *ring, Curve *curve)
 {
     float best = -INFINITY;
@@ -160,7 +161,8 @@ static void place_pill(const Diagram *diagram, const Ring *ring, Curve *curve)
         Point at = curve->points[i];
         float room = fmaxf(fabsf(at.x - ring->center.x) - (ring->is_small ? 104.0f : 118.0f),
                            fabsf(at.y - ring->center.y) - (ring->is_small ? 64.0f : 78.0f));
-        if (ring->is_small && ring->fact->subject == HOST_NONE) room = INFINITY; /* no count */
+        /* Without a fact to follow, no count stands in the centre for the label to avoid. */
+        if (ring->is_small && ring->fact->subject == HOST_NONE) room = INFINITY;
         for (uint32_t place = 0; place < ring->count; place++) {
             Rect node = bounds_at(diagram, ring, place);
             Point center = rect_center(node);
@@ -183,7 +185,7 @@ static void draw_beam(Diagram *diagram, Rect card, Point to)
                        {to.x - 26, to.y - 16},
                        {to.x - 26, to.y + 16},
                        {left, rect_bottom(card) - 3}};
-    if (to.y < card.y && to.x < left) { /* the card is below the ring */
+    if (to.y < card.y && to.x < left) { /* the heartbeat's contents are drawn below the ring */
         corners[0] = (Point){card.x + 6, card.y + 10};
         corners[1] = (Point){to.x - 14, to.y};
         corners[2] = (Point){to.x + 14, to.y};
@@ -194,7 +196,7 @@ static void draw_beam(Diagram *diagram, Rect card, Point to)
                  color_alpha(diagram->colors.text, 0.06f), STROKE_NONE);
 }
 
-/* Draws an arrow to each node from the node that brought it the fact, except between the two nodes of `heartbeat`. */
+/* Draws an arrow to each node from the node whose gossip informed it, except between the two nodes of `heartbeat`. */
 static void draw_sources(Diagram *diagram, const Ring *ring, const TraceRecord *heartbeat)
 {
     for (uint32_t i = 0; i < ring->count; i++) {
@@ -213,7 +215,8 @@ static void draw_sources(Diagram *diagram, const Ring *ring, const TraceRecord *
     }
 }
 
-/* Draws the first further heartbeat from each other sender that the receiver of `opened` has ignored too. */
+/* The receiver of the heartbeat `opened` has ignored its gossip after FORGET. This draws a dashed arrow from each other
+ * node whose gossip that receiver has ignored since. */
 static void draw_ignored(Diagram *diagram, const Ring *ring, const TraceRecord *opened)
 {
     uint64_t senders[BITSET_WORDS_HOSTS] = {0};
@@ -279,7 +282,7 @@ static void draw_badge(Diagram *diagram, HostId host, bool knows, Point at)
                  "?");
 }
 
-/* Draws the ban after FORGET as a frame around the node, whose filling sinks as the time runs out. */
+/* Draws the 60 s ban after CLUSTER FORGET as a frame around the node, whose filling sinks as the time runs out. */
 static void draw_timer(Diagram *diagram, HostId host, SimSpan left, Rect frame)
 {
     Rect rest = frame,
@@ -290,7 +293,7 @@ static void draw_timer(Diagram *diagram, HostId host, SimSpan left, Rect frame)
 }
 
 typedef struct Note {
-    const char *word; /* NULL: none */
+    const char *word; /* first part of a node's label; NULL if it has no label */
     char value[32];
 } Note;
 
@@ -337,14 +340,14 @@ static Note note_of(const Ring *ring, HostId host)
     return note;
 }
 
-/* Draws a note outside the ring, where no arrow passes, on two lines if it does not fit on one. */
+/* Draws a node's label outside the ring, where no arrow passes, on two lines if it does not fit on one. */
 static void draw_note(Diagram *diagram, const Ring *ring, uint32_t place, Note note, bool is_bold)
 {
     Rect node = frame_at(diagram, ring, place);
     bool is_left = direction_of(ring, place).x < -0.01f;
     Point at = {is_left ? node.x - 15 : rect_right(node) + 15, rect_center(node).y};
     float height = direction_of(ring, place).y;
-    if (ring->places > LARGE_MAX && fabsf(height) > 0.9f) { /* above or below the next node */
+    if (ring->places > LARGE_MAX && fabsf(height) > 0.9f) { /* keep the label off the next node */
         at.y += height < 0 ? -20 : 20;
         at.x += is_left ? -6 : 6;
     }
@@ -358,7 +361,7 @@ static void draw_note(Diagram *diagram, const Ring *ring, uint32_t place, Note n
     float lacking = fmaxf(diagram_text_width(diagram, style, note.word),
                           diagram_text_width(diagram, style, note.value)) -
                     room;
-    if (ring->is_small && lacking > 0) { /* shift the note past the corner that has no badge */
+    if (ring->is_small && lacking > 0) { /* too wide: move the label above or below the node */
         at.x += is_left ? lacking : -lacking;
         at.y += (height > 0.1f ? -1.0f : 1.0f) * (ring->size / 2 + 24);
         room += lacking;
@@ -368,7 +371,7 @@ static void draw_note(Diagram *diagram, const Ring *ring, uint32_t place, Note n
     bool is_one_line = diagram_text_width(diagram, style, line) <= room || !note.value[0];
     if (room < 50) return;
     if (ring->is_small && !is_one_line && lacking <= 0)
-        at.y += height > 0.1f ? -12 : 10; /* clear of the badge */
+        at.y += height > 0.1f ? -12 : 10; /* avoid the symbol on the node's corner */
     style.width = room;
     diagram_object(diagram, OBJECT_LABEL, ring->hosts[place], line);
     diagram_text(diagram, (Point){at.x, at.y - (is_one_line ? 0.0f : 11.0f)}, style,
@@ -392,7 +395,7 @@ static void draw_node(Diagram *diagram, const Ring *ring, uint32_t place,
         draw_timer(diagram, host, ignores, frame_at(diagram, ring, place));
     diagram_focus(diagram, knows || ignores > 0 || matters || ring->fact->subject == HOST_NONE);
     diagram_node(diagram, look, rect_center(bounds), ring->size);
-    Point outward = direction_of(ring, place); /* no arrow arrives at the outer corner */
+    Point outward = direction_of(ring, place); /* no arrow hides a symbol on the outer corner */
     float inset = ring->is_small ? 0 : 3;
     Point corner = {outward.x < 0 ? bounds.x + inset : rect_right(bounds) - inset,
                     outward.y > 0.1f || look.is_frozen ? rect_bottom(bounds) - inset
@@ -452,7 +455,7 @@ static void draw_count(Diagram *diagram, const Ring *ring)
     paragraph_label(diagram, (Point){at.x, at.y + size - 2 + 13 * more}, style, text);
 }
 
-/* Draws, in the centre, what the receiver of a failure report has observed itself, and below that the report. */
+/* Draws two lines in the ring's centre: what the receiver of a failure report has observed itself, and the report. */
 static void draw_opinions(Diagram *diagram, const Ring *ring, const TraceRecord *heartbeat)
 {
     const TraceState *state = &ring->input->model->state;
@@ -500,7 +503,7 @@ void ring_draw(Diagram *diagram, const FigureInput *input, const Fact *fact,
         opened = curve_between(diagram, &ring, heartbeat->u.HEARTBEAT.from, heartbeat->host, true);
     place_pill(diagram, &ring, &opened);
     if (opened.count > 0) draw_beam(diagram, card, opened.middle);
-    diagram->background = diagram->colors.raised; /* text is readable on the beam too */
+    diagram->background = diagram->colors.raised; /* text must be readable on shaded parts too */
     draw_sources(diagram, &ring, heartbeat);
     if (heartbeat && fact_is_ignored(fact, input->model, heartbeat))
         draw_ignored(diagram, &ring, heartbeat);

@@ -5,8 +5,8 @@
 
 #include "viz/figures/gossip/fact.h"
 
-/* `heartbeat` is the HEARTBEAT record whose contents are shown in `card`, or NULL. A beam joins its arrow to the
- * card. */
+/* Draws the nodes on a circle. `heartbeat` is the HEARTBEAT record whose contents are shown in the rectangle `card`, or
+ * NULL; a shaded wedge joins its arrow to that rectangle. */
 void ring_draw(Diagram *diagram, const FigureInput *input, const Fact *fact,
                const TraceRecord *heartbeat, Rect card, Rect rect);
 

@@ -1,4 +1,4 @@
-/* spread.c -- see spread.h. The time axis runs from when the first node learned the fact to the end of the beat. */
+/* spread.c -- see spread.h. The time axis runs from when the first node learned the gossiped fact to the beat's end. */
 #include "viz/figures/gossip/spread.h"
 
 #include "viz/figures/gossip/fact.h"
@@ -34,7 +34,7 @@ static Point point_at(const Spread *self, SimSpan elapsed, uint32_t count)
                    rect_bottom(self->plot) - self->plot.h * (float)count / (float)self->listeners};
 }
 
-/* Draws a mark for each node, filled if the node knows the fact. */
+/* Draws a grid with a circle for each node, filled if gossip has informed the node. */
 static void draw_marks(Diagram *diagram, const Spread *self, Rect rect)
 {
     uint32_t columns = (uint32_t)ceilf(sqrtf((float)self->listeners * rect.w / rect.h)), index = 0;

@@ -7,8 +7,8 @@
 
 #define FIGURE_TERMINAL       ((Rect){40, 68, 448, 476})
 #define FIGURE_TERMINAL_PHONE ((Rect){40, 68, 448, 300})
-#define FIGURE_TERMINAL_ROW   ((Rect){40, 68, 448, 88}) /* above the keyboard of a phone */
-#define FIGURE_TALL_PHONE     370.0F /* height on a phone in a lab, if there is room */
+#define FIGURE_TERMINAL_ROW   ((Rect){40, 68, 448, 88}) /* one row, above a phone's keyboard */
+#define FIGURE_TALL_PHONE     370.0F /* height of a lab's figure on a phone, if there is room */
 #define FIGURE_ROW_LIMIT      230.0F /* an area of less height shows only one row of nodes */
 
 #endif

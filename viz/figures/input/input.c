@@ -12,7 +12,7 @@
 #define HIGHLIGHT_SPAN     SIM_SEC                /* how long a change stays highlighted */
 #define MESSAGE_SPAN       ((SimSpan)4 * SIM_SEC) /* how long a request stays drawn */
 #define NARROW_WIDTH       900.0f
-#define ACTIVE_RECORDS_MAX 64u /* of one type; a beat with more has bulk traffic */
+#define ACTIVE_RECORDS_MAX 64u /* most records per type searched for a beat's active nodes */
 
 /* --- the area --- */
 
@@ -108,8 +108,8 @@ uint32_t figure_actors(const FigureInput *input, HostId *actors, uint32_t most)
 
 /* --- focus --- */
 
-/* Whether the sentence has `word` between two `mark` characters: as the whole span, or, unless `alone`, as one of its
- * words. */
+/* Whether `word` occurs in the sentence between two `mark` characters, such as backticks. If `alone`, nothing else may
+ * stand between them. */
 static bool has_marked(TraceText sentence, char mark, const char *word, bool alone)
 {
     size_t size = strlen(word);
@@ -202,7 +202,7 @@ static bool have_distinct_hues(const FigureInput *input)
 {
     const Model *model = input->model;
     uint64_t clusters[BITSET_WORDS_HOSTS] = {0};
-    uint32_t shard_of_hue[SHARD_HUES] = {0}; /* shard + 1; 0: unused */
+    uint32_t shard_of_hue[SHARD_HUES] = {0}; /* per hue, 1 + the shard that has it; 0: unused */
     for (uint32_t host = 0; host < model->hosts.count; host++) {
         uint16_t cluster = model->hosts.items[host].cluster;
         if (bitset_has(input->actors, host) && cluster < HOSTS_MAX) bitset_add(clusters, cluster);

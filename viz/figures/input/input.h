@@ -6,7 +6,8 @@
 #include "viz/figures/diagram/vocabulary.h"
 #include "viz/scene/beats.h"
 
-/* Simplified: the default of cluster-blacklist-ttl, which the trace does not record (protocol.md §4.6). */
+/* How long gossip about a node is ignored after CLUSTER FORGET (protocol.md §4.6). Simplified: this is the default of
+ * cluster-blacklist-ttl, which the trace does not record. */
 #define FORGET_SPAN ((SimSpan)60 * SIM_SEC)
 
 /* The areas of a figure: wide, in a lesson; narrow, beside a card or a column of text; and portrait, on an upright
@@ -19,43 +20,43 @@
 /* Returns the area enlarged by the margin into which backgrounds may extend. */
 Rect figure_frame(Rect area);
 
-typedef struct FigureTerminal FigureTerminal; /* defined in terminal.h */
+typedef struct FigureTerminal FigureTerminal;
 
 typedef struct FigureInput {
     const Model *model; /* positioned at the moment to draw */
     const RunIndex *index;
     const Beats *beats; /* NULL outside a lesson */
     FigureKind kind;
-    TraceText rows;     /* the options, as in a FIGURE record */
-    TraceText sentence; /* with its markup; empty outside a lesson */
+    TraceText rows;     /* the figure's options, one in each row of text, as in a FIGURE record */
+    TraceText sentence; /* the beat's sentence with its markup; empty outside a lesson */
     Rect area;
     Moment scene; /* when the script chose this figure */
     Moment begin; /* start of the beat; later changes are highlighted */
     /* End of the beat. A layout may reserve room for events up to this moment, but must not show them early. */
     Moment end;
-    uint64_t messages; /* messages after this record are drawn */
-    /* A question is open: `end` equals `begin`, and nothing may hint at the answer. */
+    uint64_t messages; /* only messages after the record with this number are drawn */
+    /* The learner has yet to answer a question: the beat does not advance, and nothing may hint at the answer. */
     bool is_question;
     const FigureTerminal *terminal; /* NULL unless the figure is beside the terminal */
 
-    /* Set by figure_input_prepare. */
+    /* The set of hosts that the figure draws. figure_input_prepare sets this field and the following ones. */
     uint64_t actors[BITSET_WORDS_HOSTS];
-    uint64_t named[BITSET_WORDS_HOSTS];  /* the hosts that the sentence names */
-    uint64_t active[BITSET_WORDS_HOSTS]; /* nodes that take part in the motion */
+    uint64_t named[BITSET_WORDS_HOSTS];  /* the hosts that the beat's sentence names */
+    uint64_t active[BITSET_WORDS_HOSTS]; /* nodes that take part in the beat's animation */
     bool names_node;
 } FigureInput;
 
 /* For a figure outside a lesson: sets `begin`, `end` and `messages` so that it shows the last few seconds before the
  * model's moment. Messages up to record `since` are left out. */
 void figure_input_follow(FigureInput *input, uint64_t since);
-/* Computes `actors`, `named`, `active` and `names_node` for the current moment of the model. */
+/* Computes which hosts are drawn, named by the beat's sentence, and active in the beat, at the model's moment. */
 void figure_input_prepare(FigureInput *input);
 /* Whether the area is upright, so that parts stand below each other. */
 bool figure_is_portrait(const FigureInput *input);
 /* Whether the area is too narrow for the full layout. A portrait area is narrow too. */
 bool figure_is_narrow(const FigureInput *input);
-/* Returns the colours of the shards. Up to six shards have a hue each; of more, only those with a fault or a named node
- * do. */
+/* Returns the colours of the shards. Up to six shards have a hue each. With more, only the shards with a fault, or with
+ * a node that the beat's sentence names, get one. */
 ShardPalette figure_palette(const FigureInput *input, ThemeName theme);
 
 typedef struct FigureText {
@@ -70,7 +71,7 @@ bool figure_option(const FigureInput *input, const char *name, uint32_t index, T
 bool figure_lists(const FigureInput *input, const char *name, const char *word);
 /* The first value of an option as a number of at most `most`; false if there is none. */
 bool figure_number(const FigureInput *input, const char *name, uint32_t most, uint32_t *number);
-/* The option `span`; 0 without it. */
+/* Returns the figure's option `span`, the length of its time axis, or 0 if it is not given. */
 SimSpan figure_span(const FigureInput *input);
 /* The host that an option of the type "node" names; HOST_NONE if there is none. */
 HostId figure_node_option(const FigureInput *input, const char *name);
@@ -87,9 +88,9 @@ uint32_t figure_actors(const FigureInput *input, HostId *actors, uint32_t most);
 bool figure_is_client(const FigureInput *input, HostId host);
 HostId figure_host_named(const FigureInput *input, TraceText name); /* HOST_NONE: there is none */
 
-/* A node is in focus if the sentence names it, names no node at all, or the motion involves it. */
+/* Whether a node is in focus (not dimmed): the beat's sentence names it or no node, or it is active in the beat. */
 bool figure_in_focus(const FigureInput *input, HostId host);
-/* Whether the sentence has this word in `backticks`, alone or in a command. */
+/* Whether the beat's sentence has this word in `backticks`, alone or in a command. */
 bool figure_names(const FigureInput *input, const char *word);
 
 /* The records of a TraceType after record `after`, up to the moment that is drawn. */
@@ -101,18 +102,18 @@ bool figure_is_voter(const Model *model, HostId host);  /* a primary with slots 
 NodeLook figure_node_look(const Model *model, HostId host);
 /* Sets *look to that of the node with this name. Returns false if there is none. */
 bool figure_find_node(const Model *model, TraceText name, NodeLook *look);
-ClientLook figure_client_look(const Model *model, HostId host); /* HOST_NONE: the operator */
+ClientLook figure_client_look(const Model *model, HostId host); /* HOST_NONE means the operator */
 
 /* A cue says whether a record gets its own step in the animation of a beat (motion.h). */
 typedef enum Cue {
     CUE_NONE,
-    CUE_MESSAGE,   /* gets a step of its own */
-    CUE_CHANGE,    /* shares a step with records of the same virtual time */
-    CUE_CONCURRENT /* shares the step that a record of the same type began just before */
+    CUE_MESSAGE,   /* the record gets an animation step of its own */
+    CUE_CHANGE,    /* the record shares an animation step with others of the same virtual time */
+    CUE_CONCURRENT /* the record joins the animation step of a recent record of its type */
 } Cue;
 
-/* The cues that most figures have: requests and replies of actors and of the operator, changes of
- * their keys, processes and roles, and network faults. */
+/* Returns whether a record gets a step in the animation, by the rule of most figures: requests and replies of actors
+ * and of the operator do, as do changes of their keys, processes and roles, and network faults. */
 Cue figure_usual_cue(const FigureInput *input, const TraceRecord *record);
 
 #endif

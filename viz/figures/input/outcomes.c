@@ -13,11 +13,10 @@
 #define MARK_SPAN     ((SimSpan)250 * SIM_MS)
 #define MARK_RADIUS   10.0F
 #define RECENT_EVENTS 256U
-#define MAP_PARTS     256U   /* a more fragmented map is not drawn */
-#define CLIENT_WIDTH  110.0F /* maximum */
+#define MAP_PARTS     256U   /* a client's slot map with more ranges than this is not drawn */
+#define CLIENT_WIDTH  110.0F /* largest width of the client's laptop */
 
-/* Counts failed requests. Summing a whole run is too slow for one frame, so all but the last ticks come from a
- * cache. */
+/* Counts failed requests. Summing a whole run is too slow for one frame, so all but the latest part is cached. */
 static uint64_t count_errors(const RunIndex *index, SimTime from, SimTime now)
 {
     SimSpan tick = metrics_tick(index->measure);
@@ -45,7 +44,7 @@ Outcomes outcomes_since(const FigureInput *input, Moment since)
                       .lost = discards_within(&index->facts->discards, HOST_NONE, window)};
 }
 
-/* Counts the clients that sent the latest workload operations, and sets *first to the lowest of them. */
+/* Counts the clients that sent the latest requests of workloads, and sets *first to the lowest HostId among them. */
 static uint32_t find_clients(const FigureInput *input, HostId *first)
 {
     uint64_t clients[BITSET_WORDS_HOSTS] = {0};
@@ -65,7 +64,7 @@ bool outcomes_exist(const FigureInput *input)
     return find_clients(input, &first) > 0;
 }
 
-/* Draws a symbol for each MARK_SPAN: a cross if a request failed in it, and a plain dot if no request ended. */
+/* Draws a symbol for each recent quarter second: an error if a request failed, a dot if none ended, else a success. */
 static void draw_marks(Diagram *diagram, const FigureInput *input, Rect row)
 {
     uint64_t now = input->model->time / MARK_SPAN, first = now > MARKS ? now - MARKS : 0;
@@ -98,7 +97,7 @@ static uint32_t count_asks(const RunIndex *index, uint64_t redirects)
     return asks;
 }
 
-/* Draws the totals of the run. While requests are waiting, their number replaces that of the redirects. */
+/* Draws the run's totals of redirects (or of waiting requests, while there are any), errors and lost writes. */
 static void draw_counts(Diagram *diagram, const FigureInput *input, Rect row)
 {
     const TraceState *state = &input->model->state;
@@ -204,7 +203,7 @@ void outcomes_draw_redirect(Diagram *diagram, const FigureInput *input, Rect row
     float width = diagram_text_width(diagram, style, lead) + 8, y = rect_center(row).y;
     if (width + diagram_pill_width(diagram, pill) > row.w) return;
     diagram_label(diagram, (Point){row.x, y}, style, "%s", lead);
-    /* Not animated as a message. */
+    /* As an OBJECT_LABEL, the text of the redirect is not animated like a message in transit. */
     diagram_pill(diagram, pill, (Point){row.x + width, y})->kind = OBJECT_LABEL;
 }
 

@@ -5,12 +5,12 @@
 
 #include "viz/figures/input/input.h"
 
-#define OUTCOMES_HEIGHT     46.0F /* a row of less height has no result symbols */
+#define OUTCOMES_HEIGHT     46.0F /* least height for showing recent requests as symbols */
 #define OUTCOMES_ASK_HEIGHT 62.0F
 
 typedef struct Outcomes {
     uint64_t redirects, errors; /* the trace does not count the redirects of real clients */
-    uint64_t lost;              /* acknowledged writes; 0 if the trace has no observations */
+    uint64_t lost; /* acknowledged writes that were lost; 0 if the trace does not say */
 } Outcomes;
 
 Outcomes outcomes_since(const FigureInput *input, Moment since);
@@ -24,9 +24,9 @@ HostId outcomes_find_servers(const FigureInput *input, uint64_t hosts[BITSET_WOR
 /* Draws the client's slot map, to the right of a heading `title` px wide. Draws nothing unless there is exactly one
  * client. */
 void outcomes_draw_map(Diagram *diagram, const FigureInput *input, Rect row, float title);
-/* Draws the last redirect since the start of the last operation, unless it precedes the current goal of a lab. */
+/* Draws the last redirect, unless it precedes the last redis-cli --cluster operation or the current goal of a lab. */
 void outcomes_draw_redirect(Diagram *diagram, const FigureInput *input, Rect row);
-/* outcomes_last_ask returns the last ASK redirect in the period that outcomes_draw_redirect covers, or NULL.
+/* outcomes_last_ask returns the last ASK redirect of the current --cluster operation and lab goal, or NULL.
  * outcomes_draw_ask draws the two requests of that redirect, one in each row. */
 const Redirect *outcomes_last_ask(const FigureInput *input);
 void outcomes_draw_ask(Diagram *diagram, const FigureInput *input, Rect room);

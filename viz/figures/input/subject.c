@@ -46,7 +46,8 @@ static void read_task(FigureSubject *self, const Model *model, TraceText rows)
     }
 }
 
-/* Reads the goal's options. Its keys are pinned only if all share one slot; otherwise they are just sample data. */
+/* Reads the options of a lab's goal. Its keys are marked on the bar of slots only if all share one slot; otherwise they
+ * are just sample data. */
 static void read_options(FigureSubject *self, TraceText rows)
 {
     PictureRow row;

@@ -11,21 +11,21 @@
 typedef struct SubjectKey {
     FigureText name;
     uint16_t slot;
-    bool is_pinned;  /* the key's slot is marked on the slot bar */
-    bool is_earlier; /* neither the goal nor the last command names the key */
+    bool is_pinned;  /* the key's slot is marked on the bar that shows all slots */
+    bool is_earlier; /* neither the lab's goal nor the last typed command names the key */
 } SubjectKey;
 
 typedef struct FigureSubject {
     uint64_t prepared,
-        begun; /* the records at which the goal's preparation and the goal began; 0: no goal */
+        begun; /* the records at which a lab goal's setup and the goal itself began; 0: no goal */
     bool is_met, names_keys, shows_votes, shows_members;
-    HostId nodes[SUBJECT_NODES_MAX];   /* the first nodes that the goal's text names */
+    HostId nodes[SUBJECT_NODES_MAX];   /* the first nodes that the text of the lab's goal names */
     SubjectKey keys[SUBJECT_KEYS_MAX]; /* sorted by slot */
     uint32_t node_count, key_count, pin_count;
 } FigureSubject;
 
-/* Finds the subject. Its keys are those of the goal and of the last command, and a few of earlier successful
- * commands. */
+/* Finds the nodes and keys on which the figure beside the terminal concentrates. The keys are those of the lab's goal
+ * and of the last typed command, and a few from earlier successful commands. */
 FigureSubject figure_subject(const FigureInput *input);
 
 #endif

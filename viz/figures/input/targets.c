@@ -1,7 +1,7 @@
 /* targets.c -- see targets.h. */
 #include "viz/figures/input/targets.h"
 
-/* The highest shard that has slots once the plan is complete. */
+/* Returns the highest number of a shard that has slots once all planned slot migrations are complete. */
 static uint16_t last_remaining_shard(const Model *model, const MigrationProgress *progress)
 {
     uint32_t outgoing[HOSTS_MAX] = {0};

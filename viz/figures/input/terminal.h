@@ -7,14 +7,14 @@
 #include "viz/model/revealed.h"
 #include "viz/terminal/hops.h"
 
-#define FIGURE_POINTED "pointed" /* object name of the ring around the node that is pointed at */
+#define FIGURE_POINTED "pointed" /* names the ring around the node that the user points at */
 
 struct FigureTerminal {
     FigureSubject subject;
     TerminalHops command;
-    uint32_t shown; /* messages of `command` drawn so far; the layout has room for all */
-    HostId pointed; /* the node in the terminal line that is pointed at, or HOST_NONE */
-    /* What the output has revealed, if the model is built from only that; NULL if the model is the true state. */
+    uint32_t shown; /* messages of the last typed command drawn so far; there is room for all */
+    HostId pointed; /* the node in the terminal line that the user points at, or HOST_NONE */
+    /* If the figure may show only what the terminal's output has revealed, this is that knowledge; otherwise NULL. */
     const Revealed *revealed;
 };
 
@@ -23,7 +23,7 @@ uint32_t figure_message_count(const TerminalHops *command);
 
 /* Returns a short address of the host: its port if all nodes have the same IP address, else as much as fits. */
 FigureText figure_address(const Diagram *diagram, const Model *model, HostId host, TextStyle style);
-/* Draws figure_address as an object of the host, in inverted colours if the user points at that host. */
+/* Draws the host's short address, in inverted colours if the user points at that host in the terminal. */
 void figure_draw_address(Diagram *diagram, const FigureInput *input, HostId host, Point at,
                          TextStyle style);
 /* Draws a label of a host on an opaque background in the colour `style.on`, so that arrows can pass behind it. */

@@ -1,5 +1,5 @@
-/* cards.c -- draws the source and the target with their roles, slot states and redirect rules, and the slot above its
- * owner. */
+/* cards.c -- draws the source and the target of a migration as two boxes (*cards*) with their roles, slot states and
+ * redirect rules, and the slot above its owner. */
 #include "viz/figures/migration/parts.h"
 
 #include "viz/ui/rect.h"
@@ -57,7 +57,7 @@ static void draw_owned_strip(const MigrationScene *scene, Side side)
     symbol_stripes(scene->diagram, rect_take_right(&strip, width), hue);
 }
 
-/* Draws an outline of the slot above the target, while the target expects it. */
+/* Draws an outline of the migrating slot above the target, while the target is importing it but does not own it yet. */
 static void draw_expected_strip(const MigrationScene *scene)
 {
     const Migration *migration = &scene->migration;
@@ -81,7 +81,7 @@ static void draw_expected_strip(const MigrationScene *scene)
                                                       .is_prose = true,
                                                       .align = ALIGN_CENTER},
                                           scene->layout.strips[SIDE_TARGET]);
-    object->id++; /* a separate id: the real slot will move here */
+    object->id++; /* differ from the id of the real slot, which the animation will move here */
 }
 
 /* --- what a node does with requests for the slot (docs/protocol.md §9.4) --- */
@@ -155,7 +155,7 @@ static void draw_card(const MigrationScene *scene, Side side)
     migration_stream_note(scene, side, note, sizeof(note));
     is_new |= side == SIDE_SOURCE && scene->stream.is_paused;
 
-    /* A new MIGRATING or IMPORTING state, or a pause, is drawn as a flag if that fits beside the name and the role. */
+    /* A new MIGRATING or IMPORTING state, or a pause of writes, is highlighted if it fits beside name and role. */
     const char *role = role_of(migration, side);
     float taken =
         diagram_text_width(diagram, (TextStyle){.size = 28, .weight = WEIGHT_BOLD}, look.name) +

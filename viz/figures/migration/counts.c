@@ -17,8 +17,7 @@ static uint32_t least(uint32_t a, uint32_t b)
 
 /* --- counts at a record --- */
 
-/* Finds a side's last record of `type` for the slot: SLOT_KEYS, SLOT_OPENED or SLOT_CLOSED. Returns false without
- * one. */
+/* Finds the source's or target's last SLOT_KEYS, SLOT_OPENED or SLOT_CLOSED record for the slot; false if none. */
 static bool last_of(const FigureInput *input, const Migration *migration, Side side, TraceType type,
                     uint64_t until, TraceRecord *record)
 {
@@ -78,7 +77,7 @@ static uint64_t last_crash(const FigureInput *input, const Migration *migration,
     return 0;
 }
 
-/* Whether the node gave up the slot at the same virtual time as the record `drop`. */
+/* Whether the node that dropped keys at record `drop` gave up the slot at the same virtual time. */
 static bool has_lost_slot(const FigureInput *input, uint16_t slot, const TraceRecord *drop)
 {
     Records records = records_between(&input->index->records, TRACE_PEER_SLOTS, 0, drop->seq);
@@ -150,8 +149,8 @@ static bool has_failed_over(const FigureInput *input, const Migration *migration
 
 /* --- the two kinds of migration --- */
 
-/* Returns the record at which a restarted node has loaded its keys. It restores the slot's state earlier, at
- * `marked`. */
+/* Returns the record at which a restarted node has loaded its keys. That is later than the record `marked`, at which it
+ * restored the slot's MIGRATING or IMPORTING state. */
 static uint64_t end_of_loading(const FigureInput *input, HostId host, uint64_t marked)
 {
     TraceRecord record;
@@ -190,7 +189,8 @@ static void count_side(const FigureInput *input, const Migration *migration, Sid
     }
 }
 
-/* Corrects the counts during a MIGRATE, whose keys are on both nodes, or on a target that records no counts. */
+/* Corrects the key counts while a MIGRATE is unanswered: its keys may be on both nodes and so counted twice, or on a
+ * target that is not IMPORTING and so not counted at all. */
 static void allow_for_transfer(const FigureInput *input, const Migration *migration,
                                KeyCounts *counts)
 {

@@ -7,16 +7,16 @@
 
 #define WIDE_PANEL 500.0f
 
-typedef struct Measures { /* the dimensions of a panel */
+typedef struct Measures { /* the dimensions of a panel that shows one redirected request */
     float inset, heading, title_size;
     float node_size, lane_gap;
-    float above, below; /* from the heading and the bottom to the middle of a node */
-    float out, back;    /* from the left of the laptop to its two arrows */
+    float above, below; /* from the panel's top and bottom to the centres of its two nodes */
+    float out, back;    /* from the left edge of the client's laptop to its two arrows */
 } Measures;
 
 static const Measures wide = {24, 64, 28, NODE_SIZE, LANE_GAP, 58, 66, 22, 58};
 static const Measures narrow = {10, 64, 28, 60, 44, 58, 66, 8, 28};
-static const Measures low = {10, 40, 24, 60, 42, 44, 48, 10, 30}; /* in portrait */
+static const Measures low = {10, 40, 24, 60, 42, 44, 48, 10, 30}; /* for a portrait area */
 
 /* Draws one request and its reply. `away` is -1 for the node above the client, and 1 for the node below it. */
 static void draw_leg(const MigrationScene *scene, const Measures *measures, Exchange exchange,

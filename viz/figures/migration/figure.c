@@ -11,7 +11,7 @@
 #include <math.h>
 
 #define HEIGHT_MAX   540.0f
-#define HEIGHT_FULL  460.0f /* with less height, the parts move closer together */
+#define HEIGHT_FULL  460.0f /* in a lower area, the parts of the figure move closer together */
 #define TITLE_HEIGHT 44.0f
 #define STRIP_WIDTH  210.0f
 
@@ -40,7 +40,7 @@ static MigrationLayout lay_out(Rect area)
     return layout;
 }
 
-/* If the figure follows one slot of a larger migration, gives it the hues of that migration. */
+/* If the figure shows one slot of a larger migration, colours the shards as the other figures of that migration do. */
 static void set_hues(Diagram *diagram, const FigureInput *input)
 {
     const SlotMigration *whole = migration_followed(input);

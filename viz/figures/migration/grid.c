@@ -1,4 +1,4 @@
-/* grid.c -- draws the keys on the source's and the target's card. A key has the same cell on both. */
+/* grid.c -- draws the slot's keys as a grid of cells on the source and the target. A key has the same cell on both. */
 #include "viz/figures/migration/parts.h"
 
 #include "viz/figures/migration/orders.h"
@@ -57,7 +57,7 @@ static KeyStyle style_of(const MigrationScene *scene, const MigrationKey *key, S
     return state == KEY_SHOWN && is_lit ? KEY_HIGHLIGHTED : state;
 }
 
-/* A request for a key that does not exist gets a cell too, if all keys are known by name. */
+/* Adds a cell for the key that the client requests, even if it does not exist, provided that all keys have names. */
 static void add_requested(MigrationScene *scene)
 {
     MigrationKeys *keys = &scene->keys;
@@ -112,7 +112,7 @@ static Rect cell_of(const Grid *grid, uint32_t index)
     return cell;
 }
 
-/* Sets the grid up for so many columns, and returns whether its labels fit. */
+/* Lays out the grid of keys with this many columns, and returns whether the keys' names fit into their cells. */
 static bool try_columns(const MigrationScene *scene, uint32_t columns, Grid *grid)
 {
     uint32_t total = counts_total(&scene->keys.counts);
@@ -139,7 +139,7 @@ static bool try_columns(const MigrationScene *scene, uint32_t columns, Grid *gri
     return grid->fits;
 }
 
-/* Takes the fewest columns that hold all keys, and returns whether their labels fit. */
+/* Gives the grid the fewest columns that hold all keys, and returns whether the keys' names fit into their cells. */
 static bool fit_columns(const MigrationScene *scene, Grid *grid)
 {
     uint32_t total = counts_total(&scene->keys.counts);
@@ -157,7 +157,7 @@ static Grid empty_grid(const MigrationLayout *layout)
     float above = CARD_HEADER + 2, below = layout->has_rules ? RULE_HEIGHT : 12;
     Grid grid = {.gap = 8, .columns_max = 4};
     if (card.h < 230) below -= 6;
-    if (layout->is_portrait) { /* the cards are low and wide */
+    if (layout->is_portrait) { /* the boxes of the two nodes are low and wide */
         grid = (Grid){.gap = 5, .columns_max = 6};
         above = CARD_HEADER - 3;
         below = layout->has_rules ? 40 : 12;
@@ -167,8 +167,8 @@ static Grid empty_grid(const MigrationLayout *layout)
     return grid;
 }
 
-/* Lays out the grid. If names do not fit, their prefix is removed and then the cells are widened; the prefix is
- * restored if the wider cells have room for it. */
+/* Lays out the grid of keys. If their names do not fit, the common prefix is removed, and then the cells are widened;
+ * the prefix is restored if the wider cells have room for it. */
 static Grid lay_out(MigrationScene *scene)
 {
     Grid grid = empty_grid(&scene->layout);
@@ -177,7 +177,7 @@ static Grid lay_out(MigrationScene *scene)
     scene->prefix = shared_prefix(&scene->keys);
     bool fits = fit_columns(scene, &grid);
     while (!fits && grid.columns > COLUMNS_MIN) fits = try_columns(scene, grid.columns - 1, &grid);
-    Grid single = grid; /* one column, for a narrow card */
+    Grid single = grid; /* try a single column, in case the node's box is narrow */
     if (!fits && try_columns(scene, 1, &single) && single.shown >= grid.shown) return single;
     Grid whole = grid;
     uint32_t prefix = scene->prefix;
@@ -192,7 +192,7 @@ void migration_plan_grids(MigrationScene *scene)
     add_requested(scene);
     scene->grid = lay_out(scene);
     bool shows_all = scene->grid.shown == scene->keys.count && scene->grid.fits;
-    if (scene->stream.key) scene->prefix = 0; /* the stream's rows are wide enough */
+    if (scene->stream.key) scene->prefix = 0; /* show = "stream" has room for whole key names */
     if (shows_all || scene->stream.key || scene->layout.frame.w >= FIGURE_AREA.w) return;
     scene->layout.has_rules = false;
     scene->grid = lay_out(scene);

@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-#define CALLS_MAX 256u /* most commands examined */
+#define CALLS_MAX 256u /* most commands searched for a FLUSHALL or FLUSHDB */
 
 static MigrationKey *add_key(MigrationKeys *keys, TraceText name)
 {
@@ -97,7 +97,7 @@ static uint64_t last_flush(const FigureInput *input, HostId host, uint64_t until
     return 0;
 }
 
-/* Takes the names of the keys from the writes before the migration, if these account for the source's whole count. */
+/* Takes the names of the slot's keys from the writes before the migration, if these explain all keys of the source. */
 static void name_written(const FigureInput *input, const Migration *migration, MigrationKeys *keys)
 {
     uint64_t marked = migration->marked[SIDE_SOURCE];
@@ -125,7 +125,7 @@ static uint32_t excess(uint32_t a, uint32_t b)
     return a > b ? a - b : 0;
 }
 
-/* Moves the keys of one MIGRATE. While it is unanswered, the two nodes' counts show how far it has come. */
+/* Updates `keys` for one MIGRATE. While it is unanswered, the two nodes' key counts show how far it has come. */
 static void apply_transfer(const FigureInput *input, const Migration *migration, const Order *order,
                            MigrationKeys *keys)
 {
@@ -157,7 +157,7 @@ static uint32_t count_at_side(const MigrationKeys *keys, Side side)
     return count;
 }
 
-/* Adds unnamed keys until the cells match the counts. The keys that have moved come first. */
+/* Adds keys without names until the list has as many as the two nodes have counted. Those at the target come first. */
 static void add_nameless(MigrationKeys *keys)
 {
     const KeyCounts *counts = &keys->counts;
@@ -179,7 +179,7 @@ static void add_nameless(MigrationKeys *keys)
     }
 }
 
-/* Marks as lost or at risk the keys that arrived first, since later ones came after the loss. */
+/* Marks as many keys as the node has lost or may lose. It takes the oldest, since newer ones arrived after the loss. */
 static void mark_losses(MigrationKeys *keys, Side side)
 {
     uint32_t lost = keys->counts.lost[side], harmed = lost + keys->counts.at_risk[side];

@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-/* Most SLOT_OPENED records of other slots between two of the same migration. */
+/* Limits two backward searches: most SLOT_OPENED records of other slots skipped, and most operator's commands read. */
 #define OTHER_MARKS_MAX 64u
 #define CLAIMS_MAX      1024u /* most records examined for the change of owner */
 
@@ -74,7 +74,7 @@ static int current_slot(const Model *model)
 
 /* --- the two nodes --- */
 
-/* Returns the record before which a finished migration belongs to an earlier figure of the lesson. */
+/* Returns the record at which a lesson chose this figure, or 0. A migration that ended before it is not shown. */
 static uint64_t horizon(const FigureInput *input)
 {
     return input->beats ? input->scene.seq : 0;
@@ -153,7 +153,8 @@ static void find_marks(const FigureInput *input, Migration *migration)
     }
 }
 
-/* Whether the slot was closed before this figure began. A crash closes it too, without a SLOT_CLOSED record. */
+/* Whether the slot left its MIGRATING and IMPORTING states before this figure began. A crash ends them too, without a
+ * SLOT_CLOSED record. */
 static bool is_past(const FigureInput *input, const Migration *migration)
 {
     if (migration->began > horizon(input) ||
@@ -163,8 +164,8 @@ static bool is_past(const FigureInput *input, const Migration *migration)
            last_record(input, TRACE_PROCESS_EXITED) < horizon(input);
 }
 
-/* Before any node has opened the slot, chooses its owner as the source, and the planned target or else another
- * actor. */
+/* Chooses the source and the target if no node has set the slot MIGRATING or IMPORTING yet: the slot's owner, and the
+ * planned target or else another node of the figure. */
 static void choose_nodes(const FigureInput *input, Migration *migration)
 {
     const Model *model = input->model;
@@ -176,7 +177,7 @@ static void choose_nodes(const FigureInput *input, Migration *migration)
         if (model->operation.ended == 0 && planned != owner && figure_has_actor(input, planned))
             hosts[SIDE_TARGET] = planned;
     }
-    /* After a failover, a script can name the source's successor in its place. */
+    /* After a failover, the script can list the source's promoted replica as an actor, to serve as the source. */
     if (hosts[SIDE_SOURCE] != HOST_NONE && !figure_has_actor(input, hosts[SIDE_SOURCE]) &&
         owner != hosts[SIDE_TARGET] && figure_has_actor(input, owner))
         hosts[SIDE_SOURCE] = owner;
@@ -246,7 +247,7 @@ static void read_state(const FigureInput *input, Migration *migration)
 bool migration_find(const FigureInput *input, Migration *migration)
 {
     int slot = migration_named_slot(input);
-    uint32_t followed = SLOT_COUNT; /* unlike `slot`, this option needs no watched keys */
+    uint32_t followed = SLOT_COUNT; /* option `follow`: a slot, whose keys need not be traced */
     figure_number(input, "follow", SLOT_COUNT - 1, &followed);
     *migration = (Migration){.hosts = {HOST_NONE, HOST_NONE}};
     if (!find_atomic(input, slot, followed, migration)) {

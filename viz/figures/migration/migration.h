@@ -12,23 +12,22 @@ typedef struct Migration {
     uint32_t slot_count;
     HostId hosts[SIDE_COUNT];
     HostId owner; /* the slot's current owner, which may be a third node, or HOST_NONE */
-    const AtomicModel *atomic; /* NULL unless it is an atomic migration */
-    AtomicModel followed; /* storage for `atomic`, if the option `follow` selects the migration */
+    const AtomicModel *atomic;  /* NULL unless it is an atomic migration */
+    AtomicModel followed;       /* storage for the `atomic` pointer, with the option `follow` */
     bool is_marked[SIDE_COUNT]; /* MIGRATING at the source, IMPORTING at the target */
     bool is_operator_down;
 
-    /* Numbers of records; 0: there is none. */
+    /* The record at which the migration began. In this and the following record numbers, 0 means not yet. */
     uint64_t began;
-    uint64_t marked[SIDE_COUNT]; /* the last time that the side set its mark */
-    uint64_t taken;              /* the target claimed the slot */
+    uint64_t marked[SIDE_COUNT]; /* the node's last record that set MIGRATING or IMPORTING */
+    uint64_t taken;              /* the record at which the target claimed the slot */
 } Migration;
 
 /* The slot that the figure's options name, or -1. */
 int migration_named_slot(const FigureInput *input);
-/* Returns the whole migration if the options follow one of its slots (walk.h), or else NULL. */
+/* If the figure shows one slot as an example of a larger migration (walk.h), returns that migration; else NULL. */
 const SlotMigration *migration_followed(const FigureInput *input);
-/* Fills in *migration. Returns false if the options name no slot and none has migrated, or if two nodes cannot be
- * found. */
+/* Fills in *migration. Returns false if no slot is named or has migrated, or if its source or target is unknown. */
 bool migration_find(const FigureInput *input, Migration *migration);
 
 /* Returns SIDE_SOURCE or SIDE_TARGET, or SIDE_COUNT for any other host. */

@@ -7,8 +7,8 @@
 
 #include <stdio.h>
 
-#define ENTRIES_MAX  1000u /* most commands and replies read */
-#define REPLY_WITHIN 16u   /* most entries between a command and its reply */
+#define ENTRIES_MAX  1000u /* most commands and replies that one iteration reads */
+#define REPLY_WITHIN 16u   /* most commands and replies searched for the reply to one command */
 
 Orders orders_between(const FigureInput *input, uint64_t after, uint64_t until)
 {

@@ -14,11 +14,11 @@ typedef struct Order {
 
 typedef struct Orders {
     const FigureInput *input;
-    uint32_t next, end; /* in RunIndex.orders */
+    uint32_t next, end; /* the range still to be read, as indices in RunIndex.orders */
     uint64_t until;
 } Orders;
 
-/* Starts an iteration over the commands sent after record `after` and up to `until`; at most about the first 500. */
+/* Starts an iteration over the operator's commands after record `after` and up to `until`; at most about 500. */
 Orders orders_between(const FigureInput *input, uint64_t after, uint64_t until);
 bool orders_take(Orders *orders, Order *order);
 

@@ -8,38 +8,38 @@
 
 #define CARD_INSET        18.0f
 #define MAP_SCREEN_HEIGHT 84.0f /* screen height of a client that shows its slot map */
-#define LANE_GAP          48.0f /* between a request and its reply */
+#define LANE_GAP          48.0f /* distance between the arrows of a request and its reply */
 #define OPERATOR_LANE     28.0f /* in portrait, room for the arrow of an operator beside a client */
 
 typedef struct MigrationLayout {
     Rect frame;
     Rect cards[SIDE_COUNT], strips[SIDE_COUNT];
-    Rect middle;   /* between the cards */
-    float lane_y;  /* of requests from above; replies are LANE_GAP lower */
-    float guest_y; /* the centre of a third node, or of the operator below a client */
-    float path_y;  /* of the arrow from the source to the target */
+    Rect middle;   /* the area between the boxes of the source and the target */
+    float lane_y;  /* y of the arrows of the upper sender's requests; replies are LANE_GAP lower */
+    float guest_y; /* y of the centre of a third node, or of the operator below a client */
+    float path_y;  /* y of the arrow from the source to the target */
     Rect steps;
-    bool has_rules, has_guest; /* whether the redirect rules fit; whether guest_y has room */
+    bool has_rules, has_guest; /* there is room for: the redirect rules; a third node or operator */
 
     bool is_portrait; /* the following fields are set only in portrait */
     bool is_shared;   /* the sender is at the left, beside a third node or the operator */
-    bool has_way;     /* the arrow from the source to the target is drawn, at way_x */
+    bool has_way;     /* the arrow from the source to the target is drawn, at x = way_x */
     float way_x, pills_end;
     Rect counts;
 } MigrationLayout;
 
 typedef struct Grid {
-    Rect room; /* on the source's card */
+    Rect room; /* the area for the keys within the source's box */
     uint32_t rows, columns;
-    uint32_t shown; /* keys with their own cell; one stack represents the others */
+    uint32_t shown; /* keys with their own cell; one further cell represents all others */
     float text_size;
     float gap;
     uint32_t columns_max;
-    bool fits; /* no label is truncated */
+    bool fits; /* no key's name is truncated */
 } Grid;
 
 typedef struct MigrationStream {
-    const MigrationKey *key; /* the key whose values the cards show; NULL without show = "stream" */
+    const MigrationKey *key;  /* the key whose values are shown; NULL without show = "stream" */
     const MigrationKey *next; /* the first key whose value the target does not have yet */
     uint32_t behind;          /* keys that differ between the two nodes */
     bool is_open, is_paused;
@@ -54,26 +54,26 @@ typedef struct MigrationScene {
     Traffic traffic;
     MigrationStream stream;
     MigrationLayout layout;
-    Grid grid;       /* `grid` and `prefix` are set by migration_plan_grids */
-    uint32_t prefix; /* length of the common prefix that the cells omit from names */
+    Grid grid;       /* the layout of the keys' cells, set by migration_plan_grids */
+    uint32_t prefix; /* length of the common prefix that is omitted from the keys' names */
 } MigrationScene;
 
-/* cards.c: draws the two nodes, and the slot above its owner. */
+/* Draws the source and the target as boxes, and the migrating slot above its owner. */
 void migration_draw_cards(const MigrationScene *scene);
-/* grid.c: lays out the keys, and may clear layout.has_rules to make room. */
+/* Lays out the cells of the keys. To make room, it may hide the nodes' redirect rules (layout.has_rules). */
 void migration_plan_grids(MigrationScene *scene);
 void migration_draw_grids(const MigrationScene *scene);
-void migration_draw_path(const MigrationScene *scene);  /* path.c: what lies between the cards */
-void migration_draw_steps(const MigrationScene *scene); /* steps.c */
-/* detours.c: compares the last ASK and MOVED; needs neither layout nor keys. */
+void migration_draw_path(const MigrationScene *scene);  /* what is between source and target */
+void migration_draw_steps(const MigrationScene *scene); /* the row of the migration's steps */
+/* Draws the last ASK and the last MOVED redirect for comparison. It uses neither scene->layout nor scene->keys. */
 void migration_draw_detours(const MigrationScene *scene);
 
 /* --- stream.c --- */
 
-void migration_find_stream(MigrationScene *scene); /* call after finding the keys and the traffic */
-/* Replaces the note of a side's card if the stream has one for it, such as "paused". */
+void migration_find_stream(MigrationScene *scene); /* needs scene->keys and scene->traffic */
+/* With show = "stream", replaces the status text of the source or target by one such as "paused", if any applies. */
 void migration_stream_note(const MigrationScene *scene, Side side, char *note, size_t size);
-void migration_draw_values(const MigrationScene *scene); /* instead of the grids */
+void migration_draw_values(const MigrationScene *scene); /* the keys' values, for show = "stream" */
 void migration_draw_stream(const MigrationScene *scene);
 /* Draws the place where paused writes wait, and returns the y of its top. */
 float migration_draw_gate(const MigrationScene *scene);
@@ -87,20 +87,20 @@ Rect migration_draw_client(Diagram *diagram, const Model *model, HostId client, 
 
 /* --- pills.c --- */
 
-/* The places of an exchange: two arrows of three points each, and their pills. */
+/* Where a request and its reply are drawn: an arrow of three points and a label (*pill*) for each. */
 typedef struct ExchangePlace {
     Point request[3], reply[3];
     Point request_pill, reply_pill;
     float pill_width;
-    float reply_width; /* 0: same as pill_width */
-    /* The pills are not centred: the request's ends at request_pill, and the reply's begins at reply_pill. */
+    float reply_width; /* largest width of the reply's label; 0: the same as for the request */
+    /* The labels are beside the arrows: the request's ends at request_pill, and the reply's begins at reply_pill. */
     bool is_beside;
 } ExchangePlace;
 
 /* Draws a request and its reply. `number` is the step number of the request, or 0 for none; the reply gets the next. */
 void migration_draw_exchange(Diagram *diagram, const Exchange *exchange, const ExchangePlace *place,
                              uint32_t number);
-/* These shorten a text of the exchange until its pill fits, and return the width of the pill. */
+/* These two shorten the request's or the reply's text until its label fits into `width`. They return its width. */
 float migration_fit_request(const MigrationScene *scene, Exchange *exchange, uint32_t number,
                             float width);
 float migration_fit_reply(const MigrationScene *scene, Exchange *exchange, uint32_t number,
@@ -109,9 +109,9 @@ float migration_fit_reply(const MigrationScene *scene, Exchange *exchange, uint3
 /* --- portrait.c --- */
 
 MigrationLayout migration_lay_out_portrait(const MigrationScene *scene, Rect area);
-/* Returns the centre of its screen. */
+/* Returns the centre of the screen of the laptop that represents the sending client or operator. */
 Point migration_sender_center(const MigrationLayout *layout, float width);
-/* These two lay out an exchange with the source or the target, and with a third node. Both shorten its texts to fit. */
+/* These two place a request and its reply: to the source or target, and to a third node. Texts are shortened to fit. */
 ExchangePlace migration_place_portrait(const MigrationScene *scene, Exchange *exchange, Rect screen,
                                        uint32_t number);
 ExchangePlace migration_place_third_portrait(const MigrationScene *scene, Exchange *exchange,

@@ -1,4 +1,4 @@
-/* path.c -- draws what lies between the two cards: the keys' arrow, their count, and a change of owner. */
+/* path.c -- draws what is between source and target: the arrow of the moving keys, their count, and a new owner. */
 #include "viz/figures/migration/parts.h"
 
 #include "sim/trace/record.h"
@@ -10,14 +10,14 @@
 #include <string.h>
 
 #define ARC_POINTS  25u
-#define OWNER_WIDTH 216.0f /* of the label that names another owner */
+#define OWNER_WIDTH 216.0f /* width of the label for a slot owner other than source and target */
 
 static TextStyle centered(const MigrationScene *scene, Color color)
 {
     return (TextStyle){.align = ALIGN_CENTER, .color = color, .width = scene->layout.middle.w + 16};
 }
 
-/* Draws RESTORE, or the OK that comes back. In portrait they run down the right side. */
+/* Draws the RESTORE from source to target, or the OK that comes back. In portrait the arrows are at the right edge. */
 static void draw_message(const MigrationScene *scene, uint64_t seq, bool is_reply)
 {
     const MigrationLayout *layout = &scene->layout;
@@ -54,7 +54,7 @@ static bool draw_transfer(const MigrationScene *scene)
         copy.change != KEY_IMPORTED)
         return false;
     if (scene->layout.is_portrait && migrate->end == CLIENT_ERROR)
-        return false; /* the error takes the place of the messages */
+        return false; /* in portrait, the error reply leaves no room for RESTORE and OK */
     draw_message(scene, copy.seq, false);
     if (original.seq >= copy.seq && original.change == KEY_MIGRATED)
         draw_message(scene, original.seq, true);
@@ -70,7 +70,7 @@ static bool moves_keys_back(const MigrationScene *scene)
            order_key(last->command, scene->migration.slot, 0).size > 0;
 }
 
-/* A message from one card to the other, when they stand side by side. */
+/* Draws a message between the source and the target, when they stand side by side. */
 static void draw_across(const MigrationScene *scene, Side from, float y, PillLook look)
 {
     Rect middle = scene->layout.middle;
@@ -81,8 +81,7 @@ static void draw_across(const MigrationScene *scene, Side from, float y, PillLoo
     diagram_pill(scene->diagram, look, (Point){rect_center(middle).x, y});
 }
 
-/* Draws a MIGRATE from the target back to the source, whose RESTORE the source answers with ASK. Returns false without
- * one. */
+/* Draws a MIGRATE from the target back to the source, whose RESTORE gets an ASK. Returns false if there is none. */
 static bool draw_refused_return(const MigrationScene *scene)
 {
     const Chain *commands = &scene->traffic.commands;
@@ -101,7 +100,7 @@ static bool draw_refused_return(const MigrationScene *scene)
     return true;
 }
 
-/* With show = "claim", draws the target's claim if it took the slot in this beat and the source has given it up. */
+/* With show = "claim", draws the message in which the target claims the slot, if the owner changed in this beat. */
 static bool draw_claim(const MigrationScene *scene)
 {
     const Migration *migration = &scene->migration;
@@ -136,7 +135,7 @@ static void draw_way(const MigrationScene *scene)
                           (Rect){cut.x - PARTITION_WIDTH / 2, cut.y - 20, PARTITION_WIDTH, 40});
 }
 
-#define COPIED_WIDTH 336.0f /* width needed for the longer wording of the counts */
+#define COPIED_WIDTH 336.0f /* width needed for the longer text on how many keys the target has */
 
 /* Draws how many keys the target has, in the longest wording that fits. */
 static void draw_total(const MigrationScene *scene, Point at, TextStyle style)
@@ -167,7 +166,8 @@ static const char *first_name(const MigrationKeys *keys)
     return "";
 }
 
-/* Draws the count of keys and, below it, any loss or else the keys' prefix. In portrait a loss replaces the count. */
+/* Draws how many keys have moved and, below that, how many are lost or at risk, or else their names' common prefix. In
+ * portrait the number of lost keys replaces the first line. */
 static void draw_counts(const MigrationScene *scene)
 {
     Diagram *diagram = scene->diagram;
@@ -217,7 +217,7 @@ static void draw_handover(const MigrationScene *scene)
         float t = (float)i / (ARC_POINTS - 1), rise = sinf(t * 3.14159265f);
         points[i] = (Point){left + (right - left) * t, y + depth * rise * rise};
     }
-    if (scene->layout.is_portrait) { /* the arrow runs down the margin; its label does not move */
+    if (scene->layout.is_portrait) { /* the arrow runs down the left margin */
         float x = scene->layout.frame.x - FIGURE_BLEED / 2;
         points[0] = (Point){from.x - 3, y};
         points[1] = (Point){x, y};
@@ -237,7 +237,7 @@ static void draw_handover(const MigrationScene *scene)
     diagram_label(diagram, at, style, "the owner changes");
 }
 
-/* Labels the slot if neither side owns it: after a failover, or when no node claims it. */
+/* Labels the slot if neither the source nor the target owns it: after a failover, or when no node claims it. */
 static void draw_other_owner(const MigrationScene *scene)
 {
     const Migration *migration = &scene->migration;

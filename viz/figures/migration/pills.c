@@ -1,4 +1,4 @@
-/* pills.c -- the arrows and pills of one exchange, and how their texts are shortened to fit. */
+/* pills.c -- draws the arrows and labels (*pills*) of a request and its reply, and shortens their texts to fit. */
 #include "viz/figures/migration/parts.h"
 
 #include "viz/scene/exchange_labels.h"
@@ -27,7 +27,7 @@ static void draw_pill(Diagram *diagram, PillLook look, const ExchangePlace *plac
 void migration_draw_exchange(Diagram *diagram, const Exchange *exchange, const ExchangePlace *place,
                              uint32_t number)
 {
-    /* One record can be both a redirect and the next request, so the two need distinct ids. */
+    /* One record can both end a redirected request and send the next, so requests get even ids and replies odd ones. */
     uint64_t request = 2 * exchange->sent, reply = 2 * exchange->ended + 1;
     bool follows = number > 1;
     diagram_arrow(diagram, request, place->request, 3, (ArrowStyle){0})->follows = follows;
@@ -43,7 +43,7 @@ void migration_draw_exchange(Diagram *diagram, const Exchange *exchange, const E
                      .color = kind == PILL_ERROR ? diagram->colors.danger_text : COLOR_NONE});
     Exchange shown = *exchange;
     if (number) exchange_delimit_reply(&shown);
-    /* The reply to MIGRATE gets no number, because the messages between the nodes come before it. */
+    /* The reply to MIGRATE gets no step number, because RESTORE and its OK take the numbers after the request's. */
     if (request_is_word(request_word(exchange->command, 0), "migrate")) number = 0;
     draw_pill(diagram, (PillLook){reply, kind, shown.reply, .number = number ? number + 1 : 0},
               place, place->reply_pill, false);
@@ -66,7 +66,7 @@ static void shorten(const MigrationScene *scene, char *text, uint32_t number, fl
         memmove(at, at + size, strlen(at + size) + 1);
     while (width_of(scene, text, number) > width && (at = strrchr(text, ' ')) != NULL) {
         *at = '\0';
-        char *last = strrchr(text, ' '); /* remove "4 keys" as a whole */
+        char *last = strrchr(text, ' '); /* remove "4 keys" whole, so that no bare "4" remains */
         if (last && strncmp(at + 1, "key", 3) == 0) *last = '\0';
     }
 }

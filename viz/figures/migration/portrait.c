@@ -7,10 +7,10 @@
 #include <math.h>
 
 #define HEIGHT_MAX    720.0f
-#define STRIP_ROW     46.0f /* the slot and its funnel */
+#define STRIP_ROW     46.0f /* height of the row that shows the slot next to its owner */
 #define STRIP_WIDTH   198.0f
-#define MIDDLE_HEIGHT 228.0f /* two rows of pills, and a laptop between them */
-#define PILL_ROW      37.0f  /* from a card to the middle of the pills next to it */
+#define MIDDLE_HEIGHT 228.0f /* least height between the source and the target, for the sender */
+#define PILL_ROW      37.0f  /* from a node's box to the middle of the nearest message labels */
 #define PILL_GAP      8.0f
 #define ARROW_INSET   48.0f
 #define WAY_LANE      40.0f
@@ -60,13 +60,13 @@ Point migration_sender_center(const MigrationLayout *layout, float width)
     return center;
 }
 
-/* Returns the centre of a pill on an arrow at `x`, moved as needed to stay between `left` and `right`. */
+/* Returns the x of the centre of a label on an arrow at `x`, moved as needed to stay between `left` and `right`. */
 static float pill_x(float x, float width, float left, float right)
 {
     return fmaxf(fminf(x, right - width / 2), left + width / 2);
 }
 
-/* Places straight arrows from a laptop at the left edge. The left arrow points up, and the right one down. */
+/* Places a request and its reply as vertical arrows from a laptop at the left edge; the left arrow points up. */
 static ExchangePlace place_straight(const MigrationScene *scene, Exchange *exchange, Rect screen,
                                     uint32_t number, float y)
 {
@@ -85,7 +85,7 @@ static ExchangePlace place_straight(const MigrationScene *scene, Exchange *excha
     place.reply_width = migration_fit_reply(scene, exchange, number, to[other] - from[other]);
     place.request_pill = (Point){pill_x(out, place.pill_width, from[own], to[own]), y};
     place.reply_pill = (Point){pill_x(back, place.reply_width, from[other], to[other]),
-                               y + (is_up ? -11.0f : 11.0f)}; /* clear of the head of its arrow */
+                               y + (is_up ? -11.0f : 11.0f)}; /* keep the label off the arrowhead */
     return place;
 }
 

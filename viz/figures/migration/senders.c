@@ -11,9 +11,9 @@
 
 #define MAP_WIDTH  140.0f
 #define GUEST_SIZE 64.0f
-#define GUEST_LANE 13.0f /* from the centre to the arrows of a third node */
+#define GUEST_LANE 13.0f /* half the distance between the two arrows to and from a third node */
 
-/* Draws the note for a missing reply. In portrait the request may fill its row, so the note goes beside the laptop. */
+/* Draws the label for a missing reply. In portrait the request may fill its row, so the label is beside the laptop. */
 static void draw_silence(const MigrationScene *scene, const Exchange *exchange,
                          const ExchangePlace *place)
 {
@@ -32,7 +32,7 @@ static void draw_silence(const MigrationScene *scene, const Exchange *exchange,
 
 /* --- places --- */
 
-/* Places an exchange with the source or the target, and shortens its texts to fit. */
+/* Places the arrows of a request to the source or target and of its reply, and shortens their texts to fit. */
 static ExchangePlace place_at_side(const MigrationScene *scene, Exchange *exchange, Rect screen,
                                    float y, uint32_t number)
 {
@@ -65,7 +65,7 @@ static Rect third_rect(const MigrationScene *scene)
     return (Rect){x, layout->guest_y - GUEST_SIZE / 2, width, GUEST_SIZE};
 }
 
-/* Draws an exchange with a third node: two straight arrows, each with its pill beside it. */
+/* Draws a request to a node other than source and target, and its reply, as two straight arrows with labels. */
 static void draw_third(const MigrationScene *scene, Exchange *exchange, Rect screen,
                        uint32_t number)
 {
@@ -87,7 +87,7 @@ static void draw_third(const MigrationScene *scene, Exchange *exchange, Rect scr
                            .reply_pill = {right + gap, y},
                            .pill_width = room,
                            .is_beside = true};
-    if (is_tight) { /* the reply may use the place of the slot above the target, if that is empty */
+    if (is_tight) { /* the reply's label may extend above the target, unless the slot is there */
         bool is_taken = scene->migration.owner == scene->migration.hosts[SIDE_TARGET];
         float more = is_taken ? 0 : layout->strips[SIDE_TARGET].w;
         migration_fit_request(scene, exchange, number, room);
@@ -127,7 +127,7 @@ Rect migration_draw_client(Diagram *diagram, const Model *model, HostId client, 
                   (RangeLook){owner, slot, slot, figure_node_look(model, owner).shard, RANGE_COPY,
                               entry.chars, .align = ALIGN_CENTER},
                   (Rect){screen.x + 12, screen.y + 43, width - 24, 30});
-    diagram->objects.count--; /* merge the map entry into the laptop's object */
+    diagram->objects.count--; /* make the slot map entry just drawn a part of the laptop's object */
     return screen;
 }
 
@@ -150,7 +150,7 @@ static void draw_map_note(const MigrationScene *scene, uint16_t slot, Rect scree
                   "%s", note);
 }
 
-/* Adds the slot number to a request for another slot, if there is room. A pause holds the writes to all slots. */
+/* Adds the slot number to a waiting request for another slot, if it fits: the source pauses writes to all slots. */
 static void name_other_slot(const MigrationScene *scene, Exchange *exchange, float room)
 {
     int slot = request_key_slot(exchange->key);
@@ -161,7 +161,7 @@ static void name_other_slot(const MigrationScene *scene, Exchange *exchange, flo
         memcpy(exchange->request, text, sizeof(text));
 }
 
-/* Draws up to two waiting requests. The second takes the place that a reply would have. */
+/* Draws up to two requests that wait at the paused source. The second takes the place that a reply would have. */
 static void draw_waiting(const MigrationScene *scene, Rect screen)
 {
     const MigrationLayout *layout = &scene->layout;
@@ -215,7 +215,7 @@ static void draw_client(const MigrationScene *scene)
 
 /* --- the operator --- */
 
-/* Returns the command as it is drawn: without an OK that the sentence does not name, and without overlong arguments. */
+/* Shortens an operator's command for drawing: drops long arguments, and an OK that the lesson does not mention. */
 static Exchange abridged(const MigrationScene *scene, Exchange command)
 {
     bool is_order = order_moves(command.command, scene->migration.slot);
@@ -295,7 +295,7 @@ static void draw_operator_below(const MigrationScene *scene)
                  (Point){rect_center(screen).x, screen.y - 28});
 }
 
-/* Like draw_operator_below, for portrait, where the operator is beside the client. */
+/* In portrait, draws the operator beside the client, with its last command and an arrow to that command's node. */
 static void draw_operator_beside(const MigrationScene *scene)
 {
     const Chain *commands = &scene->traffic.commands;

@@ -1,4 +1,4 @@
-/* steps.c -- draws the row of steps. It shows what was really sent and what happened, not the usual order. */
+/* steps.c -- draws a migration's steps, such as IMPORTING and MIGRATE, in a row, marked by what really happened. */
 #include "viz/figures/migration/parts.h"
 
 #include "viz/figures/diagram/step_row.h"
@@ -6,7 +6,7 @@
 
 #define STEPS 4u
 
-/* Returns the name of the last step: "ADDSLOTS" if that command assigned the slot, else "NODE" for SETSLOT NODE. */
+/* Returns the name of the migration's last step: "ADDSLOTS" if that assigned the slot, else "NODE" for SETSLOT NODE. */
 static const char *closing_command(const MigrationScene *scene)
 {
     const Migration *migration = &scene->migration;

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #define PIPE_RADIUS 37.0f
-#define WIDE_PIPE   340.0f /* from this width on, the longer wordings fit */
+#define WIDE_PIPE   340.0f /* from this width on, the longer texts about the target's lag fit */
 
 /* --- reading the trace --- */
 

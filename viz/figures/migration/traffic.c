@@ -19,12 +19,12 @@
 
 typedef struct Wanted {
     const FigureInput *input;
-    const Migration *migration; /* NULL selects the requests of clients, not of the operator */
+    const Migration *migration; /* non-NULL: select the operator's commands; NULL: the clients' */
     uint16_t slot;
 } Wanted;
 
-/* Whether an exchange is drawn. Outside a lesson, the operator's reads and writes are only the script's checks, and are
- * not. */
+/* Whether a request and its reply are drawn. Outside a lesson, the operator's reads and writes of keys are left out,
+ * since they are only the script's checks. */
 static bool is_wanted(const Exchange *exchange, const void *context)
 {
     const Wanted *wanted = context;
@@ -72,8 +72,8 @@ static void find_chain(const Wanted *wanted, const Migration *migration, Chain *
 
 /* --- requests of workloads --- */
 
-/* Returns the last record after which the nodes reply differently: the start, the change of owner, or an exit of either
- * node. */
+/* Returns the last record that changed how the source and the target answer requests: the start of the migration, the
+ * change of owner, or an exit of either node. */
 static uint64_t last_change(const FigureInput *input, const Migration *migration)
 {
     uint64_t seq = migration->taken > migration->began ? migration->taken : migration->began;
@@ -85,8 +85,8 @@ static uint64_t last_change(const FigureInput *input, const Migration *migration
     return seq;
 }
 
-/* Returns the first redirect from the source to the target in the last SAMPLE_PERIOD that has one, unless it is too
- * old. Sets *client to the client of the latest such redirect. */
+/* Picks the redirect from source to target to draw: the first of the latest SAMPLE_PERIOD that has one, so that it
+ * stays readable; NULL if it is too old. Sets *client to the client of the latest such redirect. */
 static const Redirect *sample_redirect(const FigureInput *input, const Migration *migration,
                                        HostId *client)
 {
@@ -187,7 +187,7 @@ static HostId first_client(const FigureInput *input)
     return HOST_NONE;
 }
 
-/* Returns a node that the sentence names, other than the source and the target, or HOST_NONE. */
+/* Returns a node that the beat's sentence names, other than the source and the target, or HOST_NONE. */
 static HostId named_third(const FigureInput *input, const Migration *migration)
 {
     for (HostId host = 0; input->names_node && host < input->model->hosts.count; host++) {
@@ -198,8 +198,8 @@ static HostId named_third(const FigureInput *input, const Migration *migration)
     return HOST_NONE;
 }
 
-/* In a lesson, a client or operator that will send during the beat is shown from its start, instead of earlier
- * senders. */
+/* Chooses the senders that a lesson draws. A client or operator that will send during the beat is shown from the beat's
+ * start, instead of those that sent earlier. */
 static void cast_lesson(const Wanted *clients, const Wanted *orders, Traffic *traffic)
 {
     const FigureInput *input = clients->input;

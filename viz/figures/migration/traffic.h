@@ -6,7 +6,7 @@
 #include "viz/figures/migration/migration.h"
 #include "viz/scene/exchanges.h"
 
-#define CHAIN_MAX 3u /* the source, the target and a third node */
+#define CHAIN_MAX 3u /* one request each to the source, the target and a third node */
 
 /* The latest requests of one sender, oldest first: at most one to each node. */
 typedef struct Chain {
@@ -15,12 +15,12 @@ typedef struct Chain {
 } Chain;
 
 typedef struct Traffic {
-    HostId client; /* HOST_NONE: none is drawn */
+    HostId client; /* the client that is drawn, or HOST_NONE */
     bool has_operator, is_operator_down;
-    HostId third; /* another node that the client asks or the sentence names, or HOST_NONE */
-    Chain requests, commands; /* of the client, and of the operator */
+    HostId third; /* another node that the client asks or the lesson names, or HOST_NONE */
+    Chain requests, commands; /* the client's latest requests; the operator's latest commands */
     bool has_one_transfer;    /* the beat has exactly one MIGRATE */
-    bool numbers_commands;    /* number the steps: the beat has several commands, or that MIGRATE */
+    bool numbers_commands;    /* number the messages: a beat has several commands, or one MIGRATE */
 } Traffic;
 
 void traffic_find(const FigureInput *input, const Migration *migration, Traffic *traffic);

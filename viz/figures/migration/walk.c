@@ -12,7 +12,7 @@
 
 /* --- steps --- */
 
-/* Inserts a step in order of time. Only SLOT_STEP_KEYS may occur more than once. */
+/* Inserts a step of a slot's migration in order of time. Only SLOT_STEP_KEYS may occur more than once. */
 static void add_step(SlotWalk *walk, SlotStepKind kind, Moment at)
 {
     uint32_t place = walk->count;
@@ -59,7 +59,7 @@ static void add_marks(const RunIndex *index, const SlotTransfer *transfer, SlotW
     }
 }
 
-/* Adds steps for the middle batch of keys and for the last batch. */
+/* Adds two steps to the slot's migration: after the middle batch of its keys has moved, and after the last batch. */
 static void add_batches(const RunIndex *index, const SlotTransfer *transfer, SlotWalk *walk)
 {
     Moment batches[RECORDS_MAX];
@@ -82,7 +82,7 @@ static void add_batches(const RunIndex *index, const SlotTransfer *transfer, Slo
     add_step(walk, SLOT_STEP_KEYS, batches[count - 1]);
 }
 
-/* The first ASK that reaches a client before either node closes the slot. */
+/* Adds a step for the first ASK that reaches a client while the slot is still MIGRATING and IMPORTING. */
 static void add_ask(const RunIndex *index, const SlotTransfer *transfer, SlotWalk *walk)
 {
     uint64_t closed = index->seq;
@@ -120,7 +120,7 @@ static void add_atomic(const RunIndex *index, const SlotMigration *migration, Sl
     }
 }
 
-/* Chooses the step for a slide: the last kind of step before the owner changes, which shows the most. */
+/* Chooses the one step of a slot's migration that a slide shows: the most advanced one before the owner changes. */
 static void choose_shown(SlotWalk *walk)
 {
     SlotStepKind limit = walk->atomic_slots == SLOTS_EMPTY ? SLOT_STEP_ASK : SLOT_STEP_PAUSE;
@@ -169,7 +169,7 @@ bool slot_walk_find(const RunIndex *index, const SlotMigration *migration, uint1
 
 /* --- slides --- */
 
-/* Returns an early slot with several keys, as the example; SLOT_COUNT if no slot has begun to move. */
+/* Chooses the example slot of a migration: an early one with several keys; SLOT_COUNT if none has begun to move. */
 static uint16_t choose_slot(const RunIndex *index, const SlotMigration *migration, uint64_t until)
 {
     if (migration->atomic.count > 0) {
@@ -186,7 +186,8 @@ static uint16_t choose_slot(const RunIndex *index, const SlotMigration *migratio
     return best->slot;
 }
 
-/* Returns a moment a little after half of the moves. At exactly half, an even plan is between two pairs of nodes. */
+/* Returns a moment at which a little over half of the slots have moved. At exactly half, an evenly divided migration
+ * would be just switching from one pair of nodes to the next. */
 static Moment find_middle(const SlotMigration *migration, const MigrationSlides *slides)
 {
     const MovedSlot *moves = migration->moves.items;
@@ -220,7 +221,8 @@ void migration_slides(const RunIndex *index, const SlotMigration *migration, Mom
 
 /* --- sentences --- */
 
-/* $S is the source, $T the target, $N the slot, $C the slots of an atomic migration, and $K the keys at the source. */
+/* A caption for a step of a migration. In its texts, $S is the source, $T the target, $N the slot, $C the slots of an
+ * atomic migration, and $K the keys at the source. */
 typedef struct StepText {
     const char *event, *effect;
 } StepText;

@@ -35,29 +35,28 @@ typedef struct SlotWalk {
     SlotsId atomic_slots;
     uint32_t count, shown; /* `shown` is the index of the step that a slide shows */
     SlotStep steps[SLOT_STEPS_MAX];
-    char rows[WALK_ROWS_SIZE]; /* the options of FIGURE_MIGRATION */
+    char rows[WALK_ROWS_SIZE]; /* the options with which the migration figure draws this slot */
 } SlotWalk;
 
-/* Finds the steps of a slot, as far as they are indexed. Returns false if it has not begun to move in this
- * migration. */
+/* Finds the steps by which a slot moves, as far as `index` has them. Returns false if it has not begun to move. */
 bool slot_walk_find(const RunIndex *index, const SlotMigration *migration, uint16_t slot,
                     SlotWalk *walk);
-/* Replaces *event and *effect with the two lines of the caption for the step at the model's moment, in narration
- * markup. */
+/* Sets *event and *effect to the caption of the migration's step at the model's moment: what happens, and what follows
+ * from it. Both are in narration markup. */
 void slot_walk_caption(const SlotWalk *walk, const Model *model, Text *event, Text *effect);
 
-/* The slides of a migration, in order of time. The three moments are drawn by FIGURE_CLUSTER with the options
- * `rows`. */
+/* The slides that explain a migration, in order of time. The cluster figure draws the plan, the middle and the result,
+ * with the options `rows`. */
 typedef struct MigrationSlides {
     Moment plan;
-    SlotWalk slot; /* its count is 0 if there is none */
-    /* Seq is 0 if there is none: for a single slot, or if `result` is itself midway. */
+    SlotWalk slot; /* the steps of one example slot; its count is 0 if there is none */
+    /* About halfway through the migration. Its seq is 0 if only one slot moves, or the last slide is itself midway. */
     Moment middle;
     Moment result;
     char rows[WALK_ROWS_SIZE];
 } MigrationSlides;
 
-/* Chooses the slides, none of them later than `until`, which is for example the end of the episode. */
+/* Chooses the slides of a migration, none of them later than `until`, such as the end of the episode. */
 void migration_slides(const RunIndex *index, const SlotMigration *migration, Moment until,
                       MigrationSlides *slides);
 

@@ -1,4 +1,4 @@
-/* control_loop.c -- see control_loop.h. The boxes are left of the figure, or in a narrow area three lines above it. */
+/* control_loop.c -- see control_loop.h. "Observe", "Decide" and "Act" are left of the figure, or above a narrow one. */
 #include "viz/figures/motion/control_loop.h"
 
 #include "viz/figures/diagram/paragraph.h"
@@ -8,7 +8,7 @@
 #define WIDTH         270.0F
 #define NARROW_HEIGHT 88.0F
 
-/* The last step that has a text is highlighted. */
+/* Draws the box "Observe", "Decide" or "Act". The last one for which the option `loop` has a text is highlighted. */
 static void draw_step(Diagram *diagram, const FigureInput *input, uint32_t step, Rect box)
 {
     static const char *const names[STEPS] = {"Observe", "Decide", "Act"};

@@ -5,7 +5,7 @@
 
 #include "viz/figures/input/input.h"
 
-/* Draws the boxes, and returns the area that remains for the figure; without the option `loop`, the whole area. */
+/* Draws the boxes "Observe", "Decide" and "Act" if the option `loop` is set. Returns the area left for the figure. */
 Rect control_loop_draw(Diagram *diagram, const FigureInput *input);
 
 #endif

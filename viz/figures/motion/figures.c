@@ -20,7 +20,7 @@ static const struct {
 } figures[FIGURE_COUNT] = {
     [FIGURE_CLUSTER] = {cluster_figure_draw, cluster_figure_cue},
     [FIGURE_BRANCHES] = {cluster_figure_draw,
-                         /* Used only if the trace lacks the branches; see panels.h. */
+                         /* A stand-in for when the trace lacks the two branches (panels.h). */
                          cluster_figure_cue},
     [FIGURE_SLOTS] = {slots_figure_draw, slots_figure_cue},
     [FIGURE_MIGRATION] = {migration_figure_draw, migration_figure_cue},
@@ -39,7 +39,7 @@ void figure_draw(Diagram *diagram, FigureInput *input, const TextMetrics *metric
     figure_draw_with(diagram, input, metrics, &palette);
 }
 
-/* Draws the row of steps from the options `steps` and `current`, and takes its height from the top of input->area. */
+/* Draws the option `steps` as a row with step `current` highlighted, and removes that row from input->area. */
 static void draw_steps(Diagram *diagram, FigureInput *input)
 {
     FigureText names[STEP_ROW_MAX];

@@ -5,9 +5,9 @@
 
 #include "viz/figures/input/input.h"
 
-/* Prepares the input, and replaces the diagram with the still of its figure. */
+/* Calls figure_input_prepare, and replaces the diagram with a still picture of the input's figure. */
 void figure_draw(Diagram *diagram, FigureInput *input, const TextMetrics *metrics, ThemeName theme);
-/* Like figure_draw, but for an input that is already prepared, and with the palette that other panels use. */
+/* Replaces the diagram with the figure of an input that is already prepared, in the palette that other panels use. */
 void figure_draw_with(Diagram *diagram, const FigureInput *input, const TextMetrics *metrics,
                       const ShardPalette *palette);
 Cue figure_cue(const FigureInput *input, const TraceRecord *record);

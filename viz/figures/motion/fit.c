@@ -20,7 +20,7 @@ static float scale_for(Rect room, float width, float height)
     return fminf(room.w / (width + 2 * MARGIN_X), room.h / (height + 2 * MARGIN_Y));
 }
 
-/* `legible` is the smallest scale at which text is legible, and `least` the smallest area that a figure can fill. */
+/* Scales a figure into `room`. `legible` is the least scale for readable text; `least` is the figure's minimum size. */
 static FigureFit fit_into(Rect room, float legible, Point least)
 {
     Rect area = FIGURE_AREA;

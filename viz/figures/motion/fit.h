@@ -7,15 +7,15 @@
 #include "viz/figures/diagram/diagram.h"
 
 typedef struct FigureFit {
-    Rect area;           /* for FigureInput.area */
-    Transform transform; /* from the still to the screen */
+    Rect area;           /* the area in which the figure lays itself out (FigureInput.area) */
+    Transform transform; /* from the figure's coordinates to the screen */
 } FigureFit;
 
 /* Fits a figure and its margins into `room`. In a small room the figure gets a smaller area, so that its text is no
- * smaller than the dashboard's own. `is_projector` is Ui.projector. */
+ * smaller than the dashboard's own. For a projector, that least text size is larger. */
 FigureFit figure_fit(Rect room, bool is_projector);
 FigureFit figure_fit_dense(Rect room, bool is_projector); /* for text down to TEXT_SIZE_DENSE */
-/* Appends the still, scaled into its room. */
+/* Appends the figure's picture to the draw list, scaled and moved as `fit` says. */
 void figure_fit_draw(DrawList *list, const Diagram *still, FigureFit fit);
 
 #endif

@@ -7,15 +7,15 @@
 #include "viz/figures/motion/figures.h"
 #include "viz/figures/motion/panels.h"
 
-#define INTRO_MS      400u /* first step: only the sentence appears */
+#define INTRO_MS      400u /* least time for the sentence to appear before a beat's animation */
 #define NEW_FIGURE_MS 600u
 #define MOTION_MS_MIN 1000u
-#define WAIT_MS       1500u /* a wait during which the figure changes */
-#define IDLE_MS       600u  /* a wait during which only the clock changes */
-/* A shorter wait is merged into the next transition. */
+#define WAIT_MS       1500u /* screen time for passing time in which the figure changes */
+#define IDLE_MS       600u  /* screen time for passing time in which only the clock changes */
+/* A shorter stretch of virtual time gets no animation step of its own, but is merged into the next one. */
 #define WAIT_MIN        ((SimSpan)300 * SIM_MS)
 #define CONCURRENT_SPAN ((SimSpan)50 * SIM_MS)
-#define CUES_OF_TYPE    12u /* more records of one type are bulk traffic, and get no steps */
+#define CUES_OF_TYPE    12u /* more records of one type in a beat get no animation steps */
 #define NOT_CACHED      UINT32_MAX
 
 /* --- stills --- */
@@ -41,7 +41,7 @@ static FigureInput input_of(const MotionSource *source, Shot shot)
         input.rows = record.u.FIGURE.rows;
         input.scene = (Moment){record.seq, record.time};
     }
-    LessonBranch pair[2]; /* with branches, the cues come from the right one */
+    LessonBranch pair[2]; /* if two branches are compared, the right one drives the animation */
     if (branches_read(&source->index->records, beat->figure, pair)) input.kind = pair[1].kind;
     input.sentence = beat_text(trace, beat);
     return input;
@@ -62,7 +62,7 @@ static bool follows_own_question(const MotionSource *source, Shot shot)
     return !shot.is_open && source->beats->items[shot.beat].kind == BEAT_QUESTION;
 }
 
-/* Draws the last still of the previous shot, or an empty diagram before the first shot. */
+/* Draws the picture from which an animation starts: the beat's open question, the previous beat's end, or nothing. */
 static void previous_still(Diagram *diagram, const MotionSource *source, Shot shot)
 {
     const Beat *beats = source->beats->items;
@@ -120,12 +120,12 @@ static void find_cues(CueRecords *cues, const MotionSource *source, Shot shot)
 /* --- planning --- */
 
 typedef struct Planner {
-    Motion *motion; /* `from` is the still at `now` */
+    Motion *motion; /* its `from` holds the picture at the moment planned so far */
     const MotionSource *source;
     Moment now;
 } Planner;
 
-/* Advances the planner to a moment, and returns the duration of the transition to it, in ms. */
+/* Draws the picture at the next moment to plan, and returns the ms that the animation from the previous one takes. */
 static uint32_t advance(Planner *planner, Moment moment)
 {
     Motion *motion = planner->motion;
@@ -188,7 +188,7 @@ static void add_cues(Planner *planner, Moment end)
     array_deinit(NULL, &cues);
 }
 
-/* Scales all steps but the first, so that the total lies between MOTION_MS_MIN and MOTION_MS_MAX. */
+/* Stretches or compresses all animation steps but the first, so that the beat takes MOTION_MS_MIN to MOTION_MS_MAX. */
 static void fit_steps(Motion *motion)
 {
     uint32_t intro = motion->steps.items[0].ms, rest = 0;

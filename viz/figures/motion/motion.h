@@ -1,9 +1,9 @@
 /* motion.h -- A Motion is the animation of one beat of a lesson. It spreads the beat's virtual time, whether
  * microseconds or minutes, over a few seconds on the screen.
  *
- * A motion is a sequence of steps. In a transition, virtual time stands still and one still turns
- * into the next. In a wait, virtual time passes evenly and each frame is a new still. A frame
- * depends only on the trace, the beat and the elapsed time. */
+ * A motion is a sequence of steps. In a transition, virtual time stands still and one picture turns into the next. In a
+ * wait, virtual time passes evenly and each frame is a new picture. A frame depends only on the trace, the beat and the
+ * elapsed time. */
 #ifndef MOTION_MOTION_H
 #define MOTION_MOTION_H
 
@@ -19,7 +19,7 @@ typedef struct MotionSource {
     const TextMetrics *metrics;
     ThemeName theme;
     Rect area;      /* the area of the figure */
-    Rect beat_area; /* the figure's area in beats other than BEAT_TURN */
+    Rect beat_area; /* the figure's area in ordinary beats, which are not the learner's turn */
     /* A narrow area shows only one of two branches. If true, it is the one that a beat does not begin with. */
     bool shows_other_branch;
 } MotionSource;
@@ -38,19 +38,19 @@ typedef struct MotionStep {
 
 typedef struct Motion {
     Shot shot;
-    ARRAY_OF(MotionStep) steps; /* the first leads from the previous shot to this one */
+    ARRAY_OF(MotionStep) steps; /* the first step leads over from the previous picture */
     uint32_t ms;                /* total duration of the steps */
-    Diagram from, to;           /* the stills of step `cached` */
+    Diagram from, to;           /* the first and last picture of step number `cached` */
     uint32_t cached;
 } Motion;
 
-/* Replaces the diagram with the still of a shot at a moment of its beat. */
+/* Replaces the diagram with the still picture of a beat (or of its open question) at one moment. */
 void motion_still(Diagram *diagram, const MotionSource *source, Shot shot, Moment moment);
 
-/* Plans the steps of a shot. Call it again when the source's theme or metrics change. */
+/* Plans the animation steps of a beat, or of its open question. Call it again when the theme or text metrics change. */
 void motion_plan(Motion *motion, const MotionSource *source, Shot shot);
 /* Appends the frame after `elapsed` ms, and leaves the model at that frame's moment. Once `elapsed` reaches motion->ms,
- * motion->to is the final still. */
+ * motion->to is the final picture. */
 void motion_draw(DrawList *list, Motion *motion, const MotionSource *source, uint32_t elapsed);
 void motion_deinit(Motion *motion);
 

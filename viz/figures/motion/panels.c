@@ -1,4 +1,4 @@
-/* panels.c -- see panels.h. A panel is drawn at the origin, and then moved into its place. */
+/* panels.c -- see panels.h. Each branch's panel is drawn at the origin, and then moved into its place. */
 #include "viz/figures/motion/panels.h"
 
 #include "sim/base/hash/hash.h"
@@ -54,8 +54,8 @@ const DiagramObject *panels_find_folded(const Diagram *still)
     return diagram_find(still, OBJECT_SHAPE, HOST_NONE, FOLDED_PANEL_OBJECT);
 }
 
-/* Returns the input of a branch's figure. A branch that is not live is drawn as one long beat, stored in
- * whole->items[0]. */
+/* Returns the input of a branch's figure. Unless the branch advances with the current beat (`is_live`), its whole
+ * length is drawn as one beat, which is stored in whole->items[0]. */
 static FigureInput input_of(const FigureInput *beat, const LessonBranch *branch, Beats *whole)
 {
     FigureInput input = *beat;
@@ -117,7 +117,7 @@ static bool has_outcome(const LessonBranch *branch)
     return figure_option(&input, "failure", 0, &text) || figure_option(&input, "result", 0, &text);
 }
 
-/* Appends one panel. Its ids are hashed with `side`, so that no object moves between the panels in a transition. */
+/* Appends one branch's panel. Its object ids are hashed with `side`, so that no object is animated across panels. */
 static void append(Diagram *diagram, const Diagram *part, Transform transform, uint32_t side)
 {
     for (uint32_t i = 0; i < part->objects.count; i++) {

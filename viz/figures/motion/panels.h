@@ -6,13 +6,13 @@
 #include "viz/figures/motion/motion.h"
 #include "viz/scene/branches.h"
 
-#define PANEL_OBJECT "branch" /* the name of the first object of each panel */
+#define PANEL_OBJECT "branch" /* the name of the first diagram object in each branch's panel */
 
-/* Replaces the diagram with both panels. `beat` is the input of the current beat. The model's moment is restored. */
+/* Replaces the diagram with both branches' panels. `beat` is the current beat's input. The model keeps its moment. */
 void panels_draw(Diagram *diagram, const MotionSource *source, const FigureInput *beat,
                  const LessonBranch pair[2]);
 bool panels_is_folded(const MotionSource *source, const LessonBranch pair[2], uint32_t side);
-/* Returns the button of the folded branch, whose `value` is the branch's title, or NULL if none is folded. */
+/* Returns the button that stands for the hidden branch in a narrow area, or NULL. Its `value` is the branch's title. */
 const DiagramObject *panels_find_folded(const Diagram *still);
 
 #endif

@@ -1,4 +1,4 @@
-/* arrivals.c -- draws the single requests to two nodes over time, each below the queue that it met; see queue.h.
+/* arrivals.c -- draws the requests to two nodes over time, each below the queue that it found on arrival; see queue.h.
  *
  * Simplified: the trace does not record waiting times. A request's wait is taken to be its latency minus the node's
  * lowest latency, which is exact for equal commands on a network without jitter. */
@@ -12,10 +12,10 @@
 #define LANES        2U
 #define ARRIVALS_MAX 128U
 #define WAIT_MIN     SIM_US
-#define PILE_MIN     6U /* the scale allows for at least this many waiting requests */
+#define PILE_MIN     6U /* the vertical scale has room for at least this many waiting requests */
 
 typedef struct Arrival {
-    SimSpan at, wait; /* `at` counts from the first arrival */
+    SimSpan at, wait; /* when the request arrived, counted from the first; how long it waited */
     uint32_t waiting; /* requests in the queue, including this one */
 } Arrival;
 

@@ -6,12 +6,12 @@
 
 #include <math.h>
 
-#define MARGIN       100.0f /* for the labels of the axis */
+#define MARGIN       100.0f /* room at the left for the labels of the axis */
 #define LINE         34.0f
 #define GLYPH        54.0f
-#define PITCH_NAMED  76.0f /* narrower columns have neither names nor numbers */
+#define PITCH_NAMED  76.0f /* least width of a column that shows its node's name and numbers */
 #define PITCH_MAX    200.0f
-#define PITCH_NARROW 60.0f /* PITCH_NAMED in a narrow area, where names are smaller */
+#define PITCH_NARROW 60.0f /* least width of a column that names its node, in a narrow area */
 
 static TextStyle margin_style(const Diagram *diagram)
 {
@@ -61,7 +61,7 @@ static void draw_column(const Queue *self, const NodeLoad *node, Rect column)
                   rounded_text(round(node->waiting)).chars);
 }
 
-/* One row of columns, with its grid. */
+/* Draws one row of a bar chart with its grid lines: a column for each node, as high as its utilisation. */
 static void draw_bank(const Queue *self, const NodeLoad *nodes, uint32_t count, Rect plot,
                       float pitch)
 {
@@ -88,7 +88,7 @@ static void draw_bank(const Queue *self, const NodeLoad *nodes, uint32_t count, 
               stroke_dashed(diagram->colors.text, 3, 8, 6));
 }
 
-/* In a narrow area the columns form two rows, if that gives them room for their names. */
+/* Draws each node's utilisation as a column. A narrow area gets two rows of them, if that makes room for the names. */
 void queue_draw_columns(const Queue *self)
 {
     const Load *load = &self->load;

@@ -1,4 +1,4 @@
-/* figure.c -- the choice of the form, and the rows of one cluster; see figure.h and queue.h. */
+/* figure.c -- chooses the form of the queue figure, and draws the form with a row for each node; see figure.h. */
 #include "viz/figures/queue/figure.h"
 
 #include "sim/base/keyslot.h"
@@ -10,7 +10,7 @@
 #include <math.h>
 
 #define KEY_WIDTH    140.0f
-#define KEYED_ROWS   4u /* most rows if they show keys, which makes them higher */
+#define KEYED_ROWS   4u /* most rows of nodes if each also shows a key, which makes it higher */
 #define FRAME_MARGIN 18.0f
 
 /* Draws the first key in the option `keys` whose slot the node owns. */
@@ -38,7 +38,7 @@ static void draw_waiting(const Queue *self, const NodeLoad *node, Point right)
                       rounded_text(round(node->waiting)).chars);
 }
 
-/* Draws a node's queue and card, to the right of where the clients' arrow forks. Returns the left end of the queue. */
+/* Draws a node and its queue of requests as one row. Returns the queue's left end, where the clients' arrow ends. */
 static Point draw_row(const Queue *self, const NodeLoad *node, Rect row)
 {
     bool is_narrow = figure_is_narrow(self->input);
@@ -47,7 +47,7 @@ static Point draw_row(const Queue *self, const NodeLoad *node, Rect row)
     Rect queue = {row.x + 160, y - height / 2, row.w - 210, height};
     Rect key = {row.x + 10, y + 12, KEY_WIDTH, 30};
     Point waiting = {queue.x - 16, y - 22};
-    if (is_narrow) { /* the labels stand above the queue; the key is below it if both do not fit */
+    if (is_narrow) { /* labels go above the queue; the key's name goes below if it does not fit */
         TraceText name;
         queue = (Rect){row.x + 36, row.y + 36, row.w - 66, row.h - 46};
         key = (Rect){queue.x, row.y + 1, KEY_WIDTH, 30};
@@ -65,7 +65,7 @@ static Point draw_row(const Queue *self, const NodeLoad *node, Rect row)
     return (Point){queue.x, y};
 }
 
-/* Draws a frame around the cards at the right of `rows`, to show that they share a machine. */
+/* Draws a frame around the nodes at the right of `rows`, to show that they share a machine. */
 static void draw_machine(const Queue *self, HostId host, Rect rows)
 {
     float width = figure_is_narrow(self->input) ? CARD_COMPACT : CARD_WIDTH;
@@ -75,7 +75,7 @@ static void draw_machine(const Queue *self, HostId host, Rect rows)
               stroke_solid(self->diagram->colors.text, 3));
 }
 
-/* The clients stand at the left of the rows, or above them in portrait. */
+/* Draws a row for each node and its queue. The clients stand left of the rows, or above them in portrait. */
 static void draw_rows(const Queue *self)
 {
     Diagram *diagram = self->diagram;

@@ -8,11 +8,11 @@
 
 #define WINDOW       (80 * SIM_MS)
 #define LATENCY_SPAN (60 * SIM_MS)
-#define SAMPLE_AGE   (250 * SIM_MS) /* an older sample belongs to an earlier figure */
+#define SAMPLE_AGE   (250 * SIM_MS) /* load samples are ignored if even the newest is older */
 #define PEAK_SAMPLES 200u
 
 typedef struct Sum {
-    NodeLoad load; /* a sum weighted by time */
+    NodeLoad load; /* the sum of a node's load samples, each weighted by its duration */
     double span;
 } Sum;
 
@@ -53,7 +53,7 @@ static NodeLoad mean_of(const FigureInput *input, const Sum *sum, HostId host)
                       fmin(sum->load.busy / sum->span, 1)};
 }
 
-/* Adds a node's row, in host order. If there are too many rows, the least busy node is merged into *others. */
+/* Adds a node's row to the figure, in host order. Beyond `most` rows, the least busy node is merged into *others. */
 static void add_row(Load *load, NodeLoad node, uint32_t most, NodeLoad *others)
 {
     load->throughput += node.throughput;
@@ -89,8 +89,8 @@ static void read_latency(const FigureInput *input, Load *load)
     load->latency = count > 0 ? sum / count : 0;
 }
 
-/* Returns how many requests one pill represents: 1 for queues of up to 10, and otherwise at least 10, so that queues of
- * 40 and of 400 differ in length. */
+/* Returns how many requests each symbol in a drawn queue represents: 1 for queues of up to 10, and otherwise at least
+ * 10, so that queues of 40 and of 400 differ in length. */
 static uint32_t pill_size(const FigureInput *input, const Load *load)
 {
     TraceRecord record;

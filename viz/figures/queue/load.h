@@ -10,18 +10,18 @@
 typedef struct NodeLoad {
     HostId host; /* HOST_NONE: the sum of all nodes without their own row */
     double waiting, throughput;
-    double busy; /* from 0 to 1 */
+    double busy; /* the node's utilisation, from 0 to 1 */
 } NodeLoad;
 
 typedef struct Load {
     NodeLoad rows[LOAD_NODES_MAX];
     uint32_t row_count, nodes, others;
-    double busy;        /* the mean of all nodes */
-    double throughput;  /* the sum of all nodes */
-    uint32_t clients;   /* closed loops in all workloads; 0 if these send at fixed rates */
-    HostId client;      /* the host that is drawn for those clients, or HOST_NONE */
-    SimSpan latency;    /* 0: no request has ended */
-    uint32_t pill_size; /* requests that one pill represents; constant during a beat */
+    double busy;        /* the mean utilisation of all nodes, from 0 to 1 */
+    double throughput;  /* commands per second, summed over all nodes */
+    uint32_t clients;   /* clients that wait for each reply; 0 if all send at fixed rates */
+    HostId client;      /* the host that is drawn to represent all clients, or HOST_NONE */
+    SimSpan latency;    /* mean of the recent successful requests; 0 if there are none */
+    uint32_t pill_size; /* requests per symbol in a drawn queue; constant during a beat */
 } Load;
 
 #define QUEUE_PILLS 40u

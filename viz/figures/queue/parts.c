@@ -146,7 +146,7 @@ static void draw_core(const Queue *self, const NodeLoad *node, Rect rect)
     diagram_object(diagram, OBJECT_SHAPE, node->host, "core");
     draw_rect(&diagram->list, rect, 8, colors->well, STROKE_NONE);
     draw_chip(diagram, center, size, node->throughput > 0 ? colors->text : colors->text3);
-    if (node->throughput > 0) /* fill the core; a pill would mean several requests */
+    if (node->throughput > 0) /* a filled chip shows that the core is executing commands */
         draw_rect(&diagram->list,
                   (Rect){center.x - size / 4, center.y - size / 4, size / 2, size / 2}, 2,
                   colors->text, STROKE_NONE);
@@ -156,7 +156,7 @@ static void draw_core(const Queue *self, const NodeLoad *node, Rect rect)
                                      node->throughput > 0 ? COLOR_NONE : colors->text2);
     style.on = colors->well;
     if (diagram_text_width(diagram, style, text.chars) > rect.w - 5)
-        text.chars[strcspn(text.chars, " ")] = '\0'; /* only the percentage */
+        text.chars[strcspn(text.chars, " ")] = '\0'; /* keep only the percentage */
     style.width = rect.w - 6;
     diagram_text(diagram, (Point){center.x, rect_bottom(rect) - (is_large ? 70.0f : 20.0f)}, style,
                  text.chars);
@@ -212,7 +212,7 @@ void queue_draw_pill_size(const Queue *self, Point at, TextAlign align)
     draw_request(self->diagram, at, 36, 15);
 }
 
-/* Draws a small card: the utilisation in its header, then a meter and the throughput as far as they fit. */
+/* Draws a node as a small box: its utilisation as a number and as a bar, and its throughput, as far as they fit. */
 static void draw_compact_card(const Queue *self, const NodeLoad *node, Rect card)
 {
     Diagram *diagram = self->diagram;

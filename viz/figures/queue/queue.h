@@ -6,7 +6,7 @@
 #include "viz/figures/queue/load.h"
 
 #define CARD_WIDTH     400.0f
-#define CARD_COMPACT   214.0f /* card width in a narrow area */
+#define CARD_COMPACT   214.0f /* width of a node's box in a narrow area */
 #define QUEUE_HEADER   52.0f
 #define QUEUE_ROWS_MAX 6u
 
@@ -15,7 +15,7 @@ typedef struct Queue {
     const FigureInput *input;
     Load load;
     Rect area;
-    bool is_side; /* this is one of two clusters, so only its header shows a throughput */
+    bool is_side; /* this is one of two compared clusters, so only its header shows a throughput */
 } Queue;
 
 /* --- single.c --- */
@@ -24,7 +24,7 @@ void queue_draw_single(const Queue *self);
 
 /* --- sides.c --- */
 
-/* Returns false, and draws nothing, unless exactly two clusters are among the actors. */
+/* Draws two clusters side by side. Returns false, and draws nothing, unless the actors form exactly two clusters. */
 bool queue_draw_sides(Diagram *diagram, const FigureInput *input, Rect area);
 
 /* --- columns.c --- */
@@ -40,14 +40,13 @@ void queue_draw_arrivals(Diagram *diagram, const FigureInput *input, Rect area);
 bool queue_shows(const Queue *self, const char *part);
 TextStyle queue_centered(float size, TextWeight weight, Color color);
 float queue_heading_size(const Queue *self);
-FigureText queue_rate_text(const Queue *self, double throughput); /* empty if hidden */
-/* Draws the clients and their number, which is below them or in portrait beside them. Returns the laptops' right
- * edge. */
+FigureText queue_rate_text(const Queue *self, double throughput); /* "" with hide = "throughput" */
+/* Draws the clients as laptops, with their number below or (in portrait) beside them. Returns their right edge. */
 float queue_draw_clients(const Queue *self, float y);
 typedef enum QueueHead { HEAD_AT_RIGHT, HEAD_AT_BOTTOM } QueueHead;
 void queue_draw_pills(const Queue *self, const NodeLoad *node, Rect rect, QueueHead head);
 void queue_draw_pill_size(const Queue *self, Point at, TextAlign align);
-/* A card with the node's cores. */
+/* Draws a node as a box that shows its CPU cores. */
 void queue_draw_machine(const Queue *self, const NodeLoad *node, Rect card);
 void queue_draw_row_card(const Queue *self, const NodeLoad *node, Rect card);
 /* Draws the total throughput at the right end of the header. */

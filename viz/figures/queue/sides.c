@@ -20,9 +20,9 @@ static HostId first_node(const FigureInput *input, uint32_t index)
     return host < input->model->hosts.count ? (HostId)host : HOST_NONE;
 }
 
-/* Copies the input for each side, with only the nodes of one cluster as its actors. The order of the actors decides,
- * because the model does not know the cluster of a crashed node that no other node knows. A node that has joined later
- * comes last. */
+/* Makes a copy of the input for each of two compared clusters, with only that cluster's nodes as actors. The list of
+ * actors is cut at the second cluster's first node, because the model does not know the cluster of a crashed node that
+ * no other node knows. Nodes that joined later are at the end of the list, and are assigned by their cluster. */
 static bool split(const FigureInput *input, FigureInput sides[2])
 {
     const HostModel *hosts = input->model->hosts.items;

@@ -14,8 +14,8 @@
 
 typedef struct Places {
     Rect queue, card;
-    Point entry[2], exit[2], back[3]; /* the arrows into the queue, to the node, and from it */
-    Point way[5]; /* a request's path: two points to the queue, one in it, two back */
+    Point entry[2], exit[2], back[3]; /* arrows: client to queue, queue to node, node to client */
+    Point way[5]; /* a request's path: two points to the queue, one in it, two for the reply */
     Point heading, pill_size, latency, followed; /* centres of labels */
     float label_width;
 } Places;
@@ -102,8 +102,8 @@ static void draw_replies(const Queue *self, const NodeLoad *node, Point from, Po
     }
 }
 
-/* Draws the followed request on its path. It spends 80% of its time in the queue, and 10% on each much shorter network
- * leg. */
+/* Animates one example request from the client through the queue and back. It spends 80% of its latency in the queue,
+ * and 10% on each way through the network. */
 static void draw_followed(const Queue *self, const ClientEvent *event, const Places *places)
 {
     const Point *way = places->way;

@@ -9,18 +9,18 @@
 #include <string.h>
 
 #define TICK_WIDTH  130.0f
-#define TICK_HEIGHT 70.0f /* least distance between ticks when the lanes are columns */
-#define STRETCH_MAX 0.1f  /* if labels add more than this part of the axis, it is dashed */
-#define SHIFT_MAX   0.06f /* likewise for the shift of one event on a fixed scale */
+#define TICK_HEIGHT 70.0f /* least distance between ticks when time runs downwards */
+#define STRETCH_MAX 0.1f  /* the axis is dashed if labels take up more than this part of it */
+#define SHIFT_MAX   0.06f /* ticks follow events that labels shift beyond this part of the axis */
 
 typedef struct Ticks {
     const Sequence *self;
     float free_from;
     SimSpan unit;
     CountText last;
-    /* With columns, all ticks share one unit, which is written at the head of the axis. */
+    /* When time runs downwards, all ticks share one unit: seconds if this is true, else milliseconds. */
     bool has_seconds;
-    bool is_relative; /* times count from the last break */
+    bool is_relative; /* times count from the last gap that the axis omits */
 } Ticks;
 
 static float axis_y(const Sequence *self)
@@ -90,7 +90,7 @@ static void draw_break(Ticks *ticks, float x, SimSpan span)
     else draw_tick(ticks, x, text, false);
 }
 
-/* Whether labels have pushed an event far from its place on the fixed scale. */
+/* Whether the room for labels has pushed an event far from where a linear time axis would have it. */
 static bool is_off_scale(const Sequence *self)
 {
     for (uint32_t i = 1; i < self->anchors.count; i++) {
@@ -101,7 +101,7 @@ static bool is_off_scale(const Sequence *self)
     return false;
 }
 
-/* Draws the ticks of a fixed scale. Where labels have pushed events off that scale, the ticks move with them. */
+/* Draws the ticks of a time axis of fixed length. Where labels have pushed events aside, the ticks move with them. */
 static void draw_span_ticks(Ticks *ticks)
 {
     const Sequence *self = ticks->self;
@@ -153,8 +153,8 @@ void sequence_draw_time_arrow(const Sequence *self)
     diagram_label(diagram, at, axis_style(self, ALIGN_RIGHT), "time");
 }
 
-/* Bulk traffic gets ticks at round times, and single messages at their own times. After each break, times start
- * again. */
+/* Draws the time axis. The ticks are at the times of the messages or, if these are too many to label, at round times.
+ * After each idle gap that the axis omits, times count from zero again. */
 void sequence_draw_axis(const Sequence *self)
 {
     const Anchor *anchors = self->anchors.items;

@@ -1,5 +1,5 @@
-/* bulk.c -- many requests and copies, and the periods in which nodes acknowledge writes; see
- * sequence.h. Each lane shows one message for every DOT_PITCH px. */
+/* bulk.c -- draws requests and replicated writes that are too many to label, and the periods in which nodes acknowledge
+ * writes; see sequence.h. Each host's lane shows one message for every DOT_PITCH px. */
 #include "viz/figures/sequence/sequence.h"
 
 #include "viz/figures/diagram/numbers.h"
@@ -12,7 +12,7 @@
 #define DOT_RADIUS  10.0f
 #define SLANT       10.0f
 #define COLUMNS_MAX 64u
-#define PAUSE_MIN   SIM_SEC /* a longer gap ends a period of writes */
+#define PAUSE_MIN   SIM_SEC /* writes further apart than this belong to separate periods */
 
 static uint32_t column_of(const Sequence *self, Instant instant)
 {
@@ -25,7 +25,7 @@ static float column_x(const Sequence *self, uint32_t column)
     return self->anchors.items[0].x + ((float)column + 0.3f) * DOT_PITCH;
 }
 
-/* Draws a message as a thin line between two lanes. At a cut it ends in a cross, or continues to its late arrival. */
+/* Draws a message as a thin line between two hosts' lanes. At a network cut it ends in a cross until it arrives. */
 static void draw_thread(const Sequence *self, Transfer flight, float x, Color color)
 {
     Diagram *diagram = self->diagram;
@@ -95,7 +95,7 @@ static void find_commands(const Sequence *self, HostId client, Dot *dots)
         for (uint32_t k = i + 1; k < end && !dot->has_ended; k++) {
             const IndexEntry *ended = &calls->items[k];
             if (!ended->is_end || ended->call != sent->call) continue;
-            /* A request that succeeded only after retries is not drawn at the time of its first attempt. */
+            /* If a request succeeded only later, after retries, show no result at the time of its first attempt. */
             uint32_t column = column_of(self, instant_of(ended->seq, ended->time));
             if (ended->end == CLIENT_OK && column > column_of(self, at) + 1) break;
             dot->has_ended = true;
@@ -105,8 +105,8 @@ static void find_commands(const Sequence *self, HostId client, Dot *dots)
     }
 }
 
-/* Fills `dots` with a workload's operations, at the times at which they ended. Within a column, a failure replaces a
- * success. */
+/* Fills `dots`, one for each interval of the time axis, with the results of a workload's requests that ended in that
+ * interval. A failure takes precedence over a success. */
 static void find_operations(const Sequence *self, HostId client, Dot *dots)
 {
     const RunIndex *index = self->input->index;
@@ -122,7 +122,7 @@ static void find_operations(const Sequence *self, HostId client, Dot *dots)
     }
 }
 
-/* Returns the track of a request's node. An unanswered request names none, so a node behind a cut is assumed. */
+/* Returns the lane of the node that a request went to. If that is not recorded, assumes a node behind a network cut. */
 static uint32_t target_of(const Sequence *self, uint32_t client, const Dot *dot)
 {
     for (uint32_t i = 0; dot->node == HOST_NONE && i < self->track_count; i++) {
@@ -160,7 +160,7 @@ static void draw_requests(const Sequence *self, uint32_t client)
 
 void sequence_draw_bulk(const Sequence *self)
 {
-    uint64_t drawn[TRACKS_MAX] = {0}; /* for each receiver, the columns already drawn */
+    uint64_t drawn[TRACKS_MAX] = {0}; /* per receiver, a bit for each time interval already drawn */
     for (uint32_t i = 0; i < self->track_count; i++) {
         if (self->tracks[i].is_client) draw_requests(self, i);
     }
@@ -198,8 +198,7 @@ static void draw_refusal(const Sequence *self, const Track *track, float left, f
         diagram_text(diagram, rect_center(rect), style, text);
 }
 
-/* Finds the x range of the first actor's commands that ended with `end` at this track's node. Returns false without
- * any. */
+/* Finds the x range of the first actor's commands to this lane's node whose result was `end`. Returns false if none. */
 static bool find_ends(const Sequence *self, const Track *track, ClientEnd end, float *left,
                       float *right)
 {
@@ -233,7 +232,7 @@ typedef struct Period {
     Instant first, last;
 } Period;
 
-/* Reads the track's next period of writes, from value number *next on. Returns false if there is none. */
+/* Reads the next period in which a lane's node stores writes, from track->values[*next] on. Returns false if none. */
 static bool take_period(const Sequence *self, const Track *track, uint32_t *next, Period *period)
 {
     bool has_begun = false;
@@ -278,7 +277,7 @@ void sequence_draw_writes(const Sequence *self, const Track *track)
     }
 }
 
-/* Draws the gap or the overlap between the write periods of the first two nodes that acknowledged writes. */
+/* Shades the gap or the overlap between one node's acknowledged writes and its successor's, as in a failover. */
 void sequence_draw_handover(const Sequence *self)
 {
     Period old = {INSTANT_NEVER, INSTANT_NEVER}, new = old, period;

@@ -1,6 +1,6 @@
-/* columns.c -- the places and labels of the form in which time runs downwards; see sequence.h.
+/* columns.c -- lays out the form of the sequence figure in which time runs downwards; see sequence.h.
  *
- * The actors stand on top. All pills of a client stand on its lane, between the nearest nodes. */
+ * Each actor stands on top of its lane. A client's message labels are on its lane, between the nearest nodes. */
 #include "viz/figures/sequence/sequence.h"
 
 #include "viz/figures/diagram/paragraph.h"
@@ -8,16 +8,16 @@
 
 #include <math.h>
 
-#define AXIS_WIDTH    42.0f /* including the numbers of the ticks */
-#define OVERHANG      10.0f /* how far the last lane extends into FIGURE_BLEED */
+#define AXIS_WIDTH    42.0f /* width of the time axis, including the numbers of its ticks */
+#define OVERHANG      10.0f /* how far the last host's lane extends into the right margin */
 #define HEAD_HEIGHT   64.0f
 #define KEY_ROW       28.0f
 #define LAPTOP_BASE   24.0f
 #define GAP_MAX       300.0f
-#define GAP_NODES     76.0f /* between two nodes, if a client needs the rest for its pills */
-#define GAP_PAIR      8.0f  /* between two keys of one node */
+#define GAP_NODES     76.0f /* between two nodes' lanes, if a client's labels need the rest */
+#define GAP_PAIR      8.0f  /* between the two lanes of a node that shows two keys */
 #define GAP_PARTITION (WALL_HEIGHT + 10)
-#define ARROW_MIN     34.0f /* between the pill of a compact call and its node */
+#define ARROW_MIN     34.0f /* least arrow length from a request-and-reply label to its node */
 
 /* --- places --- */
 
@@ -35,7 +35,7 @@ static float wanted_breadth(const Sequence *self, const Track *track)
     if (!figure_is_portrait(self->input)) return 130;
     bool has_neighbour = (track > self->tracks && !track[-1].is_client) ||
                          (track + 1 < self->tracks + self->track_count && !track[1].is_client);
-    return has_neighbour && track->key.size > 0 ? 70 : 82; /* copies need room between two nodes */
+    return has_neighbour && track->key.size > 0 ? 70 : 82; /* leave room for replication arrows */
 }
 
 static bool is_between_nodes(const Sequence *self, uint32_t before)
@@ -101,7 +101,7 @@ void sequence_draw_head(const Sequence *self, const Track *track)
     FigureText key = figure_text(track->key);
     float half = diagram_text_width(diagram, style, key.chars) / 2;
     float right = rect_right(self->input->area) + FIGURE_BLEED - 4;
-    if (track + 2 == self->tracks + self->track_count) /* the last name needs its room */
+    if (track + 2 == self->tracks + self->track_count) /* leave room for the last lane's key name */
         right -= diagram_text_width(diagram, style, figure_text(track[1].key).chars) + 12;
     center.x = fminf(center.x, right - half);
     diagram_label(diagram, (Point){center.x, self->heads.y + HEAD_HEIGHT + KEY_ROW / 2 - 2}, style,
@@ -123,8 +123,8 @@ bool sequence_label_column(const Sequence *self, Rect band, TextStyle style, con
 
 /* --- pills --- */
 
-/* Finds the room for a call's pills across the lanes. It includes the nodes' bands only if many lanes leave no other
- * room. */
+/* Finds the horizontal room for the labels of a request and its reply: between the nodes' lanes nearest to the client
+ * or, if that is too narrow, across all lanes. */
 static void find_room(const Sequence *self, const Call *call, float *left, float *right)
 {
     *left = self->plot.y + 2;
@@ -151,7 +151,8 @@ float sequence_pill_room(const Sequence *self, const Call *call)
     return right - left;
 }
 
-/* The pill of a compact call is on the client's lane; the others are level with their arrows. */
+/* Returns the position, across the lanes, of a request's label: on the client's lane if the label also shows the reply,
+ * and otherwise in the middle of the arrow. */
 float sequence_pill_y(const Sequence *self, const Call *call, float width)
 {
     float left, right, y = self->tracks[call->client].y;

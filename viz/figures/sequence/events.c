@@ -141,7 +141,7 @@ RoleChange sequence_role_at(const Track *track, Instant instant)
     return (RoleChange){.primary = HOST_NONE};
 }
 
-/* The trace has a restart as a kill and a start, with only the boot between them. */
+/* The trace records a restart as a kill and a start, with only the time to boot between them. */
 Instant sequence_restart_begin(const Track *track, Instant start)
 {
     const SimSpan boot_max = 20 * SIM_MS;
@@ -161,8 +161,8 @@ static void send_copies(Sequence *self, uint32_t from, ValueChange write)
     }
 }
 
-/* Records the arrival of a write at a replica. Writes arrive in order, and *next is the index after the last that has
- * arrived. A full synchronisation adds a transfer of its own. */
+/* Notes that a write has arrived at a replica. Writes arrive in order, so the search in self->copies begins at *next,
+ * which is advanced past this write. A full synchronisation is added as a new entry. */
 static void receive_copy(Sequence *self, Transfer arrival, uint32_t *next)
 {
     if (arrival.is_full) {
@@ -180,7 +180,7 @@ static void receive_copy(Sequence *self, Transfer arrival, uint32_t *next)
     }
 }
 
-/* Adds the transfer of a write that the stream of an atomic migration has carried to the target. */
+/* Adds an arrow for a write that the stream of an atomic migration has carried to the target. */
 static void receive_streamed(Sequence *self, Transfer arrival)
 {
     const Track *source = &self->tracks[arrival.from];
@@ -193,7 +193,7 @@ static void receive_streamed(Sequence *self, Transfer arrival)
     }
 }
 
-/* Adds an entry that ends the "crashed" band when the node restarts without the key, which changes no value. */
+/* Ends the "crashed" section of a lane when its node restarts without the key, which records no change of value. */
 static void add_empty_restart(Track *track, Instant start, Instant before)
 {
     ValueChange *last = &track->values.items[track->values.count - 1];
@@ -285,8 +285,8 @@ static void find_late_arrival(const Sequence *self, Call *call)
     }
 }
 
-/* Estimates when a request arrives and its reply leaves. The trace records the arrival only if the request writes the
- * key; otherwise each direction gets half of the time, as far as the link's latency explains it. */
+/* Estimates when a request reaches the node and when its reply leaves. The trace has the arrival only if the request
+ * writes the shown key; otherwise each way takes half the round trip, or the link's latency if the node waits. */
 static void place_flights(const Sequence *self, Call *call)
 {
     const Exchange *exchange = &call->exchange;
@@ -321,7 +321,7 @@ static void place_flights(const Sequence *self, Call *call)
     }
 }
 
-/* Adjusts a request that a pause has held, so that it arrives within the pause and its reply leaves at the end. */
+/* Adjusts the times of a request that a paused node held: it arrives during the pause, and is answered at its end. */
 static void fit_to_pause(const Sequence *self, Call *call)
 {
     const Track *node = &self->tracks[call->node];
@@ -415,7 +415,7 @@ static void read_calls(Sequence *self)
         fit_to_pause(self, call);
         find_confirmation(self, call);
         /* A single record ends a redirected request and sends the next. Separate the two where each needs room for its
-         * pill: in columns, and after a held request. */
+         * label: when time runs downwards, and after a request that had to wait. */
         if (i > 0 && (self->has_columns || call[-1].is_held) &&
             call[-1].ended.order == call->sent.order)
             call->sent.order++;
@@ -427,7 +427,7 @@ static void read_calls(Sequence *self)
     }
 }
 
-/* Moves a migration message's arrival back into a freeze of its receiver. The trace records only when it was read. */
+/* Moves a migration message's arrival back if its receiver was frozen then: the trace records only when it was read. */
 static void arrive_unread(const Sequence *self, Signal *signal)
 {
     Transfer *flight = &signal->flight;

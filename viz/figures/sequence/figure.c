@@ -8,7 +8,7 @@
 #include <math.h>
 
 #define PITCH_MAX   230.0f
-#define CHANGES_MAX 8u /* more changes on one lane are drawn as bulk traffic */
+#define CHANGES_MAX 8u /* if a node's value changes more often, messages are drawn unlabelled */
 
 /* Returns the first of the figure's keys that the node has ever had, or else the figure's first key. */
 static TraceText key_of(const Sequence *self, HostId host)
@@ -36,7 +36,7 @@ static void choose_tracks(Sequence *self)
     }
 }
 
-/* If the last actor is a node and the figure has two keys, gives that node one lane for each key. */
+/* If the last actor is a node and the figure has two keys, gives that node two lanes (timelines), one for each key. */
 static void add_second_key(Sequence *self)
 {
     TraceText key;
@@ -87,7 +87,7 @@ static Moment start_of(Sequence *self)
     return start;
 }
 
-/* Whether all pills fit between the columns. A compact pill may be truncated down to PILL_ROOM_MIN. */
+/* Whether all message labels fit between the vertical lanes. A label with both request and reply may be truncated. */
 static bool pills_fit_columns(const Sequence *self)
 {
     for (uint32_t i = 0; i < self->call_count; i++) {
@@ -110,8 +110,8 @@ static bool fits(Sequence *self, Moment start, Detail detail)
     return (is_few || detail == DETAIL_BULK) && sequence_scale(self);
 }
 
-/* Chooses the detail and the start. Earlier beats are dropped before labels are, unless they show why a timeout
- * expires. */
+/* Chooses how much detail messages get, and where the time axis starts. If not everything fits, the messages of earlier
+ * beats are dropped before labels are, unless those beats show why a timeout expires. */
 static void choose_detail(Sequence *self)
 {
     Moment scene = start_of(self), beat = self->input->begin;
@@ -212,7 +212,7 @@ void sequence_figure_draw_traffic(Diagram *diagram, const FigureInput *input,
     release(&self);
 }
 
-/* The operator has no lane, so its commands are not cues. */
+/* Returns whether a record gets its own step in the animation. The operator is not drawn, so its commands get none. */
 Cue sequence_figure_cue(const FigureInput *input, const TraceRecord *record)
 {
     if (record->type == TRACE_CALL_SENT || record->type == TRACE_CALL_REPLIED) return CUE_NONE;

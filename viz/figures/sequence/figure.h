@@ -9,8 +9,7 @@
 void sequence_figure_draw(Diagram *diagram, const FigureInput *input);
 Cue sequence_figure_cue(const FigureInput *input, const TraceRecord *record);
 
-/* The input of the dashboard's form, which shows as many messages between the actors as fit around the model's
- * moment. */
+/* The input of the sequence figure in the dashboard, which shows as many messages as fit around the model's moment. */
 typedef struct SequenceTraffic {
     Records records; /* the records to choose from (viz/scene/traffic.h) */
     uint64_t chosen; /* the MSG_SENT to highlight; 0: none */

@@ -9,9 +9,9 @@
 #include <stdio.h>
 
 #define PADDING     14.0f
-#define VALUE_WIDTH 200.0f /* maximum */
+#define VALUE_WIDTH 200.0f /* largest width of the text of a key's value */
 #define NAME_WIDTH  220.0f
-#define RUN_WIDTH   70.0f /* in bulk traffic, narrower values are joined */
+#define RUN_WIDTH   70.0f /* with many writes, values whose boxes would be narrower share one */
 #define THIN_BAND   9.0f
 
 static const TextStyle name_style = {.is_mono = true, .width = NAME_WIDTH};
@@ -27,7 +27,7 @@ Point sequence_port(const Sequence *self, uint32_t track, uint32_t other, Instan
                    self->tracks[track].y + (other > track ? edge : -edge)};
 }
 
-/* The middle of the gap after a lane. */
+/* Returns the y of the middle of the gap between the lane with index `above` and the next one. */
 static float gap_y(const Sequence *self, uint32_t above)
 {
     const Track *upper = &self->tracks[above], *lower = upper + 1;
@@ -48,7 +48,7 @@ float sequence_stop_y(const Sequence *self, const Fault *cut, uint32_t from, uin
     return gap_y(self, above) + (to > from ? -1.0f : 1.0f) * WALL_HEIGHT / 2;
 }
 
-/* Returns the width that a value's band needs. If `track` is NULL, this excludes the name of the key. */
+/* Returns the width of the box that shows a key's value on a lane; without the key's name if `track` is NULL. */
 float sequence_band_width(const Sequence *self, const Track *track, const ValueChange *value)
 {
     float width = diagram_text_width(self->diagram, value_style, figure_text(value->value).chars);
@@ -76,7 +76,7 @@ static const char *down_word(RoleChange role)
     return role.is_shut_down ? "stopped" : "crashed";
 }
 
-/* Returns the word for why a key is gone, or "" if it is not gone or a request may cross the word. */
+/* Returns a word such as "deleted" for why a key is gone; "" if the key exists, or if an arrow may cross the word. */
 static const char *absence_of(const Sequence *self, const Track *track, const ValueChange *value)
 {
     SimTime time = value == track->values.items ? self->start.time : value->at.time;
@@ -91,7 +91,7 @@ static const char *absence_of(const Sequence *self, const Track *track, const Va
     return "deleted";
 }
 
-/* Draws one band for the values from `first`, the oldest, to `last`. */
+/* Draws one box on a node's lane for the key's successive values from `first`, the oldest, to `last`. */
 static void draw_value(const Sequence *self, const Track *track, const ValueChange *first,
                        const ValueChange *last, Rect rect)
 {
@@ -135,7 +135,7 @@ static void draw_value(const Sequence *self, const Track *track, const ValueChan
     bold.on = plain.on = is_new ? diagram->colors.text : diagram->colors.well;
     bold.color = is_new ? diagram->colors.ink : diagram->colors.text;
     plain.color = is_new ? diagram->colors.ink : diagram->colors.text2;
-    if (self->has_columns) { /* the name of the key stands above the column */
+    if (self->has_columns) { /* show only the value: the key's name is above the vertical lane */
         snprintf(text, sizeof(text), "%s to %s", figure_text(first->value).chars, value.chars);
         if (first == last || !sequence_label_column(self, rect, bold, text))
             sequence_label_column(self, rect, bold, value.chars);
@@ -169,7 +169,7 @@ static Rect pause_rect(const Sequence *self, const Track *track, const Pause *pa
                                                           : lane_end(self));
 }
 
-/* Sets *band to the next part between *left and `right` that no pause covers. Returns false if there is none. */
+/* Sets *band to the next section of a lane between *left and `right` in which the node is not paused; false if none. */
 static bool take_band(const Sequence *self, const Track *track, float *left, float right,
                       Rect *band)
 {
@@ -216,7 +216,7 @@ static void draw_role(const Sequence *self, const Track *track, RoleChange role,
     TextStyle style = diagram_card_text(diagram, look);
     Color edge = role.is_down ? diagram->colors.ghost : diagram_stroke(diagram, look.shard);
     diagram_object(diagram, OBJECT_SHAPE, track->host, word);
-    if (self->detail == DETAIL_TRAFFIC) { /* the labels of messages stand on the lane */
+    if (self->detail == DETAIL_TRAFFIC) { /* in the dashboard, message labels stand on the lane */
         rect = rect_inset(rect, 0, (BAND_HEIGHT - THIN_BAND) / 2);
         draw_rect(&diagram->list, rect, 2, style.on,
                   role.is_down ? stroke_dashed(edge, 2, 6, 6) : stroke_solid(edge, 2));
@@ -298,7 +298,7 @@ static void draw_claim_or_crash(const Sequence *self, const Track *track, bool i
     }
 }
 
-/* Updates *is_owner if this PEER_SLOTS record has the host's own slots. */
+/* If this PEER_SLOTS record lists the host's own slots, sets *is_owner to whether they include `slot`. */
 static void read_own_slots(const Model *model, const TraceRecord *record, HostId host,
                            uint32_t slot, bool *is_owner)
 {
@@ -410,7 +410,8 @@ static void draw_partitions(const Sequence *self)
     }
 }
 
-/* Whether a lane shows periods of writes. With show = "cap", a node that gets no write shows its old value instead. */
+/* Whether a node's lane shows when it takes writes, instead of a key's values. With show = "cap" (the CAP theorem), a
+ * node that gets no write shows its old value. */
 static bool shows_writes(const Sequence *self, const Track *track)
 {
     return figure_lists(self->input, "show", "writes") &&

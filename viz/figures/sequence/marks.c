@@ -1,5 +1,4 @@
-/* marks.c -- a client's slot map, the moments of a failover, offsets, and a transaction's queue;
- * see sequence.h. */
+/* marks.c -- a client's slot map, the moments of a failover, offsets, and a transaction's queue; see sequence.h. */
 #include "viz/figures/sequence/sequence.h"
 
 #include "sim/trace/record.h"
@@ -62,8 +61,7 @@ void sequence_draw_map(const Sequence *self, const Track *track)
             next.owner = clientmap_host(&changes, entry.slot);
         if (record.seq > self->start.seq) {
             next.left = sequence_x(self, instant_of(record.seq, record.time));
-            /* A redirect changes only one slot, so a change of the neighbouring slot too means that the map was
-             * reloaded. */
+            /* A redirect changes only one slot, so if the neighbouring slot has changed too, the map was reloaded. */
             next.is_reloaded = clientmap_host(&changes, entry.slot ^ 1) != HOST_NONE;
         }
         array_deinit(NULL, &changes);
@@ -91,7 +89,7 @@ bool sequence_offset(const Sequence *self, uint32_t track, uint64_t seq, uint64_
     return false;
 }
 
-/* Each value is labelled with the last offset at which the node had it. */
+/* Labels each value on a node's lane with the last replication offset at which the node had that value. */
 static void draw_offsets(const Sequence *self, uint32_t index)
 {
     const Track *track = &self->tracks[index];
@@ -213,7 +211,7 @@ bool sequence_marks_below(const Sequence *self, uint32_t track)
            !self->tracks[track - 1].is_client;
 }
 
-/* Draws a word beside a lane, with a line to its instant. */
+/* Draws a word beside a host's lane, with a line to the point in time that it describes. */
 static void draw_mark(const Sequence *self, uint32_t index, Instant at, Color color,
                       const char *text)
 {
@@ -221,7 +219,7 @@ static void draw_mark(const Sequence *self, uint32_t index, Instant at, Color co
     TextStyle style = {.weight = WEIGHT_BOLD, .color = color};
     float x = sequence_x(self, at), half = track->breadth / 2;
     float side = sequence_marks_below(self, index) ? 1 : -1;
-    /* The line stays outside a band, which has its own text. */
+    /* Start the line at the lane's edge, to keep it off the text there. With bulk traffic, it crosses the lane. */
     Point from = {x, track->y + side * (self->detail == DETAIL_BULK ? -half : half)},
           to = {x, track->y + side * (half + (self->has_columns ? 12.0f : 30.0f))};
     diagram_object(self->diagram, OBJECT_SHAPE, track->host, "mark");
@@ -270,7 +268,7 @@ void sequence_draw_queue(const Sequence *self)
         text_append(&label, "%s%s", label.size > 0 ? ", " : "queued: ", figure_text(command).chars);
         TraceText key = call->exchange.key;
         if (key.size == 0) continue;
-        /* With columns, the requests already show their keys. */
+        /* When time runs downwards, the labels of the requests already show their keys. */
         if (!self->has_columns) text_append(&label, " %s", figure_text(key).chars);
         text_append(&label, " (slot %d)", request_key_slot(key));
     }

@@ -1,4 +1,4 @@
-/* messages.c -- the single requests, replies and copies of a sequence; see sequence.h. */
+/* messages.c -- draws single requests, replies and replicated writes in the sequence figure; see sequence.h. */
 #include "viz/figures/sequence/sequence.h"
 
 #include "viz/figures/diagram/numbers.h"
@@ -12,7 +12,7 @@
 #define PILL_WIDTH_MAX 330.0f
 #define PILL_GAP       10.0f
 #define STOP_WIDTH     46.0f /* length of the arrow of a message that a cut stops */
-#define LAG_WIDTH_MIN  60.0f /* a shorter lag is not shaded */
+#define LAG_WIDTH_MIN  60.0f /* least width at which a replica's earlier lags are shaded too */
 #define COMPACT_SIZE   (2 * EXCHANGE_LABEL_SIZE + 8)
 
 static float x_at(Point from, Point to, float y)
@@ -30,7 +30,7 @@ static void draw_arrow(const Sequence *self, uint64_t message, Point *path, uint
     diagram_arrow(self->diagram, message, path, count, style);
 }
 
-/* Returns when a cut stops holding a message: when the cut heals, or when the sender goes down. */
+/* Returns until when a network cut holds a message: until the cut heals, or until the sender goes down. */
 static Instant end_of_hold(const Sequence *self, Transfer flight, const Fault *cut)
 {
     const Track *sender = &self->tracks[flight.from];
@@ -44,8 +44,8 @@ static Instant end_of_hold(const Sequence *self, Transfer flight, const Fault *c
     return end;
 }
 
-/* Draws the bricks of a cut that does not divide all lanes; later messages share those of the first. If other lanes lie
- * between its ends, the bricks cover only the message's path, and get a label. */
+/* Draws a network cut that separates only some hosts, as a brick wall that later messages share. If other hosts' lanes
+ * lie between the two, the wall covers only the message's path, and gets a label. */
 static void draw_partial_cut(const Sequence *self, Transfer flight, Point left, Instant end)
 {
     Diagram *diagram = self->diagram;
@@ -121,7 +121,7 @@ static void draw_transfer(const Sequence *self, Transfer flight, bool is_dashed,
     Diagram *diagram = self->diagram;
     if (!sequence_has_passed(self, flight.sent) || self->tracks[flight.from].is_unknown) return;
     if (self->tracks[flight.to].is_unknown && sequence_has_passed(self, flight.arrived))
-        return; /* the arrow's slope would reveal the arrival */
+        return; /* the arrow would reveal the answer to the open question */
     uint16_t shard = model_shard_of(self->input->model, self->tracks[flight.from].host);
     Point from = sequence_port(self, flight.from, flight.to, flight.sent);
     Point to = sequence_port(self, flight.to, flight.from, flight.arrived);
@@ -144,7 +144,7 @@ static void draw_transfer(const Sequence *self, Transfer flight, bool is_dashed,
         sequence_note(self, from, to, (TextStyle){.color = diagram->colors.text2}, label);
         return;
     }
-    bool is_crowded = false; /* a waiting request lies between the two lanes */
+    bool is_crowded = false; /* a waiting request is drawn where the label would go */
     for (uint32_t i = 0; i < self->call_count && !is_dashed && flight.to > flight.from + 1; i++)
         is_crowded = is_crowded || self->calls[i].is_held;
     if (is_crowded) {
@@ -152,7 +152,7 @@ static void draw_transfer(const Sequence *self, Transfer flight, bool is_dashed,
                        (TextStyle){.align = ALIGN_RIGHT, .color = diagram->colors.text2}, label);
         return;
     }
-    /* Near the upper lane there is room on the outside of the arrow, below the line. */
+    /* Put the label to the right of the arrow, near the upper of its two lanes, where there is room. */
     float y = fminf(from.y, to.y) + (is_dashed ? 0.62f * fabsf(to.y - from.y) : 20);
     sequence_label(self, (Point){x_at(from, to, y + (is_dashed ? -12.0f : 12.0f)) + 16, y},
                    (TextStyle){.color = diagram->colors.text2}, label);
@@ -185,7 +185,7 @@ static bool shows_stale(const Sequence *self, const Call *call)
            sequence_has_passed(self, call->ended) && !figure_lists(self->input, "hide", "stale");
 }
 
-/* Whether the client has given up waiting. Its waiting bar then says so, instead of a reply's pill. */
+/* Whether the client has given up waiting. The bar that shows its wait then says so, and no reply is drawn. */
 static bool has_timed_out(const Call *call)
 {
     return !call->exchange.has_reply && call->ended.time - call->sent.time >= WAITING_MIN;
@@ -204,7 +204,7 @@ static PillLook request_pill(const Sequence *self, const Call *call)
                       .width = PILL_WIDTH_MAX};
 }
 
-/* `text` has room for COMPACT_SIZE bytes. */
+/* Returns the label of a request's reply. Its text is written to `text`, which must hold COMPACT_SIZE bytes. */
 static PillLook reply_pill(const Sequence *self, const Call *call, char *text)
 {
     const Exchange *exchange = &call->exchange;
@@ -243,7 +243,7 @@ typedef struct CallPath {
     float label_y;
 } CallPath;
 
-/* Returns the pill of a compact call in its current state. `text` must have room for COMPACT_SIZE bytes. */
+/* Returns the single label that shows a request and, once answered, its reply. `text` must hold COMPACT_SIZE bytes. */
 static PillLook compact_pill(const Sequence *self, const Call *call, char *text)
 {
     PillLook look = reply_pill(self, call, text);
@@ -267,7 +267,7 @@ static CallPath path_of(const Sequence *self, const Call *call)
                      sequence_port(self, call->node, call->client, call->replied),
                      sequence_port(self, call->client, call->node, call->ended),
                      self->tracks[call->client].y + side * fminf(56, self->pitch / 2 - 7)};
-    if (call->is_compact && self->has_columns) { /* both arrows meet the end of the pill */
+    if (call->is_compact && self->has_columns) { /* both arrows end at the label's edge */
         char text[COMPACT_SIZE];
         float width = diagram_pill_width(self->diagram, compact_pill(self, call, text));
         float x =
@@ -278,13 +278,13 @@ static CallPath path_of(const Sequence *self, const Call *call)
     } else if (call->is_compact) {
         path.sent.y = path.ended.y += side * PILL_HEIGHT / 2;
     } else if (sequence_cut(self, call->node, call->client, call->sent) ||
-               (call > self->calls && has_timed_out(call - 1))) { /* clear of the bricks */
+               (call > self->calls && has_timed_out(call - 1))) { /* avoid a cut's drawn wall */
         path.label_y = path.sent.y + side * fminf(54, fmaxf(self->pitch / 2 - 40, 26));
     }
     return path;
 }
 
-#define WAIT_LABEL_MIN 160.0f /* a shorter bar has no room for its duration */
+#define WAIT_LABEL_MIN 160.0f /* least width at which a client's wait shows its duration */
 
 /* Draws a bar on the client's lane for the time that it waits. */
 static void draw_waiting(const Sequence *self, const Call *call, CallPath path)
@@ -358,7 +358,7 @@ static void draw_instant(const Sequence *self, const Call *call)
         stroke_solid(diagram->colors.text, 2.5f));
 }
 
-/* Draws the word "stale" on the side of the reply that no replication arrow crosses. */
+/* Labels an outdated reply "stale", on the side that no replication arrow crosses. */
 static void draw_stale(const Sequence *self, const Call *call, CallPath path)
 {
     Diagram *diagram = self->diagram;

@@ -1,7 +1,7 @@
 /* notes.c -- places the labels of arrows and periods; see sequence.h.
  *
- * These labels have no fixed place in columns and on signals. After everything else has been drawn, each goes to the
- * free place nearest to what it labels. */
+ * These labels have no fixed place when time runs downwards, or on messages between nodes. After everything else has
+ * been drawn, each goes to the free place nearest to what it labels. */
 #include "viz/figures/sequence/sequence.h"
 
 #include "viz/figures/diagram/paragraph.h"
@@ -11,12 +11,12 @@
 #include <stdio.h>
 #include <string.h>
 
-#define STEP  4.0f   /* distance between the places that are tried */
-#define REACH 240.0f /* how far from the labelled line places are tried */
+#define STEP  4.0f   /* distance between the positions that are tried for a label */
+#define REACH 240.0f /* how far above and below its arrow or line a label may be placed */
 
-/* The costs of a label's place, in the same unit as its distance from what it labels: px. */
+/* Penalties for a label's position. They are added to its distance from what it labels, and so are in px. */
 #define COST_LINE_BREAK 8.0f
-#define COST_BACKGROUND 30.0f /* a lane, a waiting bar or a brick */
+#define COST_BACKGROUND 30.0f /* penalty for a label that covers a lane or other background */
 #define COST_ARROW      200.0f
 #define COST_LABEL      2000.0f
 
@@ -172,7 +172,7 @@ static void draw_note(const Sequence *self, const Note *note, const Obstacles *o
     style.size = TEXT_SIZE_SMALL;
     style.align = ALIGN_CENTER;
     style.width = self->plot.h - 12;
-    for (;;) { /* try ever more lines, until a word does not fit */
+    for (;;) { /* wrap the label ever more narrowly, until a word does not fit */
         Paragraph text = paragraph_wrap(diagram, style, note->text);
         if (text.is_clipped || style.width < 1) break;
         try_places(self, note, obstacles, &text, &best);
@@ -186,7 +186,7 @@ static void draw_note(const Sequence *self, const Note *note, const Obstacles *o
     paragraph_draw(diagram, &best.text, rect_center(best.box));
 }
 
-/* Places the notes in reverse order, because the later ones are shorter and must be nearer to what they label. */
+/* Places the queued labels in reverse order, because later ones are shorter and must be nearer to what they label. */
 void sequence_draw_notes(const Sequence *self)
 {
     Obstacles obstacles = {0};

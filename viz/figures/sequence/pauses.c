@@ -7,7 +7,7 @@
 
 #include <stdio.h>
 
-/* The record of a type that the track's host has written last, up to `seq`; zero if there is none. */
+/* Returns the last record of `type` that a lane's host has written up to `seq`; it is all zero if there is none. */
 static TraceRecord last_record(const Sequence *self, const Track *track, int type, uint64_t seq)
 {
     return records_last_of(records_between(&self->input->index->records, type, 0, seq),
@@ -27,7 +27,7 @@ static PauseKind pause_at(const Sequence *self, const Track *track, uint64_t seq
     return flags & CONDITION_WRITES_PAUSED ? PAUSE_WRITES : PAUSE_NONE;
 }
 
-/* The next instant at which a pause can begin or end. */
+/* Returns the next instant at which a node can begin or cease to hold requests, such as a freeze or a thaw. */
 static Instant next_change(const Sequence *self, Instant after)
 {
     static const int types[] = {TRACE_SERVER_CONDITION, TRACE_PROCESS_FROZEN, TRACE_PROCESS_THAWED,
@@ -59,7 +59,7 @@ void sequence_read_pauses(const Sequence *self, Track *track)
     }
 }
 
-/* Draws the text on an opaque background, because the hatching would cross it. Returns false if there is no room. */
+/* Labels a node's pause, on an opaque background that hides the hatching. Returns false if the text does not fit. */
 static bool draw_label(const Sequence *self, Rect rect, const char *text)
 {
     Diagram *diagram = self->diagram;

@@ -1,8 +1,8 @@
-/* scale.c -- computes the x of each moment of a sequence; see sequence.h.
+/* scale.c -- computes the x of each moment in the sequence figure; see sequence.h.
  *
- * The axis is linear, except that short messages and labels get the room that they need, and that long idle gaps and
- * backstage() periods shrink to a break. On a fixed scale, the following time is compressed to make up for that room,
- * so that each event is as near to its true place as the labels allow. */
+ * The time axis is linear, except that short messages and labels get the room that they need, and that long idle gaps
+ * and backstage() periods shrink to a *break*. On an axis of fixed length, the following time is compressed to make up
+ * for that room, so that each event is as near to its true place as the labels allow. */
 #include "viz/figures/sequence/sequence.h"
 
 #include "viz/ui/rect.h"
@@ -10,21 +10,21 @@
 #include <math.h>
 
 #define FLIGHT_WIDTH  18.0f
-#define TURN_WIDTH    8.0f /* between a request's arrival and its reply */
+#define TURN_WIDTH    8.0f /* least distance between a request's arrival and its reply */
 #define BREAK_WIDTH   130.0f
 #define LABEL_GAP     12.0f
 #define LINK_WIDTH    190.0f
 #define HELD_WIDTH    180.0f
 #define PAUSE_WIDTH   90.0f
 #define SIGNAL_WIDTH  44.0f
-#define SPAN_MARGIN   140.0f /* before a fixed scale, for the first labels */
+#define SPAN_MARGIN   140.0f /* room for the lanes' first labels, on an axis of fixed length */
 #define MARK_WIDTH    150.0f
 #define MARGIN        24.0f
 #define PX_PER_NS_MAX (150.0 / SIM_MS)
-/* An idle gap becomes a break if it is more than this many times as long as all the time that is drawn to scale. */
+/* The time axis omits an idle gap that is more than this many times as long as all the time that is drawn to scale. */
 #define IDLE_FACTOR 4u
 
-/* With columns, a label needs its height along the axis, and all pills share one row of labels. */
+/* When time runs downwards, all message labels use this one Anchor.row, so that no two of them are side by side. */
 #define COLUMN_ROW    1u
 #define COLUMN_FLIGHT 10.0f
 #define COLUMN_TURN   14.0f
@@ -34,7 +34,7 @@
 #define COLUMN_HELD   70.0f
 #define COLUMN_TEXT   32.0f
 
-/* Keeps the anchors sorted; equal ones stay in the order of their addition. */
+/* Adds an instant that needs its own position on the time axis. The list stays sorted; ties keep their order. */
 static void add(Sequence *self, Anchor anchor)
 {
     if (anchor.at.time == SIM_TIME_NEVER) return;
@@ -51,7 +51,7 @@ static Anchor plain(Instant at, float gap, int in_transit)
     return (Anchor){.at = at, .gap = gap, .row = TRACK_NONE, .in_transit = in_transit};
 }
 
-/* Keeps an instant clear of the labels in a row. */
+/* Makes sure that the instant `at` is placed after the end of the earlier labels in `row`. */
 static void keep_clear(Sequence *self, Instant at, uint32_t row, float left)
 {
     add(self, (Anchor){.at = at, .lead = FLIGHT_WIDTH + LABEL_GAP, .row = row, .left = left});
@@ -76,7 +76,7 @@ static void add_call(Sequence *self, const Call *call)
     } else if (call->is_held) {
         sent.right = fmaxf(widths.request + FLIGHT_WIDTH, HELD_WIDTH) + 2 * LABEL_GAP;
         replied.row = row;
-        if (call->arrived.time == call->replied.time) arrived.row = row; /* after a cut */
+        if (call->arrived.time == call->replied.time) arrived.row = row; /* held at a network cut */
     } else {
         sent.left = widths.request + LABEL_GAP;
     }
@@ -94,7 +94,7 @@ static void add_call(Sequence *self, const Call *call)
         add(self, plain(call->confirmation.arrived, FLIGHT_WIDTH, 0));
 }
 
-/* The pill of a request stands above its arrow, and that of a reply below. */
+/* Reserves room for a request and its reply on a downward time axis: one label above the arrows, the other below. */
 static void add_column_call(Sequence *self, const Call *call)
 {
     Anchor sent = plain(call->sent, COLUMN_GAP, 1), ended = plain(call->ended, COLUMN_FLIGHT, -1);
@@ -115,7 +115,7 @@ static void add_column_call(Sequence *self, const Call *call)
     if (call->is_held) {
         sent.right = COLUMN_HELD;
         replied.row = COLUMN_ROW;
-        if (call->arrived.time == call->replied.time) arrived.row = COLUMN_ROW; /* after a cut */
+        if (call->arrived.time == call->replied.time) arrived.row = COLUMN_ROW; /* held at a cut */
     }
     add(self, sent);
     add(self, arrived);
@@ -125,8 +125,7 @@ static void add_column_call(Sequence *self, const Call *call)
         add(self, plain(call->confirmation.arrived, FLIGHT_WIDTH, 0));
 }
 
-/* Whether the value changes just before the pause ends. The room for the new value's label is then reserved after the
- * pause. */
+/* Whether a key's value changes just before its node's pause ends, so that its label needs room after the pause. */
 static bool ends_with_change(const Track *track, const Pause *pause)
 {
     for (uint32_t i = 1; i < track->values.count; i++) {
@@ -175,7 +174,7 @@ static void add_track(Sequence *self, uint32_t index)
     for (uint32_t i = 0; i < track->roles.count && track->key.size == 0; i++) {
         Anchor anchor = plain(track->roles.items[i].at, 0, 0);
         anchor.has_tick = true;
-        if (self->has_columns) { /* leave room for the label of the previous role */
+        if (self->has_columns) { /* leave room for the label of the node's previous role */
             const RoleChange *role = &track->roles.items[i];
             bool is_new = i == 0 || role->is_down != role[-1].is_down ||
                           role->is_replica != role[-1].is_replica;
@@ -259,7 +258,7 @@ static void find_breaks(Sequence *self)
     }
 }
 
-/* Reserves room for the first value of each lane, which must be legible and which no arrow may cross. */
+/* Reserves room for the first value on each node's lane, which no arrow may cross. Returns the x where time starts. */
 static float reserve_first_labels(const Sequence *self, float *free_from)
 {
     float widest = 0;
@@ -282,14 +281,14 @@ static float reserve_first_labels(const Sequence *self, float *free_from)
     return self->plot.x + (crosses ? widest : self->has_columns ? COLUMN_GAP : MARGIN);
 }
 
-/* Sets the x of all anchors, and returns the right end of the rightmost label. */
+/* Sets the x of all instants on the time axis at this scale, and returns the right end of the rightmost label. */
 static float place(Sequence *self, double px_per_ns)
 {
     float free_from[2 * TRACKS_MAX];
     float x = reserve_first_labels(self, free_from), right = x;
-    float spread = (float)(px_per_ns / PX_PER_NS_MAX); /* spare height separates the calls */
+    float spread = (float)(px_per_ns / PX_PER_NS_MAX); /* spare height spreads out the requests */
     float label_gap = self->has_columns ? COLUMN_GAP + (self->span ? 0 : 16 * spread) : LABEL_GAP;
-    if (self->has_columns) /* among many columns, pills would cover the first labels */
+    if (self->has_columns) /* with many lanes, message labels would cover the lanes' first values */
         free_from[COLUMN_ROW] = self->plot.x + (self->track_count > 3 ? COLUMN_TEXT : 0);
     for (uint32_t i = 0; i < self->anchors.count; i++) {
         Anchor *anchor = &self->anchors.items[i];

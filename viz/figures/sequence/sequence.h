@@ -4,7 +4,7 @@
  * The lanes are rows, or in a narrow area columns in which time runs downwards. In both forms, x is the direction of
  * time and y leads across the lanes; sequence_point and sequence_rect convert this to a place in the figure.
  *
- * Events are collected up to the end of the beat, so that the scale is the same in all its stills. Only those up to
+ * Events are collected up to the end of the beat, so that the scale is the same in all its pictures. Only those up to
  * `now` are drawn. */
 #ifndef SEQUENCE_SEQUENCE_H
 #define SEQUENCE_SEQUENCE_H
@@ -14,14 +14,14 @@
 
 #define TRACKS_MAX       5u
 #define TRACK_NONE       UINT32_MAX
-#define CALLS_MAX        8u /* more requests are bulk traffic */
+#define CALLS_MAX        8u /* more requests than this are drawn as thin lines, without labels */
 #define SIGNALS_MAX      9u
 #define SIGNAL_TEXT_SIZE 40
 #define RECORDS_MAX      200000u /* most records scanned one by one, for types without an index */
 #define BAND_HEIGHT      42.0f
 #define MAP_HEIGHT       34.0f
 #define WALL_HEIGHT      26.0f
-#define PILL_ROOM_MIN    130.0f /* least room between columns that shows anything of a message */
+#define PILL_ROOM_MIN    130.0f /* least room between vertical lanes for a useful message label */
 
 /* A point on the time axis. `order` sorts points of equal time: it is twice the number of a record, or odd for a moment
  * between two records. */
@@ -53,7 +53,7 @@ typedef struct RoleChange {
     Instant at;
     bool is_down, is_replica;
     HostId primary;
-    bool is_shut_down; /* is_down because of a shutdown, not a crash */
+    bool is_shut_down; /* the node is down because of a shutdown, not a crash */
 } RoleChange;
 
 typedef enum PauseKind {
@@ -69,17 +69,17 @@ typedef struct Pause {
     Instant from, to;
 } Pause;
 
-typedef struct Track { /* the lane of an actor */
+typedef struct Track { /* an actor's lane: its timeline in the figure */
     HostId host;
     bool is_client;
-    float y, breadth; /* the middle of the lane, and the width of its bands */
-    TraceText key;    /* the key whose value the lane shows; if empty, it shows the role */
-    ARRAY_OF(ValueChange) values; /* the first is the value at the start */
-    /* For the whole run; before the first change, the node is a primary. */
+    float y, breadth; /* the middle of the lane, and its thickness */
+    TraceText key;    /* the key whose value the lane shows; if empty, it shows the node's role */
+    ARRAY_OF(ValueChange) values; /* the key's values over time, from the one at the start */
+    /* The node's changes of role during the whole run. Before the first change, the node is a primary. */
     ARRAY_OF(RoleChange) roles;
     ARRAY_OF(Pause) pauses;
     bool is_unknown; /* a lesson's open question hides what happens on this lane */
-    bool is_second;  /* the lane shows a second key of the previous track's node */
+    bool is_second;  /* this lane shows a second key of the same node as the previous lane */
     bool has_map;    /* a client's lane shows an entry of its slot map */
 } Track;
 
@@ -87,16 +87,16 @@ typedef struct Transfer { /* a write on its way to a replica, or the replica's c
     uint32_t from, to;    /* indices in Sequence.tracks */
     Instant sent, arrived;
     TraceText value;
-    bool is_full; /* a full synchronisation */
+    bool is_full; /* this is a full synchronisation, not a single write */
 } Transfer;
 
-typedef struct Signal { /* a message between nodes, or a decision if from == to */
+typedef struct Signal { /* a message between nodes, or an event at one node if from == to */
     Transfer flight;
     PillKind kind;
-    AtomicStep awaits; /* the receiver's migration step on arrival, or ATOMIC_COUNT */
+    AtomicStep awaits; /* the receiver's migration step that proves arrival, or ATOMIC_COUNT */
     bool is_ping;
-    bool is_periodic; /* gets no label if a cut stops it */
-    bool is_queued;   /* leaves only when its sender next wakes up */
+    bool is_periodic; /* a replica's ACK, which gets no label if a network cut stops it */
+    bool is_queued;   /* the message leaves only when its sender next wakes up */
     char text[SIGNAL_TEXT_SIZE];
 } Signal;
 
@@ -104,12 +104,12 @@ typedef struct Call {
     Exchange exchange;
     uint32_t client, node; /* indices in Sequence.tracks */
     Instant sent, arrived, replied, ended;
-    bool is_compact; /* one pill on the client's lane shows both request and reply */
+    bool is_compact; /* one label on the client's lane shows both request and reply */
     bool is_held;    /* the node does not reply at once */
     bool is_stale;
     bool has_inner_error;  /* an element of the reply is an error */
-    bool is_stuck;         /* a cut keeps the request from the node until the end */
-    Transfer confirmation; /* the confirmation for which a WAIT waited; else `from` is TRACK_NONE */
+    bool is_stuck;         /* a network cut keeps the request from the node until the beat ends */
+    Transfer confirmation; /* the replica's ACK that a WAIT waited for; else `from` is TRACK_NONE */
 } Call;
 
 typedef struct SlowLink {
@@ -121,23 +121,23 @@ typedef struct SlowLink {
 
 typedef struct Anchor { /* an instant that gets its own position on the axis */
     Instant at;
-    float gap;         /* least distance from the previous anchor */
-    float lead;        /* on a fixed scale, how far it is drawn before its true place */
-    uint32_t row;      /* its label's row: 2 * track, + 1 if below the lane; or TRACK_NONE */
-    float left, right; /* the room that the label needs */
-    int in_transit;    /* change in the messages in transit: 1 departs, -1 arrives */
+    float gap;         /* least distance on the time axis from the previous instant */
+    float lead;        /* on an axis of fixed length, how far it is drawn before its true place */
+    uint32_t row;      /* row of its label: 2 * the lane's index, + 1 if below it; or TRACK_NONE */
+    float left, right; /* the room that its label needs before and after it */
+    int in_transit;    /* 1 if a message departs at this instant, -1 if one arrives */
     bool has_tick;
-    bool follows_break; /* the axis omits the time since the previous anchor */
+    bool follows_break; /* the time axis omits the idle time before this instant */
     float x;
-    float break_x; /* x of the break before the anchor, when the lanes are columns */
+    float break_x; /* where the symbol for omitted time is drawn, when time runs downwards */
 } Anchor;
 
 typedef struct Note {
-    Point from, to; /* the line that the note labels, in figure coordinates */
+    Point from, to; /* the arrow or line that this label belongs to, in figure coordinates */
     TextStyle style;
     char text[OBJECT_TEXT_SIZE];
-    PillLook pill;  /* if pill.text is set, the note is drawn as this pill */
-    bool has_place; /* the note goes at `from`, if that place is free */
+    PillLook pill;  /* if pill.text is set, the label is drawn in a rounded box, like a message */
+    bool has_place; /* the label goes at the point `from`, if that place is free */
 } Note;
 
 typedef ARRAY_OF(Note) Notes;
@@ -149,11 +149,11 @@ typedef struct Sequence {
     const FigureInput *input;
     Track tracks[TRACKS_MAX];
     uint32_t track_count;
-    Rect plot;   /* between the actors and the right edge, above the axis */
-    float pitch; /* between two lanes, unless they are columns */
+    Rect plot;   /* the lanes' area: between the actors and the right edge, above the axis */
+    float pitch; /* distance between two lanes, if they are horizontal */
     bool has_columns;
-    Rect heads;   /* room for the actors above the columns, in figure coordinates */
-    Notes *notes; /* collected here, and drawn last */
+    Rect heads;   /* room for the actors above vertical lanes, in figure coordinates */
+    Notes *notes; /* labels without a fixed place, which are collected here and drawn last */
     Detail detail;
     bool hides_backstage;
     Moment start, end;
@@ -162,9 +162,9 @@ typedef struct Sequence {
     uint32_t call_count;
     Signal signals[SIGNALS_MAX];
     uint32_t signal_count;
-    SimSpan span;             /* length of a fixed scale; 0: the scale is fitted to the events */
-    float span_x, span_width; /* position and width of the fixed scale */
-    double px_per_ns;         /* the fitted scale, wherever no label needs more room */
+    SimSpan span;             /* fixed length of the time axis; 0: fitted to the events */
+    float span_x, span_width; /* position and width of the time axis, if its length is fixed */
+    double px_per_ns;         /* scale of a fitted time axis, wherever no label needs more room */
     ARRAY_OF(Transfer) copies;
     ARRAY_OF(SlowLink) links;
     ARRAY_OF(Anchor) anchors;
@@ -187,10 +187,10 @@ static inline Rect sequence_rect(const Sequence *self, Rect rect)
 
 /* --- events.c --- */
 
-uint32_t sequence_track(const Sequence *self, HostId host); /* TRACK_NONE if it has no lane */
+uint32_t sequence_track(const Sequence *self, HostId host); /* the host's lane, or TRACK_NONE */
 bool sequence_shows(const Sequence *self, uint64_t seq);
 void sequence_read_roles(Sequence *self);
-/* Replaces the values, copies, links and calls with those between `start` and `end`. */
+/* Reads the keys' values, replicated writes, slow links and requests from self->start to self->end from the trace. */
 void sequence_read_events(Sequence *self);
 RoleChange sequence_role_at(const Track *track, Instant instant);
 /* A restart is recorded as a kill and a start. Returns the instant of the kill, or `start` if the node was already
@@ -198,16 +198,16 @@ RoleChange sequence_role_at(const Track *track, Instant instant);
 Instant sequence_restart_begin(const Track *track, Instant start);
 /* Whether the node believes that it owns the slot after record `seq`. A `seq` in the future means now. */
 bool sequence_claims_at(const Sequence *self, HostId host, uint32_t slot, uint64_t seq);
-/* The cut that stops a message between two tracks at this instant, or NULL. */
+/* Returns the network cut that stops a message between the hosts of two lanes at this instant, or NULL. */
 const Fault *sequence_cut(const Sequence *self, uint32_t from, uint32_t to, Instant instant);
-/* If the cut divides all lanes into two groups, returns the last track of the first group; else TRACK_NONE. */
+/* If the cut is a single wall between two adjacent lanes, returns the index of the first of them; else TRACK_NONE. */
 uint32_t sequence_wall_below(const Sequence *self, const Fault *cut);
 
 /* --- scale.c --- */
 
-bool sequence_scale(Sequence *self); /* false if the labels do not fit */
+bool sequence_scale(Sequence *self); /* lays out the time axis; false if the labels do not fit */
 float sequence_x(const Sequence *self, Instant instant);
-float sequence_span_x(const Sequence *self, SimSpan elapsed); /* on a fixed scale */
+float sequence_span_x(const Sequence *self, SimSpan elapsed); /* only if self->span is set */
 
 /* --- lanes.c --- */
 
@@ -218,7 +218,7 @@ void sequence_draw_line(const Sequence *self, Point from, Point to, Stroke strok
 float sequence_band_width(const Sequence *self, const Track *track, const ValueChange *value);
 /* Returns the point at which a message leaves or meets the lane `track`, on its edge that faces the lane `other`. */
 Point sequence_port(const Sequence *self, uint32_t track, uint32_t other, Instant instant);
-/* The y at which a message meets a cut. */
+/* Returns the y at which a network cut stops a message from lane `from` to lane `to`. */
 float sequence_stop_y(const Sequence *self, const Fault *cut, uint32_t from, uint32_t to);
 /* Shades a period across all lanes, and labels it above them. */
 void sequence_draw_period(const Sequence *self, float left, float right, FlagKind kind,
@@ -232,7 +232,7 @@ void sequence_draw_pause(const Sequence *self, const Track *track, const Pause *
 /* --- signals.c --- */
 
 void sequence_read_signals(Sequence *self);
-/* Sets `now` back to the arrival of signal `number`, counted from 1, and removes the later signals. */
+/* Rewinds the figure to the arrival of message `number` between nodes, counted from 1, and removes the later ones. */
 void sequence_stop_at_signal(Sequence *self, uint32_t number);
 void sequence_draw_signals(const Sequence *self);
 
@@ -240,54 +240,53 @@ void sequence_draw_signals(const Sequence *self);
 
 /* Draws the client's slot map entry for the slot of the first request. */
 void sequence_draw_map(const Sequence *self, const Track *track);
-/* Returns when the track's node is promoted, or INSTANT_NEVER if no promotion is shown. */
+/* Returns when the node of lane `track` is promoted, or INSTANT_NEVER if no promotion is shown. */
 Instant sequence_promotion(const Sequence *self, uint32_t track);
-/* If the track's replica has been promoted by this instant, returns the last write that never reached it; else NULL. */
+/* If the replica of lane `track` was promoted by `instant`, returns the last write that never reached it, or NULL. */
 const Transfer *sequence_lost_copy(const Sequence *self, uint32_t track, Instant instant);
-/* Whether this change drops a write that no other lane has. */
+/* Whether this change of the key's value discards a write that no other drawn node has. */
 bool sequence_loses_write(const Sequence *self, const Track *track, const ValueChange *value);
 /* Whether a full synchronisation has overwritten this value, which the promoted replica never received. */
 bool sequence_is_overwritten(const Sequence *self, const Track *track, const ValueChange *value);
-/* Returns when the track's primary first suspects another node, or INSTANT_NEVER if that is not shown. */
+/* Returns when the primary of lane `track` first suspects another node, or INSTANT_NEVER if that is not shown. */
 Instant sequence_timeout(const Sequence *self, uint32_t track);
 /* Sets *offset to a node's replication offset after record `seq`. Returns false if it is not shown or not recorded. */
 bool sequence_offset(const Sequence *self, uint32_t track, uint64_t seq, uint64_t *offset);
 /* Whether a lane's labels go below it, because there is no room above. */
 bool sequence_marks_below(const Sequence *self, uint32_t track);
 void sequence_draw_marks(const Sequence *self, uint32_t track);
-void sequence_draw_election(const Sequence *self); /* drawn behind the lanes */
-void sequence_draw_queue(const Sequence *self);    /* drawn behind the lanes */
+void sequence_draw_election(const Sequence *self); /* shades the time of an election */
+void sequence_draw_queue(const Sequence *self);    /* shades the time that MULTI queues commands */
 
 /* --- timers.c --- */
 
 void sequence_draw_timers(const Sequence *self);
-void sequence_draw_ack_age(const Sequence *self); /* drawn behind the lanes */
+void sequence_draw_ack_age(const Sequence *self); /* shades from the last ACK to the first error */
 
 /* --- thread.c --- */
 
-/* Draws two simultaneous writes on a node's thread, except for the notes. Returns false unless `show` lists "thread" or
- * "race" and two clients write at once. */
+/* Draws how a node's thread executes two simultaneous writes; the labels are only queued. Returns false unless the
+ * option `show` lists "thread" or "race", and two clients write at once. */
 bool sequence_draw_thread(Sequence *self);
 
 /* --- axis.c --- */
 
 void sequence_draw_axis(const Sequence *self);
-void sequence_draw_time_arrow(const Sequence *self); /* the axis without its ticks */
+void sequence_draw_time_arrow(const Sequence *self); /* draws the time axis without its ticks */
 
 /* --- columns.c --- */
 
 void sequence_place_columns(Sequence *self, Rect area);
 void sequence_draw_head(const Sequence *self, const Track *track);
-/* Writes a text at the top of a band. Returns false if it does not fit; only values (monospaced text) are truncated. */
+/* Writes a text at the top of a box on a vertical lane. Returns false if it does not fit; only values are truncated. */
 bool sequence_label_column(const Sequence *self, Rect band, TextStyle style, const char *text);
-/* Returns the largest width of a pill. */
+/* Returns the width available for the label of a request or its reply, when time runs downwards. */
 float sequence_pill_room(const Sequence *self, const Call *call);
 float sequence_pill_y(const Sequence *self, const Call *call, float width);
 
 /* --- notes.c --- */
 
-/* Queues a label that sequence_draw_notes will place near a line. With style.on, it gets a background of that
- * colour. */
+/* Queues a label that sequence_draw_notes will place near a line. If style.on is set, it is the background colour. */
 void sequence_note(const Sequence *self, Point from, Point to, TextStyle style, const char *text);
 /* Queues a label for the point `at`, or for the nearest free place if that one is taken. */
 void sequence_label(const Sequence *self, Point at, TextStyle style, const char *text);
@@ -296,12 +295,11 @@ void sequence_draw_notes(const Sequence *self);
 /* --- messages.c --- */
 
 typedef struct CallWidths {
-    float request, reply; /* for a compact call, `reply` is the width of its only pill */
+    float request, reply; /* label widths; if one label shows both, `reply` is its width */
 } CallWidths;
 
 CallWidths sequence_call_widths(const Sequence *self, const Call *call);
-/* Draws a message as far as it has travelled, and returns that point. A message that meets a cut stays there until it
- * arrives. */
+/* Draws a message as far as it has travelled, and returns that point. At a network cut, it waits until delivered. */
 Point sequence_draw_flight(const Sequence *self, Transfer flight, Point from, Point to,
                            ArrowStyle style);
 void sequence_draw_lag(const Sequence *self);
@@ -311,8 +309,8 @@ void sequence_draw_messages(const Sequence *self);
 
 bool sequence_has_workload(const Sequence *self);
 void sequence_draw_bulk(const Sequence *self);
-void sequence_draw_handover(const Sequence *self); /* drawn behind the lanes */
-void sequence_draw_cap(const Sequence *self);      /* drawn behind the lanes */
+void sequence_draw_handover(const Sequence *self); /* shades when none or two nodes take writes */
+void sequence_draw_cap(const Sequence *self);      /* shades "not consistent", "not available" */
 void sequence_draw_writes(const Sequence *self, const Track *track);
 
 /* --- traffic.c --- */

@@ -12,9 +12,9 @@
 typedef struct Reader {
     Sequence *self;
     const TraceRecord *record;
-    uint32_t track;             /* the track of the record's host */
-    uint32_t paused, candidate; /* tracks: `paused` has yet to send its offset to `candidate` */
-    uint32_t winner, replaced;  /* tracks: `winner` has yet to inform `replaced` */
+    uint32_t track;             /* the lane of the record's host */
+    uint32_t paused, candidate; /* manual failover: lane `paused` has yet to send its offset */
+    uint32_t winner, replaced;  /* lanes: the new primary has yet to send the old one its PONG */
     AtomicStep steps[TRACKS_MAX];
 } Reader;
 
@@ -23,7 +23,7 @@ static Instant instant_now(const Reader *reader)
     return instant_of(reader->record->seq, reader->record->time);
 }
 
-/* Adds a signal from the reader's track. Returns NULL if the receiver has no lane, or there are too many signals. */
+/* Adds a message from the current record's host to lane `to`. Returns NULL without that lane or a free entry. */
 static Signal *add(const Reader *reader, uint32_t to, PillKind kind, const char *text)
 {
     Sequence *self = reader->self;
@@ -85,14 +85,14 @@ static void read_failover(Reader *reader)
     }
 }
 
-/* Adds the messages of an atomic migration. The trace has only each side's steps; a message leads from a step to the
- * step that it causes. */
+/* Adds the messages of an atomic migration. The trace has only the steps of the source and the target, so a message is
+ * drawn from a step of one node to the step that it causes at the other. */
 static void read_migration(Reader *reader)
 {
     static const struct {
         bool importing;
         AtomicStep step, causes;
-        const char *text, *part; /* `part`: the word in `show` that draws it; NULL: both */
+        const char *text, *part; /* `part`: the value of `show` that draws it; NULL: always */
     } messages[] = {{false, ATOMIC_COPIES, ATOMIC_FOLLOWS, "snapshot", "migration"},
                     {true, ATOMIC_FOLLOWS, ATOMIC_PAUSES, "pause", "migration"},
                     {false, ATOMIC_PAUSES, ATOMIC_PAUSES, "paused", "handover"},
@@ -119,8 +119,7 @@ static void read_migration(Reader *reader)
     }
 }
 
-/* Removes the pings from track `from` to track `to` that are not overdue at `now`; if `from` is TRACK_NONE, on all
- * tracks. */
+/* Removes the pings from lane `from` (if TRACK_NONE, between all lanes) to lane `to` that are not overdue at `now`. */
 static void drop_recent_pings(Sequence *self, uint32_t from, uint32_t to, SimTime now)
 {
     uint32_t kept = 0;
@@ -159,7 +158,7 @@ static void read_pings(const Reader *reader)
     }
 }
 
-/* Adds a signal for each heartbeat of the first actor, labelled with whether it claims the slot. */
+/* Adds a message for each heartbeat of the first actor, labelled with whether it claims the slot. */
 static void read_claims(const Reader *reader, uint32_t slot)
 {
     const TraceRecord *record = reader->record;
@@ -175,7 +174,7 @@ static void read_claims(const Reader *reader, uint32_t slot)
              slot);
 }
 
-/* Adds an ACK. After its synchronisation, any message from a replica to its primary is REPLCONF ACK. */
+/* Adds a message for a replica's REPLCONF ACK. Once it is synchronised, all that it sends to its primary are ACKs. */
 static void read_ack(const Reader *reader)
 {
     const TraceRecord *record = reader->record;
@@ -187,8 +186,7 @@ static void read_ack(const Reader *reader)
     if (signal) signal->is_periodic = true;
 }
 
-/* Adds a "restart" signal. The trace does not say who started a process, so it is drawn as coming from the first
- * actor. */
+/* Adds an arrow "restart". The trace does not say who started a process, so the arrow comes from the first actor. */
 static void read_restart(const Reader *reader)
 {
     if (reader->record->type != TRACE_PROCESS_STARTED) return;
@@ -215,8 +213,8 @@ static bool delivers(const Sequence *self, const TraceRecord *record, const Sign
            record->u.ATOMIC_MIGRATION.step <= ATOMIC_DONE;
 }
 
-/* The trace does not say when a queued message leaves, so it is given the transit time of an earlier message on its
- * link. It is left out if it has not arrived. */
+/* The trace does not say when a message leaves that waited for its sender to wake up, so this gives it the transit time
+ * of an earlier message on its link. Such a message is left out if it has not arrived. */
 static void place_queued(Sequence *self)
 {
     uint32_t kept = 0;
@@ -291,7 +289,7 @@ void sequence_draw_signals(const Sequence *self)
                        !figure_lists(self->input, "show", "grant") &&
                        !figure_lists(self->input, "show", "acks") &&
                        !figure_lists(self->input, "show", "restarts");
-    for (uint32_t i = self->signal_count; i-- > 0;) { /* the last note is placed first */
+    for (uint32_t i = self->signal_count; i-- > 0;) { /* labels are placed in reverse order */
         const Signal *signal = &self->signals[i];
         Transfer flight = signal->flight;
         if (!sequence_has_passed(self, flight.sent)) continue;
@@ -305,7 +303,7 @@ void sequence_draw_signals(const Sequence *self)
             continue;
         if (sequence_has_passed(self, flight.arrived) &&
             sequence_cut(self, flight.from, flight.to, flight.sent))
-            from.x = to.x; /* the message has waited at the cut */
+            from.x = to.x; /* the message has waited at the network cut */
         sequence_note(self, from, to, (TextStyle){0}, signal->text);
         self->notes->items[self->notes->count - 1].pill =
             (PillLook){.message = flight.sent.order,

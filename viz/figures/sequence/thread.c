@@ -9,9 +9,10 @@
 
 #include <stdio.h>
 
-#define NODE 1u /* the track between those of the clients */
+#define NODE 1u /* index of the node's lane, which lies between the lanes of the two clients */
 
-/* Where the two commands begin and end, as fractions of the axis, which has no time scale here. */
+/* The node executes two writes, one after the other. These are the start of the first, the start of the second and its
+ * end, as fractions of the time axis, which is not to scale here. */
 static const float command_bounds[] = {0.16f, 0.52f, 0.88f};
 
 static float bound_x(const Sequence *self, uint32_t index)
@@ -56,7 +57,7 @@ static void draw_command(const Sequence *self, const Call *call, uint32_t track,
                diagram_fill(self->diagram, shard), diagram_ink(self->diagram, shard), text);
 }
 
-/* An arrow straight across the lanes. In a race, every lane has a band. */
+/* Draws a labelled arrow straight from one lane to another. It ends at the edge of a lane that has boxes on it. */
 static void draw_step(const Sequence *self, uint32_t from, uint32_t to, float x, const char *text)
 {
     float edge = (to > from ? 1.0f : -1.0f) * (self->tracks[NODE].breadth / 2 + 3);
@@ -127,7 +128,7 @@ bool sequence_draw_thread(Sequence *self)
     const Call *first = call_by_reply(self, 0), *second = call_by_reply(self, 1);
     if (first->client == second->client || !instant_is_before(second->sent, first->ended))
         return false;
-    /* All lanes have bands. */
+    /* When time runs downwards, give the clients' lanes the same width as the node's, since they hold boxes too. */
     for (uint32_t i = 0; self->has_columns && i < self->track_count; i++) {
         self->tracks[i].y = self->plot.y + self->plot.h * (0.14f + 0.36f * (float)i);
         self->tracks[i].breadth = self->plot.h * 0.22f;

@@ -9,9 +9,9 @@
 #include <stdio.h>
 
 #define TIMER_HEIGHT 34.0f
-#define TIMER_WIDTH  10.0f /* width of a timer's bar beside a column */
+#define TIMER_WIDTH  10.0f /* width of a timer's bar when time runs downwards */
 
-/* A bar on the inner side of a lane. */
+/* Draws a running timer as a labelled bar along a node's lane, on the side that faces the other lanes. */
 static void draw_timer(const Sequence *self, uint32_t index, Instant from, Instant to,
                        const char *text)
 {
@@ -33,7 +33,7 @@ static void draw_timer(const Sequence *self, uint32_t index, Instant from, Insta
     else sequence_label(self, (Point){rect_center(rect).x, y + side * breadth}, outside, text);
 }
 
-/* Draws the silence that has led to a suspicion, and returns its end. */
+/* Draws a bar for the node timeout that led to a SUSPECTED record, and returns the instant at which it expired. */
 static Instant draw_timeout(const Sequence *self, uint32_t track, const TraceRecord *suspicion)
 {
     char text[OBJECT_TEXT_SIZE];
@@ -49,7 +49,7 @@ static Records records_until(const Sequence *self, int type, uint64_t seq)
     return records_between(&self->input->index->records, type, self->start.seq, seq);
 }
 
-/* Draws the last node timeout of a primary before its cluster state becomes "fail". */
+/* Draws a bar for the last node timeout that expired at a primary before its cluster state became "fail". */
 static void draw_stop(const Sequence *self, uint32_t track)
 {
     HostId host = self->tracks[track].host;
@@ -62,7 +62,7 @@ static void draw_stop(const Sequence *self, uint32_t track)
     }
 }
 
-/* Draws the last node timeout of a voter before FAIL, and the rest of the failover. */
+/* Draws a bar for the last node timeout that expired at a voter before FAIL, and one from there to the promotion. */
 static void draw_failover(const Sequence *self, uint32_t track, Instant promotion)
 {
     const Model *model = self->input->model;

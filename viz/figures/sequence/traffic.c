@@ -1,7 +1,7 @@
 /* traffic.c -- draws all messages between the actors near the present moment, for the dashboard; see sequence.h.
  *
  * A message takes microseconds, and the pause between two heartbeats takes seconds, so the axis shows only their order.
- * Each message is a pill on its sender's lane with an arrow to its receiver. */
+ * Each message is a label on its sender's lane with an arrow to its receiver. */
 #include "viz/figures/sequence/sequence.h"
 
 #include "sim/trace/record.h"
@@ -14,10 +14,10 @@
 #include <math.h>
 #include <stdio.h>
 
-#define STEP        20.0f /* between two events */
-#define PAUSE_WIDTH 24.0f /* added where more than PAUSE passes */
+#define STEP        20.0f /* least distance on the time axis between two events */
+#define PAUSE_WIDTH 24.0f /* extra distance between events more than PAUSE apart in time */
 #define PAUSE       (10 * SIM_MS)
-#define GAP         10.0f /* between two things on a lane */
+#define GAP         10.0f /* least distance between two labels or arrows on a host's lane */
 #define LABEL_MAX   250.0f
 #define CROSS       11.0f
 #define TARGET      22.0f /* size of the click targets along an arrow */
@@ -29,7 +29,7 @@ typedef struct Event {
     char label[EXCHANGE_LABEL_SIZE];
     PillKind kind;
     float width;    /* width of the label; 0 if there is none */
-    bool is_joined; /* part of a broadcast: shares the pill of the previous event */
+    bool is_joined; /* part of a broadcast: shares the label of the previous message */
     float x;
 } Event;
 
@@ -142,7 +142,7 @@ static void read_events(Window *window)
 
 /* --- places --- */
 
-/* Sets the x of these events, `extra` px further apart than they must be. Returns their right end. */
+/* Sets the x of events `first` to `end` - 1, `extra` px further apart than needed. Returns their right end. */
 static float place(Window *window, uint32_t first, uint32_t end, float extra)
 {
     const Sequence *self = window->self;
@@ -171,8 +171,7 @@ static bool fits(Window *window, uint32_t first, uint32_t end, float extra)
     return place(window, first, end, extra) <= rect_right(window->self->plot);
 }
 
-/* Widens the range of drawn events from the present moment, by two labels into the past for each one into the
- * future. */
+/* Chooses the events that fit around the present moment, adding two earlier messages for each later one. */
 static void choose_events(Window *window)
 {
     const Event *events = window->events.items;
@@ -196,7 +195,7 @@ static void choose_events(Window *window)
     while (!fits(window, window->first, window->end, extra) && extra > 0) extra -= 2;
 }
 
-/* Turns the drawn events into anchors, from which the lanes get their x coordinates. */
+/* Copies the times and x positions of the drawn events to self->anchors, from which sequence_x maps time to x. */
 static void set_anchors(const Window *window)
 {
     Sequence *self = window->self;
@@ -238,7 +237,7 @@ static void add_targets(const Window *window, Point from, Point to, uint64_t mes
     }
 }
 
-/* Draws a message's arrow: dashed if it ends after the drawn range, and from the left edge if it was sent before it. */
+/* Draws a message's arrow: dashed if it arrives after the shown period, and from the left edge if sent before it. */
 static void draw_arrow(const Window *window, const Event *event)
 {
     const Sequence *self = window->self;
@@ -266,7 +265,7 @@ static void draw_arrow(const Window *window, const Event *event)
     if (message) add_targets(window, from, to, message);
 }
 
-/* Returns the message that a click on a pill selects. Repeated clicks on a broadcast select its messages in turn. */
+/* Returns the message that a click on a label selects. Repeated clicks on a broadcast select its messages in turn. */
 static uint64_t message_of_pill(const Window *window, uint32_t index, bool *is_chosen)
 {
     const Event *events = window->events.items;

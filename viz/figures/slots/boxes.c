@@ -10,17 +10,17 @@
 #define PADDING   16.0f
 #define LINE      28.0f
 #define HEADING   52.0f
-#define CARD_WIDE 210.0f /* a card this wide has room for its remainder in the header */
+#define CARD_WIDE 210.0f /* a server's box of this width has room for "remainder N" in its header */
 
 typedef struct Tally {
     uint32_t stored[PICTURE_CELLS_MAX];
-    /* How many of those a client would now seek on another server. */
+    /* For each server, how many of its keys a client would seek on another server, now that servers were added. */
     uint32_t missed[PICTURE_CELLS_MAX];
-    uint32_t most; /* most keys on one server, once all have fallen */
+    uint32_t most; /* most keys on one server at the end of the animation */
 } Tally;
 
-/* Counts the keys that have fallen onto each server at `progress`, from 0 to 1. If servers were added after the keys
- * were stored, all keys are in place, and `progress` applies to the count of misses instead. */
+/* Counts the keys that have landed on each server at `progress` (0 to 1) of the animation. If servers were added after
+ * the keys were stored, all keys are in place, and the number of keys that are not found grows instead. */
 static Tally tally_of(const Boxes *boxes, float progress)
 {
     Tally tally = {.most = 1};
@@ -50,7 +50,7 @@ static float cell_size(Rect field, uint32_t count)
     return 1;
 }
 
-/* Draws a square for each key of a server, from the bottom up, with the missed keys on top. */
+/* Draws a square for each key of a server, from the bottom up. The keys that a client would not find are on top. */
 static void draw_squares(Diagram *diagram, Rect field, const Tally *tally, uint32_t server)
 {
     const Theme *colors = &diagram->colors;
@@ -109,7 +109,7 @@ Rect boxes_draw_server(Diagram *diagram, const FigureInput *input, const Boxes *
     rect_take_top(&card, CARD_HEADER - 10);
     if (card.w >= CARD_WIDE || input->area.w >= FIGURE_AREA.w) return rect_inset(card, PADDING, 10);
 
-    /* A narrow card has its remainder in a second line. */
+    /* In a narrow box, the hash remainder that selects this server goes on a second line. */
     TextStyle style = {TEXT_SIZE_SMALL, .color = diagram->colors.text2,
                        .on = diagram->colors.panel};
     Rect line = rect_inset(rect_take_top(&card, 22), 18, 0);

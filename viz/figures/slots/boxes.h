@@ -9,7 +9,7 @@
 
 typedef struct Boxes {
     KeyRange keys;
-    bool is_single; /* the only key is keys.before */
+    bool is_single; /* there is one key, not a numbered range; its name is in keys.before */
     bool hides_remainders;
     BoxRule rule;
     PictureRow names;                /* the names of the servers */
@@ -19,9 +19,9 @@ typedef struct Boxes {
 
 void boxes_draw(Diagram *diagram, const FigureInput *input, const Boxes *boxes, float progress);
 void boxes_draw_rule(Diagram *diagram, uint32_t servers, Rect heading);
-/* The place of a server in a grid of cards. */
+/* Returns the rectangle of a server's box, in a grid with this many columns. */
 Rect boxes_card(const Boxes *boxes, Rect area, uint32_t server, uint32_t columns, float gap);
-/* Draws the card of one server without its keys, and returns the room for them. */
+/* Draws the box of one server without its keys, and returns the room for them. */
 Rect boxes_draw_server(Diagram *diagram, const FigureInput *input, const Boxes *boxes,
                        uint32_t server, Rect card);
 
