@@ -1,4 +1,4 @@
-/* exits.c -- see exits.h. */
+/* exits.c -- finds the role that a process had when it exited; see exits.h. */
 #include "viz/model/exits.h"
 
 #include "viz/model/internal.h"

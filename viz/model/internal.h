@@ -16,40 +16,40 @@
 #include "viz/model/model.h"
 #include "sim/trace/names.h"
 
-/* What a node's clock shows at virtual time 0, in ms (auth_ms and ping_ms in sim/trace/state/state.h). */
+/* What a node's clock shows at virtual time 0, in ms. The trace times pings and elections by that clock. */
 #define MODEL_CLOCK_BASE_MS UINT64_C(100000000)
 
 typedef enum MarkKind {
     MARK_STARTED,
     MARK_EXITED,
-    MARK_LAST_ROLE, /* a process exits; other: its primary, or NODE_NONE */
+    MARK_LAST_ROLE, /* a process exits; Mark.other: its primary, or NODE_NONE */
     MARK_FROZEN,
     MARK_THAWED,
-    /* The node timeout changes; value: ms. The initial timeout is in HostTrack. */
+    /* A host's node timeout changes; Mark.value: the new timeout in ms. The initial timeout is in HostTrack. */
     MARK_TIMEOUT,
-    MARK_SUSPECTED, /* other: peer; the first few observers only */
-    MARK_FAILED,    /* other: peer */
-    MARK_CLEARED,   /* other: peer; the first few observers only */
-    MARK_DELAYED,   /* an election is scheduled; value: its delay */
-    MARK_ASKED,     /* a replica requests votes; value: epoch */
-    MARK_WON,       /* an election is won; value: epoch */
-    MARK_EXPIRED,   /* an election expires; value: epoch */
-    MARK_VOTE,      /* other: candidate, value: epoch */
-    MARK_ROLE,      /* other: primary, value: RoleReason */
-    MARK_STATE,     /* value: ClusterState */
-    /* The set of slots for which the host accepts writes changes; value: the id of the new set in History.accepted. */
+    MARK_SUSPECTED, /* Mark.other is flagged PFAIL; kept only for the first few nodes that do so */
+    MARK_FAILED,    /* a node flags the peer Mark.other as FAIL */
+    MARK_CLEARED,   /* Mark.other loses PFAIL or FAIL; kept only for the first few observers */
+    MARK_DELAYED,   /* a replica schedules an election; Mark.value: its delay */
+    MARK_ASKED,     /* a replica requests votes; Mark.value: the epoch */
+    MARK_WON,       /* a replica wins an election; Mark.value: the epoch */
+    MARK_EXPIRED,   /* an election expires; Mark.value: the epoch */
+    MARK_VOTE,      /* a primary votes for the candidate Mark.other in the epoch Mark.value */
+    MARK_ROLE,      /* a node changes role; Mark.other: its primary, Mark.value: a RoleReason */
+    MARK_STATE,     /* a node's cluster_state changes; Mark.value: the new ClusterState */
+    /* The slots for which a host accepts writes change; Mark.value: the id of the new slot set in History.accepted. */
     MARK_CLAIM,
-    MARK_CARRIES,   /* a node now belongs to a shard; other: node, value: shard */
-    MARK_FOUNDED,   /* like MARK_CARRIES, for a new shard or a reused letter */
-    MARK_CONTESTED, /* History.is_split becomes true */
-    MARK_SETTLED,   /* History.is_split becomes false */
-    /* An atomic migration pauses writes; value: the SlotsId of the slots, or SLOTS_EMPTY when writes resume. */
+    MARK_CARRIES,   /* the node Mark.other now belongs to the shard Mark.value */
+    MARK_FOUNDED,   /* the node Mark.other is the first of the new shard Mark.value */
+    MARK_CONTESTED, /* two nodes of one cluster begin to accept writes for the same slot */
+    MARK_SETTLED,   /* two nodes of one cluster no longer accept writes for any one slot */
+    /* An atomic migration pauses writes; Mark.value: the SlotsId of the slots, or SLOTS_EMPTY when writes resume. */
     MARK_PAUSED,
-    MARK_JOINED,       /* value: Membership.has_joined */
-    MARK_COPY_REFUSED, /* other: primary */
-    /* A client was redirected; value: slot. Not listed in History.changes. */
+    MARK_JOINED,       /* Mark.value: 1 once a node has reached cluster_state:ok, 0 after a reset */
+    MARK_COPY_REFUSED, /* a replica cannot load the RDB file of its primary, Mark.other */
+    /* A client was redirected; Mark.value: the slot. This kind does not cause the timeline to be rebuilt. */
     MARK_REDIRECTED,
-    /* A client operation failed. Not listed in History.changes. */
+    /* A client operation failed. This kind does not cause the timeline to be rebuilt. */
     MARK_ERROR,
     MARK_KIND_COUNT
 } MarkKind;
@@ -64,7 +64,7 @@ typedef struct Mark {
 
 typedef ARRAY_OF(Mark) Marks;
 
-/* Bit sets of the slots that one process marks as open, and of the open slots in which it has keys. */
+/* Bit sets of the slots that one process has set to MIGRATING or IMPORTING, and of those in which it has keys. */
 typedef struct OpenTrack {
     uint64_t migrating[SLOT_COUNT / 64], importing[SLOT_COUNT / 64];
     uint64_t has_keys[SLOT_COUNT / 64];
@@ -76,37 +76,37 @@ typedef struct HostTrack { /* a host's state at the last record that the History
     uint32_t node_timeout_ms;
     ProcessStatus status;
     NodeId node;
-    NodeId primary; /* as the node itself believes */
-    uint16_t flags; /* as the node itself believes */
-    SlotsId slots;  /* as the node itself believes */
+    NodeId primary; /* the node's primary, according to the node itself */
+    uint16_t flags; /* the flags in the node's own entry of its node table */
+    SlotsId slots;  /* the slots that the node believes it owns */
     SlotsId paused; /* slots whose writes an atomic migration has paused */
     ClusterState state;
     uint16_t condition;
     Membership membership;
     uint64_t knows[BITSET_WORDS(NODES_MAX)];
-    OpenTrack *open;  /* NULL if the host has never opened a slot */
+    OpenTrack *open;  /* its MIGRATING and IMPORTING slots; NULL if it has never had any */
     uint32_t accepts; /* the slots that it accepts writes for; id in History.accepted */
 } HostTrack;
 
 typedef struct NodeTrack {
     HostId host;
-    uint16_t shard;       /* the node's shard, or SHARD_NONE */
+    uint16_t shard;
     uint16_t ordinal;     /* 1 for the first node created on its host, and so on */
-    uint32_t doubted;     /* roughly how many observers suspect the node */
-    uint32_t cleared;     /* CLEARED records since the last SUSPECTED */
-    uint64_t adopted_seq; /* the node's NODE_ADOPTED record; 0 if there is none */
-    HostId former_host;   /* `host` before the NODE_ADOPTED record */
+    uint32_t doubted;     /* roughly how many other nodes flag this node PFAIL */
+    uint32_t cleared;     /* how often a peer has cleared its flag on it since one last set PFAIL */
+    uint64_t adopted_seq; /* the record at which another host took over this node's ID; 0 if none */
+    HostId former_host;   /* the node's host before another one took over its ID */
 } NodeTrack;
 
-typedef struct StepList { /* what an operation will do; a later list replaces it */
+typedef struct StepList { /* the planned steps of an operation such as a rolling restart */
     uint64_t seq;
-    ARRAY_OF(OperationStep) steps; /* without `words`, which would point into the trace */
+    ARRAY_OF(OperationStep) steps; /* without their texts (`words`), which point into the trace */
 } StepList;
 
-typedef struct StepNews { /* an operation begins a step, or a new wait within a step */
+typedef struct StepNews { /* an operation begins one of its steps, or a new wait within a step */
     uint64_t seq;
     SimTime time;
-    uint16_t step; /* counted from 1 */
+    uint16_t step; /* the operation's current step, counted from 1 */
 } StepNews;
 
 typedef struct VersionNews { /* a host, or all hosts (HOST_NONE), changed the server version */
@@ -129,17 +129,17 @@ typedef struct MigrationPair { /* slots begin to move from one host to another *
     uint64_t seq;
     SimTime time;
     HostId source, target;
-    bool is_first;   /* this pair begins a new migration */
-    bool after_rest; /* no slot was open immediately before */
+    bool is_first;   /* this source and target begin a new migration, rather than continue one */
+    bool after_rest; /* no slot was migrating immediately before */
 } MigrationPair;
 
-typedef struct OpenedSlot { /* one period in which a slot is open */
+typedef struct OpenedSlot { /* one period in which a slot is MIGRATING or IMPORTING */
     uint64_t seq;
-    /* `closed` refers to the target. A seq of 0 means "not yet". */
+    /* When the slot became IMPORTING, became MIGRATING, and stopped being IMPORTING. A seq of 0 means "not yet". */
     Moment imported, migrated, closed;
     uint16_t slot;
     HostId target;
-    uint32_t keys; /* in this slot at the target, so far */
+    uint32_t keys; /* number of the slot's keys that are at the target so far */
 } OpenedSlot;
 
 /* The events of a migrating slot (slot_news.c). SlotNews.host is the host that acts. */
@@ -150,12 +150,12 @@ typedef enum SlotNewsKind {
     NEWS_MIGRATES_NOT,
     NEWS_KEYS,
     NEWS_OWNED, /* the target regards itself as the owner */
-    /* All running nodes know the new owner; the host learned it last. */
+    /* All running nodes now know the migrated slot's new owner; SlotNews.host is the node that learned it last. */
     NEWS_KNOWN,
     NEWS_ASK,    /* the first ASK redirect to the target */
     NEWS_MOVED,  /* the first MOVED redirect to the target */
     NEWS_LEARNT, /* a client's slot map now names the target */
-    /* A node learns the new owner; kept for the first few nodes. */
+    /* A node learns the migrated slot's new owner; kept only for the first few nodes. */
     NEWS_HEARD
 } SlotNewsKind;
 
@@ -169,7 +169,7 @@ typedef struct SlotNews { /* one event of a migrating slot */
 } SlotNews;
 
 #define SLOTS_WATCHED 4u
-typedef struct WatchedSlot { /* a recently opened slot, and which nodes know its new owner */
+typedef struct WatchedSlot { /* a recently migrating slot, and which nodes know its new owner */
     bool is_used, is_owned, is_known, has_ask, has_moved;
     uint16_t slot;
     HostId target;
@@ -177,20 +177,20 @@ typedef struct WatchedSlot { /* a recently opened slot, and which nodes know its
     uint64_t heard[BITSET_WORDS_HOSTS];
 } WatchedSlot;
 
-typedef struct MigrationPulse { /* the first slot is opened, or the last open slot is closed */
+typedef struct MigrationPulse { /* slot migration starts after a period without any, or stops */
     uint64_t seq;
     SimTime time;
     bool goes_on;
 } MigrationPulse;
 
-/* The service that real clients (programs outside the simulator) get from a node; see lane_real.c. */
-typedef enum RealLuck { REAL_WELL, REAL_WAITS, REAL_REFUSED } RealLuck; /* from best to worst */
+/* How a node treats the requests of real clients: it answers them, leaves some waiting, or some end in errors. */
+typedef enum RealLuck { REAL_WELL, REAL_WAITS, REAL_REFUSED } RealLuck;
 typedef struct RealAtNode {
-    uint64_t program; /* hash of the program's name */
+    uint64_t program; /* hash of the real client's name */
     HostId host;
     RealLuck luck;
 } RealAtNode;
-typedef struct RealMark { /* the worst RealLuck has changed, or connections were lost */
+typedef struct RealMark { /* real clients' worst outcome changed, or they lost connections */
     uint64_t seq;
     SimTime time;
     uint32_t lost;
@@ -200,7 +200,7 @@ typedef struct RealMark { /* the worst RealLuck has changed, or connections were
 typedef struct RealTrack {
     ARRAY_OF(RealAtNode) pairs;
     ARRAY_OF(RealMark) marks;
-    RealLuck luck; /* the current worst among `pairs` */
+    RealLuck luck; /* the worst current outcome of any real client at any node */
 } RealTrack;
 
 typedef struct History {
@@ -211,8 +211,8 @@ typedef struct History {
     FaultList faults;
     TraceState outline;
     Migrations migrations;
-    ARRAY_OF(uint64_t) interesting; /* the records at which model_interesting stops */
-    /* Records that require the lanes to be rebuilt. A record may be listed twice. */
+    ARRAY_OF(uint64_t) interesting; /* notable records, such as faults and elections */
+    /* The records that require the timeline's lanes to be rebuilt. A record may be listed twice. */
     ARRAY_OF(uint64_t) changes;
     Marks marks[MARK_KIND_COUNT];
     ARRAY_OF(OperationTrack) operations;
@@ -223,16 +223,16 @@ typedef struct History {
     ARRAY_OF(OpenedSlot) opened;
     ARRAY_OF(SlotNews) slot_news;
     WatchedSlot watched[SLOTS_WATCHED];
-    uint32_t next_watched, running; /* `running` counts the running processes */
+    uint32_t next_watched, running; /* `running`: the number of running processes */
     ClientParts parts;
     uint64_t answered_seq; /* the record at which the first client request ended; 0 if none has */
-    /* The open-slot marks of all processes, plus running atomic migrations and operations that have a plan. */
+    /* Nonzero while slots migrate: MIGRATING and IMPORTING states, plus running atomic migrations and reshard plans. */
     uint32_t open_marks;
     BitPool *accepted;            /* the sets of slots for which nodes accept writes */
     uint16_t writers[SLOT_COUNT]; /* how many nodes accept writes for each slot */
-    uint32_t contested;           /* number of slots with two or more writers */
-    bool is_split;                /* two writers of one slot belong to the same cluster */
-    uint16_t shards;              /* number of shard letters assigned so far */
+    uint32_t contested;           /* number of slots for which several nodes accept writes */
+    bool is_split;                /* two nodes of one cluster accept writes for the same slot */
+    uint16_t shards;              /* number of letters (A, B, ...) given to shards so far */
     RealTrack real;
     Text scratch;
 } History;
@@ -243,70 +243,71 @@ void history_deinit(History *history);
 void history_extend(History *history, uint64_t seq);
 /* Reads the next record, which the caller has already decoded. */
 void history_take(History *history, const TraceRecord *record);
-/* The index of the first mark at or after `time`, among the first `count`. */
+/* Returns the index of the first event at or after `time`, among the first `count` events in `marks`. */
 uint32_t marks_from(const Marks *marks, SimTime time, uint32_t count);
 
 /* Recomputes the slots for which a host accepts writes, and gives it a shard if it needs one (history_claims.c). */
 void history_claim(History *history, HostId host, const TraceRecord *record);
 /* Notes that the source of an atomic migration pauses writes to these slots; SLOTS_EMPTY means that it resumes. */
 void history_pause(History *history, const TraceRecord *record, SlotsId slots);
-/* Reads a SLOT_OPENED, SLOT_CLOSED or SLOT_KEYS record. */
+/* Updates the History from a record that sets or clears a slot's MIGRATING or IMPORTING state, or counts its keys. */
 void history_open(History *history, const TraceRecord *record);
 void history_carry(History *history, NodeId node, uint16_t shard, const TraceRecord *record);
 /* Reads an OPERATION_* record, such as those of redis-cli --cluster (operation.c). */
 void history_operation(History *history, const TraceRecord *record);
 void operations_deinit(History *history);
-/* Returns the operation that a migration belongs to. For an atomic migration outside an operation, the result describes
- * the migration itself. For a series of moves without any command, its `seq` is 0. */
+/* Returns the operation, such as a reshard, that a migration belongs to. If there is none, the result describes the
+ * migration itself, and its `seq` is 0 if the slots move without a plan. */
 OperationTrack history_command(const History *history, const SlotMigration *migration);
-void history_atomic(History *history, const TraceRecord *record);  /* atomic.c: ATOMIC_MIGRATION */
-void history_version(History *history, const TraceRecord *record); /* versions.c: RULES_SET */
-/* Reads an OPERATION_STEPS or OPERATION_STEP record (procedure.c). */
+/* Updates the History from an ATOMIC_MIGRATION record, which reports one phase of an atomic slot migration. */
+void history_atomic(History *history, const TraceRecord *record);
+/* Updates the History from a RULES_SET record, which changes the server version of one host or of all. */
+void history_version(History *history, const TraceRecord *record);
+/* Adds an operation's list of steps (OPERATION_STEPS), or its progress through them (OPERATION_STEP), to *track. */
 void track_steps(OperationTrack *track, const TraceRecord *record);
 void track_steps_deinit(OperationTrack *track);
-/* Returns the multi-step operation that is running at record `seq`, or else the most recent one; NULL if there is
- * none. */
+/* Returns the multi-step operation that is running at record `seq`, or else the most recent one, or else NULL. */
 const OperationTrack *history_procedure(const History *history, uint64_t seq);
 /* Replaces *procedure with the state of the multi-step operation at a moment that the History has already read. */
 void procedure_at(const Model *model, uint64_t seq, SimTime time, ProcedureModel *procedure);
-/* history_pair notes that slots begin to move between two hosts, and history_open_marks adds `change` to
- * History.open_marks (migration.c). */
+/* Notes that slots begin to move from `source` to `target`. */
 void history_pair(History *history, HostId source, HostId target, const TraceRecord *record);
+/* Adds `change` to the count of migrations in progress (History.open_marks), and notes when it leaves or reaches 0. */
 void history_open_marks(History *history, int32_t change, const TraceRecord *record);
 /* Updates History.opened from a SLOT_OPENED, SLOT_KEYS or SLOT_CLOSED record. */
 void history_opened_slot(History *history, const TraceRecord *record);
-/* These five functions collect History.slot_news (slot_news.c). In order, they read: the records of open slots,
- * PEER_SLOTS, a change of a process's status, REDIRECTED, and CLIENT_MAP. */
+/* This function and the next four add the events of migrating slots to History.slot_news. In order, they read the
+ * records SLOT_OPENED/KEYS/CLOSED, PEER_SLOTS, a change of a process's status, REDIRECTED, and CLIENT_MAP. */
 void history_slot_news(History *history, const TraceRecord *record);
 void history_hears(History *history, const TraceRecord *record);
 void history_set_status(History *history, const TraceRecord *record, ProcessStatus status);
 void history_sent_on(History *history, const TraceRecord *record);
 void history_client_learns(History *history, const TraceRecord *record, const char *changes);
-void history_real(History *history, const TraceRecord *record); /* lane_real.c */
+void history_real(History *history, const TraceRecord *record); /* reads a REAL_CLIENTS record */
 void history_real_deinit(History *history);
 void history_mark(History *history, MarkKind kind, const TraceRecord *record, NodeId other,
                   uint64_t value);
 
-/* A summary of what one process believes about the other nodes. The sets leave out the process itself. */
+/* A summary of what one process believes about the other nodes. Its bit sets leave out the process itself. */
 typedef struct RowSummary {
-    uint64_t hash; /* of its normalised slot table */
-    uint16_t size; /* primaries with slots */
+    uint64_t hash; /* of the slot owners and their config epochs, as this process believes them */
+    uint16_t size; /* number of primaries with slots, as this process believes */
     bool stale;
     uint64_t known[NODE_SET_WORDS], suspected[NODE_SET_WORDS], failed[NODE_SET_WORDS];
 } RowSummary;
 
 struct ModelCache {
     History history;
-    ARRAY_OF(RowSummary) rows; /* by HostId */
+    ARRAY_OF(RowSummary) rows; /* a summary of each host's beliefs, by HostId */
     uint64_t rules_hash, claims_hash;
-    bool fresh; /* true until the first derivation */
+    bool fresh; /* the Model's derived fields must all be computed anew */
 };
 
-/* Writes the name of an island of the partition `island_of`: "zone a + zone b", or "zone a+b" in the label style. */
+/* Writes the name of one side of a partition, such as "zone a + zone b". `island_of` gives each host's side. */
 void islands_name(const TraceState *state, const uint16_t *island_of, uint16_t island,
                   NameStyle style, char out[ISLAND_NAME_SIZE]);
 
-/* The steps that derive a Model from its TraceState. model.c calls them in this order. */
+/* Each model_derive_* function computes one part of a Model from its TraceState. model.c calls them in this order. */
 void model_derive_rows(Model *model);
 void model_derive_islands(Model *model);
 void model_derive_factions(Model *model);

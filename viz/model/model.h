@@ -28,25 +28,25 @@ typedef struct Shard {
     NodeId founder;
     /* The host, running or not, that claims the shard's slots with the highest epoch; HOST_NONE if there is none. */
     HostId owner;
-    uint32_t slots; /* number of its slots in Model.owner_shard */
-    uint64_t epoch; /* of the owner */
+    uint32_t slots; /* number of slots that the shard holds */
+    uint64_t epoch; /* the configEpoch of `owner` */
 } Shard;
 
 typedef struct Island { /* hosts that reach each other in both directions */
-    uint16_t number;    /* from 0, in the order of the islands' first hosts */
+    uint16_t number;    /* the island's index; islands are ordered by their lowest HostId */
     uint16_t hosts;     /* number of running hosts */
-    uint16_t voters;    /* primaries with slots that run in this island, as `observer` believes */
-    uint16_t size;      /* primaries with slots in the whole cluster, as `observer` believes */
-    bool has_majority;  /* the voters are a quorum */
-    /* The host whose beliefs are counted; HOST_NONE if no process runs in this island. */
+    uint16_t voters;    /* primaries with slots on this side of the partition, per `observer` */
+    uint16_t size; /* primaries with slots in the whole cluster, as the host `observer` believes */
+    bool has_majority; /* a majority of the primaries with slots runs on this side */
+    /* The host whose node table is used to count this island's primaries; HOST_NONE if no process runs there. */
     HostId observer;
-    /* When the island's last primary will stop accepting writes; 0 if none will, or if the time is unknown. */
+    /* When the last primary on this side of a partition will stop accepting writes; 0 if none will, or if unknown. */
     SimTime write_stop;
 } Island;
 
-typedef struct Faction { /* processes with the same normalised slot table */
+typedef struct Faction { /* processes that agree on all slot owners and their config epochs */
     uint64_t hash;
-    HostId first; /* its first member, whose slot table represents it */
+    HostId first; /* the first of the agreeing hosts; its slot table stands for all */
     uint16_t hosts, voters;
 } Faction;
 
@@ -69,26 +69,28 @@ typedef struct VersionModel { /* a server version that some nodes run or have ru
 } VersionModel;
 
 typedef struct HostModel {
-    uint16_t shard;   /* index, or SHARD_NONE; a replica has its primary's shard */
-    uint16_t island;  /* index into Model.islands */
-    uint16_t faction; /* index into Model.factions; FACTION_NONE unless running or frozen */
+    uint16_t shard;  /* index, or SHARD_NONE; a replica has its primary's shard */
+    uint16_t island; /* its side of a partition, as an index into Model.islands */
+    /* The group of nodes whose slot table it shares (index into Model.factions); FACTION_NONE unless running or
+     * frozen. */
+    uint16_t faction;
     /* Hosts of one cluster have the same number; CLUSTER_NONE if the host has never run a node. */
     uint16_t cluster;
     /* The host belongs to a cluster other than the one shown. A cluster is a group of nodes that know each other and
      * have slots. */
     bool is_apart;
-    /* The next three fields are the node's own belief, or for a dead node the belief of the largest faction. */
+    /* is_primary, primary and slots are what the node believes, or if it is dead, the largest agreeing group. */
     bool is_primary;
     NodeId primary; /* NODE_NONE for primaries */
     SlotsId slots;  /* SLOTS_EMPTY for replicas */
     uint16_t slot_count;
-    uint64_t epoch; /* own configEpoch (replica: its primary's) */
+    uint64_t epoch; /* the node's configEpoch; for a replica, that of its primary */
     /* The worst flag that other running nodes have set for this node: FLAG_FAIL, FLAG_PFAIL or 0. */
     uint16_t worst_flag;
     /* How many other running nodes flag this node PFAIL, and how many FAIL. */
     uint16_t suspected_by, failed_by;
-    bool accepts;          /* would accept a write for its slots now */
-    DeadlineKind deadline; /* the timer that the view shows for this host */
+    bool accepts;          /* the node would accept a write for its slots now */
+    DeadlineKind deadline; /* the pending timer that the view counts down for this host */
     SimTime deadline_at, deadline_from;
     /* For DEADLINE_WRITE_STOP: deadline_at is only an upper bound, because the trace has no pings. */
     bool deadline_at_latest;
@@ -105,27 +107,27 @@ typedef struct ElectionModel {
     bool active;
     HostId candidate;
     uint64_t epoch;
-    uint16_t votes;  /* counted by the candidate */
+    uint16_t votes;  /* votes that the candidate has received */
     uint16_t given;  /* votes granted so far, including those in flight */
-    uint16_t needed; /* quorum, as the candidate counts */
+    uint16_t needed; /* votes needed to win, according to the candidate */
     SimTime asked_at;
 } ElectionModel;
 
 typedef struct Contest { /* slots that two processes would both accept a write for */
-    HostId a, b;         /* the two writers of first_slot; a has the higher epoch */
+    HostId a, b;         /* both accept writes for first_slot; a has the higher epoch */
     uint64_t epoch_a, epoch_b;
     uint16_t first_slot;
-    uint32_t count; /* slots contested by a and b */
-    uint32_t total; /* slots contested by any two hosts */
-    SimTime since;  /* start of the current unbroken period with contested slots */
+    uint32_t count; /* number of slots for which both a and b accept writes */
+    uint32_t total; /* number of slots for which any two hosts accept writes */
+    SimTime since;  /* since when some slot has had two such hosts, without interruption */
 } Contest;
 
-/* A slot that is migrating between two processes, according to their marks (protocol.md §9.2). */
+/* An "open" slot: one that is MIGRATING on its source, IMPORTING on its target, or both (protocol.md §9.2). */
 typedef struct OpenSlotModel {
     uint16_t slot;
     HostId source, target;             /* HOST_NONE if the node is no longer known */
-    bool migrating, importing;         /* the source has its mark; the target has its mark */
-    uint32_t source_keys, target_keys; /* keys in the slot, on each side that has its mark */
+    bool migrating, importing;         /* set to MIGRATING on the source; IMPORTING on the target */
+    uint32_t source_keys, target_keys; /* the slot's keys on each side; 0 if it is not open there */
 } OpenSlotModel;
 
 /* Slots that an operation moves from one node to another. */
@@ -150,17 +152,17 @@ typedef struct AtomicModel {
 /* The last operation that had slots to move, such as redis-cli --cluster reshard. */
 typedef struct OperationModel {
     uint64_t seq;                  /* the record that began it; 0 if there was no operation */
-    char name[16];                 /* "reshard", "rebalance", "move_slot", "fix" */
+    char name[16];                 /* such as "reshard", "rebalance", "move_slot" or "fix" */
     SimTime begun, ended;          /* `ended` is 0 while the operation runs */
     SimTime last_moved;            /* when the last slot was moved; 0 if none was */
-    bool done;                     /* it has ended successfully */
-    bool is_broken;                /* it was interrupted, and some of its slots are still open */
-    uint32_t planned, moved, keys; /* numbers of slots, and of the keys moved with them */
+    bool done;                     /* the operation has ended successfully */
+    bool is_broken;                /* it was interrupted and left slots MIGRATING or IMPORTING */
+    uint32_t planned, moved, keys; /* slots to move, slots moved so far, and keys moved so far */
     uint32_t recent, recent_keys;  /* slots and keys moved in the last second */
-    SimSpan left; /* time remaining at the rate so far; 0 if unknown, or if nothing remains */
+    SimSpan left; /* estimated time until all slots have moved; 0 if unknown or finished */
     AtomicModel atomic;
-    ARRAY_OF(OperationPart) parts; /* in the order of the plan */
-    ARRAY_OF(PlannedRange) plan;   /* in the order of the moves */
+    ARRAY_OF(OperationPart) parts; /* slot counts for each source and target, in planned order */
+    ARRAY_OF(PlannedRange) plan;   /* the slot ranges to migrate, in order */
     uint64_t planned_slots[BITSET_WORDS(SLOT_COUNT)], moved_slots[BITSET_WORDS(SLOT_COUNT)];
     uint64_t recent_slots[BITSET_WORDS(SLOT_COUNT)];
 } OperationModel;
@@ -169,27 +171,27 @@ typedef struct OperationModel {
  * running procedure, or else the last one, and includes the steps done by interrupted procedures of the same name. */
 typedef struct ProcedureStep {
     StepKind kind;
-    HostId host, other; /* as in sim/trace/narration/steps.h */
+    HostId host, other; /* the node that the step acts on, and its primary or the slots' target */
     uint32_t slots;
-    uint16_t shard;       /* the shard that the step affects; SHARD_NONE if not known yet */
+    uint16_t shard;       /* the shard that this step of the operation acts on, or SHARD_NONE */
     SimTime begun, ended; /* SIM_TIME_NEVER means "not yet" */
-    /* Expected duration, from the completed steps of the same kind; 0 if there are none. */
+    /* The step's expected duration, from the operation's completed steps of the same kind; 0 if there are none. */
     SimSpan guess;
 } ProcedureStep;
 typedef struct ProcedureModel {
-    uint64_t seq; /* the record that began it; 0 if there was no procedure */
-    /* The records of the list of steps, of the latest progress, and of the end; 0 if there is none. */
+    uint64_t seq; /* the record that began the multi-step operation; 0 if there was none */
+    /* The records that listed the operation's steps, reported its latest progress, and ended it; 0 if there is none. */
     uint64_t steps_seq, waits_seq, ended_seq;
-    char name[16];        /* "rolling_restart" */
-    SimTime begun, ended; /* `ended` is 0 while the procedure runs */
-    bool done;            /* it has ended successfully */
-    bool is_first;        /* it is the first procedure of the run */
-    uint32_t before;      /* number of steps inherited from interrupted procedures */
+    char name[16];        /* the operation's name, such as "rolling_restart" */
+    SimTime begun, ended; /* `ended` is 0 while the operation runs */
+    bool done;            /* the operation has ended successfully */
+    bool is_first;        /* it is the run's first multi-step operation */
+    uint32_t before;      /* steps already done by interrupted operations of the same name */
     ARRAY_OF(ProcedureStep) steps;
-    uint32_t now; /* index of the current step; steps.count when all are done */
+    uint32_t now; /* index of the operation's current step; steps.count when all are done */
     SimSpan left; /* estimated time remaining for all steps; 0 if unknown, or if nothing remains */
-    bool is_left_known; /* false if a remaining step is of a kind that has not been timed yet */
-    uint64_t restarted[BITSET_WORDS_HOSTS]; /* hosts that its steps have restarted */
+    bool is_left_known; /* false if `left` omits a step of a kind that has never been timed */
+    uint64_t restarted[BITSET_WORDS_HOSTS]; /* hosts that the operation has restarted */
 } ProcedureModel;
 
 /* Slot moves less than this far apart count as one migration, so that the nodes keep their places in the figure between
@@ -197,59 +199,60 @@ typedef struct ProcedureModel {
 #define MIGRATION_PAUSE (10 * SIM_SEC)
 typedef struct MigrationNode {
     HostId host;
-    /* Its role when it joined the round. A node that later returns slots keeps its place. */
+    /* The node joined the migration as a target, not a source. This stays even if it later gives slots away. */
     bool is_target;
     SimTime since;
-    /* A move in the opposite direction, after all slots were closed, begins a new round. */
+    /* The migration's round. A new one begins when, after a pause, slots move in the opposite direction. */
     uint32_t round;
 } MigrationNode;
 typedef struct MigrationModel { /* the most recent migration */
-    /* In the order in which they joined; empty if there was no migration. */
+    /* The sources and targets, in the order in which they joined the migration; empty if there was no migration. */
     ARRAY_OF(MigrationNode) nodes;
-    uint16_t slot; /* the slot opened last; SLOT_COUNT if there is none yet */
-    uint32_t keys; /* keys in `slot` when the target closed it */
+    uint16_t slot; /* the slot that began to migrate last; SLOT_COUNT if there is none yet */
+    uint32_t keys; /* keys of `slot` at the target when it stopped importing the slot */
     /* When `slot` was set to IMPORTING on the target, to MIGRATING on the source, and closed on the target.
      * SIM_TIME_NEVER means "not yet". */
     SimTime imported, migrated, closed;
-    /* When the last round began, and when its first slot was set to MIGRATING. */
+    /* When the migration began or last reversed its direction, and when the first slot after that became MIGRATING. */
     SimTime since, first_migrated;
-    HostId source, target; /* of the latest move; HOST_NONE if unknown */
-    /* When the last open slot was closed; SIM_TIME_NEVER while the migration continues. */
+    HostId source, target; /* of the latest slot migration; HOST_NONE if unknown */
+    /* When the last slot stopped migrating; SIM_TIME_NEVER while the migration continues. */
     SimTime ended;
 } MigrationModel;
 
-typedef struct ModelCache ModelCache; /* viz/model/internal.h */
+typedef struct ModelCache ModelCache;
 
 typedef struct Model {
     const Trace *trace;
     SimTime time;
-    HostId looked_at; /* set by model_look_at */
+    HostId looked_at; /* if there are several clusters, this host's is shown */
     uint16_t cluster; /* if there are several clusters, the one whose slots are shown */
-    bool is_belief;   /* true for the result of model_seen_create */
+    bool is_belief;   /* the model holds one observer's knowledge, not the true state */
     TraceState state;
     ARRAY_OF(Shard) shards;
-    ARRAY_OF(Island) islands; /* empty islands (no running host) included */
-    /* Largest first; the factions of other clusters (HostModel.is_apart) come last. */
+    ARRAY_OF(Island) islands; /* the sides of a partition, even those with no running host */
+    /* The groups of nodes that have the same slot table: largest first, but those of clusters not shown come last. */
     ARRAY_OF(Faction) factions;
-    uint32_t opinions;                  /* number of factions in the cluster that is shown */
+    uint32_t opinions;                  /* number of different slot tables in the cluster shown */
     ARRAY_OF(HostModel) hosts;          /* by HostId */
-    ARRAY_OF(OpenSlotModel) open_slots; /* by slot, source, target: the union of all marks */
-    uint16_t owner_shard[SLOT_COUNT];   /* SHARD_NONE if the slot has no holder_host */
-    /* The host whose claim to the slot counts (docs/internals/model.md), or HOST_NONE. */
+    ARRAY_OF(OpenSlotModel) open_slots; /* MIGRATING or IMPORTING on any node; sorted by slot */
+    uint16_t owner_shard[SLOT_COUNT];   /* the shard of each slot's holder_host, or SHARD_NONE */
+    /* Each slot's owner, running or not: normally the host that claims it with the highest epoch. HOST_NONE if none. */
     HostId holder_host[SLOT_COUNT];
     HostId owner_host[SLOT_COUNT]; /* the host that would accept a write now, or HOST_NONE */
     /* A second host that would accept a write (the slot is contested), or HOST_NONE. */
     HostId second_host[SLOT_COUNT];
-    uint32_t covered;                /* number of slots whose holder is running */
+    uint32_t covered;                /* number of slots whose owner (holder_host) is running */
     ARRAY_OF(VersionModel) versions; /* empty if all nodes have always run one version */
     ElectionModel election;
     OperationModel operation;
     MigrationModel migration;
     ProcedureModel procedure;
-    Contest contest;                 /* its count is 0 if no slot is contested */
+    Contest contest;                 /* slots that two nodes accept writes for; count 0 if none */
     uint16_t running;                /* number of running processes, without frozen ones */
     uint16_t states_ok, states_fail; /* running processes by their cluster_state */
-    /* Replaces states_fail if all failing nodes are still starting, or have not joined a cluster. */
+    /* Nodes in cluster_state:fail only because they are starting or have not joined yet. They are counted here only
+     * while all other nodes are ok, and otherwise in states_fail. */
     uint16_t states_new;
     /* The range of currentEpoch among the running nodes; both 0 if none runs. */
     uint64_t epoch_low, epoch_high;
@@ -259,15 +262,15 @@ typedef struct Model {
 
 void model_init(Model *model, const Trace *trace);
 void model_deinit(Model *model);
-/* Moves to `time` (at most trace_end) and derives everything. */
+/* Moves the model to the virtual time `time` (at most the end of the trace), and recomputes its derived fields. */
 void model_seek(Model *model, SimTime time);
-/* Seeks by record: the state right after `seq` (0: before the first). */
+/* Moves the model to the state right after record `seq` (0: before the first record). */
 void model_seek_record(Model *model, uint64_t seq);
-/* Like model_seek_record, but sets the model's time to `time`, which must not be after the next record. */
+/* Moves the model to the state right after record `seq`, at a `time` that must not be after the next record. */
 void model_seek_moment(Model *model, uint64_t seq, SimTime time);
 /* Returns the record from which a seek to `seq` would start: the current one, that of a keyframe, or 0. */
 uint64_t model_seek_origin(const Model *model, uint64_t seq);
-/* Indexes up to `count` more records, so that a later seek is fast. The moment stays the same. */
+/* Indexes up to `count` more records of the trace, so that a later seek is fast. The model's time does not change. */
 void model_prepare(Model *model, uint32_t count);
 bool model_is_prepared(const Model *model); /* true once the whole trace is indexed */
 /* Selects the cluster whose slots the model shows: that of `host`, or the first cluster for HOST_NONE. */
@@ -281,19 +284,19 @@ void model_seen_destroy(Model *seen); /* NULL is allowed */
  * The sets are empty if the host has no process. Use this to examine many hosts: the matrix of beliefs is too large to
  * read in one frame. */
 typedef struct Opinion {
-    const uint64_t *known, *suspected, *failed; /* valid until the model seeks */
+    const uint64_t *known, *suspected, *failed; /* bit sets of nodes; valid until the model seeks */
 } Opinion;
 Opinion model_opinion(const Model *model, HostId host);
-/* Counts, for each host, the slots moved by the operation whose new owner the host does not know yet, according to a
- * node's slot table or a client's slot map. */
+/* Counts, for each host, the slots that the last reshard or similar operation has moved, but whose new owner is not yet
+ * in the host's slot table (for a client, its slot map). */
 void model_unheard(const Model *model, uint32_t behind[HOSTS_MAX]);
-/* Finds a slot on which a write fails, at its holder or after a redirect, and returns the result of that write.
+/* Finds a slot for which a write would fail, at its owner or after a redirect, and returns the result of that write.
  * Returns RESULT_SERVED if every slot is served. */
 SlotResult model_find_unserved(const Model *model);
 
 /* Returns the shard that a primary had at the earlier record `seq`, or SHARD_NONE. */
 uint16_t model_shard_at(const Model *model, HostId host, uint64_t seq);
-/* The last atomic move of a migration that includes a slot (SLOT_COUNT: any), at the model's moment. */
+/* Returns the current state of the last atomic transfer in `migration` that includes `slot` (SLOT_COUNT: any slot). */
 AtomicModel model_atomic_move(const Model *model, const SlotMigration *migration, uint32_t slot);
 
 /* Do running nodes have different versions now? */
@@ -302,37 +305,37 @@ bool model_is_mixed(const Model *model);
 bool model_refuses_copy(const Model *model, HostId host);
 /* Returns true if the host's process has exited with an error, for example on a file from a later version. */
 bool model_ended_badly(const Model *model, HostId host);
-/* Estimates the time remaining in the current step from the completed steps; 0 if unknown or overdue. */
+/* Estimates the time left in a multi-step operation's current step, from earlier steps; 0 if unknown or overdue. */
 SimSpan model_step_left(const Model *model);
 /* Returns true if two hosts can really reach each other in both directions, whatever the nodes believe. */
 bool model_reachable(const Model *model, HostId a, HostId b);
 /* model_zone_name turns a one-character name into "zone a", and leaves longer names such as "room 1" unchanged. */
 #define ZONE_NAME_SIZE 32
 void model_zone_name(const char *zone, char out[ZONE_NAME_SIZE]);
-/* model_island_name names an island after its zones ("zone a + zone b"), or after its first node ("n1's side") if it
- * splits a zone. Without zones, the names are "Island 1" and so on. */
+/* model_island_name names one side of a partition after its zones ("zone a + zone b"), or after its first node ("n1's
+ * side") if it splits a zone. Without zones, the names are "Island 1" and so on. */
 #define ISLAND_NAME_SIZE 48
 void model_island_name(const Model *model, uint16_t island, char out[ISLAND_NAME_SIZE]);
-/* When the oldest cut or firewall now in force was made; SIM_TIME_NEVER when there is none. */
+/* Returns when the oldest network cut or firewall rule still in force began; SIM_TIME_NEVER if there is none. */
 SimTime model_cut_since(const Model *model);
-/* Returns true if the observer itself marks this slot as open, or if it is HOST_NONE. Other nodes do not know of open
- * slots. */
+/* Returns true if `observer` itself has this slot as MIGRATING or IMPORTING, which no other node can know. HOST_NONE
+ * stands for the true state, and sees every such slot. */
 static inline bool model_open_slot_seen(const OpenSlotModel *entry, HostId observer)
 {
     return observer == HOST_NONE || (entry->migrating && entry->source == observer) ||
            (entry->importing && entry->target == observer);
 }
-/* Finds the first entry of a slot in open_slots that the observer knows of (model_open_slot_seen). */
+/* Returns true, and sets *found, if `slot` is MIGRATING or IMPORTING on `observer` (HOST_NONE: on any node). */
 bool model_slot_is_open(const Model *model, uint16_t slot, HostId observer, OpenSlotModel *found);
-/* The last recorded number of keys that a host has in a migrating slot, even if its mark is gone. */
+/* The last recorded number of keys that a host has in a migrating slot, even after the slot has been closed there. */
 uint32_t model_slot_keys(const Model *model, uint16_t slot, HostId host);
 /* Returns when a node or client learned the new owner of MigrationModel.slot. Returns SIM_TIME_NEVER if it has not, or
  * if it is not among the first few nodes, whose times are kept. */
 SimTime model_heard(const Model *model, HostId host);
-/* The next or previous *interesting* record (faults, P?, FAIL, elections, promotions, state
- * changes, steps, questions) after or before `seq`; 0 when none. direction is +1 or -1. */
+/* Returns the next (direction +1) or previous (-1) notable record from `seq`, or 0: a fault, PFAIL, FAIL, an election,
+ * a change of role or cluster_state, or a step or question of the script. */
 uint64_t model_interesting(Model *model, uint64_t seq, int direction);
-/* Returns the last interesting record at or before the model's moment; 0 if there is none. */
+/* Returns the last notable record, such as a fault or an election, at or before the model's moment; 0 if none. */
 uint64_t model_last_interesting(const Model *model);
 /* Returns the record of the fault behind a past SUSPECTED record, such as a crash, a freeze or a partition; 0 if no
  * fault affected the two nodes. */
@@ -365,57 +368,57 @@ typedef enum LaneTexture { LANE_PLAIN, LANE_DOTS, LANE_STRIPES } LaneTexture;
 
 typedef struct LaneSpan {
     LaneMark mark;
-    SimTime from, to; /* equal, except for bars */
+    SimTime from, to; /* equal unless the span is a bar, which has a duration */
     char text[96];
     bool danger;
     bool open;      /* the bar has not ended, and is drawn up to now */
-    uint16_t shard; /* SHARD_NONE: neutral */
+    uint16_t shard; /* the shard whose colour the span has; SHARD_NONE for a neutral colour */
     LaneTexture texture;
-    uint16_t toward; /* the shard whose hue the texture has */
+    uint16_t toward; /* the shard whose colour the dots or stripes have: a migration's target */
 } LaneSpan;
 
-/* The quantity that a lane plots as a curve, in addition to its bars and ticks. */
+/* The quantity that a lane (row) of the timeline plots as a curve, in addition to its bars and ticks. */
 typedef enum LaneCurve {
     CURVE_NONE,
     CURVE_ARRIVED,        /* slots that an operation has moved to a target so far */
     CURVE_KEYS,           /* keys of the migrating slot: at the target, and in total */
-    CURVE_REDIRECTS,      /* client redirects in each bin */
+    CURVE_REDIRECTS,      /* client redirects in each interval of the timeline */
     CURVE_REDIRECTS_SLOT, /* client redirects for the migrating slot only */
     CURVE_ERRORS,         /* client operations that failed */
-    /* measured_lanes (viz/scene/measured.h) fills in the next two curves. */
-    CURVE_REQUESTS, /* operations of clients */
+    /* viz/scene/measured.h, not the model, supplies the values of CURVE_REQUESTS and CURVE_SLOWEST. */
+    CURVE_REQUESTS, /* the number of client operations */
     CURVE_SLOWEST   /* p99 latency */
 } LaneCurve;
 
 typedef struct Lane {
     char label[24];           /* "" if this lane continues the one above */
     char short_label[24];     /* used where `label` does not fit */
-    ARRAY_OF(LaneSpan) spans; /* by time of `from` */
+    ARRAY_OF(LaneSpan) spans; /* the lane's bars and ticks, sorted by start time */
     LaneCurve curve;
-    HostId curve_host;         /* the target whose slots are counted; HOST_NONE for all */
-    uint16_t curve_shard;      /* SHARD_NONE: neutral */
-    uint32_t high;             /* the value that fills the lane's height */
-    ARRAY_OF(uint32_t) values; /* one for each bin up to now */
-    uint16_t under_shard;      /* for CURVE_KEYS: the source's shard */
+    HostId curve_host;         /* for CURVE_ARRIVED: the migration target; HOST_NONE for all */
+    uint16_t curve_shard;      /* the shard whose colour the curve has, or SHARD_NONE */
+    uint32_t high;             /* the curve's value at the top edge of the lane */
+    ARRAY_OF(uint32_t) values; /* the curve: one value for each interval up to now */
+    uint16_t under_shard;      /* for CURVE_KEYS: the source's shard, which colours `under` */
     /* For CURVE_KEYS: the keys at source and target together, drawn behind `values`. */
     ARRAY_OF(uint32_t) under;
 } Lane;
 
-typedef struct LaneMoving { /* a single migrating slot, which gets lanes of its own */
+typedef struct LaneMoving { /* a single migrating slot, which gets its own rows in the timeline */
     bool is_shown;
-    bool hides_owner; /* an open question hides the nodes' beliefs about the owner */
+    bool hides_owner; /* hide who believes in which owner, because the learner is being asked */
     uint16_t slot;
     HostId source, target;
     SimTime since;
 } LaneMoving;
 
 typedef struct LaneOptions {
-    SimTime from, to; /* the time window */
-    SimTime until; /* if this is after the model's time, events are shown up to here; otherwise 0 */
-    uint32_t bins; /* number of bins for the density of records; 0 for none */
-    int slot;      /* a slot whose owners get a lane; -1 for none */
+    SimTime from, to; /* the time range of the timeline */
+    SimTime until;    /* if later than the model's time, the timeline shows events up to here */
+    uint32_t bins;    /* number of intervals in which the timeline counts records; 0 for none */
+    int slot;         /* a slot whose successive owners get a row in the timeline; -1 for none */
     LaneMoving moving;
-    uint32_t max_lanes; /* the least important ones are left out */
+    uint32_t max_lanes; /* most rows of the timeline; the least important ones are left out */
 } LaneOptions;
 
 typedef struct LanesCache LanesCache;
@@ -428,12 +431,12 @@ typedef struct Lanes {
     ARRAY_OF(uint32_t) density;
     LanesCache *cache;
 } Lanes;
-/* Fills the lanes. This is cheap if little has changed since the last call. Lanes cache data of one run, so call
- * lanes_deinit before using them for another. */
+/* Fills the timeline's lanes (rows). This is cheap if little has changed since the last call. Lanes cache data of one
+ * run, so call lanes_deinit before using them for another. */
 void lanes_build(Lanes *lanes, const Model *model, const LaneOptions *options);
 void lanes_deinit(Lanes *lanes);
-/* Writes one line per lane, with times in seconds, and then the density. "!" marks danger, ">" a bar that has not
- * ended, and "~" an expected event. */
+/* Writes the timeline as text: one line per lane, with times in seconds, and then the counts of records. "!" marks
+ * danger, ">" a bar that has not ended, and "~" an expected event. */
 void lanes_dump(const Lanes *lanes, Text *out);
 
 /* Returns false if the trace does not record the conditions of servers, such as pauses. A model that a test has filled
@@ -449,7 +452,7 @@ static inline uint16_t model_shard_of(const Model *model, uint32_t host)
     return host < model->hosts.count ? model->hosts.items[host].shard : SHARD_NONE;
 }
 
-/* True during a migration, also between two of its slots. */
+/* True while slots migrate, and for MIGRATION_PAUSE afterwards, which bridges the gap between two slots. */
 static inline bool model_is_migrating(const Model *model)
 {
     const MigrationModel *migration = &model->migration;

@@ -9,21 +9,21 @@ typedef enum RevealedState { REVEALED_NOTHING, REVEALED_UP, REVEALED_DOWN } Reve
 
 typedef struct RevealedNode {
     RevealedState process, link; /* `link` is a replica's link to its primary */
-    /* As in a node table. The role is unknown if neither FLAG_PRIMARY nor FLAG_REPLICA is set. */
+    /* The node's flags, as in CLUSTER NODES. Its role is unknown if neither FLAG_PRIMARY nor FLAG_REPLICA is set. */
     uint16_t flags;
-    NodeId primary;   /* of a replica */
-    uint64_t epoch;   /* 0: unknown */
-    HostId candidate; /* the candidate that it last voted for */
+    NodeId primary;   /* the node's primary, if it is a replica */
+    uint64_t epoch;   /* 0 if no reply has shown the node's epoch */
+    HostId candidate; /* the replica that this node last voted for */
     bool are_slots_known, has_open_slot, has_voted;
-    OpenSlotState open_slot; /* its first open slot */
+    OpenSlotState open_slot; /* the node's first MIGRATING or IMPORTING slot */
 } RevealedNode;
 
 typedef struct Revealed {
     RevealedNode nodes[HOSTS_MAX];
-    HostId owners[SLOT_COUNT]; /* HOST_NONE: unknown */
+    HostId owners[SLOT_COUNT]; /* each slot's owner; HOST_NONE if no reply has shown it */
 } Revealed;
 
-/* Creates a model of only what is revealed, like model_seen_create. Release it with model_seen_destroy. */
+/* Creates a model, for drawing, of only what the replies have shown the user. Release it with model_seen_destroy. */
 Model *model_revealed_create(const Model *truth, const Revealed *revealed);
 
 #endif

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-/* Copies the model without partitions and crashes, which an observer cannot see; it knows only the flags. */
+/* Copies the model without partitions and crashes, which a node or client cannot see directly, and without slots. */
 static void copy_without_faults(const Model *truth, HostId observer, Model *seen)
 {
     *seen = *truth;
@@ -14,7 +14,7 @@ static void copy_without_faults(const Model *truth, HostId observer, Model *seen
     seen->state.rules.count = seen->open_slots.count = 0;
     if (seen->islands.count > 1) seen->islands.count = 1;
     seen->contest = (Contest){.a = HOST_NONE, .b = HOST_NONE};
-    memset(seen->holder_host, 0xFF, sizeof(seen->holder_host)); /* HOST_NONE */
+    memset(seen->holder_host, 0xFF, sizeof(seen->holder_host)); /* sets every entry to HOST_NONE */
     memset(seen->second_host, 0xFF, sizeof(seen->second_host));
     for (uint32_t i = 0; i < truth->hosts.count; i++) {
         HostState process = truth->state.hosts.items[i];

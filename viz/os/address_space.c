@@ -1,7 +1,6 @@
-/* address_space.c -- see address_space.h.
- *
- * It searches for the lowest limit that leaves room for a page. This needs neither /proc nor an interface of macOS. */
-#define _DEFAULT_SOURCE 1 /* MAP_ANONYMOUS */
+/* address_space.c -- see address_space.h. The size of the address space is measured by searching for the lowest
+ * RLIMIT_AS under which a page can still be mapped. This needs neither /proc nor an interface of macOS. */
+#define _DEFAULT_SOURCE 1 /* makes <sys/mman.h> define MAP_ANONYMOUS */
 #include "viz/os/address_space.h"
 
 #include <stdbool.h>

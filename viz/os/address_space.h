@@ -5,8 +5,8 @@
 
 #include <stddef.h>
 
-/* Returns the size as RLIMIT_AS counts it, rounded up to a MiB. It lowers that limit briefly, so no other thread may
- * allocate. If the system does not enforce the limit, the result is 1 MiB. */
+/* Returns the size of this process's address space as RLIMIT_AS counts it, rounded up to a MiB; 1 MiB if the system
+ * does not enforce that limit. It lowers the limit briefly, so no other thread may allocate. */
 size_t address_space_size(void);
 
 /* Zeroed memory that this process shares with those that it forks later; NULL if there is none. */

@@ -1,4 +1,4 @@
-/* capture.c -- see capture.h. */
+/* capture.c -- runs other programs through libuv and collects their output; see capture.h. */
 #include "viz/os/capture.h"
 
 #include "viz/os/interrupt.h"
@@ -9,7 +9,7 @@
 #define PARALLEL 16
 #define TICK_MS  20
 
-/* A slot for one running program. It is free when all its handles are closed. */
+/* The state of one running program. A Job can be reused once all its libuv handles are closed. */
 typedef struct Job {
     Capture *capture;
     uv_process_t process;
@@ -29,7 +29,7 @@ static void close_handle(void *handle)
     if (!uv_is_closing(handle)) uv_close(handle, on_close);
 }
 
-/* The pipes are closed here, because a child of the program may hold them open. */
+/* Kills the job's program. It also closes the output pipes, which a child of that program might otherwise keep open. */
 static void stop(Job *job, CaptureEnd end)
 {
     if (job->capture->end == CAPTURE_EXITED) job->capture->end = end;
@@ -103,7 +103,7 @@ static void start(uv_loop_t *loop, Job *job, Capture *capture, uint32_t seconds)
     uv_read_start((uv_stream_t *)&job->pipes[1], lend_buffer, on_read);
 }
 
-/* The timer only ends the wait of the loop, so that the deadlines are checked. */
+/* Does nothing: the timer exists only to wake the event loop, so that the programs' deadlines are checked. */
 static void on_tick(uv_timer_t *timer)
 {
     (void)timer;

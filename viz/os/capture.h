@@ -6,13 +6,13 @@
 #include "sim/base/array.h"
 #include "sim/base/text/text.h"
 
-#define CAPTURE_SIZE_MAX ((uint32_t)16 << 20) /* limit on each of a program's two outputs */
+#define CAPTURE_SIZE_MAX ((uint32_t)16 << 20) /* most bytes of stdout, and of stderr */
 
 typedef enum CaptureEnd {
     CAPTURE_EXITED,
     CAPTURE_NOT_FOUND,
-    CAPTURE_NOT_STARTED, /* `errors` has the cause */
-    CAPTURE_TIMED_OUT,   /* also after Ctrl-C (interrupt.h) */
+    CAPTURE_NOT_STARTED, /* the program could not be started; Capture.errors says why */
+    CAPTURE_TIMED_OUT,   /* the program took too long, or Ctrl-C cancelled it */
     CAPTURE_TOO_LARGE,
 } CaptureEnd;
 

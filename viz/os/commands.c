@@ -1,4 +1,4 @@
-/* commands.c -- see commands.h. */
+/* commands.c -- the table of commands and options, their help, and values derived from options; see commands.h. */
 #include "viz/os/commands.h"
 
 #include "sim/base/text/quote.h"
@@ -39,7 +39,7 @@
     OPTION(TIMEOUT, NUMBER, "--timeout", "SECONDS", "limit on the real time of one run", \
            .fallback = (DEFAULT), .alias = "--patience", .high = 86400)
 #define SCENARIO_OUTPUT OPTION(OUTPUT, TEXT, "-o", "FILE", "write the scenario to this file, not to standard output")
-/* The choices are in the order of Lens, DockTab and ThemeName. */
+/* Options for what the window shows. Their choices must stay in the order of the enums Lens, DockTab and ThemeName. */
 #define FOCUS \
     OPTION(SELECT, TEXT, "--select", "NODE", "show this node in the inspector"), \
     OPTION(AS, TEXT, "--as", "NODE", "show the cluster as this node sees it"), \
@@ -156,7 +156,7 @@ const char *cli_served_scenario(const CommandLine *line)
     return line->files.count > 0 ? "whole" : "fresh";
 }
 
-/* Appends `["vote-spacing"] = false` for vote-spacing=off. */
+/* Appends a --rule option as a Lua table field: `["vote-spacing"] = false` for vote-spacing=off. */
 static bool append_rule(const RunSetting *rule, Text *lua, Error *err)
 {
     static const char *const states[] = {"off", "on", "false", "true", "no", "yes", "0", "1"};
@@ -170,7 +170,7 @@ static bool append_rule(const RunSetting *rule, Text *lua, Error *err)
     return error_set(err, "--rule %s=%s: expected on or off", rule->name, rule->value);
 }
 
-/* Appends `profile { name = "valkey-9.1", rules = { ["vote-spacing"] = true } }`. */
+/* Appends --profile and --rule as Lua code: `profile { name = "valkey-9.1", rules = { ["vote-spacing"] = true } }`. */
 static bool append_profile(const CommandLine *line, Text *lua, Error *err)
 {
     const char *profile = line->values[OPTION_BRANCH_PROFILE].text;

@@ -10,7 +10,7 @@ extern const CliCommand cli_commands[];
 /* The options of `slotscope-view` when it is started directly. */
 extern const CliCommand cli_view_program;
 
-/* `slotscope` starts slotscope-view with its own arguments, and with this text as argv[0]. */
+/* `slotscope` passes its arguments on to slotscope-view, with this text as argv[0]. */
 #define COMMAND_PROGRAM "slotscope"
 
 const CliCommand *cli_find_command(const char *name, Error *err);
@@ -21,10 +21,10 @@ void cli_print_help(const CliCommand *command);
 const char *cli_served_scenario(const CommandLine *line);
 /* For `fork`: appends the Lua code that changes the second branch, and sets *seed to the seed of both branches. */
 bool cli_branch_change(const CommandLine *line, Text *lua, uint64_t *seed, Error *err);
-/* Returns true for a `fork` with no other change, where --seed means --reseed. */
+/* Returns true for a `fork` without --do, --rule, --profile or --reseed; its --seed then reseeds the second branch. */
 bool cli_seed_is_change(const CommandLine *line);
-/* cli_beat parses --beat, which counts from 1. The result is 0 without the option, and for "all". */
-#define CLI_END_CARD UINT32_MAX /* the result for "end", which also needs allows_all */
+/* cli_beat parses --beat, which counts from 1. It gives 0 without the option; with allows_all, also for "all". */
+#define CLI_END_CARD UINT32_MAX /* the result for "--beat end", accepted only with allows_all */
 bool cli_beat(const CommandLine *line, bool allows_all, uint32_t *beat, Error *err);
 void cli_describe_missing_beat(const char *path, uint32_t beat, uint32_t count, Error *err);
 

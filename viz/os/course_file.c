@@ -1,4 +1,4 @@
-/* course_file.c -- see course_file.h. */
+/* course_file.c -- loads a course file and the scenarios that it lists; see course_file.h. */
 #include "viz/os/course_file.h"
 
 #include "lua/syntax/source_text.h"
@@ -9,7 +9,7 @@
 #include <strings.h>
 #include <sys/stat.h>
 
-/* The length without ".lua". */
+/* Returns the length of a file name without its suffix ".lua". */
 static size_t stem_size(const char *name)
 {
     size_t size = strlen(name);
@@ -37,8 +37,8 @@ static bool find_beside(const char *course, const char *entry, Text *path)
     return false;
 }
 
-/* Finds an entry among the shipped scenarios, so that a copy of scenarios/course.txt works in any folder. An entry that
- * ends in .lua must match exactly: a missing zones.lua does not become 17-zones.lua. */
+/* Finds a course's entry among the scenarios that come with the program, so that a copy of scenarios/course.txt works
+ * in any folder. An entry that ends in .lua must match exactly: a missing zones.lua does not become 17-zones.lua. */
 static bool find_shipped(const char *entry, Text *path, Error *err)
 {
     Text name = {0};

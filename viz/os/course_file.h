@@ -11,13 +11,13 @@
 typedef struct CourseScenario {
     Text path;
     Text name;         /* the file name without .lua; unique in the course, regardless of case */
-    ByteWriter source; /* as file_read_scenario returns it */
-    bool is_shipped;   /* it comes with the program, or is an unchanged copy */
+    ByteWriter source; /* the text of the scenario's Lua file */
+    bool is_shipped;   /* the scenario comes with the program, or is an unchanged copy of one */
 } CourseScenario;
 
 typedef struct CourseFile {
     Syllabus syllabus;
-    ARRAY_OF(CourseScenario) scenarios; /* one for each entry of the syllabus; at least one */
+    ARRAY_OF(CourseScenario) scenarios; /* one for each entry of the course file; at least one */
 } CourseFile;
 
 /* Returns false and sets *err, with the file and line, if the course is invalid. Call course_file_deinit even then. */

@@ -24,8 +24,8 @@ extern char **environ;
 _Static_assert(SAMPLES_MS == 4000 && FFMPEG_FRAME_MS == 40, "the commands below name these times");
 
 #define READ_PIPE "ffmpeg -nostdin -v error -y -f matroska -i pipe:0 "
-/* All players support a constant frame rate and a named colour space. Newer versions of ffmpeg take the colour tags
- * from the frames, older ones from the options. */
+/* ffmpeg's options for MP4 and WebM: a constant frame rate and the BT.709 colour space, which all players support. The
+ * colour tags are set twice: newer versions of ffmpeg take them from the frames, older ones from the options. */
 #define VIDEO                                                                                      \
     "-vf crop=trunc(iw/2)*2:trunc(ih/2)*2:0:0,scale=out_color_matrix=bt709,format=yuv420p,"        \
     "setparams=color_primaries=bt709:color_trc=bt709,fps=25 "                                      \
@@ -54,7 +54,7 @@ static int spawn(Ffmpeg *ffmpeg, int input)
         SIM_ASSERT(count + 2 < ARGUMENTS_MAX);
         arguments[count++] = word;
     }
-    /* With this prefix, ffmpeg cannot take the name for a URL or an option. */
+    /* With the prefix "file:", ffmpeg cannot mistake the output's name for a URL or an option. */
     text_append(&path, "file:%s", text_chars(&ffmpeg->file.temporary));
     arguments[count] = path.chars;
 
@@ -114,7 +114,8 @@ static bool refuse(Ffmpeg *ffmpeg, int status, Error *err)
             : "");
 }
 
-/* ffmpeg 5.1 exits with 0 if its last write fails. Not every message is an error: the dynamic linker may warn. */
+/* Returns true if ffmpeg has printed an error. Its exit status is not enough: ffmpeg 5.1 exits with 0 if its last write
+ * fails. Other messages, such as warnings of the dynamic linker, do not count. */
 static bool has_reported_error(Ffmpeg *ffmpeg)
 {
     char line[512];
@@ -126,7 +127,7 @@ static bool has_reported_error(Ffmpeg *ffmpeg)
 
 /* --- a film --- */
 
-/* Writes and releases `head`, and then writes the pixels, if there are any. */
+/* Writes the Matroska header bytes in `head` to ffmpeg and frees them; then writes the pixels, if there are any. */
 static bool send(Ffmpeg *ffmpeg, ByteWriter *head, const uint32_t *pixels, size_t size, Error *err)
 {
     bool ok = fwrite(head->bytes, 1, head->size, ffmpeg->input) == head->size &&

@@ -27,8 +27,8 @@ typedef struct Ffmpeg {
  * ffmpeg_close even after a failure. */
 bool ffmpeg_open(Ffmpeg *ffmpeg, const char *name, FilmFormat format, int width, int height,
                  Error *err);
-/* A GIF takes its 256 colours from at least one sample, which is a frame that is not shown. Samples
- * come before the first frame, so that ffmpeg need not keep the whole film in memory. */
+/* Supplies a frame that is not shown, from which a GIF takes its 256 colours. Add at least one before the first real
+ * frame; ffmpeg then need not keep the whole film in memory. */
 bool ffmpeg_add_sample(Ffmpeg *ffmpeg, const uint32_t *pixels, Error *err);
 /* Shows these XRGB8888 pixels from a time on. The film ends FFMPEG_FRAME_MS after its last frame. */
 bool ffmpeg_add_frame(Ffmpeg *ffmpeg, const uint32_t *pixels, uint32_t ms, Error *err);

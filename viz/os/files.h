@@ -13,9 +13,9 @@
 /* Reads a file of at most `max` bytes into the zeroed `bytes`, which the caller releases even after a failure. A NUL
  * follows the contents, and is not counted in the size. */
 bool file_load(const char *path, size_t max, ByteWriter *bytes, Error *err);
-/* Like file_load, for an input of the command: the file must not be empty, and no output may overwrite it. */
+/* Reads an input of the command into `bytes`, rejects it if it is empty, and protects it from being overwritten. */
 bool file_read(const char *path, size_t max, ByteWriter *bytes, Error *err);
-/* Like file_read, for a scenario. A trace file is rejected. */
+/* Reads a scenario of at most SCRIPT_SIZE_MAX bytes as an input of the command. A trace file is rejected. */
 bool file_read_scenario(const char *path, ByteWriter *bytes, Error *err);
 /* Appends the first `max` bytes of a regular file. Returns false for other files, such as a pipe, which can be read
  * only once. */
@@ -23,7 +23,7 @@ bool file_read_head(const char *path, uint32_t max, Text *head);
 
 /* Do these bytes begin like a trace file? */
 bool file_is_trace(const ByteWriter *bytes);
-bool file_holds_trace(const char *path); /* also false for "-" and for unreadable files */
+bool file_holds_trace(const char *path); /* also false for standard input and unreadable files */
 /* Returns NULL and sets *err if the file is not a trace. */
 Trace *file_read_trace(const char *path, Error *err);
 /* Writes a trace to an open output, and finishes it. */

@@ -1,4 +1,4 @@
-/* interrupt.c -- see interrupt.h. */
+/* interrupt.c -- the handlers of SIGINT, SIGTERM and SIGHUP; see interrupt.h. */
 #include "viz/os/interrupt.h"
 
 #include "sim/base/array.h"
@@ -9,7 +9,7 @@
 
 volatile sig_atomic_t interrupt_signal;
 static pid_t owner; /* the process that owns the temporary files; a child must not remove them */
-/* When the first signal arrived. Only the handler uses this, and handlers do not nest. */
+/* When the first signal arrived. No lock is needed: only the signal handler uses this, and handlers do not nest. */
 static volatile double first_at;
 
 static void terminate(int number)
@@ -32,8 +32,8 @@ void interrupt_guard_outputs(void)
     }
 }
 
-/* One event often sends two signals: timeout(1) signals the process and then its group, and a
- * closed terminal sends SIGHUP through both the shell and the kernel. */
+/* Notes the first signal; a SIGINT or SIGTERM a second or more later ends the program. Earlier ones are ignored, since
+ * one event often sends two: timeout(1) signals the process and its group, and a closed terminal sends SIGHUP twice. */
 static void on_signal(int number)
 {
     double now = progress_clock();

@@ -14,7 +14,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-/* timeout(1) signals a process and then its group. A repetition within this time is the same event. */
+/* A signal repeated within this time is forwarded only once: timeout(1) signals a process and then its group. */
 #define REPEAT_SECONDS 0.1
 
 enum { STATUS_NOT_EXECUTABLE = 126, STATUS_NOT_FOUND = 127, STATUS_SIGNAL = 128 };
@@ -26,13 +26,13 @@ static const int forwarded[] = {SIGINT,  SIGTERM, SIGHUP, SIGQUIT, SIGUSR1, SIGU
 };
 
 struct Launch {
-    pid_t pid;      /* of the command, and of its group */
-    pid_t guard;    /* a process that ends the command when `lifeline` is closed */
-    int start;      /* a pipe with the command's variables; closing it starts the command */
-    int lifeline;   /* a pipe that is never written, and closes if this process dies */
+    pid_t pid;   /* of the user's command; also the ID of its process group */
+    pid_t guard; /* a helper process that ends the user's command if this process dies */
+    int start;   /* a pipe for the command's environment variables; closing it starts the command */
+    int lifeline;   /* a pipe to the guard process, which sees EOF on it if this process dies */
     int terminal;   /* the controlling terminal, or -1 */
-    Text variables; /* names and values, each with its NUL */
-    Pids spared;    /* children of this process that are not the command's */
+    Text variables; /* environment variables for the command: NUL-terminated names and values */
+    Pids spared;    /* descendants that the command did not start, and that must not be killed */
     bool has_started, has_ended;
     bool has_terminal, waits_for_terminal;
     int status;
@@ -43,7 +43,7 @@ struct Launch {
 
 static volatile sig_atomic_t target_group, child_changed, stop_requested;
 static volatile sig_atomic_t last_signal;
-/* Only the handler uses last_signal and last_signal_at, and handlers do not nest. */
+/* When a signal was last forwarded. This is safe because only the handler uses it, and handlers do not nest. */
 static volatile double last_signal_at;
 
 static void on_child(int number)
@@ -73,7 +73,7 @@ static void handle(int number, void (*handler)(int))
     sigaction(number, &action, NULL);
 }
 
-/* A signal that was ignored, as SIGHUP is under nohup, stays ignored. */
+/* Installs handlers that forward signals to the command's group. An ignored signal (SIGHUP under nohup) stays so. */
 static void forward_signals(Launch *launch)
 {
     target_group = launch->pid;
@@ -117,9 +117,9 @@ static bool receive_variables(int pipe)
 
 static _Noreturn void become_command(int pipe, const char *const *words, uint32_t count)
 {
-    signal(SIGPIPE, SIG_DFL); /* main() ignores these two */
+    signal(SIGPIPE, SIG_DFL); /* main() ignores SIGPIPE and SIGXFSZ; the command must not */
     signal(SIGXFSZ, SIG_DFL);
-    /* Even as a script's background job, slotscope obeys SIGINT, so the command should too. */
+    /* A shell starts background jobs with SIGINT ignored. slotscope obeys it anyway, so the command should too. */
     signal(SIGINT, SIG_DFL);
     if (!receive_variables(pipe)) _exit(STATUS_NOT_EXECUTABLE);
     char **arguments = mem_alloc(NULL, (count + 1) * sizeof(*arguments));
@@ -186,7 +186,7 @@ Launch *launch_prepare(const char *const *words, uint32_t count, Error *err)
 
 /* --- the terminal --- */
 
-/* Only a foreground job may pass the terminal on. */
+/* Makes the command the terminal's foreground job. Returns false if this process is not in the foreground itself. */
 static bool give_terminal(Launch *launch)
 {
     launch->has_terminal = launch->terminal >= 0 && tcgetpgrp(launch->terminal) == getpgrp() &&
@@ -207,7 +207,7 @@ static bool is_interactive_job(void)
     return getpgrp() == getpid() && isatty(STDIN_FILENO) && isatty(STDOUT_FILENO);
 }
 
-/* Ctrl-Z has stopped the command. The shell notices only if this process stops too. */
+/* Stops this process after Ctrl-Z has stopped the user's command, because the shell would not notice otherwise. */
 static void suspend(Launch *launch)
 {
     bool had_terminal = launch->has_terminal;

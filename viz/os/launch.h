@@ -10,10 +10,10 @@
 
 #include "sim/base/text/text.h"
 
-typedef struct Launch Launch; /* opaque; viz/os/launch.c */
+typedef struct Launch Launch;
 
-/* Creates the process, which waits for launch_start. Call it before opening files or changing limits and signal
- * handlers. The first word is searched in PATH. Returns NULL and sets *err if no process can be created. */
+/* Forks the process for the command `words`, which waits until launch_start. Call it before opening files or changing
+ * limits and signal handlers. words[0] is searched in PATH. Returns NULL and sets *err if the fork fails. */
 Launch *launch_prepare(const char *const *words, uint32_t count, Error *err);
 /* Adds a variable to the command's environment. */
 void launch_set(Launch *launch, const char *name, const char *value);
@@ -23,8 +23,8 @@ void launch_start(Launch *launch);
  * be executed), 127 (not found), or 128 plus the number of the signal. */
 bool launch_poll(Launch *launch, int *status);
 
-/* Ends whatever still runs, takes the terminal and the signals back, and frees the Launch. NULL is allowed. Returns
- * whether a command that had ended left processes running. */
+/* Kills the command's remaining processes, takes back the terminal and the signal handlers, and frees the Launch (NULL
+ * is allowed). Returns true if the command had already ended but had left processes running. */
 bool launch_finish(Launch *launch);
 
 #endif

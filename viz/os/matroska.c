@@ -1,4 +1,4 @@
-/* matroska.c -- see matroska.h. */
+/* matroska.c -- writes the header and the frame headers of an uncompressed Matroska video; see matroska.h. */
 #include "viz/os/matroska.h"
 
 #include <string.h>
@@ -35,7 +35,7 @@ static void put_big_endian(ByteWriter *out, uint64_t value, int size)
 static void put_head(ByteWriter *out, uint32_t id, uint64_t size)
 {
     put_big_endian(out, id, 1 + (id > 0xFF) + (id > 0xFFFF) + (id > 0xFFFFFF));
-    bytes_put_u8(out, 1); /* an EBML size of which seven more bytes follow */
+    bytes_put_u8(out, 1); /* in Matroska's encoding of sizes, 0x01 means that seven bytes follow */
     put_big_endian(out, size, 7);
 }
 
@@ -51,7 +51,7 @@ static void put_number(ByteWriter *out, uint32_t id, uint32_t value)
     put_big_endian(out, value, sizeof(value));
 }
 
-/* Writes an element that contains *children, and empties *children. */
+/* Writes a Matroska element whose content is the encoded elements in *children, and empties *children. */
 static void put_parent(ByteWriter *out, uint32_t id, ByteWriter *children)
 {
     put_bytes(out, id, children->bytes, children->size);
@@ -71,7 +71,7 @@ void matroska_put_header(ByteWriter *out, uint32_t width, uint32_t height, uint3
     put_number(&part, ID_TIMESTAMP_SCALE, NS_PER_MS);
     put_parent(out, ID_INFO, &part);
     put_number(&track, ID_TRACK_NUMBER, 1);
-    put_number(&track, ID_TRACK_TYPE, 1); /* video */
+    put_number(&track, ID_TRACK_TYPE, 1); /* track type 1 is video */
     put_number(&track, ID_DEFAULT_DURATION, frame_ms * NS_PER_MS);
     put_bytes(&track, ID_CODEC, codec, strlen(codec));
     put_number(&part, ID_PIXEL_WIDTH, width);
@@ -84,7 +84,7 @@ void matroska_put_header(ByteWriter *out, uint32_t width, uint32_t height, uint3
 
 void matroska_put_frame_head(ByteWriter *out, uint32_t ms, size_t size)
 {
-    static const uint8_t block[] = {0x81, 0, 0, 0x80}; /* track 1, the cluster's time, a keyframe */
+    static const uint8_t block[] = {0x81, 0, 0, 0x80}; /* track 1, time offset 0, keyframe flag */
     ByteWriter cluster = {0};
     put_number(&cluster, ID_TIMESTAMP, ms);
     put_head(&cluster, ID_SIMPLE_BLOCK, sizeof(block) + size);

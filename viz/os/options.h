@@ -7,27 +7,27 @@
 #include "sim/base/array.h"
 #include "sim/base/run_setting.h"
 
-/* What an option means. Commands may spell it differently: OPTION_RECORD is `exam -o` and
- * `serve --record`. */
+/* Identifies an option by its meaning. Commands may spell it differently: OPTION_RECORD is both `exam -o` and `serve
+ * --record`. */
 /* clang-format off */
 typedef enum OptionId {
-    /* the run */
+    /* Options that set up a run. */
     OPTION_SEED, OPTION_PROFILE, OPTION_SET, OPTION_UNTIL, OPTION_LEVEL, OPTION_RDB,
-    /* output */
+    /* Options that choose the output. */
     OPTION_OUTPUT, OPTION_TRACE, OPTION_JSON, OPTION_MEASURES, OPTION_RECORD, OPTION_QUIET,
     OPTION_STORY, OPTION_LOG, OPTION_LUA, OPTION_ANONYMOUS, OPTION_PLAYER, OPTION_GUIDE, OPTION_LANGUAGE,
-    /* many runs */
+    /* Options of the commands that play many runs, such as `sweep` and `drill`. */
     OPTION_SEEDS, OPTION_RUNS, OPTION_JOBS, OPTION_TIMEOUT, OPTION_VARY, OPTION_RESUME,
     OPTION_SHARD, OPTION_MEASURE, OPTION_FAULTS, OPTION_REPAIR, OPTION_WHEN, OPTION_ALL, OPTION_JUNIT,
-    /* branches */
+    /* Options for branching a run. */
     OPTION_FORK, OPTION_DO, OPTION_RULE, OPTION_BRANCH_PROFILE, OPTION_BY_RULE, OPTION_RESEED,
-    /* grading and serving */
+    /* Options for grading, and for `serve`. */
     OPTION_ANSWERS, OPTION_ZIP, OPTION_SUBMISSION, OPTION_COURSE, OPTION_PORT, OPTION_BIND, OPTION_PRIMARIES,
     OPTION_REPLICAS, OPTION_NODE_TIMEOUT, OPTION_READY_FILE, OPTION_ANNOUNCE, OPTION_CONTROL_PORT,
     OPTION_CHAOS, OPTION_FAIL_ON_LOSS, OPTION_RULES, OPTION_NAME,
-    /* real clusters */
+    /* Options for reading a real cluster. */
     OPTION_CONNECT, OPTION_CLI,
-    /* the view */
+    /* Options of the window and of rendered images. */
     OPTION_VIEW, OPTION_RENDER, OPTION_PLOT, OPTION_EXAM, OPTION_FROM, OPTION_AT, OPTION_BEAT, OPTION_SELECT,
     OPTION_AS, OPTION_LENS, OPTION_TAB, OPTION_SIZE, OPTION_SCALE, OPTION_THEME, OPTION_CLIENT,
     OPTION_NODE, OPTION_TITLE,
@@ -38,23 +38,23 @@ typedef enum OptionId {
 typedef enum OptionKind {
     KIND_FLAG,
     KIND_TEXT,
-    KIND_NUMBER,  /* from `low` to `high` */
+    KIND_NUMBER,  /* an integer from Option.low to Option.high */
     KIND_TIME,    /* a virtual time: "90", "1.5min", "end" */
-    KIND_CHOICE,  /* one of `choices`; OptionValue.number is its index */
+    KIND_CHOICE,  /* one of Option.choices; OptionValue.number is its index */
     KIND_SETTING, /* name=value; may be repeated */
     KIND_FILES,   /* a file name; may be repeated */
-    KIND_PROFILE, /* a known profile; the same as --set profile=NAME */
+    KIND_PROFILE, /* a server version, such as valkey-9.1; short for --set profile=NAME */
 } OptionKind;
 
 typedef struct Option {
     OptionId id;
     OptionKind kind;
-    const char *name;  /* "--seed" or "-o"; NULL ends a list */
-    const char *value; /* the placeholder in the help; shells complete FILE and DIR */
+    const char *name;  /* such as "--seed" or "-o"; NULL ends a list of options */
+    const char *value; /* the value's name in the help; for FILE and DIR, shells complete paths */
     const char *help;
     const char *fallback; /* the default, as it would be typed */
     const char *alias;    /* an older name, which the help does not list */
-    const char *choices;  /* "dark, light, contrast" */
+    const char *choices;  /* the allowed values, such as "dark, light, contrast" */
     uint64_t low, high;
     bool is_required;
 } Option;
@@ -68,7 +68,7 @@ typedef struct CliCommand {
 
 typedef struct OptionValue {
     bool given;
-    const char *text; /* as given, or the default, or NULL */
+    const char *text; /* the option's value as typed, or else its default, or else NULL */
     uint64_t number;
 } OptionValue;
 
@@ -78,9 +78,9 @@ typedef struct CommandLine {
     char **argv; /* the process's whole argv, if main() has set it */
     bool wants_help;
     OptionValue values[OPTION_COUNT];
-    ARRAY_OF(RunSetting) settings; /* --set and --profile */
-    ARRAY_OF(RunSetting) variants; /* --vary or --rule */
-    ARRAY_OF(const char *) files;  /* --rdb */
+    ARRAY_OF(RunSetting) settings; /* the name=value pairs from --set and --profile */
+    ARRAY_OF(RunSetting) variants; /* the name=value pairs from --vary or --rule */
+    ARRAY_OF(const char *) files;  /* the RDB files given with --rdb */
     ARRAY_OF(const char *) operands;
     uint32_t trailing; /* how many of the operands follow `--` */
     ARRAY_OF(Text) copies;
@@ -93,8 +93,8 @@ void command_line_deinit(CommandLine *line);
 /* A copy of the text that lives as long as the command line. */
 const char *command_line_copy(CommandLine *line, const char *text, size_t size);
 
-/* The size of the name in a word that begins with a hyphen: "-a" of "-aVALUE", "--pass" of "--pass=VALUE". Messages
- * repeat no more of an unknown option, because its value may be a password. */
+/* Returns the length of the option's name in an argument: "-a" of "-aVALUE", "--pass" of "--pass=VALUE". Error messages
+ * print only this part of an unknown option, because its value may be a password. */
 int options_name_size(const char *word);
 
 /* Parses a decimal integer from 0 to `high`, and nothing else. */

@@ -1,4 +1,4 @@
-/* output.c -- see output.h. */
+/* output.c -- writes files atomically, and never over an input of the command; see output.h. */
 #include "viz/os/output.h"
 
 #include "sim/base/array.h"
@@ -33,8 +33,7 @@ typedef struct Protected {
     bool is_stdin;
 } Protected;
 
-/* The protected inputs and the open outputs are global, because the guarantees of output.h apply to the whole
- * process. */
+/* The files that no output may overwrite. The list is global, because this holds for the whole process. */
 static ARRAY_OF(Protected) inputs;
 static OutFile *open_outputs;
 
@@ -55,8 +54,8 @@ static bool refuse_errno(const char *name, int number, Error *err)
 
 /* --- inputs --- */
 
-/* A deleted input leaves its inode number to a new file, as when an editor saves a scenario while
- * the window is open. An input that was only renamed, or only changed, is still recognized. */
+/* Returns true if the file `about` is this input. Equal inode numbers are not enough, since a deleted file's is reused,
+ * as when an editor saves a scenario. So the file must also be unchanged, or still have the input's name. */
 static bool is_input(const Protected *input, const struct stat *about)
 {
     struct stat now;
@@ -100,7 +99,7 @@ bool output_check_stdout(Error *err)
 
 typedef struct Target {
     Place place;
-    bool exists; /* if true, `about` is filled in */
+    bool exists; /* the output file exists already, and `about` holds its stat() data */
     struct stat about;
 } Target;
 
@@ -140,7 +139,7 @@ static bool has_lua_suffix(const char *name)
     return size > 4 && strcasecmp(name + size - 4, ".lua") == 0;
 }
 
-/* Checks that overwriting an existing file breaks none of the guarantees of output.h. */
+/* Checks that an existing file may be overwritten: for example, it is writable and is not an input of the command. */
 static bool may_replace(const OutFile *file, const Target *target, Error *err)
 {
     struct stat out;
@@ -271,7 +270,7 @@ bool outfile_finish(OutFile *file, Error *err)
 
     int number = close_stream(file->stream, target.exists);
     bool ok = number == 0 || refuse_errno(file->name, number, err);
-    /* Checked again, because the command may have read the file since it was opened. */
+    /* Check again that the target may be replaced: the command may have read it as an input in the meantime. */
     ok = ok && (!target.exists || may_replace(file, &target, err));
     if (ok && *temporary != '\0' && rename(temporary, path) != 0)
         ok = refuse_errno(file->name, errno, err);

@@ -39,7 +39,7 @@ typedef struct OutFile {
 
 /* Opens an output. Call it before a long run, so that an unwritable file is reported at once. */
 bool outfile_open(OutFile *file, const char *name, Error *err);
-/* Like outfile_open, for a scenario, which may replace an existing .lua file. */
+/* Opens an output for a scenario. Unlike other outputs, it may replace an existing .lua file. */
 bool outfile_open_scenario(OutFile *file, const char *name, Error *err);
 /* Closes the output and gives it its final name. Returns false and sets *err if not every byte was written. */
 bool outfile_finish(OutFile *file, Error *err);
@@ -49,7 +49,7 @@ void outfile_abandon(OutFile *file);
 bool outfile_fail(OutFile *file, Error *err);
 /* Writes these bytes to an open output; on failure it is abandoned. */
 bool outfile_append(OutFile *file, const void *bytes, size_t size, Error *err);
-/* Like outfile_append, and then finishes the output. */
+/* Writes these bytes to an open output, closes it, and gives it its final name. */
 bool outfile_write(OutFile *file, const void *bytes, size_t size, Error *err);
 
 /* Writes a whole file: outfile_open followed by outfile_write. */
@@ -63,17 +63,17 @@ bool output_check(const char *name, Error *err);
 typedef bool OutputRecognizer(const char *head);
 #define OUTPUT_HEAD_SIZE 65536
 
-/* As output_check; in addition, an existing file must be empty or recognized. A NULL recognizer
- * accepts no file. Check all files of a folder before writing the first one. */
+/* Checks that `name` may be written, and that an existing file is empty or, according to `is_own`, was written by
+ * Slotscope. If `is_own` is NULL, it must be empty. Check all files of a folder before writing the first one. */
 bool output_check_own(const char *name, OutputRecognizer *is_own, Error *err);
-/* Like output_check_own, for folder/name. A folder that does not exist yet passes. */
+/* Checks that folder/name may be written, and is absent, empty or accepted by `is_own`. A missing folder passes. */
 bool output_check_in(const char *folder, const char *name, OutputRecognizer *is_own, Error *err);
 /* Creates the folder unless it exists. */
 bool output_make_folder(const char *folder, Error *err);
-/* Writes folder/name with file_write, if output_check_in accepts it. */
+/* Writes the whole file folder/name. An existing file is replaced only if it is empty or `is_own` accepts it. */
 bool file_write_in(const char *folder, const char *name, OutputRecognizer *is_own,
                    const void *bytes, size_t size, Error *err);
-/* Opens folder/name for appending, after output_check_in. Returns NULL and sets *err on failure. */
+/* Opens folder/name for appending, if it is absent, empty or accepted by `is_own`. Else returns NULL and sets *err. */
 FILE *output_append_in(const char *folder, const char *name, OutputRecognizer *is_own, Error *err);
 
 /* Removes the temporary files of all open outputs. Safe in a signal handler. */

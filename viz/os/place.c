@@ -1,5 +1,5 @@
-/* place.c -- see place.h. */
-#define _XOPEN_SOURCE 700 /* realpath */
+/* place.c -- resolves the name of an output to a path or a file descriptor; see place.h. */
+#define _XOPEN_SOURCE 700 /* makes <stdlib.h> declare realpath */
 #include "viz/os/place.h"
 
 #include "sim/base/array.h"
@@ -28,7 +28,7 @@ static bool find_folder(const char *path, Text *folder, const char **base)
     return found;
 }
 
-/* The descriptor of this process that the path names, or -1. The folders need not exist: /proc may be missing. */
+/* Returns the file descriptor that a path such as /dev/fd/3 names, or -1. It works even if /proc is missing. */
 static int own_descriptor(const char *path)
 {
     char by_id[64];

@@ -16,20 +16,20 @@ typedef struct Pool {
     uint32_t jobs, count; /* numbers of worker processes and of tasks */
     double limit;         /* seconds of real time allowed for one task */
     void *state;
-    void (*work)(void *state, uint32_t task, Text *result); /* called in a worker */
+    void (*work)(void *state, uint32_t task, Text *result); /* runs one task, in a worker process */
     /* Called in the parent as each task ends. `result` is "" except for POOL_DONE; `signal` is that of a crash. */
     void (*take)(void *state, uint32_t task, PoolEnd end, int signal, const char *result);
     void (*tick)(void *state); /* called a few times per second; may be NULL */
     /* Once this flag is set, all workers are ended; the results so far remain valid. */
     const volatile sig_atomic_t *stop;
-    bool is_isolated; /* each task gets a new process */
+    bool is_isolated; /* each task runs in a new worker process */
 } Pool;
 
 /* Runs all tasks. Returns false and sets *err if no process can be started. */
 bool pool_run(const Pool *pool, Error *err);
 
-/* Limits the calling task of an isolated pool. A task that exceeds its CPU time is POOL_CRASHED with the signal
- * SIGXCPU; one that exceeds its memory, with the signal 0. Lower limits that the process has inherited stay. */
+/* Limits the CPU time and additional memory of the calling task, in a pool with is_isolated. Exceeding the time gives
+ * POOL_CRASHED with SIGXCPU; exceeding the memory, with signal 0. Lower inherited limits stay. */
 void pool_limit_task(uint32_t cpu_seconds, size_t more_memory);
 
 #endif

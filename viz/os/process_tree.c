@@ -1,4 +1,4 @@
-/* process_tree.c -- see process_tree.h. */
+/* process_tree.c -- finds and ends the processes that a command has started; see process_tree.h. */
 #include "viz/os/process_tree.h"
 
 #include "viz/os/progress.h"
@@ -16,7 +16,7 @@
 #endif
 
 #define GRACE_SECONDS 2.0
-#define KILL_SECONDS  1.0 /* a process that outlasts SIGKILL is stuck in the kernel, or a zombie */
+#define KILL_SECONDS  1.0 /* most time to wait after SIGKILL; survivors are stuck or zombies */
 #define POLL_NS       20000000
 
 #ifdef __linux__
@@ -41,7 +41,7 @@ static pid_t parent_of(pid_t pid)
     return rest && strlen(rest) > 4 ? (pid_t)strtol(rest + 4, NULL, 10) : 0;
 }
 
-/* Adds the children of `root` and of the processes in `found`. */
+/* Adds to `found` the child processes of `root` and of the processes already in `found`, except those in `spared`. */
 static void add_children(Pids *found, pid_t root, const Pids *spared)
 {
     DIR *folder = opendir("/proc");

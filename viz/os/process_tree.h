@@ -13,8 +13,8 @@
 
 typedef ARRAY_OF(pid_t) Pids;
 
-/* From now on, orphaned descendants become children of this process, so that they can be found. Appends the descendants
- * that it already has: a shell that execs a program leaves its own children to it. */
+/* Makes orphaned descendants become children of this process from now on, so that they can be found. Also appends its
+ * current descendants to *existing: a shell that execs a program leaves its own children to that program. */
 void process_tree_adopt(Pids *existing);
 
 /* Sends SIGTERM to the group and to the descendants of `root` except `spared`, and SIGKILL to those that remain after

@@ -1,5 +1,5 @@
-/* program.c -- see program.h. */
-#define _XOPEN_SOURCE 700 /* realpath */
+/* program.c -- the running program's path, standard descriptors and version; see program.h. */
+#define _XOPEN_SOURCE 700 /* makes <stdlib.h> declare realpath */
 #include "viz/os/program.h"
 
 #include "sim/base/version.h"
@@ -25,8 +25,8 @@ static bool find_file(char path[PATH_MAX])
 #else
 #include <sys/auxv.h>
 
-/* AT_EXECFN is the path that was passed to execve, after any search of PATH. It may be relative, which is safe because
- * the programs never change their working folder. /proc comes first: it is right even if a link has changed since. */
+/* Finds the executable through /proc, which is right even if a link has changed since the start; or else from
+ * AT_EXECFN, the path given to execve. That may be relative, but the programs never change their working folder. */
 static bool find_file(char path[PATH_MAX])
 {
     ssize_t size = readlink("/proc/self/exe", path, PATH_MAX - 1);

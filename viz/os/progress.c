@@ -1,4 +1,4 @@
-/* progress.c -- see progress.h. */
+/* progress.c -- a progress line on standard error; see progress.h. */
 #include "viz/os/progress.h"
 
 #include "sim/base/error.h"
@@ -11,7 +11,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#define DELAY    1.0 /* seconds before the first line */
+#define DELAY    1.0 /* seconds before the progress line first appears */
 #define INTERVAL 0.2
 #define ERASE    "\r\033[K"
 

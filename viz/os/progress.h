@@ -10,14 +10,14 @@
 
 typedef struct Progress {
     bool is_terminal, is_visible;
-    double begun, due; /* the start and the next redraw, by progress_clock */
+    double begun, due; /* when the work began, and when the line is next redrawn, in seconds */
 } Progress;
 
 /* Seconds of real time since an arbitrary moment. */
 double progress_clock(void);
 
 Progress progress_begin(void);
-/* Replaces the line. It is cut to the width of the terminal. */
+/* Replaces the progress line with a printf-style text, which is cut to the width of the terminal. */
 void progress_show(Progress *progress, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 /* Shows a line such as "12 of 40 runs, about 9 s left". `unit` is a plural, and `detail` may be "". */
@@ -25,7 +25,7 @@ void progress_count(Progress *progress, uint64_t done, uint64_t total, const cha
                     const char *detail);
 /* Shows a line such as "[######--------------] 30% of walk.mp4, about 9 s left". */
 void progress_bar(Progress *progress, uint64_t done, uint64_t total, const char *subject);
-/* Erases the line: before other output, and at the end. */
+/* Erases the progress line. Call it before printing anything else, and when the work ends. */
 void progress_clear(Progress *progress);
 
 #endif

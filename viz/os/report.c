@@ -1,4 +1,4 @@
-/* report.c -- see report.h. */
+/* report.c -- prints errors, warnings and other text with control characters escaped; see report.h. */
 #include "viz/os/report.h"
 
 #include "sim/base/text/quote.h"

@@ -8,7 +8,7 @@
 /* Prints "program: message" and a line feed to standard error, after flushing standard output.
  * Passwords are redacted. */
 void report_error(const char *program, const char *message);
-/* Like report_error, for a problem that does not change the exit status. */
+/* Prints "slotscope: message" to standard error, for a problem that does not change the exit status. */
 void report_warning(const char *message);
 /* Warns that the file just written contains passwords. */
 void report_credentials(const char *path);

@@ -12,7 +12,7 @@
 
 typedef struct Scenario {
     Text path, title;
-    Text group; /* its folder below `scenarios`: "lessons" */
+    Text group; /* its folder below `scenarios`, such as "lessons" */
     Text name;  /* set by scenarios_list: what to type in a shell, such as 9 or big-key */
 } Scenario;
 
@@ -22,7 +22,7 @@ typedef ARRAY_OF(Scenario) Scenarios;
  * False when no folder can be read. */
 bool scenarios_list(Scenarios *scenarios);
 void scenarios_deinit(Scenarios *scenarios);
-/* The scenario's position in the course (course_position). */
+/* Returns the scenario's index in the built-in course, or the course's length if the scenario is not in it. */
 uint32_t scenario_position(const Scenario *scenario);
 
 /* Resolves the scenario that a user names, and puts its path into the empty `path`.
@@ -35,8 +35,8 @@ uint32_t scenario_position(const Scenario *scenario);
  * Returns false and sets *err if the name is a number that no lesson has or several have, or is a misspelled name of a
  * lesson. */
 bool scenario_find(const char *name, Text *path, Error *err);
-/* Like scenario_find, but searches only the scenarios that come with the program, never the current folder. An unknown
- * name is an error. */
+/* Resolves a scenario's number, name or title to its path, among only those that come with the program; the current
+ * folder is never searched. An unknown name is an error. */
 bool scenario_find_shipped(const char *name, Text *path, Error *err);
 
 #endif

@@ -1,4 +1,4 @@
-/* spill_file.c -- see spill_file.h. */
+/* spill_file.c -- the temporary file to which a long run moves its old data; see spill_file.h. */
 #include "viz/os/spill_file.h"
 
 #include "sim/base/array.h"
@@ -16,7 +16,7 @@
 
 /* The part of the spilled data that one process has written, in a file of its own. */
 typedef struct Segment {
-    uint64_t start; /* the offset of its first byte */
+    uint64_t start; /* the offset of the segment's first byte within all spilled data */
     int descriptor;
     pid_t writer;
 } Segment;
@@ -38,7 +38,7 @@ static int open_unlinked_in(const char *folder)
     return descriptor;
 }
 
-/* /var/tmp comes before /tmp, which many systems keep in memory. */
+/* Opens an unlinked file in $TMPDIR if set; else in /var/tmp, and only then in /tmp, which is often kept in memory. */
 static int open_unlinked(void)
 {
     const char *chosen = getenv("TMPDIR");
@@ -47,7 +47,7 @@ static int open_unlinked(void)
     return descriptor >= 0 ? descriptor : open_unlinked_in("/tmp");
 }
 
-/* The segment that this process appends to; NULL if it cannot be created. */
+/* Returns the spill file that this process appends to, creating it on first use; NULL if it cannot be created. */
 static const Segment *own_segment(SpillFile *file, uint64_t offset)
 {
     uint32_t count = file->segments.count;

@@ -1,4 +1,4 @@
-/* unused_options.c -- see unused_options.h. */
+/* unused_options.c -- reports options that were given but have no effect; see unused_options.h. */
 #include "viz/os/unused_options.h"
 
 #include "viz/os/report.h"

@@ -11,10 +11,10 @@ typedef enum UnusedReason {
 #undef UNUSED
 } UnusedReason;
 
-/* Prints a warning for each given option that has no effect for this reason. `path` is the subject of a
- * reason that is about a file, and otherwise NULL. */
+/* Warns of each option on the command line that has no effect in the situation `reason`. `path` is the file that the
+ * warning should name, or NULL. */
 void unused_options_warn(const CommandLine *line, UnusedReason reason, const char *path);
-/* Like unused_options_warn, but returns false and puts the first warning into *err instead of printing it. */
+/* Returns false and sets *err if an option on the command line has no effect in the situation `reason`. */
 bool unused_options_check(const CommandLine *line, UnusedReason reason, const char *path,
                           Error *err);
 

@@ -1,4 +1,4 @@
-/* wrong_file.c -- see wrong_file.h. */
+/* wrong_file.c -- recognizes files that were given as a scenario but belong to another command; see wrong_file.h. */
 #include "viz/os/wrong_file.h"
 
 #include "lua/syntax/source_text.h"
@@ -9,7 +9,7 @@
 #include <string.h>
 
 #define HEAD_SIZE      65536
-#define LIST_HEAD_SIZE (4u << 20) /* a node list may follow several configuration files */
+#define LIST_HEAD_SIZE (4u << 20) /* bytes searched for CLUSTER NODES output, which may be late */
 
 static bool begins_with_number(const char *text, const char *prefix)
 {

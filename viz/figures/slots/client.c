@@ -8,16 +8,16 @@
 #include <math.h>
 #include <stdio.h>
 
-#define SAMPLES    8u /* requests that are shown at a time */
+#define SAMPLES    8u /* most requests that are drawn at a time */
 #define WINDOW_MIN ((SimSpan)400 * SIM_MS)
-#define FALL       0.5f /* the fraction of window_of() that a request is in transit */
+#define FALL       0.5f /* fraction of its visible time in which a request's dot falls */
 #define DOT        10.0f
-#define SCAN_MAX   400u /* most operations scanned to find one of this client */
-#define FRAME_GAP  64u  /* in slots; narrower than the line of a frame */
+#define SCAN_MAX   400u /* most client operations searched for one request to draw */
+#define FRAME_GAP  64u  /* most slots between two stale ranges that share one outline */
 
 /* --- the map --- */
 
-/* Merges stale parts that only a few corrected slots separate, so that they share a frame. */
+/* Joins out-of-date ranges of a client's slot map that only a few slots separate, so that they share one outline. */
 static void join_stale_parts(HostId stale[SLOT_COUNT])
 {
     /* `end` is one past the last stale slot. */
@@ -68,7 +68,7 @@ MapCounts slots_draw_client_map(Diagram *diagram, const Model *model, const Clie
 
 /* --- requests --- */
 
-/* How long a request stays in the picture: long enough to be seen when a beat passes quickly. */
+/* How long a client's request stays visible, in virtual time: a fifth of the beat, but at least WINDOW_MIN. */
 static SimSpan window_of(const FigureInput *input)
 {
     SimSpan span = input->beats ? (input->end.time - input->begin.time) / 5 : 0;
@@ -88,8 +88,8 @@ static const Redirect *last_redirect(const FigureInput *input, HostId client, Si
     return NULL;
 }
 
-/* Returns the x for a redirect: on the nearest range of the node that replied, which may no longer own the slot
- * itself. */
+/* Returns the x at which to draw a redirect's arrows: over the replying node's range that is nearest to the redirected
+ * slot, which that node may no longer own. */
 static float replier_x(const LaneLayout *layout, const Redirect *redirect)
 {
     SlotRuns runs;
@@ -161,7 +161,7 @@ static int slot_of_event(const FigureInput *input, const ClientEvent *event)
     return record.type == TRACE_WRITE_ENDED ? request_key_slot(record.u.WRITE_ENDED.key) : -1;
 }
 
-/* Draws a request as a dot that falls from the map to the owner of its slot, and stays there with its result. */
+/* Draws a request as a dot that falls from the client's slot map to the slot's owner, and then shows its result. */
 static void draw_request(Diagram *diagram, const LaneLayout *layout, const ClientEvent *event,
                          float x, float age)
 {
@@ -194,7 +194,7 @@ void slots_draw_requests(Diagram *diagram, const LaneLayout *layout, HostId clie
                                   .align = ALIGN_CENTER,
                                   .color = diagram->colors.text3},
                       "requests");
-    for (uint64_t i = SAMPLES; i-- > 0;) { /* oldest first, so that older dots keep their places */
+    for (uint64_t i = SAMPLES; i-- > 0;) { /* oldest first: an older dot wins if two overlap */
         const ClientEvent *event =
             i <= now / step ? sample(input, client, (now / step - i) * step, step) : NULL;
         int slot = event ? slot_of_event(input, event) : -1;

@@ -1,4 +1,4 @@
-/* compact_lanes.c -- the lanes beside the terminal, while an operation moves slots; see lanes.h. */
+/* compact_lanes.c -- the slots figure beside the terminal: a lane (row) for each primary while slots move. */
 #include "viz/figures/slots/lanes.h"
 
 #include "viz/figures/input/outcomes.h"
@@ -11,18 +11,18 @@
 #define HIGH_AREA     400.0F
 #define PITCH_LEAST   44.0F
 #define PITCH_MOST    92.0F
-#define PITCH_PORT    60.0F /* with less lane height, the address is beside its node */
+#define PITCH_PORT    60.0F /* least row height for a node's address to go below the node */
 #define PORT_WIDTH    50.0F
-#define TRUNK_WIDTH   20.0F /* for the arrows of the clients */
+#define TRUNK_WIDTH   20.0F /* width at the left for the arrows from clients to nodes */
 #define REPLICA_WIDTH 58.0F
 #define LEGEND_HEIGHT 26.0F
-#define LARGE_SLOT    20U /* in keys; a smaller slot moves within a frame */
+#define LARGE_SLOT    20U /* a migrating slot with fewer keys is too fast to animate */
 #define FLIGHTS       4U
-/* The time in which a dot reaches the place of the next. */
+/* Migrating keys are drawn as a line of moving dots. In this time, each dot advances by the distance between two. */
 #define FLIGHT_SPAN ((SimSpan)400 * SIM_MS)
-#define OUTLINES    128U /* most planned ranges that get an outline */
+#define OUTLINES    128U /* most slot ranges whose planned destination is outlined */
 
-/* The keys of a slot that is half moved. */
+/* How many keys of a migrating slot are still at the source, and how many are at the target. */
 typedef struct Split {
     uint32_t left, arrived;
 } Split;
@@ -144,7 +144,7 @@ static void draw_split(Diagram *diagram, const LaneLayout *layout, PlannedRange 
                   model->state.hosts.items[range.to].name);
 }
 
-/* Draws the arrow of a moving slot, with the slot's number in the same half of the lane. */
+/* Draws an arrow from the source's row to the target's row for a migrating slot, and labels it with the slot. */
 static void draw_move(Diagram *diagram, const LaneLayout *layout, PlannedRange range, uint16_t slot)
 {
     if (lane_of(layout, range.from) == lane_of(layout, range.to)) return;
@@ -171,8 +171,8 @@ static void draw_move(Diagram *diagram, const LaneLayout *layout, PlannedRange r
     figure_draw_plate(diagram, HOST_NONE, at, style, text);
 }
 
-/* Draws outlines where slots will arrive, and an arrow for the next slot. Returns that slot, or SLOT_COUNT if none is
- * left. */
+/* Outlines where the operation's remaining slots will arrive, and draws an arrow for the next slot to move. Returns
+ * that slot, or SLOT_COUNT if none is left. */
 static uint32_t draw_plan(Diagram *diagram, const LaneLayout *layout)
 {
     const OperationModel *operation = &layout->input->model->operation;
@@ -190,7 +190,7 @@ static uint32_t draw_plan(Diagram *diagram, const LaneLayout *layout)
     return next;
 }
 
-/* Draws a lane's node, and its slot count at the end of the lane that is far from the arrow. */
+/* Draws the primary of one lane (row), and its number of slots at the lane's left end if `is_left`, else its right. */
 static void draw_owner(Diagram *diagram, const LaneLayout *layout, uint32_t lane, bool is_left)
 {
     const FigureInput *input = layout->input;
@@ -217,7 +217,7 @@ static void draw_owner(Diagram *diagram, const LaneLayout *layout, uint32_t lane
     figure_draw_plate(diagram, host, at, style, count);
 }
 
-/* The first replica of each owner stands at the end of its lane. */
+/* Draws the first replica of each primary at the right end of that primary's lane (row). */
 static void draw_replicas(Diagram *diagram, const LaneLayout *layout)
 {
     const Model *model = layout->input->model;
@@ -265,7 +265,7 @@ static void draw_requests(Diagram *diagram, const LaneLayout *layout, float top)
         draw_request(diagram, layout, lane_of(layout, last), top, (ArrowStyle){.width = 2});
 }
 
-/* Draws the progress of the operation. The count of moved keys includes those of slot `next` that have arrived. */
+/* Writes how many keys and slots have moved. The keys include those already moved of the unfinished slot `next`. */
 static void draw_progress(Diagram *diagram, const LaneLayout *layout, uint32_t next)
 {
     const OperationModel *operation = &layout->input->model->operation;
@@ -304,7 +304,7 @@ void slots_draw_compact_lanes(Diagram *diagram, const FigureInput *input)
         screen =
             outcomes_draw(diagram, input, rect_take_top(&room, is_high ? OUTCOMES_HEIGHT : 30));
         bool shows_hops =
-            is_high && input->terminal->subject.begun == 0; /* a lab enlarges the slot instead */
+            is_high && input->terminal->subject.begun == 0; /* labs show an ASK another way */
         Rect row = rect_take_top(&room, shows_hops ? OUTCOMES_ASK_HEIGHT + 4
                                         : is_high  ? 36.0F
                                                    : 6.0F);

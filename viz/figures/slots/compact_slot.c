@@ -1,4 +1,4 @@
-/* compact_slot.c -- one half-moved slot beside the terminal, with the route of an ASK; see lanes.h. */
+/* compact_slot.c -- one half-migrated slot, drawn beside the terminal with the route of an ASK; see lanes.h. */
 #include "viz/figures/slots/lanes.h"
 
 #include "viz/figures/diagram/paragraph.h"
@@ -13,7 +13,7 @@
 #define CARD_HEIGHT   164.0F
 #define CARD_GAP      56.0F
 #define MARKS_ACROSS  10U
-#define MARKS         30U /* number of marks that represent all keys of the slot */
+#define MARKS         30U /* key symbols on a node's card; together they stand for all keys */
 
 static const char *name_of(const Model *model, HostId host)
 {
@@ -28,7 +28,8 @@ static bool is_pinned(const FigureSubject *subject, uint16_t slot)
     return false;
 }
 
-/* Draws the source's or the target's card. The marks of moved keys come first, at the same places on both cards. */
+/* Draws the source or the target as a card with a grid of key symbols, filled in proportion to its share of the slot's
+ * keys. The two grids complement each other. */
 static void draw_node(Diagram *diagram, const Model *model, OpenSlotModel open, bool is_source,
                       Rect card)
 {
@@ -71,7 +72,7 @@ static void draw_message(Diagram *diagram, PillLook look, Point at)
     diagram_pill(diagram, look, at);
 }
 
-/* Draws the request, the ASK and the retry through `gap`, the room between the client and the cards. */
+/* Draws arrows for the request, the ASK reply and the retry, across `gap` between the client and the two nodes. */
 static void draw_route(Diagram *diagram, const Model *model, const Redirect *ask, Rect screen,
                        Rect gap)
 {

@@ -1,4 +1,4 @@
-/* figure.c -- chooses the form of the figure; see figure.h. */
+/* figure.c -- chooses which form of the slots figure to draw, from the script's options; see figure.h. */
 #include "viz/figures/slots/figure.h"
 
 #include "sim/trace/record.h"

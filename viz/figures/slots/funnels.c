@@ -8,9 +8,9 @@
 #include <string.h>
 
 #define STRIPES_MAX  32u
-#define LABELLED_MIN 162.0f /* the width of a run with room for two numbers of five digits */
+#define LABELLED_MIN 162.0f /* least width of a slot range that shows its first and last slot */
 #define COLUMN_MIN   96.0f
-#define OTHERS       130.0f /* width of the label for the omitted owners */
+#define OTHERS       130.0f /* width of the label "N others", for primaries that are not drawn */
 
 typedef struct Funnels {
     const Lookup *lookup;
@@ -19,7 +19,7 @@ typedef struct Funnels {
     Owners owners;
     Rect nodes[OWNERS_MAX];
     float column;  /* the width of each node's column */
-    bool is_short; /* the bar is short, so names that do not fit go below it */
+    bool is_short; /* the slot bar is narrow: owners' names that do not fit on it go below it */
 } Funnels;
 
 static float widest_node(const Diagram *diagram, const Funnels *self)
@@ -83,7 +83,7 @@ static bool is_marked(const Funnels *self, float x, float width)
     return false;
 }
 
-/* Writes a range's first slot at its left end and its last slot at the right, unless something is in the way. */
+/* Labels a range on the slot bar with its first and last slot, except where a highlight or a planned move is. */
 static void draw_ends(Diagram *diagram, const Funnels *self, RangeLook look, Rect rect)
 {
     char texts[2][8];
@@ -108,7 +108,7 @@ static void draw_ends(Diagram *diagram, const Funnels *self, RangeLook look, Rec
     }
 }
 
-/* Aligns the name in a range so that no mark crosses it; false if it does not fit. */
+/* Aligns the owner's name within a slot range so that no highlighted slot crosses it; false if that is impossible. */
 static bool place_name(const Diagram *diagram, const Funnels *self, RangeLook *look, Rect rect)
 {
     static const TextAlign aligns[] = {ALIGN_CENTER, ALIGN_LEFT, ALIGN_RIGHT};
@@ -123,7 +123,7 @@ static bool place_name(const Diagram *diagram, const Funnels *self, RangeLook *l
     return false;
 }
 
-/* Draws a run. Returns whether its owner's name fits on it. */
+/* Draws a range of slots on the slot bar. Returns true if its owner's name was written on it. */
 static bool draw_run(Diagram *diagram, const Funnels *self, RangeLook look)
 {
     Rect rect = range_rect(self->lookup->bar, look.first, look.last);
@@ -138,8 +138,8 @@ static bool draw_run(Diagram *diagram, const Funnels *self, RangeLook look)
     return is_named;
 }
 
-/* Adds the name to the run that has just been drawn, clear of marks and of the names in `taken`.
- * Returns its place, which is empty if there is none. */
+/* Writes the owner's name below a range of the slot bar, clear of highlighted slots and of the labels in `taken`.
+ * Returns the name's rectangle, which is empty if there is no room. */
 static Rect draw_name_below(Diagram *diagram, const Funnels *self, RangeLook look,
                             const Rect *taken, uint32_t count)
 {
@@ -162,14 +162,14 @@ static Rect draw_name_below(Diagram *diagram, const Funnels *self, RangeLook loo
     return (Rect){0};
 }
 
-/* Returns the owner's rectangle if the run has most of that owner's slots and the owner is drawn; else NULL. */
+/* Returns the rectangle of the node that owns these slots, if it is drawn and they are most of its slots; else NULL. */
 static const Rect *funnel_target(const Funnels *self, SlotRun run)
 {
     const Rect *node = node_of(self, run.host);
     return node && 2 * (run.last - run.first + 1) > self->owners.slots[run.host] ? node : NULL;
 }
 
-/* Whether each node with slots has a funnel, and no two of them cross. */
+/* Whether each drawn owner can be joined to its main slot range by a funnel (a tapering band), with none crossing. */
 static bool are_funnels_clear(const Funnels *self, const SlotRuns *runs)
 {
     uint32_t funnels = 0, owners = 0;
@@ -187,7 +187,8 @@ static bool are_funnels_clear(const Funnels *self, const SlotRuns *runs)
     return funnels == owners;
 }
 
-/* Whether a node is in focus. If the sentence is about only some keys, just their owners and the named nodes are. */
+/* Whether a node is undimmed. All are, unless the beat's sentence names only some keys; then their owners are, and the
+ * nodes that the beat puts in focus. */
 static bool is_in_focus(const Funnels *self, HostId host)
 {
     const FigureInput *input = self->lookup->input;
@@ -197,7 +198,7 @@ static bool is_in_focus(const Funnels *self, HostId host)
     return !self->lookup->has_subject || figure_in_focus(input, host);
 }
 
-/* A range without a funnel has the name of its owner. */
+/* Draws the ranges of the slot bar. A range is joined to its owner by a funnel (a tapering band), or bears its name. */
 static void draw_owned(Diagram *diagram, const Funnels *self)
 {
     const Model *model = self->lookup->input->model;
@@ -236,7 +237,7 @@ static void draw_leaving(Diagram *diagram, const Lookup *lookup)
     }
 }
 
-/* Draws a slot's mark on the bar, and an arrow to its owner. In a transition, it glides to the next followed key. */
+/* Highlights the slot marked[index] on the slot bar, and draws an arrow from there to its owner. */
 static void draw_mark(Diagram *diagram, const Funnels *self, uint32_t index)
 {
     uint16_t slot = self->marked[index];
@@ -265,7 +266,7 @@ static void draw_guess(Diagram *diagram, const Funnels *self, uint32_t index)
     DiagramObject *line = diagram_arrow(
         diagram, 0, points, 2,
         (ArrowStyle){.color = diagram->colors.text3, .is_dashed = true, .has_no_head = true});
-    line->id -= 1; /* a separate id, so that it does not morph into a path's arrow */
+    line->id -= 1; /* a distinct id, or a transition would turn this line into another arrow */
     diagram_label(diagram, (Point){rect_center(node).x, node.y - 22},
                   (TextStyle){.size = 28, .weight = WEIGHT_BOLD, .align = ALIGN_CENTER}, "?");
 }
@@ -278,7 +279,7 @@ static void draw_line_of_note(Diagram *diagram, HostId host, Point at, TextStyle
     label->id += host;
 }
 
-/* In portrait a note stands below its node, and has only its last two lines. */
+/* Draws the last two of `lines` below a node, for the portrait layout. Returns false if they do not fit. */
 static bool draw_note_below(Diagram *diagram, const Funnels *self, uint32_t index,
                             const char *const *lines, uint32_t count, uint32_t bold_line)
 {
@@ -345,7 +346,7 @@ static void draw_owns(Diagram *diagram, const Funnels *self, uint32_t index)
                   2);
 }
 
-/* Draws a node's number of keys beside it, or in its funnel if the nodes are close together. */
+/* Draws a node's number of keys next to the node, or above it if the nodes are close together. */
 static void draw_key_count(Diagram *diagram, const Funnels *self, uint32_t index, uint32_t keys)
 {
     Rect node = self->nodes[index];

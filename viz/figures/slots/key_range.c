@@ -1,4 +1,4 @@
-/* key_range.c -- see key_range.h. */
+/* key_range.c -- parses and hashes key patterns such as "order:{1..10000}"; see key_range.h. */
 #include "viz/figures/slots/key_range.h"
 
 #include "sim/base/keyslot.h"

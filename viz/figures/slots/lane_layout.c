@@ -1,4 +1,4 @@
-/* lane_layout.c -- the places of the client's map, the bar and the lanes; see lanes.h. */
+/* lane_layout.c -- positions the client's slot map, the bar of slot owners, and each primary's lane; see lanes.h. */
 #include "viz/figures/slots/lanes.h"
 
 #include "viz/ui/rect.h"
@@ -7,18 +7,18 @@
 
 #define LEFT_COLUMN   144.0f
 #define RIGHT_COLUMN  102.0f
-#define ARROW_ROOM    16.0f  /* beyond the end of the bar */
-#define CLIENT_ROOM   122.0f /* height for the client, above the bar */
+#define ARROW_ROOM    16.0f  /* how far a request's arrow may extend past the slot bar */
+#define CLIENT_ROOM   122.0f /* height for a client and its requests, above the slot bar */
 #define CLIENT_LOW    98.0f
 #define CAPTION_ROOM  34.0f
 #define PITCH_MIN     42.0f
-#define PITCH_PINS    74.0f /* lane height with room for keys */
+#define PITCH_PINS    74.0f /* least height of a node's row that has room for key cards */
 #define PITCH_MAX     92.0f
 #define PIN_ROW       (PIN_HEIGHT + 12)
-#define BAR_ALONE     56.0f /* the height of a bar without lanes */
-#define LAPTOP_ROW    58.0f /* in portrait, the client's row above the map */
-#define SLIM_COLUMN   76.0f /* in portrait, width of the column at the left */
-#define PITCH_COUNTED 76.0f /* lane height with room for a count below the node */
+#define BAR_ALONE     56.0f /* height of the slot bar when no nodes are drawn below it */
+#define LAPTOP_ROW    58.0f /* portrait layout: height for the client above its slot map */
+#define SLIM_COLUMN   76.0f /* portrait layout: least width of the left column of nodes */
+#define PITCH_COUNTED 76.0f /* height of a node's row with room for its slot count below it */
 #define PITCH_HIGH    120.0f
 
 static float left_column(const Diagram *diagram, const LaneLayout *layout, HostId client)
@@ -35,8 +35,8 @@ static float left_column(const Diagram *diagram, const LaneLayout *layout, HostI
     return width;
 }
 
-/* Returns the width of the column right of the bar. With a client, it holds the label of a stale map, clear of the
- * requests. */
+/* Returns the width of the column right of the slot bar. With a client, the label "out of date" must fit there without
+ * touching the arrows of requests. */
 static float right_column(const Diagram *diagram, const LaneLayout *layout, HostId client)
 {
     if (layout->is_portrait) return 0;
@@ -61,7 +61,7 @@ void lanes_lay_out(LaneLayout *layout, const Diagram *diagram, HostId client, co
     bool is_portrait = layout->is_portrait;
     if (is_portrait && client != HOST_NONE) rect_take_top(&area, LAPTOP_ROW);
     float hanging = is_portrait ? PIN_ROW + 4 : 0;
-    rect_take_bottom(&area, hanging); /* for the keys and the count of the last lane */
+    rect_take_bottom(&area, hanging); /* room for key cards and a slot count below the last row */
     float room = area.h - above - bar_height - 8 - CAPTION_ROOM;
     float pin_row = pins->count > 0 ? PIN_ROW : 0;
     slots_choose_owners(

@@ -1,4 +1,4 @@
-/* lanes.c -- the bar, the lanes, and the ranges and keys in them; see lanes.h. */
+/* lanes.c -- draws the bar of slot owners, and a lane (row) for each primary with its slots and keys; see lanes.h. */
 #include "viz/figures/slots/lanes.h"
 
 #include "viz/ui/rect.h"
@@ -87,7 +87,7 @@ static void draw_client(Diagram *diagram, const LaneLayout *layout, HostId clien
     if (!layout->is_portrait) draw_row_labels(diagram, layout, layout->map, "", "its map");
     MapCounts counts = slots_draw_client_map(
         diagram, model, &model->state.hosts.items[client].client_map, layout->map);
-    if (layout->is_portrait) { /* the map is too short for a label on it */
+    if (layout->is_portrait) { /* the client's slot map gets its label above it */
         Point at = {rect_right(screen) + 28, layout->map.y - 24};
         TextStyle style = {.color = diagram->colors.text2};
         const char *note = "its map, partly out of date";
@@ -160,7 +160,7 @@ static void draw_lane(Diagram *diagram, const LaneLayout *layout, uint32_t lane,
     draw_count(diagram, layout, lane, host, slots);
 }
 
-/* Draws a run in its lane, with its slot numbers in the part that is not about to move. */
+/* Draws a range of slots in its owner's lane (row), and writes "first-last" on the part that is not about to move. */
 static void draw_run(Diagram *diagram, const LaneLayout *layout, SlotRun run)
 {
     const OperationModel *operation = slots_operation(layout->input);
@@ -169,7 +169,7 @@ static void draw_run(Diagram *diagram, const LaneLayout *layout, SlotRun run)
     bool focus = diagram_focus(diagram, has_lane(&layout->owners, run.host));
     DiagramObject *range = diagram_range(diagram, look, range_rect(strip, run.first, run.last));
     diagram_focus(diagram, focus);
-    range->id += 1; /* distinct from the same run on the bar */
+    range->id += 1; /* a different id from the same slot range on the bar of all slots */
     SlotRun stays = run;
     for (uint32_t i = 0; operation && i < operation->plan.count; i++) {
         SlotRun leaves = slots_remaining(operation, operation->plan.items[i]);
@@ -189,7 +189,7 @@ static void draw_run(Diagram *diagram, const LaneLayout *layout, SlotRun run)
     float width = diagram_text_width(diagram, style, range->name);
     Point at = {rect_center(room).x, rect_center(room).y - 2};
     if (look.state != RANGE_OWNED) return;
-    if (width + 12 >= room.w) { /* in portrait, the numbers of a node's main run may go above it */
+    if (width + 12 >= room.w) { /* too narrow: in portrait, a node's main range is labelled above */
         bool is_main = 2 * (run.last - run.first + 1) > layout->owners.slots[run.host];
         if (!layout->is_portrait || layout->has_pin_row || operation || !is_main ||
             !has_lane(&layout->owners, run.host))
@@ -201,7 +201,7 @@ static void draw_run(Diagram *diagram, const LaneLayout *layout, SlotRun run)
     diagram_text(diagram, at, style, range->name);
 }
 
-/* As many digits as fit, with an ellipsis in the middle. */
+/* Fills `rect` with as many copies of `digit` as fit, with an ellipsis in the middle, to depict part of a bitmap. */
 static void draw_bits(Diagram *diagram, Rect rect, char digit, TextStyle style)
 {
     char text[160];
@@ -263,7 +263,7 @@ static void draw_ranges(Diagram *diagram, const LaneLayout *layout)
     moves_draw(diagram, layout);
 }
 
-/* Keys stand on the lane of their slot's owner. With many lanes they hang from the bar. */
+/* Draws each key as a card at its slot in its owner's lane (row), or below the slot bar if the lanes lack room. */
 static void draw_keys(Diagram *diagram, const LaneLayout *layout, Pins *pins)
 {
     const FigureInput *input = layout->input;
@@ -281,10 +281,10 @@ static void draw_keys(Diagram *diagram, const LaneLayout *layout, Pins *pins)
                 here.items[here.count++] = pins->items[i];
         }
         uint32_t gap_count = moves_crossings(layout, strip, gaps);
-        if (layout->is_portrait && lane + 1 == layout->count) /* the arrows leave no room above */
+        if (layout->is_portrait && lane + 1 == layout->count) /* last row: key cards go below */
             pins_place(&here, diagram, strip, rect_bottom(strip) + 12, NULL, 0);
         else pins_place(&here, diagram, strip, strip.y - PIN_HEIGHT - 8, gaps, gap_count);
-        /* Try again, and let arrows pass behind the cards. */
+        /* Some key cards did not fit between the migration arrows: place them again, and let them cover arrows. */
         if (layout->is_portrait && !pins_are_placed(&here))
             pins_place(&here, diagram, strip, here.items[0].card.y, NULL, 0);
         pins_draw(diagram, input, &here, strip);

@@ -1,4 +1,4 @@
-/* lookup.c -- the layout of the form, and which keys it follows; see lookup.h. */
+/* lookup.c -- lays out the figure that follows keys to their slots and owners, and chooses those keys; see lookup.h. */
 #include "viz/figures/slots/lookup.h"
 
 #include "sim/trace/record.h"
@@ -8,9 +8,9 @@
 #include <string.h>
 
 #define HEIGHT_MAX  560.0f
-#define LIFT_ROOM   200.0f /* height above the pins, for a path and for longer stems */
-#define NOTE_HEIGHT 56.0f  /* below the nodes of a portrait figure */
-#define CHANGES_MAX 256u   /* most changes of watched keys that are examined */
+#define LIFT_ROOM   200.0f /* least free height above the key cards for raising or stacking them */
+#define NOTE_HEIGHT 56.0f  /* portrait layout: height for the text below the nodes */
+#define CHANGES_MAX 256u   /* most KEY_CHANGED records that one search reads */
 
 Stage slots_stage(const FigureInput *input)
 {
@@ -53,7 +53,7 @@ float slots_beat_progress(const FigureInput *input)
 
 /* --- the keys to follow --- */
 
-/* Returns the index of the pin whose key a record stores, or pins->count if there is none. */
+/* Returns the index in `pins` of the key that a KEY_CHANGED record stores, or pins->count if there is none. */
 static uint32_t written_pin(const Pins *pins, const TraceRecord *record)
 {
     TraceText key = record->u.KEY_CHANGED.key;
@@ -64,7 +64,7 @@ static uint32_t written_pin(const Pins *pins, const TraceRecord *record)
     return pins->count;
 }
 
-/* Removes the pins of keys that this beat has yet to create, so that each appears when it is written. */
+/* Removes from `pins` the keys that this beat has yet to create, so that each key's card appears when it is written. */
 static void hold_back(Pins *pins, const FigureInput *input)
 {
     uint64_t now = input->model->state.seq;
@@ -81,7 +81,7 @@ static void hold_back(Pins *pins, const FigureInput *input)
     }
 }
 
-/* The key that was written last in this scene, or else the last of the list. */
+/* Returns the index in `pins` of the key written last since the script chose this figure, or else the last index. */
 static uint32_t latest_pin(const Pins *pins, const FigureInput *input)
 {
     Records changes = figure_records(input, TRACE_KEY_CHANGED, input->scene.seq);
@@ -92,9 +92,9 @@ static uint32_t latest_pin(const Pins *pins, const FigureInput *input)
     return pins->count - 1;
 }
 
-/* Chooses the keys whose paths are drawn: all if there are at most three, else those that the sentence names, or else
- * the latest. Afterwards `pins` has only the keys whose slots may be shown, and the chosen ones are highlighted unless
- * the sentence names others. */
+/* Chooses the keys whose hashing is drawn (lookup->paths): all if there are at most three, else those that the beat's
+ * sentence names, or else the one written last. Also removes from `pins` the keys whose slots must stay hidden, and
+ * highlights the chosen keys, unless the sentence names others. */
 static void choose_paths(Lookup *lookup, Pins *pins)
 {
     const FigureInput *input = lookup->input;
@@ -122,7 +122,7 @@ static void choose_paths(Lookup *lookup, Pins *pins)
 
 /* --- drawing --- */
 
-/* Draws an arrow from the slot of the only path down to its pin. */
+/* When one key's hashing is shown, draws an arrow from its computed slot down to its card above the slot bar. */
 static void draw_drop(Diagram *diagram, const Lookup *lookup, const Pin *pin)
 {
     Rect box = lookup->paths[0].slot_box;

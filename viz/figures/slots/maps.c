@@ -1,4 +1,4 @@
-/* maps.c -- the slot maps of up to three clients, above the true owners; see pictures.h. */
+/* maps.c -- the slot maps of up to three clients, drawn above a bar of the true slot owners; see pictures.h. */
 #include "viz/figures/slots/pictures.h"
 
 #include "sim/trace/narration/picture.h"
@@ -10,12 +10,12 @@
 
 #define CLIENTS_MAX 3u
 #define PITCH_MAX   124.0f
-#define CLIENT_ROW  68.0f /* in portrait, a client stands above its map */
+#define CLIENT_ROW  68.0f /* portrait layout: height for a client above its slot map */
 #define SINGLES_MAX 3u
 #define BAR_HEIGHT  44.0f
 
 typedef struct MapRow {
-    HostId host; /* HOST_NONE: the script supplies the map */
+    HostId host; /* the client; HOST_NONE for an imaginary one whose slot map the script gives */
     FigureText name, note;
     ClientMap supplied;
 } MapRow;
@@ -80,8 +80,8 @@ static void draw_row(Diagram *diagram, const FigureInput *input, const MapRow *m
     diagram_label(diagram, (Point){rect_right(bar), at.y}, style, "%s", map->note.chars);
 }
 
-/* Returns the slots to label on a client's map: the option `slot`, or else its single-slot entries, which are too thin
- * to see, if there are few. */
+/* Finds the slots to label on a client's slot map, and returns their number: the slot in the figure's option `slot`, or
+ * else the map's one-slot ranges, which are too thin to see, unless there are more than SINGLES_MAX. */
 static uint32_t find_pins(const FigureInput *input, HostId client, uint16_t slots[SINGLES_MAX])
 {
     const ClientMap *map = &input->model->state.hosts.items[client].client_map;
@@ -99,7 +99,7 @@ static uint32_t find_pins(const FigureInput *input, HostId client, uint16_t slot
     return count;
 }
 
-/* Labels the slots from find_pins. No label begins left of `left`. */
+/* Points at single slots of a client's slot map with a label "slot N" and an arrow. No label begins left of `left`. */
 static void draw_pins(Diagram *diagram, const FigureInput *input, HostId client, Rect bar,
                       float left)
 {

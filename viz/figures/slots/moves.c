@@ -1,4 +1,4 @@
-/* moves.c -- the plan of an operation and its progress, between the lanes; see lanes.h. */
+/* moves.c -- draws planned, current and finished slot migrations between the primaries' lanes (rows); see lanes.h. */
 #include "viz/figures/slots/lanes.h"
 
 #include "viz/ui/rect.h"
@@ -6,15 +6,15 @@
 #include <math.h>
 #include <stdio.h>
 
-#define PIECES_MAX  128u  /* most planned ranges that are drawn as pieces */
-#define ARROW_WIDTH 18.0f /* a narrower piece has an arrow only while it moves */
+#define PIECES_MAX  128u  /* most slot ranges of a migration plan that are drawn */
+#define ARROW_WIDTH 18.0f /* a narrower slot range has an arrow only when it is next to move */
 
-typedef struct Piece { /* a range of the plan */
+typedef struct Piece { /* one slot range that an operation plans to migrate, and its progress */
     PlannedRange range;
     SlotRun remaining;
     uint32_t moved, total;
-    bool is_current; /* the first piece that is not finished */
-    Rect from, to;   /* in the two lanes */
+    bool is_current; /* this is the plan's first range that still has slots to move */
+    Rect from, to;   /* the range's rectangles in the source's row and in the target's row */
 } Piece;
 
 typedef struct Pieces {
@@ -42,7 +42,7 @@ static void read_pieces(Pieces *pieces, const LaneLayout *layout)
     }
 }
 
-/* The space between a rectangle in one lane and the same one in another. */
+/* Returns the vertical gap between two rectangles of the same slots in different nodes' rows. */
 static Rect between(Rect a, Rect b)
 {
     float top = fminf(rect_bottom(a), rect_bottom(b));
@@ -78,7 +78,7 @@ static void draw_outline(Diagram *diagram, Rect strip, SlotRun run, uint16_t sha
 {
     Rect rect = range_rect(strip, run.first, run.last);
     RangeLook look = {run.host, run.first, run.last, shard, RANGE_PLANNED, .label = ""};
-    /* Distinct from the same run on the bar or in a lane. */
+    /* A different object id from the solid drawings of the same slots, so that transitions keep them apart. */
     diagram_range(diagram, look, rect)->id += 2;
 }
 
@@ -151,7 +151,7 @@ static TextStyle caption_style(const Diagram *diagram, bool is_bold)
                        .color = is_bold ? diagram->colors.text : diagram->colors.text2};
 }
 
-/* A caption below each piece, or one for the whole plan if they would overlap. */
+/* Writes the progress below each planned slot range, or one total for the whole plan if the texts would overlap. */
 static void draw_captions(Diagram *diagram, const LaneLayout *layout, const Pieces *pieces)
 {
     const OperationModel *operation = slots_operation(layout->input);
@@ -177,7 +177,7 @@ static void draw_captions(Diagram *diagram, const LaneLayout *layout, const Piec
                   operation->ended > 0 && !operation->done ? ", then stopped" : "");
 }
 
-/* Draws the slots that are open although no running operation moves them. */
+/* Draws the slots that are MIGRATING or IMPORTING but are not in the plan of the operation that the figure shows. */
 static void draw_open_slots(Diagram *diagram, const LaneLayout *layout)
 {
     const Model *model = layout->input->model;

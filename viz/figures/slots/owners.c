@@ -1,11 +1,11 @@
-/* owners.c -- see owners.h. */
+/* owners.c -- finds the slot ranges and the primaries that the slots figure draws; see owners.h. */
 #include "viz/figures/slots/owners.h"
 
 #include "viz/ui/rect.h"
 
 #include <string.h>
 
-#define WIDE_SLOTS    96u /* about RANGE_WIDTH_MIN on a bar */
+#define WIDE_SLOTS    96u /* a range of fewer slots is narrow, and is drawn wider than to scale */
 #define NARROW_STRIDE 64u
 
 _Static_assert(SLOT_COUNT / WIDE_SLOTS + SLOT_COUNT / NARROW_STRIDE < SLOT_RUNS_MAX,
@@ -105,7 +105,7 @@ static uint32_t rank_of(const FigureInput *input, const uint64_t *wanted, HostId
     return takes_part(operation, host) ? 1 : 0;
 }
 
-/* Sorts by shard and then by host, so that the order does not depend on which nodes the sentence names. */
+/* Orders nodes by shard and then by host, so that their places do not depend on which ones a beat mentions. */
 static bool comes_after(const Model *model, HostId host, HostId other)
 {
     uint16_t shard = slots_shard(model, host), other_shard = slots_shard(model, other);
@@ -120,7 +120,7 @@ static void insert_by_shard(Owners *owners, const Model *model, HostId host)
     owners->hosts[at] = host;
 }
 
-/* Takes at most `places` hosts of a rank, spread over the cluster. */
+/* Adds to `owners` at most `places` of the hosts whose priority in `ranks` is `rank`, evenly spaced among them. */
 static void take_evenly(Owners *owners, const Model *model, const uint8_t *ranks, uint32_t rank,
                         uint32_t places)
 {
@@ -137,7 +137,7 @@ void slots_choose_owners(Owners *owners, const FigureInput *input, const uint64_
                          uint32_t room)
 {
     const Model *model = input->model;
-    uint8_t ranks[HOSTS_MAX]; /* 1 + each host's rank; 0: not drawn */
+    uint8_t ranks[HOSTS_MAX]; /* 1 + each host's priority for being drawn; 0: never drawn */
     uint32_t total = 0, actors = 0;
     memset(owners, 0, sizeof(*owners));
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {

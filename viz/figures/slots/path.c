@@ -11,14 +11,14 @@
 #define ZOOM_WIDTH  148.0f /* least width of a magnified slot */
 #define ZOOM_HEIGHT 50.0f
 
-/* Draws a key. Its hash tag is underlined and the rest is dimmed, unless an open question asks about it. */
+/* Draws a key with its hash tag underlined and the rest dimmed; plainly if the learner is being asked about the key. */
 static void draw_key(Diagram *diagram, TraceText key, PathRow row, bool is_asked)
 {
     const Theme *colors = &diagram->colors;
     FigureText name = figure_text(key);
     KeyPart part = keyslot_part(key.chars, key.size);
     DiagramObject *object = diagram_object(diagram, OBJECT_KEY, HOST_NONE, name.chars);
-    /* A fixed id, distinct from the pin's, so that the box stays when the key changes. */
+    /* An id that does not depend on the key, so that a transition keeps this box in place when the key changes. */
     object->id = OBJECT_KEY;
     symbol_key(diagram, rect_inset(row.key, 1.5f, 1.5f), row.key.h / 4, colors->well,
                stroke_solid(colors->text, 3));
@@ -147,8 +147,8 @@ static void draw_row(Diagram *diagram, const Lookup *lookup, uint32_t index, Pat
     diagram_text(diagram, rect_center(row.slot), number, "?");
 }
 
-/* Draws a part's heading above its column, or beside it in a chain. In a table, the operation goes below the
- * heading. */
+/* Draws the heading of the key, the hash or the slot: above it, or at its left in the vertical form PATH_CHAIN.
+ * PATH_TABLE also shows `operation`, such as "CRC16", below the heading. */
 static void draw_heading(Diagram *diagram, const Lookup *lookup, PathRow row, Rect part,
                          const char *heading, const char *operation)
 {
@@ -181,7 +181,7 @@ static void draw_headings(Diagram *diagram, const Lookup *lookup)
         draw_heading(diagram, lookup, row, row.second_arrow, "Last 14 bits", NULL);
 }
 
-/* Draws a bracket along all steps from the key to its slot. */
+/* Draws a bracket labelled "never changes" along the arrows from a key through its hash to its slot. */
 static void draw_fixed(Diagram *diagram, const Lookup *lookup)
 {
     PathRow row = slots_path_row(lookup, lookup->path_count - 1);

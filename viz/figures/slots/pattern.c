@@ -1,11 +1,11 @@
-/* pattern.c -- where the hashes 0 to 11 belong before and after the last server joins; see lookup.h. */
+/* pattern.c -- a table of which server gets each of the hashes 0 to 11, before and after one joins; see lookup.h. */
 #include "viz/figures/slots/lookup.h"
 
 #include "viz/ui/rect.h"
 
 #define HASHES 12u
 
-/* Returns a cell of the table. Entry 0 is the heading of its line. In a narrow area the lines are columns. */
+/* Returns the cell at row `line` and column `entry` (0: the row's heading). A narrow figure transposes the table. */
 static Rect cell_at(const FigureInput *input, Rect area, uint32_t line, uint32_t entry)
 {
     if (figure_is_narrow(input)) {

@@ -1,4 +1,4 @@
-/* pictures.c -- turns the rows of a picture into the options of the figure; see pictures.h. */
+/* pictures.c -- draws a script's PICTURE record by converting it to options of the slots figure; see pictures.h. */
 #include "viz/figures/slots/pictures.h"
 
 #include "viz/figures/slots/boxes.h"

@@ -8,13 +8,13 @@
 /* --- pictures.c --- */
 
 void slots_picture_key(Diagram *diagram, const FigureInput *input, TraceText rows);
-/* `progress` runs from 0 to 1 while the keys fall, or while their misses are counted. */
+/* Draws how a series of keys is distributed over servers. `progress` is that of the animation, from 0 to 1. */
 void slots_picture_boxes(Diagram *diagram, const FigureInput *input, TraceText rows,
                          float progress);
 
 /* --- maps.c --- */
 
-/* Redirects are counted from input->scene on. */
+/* Draws clients' slot maps above the true owners, with each client's number of MOVED replies since input->scene. */
 void slots_picture_maps(Diagram *diagram, const FigureInput *input, TraceText rows);
 
 #endif

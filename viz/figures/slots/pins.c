@@ -1,4 +1,4 @@
-/* pins.c -- see pins.h. */
+/* pins.c -- places and draws pins: keys shown as cards, each with a line to its slot; see pins.h. */
 #include "viz/figures/slots/pins.h"
 
 #include "sim/base/keyslot.h"
@@ -10,10 +10,10 @@
 
 #define WIDTH_MAX  260.0f
 #define SPACING    8.0f
-#define CLEARANCE  12.0f /* between a card and a passing arrow */
+#define CLEARANCE  12.0f /* least distance between a key's card and a migration arrow */
 #define STEM_INSET 14.0f
-#define REACH      64.0f /* how far beside its card the slot of a pin may be */
-#define FEW        8u /* up to this many pins may be at any distance: their stems stay distinct */
+#define REACH      64.0f /* most horizontal distance from a key's card to its slot */
+#define FEW        8u /* with at most this many keys, a card may be at any distance from its slot */
 
 void pins_read(Pins *pins, const FigureInput *input)
 {
@@ -43,7 +43,7 @@ static float stride(const Pin *pin)
     return pin->card.w > 0 ? pin->card.w + SPACING : 0;
 }
 
-/* Cards that would overlap form a group, which is centred on their slots. */
+/* Sets the x of each key's card, centred on its slot. Cards that would overlap are centred together, side by side. */
 static void spread(Pin *pins, uint32_t count, Rect bar, float left, float right)
 {
     for (uint32_t end = 1; end <= count; end++) {
@@ -70,7 +70,7 @@ static void spread(Pin *pins, uint32_t count, Rect bar, float left, float right)
     }
 }
 
-/* Spreads the cards between the `gaps`. Returns false if a card finds no room within reach of its slot. */
+/* Places the key cards so that none covers an x in `gaps`. Returns false if one has no room near enough to its slot. */
 static bool spread_between(Pins *pins, Rect bar, const float *gaps, uint32_t gap_count)
 {
     uint32_t first = 0;
@@ -96,7 +96,7 @@ static bool spread_between(Pins *pins, Rect bar, const float *gaps, uint32_t gap
     return true;
 }
 
-/* Cards are added while they fit: highlighted ones first, then from the end of the list. */
+/* Gives the keys cards for as long as there is room: highlighted keys first, then from the end of the list. */
 void pins_place(Pins *pins, const Diagram *diagram, Rect bar, float y, const float *gaps,
                 uint32_t gap_count)
 {
@@ -125,7 +125,7 @@ static bool spans(Rect card, float x)
     return card.w > 0 && x > card.x - 4 && x < rect_right(card) + 4;
 }
 
-/* Returns the cost of a card's place, which grows with its row and with stems that pass behind cards. */
+/* Rates a position for a key's card; lower is better. Higher rows cost more, as do lines that pass behind cards. */
 static float cost_of(const Pins *pins, const Pin *pin, Rect card, uint32_t row, Rect bar)
 {
     float foot = slots_x(bar, pin->slot);
@@ -144,7 +144,7 @@ static float cost_of(const Pins *pins, const Pin *pin, Rect card, uint32_t row, 
 
 static void stack_pin(const Pins *pins, Pin *pin, float width, Rect bar, float y)
 {
-    /* Fractions of the card's width that lie left of its stem. */
+    /* The positions to try: the fraction of the key card's width that lies left of the line to its slot. */
     static const float shares[] = {0.5f, 0, 1, 0.25f, 0.75f};
     float least = INFINITY;
     Rect best = {0, y, 0, PIN_HEIGHT};
@@ -162,8 +162,8 @@ static void stack_pin(const Pins *pins, Pin *pin, float width, Rect bar, float y
     pin->card = best;
 }
 
-/* Each card in turn takes its best place, and chooses again once the others have theirs. If there are many, the
- * highlighted cards choose first, so that they find room. */
+/* Each key's card in turn takes its best position, and chooses again once the others have theirs. If there are many,
+ * the highlighted cards choose first, so that they find room. */
 void pins_stack(Pins *pins, const Diagram *diagram, Rect bar, float y)
 {
     for (uint32_t i = 0; i < pins->count; i++) pins->items[i].card = (Rect){0, y, 0, PIN_HEIGHT};
@@ -202,7 +202,7 @@ void pin_draw_card(Diagram *diagram, const FigureInput *input, const Pin *pin)
     HostId owner = input->model->holder_host[pin->slot];
     FigureText name = figure_text(pin->key);
     KeyState last;
-    KeyLook look = {.host = HOST_NONE, /* not a part of the id: the card follows its slot */
+    KeyLook look = {.host = HOST_NONE, /* so that the card keeps its id if the owner changes */
                     .name = name.chars,
                     .state = watched_is_lost(watched, pin->key, seq, &last) ? KEY_LOST
                              : pin->is_highlighted                          ? KEY_HIGHLIGHTED

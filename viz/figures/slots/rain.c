@@ -1,4 +1,4 @@
-/* rain.c -- a range of keys that falls onto the bar; see lookup.h. */
+/* rain.c -- animates thousands of keys falling into piles above their slots, as a histogram; see lookup.h. */
 #include "viz/figures/slots/lookup.h"
 
 #include "viz/ui/rect.h"
@@ -8,18 +8,18 @@
 #include <stdio.h>
 
 #define PILES   128u
-#define DROPS   48u   /* keys that are shown falling */
-#define FLIGHT  0.12f /* each falls for this fraction of the animation */
+#define DROPS   48u   /* most keys that are drawn in mid-fall at a time */
+#define FLIGHT  0.12f /* fraction of the animation for which one key is falling */
 #define HEADING 64.0f
-/* Height of evenly spread keys beside a single pile, as a fraction of the field. */
+/* If all keys fall on one pile, an even spread is drawn for comparison, at this fraction of the histogram's height. */
 #define EVEN 0.4f
 
 typedef struct Rain {
     ARRAY_OF(uint16_t) hashes;
     uint32_t landed;
     uint32_t piles[PILES];
-    float pile_unit; /* px for each key */
-    bool is_single;  /* many keys form one pile, which is too high for the field */
+    float pile_unit; /* height that one key adds to its pile, in px */
+    bool is_single;  /* all keys fall on one pile, which is too high to draw to scale */
     Rect field;
 } Rain;
 
@@ -28,8 +28,8 @@ static uint32_t pile_of(uint16_t hash)
     return hash % SLOT_COUNT / (SLOT_COUNT / PILES);
 }
 
-/* Counts the keys that have landed, by pile and by host. The scale allows for all keys, so that it is constant while
- * they fall. */
+/* Counts the keys that have landed, for each histogram pile and each owner. The vertical scale is chosen for the final
+ * piles, so that it is constant while keys fall. */
 static void count_keys(Rain *rain, const Model *model, uint32_t keys[HOSTS_MAX])
 {
     uint32_t all[PILES] = {0}, highest = 1;
@@ -67,7 +67,7 @@ static void draw_piles(Diagram *diagram, const Lookup *lookup, const Rain *rain)
     }
 }
 
-/* Draws the same keys spread evenly, for comparison, and a break in the single pile once it exceeds the field. */
+/* When all keys fall on one pile, draws an even spread for comparison, and an axis break if the pile is too high. */
 static void draw_comparison(Diagram *diagram, const Rain *rain)
 {
     uint32_t single = pile_of(rain->hashes.items[0]);
@@ -135,7 +135,7 @@ void rain_draw(Diagram *diagram, const Lookup *lookup, TraceText name, float fal
     else draw_drops(diagram, &rain);
     array_deinit(NULL, &rain.hashes);
 
-    char label[160]; /* without the braces, which look like a hash tag */
+    char label[160]; /* "key1 to key99": the pattern's braces would look like a hash tag */
     FigureText before = figure_text(range.before), after = figure_text(range.after);
     snprintf(label, sizeof(label), "%.24s%" PRIu64 "%.24s to %.24s%" PRIu64 "%.24s", before.chars,
              range.low, after.chars, before.chars, range.low + range.count - 1, after.chars);

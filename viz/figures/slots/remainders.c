@@ -12,13 +12,13 @@
 #include <stdio.h>
 
 #define SERVERS_MAX 6u
-#define COLUMNS_MAX 4u /* most columns in portrait; more servers take two rows */
+#define COLUMNS_MAX 4u /* most servers side by side in portrait layout; more take two rows */
 #define KEYS_MAX    6u
 #define PATH_HEIGHT 124.0f
 #define DROP_HEIGHT 36.0f
 #define GAP         48.0f
 #define ROW_PITCH   44.0f
-#define HIGH_PITCH  66.0f /* row height in portrait, where a name may need two lines */
+#define HIGH_PITCH  66.0f /* portrait layout: height of a key's row, for a name on two lines */
 
 typedef struct Remainders {
     Diagram *diagram;
@@ -63,7 +63,7 @@ static KeyState state_on(const Remainders *self, TraceText key, uint32_t server)
                          self->input->model->state.seq);
 }
 
-/* Draws an arrow from a key to the empty cell where clients now look for it. */
+/* Draws an arrow from a key on the server that stores it to the server where clients now look for it in vain. */
 static void draw_move(const Remainders *self, uint32_t row, Rect from, Rect to)
 {
     bool goes_right = from.x < to.x;
@@ -73,7 +73,8 @@ static void draw_move(const Remainders *self, uint32_t row, Rect from, Rect to)
     diagram_arrow(self->diagram, 1 + row, points, 2, style);
 }
 
-/* A key on the wrong server is marked if the sentence names it, or names no key. */
+/* Draws a key on each server that stores it. With `is_subject`, it also shows if the server that the key's hash selects
+ * lacks the key. */
 static void draw_key(const Remainders *self, const Pin *pin, uint32_t row, bool is_subject)
 {
     Diagram *diagram = self->diagram;
@@ -107,7 +108,7 @@ static void draw_key(const Remainders *self, const Pin *pin, uint32_t row, bool 
     }
 }
 
-/* The arithmetic for one key, and an arrow to the server that it selects. */
+/* Draws a key, its hash, the hash modulo the number of servers, and an arrow to the server with that index. */
 static void draw_path(const Remainders *self, TraceText key, Rect top, Rect cards)
 {
     uint32_t count = self->boxes.names.count;

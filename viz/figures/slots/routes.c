@@ -1,4 +1,4 @@
-/* routes.c -- see routes.h. */
+/* routes.c -- draws the messages of three reads, once with forwarding and once with redirects; see routes.h. */
 #include "viz/figures/slots/routes.h"
 
 #include "viz/ui/rect.h"
@@ -14,7 +14,7 @@ typedef enum Party { CLIENT, ASKED, OWNER, PARTY_COUNT } Party;
 typedef struct Route {
     uint32_t hops;
     Party stops[HOPS_MAX + 1];
-    const char *reply; /* written below the end of the first hop; may be NULL */
+    const char *reply; /* a label such as "MOVED" at the node that is asked first; may be NULL */
 } Route;
 
 typedef struct Design {
@@ -59,7 +59,7 @@ static void draw_lane(Diagram *diagram, const FigureInput *input, HostId host, R
             ? diagram_client(diagram, figure_client_look(input->model, host),
                              rect_inset(place, 16, 0))
             : diagram_node(diagram, figure_node_look(input->model, host), center, ACTOR_SIZE);
-    actor->id += (uint64_t)(center.x + center.y); /* each host is drawn twice */
+    actor->id += (uint64_t)(center.x + center.y); /* each host is drawn twice, and needs two ids */
     diagram_object(diagram, OBJECT_SHAPE, host, "lane")->id += (uint64_t)(center.x + center.y);
     draw_line(&diagram->list, (Point){row.x, center.y}, (Point){rect_right(row), center.y},
               stroke_solid(diagram->colors.line2, 1.5F));

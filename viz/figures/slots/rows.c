@@ -1,4 +1,4 @@
-/* rows.c -- the places of the parts of a path from a key to its slot; see lookup.h. */
+/* rows.c -- positions a key, its hash, its slot and the arrows between them; see lookup.h. */
 #include "viz/figures/slots/lookup.h"
 
 #include "viz/ui/rect.h"
@@ -20,7 +20,7 @@ static PathRow wide_row(const Lookup *lookup, uint32_t index)
     float count = (float)lookup->path_count, unit = rest.w / 100;
     rect_take_top(&rest, HEADING);
     float height = floorf(fmaxf(fminf((rest.h - 4) / count - ROW_GAP, PATH_ROW_MAX), 26));
-    if (lookup->stage < STAGE_SLOT) { /* without the bar, centre the remaining parts */
+    if (lookup->stage < STAGE_SLOT) { /* the slot is not shown yet, so centre the key and hash */
         float room = lookup->bar.y - rest.y - (height + ROW_GAP) * count;
         bool has_bits = figure_lists(lookup->input, "show", "bits");
         rest.x += unit * (lookup->stage == STAGE_KEY ? 36.5f : has_bits ? 8.5f : 21.5f);
@@ -34,7 +34,7 @@ static PathRow wide_row(const Lookup *lookup, uint32_t index)
     row.second_arrow = rect_inset(rect_take_left(&rest, 26 * unit), unit, 0);
     row.slot = rest;
     row.bits = rect_center(row.second_arrow);
-    if (lookup->stage >= STAGE_SLOT) /* clear of the arrow */
+    if (lookup->stage >= STAGE_SLOT) /* move the hash's binary digits off the arrow to the slot */
         row.bits.y += height < PATH_ROW_MAX - 12 ? -12.0f : 22.0f;
     return row;
 }
@@ -49,7 +49,7 @@ static PathRow table_row(const Lookup *lookup, uint32_t index)
     rest.y += TABLE_HEADING + floorf(spare / 2) + (height + gap) * (float)index;
     rest.h = height;
     PathRow row = {PATH_TABLE, .size = 24};
-    if (lookup->stage < STAGE_SLOT) /* centre the parts that are shown */
+    if (lookup->stage < STAGE_SLOT) /* the slot is not shown yet, so centre the key and hash */
         rest.x += lookup->stage == STAGE_KEY ? 122.0f : 64.0f;
     row.slot = rect_take_right(&rest, 92);
     row.second_arrow = rect_inset(rect_take_right(&rest, 36), 4, 0);
@@ -62,14 +62,14 @@ static PathRow table_row(const Lookup *lookup, uint32_t index)
 
 static PathRow chain_row(const Lookup *lookup)
 {
-    Rect rest = rect_inset(lookup->top, 74, 0); /* the headings stand at the left */
+    Rect rest = rect_inset(lookup->top, 74, 0); /* leaves room for the headings at the left */
     rect_take_top(&rest, floorf(fminf((rest.h - CHAIN_HEIGHT) / 2, 12)));
     PathRow row = {PATH_CHAIN, .size = 32};
     row.key = rect_take_top(&rest, CHAIN_BOX);
     row.first_arrow = rect_inset(rect_take_top(&rest, CHAIN_ARROW), 0, 6);
     row.hash = rect_take_top(&rest, CHAIN_BOX);
     row.second_arrow = rect_inset(rect_take_top(&rest, CHAIN_ARROW), 0, 6);
-    row.second_arrow.y -= 6; /* the hash is drawn without a box */
+    row.second_arrow.y -= 6; /* the hash has no box around it, so its arrows may come closer */
     row.first_arrow.h += 6;
     row.second_arrow.h += 6;
     row.slot = rect_inset(rect_take_top(&rest, CHAIN_BOX), (rest.w - 150) / 2, 0);

@@ -1,4 +1,4 @@
-/* bars.c -- the toolbar above a tab, and the bar below it that drops or delays the chosen message. */
+/* bars.c -- the toolbar at the top of a tab, and the bottom bar whose buttons drop or delay the selected message. */
 #include "viz/panels/dock/dock.h"
 
 #include "sim/base/text/duration.h"

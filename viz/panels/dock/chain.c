@@ -1,7 +1,5 @@
-/* chain.c -- a part of the Why? tab: the latest decision, and what led to it.
- *
- * Every record names its cause (sim/trace/trace.h); the chain is read backwards from the selected
- * node's last decision, or from the run's. */
+/* chain.c -- the part of the Why? tab that lists the chain of causes of an event. Every record names its cause
+ * (sim/trace/trace.h), so the chain is read backwards, usually from the last decision of a node. */
 #include "viz/panels/dock/dock.h"
 
 #include "sim/base/text/duration.h"
@@ -19,7 +17,7 @@
 typedef struct Chain {
     char times[LINKS_MAX][24], gaps[LINKS_MAX][24], words[LINKS_MAX][LINK_SIZE];
     uint32_t count;
-    bool is_cut; /* earlier causes did not fit */
+    bool is_cut; /* the chain has earlier causes, which did not fit into the arrays */
 } Chain;
 
 /* Writes the text of a record without its time. For a message, it gives only the sender, the type and the receiver. */
@@ -37,7 +35,7 @@ static void describe_record(const Model *model, const TraceRecord *record, char 
     text_deinit(&text);
 }
 
-/* Returns true for the arrival of a message. The chain omits arrivals, because it lists the sending and the effect. */
+/* Returns true for the arrival of a message. The list of causes omits it, and shows the sending and its effect. */
 static bool is_arrival(const Model *model, const TraceRecord *record)
 {
     TraceRecord before;
@@ -46,7 +44,7 @@ static bool is_arrival(const Model *model, const TraceRecord *record)
     return before.type == TRACE_MSG_SENT;
 }
 
-/* Returns the record that caused this one, or 0. A suspicion has no recorded cause, so the fault behind it is used. */
+/* Returns the record that caused this one, or 0. A PFAIL has no recorded cause, so the fault behind it is used. */
 static uint64_t cause_of(const Model *model, const TraceRecord *record)
 {
     if (record->cause == 0 && record->type == TRACE_SUSPECTED)
@@ -81,8 +79,7 @@ static void follow(const Model *model, uint64_t seq, Chain *chain)
     }
 }
 
-/* Returns the record to explain: the selected message, or else the last decision of the selected node, or of any
- * node. */
+/* Returns the record to explain: the selected message, or else the last decision of the selected node (or any node). */
 static uint64_t subject(const Scene *scene)
 {
     const UiState *ui = scene->ui;

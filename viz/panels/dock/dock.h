@@ -8,45 +8,44 @@
 #include "viz/ui/control.h"
 #include "viz/ui/table.h"
 
-/* Selects a tab and a node automatically if the user has selected none. Returns the reason for the node, or NULL
- * (follow.c). */
+/* If no host or message is selected, chooses the tab (unless the user has) and the inspected node that best show the
+ * current events. Returns a text that says why this node was chosen, or NULL. */
 const char *dock_follow(const Model *model, UiState *ui);
 
 /* Draws the whole dock with its tab bar into `rect`, which comes from scene_dock_rect. */
 void dock_draw(const Scene *scene, Rect rect);
 #define DOCK_TAB_BAR 40.0f
 
-void dock_inspector(const Scene *scene, Rect rect); /* inspector.c */
-/* The next three replace the inspector when a message, a simulated client or a real client is selected. */
+void dock_inspector(const Scene *scene, Rect rect); /* the selected node's state and table */
+/* dock_message, dock_client and dock_program replace the inspector for a selected message, simulated or real client. */
 void dock_message(const Scene *scene, Rect rect, uint64_t seq);
-void dock_client(const Scene *scene, Rect rect, HostId client);   /* client.c */
-void dock_program(const Scene *scene, Rect rect, HostId program); /* program.c */
-void dock_why(const Scene *scene, Rect rect);                     /* why.c */
-void dock_agreement(const Scene *scene, Rect rect);               /* agreement.c */
-void dock_metrics(const Scene *scene, Rect rect);                 /* metrics.c */
-/* The charts of what clients get (service.c). dock_has_service returns false if there is nothing to chart: no workload
- * in the last minute, no current outage, no discarded write, and no large migration. */
+void dock_client(const Scene *scene, Rect rect, HostId client);
+void dock_program(const Scene *scene, Rect rect, HostId program);
+void dock_why(const Scene *scene, Rect rect);       /* the diagnosis, and one event's causes */
+void dock_agreement(const Scene *scene, Rect rect); /* which nodes believe what */
+void dock_metrics(const Scene *scene, Rect rect);   /* the Metrics tab */
+/* The height of the Metrics tab's charts of client results. dock_has_service returns false if there is nothing to
+ * chart: no workload in the last minute, no current outage, no discarded write, and no large migration. */
 #define DOCK_SERVICE_HEIGHT 180.0f
 bool dock_has_service(const Scene *scene);
 void dock_service(const Scene *scene, Rect rect);
-/* The rows that one notch of the mouse wheel scrolls. The Metrics tab moves by one page: totals, details, cluster
- * bus. */
+/* Rows that one notch of the mouse wheel scrolls. In the Metrics tab, this many rows count as one page. */
 #define DOCK_PAGE_ROWS 3u
 void dock_service_caption(const Scene *scene, Text *out);
 /* Draws the metrics of each client, node and slot. */
 void dock_measures(const Scene *scene, Rect rect);
-void dock_requests(const Scene *scene, Rect rect); /* requests.c */
-void dock_source(const Scene *scene, Rect rect);   /* source.c */
-void dock_commands(const Scene *scene, Rect rect); /* commands.c */
-void dock_sequence(const Scene *scene, Rect rect); /* sequence.c */
-void dock_events(const Scene *scene, Rect rect);   /* events.c */
-void dock_log(const Scene *scene, Rect rect);      /* log.c */
+void dock_requests(const Scene *scene, Rect rect); /* requests and replies, as in redis-cli */
+void dock_source(const Scene *scene, Rect rect);   /* the script, with its current line */
+void dock_commands(const Scene *scene, Rect rect); /* what operators have sent to the nodes */
+void dock_sequence(const Scene *scene, Rect rect); /* the messages of the selected hosts */
+void dock_events(const Scene *scene, Rect rect);   /* the trace's records, with a filter */
+void dock_log(const Scene *scene, Rect rect);      /* the selected node's server log */
 
 /* dock_chain draws the chain of causes of one event, and returns the y below it (chain.c). */
 #define CHAIN_HEIGHT_MAX 600.0f
 float dock_chain(const Scene *scene, Rect rect);
 
-/* bars.c */
+/* Removes a bar for buttons from the bottom of *rect, and returns the bar's inside. */
 Rect dock_take_bottom_bar(Rect *rect);
 Rect dock_take_toolbar(Rect *rect);
 /* Draws a button at the right end of *bar, and removes its space from *bar. */
@@ -65,7 +64,7 @@ void dock_table(const Scene *scene, Rect rect, const TableColumn *columns, const
 /* Appends the caption at the right of the tab bar, such as "n5 10.0.0.5:6379" or "2 factions". */
 void dock_caption(const Scene *scene, Text *out);
 
-/* Returns the Greek letter that names a faction; "" after the sixth faction. */
+/* Returns the Greek letter that names a faction (nodes with the same slot table); "" after the sixth faction. */
 const char *dock_faction_letter(uint32_t faction);
 
 /* Draws the dock in its place in the layout, unless it is hidden or open over the other panels. */
@@ -78,11 +77,11 @@ int scene_dock_tab_at(const UiState *ui, const Layout *layout, const TextMetrics
 DockTab scene_dock_tab(const Model *model, const UiState *ui);
 /* Returns the dock's current rect, which is empty while the dock is hidden. */
 Rect scene_dock_rect(const UiState *ui, const Layout *layout);
-/* Returns true if the current tab also takes the space of the slot map. */
+/* Returns true if the current tab enlarges the dock over the slot map panel. */
 bool scene_dock_is_tall(const UiState *ui);
-/* The button that opens the hidden dock; empty if there is none. */
+/* Returns the rectangle of the button that opens the hidden dock; empty if there is no such button. */
 Rect scene_dock_opener(const UiState *ui, const Layout *layout);
-/* Adds what can be clicked in the dock (DockAction). */
+/* Adds the dock's clickable areas to `hits`, each with its DockAction. */
 void scene_dock_hits(const Model *model, const UiState *ui, const Layout *layout,
                      const TextMetrics *metrics, HitList *hits);
 

@@ -1,4 +1,4 @@
-/* events.c -- the Events tab: a filter, and the records that match it near the cursor. */
+/* events.c -- the Events tab: a text filter, and the matching trace records around the moment shown. */
 #include "viz/panels/dock/dock.h"
 
 #include "sim/trace/record.h"
@@ -13,7 +13,7 @@
 void dock_event_text(const TraceRecord *record, const TraceState *names, const RunIndex *index,
                      Text *out)
 {
-    /* The end of a network fault is described by its rule, which the state may no longer have. */
+    /* The text for the end of a network fault needs the fault's rule, so use a copy of the state that still has it. */
     TraceState state = *names;
     for (uint32_t i = 0;
          record->type == TRACE_NET_RULE_REMOVED && i < index->facts->faults.all.count; i++) {
@@ -46,7 +46,7 @@ static void draw_toolbar(const Scene *scene, Rect bar)
     ui_hit(&scene->draw, bar, (Action){DOCK_ACTION_FILTER, 0});
 }
 
-/* The index of the first row. While the list follows the cursor, a third of it shows later events. */
+/* Returns the index of the first event to show. While the list follows playback, a third of its rows are future. */
 static uint32_t first_row(const Scene *scene, uint32_t rows)
 {
     const EventsUi *events = &scene->ui->tabs->events;
@@ -58,7 +58,7 @@ static uint32_t first_row(const Scene *scene, uint32_t rows)
     return first;
 }
 
-/* Draws the list. Events after the cursor are dimmed, and a line separates them from the earlier ones. */
+/* Draws the list of events. Those after the moment shown are dimmed, and a line separates them from earlier ones. */
 static void draw_rows(const Scene *scene, Rect rect)
 {
     static const TableColumn columns[] = {{.width = TIME_WIDTH, .align = ALIGN_RIGHT},

@@ -1,6 +1,5 @@
-/* log.c -- the Log tab: the log of the selected node up to the cursor, newest last.
- *
- * The virtual time replaces the PID and the date. IDs are abbreviated, and long lines are wrapped. */
+/* log.c -- the Log tab: the server log of the selected node up to the moment shown, newest last. The virtual time
+ * replaces the PID and the date. IDs are abbreviated, and long lines are wrapped. */
 #include "viz/panels/dock/dock.h"
 
 #include "sim/cluster/log/serverlog.h"
@@ -53,8 +52,7 @@ static uint32_t count_rows(Slice message, uint32_t columns)
     return rows;
 }
 
-/* Returns the earliest entry such that all entries from there up to `end` fit into `rows` rows. At least one entry is
- * included. */
+/* Returns the earliest log entry from which all entries before `end` fit into `rows` rows; at least one is included. */
 static uint32_t first_fitting(const ServerLog *log, uint32_t end, uint32_t rows, uint32_t columns)
 {
     uint32_t first = end;
@@ -91,7 +89,7 @@ static void draw_entry(const Ui *ui, Rect *row, const ServerLog *log, const LogE
     } while (message.size > 0);
 }
 
-/* Draws the end of the first `count` entries, scrolled back by UiState.dock_first entries. */
+/* Draws as many of the latest entries as fit, of the log's first `count`, allowing for the dock's scroll position. */
 static void draw_log(const Scene *scene, Rect inside, const ServerLog *log, uint32_t count)
 {
     const Ui *ui = &scene->draw;

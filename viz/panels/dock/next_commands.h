@@ -11,12 +11,12 @@
 
 typedef struct NextCommand {
     HostId host;
-    char line[NEXT_LINE]; /* with names for node IDs, and "..." for keys that are not known yet */
+    char line[NEXT_LINE]; /* the command, with node names for IDs and "..." for unknown keys */
     char note[40];        /* a remark such as "until none is left" */
 } NextCommand;
 
-/* Writes the next commands in order, at most `most` (up to NEXT_MAX), and returns their number. Returns 0 if no
- * operator is about to send any. */
+/* Writes to `out` the next commands that the running reshard or similar operation will send, at most `most` (up to
+ * NEXT_MAX). Returns their number; 0 if no such operation is running. */
 uint32_t next_commands(const Model *model, const RunIndex *index, uint32_t most, NextCommand *out);
 
 #endif

@@ -1,4 +1,4 @@
-/* sequence.c -- the Sequence tab: the sequence figure of the selected hosts, around the cursor. */
+/* sequence.c -- the Sequence tab: the sequence figure of the selected hosts' messages, around the moment shown. */
 #include "viz/panels/dock/dock.h"
 
 #include "viz/figures/motion/fit.h"
@@ -17,7 +17,7 @@ static bool draw_host(const Scene *scene, Rect *bar, HostId host)
     return true;
 }
 
-/* Draws a button for each host. If not all fit, the hosts that have a lane come first. */
+/* Draws a button that selects each host. If not all fit, the hosts that are in the sequence figure come first. */
 static void draw_toolbar(const Scene *scene, Rect bar)
 {
     const HostList *lanes = &scene->ui->tabs->sequence.lanes;

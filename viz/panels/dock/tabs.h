@@ -7,7 +7,7 @@
 #include "viz/scene/record_search.h"
 
 #define SEQUENCE_LANES_MAX 5u
-#define SEQUENCE_RECORDS   96u /* records on each side of the cursor; no more fit */
+#define SEQUENCE_RECORDS   96u /* most records drawn before the moment shown, and after it */
 #define EVENT_ROWS_MAX     64u
 
 typedef struct HostList {
@@ -24,8 +24,9 @@ static inline bool host_list_has(const HostList *list, HostId host)
 }
 
 typedef struct SequenceUi {
-    HostList selected; /* the first is UiState.selected */
-    /* The selected hosts, both ends of the selected message, and the peers of a node that is selected alone. */
+    HostList selected; /* the hosts selected for the Sequence tab; the first is UiState.selected */
+    /* The hosts in the sequence figure: those selected, both ends of the selected message, and the peers of a node that
+     * is selected alone. */
     HostList lanes;
     RecordSearch search;
 } SequenceUi;
@@ -33,14 +34,14 @@ typedef struct SequenceUi {
 typedef struct EventsUi {
     EditLine filter;
     bool has_focus;
-    uint64_t top;            /* the record in the first row; 0: the list follows the cursor */
-    const TraceState *names; /* knows all hosts, nodes and slot sets that the list can name */
+    uint64_t top; /* the record in the event list's first row; 0: the list follows playback */
+    const TraceState *names; /* supplies the names of hosts, nodes and slot sets in the list */
     RecordSearch search;
 } EventsUi;
 
 typedef enum RepairStatus {
     REPAIRS_NOT_NEEDED,
-    /* Testing the repairs would interrupt playback or take long, so the user must request it. */
+    /* Simulating the diagnosis's repairs would interrupt playback or take long, so it waits for the user's click. */
     REPAIRS_ON_REQUEST,
     REPAIRS_PENDING,
     REPAIRS_DONE
@@ -49,39 +50,39 @@ typedef enum RepairStatus {
 typedef struct WhyUi {
     const struct Diagnosis *diagnosis; /* NULL if there is none yet */
     RepairStatus repairs;
-    bool is_slow; /* the diagnosis is slow, so it is updated only while paused */
+    bool is_slow; /* the diagnosis takes long, so it is updated only while playback is paused */
 } WhyUi;
 
 typedef enum LogTabStatus { LOG_TAB_READY, LOG_TAB_PENDING, LOG_TAB_UNAVAILABLE } LogTabStatus;
 
 typedef struct LogUi {
-    /* The selected node's log, or NULL. It may extend beyond the cursor. */
+    /* The selected node's server log, or NULL. It may have lines from after the moment shown. */
     const struct ServerLog *log;
     LogTabStatus status;
 } LogUi;
 
 struct TabsUi {
-    bool hides_routine; /* hide the records for which traffic_is_routine is true */
+    bool hides_routine; /* hide heartbeats, replication traffic and the requests of workloads */
     SequenceUi sequence;
     EventsUi events;
     WhyUi why;
     LogUi log;
 };
 
-/* The actions of hits in the dock, with their arguments. */
+/* What a click in the dock does. The comments describe the argument that goes with an action. */
 typedef enum DockAction {
-    DOCK_ACTION_TAB = 1, /* a DockTab */
+    DOCK_ACTION_TAB = 1, /* opens a tab; the argument is its DockTab */
     DOCK_ACTION_TERMINAL,
     DOCK_ACTION_ROUTINE,
-    DOCK_ACTION_HOST,    /* a HostId to add to the selection, or to remove */
-    DOCK_ACTION_MESSAGE, /* the MSG_SENT record of a message to select */
-    DOCK_ACTION_STEP,    /* 1 or -1: to the next or previous message of the sequence */
+    DOCK_ACTION_HOST,    /* toggles a host's selection; the argument is its HostId */
+    DOCK_ACTION_MESSAGE, /* selects a message; the argument is its MSG_SENT record */
+    DOCK_ACTION_STEP,    /* goes to the Sequence tab's next (1) or previous (-1) message */
     DOCK_ACTION_FILTER,
-    DOCK_ACTION_EVENT, /* the record to go to */
+    DOCK_ACTION_EVENT, /* seeks to an event; the argument is its record's number */
     DOCK_ACTION_FOLLOW,
-    DOCK_ACTION_TEST,   /* test the repairs */
+    DOCK_ACTION_TEST,   /* tests the repairs that the Why? tab proposes */
     DOCK_ACTION_SCROLL, /* scroll the Why? tab: 1 is down, -1 up */
-    DOCK_ACTION_FAULT   /* the delay of the chosen message; 0 drops it */
+    DOCK_ACTION_FAULT   /* delays the selected message by the argument; 0 drops it */
 } DockAction;
 
 /* The sentence of a record in the event list, without its time. */

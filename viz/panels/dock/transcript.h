@@ -9,7 +9,7 @@
 typedef enum RowInk { ROW_PROMPT, ROW_REPLY, ROW_ERROR, ROW_FAINT } RowInk;
 
 typedef struct TranscriptRow {
-    uint32_t first, size; /* the row's range in Transcript.chars */
+    uint32_t first, size; /* offset and length of the row's text in Transcript.chars */
     uint32_t prompt;      /* size of the prompt at the start of the row, in bytes */
     RowInk ink;
     SimTime time; /* when the request was sent; SIM_TIME_NEVER except in its first row */
@@ -26,8 +26,8 @@ void transcript_build(Transcript *transcript, const Model *model, const UiState 
                       uint32_t columns);
 void transcript_deinit(Transcript *transcript);
 
-/* Parses a reply in the form that a trace stores (resp_plain_text). The reply must not be empty, but may be truncated;
- * an array then has only the remaining elements. The strings in *values point into `reply`. */
+/* Parses a reply from the plain text form in which a trace stores it. The text must not be empty. If it was truncated,
+ * an array gets only the elements that are present. The strings in *values point into `reply`. */
 void transcript_read_plain(TraceText reply, RespValues *values);
 
 #endif

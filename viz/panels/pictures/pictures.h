@@ -1,6 +1,6 @@
-/* pictures.h -- This module places the pictures that a script requests (PICTURE records; see
- * sim/trace/narration/picture.h) on the stage. The figures draw them. Receipts appear below the nodes, and all other
- * pictures replace the nodes. */
+/* pictures.h -- This module places the illustrations that a script requests (PICTURE records; see
+ * sim/trace/narration/picture.h) on the stage, the panel of the nodes. The figures draw them. A picture of acknowledged
+ * writes ("receipts") appears below the nodes, and all other pictures replace the nodes. */
 #ifndef PANELS_PICTURES_PICTURES_H
 #define PANELS_PICTURES_PICTURES_H
 
@@ -12,19 +12,19 @@
 typedef struct Picture {
     PictureKind kind;
     TraceText rows;
-    Moment since; /* when the script showed it */
+    Moment since; /* when the script requested this picture */
 } Picture;
 
-/* Returns the current picture; its kind is PICTURE_NONE if there is none. */
+/* Returns the picture that the script is showing now; its kind is PICTURE_NONE if there is none. */
 Picture picture_now(const Model *model, const UiState *state);
-/* Returns true if the current picture replaces the nodes. */
+/* Returns true if the script's current picture is drawn instead of the nodes, rather than below them. */
 bool picture_hides_nodes(const Model *model, const UiState *state);
-/* Returns the part of the stage that the current picture leaves for the nodes. */
+/* Returns the part of the panel `stage` that the script's current picture leaves free for the nodes. */
 Rect picture_room(const Model *model, const UiState *state, Rect stage);
-/* Replaces the contents of *still with the current picture. */
+/* Draws the script's current picture into the diagram *still, replacing its contents. */
 void picture_draw_still(Diagram *still, const Model *model, const UiState *state, Rect area,
                         const TextMetrics *metrics);
-/* Draws the current picture over the stage, or below the nodes. */
+/* Draws the script's current picture in the panel `stage`, either instead of the nodes or below them. */
 void scene_picture(DrawList *list, const Model *model, const UiState *state, Rect stage,
                    const TextMetrics *metrics);
 

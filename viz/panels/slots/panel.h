@@ -18,14 +18,14 @@ uint16_t scene_slot_near(const Layout *layout, const UiState *ui, const Model *m
 bool scene_choice_is_at(const Layout *layout, const UiState *ui, const Model *model,
                         const TextMetrics *metrics, Point at);
 
-/* Returns the HeatMode whose button, in the title of the map, is under a point; -1 if there is none. */
+/* Returns the HeatMode of the button (Owners, Requests or Keys) at `at` in the slot map's title, or -1. */
 int scene_heat_at(const Model *model, const UiState *ui, const Layout *layout,
                   const TextMetrics *metrics, Point at);
 /* Returns the slot whose row in the list of hot slots is under a point, or -1. */
 int scene_hot_slot_at(const Model *model, const UiState *ui, const Layout *layout, Point at);
 /* Returns the number of recent requests for a slot, as the heat map counts them. */
 uint32_t scene_slot_requests(const Model *model, const UiState *ui, int slot);
-/* Describes an open slot: "migrating n1 → n2, 3 keys left, 20 arrived". It also says if one side lacks its mark. */
+/* Describes a migrating slot: "migrating n1 → n2, 3 keys left, 20 arrived". It also says if only one side is set. */
 void slots_open_words(const Model *model, const OpenSlotModel *entry, Text *out);
 
 #endif

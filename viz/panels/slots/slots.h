@@ -11,22 +11,22 @@
 #include "viz/scene/panel.h"
 #include "viz/scene/shard.h"
 
-#define MAP_SIDE         128u /* cells; 128 x 128 = 16384 */
-#define SLOTS_TAPE_MAX   6u   /* with more owners, slots follow a Hilbert curve, not rows */
-#define SLOTS_LABELS_MAX 60u  /* with more owners, only pinned shards are labelled */
-#define SLOTS_LIST_MAX   60u  /* with more owners, the list is a summary */
+#define MAP_SIDE         128u /* cells on each side of the slot map: 128 x 128 = 16384 */
+#define SLOTS_TAPE_MAX   6u   /* with more shards, slots default to a Hilbert curve, not rows */
+#define SLOTS_LABELS_MAX 60u  /* with more owners, only faulty or selected shards get labels */
+#define SLOTS_LIST_MAX   60u  /* with more owners, the list beside the map is summarized */
 #define SLOTS_WORDS_MAX  (2 * SLOTS_LABELS_MAX)
 
 typedef enum SlotMark {
     MARK_NONE,
     MARK_SUSPECT,   /* the owner is PFAIL, or is down and no node has noticed */
     MARK_FAIL,      /* the owner is flagged FAIL */
-    MARK_CONTESTED, /* two nodes would accept a write */
+    MARK_CONTESTED, /* two nodes would both accept a write for the slot */
     MARK_UNCOVERED, /* the slot has no owner */
     MARK_OLD        /* a client's slot map names an outdated owner */
 } SlotMark;
 
-/* Consecutive slots with the same owner and mark. */
+/* Consecutive slots with the same owner and the same condition (SlotMark). */
 typedef struct SlotRun {
     uint16_t first, last;
     uint16_t shard; /* SHARD_NONE if the slots have no owner */
@@ -47,7 +47,7 @@ typedef struct SlotOwner {
 typedef struct SlotWords {
     uint32_t count;
     Rect rects[SLOTS_WORDS_MAX];
-    uint64_t named[BITSET_WORDS_HOSTS]; /* owners that have a label */
+    uint64_t named[BITSET_WORDS_HOSTS]; /* bit set of the slot owners that already have a label */
 } SlotWords;
 
 typedef struct SlotView {
@@ -58,35 +58,36 @@ typedef struct SlotView {
     ShardPalette palette;
     bool is_hilbert, is_belief;
     HostId client; /* the client whose slot map is shown, or HOST_NONE */
-    Point map;     /* top left of the cells */
+    Point map;     /* the top left corner of the grid of slots */
     float cell;
-    uint16_t slot_at[SLOT_COUNT]; /* by cell: row * MAP_SIDE + column */
+    uint16_t slot_at[SLOT_COUNT]; /* the slot in each cell, at row * MAP_SIDE + column */
     HostId owner[SLOT_COUNT];
     uint16_t shard[SLOT_COUNT];
-    uint8_t mark[SLOT_COUNT]; /* SlotMark */
+    uint8_t mark[SLOT_COUNT]; /* each slot's condition, as a SlotMark */
     HeatMode heat_mode;
-    /* With HEAT_REQUESTS, the last second and the one before it; otherwise NULL. */
+    /* For the heat map of requests: the counts of the last whole second and of the one before it. Otherwise NULL. */
     const Heat *hot, *hot_before;
     uint32_t *heat; /* by slot: recent requests, or keys; NULL if there were none */
     uint32_t heat_total;
     uint16_t hottest;
-    ARRAY_OF(SlotRun) runs;      /* in order of slots */
-    ARRAY_OF(SlotOwner) owners;  /* in order of shards */
-    ARRAY_OF(Color) tints;       /* by shard */
-    uint32_t covered, contested; /* numbers of slots */
-    /* The open slots. With the lens on a node, only those that this node has marked. */
+    ARRAY_OF(SlotRun) runs;
+    ARRAY_OF(SlotOwner) owners; /* in order of shards */
+    ARRAY_OF(Color) tints;      /* each shard's colour on the map */
+    /* How many slots have a running owner that is not flagged FAIL, and for how many two nodes accept writes. */
+    uint32_t covered, contested;
+    /* The MIGRATING or IMPORTING slots. When one node's view is shown, only those that are so on that node. */
     ARRAY_OF(OpenSlotModel) open;
-    const OperationModel *many; /* the operation whose slots are shown together, or NULL */
+    const OperationModel *many; /* an operation that moves slots too fast to show singly, or NULL */
 } SlotView;
 
-/* view.c */
+/* Computes the owner, condition and colour of every slot for the model's moment. */
 void slots_view_init(SlotView *view, const Model *model, const UiState *state,
                      const Layout *layout);
 void slots_view_deinit(SlotView *view);
 /* Returns a SlotView with only the position and layout of the map, for hit tests. */
 SlotView slots_place(const Layout *layout, const UiState *state, const Model *model);
-/* Returns the other host that would accept writes for the first contested slot of `owner` in the range; HOST_NONE if
- * none is contested. */
+/* Finds the first slot of `owner` in first..last for which a second host would also accept writes, and returns that
+ * host; HOST_NONE if there is no such slot. */
 HostId slots_rival(const SlotView *view, HostId owner, uint32_t first, uint32_t last);
 
 /* The cell of a slot on the map (curve.c). Column and row are 0..127. */
@@ -104,27 +105,27 @@ uint32_t slots_rects(bool is_hilbert, uint32_t first, uint32_t last, Rect out[SL
 /* Converts a rect from cells to px. */
 Rect slots_px(const SlotView *view, Rect cells);
 
-/* Gives every shard a tint, which is its hue if all shards have hues (tint.c). */
+/* Chooses each shard's colour on the map: its own hue if it has one, or else a shade unlike its neighbours'. */
 void slots_tint(SlotView *view);
 
-/* These draw the borders between owners, the outline of a shard's slots, and the outline of a range (border.c). */
+/* Draws the borders between the slots of different owners on the map. */
 void slots_draw_borders(const SlotView *view, float thickness);
 void slots_outline_shard(const SlotView *view, uint16_t shard);
 void slots_outline(const SlotView *view, uint32_t first, uint32_t last);
 /* Draws the slots that the user has selected (choice.c). */
 void slots_draw_choice(const SlotView *view);
 
-/* map.c, mark.c, list.c: drawing. */
+/* Draws the grid of all slots, with the owners' colours and borders, but without the owners' labels. */
 void slots_draw_map(const SlotView *view);
 Color slots_cell_color(const SlotView *view, uint32_t slot);
 void slots_draw_marks(const SlotView *view);
 void slots_draw_labels(const SlotView *view, SlotWords *words);
-/* Labels the owners that have no label yet. Call it after drawing all other labels, whose lines would cross these. */
+/* Labels the slot owners that have no label yet. Call it last, or other labels' lines would cross the new labels. */
 void slots_name_small_owners(const SlotView *view, SlotWords *words);
 void slots_draw_hovered(const SlotView *view);
 void slots_draw_list(const SlotView *view, Rect rect);
-/* For the lens on a client (client.c): these fill in the owners from its slot map, frame stale ranges that are too
- * small to see, and draw the list and the meter. */
+/* slots_fill_client takes the view's slot owners from a client's slot map. The next three draw, for that map, frames
+ * around tiny stale ranges, the list of owners, and a bar of how many slots are up to date. */
 void slots_fill_client(SlotView *view);
 void slots_draw_old(const SlotView *view);
 void slots_draw_client_list(const SlotView *view, Rect rect);
@@ -139,62 +140,61 @@ void slots_draw_meter(const SlotView *view, Rect rect);
 void slots_color_moving(const SlotView *view, Color of_slot[SLOT_COUNT]);
 /* Draws the progress of an operation that moves many slots, beside the map (progress.c). */
 void slots_draw_progress(const SlotView *view, Rect rect);
-/* These count the requests of each slot, colour the cells by them, and highlight the hottest slot. slots_hottest gets
- * its frame, and returns false if no slot stands out (heat.c). */
+/* slots_heat counts each slot's requests or keys for the heat map. The next four colour the cells by these counts, and
+ * highlight the hottest slot; slots_hottest returns false if no slot stands out. */
 void slots_heat(SlotView *view);
 Color slots_heat_color(const SlotView *view, uint32_t slot, Color cell);
 void slots_draw_glow(const SlotView *view);
 bool slots_hottest(const SlotView *view, Rect *frame);
 void slots_draw_hottest(const SlotView *view, SlotWords *words);
-/* For the heat map of requests (hot.c): the functions below draw the rings, the list of hot slots, the line from the
- * hottest slot to that list, and the mode switch. slots_draw_switch returns false if there is no switch. */
-#define HEAT_BRIGHT 0.85f /* how far the hottest cell is mixed towards white */
+/* The next four functions draw, for the heat map, rings around the busiest slots, their list, a line from the busiest
+ * to that list, and the buttons that choose the heat mode; slots_draw_switch returns false if those are not offered. */
+#define HEAT_BRIGHT 0.85f /* how far the busiest slot's colour is mixed towards white */
 void slots_draw_rings(const SlotView *view);
 void slots_draw_hot_list(const SlotView *view, Rect rect);
 void slots_draw_hot_leader(const SlotView *view, Rect list);
 bool slots_draw_switch(const SlotView *view, Rect line);
 /* Returns the part of the title line after the word "Slots" (slots.c). */
 Rect slots_title_line(const Ui *ui, const Layout *layout);
-Rect slots_list_rect(const SlotView *view); /* beside the map */
-/* slots_cell_frame returns the frame around one cell; slots_name_cell labels it where no other label is (name.c). */
+Rect slots_list_rect(const SlotView *view); /* the area of the list beside the slot map */
+/* slots_cell_frame returns a frame around one slot's cell. slots_name_cell labels a frame, avoiding other labels. */
 Rect slots_cell_frame(const SlotView *view, uint32_t slot);
 void slots_name_cell(const SlotView *view, SlotWords *words, Rect frame, Color color,
                      const char *chars, const char *short_chars);
-/* slots_key_frames gets the frames around the slots of the keys that a picture follows, and returns their number, at
- * most this (keys.c). */
+/* The most keys of a script's picture whose slots get a frame on the slot map. */
 #define SLOTS_KEYS_MAX 3u
 uint32_t slots_key_frames(const SlotView *view, Rect frames[SLOTS_KEYS_MAX]);
 void slots_draw_keys(const SlotView *view, SlotWords *words);
-/* Draws the open slots. They and small ranges without an owner get frames, in order to be visible (open.c). */
+/* Draws the MIGRATING or IMPORTING slots on the slot map. */
 void slots_draw_open(const SlotView *view);
 /* Returns the hue of a host's shard, or the text colour if the shard has no hue. */
 Color slots_host_hue(const SlotView *view, HostId host);
 void slots_draw_holes(const SlotView *view);
 void slots_draw_open_frames(const SlotView *view);
-#define SLOTS_FRAMES_MAX 64u /* more frames would cover the map */
+#define SLOTS_FRAMES_MAX 64u /* most frames around tiny slot ranges; more would hide the map */
 typedef struct SlotFrame {
     Rect rect;
     const OpenSlotModel *entry;
-    bool is_square; /* the slots are smaller than the frame, which is then a fixed square */
+    bool is_square; /* the slots are too tiny to outline, so a square of fixed size marks them */
 } SlotFrame;
-/* Gets the frames around the open slots that are too small to see, and returns their number. */
+/* Computes frames around the migrating slots that are too small to see on the map, and returns their number. */
 uint32_t slots_open_frames(const SlotView *view, SlotFrame frames[SLOTS_FRAMES_MAX]);
-/* Returns the open slot to show in detail: the one under the mouse, or else the first; NULL if no slot is open. */
+/* Returns the migrating slot to show in detail: the one under the mouse, or else the first; NULL if there is none. */
 const OpenSlotModel *slots_open_shown(const SlotView *view);
-/* slots_draw_leader draws a line from the cell of the detailed open slot to the list at x `right`.
+/* slots_draw_leader draws a line from the cell of the migrating slot that is shown in detail to the list at x `right`.
  * slots_draw_open_section draws that slot magnified, and returns the y below it. */
 void slots_draw_leader(const SlotView *view, float right, const SlotWords *labels);
 float slots_draw_open_section(const SlotView *view, Rect rect);
 void slots_open_swatch(const SlotView *view, Rect rect, const OpenSlotModel *entry);
-/* Writes a text such as "n1 rejects writes", and returns true, if all slots are covered but some owner rejects
- * requests. */
+/* If all slots are covered but an owner rejects requests, writes a text such as "n1 rejects writes" and returns
+ * true. */
 bool slots_refused_words(const SlotView *view, char *out, size_t size);
 /* Writes the share of covered slots, such as "66.7 %". */
 void slots_covered_words(const SlotView *view, char *out, size_t size);
 /* While one slot migrates, draws the table of what each node replies. Returns false if no single slot is migrating, or
  * if there is no room (answers.c). */
 bool slots_draw_answers(const SlotView *view, Rect rect, float *below);
-/* Draws a legend square with the texture that slots with this mark have on the map. */
+/* Draws a square for the legend, with the texture that slots in the condition `mark` have on the map. */
 void slots_swatch(const SlotView *view, Rect rect, Color color, SlotMark mark);
 
 #endif

@@ -1,7 +1,6 @@
-/* choice.c -- which figure the stage shows (docs/internals/view.md §6).
- *
- * The choice depends on the trace up to the moment. A figure stays for FIGURE_HOLD after its last event, so
- * that short events do not make the stage flicker. */
+/* choice.c -- chooses which figure the dashboard's main panel (the stage) shows, from the trace up to the moment shown
+ * (docs/internals/view.md §6). A figure stays for FIGURE_HOLD after its last event, so that short events do not make
+ * the stage flicker. */
 #include "viz/panels/stage/stage.h"
 
 #include "sim/trace/record.h"
@@ -10,10 +9,10 @@
 
 #include <math.h>
 
-/* After this long without an event, an open slot no longer gets a figure of its own. */
+/* After this long without an event, a slot that was left half migrated is no longer shown in a migration figure. */
 #define ABANDONED     ((SimSpan)60 * SIM_SEC)
 #define RECORDS_MAX   64u  /* most records of one type that are searched for a recent event */
-#define DRAG_DISTANCE 8.0f /* px from which a click is a drag */
+#define DRAG_DISTANCE 8.0f /* px that the mouse must move for a click to become a drag */
 
 static Records records_until_now(const Model *model, const UiState *ui, TraceType type)
 {
@@ -50,7 +49,7 @@ static bool awaits_failover(const Model *model, HostId host)
     return facts->failed_by == 0 || has_running_replica(model, host);
 }
 
-/* Adds the shards in which a replica has won an election lately, or a primary was suspected. */
+/* Adds to `shards` those whose primary was the subject of a recent record of `type`: PFAIL, FAIL or a won election. */
 static void add_recent_shards(const Model *model, const UiState *ui, TraceType type,
                               uint64_t *shards)
 {
@@ -110,7 +109,7 @@ static FigureKind choose_migration(const Model *model, const UiState *ui)
     MovingSlot moving;
     if (many && many->atomic.is_there) return FIGURE_MIGRATION;
     if (model->migration.nodes.count == 0 || !is_migration_recent(model, ui)) return FIGURE_CLUSTER;
-    /* The plan shows from the start that many slots will move. */
+    /* An operation that plans to move many slots counts as a large migration even before its first slots have moved. */
     bool begins = operation->seq > 0 && operation->ended == 0 && operation->planned > MANY_SLOTS &&
                   operation->moved < 2 && !ui->looks_closer;
     if (many || begins || model->open_slots.count > MANY_SLOTS)
@@ -122,7 +121,7 @@ static FigureKind choose_migration(const Model *model, const UiState *ui)
 
 /* --- the mesh --- */
 
-/* Returns true if several nodes run, none has a slot, and there is no client (the mesh figure would hide it). */
+/* Returns true if several nodes run, none has a slot, and there is no client, which the gossip figure would omit. */
 static bool has_no_slots_yet(const Model *model)
 {
     uint32_t nodes = 0;
@@ -134,7 +133,7 @@ static bool has_no_slots_yet(const Model *model)
     return nodes > 1;
 }
 
-/* The mesh stays after a MEET while nodes learn of each other, unless something else happens. */
+/* Returns true while nodes learn of each other after a MEET, until a later event such as a fault takes over. */
 static bool is_meeting(const Model *model, const UiState *ui)
 {
     static const TraceType ends[] = {TRACE_STEP,           TRACE_ROLE_CHANGED,
@@ -172,8 +171,8 @@ static bool has_cut_links(const Model *model)
     return false;
 }
 
-/* Returns true if a cut link between two shards has recently healed. The mesh then stays, because the two ends clear
- * their suspicions one after the other. */
+/* Returns true if a cut link between two shards has recently healed. The gossip figure should then stay, because the
+ * two ends clear their PFAIL flags one after the other. */
 static bool has_healed_link(const Model *model, const UiState *ui)
 {
     const FaultList *faults = &ui->index->facts->faults;
@@ -193,8 +192,7 @@ static bool has_healed_link(const Model *model, const UiState *ui)
     return false;
 }
 
-/* Returns true if cut links alone do not explain the state: a primary is down, a replica is replacing one, or slots are
- * contested. */
+/* Returns true if a failover is due, under way or just over, or if two nodes accept writes for the same slot. */
 static bool is_replacing(const Model *model, const UiState *ui)
 {
     SimTime won = last_time(model, ui, TRACE_ELECTION_WON);
@@ -217,7 +215,7 @@ static bool shows_mesh(const Model *model, const UiState *ui)
 
 /* --- the choice --- */
 
-/* To drop slots on a node or to draw a partition, the user needs all nodes. */
+/* Returns true while the user drags slots to a node or draws a partition with the mouse, and so must see all nodes. */
 static bool needs_all_nodes(const UiState *ui)
 {
     float dragged = hypotf(ui->mouse.x - ui->drag_from.x, ui->mouse.y - ui->drag_from.y);
@@ -231,7 +229,7 @@ FigureKind stage_choose_figure(const Model *model, const UiState *ui)
     FigureKind migration = choose_migration(model, ui);
     if (migration == FIGURE_CLUSTER && shows_mesh(model, ui)) return FIGURE_GOSSIP;
     if (needs_all_nodes(ui)) return FIGURE_CLUSTER;
-    /* What happens to the keys of a crashed source or target matters more than its failover. */
+    /* An unfinished migration outranks a failover: the keys of a crashed source or target matter more. */
     bool is_open = migration != FIGURE_CLUSTER &&
                    (model->migration.ended == SIM_TIME_NEVER || model->operation.atomic.is_there);
     if (!is_open && panel_has_few_nodes(model) && !procedure_now(model) &&

@@ -1,4 +1,4 @@
-/* figure.c -- the figure on the stage: its input, the places of its hosts, and the selection. */
+/* figure.c -- draws the figure in the dashboard's main panel, finds where its hosts are, and outlines the selection. */
 #include "viz/panels/stage/stage.h"
 
 #include "sim/trace/record.h"
@@ -11,12 +11,12 @@
 #include <math.h>
 #include <string.h>
 
-#define END_REACH   14.0f /* px between the end of an arrow and its node */
+#define END_REACH   14.0f /* an arrow that ends within this many px of a node belongs to it */
 #define RING_GAP    5.0f
-#define ARROW_REACH 10.0f /* px of the figure that the dots on an arrow cover */
-#define RING_CORNER 20.0f /* in the figure's px */
+#define ARROW_REACH 10.0f /* labels keep this far from an arrow, to clear the dots on it */
+#define RING_CORNER 20.0f /* corner radius of a selected host's outline, before scaling */
 
-/* Whether the sentence on the card contains a word. */
+/* Returns true if the script's current narration contains `word`. */
 static bool card_says(const Model *model, const char *word)
 {
     TraceRecord record;
@@ -30,8 +30,8 @@ static bool card_says(const Model *model, const char *word)
     return false;
 }
 
-/* Returns true if the figure should show epochs. The options of the script's figure decide; if they do not mention
- * epochs, the sentence on the card does. */
+/* Returns true if the figure should show epochs: as the script's last figure options say, or, if they do not mention
+ * epochs, if the current narration does. */
 static bool shows_epochs(const Model *model, const RunIndex *index)
 {
     Records figures = records_between(&index->records, TRACE_FIGURE, 0, model->state.seq);
@@ -60,7 +60,7 @@ static void write_options(const Model *model, const UiState *ui, const RunIndex 
         text_append(rows, "migration\t%llu\n", (unsigned long long)migration->begin.seq);
 }
 
-/* A crashed node that no running node knows belongs to no cluster any more. */
+/* Removes from the figure's actors the crashed nodes that no running node knows any more, unless they are selected. */
 static void remove_forgotten(FigureInput *input, const UiState *ui)
 {
     const Model *model = input->model;
@@ -97,7 +97,7 @@ static void draw_still(Diagram *still, FigureKind kind, const Model *model, cons
     for (uint32_t host = 0; seen && host < seen->hosts.count; host++) {
         if (seen->hosts.items[host].cluster == CLUSTER_NONE) bitset_remove(input.actors, host);
     }
-    ShardPalette palette = shard_palette(model, ui); /* the hues of the slot map */
+    ShardPalette palette = shard_palette(model, ui); /* the same shard colours as in the slot map */
     figure_draw_with(still, &input, metrics, &palette);
     model_seen_destroy(seen);
     text_deinit(&rows);
@@ -115,13 +115,14 @@ FigureFit stage_fit(const StageMap *map, const UiState *ui)
     return fit_field(map, ui, map->has_many_nodes && map->figure == FIGURE_CLUSTER);
 }
 
-/* Sets is_changing and part. Returns the last moment before the change. */
+/* Notes in `plan` whether a transition between two figures is playing, and its progress. Returns the last moment before
+ * that transition, or the current time if there is none. */
 static SimTime find_change(StagePlan *plan, const Model *model, const UiState *ui)
 {
     SimTime now = model->time;
     uint32_t span = ui->film.count;
     while (span > 0 && ui->film.slow[span - 1].from > now) span--;
-    /* A paused picture shows the moment itself, not a transition. */
+    /* While playback is stopped, the figure shows the exact moment, never a transition. */
     bool plays = !ui->paused && !ui->question_open && !ui->is_reading;
     plan->is_changing = plays && span > 0 && now < ui->film.slow[span - 1].to &&
                         ui->film.slow[span - 1].from > 0 && panel_has_few_nodes(model);
@@ -158,13 +159,13 @@ void stage_plan_figure(StagePlan *plan, const StageMap *map, const Model *model,
 {
     plan->fit = stage_fit(map, ui);
     draw_still(&plan->still, map->figure, model, ui, plan->fit.area, metrics);
-    /* Even a small cluster can need the dense layout. */
+    /* The figure has chosen its compact style although the cluster is small, so draw it again at the matching scale. */
     if (plan->still.is_dense && !map->has_many_nodes) {
         plan->fit = fit_field(map, ui, true);
         plan->is_changing = false;
         draw_still(&plan->still, map->figure, model, ui, plan->fit.area, metrics);
     }
-    for (uint32_t i = plan->still.objects.count; i-- > 0;) { /* the first object of a host counts */
+    for (uint32_t i = plan->still.objects.count; i-- > 0;) { /* so a host's first shape wins */
         const DiagramObject *object = &plan->still.objects.items[i];
         HostId host = object->host;
         if (!diagram_is_host(object) || host >= plan->places.count) continue;

@@ -18,19 +18,19 @@ typedef struct HostPlace {
     Rect body;
 } HostPlace;
 typedef struct StagePlan {
-    ARRAY_OF(HostPlace) places; /* by HostId */
-    Diagram still;              /* the drawn figure */
+    ARRAY_OF(HostPlace) places; /* where each host is drawn, by HostId */
+    Diagram still;              /* the figure for the current moment */
     FigureFit fit;
-    bool is_changing; /* a transition from `before` to `still` is at `part` (0..1) */
+    bool is_changing; /* the figure `before` is turning into `still`, with progress `part` (0..1) */
     Diagram before;
     float part;
-    uint32_t program_count; /* real clients have boxes below the figure (viz/scene/real.h) */
+    uint32_t program_count; /* number of real clients that have a box below the figure */
     Rect programs[PROGRAMS_SHOWN];
 } StagePlan;
 void stage_plan(StagePlan *plan, const Model *model, const UiState *ui, Rect stage,
                 const TextMetrics *metrics);
-/* Prepares the transition between two figures; call it before each frame. During a slow period of playback
- * (viz/scene/film.h), it draws the figure from before that period. The model is left at its original moment. */
+/* Prepares an animated transition; call it before each frame. While playback slows down to show a change
+ * (viz/scene/film.h), it draws the figure from before the change into plan->before. The model ends where it was. */
 void stage_plan_transition(StagePlan *plan, Model *model, const UiState *ui, Rect stage,
                            const TextMetrics *metrics);
 void stage_plan_deinit(StagePlan *plan);
@@ -39,7 +39,7 @@ HostId stage_host_at(const StagePlan *plan, Point at);
 
 void scene_stage(DrawList *list, const Model *model, const UiState *ui, const StagePlan *plan,
                  Rect rect, const TextMetrics *metrics);
-/* Returns the MSG_SENT record of the message whose token is under a point of the stage; 0 if there is none. */
+/* Returns the MSG_SENT record of the in-flight message that is drawn at `at`; 0 if there is none. */
 uint64_t scene_message_at(const Model *model, const UiState *ui, const StagePlan *plan, Rect rect,
                           const TextMetrics *metrics, Point at);
 

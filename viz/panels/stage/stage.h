@@ -15,7 +15,7 @@
 #include "viz/ui/meter.h"
 #include "viz/ui/ui.h"
 
-#define TITLE_HEIGHT       84.0f /* of the text at the top left, including the banner */
+#define TITLE_HEIGHT       84.0f /* height reserved for the title above the figure */
 #define LEGEND_HEIGHT      44.0f
 #define CLIENT_ROW         44.0f /* height of the row of clients */
 #define CLIENT_ROW_LOW     30.0f
@@ -25,14 +25,13 @@
 
 /* The part of the stage that shows a multi-step operation. */
 typedef struct StepsRoom {
-    const ProcedureModel *procedure; /* NULL if none is shown */
-    float taken; /* how much of its space it has taken from the figure so far, 0..1 */
-    /* The row of all steps, and the boxes "now", "waits for" and "next". The boxes have no height if they do not
-     * fit. */
+    const ProcedureModel *procedure; /* the multi-step operation that is shown, or NULL */
+    float taken; /* progress (0..1) of the animation in which the figure makes room for the steps */
+    /* The row of the operation's steps, and the boxes "now", "waits for" and "next" (height 0 if they do not fit). */
     Rect rail, boxes;
 } StepsRoom;
 
-/* How the stage is divided. */
+/* How the stage (the dashboard's main panel) is divided among the figure, the clients and an operation's steps. */
 typedef struct StageMap {
     FigureKind figure;
     uint32_t hosts;    /* number of nodes and simulated clients */
@@ -44,7 +43,7 @@ typedef struct StageMap {
 } StageMap;
 
 void stage_map(StageMap *map, const Model *model, const UiState *ui, Rect rect);
-/* Takes the space for a multi-step operation from map->field (steps.c). */
+/* Shrinks the figure's area (map->field) to make room for the steps of an operation such as a rolling restart. */
 void stage_steps_divide(StageMap *map, const Model *model, const UiState *ui, Rect rect);
 /* Places the real clients in a row below the figure (client_row.c). */
 void stage_place_programs(const StageMap *map, const Model *model, const UiState *ui,
@@ -67,19 +66,19 @@ typedef struct Stage {
     Rect rect;
     StageMap map;
     ShardPalette palette;
-    HostId observer; /* the node or client of the lens; HOST_NONE for the true state */
-    /* With the lens on a client: for each host, the slots that the client's map wrongly assigns to it. */
+    HostId observer; /* the node or client whose view is shown; HOST_NONE for the true state */
+    /* When a client's view is shown: for each host, how many slots the client's slot map wrongly assigns to it. */
     uint16_t stale_slots[HOSTS_MAX];
-    uint32_t old_slots; /* the total of stale_slots; last_old is the last stale slot */
+    uint32_t old_slots; /* how many slots the shown client maps wrongly; last_old is the highest */
     uint16_t last_old;
-    StageWords client_words; /* the errors and redirects on the lines of clients */
+    StageWords client_words; /* the areas of the error and redirect labels on clients' lines */
     bool has_moving;         /* a single slot is migrating, and `moving` describes it */
     MovingSlot moving;
-    /* Counts of the messages in flight, set by stage_trails. PING, PONG and replication are never "rare". */
+    /* How many messages of each kind are drawn in flight, except routine ones such as PING, PONG and replication. */
     uint32_t rare_of_kind[MSG_COUNT];
-    uint32_t flight_stride; /* only one in this many messages in flight is examined */
+    uint32_t flight_stride; /* for speed, only one in this many messages in flight is examined */
     uint32_t rare_total, common, common_shown, waiting, flashes;
-    bool is_crowded; /* there are so many rare messages that their letters would overlap */
+    bool is_crowded; /* so many non-routine messages are in flight that their symbols shrink */
 } Stage;
 
 static inline bool stage_has_place(const Stage *stage, uint32_t host)
@@ -92,7 +91,7 @@ static inline bool stage_is_client(const Model *model, uint32_t host)
     return model->state.hosts.items[host].status == PROCESS_NEVER;
 }
 
-/* Returns the node or client of the lens, or HOST_NONE if the true state is shown. */
+/* Returns the node or client whose view of the cluster is shown, or HOST_NONE if the true state is shown. */
 HostId stage_observer(const Model *model, const UiState *ui);
 /* Returns true if the current step of an operation restarts the host. */
 bool stage_restarts(const Stage *stage, HostId host);
@@ -103,12 +102,12 @@ bool stage_is_running(const Stage *stage, HostId host); /* neither dead nor froz
 /* Returns true if another running process knows the host's node. A host whose node was forgotten, or was lost with its
  * disk, is not part of the cluster. */
 bool stage_is_known(const Model *model, HostId host);
-/* For the lens on a client (by_client.c): these test for that lens, count the stale slots in the client's map, and
- * write the title of the stage. */
+/* stage_is_by_client returns true if the user has chosen to see a client's view of the cluster. The next two functions
+ * count the stale slots in that client's slot map, and write the panel's title for that view. */
 bool stage_is_by_client(const Stage *stage);
 void stage_read_client_map(Stage *stage);
 void stage_client_title(const Stage *stage, Text *head, Text *under);
-/* Returns true if the observer has a running or frozen process, and therefore has beliefs. */
+/* Returns true if the host whose view is shown has a running or frozen process, and therefore has beliefs. */
 bool stage_is_believer(const Stage *stage);
 /* Returns true if the node's host is running this node now. A host that has lost its disk runs a new node. */
 bool stage_is_present(const Stage *stage, NodeId node);
@@ -116,8 +115,8 @@ bool stage_is_present(const Stage *stage, NodeId node);
 void stage_seconds(const Stage *stage, SimSpan span, char out[24]);
 /* Formats a small count as a word ("six"), and a larger one in digits ("13"). */
 const char *stage_count_word(uint32_t count, char out[16]);
-/* stage_islands_count counts the islands with a running process. stage_is_cut returns true if the stage shows a
- * partition, which it never does through a lens. */
+/* stage_islands_count counts the sides of a partition that have a running process. stage_is_cut returns true if a
+ * partition is drawn, which it never is in the view of one node or client. */
 uint32_t stage_islands_count(const Model *model);
 bool stage_is_cut(const Stage *stage);
 
@@ -127,23 +126,22 @@ bool stage_is_cut(const Stage *stage);
  * number, at most this. */
 #define VOTERS_MAX 512u
 uint32_t stage_voters(const Stage *stage, HostId host, Voter voters[VOTERS_MAX]);
-/* Lists the voters that the current election's candidate knows, each with its vote (panel_vote). Returns their
- * number. */
+/* Lists the voting primaries that the current election's candidate knows, with their votes. Returns their number. */
 uint32_t stage_votes(const Stage *stage, Voter voters[VOTERS_MAX]);
-/* Sorts the voters by VoterState, with the reached ones first, so that the meter fills towards its threshold line.
- * Returns the number of reached voters. */
+/* Sorts the voters by state, with those that are reachable or have voted first, so that the quorum meter fills from one
+ * end. Returns the number of those first voters. */
 uint32_t stage_sort_voters(Voter *voters, uint32_t count);
 
 /* ---- paths ---- */
 
 typedef struct StagePath {
-    Point a, control, b; /* the whole curve, centre to centre */
-    float from, to;      /* the part outside both nodes, 0..1 */
+    Point a, control, b; /* a quadratic Bezier curve from one host's centre to another's */
+    float from, to; /* the curve's parameter (0..1) where it leaves one host and meets the other */
 } StagePath;
 
 StagePath stage_path(const Stage *stage, HostId a, HostId b);
 Point path_at(const StagePath *path, float t);
-/* Draws the part between two values of t. */
+/* Draws the part of a curve between the parameters `from` and `to`, where 0 is its start and 1 its end. */
 void path_draw(const Stage *stage, const StagePath *path, float from, float to, Stroke stroke);
 
 /* ---- figures ---- */
@@ -152,11 +150,11 @@ FigureFit stage_fit(const StageMap *map, const UiState *ui);
 /* Draws the figure into plan->still, and takes the positions of the hosts from it. */
 void stage_plan_figure(StagePlan *plan, const StageMap *map, const Model *model, const UiState *ui,
                        const TextMetrics *metrics);
-/* Draws the figure, the selection, and the marks of an operation. */
+/* Draws the figure, an outline around the selected host, and symbols on the nodes that an operation restarts. */
 void stage_figure(const Stage *stage);
-/* Would a label there cover a text or an actor of the figure? */
+/* Returns true if a label in `rect` would cover a text, an actor or an arrow of the figure. */
 bool stage_covers_figure(const Stage *stage, Rect rect);
-/* Like stage_covers_figure, but tests only the texts. */
+/* Returns true if a label in `rect` would cover a text of the figure. */
 bool stage_covers_text(const Stage *stage, Rect rect);
 /* The middle of the figure's arrow from one node to another; false if it has none. */
 bool stage_arrow_middle(const Stage *stage, HostId from, HostId to, Point *middle);
@@ -164,9 +162,9 @@ void stage_notes(const Stage *stage);
 
 /* ---- layers, bottom to top; each draws itself completely ---- */
 
-/* Counts the rare messages in flight, and sets flight_stride and is_crowded. */
+/* Counts the non-routine messages in flight (not PING, PONG or replication), and sets flight_stride and is_crowded. */
 void stage_count_rare(Stage *stage);
-/* Draws the trails of messages behind the nodes, and counts the messages in flight. */
+/* Draws a trail behind each message in flight, in a layer below the nodes, and counts these messages. */
 void stage_trails(Stage *stage);
 void stage_steps(const Stage *stage); /* draws the steps of a multi-step operation */
 /* Draws a check mark on a node that an operation has restarted, or a ring on the node that is restarting now. */
@@ -178,15 +176,15 @@ Rect stage_client_box(const Stage *stage, HostId client);
 bool stage_client_pace(const Stage *stage, HostId client, char out[32]);
 /* Returns the path from a client's box to a node, avoiding the other nodes. */
 StagePath stage_client_path(const Stage *stage, HostId client, HostId to);
-void stage_common_tokens(const Stage *stage); /* routine messages, which pass behind texts */
-void stage_rare_tokens(const Stage *stage);   /* on top, because they have letters */
+void stage_common_tokens(const Stage *stage); /* draws PING, PONG and replication in flight */
+void stage_rare_tokens(const Stage *stage);   /* draws the other, lettered messages in flight */
 void stage_title(const Stage *stage);
 void stage_legend(const Stage *stage);
 
-/* The action of a click on a message's token. Its argument is the MSG_SENT record. */
+/* The action of a click on the symbol of a message in flight. Its argument is the MSG_SENT record. */
 #define ACTION_MESSAGE 1u
 
-/* Draws the token (symbol) of one message. Its letter is omitted below a scale of 0.7. */
+/* Draws the symbol of a message in flight. The letter that shows its kind is omitted below a scale of 0.7. */
 void stage_token(const Stage *stage, MsgKind kind, Point at, float scale);
 
 #endif
