@@ -1,4 +1,4 @@
-/* actions.c -- see actions.h. */
+/* actions.c -- decides which user actions a menu lists and enables; see actions.h. */
 #include "viz/scene/actions.h"
 
 #include "sim/base/assert.h"
@@ -12,11 +12,11 @@ typedef enum ActionCondition {
     IF_ALWAYS,
     IF_RUNNING,
     IF_DOWN,
-    IF_CONNECTED, /* another host is in the same island */
+    IF_CONNECTED, /* the host is not yet cut off from all other hosts */
     IF_NET_FAULT,
     IF_CLUSTERED,
     IF_SELECTION, /* slots are selected */
-    IF_UNSERVED   /* no real clients; the only condition that can hold for a trace file */
+    IF_UNSERVED /* no real clients are served; the only condition that allows an action on a trace file */
 } ActionCondition;
 
 static const struct {

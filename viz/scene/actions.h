@@ -16,8 +16,8 @@ typedef enum UserAction {
 
 typedef enum ActionScreens {
     ON_DASHBOARD = 1,
-    ON_WALKTHROUGH = 2, /* a walkthrough also has the ON_LIVE actions */
-    ON_LIVE = 4,        /* lessons and free play */
+    ON_WALKTHROUGH = 2, /* a walkthrough also offers the actions flagged ON_LIVE */
+    ON_LIVE = 4,        /* the action is offered in lessons and free play */
     ON_RUN = ON_DASHBOARD | ON_WALKTHROUGH,
     ON_ALL = ON_RUN | ON_LIVE
 } ActionScreens;
@@ -33,24 +33,25 @@ typedef enum ActionTargets {
 
 /* Returns the action that a key triggers on this screen, or USER_ACTION_COUNT if there is none. */
 UserAction user_action_of_key(ActionScreens screen, uint32_t key);
-char user_action_key(UserAction action); /* in lower case; 0: none */
+char user_action_key(UserAction action); /* returns the shortcut key in lower case, or 0 */
 ActionTargets user_action_targets(UserAction action);
 
-/* Returns true if the host's menu lists the action. Here and below, HOST_NONE stands for the cluster. */
+/* Returns true if the host's menu lists the action. HOST_NONE selects the menu of the whole cluster. */
 bool user_action_is_listed(UserAction action, ActionScreens screen, const Model *model,
                            HostId host);
-/* Whether a listed action is possible now. `ui` is NULL on the live screen. */
+/* Returns true if the action is possible now. `ui` is NULL outside the dashboard, such as in a lesson. */
 bool user_action_is_enabled(UserAction action, const Model *model, const UiState *ui, HostId host);
 /* Returns true if the action's fault is active on the host, so that the action now ends it (Thaw instead of Freeze). */
 bool user_action_is_in_force(UserAction action, const Model *model, HostId host);
 const char *user_action_label(UserAction action, const Model *model, HostId host);
 
 typedef struct ActionHelp {
-    char keys[16]; /* "K R" */
-    char text[64]; /* "crash; restart" */
+    char keys[16]; /* the shortcut keys, such as "K R" */
+    char text[64]; /* what the keys do, such as "crash; restart" */
 } ActionHelp;
 
-/* Writes the key help for these targets, in lines of at most `width` characters. Returns the number of lines. */
+/* Writes the help on the shortcut keys of the actions for `targets` (node, client or cluster), in lines of at most
+ * `width` characters. Returns the number of lines. */
 uint32_t user_action_help(ActionScreens screen, ActionTargets targets, uint32_t width,
                           ActionHelp lines[USER_ACTION_COUNT]);
 

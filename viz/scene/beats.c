@@ -1,4 +1,4 @@
-/* beats.c -- see beats.h. */
+/* beats.c -- divides the trace of a lesson into beats; see beats.h. */
 #include "viz/scene/beats.h"
 
 #include "sim/trace/narration/beat_scan.h"
@@ -34,8 +34,8 @@ static bool is_comment(const RecordLists *lists, const Beat *beat)
     return beat->end.time == beat->begin.time;
 }
 
-/* Appends a beat that ends at `end`. It keeps showing the previous beat's messages if it answers that beat's question,
- * or only comments on them. */
+/* Appends `beat`, which ends at `end`. The beat keeps the previous beat's message arrows in its figure if it answers
+ * that beat's question, or if it takes no virtual time and injects no fault. */
 static void finish(Beats *beats, const RecordLists *lists, Beat beat, Moment end)
 {
     const Beat *before = beats->count > 0 ? &beats->items[beats->count - 1] : NULL;
@@ -53,7 +53,7 @@ static void finish(Beats *beats, const RecordLists *lists, Beat beat, Moment end
 typedef struct Reader {
     Beats *beats;
     const RecordLists *lists;
-    Beat open;       /* the current beat; begin.seq is 0 while the script is backstage */
+    Beat open; /* the beat being read; begin.seq is 0 in parts that the learner does not see */
     uint64_t figure; /* the last FIGURE record */
     BeatScan scan;
 } Reader;
@@ -78,7 +78,7 @@ static bool concludes(const Beat *beat, const TraceRecord *record)
            beat->kind == BEAT_QUESTION && beat->question == record->u.OUTCOME.question;
 }
 
-/* Handles a record that may begin or end a beat. The scenes of a try are skipped. */
+/* Handles a record that may begin or end a beat. Records that belong to a learner's try are skipped. */
 static void read_boundary(Reader *reader, const TraceRecord *record)
 {
     Beat next = {.begin = {record->seq, record->time}, .figure = reader->figure};
@@ -118,8 +118,8 @@ void beats_read(Beats *beats, const RecordLists *records, const Moment *last)
     if (last) close_beat(&reader, *last);
 }
 
-/* A scene that takes no time is omitted, unless it is the last of the try, or its caption would otherwise never be
- * shown. */
+/* A try is played as a series of beats, one for each SCENE record. A scene that takes no virtual time is omitted,
+ * unless it is the last of the try, or its caption would otherwise never be shown. */
 uint32_t beats_read_try(Beats *beats, const RecordLists *records, uint64_t turn)
 {
     TraceRecord record = {.seq = turn};

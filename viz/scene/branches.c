@@ -1,4 +1,4 @@
-/* branches.c -- see branches.h. */
+/* branches.c -- finds the two periods of a run that a lesson compares; see branches.h. */
 #include "viz/scene/branches.h"
 
 #include "sim/trace/narration/picture.h"
@@ -16,8 +16,8 @@ bool branches_is_end(const TraceRecord *figure)
     return begins_with(figure, "branch", &row);
 }
 
-/* Finds branch `number`, counted from 1, among those that end before the record `figure`. Number 0 is the live
- * branch. */
+/* Finds branch `number`, counted from 1, among the lesson's branches that end before the record `figure`. Number 0
+ * means the branch that is still in progress. */
 static bool find_branch(const RecordLists *lists, uint64_t figure, uint64_t number,
                         LessonBranch *branch)
 {

@@ -1,8 +1,8 @@
 /* branches.h -- This module finds the two periods of a run ("branches") that a lesson shows side by side
  * (docs/internals/figures.md#branches).
  *
- * A FIGURE record of the kind "branches" either ends one branch or shows two. It repeats the rows of the current
- * figure. */
+ * A FIGURE record of the kind "branches" either ends one branch or shows two. It repeats the options of the
+ * current figure. */
 #ifndef SCENE_BRANCHES_H
 #define SCENE_BRANCHES_H
 
@@ -13,7 +13,7 @@ typedef struct LessonBranch {
     FigureKind kind;
     TraceText rows, title;
     Moment begin, end;
-    bool is_live; /* the branch follows the current beat, and has no end */
+    bool is_live; /* the branch is still in progress, and advances with the current beat */
 } LessonBranch;
 
 /* Whether this FIGURE record only ends a branch, and leaves the figure as it is. */

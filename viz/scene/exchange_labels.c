@@ -1,4 +1,4 @@
-/* exchange_labels.c -- see exchange_labels.h. */
+/* exchange_labels.c -- shortens requests and replies into labels for figures; see exchange_labels.h. */
 #include "viz/scene/exchange_labels.h"
 
 #include "sim/base/text/utf8.h"
@@ -6,9 +6,9 @@
 
 #include <string.h>
 
-#define WORDS_MAX     32u /* words of a command; more do not fit into a label */
-#define MIGRATE_FIXED 6u  /* MIGRATE host port key db timeout */
-#define ELEMENTS_MAX  3   /* longer array replies are only counted */
+#define WORDS_MAX     32u /* most words of a command that are read for its label */
+#define MIGRATE_FIXED 6u  /* number of words in "MIGRATE host port key db timeout" */
+#define ELEMENTS_MAX  3   /* a longer array reply is labelled with its length only */
 
 static Slice slice_from(TraceText text)
 {
@@ -82,7 +82,7 @@ static void append_name(const TraceState *state, HostId host, TraceText otherwis
 
 /* --- requests --- */
 
-/* The position of the first key of a MIGRATE. */
+/* Returns the index of the word that is the first key of a MIGRATE command. */
 static uint32_t migrate_key_position(TraceText command)
 {
     for (uint32_t i = MIGRATE_FIXED; request_word(command, 3).size == 0 && i < WORDS_MAX; i++) {
@@ -122,7 +122,7 @@ static void append_words(const TraceState *state, TraceText command, Text *out)
         if (word.size == 0) text_append(out, "\"\"");
         append_name(state, addressed != HOST_NONE ? addressed : host_with_id(state, word), word,
                     out);
-        if (addressed != HOST_NONE) break; /* CLUSTER MEET: only ports follow */
+        if (addressed != HOST_NONE) break; /* in CLUSTER MEET, omit the ports after the IP */
     }
 }
 
@@ -138,7 +138,7 @@ void exchange_label_request(const TraceState *state, Exchange *exchange)
 
 /* --- replies --- */
 
-/* Removes the first line and returns it without its indentation. */
+/* Removes the first line from *text, and returns that line without its indentation. */
 static TraceText take_line(TraceText *text)
 {
     const char *end = memchr(text->chars, '\n', text->size);
@@ -201,7 +201,7 @@ void exchange_label_reply(const TraceState *state, TraceText reply, Exchange *ex
         append_array(exchange->command, reply, &text);
     } else if (request_is_word(request_word(exchange->command, 0), "cluster") &&
                request_is_word(request_word(exchange->command, 1), "info")) {
-        append_scalar(take_line(&reply), &text); /* the first line is cluster_state */
+        append_scalar(take_line(&reply), &text); /* show only the cluster_state line */
     } else {
         append_scalar(reply, &text);
     }

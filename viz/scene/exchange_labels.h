@@ -5,16 +5,16 @@
 
 #include "viz/scene/exchanges.h"
 
-/* The first key of a command; unlike request_key, it knows MIGRATE ... KEYS. */
+/* Returns the first key of a command, including the form MIGRATE ... KEYS, which request_key does not handle. */
 TraceText exchange_key(TraceText command);
-/* Sets `request` from `command` and `is_asking`. */
+/* Writes the label exchange->request: a short form of the command, after "ASKING, " if ASKING preceded it. */
 void exchange_label_request(const TraceState *state, Exchange *exchange);
-/* Sets `reply` and `redirect_to` from a reply as the trace stores it. */
+/* Writes the label exchange->reply from a reply's text in the trace. For MOVED or ASK, also sets redirect_to. */
 void exchange_label_reply(const TraceState *state, TraceText reply, Exchange *exchange);
-/* Quotes or labels a reply that begins with a digit, so that it stands apart from a step number before it: "5" or
- * (integer) 5. */
+/* If the reply's label begins with a digit, rewrites it as "5", [5] or (integer) 5, so that it cannot be confused with
+ * the sequence number that a figure prints before it. */
 void exchange_delimit_reply(Exchange *exchange);
-/* Sets `reply` and `redirect_to` for a redirect that a client library has followed. */
+/* Writes the label exchange->reply, and sets redirect_to, for a MOVED or ASK that a client library has followed. */
 void exchange_label_redirect(const TraceState *state, const Redirect *redirect, Exchange *exchange);
 
 #endif

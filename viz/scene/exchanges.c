@@ -1,4 +1,4 @@
-/* exchanges.c -- see exchanges.h. */
+/* exchanges.c -- pairs the requests of a script with their redirects and replies; see exchanges.h. */
 #include "viz/scene/exchanges.h"
 
 #include "sim/trace/record.h"
@@ -9,20 +9,20 @@
 
 #define REQUESTS_MAX 2000u
 #define HOPS_MAX     16u /* most redirects that are followed for one command */
-#define NEIGHBOURS   64  /* most index entries between an ASKING and its request */
+#define NEIGHBOURS   64  /* how far RunIndex.calls is searched to pair ASKING with a request */
 
 typedef struct Search {
     const RunIndex *index;
     const TraceState *state;
     const ExchangeQuery *query;
-    Exchange *found; /* oldest first */
+    Exchange *found; /* the request-reply pairs found so far, oldest first */
     uint32_t count, most;
 } Search;
 
 /* A command of the script, with its redirects and its reply, even if those come after the moment shown. */
 typedef struct Call {
-    uint32_t position;              /* in RunIndex.calls */
-    const IndexEntry *sent, *ended; /* `ended` is NULL if the call never ends in the trace */
+    uint32_t position;              /* the index of the request in RunIndex.calls */
+    const IndexEntry *sent, *ended; /* request and reply; `ended` is NULL if the trace has no end */
     TraceText command, key;
     const Redirect *redirects[HOPS_MAX];
     uint32_t redirect_count;
@@ -35,7 +35,7 @@ static bool is_request(const IndexEntry *entry)
     return entry->call != 0 && !entry->is_end;
 }
 
-/* Returns the command if the entry is a request, or else the reply. */
+/* Returns the text of the record that `entry` indexes: the command of a request, or the contents of a reply. */
 static TraceText text_of(const RunIndex *index, const IndexEntry *entry, bool *is_operator)
 {
     TraceRecord record;
@@ -56,7 +56,7 @@ static const IndexEntry *end_of(const IndexEntries *calls, uint32_t position)
     return NULL;
 }
 
-/* The nearest request of the same client to the same node; `step` is 1 or -1. */
+/* Returns the next (`step` 1) or previous (-1) request of the same client to the same node; NULL if none is near. */
 static const IndexEntry *neighbour_of(const IndexEntries *calls, uint32_t position, int step)
 {
     const IndexEntry *own = &calls->items[position];
@@ -97,7 +97,8 @@ static void find_redirects(const RunIndex *index, Call *call)
 
 /* --- exchanges --- */
 
-/* Inserts an exchange in order, and drops the oldest if the array is full. The caller has checked is_too_old. */
+/* Inserts an exchange into the results in order of sending. If they are full, the oldest result is dropped, so the
+ * caller must have checked that the new exchange is not older than that one. */
 static void insert(Search *search, const Exchange *exchange)
 {
     Exchange *found = search->found;
@@ -123,7 +124,8 @@ static void set_redirect(const Search *search, const Redirect *redirect, Exchang
     exchange->is_ask = redirect->ask;
 }
 
-/* Fills in how the exchange ended, and returns the reply. A library may have retried the request at another node. */
+/* Fills in the time and outcome of the request's end, and returns the reply's text. Also updates exchange->node,
+ * because a client library may have retried the request at another node. */
 static TraceText set_end(const Search *search, const IndexEntry *ended, Exchange *exchange)
 {
     if (!ended || ended->seq > search->query->until) return trace_text("");
@@ -144,7 +146,8 @@ static bool follows_asking(const Search *search, const Call *call)
     return before && is_asking(text_of(search->index, before, NULL));
 }
 
-/* A library that cannot reach the target of a redirect gives up with that redirect as its error. */
+/* Marks a request as unanswered. This is needed when a client library could not reach the target of a redirect: it then
+ * reports that redirect as its error, although the target never replied. */
 static void drop_reply(Exchange *exchange)
 {
     exchange->has_reply = exchange->is_ask = false;
@@ -198,7 +201,7 @@ static void add_call(Search *search, uint32_t position)
     for (uint32_t hop = call.redirect_count + 1; hop-- > 0;) add_hop(search, &call, hop, first);
 }
 
-/* The operator's commands are recorded at the node itself. */
+/* Returns true for an operator's command. Such a record has a server as its host, not a client machine. */
 static bool is_of_operator(const TraceState *state, const IndexEntry *entry)
 {
     return entry->host < state->hosts.count &&

@@ -13,25 +13,25 @@
 #define EXCHANGE_LABEL_SIZE 64
 
 typedef struct Exchange {
-    HostId client; /* HOST_NONE for the operator */
+    HostId client; /* the sender; HOST_NONE if the operator sent the command */
     HostId node;   /* HOST_NONE if the client library knows no node for the key */
-    uint64_t sent; /* the record of the request; for a later hop, the redirect that caused it */
+    uint64_t sent; /* the record of the request; for a redirected request, that of the redirect */
     SimTime sent_at;
     uint64_t ended; /* the record of the reply or the failure; 0 while waiting */
     SimTime ended_at;
     bool has_reply;     /* false while waiting, and after a connection error or a timeout */
     bool is_refused;    /* no reply, because the machine refused the connection */
-    ClientEnd end;      /* CLIENT_LOST without a reply */
+    ClientEnd end;      /* the outcome; CLIENT_LOST if there was no reply */
     bool is_ask;        /* the reply is ASK */
-    bool is_asking;     /* the request follows ASKING, which is not listed separately */
+    bool is_asking;     /* ASKING preceded the request, and has no Exchange of its own */
     char reply_type;    /* the first character of the reply in RESP, such as ':'; else 0 */
-    HostId redirect_to; /* of MOVED and ASK; else HOST_NONE */
+    HostId redirect_to; /* the node that a MOVED or ASK reply names; else HOST_NONE */
     /* The command as sent, and its first key (or empty). Both are borrowed from the trace. */
     TraceText command, key;
-    char request
-        [EXCHANGE_LABEL_SIZE]; /* "GET cart:mia", "ASKING, GET cart:mia", "MIGRATE n4 cart:mia" */
-    char reply
-        [EXCHANGE_LABEL_SIZE]; /* "tea", "(nil)", "MOVED 1191 n1", "TRYAGAIN"; empty without one */
+    /* The request's label, such as "GET cart:mia", "ASKING, GET cart:mia" or "MIGRATE n4 cart:mia". */
+    char request[EXCHANGE_LABEL_SIZE];
+    /* The reply's label, such as "tea", "(nil)", "MOVED 1191 n1" or "TRYAGAIN"; empty if there is no reply. */
+    char reply[EXCHANGE_LABEL_SIZE];
 } Exchange;
 
 /* Returns true to keep an exchange. The labels, `is_asking` and `redirect_to` are not filled in yet. */
@@ -39,8 +39,8 @@ typedef bool ExchangeFilter(const Exchange *exchange, const void *context);
 
 typedef struct ExchangeQuery {
     uint64_t after, until;  /* the records above `after` and up to `until` are searched */
-    bool skips_operator;    /* faster than a filter: a resharding has thousands of commands */
-    ExchangeFilter *filter; /* NULL keeps all exchanges */
+    bool skips_operator;    /* omit the operator's commands; a resharding has thousands of them */
+    ExchangeFilter *filter; /* selects the exchanges to return; NULL selects all */
     const void *context;
 } ExchangeQuery;
 

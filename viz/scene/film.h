@@ -9,14 +9,14 @@
 
 #include "viz/scene/scene.h"
 
-#define FILM_SLOW_PACE 100u /* virtual ns per real ms in a slow period: 1/10000 of real time */
-#define FIGURE_HOLD    ((SimSpan)5 * SIM_SEC) /* how long a figure stays after its last event */
-#define FILM_LONG_MS   1e6f                   /* longer than any animation */
+#define FILM_SLOW_PACE 100u /* virtual ns per real ms while playback is slowed for an event */
+#define FIGURE_HOLD    ((SimSpan)5 * SIM_SEC) /* a figure stays this long after its last event */
+#define FILM_LONG_MS   1e6f /* a playback time by which every animation has ended */
 
-/* Finds the slow periods up to the model's moment. */
+/* Finds the periods, up to the model's time, in which playback is slowed so that short events can be seen. */
 void film_find(const Model *model, const UiState *ui, Film *out);
-/* Returns the playback time in ms between two virtual times, at the current speed and with the slow periods of
- * ui->film. */
+/* Returns how many ms playback takes from one virtual time to another, at the current speed and including the periods
+ * in which playback is slowed (ui->film). */
 float film_ms(const UiState *ui, SimTime from, SimTime to);
 /* Returns the progress (0..1) at `to` of an animation that began at `from` and lasts `ms` of playback time. It is 1 if
  * `from` is SIM_TIME_NEVER. */

@@ -23,18 +23,18 @@ typedef struct Heat {
     uint64_t total;
     uint32_t most; /* the highest number of requests for one slot */
     uint32_t requests[SLOT_COUNT];
-    HotSlot hottest[HEAT_SLOTS]; /* slots that stand out, the hottest first */
+    HotSlot hottest[HEAT_SLOTS]; /* the slots with unusually many requests, the busiest first */
     uint32_t count;
     HostId busiest; /* the node with the most requests, or HOST_NONE */
     uint64_t busiest_requests;
-    uint32_t primaries; /* number of primaries with slots, for the average */
+    uint32_t primaries; /* number of primaries with slots, to compute their average load */
 } Heat;
 
 /* The quantity that the brightness of the slot map shows. */
 typedef enum HeatMode { HEAT_OFF, HEAT_REQUESTS, HEAT_KEYS } HeatMode;
 HeatMode heat_mode(const Model *model, const UiState *ui);
-/* Returns the Heat of the last whole second, or NULL if there are no client metrics. If `before` is not NULL, it gets
- * the previous second, for transitions. */
+/* Returns the request counts per slot for the last whole second, or NULL if there are no client metrics. If `before` is
+ * not NULL, it gets the counts of the second before, to animate the change. */
 const Heat *heat_now(const Model *model, const UiState *ui, const Heat **before);
 /* Counts the keys that clients have written in each slot so far, and returns the highest count. */
 uint32_t heat_keys(const Model *model, const UiState *ui, uint32_t keys[SLOT_COUNT]);

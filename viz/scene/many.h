@@ -8,29 +8,29 @@
 #include "viz/scene/scene.h"
 
 #define MANY_A_SECOND 1u
-#define MANY_SLOTS    5u /* more planned or open slots than this count as many */
-#define FEW_A_SECOND  5u /* replaces MANY_A_SECOND for up to MANY_SLOTS planned slots */
-/* How long the picture stays after the operation has ended. */
+#define MANY_SLOTS    5u /* more migrating slots than this count as many */
+#define FEW_A_SECOND  5u /* slots/s above which a migration of a few slots is drawn as a whole */
+/* How long the combined picture of many migrating slots stays after the migration has ended. */
 #define MANY_STAYS ((SimSpan)5 * SIM_SEC)
 
 typedef enum MoveForm {
     MOVE_NONE,      /* no slot moves, and none is open */
     MOVE_ONE_SLOT,  /* slots move slowly enough to be shown one by one */
-    MOVE_MANY_SLOTS /* slots are shown together */
+    MOVE_MANY_SLOTS /* all migrating slots are drawn together in one picture */
 } MoveForm;
 
 /* Returns how to draw the slots that are moving, or have just moved. */
 MoveForm move_form(const Model *model, const UiState *ui);
 
-/* Returns the operation whose slots are shown together; NULL if there is none, or if the lens is on a node or
- * client. */
+/* Returns the migration whose slots are drawn together instead of one by one. Returns NULL if there is none, or if the
+ * view shows one node's beliefs or one client's slot map. */
 const OperationModel *many_slots(const Model *model, const UiState *ui);
-/* Returns true if the last operation has ended, and moved this slot too fast for it to be shown individually. */
+/* Returns true if the last migration has ended, and moved this slot too fast for it to be shown individually. */
 bool many_had(const Model *model, const UiState *ui, uint16_t slot);
-/* Returns how long the operation has run so far, or in total if it has ended; never 0. */
+/* Returns how long the latest migration has run so far, or in total if it has ended; never 0. */
 SimSpan many_took(const Model *model);
 
-/* many_clients finds the clients that have a slot map, and got a result or a redirect within this time. */
+/* A client counts as active (many_clients) if it has a slot map, and got a result or a redirect within this time. */
 #define MANY_LATELY ((SimSpan)10 * SIM_SEC)
 void many_clients(const Model *model, const UiState *ui, uint64_t clients[BITSET_WORDS_HOSTS]);
 

@@ -1,4 +1,4 @@
-/* markup.c -- see markup.h. */
+/* markup.c -- converts the narration of a script to and from rich-text markup; see markup.h. */
 #include "viz/scene/markup.h"
 
 #include "sim/base/text/emphasis.h"
@@ -47,13 +47,13 @@ void markup_narration(const Model *model, TraceText text, Text *out)
         cli_markup(text, out);
         return;
     }
-    bool marked = false; /* inside the script's own *bold* or `mono` */
+    bool marked = false; /* within *bold* or `mono` markup that the script's author wrote */
     for (uint32_t i = 0; i < text.size;) {
         uint32_t end = i;
         while (end < text.size && is_word(text.chars[end])) end++;
         if (end == i) {
             char c = text.chars[i++];
-            bool is_second_star = c == '*' && i > 1 && text.chars[i - 2] == '*'; /* in a **term** */
+            bool is_second_star = c == '*' && i > 1 && text.chars[i - 2] == '*'; /* in **term** */
             bool is_operator = !marked && emphasis_is_operator(text.chars, text.chars + i - 1);
             if ((c == '*' && !is_second_star && !is_operator) || c == '`') marked = !marked;
             text_append_bytes(out, &c, 1);

@@ -21,7 +21,7 @@ typedef struct MessageView {
     uint64_t epoch;
     SimTime sent, due; /* `due` is the time of arrival; 0 if unknown */
     MessageOutcome outcome;
-    SimTime ended; /* when it arrived or was lost; else 0 */
+    SimTime ended; /* when the message arrived or was lost; else 0 */
 } MessageView;
 
 /* Fills in *view. Returns false if record `seq` is not a sent message. */

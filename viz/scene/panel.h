@@ -9,18 +9,18 @@
 
 #include <stddef.h>
 
-/* Returns a Ui without a hit list, for drawing only. It uses the projector's text sizes only if the window has the
- * small layout and is also scaled up; at scale 1 those sizes would be too small. */
+/* Returns a drawing context that records no clickable areas. It uses the larger text sizes for projectors only if the
+ * window has the small layout and is also scaled up; at scale 1 those sizes would be too small. */
 Ui panel_ui(DrawList *list, const UiState *ui, const TextMetrics *metrics);
 
 typedef struct Scene { /* what every panel needs */
-    Ui draw;           /* the draw list and the hit list */
+    Ui draw;           /* the drawing context, which also collects the clickable areas */
     const Model *model;
     const UiState *ui;
     const char *reason; /* why a node was selected automatically, or NULL */
 } Scene;
 
-/* Like panel_ui, but with a hit list, which may be NULL. */
+/* Returns a drawing context that records the clickable areas in `hits`, unless that is NULL. */
 Ui panel_ui_with_hits(DrawList *list, HitList *hits, const UiState *ui, const TextMetrics *metrics);
 
 /* Formats a time in seconds: "19.460", or with six decimals "19.460 700". */
@@ -33,10 +33,10 @@ VoterState panel_vote(const Model *model, HostId voter);
 /* Formats the votes: "2 granted, 2 needed", or "2 granted, 1 received" while enough votes are granted but some are in
  * flight. */
 void panel_vote_count(const Model *model, char *out, size_t size);
-/* True when the picture shows one node's beliefs: the lens is on a node that exists. */
+/* Returns true if the view shows the beliefs of one existing node instead of the true state. */
 bool panel_is_belief(const Model *model, const UiState *ui);
 /* Returns the client whose slot map is shown: the selected one, or else the first that has a map, preferring active
- * clients. Returns HOST_NONE if the lens is not on clients, or if no client has a map. */
+ * clients. Returns HOST_NONE if the view is not set to show a client's map, or if no client has a map. */
 HostId panel_client(const Model *model, const UiState *ui);
 /* Returns true if the true state is shown, not a node's beliefs or a client's slot map. */
 bool panel_is_truth(const Model *model, const UiState *ui);
@@ -44,15 +44,15 @@ bool panel_is_truth(const Model *model, const UiState *ui);
 #define FIGURE_NODES_MAX 12u /* most nodes in the election and gossip figures */
 bool panel_has_few_nodes(const Model *model);
 
-/* Names and descriptions, as the user sees them. */
-const char *panel_host(const Model *model, HostId host);          /* "n5"; "none" for HOST_NONE */
-void panel_node_name(const Model *model, NodeId node, Text *out); /* "n5", "n5#2" */
+/* These functions return or append the names and addresses that the user sees. */
+const char *panel_host(const Model *model, HostId host); /* such as "n5"; "none" for HOST_NONE */
+void panel_node_name(const Model *model, NodeId node, Text *out); /* such as "n5" or "n5#2" */
 void panel_address(const Model *model, HostId host,
-                   Text *out); /* "10.0.0.5:6379"; "" if it has none */
+                   Text *out); /* appends an address such as "10.0.0.5:6379", if the host has one */
 /* Appends "every slot is served", or the obstacle, such as "n1 has paused its clients". */
 void panel_append_service(const Model *model, Text *out);
-HostId panel_node_host(const Model *model, NodeId node); /* returns the host of a node */
-bool panel_is_running(const Model *model, HostId host);  /* also true if frozen */
+HostId panel_node_host(const Model *model, NodeId node);
+bool panel_is_running(const Model *model, HostId host); /* a frozen process counts as running */
 const Belief *panel_belief(const Model *model, HostId host, NodeId node);
 
 #endif

@@ -1,7 +1,7 @@
 /* procedure.h -- These functions describe a "procedure": a multi-step operation such as a rolling restart. All panels
  * use them, so that they show the same operation, sentences and highlighted shard.
  *
- * The shard of the current step has its hue on the stage, the slot map and the timeline; the others are grey.
+ * Only the shard of the current step is coloured in the diagram, the slot map and the timeline; the others are grey.
  * viz/panels/stage/steps.c draws the steps on the stage, and viz/panels/card/operation_card.c the whole plan. */
 #ifndef SCENE_PROCEDURE_H
 #define SCENE_PROCEDURE_H
@@ -9,14 +9,14 @@
 #include "viz/scene/scene.h"
 #include "viz/ui/ui.h"
 
-/* How long a completed procedure stays on the screen. An interrupted one stays until the script's next step. */
+/* How long a completed multi-step operation stays on screen. An interrupted one stays until the next STEP record. */
 #define PROCEDURE_STAYS ((SimSpan)10 * SIM_SEC)
 
-/* Returns the procedure that is running or has recently ended, whatever the lens; NULL if there is none. */
+/* Returns the multi-step operation, such as a rolling restart, that is running or has recently ended; else NULL. */
 const ProcedureModel *procedure_now(const Model *model);
-/* Like procedure_now, but returns NULL if the lens is on a node or client, which cannot know of the procedure. */
+/* Returns the running or recent multi-step operation, but NULL if the view shows only what a node or client knows. */
 const ProcedureModel *procedure_shown(const Model *model, const UiState *ui);
-/* Writes the shards that the current step affects, at most two, and returns their number. */
+/* Writes the shards, at most two, that the operation's current step affects, and returns their number. */
 uint32_t procedure_shards(const Model *model, uint16_t shards[2]);
 
 /* Appends a title such as "Rolling restart of 30 nodes". */
@@ -33,19 +33,19 @@ StepWait procedure_waits(const Model *model, Text *out);
 void procedure_why(const Model *model, Text *out);
 
 bool procedure_restarts(const ProcedureModel *procedure); /* true if any step restarts a node */
-/* Returns true if a step counts towards the progress: only restarts do, or every step if there are no restarts. */
+/* Returns true if a step counts in the operation's progress. If the operation restarts nodes, only restarts count. */
 bool procedure_counts(const ProcedureModel *procedure, uint32_t step);
 typedef struct ProcedureCount {
     uint32_t done, all;
 } ProcedureCount;
 ProcedureCount procedure_count(const ProcedureModel *procedure);
 
-/* The actions of a procedure's buttons (viz/app/procedure.c). */
+/* The actions of the buttons that control a multi-step operation, such as a rolling restart. */
 typedef enum ProcedureAct {
     PROCEDURE_STOP,  /* pause after the current step */
     PROCEDURE_GO,    /* resume after a pause */
-    PROCEDURE_KILL,  /* kill the operator's script */
-    PROCEDURE_AGAIN, /* start the operation again where it was killed */
+    PROCEDURE_KILL,  /* kill the simulated script that runs the operation */
+    PROCEDURE_AGAIN, /* run the operation again after its script was killed */
     PROCEDURE_KILL_NODE,
     PROCEDURE_START_NODE
 } ProcedureAct;
@@ -57,10 +57,10 @@ typedef struct ProcedureButton {
 #define PROCEDURE_BUTTONS 3u
 uint32_t procedure_buttons(const Model *model, const UiState *ui, const Layout *layout,
                            ProcedureButton out[PROCEDURE_BUTTONS]);
-/* Returns true if the procedure is paused, or will pause after the current step. */
+/* Returns true if the multi-step operation is paused, or will pause after the current step. */
 bool procedure_stands(const Model *model);
-/* Gets the part of the card that shows the whole plan: the right part if the script is also narrating. Returns false if
- * the plan is not shown, for example because a question takes its place (viz/panels/card/operation_card.c). */
+/* Gets the area of the narration panel that lists all steps of the operation: its right part if the script is also
+ * narrating. Returns false if the steps are not shown, for example because a question takes their place. */
 bool procedure_card_rect(const Model *model, const UiState *ui, const Layout *layout, Rect *rect);
 void procedure_draw_card(const Ui *draw, const Model *model, const UiState *ui,
                          const Layout *layout, Rect rect);

@@ -1,7 +1,7 @@
 /* real.h -- These functions give the state of real clients at one moment. Real clients are programs outside the
  * simulator that connect to served nodes (docs/howto/gateway.md).
  *
- * A REAL_CLIENTS record describes one program at one node, and is valid until the next such record. The stage shows a
+ * A REAL_CLIENTS record describes one program at one node, and is valid until the next such record. The view shows a
  * program like a client machine. Its HostId is REAL_FIRST or higher, so it matches no host. */
 #ifndef SCENE_REAL_H
 #define SCENE_REAL_H
@@ -19,28 +19,28 @@ static inline bool real_is_program(HostId host)
 
 /* Returns how many programs have connected up to record `seq`, including those that have disconnected. */
 uint32_t real_count(const UiState *ui, uint64_t seq);
-const char *real_name(const UiState *ui, HostId program); /* "redis-py" */
+const char *real_name(const UiState *ui, HostId program); /* returns a name such as "redis-py" */
 
-/* The current activity of one program at one node, or its sum over all nodes. */
+/* The current activity of one real client program at one node, or its sum over all nodes. */
 typedef struct RealNow {
     HostId program, to;
-    const RealTold *told; /* the last record; NULL in a sum */
+    const RealTold *told; /* the last REAL_CLIENTS record; NULL in a sum over all nodes */
     uint32_t connections, answers, redirects, errors, lost, waiting;
     SimSpan waits;
 } RealNow;
 
-/* Gets the current state of entry `i` of RealIndex.pairs. Returns false if the pair has no connection and no recent
- * activity. */
+/* Gets the current activity of the `i`th (real client, node) pair. Returns false if the pair has no connection and no
+ * recent activity. */
 bool real_now(const Model *model, const UiState *ui, uint32_t i, RealNow *now);
-uint32_t real_pairs(const UiState *ui); /* the number of (program, node) pairs */
+uint32_t real_pairs(const UiState *ui); /* the number of (real client, node) pairs */
 RealNow real_sum(const Model *model, const UiState *ui, HostId program);
-void real_rate(uint32_t rate, char *out, size_t size); /* "20 000/s" */
+void real_rate(uint32_t rate, char *out, size_t size); /* formats a rate such as "20 000/s" */
 /* Formats a program's activity, such as "30 open, 120/s". A `length` of 1 or 2 selects a shorter form, which may be
  * "". */
 void real_pace(const RealNow *sum, uint32_t length, char *out, size_t size);
-/* Returns the record with the last request to a node, if that is recent and the request rate is low; otherwise 0. */
+/* Returns the record of the last request of real clients to a node, if it is recent and requests are rare; else 0. */
 uint64_t real_last_request(const Model *model, const UiState *ui, HostId node);
-/* Returns the program with the most connections, or HOST_NONE. */
+/* Returns the real client program with the most connections, or HOST_NONE. */
 HostId real_busiest(const Model *model, const UiState *ui);
 
 #endif

@@ -1,4 +1,4 @@
-/* record_lists.c -- see record_lists.h. */
+/* record_lists.c -- indexes the records of a trace by type; see record_lists.h. */
 #include "viz/scene/record_lists.h"
 
 #include "sim/trace/record.h"

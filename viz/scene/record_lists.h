@@ -30,7 +30,7 @@ typedef struct Records {
 
 /* The records of a TraceType whose number is above `after` and at most `until`. */
 Records records_between(const RecordLists *lists, int type, uint64_t after, uint64_t until);
-/* Each removes one record from the range and decodes it; false when the range is empty. */
+/* records_take_first and records_take_last remove and decode one record. They return false if none is left. */
 bool records_take_first(Records *records, TraceRecord *record);
 bool records_take_last(Records *records, TraceRecord *record);
 /* The last record of a host in the range; zeroed if there is none. */

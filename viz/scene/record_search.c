@@ -1,13 +1,13 @@
-/* record_search.c -- see record_search.h. */
+/* record_search.c -- searches a trace for matching records, a limited number per call; see record_search.h. */
 #include "viz/scene/record_search.h"
 
 #include "sim/trace/record.h"
 
 #include <string.h>
 
-#define BLOCK     512u   /* records read at a time; a trace decodes only forwards */
-#define FOUND_MAX 50000u /* with more matches than this, the search starts again */
-/* If the cursor jumps by at most this many budgets, the search reads the gap instead of starting again. */
+#define BLOCK     512u   /* records read at a time, since a trace can only be decoded forwards */
+#define FOUND_MAX 50000u /* with more cached matches than this, the search starts afresh */
+/* The search keeps its results if its position jumps by at most this many times RecordQuery.budget records. */
 #define BRIDGE_RUNS 4u
 
 void record_search_clear(RecordSearch *search)
@@ -16,7 +16,7 @@ void record_search_clear(RecordSearch *search)
     *search = (RecordSearch){0};
 }
 
-/* Inserts the matches of the records above `from` and up to `to` at index `at`. */
+/* Tests the records in (from, to] against the query, and inserts the matches into search->found at index `at`. */
 static void examine(RecordSearch *search, const RecordQuery *query, uint64_t from, uint64_t to,
                     uint32_t at)
 {

@@ -7,10 +7,10 @@
 
 typedef struct RecordQuery {
     const Trace *trace;
-    uint64_t around; /* a record number, at most `last` */
-    uint64_t last;   /* no later record is examined */
-    uint32_t before; /* matches wanted up to `around` */
-    uint32_t after;  /* matches wanted after `around` */
+    uint64_t around; /* the record around which to search; at most `last` */
+    uint64_t last;   /* the last record that may be examined */
+    uint32_t before; /* how many matches are wanted at or before record `around` */
+    uint32_t after;  /* how many matches are wanted after record `around` */
     uint32_t budget; /* records to examine in one call */
     bool (*matches)(const TraceRecord *record, void *context);
     void *context;
@@ -18,11 +18,11 @@ typedef struct RecordQuery {
 
 typedef struct RecordSearch { /* a zeroed struct is a new search */
     uint64_t from, to;        /* the records above `from` and up to `to` have been examined */
-    RecordNumbers found;      /* the matches among them, in order */
-    bool is_pending;          /* the last query needs another call */
+    RecordNumbers found;      /* the matching records found so far, in trace order */
+    bool is_pending;          /* the search is incomplete; call record_search_continue again */
 } RecordSearch;
 
-/* Continues the search. Earlier results are kept, so call record_search_clear before changing `matches`. */
+/* Continues the search. Earlier results are kept, so call record_search_clear if the query's predicate changes. */
 void record_search_continue(RecordSearch *search, const RecordQuery *query);
 void record_search_clear(RecordSearch *search); /* also releases its memory */
 

@@ -1,5 +1,5 @@
-/* run_index.h -- A RunIndex lists where in a trace the steps, requests, decisions and traffic are, so that panels about
- * the whole run (Why?, Metrics, Console, the card) need not read the whole trace in every frame.
+/* run_index.h -- A RunIndex lists where in a trace the script's steps, the requests, the nodes' decisions and the
+ * traffic are, so that panels about the whole run need not read the whole trace in every frame.
  *
  * The owner of the trace updates the index as the trace grows, and each record is read once. All lists are in trace
  * order, so the entries up to a moment are a prefix. */
@@ -52,7 +52,7 @@ typedef struct Redirect { /* a MOVED or ASK that a cluster client received */
     uint16_t slot;
 } Redirect;
 
-typedef struct KeysMoved { /* the keys that an operation moved with one slot */
+typedef struct KeysMoved { /* how many keys were migrated with one slot */
     uint64_t seq;
     SimTime time;
     uint32_t keys;
@@ -78,7 +78,7 @@ typedef struct StreamMark { /* a host's replication offset has grown */
     HostId host;
 } StreamMark;
 
-typedef struct TrafficBin { /* bus messages sent in one TRAFFIC_BIN */
+typedef struct TrafficBin { /* cluster bus messages sent in one interval of length TRAFFIC_BIN */
     uint32_t messages;
     uint64_t bytes;
 } TrafficBin;
@@ -86,12 +86,12 @@ typedef struct TrafficBin { /* bus messages sent in one TRAFFIC_BIN */
 /* A question of the script (a PREDICT record), and the record that reveals its answer: the script's OUTCOME, or else
  * the next STEP at a later time. */
 typedef struct IndexQuestion {
-    /* `told` reveals the answer (0 if not yet); `missed` is the first EXPECT that failed after the question. */
+    /* Record numbers, or 0: the question, what reveals its answer, and the first later failed EXPECT. */
     uint64_t seq, told, missed;
     SimTime time, told_at;
-    uint8_t answer; /* from 1; 0 if no choice is right, or if not known yet */
+    uint8_t answer; /* the right choice, from 1; 0 if no choice is right, or if not known yet */
     bool is_judged; /* the run decides the answer; the script did not state it */
-    bool is_held;   /* an OUTCOME record reveals the answer, not the next STEP */
+    bool is_held;   /* the answer stays hidden until an OUTCOME record, not until the next STEP */
 } IndexQuestion;
 
 /* The contents of one REAL_CLIENTS record: the activity of a real client (real.h) at one node. */
@@ -118,37 +118,37 @@ typedef struct RealIndex {
     ARRAY_OF(RealPair) pairs;
 } RealIndex;
 
-typedef struct Metrics Metrics;     /* sim/analysis/metrics/metrics.h */
-typedef struct HeatCache HeatCache; /* viz/scene/heat.c */
-typedef struct Measured Measured;   /* viz/scene/measured.c */
+typedef struct Metrics Metrics;
+typedef struct HeatCache HeatCache;
+typedef struct Measured Measured;
 
 typedef struct RunIndex {
     uint64_t seq;          /* the last record that has been indexed */
     uint64_t limit;        /* later records are not read yet; 0: no limit */
     Metrics *measure;      /* the clients' metrics; NULL before the first update */
     const RunFacts *facts; /* outages, faults and migrations; owned by `measure` */
-    HeatCache *heat;       /* cache of heat.c */
-    Measured *measured;    /* cache of measured.c */
-    IndexEntries steps;    /* STEP */
-    IndexEntries reasons;  /* the decisions that the Why? tab can explain */
-    IndexEntries calls;  /* COMMAND, CALL_SENT, CALL_REPLIED; REQUEST_SENT and _ENDED of clients */
-    IndexEntries orders; /* the operator's entries in `calls`, such as CLUSTER and MIGRATE */
+    HeatCache *heat;       /* cached request counts for the heat map of the slots */
+    Measured *measured;    /* cached tables and series of metrics for the panels */
+    IndexEntries steps;    /* the STEP records, which divide a script's narration */
+    IndexEntries reasons;  /* the nodes' decisions that the tab "Why?" can explain */
+    IndexEntries calls;    /* the records of commands, and of single requests and their replies */
+    IndexEntries orders;   /* the operator's CLUSTER and MIGRATE commands, and their replies */
     ARRAY_OF(ClientEvent) clients;
-    /* The first record of a read; 0 if the trace has only writes. */
+    /* The record at which a workload's first read ended; 0 if there is none. */
     uint64_t first_read;
     ClientParts parts;
     ARRAY_OF(Redirect) redirects;
     IndexEntries rests;    /* WORKLOAD_RESTS; is_end means that the workload became idle */
-    IndexEntries paces;    /* PACE */
-    IndexEntries pictures; /* PICTURE */
+    IndexEntries paces;    /* the PACE records, by which a script sets the playback speed */
+    IndexEntries pictures; /* the PICTURE records: illustrations that a script displays */
 
     ARRAY_OF(ClientAck) acks;
     ARRAY_OF(uint32_t) acked_of; /* by HostId: the number of acknowledged writes so far */
     ARRAY_OF(KeysMoved) moves;
     ARRAY_OF(SlotTouch) touches;
-    ARRAY_OF(SlotTouch) namers; /* the `touches` that may name a key for the first time */
+    ARRAY_OF(SlotTouch) namers; /* key accesses, without workloads' reads and repeated writes */
     KeySet written;             /* keys that workloads have written */
-    KeySet ordered;             /* keys that single commands have written */
+    KeySet ordered;             /* keys written by individual commands, not by workloads */
     ARRAY_OF(SlotTouch) keys;   /* the first write of each key */
     ARRAY_OF(StreamMark) stream;
     ARRAY_OF(uint64_t) host_offset; /* by HostId: the last replication offset */
@@ -162,36 +162,35 @@ typedef struct RunIndex {
 } RunIndex;
 
 void run_index_deinit(RunIndex *index);
-/* Reads the new records up to `limit`, or starts again if the trace is shorter. Every part can be queried
- * afterwards. */
+/* Indexes the records added since the last call, up to index->limit. Starts afresh if the trace has become shorter. */
 void run_index_update(RunIndex *index, const Trace *trace);
 /* Empties the index. Call it after the trace was truncated. */
 void run_index_clear(RunIndex *index);
 
 void run_index_touch(RunIndex *index,
-                     const TraceRecord *record); /* run_touches.c, for run_index.c */
+                     const TraceRecord *record); /* indexes the slot and key of a request */
 
-void run_index_real(RunIndex *index, const TraceRecord *record); /* real.c */
+void run_index_real(RunIndex *index, const TraceRecord *record); /* indexes a REAL_CLIENTS record */
 void run_index_real_clear(RunIndex *index);
 
-/* run_index_warm allocates RunIndex.heat, and run_index_cool frees it (heat.c). */
+/* run_index_warm allocates the cache of the slots' heat map (RunIndex.heat), and run_index_cool frees it. */
 void run_index_warm(RunIndex *index);
 void run_index_cool(RunIndex *index);
-/* run_index_keep allocates RunIndex.measured, and run_index_drop frees it (measured.c). */
+/* run_index_keep allocates the panels' cache of metrics (RunIndex.measured), and run_index_drop frees it. */
 void run_index_keep(RunIndex *index);
 void run_index_drop(RunIndex *index);
 
-/* Returns how many entries of RunIndex.stream lie at or before record `seq`. */
+/* Returns how many changes of replication offsets (RunIndex.stream) lie at or before record `seq`. */
 uint32_t run_index_stream(const RunIndex *index, uint64_t seq);
-/* Finds the entries of RunIndex.clients from time `from` up to record `seq`. Returns the index of the first, and sets
- * *end to the index after the last. */
+/* Finds the client operations that ended from time `from` up to record `seq`. Returns the index of the first in
+ * RunIndex.clients, and sets *end to the index after the last. */
 uint32_t run_index_clients(const RunIndex *index, uint64_t seq, SimTime from, uint32_t *end);
-/* Like run_index_clients, for RunIndex.redirects. */
+/* Finds the redirects from time `from` up to record `seq`: entries [return value, *end) of RunIndex.redirects. */
 uint32_t run_index_redirects(const RunIndex *index, uint64_t seq, SimTime from, uint32_t *end);
 /* How many writes of the client's workload were acknowledged up to record `seq`. */
 uint32_t run_index_acked(const RunIndex *index, uint64_t seq, HostId client);
-/* The question that was asked or answered last up to record `seq`; NULL when there is none
- * or a later step has begun since its answer. */
+/* Returns the script's question that was last asked or answered up to record `seq`. Returns NULL if there is none, or
+ * if the script has begun a later step since the answer. */
 const IndexQuestion *run_index_question(const RunIndex *index, uint64_t seq);
 /* The last entry of that host (HOST_NONE: any) up to record `seq`; NULL when there is none. */
 const IndexEntry *run_index_last(const IndexEntries *entries, uint64_t seq, HostId host);

@@ -23,7 +23,7 @@ typedef enum DockTab {
     DOCK_SEQUENCE,
     DOCK_EVENTS,
     DOCK_LOG,
-    DOCK_REQUESTS, /* a second page of DOCK_CONSOLE, without a title in the bar */
+    DOCK_REQUESTS, /* the list of requests; shares the Console tab, so it has no tab of its own */
     DOCK_COUNT
 } DockTab;
 typedef enum SlotLayout { SLOTS_AUTO, SLOTS_TAPE, SLOTS_HILBERT } SlotLayout;
@@ -40,26 +40,26 @@ typedef struct Film {
     } slow[FILM_SLOW_MAX];
 } Film;
 
-typedef struct TabsUi TabsUi; /* viz/panels/dock/tabs.h */
+typedef struct TabsUi TabsUi;
 
 /* The user's choices and the state of playback. Everything else in a frame comes from the trace. */
 typedef struct UiState {
-    float width, height; /* logical px */
+    float width, height; /* the window's size in logical px */
     float scale;         /* device px per logical px */
     ThemeName theme;
     bool projector; /* the window is too small for the full layout, as on a projector */
-    bool is_bare;   /* draw only the stage, without the other panels */
-    bool is_export; /* a slide or a film, without key hints and play button */
+    bool is_bare;   /* draw only the diagram of the nodes, without the other panels */
+    bool is_export; /* drawing an exported slide or video: no key hints, no play button */
     Lens lens;
     HostId selected; /* HOST_NONE if no host is selected */
     HostId hovered;
-    uint64_t chosen_message, hovered_message; /* their MSG_SENT records; 0 if none */
+    uint64_t chosen_message, hovered_message; /* messages, as MSG_SENT records; 0 if none */
     int hovered_slot;                         /* -1 if none */
     DockTab dock;
-    bool dock_follows; /* the user has opened no tab, so the dock follows the run */
+    bool dock_follows; /* the user has opened no tab, so the events of the run select the tab */
     SlotLayout slot_layout;
-    bool heat_chosen; /* the user has set `heat`; otherwise heavy load turns it on */
-    uint8_t heat;     /* HeatMode (viz/scene/heat.h) */
+    bool heat_chosen; /* the user has set the heat map's mode; otherwise heavy load turns it on */
+    uint8_t heat;     /* a HeatMode: what the brightness of the slot map shows */
     bool paused;
     int64_t speed_permille; /* playback speed: 1000 is real time, 1 is x1/1000 */
     bool live;              /* a simulator is running, so the user can inject faults */
@@ -67,54 +67,54 @@ typedef struct UiState {
     bool show_keys;     /* the key help (F1) is open */
     int prediction;     /* the user's answer to the question, from 1; 0 if none yet */
     bool question_open; /* a question awaits its answer, so the future is hidden */
-    SimTime view_from, view_to; /* timeline window */
+    SimTime view_from, view_to; /* the range of time that the timeline shows */
     SimTime known_to;           /* end of what has been simulated */
-    SimTime seen_to;            /* the latest time shown so far; 0 if that is now */
+    SimTime seen_to;            /* the latest virtual time shown so far; 0 means the current time */
     Point mouse;
-    bool dragging_wall; /* a partition is being drawn from drag_from to mouse */
+    bool dragging_wall; /* the user is drawing a partition line from drag_from to the mouse */
     Point drag_from;
     char message[160]; /* status line, such as a hint or the Lua just executed; "" if none */
 
     /* All of the following fields may be zero. */
-    const RunIndex *index;   /* NULL if there is none; the panels then show less */
+    const RunIndex *index;   /* the index of the trace; if NULL, the panels omit what needs it */
     const char *source_text; /* the script, NULL for a trace file */
     const char *source_name;
     uint32_t source_line; /* the script's current line, from 1; 0 if none */
-    uint32_t steps_total; /* the lesson's number of steps; 0 if unknown */
-    uint32_t dock_first;  /* the dock's scroll position, in rows */
-    /* The dock is open over the other panels. The small layout can show it only in this way. */
+    uint32_t steps_total; /* the number of STEP records in the whole script; 0 if unknown */
+    uint32_t dock_first;  /* the scroll position of the tabbed panel, in rows */
+    /* The tabbed panel is open on top of the other panels. In a small window, that is the only way to show it. */
     bool dock_over;
-    bool menu_open; /* the menu of menu_host is open at menu_at */
+    bool menu_open; /* the context menu of host `menu_host` is open at position `menu_at` */
     Point menu_at;
     HostId menu_host;
     uint32_t menu_row;    /* the row selected with the keyboard */
     bool timeline_focus;  /* arrow keys move through time, not over the slots */
-    uint32_t slow_factor; /* playback is slowed to 1/slow_factor; 0 if speed_permille applies */
-    Film film;            /* the slow periods, which animations depend on */
-    bool looks_closer;    /* paused to show one slot, although many are moving */
-    bool is_reading;      /* playback waits until the sentence on the card has been read */
-    bool slot_by_key;     /* hovered_slot was set with the keyboard; its label is at the map */
+    uint32_t slow_factor; /* playback runs this many times slower; 0 if speed_permille applies */
+    Film film;            /* the periods in which playback is slowed for short events */
+    bool looks_closer;    /* playback is paused to show one of many migrating slots in detail */
+    bool is_reading;      /* playback waits to give the user time to read the narration */
+    bool slot_by_key;     /* the keyboard set hovered_slot, so its tooltip ignores the mouse */
     bool mouse_gone;      /* the mouse is outside the window, so there is no tooltip */
-    SimTime marks[UI_MARKS_MAX]; /* bookmarks */
+    SimTime marks[UI_MARKS_MAX]; /* the times that the user has bookmarked */
     uint32_t mark_count;
     const DrawList *terminal; /* the contents of the Console tab; NULL if it is empty */
-    const TabsUi *tabs;    /* the state of Why?, Sequence, Events and Log; NULL if they are empty */
-    bool question_void;    /* the user has changed the run, so the answer is not graded */
-    bool at_end;           /* the script or trace has ended here */
-    const uint16_t *hands; /* a class's show of hands for each choice; NULL if not counted */
-    const EditLine *remark; /* the note that is being typed, or NULL */
-    int hands_at;           /* the choice whose hands are being entered, from 1; 0 if none */
-    float card_more;        /* extra height of the small layout's card, for a long question */
+    const TabsUi *tabs;       /* the state of the tabs Why?, Sequence, Events and Log, or NULL */
+    bool question_void;       /* the user has changed the run, so the answer is not graded */
+    bool at_end;              /* the script or trace has ended here */
+    const uint16_t *hands;    /* votes of a class for each answer; NULL if not counted */
+    const EditLine *remark;   /* the annotation that the user is typing, or NULL */
+    int hands_at;             /* the answer (from 1) whose votes are being typed in; 0 if none */
+    float card_more;          /* extra height of the narration panel, for a long question */
     /* The user has selected the slots between choice_from and choice_to, in order to move them. */
     bool has_choice;
     uint16_t choice_from, choice_to; /* in any order */
-    bool choosing, carrying; /* the mouse is selecting slots; it is dragging the selection */
-    const char *caption;     /* the current episode's caption, with markup, or NULL */
-    const char *other_view;  /* the name of the view that the V key opens, or NULL */
-    const Ask *ask;          /* the open dialog, or NULL */
+    bool choosing, carrying;         /* the mouse is selecting slots; the mouse is dragging them */
+    const char *caption;             /* the current episode's caption, with markup, or NULL */
+    const char *other_view;          /* the name of the view that the V key opens, or NULL */
+    const Ask *ask;                  /* the open dialog, or NULL */
 } UiState;
 
-/* Where the panels are (view tokens §5). */
+/* The rectangles of the dashboard's panels (docs/internals/view.md §5). */
 typedef struct Layout {
     bool full; /* the full layout; otherwise the small one, as on a projector */
     Rect header, stage, card, slots, dock, timeline;
@@ -122,8 +122,8 @@ typedef struct Layout {
     float cell; /* logical px of one slot */
     uint32_t lanes;
 } Layout;
-#define SCENE_LANES 4 /* lanes of the timeline in the full layout, besides the events */
-/* A stage lower than this has no title and no legend; other panels give the same information. */
+#define SCENE_LANES 4 /* rows of the timeline in a large window, besides the event histogram */
+/* If the panel that shows the nodes is less high than this, it omits its title and legend. */
 #define STAGE_LOW 420.0f
 Layout scene_layout(const UiState *ui, uint32_t lane_count);
 

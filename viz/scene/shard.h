@@ -13,8 +13,8 @@
 #define SHARD_PINS_MAX    3u
 #define SHARD_TARGETS_MAX 4U
 #define SHARD_NAME_SIZE   8u
-#define HUE_PLAIN         0 /* blue */
-#define HUE_AFFECTED      5 /* sky blue */
+#define HUE_PLAIN         0 /* index of blue, the default colour of a shard */
+#define HUE_AFFECTED      5 /* index of sky blue, the colour of a faulty or selected shard */
 
 typedef struct ShardPalette {
     const Theme *theme;
@@ -22,18 +22,18 @@ typedef struct ShardPalette {
     bool all_have_hues;
     /* Unless this is 0, the shards from this index on are being emptied by a migration, and are grey. */
     uint16_t first_drained;
-    uint16_t pins[SHARD_PINS_MAX]; /* shards with a hue of their own, unless all have one */
+    uint16_t pins[SHARD_PINS_MAX]; /* highlighted shards; unused if all_have_hues */
     uint32_t pin_count;
-    bool by_position; /* shards in `affected` have HUE_AFFECTED, the others HUE_PLAIN */
+    bool by_position; /* too many shards for a colour each, so only highlighted ones differ */
     uint64_t affected[BITSET_WORDS_HOSTS];
-    /* A migration's target shards, which are green, sky blue, yellow and purple. */
+    /* The shards that receive slots in a migration. They are coloured green, sky blue, yellow and purple. */
     uint16_t targets[SHARD_TARGETS_MAX];
-    /* With more than SHARD_TARGETS_MAX targets, all affected shards are green. */
+    /* The number of shards that receive slots. Above SHARD_TARGETS_MAX, all highlighted shards are green. */
     uint32_t target_count;
 } ShardPalette;
 
 ShardPalette shard_palette(const Model *model, const UiState *ui);
-/* Gives a shard a hue of its own, if one is left. */
+/* Highlights a shard: gives it a colour that sets it apart from the others, if a colour is left. */
 void shard_pin(ShardPalette *palette, uint16_t shard);
 
 /* Gets a shard's hue, and the colour of text on it. If the shard has no hue, this gets grey and returns false. */

@@ -10,7 +10,7 @@ typedef enum AskedFor {
     ASKED_LEFT,   /* a key that has moved to the target */
     ASKED_NEW,    /* a write to a key that neither node has */
     ASKED_ASKING, /* a key that has moved, requested after ASKING */
-    ASKED_TWO,    /* two keys, of which only one has moved */
+    ASKED_TWO,    /* a request for two keys, of which only one has moved */
     ASKED_COUNT
 } AskedFor;
 
@@ -20,13 +20,13 @@ typedef enum SlotAnswer {
     ANSWER_MOVED,
     ANSWER_ASK,
     ANSWER_TRYAGAIN,
-    ANSWER_DOWN,    /* CLUSTERDOWN */
+    ANSWER_DOWN,    /* the node replies with a CLUSTERDOWN error */
     ANSWER_SILENCE, /* no process answers */
     ANSWER_COUNT
 } SlotAnswer;
 
 SlotAnswer slot_answer(const Model *model, const MovingSlot *moving, HostId host, AskedFor asked);
-/* Returns true if the slot currently has the keys that this kind of request needs. */
+/* Returns true if this kind of request can occur now. For example, a request for a moved key needs one to exist. */
 bool slot_answer_matters(const MovingSlot *moving, AskedFor asked);
 
 #endif

@@ -1,4 +1,4 @@
-/* stale_read.c -- see stale_read.h. */
+/* stale_read.c -- detects reads that a replica answered with an outdated value; see stale_read.h. */
 #include "viz/scene/stale_read.h"
 
 #include "viz/scene/request.h"

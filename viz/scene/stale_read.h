@@ -4,8 +4,8 @@
 
 #include "viz/scene/exchanges.h"
 
-/* Whether a replica has replied from its old copy of a watched key, although its primary had acknowledged
- * another value before the request was sent. `primary` is HOST_NONE if the node is not a replica. */
+/* Returns true if a replica answered `read` with its old value of a key that the trace records, although its primary
+ * had acknowledged another value before the request was sent. `primary` is HOST_NONE if the node is not a replica. */
 bool stale_read_detect(const RunIndex *index, const TraceState *state, const Exchange *read,
                        HostId primary);
 

@@ -1,4 +1,4 @@
-/* traffic.c -- see traffic.h. */
+/* traffic.c -- classifies records as messages, requests and replies between hosts; see traffic.h. */
 #include "viz/scene/traffic.h"
 
 #include "sim/trace/client_end.h"
@@ -39,7 +39,7 @@ bool traffic_hop(const Trace *trace, const TraceRecord *record, Hop *hop)
         if (!client_operation_ended(&(ClientParts){0}, record, &operation)) return false;
         *hop = (Hop){HOP_REPLY, operation.to, host, 0};
     }
-    /* A request that reaches no node stays on the client's lane. */
+    /* If the request reached no node, its reply is drawn from the client to itself. */
     if (hop->from == HOST_NONE) hop->from = host;
     if (hop->to == HOST_NONE) hop->to = host;
     return true;

@@ -1,4 +1,4 @@
-/* watched.c -- see watched.h. */
+/* watched.c -- indexes the history of the keys whose changes the trace records; see watched.h. */
 #include "viz/scene/watched.h"
 
 #include "sim/base/keyslot.h"
@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-#define KEYS_MAX 256 /* twice as many as a run can watch; a damaged trace may have more */
+#define KEYS_MAX 256 /* twice the most keys that a run can record; a damaged trace may have more */
 
 typedef struct KeyMark {
     uint64_t seq;
@@ -24,9 +24,9 @@ typedef struct KeyCopy {
 struct KeyHistory {
     Text name;
     uint16_t slot;
-    uint64_t first; /* the key's first record */
+    uint64_t first; /* the key's first KEY_CHANGED record */
     ARRAY_OF(KeyCopy) copies;
-    KeyMarks writes; /* client writes and expiries, on any host */
+    KeyMarks writes; /* the key's changes by client writes and by expiry, on any host */
 };
 
 static KeyHistory *find_key(const WatchedIndex *index, TraceText name)
@@ -131,8 +131,8 @@ uint32_t watched_in_slot(const WatchedIndex *index, uint16_t slot, uint64_t seq,
     return count;
 }
 
-/* Returns true if the removal `mark` explains a lost key better than `other`. The later removal wins, unless it is only
- * a replica's copy of a removal on its primary. */
+/* Returns true if `mark` rather than `other`, both removals of a key, is the cause of the key's loss. The later removal
+ * is the cause, unless it only replicates a removal on the primary. */
 static bool explains_better(const KeyMark *mark, const KeyMark *other)
 {
     bool is_copy = mark->change == KEY_REPLICATED, other_is_copy = other->change == KEY_REPLICATED;

@@ -9,7 +9,7 @@
 #include "sim/base/array.h"
 #include "sim/trace/trace.h"
 
-typedef struct KeyHistory KeyHistory; /* watched.c */
+typedef struct KeyHistory KeyHistory;
 
 typedef struct WatchedIndex {
     const Trace *trace;
@@ -21,9 +21,9 @@ void watched_deinit(WatchedIndex *index); /* leaves it empty and usable */
 
 /* A key on one host, after its last change there. */
 typedef struct KeyState {
-    uint64_t seq; /* the last change; 0 if the host has never had the key */
+    uint64_t seq; /* the record of the last change; 0 if the host has never had the key */
     SimTime time;
-    TraceText value; /* borrowed from the trace; empty unless it exists */
+    TraceText value; /* points into the trace; empty if the key does not exist */
     KeyChange change;
     HostId host, from;
     bool exists;
@@ -37,9 +37,9 @@ KeyState watched_state(const WatchedIndex *index, TraceText key, HostId host, ui
 uint32_t watched_in_slot(const WatchedIndex *index, uint16_t slot, uint64_t seq, TraceText *keys,
                          uint32_t most);
 
-/* Is the key lost as of record `seq`? It has existed, no process has it, and it was neither deleted by a
- * client nor expired. Then *last is the change that removed its last copy (not a replica's repetition of
- * that change), with the value that it had until then. */
+/* Returns true if the key is lost as of record `seq`: it has existed, no process has it, and it was neither deleted by
+ * a client nor expired. *last then gets the change that removed its last copy, with the value that it had until then. A
+ * removal that only replicates one on the primary does not count. */
 bool watched_is_lost(const WatchedIndex *index, TraceText key, uint64_t seq, KeyState *last);
 
 #endif

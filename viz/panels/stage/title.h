@@ -7,14 +7,14 @@
 
 typedef struct Title {
     Text head, under;
-    const char *meter; /* label of the quorum meter; NULL if there is no meter */
+    const char *meter; /* label of the meter that counts votes or voters; NULL if there is none */
     Voter voters[VOTERS_MAX];
     uint32_t count, needed;
-    char words[48]; /* the text after the meter */
+    char words[48]; /* the text beside the quorum meter, such as "2 granted, 2 needed" */
     bool warns, has_eye;
 } Title;
 
-/* Fills in the title for migrating slots. Returns false if no slot is migrating (title_slots.c). */
+/* Fills in the title shown above the nodes while slots migrate. Returns false if no slot is migrating. */
 bool title_slots(const Stage *stage, Title *title);
 
 #endif

@@ -1,4 +1,4 @@
-/* flow.c -- see flow.h. */
+/* flow.c -- measures, wraps and draws the styled text of the terminal; see flow.h. */
 #include "viz/panels/terminal/flow.h"
 
 #include "viz/draw/letters.h"
@@ -70,7 +70,7 @@ static Color color_of(const Flow *flow, TerminalStyle style)
     return theme->text2;
 }
 
-/* The index of the span that holds this byte. */
+/* Returns the index of the span (a run of text in one style) that contains this byte offset. */
 static uint32_t span_at(const Flow *flow, uint32_t byte)
 {
     const TerminalSpan *spans = flow->text->spans.items;
@@ -105,7 +105,8 @@ float flow_width(const Flow *flow, uint32_t from, uint32_t to)
     return width;
 }
 
-/* The font would join `->` or `!=` into one sign, so the text is cut between them. */
+/* Returns the length of `part` up to the middle of a pair such as `->` or `!=`, which the font would join into one
+ * sign. The caller draws the pieces separately. */
 static uint32_t size_without_ligature(Slice part)
 {
     static const char signs[] = "-<>=!|";

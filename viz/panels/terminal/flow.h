@@ -12,19 +12,19 @@ typedef struct Flow {
     Diagram *page;
     const StyledText *text;
     float size;
-    Color color; /* COLOR_NONE to use the colour of each style */
+    Color color; /* overrides the colours of the text's styles, unless it is COLOR_NONE */
     bool is_bold;
 } Flow;
 
 float flow_width(const Flow *flow, uint32_t from, uint32_t to);
-/* The end of the characters from `from` up to `to` that fit into the width. A badge is one character. */
+/* Returns the offset up to which the text in [from, to) fits into `width`. A node's badge is never split. */
 uint32_t flow_fit(const Flow *flow, uint32_t from, uint32_t to, float width);
-/* Returns the end of the line that begins at `from`. The line breaks at `best` if that fits, or else after a space. */
+/* Returns the offset at which to wrap the line that begins at `from`: `best` if that fits, or else after a space. */
 uint32_t flow_break(const Flow *flow, uint32_t from, float width, uint32_t best);
 uint32_t flow_count_lines(const Flow *flow, float width, uint32_t best);
 /* Returns the position of the character after the one at `at`. */
 uint32_t flow_next(const Flow *flow, uint32_t at);
-/* `at.y` is the middle of the line. */
+/* Draws the bytes [from, to) of the text on one line. `at` is the left end of the line, at half its height. */
 void flow_draw(const Flow *flow, uint32_t from, uint32_t to, Point at);
 
 float flow_badge_width(const Diagram *page, const char *name);

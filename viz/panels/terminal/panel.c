@@ -1,4 +1,4 @@
-/* panel.c -- see panel.h. */
+/* panel.c -- draws the terminal's header, prompt and footer around its rows of output; see panel.h. */
 #include "viz/panels/terminal/panel.h"
 
 #include "viz/panels/terminal/flow.h"
@@ -11,10 +11,10 @@
 #define HEADER_HEIGHT 38.0F
 #define HEADER_SIZE   18.0F
 #define LINK_GAP      24.0F
-/* Always two lines, so that showing a row's explanation does not move the row. */
+/* The footer explains a row of output. It always has room for two lines, so that the rows do not move. */
 #define FOOTER_HEIGHT 56.0F
 #define FOOTER_LINE   25.0F
-#define LOW_HEIGHT    300.0F /* a lower panel has its footer in place of the header, and no hints */
+#define LOW_HEIGHT    300.0F /* in a shorter panel, the footer replaces the header */
 #define BODY_PADDING  7.0F
 #define NO_CURSOR     UINT32_MAX
 
@@ -53,14 +53,14 @@ static void draw_header(TerminalPanel *panel, const TerminalScene *scene, Rect r
 
 /* --- the prompt --- */
 
-/* A wrapped text below the rows. */
+/* A wrapped text below the terminal's output: the prompt, or a command that was just entered. */
 typedef struct Block {
     Flow flow;
     uint32_t cursor;
     uint32_t lines; /* lines shown: the first ones, or those up to the cursor */
 } Block;
 
-/* Reserves the lines for a text at the bottom of *room, at most two thirds of it. */
+/* Takes the height that the wrapped `text` needs from the bottom of *room, but at most two thirds of *room. */
 static Block take_block(Diagram *page, const StyledText *text, uint32_t cursor, Rect *room)
 {
     Block block = {{.page = page, .text = text, .size = TERMINAL_TEXT_SIZE}, cursor, 0};
@@ -71,7 +71,7 @@ static Block take_block(Diagram *page, const StyledText *text, uint32_t cursor, 
     return block;
 }
 
-/* Draws the rest of a line, from its cursor on. */
+/* Draws the text cursor at offset `cursor`, and the characters from there up to offset `to`. */
 static void draw_cursor(Flow flow, uint32_t cursor, uint32_t to, Point at, bool has_focus)
 {
     Diagram *page = flow.page;
@@ -99,7 +99,7 @@ static uint32_t first_shown(const Block *block, float width)
     return first;
 }
 
-/* Draws a block into *box, and moves *box below it. */
+/* Draws the wrapped lines of `block`, the first one in *box, and moves *box down to the line after the last. */
 static void draw_block(const Block *block, Rect *box, bool has_focus)
 {
     const Flow *flow = &block->flow;
@@ -147,7 +147,7 @@ static void draw_end_link(TerminalPanel *panel, Rect line)
     hit_add(&panel->links, box, TERMINAL_LINK_END, 0);
 }
 
-/* The prompt follows the last visible row, so it never scrolls away. */
+/* Draws the terminal's output, and the prompt after the last visible row, so that the prompt never scrolls away. */
 static void draw_body(TerminalPanel *panel, const TerminalScene *scene, Rect room)
 {
     StyledText text = {0};
@@ -165,7 +165,7 @@ static void draw_body(TerminalPanel *panel, const TerminalScene *scene, Rect roo
 
 /* --- the footer --- */
 
-/* Draws the footer. A text of more than two lines covers part of the rows. */
+/* Draws the terminal's footer. If its text needs more than two lines, it covers part of the output. */
 static void draw_footer(Diagram *page, const TerminalScene *scene, Rect rect, bool is_on_top)
 {
     const Theme *theme = &page->colors;

@@ -20,31 +20,31 @@ typedef enum TerminalLink {
     TERMINAL_LINK_END
 } TerminalLink;
 
-/* A line of a wrapped row. */
+/* Identifies one screen line of the terminal: a row of output, and a line within that row after wrapping. */
 typedef struct TerminalPlace {
     uint32_t row, line;
 } TerminalPlace;
 
-/* A line on the screen. */
+/* One drawn line of the terminal: the bytes [from, to) of a row of output, and their rectangle. */
 typedef struct TerminalLine {
     uint32_t row, from, to;
     Rect box;
 } TerminalLine;
 
 typedef struct TerminalPanel {
-    /* What the user has chosen. */
-    bool is_scrolled; /* if false, the panel follows the last row */
+    /* The scroll position and the selection. */
+    bool is_scrolled; /* the user has scrolled up; if false, the newest output stays visible */
     TerminalPlace top;
-    int scroll;       /* lines by which the next frame moves down */
+    int scroll;       /* pending scroll distance in lines, applied by the next frame */
     uint32_t cleared; /* rows before this one were cleared, and are seen only by scrolling */
-    TerminalPosition anchor, head; /* the ends of the selection; equal if there is none */
+    TerminalPosition anchor, head; /* the ends of the selected text; equal if there is none */
 
-    /* The last frame. */
+    /* The results of drawing the last frame. */
     Diagram page;
     HitList links;
     ARRAY_OF(TerminalLine) lines;
-    uint32_t room;   /* number of lines that fit */
-    TerminalRow row; /* scratch */
+    uint32_t room;   /* how many lines of output fit into the panel */
+    TerminalRow row; /* temporary buffer for the row being measured or drawn */
 } TerminalPanel;
 
 typedef struct TerminalScene {
@@ -52,20 +52,19 @@ typedef struct TerminalScene {
     const Model *model;
     const TextMetrics *metrics;
     const ShardPalette *palette;
-    const StyledText *echo; /* a line that was entered, and is not a row yet */
-    const char *prompt;     /* NULL: nothing can be typed */
+    const StyledText *echo; /* a command that was entered, but is not in the output yet */
+    const char *prompt;     /* the prompt's text; NULL if no input is accepted */
     const EditLine *line;
     const StyledText *footer;
-    uint32_t highlighted; /* a row, or TERMINAL_NO_ROW */
+    uint32_t highlighted; /* the index of the highlighted row of output, or TERMINAL_NO_ROW */
     bool footer_is_hint, has_focus, is_running, shows_full, has_requests, has_close;
-    bool is_export; /* a slide or a film has no links and no hints */
+    bool is_export; /* drawing for an exported slide or video, so links and hints are omitted */
 } TerminalScene;
 
-/* Draws into panel->page. */
+/* Draws the whole terminal within `rect`. The drawing is stored in panel->page. */
 void terminal_panel_draw(TerminalPanel *panel, const TerminalScene *scene, Rect rect);
 void terminal_panel_deinit(TerminalPanel *panel);
 
-/* rows.c */
 /* Draws the visible rows, and returns the y below the last one. */
 float terminal_panel_draw_rows(TerminalPanel *panel, const TerminalScene *scene, Rect rect);
 /* Returns the line drawn in the last frame that is vertically nearest to a point; NULL if no line was drawn. */

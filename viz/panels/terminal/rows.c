@@ -34,7 +34,7 @@ static const char *badge_name(const Rows *rows)
     return host < state->hosts.count ? state->hosts.items[host].name : NULL;
 }
 
-/* Fills panel->row, and returns the width of its margin. */
+/* Loads output row `index` into panel->row, and returns its indentation in px (for a node's badge or a fold). */
 static float load(const Rows *rows, uint32_t index)
 {
     TerminalPanel *panel = rows->panel;

@@ -11,18 +11,18 @@ typedef struct Plot {
     const UiState *state;
     Rect panel;
     float label_left;  /* x of the lanes' labels */
-    float left, right; /* x of `from` and of `to` */
+    float left, right; /* the x coordinates at which the time axis begins and ends */
     SimTime from, to;
     float top, pitch; /* y of the first row, and the distance between rows */
-    uint32_t rows;    /* number of rows, including that of the event density */
-    uint32_t bins;    /* number of columns of the density and of the lanes' curves */
-    bool has_density; /* row 0 is the density */
+    uint32_t rows;    /* number of timeline rows, including the histogram of events */
+    uint32_t bins;    /* number of time intervals in the event histogram and in the curves */
+    bool has_density; /* the top row shows a histogram of events over time */
     float now_x;      /* x of the playback handle, inside the plot */
     SimTime told;     /* events are shown up to this time (scene_told_to) */
     float told_x;
 } Plot;
 
-/* The action of a click on a label. Its argument is the label's virtual time. */
+/* The action code for a click on a label of the timeline. Its argument is the virtual time of the labelled event. */
 #define ACTION_MOMENT 1u
 void plot_label(const Plot *plot, Rect rect, SimTime moment);
 
@@ -38,15 +38,15 @@ void plot_draw_handle(const Plot *plot, Rect handle);
 
 /* Draws the bars and ticks of one lane with their labels, without overlaps. */
 void plot_lane(const Plot *plot, const Lane *lane, uint32_t row);
-/* Draws a lane's running timers and planned steps in the hidden future. They follow from the current state, so they
- * reveal no later event. */
+/* Draws a timeline lane's running timers and planned steps, in the part of the time axis whose events are still hidden.
+ * They follow from the current state, so they reveal no later event. */
 void plot_lane_expected(const Plot *plot, const Lane *lane, uint32_t row);
-/* Returns true if plot_lane_expected would draw nothing for this lane. */
+/* Returns true if the timeline lane has no running timer or planned step to draw in the future. */
 bool plot_lane_is_clear(const Plot *plot, const Lane *lane);
 
 void scene_timeline(DrawList *list, const Model *model, const Lanes *lanes, const UiState *ui,
                     const Layout *layout, const TextMetrics *metrics);
-/* Gets the x of view_from and of view_to, for converting mouse positions to times. */
+/* Gets the x coordinates of both ends of the timeline's axis, for converting mouse positions to times. */
 void scene_timeline_span(const Layout *layout, const UiState *ui, float *left, float *right);
 /* Returns the time up to which the timeline shows events: the latest time seen so far, or only the current time while a
  * question is open. */

@@ -8,11 +8,11 @@
 #include "viz/scene/scene.h"
 #include "viz/ui/ui.h"
 
-enum { /* the actions of clicks */
+enum { /* the action codes of the screen's clickable areas */
        CURVE_OPEN = 1,
        CURVE_WITHOUT,
        CURVE_SMALLER,
-       CURVE_STEP /* argument: the index of a step */
+       CURVE_STEP /* selects a jump of the probability; argument: its index in Curve.steps */
 };
 
 #define CURVE_LANES 4u
@@ -20,7 +20,7 @@ enum { /* the actions of clicks */
 typedef struct CurveStep {
     SimTime time;
     uint64_t record;
-    uint32_t from, to; /* percent, before and after */
+    uint32_t from, to; /* the outcome's probability in percent, before and after the event */
     char what[120];    /* the event, such as "n1 is killed (kill -9)" */
     char after[120];   /* what led to the event; may be "" */
     bool is_fault;     /* the event was injected, so the run can be replayed without it */
@@ -29,17 +29,17 @@ typedef struct CurveStep {
 typedef struct Curve {
     OddsFile file;
     Trace *trace;
-    Model model; /* at the chosen step */
+    Model model; /* the cluster's state at the selected jump of the probability */
     RunIndex index;
-    ARRAY_OF(CurveStep) steps; /* the largest first */
-    uint32_t chosen;           /* an index in `steps` */
+    ARRAY_OF(CurveStep) steps; /* the jumps of the probability, the largest first */
+    uint32_t chosen;           /* the selected jump of the probability, as an index in `steps` */
     SimTime end;
     Lane lanes[CURVE_LANES];
     uint32_t lane_count;
     float width, height;
     bool projector;
     ThemeName theme;
-    Point mouse; /* far away while the pointer is outside the window */
+    Point mouse; /* the pointer; far off the screen while it is outside the window */
     char message[600];
     DrawList list;
     HitList hits;
@@ -50,9 +50,9 @@ typedef struct Curve {
 void curve_open(Curve *curve, OddsFile *file, Trace *trace);
 void curve_close(Curve *curve);
 void curve_resize(Curve *curve, float width, float height, bool projector);
-void curve_step(Curve *curve, int direction); /* chooses the next or previous step in time */
+void curve_step(Curve *curve, int direction); /* selects the next or previous jump of the odds */
 void curve_choose(Curve *curve, uint32_t step);
-const CurveStep *curve_chosen(const Curve *curve); /* NULL if the probability never jumps */
+const CurveStep *curve_chosen(const Curve *curve); /* the selected jump of the odds; NULL if none */
 /* Appends the command that repeats the run, such as "slotscope run x.lua --seed 88". */
 void curve_command(const Curve *curve, Text *out);
 void curve_frame(Curve *curve, const TextMetrics *metrics);

@@ -12,13 +12,14 @@
 #include "viz/scene/shard.h"
 #include "viz/ui/ui.h"
 
-#define BRANCH_SCREEN_OTHERS 3u /* alternative branches that a key can start */
+#define BRANCH_SCREEN_OTHERS 3u /* most alternative changes that the screen offers to simulate */
 
-enum {                          /* the actions of clicks */
-       BRANCH_SCREEN_OTHER = 1, /* argument: an index in BranchScreen.others */
-       BRANCH_SCREEN_PAUSE,
-       BRANCH_SCREEN_LENS, /* argument: a Lens */
-       BRANCH_SCREEN_SIDE, /* argument: the side, 0 or 1 */
+/* The action codes of the screen's clickable areas. */
+enum {
+    BRANCH_SCREEN_OTHER = 1, /* simulates another change; argument: its index in `others` */
+    BRANCH_SCREEN_PAUSE,
+    BRANCH_SCREEN_LENS, /* sets the point of view (true state, node or client); argument: a Lens */
+    BRANCH_SCREEN_SIDE, /* a click on the picture of a branch; argument: the branch, 0 or 1 */
 
 };
 
@@ -31,23 +32,23 @@ typedef struct BranchStretch {
 typedef ARRAY_OF(BranchStretch) BranchStretches;
 
 typedef struct Branch {
-    const Trace *trace; /* borrowed; it may grow */
+    const Trace *trace; /* not owned; it may grow while it is shown */
     char title[120], under[120];
     SimTime known_to;
     Model model; /* at the moment shown */
     RunIndex index;
     StagePlan plan;
-    /* These are valid once both branches are complete: */
-    Model last;             /* at the end */
+    /* The following fields are valid once both branches have been simulated to their end. */
+    Model last;             /* the cluster's state at the end of the branch */
     BranchStretches states; /* the intervals in which slots are not served */
     BranchStretches errors; /* the intervals in which clients get errors */
 } Branch;
 
-typedef struct BranchRow { /* a row of the table: one measure in both branches */
+typedef struct BranchRow { /* a row of the comparison table: one metric in both branches */
     char name[64];
     char values[2][24];
     bool differs, is_bad[2];
-    bool is_impact; /* the measure describes the impact on clients */
+    bool is_impact; /* the metric describes the impact on clients */
     char note[64];
 } BranchRow;
 
@@ -64,22 +65,22 @@ typedef struct BranchScreenLayout {
 
 typedef struct BranchScreen {
     Branch sides[2];
-    char question[140]; /* "What if n3 dies?" */
-    char name[100];     /* of the scenario's file */
+    char question[140]; /* the heading, such as "What if n3 dies?" */
+    char name[100];     /* the name of the scenario's file */
     SimTime fork, time;
     SimTime end;       /* the end of the longer branch */
     SimTime from;      /* the start of the timeline */
-    bool is_whole;     /* branch_screen_compare was called */
-    char progress[80]; /* shown until is_whole: how far the simulation is */
+    bool is_whole;     /* both branches have ended, and have been compared */
+    char progress[80]; /* how far the simulation is; shown until both branches end */
     ARRAY_OF(BranchRow) rows;
-    uint32_t first_row; /* the scroll position of the table */
-    char reason[400];   /* the sentence about the difference, with *names* in markup */
+    uint32_t first_row; /* the scroll position of the comparison table */
+    char reason[400];   /* the sentence that compares the outcomes, with *names* in markup */
     bool is_reason;     /* `reason` explains why the branches differ, not only how */
     ARRAY_OF(BranchDifference) differences;
-    uint32_t difference; /* the index in `differences` that the header describes */
+    uint32_t difference; /* the header describes this entry of `differences` */
     char others[BRANCH_SCREEN_OTHERS][64];
-    uint32_t chosen; /* the side under the mouse */
-    UiState ui;      /* shared by both sides: colours, size, speed and the marked node */
+    uint32_t chosen; /* the branch (0 or 1) under the mouse */
+    UiState ui;      /* shared by both branches: colours, size, speed and highlighted node */
     HitList hits;
 } BranchScreen;
 

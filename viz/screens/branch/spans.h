@@ -6,9 +6,9 @@
 #include "viz/panels/timeline/timeline.h"
 
 LaneSpan span_of(SimTime from, SimTime to, const char *text);
-/* Adds a span to the lane. If the line at `now` would cross its label, the span is split there. */
+/* Adds a labelled bar to a row of the timeline. If the line of the time `now` would cross the label, splits the bar. */
 void spans_add(const Plot *plot, Lane *lane, const LaneSpan *span, SimTime now);
-/* A lane without a name, to be freed by spans_free. */
+/* Returns an empty timeline row without a name. The caller must free it with spans_free. */
 Lane spans_lane(void);
 void spans_free(Lane *lane);
 

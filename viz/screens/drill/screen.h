@@ -9,10 +9,10 @@
 #include "viz/ui/ui.h"
 
 enum {
-    DRILL_SCREEN_PLACE = 1, /* argument: the weak place */
-    DRILL_SCREEN_ROW,       /* argument: the kind of failure */
-    DRILL_SCREEN_ZONE,      /* argument: the zone */
-    DRILL_SCREEN_PAIRS,     /* the whole triangle; drill_screen_pair_at finds the pair */
+    DRILL_SCREEN_PLACE = 1, /* the card of a weakness that the drill found; argument: its index */
+    DRILL_SCREEN_ROW,  /* a row in the table of simulated failures; argument: the kind of failure */
+    DRILL_SCREEN_ZONE, /* an availability zone; argument: its index in DrillScreen.zones */
+    DRILL_SCREEN_PAIRS, /* the triangular matrix of node pairs; drill_screen_pair_at finds the cell */
     DRILL_SCREEN_OPEN,
     DRILL_SCREEN_REPAIR
 };
@@ -20,7 +20,7 @@ enum {
 typedef struct DrillScreenZone {
     char name[24];
     Rect band;
-    uint32_t fault; /* the failure of this zone; DRILL_NONE if it was not tried */
+    uint32_t fault; /* the index of this zone's failure; DRILL_NONE if it was not simulated */
 } DrillScreenZone;
 
 typedef struct DrillScreen {
@@ -28,27 +28,27 @@ typedef struct DrillScreen {
     SweepResults results;
     size_t read_size; /* the size of the results file when it was read; maintained by the caller */
     DrillCluster cluster;
-    Drill drill, repaired; /* `repaired`: the same failures, after the weak places were repaired */
-    DrillCluster better;   /* the cluster of `repaired` */
-    /* `is_repairing`: the drill of the repaired twin is still running. */
+    Drill drill, repaired; /* the results before and after the weaknesses were repaired */
+    DrillCluster better;   /* the cluster with its weaknesses repaired */
+    /* has_repaired: there are results for the repaired cluster. is_repairing: its drill is still running. */
     bool has_repaired, is_repairing;
 
-    uint32_t repaired_runs; /* so far */
+    uint32_t repaired_runs; /* runs of the repaired cluster's drill that have finished */
 
     float width, height;
-    bool projector; /* large type: stage and cards only */
+    bool projector; /* large text; only the cluster and its weaknesses are shown */
     ThemeName theme;
     ARRAY_OF(DrillScreenZone) zones;
     ARRAY_OF(Point) nodes; /* the position of each node */
     float radius, pitch;   /* the radius of a node, and the distance between columns */
     Rect stage, cards, tried, pairs;
-    Rect cells; /* the triangle itself */
+    Rect cells; /* the area of the triangular matrix of node pairs */
     float cell;
 
-    uint32_t place; /* the chosen weak place, or DRILL_NONE */
-    /* The failure under the mouse or chosen by key; DRILL_NONE for that of `place`. */
+    uint32_t place; /* the index of the selected weakness, or DRILL_NONE */
+    /* The failure under the mouse or chosen by key. If DRILL_NONE, the failure of the selected weakness applies. */
     uint32_t fault;
-    int kind; /* the row under the mouse, or -1 */
+    int kind; /* the kind of failure whose table row is under the mouse, or -1 */
     DrawList list;
     HitList hits;
     bool dirty;
@@ -57,34 +57,34 @@ typedef struct DrillScreen {
 /* Opens the screen, and takes ownership of plan, results and cluster. */
 void drill_screen_open(DrillScreen *board, SweepPlan *plan, SweepResults *results,
                        DrillCluster *cluster);
-/* Adds the drill of the repaired twin, which is shown beside the original. */
+/* Adds the results of the same drill on the repaired cluster, which are shown beside the original results. */
 void drill_screen_add_repaired(DrillScreen *board, const SweepPlan *plan,
                                const SweepResults *results, DrillCluster *cluster);
 void drill_screen_close(DrillScreen *board);
 void drill_screen_resize(DrillScreen *board, float width, float height, bool projector);
-/* Moves the contents of `newer` into `board`, but keeps the theme, the size and the chosen weak place. */
+/* Moves the contents of `newer` into `board`, but keeps the theme, the size and the selected weakness. */
 void drill_screen_replace(DrillScreen *board, DrillScreen *newer);
 void drill_screen_frame(DrillScreen *board, const TextMetrics *metrics);
 
 /* Handles a move of the mouse: marks what lies under it. */
 void drill_screen_point(DrillScreen *board, Point at);
-void drill_screen_step(DrillScreen *board, int direction); /* chooses another weak place */
-/* Returns the failure whose run would be opened; DRILL_NONE if the cluster has survived all of them. */
+void drill_screen_step(DrillScreen *board, int direction); /* selects another weakness */
+/* Returns the selected failure, whose run the user can open; DRILL_NONE if the cluster has survived all failures. */
 uint32_t drill_screen_chosen(const DrillScreen *board);
 /* Appends the command that repeats the chosen run, such as "slotscope run x.lua --seed 3 --set 'fault=n6'". */
 void drill_screen_command(const DrillScreen *board, Text *out);
 
 /* --- for the files of viz/screens/drill --- */
 
-/* Returns true if the failure DrillScreen.fault names this node in its DrillFault.nodes. */
+/* Returns true if `node` is one of the two nodes at most that the highlighted failure (board->fault) names. */
 bool drill_screen_is_marked(const DrillScreen *board, uint32_t node);
-/* Returns the failure of the pair under a point, or DRILL_NONE. */
+/* Returns the failure whose cell in the matrix of node pairs lies under a point, or DRILL_NONE. */
 uint32_t drill_screen_pair_at(const DrillScreen *board, Point at);
 uint32_t drill_screen_find_pair(const DrillScreen *board, uint32_t a, uint32_t b);
-/* Draws the number of a weak place in a disc. */
+/* Draws a disc with the number of a weakness that the drill found. */
 void drill_screen_number(const Ui *ui, Point center, float radius, uint32_t place);
 void drill_screen_draw_stage(const DrillScreen *board, const Ui *ui);
-/* How many weak places have a card; the others are only counted. */
+/* Returns how many of the drill's weaknesses are described on cards; for the others, only a count is shown. */
 uint32_t drill_screen_card_count(const DrillScreen *board);
 void drill_screen_draw_cards(const DrillScreen *board, const Ui *ui);
 void drill_screen_draw_tried(const DrillScreen *board, const Ui *ui);

@@ -8,7 +8,7 @@
 
 #define GAP 4.0f
 
-/* Causes have letters, because the digits are the keys of the inspections. */
+/* Draws the button of a cause. Its shortcut key is a letter, because the digit keys inspect nodes. */
 static void draw_cause(const ExamScreen *desk, const Ui *ui, uint32_t cause, Rect rect)
 {
     const Exam *exam = desk->session.exam;

@@ -9,7 +9,7 @@
 #define EDITOR_LINES 100u
 
 typedef struct Editor {
-    ARRAY_OF(EditLine) lines; /* at least one */
+    ARRAY_OF(EditLine) lines; /* there is always at least one line */
     uint32_t at;              /* the line with the cursor */
 } Editor;
 
@@ -20,7 +20,7 @@ void editor_text(const Editor *editor, Text *out);
 
 void editor_insert(Editor *editor, const char *chars); /* line feeds begin new lines */
 void editor_do(Editor *editor, EditOp op);   /* deleting across the end of a line joins two lines */
-void editor_move(Editor *editor, int lines); /* up or down */
+void editor_move(Editor *editor, int lines); /* moves the cursor up or down */
 /* Places the cursor after a click. `column` counts characters, not bytes. */
 void editor_place(Editor *editor, uint32_t line, uint32_t column);
 

@@ -1,4 +1,4 @@
-/* facts.c -- see facts.h. */
+/* facts.c -- derives what the exam displays from the replies that the student has seen; see facts.h. */
 #include "viz/screens/exam/facts.h"
 
 #include "lua/classroom/exam/causes.h"
@@ -90,7 +90,7 @@ const char *exam_role_text(ExamRole role)
     return texts[role];
 }
 
-/* Inspections of the log are skipped, because a log does not show the current role. */
+/* Finds the role in the node's latest reply to the student. Log excerpts are skipped: they lack the current role. */
 ExamRole exam_role(const ExamScreen *desk, uint32_t host)
 {
     for (uint32_t i = desk->session.looks.count; i-- > 0;) {
@@ -124,7 +124,7 @@ char exam_flag(const ExamScreen *desk, uint32_t host, uint32_t other)
     return strstr(flags, ",fail") ? '!' : '.'; /* the comma excludes "nofailover" */
 }
 
-/* A counter that is zero, such as "cluster_slots_fail:0", indicates no problem. */
+/* Searches the line for words such as "fail". A counter that is zero, such as "cluster_slots_fail:0", is ignored. */
 bool exam_line_is_bad(const char *line)
 {
     static const char *const signs[] = {"fail",    ":err",        "no reply",  "does not answer",

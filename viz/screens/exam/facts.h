@@ -12,11 +12,11 @@
 const char *exam_look_title(ExamLook look);
 /* Returns an example line of a repair script, or NULL after the last one. */
 const char *exam_example(const Exam *exam, uint32_t index);
-/* The sizes of the lists of the diagnosis. A choice is cause * exam_hosts_per_cause + host. */
+/* Returns how many causes the student can choose from. A diagnosis is cause * exam_hosts_per_cause + host. */
 uint32_t exam_cause_count(const Exam *exam);
-uint32_t exam_hosts_per_cause(const Exam *exam); /* 1 if the causes name their nodes */
+uint32_t exam_hosts_per_cause(const Exam *exam); /* hosts to choose from; 1 if none is asked for */
 void exam_rules_text(const Exam *exam,
-                     Text *out); /* what a student must know before the first step */
+                     Text *out); /* appends the rules that a student reads before starting */
 
 uint32_t exam_minutes_left(const ExamScreen *desk);
 /* Returns when the clients' errors ended, or EXAM_MORNING if they never did; the current time while the exam lasts. */

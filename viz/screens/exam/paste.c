@@ -1,4 +1,4 @@
-/* paste.c -- text from the clipboard goes into the repair, whole or not at all. */
+/* paste.c -- pastes the clipboard into the student's repair script, either completely or not at all. */
 #include "viz/screens/exam/screen.h"
 
 #include "viz/ui/pasted.h"

@@ -12,17 +12,17 @@
 #include "viz/ui/ui.h"
 
 enum {
-    EXAM_SCREEN_NODE = 1, /* argument: the host */
+    EXAM_SCREEN_NODE = 1, /* selects a node; argument: its host */
     EXAM_SCREEN_LOOK,     /* inspects a node; argument: host * EXAM_LOOKS + the ExamLook */
-    /* Shows an earlier reply of the chosen node, at no cost; argument: the ExamLook. */
+    /* Shows again the reply to an earlier inspection of the selected node, at no cost; argument: the ExamLook. */
     EXAM_SCREEN_READ,
-    EXAM_SCREEN_CAUSE,  /* submits the diagnosis; argument: the choice */
-    EXAM_SCREEN_SCRIPT, /* gives the keyboard focus to the script */
+    EXAM_SCREEN_CAUSE,  /* submits the diagnosis; argument: cause * exam_hosts_per_cause + host */
+    EXAM_SCREEN_SCRIPT, /* gives the keyboard focus to the editor of the repair script */
     EXAM_SCREEN_TRY,
     EXAM_SCREEN_REPAIR,
     EXAM_SCREEN_REPLAY,
-    EXAM_SCREEN_DRAFT, /* marks a cause without submitting it */
-    EXAM_SCREEN_NAME   /* gives the keyboard focus to the name */
+    EXAM_SCREEN_DRAFT, /* selects a cause without submitting it */
+    EXAM_SCREEN_NAME   /* gives the keyboard focus to the field for the student's name */
 };
 
 #define EXAM_SCREEN_WIDTH_MIN  1100 /* the least size at which all parts fit, in logical px */
@@ -34,13 +34,13 @@ typedef struct ExamScreen {
     uint64_t attempt;
     EditLine name; /* the student's name while it is typed */
     bool types_name;
-    uint32_t draft; /* the marked cause; EXAM_CAUSES: none */
+    uint32_t draft; /* the cause that is selected but not yet submitted; EXAM_CAUSES if none */
     Editor editor;
     uint32_t host; /* the chosen node */
     ExamLook read; /* the inspection whose reply is shown; EXAM_LOOKS for the latest */
-    bool types;    /* the script has the keyboard focus */
+    bool types;    /* the editor of the repair script has the keyboard focus */
     bool asks;     /* the repair waits for the student's confirmation */
-    char letter;   /* the letter of the cause whose key was pressed once, or 0 */
+    char letter;   /* the cause's key that was just pressed, or 0; a second press submits */
     Debriefing debriefing;
     bool is_debriefed;
     /* Asks the caller to replay the exam in the dashboard; the caller resets it. */
@@ -48,31 +48,31 @@ typedef struct ExamScreen {
     Error message; /* why the last action was refused, or "" */
 
     float width, height;
-    bool small; /* the compact layout */
+    bool small; /* the window is small, so the compact layout is used */
     ThemeName theme;
     Point mouse;
     DrawList list;
     HitList hits;
     bool dirty;
 
-    /* The layout, which frame.c computes. */
+    /* The rectangles of the screen's parts. */
     Rect nodes, matrix, reply, causes, script, lines, points, night;
 } ExamScreen;
 
-bool exam_screen_open(ExamScreen *desk, uint64_t seed, Error *err); /* a first attempt */
+bool exam_screen_open(ExamScreen *desk, uint64_t seed, Error *err); /* opens the first attempt */
 bool exam_screen_open_as(ExamScreen *desk, const ExamHeader *header, Error *err);
 void exam_screen_close(ExamScreen *desk);
-/* Executes a line of session.h, such as "info n3". Returns false and sets desk->message if it is refused. */
+/* Executes a student's command (see session.h), such as "info n3". If refused, sets desk->message and returns false. */
 bool exam_screen_do(ExamScreen *desk, const char *line);
-/* Returns false and sets desk->message if the name is refused. */
+/* Sets the student's name. Returns false and sets desk->message if the name is refused. */
 bool exam_screen_set_name(ExamScreen *desk, const char *name);
-/* Carries out the action of a click or a key. The caller must pad the time that this takes (EXAM_REPLY_MS). */
+/* Performs the action of a click or key. The caller must delay the result to a multiple of EXAM_REPLY_MS. */
 void exam_screen_act(ExamScreen *desk, uint32_t action, int64_t argument);
 void exam_screen_choose(ExamScreen *desk, uint32_t host);
 void exam_screen_look(ExamScreen *desk, ExamLook look);     /* inspects the chosen node */
-void exam_screen_place_cursor(ExamScreen *desk, Point at);  /* in the script */
-void exam_screen_paste(ExamScreen *desk, const char *text); /* into the script */
-void exam_screen_debrief(ExamScreen *desk); /* fills `debriefing` once the exam is over */
+void exam_screen_place_cursor(ExamScreen *desk, Point at);  /* moves the editor's cursor */
+void exam_screen_paste(ExamScreen *desk, const char *text); /* pastes into the repair script */
+void exam_screen_debrief(ExamScreen *desk); /* prepares the explanation shown after the exam */
 
 void exam_screen_resize(ExamScreen *desk, float width, float height);
 void exam_screen_frame(ExamScreen *desk, const TextMetrics *metrics);
@@ -86,9 +86,10 @@ void exam_screen_draw_matrix(const ExamScreen *desk, const Ui *ui);
 void exam_screen_draw_reply(const ExamScreen *desk, const Ui *ui);
 void exam_screen_draw_causes(const ExamScreen *desk, const Ui *ui);
 void exam_screen_draw_debriefing(const ExamScreen *desk, const Ui *ui);
-/* Returns true if the debriefing takes the place of the replies: if it has advice, and always under EXAM_RULES_2. */
+/* Returns true if the explanation after the exam replaces the panel of the nodes' replies. It does so if it has a
+ * reason or a repair script to show, and always under version 2 of the rules. */
 bool exam_screen_has_advice(const ExamScreen *desk);
-void exam_screen_draw_script(ExamScreen *desk, const Ui *ui); /* also sets desk->lines */
+void exam_screen_draw_script(ExamScreen *desk, const Ui *ui); /* draws the repair script's editor */
 void exam_screen_draw_points(const ExamScreen *desk, const Ui *ui);
 void exam_screen_draw_night(const ExamScreen *desk, const Ui *ui);
 

@@ -1,4 +1,4 @@
-/* buttons.c -- buttons and key caps; see parts.h. */
+/* buttons.c -- draws the buttons of the lesson screen, and symbols of keyboard keys; see parts.h. */
 #include "viz/screens/lesson/parts.h"
 
 #include "viz/ui/rect.h"
@@ -97,7 +97,7 @@ static void draw_triangle(Diagram *page, Point at, float size)
                   stroke_round(page->colors.text, 1.3f * size));
 }
 
-/* Draws the pause, resume or replay button. Its ring fills while the motion waits for the sentence to be read. */
+/* Draws the pause, resume or replay button. Its ring fills while the animation waits for the learner to read. */
 void motion_button_draw(LessonScreen *screen, Point center)
 {
     Diagram *page = &screen->page;

@@ -1,4 +1,4 @@
-/* content.c -- see content.h. */
+/* content.c -- lists the texts and controls of a lesson screen for the browser; see content.h. */
 #include "viz/screens/lesson/parts.h"
 
 ContentItem *content_add(Content *content, ContentKind kind, TraceText text)

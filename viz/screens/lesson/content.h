@@ -5,28 +5,28 @@
 
 #include "viz/screens/lesson/screen.h"
 
-/* viz/web/content.c lists the names of the values of ContentKind and ContentMark. */
+/* The kinds of item on a screen. Keep this enum and ContentMark in step with their names in viz/web/content.c. */
 typedef enum ContentKind {
     CONTENT_SENTENCE,
-    CONTENT_PREMISE, /* repeats an earlier sentence */
+    CONTENT_PREMISE, /* context above a question or its result: the previous sentence, or the question */
     CONTENT_QUESTION,
     CONTENT_HEADING,
     CONTENT_TITLE,
     CONTENT_TEXT,
     CONTENT_NOTE,
     CONTENT_WARNING,
-    CONTENT_TAKEAWAY, /* `text` is the title, `value` the text, and `argument` the index */
-    CONTENT_CHOICE,   /* `number` is the digit key that selects it */
-    CONTENT_MOVE,     /* `number` is its position among the picked moves, or 0 */
+    CONTENT_TAKEAWAY, /* a conclusion of the lesson; `text` is its title, `value` its text, `argument` its index */
+    CONTENT_CHOICE, /* an answer to a question; `number` is the digit key that selects it */
+    CONTENT_MOVE,   /* a move of a challenge; `number` is its position among those picked, or 0 */
     CONTENT_BUTTON,
-    CONTENT_SLIDER, /* set to stop `argument` of `number` stops; `value` is that stop's label */
-    CONTENT_FIELD,  /* a text field with the contents `value` */
-    CONTENT_GOAL,   /* the name of goal `number` of a lab */
-    CONTENT_HINT,   /* `number` counts from 1 */
-    CONTENT_LINE,   /* `value` is a line to put into the terminal's prompt */
+    CONTENT_SLIDER, /* has `number` positions, and is at position `argument`, whose label is `value` */
+    CONTENT_FIELD, /* a text field with the contents `value` */
+    CONTENT_GOAL,  /* the name of goal `number` of a lab */
+    CONTENT_HINT,  /* a hint for a lab's goal; `number` counts the hints from 1 */
+    CONTENT_LINE,  /* `value` is a line to put into the terminal's prompt */
     CONTENT_BACK,
     CONTENT_NEXT,
-    CONTENT_ALTERNATIVE, /* words for what is drawn; only for screen readers */
+    CONTENT_ALTERNATIVE, /* a description of the figure, only for screen readers */
     CONTENT_KIND_COUNT
 } ContentKind;
 
@@ -50,7 +50,7 @@ typedef struct ContentItem {
 
 typedef struct Content {
     ARRAY_OF(ContentItem) items;
-    const char *state; /* beside the title, such as "Your turn"; NULL: none */
+    const char *state; /* a status beside the title, such as "Your turn"; NULL if none */
     char clock[OBJECT_TEXT_SIZE + 16];
     bool is_long; /* the content needs its own column beside the figure */
     bool has_terminal;
@@ -61,7 +61,7 @@ ContentItem *content_add(Content *content, ContentKind kind, TraceText text);
 ContentItem *content_add_button(Content *content, const char *label, int action, int64_t argument);
 void content_deinit(Content *content);
 
-/* Fills an empty Content with the present beat, or the end card. */
+/* Fills an empty Content with the texts and controls of the current beat, or of the lesson's closing page. */
 void lesson_screen_content(LessonScreen *screen, Content *content);
 
 #endif

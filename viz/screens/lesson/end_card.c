@@ -1,4 +1,4 @@
-/* end_card.c -- after the last beat: the takeaways, the learner's work, and where to go next. */
+/* end_card.c -- draws the closing page of a lesson: its conclusions, the learner's results, and where to go next. */
 #include "viz/screens/lesson/parts.h"
 
 #include "sim/base/text/scan.h"
@@ -31,7 +31,7 @@ static bool is_row(const PictureRow *row, const char *name)
     return row->count >= 2 && strcmp(figure_text(row->cells[0]).chars, name) == 0;
 }
 
-/* Returns the last object of a still with this name, or else the last whose name begins with this word. */
+/* Returns the last object of the drawn figure with this name, or else the last whose name begins with this word. */
 static const DiagramObject *find_named(const Diagram *still, const char *name)
 {
     const DiagramObject *found = NULL;
@@ -47,8 +47,8 @@ static const DiagramObject *find_named(const Diagram *still, const char *name)
     return found;
 }
 
-/* Draws the object that a row names into `parts`, at any position. A name that the still lacks is drawn as a redirect
- * or a key. */
+/* Copies the figure's object that a row of a TAKEAWAY record names into `parts`; its position is set later. If the
+ * figure has no such object, the name is drawn as a MOVED or ASK reply, or else as a key. */
 static void add_part(Diagram *parts, const Diagram *still, const Model *model,
                      const PictureRow *row)
 {
@@ -101,7 +101,7 @@ static Transform arrange(const DiagramObject *objects, uint32_t count, Rect room
     return transform_fit(all, room);
 }
 
-/* Draws the objects of `parts` into `room`. Leading objects are dropped while the scale would be below `scale_min`. */
+/* Draws the objects of `parts`, scaled to fit `room`. Omits the first ones if the scale would be below `scale_min`. */
 static void place_parts(Diagram *page, const Diagram *parts, Rect room, float scale_min)
 {
     const DiagramObject *objects = parts->objects.items;
@@ -136,7 +136,7 @@ static void draw_objects(LessonScreen *screen, const TraceRecord *record, Rect r
     diagram_deinit(&parts);
 }
 
-/* Returns the text of a takeaway's row with this name: "title" or "text". */
+/* Returns the value of the row `name` ("title" or "text") of a TAKEAWAY record, a conclusion of the lesson. */
 static TraceText text_of(const TraceRecord *takeaway, const char *name)
 {
     PictureRow row;
@@ -146,7 +146,7 @@ static TraceText text_of(const TraceRecord *takeaway, const char *name)
     return trace_text("");
 }
 
-/* Returns true if the card is low because it shares the screen with the learner's work. */
+/* Returns true if a conclusion's card has reduced height, because the learner's results share the screen. */
 static bool is_low(Rect card)
 {
     return card.h < CARDS.h - WORK_CARD_HEIGHT;

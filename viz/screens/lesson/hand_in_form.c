@@ -1,4 +1,4 @@
-/* hand_in_form.c -- draws the name field, Hand in and its result; see work_card.h. */
+/* hand_in_form.c -- draws the form for submitting work: the name field, the button "Hand in" and the result. */
 #include "viz/screens/lesson/work_card.h"
 
 #include "sim/base/text/utf8.h"
@@ -42,7 +42,7 @@ static void draw_name(Diagram *page, const HandInForm *form, Rect rect)
                  form->name.size > 0 ? form->name.chars + skipped : CARD_NAME_HINT);
 }
 
-/* Moves one line from *text to `line`. A path may break after a slash, and a long name anywhere. */
+/* Moves as much of *text as fits into `width` to `line`. A path may break after a slash, and a long name anywhere. */
 static void take_line(const Diagram *page, const char **text, float width, Text *line)
 {
     Slice rest = {*text, (uint32_t)strcspn(*text, "\n")};

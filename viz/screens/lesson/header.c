@@ -1,4 +1,4 @@
-/* header.c -- progress, title, settings, clock, and the key for the dashboard; see parts.h. */
+/* header.c -- draws a lesson's header: progress bar, title, settings, clock and dashboard button; see parts.h. */
 #include "viz/screens/lesson/parts.h"
 
 #include "sim/base/text/duration.h"
@@ -18,7 +18,7 @@
 #define LONG_BEAT    (2 * SIM_SEC)
 #define TITLE_WIDTH  560.0f
 #define SEGMENTS_MAX 100u   /* with more beats, the progress bar is continuous */
-#define STATE_WIDTH  250.0f /* reserved for the beat number and the state */
+#define STATE_WIDTH  250.0f /* px for the beat number and a status such as "paused" */
 
 FigureText lesson_screen_title(const LessonScreen *screen)
 {
@@ -52,7 +52,7 @@ uint32_t lesson_screen_beat_count(const LessonScreen *screen)
 static void draw_progress(LessonScreen *screen)
 {
     Diagram *page = &screen->page;
-    uint32_t count = lesson_screen_beat_count(screen) + 1; /* + 1 for the end card */
+    uint32_t count = lesson_screen_beat_count(screen) + 1; /* + 1 for the closing page */
     float width = (CONTENT_WIDTH + 4) / (float)count, gap = fminf(4, width / 3);
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, "progress");
     for (uint32_t i = 0, end; i < count; i = end) {
@@ -115,7 +115,7 @@ bool describe_failed_check(const RunIndex *index, const Model *model, char *text
     return true;
 }
 
-/* The header shows a failed expectation, because the lesson's sentences may then no longer be true. */
+/* Describes the script's first failed expectation, if any. The header shows it, as the lesson's text may be wrong. */
 static bool describe_failure(const LessonScreen *screen, char *text, size_t size)
 {
     return describe_failed_check(screen->source.index, screen->source.model, text, size);
@@ -173,8 +173,8 @@ static void draw_dashboard_key(LessonScreen *screen)
     hit_add(&screen->hits, (Rect){1088, 24, 160, 34}, LESSON_DASHBOARD, 0);
 }
 
-/* Draws the settings and the clock. Room is reserved for an elapsed time; a slow-motion factor appears only if it
- * fits. */
+/* Draws the server settings and the clock in the header. The settings leave room for a clock such as "2.0 s later"; a
+ * clock such as "100× slower" appears only if it fits. */
 static void draw_strip_and_clock(LessonScreen *screen, float left, float right)
 {
     const Beat *beat = &lesson_screen_source(screen)->beats->items[screen->motion.shot.beat];

@@ -1,4 +1,4 @@
-/* question.c -- a prediction: its premise, its choices, the show of hands for each, and the verdict. */
+/* question.c -- draws a lesson's multiple-choice question: its context, choices, votes of a class, and result. */
 #include "viz/screens/lesson/parts.h"
 
 #include "sim/trace/record.h"
@@ -10,9 +10,9 @@
 
 #define CHOICE_HEIGHT 56.0f
 #define CHOICE_GAP    12.0f
-#define CHOICE_INDENT 56.0f /* from the left edge of a choice to its text */
+#define CHOICE_INDENT 56.0f /* px from the left edge of an answer's button to its text */
 #define CHOICES_WIDTH 1060.0f
-#define CHOICES_TOP   646.0f /* of the last row */
+#define CHOICES_TOP   646.0f /* y of the top of the last row of answer buttons */
 
 /* --- reading --- */
 
@@ -113,7 +113,7 @@ static float place_choices(const Card *card, float row, Rect rects[CHOICES_MAX])
     return top;
 }
 
-/* Draws a note on the lower edge of a choice. */
+/* Draws a short label across the lower edge of an answer's button. */
 static void draw_note(Diagram *page, Rect choice, Color color, const char *text)
 {
     TextStyle style = {.size = 18, .weight = WEIGHT_BOLD, .align = ALIGN_RIGHT, .color = color};
@@ -196,7 +196,7 @@ static void write_verdict(const Card *card, Text *text)
     else if (choice != answer) text_append(text, "The answer is number %d.", answer);
 }
 
-/* Returns the sentence of the previous beat, unless a new step has set up another situation since. */
+/* Returns the previous beat's sentence as context for a question; empty if the script has changed the setup since. */
 static TraceText premise_of(const LessonScreen *screen)
 {
     TraceRecord record;
@@ -210,8 +210,8 @@ static TraceText premise_of(const LessonScreen *screen)
     return record.u.SAY.text;
 }
 
-/* Draws `text` above `bottom`, and `above` in smaller type over it. A verdict of two lines leaves no room for `above`.
- * Returns the top. */
+/* Draws `text` so that it ends at y = `bottom`, and `above` in smaller type over it. `above` is omitted if `text` is
+ * the result of the question and needs several lines. Returns the y of the top. */
 static float draw_texts(const Card *card, TraceText above, TraceText text, float bottom)
 {
     LessonScreen *screen = card->screen;
@@ -241,8 +241,8 @@ static Card card_of(LessonScreen *screen, const Beat *beat, bool has_motion_ende
     return card;
 }
 
-/* Appends the text that replaces an answered question: the verdict or, if there is none yet and the motion has
- * ended, "Let's find out." */
+/* Appends the text that replaces an answered question: whether the answer was right or, if that is not known yet and
+ * the animation has ended, "Let's find out." */
 static void write_response(const Card *card, bool has_motion_ended, Text *text)
 {
     if (card->has_verdict) write_verdict(card, text);
@@ -260,7 +260,7 @@ void prediction_content(LessonScreen *screen, const Beat *beat, bool has_motion_
     Card card = card_of(screen, beat, has_motion_ended);
     Text response = {0};
     write_response(&card, has_motion_ended, &response);
-    /* A verdict in a later beat needs its question repeated, so the question is a note there, not a premise. */
+    /* If the answer is revealed in a later beat, the question must be repeated there, so it is a CONTENT_NOTE. */
     content_add(content, beat->kind == BEAT_VERDICT ? CONTENT_NOTE : CONTENT_PREMISE,
                 response.size > 0 ? card.question.text : premise_of(screen));
     if (response.size > 0) content_add(content, CONTENT_SENTENCE, trace_text(response.chars));
@@ -275,7 +275,7 @@ void prediction_content(LessonScreen *screen, const Beat *beat, bool has_motion_
     content_add_navigation(screen, content, next_label(&card), !card.is_open && has_motion_ended);
 }
 
-/* Returns the width for the choices. The button Next loses its label if they need that room to stay in one row. */
+/* Returns the width for the answer buttons. The button Next gives up its label if they need that room for one row. */
 static float row_width(const Card *card)
 {
     float used = -CHOICE_GAP, usual = CHOICES_WIDTH - BUTTON_HEIGHT - CHOICE_GAP;

@@ -1,4 +1,4 @@
-/* screen.c -- see screen.h. */
+/* screen.c -- times the animation of a lesson's beats, and composes each frame; see screen.h. */
 #include "viz/screens/lesson/parts.h"
 
 #include "sim/trace/record.h"
@@ -10,7 +10,7 @@
 
 #define TEXT_FADE_MS 150.0f
 #define READING_MS   50u /* the time to read one character */
-#define LEAD_MS      35u /* the wait per character before a motion starts, during the last words */
+#define LEAD_MS      35u /* ms per character of a sentence by which its animation is delayed */
 
 Shot lesson_screen_shot(const LessonScreen *screen)
 {
@@ -47,7 +47,7 @@ static bool has_next_scene(const LessonScreen *screen)
     return !screen->turn.is_held && screen->turn.scene + 1 < screen->turn.beats.count;
 }
 
-/* A scene advances without a key, so it lasts at least as long as its caption takes to read. */
+/* The parts of a learner's try advance automatically, so each lasts at least as long as its caption takes to read. */
 uint32_t lesson_screen_duration(LessonScreen *screen)
 {
     if (screen->beat >= screen->beats.count || screen->is_lab) return 0;
@@ -65,7 +65,7 @@ bool lesson_screen_has_ended(LessonScreen *screen)
     return screen->elapsed >= lesson_screen_duration(screen) && !has_next_scene(screen);
 }
 
-/* Returns how many ms the motion must still wait for the reader, after its first step has brought in the figure. */
+/* Returns how many more ms the beat's animation must wait, once the figure has appeared, for the learner to read. */
 static uint32_t wait_left(LessonScreen *screen)
 {
     if (lesson_screen_has_ended(screen)) return 0;
@@ -143,7 +143,7 @@ static void begin_page(LessonScreen *screen)
 {
     FigureInput input = {.model = screen->source.model};
     ShardPalette palette = figure_palette(&input, screen->source.theme);
-    /* Glyphs in the text have the colours that their nodes have in the figure. */
+    /* Node symbols in the text get the same colours as the nodes in the figure. */
     if (screen->beat < screen->beats.count && !screen->shows_keys)
         palette = screen->motion.to.palette;
     diagram_begin(&screen->page, screen->source.metrics, &palette);
@@ -197,7 +197,7 @@ static Transform then(Transform first, Transform second)
     return (Transform){first.scale * second.scale, transform_point(second, first.offset)};
 }
 
-/* Copies the page's objects whose first item is in [from, to). The sentence fades in; buttons and header do not. */
+/* Copies the page's objects whose first draw item is in [from, to) to `list`. Only the beat's sentence fades in. */
 static void copy_page(DrawList *list, const LessonScreen *screen, Transform to_window,
                       uint32_t from, uint32_t to)
 {

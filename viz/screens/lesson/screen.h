@@ -13,10 +13,10 @@
 #define CHOICES_MAX    5u
 #define CHOICE_SKIPPED (-1)
 
-/* The reader's answer to a question, or a class's show of hands. */
+/* The learner's answer to a question, or the votes of a class for each choice. */
 typedef struct Prediction {
     uint64_t question; /* the seq of its PREDICT record */
-    int choice;        /* from 1; 0 while it is open, or CHOICE_SKIPPED */
+    int choice;        /* from 1; 0 if not answered yet; CHOICE_SKIPPED if skipped */
     bool has_hands;
     uint16_t hands[CHOICES_MAX];
 } Prediction;
@@ -25,75 +25,75 @@ typedef enum LessonAction {
     LESSON_NEXT = 1,
     LESSON_BACK,
     LESSON_GO_TO,  /* argument: the index of a beat */
-    LESSON_CHOOSE, /* argument: the choice */
+    LESSON_CHOOSE, /* answers the question; argument: the choice, from 1 */
     LESSON_DASHBOARD,
     LESSON_PLAY,
     LESSON_ALL_LESSONS,
-    LESSON_MOTION,        /* pauses, resumes or replays the motion */
-    LESSON_MORE_SETTINGS, /* argument: the first chip of the strip to show */
+    LESSON_MOTION,        /* pauses, resumes or replays the beat's animation */
+    LESSON_MORE_SETTINGS, /* scrolls the header's list of settings; argument: the first one to show */
     LESSON_OTHER_BRANCH,
-    LESSON_TURN, /* argument: TURN_ARGUMENT */
-    LESSON_WORK  /* argument: a CardCommand */
+    LESSON_TURN, /* acts on the learner's task; the argument is built by TURN_ARGUMENT */
+    LESSON_WORK  /* acts on the panel "Your work"; argument: a CardCommand */
 } LessonAction;
 
 /* Where a lesson stands in the course. All zero for a user's own scenario. */
 typedef struct CoursePlace {
     uint32_t number;
-    char next_title[96]; /* "": it is the last lesson */
+    char next_title[96]; /* the next lesson's title; "" after the last lesson */
     bool has_list;       /* a list of all lessons can be opened */
 } CoursePlace;
 
 typedef struct LessonScreen {
     MotionSource source;
     Beats beats;
-    bool is_complete;       /* the script has ended, and `beats` has all of them */
+    bool is_complete;       /* the script has ended, so `beats` is complete */
     uint32_t beat_estimate; /* the expected number of beats, until is_complete */
     const char *failure;    /* the script's error message; NULL if it has not failed */
     const char *file_name;
     CoursePlace course;
-    const struct WorkCard *work; /* viz/screens/lesson/work_card.h */
+    const struct WorkCard *work; /* the learner's results, for the panel "Your work" */
     bool is_lab;                 /* each beat stands for a goal, which the live screen shows */
-    bool is_export; /* a slide or a film: it has no buttons, and does not ask for input */
-    Rect bare_area; /* if not empty, a frame holds only the figure, and a browser shows the rest */
+    bool is_export;              /* drawing an exported slide or video, without buttons or input */
+    Rect bare_area; /* if not empty, only the figure is drawn, here; a browser shows the rest */
 
-    uint32_t beat;    /* an index in `beats`; beats.count means the end card */
+    uint32_t beat;    /* an index in `beats`; beats.count means the lesson's closing page */
     uint32_t elapsed; /* ms since the beat's motion began */
-    uint32_t waited;  /* ms for which the motion has waited for the reader of its sentence */
+    uint32_t waited;  /* ms for which the animation has waited for the learner to read */
     bool is_paused;
-    uint32_t first_chip; /* the first chip that the settings strip shows */
+    uint32_t first_chip; /* the index of the first server setting that the header shows */
     ARRAY_OF(Prediction) predictions;
-    uint32_t hands_at; /* the choice (from 1) whose count of hands is being typed, or 0 */
-    TurnScreen turn;   /* all zero unless the beat is a turn */
+    uint32_t hands_at; /* the choice (from 1) whose votes of the class are being typed in, or 0 */
+    TurnScreen turn;   /* the state of the learner's task; all zero in other beats */
     bool is_blank, shows_keys;
     bool is_preparing; /* the cluster is being prepared for free play or the terminal */
 
-    /* Results of the last frame, in px of the grid unless noted. */
+    /* Results of drawing the last frame. Unless noted, coordinates are px of the 1280 x 720 layout grid. */
     Motion motion;
-    bool is_planned; /* false: `motion` must be planned again */
+    bool is_planned; /* false if the animation in `motion` must be computed again */
     Diagram page;    /* everything except the figure */
     DrawList figure;
     Transform to_room; /* scales the figure down when a long text takes some of its room */
-    HitList hits;      /* in px of the window */
+    HitList hits;      /* the clickable areas, in px of the window */
 } LessonScreen;
 
 /* Appends the frame for a window of this size. */
 void lesson_screen_frame(DrawList *list, LessonScreen *screen, float width, float height);
 void lesson_screen_deinit(LessonScreen *screen);
 bool lesson_screen_is_bare(const LessonScreen *screen);
-/* Appends screen->figure as the whole frame of a bare screen, and sets screen->to_room. */
+/* Appends a frame that holds only screen->figure, for a browser. Sets screen->to_room to the figure's transform. */
 void lesson_screen_copy_bare(DrawList *list, LessonScreen *screen, float width, float height);
 
-Shot lesson_screen_shot(const LessonScreen *screen); /* must not be called at the end card */
-/* Returns what the figure is drawn from; in a turn, that may be a branch. Must not be called at the end card. */
+Shot lesson_screen_shot(const LessonScreen *screen); /* what to animate; needs a current beat */
+/* Returns what the figure is drawn from: the lesson's run, or the branch of a try. Call only while a beat is shown. */
 const MotionSource *lesson_screen_source(const LessonScreen *screen);
-/* Returns the length of the present motion in ms; 0 at the end card. A try has one motion for each scene. */
+/* Returns the length in ms of the current animation (of one part, if a try is playing); 0 on the closing page. */
 uint32_t lesson_screen_duration(LessonScreen *screen);
 bool lesson_screen_has_ended(LessonScreen *screen);
 void lesson_screen_pass_time(LessonScreen *screen, uint32_t ms);
 void lesson_screen_finish(LessonScreen *screen);
-void lesson_screen_switch_branch(LessonScreen *screen); /* opens the branch that is folded */
+void lesson_screen_switch_branch(LessonScreen *screen); /* shows the other compared branch */
 void lesson_screen_replay(LessonScreen *screen);
-/* How much longer the motion waits for its sentence to be read; 0 unless it is waiting. */
+/* Returns for how many more ms the animation waits for the learner to read the sentence; 0 if it is not waiting. */
 uint32_t lesson_screen_reading_ms(LessonScreen *screen);
 /* Starts a motion that is paused or waiting; false if it is neither. */
 bool lesson_screen_resume(LessonScreen *screen);
@@ -105,34 +105,32 @@ typedef enum MotionControl {
     MOTION_REPLAY
 } MotionControl;
 
-MotionControl lesson_screen_control(LessonScreen *screen); /* what LESSON_MOTION does now */
+MotionControl lesson_screen_control(LessonScreen *screen); /* what the play/pause button does now */
 
-/* title_page.c */
+/* Appends the frame of the title slide of an exported lesson. */
 void title_page_frame(DrawList *list, LessonScreen *screen, float width, float height);
 
-/* turn.c */
 bool lesson_screen_has_turn(const LessonScreen *screen);
 void lesson_screen_drop_turn(LessonScreen *screen);
 const Diagram *lesson_screen_still(const LessonScreen *screen); /* the figure of the last frame */
 
-/* header.c */
 /* Describes the first expectation that has failed up to the model's moment. Returns false if none has. */
 bool describe_failed_check(const RunIndex *index, const Model *model, char *text, size_t size);
 FigureText lesson_screen_title(const LessonScreen *screen);
 FigureText
 lesson_screen_place(const LessonScreen *screen); /* "#10.7", or outside the course "Beat 7" */
 uint32_t
-lesson_screen_beat_count(const LessonScreen *screen); /* an estimate while the script runs */
+lesson_screen_beat_count(const LessonScreen *screen); /* only an estimate while the script runs */
 
-/* end_card.c: draws only the objects of a takeaway. The list is valid until the next frame. */
+/* Draws only the illustration of the lesson's conclusion `index`. The list is valid until the next frame. */
 const DrawList *end_card_draw_objects(LessonScreen *screen, uint32_t index, Rect room);
 
-/* question.c */
+/* A multiple-choice question of a lesson, as read from the trace. */
 typedef struct LessonQuestion {
     TraceText text;
     uint32_t count;
-    TraceText choices[CHOICES_MAX], reasons[CHOICES_MAX]; /* a reason may be empty */
-    int answer; /* from 1; 0: not known yet, or none of the choices */
+    TraceText choices[CHOICES_MAX], reasons[CHOICES_MAX]; /* with an optional explanation each */
+    int answer; /* the right choice, from 1; 0 if not known yet, or if no choice is right */
 } LessonQuestion;
 
 LessonQuestion lesson_question(const LessonScreen *screen, uint64_t seq);

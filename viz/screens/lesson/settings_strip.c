@@ -1,4 +1,4 @@
-/* settings_strip.c -- see settings_strip.h. */
+/* settings_strip.c -- shows server settings as small labels ("chips") in a lesson's header; see settings_strip.h. */
 #include "viz/screens/lesson/settings_strip.h"
 
 #include "sim/base/text/duration.h"
@@ -42,11 +42,11 @@ static void add_chip(Reader *reader, Text *text, uint64_t since, bool is_version
     text_deinit(text);
 }
 
-/* The actors of the figure that are in a set of hosts. */
+/* Describes those nodes of the figure that belong to a given set of hosts, such as the hosts with one setting. */
 typedef struct Group {
     uint32_t count;
-    const char *name; /* the name of the last actor in the set */
-    bool lacks_node;  /* some running node of the figure is not in the set */
+    const char *name; /* the name of the figure's last node that is in the set of hosts */
+    bool lacks_node;  /* some running node of the figure is not in the set of hosts */
 } Group;
 
 static Group group_of(const FigureInput *input, const uint64_t *hosts)
@@ -182,7 +182,8 @@ static bool has_chip(const StripChips *chips, const StripChip *chip)
     return false;
 }
 
-/* Adds the chips of one branch. A chip that the other branch lacks gets the name of its side as a prefix. */
+/* Adds the labels for the settings of one of two compared branches. A setting that the other branch lacks is prefixed
+ * with `side`, such as "left". */
 static void add_side(Reader *reader, const StripChips *own, const StripChips *other,
                      const char *side)
 {
@@ -196,8 +197,8 @@ static void add_side(Reader *reader, const StripChips *own, const StripChips *ot
     }
 }
 
-/* Reads only the settings that all nodes have at the first goal. Any other could reveal a fault that the learner must
- * find. */
+/* Lists only the settings that all nodes share at a lab's first goal. Any other setting could reveal a fault that the
+ * learner must find. */
 static void read_lab(const RunIndex *index, StripChips *chips)
 {
     Records records = records_between(&index->records, TRACE_SETTINGS, 0, UINT64_MAX);
@@ -223,7 +224,7 @@ void settings_strip_read(const LessonScreen *screen, StripChips *chips)
         read_lab(screen->source.index, chips);
         return;
     }
-    /* The curve shows a try that has not run yet, so its settings are unknown. */
+    /* The chart shows a try that has not run yet, so its settings are unknown. */
     if (screen->turn.needs_forecast && screen->turn.turn.measure_count > 0) return;
     const MotionSource *source = lesson_screen_source(screen);
     Shot shot = screen->motion.shot;
@@ -260,7 +261,7 @@ static float chip_width(const Diagram *page, const StripChip *chip)
     return diagram_text_width(page, (TextStyle){.size = CHIP_TEXT}, chip->text.chars) + 2 * PADDING;
 }
 
-/* Returns true if the chip of an unchanged version must make room for the chips of changed settings. */
+/* Returns true if the header must omit the unchanged server version, to make room for the settings that changed. */
 static bool skips_version(const Diagram *page, const StripChips *chips, float room)
 {
     for (uint32_t i = 0; i < chips->count; i++) {
@@ -269,7 +270,7 @@ static bool skips_version(const Diagram *page, const StripChips *chips, float ro
     return chips->count > 0 && !chips->items[0].is_new && room < MORE_WIDTH;
 }
 
-/* Draws a chip at the left of *room. Draws nothing, and returns false, if less than `spare` px would remain. */
+/* Draws a setting's label at the left of *room. Returns false instead if less than `spare` px would remain. */
 static bool draw_chip(Diagram *page, Rect *room, const StripChip *chip, float spare)
 {
     const Theme *colors = &page->colors;

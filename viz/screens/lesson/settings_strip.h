@@ -15,9 +15,9 @@ typedef struct StripChip {
 
 typedef ARRAY_OF(StripChip) StripChips;
 
-/* Fills an empty list for the beat that was drawn last: versions first, then the newest. */
+/* Fills an empty list with the labels for the beat drawn last: server versions first, then settings, newest first. */
 void settings_strip_read(const LessonScreen *screen, StripChips *chips);
-/* Draws the chips into *room. A last chip counts those that do not fit, and a click on it shows them. */
+/* Draws the labels of the settings into *room. A last label counts those that do not fit; a click on it shows them. */
 void settings_strip_draw(LessonScreen *screen, Rect *room);
 
 #endif

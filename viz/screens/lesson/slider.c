@@ -1,4 +1,4 @@
-/* slider.c -- see slider.h. */
+/* slider.c -- converts between the selectable values of a slider and positions on its track; see slider.h. */
 #include "viz/screens/lesson/slider.h"
 
 #include "viz/figures/input/input.h"
@@ -6,7 +6,7 @@
 #include <math.h>
 #include <stdlib.h>
 
-/* Returns the value of a stop: a number, or a duration in seconds. */
+/* Returns the value at the slider's position number `stop`: a number, or a duration in seconds. */
 static double value_of(const Turn *turn, uint32_t stop)
 {
     FigureText text = figure_text(turn->choices.items[stop].value);

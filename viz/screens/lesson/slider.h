@@ -1,5 +1,5 @@
-/* slider.h -- These functions convert between the stops of a slider and positions from 0 to 1, so that drawing and
- * input agree. The stops lie in proportion to their values. */
+/* slider.h -- These functions convert between a slider's stops (its selectable values) and positions from 0 to 1, so
+ * that drawing and input agree. The stops lie in proportion to their values. */
 #ifndef LESSON_SLIDER_H
 #define LESSON_SLIDER_H
 

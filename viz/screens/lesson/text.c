@@ -6,11 +6,11 @@
 #include <math.h>
 #include <string.h>
 
-#define GLYPH_TEXT_MIN 26.0f /* in smaller text, a node's name is not drawn as a glyph */
-#define GLYPH_SIZE     1.3f  /* relative to the font size */
+#define GLYPH_TEXT_MIN 26.0f /* in smaller text, a node's name is not drawn as a node symbol */
+#define GLYPH_SIZE     1.3f  /* height of a node symbol within text, relative to the font size */
 #define GLYPH_GAP      2.0f
 #define EXPORTED_NAME                                                                              \
-    0.82f /* relative to the font size; a PDF reader would move a smaller name out of its line */
+    0.82f /* size of a symbol's name relative to the text; PDF readers misplace smaller ones */
 #define TEXT_BOTTOM 686.0f
 
 static float place_glyph(void *state, const char *chars, uint32_t count, float size,
@@ -21,7 +21,7 @@ static float place_glyph(void *state, const char *chars, uint32_t count, float s
     if (size < (screen->page.is_dense ? TEXT_SIZE_LABEL : GLYPH_TEXT_MIN) ||
         !figure_find_node(lesson_screen_source(screen)->model, (TraceText){chars, count}, &look))
         return 0;
-    look.hides_badge = screen->page.is_dense; /* the figure shows the exact badge */
+    look.hides_badge = screen->page.is_dense; /* the figure already shows the node's status icon */
     if (screen->is_export) look.name_size = size * EXPORTED_NAME;
     float height = roundf(size * GLYPH_SIZE),
           width = diagram_node_width(&screen->page, look, height);
@@ -66,7 +66,7 @@ static bool begins_clause(const char *text)
     return false;
 }
 
-/* A text of two lines is broken after a sentence, or else after a clause, if both parts fit. */
+/* Moves the line break of a two-line text to the end of a sentence, or else of a clause, if both lines then fit. */
 static void break_well(LessonScreen *screen, Prose prose, Text *text)
 {
     static const char *const endings[] = {".?!", ":;", ","};

@@ -1,4 +1,4 @@
-/* turn.c -- what all kinds of turn share: the state of the try and buttons. */
+/* turn.c -- the code that knobs, challenges and exercises share: the state of the learner's try, and the buttons. */
 #include "viz/screens/lesson/parts.h"
 
 #include "sim/trace/record.h"
@@ -11,7 +11,7 @@ bool lesson_screen_has_turn(const LessonScreen *screen)
            screen->beats.items[screen->beat].kind == BEAT_TURN;
 }
 
-/* A turn needs a card beside the figure only if its moves or cases do not fit into one row below it. */
+/* Returns true if a challenge's moves or an exercise's questions need a panel beside the figure, not one row below. */
 bool turn_has_card(LessonScreen *screen)
 {
     TurnKind kind = screen->turn.turn.kind;

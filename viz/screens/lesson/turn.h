@@ -7,31 +7,31 @@
 #include "viz/figures/motion/motion.h"
 #include "viz/ui/edit.h"
 
-/* TURN_ARGUMENT combines one of these with an index, as the argument of the action LESSON_TURN. */
+/* The learner's inputs in a task. TURN_ARGUMENT packs one, with an index, into the argument of LESSON_TURN. */
 typedef enum TurnCommand {
-    TURN_PICK, /* a choice of a menu, a move, or an answer to a card */
-    TURN_SLIDE, /* the rectangle of its hit is the slider's track, with TURN_TRACK_MARGIN at each end */
+    TURN_PICK, /* picks an entry of a menu, a move of a challenge, or an answer in an exercise */
+    TURN_SLIDE, /* drags the slider; the clickable area is its track plus TURN_TRACK_MARGIN at each end */
     TURN_FOCUS,
     TURN_SUBMIT,
     TURN_SOLVE,
     TURN_RETRY,
     TURN_REPLAY,
     TURN_GO_TO_CARD,
-    TURN_FORECAST /* picks a forecast, and begins the try that has waited for it */
+    TURN_FORECAST /* picks the learner's prediction of the result, and then starts the pending try */
 } TurnCommand;
 
 #define TURN_ARGUMENT(command, index) ((int64_t)(index) << 8 | (command))
-/* The margin at each end of the slider's track, as a fraction of the width of its hit rectangle. */
+/* The margin at each end of the slider's track, as a fraction of the width of the slider's clickable area. */
 #define TURN_TRACK_MARGIN 0.03f
 
 typedef enum FieldFocus {
     FIELD_UNFOCUSED,
-    FIELD_READY,  /* the field takes characters; arrow keys and Space still change the beat */
-    FIELD_EDITING /* the field also takes the arrow keys and Space */
+    FIELD_READY, /* the text field takes characters, but arrow keys and Space still change the beat */
+    FIELD_EDITING /* the text field takes characters, arrow keys and Space */
 } FieldFocus;
 
 typedef struct TriedStop {
-    uint32_t stop; /* of the slider */
+    uint32_t stop; /* the index of the slider position that was tried */
     MeasuredValue values[TURN_MEASURES_MAX];
 } TriedStop;
 
@@ -40,17 +40,17 @@ typedef struct TurnScreen {
 
     /* What the figure shows: the lesson's own run, or a branch. */
     MotionSource source;
-    Beats beats;      /* those of the lesson up to this turn, and then the scenes of the try */
-    uint32_t first;   /* the index in `beats` of the turn itself */
-    uint32_t scene;   /* the index in `beats` that is shown */
+    Beats beats;      /* the lesson's beats up to this task, then those that play the try */
+    uint32_t first;   /* the index in `beats` of the task's own beat */
+    uint32_t scene;   /* the index in `beats` of the beat that is shown */
     uint64_t verdict; /* the seq of the try's VERDICT record; 0 if there is no try */
     bool is_held;     /* the figure stays at the start of the try, so as not to reveal its result */
     bool is_working;  /* the next try is being simulated */
     bool is_solution;
-    bool needs_forecast;       /* a try has been chosen, and waits for the learner's forecast */
+    bool needs_forecast;       /* the chosen try waits until the learner predicts its result */
     uint32_t tries;            /* the number of tries; for an exercise, of wrong answers */
-    ARRAY_OF(TriedStop) tried; /* ordered by their stops */
-    Diagram curve;             /* empty unless it was the figure of the last frame */
+    ARRAY_OF(TriedStop) tried; /* the slider positions tried so far, in ascending order */
+    Diagram curve;             /* the chart of the tries; empty unless the last frame showed it */
 
     /* The index chosen in a slider or a menu; UINT32_MAX if the value is not listed. */
     uint32_t choice;
@@ -58,7 +58,7 @@ typedef struct TurnScreen {
     FieldFocus focus;
     char moves[TURN_MOVES_MAX + 1];
     uint32_t card;
-    uint8_t answers[TURN_CARDS_MAX]; /* for each card, the index of the choice plus one, or 0 */
+    uint8_t answers[TURN_CARDS_MAX]; /* for each question, the chosen index plus one, or 0 */
     Text message; /* with markup: the result of an exercise, or why a try was not possible */
 } TurnScreen;
 

@@ -1,5 +1,5 @@
-/* turn_card.c -- a turn with a card beside the figure: the moves of a challenge, or the cases of an
- * exercise. */
+/* turn_card.c -- draws a learner's task in a panel beside the figure: a challenge's moves or an exercise's
+ * questions. */
 #include "viz/screens/lesson/parts.h"
 
 #include "viz/ui/rect.h"
@@ -12,11 +12,11 @@
 #define PADDING        18.0f
 #define HEADING_HEIGHT 44.0f
 #define FOOTER_HEIGHT  46.0f
-#define OPTION_HEIGHT  60.0f /* at most */
+#define OPTION_HEIGHT  60.0f /* the greatest height of the button of a move or answer */
 #define OPTION_GAP     6.0f
 #define ONE_COLUMN_MAX 8u
 
-/* Draws the card and its heading, sets *footer, and returns the room between the two. */
+/* Draws the task's panel and its heading, sets *footer, and returns the area between heading and footer. */
 static Rect begin_card(LessonScreen *screen, const char *heading, Rect *footer)
 {
     Diagram *page = &screen->page;
@@ -50,7 +50,7 @@ static void add_buttons(LessonScreen *screen, Rect footer, const char *left, int
         turn_button(screen, rect_column(footer, 1, 2, 10), BUTTON_FILLED, right, right_argument);
 }
 
-/* The place of one of `count` options, in one or two columns. */
+/* Returns the rectangle of button `index` of `count`, which fill `room` in one or two columns. */
 static Rect option_rect(uint32_t count, Rect room, uint32_t index)
 {
     uint32_t columns = count > ONE_COLUMN_MAX ? 2 : 1;
@@ -109,7 +109,7 @@ static void draw_moves(LessonScreen *screen)
                 turn->moves[0] ? BUTTON_FILLED : BUTTON_DISABLED, TURN_RUN_LABEL, TURN_SUBMIT);
 }
 
-/* Lists the picked moves at the bottom of `room`, if they fit. */
+/* Lists the moves that the learner has picked in a challenge at the bottom of `room`, if they fit. */
 static void recall_moves(LessonScreen *screen, Rect room)
 {
     const TurnScreen *turn = &screen->turn;
@@ -178,7 +178,7 @@ static bool is_correct(const TurnScreen *turn, uint32_t card)
            turn_find_choice(&turn->turn, turn->turn.cards.items[card].answer);
 }
 
-/* Draws one mark for each case, at the right of the heading. */
+/* Draws a symbol (right, wrong or unanswered) for each question of the exercise, at the right of the heading. */
 static void draw_marks(LessonScreen *screen, Rect room)
 {
     Diagram *page = &screen->page;

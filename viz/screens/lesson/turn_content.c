@@ -1,4 +1,4 @@
-/* turn_content.c -- the goal, the controls and the result of a turn as a Content; see parts.h. */
+/* turn_content.c -- lists the goal, the controls and the result of a learner's task for the browser; see parts.h. */
 #include "viz/screens/lesson/parts.h"
 
 #include <string.h>

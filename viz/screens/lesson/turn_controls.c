@@ -1,5 +1,5 @@
-/* turn_controls.c -- a turn with one control below the figure: a slider, a menu, a text field, a few moves or a
- * short case. From the top: the goal, the control, and the verdict. */
+/* turn_controls.c -- draws a learner's task with one control below the figure: a slider, a menu, a text field, a few
+ * moves of a challenge, or a short question. From the top: the goal, the control, and the result. */
 #include "viz/screens/lesson/parts.h"
 
 #include "viz/screens/lesson/slider.h"
@@ -254,7 +254,7 @@ static Prose result_prose(const LessonScreen *screen)
     return (Prose){24, 34, 990, FONT_SANS_MEDIUM, screen->page.colors.text};
 }
 
-/* Appends the turn's hint to the result, if there is room for it. */
+/* Appends the task's hint to the feedback text `result`, unless the text would then need too many lines. */
 static void add_hint(LessonScreen *screen, Text *result)
 {
     TraceText hint = screen->turn.turn.hint;
@@ -312,7 +312,7 @@ float controls_draw(LessonScreen *screen)
     float extra = fmaxf((float)prose_lines(screen, prose, text) - RESULT_LINES, 0) * prose.line;
     Rect row = {MARGIN, VERDICT_TOP - extra - GAP - ROW_HEIGHT, CONTENT_WIDTH, ROW_HEIGHT};
     float top = row.y - GAP / 2 - goal_height(screen);
-    /* With a curve, the goal is placed below its axis. */
+    /* If the tries are shown as a chart, the text of the goal moves below the chart's axis. */
     float drop = screen->turn.turn.measure_count > 0 ? ROW_HEIGHT + GAP : 0;
     prose_draw(screen, goal_prose(screen), (Point){MARGIN, top + drop}, screen->turn.turn.goal);
     if (drop > 0) row.y += GAP + 4;

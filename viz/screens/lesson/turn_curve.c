@@ -1,5 +1,4 @@
-/* turn_curve.c -- the tries of a slider as one or two curves on fixed scales, with the slider as
- * their axis; see parts.h. */
+/* turn_curve.c -- draws the results of a knob's tries as one or two charts whose x axis is the slider; see parts.h. */
 #include "viz/screens/lesson/parts.h"
 
 #include "viz/figures/chart/chart.h"
@@ -13,7 +12,7 @@
 #include <string.h>
 
 #define TITLE_WIDTH  236.0f
-#define TITLE_HEIGHT 62.0f /* above the plot, in a narrow area */
+#define TITLE_HEIGHT 62.0f /* height of a chart's title if it stands above the chart */
 #define SCALE_WIDTH  100.0f
 #define AXIS_HEIGHT  80.0f
 #define HEADROOM     44.0f
@@ -27,7 +26,7 @@ typedef struct Plot {
     Axis scale;
     Rect track;
     bool has_goal_in_title;
-    ARRAY_OF(Rect) taken; /* the areas of marks, labels and the line of the goal */
+    ARRAY_OF(Rect) taken; /* areas that a new label must avoid: points, labels and the goal line */
 } Plot;
 
 static bool is_wide(Rect area)
@@ -67,7 +66,8 @@ static FigureText value_text(const TurnMeasure *measure, double value)
 
 /* --- one measure --- */
 
-/* Returns the label of the goal line. A relation with a colon has its own name, and gets no prefix "goal: ". */
+/* Returns the label of the chart's goal line: "goal: ", the comparison and the value. The prefix is omitted if the
+ * comparison's text contains a colon, and so has a prefix of its own. */
 static FigureText goal_text(const TurnMeasure *measure)
 {
     FigureText text, relation = figure_text(measure->relation);
@@ -77,7 +77,7 @@ static FigureText goal_text(const TurnMeasure *measure)
     return text;
 }
 
-/* Draws the title of a measure. If its first word names a node, that word is drawn as the node's glyph. */
+/* Draws the title of a chart. If its first word names a node, that word is drawn as the node's symbol. */
 static void draw_title(const Plot *plot, Point at, float width)
 {
     const TurnMeasure *measure = &plot->turn->turn.measures[plot->measure];
@@ -123,7 +123,7 @@ static Point place_of(const Plot *plot, const TriedStop *tried)
                                  fmin(units(tried->values[plot->measure].number), plot->scale.to))};
 }
 
-/* Draws a label. Returns false, and draws nothing, if a mark or another label is in the way. */
+/* Draws a label in the chart. Returns false, and draws nothing, if a data point or another label is in the way. */
 static bool place_label(Plot *plot, Point center, TextStyle style, const char *text)
 {
     Rect area = plot->scale.area;
@@ -166,7 +166,7 @@ static void label_values(Plot *plot, bool is_chosen)
     }
 }
 
-/* Labels the line of the goal at the first free place along it. */
+/* Labels the horizontal line that marks the goal's value, at the first free place along it. */
 static void label_goal(Plot *plot, const TurnMeasure *measure)
 {
     FigureText text = goal_text(measure);
@@ -181,7 +181,7 @@ static void label_goal(Plot *plot, const TurnMeasure *measure)
     }
 }
 
-/* Draws the mark of a try. A value beyond the scale is a triangle at the top of the scale. */
+/* Draws the data point of a try. A value beyond the scale is drawn as a triangle at the top of the scale. */
 static void draw_mark(Plot *plot, const TriedStop *tried, bool has_goal)
 {
     Diagram *diagram = plot->diagram;
@@ -202,15 +202,15 @@ static void draw_mark(Plot *plot, const TriedStop *tried, bool has_goal)
     array_push(NULL, &plot->taken, rect);
 }
 
-/* Returns the smallest round step of the scale that leaves room for the labels. */
+/* Returns the smallest round interval between the ticks of the y axis that leaves room for their labels. */
 static double scale_step(double max, float height)
 {
     double step = axis_step(max * 40 / (double)fmaxf(height, 40));
     return max >= 1 ? fmax(step, 1) : step;
 }
 
-/* Joins neighbouring tries. No line crosses the goal over untried stops, because it would suggest where the crossing
- * is. */
+/* Connects the points of neighbouring tries. If only one of two meets the goal and untried values lie between them, no
+ * line is drawn, because it would suggest where the threshold is. */
 static void join_tries(const Plot *plot)
 {
     for (uint32_t i = 1; i < plot->turn->tried.count; i++) {
@@ -249,7 +249,7 @@ static void draw_measure(Plot *plot, Rect area)
     for (uint32_t i = 0; i < turn->tried.count; i++)
         draw_mark(plot, &turn->tried.items[i], has_goal);
     label_values(plot, true);
-    /* With many tries, the label of the goal is placed before the labels of the values. */
+    /* With many tries, the goal line's label is placed first, so that the labels of the points leave it room. */
     bool is_crowded = turn->tried.count > FEW_TRIES;
     if (!is_crowded) label_values(plot, false);
     if (has_goal && !plot->has_goal_in_title) label_goal(plot, measure);
@@ -259,7 +259,7 @@ static void draw_measure(Plot *plot, Rect area)
 
 /* --- the whole curve --- */
 
-/* Labels as many stops as there is room for, and always the chosen one. */
+/* Labels as many of the slider's positions as there is room for, and always the selected one. */
 static void label_stops(Diagram *diagram, const TurnScreen *turn, Rect track)
 {
     const Turn *knob = &turn->turn;

@@ -16,25 +16,25 @@
 #define CARD_HAND_IN   "Hand in"
 #define CARD_FINISH    "Finish"
 
-/* The argument of the action LESSON_WORK. */
+/* The commands of the panel "Your work", passed as the argument of the action LESSON_WORK. */
 typedef enum CardCommand {
-    CARD_OPEN, /* shows the card before the lab has ended */
+    CARD_OPEN, /* shows the panel "Your work" before the lab has ended */
     CARD_CLOSE,
     CARD_FOCUS_NAME,
-    CARD_SUBMIT, /* Hand in */
+    CARD_SUBMIT, /* the button "Hand in" */
     CARD_START_AGAIN,
-    CARD_FINISH_ROW /* plus the index of a row: goes to its first open question or goal */
+    CARD_FINISH_ROW /* add a row's index to this value: goes to the row's first unfinished question or goal */
 } CardCommand;
 
 typedef enum CardMark { CARD_MARK_OPEN, CARD_MARK_RIGHT, CARD_MARK_WRONG } CardMark;
 
 typedef struct CardRow {
-    const char *label; /* "Predictions" */
+    const char *label; /* the kind of task, such as "Predictions" */
     CardMark marks[CARD_MARKS_MAX];
     uint32_t mark_count;
-    char status[48]; /* "Won on try 2", "2 cards left" */
-    bool is_open;    /* the status is bold, and Finish follows it */
-    uint32_t beat;   /* the beat to which Finish leads */
+    char status[48]; /* progress, such as "Won on try 2" or "2 cards left" */
+    bool is_open;    /* work remains, so the status is bold and has a Finish button */
+    uint32_t beat;   /* the beat that the row's Finish button opens */
 } CardRow;
 
 typedef struct HandInForm {
@@ -47,21 +47,21 @@ typedef struct HandInForm {
 
 typedef struct WorkCard {
     CardRow rows[CARD_ROWS_MAX];
-    uint32_t row_count;  /* 0: the scenario asks nothing, and there is no card */
-    char points[40];     /* "7 of 9 points" */
-    const char *storage; /* "saved in this browser", "not saved" */
-    bool can_hand_in;    /* false for a trace */
+    uint32_t row_count;  /* 0 if the scenario has no tasks, so the panel is not shown */
+    char points[40];     /* the score, such as "7 of 9 points" */
+    const char *storage; /* where the work is kept: "saved in this browser", "not saved" */
+    bool can_hand_in;    /* false if a trace file is shown instead of a scenario */
     HandInForm form;
 
-    /* The lesson and live screens add the following fields to their Content. */
-    bool is_early;           /* the card of a lab is shown before its end */
-    const char *notice;      /* about stored work; NULL: none */
-    const char *again_label; /* the label of CARD_START_AGAIN; NULL if it is not offered */
+    /* The lesson and live screens also list the following fields in their Content, for the browser. */
+    bool is_early;           /* the learner has opened this panel before the lab's end */
+    const char *notice;      /* a message about the learner's work or its storage, or NULL */
+    const char *again_label; /* the label of the button for starting again; NULL hides it */
 } WorkCard;
 
 void work_card_points(char *text, size_t size, uint32_t points, uint32_t maximum);
 
-/* The form for handing in (hand_in_form.c). `at` is its top left corner. */
+/* The geometry of the form for handing in work. In the macros, `at` is its top left corner. */
 #define FORM_WIDTH      344.0F
 #define FORM_FIELD(at)  ((Rect){(at).x, (at).y, FORM_WIDTH, 48})
 #define FORM_BUTTON(at) ((Rect){(at).x, (at).y + 60, FORM_WIDTH, 52})

@@ -1,7 +1,7 @@
-/* card.c -- the diagnosis: what happens, why, and what would help; see parts.h.
+/* card.c -- draws the diagnosis panel of the live screen: what happens, why, and what would help; see parts.h.
  *
- * The card takes the first layout that fits. Causes and repairs that have no room are reached with
- * a button in their heading. A repair is never shown without its loss and its warning. */
+ * The panel takes the first layout that fits. Causes and repairs that have no room are reached with a button in their
+ * heading. A repair is never shown without the data that it loses, and its warning. */
 #include "viz/screens/live/parts.h"
 
 #include "viz/figures/election/meters.h"
@@ -22,12 +22,12 @@
 #define CAUSES_HEADING "Why"
 #define ALTERNATIVES   "One of them is enough."
 
-/* The part of a list that the card shows. */
+/* The range of the list of causes, or of repairs, that the diagnosis panel shows. */
 typedef struct Page {
     uint32_t first, shown, count;
 } Page;
 
-/* What the card omits to make room for long warnings. Each value includes the previous ones. */
+/* What the diagnosis panel omits to make room for long warnings. Each value also omits what the previous ones do. */
 typedef enum Omission { OMIT_NOTHING, OMIT_IMPACT, OMIT_METER, OMIT_CAUSES } Omission;
 
 typedef struct Card {
@@ -36,7 +36,7 @@ typedef struct Card {
     float size; /* the font size of the sentences */
     Page causes, repairs;
     Omission omission;
-    bool is_drawn; /* if false, the card is only measured */
+    bool is_drawn; /* if false, the layout is only measured, and nothing is drawn */
     Rect rest;
 } Card;
 
@@ -61,7 +61,7 @@ static const char *without_repairs(const LiveScreen *live)
                : "No repair has passed its test.";
 }
 
-/* Repairs are tested in branches of the run. They stay untested if the run is too large for that. */
+/* Returns the heading of the repairs. It says "untested" if the run is too large to test them in branches. */
 static const char *repairs_heading(const LiveScreen *live)
 {
     bool is_untested = live->has_repairs && live->tested.repairs.count > 0 &&
@@ -100,7 +100,7 @@ static Rect add_heading(Card *card, const char *title, bool has_rule)
 {
     Diagram *page = &card->lesson->page;
     Rect gap = take(card, has_rule ? SECTION_GAP : 0), rect = take(card, HEADING_HEIGHT);
-    if (card->size > 24) take(card, 4); /* room for the badge of a node's glyph */
+    if (card->size > 24) take(card, 4); /* room for the status icon on a node symbol in the text */
     if (!card->is_drawn) return rect;
     TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .color = page->colors.text2};
     diagram_label(page, (Point){rect.x, rect_center(rect).y}, style, "%s", title);
@@ -111,7 +111,7 @@ static Rect add_heading(Card *card, const char *title, bool has_rule)
     return rect;
 }
 
-/* Adds the paging button to a heading. The argument of its action is the first item of the next page. */
+/* Adds a button to a heading that shows the list's next page. The action's argument is that page's first item. */
 static void add_more(Card *card, Rect heading, Page list, LiveAction action)
 {
     Diagram *page = &card->lesson->page;
@@ -206,7 +206,7 @@ static uint32_t repair_at(const Card *card, uint32_t place)
     return card->repairs.first + place;
 }
 
-/* Returns true if a repair takes half a row: two short repairs without a loss or a warning share a row. */
+/* Returns true if a repair can share a row with another: it has a short title, loses no data, and has no warning. */
 static bool is_half(const Card *card, uint32_t place, float width)
 {
     if (place >= card->repairs.shown) return false;
@@ -249,7 +249,7 @@ static void add_repairs(Card *card)
     add_text(card, TEXT_SIZE_SMALL, colors->text2, trace_text(ALTERNATIVES));
 }
 
-/* Measures or draws the card, and returns true if it fits. */
+/* Measures or draws the diagnosis panel, and returns true if its contents fit. */
 static bool lay_out(Card *card)
 {
     card->rest = rect_inset(area_of(card->live), PADDING, 12);
@@ -265,7 +265,7 @@ static Page page_of(uint32_t first, uint32_t count, uint32_t most)
     return (Page){first, count - first < most ? count - first : most, count};
 }
 
-/* Returns true if the card fits, also with any single repair of a later page. */
+/* Returns true if the panel's contents fit, both with the first page of repairs and with each later repair alone. */
 static bool fits(Card card)
 {
     if (!lay_out(&card)) return false;
@@ -276,8 +276,8 @@ static bool fits(Card card)
     return true;
 }
 
-/* Reduces the font size first, and then the number of items. A second repair is kept in preference to a second
- * cause. */
+/* Makes the diagnosis fit its panel: reduces the font size first, and then the number of causes and repairs shown. A
+ * second repair is kept in preference to a second cause. */
 static void shrink_to_fit(Card *card)
 {
     static const float sizes[] = {26, 24, TEXT_SIZE_LABEL, TEXT_SIZE_SMALL};
@@ -293,7 +293,7 @@ static void shrink_to_fit(Card *card)
     }
 }
 
-/* Later pages of repairs keep the layout of the first, so that the paging button does not move. */
+/* Chooses the font size and the items to show. All pages of repairs share a layout, so the paging button stays put. */
 static void choose_layout(Card *card)
 {
     const LiveScreen *live = card->live;

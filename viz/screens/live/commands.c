@@ -1,21 +1,21 @@
-/* commands.c -- see commands.h. */
+/* commands.c -- animates the terminal's last command in the live figure; see commands.h. */
 #include "viz/screens/live/commands.h"
 
 #include "sim/trace/record.h"
 #include "viz/figures/input/areas.h"
 #include "viz/terminal/terminal.h"
 
-#define CLEAR_MS    180U /* the previous command fades, and redis-cli takes its place */
+#define CLEAR_MS    180U /* time for the previous command to fade from the figure */
 #define MESSAGE_MS  480U
-#define RESULT_SPAN SIM_SEC /* the lanes of a migration stay this long after its last slot */
+#define RESULT_SPAN SIM_SEC /* the figure of a migration stays this long after its end */
 
-/* Identifies a command. An answer to a prompt of `redis-cli --cluster` counts as part of the command that asked. */
+/* Returns the record that began a command. An answer to a `redis-cli --cluster` prompt is part of that command. */
 static uint64_t identity_of(const TerminalHops *command)
 {
     return command->tool[0] ? command->tool_seq : command->input_seq;
 }
 
-/* Returns true if the command ended in an error or a redirect before a promotion, and so contradicts the new roles. */
+/* Returns true if a failover has happened since the command got an error or a redirect, which is now outdated. */
 static bool is_outdated(const FigureInput *input, const TerminalHops *command)
 {
     if (command->count == 0 || command->is_running) return false;
@@ -55,7 +55,8 @@ uint32_t live_commands_advance(LiveFigure *figure, const FigureInput *input, boo
     return MESSAGE_MS;
 }
 
-/* In a lab, the lanes of a finished migration stay until the next command, unless a source no longer has a lane. */
+/* Returns true if a lab keeps showing the figure of a finished migration. It does so until the next command, unless a
+ * source of the migration is no longer a primary with slots. */
 static bool keeps_lanes(const FigureInput *input)
 {
     const OperationModel *operation = &input->model->operation;
@@ -69,7 +70,8 @@ static bool keeps_lanes(const FigureInput *input)
                0;
 }
 
-/* Returns true if the figure shows a migration as lanes. These can show neither a partition nor a later command. */
+/* Returns true if the slots figure replaces the cluster figure to show a migration. It does not during a partition or
+ * after a later command, because it can show neither. */
 static bool shows_lanes(const FigureInput *input)
 {
     const Model *model = input->model;
@@ -112,7 +114,7 @@ Model *live_commands_apply(LiveFigure *figure, FigureInput *input)
     } else if (shows_lanes(input)) {
         input->kind = FIGURE_SLOTS;
     }
-    /* Skip the transition, in which the two layouts would overlap. */
+    /* When the kind of figure changes, skip the animated transition, in which the two layouts would overlap. */
     if (commands->has_lanes != (input->kind == FIGURE_SLOTS)) {
         commands->has_lanes = !commands->has_lanes;
         array_clear(&figure->before.objects);

@@ -1,7 +1,7 @@
 /* figure.c -- the cluster figure in real time; see screen.h.
  *
- * Each frame is a new still. When more than its traffic has changed, a transition leads from the
- * previous still to the present one, while time goes on. */
+ * The figure is drawn anew for each frame. When more than its traffic has changed, an animated transition leads from
+ * the previous drawing to the current one, while virtual time goes on. */
 #include "viz/screens/live/parts.h"
 
 #include "sim/base/hash/hash.h"
@@ -14,12 +14,12 @@
 
 #include <string.h>
 
-#define ANIMATED_HOSTS 120U /* with more hosts, matching two stills would take too long */
+#define ANIMATED_HOSTS 120U /* with more hosts, animating changes would take too long */
 #define RECENT_EVENTS  256u
 #define CLIENT_WIDTH   200.0f /* the width needed for each client; 1.5 times that in a partition */
 
-/* Returns true if an option of the lesson's figure also applies to the live figure. Ranges of keys, and the keys of a
- * queue or chart, are not drawn as cards; `show` and `hide` apply only to the cluster figure. */
+/* Returns true if an option of the lesson's figure also applies to the live figure. A `key` option does not if it is a
+ * range, or comes from a queue or chart figure; `show` and `hide` do only if they come from a cluster figure. */
 static bool keeps_row(const PictureRow *row, FigureKind kind)
 {
     if (row->count < 2) return false;
@@ -44,7 +44,7 @@ void live_figure_begin(LiveFigure *figure, const Model *model, uint64_t record)
     PictureRow row;
     forget_commands(figure);
     text_clear(&figure->rows);
-    text_append(&figure->rows, "hide\toperator\n"); /* the text already says what the user did */
+    text_append(&figure->rows, "hide\toperator\n"); /* the caption names the user's action */
     figure->subject = HOST_NONE;
     figure->since = model->state.seq;
     figure->host_count = model->hosts.count;
@@ -57,7 +57,7 @@ void live_figure_begin(LiveFigure *figure, const Model *model, uint64_t record)
     }
 }
 
-/* Removes the hosts of other clusters that cover all slots, because they are unrelated to the subject. */
+/* Removes from the figure the hosts of any cluster that covers all slots and does not contain the host `subject`. */
 static void remove_other_clusters(FigureInput *input, HostId subject)
 {
     const Model *model = input->model;
@@ -133,8 +133,8 @@ void live_figure_hosts(const LiveScreen *live, const MotionSource *source, uint6
     memcpy(hosts, input.actors, sizeof(input.actors));
 }
 
-/* Hashes the objects whose change needs a transition. Ranges and counts are left out, because they change constantly
- * while slots move. */
+/* Hashes the objects of a drawn figure, to detect changes that must be animated. Slot ranges and counts are left out,
+ * because they change constantly while slots move. */
 static uint64_t shape_of(const Diagram *still)
 {
     uint64_t hash = HASH_START;

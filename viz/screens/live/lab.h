@@ -10,17 +10,17 @@ typedef enum LivePace { PACE_REAL, PACE_FAST, PACE_SLOW, PACE_RESTING } LivePace
 
 typedef struct LabScreen {
     LabState state;
-    bool is_preparing; /* the run is being advanced to the goal, and the model does not follow it */
-    uint32_t restored_percent; /* progress of replaying the stored work; otherwise 0 */
+    bool is_preparing;         /* the script is setting up the goal, so the model is not updated */
+    uint32_t restored_percent; /* progress of replaying the learner's saved work; otherwise 0 */
     LivePace pace;
     uint32_t hint; /* the hint that is shown, from 1; 0 for none */
     bool has_line; /* a line of the terminal is selected */
 } LabScreen;
 
-/* lab_content.c */
+/* Fills `content` with the texts and buttons of the lab's current goal. */
 void lab_screen_content(const LabScreen *lab, const LessonScreen *lesson, Content *content);
 
-/* lab_draw.c: draws everything except the figure and the terminal. Returns the room for the terminal. */
+/* Draws a lab's screen except for the figure and the terminal. Returns the area left for the terminal. */
 Rect lab_screen_draw(const LabScreen *lab, LessonScreen *lesson);
 
 #endif

@@ -1,4 +1,4 @@
-/* lab_content.c -- what a goal says and offers, for the window and the page; see lab.h. */
+/* lab_content.c -- lists the texts and buttons of a lab's goal, for the window and the browser; see lab.h. */
 #include "viz/screens/live/lab.h"
 
 #include "viz/scene/markup.h"
@@ -73,7 +73,7 @@ static void add_buttons(const LabScreen *lab, Content *content)
     next->mark = CONTENT_PRIMARY;
 }
 
-/* Marks up the names of nodes in the items from `first` on, so that each is drawn as a glyph with role and state. */
+/* Marks up the node names in the items from `first` on, so that each is drawn as a symbol with its role and state. */
 static void mark_names(const Model *model, Content *content, uint32_t first)
 {
     for (uint32_t i = first; i < content->items.count; i++) {

@@ -12,7 +12,7 @@
 #define STRIP_Y           576.0f
 #define MARK_RADIUS       11.0f
 #define MARK_WIDTH        32.0f
-#define LINK_MIN          20.0f /* between two goals */
+#define LINK_MIN          20.0f /* least gap between two goals in the row of goals */
 #define TASK              ((Rect){MARGIN, 604, 860, 100})
 #define BUTTONS           ((Rect){916, 656, 324, 46})
 #define LAST_BUTTON_WIDTH 144.0f
@@ -132,7 +132,7 @@ static void draw_task(LessonScreen *lesson, const ContentItem *item, Color color
     prose_draw(lesson, prose, (Point){TASK.x, TASK.y + 4}, text);
 }
 
-/* Each button has its own place, so that a second click never lands on Restart goal. */
+/* Draws a lab's button at a fixed place, so that the second click of a double click never lands on "Restart goal". */
 static void draw_button(LessonScreen *lesson, const ContentItem *item)
 {
     Rect rect = BUTTONS;

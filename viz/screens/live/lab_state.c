@@ -1,4 +1,4 @@
-/* lab_state.c -- see lab_state.h. */
+/* lab_state.c -- reads the progress of a lab from the LAB records of its trace; see lab_state.h. */
 #include "viz/screens/live/lab_state.h"
 
 #include "sim/base/slice.h"

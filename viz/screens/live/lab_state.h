@@ -12,19 +12,18 @@ typedef enum LabPhase { LAB_PREPARING, LAB_WORKING, LAB_FAILED, LAB_MET, LAB_END
 typedef struct LabState { /* all zero before the first record */
     const Trace *trace;
     LabPhase phase;
-    uint32_t goal, goal_count; /* `goal` is an index */
+    uint32_t goal, goal_count; /* the current goal's index, and the number of goals */
     SimTime met_at[LAB_GOALS_MAX];
     SimTime waits_until; /* if the goal only needs time to pass, until when; otherwise 0 */
 
-    /* The seqs of the current LAB record of each kind, or 0. `verdict` is the feedback, the failure or the
-     * explanation. */
+    /* The number of the current LAB record of each kind, or 0. `verdict` is the feedback, failure or explanation. */
     uint64_t begin, start, task, hints, verdict;
     uint64_t last;
 } LabState;
 
 /* Reads the records that have been added since the last call. */
 void lab_state_update(LabState *state, const RecordLists *records);
-/* The value of row `index` among those with this name; empty if there are fewer, or if `record` is 0. */
+/* Returns the value of the `index`th row called `name` in a LAB record; empty if there is none, or if `record` is 0. */
 TraceText lab_state_row(const LabState *state, uint64_t record, const char *name, uint32_t index);
 uint32_t lab_state_row_count(const LabState *state, uint64_t record, const char *name);
 bool lab_state_wants_evidence(const LabState *state);

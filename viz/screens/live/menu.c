@@ -1,4 +1,4 @@
-/* menu.c -- see menu.h. */
+/* menu.c -- fills and draws the context menu of a node or client in a figure; see menu.h. */
 #include "viz/screens/live/menu.h"
 
 #include "viz/draw/transform.h"

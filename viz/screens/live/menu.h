@@ -10,7 +10,7 @@
 typedef struct NodeMenuRow {
     LiveAction action;
     HostId argument;
-    char key; /* 0: none */
+    char key; /* the shortcut key, or 0 */
     char label[OBJECT_TEXT_SIZE];
 } NodeMenuRow;
 
@@ -20,8 +20,8 @@ typedef struct NodeMenu {
     HostId host;
     NodeMenuRow rows[NODE_MENU_ROWS];
     uint32_t count;
-    uint32_t row;     /* under the pointer, or chosen with the arrow keys; from 1, 0: none */
-    const char *note; /* replaces the rows; NULL: none */
+    uint32_t row;     /* the row highlighted by pointer or arrow keys, from 1; 0 if none */
+    const char *note; /* a message shown instead of the menu's rows, or NULL */
     Rect anchor;      /* the host's bounds when the menu opened; empty if it was not drawn */
     bool has_hovered;
     HostId hovered;
@@ -30,11 +30,11 @@ typedef struct NodeMenu {
 
 /* Opens the menu beside the host. `still` must be the figure that `lesson` has drawn last. */
 void node_menu_open(NodeMenu *menu, const LessonScreen *lesson, const Diagram *still, HostId host);
-/* Lists what is possible now. With `can_reconfigure`, a node can also be made a replica. */
+/* Fills the menu with the actions that are possible now. With `can_reconfigure`, a node can also be made a replica. */
 void node_menu_fill(NodeMenu *menu, const Model *model, bool can_reconfigure);
-/* Fills an empty Content with the rows, if the menu is open. */
+/* Fills an empty Content with the menu's rows, for the browser, if the menu is open. */
 void node_menu_content(const NodeMenu *menu, const Model *model, Content *content);
-/* Adds the menu to the frame of `lesson`, with hits for its rows and for the hosts of the still. */
+/* Draws the menu over the lesson's frame, and makes its rows and the hosts of the figure `still` clickable. */
 void node_menu_frame(DrawList *list, NodeMenu *menu, LessonScreen *lesson, const Diagram *still,
                      Rect grid, Rect window);
 

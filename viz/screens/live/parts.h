@@ -1,5 +1,5 @@
-/* parts.h -- This header declares the parts of the live screen, and their places in px of the grid, for the files that
- * draw them. */
+/* parts.h -- This header declares the parts of the live screen, and their places in px of the 1280 x 720 layout grid,
+ * for the files that draw them. */
 #ifndef LIVE_PARTS_H
 #define LIVE_PARTS_H
 
@@ -8,20 +8,20 @@
 
 #define LIVE_CARD          ((Rect){750, 68, 490, 484})
 #define LIVE_TERMINAL_AREA ((Rect){508, 70, 732, 474})
-/* The places of the card and the terminal when both are open: the card is above. */
+/* The areas of the diagnosis panel and, below it, the terminal, when both are open. */
 #define LIVE_STACKED_CARD     ((Rect){508, 70, 732, 378})
 #define LIVE_STACKED_TERMINAL ((Rect){508, 454, 732, 194})
 
-/* screen.c: adds the button that opens or closes the terminal. */
+/* Adds the button that opens or closes the terminal to `content`. */
 void live_terminal_content(const LiveScreen *live, Content *content);
 
-/* figure.c: appends the still of the model's moment, or the transition to it. */
+/* Appends the figure of the cluster at the model's time, or the current frame of the animated transition to it. */
 void live_figure_draw(DrawList *list, LiveScreen *live, const MotionSource *source);
-/* Like live_figure_draw, for an input that the caller has prepared. */
+/* Appends the live figure, or the animated transition to it, from a FigureInput that the caller has prepared. */
 void live_figure_show(DrawList *list, LiveScreen *live, const MotionSource *source,
                       const FigureInput *input);
 
-/* card.c */
+/* Draws the diagnosis panel: what happens, why, and what would help. */
 void live_card_draw(const LiveScreen *live, LessonScreen *lesson);
 void live_card_content(const LiveScreen *live, Content *content);
 

@@ -1,4 +1,4 @@
-/* screen.c -- see screen.h. */
+/* screen.c -- draws the screen of a cluster that runs in real time: its text, buttons and layout; see screen.h. */
 #include "viz/screens/live/parts.h"
 
 #include "viz/draw/transform.h"
@@ -88,8 +88,8 @@ static void append_sentence(Text *text, const char *separator, const char *sente
     if (sentence[0]) text_append(text, "%s%s", text->size > 0 ? separator : "", sentence);
 }
 
-/* While slots move without harm to clients, describes the progress instead of the short-lived findings for each
- * slot. */
+/* If slots are migrating without harm to clients, appends the progress to `text` and returns true. This replaces the
+ * diagnosis, which would change with each slot. */
 static bool narrate_move(const LiveScreen *live, const Model *model, Text *text)
 {
     const OperationModel *operation = &model->operation;
@@ -101,8 +101,8 @@ static bool narrate_move(const LiveScreen *live, const Model *model, Text *text)
     return true;
 }
 
-/* Writes the text below the figure. If the card is closed, the text includes as much of the diagnosis as fits in
- * `prose`, or all of it if `prose` is NULL. */
+/* Writes the text below the figure. If the diagnosis panel is closed, the text includes as much of the diagnosis as
+ * fits in the style `prose`, or all of it if `prose` is NULL. */
 static void narrate(const LiveScreen *live, LessonScreen *lesson, const Prose *prose, Text *text)
 {
     static const struct {
@@ -246,7 +246,7 @@ static void draw_parts(LiveScreen *live, LessonScreen *lesson)
     draw_buttons(live, lesson);
 }
 
-/* While a lab prepares a goal, the last still stays on the screen, because the model could reveal a fault. */
+/* Draws the figure. While a lab sets up a goal, the old drawing stays, because a new one could reveal the fault. */
 static void draw_figure(LiveScreen *live, LessonScreen *lesson)
 {
     Diagram *still = &live->figure.still;

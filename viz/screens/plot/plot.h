@@ -9,13 +9,13 @@
 #include "sim/analysis/metrics/metrics.h"
 #include "viz/draw/theme.h"
 
-#define PLOT_RUNS_MAX 4u /* must match PLOT_FILES_MAX of viz/app */
+#define PLOT_RUNS_MAX 4u /* must equal PLOT_FILES_MAX, the most files that `plot` accepts */
 
 typedef struct PlotRun {
     const Metrics *measure;
-    MetricKind kind; /* METRIC_ALL, or the kind of the client or node `number` */
+    MetricKind kind; /* METRIC_ALL, or whether `number` identifies a client or a node */
     uint32_t number;
-    char name[64]; /* of the file */
+    char name[64]; /* the name of the run's file */
     SimTime end;
 } PlotRun;
 
@@ -23,8 +23,8 @@ typedef struct Plot {
     float width, height;
     ThemeName theme;
     bool projector;
-    char title[128];    /* "A restart that nobody notices" */
-    char subtitle[128]; /* "all clients; seed 5" */
+    char title[128];    /* such as "A restart that nobody notices" */
+    char subtitle[128]; /* such as "all clients; seed 5" */
     char missing[256];  /* a note on data that a trace lacks, or "" */
     PlotRun runs[PLOT_RUNS_MAX];
     uint32_t run_count;

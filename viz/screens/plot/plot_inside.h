@@ -11,7 +11,7 @@
 typedef struct Page {
     const Plot *plot;
     const Ui *ui;
-    SimTime from, to; /* the axis of time */
+    SimTime from, to; /* the range of the time axis */
     Axis seconds;
     SimSpan span; /* the interval that one point of a line covers */
     MetricsRows rows[PLOT_RUNS_MAX];
@@ -20,7 +20,7 @@ typedef struct Page {
 } Page;
 
 float page_x(const Page *page, SimTime time);
-/* Returns the stroke for the line of a run. In a plot of one run, all lines use that of run 0. */
+/* Returns the colour and dash pattern of a run's lines in the charts. */
 Stroke page_stroke(const Page *page, uint32_t run);
 /* Draws a sample of a run's line for the legend. Returns the x at which its label may begin. */
 float page_sample(const Page *page, Point at, uint32_t run);
@@ -28,7 +28,7 @@ float page_sample(const Page *page, Point at, uint32_t run);
 typedef enum ChartKind { CHART_OPERATIONS, CHART_SLOW, CHART_FAILED, CHART_COUNT } ChartKind;
 void charts_draw(const Page *page, ChartKind kind, Rect rect);
 
-/* Returns the height that the lanes need. lanes_draw draws them from the top of `rect`. */
+/* Returns the height of the rows below the charts, which show outages, faults, failovers and operations. */
 float lanes_height(const Page *page);
 void lanes_draw(const Page *page, Rect rect);
 

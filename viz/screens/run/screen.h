@@ -7,7 +7,7 @@
 
 void scene_header(DrawList *list, const Model *model, const UiState *ui, const Layout *layout,
                   const TextMetrics *metrics);
-/* Buttons of the header whose key has no character. */
+/* Codes for those buttons of the header whose shortcut is a function key, which has no character code. */
 typedef enum HeaderKey {
     HEADER_KEY_HELP = 1, /* F1 */
     HEADER_KEY_SIZE,     /* F9 */
@@ -20,7 +20,7 @@ uint32_t scene_header_key_at(const Model *model, const UiState *ui, const Layout
 void scene_overlay(DrawList *list, const Model *model, const UiState *ui, const Layout *layout,
                    const TextMetrics *metrics);
 
-/* The menu of a node. Each row is a key (viz/app/keys.c) with its label. */
+/* The most rows of a context menu. Each row is a shortcut key (viz/app/keys.c) with its label. */
 #define MENU_ROWS_MAX 10
 typedef struct MenuRow {
     char title[40];
@@ -31,8 +31,8 @@ typedef struct MenuRow {
 uint32_t scene_menu_rows(const Model *model, const UiState *ui, MenuRow *rows);
 /* Returns the row of the open menu under a point, or -1. */
 int scene_menu_at(const Model *model, const UiState *ui, Point at);
-/* Draws the whole frame with all panels. `plan` and `lanes` belong to the caller and are updated: the plan for hit
- * tests, and the lanes as a cache. Both must be zeroed at first; the picture does not depend on their earlier
+/* Draws the whole frame with all panels. Updates the caller's `plan` (the positions of the nodes, for mouse input) and
+ * `lanes` (a cache of the timeline). Both must be zeroed at first; the picture does not depend on their old
  * contents. */
 void scene_frame(DrawList *list, const Model *model, const UiState *ui, StagePlan *plan,
                  Lanes *lanes, const TextMetrics *metrics);

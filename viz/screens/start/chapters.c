@@ -7,7 +7,7 @@
 
 #include <stdio.h>
 
-#define MARK_X  20.0f /* from the left of a lesson's row */
+#define MARK_X  20.0f /* px from the left of a lesson's row to its progress symbol */
 #define TITLE_X 42.0f
 
 static const char *lesson_title(const StartScreen *screen, uint32_t number)
@@ -124,7 +124,7 @@ void start_screen_draw_course(StartScreen *screen)
     const Course *course = course_get();
     for (uint32_t i = 0; i < course->chapter_count; i++)
         draw_chapter(screen, start_screen_chapter_rect(i), &course->chapters[i]);
-    if (screen->message.text[0]) return; /* the message takes the place of the top row */
+    if (screen->message.text[0]) return; /* an error message replaces the top controls */
     draw_search(screen);
     draw_continue(screen, hit_find(&screen->controls, START_CONTINUE, 0)->rect);
 }

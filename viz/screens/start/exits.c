@@ -1,4 +1,4 @@
-/* exits.c -- see exits.h. */
+/* exits.c -- draws the controls that lead to the start screen or the next lesson; see exits.h. */
 #include "viz/screens/start/exits.h"
 
 #include "viz/draw/transform.h"
@@ -8,7 +8,7 @@
 #include <math.h>
 #include <stdio.h>
 
-#define BAR_WIDTH  1280.0f /* at least; a narrower window shows the bar smaller */
+#define BAR_WIDTH  1280.0f /* least width of the button bar; a narrower window scales it down */
 #define BAR_HEIGHT 76.0f
 
 void exits_begin(Exits *exits, ThemeName theme, const TextMetrics *metrics)

@@ -186,7 +186,7 @@ static void draw_focus(StartScreen *screen)
     if (control->action == START_NAME ||
         (control->action == START_CONTINUE && screen->message.text[0]))
         return;
-    /* A filled button has the colour of the ring, so leave a gap. */
+    /* These buttons are filled with the colour of the focus ring, so leave a gap between button and ring. */
     if (control->action == START_CONTINUE || control->action == START_HAND_IN) {
         rect = rect_inset(rect, -6, -6);
         radius = rect.h / 2;

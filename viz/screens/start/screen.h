@@ -28,7 +28,7 @@ typedef enum StartPage {
 
 typedef enum StartAction {
     START_CONTINUE = 1,
-    START_LESSON, /* argument: its number */
+    START_LESSON, /* opens a lesson; argument: its number */
     START_FREE_PLAY,
     START_EMPTY_NODES,
     START_SHOW_EXAMPLES,
@@ -38,15 +38,15 @@ typedef enum StartAction {
     START_SHOW_WORK,
     START_NAME,
     START_HAND_IN,
-    START_ENTRY, /* argument: its index */
+    START_ENTRY, /* opens an entry of the list of files or examples; argument: its index */
     START_BACK,
-    START_TURN_PAGE /* argument: -1 or 1 */
+    START_TURN_PAGE /* shows the previous or next page of the list; argument: -1 or 1 */
 } StartAction;
 
 typedef struct CourseProgress {
-    bool is_done[COURSE_NUMBER_MAX + 1]; /* by number */
-    uint32_t lesson;                     /* where Continue leads; 0: no lesson has been opened */
-    uint32_t beat;                       /* from 0 */
+    bool is_done[COURSE_NUMBER_MAX + 1]; /* indexed by lesson number */
+    uint32_t lesson;                     /* the lesson that the button Continue opens; 0 if none */
+    uint32_t beat;                       /* the beat (from 0) at which Continue resumes */
 } CourseProgress;
 
 /* The kinds of entry, in the order in which the file chooser lists them. */
@@ -57,7 +57,7 @@ typedef enum EntryKind {
     ENTRY_SCENARIO,
     ENTRY_TRACE,
     ENTRY_OTHER,
-    ENTRY_SHIPPED /* an example or an incident */
+    ENTRY_SHIPPED /* an example or an incident that is installed with Slotscope */
 } EntryKind;
 
 typedef struct StartEntry {
@@ -75,44 +75,41 @@ typedef struct StartWork {
 
 typedef struct StartScreen {
     StartPage page;
-    const char *titles[COURSE_NUMBER_MAX + 1]; /* by number; NULL: its file is missing */
+    const char *titles[COURSE_NUMBER_MAX + 1]; /* by lesson number; NULL if the file is missing */
     CourseProgress progress;
-    StartEntries entries; /* of the list that is shown */
+    StartEntries entries; /* the files, examples or incidents that the current page lists */
     uint32_t first;       /* the index of the first entry on the screen */
-    Text folder;          /* of the file chooser */
+    Text folder;          /* the folder that the file chooser shows */
     Error message;        /* why the last choice could not be opened; "" for none */
     ThemeName theme;
-    bool is_searching; /* typed text goes to `query` */
+    bool is_searching; /* the search field has the keyboard focus */
     EditLine query;
     ARRAY_OF(StartWork) work;
     HandInForm form;
 
-    HitList controls; /* in px of the grid and in the order of Tab */
-    uint32_t focus;   /* an index in `controls` */
+    HitList controls; /* the clickable areas, in px of the layout grid and in Tab order */
+    uint32_t focus;   /* the index in `controls` of the control with the keyboard focus */
     Diagram diagram;
 } StartScreen;
 
-/* controls.c */
 /* Lays out the controls after `page`, `entries` or `first` have changed, and focuses the control with this action. */
 void start_screen_arrange(StartScreen *screen, StartAction action, int64_t argument);
 /* Moves the focus to the nearest control in a direction, such as {0, -1} for up. */
 void start_screen_move_focus(StartScreen *screen, Point direction);
 Rect start_screen_chapter_rect(uint32_t index);
-uint32_t start_screen_current_lesson(const StartScreen *screen); /* where Continue leads */
-/* Whether the query is the lesson's number, or a part of its title. */
+uint32_t start_screen_current_lesson(const StartScreen *screen); /* the lesson to continue with */
+/* Returns true if the text in the search field is the lesson's number, or a part of its title. */
 bool start_screen_matches(const StartScreen *screen, uint32_t number);
 uint32_t start_screen_page_count(const StartScreen *screen);
-HandInForm *start_screen_form(StartScreen *screen); /* also updates its has_focus */
+HandInForm *start_screen_form(StartScreen *screen); /* also updates the form's has_focus */
 void start_screen_clear_entries(StartScreen *screen);
 void start_screen_deinit(StartScreen *screen);
 
-/* chapters.c */
 void start_screen_draw_course(StartScreen *screen);
 
-/* work.c */
+/* Draws the page that lists the learner's points, with the form for handing in. */
 void start_screen_draw_work(StartScreen *screen);
 
-/* screen.c */
 /* Appends the frame for a window of this size. */
 void start_screen_frame(DrawList *list, StartScreen *screen, Rect window,
                         const TextMetrics *metrics);
