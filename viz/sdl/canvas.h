@@ -30,18 +30,18 @@ static inline bool canvas_is_vector(const Canvas *canvas)
     return canvas->pixels == NULL;
 }
 
-/* A logical length or position in device px, rounded. */
+/* Converts a length or position from logical px to device px, rounded to an integer. */
 int canvas_snap(const Canvas *canvas, float value);
 /* Converts a stroke's width to device px. A hairline gets a whole number of them: 1, or 2 on a hi-DPI screen. */
 float canvas_stroke_width(const Canvas *canvas, float width);
 /* Rounds each edge of a rect to device px, so that adjacent rects meet without a seam. */
 Box canvas_box(const Canvas *canvas, Rect rect);
-/* Like canvas_box, for a rect that may move: the size of the result does not depend on the position. */
+/* Rounds a rect to device px so that its size does not depend on its position, for a rect that may move. */
 Box canvas_box_rigid(const Canvas *canvas, Rect rect);
 Box box_intersect(Box a, Box b);
 bool box_is_empty(Box box);
 
-/* Sets cairo's source. */
+/* Sets the colour in which cairo fills and strokes. */
 void canvas_source(const Canvas *canvas, Color color);
 
 /* Adds the box to cairo's path. */
@@ -52,12 +52,13 @@ void canvas_fill_box(Canvas *canvas, Box box, Color color);
 
 /* The following functions must not be used on a vector canvas. */
 
-/* Paints the mask with its origin at device px (x, y) in a colour. */
+/* Paints a coverage mask, such as a rasterized text, in a colour, with the mask's origin at device px (x, y). */
 void canvas_mask(Canvas *canvas, const Mask *mask, int x, int y, Color color);
-/* Like canvas_mask, but stretches the mask by repeating its middle column and row. The origin of its top left quarter
- * is at the top left of `origins`, and that of its bottom right quarter at the bottom right. */
+/* Paints a coverage mask, stretched by repeating its middle column and row. Its top left quarter is painted as if the
+ * mask's origin were the top left corner of `origins`, and its bottom right quarter as if it were the opposite
+ * corner. */
 void canvas_mask_stretched(Canvas *canvas, const Mask *mask, Box origins, Color color);
-/* Paints a DRAW_CELLS item. */
+/* Paints a grid of coloured squares (DRAW_CELLS); `colors` has a colour for each square. */
 void canvas_cells(Canvas *canvas, const DrawItem *item, const Color *colors);
 
 #endif

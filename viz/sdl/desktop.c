@@ -10,10 +10,10 @@
 #define MM_PER_INCH    25.4f
 #define UNIT_MAX       4.0f
 
-/* The desktop px that are left free for a window's frame. Its true size is unknown until the window is shown. */
+/* The desktop px left free for the title bar and borders, whose true size is unknown until the window is shown. */
 #define FRAME_WIDTH  16
 #define FRAME_HEIGHT 64
-#define PANEL_HEIGHT 48 /* Wayland does not reveal what its panels cover */
+#define PANEL_HEIGHT 48 /* px left free for task bars, whose size Wayland does not report */
 
 void desktop_identify(void)
 {
@@ -43,7 +43,7 @@ typedef struct Xlib {
     int (*height_mm)(void *display, int screen);
 } Xlib;
 
-/* ISO C has no cast from a data pointer to a function pointer. */
+/* Stores the address of a library's function in *function. It uses memcpy, because ISO C forbids the cast. */
 static bool load_function(void *library, const char *name, void *function)
 {
     void *address = SDL_LoadFunction(library, name);
@@ -61,7 +61,7 @@ static bool load_xlib(void *library, Xlib *xlib)
            load_function(library, "XDisplayHeightMM", (void *)&xlib->height_mm);
 }
 
-/* Desktops publish their scale as the resource Xft.dpi. Without it, the server's own value counts (X -dpi 192). */
+/* Returns the dpi that the desktop publishes as the X resource Xft.dpi, or else the X server's own (X -dpi 192). */
 static float read_dpi(const Xlib *xlib, void *display)
 {
     const char *resource = xlib->get_default(display, "Xft", "dpi");
@@ -87,7 +87,8 @@ static float x11_dpi(void)
     return dpi;
 }
 
-/* Rounds down to halves, so that lines stay sharp. The X server rounds its size to mm, so 191 dpi means 192. */
+/* On X11, the scale is the dpi divided by 96, rounded down to a multiple of 0.5 so that lines stay sharp. A small
+ * tolerance makes 191 dpi count as 192, because the X server rounds the screen's size to whole mm. */
 float desktop_unit(void)
 {
     if (!desktop_is("x11")) return 1;
@@ -107,7 +108,6 @@ SDL_Rect desktop_place(int width, int height, float unit)
     int room_height = SDL_max(usable.h - (int)((float)reserved_height * unit), usable.h / 2);
     SDL_Rect place = {.w = SDL_min(width, room_width), .h = SDL_min(height, room_height)};
     place.x = usable.x + (usable.w - place.w) / 2;
-    place.y =
-        usable.y + (usable.h - place.h) / 3; /* many window managers put the title bar below y */
+    place.y = usable.y + (usable.h - place.h) / 3; /* above centre: the title bar may add to y */
     return place;
 }

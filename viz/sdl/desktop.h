@@ -19,7 +19,7 @@ bool desktop_is(const char *driver);
  * coordinates themselves. On X11, coordinates are device px, and it is the configured resolution divided by 96 dpi. */
 float desktop_unit(void);
 
-/* The place for a new window, in SDL's coordinates: of this size, or smaller so that it and its frame fit. */
+/* Returns the rect for a new window in SDL's coordinates: width x height, or less if that does not fit the screen. */
 SDL_Rect desktop_place(int width, int height, float unit);
 
 #endif

@@ -1,4 +1,4 @@
-/* document.c -- see document.h. cairo writes into memory, and the file is written at once. */
+/* document.c -- see document.h. cairo writes the PDF or SVG into memory; document_save then writes the whole file. */
 #include "viz/sdl/document.h"
 
 #include "sim/base/bytes.h"

@@ -6,7 +6,7 @@
 
 #include "viz/sdl/painter.h"
 
-typedef struct Document Document; /* opaque; viz/sdl/document.c */
+typedef struct Document Document;
 
 /* Pages have the size of the painter's frame, at 96 px per inch. The painter is borrowed. */
 Document *document_create_pdf(Painter *painter);

@@ -11,8 +11,8 @@ typedef struct EventState {
     float scale;      /* SDL's coordinates per logical px */
     uint32_t buttons; /* the BUTTON_* that are held down */
     Point at;         /* logical px */
-    Point from;       /* where the first button held went down */
-    bool is_drag;     /* the mouse has since moved far enough to count as a drag */
+    Point from;       /* the mouse position when the first of the held buttons was pressed */
+    bool is_drag;     /* the mouse has moved far enough with a button held to be a drag */
     uint32_t key;     /* the last key pressed, to which the next text event belongs */
     uint32_t held;    /* SDL's modifiers at the last key event */
     bool is_keypad;   /* the last key is on the numeric keypad */

@@ -11,15 +11,15 @@
 
 #include <cairo.h>
 
-typedef struct FontSet FontSet; /* opaque; font.c */
+typedef struct FontSet FontSet;
 
 /* Returns NULL and sets *err if SDL_ttf does not start. If the machine has no fonts, this only prints a warning. */
 FontSet *font_set_create(Error *err);
 void font_set_destroy(FontSet *fonts); /* NULL is allowed */
 void font_set_begin_frame(FontSet *fonts);
 
-/* Width in the unit of `size`, from an unhinted measurement at 1,000 px: proportional to size at
- * every scale, so that a layout is the same on every screen. */
+/* Returns the width of a text, in the unit of `size`. It is measured without hinting at 1,000 px and then scaled, so
+ * that a layout is the same on every screen. */
 float font_width(FontSet *fonts, FontFace face, float size, const char *chars, uint32_t count);
 /* Returns the coverage mask of the text at `size` device px. The start of its baseline must be painted at a whole
  * px. */

@@ -23,7 +23,7 @@ int font_search_weight(FontFace face)
     return faces[face].weight;
 }
 
-/* All fonts of the machine, sorted by their distance from the face; NULL if there is none. */
+/* Returns all installed fonts, sorted by how well they match the face, the best first; NULL if there is none. */
 static FcFontSet *sort_fonts(FontFace face)
 {
     FcResult result;

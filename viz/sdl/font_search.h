@@ -9,10 +9,10 @@
 
 typedef struct FontCandidate {
     const char *path, *family;
-    int index; /* of the font in its file, as FreeType counts; it also selects a weight of a variable font */
+    int index; /* the font's index in its file, as in FT_New_Face; it also selects a weight of a variable font */
 } FontCandidate;
 
-/* Returns whether it accepts the font. The candidate is borrowed for the call. */
+/* A callback that returns true to accept a font and end the search. The candidate is valid only during the call. */
 typedef bool FontAcceptor(void *state, const FontCandidate *candidate);
 
 /* Offers fonts for the face, the best first, until one is accepted; false if none is. */

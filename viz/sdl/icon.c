@@ -39,7 +39,8 @@ static void paint(cairo_surface_t *surface)
     cairo_surface_flush(surface);
 }
 
-/* Cairo multiplies colours by their alpha and SDL does not. That only darkens the edge of a nearly black shape. */
+/* cairo's pixels have premultiplied alpha and SDL's do not. They are passed unconverted, because the error only darkens
+ * the edge of the icon, which is nearly black. */
 void icon_set(SDL_Window *window)
 {
     cairo_surface_t *picture = cairo_image_surface_create(CAIRO_FORMAT_ARGB32, SIZE, SIZE);

@@ -5,7 +5,7 @@
 
 #include <SDL.h>
 
-/* For X11 and macOS. On Wayland the desktop takes the icon from the .desktop file. */
+/* Sets the window's icon on X11 and macOS. On Wayland, the desktop takes the icon from the .desktop file. */
 void icon_set(SDL_Window *window);
 
 #endif

@@ -6,18 +6,18 @@
 #include "viz/draw/draw.h"
 
 typedef enum InputKind {
-    INPUT_NOTHING, /* the wait timed out */
+    INPUT_NOTHING, /* no event arrived before the timeout */
     INPUT_QUIT,
-    INPUT_KEY,        /* a key that types no text was pressed or repeated; `key`, `modifiers` */
-    INPUT_TEXT,       /* `key` typed `text` (UTF-8); viz/app/keys.c interprets it */
-    INPUT_MOUSE_MOVE, /* `at`, `by`; `buttons` says which are held: a drag if any */
-    INPUT_MOUSE_DOWN, /* `button`, `clicks` */
-    INPUT_MOUSE_UP,   /* `button`; `is_drag` if it moved more than 4 px since it went down */
-    INPUT_WHEEL,      /* `by` is in notches; y > 0 is away from the user */
-    INPUT_RESIZE,     /* the window has another size or scale */
-    INPUT_EXPOSE,     /* the window is visible again, and must be presented again */
-    INPUT_LEAVE,      /* the mouse left the window */
-    INPUT_DROP        /* a file was dropped on the window; window.h has its path */
+    INPUT_KEY, /* a key that types no text was pressed or repeated; see Input.key and Input.modifiers */
+    INPUT_TEXT, /* a key (Input.key) typed UTF-8 text (Input.text) */
+    INPUT_MOUSE_MOVE, /* the mouse moved by Input.by to Input.at; it is a drag if Input.buttons is not 0 */
+    INPUT_MOUSE_DOWN, /* a mouse button (Input.button) was pressed; Input.clicks is 2 for a double click */
+    INPUT_MOUSE_UP, /* Input.button was released; Input.is_drag is set if the mouse moved over 4 px meanwhile */
+    INPUT_WHEEL,  /* the wheel turned by Input.by notches; y > 0 is away from the user */
+    INPUT_RESIZE, /* the window has another size or scale */
+    INPUT_EXPOSE, /* the window is visible again, and must be presented again */
+    INPUT_LEAVE,  /* the mouse left the window */
+    INPUT_DROP    /* a file was dropped on the window; window_dropped_file returns its path */
 } InputKind;
 
 /* The keys that have no character. Any other key is identified by its character without Shift, such as 'k' or '='. */
@@ -25,7 +25,7 @@ typedef enum InputKey {
     KEY_NONE = 0,
     KEY_RETURN = 13,
     KEY_ESCAPE = 27,
-    KEY_FIRST = 0x110000, /* above Unicode */
+    KEY_FIRST = 0x110000, /* above all Unicode code points, so that no key equals a character */
     KEY_TAB,
     KEY_BACKSPACE,
     KEY_DELETE,
@@ -61,13 +61,13 @@ typedef struct Input {
     uint32_t modifiers; /* the MODIFIER_* that are held; set for every kind */
     uint32_t button;    /* BUTTON_* that went down or up */
     uint32_t buttons;   /* the BUTTON_* that are held after the event */
-    uint32_t clicks;    /* 2: a double click */
+    uint32_t clicks;    /* 1 for a single click, 2 for a double click */
     bool is_repeat;     /* the key is held down */
     bool is_keypad;     /* for INPUT_TEXT: typed on the numeric keypad */
     bool is_drag;
     Point at;      /* the mouse position; set for every kind */
     Point by;      /* the mouse movement, or the wheel's notches */
-    Point from;    /* where the button held (or just released) went down */
+    Point from;    /* the mouse position when the held (or just released) button was pressed */
     char text[32]; /* NUL-terminated */
 } Input;
 

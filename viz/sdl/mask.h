@@ -12,12 +12,12 @@ typedef struct Mask {
     int32_t left, top;     /* offset of the pixels from the point at which the mask is painted */
     int32_t width, height; /* 0 if there is nothing to paint */
     float advance;         /* for a text: its width in fractional px */
-    uint8_t *coverage;     /* width x height, 255 is full */
+    uint8_t *coverage;     /* the opacity of each of width x height pixels, from 0 to 255 */
     /* Premultiplied ARGB pixels (width x height) for parts with colours of their own; NULL if there are none. */
     uint32_t *colors;
 } Mask;
 
-typedef struct MaskCache MaskCache; /* opaque; mask.c */
+typedef struct MaskCache MaskCache;
 
 MaskCache *mask_cache_create(uint32_t bytes_max);
 void mask_cache_destroy(MaskCache *cache); /* NULL is allowed */
@@ -28,7 +28,7 @@ const Mask *mask_cache_find(MaskCache *cache, const void *key, uint32_t key_size
 Mask *mask_cache_add(MaskCache *cache, const void *key, uint32_t key_size);
 /* Gives `mask` room for width x height coverage bytes, all 0. */
 void mask_cache_fill(MaskCache *cache, Mask *mask, int32_t width, int32_t height);
-/* Gives a mask that has coverage room for colours, all 0. */
+/* Allocates mask->colors, all 0. The mask's coverage bytes must already be allocated. */
 void mask_cache_color(MaskCache *cache, Mask *mask);
 
 /* Begins a new frame, and evicts old masks if the cache is over its budget. */

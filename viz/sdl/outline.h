@@ -9,10 +9,10 @@
 
 typedef struct Outline {
     double left, top, right, bottom;
-    double radius; /* of the corners, at most half a side; negative: an ellipse */
+    double radius; /* the corner radius, at most half a side; if negative, this is an ellipse */
 } Outline;
 
-/* Replaces cairo's path. Starts at 12 o'clock or in the top right corner and runs clockwise. */
+/* Sets cairo's path to the outline, clockwise from the top of an ellipse or the top right corner of a rounded rect. */
 void outline_path(cairo_t *cairo, const Outline *outline);
 
 #endif

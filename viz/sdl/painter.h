@@ -9,7 +9,7 @@
 #include "sim/base/error.h"
 #include "viz/draw/draw.h"
 
-typedef struct Painter Painter; /* opaque; viz/sdl/painter.c */
+typedef struct Painter Painter;
 
 /* Creates a painter for frames of width x height device px, at `scale` device px per logical px, and loads the fonts
  * (font.h). Returns NULL and sets *err if the font library does not start. */
@@ -17,7 +17,7 @@ Painter *painter_create(int width, int height, float scale, Error *err);
 void painter_destroy(Painter *painter);
 void painter_resize(Painter *painter, int width, int height, float scale);
 
-/* Real text widths in logical px; borrowed from the painter. */
+/* Returns callbacks that measure text in the painter's fonts, in logical px. They are valid as long as the painter. */
 TextMetrics painter_metrics(Painter *painter);
 
 void painter_paint(Painter *painter, const DrawList *list, Color background);

@@ -8,7 +8,7 @@
 
 #include "viz/sdl/canvas.h"
 
-typedef struct ShapeCache ShapeCache; /* opaque; shape.c: masks and pattern tiles */
+typedef struct ShapeCache ShapeCache; /* caches small shapes and the tiles of textures */
 
 ShapeCache *shape_cache_create(void);
 void shape_cache_destroy(ShapeCache *cache); /* NULL is allowed */

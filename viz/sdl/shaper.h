@@ -11,9 +11,9 @@
 
 #include <cairo.h>
 
-typedef struct Shaper Shaper; /* opaque; shaper.c */
+typedef struct Shaper Shaper;
 
-/* Takes the family that was found for each face; a face with NULL is drawn by stroke_font.h. */
+/* `families` names the font family for each face. If one is NULL, that face is drawn in cairo's built-in font. */
 Shaper *shaper_create(const char *const families[FONT_FACE_COUNT]);
 void shaper_destroy(Shaper *shaper); /* NULL is allowed */
 
@@ -21,16 +21,16 @@ void shaper_destroy(Shaper *shaper); /* NULL is allowed */
  * load them all. */
 void shaper_prepare(Shaper *shaper);
 
-/* Width in em: proportional to size at every scale. */
+/* Returns the width of a text in em; multiply it by the font size to get px. */
 float shaper_width(Shaper *shaper, FontFace face, const char *chars);
-/* Fills an empty mask of the cache: the text at `size` device px, its origin on the baseline. */
+/* Rasterizes a text at `size` device px into an empty mask of the cache, with the mask's origin on the baseline. */
 void shaper_mask(Shaper *shaper, FontFace face, float size, const char *chars, MaskCache *masks,
                  Mask *mask);
-/* Shows the text in cairo's source, from the origin of its baseline. A PDF gets the characters
+/* Draws a text in cairo's current colour, with its baseline starting at cairo's origin. A PDF gets the characters
  * together with the glyphs, so that ligatures can be copied. */
 void shaper_show(Shaper *shaper, FontFace face, float size, const char *chars, cairo_t *cairo);
 
-/* These implement the callbacks `marks` and `levels` of TextMetrics. */
+/* For each byte of a text, these compute whether a character or a line may begin there, and its bidirectional level. */
 void shaper_marks(const char *chars, uint32_t count, uint8_t *marks);
 void shaper_levels(const char *chars, uint32_t count, bool is_leftward, uint8_t *levels);
 

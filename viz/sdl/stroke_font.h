@@ -9,9 +9,9 @@
 
 #include <cairo.h>
 
-/* Width in em. */
+/* Returns the width of a text in em; multiply it by the font size to get px. */
 double stroke_font_width(FontFace face, const char *chars);
-/* Shows the text at `size` px in cairo's source, from the origin of its baseline. */
+/* Draws a text at `size` px in cairo's current colour, with its baseline starting at cairo's origin. */
 void stroke_font_show(FontFace face, double size, const char *chars, cairo_t *cairo);
 
 #endif

@@ -10,7 +10,7 @@
 
 #define THIN_WIDTH_MAX 3.0f /* device px; wider lines need proper joins and caps */
 
-typedef struct ThinPlane ThinPlane; /* opaque; thin.c */
+typedef struct ThinPlane ThinPlane; /* a scratch buffer for a line's pixel coverage */
 
 ThinPlane *thin_plane_create(void);
 void thin_plane_destroy(ThinPlane *plane); /* NULL is allowed */

@@ -8,12 +8,12 @@
 
 #include "viz/sdl/canvas.h"
 
-typedef struct TileSet TileSet; /* opaque; tile.c */
+typedef struct TileSet TileSet;
 
 TileSet *tile_set_create(void);
 void tile_set_destroy(TileSet *tiles); /* NULL is allowed */
 
-/* Paints item (a DRAW_PATTERN). */
+/* Fills the rect of a DRAW_PATTERN item with the item's repeating texture. */
 void tile_paint(Canvas *canvas, TileSet *tiles, const DrawItem *item);
 
 #endif

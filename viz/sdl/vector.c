@@ -1,10 +1,10 @@
-/* vector.c -- a picture of cells as paths. All cells of a colour are one path, because viewers show a
- * seam between two paths that touch. */
+/* vector.c -- draws a grid of coloured squares ("cells") as vector paths, for PDF and SVG. All cells of a colour are
+ * one path, because viewers show a seam between two paths that touch. */
 #include "viz/sdl/vector.h"
 
 #include <stdlib.h>
 
-/* Neighbours in a row that have the same colour. */
+/* Adjacent cells in one row of the grid that have the same colour, merged into one box. */
 typedef struct CellRun {
     Color color;
     Box box;

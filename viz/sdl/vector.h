@@ -5,10 +5,10 @@
 #include "viz/sdl/canvas.h"
 #include "viz/sdl/painter.h"
 
-/* painter.c: as painter_paint, but as paths and glyphs. One unit of `cairo` is one px of the frame. */
+/* Paints a draw list as vector paths and glyphs instead of pixels. One unit of `cairo` is one px of the frame. */
 void painter_paint_vector(Painter *painter, const DrawList *list, Color background, cairo_t *cairo);
 
-/* Paints a DRAW_CELLS item as paths. */
+/* Paints a grid of coloured squares (DRAW_CELLS) as vector paths. */
 void vector_cells(const Canvas *canvas, const DrawItem *item, const Color *colors);
 
 #endif

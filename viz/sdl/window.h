@@ -10,7 +10,7 @@
 #include "viz/sdl/painter.h"
 #include "viz/sdl/input.h"
 
-typedef struct Window Window; /* opaque; viz/sdl/window.c */
+typedef struct Window Window;
 
 /* Opens a resizable window of width x height logical px, or smaller if the screen is. `scale` is the UI scale that the
  * user asked for (1, 1.5, 2); a hi-DPI screen multiplies it. Returns NULL and sets *err if there is no display. */
@@ -28,7 +28,7 @@ void window_size(const Window *window, int *width, int *height, float *scale);
 /* Gets the size in desktop px, each of which is several device px on a hi-DPI screen. Returns the UI scale, which
  * window_set_scale sets. */
 float window_desktop_size(const Window *window, int *width, int *height);
-void window_set_scale(Window *window, float scale); /* F9; a resize event follows */
+void window_set_scale(Window *window, float scale); /* sets the UI scale; INPUT_RESIZE follows */
 void window_set_title(Window *window, const char *title);
 void window_set_fullscreen(Window *window, bool on);
 bool window_is_fullscreen(const Window *window);

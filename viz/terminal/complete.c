@@ -11,7 +11,8 @@
 #include <stdio.h>
 
 #define LINE_SIZE_MAX 4096u
-#define ID_PREFIX_MIN 3u /* characters to type before an ID is completed where none is expected */
+/* Where no node is expected, Tab completes a node ID only after this many of its characters have been typed. */
+#define ID_PREFIX_MIN 3u
 
 typedef struct Completion {
     const TerminalModel *terminal;
@@ -60,7 +61,7 @@ static void add_choice(Completion *completion, Slice label, Slice text, const ch
     if (size >= (int)sizeof(choice.text)) return;
     for (uint32_t i = 0; i < choices->list.count; i++) {
         if (strcmp(choices->list.items[i].text, choice.text) != 0) continue;
-        choices->list.items[i].badge = NO_BADGE; /* several nodes have this port or IP address */
+        choices->list.items[i].badge = NO_BADGE; /* several nodes share this port or IP address */
         return;
     }
     terminal_printable(label, choice.label, sizeof(choice.label));
@@ -148,8 +149,8 @@ static void add_redis_keys(Completion *completion)
 
 /* --- nodes --- */
 
-/* Appends the word that names a host in this operand: its address, port or file, or else its ID. Returns false if the
- * host has no such word. */
+/* Appends the word that names a host in this kind of command argument: its address, IP, port, log or configuration
+ * file, or else its node ID. Returns false if the host has no such word. */
 static bool append_node(const Model *model, HostId host, Operand operand, Text *out)
 {
     const AddrState *addr = terminal_server_address(model, host);
@@ -214,7 +215,7 @@ static void add_nodes(Completion *completion)
         Slice word = {text.chars, text.size};
         bool is_named =
             slice_equal(completion->word, slice_of(model->state.hosts.items[host].name));
-        /* An exact name: n1 must not also offer n10. */
+        /* If the word is exactly a node's name, offer only that node: "n1" must not also offer n10. */
         if (is_named) array_clear(&completion->choices->list);
         if (is_named || is_candidate(completion, host, word)) add_node(completion, host, word);
         if (is_named) break;

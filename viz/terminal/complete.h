@@ -9,13 +9,13 @@
 
 typedef struct TerminalChoice {
     char label[48];
-    /* Replaces the line from TerminalChoices.from on. It ends in a space if more may follow. */
+    /* The text that replaces the word being typed. It ends in a space if another word may follow. */
     char text[256];
-    TerminalBadge badge; /* the node whose ID, address or port this is */
+    TerminalBadge badge; /* the label of the node that this choice names, if any */
 } TerminalChoice;
 
 typedef struct TerminalChoices { /* must be zeroed before its first use */
-    uint32_t from;               /* the byte at which the last word begins */
+    uint32_t from;               /* the byte offset in the line of the word being completed */
     ARRAY_OF(TerminalChoice) list;
     /* What Tab replaces the last word with; "" if there is nothing to add, so that the list is shown instead. */
     char common[256];
@@ -24,7 +24,7 @@ typedef struct TerminalChoices { /* must be zeroed before its first use */
 void terminal_choices_deinit(TerminalChoices *choices);
 /* Finds all completions of the last word. The name of a node completes to its ID, address or port. */
 void terminal_complete(const TerminalModel *terminal, Slice line, TerminalChoices *choices);
-/* Finds at most TERMINAL_KEYS_MAX suggestions for a phone, the most useful first. One may insert several words. */
+/* Finds at most TERMINAL_KEYS_MAX suggestions for a phone's buttons, the best first. Each may have several words. */
 void terminal_suggest(const TerminalModel *terminal, Slice line, TerminalChoices *choices);
 /* Appends what a click on a node inserts at the cursor: its address or port where the line needs one, otherwise its
  * ID, with the spaces that it needs. False if the host is not a server. */

@@ -14,8 +14,8 @@ typedef struct TerminalEvent {
 } TerminalEvent;
 
 TerminalEvent terminal_event(const TraceRecord *record);
-/* These return field `index`, counted from 0. For a missing or malformed field, they return an empty slice, `otherwise`
- * and HOST_NONE respectively. */
+/* These return tab-separated field `index` of the event, counted from 0, as text, as a number or as a host. For a
+ * missing or malformed field, they return an empty slice, `otherwise` and HOST_NONE respectively. */
 Slice terminal_event_field(const TerminalEvent *event, uint32_t index);
 uint64_t terminal_event_number(const TerminalEvent *event, uint32_t index, uint64_t otherwise);
 HostId terminal_event_host(const TerminalEvent *event, uint32_t index, const Model *model);

@@ -1,6 +1,6 @@
-/* explain.c -- chooses the sentence that explains a row, and has those for redirects, errors and moving slots. The kind
- * of output decides, so a value that merely looks like an error gets no sentence. The matched texts are those of the
- * real programs. */
+/* explain.c -- chooses the sentence that explains a row of the terminal, and contains the sentences for redirects,
+ * errors and moving slots. It goes by the recorded kind of the output, so a value that merely looks like an error gets
+ * no sentence. The texts that it matches are those of the real programs. */
 #include "sim/base/text/scan.h"
 #include "viz/terminal/sentence.h"
 
@@ -36,7 +36,7 @@ static TerminalBadge primary_at(const LineSentence *sentence, Slice address)
 {
     TerminalBadge badge = terminal_primary_badge(
         sentence->terminal, sentence->block, terminal_host_at(sentence->terminal->model, address));
-    /* The target of a migration has no shard before its first slot. */
+    /* A migration's target has no shard until it owns a slot, so use the shard that it has now. */
     if (badge.shard == SHARD_NONE)
         badge.shard = terminal_badge(sentence->terminal, badge.host).shard;
     return badge;
@@ -91,7 +91,7 @@ static void explain_error(LineSentence *sentence)
 /* Explains the lines "Moving slot 700 from A to B: .." and "Moving 1365 slots from A to B". */
 static void explain_move(LineSentence *sentence)
 {
-    /* valkey-cli prints a # after each slot, which lands before the next line. */
+    /* valkey-cli prints a # without a line feed after each slot, so the next line begins with it. Skip it. */
     Slice line = scan_from(sentence->line, scan_starts(sentence->line, "#"));
     int64_t count;
     if (!scan_starts(line, "Moving ") || !slice_is(word_at(line, 5), "to")) return;

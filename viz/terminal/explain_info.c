@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-/* The first row that matches applies. */
+/* The explanations of the fields of INFO and CLUSTER INFO. The first row with a matching name and value applies. */
 static const struct {
     const char *name;
     const char *value; /* NULL matches any count, and "" any value */

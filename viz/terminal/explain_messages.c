@@ -4,8 +4,8 @@
 
 #define NO_SUCH_ID "No such node ID "
 
-/* The first row whose words occur in the line applies. @n and @o are the first two nodes that the line names, and @v
- * is what follows the words, up to a blank or a full stop. */
+/* The explanation (`pattern`) of a message that contains `words`; the first match in a table applies. In the pattern,
+ * @n and @o are the first two nodes in the message, and @v is what follows `words`, up to a blank or a full stop. */
 typedef struct MessageSentence {
     const char *words, *pattern;
 } MessageSentence;

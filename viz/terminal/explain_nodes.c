@@ -1,4 +1,4 @@
-/* explain_nodes.c -- the sentence for a line of CLUSTER NODES: whose view it is, the role, and all that is unusual. */
+/* explain_nodes.c -- explains a line of CLUSTER NODES: who replied, the listed node's role, and anything unusual. */
 #include "viz/terminal/sentence.h"
 
 #define REMARKS_MAX 8
@@ -43,7 +43,7 @@ static void set_other(LineSentence *sentence, const char *id)
     if (host == sentence->speaker.host) sentence->speaker = sentence->other;
 }
 
-/* Appends the node's role. If remarks follow, the primary's ID and the epoch are omitted for lack of room. */
+/* Appends a node's role to the sentence, without the primary's ID and the epoch if remarks such as `fail?` follow. */
 static void say_role(LineSentence *sentence, const ListedNode *listed, const Remarks *remarks)
 {
     const TwinNode *node = &listed->node;

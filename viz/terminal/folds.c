@@ -1,16 +1,17 @@
-/* folds.c -- maps the lines of the output to the rows that are shown (internal.h). A block has at most one fold: a
- * range of lines that can be collapsed, with a label in a row of its own. */
+/* folds.c -- maps the lines of the terminal's output to the rows that are shown. Each block (consecutive lines of one
+ * kind) has at most one fold: a range of lines that can be collapsed, with a label in a row of its own. */
 #include "sim/base/assert.h"
 #include "sim/base/text/count.h"
 #include "sim/base/text/scan.h"
 #include "viz/terminal/internal.h"
 
-#define LONG_LINES     400u /* more than INFO has */
-#define LONG_BYTES     (48u * 1024)
-#define LONG_HEAD      10u /* lines that stay visible */
-#define LONG_TAIL      10u
-#define MOVES_TAIL     2u
-#define WHOLE_LINE_MAX (64u * 1024) /* enough for a node that has every second slot */
+#define LONG_LINES 400u /* output with more lines is collapsed; INFO has fewer */
+#define LONG_BYTES (48u * 1024)
+#define LONG_HEAD  10u /* the first lines of collapsed output, which stay visible */
+#define LONG_TAIL  10u
+#define MOVES_TAIL 2u
+/* The longest line that is explained, in bytes; enough for CLUSTER NODES if a node owns every second slot. */
+#define WHOLE_LINE_MAX (64u * 1024)
 
 Slice terminal_line(const TerminalModel *terminal, uint32_t line)
 {
@@ -45,14 +46,14 @@ static uint32_t bytes_in(const TerminalModel *terminal, LineRange range)
     return last->first + last->size - terminal->lines.items[range.first].first;
 }
 
-/* Returns true if the block has a line for each moved slot. `rebalance` prints one for each pair of nodes instead. */
+/* Returns true if the block of output has a "Moving slot" line for each slot, unlike that of --cluster rebalance. */
 static bool lists_slots(const TerminalModel *terminal, const TerminalBlock *block)
 {
     return block->kind == BLOCK_MOVES &&
            scan_starts(terminal_line(terminal, block->first_line), "Moving slot ");
 }
 
-/* Returns the lines of the block's fold, or the empty range at its end if it has no fold. */
+/* Returns the lines of a block of output that can be collapsed; if there are none, the empty range at its end. */
 static LineRange fold_of(const TerminalModel *terminal, const TerminalBlock *block)
 {
     LineRange all = lines_of(terminal, block);

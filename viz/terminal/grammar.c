@@ -13,7 +13,8 @@ typedef struct TypedWords {
     uint32_t count;
 } TypedWords;
 
-/* In a pattern, * is any word, and a final ... is any number of words. The first row that matches applies. */
+/* A rule for completion: if the words typed so far match `pattern`, the other fields say what may follow. In a pattern,
+ * * is any word, and a final ... is any number of words. The first matching row of a table applies. */
 typedef struct GrammarRow {
     const char *pattern;
     Operand operand;
@@ -210,7 +211,7 @@ static NextWords next_in_cli(const Model *model, TypedWords words)
     return next;
 }
 
-/* The end of the word at `at`. Quotes protect the characters that would end it. */
+/* Returns the end of the word that begins at `at`: the first character of `ends` that is not quoted or escaped. */
 static uint32_t word_end(Slice line, uint32_t at, const char *ends)
 {
     for (char quote = '\0'; at < line.size && (quote || !scan_at(line, at, ends)); at++) {

@@ -13,26 +13,25 @@ typedef enum Operand {
     OPERAND_KEY,
     OPERAND_ID, /* this and all later operands name a node */
     OPERAND_PRIMARY_ID,
-    OPERAND_WEIGHT, /* "ID=", for --cluster-weight */
+    OPERAND_WEIGHT, /* a node ID followed by "=", for --cluster-weight */
     OPERAND_ADDRESS,
-    OPERAND_ADDRESSES, /* of the nodes of a new cluster */
+    OPERAND_ADDRESSES, /* the addresses of all nodes of a new cluster */
     OPERAND_IP,
     OPERAND_PORT,
-    OPERAND_IP_AND_PORT, /* two words */
+    OPERAND_IP_AND_PORT, /* an IP address and a port as two words */
     OPERAND_LOG,
     OPERAND_CONF
 } Operand;
 
-/* What can come next: a kind of operand, and two lists of fixed words. The lists are comma-separated, and may be
- * NULL. */
+/* What can come next in a command line: a kind of argument, and two comma-separated lists of keywords, or NULL. */
 typedef struct NextWords {
     Operand operand;
-    const char *usual; /* suggested before a letter is typed; an entry may have several words */
+    const char *usual; /* keywords (or phrases) suggested even before a letter is typed */
     const char *others;
     Slice command; /* for OPERAND_SUBCOMMAND: the parent command */
 } NextWords;
 
-/* `line` has the complete words before the one that is being typed. */
+/* Returns what can come next in a command line. `line` has the complete words before the one that is being typed. */
 NextWords terminal_next_words(const TerminalModel *terminal, Slice line);
 
 #endif

@@ -8,7 +8,7 @@
 #define TERMINAL_HOPS_MAX 4u
 
 typedef enum TerminalResult {
-    TERMINAL_RESULT_PENDING, /* no reply so far, or interrupted */
+    TERMINAL_RESULT_PENDING, /* no reply has arrived yet, or the command was interrupted */
     TERMINAL_RESULT_OK,
     TERMINAL_RESULT_MOVED,
     TERMINAL_RESULT_ASK,
@@ -18,12 +18,12 @@ typedef enum TerminalResult {
 } TerminalResult;
 
 typedef struct TerminalHop { /* a request and its reply; the texts are printable */
-    HostId host;             /* a host of the model */
-    char name[32];           /* "SET", "CLUSTER NODES" */
+    HostId host;             /* the server that the request was sent to */
+    char name[32];           /* the command, such as "SET" or "CLUSTER NODES" */
     uint16_t slot;           /* SLOT_COUNT if the request has no key */
     TerminalResult result;
     HostId target;                   /* the target of a redirect, or HOST_NONE */
-    char reply[32];                  /* "OK", "CROSSSLOT" */
+    char reply[32];                  /* the reply in short, such as "OK" or "CROSSSLOT" */
     uint64_t request_seq, reply_seq; /* reply_seq is 0 until the reply arrives */
 } TerminalHop;
 
@@ -31,16 +31,16 @@ typedef struct TerminalHops {
     /* The record of the last line entered, which may be an answer to redis-cli --cluster; 0 if there is none. */
     uint64_t input_seq;
     bool is_running;
-    TerminalHop hops[TERMINAL_HOPS_MAX]; /* the last hops of that line, in order */
+    TerminalHop hops[TERMINAL_HOPS_MAX]; /* the last command line's latest requests */
     uint32_t count;
-    /* The subcommand of redis-cli --cluster (the "tool") that the line starts or answers; "" if there is none. */
+    /* The subcommand of redis-cli --cluster that the last line started or answered, such as "reshard"; "" if none. */
     char tool[16];
-    HostId tool_host; /* the node that the tool was started on, or HOST_NONE */
+    HostId tool_host; /* the node whose address was given to redis-cli --cluster, or HOST_NONE */
     uint64_t tool_seq;
-    bool tool_is_running; /* also true while the tool asks a question */
+    bool tool_is_running; /* redis-cli --cluster is running, or waits for an answer */
 } TerminalHops;
 
-/* Updates *hops from the next TERMINAL record. */
+/* Updates the requests and replies of the last command line in *hops from the next TERMINAL record. */
 void terminal_hops_read(TerminalHops *hops, const Model *model, const TraceRecord *record);
 
 #endif

@@ -11,7 +11,7 @@
 #define RECENT_KEYS_MAX 4u
 
 typedef enum BlockKind {
-    BLOCK_PLAIN, /* from here on, the sections of a command's output */
+    BLOCK_PLAIN, /* this kind and those before BLOCK_INPUT are output of a command */
     BLOCK_NODES,
     BLOCK_CLUSTER_INFO,
     BLOCK_INFO,
@@ -22,49 +22,50 @@ typedef enum BlockKind {
     BLOCK_CHECK,
     BLOCK_PLAN,
     BLOCK_MOVES,
-    BLOCK_INPUT, /* from here on, typed lines and the script's own output */
+    BLOCK_INPUT, /* this kind and the later ones are command lines, or output of the scenario */
     BLOCK_ACTION,
     BLOCK_PRINTED,
     BLOCK_PASSED,
     BLOCK_FAILED
 } BlockKind;
 
-/* Consecutive lines of one kind; at least one. */
+/* One or more consecutive lines of the terminal that have the same kind. */
 typedef struct TerminalBlock {
     uint64_t seq; /* the record of the first line */
     BlockKind kind;
     uint32_t first_line, first_row;
-    uint32_t slots;       /* for BLOCK_PLAN: the number of slots */
+    uint32_t slots;       /* for BLOCK_PLAN: the number of slots that the resharding plan moves */
     uint32_t prompt_size; /* for BLOCK_INPUT: the bytes of the prompt */
     HostId host;          /* the host whose reply or log this is, or HOST_NONE */
-    HostId target;        /* the redirect target of the last reply before the block */
+    HostId target;        /* the node that the last reply before this block redirected to */
     TerminalResult result;
-    bool is_open; /* the block's fold is open */
+    bool is_open; /* the collapsible lines of this block are expanded */
     bool is_from_tool;
 } TerminalBlock;
 
 /* A line without its line break. A line longer than TERMINAL_ROW_BYTES is stored as several parts. */
 typedef struct TerminalLine {
-    uint32_t first, size; /* in TerminalModel.bytes */
-    uint32_t number;      /* the same for all parts of a long line */
+    uint32_t first, size; /* the offset and size of the line's text in TerminalModel.bytes */
+    uint32_t number;      /* the line number, which all parts of a split long line share */
 } TerminalLine;
 
 typedef struct RecentKey {
     char chars[40];
 } RecentKey;
 
-/* All state that reading a record changes, except for the append-only lists. A checkpoint saves a copy. */
+/* All state of the terminal that reading a record changes, except for its append-only text, lines and blocks. A
+ * checkpoint saves a copy, so that the terminal can go back in time. */
 typedef struct TerminalReader {
     uint64_t seq;          /* the last record that was read */
-    uint64_t fingerprint;  /* a hash of that record, to detect a different run */
-    TerminalBlock section; /* the template for the next block of output */
+    uint64_t fingerprint;  /* a hash of the last record read, to detect a replaced trace */
+    TerminalBlock section; /* the kind, host and other fields that the next block of output gets */
     bool continues_block, continues_line;
-    uint32_t first_block; /* the first block after the last `clear` */
+    uint32_t first_block; /* the first block of lines after the last `clear` command */
     char prompt[PROMPT_SIZE], short_prompt[PROMPT_SIZE];
     TerminalContext context;
     SimTime sleeps_until;
     TerminalHops hops;
-    RecentKey keys[RECENT_KEYS_MAX]; /* newest first */
+    RecentKey keys[RECENT_KEYS_MAX]; /* the Redis keys of recent commands, newest first */
     uint32_t record_count;
 } TerminalReader;
 
@@ -88,8 +89,8 @@ struct TerminalModel {
     ARRAY_OF(TerminalLine) lines;
     ARRAY_OF(TerminalBlock) blocks;
     ARRAY_OF(TerminalCheckpoint) checkpoints;
-    ARRAY_OF(HistoryEntry) history; /* oldest first */
-    uint64_t badges;                /* a hash of all hosts' badges, to detect changes */
+    ARRAY_OF(HistoryEntry) history; /* the entered command lines, oldest first */
+    uint64_t badges;                /* a hash of how all nodes are labelled, to detect changes */
     uint32_t host_count;            /* number of hosts at the last update */
     uint32_t row_count, current_row, unchanged_rows, revision;
 };
@@ -97,7 +98,7 @@ struct TerminalModel {
 /* --- terminal.c, read.c --- */
 
 void terminal_remember(TerminalModel *terminal, Slice line);
-/* Numbers the rows again from a block on, and notes that those from `row` on may have changed. */
+/* Renumbers the displayed rows from block `block` on, and records that the rows from `row` on may have changed. */
 void terminal_rows_changed(TerminalModel *terminal, uint32_t block, uint32_t row);
 void terminal_read(TerminalModel *terminal, const TraceRecord *record);
 
@@ -118,7 +119,8 @@ RowPlace terminal_place(const TerminalModel *terminal, uint32_t row);
 void terminal_fold_label(const TerminalModel *terminal, const RowPlace *place, Text *out);
 Slice terminal_line(const TerminalModel *terminal, uint32_t line);
 bool terminal_line_continues(const TerminalModel *terminal, uint32_t line);
-/* Returns a line with all its parts. The result is empty if `line` is not a first part, or is too long to explain. */
+/* Returns the whole text of a line that may be stored in several parts. The result is empty if `line` is not the first
+ * part, or if the text exceeds 64 KiB. */
 Slice terminal_whole_line(const TerminalModel *terminal, uint32_t line);
 
 #endif

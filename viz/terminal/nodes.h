@@ -17,12 +17,12 @@ Slice terminal_host_id(const Model *model, HostId host);
 HostId terminal_host_with_id(const Model *model, Slice id);
 HostId terminal_host_at(const Model *model, Slice address);
 
-/* Returns the badge of a host in its current role. */
+/* Returns a host's badge, the label that shows its name, shard and role, as they are now. */
 TerminalBadge terminal_badge(const TerminalModel *terminal, HostId host);
-/* Returns the badge of a host as a primary, with the shard that it had when the block was printed. */
+/* Returns the badge (name label) of a host as a primary, with the shard that it had when `block` was printed. */
 TerminalBadge terminal_primary_badge(const TerminalModel *terminal, const TerminalBlock *block,
                                      HostId host);
-/* Appends a badge, which is shown but is not part of copied text. */
+/* Appends a node's badge (name label) to a text. The badge is shown, but is left out when the text is copied. */
 void terminal_add_badge(const TerminalModel *terminal, TerminalBadge badge, StyledText *text);
 void terminal_add_short_id(Slice id, TerminalStyle style, StyledText *text);
 
@@ -31,9 +31,9 @@ typedef struct ListedNode {
     TerminalBadge badge;
     uint32_t slot_count;
     uint32_t open_count;
-    TwinMove open; /* the first open slot */
+    TwinMove open; /* the first slot that the node is importing or migrating */
     bool is_connected;
-    uint32_t flags_at, times_at, times_end; /* byte offsets in the line */
+    uint32_t flags_at, times_at, times_end; /* where flags and ping/pong times are in the line */
 } ListedNode;
 
 /* Parses a line of CLUSTER NODES. Returns false for any other line. */

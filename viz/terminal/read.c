@@ -1,4 +1,4 @@
-/* read.c -- turns records into lines, and lines of one kind into blocks (internal.h). */
+/* read.c -- turns the records of a trace into lines of the terminal, and groups lines of one kind into blocks. */
 #include "sim/base/resp/resp.h"
 #include "sim/base/text/scan.h"
 #include "sim/trace/record.h"
@@ -32,8 +32,8 @@ static void begin_line(TerminalModel *terminal, TerminalBlock block)
     reader->continues_block = reader->continues_line = true;
 }
 
-/* Returns the size at which the last line is split. The progress bar of `rebalance`, with a # for each slot, is
- * abridged instead of split. */
+/* Returns the size in bytes above which the last line is split into rows. The progress bar of --cluster rebalance, with
+ * a # for each slot, is never split, because it is abridged when it is shown. */
 static uint32_t line_size_max(const TerminalModel *terminal)
 {
     bool is_bar = terminal->blocks.items[terminal->blocks.count - 1].kind == BLOCK_MOVES &&
@@ -49,7 +49,7 @@ static void extend_line(TerminalModel *terminal, Slice bytes)
         TerminalLine line = *last_line(terminal);
         const unsigned char *chars = (const unsigned char *)terminal->bytes.chars + line.first;
         uint32_t size = TERMINAL_ROW_BYTES;
-        /* The rest of a character may be in the next record, so it cannot be decoded yet. */
+        /* Step back over UTF-8 continuation bytes, so as not to split a character, which may still be incomplete. */
         while (size > TERMINAL_ROW_BYTES - 3 && (chars[size] & 0xC0U) == 0x80U) size--;
         last_line(terminal)->size = size;
         array_push(NULL, &terminal->lines,

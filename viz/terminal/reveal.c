@@ -1,7 +1,8 @@
 /* reveal.c -- see reveal.h.
  *
- * The printed output decides what is revealed, so a line that `grep` has removed reveals nothing. ROLE, CLUSTER SLOTS
- * and CLUSTER SHARDS count as a whole. The values come from the state of the replying node at that record. */
+ * Only printed lines reveal something, so a line that `grep` has removed does not. The replies of ROLE, CLUSTER SLOTS
+ * and CLUSTER SHARDS are not examined line by line. The revealed values are not parsed from the text, but taken from
+ * the replying node's state at that record. */
 #include "viz/terminal/reveal.h"
 
 #include "sim/base/text/scan.h"
@@ -16,7 +17,7 @@
 typedef struct Reading {
     RevealReader *reader;
     const Model *model;
-    TraceState state; /* loaded on demand by load_state */
+    TraceState state; /* the cluster's state at the record being read; loaded only when needed */
 } Reading;
 
 /* Loads the cluster's state at a record. Returns false if the replying node has no node table then. */
@@ -37,7 +38,7 @@ static void forget_slots(Revealed *facts, HostId host)
     }
 }
 
-/* Reveals a node's role and the given flags. If the role has changed, its slots and epoch become unknown. */
+/* Marks a node's role and `flags` as known to the user. If the role has changed, its slots and epoch become unknown. */
 static void reveal_role(Revealed *facts, HostId host, const Belief *entry, uint16_t flags)
 {
     RevealedNode *node = &facts->nodes[host];
@@ -65,8 +66,8 @@ static void reveal_link(Reading *self)
         self->state.hosts.items[source].repl == REPL_CONNECTED ? REVEALED_UP : REVEALED_DOWN;
 }
 
-/* Reveals a node as the replying node lists it, and returns its host. Returns HOST_NONE if the node is not listed, or
- * is no longer its host's identity. */
+/* Marks a node's role, `flags` and slots as known to the user, as the replying node believes them, and returns its
+ * host. Returns HOST_NONE if the replying node does not know the node, or if its host has since become another node. */
 static HostId reveal_entry(Reading *self, NodeId node, uint16_t flags)
 {
     const TraceState *state = &self->state;
@@ -85,13 +86,13 @@ static HostId reveal_entry(Reading *self, NodeId node, uint16_t flags)
     return host;
 }
 
-/* Reads a line of CLUSTER NODES or of --cluster check. CLUSTER NODES shows only the replying node's open slots; the
- * check shows those of all nodes, but no flags. */
+/* Records what the user learns from a line of CLUSTER NODES or of --cluster check. CLUSTER NODES shows only the
+ * replying node's migrating and importing slots; the check shows those of all nodes, but no failure flags. */
 static void read_node_line(Reading *self, Slice line)
 {
     const TraceState *state = &self->state;
     bool is_check = self->reader->section == REVEAL_CHECK;
-    /* The ID may follow "M: ", the quote of CLUSTER REPLICAS, or the number of `grep -n`. */
+    /* Find the node ID, which may follow "M: ", a quotation mark (CLUSTER REPLICAS) or a line number (`grep -n`). */
     uint32_t at = 0;
     while (at < line.size && scan_over(line, at, SCAN_ALNUM) - at != NODE_ID_SIZE)
         at = scan_over(line, at, SCAN_ALNUM) + 1;
@@ -124,7 +125,8 @@ static void read_log_line(Reading *self, Slice line)
     }
 }
 
-/* Reads a process list. Only a list that has all running processes shows that the other nodes are down. */
+/* Marks the nodes in a printed list of processes as up. Dead nodes are marked as down only if the list has all running
+ * nodes. */
 static void read_processes(Reading *self, const TraceRecord *record, Slice text)
 {
     const TraceState *state = &self->state;
@@ -216,7 +218,7 @@ void reveal_update(RevealReader *reader, const Model *model, const RecordLists *
 {
     if (reader->since != since || reader->seq > model->state.seq || reader->time > model->time) {
         memset(reader, 0, sizeof(*reader));
-        memset(reader->facts.owners, 0xFF, sizeof(reader->facts.owners)); /* HOST_NONE */
+        memset(reader->facts.owners, 0xFF, sizeof(reader->facts.owners)); /* all become HOST_NONE */
         reader->since = reader->seq = since;
         reader->source = HOST_NONE;
     }

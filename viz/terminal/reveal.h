@@ -25,7 +25,8 @@ typedef struct RevealReader { /* a zeroed struct is a new reader */
     HostId source; /* the node that the output comes from */
 } RevealReader;
 
-/* Reads the commands after record `since`, up to the moment of the model. It starts again if that has moved back. */
+/* Collects what the commands after record `since` have shown, up to the model's moment. After a seek back in time, it
+ * starts again from `since`. */
 void reveal_update(RevealReader *reader, const Model *model, const RecordLists *records,
                    uint64_t since);
 

@@ -1,4 +1,4 @@
-/* rows.c -- a row as styled spans, and the text that copying gives (terminal.h). */
+/* rows.c -- turns a row of the terminal into styled spans for display, and a selection into text for the clipboard. */
 #include "sim/base/text/count.h"
 #include "sim/base/text/scan.h"
 #include "viz/terminal/nodes.h"
@@ -26,8 +26,8 @@ static Slice between(Slice text, uint32_t from, uint32_t to)
     return (Slice){text.chars + from, to - from};
 }
 
-/* Appends text with abridged node IDs. A badge follows each ID, except in a node list, which has its badges in the
- * margin. */
+/* Appends text with abridged node IDs. A badge with the node's name follows each ID, except in the output of CLUSTER
+ * NODES, whose badges are in the margin. */
 static void add_with_ids(const TerminalModel *terminal, BlockKind kind, Slice bytes,
                          StyledText *text)
 {

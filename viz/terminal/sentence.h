@@ -14,12 +14,11 @@ typedef struct LineSentence {
     const TerminalModel *terminal;
     const TerminalBlock *block;
     Slice line;
-    /* The values of a pattern's placeholders. */
-    TerminalBadge speaker; /* @s: the node that has replied */
-    TerminalBadge node;    /* @n: the node that the line is about, if not the speaker */
-    TerminalBadge other;   /* @o: another node */
-    Slice value;           /* @v: any bytes */
-    uint64_t count;        /* @c; @p is "s" unless the count is 1 */
+    TerminalBadge speaker; /* fills the placeholder @s of a pattern: the node that has replied */
+    TerminalBadge node;    /* fills the placeholder @n: the node that the line is about */
+    TerminalBadge other;   /* fills the placeholder @o: another node that the line names */
+    Slice value;           /* fills the placeholder @v; may contain any bytes */
+    uint64_t count;        /* fills the placeholder @c; @p is a plural "s" unless this is 1 */
     StyledText *text;
 } LineSentence;
 

@@ -1,4 +1,4 @@
-/* terminal.c -- see terminal.h. To go back in time, it returns to a checkpoint and reads on from there. */
+/* terminal.c -- see terminal.h. To go back in time, the terminal restores a checkpoint and reads on from there. */
 #include "viz/terminal/terminal.h"
 
 #include "sim/base/hash/hash.h"
@@ -72,8 +72,8 @@ static uint64_t fingerprint(const TraceRecord *record)
                       text.size < FINGERPRINT_BYTES ? text.size : FINGERPRINT_BYTES);
 }
 
-/* Returns false if the trace no longer has the last record that was read. This cheap test can miss a different run, so
- * terminal_reset is still needed. */
+/* Returns false if the trace no longer has the last record that was read, because the run was replaced or truncated.
+ * This cheap test can miss a replacement, so callers must still call terminal_reset. */
 static bool has_last_record(const TerminalModel *terminal, const Trace *trace)
 {
     TraceRecord record;
@@ -128,7 +128,7 @@ void terminal_update(TerminalModel *terminal, const Model *model, const RecordLi
     TerminalOptions old = terminal->options;
     terminal->model = model;
     terminal->options = options;
-    /* In a damaged trace, a record that was read may name a host that does not exist yet. */
+    /* Start over if hosts are gone after a seek back: in a damaged trace, lines already read may refer to them. */
     bool has_fewer_hosts = model->state.hosts.count < terminal->host_count;
     terminal->host_count = model->state.hosts.count;
     if (options.shows_script != old.shows_script || has_fewer_hosts ||
@@ -219,7 +219,7 @@ void terminal_remember(TerminalModel *terminal, Slice line)
     for (uint32_t i = 0; i < terminal->history.count; i++) {
         const HistoryEntry *old = &terminal->history.items[i];
         if (old->seq != entry.seq || strcmp(old->line.chars, entry.line.chars) != 0) continue;
-        text_deinit(&entry.line); /* already stored; the record is being read again */
+        text_deinit(&entry.line); /* the history has this line from an earlier reading */
         return;
     }
     if (terminal->history.count == HISTORY_MAX) forget(terminal, 0);

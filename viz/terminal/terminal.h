@@ -15,16 +15,16 @@
 typedef struct TerminalModel TerminalModel;
 
 typedef struct TerminalOptions {
-    bool shows_full;     /* IDs and times are not abridged */
-    bool shows_script;   /* print, report and expectations are rows too */
-    bool conceals_roles; /* badges show a node's role only if their line states it */
-    uint64_t goal;       /* the record of the lab's goal, whose keys can be completed; 0 if none */
+    bool shows_full;     /* node IDs and timestamps are shown in full, not abridged */
+    bool shows_script;   /* the scenario's own prints, reports and expectations are shown too */
+    bool conceals_roles; /* a node's name label shows its role only if the output line does */
+    uint64_t goal; /* the record of the lab's goal, whose Redis keys Tab completes; 0 if none */
 } TerminalOptions;
 
 TerminalModel *terminal_create(void);
 void terminal_destroy(TerminalModel *terminal); /* NULL is allowed */
-/* Goes to the moment of the model, forwards or backwards; cheap enough for every frame. The other functions use
- * `model`, so call this again after it has changed. */
+/* Brings the terminal to the moment of the model, forwards or backwards; cheap enough for every frame. The terminal
+ * keeps the pointer `model`, so call this again after the model has changed. */
 void terminal_update(TerminalModel *terminal, const Model *model, const RecordLists *records,
                      TerminalOptions options);
 /* Call this when the run was replaced or truncated. The command history is kept. */
@@ -39,14 +39,14 @@ typedef enum TerminalContext {
 typedef struct TerminalStatus {
     bool is_running; /* a command is running; both prompts are then "" */
     TerminalContext context;
-    const char *prompt;       /* becomes a row only when its line is entered */
-    const char *short_prompt; /* for a phone: "7000> ", and "> " for a question */
+    const char *prompt;       /* the current prompt; not a row until a line is entered */
+    const char *short_prompt; /* the prompt on a phone: "7000> ", or "> " for a question */
     SimTime sleeps_until;     /* 0 unless `sleep` is running */
     const TerminalHops *hops; /* the requests of the last command line */
     uint32_t row_count;
     /* The row to explain while the user points at none, such as the last error; TERMINAL_NO_ROW if there is none. */
     uint32_t current_row;
-    uint32_t revision; /* changes with the rows and with this status */
+    uint32_t revision; /* changes whenever the rows or another field of this struct change */
 } TerminalStatus;
 
 TerminalStatus terminal_status(const TerminalModel *terminal);
@@ -55,38 +55,38 @@ uint32_t terminal_take_unchanged(TerminalModel *terminal);
 
 typedef enum TerminalRowKind {
     TERMINAL_ROW_OUTPUT,
-    TERMINAL_ROW_INPUT,  /* a prompt and its line */
-    TERMINAL_ROW_ACTION, /* the command that a button stands for */
+    TERMINAL_ROW_INPUT,  /* a prompt and the line that was typed after it */
+    TERMINAL_ROW_ACTION, /* the command line that is equivalent to a button that the user clicked */
     TERMINAL_ROW_SCRIPT,
-    TERMINAL_ROW_FOLDED, /* the label of a closed fold; the caller draws the triangle */
+    TERMINAL_ROW_FOLDED, /* the label that stands for collapsed lines; the caller draws a triangle before it */
     TERMINAL_ROW_UNFOLDED
 } TerminalRowKind;
 
-typedef struct TerminalRow { /* zero it before its first use; release `text` after the last */
+typedef struct TerminalRow { /* zero it before its first use; free `text` after its last use */
     TerminalRowKind kind;
-    uint32_t id; /* stays the same when a fold above it opens or closes */
+    uint32_t id; /* identifies the row even when lines above it are collapsed or expanded */
     StyledText text;
-    TerminalBadge badge; /* in the margin */
+    TerminalBadge badge; /* the node's name label that is drawn in the row's left margin */
     /* The byte of text.shown at which a row that is too wide should break; 0 for any space. */
     uint32_t wrap_at;
     bool continues; /* the next row continues the same line */
     bool has_explanation;
 } TerminalRow;
 
-/* Rows count from 0, oldest first, and are not wrapped. */
+/* Gets row `index` of the terminal; 0 is the oldest. The caller must wrap a row that is too wide. */
 void terminal_row(const TerminalModel *terminal, uint32_t index, TerminalRow *row);
-/* Opens or closes the fold whose label is row `index`. Returns false for any other row. */
+/* Collapses or expands the lines whose label is row `index`. Returns false if the row is not such a label. */
 bool terminal_toggle_fold(TerminalModel *terminal, uint32_t index);
 
 typedef struct TerminalPosition {
-    uint32_t row, byte; /* `byte` is in text.shown; both may lie beyond the end */
+    uint32_t row, byte; /* `byte` is an offset in the displayed row; both may be too large */
 } TerminalPosition;
 
-/* Appends the full text between two positions, in either order. A closed fold gives the lines that it hides. */
+/* Appends the unabridged text between two positions, given in either order. It includes collapsed lines. */
 void terminal_copy(const TerminalModel *terminal, TerminalPosition from, TerminalPosition to,
                    Text *out);
 
-/* Zero this struct before its first use, and release `text` after the last. */
+/* The sentence that explains a row. Zero this struct before its first use, and free `text` after its last use. */
 typedef struct TerminalExplanation {
     StyledText text;
     HostId host; /* the node to highlight, or HOST_NONE */
@@ -96,7 +96,7 @@ typedef struct TerminalExplanation {
 bool terminal_explain(const TerminalModel *terminal, uint32_t index,
                       TerminalExplanation *explanation);
 
-/* The line entered `back` lines ago (1: the last) in the present context; NULL if there are fewer. */
+/* Returns the line entered `back` lines ago (1: the last) at the current kind of prompt; NULL if there are fewer. */
 const char *terminal_history(const TerminalModel *terminal, uint32_t back);
 
 #endif

@@ -10,18 +10,18 @@
 #include "sim/base/text/text.h"
 
 typedef enum TerminalStyle {
-    TERMINAL_OUTPUT, /* output, or a word of it in a sentence; monospaced */
+    TERMINAL_OUTPUT, /* a program's output, also where a sentence quotes it; monospaced */
     TERMINAL_PROMPT,
     TERMINAL_INPUT,
     TERMINAL_ERROR,
     TERMINAL_SUCCESS,
     TERMINAL_NOTE,   /* text that no real program prints, such as help; monospaced */
-    TERMINAL_ESCAPE, /* stands for bytes that cannot be shown: \x1b */
-    TERMINAL_PROSE,  /* a sentence, or the label of a fold, in the font of the interface */
-    TERMINAL_BADGE   /* the name of a node, drawn as that node */
+    TERMINAL_ESCAPE, /* an escape such as \x1b, for a byte that cannot be shown */
+    TERMINAL_PROSE,  /* an explanation, or the label of collapsed lines; in the interface's font */
+    TERMINAL_BADGE   /* a node's name, drawn like the node's symbol in a figure */
 } TerminalStyle;
 
-/* A node as the line describes it, which may differ from its present role. */
+/* A label with a node's name. It has the role and shard that a line of output states, which may be out of date. */
 typedef struct TerminalBadge {
     HostId host;    /* HOST_NONE if there is no badge */
     uint16_t shard; /* SHARD_NONE if the node neither owns nor replicates slots */
@@ -30,16 +30,16 @@ typedef struct TerminalBadge {
 
 typedef struct TerminalSpan {
     TerminalStyle style;
-    uint32_t first, size; /* bytes of StyledText.shown */
-    /* Bytes of StyledText.full. If the two sizes differ, the span is copied as a whole or not at all. */
+    uint32_t first, size; /* the span's offset and size in the displayed text, StyledText.shown */
+    /* The span's offset and size in the text for copying. If full_size differs from size, it is copied only whole. */
     uint32_t full_first, full_size;
     TerminalBadge badge; /* TERMINAL_BADGE only */
 } TerminalSpan;
 
-typedef struct StyledText {       /* a zeroed struct is an empty text */
-    Text shown;                   /* with abridged IDs and times, and the names of badges */
-    Text full;                    /* what is copied */
-    ARRAY_OF(TerminalSpan) spans; /* cover both texts, in order */
+typedef struct StyledText { /* a zeroed struct is an empty text */
+    Text shown; /* the displayed text, with abridged IDs and times, and with node names added */
+    Text full;  /* the unabridged text, for the clipboard */
+    ARRAY_OF(TerminalSpan) spans; /* the styled pieces of the text, in order, without gaps */
 } StyledText;
 
 void terminal_text_clear(StyledText *text);
@@ -49,10 +49,10 @@ void terminal_text_add(StyledText *text, TerminalStyle style, Slice bytes);
 /* Appends a span that shows one printable text and is copied as another. */
 TerminalSpan *terminal_text_substitute(StyledText *text, TerminalStyle style, Slice shown,
                                        Slice full);
-/* The part of `full` that the bytes of `shown` from `from` up to `to` stand for. */
+/* Returns the unabridged text that corresponds to bytes `from` up to `to` of the displayed text. */
 Slice terminal_text_selected(const StyledText *text, uint32_t from, uint32_t to);
 
-/* Copies bytes as terminal_text_add shows them, cut between two characters if they do not fit. */
+/* Copies bytes to `out` with unprintable ones escaped. If they do not fit, they are cut between two characters. */
 void terminal_printable(Slice bytes, char *out, uint32_t capacity);
 
 #endif

@@ -44,7 +44,7 @@ static void diagnose(const Explanation *explanation, Sim *sim, const Trace *trac
     const uint64_t *hosts = explanation->clusters.count > 1 ? cluster->hosts : NULL;
     Diagnosis *out = &cluster->diagnosis;
     uint64_t seq = explanation->state.seq;
-    /* This adds a host that has lost its node ID, which the others still list. */
+    /* Add the hosts that this cluster's nodes still list, such as one that has lost its node ID. */
     if (sim) sim_add_acquainted(sim, cluster->hosts);
     if (sim) diagnose_sim(out, sim, hosts);
     else diagnose_trace(out, trace, seq, explanation->time, hosts);
@@ -68,7 +68,7 @@ void explanation_init(Explanation *explanation, Sim *sim, const Trace *recorded,
     for (uint32_t i = 0; i < explanation->clusters.count; i++) {
         ExplainedCluster *cluster = &explanation->clusters.items[i];
         diagnose(explanation, sim, trace, cluster);
-        /* Add these causes after the repairs were tested, because those tests cannot detect them. */
+        /* Add the causes that only the run's history shows. This comes last, since tests of repairs cannot see them. */
         episodes_add_causes(&cluster->diagnosis, trace, state->seq, cluster->hosts);
         for (uint32_t k = 0; k < explanation->defects.count; k++) {
             const DefectEvent *event = &explanation->defects.items[k];
@@ -185,7 +185,7 @@ static void print_defects(const DefectEvents *events, Printer *printer)
 void explanation_print(const Explanation *explanation, Printer *printer)
 {
     bool has_impact = impact_exists(&explanation->impact);
-    if (has_impact && explanation->clusters.count > 1) { /* the impact covers all clusters */
+    if (has_impact && explanation->clusters.count > 1) { /* print the totals only once */
         print_impact(&explanation->impact, printer);
         text_append(&printer->out, "\n");
     }

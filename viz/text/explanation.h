@@ -16,11 +16,11 @@ typedef struct ExplainedCluster {
 
 typedef struct Explanation {
     SimTime time;
-    bool is_stored; /* read from the records of a trace that this version cannot replay */
+    bool is_stored; /* made from the records of a trace, since this version cannot replay it */
     TraceState state;
-    ClientImpact impact;          /* up to `time` */
-    DefectEvents defects;         /* up to `time` */
-    ARRAY_OF(const char *) names; /* by HostId; the strings belong to `state` */
+    ClientImpact impact;          /* what the clients have suffered up to `time` */
+    DefectEvents defects;         /* the known server defects that occurred up to `time` */
+    ARRAY_OF(const char *) names; /* host names by HostId; the strings belong to `state` */
     ARRAY_OF(ExplainedCluster) clusters;
 } Explanation;
 
@@ -37,12 +37,12 @@ void explanation_deinit(Explanation *explanation);
 
 /* --- shared with list_explanation.c; `names` has the name of each host --- */
 
-const char *explanation_condition(const Diagnosis *diagnosis); /* such as "is down" */
+const char *explanation_condition(const Diagnosis *diagnosis); /* e.g. "is down" */
 void explanation_print_line(const DiagnosisLine *line, Printer *printer);
-struct cJSON *explanation_create_json(void); /* an object with `format` and `version` */
+struct cJSON *explanation_create_json(void); /* a JSON object with `format` and `version` */
 void explanation_add_diagnosis(struct cJSON *object, const Diagnosis *diagnosis,
                                const char *const *names);
-/* Adds a text to a JSON object as one line, without the stars around names. */
+/* Adds a text to a JSON object as one line, without the markup for bold (*n1*). */
 void explanation_add_prose(struct cJSON *object, const char *name, const Text *prose);
 
 #endif

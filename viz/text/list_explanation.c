@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-#define DISAGREEMENTS_SHOWN 4 /* of one kind; JSON has all */
+#define DISAGREEMENTS_SHOWN 4 /* the most disagreements of nodes printed per kind; JSON has all */
 
 typedef ARRAY_OF(const char *) Names;
 
@@ -51,7 +51,7 @@ static void add_verdict(const ListDiagnosis *lists, DiagnosisText *layout)
     array_push(NULL, layout, (DiagnosisLine){.kind = DIAGNOSIS_PROSE, .text = text});
 }
 
-/* Returns the text of the new line, which is valid until the next one is added. */
+/* Appends a line to the layout. Returns its text, to which the caller may append until the next line is added. */
 static Text *add_line(DiagnosisText *layout, DiagnosisLine line, const char *text)
 {
     text_append(&line.text, "%s", text);

@@ -10,7 +10,7 @@
 #include "sim/trace/state/state.h"
 #include "viz/text/printer.h"
 
-typedef struct Narrator Narrator; /* opaque; narrate.c */
+typedef struct Narrator Narrator;
 
 /* Creates a narrator that prints `trace` to `printer`. Both are borrowed. */
 Narrator *narrator_create(const Trace *trace, Printer *printer);
@@ -20,21 +20,21 @@ void narrator_destroy(Narrator *narrator); /* NULL is allowed */
  * first record. */
 void narrator_leave_out_events(Narrator *narrator);
 
-/* Asks the user the question that the printer holds. Returns the choice, from 1 to `count`, or 0 for none. */
+/* A callback that asks the user to answer the question just printed. Returns a choice from 1 to `count`, or 0. */
 typedef uint32_t NarratorAsk(void *context, uint32_t count);
 /* Sets the callback through which the user answers the questions of a lesson. */
 void narrator_ask_with(Narrator *narrator, NarratorAsk *ask, void *context);
 
-/* Takes one event of the nodes, as a sentence without its full stop. */
+/* A callback that receives one event of the nodes, as a sentence without its full stop. */
 typedef void NarratorListener(void *context, SimTime time, const char *text, Style style);
 /* From now on the events go to the listener instead of the printer. */
 void narrator_pass_events(Narrator *narrator, NarratorListener *listener, void *context);
 
-/* Reads the new records of the trace. Lines that later events may still join are held back. */
+/* Reads the new records of the trace. A line is not printed yet while later events may still be merged into it. */
 void narrator_read(Narrator *narrator);
-/* Like narrator_read, for only the next record, which the caller has decoded. */
+/* Narrates the next record of the trace, which the caller has already decoded. */
 void narrator_take(Narrator *narrator, const TraceRecord *record);
-/* Reads the remaining records, and prints everything that was held back. */
+/* Reads the remaining records, and prints all lines, including those that were waiting for more events to merge. */
 void narrator_finish(Narrator *narrator);
 
 #endif

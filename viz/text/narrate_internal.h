@@ -38,54 +38,55 @@ typedef struct LessonNarration {
 
 typedef struct TerminalNarration {
     Text prompt, line;      /* the last prompt, and the output line that is not complete yet */
-    Text continued;         /* the lines of the command so far */
-    bool is_note, is_error; /* the kind of the current section of output */
+    Text continued;         /* the earlier lines of a command that is typed over several lines */
+    bool is_note, is_error; /* the current output is Slotscope's own note, or an error */
     bool has_password;      /* the last input has a password, which an error may repeat */
     bool repeats_input;     /* the output repeats the input, as that of --cluster call does */
-    bool is_calling;        /* the transcript shows the current requests, so do not narrate them */
+    bool is_calling;        /* a typed command is running; do not narrate its requests too */
 } TerminalNarration;
 
 struct Narrator {
     const Trace *trace;
     Printer *printer;
-    TraceState state; /* before the record that is being read */
+    TraceState state; /* the cluster's state just before the record that is being read */
     FaultList faults;
     Migrations migrations;
-    ARRAY_OF(Line *) lines;   /* the lines that are held back, in time order */
+    ARRAY_OF(Line *) lines;   /* unprinted lines, oldest first; later events may join them */
     ARRAY_OF(uint64_t) sums;  /* for each line, a hash that is equal for lines that can be merged */
     ARRAY_OF(uint16_t) known; /* by host: how many nodes its process knows */
-    ARRAY_OF(uint16_t) votes; /* by host: the count in its last VOTE_COUNTED */
-    /* The number of running processes, the sum of `known`, and the number in the last LINE_ALL_KNOWN. */
+    ARRAY_OF(uint16_t) votes; /* by host: the number of failover votes that it last counted */
+    /* The number of running nodes; the sum over all nodes of how many nodes each knows; and the number of nodes when
+     * the narration last said that all know each other. */
     uint32_t running, known_total, announced;
-    bool has_formed;     /* a cluster has started already formed */
-    SimTime formed_at;   /* when that last happened */
-    SimTime quiet_until; /* no held line is complete before this time, unless one is closed */
+    bool has_formed;     /* the script has created a ready-made cluster (a CLUSTER_FORMED record) */
+    SimTime formed_at;   /* the time of the last CLUSTER_FORMED record */
+    SimTime quiet_until; /* no unprinted line is ready before this time; 0 if unknown */
     uint64_t question;   /* the PREDICT record whose answer is still to be printed, or 0 */
-    SimTime asked;       /* the time of that question */
-    bool is_held;        /* an OUTCOME record will reveal the answer */
+    SimTime asked;       /* when the question that still awaits its answer was asked */
+    bool is_held; /* the open question's answer is not printed until an OUTCOME record reveals it */
     NarratorListener *listener; /* NULL if the events are printed */
     void *listener_context;
     bool is_story_only;
     ARRAY_OF(FailoverRequest) requests; /* by host: its last CLUSTER FAILOVER */
     BlockKind block;
     TerminalNarration terminal;
-    LessonNarration lesson; /* used if Printer.is_lesson */
+    LessonNarration lesson; /* used only when the run is a lesson */
 };
 
-/* Adds a line about the record's host, or merges it into a held line. The narrator takes ownership of `line`.
- * line->peer may be NODE_NONE (narrate.c). */
+/* Adds a line of narration about the record's host, or merges it into a similar line that is not printed yet. The
+ * narrator takes ownership of `line`. line->peer may be NODE_NONE. */
 void narrator_add(Narrator *narrator, const TraceRecord *record, Line *line);
 /* Closes a line, so that no later event is merged into it. */
 void narrator_close_line(Narrator *narrator, Line *line);
-/* Calls narrator_close_line for the held lines of this kind about `peer`. */
+/* Stops later events from being merged into the unprinted lines of this kind about `peer`. */
 void narrator_close(Narrator *narrator, LineKind kind, NodeId peer);
-/* Writes everything that is held back. */
+/* Prints all lines that were waiting for more events to merge. */
 void narrator_flush(Narrator *narrator);
 
-/* Returns true if one of the held lines from index `first` to before `end` can be a cause of `line`, which must then be
- * printed after it (narrate_order.c). */
+/* Returns true if one of the unprinted lines from index `first` to before `end` can report a cause of the event in
+ * `line`, which must then be printed after it. */
 bool narrator_has_cause(const Narrator *narrator, const Line *line, uint32_t first, uint32_t end);
-/* Whether `line` can be a cause of every event of this kind. */
+/* Returns true if `line`, such as a crash, may cause any event of this kind, so none may be moved before it. */
 bool narrator_is_barrier(const Line *line, LineKind kind);
 
 /* Adds the lines for a record about processes, operators, the network or the cluster (narrate_events.c). */
@@ -93,7 +94,7 @@ void narrator_event(Narrator *narrator, const TraceRecord *record);
 /* Adds the lines for a record of the cluster protocol, such as a suspicion or a vote (narrate_cluster.c). */
 void narrator_cluster(Narrator *narrator, const TraceRecord *record);
 
-/* narrator_line allocates an empty line. The next two functions create a line with a word or a number, and add it. */
+/* Allocates an empty line of narration. */
 Line *narrator_line(LineKind kind);
 void narrator_add_peer(Narrator *narrator, const TraceRecord *record, LineKind kind, NodeId peer,
                        const char *word);
@@ -107,7 +108,7 @@ void narrator_append_role(const Narrator *narrator, const TraceRecord *record, T
 bool narrator_refuses_conf(const TraceRecord *record);
 /* Prints a record of the script, such as a step or narration. Returns false for any other record (narrate_script.c). */
 bool narrator_story(Narrator *narrator, const TraceRecord *record);
-/* Prints the answer to the last question, if it is due. */
+/* Prints the answer to the script's last question, unless it was already printed or must wait for an OUTCOME record. */
 void narrator_answer(Narrator *narrator);
 
 /* Returns line `number` of a text, counted from 1; empty if there is none. */
@@ -126,7 +127,7 @@ void narrator_end_lesson(Narrator *narrator);
 bool narrator_terminal(Narrator *narrator, const TraceRecord *record);
 void narrator_end_terminal_line(Narrator *narrator);
 
-/* Begins a block, after an empty line if the previous block was of another kind. */
+/* Begins a paragraph of the output, after an empty line if the previous paragraph was of another kind. */
 void narrator_begin(Narrator *narrator, BlockKind block);
 /* Prints the text after its time, such as "19.460". */
 void narrator_timed(Narrator *narrator, SimTime time, const char *text, Style style);

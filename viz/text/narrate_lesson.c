@@ -173,7 +173,7 @@ static void print_turn_record(Narrator *narrator, const TraceRecord *record)
 
 /* --- records --- */
 
-/* A check that passed is silent, except for the answer to an exercise (lua/api/exercises.lua). */
+/* Prints a failed expectation. One that held is printed only if it checks the learner's answer to an exercise. */
 static void print_check(Narrator *narrator, const TraceEXPECT *check)
 {
     static const char answer[] = "your answer ";
@@ -210,7 +210,7 @@ static void print_evidence(Narrator *narrator, TraceText rows)
     text_deinit(&text);
 }
 
-/* Returns true for redis-cli output that is printed backstage, which a lesson without events omits. */
+/* Returns true for redis-cli output from a part of the lesson that runs unseen ("backstage"), if events are omitted. */
 static bool is_hidden(const Narrator *narrator, const TraceSAY *say)
 {
     return narrator->is_story_only && narrator->lesson.is_backstage &&

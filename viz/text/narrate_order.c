@@ -12,12 +12,13 @@ _Static_assert(LINE_KIND_COUNT <= 64, "a set of kinds is one word");
 #define ROLES      (KIND(PROMOTED) | KIND(DEMOTED) | KIND(RESET))
 #define PROCESS    (KIND(FAULT) | KIND(STOPPED) | KIND(RECOVERY) | KIND(RESTARTED) | KIND(REBORN))
 
-/* The kinds of line that can cause an event, as bit sets, by their relation to the event. */
+/* For one kind of event, the sets of LineKind that can be its cause. An event happens at a host, and may be about
+ * another node, its peer. */
 typedef struct LineCauses {
-    uint64_t at_host;    /* causes at the event's host */
-    uint64_t at_peer;    /* causes at the event's peer */
-    uint64_t about_host; /* causes whose peer is the event's host */
-    uint64_t about_peer; /* causes with the same peer as the event */
+    uint64_t at_host;    /* kinds that are a cause if they happen at the event's host */
+    uint64_t at_peer;    /* kinds that are a cause if at the node that the event is about */
+    uint64_t about_host; /* kinds that are a cause if they are about the event's host */
+    uint64_t about_peer; /* kinds that are a cause if they are about the same node as the event */
 } LineCauses;
 
 static const LineCauses causes[LINE_KIND_COUNT] = {
@@ -65,7 +66,7 @@ static bool happens_at(const Narrator *narrator, const Line *line, NodeId node)
 
 bool narrator_is_barrier(const Line *line, LineKind kind)
 {
-    /* Hosts are often stopped, reconfigured and started in a loop; these lines still merge. */
+    /* Scripts often stop, reconfigure and start hosts in a loop. Lines of these kinds may merge across such steps. */
     uint64_t exempt = PROCESS | KIND(MOVED) | KIND(NODE_RULES);
     return has_kind(PROCESS | KIND(OPERATOR), line->kind) && !has_kind(exempt, kind);
 }

@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-#define CONTINUED_MAX 1024 /* bytes of a multi-line command; each further line rescans them */
+#define CONTINUED_MAX 1024 /* the most bytes kept of a multi-line command; each line rescans them */
 
 static void print_line(Narrator *narrator)
 {

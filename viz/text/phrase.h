@@ -17,20 +17,21 @@ typedef enum LineKind {
     LINE_KIND_COUNT
 } LineKind;
 
-/* The key of a line: the values that must be equal for two lines to be merged. KEY_WHO lines are never merged. */
+/* These flags select the fields that must be equal for two lines of narration to be merged. KEY_WHO forbids merging. */
 #define KEY_PEER   1
 #define KEY_OTHER  2
 #define KEY_NUMBER 4
 #define KEY_WORD   8
 #define KEY_WHO    16
-#define KEY_APART  32 /* the lines of a crowd must share hosts, and no host may be a peer */
-#define KEY_PAIRS  64 /* a crowd has one word, and lists each peer with its own hosts */
+/* Lines are summarized in one sentence only if they share a host, and no host would be both subject and object. */
+#define KEY_APART 32
+#define KEY_PAIRS 64 /* summarize only lines with equal `word`; list each peer's own hosts */
 
 typedef struct PhraseRow {
-    const char *one;    /* the sentence */
-    const char *many;   /* the sentence for a crowd; NULL if these lines never form one */
-    uint8_t key;        /* KEY_... */
-    uint8_t style;      /* Style */
+    const char *one;    /* the sentence pattern for a single line */
+    const char *many;   /* the sentence that summarizes many lines; NULL if there is none */
+    uint8_t key;        /* KEY_* flags: the fields that must be equal for lines to be merged */
+    uint8_t style;      /* a value of enum Style */
     uint16_t moment_ms; /* how long after its first event a line accepts further events */
 } PhraseRow;
 
@@ -44,16 +45,16 @@ typedef struct Line {
     SimTime time;
     uint64_t who[BITSET_WORDS_HOSTS];
     uint64_t peers[NODES_MAX / 64];
-    NodeId peer, other; /* `peer` is the first of `peers`; NODE_NONE if unused */
+    NodeId peer, other; /* nodes that the line is about, or NODE_NONE; `peer` is in `peers` */
     uint64_t number, total;
     SimSpan span;
-    Text word;                /* a reason, a command, a whole sentence */
-    Text fault[2];            /* fault_host_sentence() for one host, and for several */
-    uint32_t topic;           /* bytes of `word` that must be equal for lines to form a crowd */
-    bool crowd;               /* made of several lines */
-    bool closed;              /* no further event is merged into it */
-    bool is_split;            /* a cause has kept it from joining an earlier line */
-    ARRAY_OF(LinePart) parts; /* for a crowd: the hosts of each peer */
+    Text word;      /* text to insert into the sentence: a reason, a command, or a whole sentence */
+    Text fault[2];  /* the description of a fault, worded for one host and for several */
+    uint32_t topic; /* lines are summarized together only if this many bytes of `word` are equal */
+    bool crowd;     /* this line summarizes several lines of one kind */
+    bool closed;    /* no further event is merged into it */
+    bool is_split;  /* not merged into an earlier line, since it would then precede its own cause */
+    ARRAY_OF(LinePart) parts; /* in a summary of several lines: each peer with its hosts */
 } Line;
 
 static inline bool lines_share_host(const Line *a, const Line *b)

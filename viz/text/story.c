@@ -13,10 +13,10 @@ struct StoryPrinter {
     Narrator *narrator;
     Episodes *episodes;
     uint64_t seq;                /* the last record that was read */
-    ARRAY_OF(uint64_t) narrated; /* the records that the narrator needs */
-    TraceState state;            /* the state for the last caption */
+    ARRAY_OF(uint64_t) narrated; /* the records to pass to the narrator when printing */
+    TraceState state;            /* the cluster's state at the episode that was described last */
     Caption caption;
-    Text effect, reason; /* the texts printed for the previous episode */
+    Text effect, reason; /* the previous episode's sentences, kept to avoid repeating them */
 };
 
 StoryPrinter *story_create(Narrator *narrator, Metrics *metrics)
@@ -43,7 +43,7 @@ void story_destroy(StoryPrinter *self)
 static bool is_narrated(const TraceRecord *record)
 {
     switch ((unsigned)record->type) {
-    case TRACE_COMMAND: /* a migration has these three records for each slot */
+    case TRACE_COMMAND: /* skip these three types, which a migration records for every slot */
     case TRACE_SLOTS_DEFINED:
     case TRACE_OPERATION_MOVED: return false;
     case TRACE_LOGGED: return narrator_refuses_conf(record);
@@ -58,8 +58,8 @@ void story_read_next(StoryPrinter *self, TraceRecord *record)
     if (is_narrated(record)) array_push(NULL, &self->narrated, record->seq);
 }
 
-/* Advances the state to record `seq`. It moves only forwards, because the trace may have no keyframes. Keyframes are
- * not used at trace level 0, where they hold more than the records do. */
+/* Advances the cluster's state to record `seq`; never backwards, because the trace may have no keyframes. At trace
+ * level 0, keyframes are not used, since they hold details that the records omit. */
 static void advance(StoryPrinter *self, uint64_t seq)
 {
     const Trace *trace = self->narrator->trace;
@@ -95,7 +95,7 @@ static void narrate_until(StoryPrinter *self, uint64_t seq)
     narrator_flush(narrator);
 }
 
-/* Prints one line of an episode. Episodes use the markup of lessons. */
+/* Prints one line of an episode's description, interpreting its markup as in a lesson. */
 static void print_line(Narrator *narrator, const char *margin, const Text *text, Style style)
 {
     Printer *printer = narrator->printer;
@@ -111,13 +111,13 @@ static double rounded_seconds(SimTime time)
     return (double)tenths / 10;
 }
 
-/* The margin has the time at which an episode begins, but its effects and counts are those of a later moment. */
+/* Appends "(As of 12.3 s.)" to a line whose counts are from a later moment than the time printed in its margin. */
 static void append_count_time(Text *line, SimTime time)
 {
     text_append(line, " (As of %.1f s.)", rounded_seconds(time));
 }
 
-/* Returns whether the line has text, and differs from *previous, which it replaces. */
+/* Returns whether `line` is not empty and differs from *previous. Then stores `line` in *previous in any case. */
 static bool is_new_line(Text *previous, const Text *line)
 {
     bool is_new = line->size > 0 && strcmp(text_chars(line), text_chars(previous)) != 0;
@@ -138,7 +138,7 @@ static void print_episode(StoryPrinter *self, uint32_t index, const Episode *epi
     episodes_caption_of(self->episodes, index, &self->state, caption);
     text_append(&margin, "%5.1f s  ", rounded_seconds(episode->begin.time));
     print_line(self->narrator, text_chars(&margin), &caption->event, STYLE_PLAIN);
-    if (episode->kind == EPISODE_MIGRATION && !caption->is_harmful) { /* count all its redirects */
+    if (episode->kind == EPISODE_MIGRATION && !caption->is_harmful) { /* count up to its end */
         advance(self, episode->end.seq);
         shown = episode->end.time;
         episodes_caption_at(self->episodes, &self->state, shown, caption);

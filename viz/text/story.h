@@ -6,9 +6,9 @@
 #include "sim/analysis/metrics/metrics.h"
 #include "viz/text/narrate.h"
 
-typedef struct StoryPrinter StoryPrinter; /* opaque */
+typedef struct StoryPrinter StoryPrinter;
 
-/* Borrows both arguments. The metrics must be new; they receive each record that the story reads. */
+/* Creates a StoryPrinter, which borrows both arguments. `metrics` must be empty, and is fed each record read. */
 StoryPrinter *story_create(Narrator *narrator, Metrics *metrics);
 void story_destroy(StoryPrinter *self); /* NULL is allowed */
 

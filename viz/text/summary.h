@@ -21,22 +21,22 @@ typedef struct SummaryReport {
 
 /* A zeroed Summary is empty, and ready to use. */
 typedef struct Summary {
-    uint64_t seq; /* records read */
+    uint64_t seq; /* the number of records read so far */
     SimTime end;
     uint64_t seed, events, bus_bytes; /* the caller fills in events and bus_bytes */
     uint32_t held, failed;
-    bool is_lesson, is_lab; /* a lab counts as a lesson too */
+    bool is_lesson, is_lab; /* is_lesson is also true for a lab */
 
-    bool interrupted;          /* the run was stopped by a signal; set by the caller */
-    bool chose_level;          /* the default trace level omitted messages; set by the caller */
-    const char *idle_settings; /* set by the caller, from sim_idle_settings */
+    bool interrupted; /* the run was stopped by a signal; set by the caller */
+    bool chose_level; /* set by the caller if, without --level, the trace omits most bus messages */
+    const char *idle_settings; /* set by the caller: the redis.conf directives that had no effect */
     ARRAY_OF(SummaryFailure) failures;
-    ARRAY_OF(SummaryReport) reports; /* the last value of each name */
+    ARRAY_OF(SummaryReport) reports; /* the last value that the script reported for each name */
 } Summary;
 
 /* Reads the next record, which the caller has decoded. */
 void summary_take(Summary *summary, const TraceRecord *record);
-/* Reads the records that are new, and the end and the seed of the trace. */
+/* Reads the records that were added to the trace since the last call, and copies the trace's end time and seed. */
 void summary_read(Summary *summary, const Trace *trace);
 void summary_deinit(Summary *summary);
 void summary_print(const Summary *summary, const Metrics *metrics, Printer *printer);

@@ -17,7 +17,7 @@ typedef struct Ask {
     char title[96];
     AskRow rows[ASK_ROWS];
     uint32_t count, chosen;
-    bool is_typing; /* the input line is shown instead of the rows */
+    bool is_typing; /* the dialog shows a text field instead of the list of answers */
     EditLine line;
     char wrong[200]; /* why the last answer was rejected, or "" */
 } Ask;

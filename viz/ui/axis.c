@@ -9,7 +9,7 @@
 
 #define LABEL_GAP 6.0f
 #define OVERHANG  14.0f /* px by which the last label may reach beyond the area */
-#define ROUNDING  1e-6  /* of a step: a tick at the very end must not be lost to rounding */
+#define ROUNDING  1e-6  /* tolerance in tick spacings, so that rounding drops no end tick */
 
 double axis_step(double least)
 {
@@ -37,7 +37,7 @@ float axis_position(const Axis *axis, double value)
                              : axis->area.x + axis->area.w * (float)part;
 }
 
-/* Draws the label of a tick unless it would touch *previous, which it then replaces. */
+/* Draws a tick's label and stores its rect in *previous, unless it would touch the previous label. */
 static void draw_label(const Ui *ui, const Axis *axis, double value, Rect *previous)
 {
     char number[40], text[56];

@@ -10,19 +10,19 @@
 
 typedef struct Axis {
     double from, to;
-    double step; /* between ticks; 0: the axis is logarithmic, with a tick at each power of ten */
+    double step; /* the tick spacing; 0 for a logarithmic axis with ticks at powers of ten */
     Rect area;   /* the plot area, which the grid lines cross */
     bool is_vertical;
-    float label_at; /* the baseline of the labels; on a vertical axis their right edge */
-    void (*format)(double value, double step, char *out, size_t size); /* NULL: a plain number */
+    float label_at; /* the labels' baseline y; on a vertical axis, the x of their right edge */
+    void (*format)(double value, double step, char *out, size_t size); /* for labels; may be NULL */
     const char *unit; /* follows the leftmost or topmost label; may be NULL */
     Rect avoid;       /* labels that would touch this rect are omitted */
-    uint32_t action;  /* of a click on a label, with the value as its argument; may be 0 */
+    uint32_t action;  /* what a click on a label does, with its value as argument; may be 0 */
 } Axis;
 
 /* The smallest of 1, 2 or 5 times a power of ten that is at least `least`. */
 double axis_step(double least);
-/* Like axis_step, for time spans from 1 us. Above 20 s, the step is a round number of minutes, hours or days. */
+/* Returns a round tick spacing for a time axis, at least `least` and 1 us; above 20 s, in minutes, hours or days. */
 SimSpan axis_time_step(SimSpan least);
 
 /* The x of a value, or its y on a vertical axis; clamped to the area. */

@@ -33,15 +33,14 @@ float control_segments_width(const Ui *ui, const char *const *titles, uint32_t c
 float control_tabs(const Ui *ui, Rect rect, float spare, const char *const *titles, uint32_t count,
                    uint32_t chosen, uint32_t action);
 
-/* Draws the square of a shard's hue that precedes its name: 20 px in lists, 12 px in pills. */
+/* Draws the small square in a shard's colour that precedes the shard's name: 20 px in lists, 12 px in pills. */
 void control_chip(const Ui *ui, Rect rect, Color hue);
 
 /* Draws a pill: a text on a filled shape with round ends. Returns its width. */
 float control_pill(const Ui *ui, Point left_middle, float height, Color fill, Color ink,
                    TypeRole role, const char *chars);
 float control_pill_width(const Ui *ui, float height, TypeRole role, const char *chars);
-/* Draws a hollow pill ("ASK 324: only this once") or a solid one ("MOVED 5501: from now on"),
- * centred on a point. */
+/* Draws a label with round ends, outlined if `is_hollow` and otherwise filled, centred on a point. */
 void control_pill_at(const Ui *ui, Point center, float height, bool is_hollow, const char *chars);
 
 /* Draws a filter button, 28 px high: a title followed by a count, bright if it is chosen. Returns its width. */
@@ -49,8 +48,8 @@ float control_filter(const Ui *ui, Point left_middle, const char *title, const c
                      ControlState state, Action action);
 
 typedef enum BadgeKind {
-    BADGE_SUSPECT, /* "P?", in inverted colours */
-    BADGE_FAIL,    /* "F!", in the danger colour */
+    BADGE_SUSPECT, /* "P?" for a node flagged PFAIL, in inverted colours */
+    BADGE_FAIL,    /* "F!" for a node flagged FAIL, in the danger colour */
 } BadgeKind;
 
 /* Draws a centred badge, and returns its width. `height` is 21 px on nodes and 18 px in lists; the badge grows if its

@@ -16,11 +16,11 @@
 
 typedef struct EditLine {
     char chars[EDIT_SIZE]; /* NUL-terminated */
-    uint32_t size, cursor; /* bytes */
+    uint32_t size, cursor; /* the text's length and the cursor's offset, in bytes */
 } EditLine;
 
 void edit_clear(EditLine *line);
-void edit_set(EditLine *line, const char *chars); /* cursor at the end */
+void edit_set(EditLine *line, const char *chars); /* puts the cursor at the end of the text */
 /* Inserts text at the cursor, without its control characters. */
 void edit_insert(EditLine *line, const char *chars);
 typedef enum EditOp {
@@ -28,9 +28,9 @@ typedef enum EditOp {
     EDIT_RIGHT,
     EDIT_START,        /* Home, Ctrl-A */
     EDIT_END,          /* End, Ctrl-E */
-    EDIT_CUT_BEFORE,   /* one character: Backspace */
-    EDIT_CUT_AFTER,    /* Delete */
-    EDIT_CUT_WORD,     /* the word before: Ctrl-W */
+    EDIT_CUT_BEFORE,   /* deletes the character before the cursor: Backspace */
+    EDIT_CUT_AFTER,    /* deletes the character after the cursor: Delete */
+    EDIT_CUT_WORD,     /* deletes the word before the cursor: Ctrl-W */
     EDIT_CUT_TO_START, /* Ctrl-U */
     EDIT_CUT_TO_END,   /* Ctrl-K */
     EDIT_OP_COUNT

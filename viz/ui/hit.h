@@ -26,9 +26,9 @@ void hit_deinit(HitList *list);
 
 void hit_add(HitList *list, Rect rect, uint32_t action, int64_t argument);
 
-/* The topmost hit under the point, NULL when there is none. Borrowed until the next change. */
+/* Returns the topmost clickable area at a point, or NULL. The pointer is valid until the list changes. */
 const Hit *hit_at(const HitList *list, Point at);
-/* The hit of that action and argument, NULL when it is not on the screen. */
+/* Returns the clickable area with this action and argument, or NULL if the frame has none. */
 const Hit *hit_find(const HitList *list, uint32_t action, int64_t argument);
 
 #endif

@@ -6,17 +6,17 @@
 #include "viz/draw/draw.h"
 
 typedef enum Icon {
-    ICON_CHECK,   /* a condition holds */
+    ICON_CHECK,   /* a check mark: a condition holds */
     ICON_WARNING, /* triangle with ! */
-    ICON_CROSS,   /* down, error */
+    ICON_CROSS,   /* a cross, for something that is down or has failed */
     ICON_PAUSE,
     ICON_PLAY,
     ICON_STEP, /* step forward by one event */
     ICON_STEP_BACK,
     ICON_LOCK,
     ICON_LOCK_OPEN,
-    ICON_EYE,         /* the view shows one node's beliefs */
-    ICON_ARROW_RIGHT, /* from -> to */
+    ICON_EYE, /* an eye: the view shows one node's beliefs */
+    ICON_ARROW_RIGHT,
     ICON_COUNT
 } Icon;
 

@@ -17,11 +17,11 @@ float label_width(const Ui *ui, TypeRole role, const char *chars);
 /* Draws at most `width` px of a line, left aligned; what does not fit ends in an ellipsis. Returns
  * the width drawn. */
 float label_cut(const Ui *ui, Point at, float width, TypeRole role, Color color, const char *chars);
-/* Like label_cut, for a list of phrases joined by "; ", the most important first. A phrase that does not fit is omitted
- * entirely. */
+/* Draws a list of phrases joined by "; ", the most important first, in at most `width` px. A phrase that does not fit
+ * is omitted entirely. */
 float label_facts(const Ui *ui, Point at, TextAlign align, float width, TypeRole role, Color color,
                   const char *chars);
-/* The largest of these roles in which the line fits; the last one when it fits in none. */
+/* Returns the largest of these text styles in which the line fits into `width`, or the last one if it fits in none. */
 TypeRole label_role_for(const Ui *ui, const TypeRole *roles, uint32_t count, float width,
                         const char *chars);
 /* Copies as much of `chars` to `out` as fits into `width` px, and appends "…" if something was omitted. The result is
@@ -29,7 +29,7 @@ TypeRole label_role_for(const Ui *ui, const TypeRole *roles, uint32_t count, flo
 bool label_fit(const TextMetrics *metrics, FontFace face, float size, const char *chars,
                float width, char *out, uint32_t out_size);
 
-/* The baseline that centres a line of this role in the rect. */
+/* Returns the y of the baseline that centres a line of text in this style vertically in the rect. */
 float label_middle(const Ui *ui, Rect rect, TypeRole role);
 /* Draws one line, centred vertically in a rect, and truncated to the rect's width minus 2 x `padding`. */
 void label_in(const Ui *ui, Rect rect, TextAlign align, float padding, TypeRole role, Color color,
@@ -42,7 +42,7 @@ void label_in(const Ui *ui, Rect rect, TextAlign align, float padding, TypeRole 
 #define LABEL_GAP_METRIC    34.0f
 float label_pair(const Ui *ui, Point at, float gap, const char *label, TypeRole role, Color color,
                  const char *value);
-/* The row of labelled values in the header of a screen; `part` is a share of the rect's width. */
+/* One labelled value in the header of a screen. `part` is its share of the header's width, from 0 to 1. */
 typedef struct HeaderField {
     const char *label, *value;
     float part;
@@ -50,7 +50,7 @@ typedef struct HeaderField {
 void label_header(const Ui *ui, Rect rect, const HeaderField *fields, uint32_t count);
 /* Draws a metric: a label, and a large number with its unit. */
 float label_metric(const Ui *ui, Point at, const char *label, const char *value, const char *unit);
-/* Draws the clock: `seconds` ("19.460"), then the dimmed `rest` ("700", or ""), then the unit. */
+/* Draws the virtual time: `seconds` ("19.460"), then dimmed further digits (`rest`: "700" or ""), then the unit. */
 float label_clock(const Ui *ui, Point at, const char *seconds, const char *rest);
 
 #endif

@@ -6,14 +6,14 @@
 #include "viz/ui/ui.h"
 
 typedef enum VoterState {
-    VOTER_REACHED, /* solid: reachable, or has voted */
-    VOTER_ASKED,   /* outlined: reachable, but has not replied */
-    VOTER_STALE,   /* dashed: believed to be reachable, but not heard from */
-    VOTER_LOST     /* struck through */
+    VOTER_REACHED, /* a solid box: the primary is reachable, or has voted */
+    VOTER_ASKED,   /* an outlined box: the primary is reachable, but has not replied */
+    VOTER_STALE, /* a dashed box: the primary is believed to be reachable, but has not been heard from */
+    VOTER_LOST
 } VoterState;
 
 typedef struct Voter {
-    const char *name; /* shown when at most 8 voters; may be NULL */
+    const char *name; /* shown in the voter's box if there are at most 8 voters; may be NULL */
     VoterState state;
 } Voter;
 
@@ -23,13 +23,13 @@ typedef struct Voter {
 Rect meter_quorum(const Ui *ui, Point top_left, const Voter *voters, uint32_t count,
                   uint32_t needed);
 
-/* One part of the stacked bar that meter_parts draws, such as the size of a faction. Its width is proportional to
- * `weight`. The parts are 2 px apart, and a part with a pattern is hatched. */
+/* One part of a stacked bar, such as the number of nodes that hold one belief. Its width is proportional to `weight`.
+ * The parts are 2 px apart, and a part with a pattern is hatched. */
 typedef struct MeterPart {
     float weight;
     Color color;
-    Pattern pattern;   /* PATTERN_NONE: flat */
-    const char *chars; /* in the middle, when it fits; may be NULL */
+    Pattern pattern;   /* the hatching; PATTERN_NONE for a plain fill */
+    const char *chars; /* a label, drawn in the middle of the part if it fits; may be NULL */
     Color ink;
 } MeterPart;
 void meter_parts(const Ui *ui, Rect rect, const MeterPart *parts, uint32_t count);

@@ -13,24 +13,24 @@ typedef enum RichFace { RICH_PLAIN, RICH_BOLD, RICH_TERM, RICH_MONO } RichFace;
 
 typedef struct RichStyle {
     TypeRole role;
-    Color color;        /* of plain text */
-    Color bold_color;   /* of bold text, such as node names */
-    float line;         /* line height; 0 for that of the role */
+    Color color;        /* the colour of text without markup */
+    Color bold_color;   /* the colour of bold text, such as node names */
+    float line;         /* the line height in px; 0 for the default of `role` */
     uint32_t lines_max; /* 0 for no limit; truncated text ends in an ellipsis */
-    TypeStyle type;     /* replaces that of the role, unless its size is 0 */
-    /* May show a *bold* word as a picture. Returns its width, or 0 to leave the word as it is, and
-     * draws it if `at`, the start of its baseline, is not NULL. */
+    TypeStyle type;     /* a font to use instead of that of `role`; ignored if its size is 0 */
+    /* A callback that may draw a *bold* word as a picture, such as a node's symbol. It returns the width, or 0 to keep
+     * the word as text. `at` is the start of the baseline, or NULL to only measure. */
     float (*glyph)(void *state, const char *chars, uint32_t count, float size, const Point *at);
     void *glyph_state;
 } RichStyle;
 
-/* Draws into `rect` (its height is not a limit, lines_max is); returns the height used. */
+/* Draws wrapped text, and returns its height. Only style->lines_max limits the height, not rect.h. */
 float rich_draw(const Ui *ui, Rect rect, const RichStyle *style, const char *chars);
 /* Returns the height that rich_draw would use, without drawing. */
 float rich_height(const Ui *ui, float width, const RichStyle *style, const char *chars);
 /* The width of the widest line when wrapped to `width`. */
 float rich_width(const Ui *ui, float width, const RichStyle *style, const char *chars);
-/* Parses the markup without laying it out: calls `take` for each run of one face, with the markup removed. */
+/* Parses markup without laying it out: calls `take` for each piece of text in one style, without its markup. */
 void rich_read(const char *chars, void (*take)(void *state, RichFace face, const char *chars),
                void *state);
 

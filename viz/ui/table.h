@@ -19,7 +19,7 @@ typedef struct TableColumn {
 typedef enum TableTone { TABLE_PLAIN, TABLE_DANGER, TABLE_FAINT } TableTone;
 
 typedef struct TableCell {
-    const char *chars; /* NULL: empty */
+    const char *chars; /* the cell's text; NULL for an empty cell */
     TableTone tone;
 } TableCell;
 
@@ -33,7 +33,7 @@ typedef struct Table {
     uint32_t action;    /* the action of a click, with the row as its argument; HIT_NONE for none */
 } Table;
 
-/* The capacity of a TableTexts, which stores the cells of a table whose texts are formatted for each frame. */
+/* The most rows in a TableTexts, a buffer for cell texts that are formatted anew for each frame. */
 #define TABLE_TEXTS_ROWS    64u
 #define TABLE_TEXTS_COLUMNS 7u
 typedef struct TableTexts {

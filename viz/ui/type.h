@@ -9,33 +9,33 @@
 #include "viz/draw/draw.h"
 
 typedef enum TypeRole {
-    TYPE_LABEL,       /* labels, axes, units, legend of tokens: Inter 500 12/16, text3 */
-    TYPE_TABLE,       /* tables, code, ids: Mono 400 12.5/18.5 */
-    TYPE_BODY,        /* small prose, lists: Inter 400 13/20 */
-    TYPE_BODY_STRONG, /* names in body text, tabs, chips: Inter 600 13/20 */
-    TYPE_TITLE,       /* panel title, button: Inter 600 14/20 */
-    TYPE_VALUE,       /* header values in words: Inter 600 15/22 (beside it Inter 400) */
-    TYPE_HEADER_MONO, /* header values in digits: Mono 500 15/20 */
-    TYPE_VALUE_MONO,  /* inspector values in digits: Mono 500 14/20 */
-    TYPE_ANNOTATION,  /* beside a node: Inter 600 14/19 */
-    TYPE_QUESTION,    /* Inter 500 15/22 */
-    TYPE_NARRATION,   /* narration: Inter 400 16/25; names in it 600 */
-    TYPE_STAGE_TITLE, /* name of the lesson, heading of the stage: Inter 600 16/25 */
-    TYPE_NODE_NAME,   /* Inter 700 18 */
-    TYPE_NODE_EPOCH,  /* Mono 500 12 */
-    TYPE_CLOCK,       /* Mono 600 20 */
-    TYPE_CLOCK_REST,  /* the clock's last three digits: Mono 500 20, text3 */
-    TYPE_METRIC,      /* Mono 600 28 */
-    TYPE_LEDGER,      /* Mono 600 34 */
-    TYPE_TOKEN,       /* the letter in a message or badge: Inter 700 12 */
-    TYPE_AXIS,        /* axis of slot map and timeline: Mono 400 11.5/16 */
+    TYPE_LABEL, /* labels, axes, units and legends: font Inter, weight 500, 12 px on 16 px lines */
+    TYPE_TABLE, /* tables, code and IDs: monospaced, weight 400, 12.5 px on 18.5 px lines */
+    TYPE_BODY,  /* small prose and lists: font Inter, weight 400, 13 px on 20 px lines */
+    TYPE_BODY_STRONG, /* names in body text, and tabs: font Inter, weight 600, 13 px on 20 px lines */
+    TYPE_TITLE,       /* panel titles and buttons: font Inter, weight 600, 14 px on 20 px lines */
+    TYPE_VALUE, /* values in a header that are words: font Inter, weight 600, 15 px on 22 px lines */
+    TYPE_HEADER_MONO, /* numbers in a header: monospaced, weight 500, 15 px on 20 px lines */
+    TYPE_VALUE_MONO,  /* numbers in the inspector: monospaced, weight 500, 14 px on 20 px lines */
+    TYPE_ANNOTATION,  /* a remark beside a node: font Inter, weight 600, 14 px on 19 px lines */
+    TYPE_QUESTION,    /* questions to the learner: font Inter, weight 500, 15 px on 22 px lines */
+    TYPE_NARRATION,   /* narration: font Inter, weight 400 (600 for names), 16 px on 25 px lines */
+    TYPE_STAGE_TITLE, /* a lesson's name, the heading above a figure: font Inter, weight 600, 16 px */
+    TYPE_NODE_NAME,   /* a node's name: font Inter, weight 700, 18 px */
+    TYPE_NODE_EPOCH, /* a node's epoch: monospaced, weight 500, 12 px */
+    TYPE_CLOCK,      /* the clock: monospaced, weight 600, 20 px */
+    TYPE_CLOCK_REST, /* the clock's dimmed last three digits: monospaced, weight 500, 20 px */
+    TYPE_METRIC,     /* a large number: monospaced, weight 600, 28 px */
+    TYPE_LEDGER,     /* the largest numbers: monospaced, weight 600, 34 px */
+    TYPE_TOKEN, /* the letter in the symbol of a message or in a badge: font Inter, weight 700, 12 px */
+    TYPE_AXIS, /* the axes of the slot map and the timeline: monospaced, weight 400, 11.5 px */
     TYPE_ROLE_COUNT
 } TypeRole;
 
 typedef struct TypeStyle {
     FontFace face;
-    float size; /* px of em */
-    float line; /* baseline to baseline */
+    float size; /* the font size, in px per em */
+    float line; /* the line height in px, from baseline to baseline */
 } TypeStyle;
 
 TypeStyle type_style(TypeRole role, bool projector);

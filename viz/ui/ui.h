@@ -21,7 +21,7 @@ typedef struct Ui {
 
 } Ui;
 
-/* What a click does: added to the hit list with the widget's rect; ACTION_NONE for nothing. */
+/* What a click on a widget does. It is stored with the widget's rect in the HitList; ACTION_NONE does nothing. */
 typedef struct Action {
     uint32_t id;
     int64_t argument;
@@ -30,12 +30,12 @@ typedef struct Action {
 
 #define ACTION_NONE ((Action){0})
 
-/* Returns true if the mouse is over the rect, and this Ui has a hit list. */
+/* Returns true if the mouse is over the rect. Always false if nothing can be clicked, as in an exported picture. */
 bool ui_is_hovered(const Ui *ui, Rect rect);
-/* Adds a hit for the rect unless there is no hit list or no action. */
+/* Makes a rect clickable with this action. Does nothing for ACTION_NONE, or if ui->hits is NULL. */
 void ui_hit(const Ui *ui, Rect rect, Action action);
 
-/* Starts a frame: empties both lists and fills the window with the background. */
+/* Starts a frame: empties the draw list and the list of clickable areas, and fills the window with the background. */
 void ui_begin_frame(const Ui *ui, float width, float height);
 
 /* Each draws a hairline in the colour Theme.line. */

@@ -1,5 +1,5 @@
-/* exam.c -- runs the exam in a browser. The window's ExamScreen performs the actions, and viz/web/player/exam.ts shows
- * its state as HTML. JavaScript gets no information earlier than the window would show it. */
+/* exam.c -- runs the exam in a browser. The desktop program's ExamScreen performs the actions, and player/exam.ts shows
+ * its state as HTML. JavaScript gets no information before the desktop program would show it to the student. */
 #include "viz/web/web.h"
 
 #include "lua/classroom/exam/causes.h"
@@ -16,7 +16,7 @@ static ExamScreen screen;
 
 /* --- actions --- */
 
-/* Opens an exam by replaying its record, which begins with the seed. Returns an error message, or "". Call it once. */
+/* Opens an exam by replaying its saved seed and actions. Returns an error message, or "". Call it only once. */
 EXPORT const char *page_exam_open(const char *text)
 {
     static Error err;
@@ -27,8 +27,8 @@ EXPORT const char *page_exam_open(const char *text)
     return err.text;
 }
 
-/* Calls exam_screen_act. The page must round the action's duration up to a multiple of the returned ms, unless that is
- * 0. */
+/* Performs a student's action. Unless the result is 0, the page must delay the reply to a multiple of that many ms, so
+ * that the computing time does not reveal how much is happening in the cluster. */
 EXPORT uint32_t page_exam_act(uint32_t action, int argument)
 {
     uint32_t recorded = screen.record.size;
@@ -78,7 +78,7 @@ static void add_seconds(cJSON *object, const char *name, SimTime time)
     cJSON_AddNumberToObject(object, name, (double)time / 1e9);
 }
 
-/* Adds a text and frees it. */
+/* Adds a text to a JSON object as the string `name`, and frees the text. */
 static void give_text(cJSON *object, const char *name, Text *text)
 {
     cJSON_AddStringToObject(object, name, text_chars(text));

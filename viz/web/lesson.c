@@ -1,5 +1,5 @@
-/* lesson.c -- lesson mode in a browser: the module draws the bare figure, and describes the rest for
- * viz/web/player/lesson.ts. */
+/* lesson.c -- lesson mode in a browser. The C code draws only the figure, and describes the texts and controls as JSON,
+ * which viz/web/player/lesson.ts turns into HTML. */
 #include "viz/web/web.h"
 
 #include "viz/app/lab.h"
@@ -8,11 +8,11 @@
 
 #include <math.h>
 
-#define FIGURE_SCALE_MIN 0.7F /* beside the terminal, text of 20 px must keep at least 14 px */
+#define FIGURE_SCALE_MIN 0.7F /* the least scale of a figure beside the terminal: 14 px text */
 
 /* --- beats --- */
 
-/* The beat that is shown, from 1; the end card follows the last one. 0: the dashboard is shown. */
+/* Returns the number of the beat shown, from 1; the end card counts as one more beat. Returns 0 in the dashboard. */
 EXPORT uint32_t page_beat(void)
 {
     const LessonPlayer *lesson = &web_app()->lesson;
@@ -50,7 +50,7 @@ EXPORT void page_show_dashboard(void)
     app->ui.message[0] = '\0';
 }
 
-/* Whether the dashboard would reveal the fault of a lab. */
+/* Returns true if a lab is hiding the cluster's true state, which the dashboard would give away. */
 EXPORT bool page_conceals(void)
 {
     return lab_conceals(web_app());
@@ -62,7 +62,7 @@ EXPORT const char *page_other_view(void)
     return web_app()->ui.other_view;
 }
 
-/* Leaves the dashboard for the same moment in the walkthrough, or for that moment's beat in a lesson. */
+/* Switches from the dashboard to the same moment in the walkthrough, or to that moment's beat in a lesson. */
 EXPORT void page_leave_dashboard(void)
 {
     App *app = web_app();
@@ -76,7 +76,7 @@ EXPORT void page_set_still(bool is_still)
     web_app()->lesson.is_still = is_still;
 }
 
-/* Marks the page as part of a site; call it after page_open. `next_title` is "" in the last lesson. */
+/* Marks the lesson as part of a course website; call it after page_open. `next_title` is "" in the last lesson. */
 EXPORT void page_set_course(const char *next_title)
 {
     CoursePlace *place = &web_app()->lesson.screen.course;
@@ -94,14 +94,14 @@ EXPORT LessonRequest page_take_request(void)
 
 /* --- the figure --- */
 
-/* `shape` is a Shape of figure.ts. */
+/* Returns the figure's area for a Shape of figure.ts: 0 is wide, 1 narrow, 2 portrait, 3 a walkthrough on a phone. */
 static Rect area_of(uint32_t shape)
 {
     if (shape == 3) return WALK_PHONE_AREA;
     return shape == 0 ? FIGURE_AREA : shape == 1 ? FIGURE_NARROW : FIGURE_PORTRAIT;
 }
 
-/* The rectangle that a canvas must show of a figure with this shape. */
+/* Returns the rect that a canvas must show for a figure of this Shape (figure.ts): its area and a margin. */
 EXPORT const Rect *page_figure_frame(uint32_t shape)
 {
     static Rect frame;
@@ -114,8 +114,8 @@ EXPORT void page_set_shape(uint32_t shape)
     lesson_set_bare(web_app(), area_of(shape));
 }
 
-/* Chooses the tallest form of the figure beside the terminal that is legible in a canvas of this size, in CSS px.
- * Returns the figure's scale. */
+/* Chooses the tallest layout of the figure beside the terminal whose text is still legible in a canvas of this size, in
+ * CSS px. Returns the figure's scale. */
 EXPORT float page_fit_beside_terminal(float width, float height)
 {
     App *app = web_app();
@@ -130,7 +130,7 @@ EXPORT float page_fit_beside_terminal(float width, float height)
     }
     float scale = fminf(width / frame.w, height / (area.h + margin));
     area.w = fminf(area.w + roundf(width / scale) - frame.w, FIGURE_NARROW.w);
-    if (area.h != app->lesson.screen.bare_area.h) { /* do not animate a change of form */
+    if (area.h != app->lesson.screen.bare_area.h) { /* switch to the new height without animation */
         array_clear(&figure->still.objects);
         figure->elapsed = figure->change_ms;
     }
@@ -195,7 +195,7 @@ EXPORT const char *page_lesson(void)
     cJSON_AddBoolToObject(json, "isLive", is_live);
     cJSON_AddBoolToObject(json, "isLab", is_lab);
     cJSON_AddBoolToObject(json, "hasTerminal", content.has_terminal);
-    /* After Connect, a line typed in advance would run before redis-cli has started. */
+    /* Allow typing ahead, except after the button Connect: the line would run before redis-cli has started. */
     cJSON_AddBoolToObject(json, "opensTerminal",
                           live_action_opens_terminal(pending) && pending != LIVE_CONNECT);
     cJSON_AddBoolToObject(json, "isLong", content.is_long);
@@ -214,7 +214,7 @@ EXPORT const char *page_lesson(void)
 
 /* --- input --- */
 
-/* Performs the action of a content item. Action 0 only closes the menu of a node. */
+/* Performs the action of a button or other control that the page shows as HTML. Action 0 only closes a node's menu. */
 EXPORT void page_activate(int action, int argument)
 {
     lesson_activate(web_app(), (Hit){.action = action, .argument = argument});
@@ -247,6 +247,6 @@ EXPORT void page_type(const char *text)
     App *app = web_app();
     edit_set(&app->lesson.screen.turn.field, text);
     turn_take_text(app);
-    app->lesson.screen.turn.focus = FIELD_UNFOCUSED; /* the browser's own input has the focus */
+    app->lesson.screen.turn.focus = FIELD_UNFOCUSED; /* the page's HTML input has the focus */
     app->dirty = true;
 }

@@ -1,5 +1,5 @@
-/* terminal.c -- the terminal in a browser, for viz/web/player/terminal*.ts. The browser has the field and the
- * selection. A parameter `before` is the text of that field before its cursor. */
+/* terminal.c -- the terminal in a browser, for viz/web/player/terminal*.ts. The browser manages the input field and the
+ * text selection. Wherever a function has a parameter `before`, it is the field's text before the cursor. */
 #include "viz/web/web.h"
 
 #include "viz/app/lab.h"
@@ -12,7 +12,7 @@ static TerminalModel *terminal(void)
     return app_terminal_model(web_app());
 }
 
-/* Returns the shared buffer for the text that an entry point returns, emptied. */
+/* Empties and returns the static buffer in which the exported functions return text to JavaScript. */
 static Text *empty_result(void)
 {
     static Text result;
@@ -41,7 +41,7 @@ static void add_badge(cJSON *object, TerminalBadge badge)
     web_add_glyph(json, look, &app->lesson.screen.page.palette);
 }
 
-/* The spans of the shown bytes from `from` up to `to`. */
+/* Adds a JSON array `name` with the styled pieces of the displayed text from byte `from` up to `to`. */
 static void add_spans(cJSON *object, const char *name, const StyledText *text, uint32_t from,
                       uint32_t to)
 {
@@ -96,8 +96,8 @@ static void add_explanation(cJSON *json, const TerminalModel *model, uint32_t ro
     terminal_text_deinit(&explanation.text);
 }
 
-/* Returns the terminal's state as JSON, without the rows. It also hands the focus, and any line waiting at the prompt,
- * over to the browser. */
+/* Returns the terminal's state as JSON, without the rows. A request for the focus, and any text prepared for the input
+ * field, are reported only once and then cleared, because the browser manages both. */
 EXPORT const char *page_terminal(void)
 {
     App *app = web_app();
@@ -162,7 +162,7 @@ EXPORT const char *page_terminal_copy(uint32_t from_row, uint32_t from_byte, uin
 
 /* --- input --- */
 
-/* Submits a line. It first opens the terminal if necessary, because the playground also shows a closed one. */
+/* Submits a command line. It first opens the terminal if needed, since the playground shows the prompt even before. */
 EXPORT bool page_terminal_submit(const char *text)
 {
     App *app = web_app();

@@ -90,8 +90,8 @@ static void add_cluster(cJSON *lines, const Explanation *explanation,
     diagnosis_text_deinit(&layout);
 }
 
-/* Runs a copy of the open script, and returns JSON with the `lines` of the diagnosis at its end, or an error in
- * `problem`. */
+/* Runs the open script in a second simulator, and returns JSON with the `lines` of the diagnosis at its end, or an
+ * error in `problem`. */
 EXPORT const char *page_explain(void)
 {
     Source copy;

@@ -7,7 +7,7 @@ EXPORT bool page_is_walkthrough(void)
     return walkthrough_is_shown(web_app());
 }
 
-/* Adds the chapters as text, the screen reader's alternative to the time bar. */
+/* Adds the label and start time of each episode to the JSON, as text that a screen reader reads for the time bar. */
 void web_add_chapters(cJSON *object)
 {
     const WalkScreen *screen = &web_app()->walk.screen;

@@ -12,32 +12,29 @@
 
 #define EXPORT EMSCRIPTEN_KEEPALIVE
 
-/* page.c */
 App *web_app(void);
 TextMetrics web_metrics(void);
 /* Call this after work whose duration must not count as playback time. */
 void web_restart_clock(void);
 
-/* lesson.c */
 void page_show_dashboard(void);
 void page_activate(int action, int argument);
 
-/* work.c */
+/* Adds the learner's results to a JSON object: whether the scenario is done, and the card with the points. */
 void web_add_work(cJSON *object);
 
-/* walkthrough.c */
+/* Adds the label and start time of each episode of a walkthrough to a JSON object, as text for screen readers. */
 void web_add_chapters(cJSON *object);
 
-/* content.c */
 const char *web_json(cJSON *json); /* returns the JSON as text, and frees `json` */
-/* Adds the colours of a node's symbol to a run of text. */
+/* Adds the colours of a node's symbol to `run`, the JSON object for a piece of text that names the node. */
 void web_add_glyph(cJSON *run, NodeLook look, const ShardPalette *palette);
-/* Adds markup as a list of runs, in which the nodes of the model have the colours of the palette. */
+/* Adds marked-up text as a JSON array of pieces in one style each. Names of nodes get their colours from `palette`. */
 void web_add_runs(cJSON *object, const char *name, const char *markup, const Model *model,
                   const ShardPalette *palette);
 void web_add_items(cJSON *object, const char *name, const Content *content, const Model *model,
                    const ShardPalette *palette);
-/* Adds the text alternative of a figure, and the position of each host after the transform. */
+/* Adds a figure's description for screen readers to a JSON object, and each host's position after `transform`. */
 void web_add_figure(cJSON *object, const Diagram *still, const Model *model, Transform transform);
 
 #endif

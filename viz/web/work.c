@@ -1,4 +1,4 @@
-/* work.c -- the learner's work in a browser: its storage (viz/web/player/work_store.ts) and its card (work_card.ts). */
+/* work.c -- stores the learner's work in a browser (player/work_store.ts), and lists its points for work_card.ts. */
 #include "viz/web/web.h"
 
 #include "lua/host/lab.h"
@@ -8,7 +8,7 @@
 
 /* --- storage --- */
 
-/* js_load and js_deliver return only the size of their result. js_copy_result then copies its text. */
+/* Loads a stored text into a JavaScript variable, and returns its size. C then fetches it with js_copy_result. */
 EM_JS(uint32_t, js_load, (const char *key), {
     Module.result = Module.work.load(UTF8ToString(key));
     return lengthBytesUTF8(Module.result);
@@ -52,8 +52,8 @@ static bool deliver(void *state, const char *file_name, const char *text, Text *
     return true;
 }
 
-/* Restores the stored work, or the work of a link unless `linked` is "", and saves all later changes. Call it after
- * page_open. */
+/* Restores the learner's work from storage, or from `linked` (the actions in a shared link) unless that is "". All
+ * later changes are saved. Call it after page_open. */
 EXPORT void page_work_attach(const char *linked)
 {
     LearnerStore store = {
@@ -68,7 +68,8 @@ EXPORT void page_work_save(void)
     learner_finish(web_app());
 }
 
-/* The ImportTarget of viz/web/player/work_import.ts, or null unless the work of a lesson or a lab is being saved. */
+/* Returns JSON that says where imported work for this scenario belongs: its storage key, name, seed and settings.
+ * Returns "null" unless the work of a lesson or a lab is being saved. */
 EXPORT const char *page_work_target(void)
 {
     const Learner *learner = web_app()->learner;
@@ -86,7 +87,7 @@ EXPORT const char *page_work_target(void)
     return web_json(target);
 }
 
-/* Returns the actions of free play as text for a link, or "". */
+/* Returns what the user has done in free play (a run without a lesson), as text for a shareable link, or "". */
 EXPORT const char *page_work_link(void)
 {
     static Text link;

@@ -1,4 +1,4 @@
-/* work.c -- draws the stored work and the form that hands it in; see screen.h. */
+/* work.c -- draws the learner's points for each scenario on the start screen, and the form that hands them in. */
 #include "viz/screens/start/screen.h"
 
 #include "viz/figures/diagram/vocabulary.h"

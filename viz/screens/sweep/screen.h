@@ -12,7 +12,7 @@
 #include "viz/ui/axis.h"
 #include "viz/ui/hit.h"
 
-#define SWEEP_SCREEN_MEASURES 8u /* the number of measures that can be chosen */
+#define SWEEP_SCREEN_MEASURES 8u /* the most measures among which the user can choose */
 
 enum { SWEEP_SCREEN_MEASURE = 1 };
 
@@ -21,7 +21,7 @@ typedef struct SweepScreenRun {
     uint64_t seed;
     double value, at; /* `at`: the moment of the run that is worth opening, in seconds */
     bool has_value, held;
-    Point dot; /* the position of its dot, which several runs may share */
+    Point dot; /* the position of the run's dot, which several runs may share */
 } SweepScreenRun;
 
 typedef struct SweepScreenRow {
@@ -34,7 +34,7 @@ typedef struct SweepScreenRow {
 
 typedef struct SweepScreen {
     SweepPlan plan;
-    SweepResults results; /* sorted */
+    SweepResults results;
     size_t read_size; /* the size of the results file when it was read; maintained by the caller */
     SeriesList series;
     uint32_t measures[SWEEP_SCREEN_MEASURES], measure_count,
@@ -49,11 +49,11 @@ typedef struct SweepScreen {
     uint32_t runs_a_dot;
     float pitch;
     uint32_t chosen; /* index in runs */
-    char why[400];   /* the explanation of the chosen run */
-    bool has_range;  /* the table covers only the values from range_from to range_to */
+    char why[400];   /* the field `why` of the chosen run's result, or "" */
+    bool has_range; /* the table of statistics covers only the values from range_from to range_to */
     double range_from, range_to;
     DrawList list;
-    HitList hits; /* SWEEP_SCREEN_MEASURE, with the index of a measure */
+    HitList hits; /* the buttons that choose a measure; the argument is an index in `measures` */
     bool dirty;
 } SweepScreen;
 
@@ -63,13 +63,13 @@ void sweep_screen_close(SweepScreen *cloud);
 void sweep_screen_resize(SweepScreen *cloud, float width, float height, bool projector);
 /* Chooses the run whose dot is nearest to a point. Returns false, and keeps the choice, if no dot is near. */
 bool sweep_screen_point(SweepScreen *cloud, Point at);
-/* Restricts the table to the values between two points. If they are close together, removes the restriction. */
+/* Restricts the table of statistics to the values between the ends of a mouse drag; a very short drag resets it. */
 void sweep_screen_choose_range(SweepScreen *cloud, Point a, Point b);
-/* Returns the sorted values of a row that lie in the chosen range. */
+/* Returns the sorted values of a row's runs, restricted to the range that the user has dragged, if any. */
 const double *sweep_screen_values(const SweepScreen *cloud, uint32_t row, uint32_t *count);
 /* Takes over the measure, the chosen run, the range, the theme and the size from an earlier screen. */
 void sweep_screen_follow(SweepScreen *cloud, const SweepScreen *before);
-/* These choose the next or previous run by value, the next run that failed an expectation, and another measure. */
+/* Chooses the run with the next higher value if `direction` is positive, or else with the next lower one. */
 void sweep_screen_step(SweepScreen *cloud, int direction);
 void sweep_screen_next_failed(SweepScreen *cloud);
 void sweep_screen_next_measure(SweepScreen *cloud);
@@ -81,6 +81,6 @@ Rect sweep_screen_card(const SweepScreen *cloud);
 float sweep_screen_x(const SweepScreen *cloud, double value); /* the x of a value on the scale */
 
 void sweep_screen_frame(SweepScreen *cloud,
-                        const TextMetrics *metrics); /* draw.c: into cloud->list */
+                        const TextMetrics *metrics); /* draws the screen into cloud->list */
 
 #endif

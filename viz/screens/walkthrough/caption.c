@@ -101,7 +101,8 @@ static Prose reason_prose(const WalkScreen *screen, Rect room)
                    screen->lesson->page.colors.text2};
 }
 
-/* A phone needs the room for the figure, so the reason is not drawn there. Its page shows the reason as text. */
+/* Returns the height of the caption's line that says why an event happened. It is 0 on a phone, where the figure needs
+ * the room, and the web page shows that line as HTML. */
 static float reason_height(WalkScreen *screen, Rect room)
 {
     return room.w > WIDE_ROOM
@@ -109,7 +110,7 @@ static float reason_height(WalkScreen *screen, Rect room)
                : 0;
 }
 
-/* Returns the largest font that fits, or the smallest allowed. Code is set 6% smaller, which is still 16 px. */
+/* Returns the largest font in which the caption fits, or else the smallest allowed, in which `code` still has 16 px. */
 static Prose fit(WalkScreen *screen, Rect room, float *height)
 {
     bool is_wide = room.w > WIDE_ROOM;
@@ -123,7 +124,7 @@ static Prose fit(WalkScreen *screen, Rect room, float *height)
                   height_of(screen, prose, &screen->note) + reason_height(screen, room);
     } while (*height > room.h && prose.size > (is_wide ? 22.0F : 18.0F));
     float reason = reason_height(screen, room);
-    if (reason > 0 && *height > room.h + REASON_LINE) { /* the figure can spare only one line */
+    if (reason > 0 && *height > room.h + REASON_LINE) { /* drop the reason if two lines too high */
         text_clear(&screen->caption.reason);
         *height -= reason;
     }

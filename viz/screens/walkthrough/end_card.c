@@ -9,7 +9,7 @@
 typedef struct ResultCard {
     const char *title;
     char value[48];
-    char aside[2][48]; /* two lines beside the value */
+    char aside[2][48]; /* two lines of text beside `value`, such as "120" and "served late" */
     char detail[128];
     bool is_harm;
     void (*draw_details)(Diagram *diagram, const WalkScreen *screen, Rect room);
@@ -17,7 +17,7 @@ typedef struct ResultCard {
 
 #define PRINT(field, ...) snprintf(field, sizeof(field), __VA_ARGS__)
 
-/* A run may end before a hanging request counts as an outage. */
+/* Returns true if a client's requests are stuck without a reply. A run may end before that counts as an outage. */
 static bool has_hanging_requests(const MotionSource *source)
 {
     const Metrics *metrics = source->index->measure;
@@ -122,7 +122,8 @@ static ResultCard loss_card(const RunResult *result)
     return card;
 }
 
-/* Lost keys take precedence on the card; the lost writes then move to its second line. */
+/* Adds the keys that restarts without data have lost to the card of lost writes. If there are any, they become the
+ * card's main number, and the lost writes move to its second line. */
 static void add_lost_keys(ResultCard *card, const ClientImpact *impact, const MotionSource *source)
 {
     const EmptyRestarts *restarts = &source->index->facts->empty_restarts;

@@ -1,8 +1,9 @@
-/* end_details.c -- the lower halves of the end card: who was affected. Each has two rows and an axis. */
+/* end_details.c -- the charts in the lower half of a walkthrough's end card: which clients had an outage, which nodes
+ * lost data, and which slots changed their owner. */
 #include "viz/screens/walkthrough/parts.h"
 
 #define HEADING_HEIGHT 54.0F
-#define HUE_NEW_OWNER  2 /* green */
+#define HUE_NEW_OWNER  2 /* index of green in Theme.shard */
 #define AXIS_HEIGHT    30.0F
 #define CROSS_PITCH    11.6F
 
@@ -117,8 +118,8 @@ static uint64_t writes_lost_by(const Discards *discards, HostId host)
     return count;
 }
 
-/* Draws one row for the node that has lost most and one for the others: in keys if a dataset was lost, else in
- * writes. */
+/* Draws a chart with one row for the node that has lost most data, and one for all other nodes. It counts keys if a
+ * whole dataset was lost, and otherwise writes. */
 void end_draw_losses(Diagram *diagram, const WalkScreen *screen, Rect room)
 {
     const MotionSource *source = &screen->lesson->source;
@@ -189,7 +190,8 @@ static void draw_owner(Diagram *diagram, const Model *model, HostId owner, Color
         diagram_text(diagram, rect_center(rect), style, name);
 }
 
-/* With a highlight, draws the ranges whose owner differs from `others`; without one, draws the other ranges. */
+/* Draws slot ranges in a bar. With a `highlight` colour, it draws those whose owner in `owners` differs from that in
+ * `others`; with COLOR_NONE, it draws those whose owner is the same. */
 static void draw_ranges(Diagram *diagram, const Model *model, const HostId *owners,
                         const HostId *others, Color highlight, Rect bar)
 {

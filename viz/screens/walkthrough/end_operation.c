@@ -1,4 +1,5 @@
-/* end_operation.c -- the row above the end card: what planned operations have achieved, and what they have left. */
+/* end_operation.c -- the row above a walkthrough's end card. It says how far planned operations, such as migrations,
+ * have got, and what they have left behind, such as open slots. */
 #include "viz/screens/walkthrough/parts.h"
 
 #include <stdarg.h>
@@ -51,8 +52,8 @@ static void add_procedure(OperationSummary *summary, const ProcedureModel *proce
     }
 }
 
-/* Describes the last migration of more than one slot, if there is one. A later repair of a single slot must not make
- * that migration look complete. */
+/* Adds the progress of the last migration to the summary. Migrations of a single slot are skipped if there is an
+ * earlier one, because such a repair must not make an unfinished large migration look complete. */
 static void add_migration(OperationSummary *summary, const MotionSource *source)
 {
     const Migrations *migrations = &source->index->facts->migrations;
@@ -131,7 +132,7 @@ void end_draw_operation(Diagram *diagram, const WalkScreen *screen, Rect *frame,
     for (; count < summary.count; count++) {
         float width = diagram_text_width(diagram, style, summary.items[count].text);
         if (count > 0 && at.x + width > rect_right(room)) {
-            if (at.y > room.y + 3 * line) break; /* the cards need the remaining room */
+            if (at.y > room.y + 3 * line) break; /* leave room for the result cards below */
             at = (Point){room.x, at.y + line};
         }
         places[count] = at;

@@ -1,11 +1,11 @@
-/* figure.c -- the figure of a step: the cluster, one migrating slot, or the end card. */
+/* figure.c -- draws the figure for a step of a walkthrough: the cluster, one migrating slot, or the end card. */
 #include "viz/screens/walkthrough/parts.h"
 
 #include <inttypes.h>
 
 #define SLOT_SCALE    ((float)TEXT_SIZE_DENSE / TEXT_SIZE_SMALL)
-#define SLOT_PORTRAIT ((Rect){40, 64, 434, 506}) /* the least that the migration figure needs */
-/* The command that opens a slot is at most this many records before that step. */
+#define SLOT_PORTRAIT ((Rect){40, 64, 434, 506}) /* the migration figure's least upright area */
+/* The migration figure looks this many records before a slot's first step for the command that began to move it. */
 #define COMMAND_RECORDS 100U
 
 /* Returns the portrait area, made as high as possible without scaling the figure's text too small. */

@@ -1,4 +1,4 @@
-/* screen.c -- layout, header and buttons; see screen.h. */
+/* screen.c -- lays out the walkthrough screen, and draws its header and its buttons; see screen.h. */
 #include "viz/screens/walkthrough/parts.h"
 
 #include "viz/figures/cluster/figure.h"
@@ -109,7 +109,7 @@ static const char *zoom_title(const WalkScreen *screen)
                                       : cluster_zoom_title(&screen->live->figure.still);
 }
 
-/* Draws a text at the right end of *row, and takes its room. */
+/* Draws a text at the right end of *row, and shortens *row by the text and a gap. Returns the text's rect. */
 static Rect take_label(Diagram *page, Rect *row, TextStyle style, const char *text)
 {
     Rect rect = rect_take_right(row, diagram_text_width(page, style, text));

@@ -1,8 +1,8 @@
-/* screen.h -- A WalkScreen presents a run that has no narration, episode by episode, as one figure, two lines of text
- * and a time bar.
+/* screen.h -- A WalkScreen presents a run without narration, episode by episode, as one figure, two lines of text and a
+ * time bar.
  *
- * It draws into the page and the hits of the lesson screen, and shares its figure with the live screen.
- * viz/app/walkthrough.c moves the model. */
+ * It borrows the drawing surface and the list of clickable areas from the LessonScreen, and the figure from the
+ * LiveScreen. viz/app/walkthrough.c sets the moment that is shown. */
 #ifndef WALKTHROUGH_SCREEN_H
 #define WALKTHROUGH_SCREEN_H
 
@@ -11,7 +11,7 @@
 
 #define WALK_PHONE_AREA ((Rect){24, 46, 342, 424})
 
-/* The actions of clicks in a walkthrough. They share a list of hits with LessonAction and LiveAction. */
+/* What a click in a walkthrough does. One HitList holds these, LessonAction and LiveAction, so they must differ. */
 typedef enum WalkAction {
     WALK_TOGGLE_PAUSE = 200,
     WALK_SCRUB,
@@ -33,20 +33,21 @@ typedef struct WalkScreen {
     Episodes *episodes;
     WalkSteps steps;
     uint32_t step;
-    bool is_slide; /* the viewer has stepped here, so the caption covers the whole episode */
-    /* The record of an unanswered question, or 0. Later chapters are hidden, because they would reveal the answer. */
+    bool is_slide; /* the user jumped to this step, so the caption covers the whole episode */
+    /* The record of an unanswered question, or 0. The time bar hides later episodes, which would reveal the answer. */
     uint64_t hidden_after;
-    SlotWalk followed; /* the slot followed after a click on a moving range; count is 0 if none */
+    /* The slot whose migration is shown after the user clicked on a moving range; its count is 0 if there is none. */
+    SlotWalk followed;
     bool is_zoomed;
     uint32_t zoom;
     double speed;       /* virtual time per wall time; 0 while time is stopped */
-    const char *status; /* replaces the speed in the header; NULL: none */
+    const char *status; /* a text that the header shows instead of the playback speed, or NULL */
     Error problem;      /* why the run has ended early, or "" */
     bool can_undo;
-    /* The model holds only a part of the first moment, so it is not described yet. */
+    /* The records of time 0 are still being read, so the state is incomplete, and is neither drawn nor described. */
     bool is_loading;
 
-    /* Results of the last frame, in px of `grid`. */
+    /* The layout of the last frame. `grid` is the whole screen in layout px, which `to_window` scales to the window. */
     Rect grid;
     Transform to_window;
     ARRAY_OF(Chapter) chapters;
@@ -56,20 +57,20 @@ typedef struct WalkScreen {
 
 /* Appends the frame for a window of this size. An upright window gets the layout of a phone. */
 void walk_screen_frame(DrawList *list, WalkScreen *screen, float width, float height);
-/* Fills an empty Content with what the last frame says and offers. */
+/* Lists the texts and controls of the last frame in an empty Content, so that a browser can show them as HTML. */
 void walk_screen_content(WalkScreen *screen, Content *content);
 void walk_screen_deinit(WalkScreen *screen);
-/* Returns the transform from the figure's still to the window. */
+/* Returns the transform from the coordinates of the figure to those of the window. */
 Transform walk_screen_figure_transform(const WalkScreen *screen);
 
 const Episode *walk_screen_episode(const WalkScreen *screen);
-/* The slot that the figure follows, or NULL. */
+/* Returns the slot whose migration the figure shows step by step, or NULL if it shows the whole cluster. */
 const SlotWalk *walk_screen_slot(const WalkScreen *screen);
 
-/* caption.c: updates `caption` and `note` for the moment of the model. */
+/* Updates the texts below the figure (screen->caption and screen->note) for the moment that is shown. */
 void walk_caption_read(WalkScreen *screen);
 
-/* time_bar.c: draws only the time bar, for a browser. The list is valid until the next frame. */
+/* Draws only the time bar, for a browser. The list is valid until the next frame. */
 const DrawList *time_bar_draw_alone(WalkScreen *screen, float width);
 SimTime time_bar_time_at(const WalkScreen *screen, float x);
 

@@ -1,7 +1,8 @@
 /* steps.c -- see steps.h. */
 #include "viz/screens/walkthrough/steps.h"
 
-/* Splits the last step at `begin`, and returns the new step. Returns NULL if a step would lose its shown moment. */
+/* Splits the last step at `begin`, and returns the new second part, whose figure shows the moment `shown`. Returns NULL
+ * and changes nothing unless each part would contain the moment that it shows, and the two moments differ. */
 static WalkStep *split(WalkSteps *steps, Moment begin, Moment shown)
 {
     WalkStep *last = &steps->items[steps->count - 1];

@@ -9,14 +9,14 @@
 typedef struct WalkStep {
     uint32_t episode; /* an index in the list of episodes */
     Moment begin, shown, end;
-    SlotWalk slot; /* the slot that the step follows; count is 0 if none */
+    SlotWalk slot; /* the slot whose migration this step shows in detail; count is 0 if none */
 } WalkStep;
 
 typedef ARRAY_OF(WalkStep) WalkSteps;
 
 /* Replaces the contents of *steps by the steps of these episodes, in order. There is at least one. */
 void walk_steps_read(WalkSteps *steps, const Episodes *episodes, const RunIndex *index);
-/* Returns the step that contains a moment. If the moment is the boundary of two steps, `preferred` decides. */
+/* Returns the index of the step that contains a moment. On the boundary of two steps, the step `preferred` wins. */
 uint32_t walk_steps_find(const WalkSteps *steps, Moment moment, uint32_t preferred);
 
 #endif

@@ -1,10 +1,11 @@
-/* strip.c -- the requests of clients by sending time, as shares of a strip's height. */
+/* strip.c -- draws the strip, a chart of client requests over time. Each column shows which shares of the requests sent
+ * in its interval were served, were delayed, or failed. */
 #include "viz/screens/walkthrough/parts.h"
 
 #define BINS_MAX     256U
 #define BIN_WIDTH    5.0F
-#define BIN_REQUESTS 40U  /* with fewer requests in a bin, the shares are too noisy */
-#define SHARE_MIN    2.0F /* px */
+#define BIN_REQUESTS 40U /* requests per column, on average; with fewer, the shares are too noisy */
+#define SHARE_MIN    2.0F /* the least height in px of a column's failed or delayed part */
 
 uint32_t strip_rows(const Metrics *metrics, StripRow rows[STRIP_ROWS_MAX])
 {
@@ -69,13 +70,13 @@ void strip_draw(Diagram *diagram, const MotionSource *source, const StripRow *ro
     RequestBin bins[BINS_MAX] = {{{0}}};
     fill_bins(source, row, span, &all, 1);
     float wanted = fminf(fminf(rect.w / BIN_WIDTH, BINS_MAX), sum_of(&all) / BIN_REQUESTS);
-    /* The requests of real programs are recorded only once a second. */
+    /* Real clients' requests are recorded only once a second, so a column must span more than that. */
     if (metrics_program_count(source->index->measure) > 0)
         wanted = fminf(wanted, (float)(span.to - span.from) / 1.2e9F);
     uint32_t count = (uint32_t)fmaxf(wanted, 1);
     fill_bins(source, row, span, bins, count);
     draw_rect(&diagram->list, rect, 0, strip_served_color(diagram), STROKE_NONE);
-    for (uint32_t left = count; left > 0; left--) /* even widths stay sharp at a scale of 1.5 */
+    for (uint32_t left = count; left > 0; left--) /* even widths stay sharp when scaled by 1.5 */
         draw_bin(diagram, &bins[count - left],
                  rect_take_left(&rect, left == 1 ? rect.w : 2 * roundf(rect.w / (float)left / 2)));
 }

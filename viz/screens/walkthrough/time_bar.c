@@ -1,4 +1,5 @@
-/* time_bar.c -- a chapter for each episode, the requests below them, and their totals. */
+/* time_bar.c -- draws a walkthrough's time bar: a section ("chapter") for each episode, a chart of the requests below
+ * the chapters, and the totals of the requests. */
 #include "viz/screens/walkthrough/parts.h"
 
 #include "viz/scene/real.h"
@@ -8,13 +9,13 @@
 #define CONTINUATION_WIDTH 110.0F
 #define BARE_WIDTH         16.0F
 #define NUMBER_WIDTH       30.0F
-#define SHIFT_MAX          30.0F /* how far a tab may move from its strip to keep its label */
+#define SHIFT_MAX          30.0F /* px that an episode's tab may shift to keep its label */
 #define PADDING            6.0F
 #define GAP                3.0F
 
 static const TextStyle label_style = {.size = TEXT_SIZE_DENSE, .weight = WEIGHT_SEMIBOLD};
 
-/* The labels for chapters whose own label does not fit. */
+/* The labels that the time bar uses for an episode whose own label does not fit. */
 static const char *const short_labels[] = {
     [EPISODE_START] = "Start",       [EPISODE_FAULT] = "Fault",
     [EPISODE_DETECTION] = "Detect",  [EPISODE_OUTAGE] = "Outage",
@@ -36,7 +37,7 @@ static float weight_of(const Chapter *chapter)
     return sqrtf((float)(chapter->span.to - chapter->span.from));
 }
 
-/* Gets the two lines of text at the left of the strip. */
+/* Gets the two lines of text that label the chart of requests at its left, such as the names of its clients. */
 static void name_rows(const WalkScreen *screen, FigureText names[STRIP_ROWS_MAX])
 {
     StripRow rows[STRIP_ROWS_MAX] = {{.name = "no"}, {.name = "requests"}};
@@ -54,7 +55,7 @@ static float names_width(const WalkScreen *screen)
     return fminf(fmaxf(tab_width(screen, names[0].chars), tab_width(screen, names[1].chars)), 120);
 }
 
-/* Fills screen->chapters, and returns the sum of their minimum widths. */
+/* Fills screen->chapters with a section of the time bar for each episode. Returns the sum of their minimum widths. */
 static float list_chapters(WalkScreen *screen, bool is_wide)
 {
     uint32_t count;
@@ -75,8 +76,9 @@ static float list_chapters(WalkScreen *screen, bool is_wide)
     return used;
 }
 
-/* Shortens the labels, or with `drops` replaces them by numbers, until all fit. The longest go first; those of faults
- * and losses count with half their width. Returns the new sum of the widths. */
+/* Narrows the episodes' sections until their total width `used` fits `room`, and returns the new total. A section
+ * shrinks to its short label, or to its number if `drops`. The widest go first; faults and losses count as half as
+ * wide. */
 static float shorten_labels(WalkScreen *screen, float used, float room, bool drops)
 {
     uint32_t count;
@@ -96,7 +98,8 @@ static float shorten_labels(WalkScreen *screen, float used, float room, bool dro
     return used;
 }
 
-/* Returns the px per unit of weight at which the chapters fill the room, with none below its minimum width. */
+/* An episode's width in the time bar is a factor times the square root of its duration, but at least its minimum width.
+ * Returns the factor at which the episodes fill `room`. */
 static float find_scale(const WalkScreen *screen, float room)
 {
     for (float scale = room;;) {
@@ -112,7 +115,8 @@ static float find_scale(const WalkScreen *screen, float room)
     }
 }
 
-/* Places the chapters regardless of which is current, so that they do not move while the viewer drags the time. */
+/* Sets the position and width of each episode in the time bar. These do not depend on the current episode, so that
+ * nothing moves while the user drags the time cursor. */
 static void place_chapters(WalkScreen *screen, Rect room, float used)
 {
     used = shorten_labels(screen, used, room.w, false);
@@ -172,7 +176,7 @@ static void draw_tab(WalkScreen *screen, const Episode *episode, Rect rect, bool
     }
 }
 
-/* The present tab gets room for its whole label. The others shrink, but keep room for their numbers. */
+/* Draws a tab for each episode. The current one gets room for its whole label; the others may shrink to a number. */
 static void draw_tabs(WalkScreen *screen, Rect row, bool is_wide)
 {
     uint32_t count;

@@ -5,17 +5,17 @@ import { bytesOf } from "./module";
 
 export interface Address {
   time: number | null;
-  beat: number; // from 1; 0: none
+  beat: number; // the beat to show, from 1; 0 if the URL names none
   seed: bigint | null;
   settings: Map<string, string>;
   isEditing: boolean;
-  script: string | null; // encoded by packText
-  work: string | null; // encoded by packText
+  script: string | null; // a scenario's source, deflated and in base64url
+  work: string | null; // the user's actions in free play, deflated and in base64url
   name: string | null; // the script's file name
 }
 
 const TIME_MAX = 48 * 86400; // seconds in the longest possible run
-const SCRIPT_BYTES_MAX = 1 << 20; // as SOURCE_MAX in lua/host/host.h
+const SCRIPT_BYTES_MAX = 1 << 20; // must equal SOURCE_MAX in lua/host/host.h
 
 export function readSeed(text: string): bigint | null {
   return /^\d{1,20}$/.test(text) && BigInt(text) < 2n ** 64n ? BigInt(text) : null;
@@ -74,7 +74,7 @@ export function setAddress(address: string, isNewEntry: boolean, state: string |
     if (isNewEntry) history.pushState(state, "", address);
     else history.replaceState(state, "", address);
   } catch {
-    // Browsers limit the rate of changes, and a sandboxed frame has no address. The page works without it.
+    // Ignore the error: browsers limit how often the URL may change, and a sandboxed frame cannot change it.
   }
 }
 
@@ -86,7 +86,7 @@ export async function packText(text: string): Promise<string> {
   return base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
 
-/** A short link can inflate to gigabytes, so this reads small pieces and stops at the limit. */
+/** Decodes a text from a link. A short link can inflate to gigabytes, so it reads small pieces and stops at a limit. */
 export async function unpackText(
   packed: string,
   what: "script" | "record",

@@ -1,5 +1,5 @@
-// assignment.ts -- "Your work" on the start screen: the points, and one hand-in file with the records of all scenarios.
-// The simulator is not loaded here, so the envelope and the file's name repeat lua/classroom/work/hand_in.h.
+// assignment.ts -- "Your work" on the start screen: the points, and one hand-in file with the work on all scenarios.
+// The C code is not loaded on this page, so the file's format and name duplicate lua/classroom/work/hand_in.h.
 import { element, setText } from "./dom";
 import { download } from "./download";
 import { downloadSentence, HandInForm } from "./hand_in_form";
@@ -10,13 +10,13 @@ import { awaitsScore } from "./work_record";
 
 const NAME_PART_BYTES = 60;
 
-/** A stored record, with the score that its end card has shown. */
+/** The learner's stored work on one scenario, with the score that its end card has shown. */
 export interface Work {
   text: string;
   points: number;
   maximum: number;
   done: boolean;
-  questions: string; // a hash of the questions
+  questions: string; // a hash of the scenario's questions, to detect that they have changed
 }
 
 export interface Entry {
@@ -54,7 +54,7 @@ export class Assignment {
   private readonly form = new HandInForm(keepStudent, (name) => this.handIn(name.trim()));
   private works: Work[] = [];
 
-  /** `refresh` is called after a file has been chosen. */
+  /** `refresh` is called after the user has chosen a hand-in file to import. */
   constructor(
     private readonly title: string,
     targets: ImportTarget[],

@@ -1,6 +1,6 @@
 // content.ts -- the texts and controls of lesson mode (viz/screens/lesson/content.h) as HTML.
 //
-// An element stays for as long as its item does, so that focus, a drag, a selection and a translation survive each frame.
+// Elements are reused from frame to frame, so that the focus, a drag, a selection and a browser's translation survive.
 import { element, setChildren, setText } from "./dom";
 import type { Slotscope } from "./module";
 import { withText } from "./module";
@@ -138,7 +138,7 @@ function takeawayPart(slotscope: Slotscope): Part {
   const root = element("section", "takeaway"),
     canvas = element("canvas", ""),
     scale = Math.max(2, window.devicePixelRatio);
-  canvas.setAttribute("aria-hidden", "true"); // the text beside it has the same content
+  canvas.setAttribute("aria-hidden", "true"); // hidden from screen readers: the text beside it says the same
   canvas.width = TAKEAWAY.width * scale;
   canvas.height = TAKEAWAY.height * scale;
   const update = (item: Item): void => {

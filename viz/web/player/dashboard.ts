@@ -15,7 +15,7 @@ export class Dashboard implements View {
   private readonly input: InputSource;
   private readonly words = element("dl", "words");
   private readonly leave = button("", () => this.slotscope._page_leave_dashboard());
-  private scale = 0; // the UI scale; 0 derives it from the size
+  private scale = 0; // the UI scale that the user chose; 0 derives it from the canvas's size
   private wordsDue = 0;
 
   constructor(

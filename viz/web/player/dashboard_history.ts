@@ -1,4 +1,4 @@
-// dashboard_history.ts -- a visit of the dashboard is an entry of the browser's history, so that Back leaves it.
+// dashboard_history.ts -- opening the dashboard adds an entry to the browser's history, so that Back leaves it.
 import { readAddress, setAddress } from "./address";
 import type { Slotscope } from "./module";
 
@@ -10,7 +10,7 @@ export class DashboardHistory {
   private isShown = false;
 
   constructor(slotscope: Slotscope) {
-    if (history.state === STATE) setAddress(location.href, false); // a reload opens what the address names
+    if (history.state === STATE) setAddress(location.href, false); // after a reload, only the URL decides the view
     window.addEventListener("popstate", ({ state }) => {
       if (this.isLeaving) this.isLeaving = false;
       else if (state === STATE) slotscope._page_show_dashboard();
@@ -18,7 +18,7 @@ export class DashboardHistory {
     });
   }
 
-  /** Call this after each frame. An address with a time already is a dashboard entry, and needs no new one. */
+  /** Adds or removes the dashboard's history entry; call it after each frame. A URL with a time needs no new entry. */
   follow(isShown: boolean): void {
     if (this.isLeaving || isShown === this.isShown) return;
     this.isShown = isShown;

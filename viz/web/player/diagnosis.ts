@@ -1,10 +1,10 @@
-// diagnosis.ts -- the playground's tab with the diagnosis of a pasted text, and separately that of the twin's script.
+// diagnosis.ts -- the playground's tab that diagnoses a real cluster's pasted output, and also its simulated twin.
 import { button, copyText, element, setText } from "./dom";
 import { readJson, type Slotscope } from "./module";
 import { runElements } from "./runs";
 import type { Line, Pasted } from "./twin";
 
-const ITEM_MARGIN = 3; // a line with a longer margin belongs to the list item above it
+const ITEM_MARGIN = 3; // characters; a line that is indented further belongs to the list item above it
 
 /** Joins consecutive commands into one block, because they are a script whose checks only work as a whole. */
 function joinCommands(lines: Line[]): Line[] {
@@ -34,7 +34,7 @@ function lineElement({ kind, text, runs }: Line): HTMLElement {
   if (kind === "command") return commandBlock(text);
   if (kind !== "prose" && kind !== "heading") return element("h2", kind, text);
   const made = element(kind === "prose" ? "p" : "h3", kind);
-  // Omit the node symbols: they would show each node at the moment of the figure, not of the diagnosis.
+  // Show node names as plain text: their symbols would have the state in the figure, not that in the diagnosis.
   made.append(...runElements(runs.map(({ face, text }) => ({ face, text }))));
   return made;
 }
@@ -75,7 +75,7 @@ export class DiagnosisTab {
     this.simulated.addEventListener("toggle", () => this.explainScript());
   }
 
-  /** `pasted` is null if the twin comes from a link or an earlier visit. */
+  /** Shows the diagnosis of pasted output. `pasted` is null if the script comes from a link or an earlier visit. */
   show(pasted: Pasted | null): void {
     this.pasted = pasted;
     this.root.replaceChildren(this.subject);
@@ -90,7 +90,7 @@ export class DiagnosisTab {
     this.result.replaceChildren();
   }
 
-  /** `script` is the editor's text. `isOutdated` means that the run is of another text, or has manual changes. */
+  /** Updates the tab for the editor's text. `isOutdated`: the run is of another text, or was changed by hand. */
   refresh(script: string, isOutdated: boolean): void {
     const isChanged = Boolean(this.pasted?.script) && (isOutdated || script !== this.pasted?.script);
     setText(this.subject, subjectOf(this.pasted, isChanged));

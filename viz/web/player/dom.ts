@@ -24,7 +24,7 @@ export function link(text: string, address: string): HTMLAnchorElement {
 
 const lastTexts = new WeakMap<Element, string>();
 
-/** Leaves the element alone while its text stays the same, since the browser may have translated it. */
+/** Sets an element's text only if it has changed, so that a translation by the browser is not overwritten. */
 export function setText(target: Element, text: string): void {
   if (lastTexts.get(target) !== text) target.textContent = text;
   lastTexts.set(target, text);

@@ -27,7 +27,7 @@ function isDraft(value: Partial<Draft> | null): value is Draft {
 
 /** The drafts, the latest first. If the browser refuses storage, they last until the page is closed. */
 export class Drafts {
-  /** Whether the last draft has reached the storage. */
+  /** Whether the last attempt to save a draft in localStorage succeeded. */
   isStored = true;
   private drafts: Draft[] = [];
 

@@ -26,7 +26,7 @@ const colors = HighlightStyle.define([
   { tag: tags.keyword, color: "var(--text2)" },
 ]);
 
-/** Decorations that follow edits until they are replaced. */
+/** Creates a set of CodeMirror decorations, such as a highlight, that move with edits until they are replaced. */
 function decorationLayer() {
   const replace = StateEffect.define<Range<Decoration>[]>();
   const field = StateField.define<DecorationSet>({
@@ -71,7 +71,7 @@ export class Editor {
       syntaxHighlighting(colors),
       currentLine.field,
       errorLine.field,
-      // The playground takes Ctrl+Enter. Esc, then Tab leaves the editor.
+      // Ctrl+Enter does nothing here, since the playground handles it. Esc, then Tab leaves the editor.
       keymap.of([{ key: "Mod-Enter", run: () => true }, ...defaultKeymap, ...historyKeymap, indentWithTab]),
       EditorView.domEventHandlers({ paste }),
       EditorView.updateListener.of((update) => update.docChanged && owner.edited()),

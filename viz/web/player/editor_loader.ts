@@ -1,5 +1,5 @@
-// editor_loader.ts -- loads the editor on demand in the pages of a site, because a lesson does not need it.
-// In any other page, the editor is part of the player.
+// editor_loader.ts -- loads the script editor on demand in the pages of a course website, because a lesson does not
+// need it. A standalone page has the editor built in.
 import { element } from "./dom";
 import type { Editor } from "./editor";
 
@@ -10,7 +10,7 @@ declare global {
 }
 
 const player = (document.currentScript as HTMLScriptElement).src;
-/** The script that has been loaded, if any. A saved page needs it too. */
+/** The <script> element of the editor, once it is loaded. "Save as a file" must include it. */
 export const editorScripts: Element[] = [];
 
 /** Loads the editor if necessary. Returns false if it cannot be loaded. */

@@ -45,7 +45,7 @@ export class Exam {
     const { slotscope, seed } = this,
       saved = loadExam(seed),
       isMistyped = /[#&]seed=/.test(location.hash) && readAddress(location.hash).seed === null;
-    new Progress(); // carries the course progress on to the next page
+    new Progress(); // its constructor makes this page's links carry the course progress
     await showBusy("Preparing the exam.");
     const problem = slotscope.UTF8ToString(withText(slotscope, saved.record, (at) => slotscope._page_exam_open(at)));
     this.script.value = saved.draft;
@@ -106,7 +106,7 @@ export class Exam {
     const step = isPossible ? slotscope._page_exam_act(action, argument) : 0;
     this.read();
     if (busyText && step > 0) await pause(step - ((performance.now() - begun) % step));
-    // The module has translated Redis commands to Lua; show the translation.
+    // If the C code has translated the typed Redis commands to Lua, show the translation.
     if (needsScript && isPossible && script.value === typed && typed !== this.facts.script)
       script.value = this.facts.script;
     this.isBusy = false;

@@ -1,7 +1,7 @@
 // exam_facts.ts -- the types of the exam's state and actions, as viz/web/exam.c defines them. Times are virtual
 // seconds.
 
-/** As EXAM_SCREEN_* in viz/screens/exam/screen.h. */
+/** The student's actions. The values must match EXAM_SCREEN_* in viz/screens/exam/screen.h. */
 export enum Action {
   Node = 1,
   Look,
@@ -14,7 +14,7 @@ export enum Action {
 
 export interface NodeFacts {
   role: string;
-  flags: string; // a letter for each node, as exam_flag returns it; "": not reported
+  flags: string; // this node's view of each node: "." ok, "?" PFAIL, "!" FAIL, " " nothing; "" without a reply
   minutesAgo?: number;
   looks: { title: string; price: number; isDone: boolean }[];
 }
@@ -36,8 +36,8 @@ export interface ExamFacts {
   host: number; // the selected node
   reply?: { look: number; clock: string; isStale: boolean; lines: { text: string; isBad: boolean }[] };
   causes: string[];
-  hostsPerCause: number; // 1 if the causes name their nodes
-  chosen?: number; // cause * hostsPerCause + host
+  hostsPerCause: number; // how many nodes the student can choose for a cause; 1 if each cause already names its node
+  chosen?: number; // the student's diagnosis, encoded as cause * hostsPerCause + host
   diagnosis?: string;
   script: string;
   examples: string;

@@ -1,10 +1,10 @@
-// exam_panels.ts -- the contents of the parts of exam.html.
+// exam_panels.ts -- builds the HTML elements that fill the panels of the exam's page.
 import { button, element } from "./dom";
 import { Action, type ExamFacts } from "./exam_facts";
 
 export type Act = (action: Action, argument: number) => void;
 
-const LOOK_NODES = 1; // as ExamLook in lua/classroom/exam/exam.h
+const LOOK_NODES = 1; // the inspection with CLUSTER NODES; must match ExamLook in lua/classroom/exam/exam.h
 
 export const nameOf = (host: number): string => `n${host + 1}`;
 export const cost = (points: number): string => `\u2212${points}`;
@@ -58,7 +58,7 @@ export function nodesPanel(facts: ExamFacts, act: Act): Node[] {
   });
 }
 
-/** Earlier replies of the selected node can be read again at no cost. */
+/** Builds the panel with the selected node's reply. Its earlier replies can be read again without using exam time. */
 export function replyPanel({ reply, nodes, host }: ExamFacts, act: Act): Node[] {
   if (!reply) return [element("h2", "", `${nameOf(host)} has not been inspected yet`)];
   const title = element("h2", "", `${nameOf(host)} at ${reply.clock}${reply.isStale ? ", may be stale" : ""}`);

@@ -1,4 +1,4 @@
-// exam_saved.ts -- which exam a page shows, and its record across a reload. Each seed has its own record.
+// exam_saved.ts -- chooses the seed of the exam, and saves the student's actions for each seed across reloads.
 import { readAddress, readSeed } from "./address";
 import { readStored, store } from "./site_storage";
 
@@ -17,7 +17,7 @@ export const emptyExam = (seed: bigint, attempt = 1): Saved => ({
   draft: "",
 });
 
-/** The seed of the address; otherwise that of the last exam; otherwise a random one. */
+/** Returns the seed in the URL; otherwise that of the last exam; otherwise a random one. */
 export function chooseSeed(): bigint {
   return readAddress(location.hash).seed ?? readSeed(readStored(LAST_SEED) ?? "") ?? randomSeed();
 }
@@ -26,7 +26,7 @@ export function loadExam(seed: bigint): Saved {
   const empty = emptyExam(seed),
     inHistory: Partial<Saved> | null = history.state;
   const record = readStored(`exam ${seed}`) ?? inHistory?.record;
-  // An exam of version 1.0 continues under its rules, unless it was only opened.
+  // Accept a saved exam with this seed. One from version 1.0 (no "rules 2") is resumed only if it has an action.
   if (!record?.match(`^seed ${seed}( rules 2 attempt [1-9]\\d*\n|\n.)`)) return empty;
   return { record, draft: readStored(`repair ${seed}`) ?? inHistory?.draft ?? "" };
 }
@@ -39,7 +39,7 @@ export function saveExam(seed: bigint, saved: Saved): boolean {
   try {
     if (!isStored || location.hash !== `#seed=${seed}`) history.replaceState(saved, "", `#seed=${seed}`);
   } catch {
-    // Browsers limit the rate of changes. The next change is saved again.
+    // Ignore the error: browsers limit how often the history may change. The next call saves everything again.
   }
   return isStored;
 }

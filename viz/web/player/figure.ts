@@ -1,4 +1,5 @@
-// figure.ts -- the canvas of the figure, its text alternative, and a button over each node, client and folded branch.
+// figure.ts -- shows a figure: its canvas, its description for screen readers, and a button over each node, client and
+// collapsed branch of the run.
 import { element, setText } from "./dom";
 import type { Slotscope } from "./module";
 import { Painter } from "./painter";
@@ -9,7 +10,7 @@ export enum Shape {
   Narrow,
   Portrait,
   Phone, // a walkthrough on a phone
-  Terminal, // beside the terminal; the area follows the size of the canvas
+  Terminal, // a figure beside the terminal; its area follows the size of the canvas
 }
 
 export interface Size {
@@ -26,7 +27,7 @@ export interface FigureFacts {
   folded?: { title: string; box: Box };
 }
 
-/** Returns the size that a canvas must show of a figure with this shape, in px of the figure's grid. */
+/** Returns the size that a canvas must show of a figure with this shape, in the figure's unscaled px. */
 export function frameOf(slotscope: Slotscope, shape: Shape): Size {
   const at = slotscope._page_figure_frame(shape) >> 2;
   return { width: slotscope.HEAPF32[at + 2]!, height: slotscope.HEAPF32[at + 3]! };
@@ -43,7 +44,7 @@ export class Figure {
   private readonly folded = element("button", "folded");
   private readonly painter: Painter;
   private readonly hosts = new Map<number, HTMLButtonElement>();
-  private scale = 1; // CSS px for one px of the grid
+  private scale = 1; // CSS px per px of the figure's unscaled layout
   private fitted = "";
 
   constructor(
@@ -62,12 +63,12 @@ export class Figure {
     this.root.append(this.canvas, this.description);
   }
 
-  /** Makes the next fit() resize the module. Call it after another view has set the module's size. */
+  /** Makes the next fit() send the canvas's size to the C code again. Call it after another view has sent its own. */
   forgetSize(): void {
     this.fitted = "";
   }
 
-  /** Gives the module the shape and the present size. Returns whether either has changed. */
+  /** Sends the figure's shape and the canvas's size to the C code. Returns whether either has changed. */
   fit(shape: Shape): boolean {
     const { slotscope, canvas } = this,
       ratio = window.devicePixelRatio || 1;
@@ -87,7 +88,7 @@ export class Figure {
     return true;
   }
 
-  /** `list` points to a DrawList. */
+  /** Paints the figure. `list` is the address of a DrawList in WebAssembly memory. */
   paint(list: number): void {
     this.painter.paint(list, this.slotscope._page_stage_color(), this.scale * (window.devicePixelRatio || 1));
   }

@@ -25,7 +25,7 @@ export async function loadFonts(): Promise<void> {
   await Promise.all(faces.map((_, face) => document.fonts.load(fontOf(face, 16))));
 }
 
-const MEASURED_AT = 100; // widths are proportional to the size, as in the window
+const MEASURED_AT = 100; // px; texts are measured at this font size, and the width is then scaled
 const KEPT_MAX = 20000;
 
 /** Returns a function that measures a text in the module's memory, and caches the widths. */

@@ -60,7 +60,7 @@ interface Point {
   y: number;
 }
 
-/** Sends a key to the module. Returns false if the key is left to the browser. */
+/** Sends a key to the C code. Returns false if the key is left to the browser. */
 export function sendKey(slotscope: Slotscope, event: KeyboardEvent): boolean {
   const special = keys.get(event.key);
   const completes = event.key === "Tab" && !event.shiftKey && slotscope._page_terminal_has_focus();
@@ -148,7 +148,7 @@ export class InputSource {
     this.canvas.focus({ preventScroll: true });
     this.canvas.setPointerCapture(event.pointerId);
     this.fingers.set(event.pointerId, this.place(event));
-    if (this.fingers.size > 1) return; // the second finger scrolls
+    if (this.fingers.size > 1) return; // a second finger is for scrolling, and does not click
     this.at = this.from = this.place(event);
     this.isDrag = false;
     const button = [1, 2, 4][event.button] ?? 0;
@@ -192,7 +192,7 @@ export class InputSource {
   }
 
   private onWheel(event: WheelEvent): void {
-    if (event.ctrlKey) return; // the browser's own zoom
+    if (event.ctrlKey) return; // leave Ctrl+wheel to the browser, which zooms the page
     const notch = event.deltaMode === WheelEvent.DOM_DELTA_PIXEL ? WHEEL_NOTCH : 3;
     this.at = this.place(event);
     this.send(Kind.Wheel, { by: { x: event.deltaX / notch, y: -event.deltaY / notch }, modifiers: modifiersOf(event) });

@@ -25,7 +25,7 @@ export interface LessonFacts extends HeaderFacts {
   isLab: boolean;
   hasTerminal: boolean;
   opensTerminal: boolean; // the terminal opens as soon as the lesson is paused
-  isLong: boolean; // the text needs a column
+  isLong: boolean; // the text is too long to go below the figure, and needs a column beside it
   isDone: boolean;
   work?: WorkFacts;
   canSelect: boolean;
@@ -33,12 +33,12 @@ export interface LessonFacts extends HeaderFacts {
   items: Item[];
   menu: Item[];
   figure?: FigureFacts;
-  chapters?: string; // a walkthrough's chapters, as text
+  chapters?: string; // the labels and times of a walkthrough's episodes, for screen readers
 }
 
-const isShort = matchMedia("(max-height: 780px)"); // as in lesson.css
+const isShort = matchMedia("(max-height: 780px)"); // must match the media query in lesson.css
 const PHONE_WIDTH = 480;
-const KEYBOARD_HEIGHT = 520; // on a phone, a lower view means that the keyboard is open
+const KEYBOARD_HEIGHT = 520; // CSS px; on a phone, a smaller height means that the on-screen keyboard is open
 
 export class LessonView implements View {
   readonly root = element("main", "lesson");
@@ -53,13 +53,14 @@ export class LessonView implements View {
   private readonly terminal: Terminal;
   private readonly work: WorkCard;
   private readonly workTools: ItemList;
-  private readonly typeAhead = element("div", "unseen"); // hides the terminal, which takes input before it appears
+  // Holds the terminal invisibly while it is about to open, so that the user can already type.
+  private readonly typeAhead = element("div", "unseen");
   private dock: HTMLElement | null = null;
   isLab = false;
-  private advice = ""; // a lab's text when it was last scrolled into view
+  private advice = ""; // a lab's task, hints and feedback as last shown, to find new ones and scroll to them
   private isLong = false;
-  private drawsCommands = false; // the figure shows terminal commands, even from the dock
-  private shown = ""; // the screen whose text was last scrolled to its beginning
+  private drawsCommands = false; // the figure shows the terminal's commands, wherever the terminal is placed
+  private shown = ""; // identifies the last screen shown, so that a new one starts scrolled to the top
 
   constructor(
     private readonly session: Session,
@@ -113,7 +114,7 @@ export class LessonView implements View {
     this.paint();
   }
 
-  /** The playground may have a place of its own for the terminal, which is then always shown. */
+  /** Sets an element of the playground in which the terminal is always shown; null if there is none. */
   setDock(dock: HTMLElement | null): void {
     this.dock = dock;
   }
@@ -134,7 +135,7 @@ export class LessonView implements View {
 
   /** Paints a frame. Its text can change the space left for the figure, which is then laid out again. */
   paint(): void {
-    if (this.session.beat === 0) return; // a seek is under way, or the next frame shows the dashboard
+    if (this.session.beat === 0) return; // no beat to draw: a seek is under way, or the dashboard is about to open
     const hadFocus = this.root.contains(document.activeElement);
     this.fit();
     let list = this.slotscope._page_frame(),
@@ -265,7 +266,7 @@ export class LessonView implements View {
     if (facts.isLab) this.revealAdvice();
   }
 
-  /** Shows the items. If the end card scrolls, the work comes before the takeaways, so that Hand in is visible. */
+  /** Shows the texts and controls. On a scrolling end card, the learner's work comes first, so Hand in is visible. */
   private showContent(items: Item[], work?: WorkFacts): void {
     const comesFirst = this.layout[0] !== "below" && items.some(({ kind }) => kind === "takeaway"),
       index = comesFirst ? items.findIndex(({ kind }) => kind === "title") : items.length;

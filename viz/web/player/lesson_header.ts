@@ -3,7 +3,7 @@ import { button, element, setText } from "./dom";
 import { type Chip, SettingsStrip } from "./settings_strip";
 
 export interface HeaderFacts {
-  place: string; // such as #10.7
+  place: string; // the numbers of the lesson and the beat, such as "#10.7"
   settings: Chip[];
   motion: "" | "Pause" | "Resume" | "Replay";
   title: string;
@@ -60,7 +60,7 @@ export class LessonHeader {
 
   show(facts: HeaderFacts, beat: number): void {
     const { progress } = this,
-      count = facts.beats + 1; // one more for the end card
+      count = facts.beats + 1; // the steps of the progress bar: the beats and the end card
     setText(this.title, facts.title);
     setText(this.place, facts.place);
     this.motion.hidden = facts.motion === "";

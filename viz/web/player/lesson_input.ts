@@ -1,10 +1,10 @@
-// lesson_input.ts -- keys and swipes in lesson mode. The module knows what a key means; the browser keeps the keys of its controls.
+// lesson_input.ts -- passes keys and swipes in lesson mode to the C code, except for keys that an HTML control needs.
 import { sendKey } from "./input";
 import type { Slotscope } from "./module";
 
 const SWIPE_PX = 48;
 const remoteKeys = new Set(["PageDown", "PageUp"]);
-/** Keys that work only in the desktop window: they count hands, blank the screen, list the keys and quit. */
+/** Keys for the desktop program only: to count a class's show of hands, blank the screen, list the keys and quit. */
 const windowKeys = new Set(["a", "b", ".", "?", "F1", "q"]);
 
 export function belongsToControl(event: KeyboardEvent): boolean {

@@ -6,11 +6,11 @@ import type { Slotscope } from "./module";
 const HEADER = 48;
 const TEXT_BELOW = 150;
 const COLUMN = 290;
-const WIDE_PREFERENCE = 1.15; // the narrow figure is used only if it is larger by this factor
-const PORTRAIT_PREFERENCE = 1.08; // the same factor for the narrow figure against the portrait one
+const WIDE_PREFERENCE = 1.15; // the narrow figure is preferred to the wide one only if larger by this factor
+const PORTRAIT_PREFERENCE = 1.08; // the narrow figure is preferred to the portrait one if larger by this factor
 const UPRIGHT_MIN = 1.1; // the ratio of height to width above which a window is upright
-const STACKED_BELOW = 640; // in a narrower window, the terminal is below the figure
-const LOW_BELOW = 500; // a lower window gets the "low" layout
+const STACKED_BELOW = 640; // CSS px; in a narrower window, the terminal is below the figure
+const LOW_BELOW = 500; // CSS px; in a window of less height, the terminal is beside both figure and text
 
 /** The position of the text: below the figure, beside it, or below it in an upright window. */
 export type Layout = "below" | "beside" | "upright";
@@ -26,8 +26,8 @@ export function chooseLayout(slotscope: Slotscope, width: number, height: number
   return [above > beside ? "below" : "beside", Shape.Narrow];
 }
 
-/** Chooses the figure's shape on a phone, where many choices can leave so little height that the narrow one is
- * larger. */
+/** Chooses the figure's shape on a phone. A question's many answers can leave so little height that the narrow shape
+ * can be drawn larger than the portrait one. */
 export function chooseShapeAboveChoices(slotscope: Slotscope, { width, height }: Size): Shape {
   const scale = (shape: Shape): number => scaleToFit(frameOf(slotscope, shape), width, height);
   return scale(Shape.Narrow) > scale(Shape.Portrait) * PORTRAIT_PREFERENCE ? Shape.Narrow : Shape.Portrait;

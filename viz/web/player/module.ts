@@ -1,10 +1,10 @@
-// module.ts -- the simulator and the view as WebAssembly (viz/web/*.c), with types.
+// module.ts -- loads the "module", the simulator and the view compiled to WebAssembly, and declares its functions.
 
 import type { WorkStore } from "./work_store";
 
 /** The module that Emscripten builds: its memory, its helpers and the C entry points. */
 export interface Slotscope {
-  work: WorkStore; // set by the session, for viz/web/work.c
+  work: WorkStore; // stores the learner's work in the browser; session.ts sets it, and viz/web/work.c calls it
   HEAPU8: Uint8Array;
   HEAPU16: Uint16Array;
   HEAPU32: Uint32Array;
@@ -160,7 +160,7 @@ export function readJson<T>(slotscope: Slotscope, pointer: number): T {
 /** The state of the script, from the JSON of page_script. */
 export interface ScriptFacts {
   line: number; // the script's line at the moment shown; 0 if none
-  changes: number; // number of changes that the user has made by hand
+  changes: number; // how often the user has changed the run by hand, outside the script
   failure: string;
   failedAt: number;
 }

@@ -36,7 +36,7 @@ export class NodeMenu {
     const [right, bottom] = [innerWidth - root.offsetWidth - GAP, innerHeight - root.offsetHeight - GAP];
     const left = anchor.right + GAP <= right ? anchor.right + GAP : anchor.left - GAP - root.offsetWidth;
     const top = Math.min(left < GAP ? anchor.bottom + GAP : anchor.top, bottom);
-    // Some browsers place a fixed element relative to its size container, not to the window.
+    // Measure where (0, 0) is: some browsers place a fixed element relative to its CSS container, not the window.
     root.style.left = root.style.top = "0";
     const origin = root.getBoundingClientRect();
     root.style.left = `${Math.max(left, GAP) - origin.left}px`;

@@ -2,7 +2,7 @@
 import { button, element } from "./dom";
 
 declare global {
-  const slotscopeNotices: string; // build.mjs puts it before the bundle
+  const slotscopeNotices: string; // the text of the licenses; build.mjs defines it at the start of the bundle
 }
 
 export function showNotices(): void {

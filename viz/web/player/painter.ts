@@ -74,7 +74,7 @@ function cssOf(color: number): string {
   return text;
 }
 
-/** Degrees clockwise from 12 o'clock to the canvas's radians. */
+/** Converts degrees clockwise from 12 o'clock to the radians of the canvas API, which count from 3 o'clock. */
 const radians = (degrees: number): number => ((degrees - 90) * Math.PI) / 180;
 
 export class Painter {
@@ -429,7 +429,7 @@ export class Painter {
     return made;
   }
 
-  /** Cells are painted as one small picture that is enlarged, then the line between them is shaded. */
+  /** Paints a grid of coloured squares by enlarging an image with one pixel for each, then shades the grid lines. */
   private paintCells(colors: number): void {
     const { context, cells } = this,
       size = this.word(Field.ColumnsRows),

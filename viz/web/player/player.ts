@@ -1,4 +1,4 @@
-// player.ts -- chooses the view of a page, runs the frame loop, and keeps the address and the run consistent.
+// player.ts -- chooses the view that a page shows, runs the frame loop, and keeps the URL and the run consistent.
 import { type Address, readAddress, setAddress, unpackText, withBeat, withoutWork, writeAddress } from "./address";
 import { Dashboard } from "./dashboard";
 import { DashboardHistory } from "./dashboard_history";
@@ -40,12 +40,12 @@ export class Player {
   );
   private readonly seeker: Seeker;
   private playground: Playground | null = null; // created when it is first opened
-  private isWaiting = false; // for the editor, for a script to be unpacked, or for the module to restart
+  private isWaiting = false; // frames pause while the editor loads, a script is unpacked, or WebAssembly restarts
   private readonly message = element("p", "message");
   private messageTimer = 0;
   private view: View | null = null;
   private addressedBeat = 0;
-  private theme = -1; // the theme that the module was last given
+  private theme = -1; // the theme that was last sent to the C code
   private readonly dashboardHistory: DashboardHistory | null;
 
   constructor(readonly session: Session) {
@@ -199,7 +199,7 @@ export class Player {
 
   // --- the address ---
 
-  /** Opens what the address names. Whatever it omits keeps the page's original value. */
+  /** Opens the run and the moment that the URL names. Whatever the URL omits keeps the page's original value. */
   private async obeyAddress(hasProblem = false): Promise<void> {
     const { session } = this,
       { run, data } = session,
@@ -256,8 +256,7 @@ export class Player {
     else document.title = `${isShared ? titleOf(run) : session.data.title} - Slotscope`;
   }
 
-  /** Called after the work is saved. It removes the outdated work from the address, so that a reload restores the saved
-   * one. */
+  /** Removes the actions of a shared link from the URL once newer work is saved, so that a reload restores that. */
   private followWork(): void {
     const { progress, nameInCourse } = this.session;
     if (nameInCourse !== "") progress?.recordAnswer(nameInCourse);
@@ -284,7 +283,7 @@ export class Player {
     requestAnimationFrame(() => this.turn());
     const { slotscope, next, index } = this.session;
     if (this.isWaiting) return;
-    // The first frame does not wait for the script to run ahead.
+    // Advance the playback unless a seek is under way. Skip that before the first frame, so that it appears at once.
     if (!this.seeker.advance() && this.view) slotscope._page_turn();
     const request = slotscope._page_take_request();
     const target = request === NEXT_LESSON ? next : request === ALL_LESSONS ? index : null;

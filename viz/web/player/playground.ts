@@ -19,7 +19,7 @@ export interface PlaygroundOwner {
   copyLink(): void;
 }
 
-const hasRoom = matchMedia("(width > 900px) and (height > 480px)"); // as in playground.css
+const hasRoom = matchMedia("(width > 900px) and (height > 480px)"); // must match the media query in playground.css
 
 type Tab = "script" | "diagnosis" | "figure";
 const TAB_LABELS: Record<Tab, string> = { script: "Script", diagnosis: "Diagnosis", figure: "Figure" };
@@ -158,8 +158,7 @@ export class Playground {
     this.run(1);
   }
 
-  /** Saves a draft. It also resets a link's address, which names another run, so that a reload does not lose the
-   * draft. */
+  /** Saves a draft. If the URL names a script, seed, setting or time, it is reset, so a reload opens the draft. */
   private keep(draft: Draft): void {
     this.draft = draft;
     this.drafts.keep(draft);

@@ -1,4 +1,4 @@
-// playground_bar.ts -- above the playground: its scripts, Run, the seed, and tools. What does not fit moves into a menu.
+// playground_bar.ts -- the toolbar of the playground: scripts, Run, seed and tools. What does not fit goes into a menu.
 import { button, element } from "./dom";
 import { moveInPopup } from "./lesson_input";
 
@@ -19,7 +19,7 @@ function dropdown(label: string, className: string): { root: HTMLDetailsElement;
     if (list.contains(document.activeElement)) summary.focus();
     root.open = false;
   };
-  // Close in the capture phase, so that a dialog opened by a row later returns the focus to the summary.
+  // Close the menu before a clicked item acts, so that a dialog that it opens returns the focus to the menu's button.
   const closeOnClick = ({ target }: Event): void => {
     if (!root.contains(target as Node) || (target as Element).matches("button, a")) close();
   };

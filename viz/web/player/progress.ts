@@ -1,18 +1,18 @@
-// progress.ts -- which scenarios of the course are done, and where Continue leads; as viz/app/navigation.c in the window.
+// progress.ts -- tracks which scenarios of the course are done, and which lesson the button Continue opens.
 import { carry, takeCarried } from "./site_links";
 import { readStored, store } from "./site_storage";
 
-const NAME = "course"; // in the storage and in the query of a link
+const NAME = "course"; // the key of the progress in localStorage, and in the query string of a link
 const NUMBERED = "progress"; // the key under which release 1.0 stored its progress
 const NUMBERED_LESSONS = 20;
 
 interface State {
-  resetAt: number; // times are ms since 1970
+  resetAt: number; // when the user last reset the progress; this and changedAt are ms since 1970
   changedAt: number;
   lesson: string; // the scenario opened last; "" if none
-  beat: number; // from 1; 0 if the lesson is finished
+  beat: number; // the beat reached in the lesson opened last, from 1; 0 if that lesson is finished
   done: string[];
-  answered: string[]; // the lessons with a work record, even if the start screen cannot read it
+  answered: string[]; // the lessons that have saved answers, even if the start screen cannot read them
 }
 
 const EMPTY: State = { resetAt: 0, changedAt: 0, lesson: "", beat: 1, done: [], answered: [] };
@@ -57,7 +57,7 @@ function merge(a: State, b: State): State {
 export class Progress {
   isStored = false;
   private state: State;
-  private recorded = ""; // the position that this page has recorded last
+  private recorded = ""; // the beat and completion that this page stored last, so that they are not stored again
   private hasFinished = false;
 
   constructor() {

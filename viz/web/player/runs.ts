@@ -1,4 +1,5 @@
-// runs.ts -- a text of a scenario as HTML. The module has read its markup, and no part of it is parsed as HTML.
+// runs.ts -- turns a scenario's text, which the C code has split into styled pieces ("runs"), into HTML elements. The
+// text is never parsed as HTML.
 import { element } from "./dom";
 
 export interface NodeColors {
@@ -16,7 +17,7 @@ export interface TextRun {
   node?: NodeColors;
 }
 
-const NUMBER_AND_UNIT = /(\d) (ms|s|min|[kMG]B)\b/g; // they stay on one line
+const NUMBER_AND_UNIT = /(\d) (ms|s|min|[kMG]B)\b/g; // the space in "5 ms" becomes a non-breaking one
 
 function runElement({ face, text, node }: TextRun): Node {
   if (face === "plain") return document.createTextNode(text.replace(NUMBER_AND_UNIT, "$1\u00a0$2"));

@@ -1,4 +1,4 @@
-// save.ts -- "Save as a file": the page with another run, and with its player inside.
+// save.ts -- "Save as a file": downloads a copy of this page that contains the current run and the player's code.
 import { element } from "./dom";
 import { download } from "./download";
 import { editorScripts } from "./editor_loader";

@@ -4,7 +4,7 @@ import { bytesOf, isSameRun, openRun, type Run, type Slotscope, withText } from 
 import { Progress } from "./progress";
 import { WorkStore } from "./work_store";
 
-/** The element #run of a page; viz/cli/site/page.c writes it. */
+/** The description of a page's run: the JSON that viz/cli/site/page.c writes into the element #run. */
 export interface RunData {
   name: string;
   title: string;
@@ -13,13 +13,13 @@ export interface RunData {
   seed: string;
   settings: Record<string, string>;
   from: number;
-  beat?: number; // if absent, the page opens in the dashboard
+  beat?: number; // the beat at which the page opens; if absent, it opens in the dashboard
   guide?: string;
   numbered?: false; // set in a teacher's own course, which hides lesson numbers
   examples?: { title: string; name: string; text: string }[]; // if set, the page opens in the playground
 }
 
-/** One way to show the run. The player paints it whenever the module has a new frame. */
+/** One way to show the run, such as a lesson or the dashboard. It is painted whenever the C code has a new frame. */
 export interface View {
   readonly root: HTMLElement;
   /** Called after `root` has been put into the document. */
@@ -28,14 +28,14 @@ export interface View {
 }
 
 export class Session {
-  /** A page of the site has these links in its head. */
+  /** The links to the start screen and to the next lesson, which only the pages of a course website have. */
   readonly index = document.querySelector<HTMLLinkElement>("link[rel=index]");
   readonly next = document.querySelector<HTMLLinkElement>("link[rel=next]");
   readonly progress = this.index ? new Progress() : null;
   /** The run that the page was built with. */
   readonly original: Run;
   run: Run;
-  /** The script of a link that opens without the editor, with its address. */
+  /** A script that came in a shared link and is played without the editor, with that link's parsed URL. */
   shared: { text: string; address: Address } | null = null;
   /** The name under which the start screen lists the run; "" if it is not a part of the course, or has been changed. */
   nameInCourse = "";
@@ -69,7 +69,7 @@ export class Session {
     this.nameInCourse = isInCourse ? run.name.replace(/\.lua$/i, "") : "";
     if (this.index && !isShared)
       withText(slotscope, this.next?.title ?? "", (title) => slotscope._page_set_course(title));
-    // Each edit in the playground is a new edition of the script, so the work on it is not saved.
+    // Save the learner's work only for a shared or unedited script: each edit in the playground makes a new script.
     slotscope.work.folder = isShared ? "shared/" : "";
     if (isShared || (isOriginal && !run.trace && !this.data.examples))
       withText(slotscope, work, (text) => slotscope._page_work_attach(text));
@@ -106,7 +106,7 @@ export class Session {
   /** Shows a beat. Returns an error message if there is no such beat, or else "". */
   showBeat(beat: number): string {
     const count = this.slotscope._page_show_beat(beat);
-    if (this.isWalkthrough) return ""; // its caption reports a missing step, once the run has ended
+    if (this.isWalkthrough) return ""; // a walkthrough reports a missing step itself, once its run has ended
     return this.beat < beat ? `There is no beat ${beat}: this lesson has ${count}.` : "";
   }
 }

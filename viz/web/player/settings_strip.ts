@@ -27,7 +27,7 @@ export class SettingsStrip {
     this.root.hidden = chips.length === 0;
     this.fit();
     if (!this.more.classList.contains("new")) return;
-    this.first = chips.findIndex(({ isNew }) => isNew); // a changed setting is hidden, so start at the first change
+    this.first = chips.findIndex(({ isNew }) => isNew); // a changed setting did not fit, so start the list with it
     this.fit();
   }
 
@@ -37,7 +37,7 @@ export class SettingsStrip {
     this.more.focus();
   }
 
-  /** Shows the chips that fit, and the number of the others on the button. */
+  /** Shows as many settings as fit, and the number of the remaining ones on the button after them. */
   private fit(): void {
     const { chips, first, list, more } = this,
       shown = [...chips.slice(first), ...chips.slice(0, first)];

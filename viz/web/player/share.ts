@@ -18,7 +18,7 @@ export async function copyLink(session: Session, playground: Playground | null):
   const actions = isEditing ? "" : slotscope.UTF8ToString(slotscope._page_work_link()),
     beat = isEditing ? session.lessonBeat : session.beat;
   const hasScript = isEditing || data.examples !== undefined || text !== (original.text ?? "");
-  // A shared lesson opens at its beginning, since a later beat may show an answer and so cost its point.
+  // A shared lesson opens at its beginning: a later beat may reveal an answer, which then earns the student no point.
   const isForStudents = hasScript && !isEditing && session.lessonBeat > 0;
   const hasMoment = playground?.isRunning !== false && actions === "" && !isForStudents,
     moment = hasMoment ? { time: slotscope._page_time(), beat } : {};

@@ -17,7 +17,7 @@ function addressOf(command: string, scenarios: Scenario[], own?: Scenario): stri
       setting = /^([\w-]+)=(?![A-Z]+$|\.\.\.|…)(.+)$/.exec(option === "profile" ? `profile=${value}` : value);
     if (setting) address.settings.set(setting[1]!, setting[2]!);
     else if (!/^\d+$/.test(value))
-      return null; // a placeholder
+      return null; // the value is a placeholder such as N, so the command cannot become a link
     else if (option === "seed") address.seed = BigInt(value);
     else address.beat = Number(value);
   }

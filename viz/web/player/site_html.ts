@@ -1,10 +1,10 @@
-// site_html.ts -- a rendered page, as viz/cli/site/site_manual.c reads it.
+// site_html.ts -- builds the HTML pages of the site, in the JSON form that viz/cli/site/site_manual.c reads.
 
 /** A lesson or an incident. */
 export interface Scenario {
   isLab: boolean;
-  name: string; // the name of its page, without .html
-  guide: string; // the path of its Markdown file
+  name: string; // the name of the scenario's page, without .html
+  guide: string; // the path of the scenario's guide, a Markdown file
 }
 
 /** Returns the number of a lesson; NaN for an incident. */
@@ -16,19 +16,19 @@ export const escaped = (text: string): string =>
 /** A piece of a page. A site that lacks the page `needs` omits the piece. */
 interface Part {
   text: string;
-  needs?: string; // without .html
+  needs?: string; // the name of a page, without .html; a site that lacks it omits this text
 }
 
 export interface Page {
-  title: Part[]; // plain text
+  title: Part[]; // the page's title, as plain text without HTML
   body: Part[];
-  kind: string; // the class of its body
+  kind: string; // the CSS class of the page's <body>
   script: string;
-  files?: string[]; // pictures and other files that it needs
+  files?: string[]; // pictures and other files that the page needs
   guideOf?: string; // the scenario whose guide this page is
 }
 
-/** Marks what only the whole course shows, such as a lesson's number. */
+/** Marks text, such as a lesson's number, that is shown only on a site with the whole built-in course. */
 export const inWholeCourse = (text: string): string => `<course>${text}</course>`;
 
 /** Splits HTML into parts, so that a link to a page that a site lacks becomes plain text. Text marked by inWholeCourse

@@ -1,5 +1,5 @@
-// site_links.ts -- Firefox gives each file:// page its own storage, and a browser may have none. Links then carry small
-// values to the next page of the site, in their query.
+// site_links.ts -- passes small values, such as the progress, to the next page of the site in the query string of
+// links. This is needed because Firefox gives each file:// page its own storage, and a browser may have no storage.
 import { setAddress } from "./address";
 
 const carried = new Map<string, string>();
@@ -19,7 +19,7 @@ export function carry(name: string, value: string, isStored: boolean): void {
   else carried.set(name, value);
 }
 
-/** Adds the carried values to a link, if it leads to another page of this site. */
+/** Adds the values that storage cannot pass on, such as the progress, to a link to another page of this site. */
 export function withCarried(href: string): string {
   const target = new URL(href),
     isInSite = href.startsWith(new URL(".", location.href).href) && target.pathname.endsWith(".html");

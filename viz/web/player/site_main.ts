@@ -9,7 +9,7 @@ import { awaitsScore } from "./work_record";
 interface Lesson extends Entry {
   link: HTMLAnchorElement;
   isDone: boolean;
-  isOutdated: boolean; // the stored work answers other questions
+  isOutdated: boolean; // the lesson's questions have changed since the stored answers were given
   isLatest: boolean;
   asksNothing: boolean;
 }
@@ -100,7 +100,7 @@ function startCourse(): void {
     part(".continue").focus();
   });
   show(assignment);
-  // The page may come back from the browser's cache, or a lesson may be open in another tab.
+  // Refresh when the page returns from the browser's cache, or when a lesson in another tab stores its progress.
   for (const type of ["pageshow", "storage"]) window.addEventListener(type, () => show(assignment));
 }
 

@@ -55,7 +55,7 @@ const withOptionalNumbers = (html: string): string =>
 export function renderManual(output: string, scenarios: Scenario[]): Record<string, Page> {
   const pages: Record<string, Page> = {},
     files: string[] = []; // the files that the current page needs
-  const paths = new Set([COURSE_GUIDE, GLOSSARY, ...scenarios.map(({ guide }) => guide)]); // grows as links are found
+  const paths = new Set([COURSE_GUIDE, GLOSSARY, ...scenarios.map(({ guide }) => guide)]); // the loop adds linked pages
   const copy = (path: string): string => {
     copyFileSync(path, join(output, basename(path)));
     files.push(basename(path));

@@ -1,4 +1,4 @@
-// student.ts -- the student's name and work records in the storage, under the keys of viz/app/learner.h.
+// student.ts -- keeps the student's name and work in the browser's storage, under the keys that viz/app/learner.h uses.
 import { readStored, removeStored, store } from "./site_storage";
 
 const PREFIX = "work ";

@@ -1,4 +1,4 @@
-// terminal.ts -- the terminal as HTML text. Its rows, explanations, history and completions come from the module.
+// terminal.ts -- shows the terminal as HTML text. The C code supplies its rows, explanations, history and completions.
 import { button, element, setText } from "./dom";
 import { readJson, type Slotscope } from "./module";
 import { spanElement, type TerminalFacts } from "./terminal_facts";
@@ -12,7 +12,7 @@ const ANNOUNCED_ROWS = 12;
 export class Terminal {
   readonly root = element("section", "terminal own-keys");
   readonly prompt: TerminalPrompt;
-  /** For the menu of the page, in layouts without the terminal's bar. */
+  /** A menu item that switches between abridged and full IDs, for layouts that hide the terminal's own button. */
   readonly menuRow = button("", () => this.full.click());
   private readonly log: TerminalLog;
   private readonly stop = button("Running \u00b7 Ctrl+C interrupts", () => this.prompt.interrupt());
@@ -22,7 +22,7 @@ export class Terminal {
   private explained = "";
   private awaitsReply = false;
 
-  /** `leave` moves the focus to the view, whose keys then apply. */
+  /** `leave` moves the focus from the terminal to the surrounding view, so that the view's shortcuts work again. */
   constructor(
     private readonly slotscope: Slotscope,
     private readonly leave: () => void,

@@ -21,7 +21,7 @@ export interface Row {
   id: number;
   kind: "output" | "input" | "action" | "script" | "folded" | "unfolded";
   spans: Span[];
-  tail?: Span[]; // the rest of the row; a row that is too wide breaks before it
+  tail?: Span[]; // the part of the row after `spans`, which moves to a new line if the row is too wide
   badge?: Badge;
 }
 
@@ -29,7 +29,7 @@ export interface TerminalFacts {
   revision: number;
   rowCount: number;
   inputMax: number;
-  isPointing: boolean; // the user points at a row; the module may end this, as when it takes evidence
+  isPointing: boolean; // a row is pointed at; the C code may reset this, such as when a lab takes the row as evidence
   isRunning: boolean;
   isFromServer: boolean; // the last output is a server's reply, not from a tool or a file
   isInShell: boolean;
@@ -38,9 +38,9 @@ export interface TerminalFacts {
   wantsFocus: boolean;
   prompt: string;
   shortPrompt: string;
-  pending: string; // a line that was entered, but waits for a replay
+  pending: string; // entered lines that cannot run until the simulator has replayed the run up to this moment
   notice: string;
-  line: string; // a line to put into the field; it is sent only once
+  line: string; // a text that the C code wants in the input field; it is reported only once
   explained: number; // the row that `explanation` is about, or NO_ROW
   explanation: Span[];
 }

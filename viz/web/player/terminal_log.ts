@@ -1,12 +1,12 @@
-// terminal_log.ts -- the rows of the terminal. At most ROWS_MAX are in the document; a button at either end loads more.
-// The element of an unchanged row is reused, so that a selection and the focus survive new output.
+// terminal_log.ts -- the terminal's rows. At most ROWS_MAX are in the document; a button at either end loads more. The
+// element of an unchanged row is reused, so that a selection and the focus survive new output.
 import { button, element, setChildren, setText } from "./dom";
 import { readJson, type Slotscope } from "./module";
 import { badgeElement, NO_ROW, type Row, spanElement, type TerminalFacts } from "./terminal_facts";
 
 const ROWS_MAX = 400;
 const ROWS_A_PAGE = 10;
-const END_PX = 8; // within this distance of its end, the log follows the output
+const END_PX = 8; // if the terminal is scrolled to within this many px of its end, it scrolls along with new output
 
 function rowElement({ kind, spans, tail, badge }: Row): HTMLElement {
   const root = element("div", "terminal-row"),
@@ -145,7 +145,7 @@ export class TerminalLog {
   }
 
   private noteScroll(): void {
-    if (this.version === "") return; // an earlier scroll must not cancel follow() before the next frame
+    if (this.version === "") return; // ignore stale scroll events between follow() and the next frame
     const { scrollTop, scrollHeight, clientHeight } = this.root;
     if (this.start !== NO_ROW && scrollTop > this.scrolledTo) {
       this.start = NO_ROW;
@@ -153,7 +153,7 @@ export class TerminalLog {
     }
     if (scrollHeight - scrollTop - clientHeight < END_PX) this.follows = this.first + this.rows.length === this.count;
     else if (scrollTop < this.scrolledTo) this.follows = false;
-    // Change the layout only when the user scrolls back, not while reading on through a long reply.
+    // "read-back" shrinks the figure. Set it only when the user scrolls up, not down through a long reply.
     if (!this.follows && this.selected === NO_ROW && scrollTop < this.scrolledTo) this.root.classList.add("read-back");
     this.scrolledTo = scrollTop;
   }

@@ -1,4 +1,4 @@
-// terminal_prompt.ts -- the line that is being typed, with its history, its completions and the keys for a touch screen.
+// terminal_prompt.ts -- the terminal's input line, with its history, its completions and buttons for a touch screen.
 import { button, element, setChildren, setText } from "./dom";
 import { readJson, type Slotscope, withText } from "./module";
 import { glyphElement } from "./runs";
@@ -18,8 +18,8 @@ export class TerminalPrompt {
   private facts: TerminalFacts | null = null;
   private version = "";
   private listed = "";
-  private back = 0; // position in the history; 0 is the draft
-  private recalled = ""; // the line last recalled; if the user edits it, it becomes the draft
+  private back = 0; // how many lines back in the history the field is; 0 for the new line being typed
+  private recalled = ""; // the line last recalled from the history; once edited, it counts as the new line
   private draft = "";
 
   constructor(
@@ -105,7 +105,7 @@ export class TerminalPrompt {
     this.suggest();
   }
 
-  /** The field grows with its text. Its parent keeps its size meanwhile, or else the log would scroll. */
+  /** Fits the field's height to its text. Its parent's height is fixed meanwhile, or else the output would scroll. */
   fit(): void {
     const { field } = this,
       line = field.parentElement!;
@@ -149,7 +149,8 @@ export class TerminalPrompt {
     this.clear();
   }
 
-  /** Some keyboards report Enter only here. A huge paste goes straight to the module, which explains its refusal. */
+  /** Handles Enter, which some keyboards report only in this event. A paste that is too long is submitted at once, so
+   * that the C code refuses it with a message. */
   private beforeInput(event: InputEvent): void {
     const limit = this.facts?.inputMax ?? Number.POSITIVE_INFINITY;
     if (event.inputType === "insertLineBreak") this.enter();

@@ -4,7 +4,7 @@
 import { button } from "./dom";
 import { carry, takeCarried } from "./site_links";
 
-const THEMES = ["dark", "light", "contrast"]; // as ThemeName in viz/draw/theme.h
+const THEMES = ["dark", "light", "contrast"]; // in the order of ThemeName in viz/draw/theme.h
 const KEY = "slotscope theme";
 const prefersLight = matchMedia("(prefers-color-scheme: light)");
 const { dataset } = document.documentElement;
@@ -35,7 +35,7 @@ function restore(): void {
     const name = localStorage.getItem(KEY);
     if (name !== null) apply(name, true);
   } catch {
-    // Without storage, the theme stays.
+    // If the browser refuses access to its storage, keep the current theme.
   }
 }
 

@@ -1,10 +1,10 @@
-// time_bar.ts -- below a walkthrough: play and pause, and a canvas with chapters and requests. Keys and screen readers
-// use an invisible slider above that canvas.
+// time_bar.ts -- the bar below a walkthrough: a button for play and pause, and a canvas with the episodes and requests.
+// The keyboard and screen readers use an invisible slider that lies over the canvas.
 import { button, element, setText } from "./dom";
 import type { Slotscope } from "./module";
 import { Painter } from "./painter";
 
-// In px of viz/screens/walkthrough/time_bar.c.
+// The wide time bar's least and greatest width, and its height, in the px in which time_bar.c draws it.
 const WIDE = { least: 652, most: 1150, height: 92 };
 const NARROW_HEIGHT = 36;
 

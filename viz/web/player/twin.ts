@@ -1,4 +1,5 @@
-// twin.ts -- the pasted output of a real cluster becomes a diagnosis and a twin (viz/web/twin.c). It is never stored.
+// twin.ts -- turns a real cluster's pasted output into a diagnosis and a twin, a scenario that starts like that cluster
+// (viz/web/twin.c). The pasted text is never stored.
 import { button, element } from "./dom";
 import { readJson, type Slotscope, withText } from "./module";
 import type { TextRun } from "./runs";
@@ -6,7 +7,7 @@ import type { TextRun } from "./runs";
 /** A line of a diagnosis, as add_line in viz/web/twin.c writes it. */
 export interface Line {
   kind: "healthy" | "unhealthy" | "heading" | "prose" | "command";
-  margin: string; // the indentation, with the number of an item
+  margin: string; // the line's indentation, including the number or dash of a list item
   text: string;
   runs: TextRun[];
 }
@@ -14,12 +15,12 @@ export interface Line {
 /** The diagnosis and the twin of a pasted text, from the JSON of page_twin. */
 export interface Pasted {
   lines: Line[];
-  script: string; // "" if no twin can be made
+  script: string; // the scenario that starts like the pasted cluster; "" if none can be made
   problem: string;
 }
 
-// Matches a line of CLUSTER INFO, redis-cli --cluster or a log. It is stricter than the dialog, because pasted code may
-// mention errors too.
+// Matches a line of CLUSTER INFO, redis-cli --cluster or a server log, to detect output pasted into the editor. Error
+// replies are not matched, because pasted Lua code may mention them too.
 const OUTPUT_LINE = /^(cluster_state:\w+\s|>>> |\[(ERR|WARNING)\] |\d+:[MSC] \d\d )/m;
 
 function readPasted(slotscope: Slotscope, pasted: string): Pasted {
@@ -38,7 +39,7 @@ export function isClusterOutput(pasted: string, before: string): boolean {
   return hasNodeLine(pasted) || OUTPUT_LINE.test(pasted);
 }
 
-/** Diagnoses `pasted` at once if it can, and otherwise asks for a text. */
+/** Diagnoses `pasted` at once if it can, and otherwise opens a dialog that asks for a cluster's output. */
 export function askForOutput(slotscope: Slotscope, pasted: string, use: (result: Pasted) => void): void {
   const dialog = element("dialog", "twin-dialog"),
     label = element(

@@ -13,12 +13,12 @@ import {
   type WorkRecord,
 } from "./work_record";
 
-const FILE_SIZE_MAX = 8 << 20; // as HAND_IN_SIZE_MAX
+const FILE_SIZE_MAX = 8 << 20; // must equal HAND_IN_SIZE_MAX in the C code
 
 /** A lesson or lab whose work a page uses. */
 export interface ImportTarget extends RunOptions {
   scenario: string;
-  key: string; // the storage key of its work
+  key: string; // the key under which the browser stores the work on this scenario
 }
 
 export interface ImportResult {
@@ -75,8 +75,8 @@ function keep(key: string, text: string): void {
     throw new Refusal("The browser's storage is blocked or full, so the file cannot be restored; use another browser.");
 }
 
-/** Stores displaced work under a hash. A lesson looks under the hash of its questions if the work under its key does
- * not fit (viz/app/learner_store.c). */
+/** Keeps work that an import replaces, under its key plus a hash. If the work under a lesson's plain key is for other
+ * questions, the lesson looks under the hash of its own questions (viz/app/learner_store.c). */
 function setAside(key: string, text: string, hash = crc64([text])): void {
   const oldKey = `${key}~old-${BigInt(`0x${hash}`).toString(16)}`,
     displaced = readWork(oldKey);
@@ -130,7 +130,7 @@ function importHandIn({ student, records }: HandIn, targets: ImportTarget[], nam
   return { message: sentences.filter(Boolean).join(" "), hasFailed: false, hasChanged };
 }
 
-/** `prepare` is called just before the storage is read. */
+/** Creates the button that imports a hand-in file. `prepare` returns the scenarios, just before storage is read. */
 export function importButton(prepare: () => ImportTarget[], report: (result: ImportResult) => void): HTMLButtonElement {
   const picker = Object.assign(element("input", ""), { type: "file", hidden: true });
   picker.addEventListener("change", async () => {

@@ -1,5 +1,5 @@
-// work_record.ts -- checks and merges work records. The start screen has no simulator, so this repeats the format and the
-// checksum of lua/classroom/work/record_json.c.
+// work_record.ts -- checks and merges records of a learner's work. The start screen does not load the C code, so this
+// duplicates the format and the checksum of lua/classroom/work/record_json.c.
 
 interface WorkEntry {
   kind: string;
@@ -18,7 +18,7 @@ export interface WorkRecord {
   title: string;
   version: string;
   edition: string;
-  questions: string; // a hash of the questions; zero if the lesson had not been simulated to its end
+  questions: string; // a hash of the lesson's questions; zero if the lesson had not been simulated to its end
   seed: string;
   settings: Record<string, string>;
   points: number;
@@ -72,7 +72,7 @@ export function isIntact(value: unknown): value is WorkRecord {
     const record = value as WorkRecord;
     return record.format === FORMAT && record.entries.length <= ENTRIES_MAX && record.checksum === checksumOf(record);
   } catch {
-    return false; // a member is missing, or has another type
+    return false; // a field of the JSON record is missing, or has the wrong type
   }
 }
 
@@ -110,8 +110,8 @@ export function byPoints(preferred: WorkRecord, other: WorkRecord): [WorkRecord,
   return awaitsScore(other) || other.points > preferred.points ? [other, preferred] : [preferred, other];
 }
 
-/** Merges two records that have the same questions; null if that is impossible. First answers count, so the result has
- * at least the points of each. The commands of a lab become two attempts. */
+/** Merges two records of work on the same questions; null if that is impossible. Only a question's first answer counts,
+ * so the record with more points goes first. For a lab, the two lists of commands become two attempts. */
 export function mergeRecords(file: WorkRecord, stored: WorkRecord): WorkRecord | null {
   if (continues(stored, file)) return stored;
   if (continues(file, stored)) return file;
@@ -120,7 +120,7 @@ export function mergeRecords(file: WorkRecord, stored: WorkRecord): WorkRecord |
   const isNew = (entry: WorkEntry): boolean => !known.has(identityOf(entry));
   if (!second.entries.some(isNew)) return first;
   const isLab = second.entries.some(isAction);
-  // A lab's commands must all be replayed by the same edition and version.
+  // A lab's commands are replayed, so both records must come from the same scenario text and program version.
   if (isLab && (first.edition !== second.edition || first.version !== second.version)) return null;
   const added = second.entries.filter((entry) => isAction(entry) || isNew(entry));
   const merged = { ...first, entries: [...first.entries, ...(isLab ? [{ kind: "rewind" }] : []), ...added] };

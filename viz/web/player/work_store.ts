@@ -1,4 +1,4 @@
-// work_store.ts -- the LearnerStore of a page (viz/web/work.c). It stores records without parsing them.
+// work_store.ts -- saves and loads the learner's work in the browser for viz/web/work.c, without parsing it.
 import { download } from "./download";
 import { downloadSentence } from "./hand_in_form";
 import { requestPersistence } from "./persistence";
