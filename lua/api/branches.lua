@@ -34,7 +34,7 @@ function branches.branch(spec)
   check.options(spec, { "any", note = "any", harm = "any", result = "any" }, "branch")
   if spec.harm and spec.result then fail "branch takes either harm or result; remove one" end
   local rows = { "branch\t" .. cell(spec[1], "branch: the title") }
-  for _, name in ipairs { "note", "harm", "result" } do -- `harm` is recorded as "failure": a chart has its own rows named "harm"
+  for _, name in ipairs { "note", "harm", "result" } do -- the option `harm` is written to the trace as "failure", because charts use the name "harm"
     if spec[name] then rows[#rows + 1] = (name == "harm" and "failure" or name) .. "\t" .. cell(spec[name], "branch: " .. name) end
   end
   record(rows)

@@ -12,7 +12,7 @@ local POLL_INTERVAL, OUTAGE_MAX = duration.SECOND // 5, 60 * duration.SECOND -- 
 local DURATION_MAX = 3600 * duration.SECOND
 local CAUSES_SIZE_MAX = 1800 -- bytes of all reported causes together, so that they fit into one trace record
 local SLOT_COUNT = 16384
-local KEY_SEARCH_MAX = 16 * SLOT_COUNT -- this many numbered keys are enough to reach every slot
+local KEY_SEARCH_MAX = 16 * SLOT_COUNT -- how many keys ("load:1", "load:2", ...) are tried to find one for a shard; enough to reach every slot
 
 local function is_running(node) return node:status() == "running" end
 
@@ -80,7 +80,7 @@ end
 
 local function host_name(host) return registry.by_host[host].name end
 
--- Returns the text by which a drill reports a primary without a usable replica: it had none ("alone ..."), or they crashed with it.
+-- Returns the cause that a drill reports for a failed primary that no replica can replace: "alone ..." if it had none, or the zone, machine or shard if they crashed too.
 local function place_without_replica(state, reason)
   for i = 2, #reason do
     if state.is_victim[registry.by_host[reason[i]]] then return (state.fault:match "^zone " or state.fault:match "^machine " or "shard ") .. host_name(reason[1]) end
@@ -91,7 +91,7 @@ end
 -- Returns the first sentence of a diagnosed cause. Runs are grouped by this text, and the second sentence can contain a time that differs between them.
 local function first_sentence(reason) return (reason.text:gsub("%.%s.*", ""):gsub("%.$", "")) end
 
--- Returns the text by which a drill reports a replica that cannot take over. Only its first cause is kept, because such a replica later also becomes stale.
+-- Returns the cause that a drill reports for a replica that cannot take over. The earliest one is kept, because any such replica is later diagnosed as stale too.
 local function stuck_replica(state, reason)
   local replica = reason[1]
   state.stuck[replica] = state.stuck[replica] or format("stuck %s %s %s", host_name(reason[2]), host_name(replica), first_sentence(reason))
@@ -101,7 +101,7 @@ end
 -- A drill reports all lost elections with the same text, because the replica that loses depends on the seed.
 local function lost_election() return "election" end
 
--- For each cause of the diagnosis (docs/reference/causes.md), the function that returns the drill's text for it. One with `explains_all` ends the list of causes.
+-- Maps each cause that the diagnosis finds (docs/reference/causes.md) to the function that words it for the drill. After one with `explains_all`, no more are reported.
 local places = {
   ["stale-addresses"] = { function() return "addresses" end, explains_all = true },
   ["too-few-voters"] = { function(state) return "majority " .. state.fault end, explains_all = true },
@@ -218,7 +218,7 @@ local function load_of(cluster)
   return cluster:client { name = name, rate = rate, keys = format("%s:{1..%d}", name, rate), in_order = true }, rate
 end
 
--- Adds a client for each shard that loses a node but has no key of the main workload. Its outage would otherwise go unnoticed.
+-- Makes sure that every outage is noticed: adds a client for each shard that loses a node (`victims`), but has no key of the drill's workload `load`.
 local function cover_victims(cluster, load, key_count, victims)
   local clients, uncovered, count = { load }, {}, 0
   for _, node in ipairs(victims) do
@@ -237,10 +237,11 @@ local function cover_victims(cluster, load, key_count, victims)
   return clients
 end
 
--- Injects the fault with `begin`, and waits until all slots are served and the nodes agree, if they did before. Returns the longest outage, and whether it ended.
+-- Injects the fault by calling `begin`, and waits until all slots are served again and the nodes agree (if they agreed before the fault).
+-- Returns the duration of the longest outage, and whether the cluster has recovered.
 local function watch(state, begin)
   local start, gap_began, longest, over, checked = core.now(), nil, 0, false, 0
-  local missed, refused = 0, 0 -- the number of unserved slots at the last poll, and at the last check for a blocked import
+  local missed, refused = 0, 0 -- how many slots were unserved at the previous poll, and when is_import_blocked was last called
   scheduler.spawn(function()
     local ok, err = begin()
     if ok == nil and err then state.err = err end
@@ -290,7 +291,7 @@ function drill.fault()
   if fault then read_fault(nodes, fault, running) end -- rejects an invalid fault before any time is simulated
   local load, key_count = load_of(cluster)
   core.warm_up()
-  fault = core.setting "fault" -- read again: `slotscope drill` sets it only now, so that the run up to here is simulated once for all faults
+  fault = core.setting "fault" -- read a second time: `slotscope drill` simulates up to here only once, and then sets each fault to test
   local state = { fault = fault, hosts = has_others and hosts or nil, is_victim = {}, stuck = {}, refusals = {} }
   local victims, what, begin = read_fault(nodes, fault, running)
   local clients = cover_victims(cluster, load, key_count, victims)

@@ -8,7 +8,7 @@ local fail, shown = errors.fail, errors.shown
 local faults = {}
 local Fault = object.class("fault")
 local fault_methods = Fault.methods
-local INTERACTIVE = 1000000 -- the number of the first fault that the user makes in the window (LINE_INTERACTIVE_FAULTS)
+local INTERACTIVE = 1000000 -- network faults that the user makes in the window get IDs from here on (LINE_INTERACTIVE_FAULTS in C)
 local HEALED_KEPT = 1000 -- older healed faults are forgotten, so that a served cluster can run for days
 local made, made_count = {}, 0 -- the network faults that the scenario has created, by number
 local active = {} -- the scenario's network faults that are not healed, in the order of creation
@@ -51,8 +51,8 @@ local function group_of(value, what)
   return hosts
 end
 
--- Returns the default other side of a fault: all remaining hosts. Real clients are included only for a degraded link of a node, so a partition cuts them off only if it
--- names them.
+-- Returns all hosts except `hosts`: the other side of a network fault that names only one side. Real clients are left out, so that a partition
+-- does not cut them off by default; only link() includes them, if it degrades the link of a node.
 local function everybody_but(hosts, what)
   local listed, rest = {}, {}
   for _, host in ipairs(hosts) do listed[host] = true end

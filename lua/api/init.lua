@@ -11,7 +11,7 @@ for _, env in ipairs { scenario, private } do
   for _, name in ipairs { "insert", "move", "remove", "sort" } do env.table[name] = stdlib[name] end
 end
 
--- Each module, and the functions of it that become globals. Modules also add methods to nodes, clusters and clients.
+-- The modules that are always loaded. Each entry is a module's name, followed by those of its functions that become globals of the scenario.
 local MODULES = {
   { "base.duration", "duration", "now" },
   { "base.scheduler", "wait", "wait_until", "spawn", "at", "every" },
@@ -25,14 +25,14 @@ local MODULES = {
   { "hosts.addresses" }, { "hosts.commands" }, { "hosts.connections" }, { "hosts.machines" }, { "hosts.processes" }, { "hosts.state" },
   { "measures" }, { "explain" },
 }
--- Each entry is a module and its globals. The module is loaded when one of them is first called, because most runs need few of them.
+-- Modules that are loaded on demand, because most runs need few of them. Each entry is a module's name, followed by the globals whose first call loads it.
 local DEFERRED_GLOBALS = { { "lesson", "beat", "backstage", "branch", "figure", "takeaway" }, { "nemesis", "nemesis" }, { "lab.goals", "goal" },
   { "real_clients", "real_clients", "drop_reply" }, { "terminal.session", "terminal" }, { "turns", "knob", "challenge" }, { "exercises", "exercise" } }
 local LAB_FUNCTIONS = { "assume", "continue", "evidence", "failed", "miss", "progress", "solve", "value", "waiting" }
 local DEFERRED_METHODS = { -- methods of a cluster whose modules are loaded on the first call
   { modules = { "admin.membership" }, "add_node", "check", "create", "del_node", "info", "operation" },
   { modules = { "admin.fix", "admin.reconcile", "admin.replace", "admin.reshard", "admin.restart", "admin.scale",
-      "admin.zones" }, -- loaded together, because restart and replace define the steps that scale and others plan
+      "admin.zones" }, -- these modules are loaded together, because they use each other's kinds of step
     "drain", "fix", "move_slot", "rebalance", "reconcile", "replace", "reshard", "resize", "rolling_restart", "scale",
     "spread_zones" },
   { modules = { "guarantees.check" }, "guarantees" },
@@ -56,7 +56,7 @@ local UNAVAILABLE = {
 }
 local REMOVED = { ["math.randomseed"] = "set the seed with --seed", ["string.dump"] = "scenarios cannot load code" }
 
--- The built-in names have a table of their own, so that an assignment to one of them can be refused.
+-- The API's globals are kept apart from the scenario's own globals, so that an assignment to a built-in name can be refused.
 ---@type table<string, any>
 local builtins = { picture = require "picture" } -- the global `seed` is not in this table; lua/host adds it
 for name, value in next, scenario do builtins[name], scenario[name] = value, nil end
@@ -73,7 +73,7 @@ local cluster_methods = require("hosts.registry").Cluster.methods
 for _, entry in ipairs(DEFERRED_METHODS) do
   for _, name in ipairs(entry) do
     cluster_methods[name] = function(...)
-      for _, module in ipairs(entry.modules) do require(module) end -- one of the modules replaces this stub with the real method
+      for _, module in ipairs(entry.modules) do require(module) end -- loading them replaces this placeholder function with the real method
       return cluster_methods[name](...)
     end
   end

@@ -7,7 +7,7 @@ local fail, shown, format = errors.fail, errors.shown, string.format
 
 local invariants = {}
 local CHECK_INTERVAL = duration.SECOND // 10 -- the time between checks while no event occurs
-local CHECKS_MAX = 1000 -- checks of the invariants per virtual second; beyond that, each check is followed by a PAUSE
+local CHECKS_MAX = 1000 -- checks of the invariants per virtual second at full speed; after that, they are 1 ms apart
 local PAUSE = duration.MILLISECOND
 local EXAMPLE = "invariant(\"n1 is up\", function() return c.n1:status() == \"running\" end)"
 
@@ -36,7 +36,7 @@ local function evaluate(self, last)
   if self.rules then return evaluate_rules(self) end
   local holds, why = self.holds()
   if holds then self.held = last return end
-  if self.over then return end -- the invariant was stopped while its condition waited
+  if self.over then return end -- the scenario stopped checking this invariant while its function was waiting
   report_violation(self, type(why) == "string" and why or "the condition is false", math.min(self.held + 1, last), last, 0)
 end
 

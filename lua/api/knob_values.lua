@@ -24,7 +24,7 @@ local function tidy(number)
   return math.tointeger(rounded) or rounded
 end
 
----Returns the default step of a slider: the smallest 1, 2 or 5 times a power of ten that divides `span` into at most STOPS_USUAL steps.
+---Returns the default step of a slider whose range is `span`: the smallest of 1, 2, 5, 10, 20, ... (or of 0.1, 0.2, ... unless `is_whole`) that gives at most STOPS_USUAL steps.
 ---@param span number
 ---@param is_whole boolean
 ---@return number
@@ -63,7 +63,7 @@ local function slider(options, what)
   function values.parse(text, place)
     if is_time then return duration.from_ns(duration.to_ns(text, place)) end
     local readings = quantities.numbers(text:sub(-#unit) == unit and text:sub(1, -#unit - 1) or text, unit)
-    if math.type(tidy(step)) == "integer" then tables.sort(readings, function(a, b) return a > b end) end -- on a slider of integers, prefer 2000 to 2 for "2.000"
+    if math.type(tidy(step)) == "integer" then tables.sort(readings, function(a, b) return a > b end) end -- "2.000" can mean 2 or 2000; integer sliders prefer the larger
     local number = tables.find(readings, function(reading) return from <= reading and reading <= to end)
     if not number then return fail("%s=%s: expected a number from %s to %s", place, text, from, to) end
     if math.type(tidy(step)) == "integer" and number % 1 ~= 0 then fail("%s=%s: expected a whole number", place, text) end

@@ -20,7 +20,7 @@ function lesson.beat(text, ...)
   if not text:find "%S" then fail "beat expects a sentence, not an empty string" end
   narration.check_on_stage "beat"
   if state.caption then return narration.begin_scene(text) end
-  if not narration.is_lesson() then core.note("backstage", 0, "") end -- the first beat of a scenario in whose source no call of beat was found
+  if not narration.is_lesson() then core.note("backstage", 0, "") end -- the source showed no call of beat, so write the record that normally starts a lesson
   state.has_begun = true
   narration.end_motion()
   core.note("beat", 0, "")
@@ -105,7 +105,7 @@ function CELLS.integer(value, what) return check.integer(value, 0, 1 << 40, what
 function CELLS.time(value, what)
   local ns = duration.to_ns(value, what)
   if ns > core.now() then fail("%s must be a time in the past, such as an earlier result of now(), not %s", what, shown(value)) end
-  return ns .. "ns" -- exact, because a rounded start time would add events to the figure or drop some
+  return ns .. "ns" -- not rounded, because the time decides which events the figure shows
 end
 function CELLS.span(value, what) return duration.to_ns(value, what) .. "ns" end
 function CELLS.boolean(value, what)
@@ -172,7 +172,7 @@ local function watch(kind, nodes, cells)
   registry.is_sampling = heartbeats or load
 end
 
----Appends what the node's disk holds now: its data file, which of the keys are in it, and the number of slots in nodes.conf.
+---Appends rows for a figure that describe the node's disk: its kind of data file (RDB or AOF), which of `keys` are in it, and the number of slots in nodes.conf.
 ---@param rows string[]
 ---@param host integer
 ---@param keys string[]

@@ -95,7 +95,7 @@ function cluster_methods.measures(self, options)
   return measures_of(all, recorded, "cluster")
 end
 
--- Stands for the real clients in `measured`, where other keys are clusters. Their requests are measured at all nodes.
+-- The key under which the metrics of real clients are kept, in place of a cluster. Their requests are measured at all nodes.
 local REAL = {}
 local function measure_program(program, from, to)
   if not measured[REAL] then measured[REAL], measured_count = measured_count, measured_count + 1 end

@@ -48,7 +48,7 @@ function mistakes.function_as_condition()
   warn("the condition of wait_until returned a function, which counts as true", "call it, as in return c:converged()")
 end
 
----Warns if a chart names an unknown value. The check runs when the scenario ends, because a chart may precede its results.
+---Warns if a chart names a value that is neither a metric nor a result of report(). The check runs when the scenario ends, because report() can follow the chart.
 ---@param names string[]
 ---@param known table<string, boolean> the names that report has got
 ---@param measures string[]

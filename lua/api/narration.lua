@@ -82,12 +82,12 @@ function narration.print(...)
   until text == ""
 end
 
--- `fixed` counts the correct answers computed so far, and `fixed_at_read` has that count at the first read of each setting. With them, grading detects a
--- correct answer that may depend on the student's own (questions/grader.lua).
+-- Grading must detect a scenario that reads a student's answer (a setting) before it has computed the correct one (questions/grader.lua). So
+-- `fixed` counts the correct answers computed so far, and `fixed_at_read` maps each setting to that count when it was first read.
 narration.answer_keys = { fixed = 0, fixed_at_read = {} }
 
--- The object that predict() returns. If the scenario uses reveal(), an answer is shown at its reveal() or at the end of the run. Otherwise it is shown at the
--- first step() after time has passed, or at the end; in a lesson, when the beat's animation ends.
+-- The class of the questions that predict() returns. If the scenario uses reveal(), that call shows the answer. Otherwise the first step()
+-- after time has passed shows it or, in a lesson, the end of the beat's animation. Answers that are still hidden are shown when the run ends.
 local Question = object.class("question")
 local asked, waiting = {}, {} -- question -> its state; the questions that are not revealed yet
 
@@ -121,7 +121,7 @@ function narration.begin_scene(caption)
   core.note("scene", 0, caption)
 end
 
----While a learner's try plays, records that its animation continues under the same caption. Otherwise it does nothing.
+---While the learner's try at a knob or challenge is simulated, writes a SCENE record, which continues the animation under the current caption. Otherwise it does nothing.
 function narration.continue_scene()
   local lesson = narration.lesson
   if lesson.caption and lesson.backstage_depth == 0 then core.note("scene", 1, lesson.caption) end

@@ -44,7 +44,7 @@ local function options_of(options, allowed, what)
   return options
 end
 
-local counted = {} -- client -> how many of its writes were acknowledged before picture.receipts began to show them
+local counted = {} -- client -> its count of acknowledged writes when picture.receipts, which draws the later ones, first showed it
 
 function picture.none()
   counted = {}

@@ -30,7 +30,7 @@ function retired.ask_all()
   for _, row in ipairs(retired.questions) do ask(row) end
 end
 
----Asks those questions of version 1.0 for which --set gives an answer, unless the current lesson has read that setting itself.
+---Asks each question of the lesson's 1.0 version that a --set option answers, unless the present lesson has read that option itself.
 function retired.ask_answered()
   for _, row in ipairs(retired.questions) do
     if tables.index_of(core.unread_settings(), row[1]) then ask(row) end

@@ -179,7 +179,7 @@ function figure(options) end
 ---@field result? string A good outcome, below the figure.
 ---@field harm? string A bad one.
 
----Captures the current figure, from its `figure` call until now, for `figure { "branches", left, right }`.
+---Keeps the part of the run since the last call of `figure`, so that `figure { "branches", left, right }` can show two such parts side by side.
 ---@param spec string|BranchSpec
 ---@return integer
 function branch(spec) end
@@ -390,7 +390,7 @@ function picture.boxes(options) end
 ---@field [integer] Client One or two clients with a workload.
 ---@field compare? boolean Crosses out lost writes.
 
----Shows one mark for each further acknowledged write of one or two workloads.
+---Shows a symbol for each write of one or two workloads that is acknowledged from now on.
 ---@param options ReceiptsPictureOptions
 function picture.receipts(options) end
 

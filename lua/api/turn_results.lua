@@ -6,7 +6,7 @@ local fail, shown, format = errors.fail, errors.shown, string.format
 local turn_results = {}
 local MEASURES_MAX, FORECASTS_MAX = core.turn_measures_max, core.turn_forecasts_max
 
--- Measures: the values plotted over a knob's slider. Durations are in seconds, or in milliseconds if the measure's `max` is below 2 s.
+-- The following functions handle measures: results of a try that are plotted over the knob's slider. Durations are in seconds, or in ms if the axis ends below 2 s.
 
 ---@class Measure
 ---@field title string

@@ -38,7 +38,7 @@ local function begin_rows(kind, name, goal)
   return rows
 end
 
----Writes the TURN record of a knob, challenge or exercise, and adds it to the run's questions. Returns the learner's answer if this branch plays it.
+---Writes the TURN record of a knob, challenge or exercise, and adds it to the run's questions. If this run is a branch that simulates an answer to it, returns that answer.
 ---@param asked Asked
 ---@param rows Rows
 ---@return string?
@@ -140,7 +140,7 @@ function turns.knob(options)
   local measures = add_curve(rows, options, values)
   add_forecast(rows, forecast)
   local asked = { kind = "knob", type = "try", name = name, text = options[2], most = 1, label = options.label, values = values, forecast = forecast }
-  -- Take the knob's value from --set, unless the lesson has read that setting itself and so passes it as the option `start`.
+  -- A --set option with the knob's name gives its value. It is ignored here if the lesson has already read it with setting(), to compute the knob's starting value.
   local given = narration.answer_keys.fixed_at_read[name] == nil and core.setting(name) or nil
   local try = given and tries.read(asked, given, "--set " .. name) or { setting = values.start, value = values.text(values.start), forecast = forecast }
   add_row(rows, "label", options.label or name)

@@ -43,13 +43,14 @@ static void read_opened(const Trace *trace, OpenedList *list)
     }
 }
 
-/* Finds the number of each connection that a command opens. The trace records the numbers of connections between two
- * hosts; the numbers missing between those belong to the connections that commands open within one host. */
+/* Finds the number that the simulator gave to each connection that a command opened. The trace has records only of
+ * connections between two hosts, so the gaps in their numbers belong to the connections within one host. */
 static void number_from_records(Recording *recording)
 {
     OpenedList list = {0};
     Text texts = {0};
-    uint32_t at = 0, last = 0; /* the next index in `list`; the latest connection number */
+    /* The next recorded connection to examine; the last number assigned. */
+    uint32_t at = 0, last = 0;
     read_opened(recording->recorded, &list);
     for (uint32_t i = 0; i < recording->outcomes.count; i++) {
         Command command;
@@ -85,8 +86,8 @@ static int highest_first(const void *left, const void *right)
     return (a->command > b->command) - (a->command < b->command);
 }
 
-/* For a trace without records of connections: gives each number that commands use to the last opening command before
- * its first use, keeping numbers in order. This is exact unless a connection was neither used nor closed. */
+/* Infers the connection numbers if the trace does not record them: a number belongs to the last unassigned command that
+ * opened a connection before the number's first use. This is exact unless a connection was neither used nor closed. */
 static void number_from_uses(Recording *recording)
 {
     ARRAY_OF(Use) uses = {0};

@@ -105,7 +105,7 @@ static void append_figure(ScriptWriter *writer, const Command *command)
             continue;
         }
         if (slice_is(cell_of(&row, 0), "disk file"))
-            /* The remaining rows show a node's file, which the generated scenario reads from its disk again. */
+            /* Omit the figure's rows from here on: they describe a node's disk, and the new run produces them again. */
             break;
         bool is_cluster = slice_is(cell_of(&row, 0), "cluster");
         bool is_actor = is_cluster || slice_is(cell_of(&row, 0), "actor");

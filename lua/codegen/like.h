@@ -24,7 +24,7 @@ bool like_is_meant(const Recording *recording, uint32_t index);
 void like_read_conf(Slice conf, Text *common, LikeNode *node);
 /* Appends `zones = { ["paris"] = { "n1", "n2" } }`, or nothing if there are no zones. */
 void like_zones(const Recording *recording, const LikeNodes *nodes, Text *out);
-/* Appends `keys = { n1 = 100, ... }`, the initial key counts in the text of a CMD_FORM; nothing if all are 0. */
+/* Appends `keys = { n1 = 100, ... }` from the `text` of the command that formed the cluster; nothing if all are 0. */
 void like_keys(const Recording *recording, const Text *text, Text *out);
 /* Appends `keys = { ... }, like = [[ ... ]]`, with the node list of the cluster that a CMD_FORM started from `plan`. */
 void like_text(const Recording *recording, const LikeNodes *nodes, const Text *plan, Text *out);

@@ -49,7 +49,7 @@ static Loop measure(const Loops *loops, uint32_t start, uint32_t body)
     return loop;
 }
 
-/* Finds the shortest run of statements from `start` that repeats enough for a loop; else returns a single statement. */
+/* Returns the loop with the shortest body that starts at statement `start` and saves enough lines; or one statement. */
 static Loop find_loop(const Loops *loops, uint32_t start)
 {
     for (uint32_t body = 1; body <= BODY_MAX && start + 2 * body <= loops->lines.count; body++) {

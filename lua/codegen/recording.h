@@ -16,7 +16,7 @@ typedef struct Outcome { /* the result of one command */
     uint32_t given;      /* the number of what the command created, such as a host or connection */
     bool is_error;       /* the command's Redis request got an error reply, or no reply */
     bool is_empty;       /* the command's Redis request got an empty array as its reply */
-    bool is_told;        /* the generated scenario already covers this command */
+    bool is_told;        /* the command is dealt with, and needs no further line of Lua */
 } Outcome;
 
 typedef enum Answer { ANSWER_NONE, ANSWER_FINE, ANSWER_ERROR, ANSWER_ELSEWHERE } Answer;
@@ -80,8 +80,8 @@ bool recording_opens_connection(CommandKind kind);
 bool recording_uses_connection(CommandKind kind); /* true if Command.u.number is a connection */
 /* Finds the number of the connection that each opening command created, and stores it in Outcome.given. */
 void recording_number_connections(Recording *recording);
-/* Reads from `trace` when and how each call (a script's Redis request) ended, into its Outcome. commands[n] is the
- * index, plus 1, of the command that made call n. */
+/* Stores when and how each Redis request of the script ended, according to `trace`. The simulator numbers these
+ * requests; commands[n] is the index, plus 1, of the command that sent request n. */
 void recording_read_calls(Recording *recording, const Trace *trace, const uint32_t *commands,
                           uint32_t count);
 void recording_read_replicas(Recording *recording, const Trace *trace);

@@ -14,10 +14,10 @@ typedef ARRAY_OF(uint32_t) NumberMap; /* maps one number, the index, to another;
 typedef struct Resimulation {
     Recording *recording;
     Sim *sim;
-    NumberMap conns, calls; /* a connection's or call's number in the trace -> in this simulation */
+    NumberMap conns, calls;   /* map recorded numbers of connections and requests to new ones */
     NumberMap recorded_conns; /* a connection's number in this simulation -> in the trace */
-    NumberMap call_commands; /* a call's number in this simulation -> its command's index, plus 1 */
-    uint32_t unanswered;     /* the number of requests of real clients without a reply */
+    NumberMap call_commands;  /* a request's number in this run -> its command's index, plus 1 */
+    uint32_t unanswered;      /* the number of requests of real clients without a reply */
 } Resimulation;
 
 static void map_set(NumberMap *map, uint32_t from, uint32_t to)

@@ -76,8 +76,8 @@ static bool read_transfer(const ScriptWriter *writer, uint32_t index, Transfer *
     }
 }
 
-/* Reads the requests that move one slot's keys, and marks them as written, since one Lua call replaces them. A slot
- * without keys reuses the MIGRATE arguments of the last slot with keys, if that had the same target. */
+/* Consumes the recorded requests that move one slot's keys, so that one Lua call can replace them. For a slot without
+ * keys, that call has the MIGRATE arguments of the last slot with keys, which must have had the same target. */
 static bool take_transfer(ScriptWriter *writer, uint32_t index, Transfer *transfer)
 {
     Text texts = {0};

@@ -18,7 +18,7 @@ static bool is_record(const Command *command, const char *kind)
 bool typed_skips(ScriptWriter *writer, uint32_t index, const Command *command)
 {
     if (command->kind == CMD_NOTE) return false;
-    /* Skips the closing of the terminal's connections too, which Ctrl-C does from another task. */
+    /* The terminal also causes the closing of its connections, although after Ctrl-C another coroutine submits it. */
     for (uint32_t i = 0; command->kind == CMD_DISCONNECT && i < writer->typed_conns.count; i++) {
         if (writer->typed_conns.items[i] != command->u.number) continue;
         array_remove(&writer->typed_conns, i);

@@ -11,7 +11,7 @@ typedef struct WriterLine {
     SimTime ended;      /* when the line's call returns; SIM_TIME_MAX if it never does */
     uint32_t at, size;  /* in ScriptWriter.text; the text may have several lines */
     bool is_asked;      /* the line sends a real client's request, so its time need not be exact */
-    bool is_plain_call; /* the line is one request on a connection, and may be folded into a loop */
+    bool is_plain_call; /* the line is one request on a connection, so a loop can absorb it */
     uint32_t slot_at;   /* the offset of the slot number in the line; 0 if it has none */
 } WriterLine;
 
@@ -43,7 +43,8 @@ typedef struct ScriptWriter {
     ARRAY_OF(WriterLine) lines;
     ARRAY_OF(WriterFault) faults;
     ARRAY_OF(WriterMove) moves;
-    uint32_t nodes, machines; /* how many hosts were added so far: servers only, and all */
+    /* How many servers were added so far, and how many hosts of any kind. */
+    uint32_t nodes, machines;
     ARRAY_OF(WriterCluster) clusters;
     uint32_t next_asked; /* the index of the first real client's request that is not written yet */
     uint32_t quiet;      /* the number of omitted requests that change nothing, such as PING */
@@ -85,7 +86,7 @@ void traffic_plan(ScriptWriter *writer);
 /* Writes real clients' data requests as one workload, if traffic_plan chose so. Call it after all other lines. */
 void emit_traffic(ScriptWriter *writer);
 
-/* Each of these writes the Lua lines for command `index`, and marks any later commands that the lines cover as done. */
+/* Each of these writes the Lua for recorded command `index`. If that also covers later commands, they get no line. */
 void emit_nodes(ScriptWriter *writer, uint32_t index);
 void emit_zone_link(ScriptWriter *writer, uint32_t index, const Command *command);
 void emit_client(ScriptWriter *writer, uint32_t index, const Command *command);

@@ -19,8 +19,8 @@
 #define REDIS_MEMORY_MAX    ((size_t)64 << 20) /* the limit on a Lua interpreter's live bytes */
 #define REDIS_STEPS_COLLECT 10000 /* Lua instructions that a full garbage collection counts as */
 #define REDIS_FRAMES_MAX    200   /* nested pcalls and coroutines; as Lua's limit on C calls */
-/* A library function cannot be suspended, nor can Lua code that C calls (a metamethod, an iterator, a comparison of
- * sort). They may run this many Lua instructions past the point at which the script should be suspended. */
+/* How many Lua instructions a script can run past the point at which it is due to be suspended, before it fails. It
+ * cannot be suspended in a library function, or in Lua code that C calls (a metamethod, an iterator, a comparison). */
 #define REDIS_STEPS_OVER UINT64_C(50000000)
 #define REDIS_SUSPENDED  LUA_YIELD
 
@@ -62,12 +62,12 @@ struct ScriptState {
     int frame_count;
     int arguments;      /* how many values the innermost Lua thread gets when it is next resumed */
     int c_calls;        /* calls from C into Lua in the running thread; it cannot yield unless 0 */
-    int nested_runs;    /* Lua threads that are running on behalf of C code that cannot yield */
+    int nested_runs;    /* pcalls and coroutines in progress under C code, which forbids yielding */
     bool is_inside;     /* code of a script is running: limits and read-only flags apply */
     bool is_suspending; /* the thread yielded to suspend the script, not by coroutine.yield */
     const char *fatal;  /* an error that pcall cannot survive; NULL: none */
     uint64_t steps;     /* the work since the script last started or resumed, in Lua instructions */
-    uint64_t steps_bounded; /* the part of `steps` that is exempt from REDIS_STEPS_OVER */
+    uint64_t steps_bounded; /* work that is certain to end, and so never counts as an overrun */
     uint64_t steps_end;     /* the script is suspended when `steps` reaches this value; 0: never */
     uint64_t steps_limit;   /* FUNCTION LOAD fails beyond this many Lua instructions; 0: no limit */
     uint32_t table_reads;   /* elements read by table.sort and the like, which count as work */
@@ -95,7 +95,7 @@ void redis_check_size(lua_State *L, size_t size);
 
 /* --- threads.c --- */
 
-/* Counts work as `steps` Lua instructions, and never raises an error. Use it for work that must end, like a command. */
+/* Counts work as `steps` Lua instructions, without enforcing a limit. For work that always ends, like a command. */
 void redis_charge_bounded(lua_State *L, uint64_t steps);
 /* Counts work as `steps` Lua instructions. Raises an error if the script was killed, or is long overdue to suspend. */
 void redis_charge(lua_State *L, uint64_t steps);

@@ -138,7 +138,7 @@ static int l_loadstring(lua_State *L)
     return 2;
 }
 
-/* Replaces load. It reads the whole source first: Lua 5.1.5 uses freed memory if it collects inside the reader. */
+/* Replaces load, and reads the whole source first: Lua 5.1.5 uses freed memory if a GC runs in the reader function. */
 static int l_load(lua_State *L)
 {
     luaL_Buffer source;

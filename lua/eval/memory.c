@@ -27,8 +27,8 @@ uint64_t *redis_table_flags(const void *table)
     return (uint64_t *)(uintptr_t)table - 1;
 }
 
-/* Lua's allocator. The memory limit applies only while a script runs, because elsewhere nothing would catch the error.
- * Lua 5.1 cannot collect garbage during an allocation, so this fails only at twice the limit, or if is_full is set. */
+/* Lua's allocator. It fails only while a script runs, because elsewhere nothing would catch the error. Since it cannot
+ * collect garbage, it allows twice the memory limit, unless the last collection found the live data over the limit. */
 static void *allocate(void *owner, void *block, size_t old_size, size_t new_size)
 {
     ScriptState *state = owner;
@@ -36,7 +36,7 @@ static void *allocate(void *owner, void *block, size_t old_size, size_t new_size
     size_t memory = state->memory - old_size + new_size;
     bool is_too_much = state->is_full || memory > 2 * REDIS_MEMORY_MAX || memory < new_size;
     if (state->is_inside && new_size > old_size && is_too_much) {
-        state->is_full = false; /* the script's memory error may turn its data into garbage */
+        state->is_full = false; /* fail only once: the error can free the script's data */
         return NULL;
     }
     state->memory = memory;
@@ -61,7 +61,7 @@ void redis_memory_open(ScriptState *state)
     state->L = lua_newstate(allocate, state);
     SIM_ASSERT(state->L);
     lua_atpanic(state->L, panic);
-    /* With a pause of 0, Lua calls luaC_step at every point where it could collect. */
+    /* A GC pause of 0 makes Lua call hook_luaC_step wherever it could collect, so that this hook decides when to. */
     lua_gc(state->L, LUA_GCSETPAUSE, 0);
     lua_gc(state->L, LUA_GCCOLLECT, 0);
 }

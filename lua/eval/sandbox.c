@@ -112,7 +112,8 @@ void redis_sandbox_open(ScriptState *state)
     redis_api_push(L, state->kind);
     lua_setfield(L, -2, "redis");
     protect(L);
-    redis_api_alias(L); /* after protect(), or the work of redis.* would be counted twice */
+    /* Adds Valkey's `server`; if done before protect(), calls would be charged twice. */
+    redis_api_alias(L);
     lua_setfield(L, LUA_REGISTRYINDEX, REDIS_GLOBALS);
     if (state->kind == SCRIPT_FUNCTION) open_for_functions(L);
 }

@@ -70,7 +70,7 @@ static int next_sorted(lua_State *L, int table)
     for (lua_pushnil(L); lua_next(L, table); count++) {
         lua_pop(L, 1);
         objects += rank_of(L, -1) == LUA_TTABLE;
-        if (!is_before(L, previous, -1)) continue; /* the initial key, nil, sorts first */
+        if (!is_before(L, previous, -1)) continue; /* skips the keys already returned */
         if (!lua_isnil(L, best) && !is_before(L, -1, best)) continue;
         lua_pushvalue(L, -1);
         lua_replace(L, best);

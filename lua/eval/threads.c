@@ -9,7 +9,7 @@
 #include "lua/eval/interpreter.h"
 
 #define HOOK_INTERVAL 100 /* Lua instructions between two calls of the hook that counts them */
-/* Lua instructions charged for each pcall or resume, since a thread that ends within HOOK_INTERVAL is not counted. */
+/* Each pcall or resume counts as this many Lua instructions, because the counting hook misses very short threads. */
 #define FRAME_STEPS 10
 #define STEP_BYTES  32 /* the bytes of garbage that one Lua instruction is assumed to leave */
 
@@ -143,7 +143,7 @@ static void start_handler(ScriptState *state, Frame *frame)
     state->arguments = 1;
 }
 
-/* Resumes the script's innermost Lua thread. `host` is the thread whose C code is running. */
+/* Resumes the script's innermost Lua thread, and returns its status. `host` is the Lua thread that makes this call. */
 static int resume(ScriptState *state, lua_State *host)
 {
     lua_Debug level;
@@ -196,7 +196,7 @@ static int wait_for(lua_State *L, FrameKind kind, int arguments)
     int base = state->frame_count, c_calls = state->c_calls;
     redis_charge(L, FRAME_STEPS);
     if (base == REDIS_FRAMES_MAX) return luaL_error(L, "C stack overflow");
-    state->is_inside = false; /* lifts the memory limit: nothing would catch its error here */
+    state->is_inside = false; /* turns off the memory limit; nothing would catch its error */
     bool has_room = lua_checkstack(thread, arguments);
     state->is_inside = true;
     if (!has_room) return luaL_error(L, "too many arguments to resume");
@@ -204,7 +204,7 @@ static int wait_for(lua_State *L, FrameKind kind, int arguments)
     state->frames[state->frame_count++] = (Frame){thread, kind};
     state->arguments = arguments;
     if (c_calls == 0) return lua_yield(L, lua_gettop(L));
-    state->nested_runs++; /* L cannot yield, so the other thread runs inside this call */
+    state->nested_runs++; /* L cannot yield here, so the called thread is run from this C call */
     run(state, L, base);
     state->nested_runs--;
     state->c_calls = c_calls;

@@ -40,7 +40,8 @@ static bool read_size(Dump *dump, size_t *size)
 /* Moves to the first instruction of the dumped Lua function, and sets *count to the number of its instructions. */
 static bool find_code(Dump *dump, size_t *count)
 {
-    static const char start[] = LUA_SIGNATURE "\x54"; /* Lua 5.4; the final NUL matches format 0 */
+    /* A dump's first bytes: signature, version 5.4, and format 0 (the string's NUL). */
+    static const char start[] = LUA_SIGNATURE "\x54";
     size_t source, first_line, last_line;
     if (dump->size < HEADER_SIZE || memcmp(dump->bytes, start, sizeof(start)) != 0) return false;
     dump->position = HEADER_SIZE + 1; /* skips the number of upvalues */

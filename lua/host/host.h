@@ -38,7 +38,7 @@
 #define COMMAND_STEPS    200 /* Lua instructions charged for a command, plus one per byte of text */
 
 typedef enum WaitKind {
-    WAIT_READY,  /* the coroutine waits for nothing, and runs after those before it */
+    WAIT_READY,  /* the coroutine can run now, after those that became ready earlier */
     WAIT_TIME,   /* the coroutine waits until Task.time */
     WAIT_NOTICE, /* until the trace gets a record of level 0 or 1, at most until Task.time */
     WAIT_CALL    /* the coroutine waits for the reply to the Redis request Task.call */
@@ -60,7 +60,7 @@ typedef struct Task {
     uint32_t waits;
     int arguments; /* how many values on the coroutine's stack are passed to its first resume */
     int line;      /* the line that spawned the task, for errors without a position */
-    bool by_hand;  /* a user action spawned the task, so it outlives the script */
+    bool by_hand;  /* the user started this coroutine, so it goes on after the script ends */
     /* The terminal's task is running a line that the scenario typed, so its commands are not the user's actions. */
     bool acts_for_script;
     /* How many administrative operations, such as redis-cli --cluster reshard, the task has in progress. */
@@ -115,7 +115,8 @@ typedef struct LedgerQuery {
 typedef struct Round {
     uint64_t before, steps;
     uint32_t turns;
-    /* follows_notice: a new trace record began this round. noticed: some coroutines waiting for one have yet to run. */
+    /* follows_notice: the simulator stopped at a trace record of level 0 or 1. noticed: the coroutines that wait for
+     * such a record (WAIT_NOTICE) are still being resumed. */
     bool follows_notice, noticed;
     bool is_suspended;  /* the current coroutine was suspended so that the window can draw */
     bool awaits_events; /* the simulator was suspended between events so that the window can draw */
@@ -134,8 +135,8 @@ struct Script {
     ScriptOptions options, given_options; /* the options now, and as given to script_create */
     char profile[PROFILE_NAME_SIZE];      /* the last server version set by `profile {}` */
     uint64_t settings_used; /* bit i is set once the script has read options.settings[i] */
-    /* The --profile option (a server version) until the script reads it, else NULL. has_given_profile: a node runs
-     * it. */
+    /* The --profile option (a server version), to warn if it has no effect; NULL once the script has read it.
+     * has_given_profile is set when a node runs that version. */
     const ScriptSetting *given_profile;
     bool has_given_profile;
     size_t memory;
@@ -159,7 +160,8 @@ struct Script {
     uint32_t current; /* index of the task that runs */
     bool by_hand;     /* the user, not the scenario, started the running Lua code */
     bool failed, has_hosts;
-    /* is_spared: this branch has omitted a fault. is_mended: the script has since restarted the spared node. */
+    /* For a branch that leaves out one fault. is_spared: the fault has been left out. is_mended: it was a kill, and the
+     * script's restart of that node has been left out too, or the node has died anyway. */
     bool is_spared, is_mended;
     uint32_t spared_rule;
     ScriptChange change;
@@ -173,7 +175,7 @@ struct Script {
     int at_end; /* a registry reference to the function to call when all tasks have ended, or 0 */
     /* Lua registry references to the functions that run a drill's repair and failure after the scenario has ended. */
     int after[AFTER_COUNT];
-    uint64_t verdict; /* the seq of the record that says whether this branch's try won; or 0 */
+    uint64_t verdict; /* in a branch for a learner's try, the trace record of its verdict; or 0 */
     ARRAY_OF(AskedQuestion) questions;
     int grader;   /* a registry reference to the function that judges an answer */
     Check *check; /* checks the protocol's invariants; NULL if the script watches none */
@@ -181,7 +183,7 @@ struct Script {
     ARRAY_OF(ScriptWarning) warnings;
     Service *served; /* which nodes served the slots before a drill's fault, and now; or NULL */
     Outage outage;
-    bool is_warming_up; /* a drill has started its load ahead of choosing a fault */
+    bool is_warming_up; /* a drill's client load is running, but its fault is not chosen yet */
     LedgerQuery ledger_query;
     Error error;
     Text source; /* the scenario's text as it was compiled, after decoding and autocorrection */
@@ -220,8 +222,8 @@ void host_observe_calls(lua_State *L);
 void host_begin_wait(lua_State *L, WaitKind wait, SimTime time, uint32_t call);
 /* Suspends the running coroutine until `wait` is satisfied. A Lua C function must return the result of this call. */
 int host_wait(lua_State *L, WaitKind wait, SimTime time, uint32_t call);
-/* Ends a Lua C function whose command touched every host or is unfinished; the function must return this call's result.
- * The coroutine may first be suspended, so that the window can draw a frame (script_slice.h). */
+/* Returns from a Lua C function that did much work, such as adding a host: write `return host_return_costly(L, n)`. The
+ * coroutine might first be suspended, so that the window can draw a frame (script_slice.h). */
 int host_return_costly(lua_State *L, int results);
 bool host_can_suspend(lua_State *L);
 /* Call this when a node gets a server version; it remembers whether any node runs the one that --profile names. */
@@ -246,7 +248,7 @@ bool host_call_by_hand(Script *script, lua_CFunction function, void *argument, E
 void host_note_change(Script *script);
 void host_check_pause(Script *script); /* pauses a lesson once it reaches options.pause */
 bool host_is_paused(const Script *script, const Task *task);
-/* Returns true if the command is narration that a user action may have made false. Raises an error in a paused task. */
+/* Returns true for narration to drop because the user has changed the cluster. Ends the coroutine if it is paused. */
 bool host_omits_command(lua_State *L, const Command *command);
 /* Returns true if a user action may have caused this task's failure, which then does not count as an error. */
 bool host_excuses_failure(Script *script, const Task *task);
@@ -254,12 +256,12 @@ bool host_excuses_failure(Script *script, const Task *task);
 /* Creates a task (coroutine), popping its function and arguments from `from`. Returns false if there are too many. */
 bool host_spawn(Script *script, lua_State *from, int arguments, TaskKind kind, int line);
 
-/* Marks the script's last warning as already shown if `text`, which the script displays, contains its reason. */
+/* Call this with text that the script shows. If it has the reason of the latest warning, that is marked as shown. */
 void host_note_said(Script *script, const char *text);
 
 /* Finds out whether the compiled source is a lesson or a lab. A lesson starts unseen (backstage). */
 void host_begin_lesson(Script *script);
-/* In a lesson, writes changed server settings to the trace if the next record, such as a BEAT, ends an animation. */
+/* Call this before writing a record. If that ends a lesson's animation, changed server settings are recorded first. */
 void host_note_settings(lua_State *L, TraceType next);
 /* Writes the servers' versions and non-default settings to the trace, if they have changed since the last time. */
 void host_record_settings(lua_State *L);
@@ -293,7 +295,7 @@ extern const luaL_Reg core_functions[], core_node_functions[], core_event_functi
     core_warnings_functions[], core_lesson_functions[], core_try_functions[],
     core_explain_functions[], core_poll_functions[], core_text_functions[],
     core_control_functions[], core_chaos_functions[], core_terminal_functions[], reply_functions[];
-/* These bindings need not count their work as Lua instructions: they read no string and have a fixed arity. */
+/* C functions for lua/api that do constant work, which therefore does not count towards the script's limits. */
 extern const luaL_Reg core_scalar_functions[], core_state_functions[];
 extern const luaL_Reg core_lab_functions[];
 /* Loads the scenario language (lua/api/init.lua). Pops the table that its modules use as their globals. */

@@ -26,7 +26,7 @@ typedef struct ScriptQuestion { /* a question that the run has asked; borrows it
     /* The maximum points: one for each item of an exercise, or else 1. A prediction has 0 until a choice comes true. */
     uint32_t most;
     uint64_t seq; /* the sequence number of the trace record that asks it; 0 if there is none */
-    /* This knob or challenge has the same name as an exercise or prediction, which a class table grades instead. */
+    /* A knob or challenge with the name of an exercise or prediction; in a class table, the name means the latter. */
     bool is_replaced;
 } ScriptQuestion;
 

@@ -8,7 +8,7 @@
 
 #include "lua/host/script.h"
 
-/* Lines of Lua to pass to script_do. They do nothing unless the lab is waiting for them. */
+/* The learner's actions in a lab, as Lua to pass to script_do. Each does nothing unless the lab is waiting for it. */
 #define LAB_CONTINUE "lab.continue()" /* lets the lab proceed after a goal is met */
 #define LAB_EVIDENCE "lab.evidence"   /* takes the full output line that the learner selected */
 #define LAB_SOLVE    "lab.solve()"    /* types the solution of the present goal */

@@ -6,7 +6,7 @@
 #include "sim/cluster/effect.h"
 
 #define POLL_INTERVAL (10 * SIM_MS) /* wait_until checks its condition at least this often */
-/* The most Lua functions whose read-only status is cached; a wait_until condition may create closures in every call. */
+/* Limits the cache of which Lua functions lack side effects, since a wait_until condition can keep creating more. */
 #define VERDICTS_MAX     64
 #define UNOBSERVED_CALLS 15
 
@@ -114,7 +114,7 @@ void poll_forget(Script *script, Poll *poll)
 
 /* --- core --- */
 
-/* Makes Lua argument 2 the task's cache of read-only functions. Returns true if it already was (same wait_until). */
+/* Keeps Lua argument 2 as this wait_until's cache of functions without side effects. True if it was kept already. */
 static bool keep_verdicts(lua_State *L, Poll *poll)
 {
     if (poll->verdicts != 0) {

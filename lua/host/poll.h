@@ -24,12 +24,14 @@ typedef struct Poll { /* what one coroutine knows about the condition of its wai
     uint32_t unobserved;
     bool is_read_only;   /* the last call of the wait_until condition had no side effect */
     RevisionScope scope; /* the part of the simulator that the condition's last call read */
-    uint64_t revision, lua_revision; /* change counters of simulator and Lua after the last check */
+    /* The change counters of the simulator and of Lua's variables, as of the condition's last call. */
+    uint64_t revision, lua_revision;
 } Poll;
 
 typedef struct Task Task;
 
-/* Call this for a due coroutine. If its wait_until condition cannot have changed, it waits again: returns true. */
+/* Call this before resuming a coroutine. Returns true, and makes it wait again, if it is in a wait_until whose
+ * condition cannot have changed. */
 bool poll_skip_turn(Script *script, Task *task);
 /* Call these before and after each resumption of a coroutine that poll_skip_turn has not skipped. */
 void poll_begin_turn(Task *task);

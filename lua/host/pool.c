@@ -9,7 +9,7 @@
 #include <string.h>
 
 #ifdef __SANITIZE_ADDRESS__
-#define AREA_SIZE ((size_t)1 << 14) /* small, since the sanitizer checks only heap blocks */
+#define AREA_SIZE ((size_t)1 << 14) /* small, so that ASan can check most blocks, on the heap */
 #else
 #define AREA_SIZE ((size_t)1 << 21)
 #endif

@@ -12,8 +12,8 @@
 typedef struct Pool { /* a zeroed Pool is valid and empty */
     char *area;
     size_t used;
-    bool takes_large;   /* blocks over POOL_BLOCK_MAX also come from `area`, and are never reused */
-    bool has_used_heap; /* some block came from the heap, so copying `area` does not save all */
+    bool takes_large;   /* large blocks, too, come from the pool's own area, and are never reused */
+    bool has_used_heap; /* some block is outside the pool's area, so a snapshot would miss it */
     void *free[POOL_BLOCK_MAX / POOL_STEP +
                1]; /* free lists by block size, linked through the blocks */
 } Pool;

@@ -10,7 +10,7 @@
 #include "sim/base/run_setting.h"
 #include "sim/world/sim.h"
 
-/* The most --set values of one run. A sweep may give half of them to all its runs, and vary the other half. */
+/* The most --set values of one run: enough for a sweep's fixed settings (up to half) and the ones that it varies. */
 #define SCRIPT_SETTINGS_MAX RUN_SETTINGS_MAX
 typedef RunSetting ScriptSetting; /* a --set name=value, which the script reads with setting() */
 
@@ -99,7 +99,7 @@ void script_command_lua(const Script *script, const Command *command, Text *out)
 bool script_do(Script *script, const char *line, Error *err);
 /* Submits a command to the simulator on behalf of the user. *number gets the number that sim_submit assigns. */
 bool script_submit(Script *script, const Command *command, uint32_t *number, Error *err);
-/* Starts the user's Lua lines that make this branch differ from the original run, as a coroutine that may wait. */
+/* Starts a coroutine that runs the user's Lua `lines`, which make this branch differ from the original run. */
 bool script_diverge(Script *script, const char *lines, Error *err);
 /* Makes a lesson pause at the given moment, which the run must not have reached yet. */
 void script_pause_at(Script *script, ScriptPause pause);
@@ -128,7 +128,7 @@ void script_operation_lua(const Script *script, const char *method, Text *out);
 /* A random fault that the script's nemesis() has injected. */
 typedef struct ScriptFault {
     int line;         /* the source line that called nemesis(), the injector of random faults */
-    SimTime since;    /* when nemesis() was called to inject random faults */
+    SimTime since;    /* when the scenario called the nemesis() that injected this fault */
     SimTime at;       /* when the fault began */
     SimTime healed;   /* SIM_TIME_NEVER if it is not healed yet, or needs no healing */
     Text begin, heal; /* Lua lines that cause and heal the fault; `heal` may be empty */

@@ -103,7 +103,8 @@ local function fetch(state, from, to, group)
   return "success"
 end
 
--- Migrates all planned slots of one source node. Returns the number of keys, and the index in `moves` of the next source's first slot.
+-- Atomically migrates the slots that one source node gives away in the plan `moves`, from index `first` on. Returns the number of keys, and
+-- the index at which the plan continues with another source.
 local function move_from(state, moves, first, after)
   local groups, next_one = groups_from(moves, first)
   local from, keys = state.members[moves[first + 1]], 0

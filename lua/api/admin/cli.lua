@@ -56,7 +56,7 @@ local function log_in(state, member, limit)
   local status, reply = core.call(limit, credentials.auth_line(member.login), nil, member.conn)
   if status ~= "done" and status ~= "error" then return status end
   member.login = nil
-  if status == "done" or not state.login then return nil end -- a failed AUTH is an error only if the scenario gave the credentials
+  if status == "done" or not state.login then return nil end -- an error reply to AUTH is ignored, unless the operation was given a user or password
   admin.print_error(state, member, reply)
   operation.stop(format("%s replied \"%s\" to AUTH as user %s; check the options user and password, or omit them", member.node.name, reply,
     state.login.user or "default"))
@@ -286,7 +286,7 @@ function admin.owners(state)
 end
 
 local function covers_all_slots(state)
-  local last_of = {} -- first slot -> last slot of the longest range that begins there
+  local last_of = {} -- for the slot ranges that the nodes claim: first slot -> last slot of the longest range that begins there
   for _, member in ipairs(state.members) do
     for _, range in ipairs(member.ranges) do last_of[range[1]] = math.max(range[2], last_of[range[1]] or 0) end
   end
@@ -298,7 +298,7 @@ local function covers_all_slots(state)
   return covered == 16384
 end
 
--- Calls `repair` for each open slot. It returns the first failure instead of raising it, so that --cluster check can continue.
+-- Calls `repair` for each open slot, until one call fails. That failure is returned instead of raised, so that --cluster check can continue.
 local function repair_open(state, slots, repair)
   for _, slot in ipairs(slots) do
     local ok, failure = pcall(repair, state, slot)
@@ -309,7 +309,7 @@ local function repair_open(state, slots, repair)
   end
 end
 
----Performs redis-cli --cluster check. For fix, `repair` has a handler for each kind of problem.
+---Performs redis-cli --cluster check. Under --cluster fix, `repair` has the functions that repair open slots and uncovered slots.
 ---@param state table
 ---@param quiet boolean?
 ---@param repair table?

@@ -8,8 +8,8 @@ local fail, format, put = errors.fail, string.format, operation.put
 
 local executor = {}
 
--- `labels` describes each kind of step of an operation. A step is { kind, node, other = node, slots = {...} } (sim/trace/narration/steps.h). An "add"
--- with `again` resets a replica, which rejoins. Consecutive steps of one kind with `together` all start before the first is awaited.
+-- `labels` has the text for each kind of step of an operation. A step is { kind, node, other = node, slots = {...} } (sim/trace/narration/steps.h). An
+-- "add" step with the flag `again` resets a replica, which rejoins. Consecutive steps of one kind run concurrently if they have the flag `together`.
 
 local labels = {
   restart = function(step) return format("%s restarts", step[2]) end,
@@ -32,7 +32,7 @@ local function row_of(step)
   return table.concat(cells, "\t")
 end
 
--- Writes the completed and the remaining steps of the operation to the trace, if the list has changed.
+-- Writes the list of the operation's steps to the trace, if it has changed: the completed ones, and then those still to do (`rest`).
 local function record_steps(state, rest)
   local rows = {}
   for i = 1, #state.done do rows[i] = row_of(state.done[i]) end
@@ -71,7 +71,7 @@ local function do_batch(state, batch, view)
   end
 end
 
--- Puts an "add" step first if an earlier operation was killed after resetting a node, because that node must rejoin.
+-- Returns the planned steps `rest`. If an earlier operation was killed after resetting a node, they get a first step that adds that node to the cluster again.
 local function with_joining(state, view, rest)
   local node = executor.notes(state.cluster).joining
   if node and view.of[node] and (not rest[1] or rest[1][1] ~= "add" or rest[1][2] ~= node) then
@@ -80,8 +80,8 @@ local function with_joining(state, view, rest)
   return rest
 end
 
----Performs the steps of an operation until none is left, calling `plan` each time for the remaining steps. With `once`, it stops after the first step
----and those that run concurrently with it.
+---Runs a multi-step operation to its end. Before each step, `plan` computes anew which steps are still needed. With `once`, it stops after the
+---first step and those that run concurrently with it.
 ---@param state table
 ---@param plan fun(look: table): table[]
 ---@param once boolean?

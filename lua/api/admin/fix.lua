@@ -43,7 +43,7 @@ local function drop(state, member, slot)
   if not done then try(state, member, "CLUSTER SLOTS") end
 end
 
--- Makes the node the owner, and bumps its epoch so that the others accept the claim.
+-- Makes `member` the owner of the slot, and bumps its config epoch so that the other nodes accept the claim.
 local function give(state, member, slot, closes)
   try(state, member, "MULTI")
   try(state, member, format("CLUSTER DELSLOTS %d", slot))
@@ -133,7 +133,7 @@ local function collect(state, slot, owner, importing)
   end
 end
 
--- Case 3 of --cluster fix: one node migrates the slot, and several import it without keys. If the source's target is among them, it gets the slot.
+-- Case 3 of --cluster fix: `source` has the slot MIGRATING, and several nodes have it IMPORTING but hold no keys. If `source` migrates to one of them, that one gets the slot.
 local function choose_target(state, slot, source, importing)
   local target
   for _, member in ipairs(importing) do
@@ -310,7 +310,7 @@ function fix.repair(state)
   session.poll(state, "all nodes agree about the slots", SETTLE_TIMEOUT, is_settled)
 end
 
----Runs redis-cli --cluster fix as a separate operation, not as a part of another one.
+---Runs redis-cli --cluster fix on these nodes, as an administrative operation with its own output and result.
 ---@param nodes Node[]
 ---@param options FixOptions
 ---@param rolls_forward boolean move the keys of an interrupted migration before its owner changes, as fix.repair does

@@ -137,7 +137,7 @@ function membership.form(state, plan)
   local all = state.members
   operation.begin(state)
   for i, part in ipairs(plan) do
-    -- REPLICATE fails while the primary is unknown; it is repeated below.
+    -- An error of CLUSTER REPLICATE is ignored: a new node does not know its primary yet, so the command is sent again after CLUSTER MEET.
     if part.first then try(state, all[i], "CLUSTER ADDSLOTS " .. core.slots_between(part.first, part.last))
     else ask(state, all[i], "CLUSTER REPLICATE " .. all[part.primary].id) end
   end
@@ -174,7 +174,7 @@ function cluster_methods.create(self, options)
   options = operation.check_options(options or {}, { replicas = "number" }, "create")
   local replicas = check.integer(options.replicas or registry.members[self].replicas, 0, 20, "create: replicas")
   if registry.members[self].formed then
-    if replicas == registry.members[self].replicas then return end -- so that a scenario that calls create() also works with `formed = true`
+    if replicas == registry.members[self].replicas then return end -- the cluster started as requested (option `formed`), so create() has nothing to do
     fail("create: the cluster is already formed, with %d replicas per primary", registry.members[self].replicas)
   end
   local plan = clusters.plan(nodes, replicas, "create")

@@ -30,7 +30,7 @@ local function migrate(state, from, to, names, database, replace)
   return ask(state, from, credentials.migrate_line(to.node, names, state.login, replace, database, state.timeout_ms))
 end
 
--- Handles a BUSYKEY error of MIGRATE. Keys with equal values may be replaced; different values abort the operation unless `replace` is set.
+-- Handles a BUSYKEY error of MIGRATE (a key exists at the target). Without the option `replace`, it aborts the operation if the two values of a key differ.
 local function must_replace(state, from, to, names, database, how)
   put(state, "\n*** Target key exists\n")
   if not how.replace then
@@ -93,9 +93,8 @@ local function move_keys(state, from, to, slot, database, how)
   end
 end
 
--- Sends SETSLOT NODE to the source of a migration. Like valkey-cli, it ignores the errors that arise because a source that loses its last
--- slot becomes a replica: before the command or, in Valkey, while SETSLOT waits for the source's replicas, which may also leave first. The
--- source learns the new owner from the target anyway.
+-- Sends SETSLOT NODE to the source of a migration. A source that loses its last slot becomes a replica and loses its own replicas, which can
+-- make the command fail. Like valkey-cli, this function ignores those errors, because the source learns the new owner from the target anyway.
 local function assign_at_source(state, from, line)
   if state.pace then core.sleep(state.pace) end
   local reply, err = ask(state, from, line)

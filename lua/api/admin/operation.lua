@@ -8,7 +8,7 @@ local narration = require "narration"
 local fail, shown, format, cluster_methods = errors.fail, errors.shown, string.format, registry.Cluster.methods
 
 local operation = {}
-local PAUSED = "somebody lets it go on" -- operation.waits_for while paused; existing scenarios compare with this text
+local PAUSED = "somebody lets it go on" -- what a paused operation reports in its field waits_for; existing scenarios compare with this text
 local Operation = object.class("operation")
 local operation_methods, states = Operation.methods, {}
 Operation.__index = function(self, key)
@@ -246,8 +246,8 @@ local function handle_of(state)
   return state.handle
 end
 
----Runs `work` as an operation, or with `background` starts it and returns its handle. A failure also raises a warning. With `only_reads`, the trace
----does not record the operation.
+---Runs `work` as an administrative operation; with options.background, only starts it and returns an object that controls it. A failure also
+---causes a warning. With `only_reads`, the trace does not record the operation.
 ---@param method string
 ---@param options table
 ---@param work fun(state: table): any, any

@@ -28,7 +28,7 @@ local function snapshot_of(view)
   return object.strict(snapshot, "the view")
 end
 
--- The actions that a scenario's own function, passed to c:reconcile, may request. They run immediately, without the safety checks of c:scale and similar operations.
+-- The actions that a scenario can request from the function that it passes to c:reconcile. They run immediately, without the safety checks of operations like c:scale.
 local actions = {
   restart = function(_, node)
     node:restart()

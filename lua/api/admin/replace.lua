@@ -30,7 +30,7 @@ end
 ---@param what string
 ---@return Node
 function replace.new_node(like, zone, what)
-  -- Do not copy a host name in cluster-announce-ip, because it still resolves to `like`.
+  -- The new node copies the redis.conf of the node `like`, except for a host name in cluster-announce-ip, which would still resolve to `like`.
   local conf = registry.files.conf[registry.node_hosts[like]]:gsub("cluster%-announce%-ip +(%S+)", function(ip)
     return core.parse_ip(ip) == "name" and 'cluster-announce-ip ""'
   end)
@@ -97,7 +97,7 @@ function executor.actions.add(state, step, view)
   local node, id = step[2], step.id
   session.await(state, format("all nodes know %s", node), JOIN_TIMEOUT,
     format("Not all nodes know %s after %s. Check that they can reach it.", node, duration.from_ns(JOIN_TIMEOUT)), function() return all_know(state, node, id) end)
-  -- The other nodes remember a reset replica with the epoch of its old primary, so its own epoch must rise above that.
+  -- If the added node was a replica and has been reset, the cluster remembers it with its old primary's config epoch, so its own must rise above that.
   if view.of[node] then session.command(state, node, "CLUSTER BUMPEPOCH") end
   join_list(state, node)
   executor.notes(state.cluster).joining = nil
@@ -169,8 +169,8 @@ local function await_clients(state)
   session.poll(state, "clients have been redirected", remaining, function() return state.over end)
 end
 
--- Removes a node. All others must forget it within 60 s, or gossip brings it back. With `graceful`, it first gets time to redirect clients. It is powered off, because clients
--- would count each idle connection that SHUTDOWN closes as an error.
+-- Removes a node: all other nodes must get CLUSTER FORGET within 60 s, or gossip brings it back. With step.graceful, it first gets time to
+-- redirect clients. Finally it is powered off, because clients would count each idle connection that SHUTDOWN closes as an error.
 ---@param state table
 ---@param step table
 ---@param view table
@@ -270,7 +270,7 @@ function cluster_methods.replace(self, node, options)
   local nodes = registry.nodes_of(self, "replace")
   registry.host_of(node, "replace: the node")
   local notes, key = executor.notes(self), "replace " .. node.name
-  if not notes[key] then executor.check_member(nodes, node, "replace") end -- a killed operation may have removed the node already
+  if not notes[key] then executor.check_member(nodes, node, "replace") end -- a resumed replacement skips this check: it might have removed the node already
   options = operation.check_options(options or {}, { pace = "any" }, "replace")
   return executor.run(self, "replace", options, function(state)
     notes[key] = notes[key] or replace.new_node(node, zone_for(nodes, node), "replace")

@@ -24,7 +24,7 @@ end
 
 local FSYNC = 2000000 -- ns; target and source write a new config epoch to disk before they reply
 
--- Returns the round-trip time to each primary in ns, averaged over three PINGs. The table has the indices of state.members.
+-- Returns the round-trip time to each primary in ns, averaged over three PINGs. The result is indexed like the operation's node list, state.members.
 local function measure(state)
   local spans = {}
   for i, member in ipairs(state.members) do
@@ -48,7 +48,7 @@ local function forecast(state, moves, how)
     local source, target = registry.node_hosts[state.members[from].node], registry.node_hosts[state.members[to].node]
     local keys, migrates, bytes, leaving, arriving, longest = core.slot_cost(source, target, slot, how.pipeline)
     local way = 2 * core.way(source, target)
-    -- The commands for one slot: SETSLOT IMPORTING and MIGRATING, SETSLOT NODE at all primaries, and one more GETKEYSINSLOT than MIGRATEs.
+    -- Add the round trips for one slot: SETSLOT NODE at all primaries, IMPORTING at the target, and at the source MIGRATING, n MIGRATE and n + 1 GETKEYSINSLOT.
     commands = commands + all + call[to] + (2 * migrates + 2) * call[from]
     sum.commands = sum.commands + #admin.primaries(state) + 3 + 2 * migrates
     ways, work = ways + migrates * way, work + leaving + arriving
@@ -260,7 +260,7 @@ function cluster_methods.reshard(self, options)
   end, options.plan)
 end
 
--- Groups consecutive slot moves of a plan that have the same source and target. Returns a table from the first index of each group to its size.
+-- Splits a plan of slot moves into runs with the same source and target. Returns a table from each run's first index in `moves` to its number of slots.
 local function groups_of(moves)
   local counts, first = {}, 1
   for i = 1, #moves, 3 do

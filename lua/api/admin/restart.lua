@@ -86,7 +86,7 @@ function restart.primaries_by_zone(view)
   return counts
 end
 
----Waits until the other replicas of the shard are synchronized.
+---Waits until all replicas in the shard of one node (`row`), except that node itself, are synchronized with their primary.
 ---@param state table
 ---@param view table
 ---@param row table
@@ -97,7 +97,8 @@ function restart.await_others(state, view, row)
   end
 end
 
--- Waits until all nodes know that a promoted replica is now the primary. A node that first saw the old primary restart as a replica would consider its slots uncovered.
+-- Waits until all nodes know that a promoted replica is now the primary. If the old primary restarted as a replica before a node knew that,
+-- the node would consider the shard's slots uncovered.
 local function await_owner_known(state, view, primary)
   local function is_outdated(text)
     local at = text and ("\n" .. text):find("\n" .. primary.id .. " ", 1, true) -- a plain search, because a pattern is much slower
@@ -167,7 +168,7 @@ function executor.actions.restart(state, step, view)
   local on_timeout = format("%s is still unreachable %s after its start.", node, duration.from_ns(START_TIMEOUT))
   session.await(state, format("%s is reachable again", node), START_TIMEOUT, on_timeout, function()
     if core.ended_badly(registry.node_hosts[node]) then
-      notes.started = nil -- so that a repeated operation starts this node again
+      notes.started = nil -- forgets that the node was started, so that running the operation again starts it again
       operation.abort(state, "%s exited with an error during startup. See its log.", node)
     end
     return session.info(state, node, "server")
@@ -177,7 +178,7 @@ function executor.actions.restart(state, step, view)
   notes.started, notes.done[node] = nil, true
 end
 
--- Returns the shards, ordered by the earliest of their nodes in the cluster's list, so that failovers do not change the order.
+-- Returns the shards in an order that failovers do not change: by the lowest position that any of their nodes has in the scenario's node list.
 local function in_order(view)
   local list = topology.shards(view)
   for _, shard in ipairs(list) do

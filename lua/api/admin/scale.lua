@@ -17,7 +17,7 @@ local function count_zone(rows, zone)
   return count
 end
 
--- Selects the `count` primaries to remove: those with the fewest slots. Ties go to the zone with the most primaries, then to the last node.
+-- Selects the `count` primaries to remove: those with the fewest slots. Among nearly equal ones, it prefers the zone with the most primaries, then the last in `owners`.
 local function choose_leaving(owners, count)
   local leaving = {}
   for _ = 1, count do
@@ -87,7 +87,7 @@ local function emptiest_zone(view, taken)
   return best
 end
 
--- Returns entries like those of view.rows for the nodes that c:scale has started, but that have not joined the cluster yet.
+-- Describes the nodes that c:scale has started but that have not joined the cluster yet, in the same form as the members in `view`.
 local function spare_rows(view, notes)
   local rows = {}
   for _, node in ipairs(notes.spares) do
@@ -158,7 +158,7 @@ function scale.plan(state, view, primaries, replicas)
     return { node = node, slots = 0, is_new = true, answers = true }
   end
 
-  -- Choose the surplus replicas: first those that came from a removed shard, then those in a zone where their shard has another node.
+  -- Choose the replicas to take from shards that have too many: first those that came from a removed shard, then those that share a zone with another node of their shard.
   local followers, surplus = {}, {}
   local function dismiss(row, list)
     while #list > replicas do
@@ -193,7 +193,7 @@ function scale.plan(state, view, primaries, replicas)
   for _, row in ipairs(view.rows) do
     if row.primary and row.primary.slots == 0 and not followers[row.primary] then table.insert(surplus, 1, row) end
   end
-  local after = {} -- steps that make a node a replica, but must wait until its shard has given away its slots
+  local after = {} -- steps that reuse nodes of the removed shards as replicas; they run after those shards have given away their slots
   for _, row in ipairs(keep) do
     local list = followers[row]
     while #list < replicas do
@@ -215,7 +215,7 @@ function scale.plan(state, view, primaries, replicas)
   for _, step in ipairs(after) do steps[#steps + 1] = step end
   for _, list in ipairs { surplus, late, free } do
     for _, row in ipairs(list) do
-      -- A newly started node needs removal only if the cluster knows it, as after an operation that was killed.
+      -- An unneeded node that c:scale has started is removed only if it has joined the cluster, which a killed earlier operation can have caused.
       if not row.is_new or topology.line_at(view.speaker.text, row.node) then
         use(row)
         steps[#steps + 1] = { "remove", row.node, graceful = true }

@@ -8,8 +8,7 @@ local put, ask = operation.put, admin.ask
 local session = {}
 local REPLY_TIMEOUT = 5 * duration.SECOND -- a slower node counts as unreachable
 
----Sends a request, and repeats it on a new connection if the old one was lost. With `once`, it is not repeated, and may take
----longer than REPLY_TIMEOUT.
+---Sends a request to a node, and repeats it on a new connection if the old one was lost. With `once`, it is never repeated, and the usual timeout of 5 s does not apply.
 ---@param state table
 ---@param node Node
 ---@param line string

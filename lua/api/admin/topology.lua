@@ -47,7 +47,7 @@ local function are_apart(rows)
   return true
 end
 
----Returns a table from slot to the row of its owner. If several nodes claim a slot, the one with the highest epoch owns it.
+---Returns a table from slot to its owner, an element of `rows` (one for each node). If several nodes claim a slot, the one with the highest epoch owns it.
 ---@param rows table[]
 ---@return table by_slot
 function topology.slot_owners(rows)
@@ -72,7 +72,8 @@ local function count_slots(rows)
   for _, row in pairs(topology.slot_owners(rows)) do row.slots = row.slots + 1 end
 end
 
----Queries all nodes, and returns a view with one row for each. A row has the fields of admin.parse_member(), plus `answers` and `primary` (a row; nil for a primary).
+---Sends CLUSTER NODES to all nodes, and returns a view of the cluster with a row for each. A row has the fields of the node's own line,
+---`answers` (it is reachable) and, for a replica, `primary` (the row of its primary).
 ---@param state table
 ---@return table view
 function topology.inspect(state)
@@ -106,7 +107,7 @@ function topology.inspect(state)
   return view
 end
 
----Returns how view.speaker, the node whose CLUSTER NODES the operation trusts, flags a node: "fail", "fail?" or "".
+---Returns the failure flag of a node ("fail", "fail?" or ""), according to the one node whose CLUSTER NODES the operation trusts (view.speaker).
 ---@param view table
 ---@param row table
 ---@return string
@@ -155,7 +156,7 @@ function topology.shards(view)
   return list
 end
 
--- Returns an unreachable primary that has a reachable replica, if any. It must not be restarted before the failover, because it may have lost its data.
+-- Returns an unreachable primary that has a reachable replica, if any. Such a primary must not be restarted before the failover, because it could return without data.
 local function is_vacant(view)
   for _, row in ipairs(view.rows) do
     if row.slots > 0 and not row.answers and tables.find(topology.replicas(view, row), function(replica) return replica.answers end) then return row end

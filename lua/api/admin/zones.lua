@@ -7,7 +7,7 @@ local format, cluster_methods = string.format, registry.Cluster.methods
 
 local placement = {}
 
--- The most primaries that one zone may hold, so that those outside it are a majority. Each shard has a `primary` and a list of `replicas`.
+-- Returns the most primaries that one zone can hold while those outside it are still a majority.
 local function most_of(shards) return #shards - (#shards // 2 + 1) end
 
 local function zones_of_layout(view)
@@ -19,7 +19,7 @@ local function zones_of_layout(view)
   return zones
 end
 
--- Why no layout of these shards can survive the loss of a zone; nil if one may.
+-- Returns a message that explains why no layout of these shards can survive the loss of a zone, or nil if nothing rules that out.
 local function impossible(shards, zones)
   if #zones < 2 then return "All nodes are in one zone." end
   local most = most_of(shards)
@@ -46,8 +46,8 @@ local function places_of(shard)
   return places
 end
 
--- Finds the shortest chain of failovers that moves one primary out of `zone`, which has too many, into a zone with room. A failover that is already
--- planned and can be dropped shortens the chain by one.
+-- Plans failovers so that `zone`, which has too many primaries, has one fewer, and a zone with room has one more. They can lead through other
+-- zones. It chooses the way that leaves the fewest failovers in the whole plan.
 local function relieve(zone, zones, shards, at, counts, most)
   local cost, from = { [zone] = 0 }, {}
   for _ = 1, #zones do
@@ -104,8 +104,8 @@ local function has_all_in_one(shard)
   return true
 end
 
--- Returns the cost of a layout: 1000 for each shard that lies within one zone, plus the number of failovers needed, or plus 500 if failovers cannot
--- balance the zones.
+-- Rates how the shards are placed in the zones; lower is better. Each shard within a single zone counts 1000, and each failover needed to
+-- balance the primaries counts 1 (500 in all if failovers cannot balance them).
 local function badness(shards, zones)
   local sum = 0
   for _, shard in ipairs(shards) do

@@ -58,7 +58,7 @@ function check.rate(value, what)
   fail("%s must be at least 1000 bytes per second, as a number or a string such as \"10MB\", not %s", what, shown(value))
 end
 
----Checks the names and types of options against `allowed` ("any" accepts all types). `kind` selects hints for wrong names in suggestions.lua.
+---Checks a table of options against `allowed`, which maps each name to its Lua type or "any". `kind` selects the advice for misspelt names in suggestions.lua.
 ---@param given any
 ---@param allowed table<any, string>
 ---@param what string

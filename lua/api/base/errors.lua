@@ -5,7 +5,7 @@ local format = string.format
 
 local errors = {}
 local DEPTH_MAX = 4
-local SORTED_MAX = 1000 -- table keys; sorting more for a message would use too much of the limit on Lua instructions
+local SORTED_MAX = 1000 -- the most table keys that are sorted for an error message; more would use up the script's Lua instructions
 local STRING_MAX = 100 -- the most bytes of one string value that a message shows
 local LIST_MAX = 400 -- the most bytes for the list of valid names in an error message, which has 512 in all
 local NEAREST_COUNT = 8
@@ -29,7 +29,7 @@ function errors.shortened(text, most)
   return text:sub(1, stop) .. "..."
 end
 
----Returns the keys to show, sorted, and the total number of keys. Keys that are plain tables or functions are omitted, because they have no order.
+---Returns the sorted keys of a table for an error message, and the count of all its keys. Keys that are plain tables or functions are omitted, as they have no order.
 ---@param t table
 ---@param most integer
 ---@return any[], integer
@@ -61,10 +61,10 @@ local function text_of(value, room, open, depth)
   if next(value) == nil then return "{}" end
   if open[value] or depth > DEPTH_MAX then return "{...}" end
   local parts, keys, count = {}, keys_of(value, math.max(room // 2, 0))
-  open[value], room = true, room - 20 -- reserve room for the braces and the count of omitted entries
+  open[value], room = true, room - 20 -- marks the table to detect cycles; 20 bytes are kept for "{ ... 5 more }"
   for i, key in ipairs(keys) do
     local name = key == i and "" or (type(key) == "string" and core.lua_key(errors.shortened(key, STRING_MAX)) or "[" .. tostring(key) .. "]") .. " = "
-    local reserved = key == i and 0 or math.min(room // 2, 20 * (#keys - i)) -- a large field must not hide the fields after it
+    local reserved = key == i and 0 or math.min(room // 2, 20 * (#keys - i)) -- bytes kept for the later fields, so that a large one cannot crowd them out
     local part = room > #name and name .. text_of(rawget(value, key), room - #name - reserved, open, depth + 1)
     if not part or #part > room then break end
     parts[i], room = part, room - #part - 2
@@ -75,7 +75,7 @@ local function text_of(value, room, open, depth)
 end
 
 local function contents_of(value, room) return core.shows_contents() and text_of(value, room, {}, 1) or nil end
-core.table_text(function(value) return contents_of(value, 600) or "table" end) -- so that three printed tables fit into one say()
+core.table_text(function(value) return contents_of(value, 600) or "table" end) -- prints a table in 600 bytes, so that three fit into one sentence of say()
 
 ---Formats any Lua value for an error message.
 ---@param value any

@@ -1,11 +1,11 @@
--- This module makes the objects that scenarios receive, such as nodes: empty, read-only tables, by which the API looks up their state.
+-- This module makes the objects that scenarios receive, such as nodes. Each is an empty, read-only table, which the API uses as a key to look up its state.
 local errors, tables = require "base.errors", require "base.tables"
 local fail, shown = errors.fail, errors.shown
 
 local object = {}
 local handle_count = 0
 
----The metatable for one kind of handle. Its field `methods` holds the methods.
+---Creates the metatable for one kind of API object, such as nodes. Its field `methods` holds the methods.
 ---@param name string
 ---@return table
 function object.class(name)
@@ -28,7 +28,7 @@ function object.new(class)
   return handle
 end
 
----A metatable that makes reading an unknown field an error. `may_be_nil` has the optional names, or at [1] a pattern for them.
+---Returns a metatable that makes reading a missing field an error. Exempt are the keys of `may_be_nil`, and names that match the pattern may_be_nil[1].
 ---@param what string
 ---@param may_be_nil table?
 ---@return table

@@ -21,7 +21,7 @@ function scheduler.wait_until(condition, limit)
   end
   local start = core.now()
   local last = start + (limit == nil and DEFAULT_TIMEOUT or duration.to_ns(limit, "wait_until: the timeout"))
-  local verdicts = {} -- caches which functions are read-only; core.poll skips calls of the condition, so the loop must have no side effects
+  local verdicts = {} -- a cache for core.poll, which skips calls of a condition that has no side effects; so this loop must have none either
   local result = condition()
   while not result do
     if core.poll(last, verdicts) then

@@ -9,12 +9,12 @@ local announce, await = task.announce, task.await
 
 local chaos = {}
 local STANDALONE_TIMEOUT = 2 * SECOND -- used in place of cluster-node-timeout for a server without cluster mode
-local RECENT = 10 * SECOND -- a slot counts as in use for this time plus two node timeouts after a request
+local RECENT = 10 * SECOND -- faults are aimed at slots that got a request within this time plus two node timeouts
 local FIRST_KEY_TIMEOUT = 5 * SECOND
 -- How long to wait for clients to use a shard again after a failover, and how long to pause once they do.
 local RETURN_TIMEOUT, RETURN_PAUSE = 10 * SECOND, 300 * MS
 local SLOTS_EXAMINED = 200
-local DRAWS_EACH = 8 -- random numbers reserved for each fault
+local DRAWS_EACH = 8 -- how many random numbers each fault can use without changing those of the next fault
 local STREAM_FAULT, STREAM_KIND, STREAM_SHARD = -1, -2, -3 -- separate series of random numbers; nemesis {} uses the positive ones
 local DEFAULT_KINDS = { "kill", "power", "failover", "reshard", "latency", "lost-reply" }
 local LAST_RANK = 3
@@ -23,7 +23,7 @@ local state = { faults = 0, tried = {}, skipped = {}, is_repairing = false, is_o
 
 -- Choosing the kind, the target and the time of each fault --
 
--- Returns element `index` (from 0) of an endless series of random permutations of 1 to `size`.
+-- Draws a number from 1 to `size` as from a deck of cards that is reshuffled whenever it is empty. `index` counts the draws from 0; `stream` selects the deck.
 local function card(stream, index, size)
   local deck, base = {}, index - index % size
   for i = 1, size do table.insert(deck, core.draw(stream, base + i, i), i) end
@@ -47,7 +47,7 @@ local function kind_of(number)
   return number == 0 and "kill" or DEFAULT_KINDS[card(STREAM_KIND, number - 1, #DEFAULT_KINDS)]
 end
 
--- Returns the shard for a fault. Each shard is hit once before any is repeated; with --faults, this holds for each kind.
+-- Chooses the shard that fault `number` hits. Each shard is hit once before any is repeated; if --faults lists kinds of fault, each kind (`name`) has its own order.
 local function shard_of(number, name, shards)
   if not selected then return card(STREAM_SHARD, number, shards) end
   return card(STREAM_SHARD - tables.index_of(selected, name), number // #selected, shards)
@@ -59,7 +59,7 @@ local function pause_before(number, timeout)
   return math.max(timeout, SECOND) // 2000 * (1000 + permille)
 end
 
--- Moves the fault to the next slot that the application uses, if it would otherwise not affect the application.
+-- Makes sure that the application notices the fault: if it would hit a shard or slots without requests, fault.slot becomes a slot that has had some.
 local function aim(fault, kind)
   local since = math.max(core.now() - RECENT - 2 * fault.timeout, 0)
   local written = kind.needs_writes and core.used_slot(fault.slot, since, true)

@@ -86,7 +86,7 @@ kinds.partition = { obstacle = no_election, interrupts = true, needs_writes = tr
   heal(partition)
 end }
 
--- Replication is cut, not delayed: delayed writes would still arrive before the failover, and none would be lost.
+-- The fault "lag" loses acknowledged writes: it cuts a primary off from its replicas, and then kills it. With a mere delay, the writes would arrive before the failover.
 kinds.lag = { obstacle = no_election, interrupts = true, needs_writes = true, rank = 2, inject = function(fault)
   announce("stall the replication of %s for 1 s, and then kill it", target(fault))
   local stall = faults.cut(fault.node, selection.replicas_of(fault.node))
@@ -160,9 +160,8 @@ kinds.reshard = { obstacle = no_reshard, substitute = "latency", slots = RESHARD
   if to == fault.node then to = other_primary(fault) end
   announce("move slots %d-%d from %s to %s", fault.slot, last, fault.node.name, to.name)
   if last > fault.slot then operations.reshard(fault.slot, last - 1, to, MS // 2) end
-  -- Pause, and move the last slot separately. After a quick series of migrations, nodes can keep a stale bit in
-  -- owner_not_claiming_slot, with which a failover deletes the keys of that slot (docs/reference/known-defects.md). A later
-  -- change of the target's slots clears these bits.
+  -- Pause before moving the last slot, to avoid a defect of the servers: after a quick series of migrations, a stale bit in
+  -- owner_not_claiming_slot can make a failover delete a slot's keys (docs/reference/known-defects.md). One later migration clears such bits.
   core.sleep(RESHARD_PAUSE)
   operations.reshard(last, last, to, MS // 2)
 end }

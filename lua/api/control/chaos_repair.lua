@@ -68,8 +68,8 @@ function repair.watch()
   end
 end
 
----Asks the repair task for a diagnosis, even if the cluster looks healthy. It may close open slots only if `has_fault_failed`:
----the injection of the last fault raised an error.
+---Asks the background task that repairs the cluster for a diagnosis, even if the cluster looks healthy. The task is allowed to close open
+---slots only if `has_fault_failed`, which means that injecting the last fault raised an error.
 ---@param has_fault_failed boolean
 function repair.request(has_fault_failed) is_requested, may_close_slots = true, has_fault_failed end
 

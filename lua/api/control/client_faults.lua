@@ -4,7 +4,7 @@ local faults, real = require "faults", require "real_clients"
 
 local client_faults = {}
 local latencies = {} -- node -> the network fault that delays its replies to real clients
-local losing = {} -- the nodes that were told to drop replies, and may not have dropped all yet
+local losing = {} -- the nodes on which lose_replies was called, so that heal can stop them from dropping further replies
 
 ---Sets the delay of the node's replies to real clients. A delay of 0 removes it.
 ---@param node Node
@@ -24,7 +24,7 @@ function client_faults.lose_replies(node, count, writes_only)
   if not tables.index_of(losing, node) then losing[#losing + 1] = node end
 end
 
----Cancels all remaining drops of replies. Latencies are network faults, which the global heal() ends.
+---Stops all nodes from dropping replies to real clients. It leaves added latencies alone; the scenario function heal() ends those.
 function client_faults.heal()
   for _, node in ipairs(losing) do real.drop_reply { from = node, count = 0 } end
   losing = {}

@@ -21,7 +21,7 @@ local function cluster_problem()
   local owners = tables.filter(selection.nodes(selection.is_running), function(node) return node:slots() > 0 end)
   local slots = 0
   for _, node in ipairs(owners) do slots = slots + node:slots() end
-  local missing = -slots % 16384 -- slots without a running owner; modulo, because a run may have several clusters
+  local missing = -slots % 16384 -- slots without a running owner; the modulo covers runs with several clusters of 16384 slots each
   if slots == 0 then return "no running node owns a slot" end
   local disagreement = core.disagreement(core.hosts_of(owners, host_of))
   if missing == 0 or slots > 16384 and disagreement then return disagreement end

@@ -49,7 +49,7 @@ end
 ---@param pace integer? ns before each command
 function operations.reshard(first, last, to, pace)
   in_progress("reshard", function()
-    local cluster = object.new(registry.Cluster) -- a temporary cluster object: the scenario has none for nodes joined by redis-cli
+    local cluster = object.new(registry.Cluster) -- a temporary object for calling reshard; the scenario has none if redis-cli formed the cluster
     registry.members[cluster] = { nodes = { to }, names = {} }
     local options = { slots = first .. "-" .. last, to = to, pace = pace and duration.from_ns(pace) }
     local result, err = cluster:reshard(options)
@@ -70,8 +70,8 @@ local function start_like(old)
   return fail("no new node has started on %d ports; use --port 0", PORTS_TRIED)
 end
 
--- Makes the cluster forget `old_id`, and adds `new` as a replica. The members are taken from `primary`, because the scenario does not list
--- nodes that redis-cli has joined.
+-- Makes the cluster forget the node `old_id`, and adds `new` as a replica of `primary`. The cluster is taken to be the running nodes that
+-- `primary` knows, because the scenario has no list of nodes that were added with redis-cli.
 local function exchange(old_id, new, primary)
   local executor, cluster = require "admin.executor", object.new(registry.Cluster)
   local steps = { { "add", new }, { "follow", new, other = primary } }

@@ -99,7 +99,7 @@ local function node_named(name)
   return registry.is_node(machine) and machine or nil
 end
 
--- Reads the argument of OF (a node's name, a key, KEY key or SLOT number), and returns the primary of that shard.
+-- Reads what follows OF in a SLOTSCOPE request, as in PRIMARY OF cart:mia: a node's name, a key, KEY key or SLOT number. Returns the primary of that shard.
 local function read_shard(words)
   local kind = words[words.at + 1] and selection.keyword(words, "key", "slot")
   local word = selection.word(words, "OF must be followed by a key, a node or SLOT n, as in PRIMARY OF cart:mia")

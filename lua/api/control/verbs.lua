@@ -108,7 +108,7 @@ end }
 
 -- Verbs that start a long operation, and reply only when it has ended --
 
-local RESULTS_KEPT = 1000 -- results of operations; a client that has disconnected never fetches its own
+local RESULTS_KEPT = 1000 -- results of older SLOTSCOPE operations are dropped, because a client that has disconnected never fetches its result
 local results, last_ticket = {}, 0 -- number of an operation -> false while it runs, then true or its error
 
 local function begin_task(work, ...)
@@ -179,7 +179,7 @@ define { "RESHARD", "<key>|SLOTS <first>[-<last>] [TO <node>]",
     return begin_task(operations.reshard, first, last, to)
   end }
 
--- Until the cluster has healed, WAIT returns a ticket, with which it is called again: its start time plus 1.
+-- SLOTSCOPE WAIT does not block. Until the cluster has healed, it returns a number (`ticket`: its start time plus 1), and the caller calls it again with that number.
 define { "WAIT", "HEALED [<timeout>]",
   "Reply when every slot is served, the running nodes agree and their replicas are in sync.", least = 1, most = 2,
   run = function(words, ticket)
@@ -264,8 +264,8 @@ local function find_verb(word, next_word)
     word and ", not " .. shown(word) or "", near and "did you mean " .. near .. "? " or "")
 end
 
----Executes a request. It returns nil for OK, a string, a list of strings (and true if they are status lines), or an
----integer ticket, with which the caller must repeat the request later. A refused request raises an error.
+---Executes a SLOTSCOPE request, and returns its reply: nil for OK, a string, or a list of strings (and true if they are status lines). An
+---integer means "not finished": the caller must call again later with it as `ticket`. A refused request raises an error.
 ---@param words Words without SLOTSCOPE
 ---@param ticket integer?
 ---@return string|string[]|integer|nil

@@ -13,7 +13,7 @@ local causes = {}
 local function explains(defect, violation, past)
   local node, symptom = registry.by_host[defect.host], violation.symptom
   if defect.id == "sub-replica" then return symptom == "chain" and violation.node == node end
-  if defect.id == "lost-slot" and symptom == "chain" then return violation.other:primary() == node end -- a lost slot kept the replica from switching
+  if defect.id == "lost-slot" and symptom == "chain" then return violation.other:primary() == node end -- this defect of `node` left a replica following a replica of `node`
   if defect.id == "lowered-epoch" then return violation.text:find("config epoch of " .. node.name .. "$") end
   if defect.id == "stale-open-slot" then return symptom == "open" and violation.slot == defect.slot end
   if defect.id == "dropped-import" then return past.loss and past.loss.time == defect.time and not past.loss.is_at_start end

@@ -11,7 +11,7 @@ local narration = require "narration"
 
 local Guarantees = object.class("guarantees")
 local states = {}
-local STABLE_S, LIMIT_S = 3, 80 -- the cluster must stay stable for 3 s; the timeout outlasts repl-timeout and that of MIGRATE
+local STABLE_S, LIMIT_S = 3, 80 -- seconds: how long the cluster must stay stable, and the longest wait for that (over repl-timeout and MIGRATE's)
 local MANUAL_FAILOVER_S = 5 -- the shortest wait, because a requested manual failover can still begin during this time
 
 ---@param self Cluster

@@ -4,7 +4,7 @@ local registry = require "hosts.registry"
 local keyslot = require "keyslot"
 
 local history = {}
-local TICK = 100000000 -- ns; Redis 8.6 deletes keys in its next event loop pass, so a loss this soon after a promotion is attributed to it
+local TICK = 100000000 -- ns; a key that is deleted this soon after a promotion counts as lost by the promotion, because Redis 8.6 deletes it one turn later
 local READERS = {} -- type of record -> function(past, event, node) that adds it to the history `past`; `node` is the state of the event's host
 
 ---@class NodePast

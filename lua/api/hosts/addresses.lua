@@ -16,8 +16,7 @@ local function check_ip(ip, what)
     kind == "name" and "; a node announces a name with the directive cluster-announce-ip" or "; an IPv6 address is also accepted")
 end
 
----Returns the node's new address from the options ip, port and bus_port, or nil if none is given. A bus port of 0 means that the port and redis.conf
----determine it.
+---Returns a node's new address from the options ip, port and bus_port, or nil if none is given. Without the option bus_port, that field is 0, and the server derives it.
 ---@param node table
 ---@param options table
 ---@param what string

@@ -125,7 +125,7 @@ local function workload_numbers(options)
   check.options(hot, { keys = "number", share = "any" }, "client: hot")
   local least, most = value_sizes(options.value_size or 0)
   local heavy = check.integer(options.weight or 1, 1, 100000, "client: weight")
-  local more = heavy < 10 and heavy or 10 -- multiplies the limits on rate and loops, because one simulated request stands for `weight` requests
+  local more = heavy < 10 and heavy or 10 -- the factor by which the options rate and loops can exceed their usual maximum, if each request stands for `weight` real ones
   return {
     rate = check.integer(options.rate or (options.loops and 0 or 100), 0, 1000000 * more, "client: rate"),
     loops = check.integer(options.loops or 0, 0, 10000 * more, "client: loops"), weight = heavy, limit = check.integer(options.limit or 0, 0, 1 << 40, "client: limit"),
@@ -274,7 +274,7 @@ end
 
 local function margin() return 50000000 + 4 * links.longest_delay end
 
--- Adds the writes of real clients to the ledger, the account of acknowledged and lost writes. Unless nil, `hosts` and `program` select which writes count.
+-- Adds the writes of real clients to `ledger`, the account of acknowledged and lost writes. Only the nodes `hosts` and the client program `program` count; nil means all.
 local function add_real_writes(ledger, hosts, program)
   local acked, writes = core.real_ledger(margin(), hosts, program)
   ledger.acked = ledger.acked + acked

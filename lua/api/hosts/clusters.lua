@@ -10,7 +10,7 @@ local clusters = {}
 
 registry.Cluster.__len = function(self) return #registry.members[self].nodes end
 local function fail_unknown_field(own, key)
-  for host = 0, registry.host_count - 1 do -- the name may be that of a node that was created outside this cluster, with node {}
+  for host = 0, registry.host_count - 1 do -- for a better error message, look for a node of that name outside this cluster
     if registry.by_host[host].name == key and registry.node_hosts[registry.by_host[host]] then
       fail("the cluster has no %s: that node is not a member; add it with c:add_node(find %s), or refer to it as find %s", shown(key), shown(key), shown(key))
     end
@@ -144,8 +144,8 @@ local function form(nodes, replicas, keys)
   if err then fail("cluster: formed: %s", err) end
 end
 
--- Chooses the zone of node `index` so that the nodes of each shard, as redis-cli assigns them (sim/plan/plan_create.c), are in different zones. If there is a spare zone, n4 also
--- gets another zone than n1, for scenarios that assign replicas themselves.
+-- Chooses the zone of node `index`, so that the nodes that redis-cli puts into one shard (sim/plan/plan_create.c) are in different zones. With more
+-- zones than nodes per shard, the replicas are shifted by one more zone, so that a scenario that makes n4 a replica of n1 by hand also spans two zones.
 local function zone_place(index, primaries, replicas, zones)
   if index < primaries then return index end
   local turn = (index - primaries - 1) % (primaries * replicas)
@@ -225,7 +225,7 @@ end
 ---@param name string|integer
 ---@return Node[]
 function cluster_methods.zone(self, name)
-  if type(name) == "number" then name = "zone " .. name end -- the option zones = 3 creates such names
+  if type(name) == "number" then name = "zone " .. name end -- cluster { zones = 3 } names its zones "zone 1" to "zone 3"
   local list = chosen(self, "zone", function(each) return each.zone == name end)
   if #list == 0 then fail("no node is in zone %s%s", shown(name), errors.hint(name, registry.zone_names)) end
   registry.zone_lists[list] = { name = name, count = #list }

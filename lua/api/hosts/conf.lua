@@ -32,7 +32,7 @@ local function check_timeout(value, what)
   fail("%s is the idle timeout of clients, in seconds; for failure detection set node_timeout, as in node_timeout = \"5s\"", what)
 end
 
--- Expanded redis.conf -> the origin of each line, such as "common.conf, line 3".
+-- For error messages: the text of a redis.conf with its includes expanded -> where each line came from, such as "common.conf, line 3".
 local conf_origins = {}
 
 local function base_name(path) return path:match("[^/\\]*$") end
@@ -105,7 +105,8 @@ function redis_conf.locate_error(err, conf)
   return err
 end
 
----Returns the option `port` if it means the port of the first node, as it does together with `ip`. Returns nil if it means the redis.conf directive, as it does with `tls_port`.
+---Returns the port of a cluster's first node, if all nodes share the option `ip` and get consecutive ports from the option `port` on.
+---Otherwise, or with `tls_port`, it returns nil: `port` is then the ordinary directive of redis.conf.
 ---@param options table
 ---@return any
 function redis_conf.first_port(options)
@@ -136,7 +137,7 @@ function redis_conf.from_options(options, what, known)
         local names, directive = { "node_timeout", "requirepass", table.unpack(tables.names_of(known)) }, err:match "did you mean '(.*)'"
         local advice = suggestions.hint("server option", key, names)
         if advice:find "^; valid" then
-          -- A directive is suggested only for a typing error, not for a different word with the same beginning.
+          -- Suggest a similar directive of redis.conf only if its length is close to that of the unknown option, as after a typing error.
           local is_slip = directive and math.abs(#directive - #key) <= 1 + #key // 10
           advice = is_slip and format("; did you mean \"%s\"?", (directive:gsub("-", "_"))) or advice .. ", and the directives of redis.conf"
         end

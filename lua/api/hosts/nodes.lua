@@ -17,7 +17,7 @@ local function real_place(number, wanted, what)
   if wanted and taken[wanted] then fail("%s: %s already uses port %d", what, taken[wanted], wanted) end
   while not wanted and taken[place.port] do place.port = place.port + 1 end
   local port = wanted or place.port
-  return { ip = place.ip, port = port, bus_port = not wanted and port + 10000 or nil } -- without a bus_port, the directive cluster-port applies
+  return { ip = place.ip, port = port, bus_port = not wanted and port + 10000 or nil } -- if the scenario chose the port (`wanted`), redis.conf decides the bus port
 end
 
 ---Selects the version of the host's redis-server.
@@ -43,7 +43,7 @@ function servers.profile(options)
   if err then fail("profile: %s", err) end
 end
 
----Creates a node. `coming` is the size of its future cluster; `place` has ip, port, bus_port and real_port; `rules` names its server version, as in "redis-8.6".
+---Creates a node. `coming` is the number of nodes that its cluster will have, `place` its address (ip, port, bus_port, real_port), and `rules` its server version.
 ---@param name string
 ---@param zone string
 ---@param conf string
@@ -73,7 +73,7 @@ function servers.add(name, zone, conf, coming, what, start, machine, place, rule
   return node
 end
 
-local default_profile_lines = {} -- node that was created by node {} without a profile (server version) -> the scenario's line, for a warning
+local default_profile_lines = {} -- for a warning: node that was created without a server version -> the line of the scenario that created it
 
 ---Warns if a node was created with the default profile (server version), but the only cluster of the run uses another one.
 ---@param node Node

@@ -9,8 +9,8 @@ local FIRST_NAMED_IP = 0x0A030001 -- 10.3.0.1, the first IP for machines that CL
 
 local function is_named(row) return row.ip == "" or core.parse_ip(row.ip) == "name" end
 
----Returns an address for each parsed line of CLUSTER NODES, or false for a line without one or with that of an earlier
----node. Nodes with the same IP or host name share a machine.
+---Chooses a simulated address for each line of a real cluster's CLUSTER NODES (`rows`). A line that has no address, or repeats one, gets
+---false. Nodes with the same IP or host name share a machine.
 ---@param rows table[]
 ---@return (table|false)[]
 function places.assign(rows)
@@ -38,7 +38,7 @@ end
 ---@return string
 function places.directives(row, is_placed, conf)
   local lines, port = {}, row.port > 0 and row.port or 6379
-  local has_gateway = core.real_place(1) ~= nil -- under `slotscope serve`; real clients cannot resolve announced names
+  local has_gateway = core.real_place(1) ~= nil -- true under `slotscope serve`, whose real clients could not resolve the copied cluster's host names
   if is_placed and row.ip ~= "" and is_named(row) and not has_gateway then
     lines[1] = "cluster-announce-ip " .. row.ip
   end

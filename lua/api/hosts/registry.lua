@@ -7,7 +7,7 @@ local fail, shown, format = errors.fail, errors.shown, string.format
 local registry = {}
 registry.node_hosts = {} -- node -> host number
 registry.client_hosts = {} -- client -> host number
-registry.real_programs = {} -- host number of a client that represents real clients -> their program; "" is all programs
+registry.real_programs = {} -- host number of a simulated client that stands for real clients -> the name of their program; "" means all programs
 registry.by_host = {} -- host number -> node or client
 registry.fields = {} -- node -> its readable fields: name, zone, ip, port
 registry.expected_status = {} -- host number -> the state in which the scenario left its process
@@ -17,11 +17,11 @@ registry.published = {} -- "ip:port" that a container publishes (see publish()) 
 registry.node_count = 0
 registry.host_count = 0 -- nodes and clients
 registry.zone_names = {} -- in the order of their first use
-registry.zone_lists = {} -- list returned by c:zone(name) -> { name, count }, so that a network fault given that list covers the whole zone
+registry.zone_lists = {} -- list of nodes that c:zone(name) returned -> { name, count }; a network fault that gets such a list applies to the whole zone
 registry.members = {} -- cluster -> { nodes = list, names = name -> node, replicas = the default number per primary for c:create() }
 registry.cluster_count = 0
 registry.first_cluster = nil -- the scenario's first cluster, on which drills and interactive commands act
-registry.is_sampling = false -- true while heartbeats or load are recorded for a figure; another call of core.watch would stop that
+registry.is_sampling = false -- true while heartbeats or load are recorded for a figure; the terminal then records no keys, which would end that
 
 registry.Cluster = object.class("cluster")
 
@@ -33,8 +33,8 @@ local function fail_unknown_field(self, key)
   for _, name in ipairs(tables.names_of(registry.fields[self])) do names[#names + 1] = name end
   fail("a node has no %s%s", shown(key), suggestions.hint("node", key, names))
 end
--- This lookup must not assign to a table or an upvalue, or wait_until could no longer skip needless calls of a condition that uses a node
--- (lua/host/poll.h).
+-- Looks up a method or field of a node. It must not assign to a table or an upvalue, because wait_until skips needless calls only of
+-- conditions without side effects (lua/host/poll.h).
 registry.Node.__index = function(self, key) return node_methods[key] or registry.fields[self][key] or fail_unknown_field(self, key) end
 
 ---@param value any

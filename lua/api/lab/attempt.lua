@@ -8,7 +8,7 @@ local attempt = {}
 local SECOND = duration.SECOND
 attempt.POLL = SECOND // 20 -- the interval at which the learner's actions are polled
 local CHECK_PERIOD = SECOND // 4
-local WAIT_MARGIN = 70 * SECOND -- how long a wait may overrun before it counts as a mistake; longer than the ban after CLUSTER FORGET
+local WAIT_MARGIN = 70 * SECOND -- the learner is told that waiting has not helped this long after the expected time; over CLUSTER FORGET's 60 s ban
 local SOLUTION_TIMEOUT = 600 * SECOND
 
 ---Writes a LAB record, unless the last one of this kind had the same rows.
@@ -28,8 +28,8 @@ local function begin_task(self, index)
   show(self, "task", "text\t" .. task.text .. (task.is_evidence and "\nevidence\ttrue" or "") .. (task.is_concealed and "\nconcealed\ttrue" or ""))
 end
 
----Returns the verdict on the goal. The rule that applies to the whole lab is checked first. A repair counts even if the learner skipped the tasks of finding
----evidence in the output, because the repair may destroy that evidence.
+---Judges whether the learner has met the goal, after checking the rule that must hold throughout the lab. If the goal asks to find evidence in
+---the output and then to repair the cluster, the repair alone suffices, because it can destroy the evidence.
 ---@param self table
 ---@return table verdict
 local function judge(self)
@@ -77,7 +77,7 @@ end
 ---@param line string
 ---@return table verdict
 local function judge_evidence(self, line)
-  local printed = line:match "%f[%d]1(:[MSC] %d.*)" or line -- strips the process ID 1, which a log line in a learner's saved work may have
+  local printed = line:match "%f[%d]1(:[MSC] %d.*)" or line -- ignores the process ID 1 at the start of a log line from saved work; the terminal shows other IDs
   for i = #self.input.lines, self.earlier_lines + 1, -1 do
     if self.input.lines[i].output:find(printed, 1, true) then
       local result = self.task.check(line, self.input.lines[i]) or verdicts.miss "This line does not show it. Try another line, or another command."
@@ -98,11 +98,11 @@ local function take_evidence(self)
   if self.answer.kind ~= "met" then return end
   self.answer = verdicts.progress(hints.resolve(self.task.why, self.input) or "Correct.")
   self.answer.ends_task = true
-  show_feedback(self) -- so that a transcript has it; the next task shows it again in the window
+  show_feedback(self) -- records the confirmation now, for a text transcript; the window shows it again with the goal's next task
   if self.index < #self.tasks then begin_task(self, self.index + 1) else self.is_proven = true end
 end
 
----Types the solution of the current task, unless the same lines were typed last time.
+---Types the lab's own solution for the current task (one part of a goal) into the terminal, unless it has just typed the same lines.
 ---@param self table
 local function solve(self)
   local lines = hints.solution(self.task, self.verdict, self.input)
@@ -141,7 +141,7 @@ end
 ---@return boolean is_met
 ---@return string text the explanation, or the reason of the failure
 function attempt.run(self)
-  if self.tasks[1].is_concealed then self.skipped = #session.history end -- if the fault is hidden, lines typed before this goal do not count
+  if self.tasks[1].is_concealed then self.skipped = #session.history end -- if the goal hides the cluster's state, lines that were typed before it do not count
   self.input, self.earlier_lines = typed.ahead(self.skipped), #session.history - self.skipped
   if self.tasks[1].is_concealed and session.history[1] then transcript.note("--- " .. self.name .. ": the output above is out of date ---") end
   begin_task(self, 1)

@@ -107,7 +107,7 @@ end
 ---@param rows string?
 local function begin_goal(is_concealed, rows)
   number = number + 1
-  if number == 1 or not is_concealed then core.record_settings() end -- hide the settings if one of them may be the fault to find
+  if number == 1 or not is_concealed then core.record_settings() end -- a goal that hides its fault must not show the servers' changed settings
   core.note("lab", 0, "goal", "number\t" .. number .. (rows or ""))
 end
 
@@ -115,7 +115,7 @@ end
 ---@param reason string
 local function dead_end(reason)
   if not has_learner() then fail("goal %s fails with the lab's own solution: %s", shown(names[number]), reason) end
-  local has_diagnosed = current and current.index == 2 and not current.task.is_evidence -- the only task of finding evidence is done
+  local has_diagnosed = current and current.index == 2 and not current.task.is_evidence -- the learner has found the evidence, and was at the repair
   core.note("lab", 0, "failed", "text\t" .. reason .. " Use Restart goal" .. (has_diagnosed and ", then go straight to the repair." or "."))
   while true do core.sleep(3600 * duration.SECOND) end
 end

@@ -40,8 +40,8 @@ function typed.update(self, skipped)
   return #self.lines > before
 end
 
----Returns a new list of typed lines that starts with those typed between the previous goal and this one. They can meet the goal, but get no feedback,
----because the field `last` stays empty.
+---Returns a goal's initial list of typed lines: those typed since the previous goal was met. They can meet the goal, but get no feedback,
+---because none counts as the line typed last.
 ---@param skipped integer
 ---@return LabTyped
 function typed.ahead(skipped)

@@ -38,8 +38,8 @@ local function exact(text) return (words.tidy(text):gsub("[%s*`\\]", "")) end
 
 local function leading_number(label) return (label .. " "):match "^(%d+),?[ %a]" end
 
----Whether a number in an answer may mean the choice at that position. It may not if the choices have no numbered buttons, or if most labels are themselves
----conflicting numbers, such as 1, 3 and 6.
+---Returns whether an answer such as "2" is allowed to mean the second choice. It is not if the choices have no numbered buttons, or if most
+---labels are numbers that could be confused with positions, such as 1, 3 and 6.
 ---@param offered Choices
 ---@return boolean
 function choices.takes_numbers(offered)
@@ -65,18 +65,18 @@ local function index_of(offered)
     if i <= #letters then index.marks[letters:sub(i, i)] = i end
     if takes_numbers then index.marks[tostring(i)] = i end
   end
-  for _, label in ipairs(offered.labels) do -- a number such as "2" does not select button 2 if it could be short for another label, "2 nodes"
+  for _, label in ipairs(offered.labels) do -- the answer "2" does not select the second choice if it could be short for another one, such as "2 nodes"
     local number = leading_number(label)
     if index.marks[number] and leading_number(offered.labels[index.marks[number]]) ~= number then index.marks[number] = nil end
   end
   index.exact[""], index.folded[""] = false, false
-  index.marks["0"] = index.marks["10"] -- button 10 has the keyboard key 0
+  index.marks["0"] = index.marks["10"] -- the answer "0" means the tenth choice, whose button has that key
   index.marks.yes, index.marks.no = index.marks.n and index.marks.y, index.marks.y and index.marks.n
   offered.index = index
   return index
 end
 
----Returns the number of the choice that an answer names, as in "The other", "b", "(2)" or "b) the other".
+---Returns the number of the choice that a student's answer names. For a second choice with the label "ASK", it accepts "ASK", "b", "(2)" and "b) ask".
 ---@param offered Choices
 ---@param given string
 ---@return integer?
@@ -176,12 +176,12 @@ function choices.read_sequence(offered, given, count)
   local filled = characters and without_blanks(characters)
   if filled and (#filled == count or not count and text:find "%a") then return filled end
   local picks = read_numbered(offered, text, count or #offered.labels)
-  if not text:find "[^%w?_-]" and count and characters and text:find "[?_-]" then picks = characters end -- "-a-" is blank, a, blank; not the label "A"
+  if not text:find "[^%w?_-]" and count and characters and text:find "[?_-]" then picks = characters end -- read "-a-" as three answers, two of them blank
   for _, separator in ipairs(SEPARATORS) do picks = picks or read_separated(offered, text, separator) end
   picks = picks or characters
   if not picks then return nil end
   while count and #picks > count and picks[#picks] == BLANK do picks[#picks] = nil end
-  return count and #picks <= count and picks or without_blanks(picks) -- surplus blanks are separators, as the hyphen in "ASK - MOVED"
+  return count and #picks <= count and picks or without_blanks(picks) -- if there are too many answers, drop the blank ones, like the "-" of "ASK - MOVED"
 end
 
 return choices

@@ -138,8 +138,8 @@ function TYPES.duration(asked, options)
   asked.key = type(options.answer) == "string" and options.answer or nil
 end
 
----Builds a question from the options of an exercise. Cards or choices that do not match the correct answer raise an error if the option `type` is given.
----Otherwise the message is returned, and is an error only if the window shows the exercise.
+---Builds a question from the options of exercise(). If its items (`cards`) or choices contradict its correct answer, that is an error when the
+---option `type` is given. Without `type`, the message is the second result, and becomes an error only if the window shows the exercise.
 ---@param options ExerciseOptions
 ---@return Asked
 ---@return string? problem
@@ -157,7 +157,7 @@ function keys.read(options)
   return asked, problem
 end
 
----If an exercise has no choices, uses the moves of the challenge with the same name as its choices, because the student has seen only that challenge.
+---Gives an exercise without choices the `moves` of the challenge of the same name as its choices. The student saw only that challenge, and answers with its moves.
 ---@param asked Asked
 ---@param moves Choices
 function keys.offer_moves(asked, moves)
@@ -165,7 +165,7 @@ function keys.offer_moves(asked, moves)
   if has_letters and not asked.choices and not asked.key:find("[^" .. choices.letters(moves) .. "]") then asked.choices = moves end
 end
 
----Returns the answer key as the window shows it. A range of durations is rounded inwards to two significant digits, so that all of it is still correct.
+---Returns the correct answer as the window shows it. The bounds of a range of durations are rounded inwards to two significant digits, so that every value shown is correct.
 ---@param asked Asked
 ---@return string
 function keys.text(asked)

@@ -40,7 +40,7 @@ function list.add(asked)
   return #list.all
 end
 
----Sets the correct choice of a prediction, which then is worth one point.
+---Records which choice of prediction `number` came true. From then on the prediction is worth one point.
 ---@param number integer
 ---@param choice integer
 function list.settle(number, choice)

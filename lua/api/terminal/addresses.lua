@@ -50,8 +50,8 @@ end
 ---@return string
 function addresses.folder(node) return node.ip == addresses.LOOPBACK and tostring(node.port) or node.name end
 
----Returns the process ID that ps, INFO and the log show in the terminal. Internally every server has the ID 1, but the terminal presents them as one
----machine.
+---Returns the process ID that ps, INFO and the log show in the terminal. Every simulated server has the ID 1, but in the terminal they seem to
+---share a machine, and so need distinct IDs.
 ---@param node Node
 ---@return integer
 function addresses.pid(node) return addresses.FIRST_PID + registry.node_hosts[node] end

@@ -66,7 +66,7 @@ local function subscribe(state, request)
   process.block(print_messages, state)
   client.disconnect(state)
   if not state.is_interactive or not process.is_interrupted then return nil end
-  process.is_interrupted = false -- Ctrl-C ends only the subscription
+  process.is_interrupted = false -- at the prompt, Ctrl-C ends the subscription but not redis-cli
   client.connect(state)
 end
 

@@ -60,7 +60,7 @@ local function read_request(line, all, node)
   return { node = node, words = parsed.command, text = typed_from(line, #all - #parsed.command + 1) }
 end
 
--- Returns the Lua method call for a request. The exam shows names instead of node IDs, so some subcommands take a name.
+-- Translates a Redis request to the text of a node's method call, such as `meet(c.n2)`. The exam hides node IDs, so CLUSTER MEET, FORGET and others take a node's name.
 local function method_of(request)
   local list = request.words
   local other = list[1] == "cluster" and node_number(list[#list])

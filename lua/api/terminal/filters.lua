@@ -1,6 +1,6 @@
--- This module simulates grep, head, tail, wc -l and cat. Each function parses the arguments and returns a filter: `files`, take(line,
--- section), perhaps finish() -> status, and `is_stateless` if no line affects another. A section is a kind of output, such as "error".
--- terminal/pipe.lua adds emit(line, section) and charge(work).
+-- This module simulates grep, head, tail, wc -l and cat. Each function parses the arguments and returns a filter object: `files` lists its
+-- input files, take(line, section) gets each line with its kind of output (such as "error"), an optional finish() returns the exit status, and
+-- `is_stateless` says that no line affects another. terminal/pipe.lua adds emit(), which passes a line on, and charge(), which counts work.
 local core = require "core"
 local errors, limits = require "base.errors", require "terminal.limits"
 local refuse, shown = require("terminal.process").refuse, errors.shown
@@ -11,8 +11,8 @@ local LONG_OPTIONS = { ["ignore-case"] = "i", ["invert-match"] = "v", count = "c
   ["word-regexp"] = "w", ["extended-regexp"] = "E", ["fixed-strings"] = "F", quiet = "q", regexp = "e", ["max-count"] = "m",
   context = "C", lines = "n", follow = "f" }
 
--- Converts a command-line option to its short letters and any attached value. `valued` has the letters that take a value; a number such as
--- -5 is the value of the last of them.
+-- Converts an option of grep, head or tail to its short form without the hyphen: "--lines=5" gives "n5". `valued` lists the letters of the
+-- options that take a value; a bare number, as in "-5", belongs to the last of them.
 local function short_form(word, valued)
   local long, value = word:match "^%-%-([^=]*)=?(.*)"
   if long == "color" or long == "line-buffered" then return "" end

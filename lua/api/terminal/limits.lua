@@ -18,7 +18,7 @@ return {
   directives = 100, -- configuration directives in the arguments of redis-server
   created_bytes = 16 * MIB, -- data that one line may create, as terminal/sizes.lua estimates it
   output_bytes = 4 * MIB, -- output of one typed line
-  run_output_bytes = 64 * MIB, -- output of the whole run; beyond it, a line prints at most `piece_bytes`
+  run_output_bytes = 64 * MIB, -- output of the whole run; once it is used up, each typed line prints at most 64 KiB
   piece_bytes = 64 * KIB, -- at most this much in one output record, piped line, Pub/Sub message or history entry
   kept_lines = 10000, -- lines that tail and grep -B may buffer
   filter_work = 200000000, -- work of one pipeline, in steps of a regular expression

@@ -37,7 +37,7 @@ local function in_command(state, line, arguments)
   if arguments[1]:find "^%a+ " then return "The quotes make one word of the command and its arguments; remove them." end
   local name = arguments[1]:lower()
   if name == "eval" or name == "eval_ro" or name == "script" or name == "function" then
-    local word = tables.find(arguments, function(each) return each:find "^<" end) -- elsewhere in a Lua script, < is an operator, not a <placeholder>
+    local word = tables.find(arguments, function(each) return each:find "^<" end) -- in a script, only a leading < can begin a placeholder like <key>
     return word and words.placeholder(word, 1)
   end
   return words.placeholder(line, line:find("<", 1, true) or 1)

@@ -5,7 +5,7 @@ local limits, transcript = require "terminal.limits", require "terminal.transcri
 
 local pipe = {}
 local LINE_WORK = 100 -- the cost of passing one line through one filter, counted against limits.filter_work
--- After this much filtering, virtual time passes, so that the view stays responsive and the Lua instruction limit is reset.
+-- After this much work of the filters (in steps of a regular expression), a pipeline sleeps briefly, so that the window can draw and the script's instruction count restarts.
 local TURN_WORK = 500000
 
 -- Returns the last stage of a pipeline, which writes consecutive lines of one kind of output to the trace as one record.
@@ -58,7 +58,7 @@ function pipe.new(process, filters)
     local at = 1
     text, rest, rest_section = rest .. text, "", section
     while not process.is_closed() do
-      local stop = text:match("^[^\n]*()", at) -- string.find would count all remaining text against the Lua instruction limit
+      local stop = text:match("^[^\n]*()", at) -- finds the end of the line; string.find would count the whole rest of the text as work
       local line = text:sub(at, math.min(stop - 1, at + limits.piece_bytes - 1))
       if stop - at > #line and not has_cut then
         has_cut = true

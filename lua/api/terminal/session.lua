@@ -8,7 +8,7 @@ local fail, shown = errors.fail, errors.shown
 
 local session = { history = transcript.history }
 local INTERRUPT, END_OF_INPUT = "^C", "^D"
-local LINE_TIME = 1000 -- ns that each typed line takes, so that each gets its own limit on Lua instructions, which is per instant
+local LINE_TIME = 1000 -- virtual ns that each typed line takes, so that lines do not share the limit on Lua instructions at one virtual time
 
 local queue, queued_bytes = {}, 0 -- typed lines that wait to run, each as { line, is_users, node, waiters }
 local current -- the typed line that is being executed
@@ -26,8 +26,8 @@ local function complete(input)
   for _, task in ipairs(input.waiters or {}) do core.wake(task) end
 end
 
--- Returns a line to run before the typed one, or nil: "redis-cli -h ..." so that a Redis command typed in the shell reaches the selected node, or
--- "exit" to leave that redis-cli again.
+-- Lets the user type a Redis command at the shell prompt. Returns a line to run first: one that connects redis-cli to the selected node, or
+-- "exit" to leave that redis-cli before a shell command. Returns nil if none is needed.
 local function line_before(input)
   local node = input.node
   if prompt == shell.PROMPT then implicit_node = nil end

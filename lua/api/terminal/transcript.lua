@@ -9,7 +9,7 @@ local FORGOTTEN = { line = "", output = "", requests = {}, files = {} }
 transcript.history = {}
 local history_bytes, oldest = 0, 1
 local section, is_line_open, run_bytes = "plain", false, 0
-local entry, printed, notes, room -- of the running command line: history entry, output, Slotscope's messages, bytes it may still print
+local entry, printed, notes, room -- for the command line that is running: its history entry, its output, Slotscope's notes on it, and its unused output limit
 
 ---@param kind string
 ---@param ... string|integer fields

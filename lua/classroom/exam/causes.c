@@ -30,7 +30,7 @@ void exam_cause_text(uint32_t cause, const char *node, Text *out)
     text_append(out, "%.*s%s%s", before, sentence, node, sentence + before + 1);
 }
 
-/* Each block of EXAM_CHOICES consecutive seeds has every diagnosis once, so no guess is better than another. */
+/* Chooses the exam's true fault (cause and node). Each block of 60 seeds has every fault once, so none is likelier. */
 uint32_t exam_choice_of_seed(uint64_t seed)
 {
     uint32_t choices[EXAM_CHOICES] = {0};

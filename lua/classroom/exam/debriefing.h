@@ -9,7 +9,7 @@
 typedef struct Debriefing {
     Text reason;         /* why the errors continue after the repair; empty if they do not */
     Text script;         /* a better repair script; empty if none is known */
-    ExamOutcome outcome; /* the better script's result, if run when the student's repair was */
+    ExamOutcome outcome; /* the result of running the better script instead of the student's */
 } Debriefing;
 
 /* Finds why the student's repair failed or lost writes, and a better repair. The exam must be over. */

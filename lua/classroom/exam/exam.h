@@ -57,7 +57,8 @@ typedef enum ExamItem {
     EXAM_MINUTES, /* minutes in which requests failed */
     EXAM_LOST,    /* lost writes */
     EXAM_ACTIONS,
-    EXAM_NEEDLESS, /* repair actions on healthy nodes; from here on, an item is shown only if it applies */
+    /* Repair actions on healthy nodes; this and later items are shown only if they occurred. */
+    EXAM_NEEDLESS,
     EXAM_UNREPAIRED,
     EXAM_CAUSE,
     EXAM_ITEMS

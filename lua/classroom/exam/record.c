@@ -8,7 +8,7 @@
 
 #define HEAD_SIZE     4096
 #define NAME_SIZE_MAX 200
-#define PREAMBLE_MAX  5 /* lines that may precede a recorded exam's "seed" line, except comments */
+#define PREAMBLE_MAX  5 /* the most non-comment lines allowed before a saved exam's "seed" line */
 
 /* --- a line --- */
 

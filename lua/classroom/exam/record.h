@@ -21,8 +21,8 @@ typedef enum ExamLineKind {
     EXAM_LINE_QUIT
 } ExamLineKind;
 
-/* An example of the first line of a recorded exam. Under EXAM_RULES_1 the line is only "seed 7". The further words make
- * Slotscope 1.0 refuse newer exams, which it would grade wrongly. */
+/* An example of the first line of a recorded exam. Under the rules of Slotscope 1.0 it was only "seed 7". The words
+ * after the seed make that release refuse a newer exam, which it would grade wrongly. */
 #define EXAM_HEADER_EXAMPLE "seed 7 rules 2 attempt 1"
 typedef struct ExamHeader {
     uint64_t seed;
@@ -35,10 +35,10 @@ void exam_header_write(const ExamHeader *header, Text *out);
 typedef struct ExamLine {
     ExamLineKind kind;
     ExamLook look;
-    uint64_t number; /* the node to inspect, from 0; or the diagnosis, from 1 (0 for none) */
+    uint64_t number; /* an inspected node, from 0; or a chosen diagnosis, from 1 (0: none) */
     ExamRules rules; /* the version of the exam's rules in whose syntax the diagnosis is written */
     ExamHeader header;
-    const char *script; /* the repair script, within the line; "" if it is on the next lines */
+    const char *script; /* a repair script given on this line; "" if it follows on the next lines */
     Slice name;         /* the student's name; points into the line */
 } ExamLine;
 

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-/* A student's report gets no more notes beyond this many bytes: a submission may contain a long unrelated text. */
+/* Limits the bytes of notes in a student's report, since each unrelated line of a long submission would add one. */
 #define NOTES_MAX 2000
 
 void answers_deinit(Answers *answers)
@@ -22,8 +22,8 @@ static void begin(Answers *answers, uint32_t count)
     while (answers->count < count) array_push(NULL, answers, (Answer){.is_asked = false});
 }
 
-/* Reads answers such as "bab-c", with a letter for each multiple-choice prediction. A wrong length adds an error to
- * *paper; a short series is padded with "-". Returns false if the text is blank or has too many letters. */
+/* Reads answers such as "bab-c", a letter or "-" for each multiple-choice prediction. A wrong count adds an error to
+ * the student's report; too few are padded with "-". Returns false if the text is blank or has too many letters. */
 static bool read_letters(const Questions *questions, const char *text, Text *letters,
                          GradeReport *paper)
 {
@@ -115,7 +115,7 @@ typedef struct Reader {
     uint32_t exercises;
     Answers *answers;
     GradeReport *paper;
-    Text bare; /* the last line that lacks "NAME =", preferring well-formed ones */
+    Text bare; /* the last submitted line without "NAME ="; one that looks like an answer wins */
     uint32_t lines;
 } Reader;
 
@@ -177,8 +177,8 @@ static void note_unknown(Reader *reader, const char *name)
     else grade_report_add_note(reader->paper, "\"%s\" is not an exercise.", name);
 }
 
-/* Keeps a submitted line that lacks "NAME =" as the answer, which is allowed if only one answer is expected. A
- * malformed line, such as a greeting, does not replace an earlier line. */
+/* Handles a submitted line without "NAME =". It is taken as the answer only if the scenario has at most one exercise. A
+ * line that does not look like an answer, such as a greeting, does not replace an earlier one. */
 static void take_bare(Reader *reader, const char *text)
 {
     const ColumnQuiz *quiz = reader->quiz;

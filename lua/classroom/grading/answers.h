@@ -11,7 +11,7 @@ typedef struct Answer {
     bool is_letter; /* the answer is one letter from a series of choices such as "bab-c" */
     Text text;
     bool is_second_letter;
-    Text second; /* a differently worded answer from a second column for the same question */
+    Text second; /* set if two columns answer this question differently: the second one's text */
 } Answer;
 /* There is one Answer for each question, followed by one for each knob or challenge. */
 typedef ARRAY_OF(Answer) Answers;

@@ -151,7 +151,7 @@ static bool read_pairs(const char *cell, const Question *question, Text *choices
         char *arrow = item.size > 0 ? strstr(item.chars, is_canvas ? "=>" : "->") : NULL;
         if (arrow) *arrow = '\0';
         uint32_t card = arrow ? cells_find_card(question, item.chars) : 0;
-        /* Digits alone before the arrow, as in "2 -> 1 -> 3", give an order and not a card with its choice. */
+        /* Reject a number before the arrow: "2 -> 1 -> 3" is a sequence, not an "item -> choice" pair. */
         ok = card > 0 && choices[card - 1].size == 0 &&
              item.chars[strspn(item.chars, "0123456789 ")] != '\0';
         if (ok) text_append(&choices[card - 1], "%s", arrow + 2);

@@ -33,7 +33,7 @@ typedef struct Column {
     HeadingRole role;
     uint32_t number;     /* the 2 of a heading such as "Response 2"; or 0 */
     bool is_companion;   /* the column holds the points or feedback for another column */
-    bool is_in_grid;     /* the column answers one item of an exercise, and is not merged yet */
+    bool is_in_grid;     /* one of several columns, one per item of an exercise, to be joined */
     uint32_t card;       /* which item (card) of the exercise the column answers, from 1 */
     bool is_by_position; /* its heading names no item of the exercise, so its position decides */
 } Column;
@@ -41,14 +41,15 @@ typedef struct Column {
 /* A message to the teacher about the table. */
 typedef struct ColumnRemark {
     uint32_t line;
-    bool is_error; /* some answers were not graded; otherwise it only says how the table was read */
+    bool is_error; /* true: some answers were not graded; false: the message is only informative */
     Error text;
 } ColumnRemark;
 
 typedef struct AnswerColumns {
-    const CsvTable *cells; /* the caller's table, or the copy `rewritten` once a cell changes */
+    /* The class table: the original, or a private copy once a cell is changed. */
+    const CsvTable *cells;
     CsvTable *rewritten;
-    bool is_shuffled;     /* the order of the questions varies by row, so positions mean nothing */
+    bool is_shuffled;     /* each student's row has the questions in an order of its own */
     Questions challenges; /* the scenario's challenges and knobs; borrowed from the ColumnQuiz */
     ARRAY_OF(Column) columns;
     ARRAY_OF(uint32_t) students; /* the row of each student */
@@ -97,8 +98,8 @@ uint32_t columns_question_column(const AnswerColumns *sheet, uint32_t response);
 /* Returns whether the column has the layout of Canvas: a heading such as "4711: Who wins?", followed by a column of
  * points. */
 bool columns_is_canvas(const AnswerColumns *sheet, uint32_t column);
-/* Brings the answers of all rows into the same order of questions. Call it before any cell is set. Returns false and
- * sets *err if the rows have different questions. */
+/* For a quiz that shuffled its questions, reorders each student's row so that a column always answers one question.
+ * Call it before changing any cell. Returns false and sets *err if the rows have different questions. */
 bool columns_unshuffle(AnswerColumns *sheet, const Questions *questions, Error *err);
 void columns_match_grids(AnswerColumns *sheet, const Questions *questions);
 /* Google Forms exports a grid question as a column for each item. This joins their answers in the first column. */
@@ -107,8 +108,8 @@ void columns_clean_cells(AnswerColumns *sheet, const ColumnQuiz *quiz);
 
 /* Assigns each column to the question that its heading names, and returns how many were assigned. */
 uint32_t columns_match_headings(AnswerColumns *sheet, const Questions *questions);
-/* Assigns the remaining columns to questions by position, and reports each one that seems to hold answers but matches
- * no question. */
+/* Assigns the columns whose headings name no question to questions by their position. Adds a message for the teacher
+ * about each column that seems to hold answers but matches no question. */
 bool columns_match_others(AnswerColumns *sheet, const ColumnQuiz *quiz, Error *err);
 /* Returns the name of the exercise of which this heading may be a misspelling; NULL if there is none. */
 const char *columns_near_name(const Questions *questions, const char *heading);

@@ -34,8 +34,8 @@ static bool has_column(const AnswerColumns *sheet, const Questions *questions, u
 
 /* --- by heading --- */
 
-/* Returns the question that a column heading matches exactly as well as `level`, or QUESTION_NONE. Identical questions
- * get their columns in order. A partial match with several different questions counts as no match. */
+/* Returns the question that a column heading names with match quality `level`, or QUESTION_NONE. Of identical questions
+ * it prefers one that has no column yet. A partial match with several different questions counts as no match. */
 static uint32_t find_question(const AnswerColumns *sheet, const Questions *questions,
                               const char *heading, HeadingMatch level)
 {
@@ -80,8 +80,8 @@ static void match_column(AnswerColumns *sheet, const Questions *questions, uint3
     column->question = question;
 }
 
-/* Assigns a column to the challenge or knob that its heading names. A heading that could also describe the submission
- * must match exactly and have several words: "Time" is not taken for a knob, but "Failover time" is. */
+/* Assigns column `i` to the challenge or knob that its heading names. A heading that is also usual for other data of a
+ * quiz export must match exactly and have several words: "Time" is not taken for a knob, but "Failover time" is. */
 static void match_challenge(AnswerColumns *sheet, uint32_t i)
 {
     Column *column = &sheet->columns.items[i];
@@ -171,7 +171,7 @@ static Content read_content(const AnswerColumns *sheet, const ColumnQuiz *quiz, 
         if (columns_is_blank(cell)) continue;
         AnswerFit fit = quiz->fit(quiz->state, question, cell);
         if (fit == FIT_RIGHT && asked->choices.size > 0 && !cell[1])
-            fit = FIT_WRONG; /* a one-letter cell may match by chance, so it is no evidence */
+            fit = FIT_WRONG; /* a lone letter can be right by chance, so it is no evidence */
         content.filled++;
         content.well_formed += fit != FIT_MALFORMED;
         content.right += fit == FIT_RIGHT;
@@ -186,8 +186,8 @@ static bool fits(const AnswerColumns *sheet, const ColumnQuiz *quiz, uint32_t co
     return 2 * content.well_formed >= content.filled;
 }
 
-/* Guesses whether the column answers this question: a sampled cell is correct, or the question is worth several points
- * and most cells are well formed. */
+/* Guesses from a sample of its cells whether a column answers this question: one of them is a correct answer, or the
+ * question is worth several points and most of them have the form of an answer to it. */
 static bool holds_answers(const AnswerColumns *sheet, const ColumnQuiz *quiz, uint32_t column,
                           uint32_t question)
 {
@@ -265,8 +265,8 @@ static bool fit_in_order(const AnswerColumns *sheet, const ColumnQuiz *quiz, con
     return true;
 }
 
-/* Assigns columns whose headings name no question. It tries to pair them in order with all questions that lack a
- * column, then with only the exercises, then the predictions. Failing that, a column's cells must fit one question. */
+/* Finds questions for the columns whose headings name none. It pairs them, in order, with the questions that lack a
+ * column: all, or only the exercises, or only the predictions. If that fails, it judges each column by its cells. */
 static void match_by_position(AnswerColumns *sheet, const ColumnQuiz *quiz, const Numbers *columns)
 {
     enum { ALL, EXERCISES, PREDICTIONS, CHOICES };
@@ -383,7 +383,7 @@ static void report_column(AnswerColumns *sheet, const Questions *questions, uint
     Text names = {0};
     const char *heading = columns_heading(sheet, i), *near = columns_near_name(questions, heading);
     questions_append_names(questions, ", ", &names);
-    /* Do not suggest the heading "predictions" for one with a digit: "prediction 2" means a single question. */
+    /* Suggest the nearest valid heading, but not "predictions" (all of them) for one like "prediction 2". */
     if (near && !(strcmp(near, "predictions") == 0 && strpbrk(heading, "0123456789")))
         error_set(columns_add_remark(sheet, true),
                   "the heading \"%s\" is not an exercise; did you mean \"%s\"?", heading, near);

@@ -25,8 +25,8 @@ bool columns_is_canvas(const AnswerColumns *sheet, uint32_t column)
            points[strspn(points, "0123456789.,")] == '\0';
 }
 
-/* Rewrites a comma-separated Canvas answer as a line for each item. Too few items may be reported to the teacher:
- * Canvas keeps the comma of an empty text field, but omits an unanswered dropdown. */
+/* Rewrites a comma-separated Canvas answer as a line for each item of the exercise. If it has too few, the teacher gets
+ * a message instead, because Canvas omits an unanswered dropdown without showing which one. */
 static void read_list(AnswerColumns *sheet, const ColumnQuiz *quiz, uint32_t row, uint32_t number,
                       Text *cell)
 {

@@ -11,10 +11,11 @@
 
 typedef struct Pair {
     uint32_t text_column, response_column;
-    const char *text; /* the question's text in the row whose order all rows are given */
+    /* The question that this pair of columns holds in all rows after reordering. */
+    const char *text;
     uint64_t letters; /* a hash of the question's text that ignores the order of its characters */
     const char *response; /* the current row's answer to this question; NULL until it is found */
-    bool is_placed;       /* the current row's cell in this column has found its question */
+    bool is_placed;       /* the present row's answer in these columns is assigned to a question */
 } Pair;
 
 typedef struct Ordering {
@@ -22,7 +23,7 @@ typedef struct Ordering {
     const CsvTable *cells; /* the table before it was reordered */
     const Questions *questions;
     ARRAY_OF(Pair) pairs;
-    uint32_t reference; /* the row whose order all rows are given: the first with most questions */
+    uint32_t reference; /* the row whose question order the others get: the first of the fullest */
     uint32_t unsure_line; /* a line in which a question was matched by position only; or 0 */
 } Ordering;
 
@@ -69,8 +70,8 @@ static void find_pairs(Ordering *ordering)
     }
 }
 
-/* Among the question/response column pairs that have no answer from this row yet, returns the one whose question has
- * the same characters as `text`; of several, the one with the longest common prefix. */
+/* Finds the columns into which a student's answer to the question `text` belongs: still unfilled ones whose question
+ * has the same characters, in any order. Of several, it takes the one with the longest common prefix. */
 static Pair *find_by_letters(Ordering *ordering, Pair *own, const char *text)
 {
     Pair *found = NULL;
@@ -87,8 +88,8 @@ static Pair *find_by_letters(Ordering *ordering, Pair *own, const char *text)
     return found;
 }
 
-/* Among the question/response column pairs that have no answer from this row yet, returns the one for the same question
- * of the scenario as `text`, which the teacher may have reworded during the quiz. */
+/* Finds the columns into which a student's answer to the question `text` belongs, if the teacher reworded it during the
+ * quiz: still unfilled ones whose wording matches the same question of the scenario. */
 static Pair *find_by_question(Ordering *ordering, Pair *own, const char *text)
 {
     const AnswerColumns *sheet = ordering->sheet;
@@ -104,7 +105,8 @@ static Pair *find_by_question(Ordering *ordering, Pair *own, const char *text)
     return NULL;
 }
 
-/* Leaves an answer in its columns (`own`) if `text` or own->text is no known question: it may be a translation. */
+/* The last resort for reordering a student's answers: one stays in its columns (`own`) if its question `text`, or the
+ * question expected there, matches none of the scenario, as happens with a translation. */
 static Pair *find_by_position(Ordering *ordering, Pair *own, const char *text)
 {
     bool is_unknown =
@@ -113,7 +115,8 @@ static Pair *find_by_position(Ordering *ordering, Pair *own, const char *text)
     return is_unknown && !own->response ? own : NULL;
 }
 
-/* Uses `find` to assign the remaining answers of a row to their questions. Returns whether it assigned any. */
+/* One pass of reordering a student's row: `find` gives the columns of the question for each answer that earlier passes
+ * could not assign. Returns whether it assigned any. */
 static bool place_responses(Ordering *ordering, uint32_t row,
                             Pair *(*find)(Ordering *, Pair *, const char *))
 {

@@ -18,7 +18,7 @@ typedef struct QuestionGrade {
     Text sentence;       /* a summary of the result, such as "3 of 5 are correct" */
     Text why;            /* explains what is wrong, or "" */
     uint32_t points, most;
-    /* The teacher must grade this answer by hand, so its points mean nothing yet. grade_report_pack omits the flag. */
+    /* The teacher must still grade this answer by hand, so its points mean nothing yet. This is not serialised. */
     bool is_open;
     /* The answer in the wording of the choices, so that all spellings of it give one text; "" if it was not graded. */
     Text readable;
@@ -30,7 +30,7 @@ typedef struct GradeReport {
     Text title;           /* of the scenario */
     ARRAY_OF(Text) about; /* the student's table cells that are not answers, such as the name */
     Text note;            /* for the student and the teacher, a sentence per line; may be "" */
-    Text errors;          /* the lines of the note that are errors */
+    Text errors;          /* those lines of the report's notes that describe errors */
     bool is_ungraded;     /* the submission could not be graded, so its 0 points mean nothing */
     ARRAY_OF(QuestionGrade) marks;
     Text appendix; /* extra text at the end of the report; grade_report_pack omits it */
@@ -50,7 +50,7 @@ uint32_t grade_report_most(const GradeReport *paper);
 /* Returns whether the teacher must still grade any answer by hand. The report has no total until then. */
 bool grade_report_is_open(const GradeReport *paper);
 
-/* Scores can be withheld, because a student who may submit again could derive the correct answers from them. */
+/* Whether a report shows its scores. A student who is allowed to resubmit could derive correct answers from them. */
 typedef enum ScoreVisibility { SCORES_VISIBLE, SCORES_WITHHELD } ScoreVisibility;
 
 /* Appends the report as plain text, with the explanations of wrong answers. */
@@ -59,7 +59,7 @@ void grade_report_text(const GradeReport *paper, Text *out);
  * because the student may submit again. `seconds` is the duration of grading; 0 omits it. */
 void grade_report_results(const GradeReport *paper, ScoreVisibility scores, uint32_t seconds,
                           Text *out);
-/* Returns whether `head` is the start of a student's report that any release wrote, as text or (below) as JSON. */
+/* These recognise a student's report from any release by the file's first bytes: as text, or as results.json. */
 bool grade_report_is_text(const char *head);
 bool grade_report_is_results(const char *head);
 

@@ -117,7 +117,7 @@ static bool is_name_with_remark(const char *heading, const char *bare, const cha
     return is_remark;
 }
 
-/* Returns whether the heading `bare` is part of the question `text`, or contains it: forms may shorten questions. */
+/* Returns whether the heading `bare` is the question `text`, shortened or extended as quiz forms do. */
 static bool is_part(const char *bare, const char *text)
 {
     uint32_t count = words_count(bare);

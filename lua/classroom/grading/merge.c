@@ -14,7 +14,7 @@ typedef enum Version { EDITED, FRESH, BASE, VERSION_COUNT } Version;
 
 /* One row or column of marks.csv, located in the three tables of the merge: edited, newly computed and original. */
 typedef struct Match {
-    uint32_t at[VERSION_COUNT]; /* its index in each of the three merged tables, or ABSENT */
+    uint32_t at[VERSION_COUNT]; /* index in the edited, new and original table; or ABSENT */
     bool is_dropped;
     bool is_repeated; /* its heading or student is not unique, so it is matched by order only */
     uint32_t group;   /* shared by rows of the same student, or columns of the same heading */
@@ -149,8 +149,8 @@ static int compare_positions(const void *first, const void *second)
     return 0;
 }
 
-/* Matches the rows or columns with equal keys (student or heading) across the three merged tables, and frees the keys.
- * The matches are in the order of the teacher's edited table, followed by the new ones. */
+/* Pairs up the rows (by student) or columns (by heading) of the edited, the new and the original table of grades, and
+ * frees `keys`. *matches gets the order of the teacher's edited table, followed by what that table lacks. */
 static void match_keys(Keys *keys, Matches *matches)
 {
     if (keys->count > 0) qsort(keys->items, keys->count, sizeof(*keys->items), compare_keys);
@@ -267,7 +267,7 @@ static bool settle_column(Merge *merge, Match *column, Error *err)
     if (!is_everywhere && column->is_repeated && *name)
         return error_set(err, "several columns have the heading \"%s\"", name);
     column->is_dropped = has(column, BASE) && !is_everywhere;
-    /* If the teacher removed this column and added one, it may be a rename, which gets no updates: restore it. */
+    /* The teacher might have renamed this column (it is gone, and one was added). Restore it, to show updates. */
     if (is_deleted(column) && has(column, FRESH) && has_added(&merge->columns)) {
         column->is_dropped = false;
         add_conflict(

@@ -65,7 +65,7 @@ static void add_if_missed(MissedQuestions *list, const Gradebook *book, MissedQu
 
 static void add_question(MissedQuestions *list, const Gradebook *book, uint32_t number)
 {
-    const QuestionGrade *fullest = NULL; /* the grade with most items; a blank may have none */
+    const QuestionGrade *fullest = NULL; /* the grade that lists the most exercise items */
     for (uint32_t i = 0; i < book->papers.count; i++) {
         const QuestionGrade *mark = graded_mark(&book->papers.items[i], number);
         if (mark && (!fullest || mark->cards.count > fullest->cards.count)) fullest = mark;

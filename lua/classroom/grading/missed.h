@@ -13,8 +13,8 @@ typedef struct MissedQuestion { /* a question that students got wrong; borrows i
     uint32_t card;         /* which item of the exercise, from 1; 0 for a whole question */
     const char *card_text; /* the wording of the exercise's item; "" for a whole question */
     uint32_t graded, missed;
-    uint32_t unanswered; /* how many of `missed` are blank or malformed */
-    uint32_t blank;      /* how many of `unanswered` are blank */
+    uint32_t unanswered; /* how many of the wrong answers are blank or malformed */
+    uint32_t blank;      /* how many students left the answer blank */
     const char *answer;  /* the most common wrong answer; "" if there is none */
     uint32_t answer_count;
 } MissedQuestion;

@@ -15,7 +15,7 @@ typedef struct Question {
     Text label;      /* the caption beside a knob's control; "" for other questions */
     uint32_t most;   /* the maximum points; 0 for a prediction of which no choice came true */
     uint32_t number; /* the question's number for script_question and script_judge */
-    bool is_named;   /* it is a prediction, and the scenario gives names to its predictions */
+    bool is_named;   /* a prediction in a scenario that names its predictions for grading */
     uint32_t predictions_before; /* the number of prediction questions asked before this one */
 } Question;
 typedef ARRAY_OF(Question) Questions;

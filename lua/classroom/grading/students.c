@@ -92,8 +92,8 @@ static Slice folder_of(const char *path)
     return (Slice){path, (uint32_t)(end - path)};
 }
 
-/* Returns the part of a folder's path that names a student: the last component or, if other folders end in the same
- * component, the part before it in which they differ. */
+/* Returns the part of a folder's path that names a student. That is the last component, unless other folders share it:
+ * of "class/Anna/work" and "class/Ben/work", it is "Anna" and "Ben". */
 static Slice folder_name(const char *const *paths, uint32_t count, Slice folder)
 {
     uint32_t start = folder.size;

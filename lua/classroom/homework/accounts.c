@@ -16,7 +16,7 @@
 
 typedef struct CanvasFile {
     HomeworkFile *file;
-    Text name; /* the file name before its numbers, normalised by student_key */
+    Text name; /* the "berganna" of berganna_4711_98765_a.json, normalised for comparison */
     char user[ID_SIZE], upload[ID_SIZE];
     /* 1 if the file name fits the student named inside the file, -1 if it does not, and 0 if no student is named. */
     int vote;
@@ -72,9 +72,9 @@ static void add_if_like_canvas(CanvasFiles *files, HomeworkFile *file)
     text_deinit(&name);
 }
 
-/* Decides whether Canvas, not a student, made a name like berganna_4711_98765_a.json. Files with the same first part
- * vote by whether it fits the student named inside; if none names one, any fitting file in the class suffices. The name
- * is not from Canvas if its upload ID (the second number) also occurs with another user ID (the first). */
+/* Decides whether Canvas, not a student, made a file name like berganna_4711_98765_a.json (name, user ID, upload ID).
+ * It did not if that upload ID occurs with another user ID. Otherwise "berganna" must fit the student named inside at
+ * least half of its files; if they name nobody, one such fit anywhere in the class suffices. */
 static bool is_from_canvas(const CanvasFiles *files, const CanvasFile *file)
 {
     int votes = 0;

@@ -11,7 +11,7 @@
 typedef struct Assigned {
     Text path;
     ByteWriter source;
-    WorkRecord blank; /* a work record without entries, to compare the students' records with */
+    WorkRecord blank; /* an empty record with the scenario's hash and options, to compare with */
     Script *script;   /* already run to the end of a lesson, or until a lab has listed its goals */
     WorkQuestions questions;
     uint32_t cpu_seconds; /* the CPU time limit for checking one try or goal */
@@ -20,7 +20,7 @@ typedef struct Assigned {
 } Assigned;
 typedef ARRAY_OF(Assigned) AssignedList;
 
-/* Copies the teacher's scenario and runs it to list its questions. The caller sets the callback, limit and title. */
+/* Copies the teacher's scenario into *scenario, and runs it to list its questions. The caller fills in the rest. */
 bool assigned_play(Assigned *scenario, const char *path, Slice source, ScriptOptions options,
                    RunGoal goal, Error *err);
 void assigned_deinit(AssignedList *scenarios);

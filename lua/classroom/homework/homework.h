@@ -16,9 +16,10 @@ typedef struct HomeworkFile {
     HandInStatus status;
     Error problem; /* set unless the status is HAND_IN_OK */
     bool is_exam;
-    bool is_skipped;   /* it is not a hand-in file, and no report mentions it */
-    uint32_t replaced; /* how many of its work records are ignored as duplicates or older saves */
-    bool is_outdated;  /* one of its work records is ignored because a later save exists */
+    bool is_skipped; /* it is not a hand-in file, and no report mentions it */
+    /* How many work records in this file are ignored as duplicates or older saves. */
+    uint32_t replaced;
+    bool is_outdated; /* one of its work records is ignored because a later save exists */
 } HomeworkFile;
 
 typedef struct StudentWork {
@@ -43,7 +44,7 @@ typedef struct Student {
 typedef struct Homework {
     const AssignedList *scenarios; /* the scenarios of the assignment; borrowed, as is `title` */
     const char *title;
-    bool is_assigned; /* the teacher listed the scenarios; they are not looked up from the files */
+    bool is_assigned; /* the teacher chose the scenarios; else the submitted files name them */
     bool is_one_student;
     bool is_here; /* the current folder has students' files, so no scenario is taken from it */
     ARRAY_OF(HomeworkFile) files;
@@ -65,7 +66,7 @@ bool homework_is_open(const StudentWork *work, const WorkQuestion *question);
 void homework_report(const Homework *homework, Student *student);
 /* Moves the student's report into the gradebook, as its last row. */
 void homework_add_row(const Homework *homework, Student *student, Gradebook *book);
-/* Returns the report that gets an error when a replay gives other points than the student's file claims. */
+/* Returns the report for errors about wrongly claimed points: a hidden one if only one student is being graded. */
 GradeReport *homework_differences(const Homework *homework, Student *student);
 
 /* These add a note or an error about a file; only the teacher sees `path`. A report has each sentence only once, so a

@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-/* The maximum number of tries that are checked for one question of one student, besides the first claimed win. */
+/* The most tries of one student at one knob or challenge that are simulated again, besides the first claimed win. */
 #define TRIES_MAX 200u
 
 typedef struct Check {
@@ -36,7 +36,7 @@ typedef struct Judge {
     ARRAY_OF(GradeReport) results; /* one for each check */
     uint32_t done;                 /* the number of `checks` that have already run */
     ARRAY_OF(Claim) claims; /* the students' answers that the current batch of checks verifies */
-    GoalSet *unused_sets;   /* the next free set in shared memory, for checking a student's lab */
+    GoalSet *unused_sets;   /* shared memory not yet used; each check of a lab takes one GoalSet */
     GradeJobsRunner *run_jobs;
 } Judge;
 
@@ -111,8 +111,8 @@ static void add_claim(Judge *judge, const Assigned *scenario, Claim claim, WorkE
     array_push(NULL, &judge->claims, claim);
 }
 
-/* Queues checks of the answers that decide a student's points for a question: the first answer, and the first that
- * claims full points. All answers to the question count 0 until a check restores their points. */
+/* Queues the verification of the answers that decide a student's points for a question: the first one, and the first
+ * that claims full points. It sets the points of all answers to 0, until the verification restores them. */
 static void claim_decisive(Judge *judge, const Assigned *scenario, Claim claim)
 {
     const WorkRecord *record = claim.work->record;
@@ -162,8 +162,8 @@ static bool has_other_version(const WorkRecord *record, const Assigned *scenario
     return strcmp(text_chars(&record->version), text_chars(&scenario->blank.version)) != 0;
 }
 
-/* Returns whether honest work could fail its check because the student had another version of the scenario or program.
- * For a try only the program's version matters, since the teacher's scenario may have corrected the rules. */
+/* Returns whether honest work could fail verification because the student had another version of the lab or program.
+ * For a knob or challenge only the program counts, since the teacher might have corrected the scenario on purpose. */
 static bool depends_on_edition(const Claim *claim, const Assigned *scenario)
 {
     const WorkRecord *record = claim->work->record;

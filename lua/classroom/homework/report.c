@@ -187,8 +187,8 @@ static void report_work(const Assigned *scenario, const StudentWork *work, Grade
                     score.is_done ? "done" : "not done", text_chars(&log));
     text_deinit(&log);
     if (homework_is_open(work, NULL)) return;
-    /* Reports a saved score that differs from the verified one. A lower one is no error if it covers other questions
-     * (it was saved mid-lesson) or has no maximum (it was merged from two saves, and not scored since). */
+    /* Report an error if the score saved in the student's file differs from the verified one. A lower saved score is
+     * accepted if it is out of date: saved in mid-lesson (other questions), or merged from two saves (no maximum). */
     if (seen.points > score.points ||
         (seen.questions == score.questions && seen.maximum > 0 && seen.points != score.points))
         homework_error(differences, path,

@@ -85,8 +85,8 @@ static bool conflicts(const StudentWork *work, const WorkRecord *record)
            !work_continues(work->record, record);
 }
 
-/* Returns whether `record` supersedes work->record, another save of the same work. The one with more entries wins, then
- * the one in the file with more records, and then the shorter path ("a.json" rather than "a (1).json"). */
+/* Of two saves of one student's work, returns whether `record` is better than the one kept so far in `work`. More
+ * entries win, then the file with more records, and then the shorter path ("a.json" rather than "a (1).json"). */
 static bool replaces(const WorkRecord *record, const HomeworkFile *file, const StudentWork *work)
 {
     if (record->entries.count != work->record->entries.count)
@@ -282,7 +282,7 @@ static void note_namesake(const Homework *homework, Student *student)
     }
 }
 
-/* Reports two submissions with one account but different names. They are not merged: one may be a partner's. */
+/* Reports submissions from one platform account with different student names. They stay apart, as for partners. */
 static void note_shared_account(const Homework *homework, Student *student)
 {
     for (uint32_t i = 0; student->account[0] && i < homework->students.count; i++) {

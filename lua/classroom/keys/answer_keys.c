@@ -120,8 +120,8 @@ static const char *key_in(const KeyRun *other, const KeyRun *run, uint32_t quest
     return NULL;
 }
 
-/* Returns the first question of `run` whose correct answer differs in `other`, or QUESTION_NONE. If `excused` is given,
- * a question is skipped if `other` did not ask it or has the same correct answer as `excused`. */
+/* Returns the first question whose correct answer differs between two runs, or QUESTION_NONE. If `excused` (a run
+ * without answers) is given, it ignores a question that `other` did not ask, or for which it agrees with `excused`. */
 static uint32_t first_difference(const KeyRun *run, const KeyRun *other, const KeyRun *excused)
 {
     for (uint32_t i = 0; i < run->questions.count; i++) {
@@ -172,8 +172,8 @@ static bool may_use_result(const char *source)
     return false;
 }
 
-/* Runs the scenario with made-up answers, to see whether its correct answers change. Later trials give the correct
- * answers of run `last`; trial 0 gives others, as those of a run without answers may be placeholders such as 0. */
+/* Runs the scenario with made-up student answers, to see whether its correct answers change. They are the correct ones
+ * of the previous run `last`, but wrong ones in trial 0, where `last` had no answers and could hold placeholders. */
 static KeyRun *play_trial(const KeyScenario *scenario, const KeyRun *last, uint32_t trial,
                           Error *err)
 {
@@ -236,7 +236,7 @@ bool answer_keys_check(const AnswerKeys *keys, const Text *answers, Error *err)
         is_new |= strcmp(text_chars(answer), text_chars(right)) != 0;
         ok = set_answer(run, &reference->questions, i, answer, err);
     }
-    /* Checks that the student's answers change no correct answer. A run that fails has none to compare, and passes. */
+    /* Replay with the student's answers, which must not change any correct answer. If the replay fails, accept them. */
     Error ignored;
     if (ok && is_new && run_play(run, &ignored)) {
         uint32_t differs = first_difference(reference, run, keys->unanswered);

@@ -1,10 +1,10 @@
 /* answer_keys.h -- This module finds the answer keys (the correct answers) of a scenario, and makes sure that they are
  * the same for every student.
  *
- * A scenario can see an answer before it has fixed its keys: through setting(), or through what exercise returns. Such
- * a scenario may compute a key only when there is an answer. It is therefore played with trial answers until two
- * different sets of them give the same keys, and again with each student's answers, to confirm them. If the keys
- * differ, nobody is graded. All other scenarios are played once. */
+ * Most scenarios are run once. But some read the student's answer (through setting(), or as the result of exercise)
+ * before computing a key, so the key could depend on it. Such a scenario is run with made-up answers until two
+ * different sets of them give the same keys, and then with each student's answers. If a key changes, nobody is
+ * graded. */
 #ifndef KEYS_ANSWER_KEYS_H
 #define KEYS_ANSWER_KEYS_H
 
@@ -39,7 +39,8 @@ typedef struct AnswerKeys {
     KeyRun *unanswered; /* the run without answers; NULL if the scenario cannot see answers */
 } AnswerKeys;
 
-/* Finds the correct answers. Returns false and sets *err if they depend on what is answered, or one is unreachable. */
+/* Runs a scenario to find its correct answers. Returns false and sets *err if they depend on the student's answers, or
+ * if no answer earns all points of some exercise. */
 bool answer_keys_play(AnswerKeys *keys, const KeyScenario *scenario, Error *err);
 /* Finds the correct answers that a built-in lesson had in Slotscope 1.0. The scenario's source is not run. */
 bool answer_keys_play_retired(AnswerKeys *keys, const KeyScenario *scenario, Error *err);

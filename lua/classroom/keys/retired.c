@@ -84,7 +84,7 @@ static bool are_same(const Questions *a, const Questions *b)
     return a->count == b->count;
 }
 
-/* A scenario that gives no names to its predictions is not a present built-in lesson, so it has no 1.0 questions. */
+/* Only built-in lessons have questions from 1.0. A scenario that does not name its predictions is not one of them. */
 bool retired_open(AnswerKeys *retired, const AnswerKeys *present)
 {
     Error ignored;

@@ -6,7 +6,7 @@
 #include "lua/classroom/work/work.h"
 #include "sim/world/command.h"
 
-/* Appends the line of Lua that repeats a learner's action in script_do. WORK_COMMAND and WORK_REWIND have none. */
+/* Appends the line of Lua that repeats a learner's action. An injected fault and an undo have no such line. */
 void work_action_line(const WorkEntry *action, Text *line);
 /* Decodes the simulator command in a learner's action. Returns false unless it is a fault that the window offers. */
 bool work_action_command(const WorkEntry *action, Command *command);
@@ -18,7 +18,7 @@ bool work_is_data_line(const char *line);
 /* Records a line of Lua that the learner ran: as typed input or a lab's button if it is one, else as WORK_LUA. */
 bool work_add_line(WorkRecord *record, SimTime time, const char *line);
 bool work_add_command(WorkRecord *record, SimTime time, const Command *command);
-/* Records an undo or a restart that has kept the first `kept` actions. */
+/* Records an undo or a restart, after which only the learner's first `kept` actions remain in effect. */
 bool work_rewind(WorkRecord *record, uint32_t kept);
 /* Records that a lab goal was met, unless it was skipped or is already recorded. Call it after recording the actions
  * that met the goal. The goal keeps its point even if the learner undoes them. */

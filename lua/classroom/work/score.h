@@ -16,7 +16,7 @@ typedef enum WorkQuestionKind {
 
 typedef struct WorkQuestion {
     WorkQuestionKind kind;
-    uint32_t number, part; /* which question, and which of its items; numbered as in WorkEntry */
+    uint32_t number, part; /* which prediction, lesson turn or goal, and which item of it */
     uint64_t seq;          /* the sequence number of the trace record that asks the question */
     uint32_t maximum;      /* points; 0 for a prediction of which no choice came true */
     uint32_t answer;       /* the correct choice of a multiple-choice question, from 1 */
@@ -49,7 +49,8 @@ typedef enum WorkState {
 typedef struct WorkMark {
     WorkState state;
     uint32_t points;
-    uint32_t tries; /* distinct answers given, until one was right or the solution was shown */
+    /* The count of distinct answers until one was right or the solution was shown. */
+    uint32_t tries;
     uint32_t hints;
     bool saw_solution;
     /* The first answer or try; NULL if there is none. It is valid until the record changes. */

@@ -7,7 +7,7 @@
 #include "lua/classroom/work/evidence.h"
 #include "sim/trace/record.h"
 
-#define WAIT_MAX  (120 * SIM_SEC) /* for a lab to proceed; twice the ban after CLUSTER FORGET */
+#define WAIT_MAX  (120 * SIM_SEC) /* the longest wait for a lab to reach its next phase */
 #define WAIT_STEP (250 * SIM_MS)
 
 /* How a replay stretches the time between two actions of the learner: by a percentage, plus a fixed span. */
@@ -27,7 +27,7 @@ typedef struct Replay {
     Script *script;
     uint32_t done;         /* the number of actions replayed */
     const WorkEntry *last; /* the last action replayed */
-    SimTime recorded, now; /* the present virtual time, in the learner's run and in the replay */
+    SimTime recorded, now; /* corresponding virtual times in the learner's run and in the replay */
     uint64_t read;         /* the number of trace records read */
     LabPhase phase;
     uint32_t goal; /* the number of the lab's latest goal that has begun, from 1 */
@@ -105,7 +105,7 @@ static bool run_to(Replay *replay, SimTime recorded, Error *err)
     return run_for(replay, pause * replay->pace->percent / 100 + replay->pace->added, err);
 }
 
-/* With REPLAY_TOLERANT, runs until the lab reaches `phase`, delaying all later actions. Otherwise it does nothing. */
+/* Runs the replay until the lab reaches `phase`, which delays all later actions. An exact replay does not wait. */
 static bool wait_for(Replay *replay, LabPhase phase, Error *err)
 {
     if (replay->timing == REPLAY_EXACT) return true;
@@ -117,8 +117,8 @@ static bool wait_for(Replay *replay, LabPhase phase, Error *err)
 
 /* --- the actions --- */
 
-/* Returns the phase that the lab must reach before an action is replayed. At the recorded pace, typed lines do not wait
- * for their goal to begin, since the learner may have typed early; so an unchanged lab is reproduced exactly. */
+/* Returns the phase that the lab must reach before a learner's action is replayed. If the replay keeps the original
+ * timing, a typed line does not wait for its goal to begin, since the learner might have typed it early. */
 static LabPhase phase_for(const Replay *replay, const WorkEntry *action)
 {
     if (action->kind == WORK_CONTINUE) return LAB_MET;

@@ -132,7 +132,8 @@ bool work_add_once(WorkRecord *record, WorkEntry entry)
         if (old->kind != entry.kind || old->number != entry.number || old->part != entry.part ||
             strcmp(old->text, entry.text ? entry.text : "") != 0)
             continue;
-        bool has_changed = old->points != entry.points; /* a new version may score it otherwise */
+        /* Another version can score the same answer differently. */
+        bool has_changed = old->points != entry.points;
         old->points = entry.points;
         return has_changed;
     }

@@ -19,7 +19,7 @@ typedef enum WorkEntryKind {
     WORK_ANSWER,   /* the learner answered an exercise with `text`, and got `points` */
     WORK_CARD,     /* the learner picked `choice` for item (card) `part` of an exercise */
     WORK_TRY,      /* a try at a knob or challenge, in `text`; `points` is 1 for a win */
-    WORK_SOLUTION, /* the solution was shown: of the exercise's item `part`, or of all if 0 */
+    WORK_SOLUTION, /* the learner saw the solution of item `part`, or of the whole turn if 0 */
     /* In the entries for labs, `number` says which goal is meant, from 1. */
     WORK_HINT, /* hint number `part` was shown for lab goal or lesson turn `number` */
     WORK_GOAL, /* the learner met lab goal `number` at `time` */

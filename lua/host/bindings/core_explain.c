@@ -113,8 +113,8 @@ static void write_outline(const Sim *sim, const Diagnosis *diagnosis, Text *out)
     mem_free(NULL, (void *)names, (count + 1) * sizeof(*names));
 }
 
-/* Adds repairs to the diagnosis, tested on branches of the run; untested with real clients, which cannot be
- * branched. */
+/* Adds suggested repairs to the diagnosis, after testing them on branches of the run. With real clients the run cannot
+ * be branched, so they stay untested. */
 static void add_repairs(Script *script, const uint64_t *hosts)
 {
     const Trace *trace = sim_trace(script->sim);

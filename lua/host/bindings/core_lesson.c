@@ -65,7 +65,8 @@ static int l_has_beats(lua_State *L)
     return 1;
 }
 
-/* core.watch(keys one per line, slot or nil, hosts, heartbeats, load): records these in detail, for a figure */
+/* core.watch(keys one per line, slot or nil, hosts, heartbeats, load): makes the trace record these keys, the keys of
+ * this slot and, if the two flags are set, the heartbeats and the load of the hosts, so that a figure can show them */
 static int l_watch(lua_State *L)
 {
     Command command = {.kind = CMD_WATCH, .host = HOST_NONE, .text = host_text(L, 1)};
