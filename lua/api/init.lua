@@ -58,7 +58,7 @@ local REMOVED = { ["math.randomseed"] = "set the seed with --seed", ["string.dum
 
 -- The API's globals are kept apart from the scenario's own globals, so that an assignment to a built-in name can be refused.
 ---@type table<string, any>
-local builtins = { picture = require "picture" } -- the global `seed` is not in this table; lua/host adds it
+local builtins = { picture = require "picture" } -- the built-in names; lua/host later adds `seed` to this table
 for name, value in next, scenario do builtins[name], scenario[name] = value, nil end
 for _, entry in ipairs(MODULES) do
   local module = require(entry[1])

@@ -95,7 +95,7 @@ function cluster_methods.measures(self, options)
   return measures_of(all, recorded, "cluster")
 end
 
--- The key under which the metrics of real clients are kept, in place of a cluster. Their requests are measured at all nodes.
+-- The key under which the metrics of real clients are kept, in place of a cluster. They are measured at all nodes. The program "" means all programs.
 local REAL = {}
 local function measure_program(program, from, to)
   if not measured[REAL] then measured[REAL], measured_count = measured_count, measured_count + 1 end

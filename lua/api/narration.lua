@@ -86,8 +86,8 @@ end
 -- `fixed` counts the correct answers computed so far, and `fixed_at_read` maps each setting to that count when it was first read.
 narration.answer_keys = { fixed = 0, fixed_at_read = {} }
 
--- The class of the questions that predict() returns. If the scenario uses reveal(), that call shows the answer. Otherwise the first step()
--- after time has passed shows it or, in a lesson, the end of the beat's animation. Answers that are still hidden are shown when the run ends.
+-- The class of the questions that predict() returns. If the scenario uses reveal(), that call shows the answer. Otherwise the first step() after time has passed
+-- shows it or, in a lesson, the end of the beat's animation. The rest are shown when the run ends. A fixed answer needs a record only with reveal() or in a lesson.
 local Question = object.class("question")
 local asked, waiting = {}, {} -- question -> its state; the questions that are not revealed yet
 
@@ -132,7 +132,7 @@ function narration.check_outside_try(what)
   if narration.lesson.caption then fail("%s cannot be called inside a knob, a challenge or an exercise; move it before or after that call", what) end
 end
 
----Returns a string or number as one tab-separated field of a trace record. Raises an error if it is empty or has a control character.
+---Returns a string or number as one tab-separated field of a trace record (sim/trace/narration/picture.h). Raises an error if it is empty or has a control character.
 ---@param value any
 ---@param what string
 ---@return string

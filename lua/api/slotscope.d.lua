@@ -743,7 +743,7 @@ function Node:id() end
 ---@return string
 function Node:version() end
 
----The node's cluster_state, as in CLUSTER INFO; nil for a stopped node.
+---The node's cluster_state, as in CLUSTER INFO. Like most of the following methods, it returns nil for a stopped node.
 ---@return "ok"|"fail"|nil
 function Node:state() end
 

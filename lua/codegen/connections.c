@@ -86,8 +86,8 @@ static int highest_first(const void *left, const void *right)
     return (a->command > b->command) - (a->command < b->command);
 }
 
-/* Infers the connection numbers if the trace does not record them: a number belongs to the last unassigned command that
- * opened a connection before the number's first use. This is exact unless a connection was neither used nor closed. */
+/* Infers connection numbers that the trace lacks. Each belongs to the last command that opened a connection before the
+ * number's first use and keeps the numbers in order. This is exact unless a connection was neither used nor closed. */
 static void number_from_uses(Recording *recording)
 {
     ARRAY_OF(Use) uses = {0};

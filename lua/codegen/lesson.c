@@ -66,7 +66,7 @@ static uint32_t append_source(ScriptWriter *writer, TraceText rows, uint32_t fir
     return count;
 }
 
-/* Appends the Lua call for a figure that shows branches of a run. Returns false if `rows` describe another figure. */
+/* Appends the Lua call for a figure of a run's branches (viz/scene/branches.h). Returns false for other figures. */
 static bool append_branches(TraceText rows, Text *out)
 {
     PictureRow row;

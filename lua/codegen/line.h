@@ -16,7 +16,7 @@ typedef struct LineNames {      /* how the generated Lua refers to hosts */
     const Sim *sim;             /* the source of host names in a live run; or NULL */
     const TraceState *recorded; /* the source of host names if `sim` is NULL */
     const char *cluster;        /* the variable that holds the first cluster; "" if unknown */
-    const uint64_t *members; /* the first cluster's hosts (a bit set), which Lua names as in c.n1 */
+    const uint64_t *members;    /* the first cluster's hosts, written c.n1; others are find("n7") */
 } LineNames;
 
 /* Appends the line for a command, or nothing if no single line is equivalent. */

@@ -86,7 +86,7 @@ void traffic_plan(ScriptWriter *writer);
 /* Writes real clients' data requests as one workload, if traffic_plan chose so. Call it after all other lines. */
 void emit_traffic(ScriptWriter *writer);
 
-/* Each of these writes the Lua for recorded command `index`. If that also covers later commands, they get no line. */
+/* Each of these writes the Lua for recorded command `index`, and sets Outcome.is_told of later ones that it covers. */
 void emit_nodes(ScriptWriter *writer, uint32_t index);
 void emit_zone_link(ScriptWriter *writer, uint32_t index, const Command *command);
 void emit_client(ScriptWriter *writer, uint32_t index, const Command *command);

@@ -133,7 +133,7 @@ struct Script {
     int cluster;            /* a registry reference to the first cluster; 0 if there is none yet */
     uint64_t cluster_hosts[BITSET_WORDS(HOSTS_MAX)]; /* the nodes of the first cluster */
     ScriptOptions options, given_options; /* the options now, and as given to script_create */
-    char profile[PROFILE_NAME_SIZE];      /* the last server version set by `profile {}` */
+    char profile[PROFILE_NAME_SIZE];      /* the server version that new nodes get by default */
     uint64_t settings_used; /* bit i is set once the script has read options.settings[i] */
     /* The --profile option (a server version), to warn if it has no effect; NULL once the script has read it.
      * has_given_profile is set when a node runs that version. */
@@ -183,7 +183,7 @@ struct Script {
     ARRAY_OF(ScriptWarning) warnings;
     Service *served; /* which nodes served the slots before a drill's fault, and now; or NULL */
     Outage outage;
-    bool is_warming_up; /* a drill's client load is running, but its fault is not chosen yet */
+    bool is_warming_up; /* a drill's client load was started before its fault was chosen */
     LedgerQuery ledger_query;
     Error error;
     Text source; /* the scenario's text as it was compiled, after decoding and autocorrection */
@@ -222,8 +222,8 @@ void host_observe_calls(lua_State *L);
 void host_begin_wait(lua_State *L, WaitKind wait, SimTime time, uint32_t call);
 /* Suspends the running coroutine until `wait` is satisfied. A Lua C function must return the result of this call. */
 int host_wait(lua_State *L, WaitKind wait, SimTime time, uint32_t call);
-/* Returns from a Lua C function that did much work, such as adding a host: write `return host_return_costly(L, n)`. The
- * coroutine might first be suspended, so that the window can draw a frame (script_slice.h). */
+/* A Lua C function must return this call's result if its command touched every host (as adding one does) or is still
+ * incomplete. The coroutine might first be suspended, so that the window can draw a frame (script_slice.h). */
 int host_return_costly(lua_State *L, int results);
 bool host_can_suspend(lua_State *L);
 /* Call this when a node gets a server version; it remembers whether any node runs the one that --profile names. */
@@ -295,7 +295,7 @@ extern const luaL_Reg core_functions[], core_node_functions[], core_event_functi
     core_warnings_functions[], core_lesson_functions[], core_try_functions[],
     core_explain_functions[], core_poll_functions[], core_text_functions[],
     core_control_functions[], core_chaos_functions[], core_terminal_functions[], reply_functions[];
-/* C functions for lua/api that do constant work, which therefore does not count towards the script's limits. */
+/* These C functions of `core` skip sandbox_meter_core: they read no string and take a fixed number of arguments. */
 extern const luaL_Reg core_scalar_functions[], core_state_functions[];
 extern const luaL_Reg core_lab_functions[];
 /* Loads the scenario language (lua/api/init.lua). Pops the table that its modules use as their globals. */

@@ -19,10 +19,10 @@
 typedef struct Poll { /* what one coroutine knows about the condition of its wait_until */
     bool is_paused;   /* the coroutine is waiting between two calls of its wait_until condition */
     SimTime deadline;
-    int verdicts; /* a Lua registry reference to a cache: function -> whether it is read-only */
+    int verdicts; /* registry reference to a cache: function -> is it read-only; [1] is its size */
     /* How many of the condition's next calls are not checked for side effects, because a recent call had some. */
     uint32_t unobserved;
-    bool is_read_only;   /* the last call of the wait_until condition had no side effect */
+    bool is_read_only;   /* the condition's last call was fully checked, and had no side effect */
     RevisionScope scope; /* the part of the simulator that the condition's last call read */
     /* The change counters of the simulator and of Lua's variables, as of the condition's last call. */
     uint64_t revision, lua_revision;

@@ -161,7 +161,7 @@ const char *script_unused_setting(const Script *script);
 /* Returns true if the script has read the setting with this index in ScriptOptions.settings. */
 bool script_uses_setting(const Script *script, uint32_t index);
 const ScriptSetting *script_setting(const Script *script, uint32_t index); /* NULL after the last */
-/* Returns the --profile option if it had no effect: the script never read it, and no node runs that server version. */
+/* Returns the --profile option if the script never read it and no node runs that server version; otherwise NULL. */
 const ScriptSetting *script_overridden_profile(const Script *script);
 
 #endif

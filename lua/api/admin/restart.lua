@@ -178,7 +178,7 @@ function executor.actions.restart(state, step, view)
   notes.started, notes.done[node] = nil, true
 end
 
--- Returns the shards in an order that failovers do not change: by the lowest position that any of their nodes has in the scenario's node list.
+-- Returns the shards in an order that failovers do not change: by the lowest position that any of their nodes has in the cluster's node list.
 local function in_order(view)
   local list = topology.shards(view)
   for _, shard in ipairs(list) do

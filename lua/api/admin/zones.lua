@@ -7,7 +7,7 @@ local format, cluster_methods = string.format, registry.Cluster.methods
 
 local placement = {}
 
--- Returns the most primaries that one zone can hold while those outside it are still a majority.
+-- Returns the most primaries that one zone can hold while those outside it are still a majority. A shard is { primary = row, replicas = rows }.
 local function most_of(shards) return #shards - (#shards // 2 + 1) end
 
 local function zones_of_layout(view)

@@ -3,7 +3,7 @@
 -- function that reads the clock, an offset, a counter or a random number.
 local core = require "core"
 
-local NOTHING, OWN, AGREEMENT, BELIEFS = 0, 1, 2, 3 -- RevisionScope (revision.h): a function reads nothing, a node's own state, or some or all of its beliefs
+local NOTHING, OWN, AGREEMENT, BELIEFS = 0, 1, 2, 3 -- what a function reads, as a RevisionScope (sim/world/query/revision.h): nothing, nodes' own state, or also their beliefs
 
 local readers = {}
 for scope, functions in next, {

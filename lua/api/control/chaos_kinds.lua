@@ -161,7 +161,7 @@ kinds.reshard = { obstacle = no_reshard, substitute = "latency", slots = RESHARD
   announce("move slots %d-%d from %s to %s", fault.slot, last, fault.node.name, to.name)
   if last > fault.slot then operations.reshard(fault.slot, last - 1, to, MS // 2) end
   -- Pause before moving the last slot, to avoid a defect of the servers: after a quick series of migrations, a stale bit in
-  -- owner_not_claiming_slot can make a failover delete a slot's keys (docs/reference/known-defects.md). One later migration clears such bits.
+  -- owner_not_claiming_slot can make a failover delete a slot's keys (docs/reference/known-defects.md). A later change of the target's slots clears it.
   core.sleep(RESHARD_PAUSE)
   operations.reshard(last, last, to, MS // 2)
 end }

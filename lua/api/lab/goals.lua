@@ -115,7 +115,7 @@ end
 ---@param reason string
 local function dead_end(reason)
   if not has_learner() then fail("goal %s fails with the lab's own solution: %s", shown(names[number]), reason) end
-  local has_diagnosed = current and current.index == 2 and not current.task.is_evidence -- the learner has found the evidence, and was at the repair
+  local has_diagnosed = current and current.index == 2 and not current.task.is_evidence -- at the repair, after one evidence task; with more, the repair may depend on them
   core.note("lab", 0, "failed", "text\t" .. reason .. " Use Restart goal" .. (has_diagnosed and ", then go straight to the repair." or "."))
   while true do core.sleep(3600 * duration.SECOND) end
 end

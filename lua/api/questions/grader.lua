@@ -18,7 +18,7 @@ function grader.names_predictions() return narration.names_predictions end
 ---@return Grade
 function grader.read(number, given) return judge.read(list.all[number], given) end
 
----Grades an answer to question `number`. If the learner must also forecast the outcome of the try, an answer without a forecast is refused.
+---Grades an answer to question `number`. If the question also asks for a forecast of the outcome, an answer without one is refused; only --set, which earns no points, may omit it.
 ---@param number integer
 ---@param given string
 ---@return Grade

@@ -9,10 +9,10 @@
 typedef struct Debriefing {
     Text reason;         /* why the errors continue after the repair; empty if they do not */
     Text script;         /* a better repair script; empty if none is known */
-    ExamOutcome outcome; /* the result of running the better script instead of the student's */
+    ExamOutcome outcome; /* of the better script, if run at the time of the student's repair */
 } Debriefing;
 
-/* Finds why the student's repair failed or lost writes, and a better repair. The exam must be over. */
+/* Finds why the student's repair failed, and a better repair if it failed or lost writes. The exam must be over. */
 void debriefing_init(Debriefing *debriefing, const Exam *exam);
 void debriefing_deinit(Debriefing *debriefing);
 /* Appends the outcome of the better repair, as in "It stops the errors after 4 s and loses no writes." */

@@ -7,7 +7,7 @@
 #include "lua/classroom/exam/exam.h"
 #include "sim/base/array.h"
 
-typedef struct ExamStep { /* an inspection of a node; copies of the exam must repeat it */
+typedef struct ExamStep { /* an inspection; it takes virtual time, so exam copies repeat it */
     uint8_t host, look;
 } ExamStep;
 

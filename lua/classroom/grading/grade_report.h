@@ -63,7 +63,7 @@ void grade_report_results(const GradeReport *paper, ScoreVisibility scores, uint
 bool grade_report_is_text(const char *head);
 bool grade_report_is_results(const char *head);
 
-/* Serialises a report's grades and notes, to pass them between processes; grade_report_unpack reads them back. */
+/* Serialises a report's grades and notes, to pass them between processes. Unpacking replaces those in *paper. */
 void grade_report_pack(const GradeReport *paper, Text *out);
 bool grade_report_unpack(GradeReport *paper, const char *packed);
 

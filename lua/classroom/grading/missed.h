@@ -6,7 +6,7 @@
 #include "lua/classroom/grading/gradebook.h"
 #include "sim/base/slice.h"
 
-typedef struct MissedQuestion { /* a question that students got wrong; borrows its texts */
+typedef struct MissedQuestion { /* a question that students missed; the Gradebook owns its texts */
     const char *name;
     Slice question;
     uint32_t mark;         /* the index of the question in each student's GradeReport.marks */

@@ -20,7 +20,7 @@ typedef struct Assigned {
 } Assigned;
 typedef ARRAY_OF(Assigned) AssignedList;
 
-/* Copies the teacher's scenario into *scenario, and runs it to list its questions. The caller fills in the rest. */
+/* Copies and runs a scenario to list its questions. The caller sets cpu_seconds, append_plain and blank.title. */
 bool assigned_play(Assigned *scenario, const char *path, Slice source, ScriptOptions options,
                    RunGoal goal, Error *err);
 void assigned_deinit(AssignedList *scenarios);

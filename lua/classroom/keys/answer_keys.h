@@ -30,7 +30,7 @@ typedef struct KeyRun {
     Script *script;
     Questions questions;
     ARRAY_OF(AnswerKey) keys; /* one for each question */
-    Questions challenges;
+    Questions challenges;     /* the scenario's challenges and knobs */
     bool asks_retired;
 } KeyRun;
 

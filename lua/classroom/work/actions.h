@@ -21,10 +21,10 @@ bool work_add_command(WorkRecord *record, SimTime time, const Command *command);
 /* Records an undo or a restart, after which only the learner's first `kept` actions remain in effect. */
 bool work_rewind(WorkRecord *record, uint32_t kept);
 /* Records that a lab goal was met, unless it was skipped or is already recorded. Call it after recording the actions
- * that met the goal. The goal keeps its point even if the learner undoes them. */
+ * that met it; it keeps its point even if they are undone. The two times are those of the goal's LAB records. */
 bool work_add_goal(WorkRecord *record, uint32_t goal, SimTime begun_at, SimTime met_at);
 
-typedef ARRAY_OF(const WorkEntry *) WorkActions; /* a learner's actions; point into a WorkRecord */
+typedef ARRAY_OF(const WorkEntry *) WorkActions; /* valid until their WorkRecord changes */
 /* Sets *actions to the learner's actions among the first `entry_count` entries that were not undone, in order. */
 void work_actions(const WorkRecord *record, uint32_t entry_count, WorkActions *actions);
 

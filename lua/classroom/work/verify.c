@@ -7,7 +7,7 @@
 #include "lua/classroom/work/evidence.h"
 #include "sim/trace/record.h"
 
-#define WAIT_MAX  (120 * SIM_SEC) /* the longest wait for a lab to reach its next phase */
+#define WAIT_MAX  (120 * SIM_SEC) /* for a lab's next phase; twice the ban after CLUSTER FORGET */
 #define WAIT_STEP (250 * SIM_MS)
 
 /* How a replay stretches the time between two actions of the learner: by a percentage, plus a fixed span. */

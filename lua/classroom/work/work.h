@@ -71,13 +71,13 @@ void work_set(WorkRecord *record, RunSetting setting);
 /* Returns whether both records are from the same scenario text and the same version of Slotscope. */
 bool work_same_edition(const WorkRecord *a, const WorkRecord *b);
 bool work_same_options(const WorkRecord *a, const WorkRecord *b); /* compares seed and settings */
-/* Returns whether `later` begins with all entries of `earlier`, and so is a later save of the same work. */
+/* Returns whether `later` begins with all entries of `earlier`, as a later save does. Their editions may differ. */
 bool work_continues(const WorkRecord *later, const WorkRecord *earlier);
 
 /* Appends a copy of the entry, with "" for each NULL string. Returns false if the record is full. */
 bool work_append(WorkRecord *record, WorkEntry entry);
 /* Appends a copy of an entry that is not an action. Returns false if the record is full or the entry adds nothing: it
- * is already recorded, or its multiple-choice question already has an answer. */
+ * is already recorded, or its prediction or card (item of an exercise) already has an answer. */
 bool work_add_once(WorkRecord *record, WorkEntry entry);
 /* Returns the first entry with this kind, number and part, or NULL. */
 const WorkEntry *work_find(const WorkRecord *record, WorkEntryKind kind, uint32_t number,

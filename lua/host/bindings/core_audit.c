@@ -43,7 +43,7 @@ static void push_write(lua_State *L, const AuditLoss *write, const LostWrite *st
 }
 
 /* core.real_ledger(margin, hosts or nil, program or nil) -> the number of acknowledged writes of that real client
- * program (nil: of all), and a list of the writes of all programs that are lost or still undecided */
+ * program (nil: of all), and a list of the writes of all programs that are lost, superseded or still undecided */
 static int l_real_ledger(lua_State *L)
 {
     const Sim *sim = host_of(L)->sim;
