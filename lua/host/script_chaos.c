@@ -38,7 +38,7 @@ static int l_used_slot(lua_State *L)
     return 1;
 }
 
-/* core.compile_step(line) -> a function compiled from one Lua line of a repair; its globals are the scenario API */
+/* core.compile_step(line) -> a function that runs `line`, one step of a repair in Lua, with the scenario API */
 static int l_compile_step(lua_State *L)
 {
     Slice line = host_text(L, 1);

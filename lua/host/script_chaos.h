@@ -18,7 +18,7 @@ bool script_chaos_begin(Script *script, uint32_t kinds, Error *err);
 void script_chaos_continue(Script *script);
 /* Prevents further faults. Returns true while the last one is being repaired; keep the script running until then. */
 bool script_chaos_stop(Script *script);
-/* Fills the empty *outcome with the faults tried, their repairs and any failure. The caller sets its `is_default`. */
+/* Fills the empty *outcome with the faults injected, their repairs and any failure; is_default is left unset. */
 void script_chaos_outcome(Script *script, ChaosOutcome *outcome);
 void script_chaos_outcome_deinit(ChaosOutcome *outcome);
 

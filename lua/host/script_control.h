@@ -7,7 +7,7 @@
 #include "lua/host/script.h"
 #include "sim/base/resp/resp.h"
 
-/* Answers a SLOTSCOPE request. If that takes time, sets *ticket (0 at first) and returns false; call it again later. */
+/* Answers a SLOTSCOPE request. Returns false if the reply is not ready: call again with the same *ticket (first 0). */
 bool script_control(Script *script, const Slices *words, int64_t *ticket, Reply *reply);
 
 #endif

@@ -64,7 +64,7 @@ static int l_is_try(lua_State *L)
     return 1;
 }
 
-/* core.end_try(): ends a try by taking the last record as its verdict (won or lost); the calling task never resumes */
+/* core.end_try(): ends a learner's try, whose result is in the trace's last record; the calling task never resumes */
 static int l_end_try(lua_State *L)
 {
     Script *script = host_of(L);

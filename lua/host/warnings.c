@@ -28,7 +28,7 @@ static void add(Script *script, ScriptWarning warning, int line, const char *sum
     else error_set(&warning.summary, "%s: warning: %s", script->name, summary);
     error_set(&warning.reason, "%s", reason);
     if (script->warnings.count > WARNINGS_MAX) return;
-    if (!script->by_hand && is_repeated(script, &warning)) return; /* only user actions repeat */
+    if (!script->by_hand && is_repeated(script, &warning)) return; /* user actions always warn */
     if (script->warnings.count == WARNINGS_MAX) {
         warning = (ScriptWarning){0};
         error_set(&warning.summary, "%s: warning: further warnings are omitted", script->name);
@@ -49,8 +49,8 @@ void warnings_check_source(Script *script)
     array_deinit(NULL, &found);
 }
 
-/* core.warn(line, summary, reason, is_logged, is_said): adds a warning about a line of the script. The flags say that
- * the reason is in the trace already, and that the script has displayed it. */
+/* core.warn(line, summary, reason, is_logged, is_said): adds a warning about a line of the script. is_logged: the trace
+ * already has the reason as an event. is_said: the script's narration has already shown the reason. */
 static int l_warn(lua_State *L)
 {
     Script *script = host_of(L);

@@ -23,7 +23,7 @@ static SimTime time_of(const Trace *trace, uint64_t seq)
     return record.time;
 }
 
-/* If one trace lacks records at its very end, they still agree: either run may have stopped within its last instant. */
+/* Records that one trace lacks at its very end are no divergence: a run can stop between records of the same time. */
 SimTime replay_divergence(const Trace *recorded, const Sim *sim, int level)
 {
     TraceDifference found;
@@ -69,7 +69,7 @@ static bool simulate_part(void *state)
     return true;
 }
 
-/* Compares the replay with the recorded trace. As that reads both in full, it is done only after 25% of growth. */
+/* Checks the replay against the recorded trace. To save time, it compares only when the replay has grown by 25%. */
 static bool still_reproduces(Replay *replay, const Trace *recorded)
 {
     uint64_t count = trace_count(sim_trace(replay->sim));
@@ -127,7 +127,7 @@ bool replay_is_same(const Trace *recorded, const SpillDevice *spill, ReplayGuard
 Sim *replay_with_decisions(const Trace *recorded, SimTime until, Error *err)
 {
     SimConfig config = config_of(recorded);
-    if (config.trace_level == 0) config.trace_level = 1; /* more detail, but the same run */
+    if (config.trace_level == 0) config.trace_level = 1; /* does not change the run */
     return sim_replay(&config, recorded, until, err);
 }
 

@@ -5,8 +5,8 @@
 
 #include "sim/world/sim.h"
 
-/* The commands of another version may fail an assertion. A guard calls `step` in a copy of the process, and returns
- * its result, or false if it crashes. */
+/* Replaying a trace of another Slotscope version can fail an assertion. To survive that, a ReplayGuard calls `step` in
+ * a copy of the process, and returns its result, or false if it crashes. */
 typedef bool ReplayGuard(bool (*step)(void *state), void *state);
 
 typedef struct Replay {

@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-/* One hour. The plan that a sweep stores has the same value as its end if --until was not given. */
+/* One hour of virtual time. It is defined as the time limit of a sweep without --until, so that the two agree. */
 #define HOUR            PLAN_LONGEST
 #define LATE_EVENTS_MAX 10000000u /* events allowed after the first hour: 400 MB of trace */
 

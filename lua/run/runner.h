@@ -12,7 +12,7 @@ typedef enum RunUse {
     RUN_RECORDED, /* the trace is written to a file or shown, so it needs keyframes */
     RUN_STREAMED, /* the trace is read once from its start, so it needs no keyframes */
     RUN_COMPARED, /* the trace has keyframes, and records the lag of replicas even at trace level 1 */
-    RUN_MEASURED /* no keyframes; records the lag of replicas, and the trace level defaults to 1 */
+    RUN_MEASURED /* the trace is for measurements: it has replica lag, no keyframes, and by default level 1 */
 } RunUse;
 
 /* The virtual time after which a scenario that does not end is stopped. */
@@ -42,8 +42,8 @@ typedef struct RunGoal {
     SimSpan step; /* the virtual time between two calls of `observe`; 0 means a second */
 } RunGoal;
 
-/* Compiles a scenario without running it. Returns NULL and sets *err if it does not compile. The path "-" is standard
- * input. `path` is borrowed for the life of the script, unless the options have `reproduce`. */
+/* Compiles a scenario without running it. Returns NULL and sets *err on failure. The path "-" is standard input. `path`
+ * must outlive the script, unless options.reproduce (the command printed on a failed assertion) is set. */
 Script *runner_open(const char *path, Slice source, RunUse use, ScriptOptions options, Error *err);
 /* Runs the scenario up to goal->until, its end or its limit. Sets *err for RUN_FAILED and RUN_LIMITED. */
 RunStatus runner_advance(Script *script, const RunGoal *goal, Error *err);

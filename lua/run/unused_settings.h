@@ -7,8 +7,8 @@
 
 /* Returns false and sets *err if the scenario, which has ended, never read a setting that was given with --set. */
 bool unused_settings_check(const Script *script, Error *err);
-/* Returns true and sets *warning if the setting with this index has had no effect so far. Returns false for a run that
- * has failed, because its error is the cause. */
+/* Returns true and sets *warning if the script's setting number `index` was given by an option, but has had no effect
+ * so far. Returns false if the run has failed, since it may have failed before it could read the setting. */
 bool unused_settings_has(Script *script, RunStatus status, uint32_t index, Error *warning);
 
 /* Writes the warning about an unread --set. `stopped` is when the run was stopped, or SIM_TIME_NEVER if it ended. */

@@ -28,7 +28,7 @@ bool shrink_drawn(const Text *text, const ScriptFault *faults, uint32_t count, S
 void shrink_calm(const Text *text, Text *out);
 /* Writes the source without its `profile { }` call, which sets the servers' version rules. False if there is none. */
 bool shrink_by_rules(const Text *text, Text *out);
-/* Writes the source without its calls of `expect`, whose results are fixed in a scenario generated from a trace. */
+/* Writes the source without its calls of `expect`, the scenario's own assertions. */
 void shrink_unasked(const Text *text, Text *out);
 /* Writes the source without one fault; `number` counts from 0 for the last. Returns false if there is no such fault. */
 bool shrink_without_fault(const Text *text, uint32_t number, Text *out);
@@ -39,7 +39,7 @@ bool shrink_without_fault(const Text *text, uint32_t number, Text *out);
 void shrink_formed(const Text *text, ShrinkEdits *changes);
 /* Proposes edits that each remove `count` adjacent statements. */
 void shrink_without(const Text *text, uint32_t count, ShrinkEdits *changes);
-/* Proposes edits that remove nodes from the cluster. The remaining nodes take over their roles. */
+/* Proposes edits that make the cluster smaller, with statements about removed nodes rewritten to name kept ones. */
 void shrink_nodes(const Text *text, ShrinkEdits *changes);
 /* Proposes edits that make the scenario's concurrent tasks sequential. */
 void shrink_straight(const Text *text, ShrinkEdits *changes);

@@ -19,8 +19,8 @@ typedef struct Reads {
     int first, last;
 } Reads;
 
-/* The Lua functions that are not charged for the bytes of all their string arguments, because they pass strings on
- * without reading them, or themselves count what they read of their first argument. */
+/* A Lua library call normally counts all bytes of its string arguments against the instruction limit. These functions
+ * count only the given range of arguments: they pass the others on unread, or count what they read themselves. */
 static const Reads exceptions[] = {
     {"assert", 1, 0},   {"getmetatable", 1, 0}, {"pcall", 1, 0},     {"xpcall", 1, 0},
     {"tostring", 1, 0}, {"type", 1, 0},         {"pack", 1, 0},      {"rawset", 1, 0},

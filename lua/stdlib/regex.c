@@ -11,7 +11,7 @@
 #define UNBOUNDED (-1)
 
 enum { OP_BYTE, OP_FORK, OP_JUMP, OP_ASSERT, OP_MATCH };
-/* The zero-width assertions for grep -w. All others are coded as their characters in the pattern: ^ $ < > b B. */
+/* The zero-width assertions for grep -w. Other assertions are identified by their character: ^ $ < > b B. */
 enum { NO_WORD_BEFORE = 1, NO_WORD_AFTER };
 
 typedef struct Parser {
@@ -254,7 +254,7 @@ const char *regex_compile(Regex *regex, Slice pattern, RegexOptions options)
 
 /* --- searching --- */
 
-/* The partial matches that wait for the next byte, in the order of their start positions. */
+/* The regex matches in progress, which each need the text's next byte; sorted by where they began in the text. */
 typedef struct Attempts {
     int count;
     int instruction[REGEX_PROGRAM_MAX];
@@ -287,7 +287,7 @@ static bool holds(const Search *search, int assertion)
     }
 }
 
-/* Runs the regex from instruction `index` until each path has matched, failed, or waits in `attempts` for a byte. */
+/* Runs the regex from instruction `index` at one text position. Paths that need another byte are put in `attempts`. */
 static void advance(Search *search, Attempts *attempts, int index, uint32_t start)
 {
     RegexMatch *match = &search->match;

@@ -17,7 +17,7 @@ typedef struct Reader {
     bool fresh;         /* the present line has had only blanks so far */
     uint32_t line_from; /* the offset in `out` of the present line */
     uint32_t said_from; /* the offset in `out` of the last non-blank line before the present one */
-    const char *balanced_to; /* up to here, each ASCII quote is closed on its own line */
+    const char *balanced_to; /* before this position, no curly quote is taken to close a string */
     SourceProblem *problem;
 } Reader;
 

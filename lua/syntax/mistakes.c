@@ -68,7 +68,7 @@ static bool is_called(const Tokens *tokens, uint32_t name)
     return token_is(tokens, next, "(") || token_is(tokens, next, "{") || is_string(tokens, next);
 }
 
-/* The token after the arguments of a call. */
+/* Returns the index of the first token after the arguments of the call whose function name is token `name`. */
 static uint32_t pass_call(const Tokens *tokens, uint32_t name)
 {
     return tokens_pass_brackets(tokens, token_after(tokens, name));

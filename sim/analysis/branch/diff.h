@@ -20,8 +20,8 @@ typedef struct BranchDiff {
 
 /* Compares two simulators that have run to the same time. */
 void diff_read(BranchDiff *diff, const Sim *first, const Sim *second);
-/* Builds diff->rows from diff->first and diff->second, which the caller has filled with ending_numbers after zeroing
- * *diff. It lets a caller do the work of diff_read in parts, since each takes a while in a large run. */
+/* Builds diff->rows, which compare the results of two branches side by side. The caller must zero *diff and fill
+ * diff->first and diff->second with ending_numbers. Unlike diff_read, this lets it pause between those slow steps. */
 void diff_compare(BranchDiff *diff);
 void diff_deinit(BranchDiff *diff);
 

@@ -10,18 +10,18 @@
  * slow. */
 #define LOSSES_MARGIN (50 * SIM_MS)
 
-/* Reads the whole run into the ledger, and finds the lost writes by comparing them with the values that the slots'
- * owners hold now. `hosts` selects one of several clusters (NULL: all hosts). ledger_limit may be called first. */
+/* Finds the run's lost writes, by comparing all acknowledged writes with the values that the slots' owners hold now,
+ * and leaves them in `ledger`. `hosts` selects one of several clusters (NULL: all hosts). */
 void losses_judge(Ledger *ledger, const Sim *sim, const uint64_t *hosts);
 /* Sets *lost to the number of lost writes. Returns false if they cannot be counted: no client has written, or a client
- * has a weight, so that one request stands for many. */
+ * simulates only a sample of its requests. */
 bool losses_count(const Sim *sim, uint64_t *lost);
 
 /* The acknowledged writes of real clients that are lost or may yet be lost, and when and why each lost one was lost. */
 typedef struct RealLosses {
     AuditLosses writes;
     ARRAY_OF(LostWrite) steps; /* when and why writes were lost; writes can share an entry */
-    /* For each of `writes`: the index in `steps` of its loss. Only valid for AUDIT_LOST and AUDIT_OBSOLETE. */
+    /* For each entry of `writes` that is lost: the index of the entry in `steps` that says when and why. */
     ARRAY_OF(uint32_t) step_of;
 } RealLosses;
 
@@ -30,7 +30,7 @@ void losses_judge_real(RealLosses *losses, const Sim *sim, const uint64_t *hosts
 void losses_deinit_real(RealLosses *losses);
 /* Returns when and why the write with this index was lost, or NULL if it may still survive. */
 const LostWrite *losses_step(const RealLosses *losses, uint32_t write);
-/* Returns whether scenarios count a real client's write as lost, which includes a write whose key no node serves. */
+/* Returns whether a real client's write counts as lost in scenarios: it is gone, or no running node serves its key. */
 bool losses_is_missing(const AuditLoss *write);
 
 #endif

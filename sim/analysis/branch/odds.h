@@ -17,13 +17,13 @@
 typedef struct OddsMoment {
     SimTime time;  /* branches start after all events up to and including this time */
     uint64_t seq;  /* the record at `time` that best describes what happened */
-    int rank;      /* how well the record `seq` describes the moment; higher is better */
+    int rank;      /* how important the record `seq` is; the highest at a time is chosen */
     bool is_known; /* the branches from this moment have been run, so `hits` is set */
     uint32_t hits; /* how many branches from this moment had the outcome in question */
 } OddsMoment;
 
 typedef struct OddsStep {
-    uint32_t before, at; /* indexes in Odds.moments around a jump of the probability */
+    uint32_t before, at; /* the indexes in Odds.moments just before and at a jump in probability */
 } OddsStep;
 
 typedef struct Odds {
@@ -34,8 +34,8 @@ typedef struct Odds {
 
 void odds_begin(Odds *odds, const Trace *trace, uint32_t runs);
 void odds_deinit(Odds *odds);
-/* Indexes in Odds.moments. odds_wanted sets them to the moments whose branches must be run next, in order, and returns
- * their number; that is 0 once each jump of the probability lies between two adjacent moments. */
+/* A list of indexes in Odds.moments. odds_wanted fills it with the moments at which the outcome's probability must be
+ * measured next, and returns their number; 0 once every jump in probability is narrowed to two adjacent moments. */
 typedef ARRAY_OF(uint32_t) OddsNumbers;
 uint32_t odds_wanted(const Odds *odds, OddsNumbers *wanted);
 /* Fills odds->steps with the jumps in the outcome's probability that chance does not explain, the largest first. */

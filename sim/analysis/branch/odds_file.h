@@ -12,7 +12,7 @@ typedef struct OddsFile {
     bool holds;     /* the condition `when` was true in the original run */
     uint64_t seed;
     Odds odds;                  /* only moments whose branches were run */
-    ARRAY_OF(uint64_t) records; /* for each jump in odds.steps: the record that describes it */
+    ARRAY_OF(uint64_t) records; /* for each jump in probability: the number of its trace record */
 } OddsFile;
 
 /* Returns false and sets *err if `json` is not a valid odds.json. */

@@ -29,7 +29,7 @@ typedef enum LossWindow {
     LOSS_EMPTY_START, /* case 8 of §10.5: the primary restarted without its data */
     LOSS_RANK,        /* case 9 of §10.5: a replica was promoted that was behind another one */
     LOSS_MIGRATION,   /* case 10 of §10.5: the target of a migration died, or refused the keys */
-    LOSS_UNREADABLE, /* case 11 of §10.5: the promoted replica had deleted its keys for an unreadable copy */
+    LOSS_UNREADABLE, /* case 11 of §10.5: the promoted replica was emptied by a full sync that it could not load */
     LOSS_WINDOWS
 } LossWindow;
 

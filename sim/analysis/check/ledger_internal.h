@@ -6,7 +6,7 @@
 #include "sim/analysis/check/ledger.h"
 #include "sim/base/bitset.h"
 
-/* A summary of the writes to one key. Only if it may have lost a write are its writes read from the trace again. */
+/* A summary of the writes to one key. The single writes are read from the trace only if one of them might be lost. */
 typedef struct LedgerKey {
     Text name;
     uint16_t slot;

@@ -92,7 +92,7 @@ void findings_collect(Diagnosis *out, const Survey *survey, const uint64_t *host
     } else if (!survey->input->has_beliefs) {
         diagnose_without_beliefs(&findings);
     } else {
-        /* Failover and slot causes come first: they mark the nodes involved in an outage, for the later calls. */
+        /* These two come first, as they find the nodes involved in an outage, by which later causes are weighed. */
         find_failover_causes(&findings);
         find_slot_causes(&findings);
         find_network_causes(&findings);

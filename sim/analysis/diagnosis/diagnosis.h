@@ -32,7 +32,7 @@ typedef struct Cause {
     Text text;        /* one or two short sentences */
     bool is_decisive; /* the cause makes requests fail, or prevents or delays a recovery */
     bool lasts;       /* the cause does not end without intervention */
-    /* How many entries at the end of `hosts` stand for further causes of this kind, omitted to keep the text short. */
+    /* The number of similar causes that were omitted for brevity. Their hosts are the last entries of `hosts`. */
     uint32_t more;
     uint16_t slot; /* the open slot, for CAUSE_OPEN_SLOT and CAUSE_IMPORT_BLOCKED */
 
@@ -98,7 +98,7 @@ typedef struct Diagnosis {
     Outlook outlook;
     SimSpan recovers_in; /* the estimated time until every slot is served, for OUTLOOK_RECOVERS */
     bool needs_repair;   /* some fault will not end by itself, whether or not clients notice it */
-    bool is_at_risk; /* other primaries cannot ping one that serves, and may flag it at any time */
+    bool is_at_risk;     /* peers cannot ping a serving primary, so it could fail at any time */
     /* Some serving primary reports its own old address, so a new client that asks it cannot reach its slots. */
     bool has_misleading_owner;
     Text forecast;            /* the outlook as a sentence, such as "The cluster is healthy." */

@@ -20,7 +20,7 @@ typedef ARRAY_OF(DiagnosisLine) DiagnosisText;
 
 /* How the steps of a repair are shown. */
 typedef enum RepairForm {
-    REPAIRS_FOR_SERVERS,  /* as shell commands; the caller must then add the checked scripts */
+    REPAIRS_FOR_SERVERS,  /* as shell commands; the caller must also print the repairs' scripts */
     REPAIRS_FOR_SCENARIO, /* as Lua lines to add to a scenario */
     REPAIRS_FOR_MESSAGE   /* as shell commands, for a message that a scenario prints */
 } RepairForm;

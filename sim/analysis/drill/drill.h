@@ -76,7 +76,7 @@ typedef struct DrillCluster {
     DrillNotes findings; /* the problems found before any failure, the most important first */
     /* The scope of the drill: what it did not try, and why. */
     DrillNotes untried;
-    uint64_t runs; /* the runs planned if equivalent failures are skipped; 0 if all are played */
+    uint64_t runs; /* the runs planned, if equivalent failures are played only once; else 0 */
 } DrillCluster;
 
 void cluster_write(const DrillCluster *cluster, Text *out); /* as JSON */
@@ -100,18 +100,18 @@ void drill_note_inapplicable(DrillCluster *cluster, uint32_t kinds);
 /* The maximum client impact over several runs (sim/analysis/metrics/impact.h). */
 typedef struct DrillImpact {
     double outage, failed, discarded;
-    bool is_known; /* false for old results, whose `outage` is the longest unserved time */
+    bool is_known; /* false for results of an older Slotscope, which measured no client impact */
     bool is_open;  /* the outage of a client had not ended when the run did */
 } DrillImpact;
 
 typedef struct DrillFault { /* one failure of a drill, with the results of its runs */
     DrillKind kind;
-    /* The nodes that crash, or the first node of a zone or machine; else DRILL_NONE. */
+    /* The one or two nodes that crash, or one node of the zone or machine that fails. Unused entries are DRILL_NONE. */
     uint32_t nodes[2];
     uint32_t runs, failed; /* the runs with a result so far, and those not survived */
     uint32_t broken;       /* runs that gave no result; not included in `runs` */
     bool is_inferred;
-    char model[IP_TEXT_SIZE + 8]; /* if is_inferred, the equivalent failure that was played */
+    char model[IP_TEXT_SIZE + 8]; /* the equivalent failure whose results this one copies */
     double longest;               /* the longest time without service of any slot, in seconds */
     DrillImpact impact;
     uint32_t slots; /* the maximum number of slots without an owner at the end */
@@ -166,10 +166,10 @@ typedef struct WeakPlace {
     uint32_t nodes[2];
     /* How many failures this weak place explains, and how many of those are not crashes of two nodes at once. */
     uint32_t faults, single;
-    uint32_t fault; /* the index of the simplest failure it explains; DRILL_NONE if it needs none */
-    uint32_t slots, keys, refused; /* the most slots lost, keys lost and slots refused in `fault` */
+    uint32_t fault; /* index of the simplest failure that exposes this weakness, or DRILL_NONE */
+    uint32_t slots, keys, refused; /* slots lost, keys lost, slots refused; worst run of `fault` */
     uint32_t kinds;                /* a bit for the DrillKind of each failure that it explains */
-    bool is_inferred; /* no failure that it explains was played, only equivalent ones */
+    bool is_inferred; /* the weak place appears only in results copied from equivalent failures */
 } WeakPlace;
 
 /* Returns whether the weak place is unavoidable: no cluster with these numbers of nodes survives the failure. */
@@ -205,7 +205,7 @@ typedef struct Drill {
     uint32_t last_writes; /* runs that lost writes from just before a primary died */
 } Drill;
 
-/* Summarizes the runs so far. `results` must be sorted. */
+/* Fills *drill with the failures and weak places that the runs so far show. `results` must be sorted. */
 void drill_read(Drill *drill, const DrillCluster *cluster, const SweepPlan *plan,
                 const SweepResults *results);
 /* Begins the summary of a drill in progress; call drill_add_run after each run. Only `faults` and `places` are kept up

@@ -128,7 +128,7 @@ static void translate_names(const Translation *translation, const char *at, cons
     }
 }
 
-/* The cause "majority" is special: it is followed by the name of the failure, not by node names. */
+/* Returns whether a run's reported cause is the loss of a majority, which names the failure instead of nodes. */
 static bool is_majority(const char *cause)
 {
     const char *word = place_kind_word(PLACE_MAJORITY);
@@ -145,7 +145,7 @@ static void translate_causes(const Translation *translation, const char *causes,
     }
 }
 
-/* Returns whether the reported causes say that this primary, crashed in the played failure, was not replaced. */
+/* Returns whether the played failure crashed the primary `member`, and its `causes` say that none took over. */
 static bool is_vacant(const Translation *translation, uint32_t member, const char *causes)
 {
     if (!translation->from.members.items[member].crashes) return false;
@@ -166,7 +166,7 @@ static void adjust(cJSON *reports, const char *name, double difference)
     cJSON_SetNumberHelper(item, value > 0 ? value : 0);
 }
 
-/* Adjusts the lost slots and keys of a copied result, since its primaries may have more or fewer than those played. */
+/* Adjusts the lost slots and keys in a result copied from an equivalent failure to the sizes of this one's shards. */
 static void translate_losses(const Translation *translation, cJSON *reports)
 {
     const DrillNode *nodes = translation->cluster->nodes.items;
@@ -196,11 +196,11 @@ static void translate_run(const Translation *translation, const cJSON *worst, Te
     translate_causes(translation, text_in(reports, "causes"), &text);
     if (text.size > 0) set_text(reports, "causes", text_chars(&text));
     text_clear(&text);
-    if (field(reports, "causes")) { /* without causes, keep `why`: nothing else explains */
+    if (field(reports, "causes")) { /* else the copied `why` is the only explanation, so it stays */
         text_append(&text, "inferred from %s", model);
         set_text(root, "why", text_chars(&text));
     }
-    /* Drop `also_failed`, since its text names the nodes of the failure that was played. */
+    /* The copied field `also_failed` names the nodes of the equivalent failure that was played, so drop it. */
     cJSON_DeleteItemFromObjectCaseSensitive(root, "also_failed");
     set_text(reports, "inferred from", model);
     cJSON_AddTrueToObject(root, "inferred");
@@ -244,5 +244,5 @@ void drill_infer(const DrillCluster *cluster, const SweepPlan *plan, const Drill
 bool drill_line_is_inferred(const SweepLine *line)
 {
     return strstr(line->chars, "\"inferred\":true") !=
-           NULL; /* no string value can match, since its quotes would be escaped */
+           NULL; /* this text cannot occur inside a JSON string, where quotes are escaped */
 }

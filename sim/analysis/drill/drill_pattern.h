@@ -19,10 +19,10 @@ typedef struct DrillPattern {
     uint64_t hash;
 } DrillPattern;
 
-/* Fills *pattern for the group's failure. Returns false if it is always played, as that of a zone or the cluster is. */
+/* Fills *pattern with the shards that the group's failure hits. Returns false for a failure of a zone or cluster. */
 bool drill_pattern_read(DrillPattern *pattern, const DrillCluster *cluster,
                         const SweepGroup *group);
-/* Returns the index of a node among the members, or DRILL_NONE. */
+/* Returns the index of the node in pattern->members, or DRILL_NONE if the failure does not hit its shard. */
 uint32_t drill_pattern_find(const DrillPattern *pattern, uint32_t node);
 
 #endif

@@ -22,8 +22,8 @@ static void insert_pair(Clause *clause, const RunEvent *event)
     clause->pairs[1][at] = event->other;
 }
 
-/* Adds the hosts of the events of one kind (`verb`) to *clause, and returns the last such event. Sets clause->n to the
- * count of these events, m to the sum of their `number` fields, and t to the highest `number`. */
+/* Gathers the values for one sentence about all events of the kind `verb`: their hosts, their count (clause->n), and
+ * the sum (m) and maximum (t) of their RunEvent.number. Returns the last of these events. */
 static const RunEvent *collect(const Episodes *self, Verb verb, IndexRange events, Clause *clause)
 {
     const RunEvent *last = &self->events.items[events.first];
@@ -106,7 +106,7 @@ static void describe_recovery(const Episodes *self, IndexRange events, const Run
         return;
     }
     HostBits replaced = {{0}}; /* hosts that a later failover has demoted */
-    uint32_t group = 0;        /* the event group of the last failover, or 0 */
+    uint32_t group = 0;        /* which group of events has the last failover; 0 if none is found */
     for (const RunEvent *event = last;
          event > self->events.items && event->at.time + clause->t >= last->at.time; event--) {
         if (event->verb == VERB_HEAL && hosts_count(&clause->other) == 0)
@@ -130,7 +130,7 @@ static void describe_recovery(const Episodes *self, IndexRange events, const Run
     }
 }
 
-/* Takes the text from the event's trace record. Several faults, whose values may differ, get a generic sentence. */
+/* Words a fault, or a real client's outage, from its trace record. Several faults share one generic sentence. */
 static void describe_record(const Episodes *self, const RunEvent *event, Clause *clause)
 {
     TraceRecord record;
@@ -240,7 +240,7 @@ static void describe_suspicion(const Episodes *self, IndexRange events, const Ru
                                Clause *clause)
 {
     clause->t = clause->m / (clause->n > 0 ? clause->n : 1);
-    /* The PFAILs after one fault spread over half a node timeout. If the last is later, the sentence gives its time. */
+    /* One fault causes PFAILs within half a node timeout. If the last came later, the sentence states its time. */
     if (last->verb == VERB_SUSPECT &&
         last->at.time > self->events.items[events.first].at.time + clause->t / 2) {
         clause->t = last->at.time;

@@ -24,11 +24,11 @@ typedef struct ClientEffect {
     HostBits stale, asked;
     HostBits risky;       /* primaries that now acknowledge writes that a failover can lose */
     HostBits outdated;    /* demoted primaries whose data has writes that their successors lack */
-    HostBits holders;     /* the hosts that still store the data of those in `outdated` */
-    HostBits endangered;  /* the primaries with the writes that `at_risk` counts as endangered */
-    bool has_other_risks; /* a primary on the majority side has endangered writes, too */
+    HostBits holders;     /* the hosts that still store writes that only a demoted primary had */
+    HostBits endangered;  /* primaries with writes at risk, except owners on the majority side */
+    bool has_other_risks; /* a slot owner on the majority side has writes that can still be lost */
     uint64_t waiting, at_risk, on_outdated;
-    bool is_replaced; /* a failover has replaced every primary in `risky` */
+    bool is_replaced; /* every primary that acknowledges unsafe writes was already failed over */
     uint64_t harm;    /* a score of how badly the worst-off client is served; higher is worse */
     bool reads_replicas, is_end;
 } ClientEffect;
@@ -46,7 +46,7 @@ HostBits effect_hosts(const Availability *availability, ServiceState state);
 /* The reason_* functions write a caption's third line, which says why. Those that return bool say whether they did. */
 void reason_text(const ClientEffect *self);
 bool reason_say(const ClientEffect *self, Sentence sentence, Clause clause);
-/* Appends the sentence about an open slot to the caption, and returns true, only if `source` has it as MIGRATING. */
+/* If `source` has the slot as MIGRATING, appends `sentence` about that slot to the caption and returns true. */
 bool reason_say_open(const ClientEffect *self, Sentence sentence, HostId source, uint16_t slot);
 /* Returns template values: the quorum as {n}, the number of voters as {m}, and the node timeout as {t}. */
 Clause reason_quorum(const ClientEffect *self);

@@ -5,7 +5,7 @@
 #include "sim/analysis/facts/sides.h"
 
 #define RECENT SIM_SEC
-/* Set in the score of how badly a client is served, if its requests really wait or fail; it outweighs all else. */
+/* The top bit of the score for how badly a client is served. It is set if the client's requests wait or fail. */
 #define NOTICED (UINT64_C(1) << 63)
 
 #define SLOW_REQUEST (5 * SIM_MS)
@@ -111,8 +111,8 @@ static void survey_client(ClientEffect *self, HostId client, Availability *scrat
     *scratch = previous;
 }
 
-/* Adds up the writes that `writer` has acknowledged and that may still be lost. Those now on a slot owner on the
- * majority side are left out, since it keeps them, replicated or not. */
+/* Counts, for the caption, the writes that `writer` has acknowledged and that could still be lost. They are not counted
+ * if a slot owner on the majority side has them, since it keeps them even if they are not replicated. */
 static void survey_writes(ClientEffect *self, HostId writer, const uint8_t *roles)
 {
     const Episodes *episodes = self->episodes;

@@ -54,7 +54,7 @@ void episodes_destroy(Episodes *self)
 
 /* --- reading --- */
 
-/* Advances to `time` and runs the timers that are due. Returns whether any timer has fired. */
+/* Moves the reading position to `time`, and runs the delayed checks that are due. Returns whether any has run. */
 static bool advance(Episodes *self, SimTime time)
 {
     bool has_fired = false;
@@ -78,7 +78,7 @@ static bool advance(Episodes *self, SimTime time)
 void episodes_read_next(Episodes *self, TraceRecord *record)
 {
     trace_get(self->trace, self->now.seq + 1, record);
-    /* A timer may run a diagnosis, which reads other records and so invalidates the strings of this one. */
+    /* Fetch the record again after a timer has run: it can read other records, which invalidates this one's strings. */
     if (advance(self, record->time)) trace_get(self->trace, self->now.seq + 1, record);
     self->now.seq++;
     metrics_take(self->metrics, self->trace, record);
@@ -116,7 +116,7 @@ static Moment end_of(const Episodes *self, IndexRange groups)
     if (groups.end == self->groups.count) return self->now;
     Moment next = groups_opener(self, groups.end)->at,
            last = groups_opener(self, groups.end - 1)->at;
-    /* If the episode has a fault at the very time when the next one begins, end it after that fault, not before. */
+    /* If this episode has a fault at the same time at which the next episode begins, end this one after the fault. */
     for (const RunEvent *event = groups_opener(self, groups.end) - 1;
          event->at.time == next.time && next.time > last.time; event--)
         if (template_verb(event->verb)->kind == EPISODE_FAULT) last = event->at;
@@ -131,8 +131,8 @@ static Moment end_of_instant(const Episodes *self, SimTime time, const Episode *
     return moment_is_after(moment, episode->end) ? episode->end : moment;
 }
 
-/* Chooses the moment whose picture represents the episode: shortly before its end, since the last milliseconds contain
- * the causes of the next episode. If that is a recovery, earlier still, before the first clients recover. */
+/* Chooses the moment at which to draw the episode: shortly before its end, since its last milliseconds already show
+ * what causes the next episode. If the next is a recovery, the moment is earlier, before any client has recovered. */
 static Moment late_moment(const Episodes *self, IndexRange groups, const Episode *episode)
 {
     IndexRange events = groups_events(self, groups, episode->end);
@@ -140,7 +140,7 @@ static Moment late_moment(const Episodes *self, IndexRange groups, const Episode
         events.end--;
     const RunEvent *last = &self->events.items[events.end - 1];
     if (last->verb == VERB_QUESTION) return last->at;
-    /* Picture an outage's diagnosed cause at once, unless it outlasts a failover: let clients find the new owners. */
+    /* Draw an outage when its cause is diagnosed; but if it outlasts a failover, later, once clients have adapted. */
     if (last->verb == VERB_CAUSE && !(self->explanations.items[last->number].needs_repair &&
                                       groups_kind(self, groups.end - 2) == EPISODE_FAILOVER))
         return last->at;
@@ -176,7 +176,7 @@ static Episode episode_of(const Episodes *self, IndexRange groups)
     if (episode.kind == EPISODE_MIGRATION) choose_migration_moment(self, groups, &episode);
     if (episode.kind == EPISODE_HANDOVER && handover.seq > 0)
         episode.shown = end_of_instant(self, handover.time, &episode);
-    /* A rolling restart pictures the planned failover only for its first shard; later shards are pictured when done. */
+    /* In a rolling restart, draw the first shard during its planned failover, and later shards when they are done. */
     if (episode.kind == EPISODE_HANDOVER && groups_opener(self, middle)->verb == VERB_ROLL &&
         groups_opener(self, middle - 1)->verb == VERB_ROLL)
         episode.shown = end_of(self, (IndexRange){middle, middle + 1});
@@ -345,7 +345,7 @@ static void add_stranded_keys(const Episodes *self, HostId host, Diagnosis *out)
 void episodes_add_causes(Diagnosis *out, const Trace *trace, uint64_t seq, const uint64_t *hosts)
 {
     Episodes *self = episodes_create(trace);
-    self->explained_records = UINT64_MAX; /* exhausts the budget for diagnosing outages */
+    self->explained_records = UINT64_MAX; /* turns off the costly diagnosis of outages */
     episodes_update(self, (Moment){seq, out->time}, false);
     for (uint32_t i = 0; i < self->hosts.count; i++)
         if (!hosts || bitset_has(hosts, i)) add_stranded_keys(self, (HostId)i, out);

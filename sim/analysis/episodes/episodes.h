@@ -45,7 +45,7 @@ typedef struct Caption {
     Text effect;     /* the second line: what clients get; may be empty */
     Text reason;     /* the protocol rule that explains the other two lines; may be empty */
     bool is_harmful; /* the emphasized part of `effect` describes harm */
-    /* Whether `effect` and `reason`, respectively, contain a count that holds only at the moment described. */
+    /* Whether the caption's second line (`effect`) and third line (`reason`) have a count that changes with time. */
     bool effect_counts_writes, reason_has_count;
 } Caption;
 
@@ -55,7 +55,7 @@ typedef struct RunResult {
     uint32_t new_owner_slots, failovers, migrated_slots;
     uint64_t migrated_keys;
     SimSpan migration_time;
-    uint32_t emptied_slots;  /* slots that a failover left with the old primary, restarted empty */
+    uint32_t emptied_slots;  /* slots kept by a replaced primary that restarted without keys */
     uint32_t handovers;      /* how many of the failovers were planned */
     uint32_t emptied_shards; /* shards taken over by a replica that lacked their keys */
     bool knows_owners; /* false for a trace of level 0, which records no failovers or owners */
@@ -83,7 +83,7 @@ void episodes_update(Episodes *self, Moment until, bool has_ended);
 
 /* Returns the episodes in order; there is at least one. They are valid until the next update, which can merge them. */
 const Episode *episodes_list(const Episodes *self, uint32_t *count);
-/* Returns the start of the episode at `moment`, as if episodes were never merged. It depends on no later record. */
+/* Returns when the episode that contains `moment` began, ignoring the merging of episodes in long runs. */
 Moment episodes_begin_at(const Episodes *episodes, Moment moment);
 
 /* Replaces *out with the caption for `state` at `time`, which must be before the next record. The result depends on no

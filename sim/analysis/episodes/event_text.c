@@ -14,7 +14,7 @@ typedef struct VerbList {
     uint32_t count;
 } VerbList;
 
-/* Returns whether the caption should say that nodes were marked FAIL: if one owns slots, or all suspected ones were. */
+/* Returns whether a caption should mention FAIL marks: one concerns a slot owner, or every suspected node got one. */
 static bool marks_matter(const Episodes *self, IndexRange events)
 {
     uint32_t suspected = 0, marked = 0;
@@ -56,7 +56,7 @@ static VerbList verbs_of(const Episodes *self, IndexRange events)
         if (verbs & VERB_BIT(verb)) list.items[list.count++] = verb;
         verbs &= ~VERB_BIT(verb);
     }
-    /* Name a server that accepts writes again before the client that it then serves, although it was noticed later. */
+    /* Put "the server accepts writes again" before "the client is served", although it was detected afterwards. */
     if (list.count == 2 && list.items[0] == VERB_SERVED && list.items[1] == VERB_RESUME)
         list = (VerbList){{VERB_RESUME, VERB_SERVED}, 2};
     return list;

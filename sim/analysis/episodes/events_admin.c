@@ -8,8 +8,8 @@
 
 /* --- membership --- */
 
-/* Turns a noted removal from a node table into a FORGET event, once time has advanced. CLUSTER RESET also removes
- * peers, so the removal counts only if the removing node still has other peers by then. */
+/* Decides whether a peer's removal from a node table was a CLUSTER FORGET, and if so adds an event. CLUSTER RESET also
+ * removes peers, so this waits until time has advanced, and requires that the node still has other peers. */
 static void confirm_forgetting(Episodes *self)
 {
     RunEvent event = self->forgetting;
@@ -142,8 +142,8 @@ static void take_purpose(Episodes *self, const TraceRecord *record)
     }
 }
 
-/* Stores which node the operation `replace` will remove, for the caption of the last event group. That group exists
- * already, because the operation starts its new node before it records its list of steps. */
+/* Reads from the list of steps of the operation `replace` which node it will remove, so that a caption can name it. The
+ * node is stored in the last group of events, which began when the operation started the replacement node. */
 static void take_steps(Episodes *self, const TraceRecord *record)
 {
     Purpose *purpose = &groups_last(self)->purpose;
@@ -159,7 +159,7 @@ static void take_steps(Episodes *self, const TraceRecord *record)
     }
 }
 
-/* Makes events from the records of administrative operations. Creating the cluster makes none if it comes first. */
+/* Adds the events for a record of an administrative operation. The initial creation of the cluster gets no event. */
 static void take_operation(Episodes *self, const TraceRecord *record)
 {
     if (record->type == TRACE_OPERATION_STEP || record->type == TRACE_OPERATION_ENDED)

@@ -19,8 +19,8 @@ static bool is_outage_open(const Episodes *self, HostId client)
     return since != SIM_TIME_NEVER;
 }
 
-/* Returns whether each node in the client's slot map serves or redirects its requests. The reduced state used here has
- * no node tables, so a request that would get MOVED yields RESULT_NO_OWNER. */
+/* Returns whether each node in the client's slot map serves or redirects its requests. RESULT_NO_OWNER counts as a
+ * redirect, because the state used here lacks the node tables from which MOVED would follow. */
 static bool map_works(const Episodes *self, HostId client)
 {
     const ClientMap *map = &self->hosts.items[client].map;
@@ -153,7 +153,7 @@ static bool has_outage(const Episodes *self)
     return is_outage_open(self, HOST_NONE);
 }
 
-/* Returns whether a diagnosed cause of an outage gets its own event; not if other events show it, or it soon ends. */
+/* Returns whether an outage's cause needs an event of its own: not if other events show it, or it ends by itself. */
 static bool deserves_event(CauseKind kind)
 {
     static const CauseKind known[] = {

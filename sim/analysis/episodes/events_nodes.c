@@ -94,8 +94,8 @@ static const HostBits *majority_of(Episodes *self)
     return &self->majority;
 }
 
-/* Returns whether the suspecting node was on the smaller side of a cut that has healed. Its pings can still time out
- * just afterwards. */
+/* Returns whether the node that flags another as PFAIL was on the smaller side of a network cut that has since healed.
+ * Such a node's pings can still time out just after the healing. */
 static bool was_on_smaller_side(const Fault *cause, const TraceRecord *suspicion)
 {
     if (!cause || !cause->rule || fault_is_active(cause, suspicion->seq)) return false;
@@ -180,8 +180,8 @@ static bool has_client(const Episodes *self, HostId host)
     return !has_any;
 }
 
-/* Adds an outage event when a primary changes to cluster_state:fail. After a fault, each reason for that change begins
- * only one episode; nodes that change later for the same reason are added to it. */
+/* Adds an outage event when a primary changes to cluster_state:fail. Primaries that do so for the same reason after one
+ * fault, such as a lost majority, share one episode. */
 static void take_state(Episodes *self, const TraceRecord *record)
 {
     HostTrack *track = &self->hosts.items[record->host];
@@ -208,7 +208,7 @@ static void take_state(Episodes *self, const TraceRecord *record)
     } else if (is_new && hosts_count(majority_of(self)) > 0 && !has_client(self, record->host)) {
         return;
     } else if (is_new || groups_last(self)->verbs & VERB_BIT(verb)) {
-        /* The node may be connected to the majority: its pings can time out just after a partition has healed. */
+        /* A node can go down although it reaches the majority: its pings can time out just after a partition heals. */
         bool is_connected = bitset_has(majority_of(self)->words, record->host);
         groups_add(self, verb, record->host, is_connected ? record->host : HOST_NONE,
                    hosts_count(majority_of(self)));
@@ -288,7 +288,7 @@ void node_events_expire_handovers(Episodes *self)
     }
 }
 
-/* Notes what may let a replica with old data stand for election: its link was established or closed (§6.2). */
+/* Tracks a replica's link, to explain a late election: connecting or closing it resets the age of its data (§6.2). */
 static void take_link(HostTrack *track, ReplState link)
 {
     if (link == REPL_CONNECTED) track->eligible = SENTENCE_LATE_SYNC;
@@ -365,8 +365,7 @@ static bool awaited_fsync(const Episodes *self, HostId writer)
     return false;
 }
 
-/* Adds an event for lost acknowledged writes. If a full synchronization erased them, `other` is the host's new
- * primary. */
+/* Adds an event for lost acknowledged writes. If a full synchronization erased them, it also names the new primary. */
 static void take_discard(Episodes *self, const TraceRecord *record)
 {
     const HostTrack *track = &self->hosts.items[record->host];

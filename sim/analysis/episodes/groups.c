@@ -27,7 +27,7 @@ static SimSpan node_timeout(const Episodes *self)
     return 0;
 }
 
-/* Returns whether the event continues a rolling restart in the shard of `opener`; each shard gets its own episode. */
+/* Returns whether `event` is in the shard whose rolling restart `opener` began. Each shard gets its own episode. */
 static bool continues_roll(const Episodes *self, const RunEvent *opener, const RunEvent *event)
 {
     return (opener->verb == VERB_ROLL || opener->verb == VERB_HANDOVER) &&
@@ -91,7 +91,7 @@ static bool joins_last_group(const Episodes *self, const RunEvent *event)
     return false;
 }
 
-/* Sets the timer for diagnosing an outage that lasts, late enough for the protocol to react to the event `verb`. */
+/* Schedules the diagnosis of any lasting outage for when the cluster has had time to react to an event of this kind. */
 static void plan_explanation(Episodes *self, Verb verb)
 {
     EpisodeKind kind = template_verb(verb)->kind;

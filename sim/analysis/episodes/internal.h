@@ -47,7 +47,7 @@ typedef struct RunEvent {
 typedef struct Purpose {
     const char *text;    /* the template of a sentence on an operation's goal, or NULL */
     HostId removed;      /* the node that the operation replaces, or HOST_NONE */
-    uint64_t known_from; /* the first record at which a caption may state the goal */
+    uint64_t known_from; /* the first record from which a caption is allowed to state the goal */
 } Purpose;
 
 typedef struct EventGroup {
@@ -92,7 +92,7 @@ typedef struct HostTrack {
     bool is_ok, syncs;
     bool has_saved;  /* while the host is down: its disk has data */
     bool is_emptied; /* a failover replaced this primary, and it then restarted without data */
-    SlotsId emptied_slots; /* slots that the failover left with it, now without their keys */
+    SlotsId emptied_slots; /* slots that it kept in a failover, but whose keys a restart erased */
     HostId replacement;    /* the replica that a failover promoted in this host's place */
     HostId shard, primary;
     HostId data_shard; /* the shard whose keys the host has, or HOST_NONE */
@@ -159,7 +159,7 @@ struct Episodes {
     HostBits majority; /* the nodes that reach a quorum, if knows_majority */
     bool knows_majority;
     uint64_t formed; /* the record at which the first node joined a cluster, or 0 */
-    /* A node that fell silent before this time begins no new episode when it is suspected: there is one already. */
+    /* Suspecting a node that fell silent before this time begins no new episode, as an earlier one covers its fault. */
     SimTime detected_until;
     /* A bit for each kind of outage event (Verb) that has occurred since the last fault or repair. */
     uint64_t outage_verbs;
@@ -172,7 +172,7 @@ struct Episodes {
     ARRAY_OF(uint32_t) migrating;
 
     uint64_t operation; /* the first record of the operation that `purpose` describes, or 0 */
-    Purpose purpose;    /* a running operation's goal, until its first event group takes it over */
+    Purpose purpose;    /* the running operation's goal, until it is stored with its first events */
     Samples steps;      /* when administrative operations took a step or ended */
 
     ClientParts client_parts;
@@ -180,10 +180,10 @@ struct Episodes {
     Samples failures;    /* the times and clients of failed requests, a few for each second */
     Samples redirects;   /* running totals of redirects, sampled during migrations */
     Samples resumptions; /* the times at which an owner's cluster_state became ok */
-    Samples thaws;       /* for each node that thawed, how many writes it could then lose */
+    Samples thaws;       /* for each frozen node that resumed: its acknowledged writes at risk */
     Samples unsynced;    /* election winners that lack their shard's keys, and whom they replaced */
     HostBits emptied_shards; /* the shards whose promoted replica lacked their keys */
-    Samples latencies;       /* each new maximum of request latency within an event group */
+    Samples latencies;       /* a sample each time a request is the slowest so far in its episode */
 };
 
 static inline uint32_t hosts_count(const HostBits *hosts)
@@ -224,7 +224,7 @@ static inline const RunEvent *groups_opener(const Episodes *self, uint32_t group
     return &self->events.items[self->groups.items[group].first];
 }
 
-/* Counts the shards that were taken over without their keys, except those that a node with the keys owns again. */
+/* Counts the shards whose promoted replica lacked their keys, unless a node that has the keys is now their primary. */
 uint32_t roles_emptied_shards(const Episodes *self);
 void roles_take(Episodes *self, const TraceRecord *record);
 void roles_set(Episodes *self, HostId host, HostRole role);
@@ -265,7 +265,7 @@ typedef struct Clause {
     Text buffer;      /* storage to which `text` may point */
     char name[32];    /* storage to which `state` may point */
     uint32_t times;   /* the N of "(N times)", if a host has several such events; else 0 */
-    uint64_t total;   /* the lost writes of this and all earlier episodes; 0 if none before */
+    uint64_t total;   /* the run's lost writes so far; 0 if this episode has the first losses */
 
     bool is_paired, names_zones;
     uint32_t more_links; /* network faults that the sentence leaves out */
@@ -298,7 +298,7 @@ bool effect_text(const Episodes *episodes, const TraceState *state, SimTime time
 /* Appends a sentence on the cluster's initial layout: its numbers of primaries and replicas, and its slots. */
 void state_text_start(const Episodes *self, const TraceState *state, Text *out);
 void state_text_end(Episodes *self, const TraceState *state, Caption *out);
-/* These two append what follows "served, but": a lasting fault, or primaries without replicas; else return false. */
+/* These two end the sentence "All slots are served, but ..." with a fault or missing replicas; false if none. */
 bool state_text_fault(const Episodes *self, const TraceState *state, Text *out);
 bool state_text_exposed(const Episodes *self, const TraceState *state, Text *out);
 

@@ -73,7 +73,7 @@ static bool has_same_effect(const NetRuleState *a, const NetRuleState *b)
            a->latency == b->latency && a->jitter == b->jitter && a->bytes_per_s == b->bytes_per_s;
 }
 
-/* Merges into *first the network rules with its effect and its senders or its receivers. Returns how many remain. */
+/* Merges into *first the network rules that act like it and share its senders or receivers. Counts all other rules. */
 static uint32_t unite(const Network *net, NetRuleState *first)
 {
     uint32_t others = 0;
@@ -105,7 +105,7 @@ static void describe_rule(const Network *net, Verb verb, Clause *clause)
             nodes[k] += net->roles[i] < HOST_IDLE;
         }
     }
-    /* If an end of the healed link has nodes, do not name its clients too. */
+    /* A sentence on a healed link names the clients at one of its ends only if that end has no nodes. */
     for (uint32_t i = 0; i < net->host_count && verb == VERB_RELINK; i++) {
         if (net->roles[i] >= HOST_IDLE && nodes[0] > 0) bitset_remove(clause->who.words, i);
         if (net->roles[i] >= HOST_IDLE && nodes[1] > 0) bitset_remove(clause->other.words, i);
@@ -148,7 +148,7 @@ void clause_of_network(const Episodes *self, Verb verb, IndexRange events, Claus
     for (uint32_t i = events.first; i < events.end; i++) {
         if (self->events.items[i].verb != verb) continue;
         const Fault *fault = &self->facts->faults.all.items[self->events.items[i].number];
-        /* A network fault that begins after an earlier one has ended is only counted: the two never act together. */
+        /* Describe only network faults that overlap in time; one that begins after another has ended is counted. */
         if (fault->seq > first_end) later++;
         else array_push(NULL, &net->rules, *fault->rule);
         if (fault->end_seq < first_end) first_end = fault->end_seq;

@@ -98,7 +98,7 @@ static bool of_partial_claim(const ClientEffect *self, HostId observer, const Ho
         return false;
     SlotsId left = state_belief(state, observer, old)->slots;
     uint32_t slot = bitset_next(bitpool_words(state->slots, left), SLOT_COUNT, 0);
-    /* If another node claims the slot, then the observer's table is merely out of date. */
+    /* If another node claims the slot that seems left behind, the observer's table is merely out of date. */
     for (uint32_t i = 0; i < state->hosts.count; i++)
         if (i != won->other && bitpool_has(state->slots, service_claim(state, (HostId)i), slot))
             return false;
@@ -248,7 +248,7 @@ static bool gets_only_clusterdown(const Availability *availability)
     return true;
 }
 
-/* Explains what follows from the diagnosed cause of an outage, which the caption's first line has named. */
+/* Writes a caption's third line for an outage whose cause its first line has named: why the outage goes on. */
 static bool of_cause(const ClientEffect *self)
 {
     const Explanation *cause = &self->episodes->explanations.items[self->opener->number];

@@ -174,7 +174,7 @@ static bool of_survival(const ClientEffect *self)
     for (uint32_t i = 0; i < state->hosts.count; i++) {
         const HostState *host = &state->hosts.items[i];
         if (host->observed.at_risk > 0) return false;
-        /* Skip a primary that restarted empty: a replica had its endangered writes already, and did not catch up. */
+        /* Skip a primary that restarted empty: its writes did not survive through a replica's catching up. */
         if (bitset_has(survivors.words, i) && roles[i] == HOST_OWNER &&
             reaches_replica(state, (HostId)i) &&
             !empty_restarts_last(&facts->empty_restarts, (HostId)i, state->seq))
@@ -381,7 +381,7 @@ static bool of_rivals(const ClientEffect *self)
     return false;
 }
 
-/* Says how long failure detection and the election took, or, if the winner scheduled its election late, that delay. */
+/* Says how long failure detection and the election took. If the winner began its election late, says why instead. */
 static bool say_phases(const ClientEffect *self, const NodeFailure *failure)
 {
     Sentence sentence = failure->replaced - failure->down > self->opener->number
@@ -408,8 +408,8 @@ static bool say_phases(const ClientEffect *self, const NodeFailure *failure)
                                .text = impact_seconds(until - failure->failed).chars});
 }
 
-/* Returns whether a long command blocked the node. That is not recorded as a fault, so failure->down would be the time
- * of an earlier fault. */
+/* Returns whether the node failed because a long command blocked it. That is not recorded as a fault, so failure->down
+ * (when the fault began) cannot be trusted then. */
 static bool was_blocked(const ClientEffect *self, const NodeFailure *failure)
 {
     for (const RunEvent *event = self->opener;

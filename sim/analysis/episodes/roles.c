@@ -82,7 +82,7 @@ void roles_take(Episodes *self, const TraceRecord *record)
     HostTrack *track = &self->hosts.items[host];
     membership_take(&track->membership, record);
     if (self->formed == 0 && track->membership.has_joined) self->formed = record->seq;
-    /* A node of a ready-made cluster gets its slots at its start time, so first_claim is final only after that. */
+    /* Fix the node's original slots only once time has passed since its start, when a preformed cluster sets them. */
     if (track->membership.has_joined && record->time > self->facts->outline.hosts.items[host].since)
         track->has_served = true;
     switch ((unsigned)record->type) {

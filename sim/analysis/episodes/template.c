@@ -45,11 +45,11 @@ uint32_t template_length(const Text *text)
 
 typedef struct Subject {
     HostId nodes[NAMES_MAX], clients[NAMES_MAX];
-    const char *zones[ZONES_MAX]; /* the zones to name instead, if the nodes fill them */
+    const char *zones[ZONES_MAX]; /* zones to name instead of the nodes, if those are whole zones */
     uint32_t node_count, client_count, zone_count;
     uint32_t roles[HOST_CLIENT + 1];
     const char *noun;
-    uint32_t rest; /* the number of nodes that the placeholder does not include */
+    uint32_t rest; /* the number of nodes in the run besides those to be named */
 } Subject;
 
 static bool is_node(uint8_t role)

@@ -66,7 +66,7 @@ static void read_claims(Survey *self, HostId host)
         mark_range(self, first, end);
 }
 
-/* Adds to self->starts the bounds of the slot ranges in the node table of `host`, which decide where it redirects. */
+/* Splits the slot ranges to be evaluated at each point where the owner changes in the node table of `host`. */
 static void read_table(Survey *self, HostId host)
 {
     const TraceState *state = self->state;
@@ -95,7 +95,7 @@ static void find_replaceable(Survey *self)
         /* A replica that is connected to its primary gets every write, so its promotion would lose none. */
         if (service_connects(state, (HostId)i, primary)) continue;
         uint32_t quorum = sides_quorum(replica->size);
-        /* sides_reaches_quorum counts the replica itself, which has no vote; hence quorum + 1. */
+        /* Test that the primary is cut off and the replica can win. It counts itself but has no vote, hence the + 1. */
         if (!sides_reaches_quorum(state, primary, self->voters, replica->size - quorum + 1U) &&
             sides_reaches_quorum(state, (HostId)i, self->voters, quorum + 1))
             bitset_add(self->replaceable, primary);

@@ -13,7 +13,7 @@ typedef struct Discard {
     uint64_t count;   /* writes discarded by this record; may be 0 */
     uint64_t at_risk; /* the writes on all hosts that may still be lost, from now on */
     HostId host;      /* the host that acknowledged the writes */
-    /* The host to blame for the loss: `host`, or the node that replaced it, if the writes were lost in its crash. */
+    /* The host to blame for the loss: the one that acknowledged the writes, or a successor that crashed with them. */
     HostId holder;
 } Discard;
 

@@ -54,8 +54,8 @@ static NodeFailure *failure_of(const Failovers *failovers, NodeId node)
     return &failovers->failures.items[number - 1];
 }
 
-/* Returns whether the record is a voter's suspicion that is due to a newer fault than the node's `last` failure. That
- * happens when the earlier fault, such as a cut link, led to no FAIL. */
+/* Returns whether the record, a PFAIL set by a voter, begins a new failure of the node: it is due to a newer fault than
+ * the node's `last` failure, and that one led to no FAIL, as can happen with a single cut link. */
 static bool has_later_cause(const NodeFailure *last, const TraceState *outline,
                             const FaultList *faults, const TraceRecord *record)
 {

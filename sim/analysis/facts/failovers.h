@@ -24,7 +24,7 @@ typedef struct NodeFailure {
     SimTime failed;   /* when a node first marked it FAIL */
     SimTime asked;    /* when a replica first requested votes */
     SimTime replaced; /* when a replica won the election */
-    /* The node's last SUSPECTED record; the next three fields are copied from it. */
+    /* The record in which the node was last flagged PFAIL. The other last_* fields are copied from that record. */
     uint64_t last_seq;
     SimTime last_time;
     SimSpan last_silence;

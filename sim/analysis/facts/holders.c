@@ -22,7 +22,7 @@ void holders_take(DataSources *sources, const TraceState *outline, const TraceRe
     case TRACE_SELF_REPL:
         if (record->u.SELF_REPL.link != REPL_CONNECTED) return;
         entry.source = state_host_of(outline, record->u.SELF_REPL.primary);
-        /* If the replica's primary had lost its data, record that the primary has started a new dataset of its own. */
+        /* A primary that had lost its data counts as having a new, own dataset once a replica has copied it. */
         if (entry_of(sources, entry.source, record->seq).is_lost)
             array_push(NULL, sources, ((DataSource){entry.seq, entry.source, entry.source, false}));
         break;

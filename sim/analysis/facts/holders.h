@@ -19,7 +19,7 @@ typedef ARRAY_OF(DataSource) DataSources;
 
 typedef struct WriteHolders {
     HostId primary; /* the primary that acknowledged the writes, or a successor that has them */
-    HostId first; /* the one host to name: `primary` if it is in `hosts`, or else another of them */
+    HostId first;   /* the host that represents all of `hosts`; the primary if it is among them */
     /* The hosts that store the writes. There is at least one; if there are several, some may lack the writes. */
     uint64_t hosts[BITSET_WORDS_HOSTS];
 } WriteHolders;

@@ -27,8 +27,8 @@ static PairProgress *need_pair(MigrationProgress *progress, uint32_t *cursor, Ho
     return &progress->pairs.items[*cursor];
 }
 
-/* For each source-target pair that has moved more slots than planned, raises its planned count, at the expense of the
- * last pairs that still have slots to move. With keeps_target, only pairs with the same target give up slots. */
+/* Keeps the progress of each source-target pair at or below 100%: if it has moved more slots than planned, it takes
+ * planned slots from the last unfinished pairs. With keeps_target, it takes only from pairs with the same target. */
 static void balance_pairs(MigrationProgress *progress, bool keeps_target)
 {
     PairProgress *pairs = progress->pairs.items;
@@ -46,8 +46,8 @@ static void balance_pairs(MigrationProgress *progress, bool keeps_target)
     }
 }
 
-/* Counts each moved slot for the source and target between which it really moved, and adjusts the planned counts. Each
- * source keeps its planned total; if a slot outside the plan has moved, each target keeps its total instead. */
+/* Fills in the planned and moved slots of each source-target pair. A slot that moved between other nodes than planned
+ * is transferred to the planned count of the pair that really moved it. */
 static void add_moves(const SlotMigration *migration, MigrationProgress *progress)
 {
     uint16_t planned_pair[SLOT_COUNT] = {0}; /* by slot: 1 + its index in progress->pairs, or 0 */

@@ -117,8 +117,8 @@ static void take_plan(Migrations *migrations, uint32_t hosts, const TraceRecord 
     mem_free(NULL, words, (size_t)text.size + 1);
 }
 
-/* Counts a slot that an operation reports as moved. Atomic moves and those of `--cluster fix` are skipped: they were
- * counted when the target took the slots, and `fix` also reports a move when it only returns keys to their owner. */
+/* Counts a slot that an operation such as a reshard reports as moved. Reports of atomic migrations and of `--cluster
+ * fix` are ignored, since their slots are counted when the target takes them. */
 static void take_moved(Migrations *migrations, uint32_t hosts, const TraceRecord *record)
 {
     const TraceOPERATION_MOVED *moved = &record->u.OPERATION_MOVED;
@@ -148,8 +148,8 @@ static const RunningOperation *running_fix(const Migrations *migrations)
     return NULL;
 }
 
-/* Returns the migration for a slot move that is in no plan: that of a running `--cluster fix`, or else the current
- * series of unplanned moves. Begins a migration if there is none. */
+/* Returns the migration that gets a slot move which no operation has announced: that of a running `--cluster fix`, or
+ * else the one that collects consecutive moves of this kind. Begins a new migration if there is none. */
 static SlotMigration *need_unplanned(Migrations *migrations, const TraceRecord *record)
 {
     const RunningOperation *fix = running_fix(migrations);
@@ -244,7 +244,7 @@ static bool claims(const TraceState *outline, HostId host, uint16_t slot)
            bitpool_has(outline->slots, state_belief(outline, host, node)->slots, slot);
 }
 
-/* Counts a slot as moved when the target takes it, unless the migration has a plan: its operation reports the moves. */
+/* Counts a slot as moved when the target takes it, unless an operation such as a reshard reports the move itself. */
 static void take_assigned(Migrations *migrations, const SlotTransfer *transfer,
                           const TraceRecord *record)
 {
@@ -292,7 +292,7 @@ static HostId primary_or_self(const TraceState *outline, HostId host)
     return primary == HOST_NONE ? host : primary;
 }
 
-/* When `--cluster fix` ends, counts the slots that it has moved unnoticed, by closing them and then using ADDSLOTS. */
+/* When `--cluster fix` ends, counts the open slots that it gave to their targets by ADDSLOTS, which shows no move. */
 static void take_fixed(Migrations *migrations, const TraceState *outline, const TraceRecord *record)
 {
     uint64_t fix = record->u.OPERATION_ENDED.operation;
@@ -375,7 +375,7 @@ static void move_atomic(SlotMigration *migration, const AtomicEvent *event, cons
     }
 }
 
-/* Adds a phase of an atomic migration. One that comes after the end still belongs to it, unless it is a new attempt. */
+/* Adds a phase of an atomic migration to the migration of its slots, even an ended one; a retry begins a new one. */
 static void take_atomic(Migrations *migrations, const TraceState *outline,
                         const TraceRecord *record)
 {

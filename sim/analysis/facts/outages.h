@@ -19,11 +19,11 @@ typedef struct OutageTrack {
     /* The client's failed requests, one for each slot and access, until their slots are served again. */
     ARRAY_OF(SlotRequest) failed;
     uint64_t is_listed[2][BITSET_WORDS(SLOT_COUNT)]; /* the slots in `failed`: reads and writes */
-    /* When the client's last failed request ended; SIM_TIME_NEVER once a new failure would begin a new outage. */
+    /* When the client's last failed request ended; SIM_TIME_NEVER if a further failure cannot extend that outage. */
     SimTime failed_at;
     SimTime resumed_at; /* when the slots of all failed requests were last served again */
-    bool has_succeeded; /* a request has succeeded, or service has resumed, since failed_at */
-    /* The client's last failure was its own: the slot was being served. Its slot map has not changed since. */
+    bool has_succeeded; /* since the last failure, a request has succeeded or service has resumed */
+    /* The client's last request failed although its slot was served, and its slot map has not changed since. */
     bool fails_by_itself;
 } OutageTrack;
 
@@ -43,7 +43,7 @@ static inline bool operation_is_affected(const ClientOperation *operation)
  * expect a single command to block or fail. */
 void outages_take_operation(Outages *outages, const TraceState *outline, const TraceRecord *record,
                             const ClientOperation *operation);
-/* Reads the next record, to find where outages end. `has_changed` says whether it may change what requests get. */
+/* Reads the next record, to find where outages end. `has_changed`: the record might change the results of requests. */
 void outages_take(Outages *outages, const TraceState *outline, const TraceRecord *record,
                   bool has_changed);
 void outages_deinit(Outages *outages);

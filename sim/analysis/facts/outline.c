@@ -46,6 +46,6 @@ bool state_apply_outline(TraceState *outline, const TraceRecord *record)
     if (!affects && !record_is_definition(record) && !trace_type_is_observation(record->type))
         return false;
     outline->seq = record->seq - 1;
-    /* If the caller has skipped a process's start, state_apply rejects the process's records and changes nothing. */
+    /* The records of a process whose start the caller has skipped are rejected here, and leave the state unchanged. */
     return state_apply(outline, record, NULL) && affects;
 }

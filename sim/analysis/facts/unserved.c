@@ -23,8 +23,8 @@ static bool works(const TraceState *outline, HostId host)
     return observed_result(&outline->hosts.items[host], ACCESS_WRITE) == RESULT_SERVED;
 }
 
-/* Adds or removes one claiming primary for 64 slots at once (one word of a bit set). Does nothing and returns false if
- * those slots do not all have the same number of claiming primaries. */
+/* A fast path: adds 1 to, or subtracts 1 from, the number of primaries that claim each of 64 consecutive slots. Does
+ * nothing and returns false unless that number is the same for all 64. */
 static bool count_word(Reader *reader, uint32_t word, bool is_claimed)
 {
     uint32_t first = word * 64, end = first + 64;
@@ -78,7 +78,7 @@ static void remove_stuck_slots(const Reader *reader, HostId source, uint64_t *se
     }
 }
 
-/* Updates the periods of unserved slots after all records of `time`, so that simultaneous changes count as one. */
+/* Updates the periods of unserved slots. It runs after all records of `time`, so that they count as one change. */
 static void settle(Reader *reader, SimTime time, UnservedSlots *unserved)
 {
     uint64_t served[UNSERVED_WORDS];

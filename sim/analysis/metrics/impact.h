@@ -8,7 +8,7 @@
 typedef struct ClientImpact {
     SimSpan outage;
     uint64_t failed, requests;
-    uint64_t pending; /* requests in `failed` that are still waiting, and may yet succeed */
+    uint64_t pending; /* requests counted as failed that still wait, and could yet succeed */
     uint64_t discarded, at_risk;
     bool has_requests; /* a workload or a real client has sent requests */
     bool is_open;      /* the outage has not ended */

@@ -94,8 +94,8 @@ void metrics_read(Metrics *measure, const Trace *trace);
 /* Reads the next record of `trace`, which the caller has decoded. Call metrics_read or metrics_settle before the next
  * query. */
 void metrics_take(Metrics *measure, const Trace *trace, const TraceRecord *record);
-/* Prepares for queries from the records taken so far, as if the trace ended just before the next one. Until all records
- * are taken, an operation that ends in a later record is missing. */
+/* Makes the records passed to metrics_take so far available to queries, as if the trace ended after them. Operations
+ * that end in a later record are not counted yet. */
 void metrics_settle(Metrics *measure, const Trace *trace);
 /* From now on, counts only the records of the clients and nodes in the bit set `hosts`, or of all if it is NULL. */
 void metrics_limit(Metrics *measure, const uint64_t *hosts);
@@ -105,10 +105,10 @@ const char *metrics_name(const Metrics *measure, HostId host);
  * as in "n1, n2 and n3". */
 HostId metrics_find(const Metrics *measure, MetricKind kind, const char *name);
 void metrics_list_names(const Metrics *measure, MetricKind kind, Text *out);
-/* Counts the real clients. They are not hosts; metrics_program gives the number to query each as a METRIC_CLIENT. */
+/* Returns the number of real clients. To query one as a METRIC_CLIENT, get its number from metrics_program. */
 uint32_t metrics_program_count(const Metrics *measure);
 const char *metrics_program(const Metrics *measure, uint32_t index, uint32_t *number);
-/* Returns the facts of the records so far. Their faults match the ANNOTATION_FAULT annotations, in the same order. */
+/* Returns the run's faults, failovers and other facts so far. The faults are in the order of their annotations. */
 const struct RunFacts *metrics_facts(const Metrics *measure);
 /* Returns the annotations in the order in which they began. */
 const Annotation *metrics_annotations(const Metrics *measure, uint32_t *count);

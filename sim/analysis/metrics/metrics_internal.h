@@ -15,8 +15,8 @@
 #include "sim/trace/lag.h"
 #include "sim/trace/state/state.h"
 
-/* The key of a counter in a Tally is the number of a client, node or slot, followed by a What in this many low bits.
- * The What says what is counted: successful operations in one latency bin, or one of METRIC_COUNTS. */
+/* A counter's key has the number of a client, node or slot in its high bits. This many low bits say what it counts: the
+ * successful operations in one latency bin, or one of METRIC_COUNTS, such as MOVED redirects. */
 #define WHAT_BITS 12
 #define WHAT_MASK ((1u << WHAT_BITS) - 1)
 typedef enum What {
@@ -28,7 +28,7 @@ typedef enum What {
 } What;
 _Static_assert(WHAT_END <= 1 << WHAT_BITS, "a key has no place for all that is counted");
 
-#define OF_CLIENT (1u << 12) /* set in the host number of a counter's key if the host is a client */
+#define OF_CLIENT (1u << 12) /* added to the HostId in a counter's key if the host is a client */
 _Static_assert(HOSTS_MAX <= OF_CLIENT, "a key has no place for all machines");
 
 typedef struct Rhythm { /* the timing of a workload, from the operations that have ended */
@@ -71,7 +71,7 @@ typedef struct Pending { /* a request that has waited a second or more at the en
     uint16_t slot; /* SLOT_COUNT if unknown */
     uint16_t what; /* the counter for it: WHAT_unknown for a write, WHAT_unanswered for a read */
     bool is_workload;
-    bool is_part; /* counts only for its slot; another request represents its operation */
+    bool is_part; /* a further request of a multi-request operation; counts only for its slot */
 } Pending;
 
 typedef struct SlowOperation { /* an operation that took a second or more, and has ended */
@@ -82,14 +82,14 @@ typedef struct SlowOperation { /* an operation that took a second or more, and h
 typedef struct MarkPlace { /* a fault or operation whose annotation has no end yet */
     uint32_t mark;
     uint64_t of;     /* the index of the fault, or the first record of the operation */
-    bool lost_power; /* the fault is a power loss, so it is not relabelled "restarts" if brief */
+    bool lost_power; /* the fault is a power loss, which is never labelled as a quick restart */
 } MarkPlace;
 
 typedef struct RequestLog RequestLog; /* the log of all client requests by sending time */
 
 struct Metrics {
     uint64_t seq;         /* number of records read */
-    uint64_t pending_seq; /* the records read when the list of overdue requests was built */
+    uint64_t pending_seq; /* how many records were read when overdue requests were last listed */
     /* The counts of the whole run, indexed by What, if only totals are kept (metrics_create_totals); otherwise NULL. */
     uint64_t *totals;
     SimTime end;
@@ -115,7 +115,7 @@ struct Metrics {
     Tally by_machine, by_slot, lag;
     /* The latency histogram of each slot. It is a separate Tally, since it is the largest part of a busy run. */
     Tally slot_times;
-    SimTime lag_until; /* the end of the time step whose replication lag is being collected */
+    SimTime lag_until; /* when the replication lag is to be sampled next */
     bool has_lag;      /* the trace records replication lag */
     Lags *lags;
     ClientParts parts;
@@ -139,8 +139,8 @@ const Stretches *metrics_outages(const Metrics *measure, MetricKind kind, uint32
 
 /* Frees the log of client requests. Like all request_log functions, it accepts NULL. */
 void request_log_destroy(RequestLog *log);
-/* Adds a request of the client `number`. The span of a pending request ends at SIM_TIME_NEVER. `recovered` is when the
- * server that replied last resumed its service, or 0. */
+/* Logs a request of the client `number`; `span` ends at SIM_TIME_NEVER while it is unanswered. `recovered` is when the
+ * replying server last resumed service, or 0; a request that was sent before then counts as delayed. */
 void request_log_add(RequestLog *log, uint32_t number, Stretch span, uint32_t what, uint32_t weight,
                      SimTime recovered);
 void request_log_drop_pending(RequestLog *log);
@@ -155,8 +155,8 @@ SimSpan pending_end_call(Metrics *measure, const TraceRecord *record);
 void pending_follow_workload(Rhythm *rhythm, SimTime begun, SimTime ended);
 /* Rebuilds the list of requests that are overdue at the end of the trace. Call it after reading new records. */
 void pending_read(Metrics *measure, const Trace *trace);
-/* Appends the counts of pending operations for the clients or slots with numbers in [first, end), as tally keys.
- * METRIC_ALL has the number 0. */
+/* Appends to *out the counts of the operations that still await a reply, for the clients or slots with numbers in
+ * [first, end). For METRIC_ALL, all have the number 0. */
 void pending_take(const Metrics *measure, MetricKind kind, uint32_t first, uint32_t end,
                   Stretch window, TallyCounts *out);
 

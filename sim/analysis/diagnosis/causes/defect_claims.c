@@ -4,8 +4,8 @@
 
 #include <inttypes.h>
 
-/* Adds a defect event for the slots (limited to `among`, unless that is NULL) that the host has given up for the last
- * claim that it accepted. Returns the event's text for the caller to complete, or NULL if there are no such slots. */
+/* Records an occurrence of `defect` for the slots that host `number` lost to the last slot claim it accepted (only
+ * those in `among`, unless NULL). Returns the sentence about it for the caller to complete, or NULL if it lost none. */
 static Text *add_release(DefectScan *scan, DefectKind defect, HostId number, const uint64_t *among)
 {
     const DefectHost *host = &scan->hosts[number];
@@ -104,8 +104,8 @@ static bool find_claim(const Trace *trace, uint64_t seq, HostId host, NodeId pee
     return false;
 }
 
-/* When the host gets the slots of a demoted primary (§13.2), notes those for which that primary's claim was outdated.
- * The primary is `changed_peer`, because the previous record removed the slots from it. */
+/* When a host takes over the slots of a demoted primary (§13.2), remembers those that the primary had claimed although
+ * the host knew an owner with a higher epoch. A later loss of those slots is then traced to that claim. */
 static void examine_handover(DefectScan *scan, const TraceRecord *record)
 {
     DefectHost *host = &scan->hosts[record->host];
@@ -143,8 +143,8 @@ static bool has_lost_slot(const DefectScan *scan, HostId host)
     return false;
 }
 
-/* Detects the defect abandoned-slot: a node yields to a claim that was sent before its sender gave the slots away,
- * which leaves them without an owner. If the sender lost them through the defect lost-slot, only that is reported. */
+/* Detects the defect abandoned-slot: a node gives up slots for an outdated claim, whose sender no longer has them, so
+ * they have no owner. It is not reported if the sender was itself a victim of the defect lost-slot. */
 static void check_abandoned_slot(DefectScan *scan, HostId number)
 {
     uint64_t unclaimed[SLOT_WORDS];

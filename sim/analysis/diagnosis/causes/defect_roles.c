@@ -63,8 +63,8 @@ bool defect_list_replica_slots(const DiagnosisInput *input, HostId observer, Nod
     return bitset_count(slots, SLOT_WORDS) > 0;
 }
 
-/* Adds a defect event if a node's table keeps slots on a demoted primary for good. The next claim usually corrects such
- * an entry, so it is judged at `seq`, the last record at which it existed. Returns NULL if it was harmless. */
+/* Reports a defect if a node marked a peer as a replica (`demotion`) but still lists slots for it at record `seq`, and
+ * no heartbeat will correct that. Returns the reported occurrence, or NULL if there is no such lasting error. */
 static DefectEvent *judge_demotion(DefectScan *scan, const TraceRecord *demotion, uint64_t seq)
 {
     NodeId replica = demotion->u.PEER_PRIMARY.peer;
@@ -87,7 +87,7 @@ static DefectEvent *judge_demotion(DefectScan *scan, const TraceRecord *demotion
     return &events[at];
 }
 
-/* Returns the index in scan->demotions of the observer's record that `peer` became a replica; their count if none. */
+/* Finds in scan->demotions the record in which `observer` marked `peer` as a replica. Returns the count if absent. */
 static uint32_t find_demotion(const DefectScan *scan, HostId observer, NodeId peer)
 {
     for (uint32_t i = 0; i < scan->demotions.count; i++) {

@@ -34,8 +34,8 @@ typedef struct DefectHost {
     uint64_t election_seq, promotion_seq, full_sync_seq, exit_seq;
     WonElection won;       /* the last election that the host has won */
     bool is_bumped_by_fix; /* the running `--cluster fix` has sent the host CLUSTER BUMPEPOCH */
-    uint64_t inherited[SLOT_WORDS]; /* slots inherited from a primary whose claim was outdated */
-    /* The host's slots that another node has imported, after the failover, from the host's former primary. */
+    uint64_t inherited[SLOT_WORDS]; /* slots taken over from a primary with an outdated claim */
+    /* Slots that the host won in a failover, but that another node then imported from the replaced primary. */
     uint64_t overtaken[SLOT_WORDS];
     bool has_dropped_keys; /* the host has deleted keys of lost slots since it last synchronized */
     NodeId dropped_for;    /* the node whose slot claim made the host delete keys */
@@ -50,7 +50,7 @@ typedef struct DefectHost {
 
 typedef struct DefectScan {
     const Trace *trace;
-    TraceState last; /* the state where the scan ends, which has all hosts, nodes and slot sets */
+    TraceState last; /* the final state, for looking up hosts, nodes and slot sets */
     DefectHost *hosts;
     uint64_t fix; /* the record that began the running `redis-cli --cluster fix`, or 0 */
     DefectEvents events;
@@ -58,7 +58,7 @@ typedef struct DefectScan {
     ARRAY_OF(TraceRecord) demotions;
 } DefectScan;
 
-/* Adds an occurrence of a defect. Returns its sentence, so far only the host's name, for the caller to complete. */
+/* Adds an occurrence of a defect. Returns its description, begun with the host's name, for the caller to complete. */
 Text *defect_add_event(DefectScan *scan, DefectKind defect, const TraceRecord *record,
                        uint32_t slot);
 /* These three detect defects in slot claims when a host's own slots change, it drops keys, or it finishes an import. */

@@ -37,8 +37,8 @@ Text *defect_add_event(DefectScan *scan, DefectKind defect, const TraceRecord *r
     return &scan->events.items[scan->events.count - 1].text;
 }
 
-/* Marks the occurrences of `defect` at the record's host and in `slot` as over. One that had no effect is deleted
- * instead: it ended in the instant in which it began, or it is a stale role that heartbeats have corrected. */
+/* Marks the occurrences of `defect` at the record's host and in `slot` as over. Harmless ones are deleted instead:
+ * those that began at this same time, and wrong roles that heartbeats, not a command, have corrected. */
 static void end_events(DefectScan *scan, DefectKind defect, const TraceRecord *record,
                        uint32_t slot)
 {
@@ -69,8 +69,8 @@ static void take_own_epoch(DefectScan *scan, const TraceRecord *record)
     host->epoch = epoch;
 }
 
-/* Detects the defect sub-replica: a replica learns of a failover from its demoted primary first, and moves the slots
- * then. The new primary's claim changes nothing more, so the replica keeps following the demoted node (§13.2). */
+/* Detects the defect sub-replica: a replica hears of a failover first from its demoted primary, and reassigns the slots
+ * in its table at once. The new primary's claim then changes nothing, so the replica never switches to it (§13.2). */
 static void take_primary(DefectScan *scan, const TraceRecord *record)
 {
     DefectHost *host = &scan->hosts[record->host];
@@ -98,7 +98,7 @@ static bool has_mark(const HostState *host, uint16_t slot, bool importing)
     return false;
 }
 
-/* Returns whether any primary has had the IMPORTING or MIGRATING state of the record `opened` since record `seq`. */
+/* Returns whether, since record `seq`, any primary had the slot IMPORTING or MIGRATING as the record `opened` says. */
 static bool was_open_since(const DefectScan *scan, uint64_t seq, const TraceRecord *opened)
 {
     const TraceSLOT_OPENED *mark = &opened->u.SLOT_OPENED;

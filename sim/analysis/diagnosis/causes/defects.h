@@ -11,8 +11,8 @@ typedef struct DefectEvent {
     DefectKind defect;
     SimTime time;
     HostId host;
-    uint16_t slot; /* the first slot that the defect took away or left open; else SLOT_COUNT */
-    bool is_over;  /* the host has since regained or closed `slot`, or has left its primary */
+    uint16_t slot; /* the first slot that the defect took away or left open; SLOT_COUNT if none */
+    bool is_over;  /* the damage has ended, as when the host has regained or closed the slot */
     Text text;     /* what happened, as a sentence */
 } DefectEvent;
 typedef ARRAY_OF(DefectEvent) DefectEvents;
@@ -21,7 +21,7 @@ typedef ARRAY_OF(DefectEvent) DefectEvents;
 DefectEvents defect_events_find(const Trace *trace, uint64_t seq);
 void defect_events_deinit(DefectEvents *events);
 
-/* Adds a cause if the defect in `event` has left a replica without its keys, which no other state shows. */
+/* Adds a cause to *out if the defect in `event` has left a replica without keys although it looks synchronized. */
 void defect_add_hidden_cause(Diagnosis *out, const DefectEvent *event, const TraceState *state);
 
 /* defect_list_replica_slots finds the slots that the observer's table assigns to `replica` and that no heartbeat will

@@ -71,8 +71,8 @@ void findings_sort(Findings *findings)
     out->causes.items = sorted;
 }
 
-/* Merges an omitted cause into `cause` by appending `subject`, the host that it was about, to cause->hosts. If the host
- * is there in another role, it moves to the end, so that it appears once. */
+/* Appends `subject` to cause->hosts, to stand for a similar cause that is omitted to keep the diagnosis short. No host
+ * is listed twice. */
 static void add_subject(Cause *cause, HostId subject)
 {
     for (uint32_t i = 0; i < cause->hosts.count; i++) {

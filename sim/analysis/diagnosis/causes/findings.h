@@ -17,8 +17,8 @@ typedef struct Findings {
     bool loses_keys;     /* a replica is about to copy a primary that restarted empty */
 } Findings;
 
-/* Bits for a cause: it ends by itself (no bit), it lasts until repaired, it makes requests fail or delays a
- * recovery. */
+/* Flags for a cause of a diagnosis. PASSES: it ends by itself. LASTS: it stays until it is repaired. DECISIVE: it makes
+ * requests fail or delays a recovery. */
 enum { PASSES = 0, LASTS = 1, DECISIVE = 2 };
 
 /* Builds a temporary list of nodes for findings_add, as in NODES(replica, primary). */
@@ -30,7 +30,7 @@ enum { PASSES = 0, LASTS = 1, DECISIVE = 2 };
 Cause *findings_add(Findings *findings, CauseKind kind, unsigned weight, const Nodes *nodes,
                     const char *format, ...) __attribute__((format(printf, 5, 6)));
 bool findings_have(const Findings *findings, CauseKind kind);
-/* Returns DECISIVE if a fault of one of the nodes prevents a failover or a write (Findings.involved), else 0. */
+/* Returns the cause flag DECISIVE if a fault of one of `nodes` prevents a failover or a write, and otherwise 0. */
 unsigned findings_weight(const Findings *findings, const Nodes *nodes);
 void findings_sort(Findings *findings);
 
@@ -44,14 +44,14 @@ void find_network_causes(Findings *findings);
 void find_node_causes(Findings *findings);
 /* Adds causes for the hosts that do not run. The bit set `needed` has the hosts whose absence clients notice. */
 void find_downtimes(Findings *findings, const uint64_t *hosts, const uint64_t *needed);
-/* Adds causes for the nodes that do not answer according to pasted node lists. Clients miss those in `needed`. */
+/* Adds causes for the nodes that pasted node lists show as not answering. `needed` has those that clients need. */
 void find_silent_nodes(Findings *findings, const uint64_t *needed);
-/* Adds a cause and returns true if the input omits nodes that may own these slots. */
+/* Adds a cause and returns true if the pasted text omits unreachable nodes, which probably own these unowned slots. */
 bool find_unreached_owners(Findings *findings, const uint64_t *slots);
 void find_failed_persistence(Findings *findings, NodeId node);
 void find_reported_pause(Findings *findings, NodeId node);
-/* Adds a cause if `node` is a replica that only a repair can promote, and would then have too few replicas for
- * min-replicas-to-write. If `node` is a primary whose replicas lag, only marks the outlook as uncertain. */
+/* Adds a cause if `node` is a replica that, if an operator promoted it, would refuse writes for min-replicas-to-write.
+ * If it is a primary that refuses writes only because its replicas lag, marks the forecast as uncertain instead. */
 void find_missing_replicas(Findings *findings, NodeId node);
 void findings_add_sub_replica(Findings *findings, NodeId replica);
 void find_unmet_nodes(Findings *findings);
@@ -66,7 +66,7 @@ void summarize(Findings *findings);
 /* Diagnoses a run in which none of the chosen hosts is a cluster node. */
 void diagnose_standalone(Findings *findings, const uint64_t *hosts);
 
-/* Keeps three causes of each kind. The third also names the hosts that the omitted ones were about. */
+/* Shortens a diagnosis to three causes of each kind. The hosts of the omitted causes are added to the third. */
 void diagnosis_shorten(Diagnosis *diagnosis);
 
 /* --- parts of sentences; a result can be an argument of findings_add --- */

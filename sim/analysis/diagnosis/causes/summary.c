@@ -121,7 +121,7 @@ static bool describe_affected_client(const Survey *survey, Text *out)
 {
     const DiagnosisInput *input = survey->input;
     TraceState state = input->state;
-    state.slots = (BitPool *)(uintptr_t)input->slots; /* the cast is safe: the pool is only read */
+    state.slots = (BitPool *)(uintptr_t)input->slots; /* casts away const; it is only read */
     HostId client = HOST_NONE;
     SlotResult stale = {RESULT_SERVED, HOST_NONE};
     uint32_t count = 0;

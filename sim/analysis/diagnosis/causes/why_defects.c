@@ -10,7 +10,7 @@
 
 #define RELEASE(major, minor, patch) (((major)*1000 + (minor)) * 1000 + (patch))
 
-/* Attributes the cause to a defect, and returns the text to which the caller appends the evidence. */
+/* Blames the cause on a server defect, in a sentence that starts with `opening`. Returns that text, to be extended. */
 static Text *name_defect(Cause *cause, const char *opening, DefectKind defect)
 {
     cause->defect = defect;
@@ -42,7 +42,7 @@ static void name_event(History *history, Cause *cause, DefectKind defect, HostId
     }
 }
 
-/* Says that the cause is consistent with the defect, without proof. `release` is the server's version, 0 if unknown. */
+/* Adds "This is consistent with" and the defect's name to the cause. `release` is the server version, 0 if unknown. */
 static Text *name_suspect(Cause *cause, DefectKind defect, uint32_t release)
 {
     Text *text = name_defect(cause, "This is consistent with", defect);
@@ -68,7 +68,7 @@ static uint32_t reported_release(const Lists *lists, NodeId node)
     return release;
 }
 
-/* Guesses whether the node won a failover. Primaries have distinct epochs, so a winner's is at least their number. */
+/* Guesses whether the node won a failover: it then has slots, and an epoch of at least the number of primaries. */
 static bool may_have_been_promoted(const Survey *survey, NodeId node)
 {
     return survey->nodes[node].owned > 0 && survey->nodes[node].epoch >= survey->voters.count;
@@ -211,7 +211,7 @@ static void find_unelected(const Survey *survey, History *history, Cause *cause)
 
 /* --- slot-on-replica --- */
 
-/* Names the defect that leaves slots on a replica. Node lists hide a replica's own epoch, so they only suggest it. */
+/* Blames a wrong slot owner on the defect that leaves slots listed for a replica. Node lists can only suggest that. */
 static void find_slot_on_replica(const Survey *survey, History *history, Cause *cause)
 {
     HostId host = cause->hosts.items[0];

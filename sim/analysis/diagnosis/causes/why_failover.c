@@ -106,7 +106,7 @@ static bool find_undetected(Findings *findings, NodeId primary)
     return is_undetected;
 }
 
-/* Returns whether the FAIL of this primary makes another primary, which has a majority, refuse requests (§5.6). */
+/* Returns whether a primary on the majority side refuses requests because it has marked `primary` FAIL (§5.6). */
 static bool stops_other_primaries(const Survey *survey, NodeId primary)
 {
     for (EACH_NODE(voter, &survey->voters)) {
@@ -305,7 +305,7 @@ void find_failover_causes(Findings *findings)
             find_bars(findings, replica, primary, is_detected);
     }
     if (bitset_count(findings->involved, BITSET_WORDS(NODES_MAX)) > 0) return;
-    /* Every shard has a usable primary, so if one will not serve, blame the faults of that primary's own links. */
+    /* No shard needs a failover. If a primary will still not serve, mark it so that its own faults get the blame. */
     for (EACH_NODE(primary, &survey->voters)) {
         NodeId future_owner = survey_future_owner(survey, primary, SLOTS_EMPTY);
         if (!survey->nodes[future_owner].will_serve &&

@@ -10,7 +10,7 @@ static void find_lone_node(Findings *findings)
     if (survey->members.count > 1 || survey->outsiders.count > 0 ||
         survey->assigned == SLOT_COUNT || lists->twin->missing_nodes > 0)
         return;
-    /* Formats other than CLUSTER NODES and nodes.conf omit failed nodes, so the node may not be alone. */
+    /* Pasted formats other than CLUSTER NODES and nodes.conf omit failed nodes, so a lone node might have peers. */
     if (lists->merged.rows.count > 0 &&
         (survey->assigned > 0 || twin_has_problem(lists->twin, PROBLEM_NO_CONNECTION)))
         return;
@@ -28,7 +28,7 @@ static void find_lone_node(Findings *findings)
                  NAME(survey, survey->witness));
 }
 
-/* Returns whether a node outside the cluster has owners in its table for exactly the slots that the cluster covers. */
+/* Returns whether the table of `node`, an outsider, has owners for the same slots as the diagnosed cluster has. */
 static bool lists_same_slots(const Survey *survey, NodeId node)
 {
     uint64_t listed[SLOT_WORDS] = {0};

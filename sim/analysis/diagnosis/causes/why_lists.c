@@ -204,8 +204,8 @@ static void find_uncertainty(Findings *findings)
                               !lists_are_complete(survey);
 }
 
-/* Reports the nodes that report cluster_state:fail although their node list implies ok. If there is a lasting outage
- * anyway, reports nothing: CLUSTER INFO is then assumed to be from a later stage of that outage. */
+/* Reports the nodes whose CLUSTER INFO says cluster_state:fail although their node list implies ok. If a lasting fault
+ * has been found, reports nothing: CLUSTER INFO was then probably collected later, when the outage had spread. */
 static void find_contradiction(Findings *findings)
 {
     const Survey *survey = findings->survey;

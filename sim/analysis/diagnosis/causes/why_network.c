@@ -81,7 +81,7 @@ static void keep_connected(const Survey *survey, Nodes *nodes, const Nodes *othe
     nodes->count = kept;
 }
 
-/* Reports a network cut that is one-way, or whose ends other nodes still connect. find_minority reports partitions. */
+/* Reports a one-way network cut, or a cut between nodes that other nodes both reach. Partitions are left out. */
 static void find_cut(Findings *findings, const NetRuleState *rule)
 {
     const Survey *survey = findings->survey;
@@ -135,8 +135,8 @@ static void find_degraded(Findings *findings, const NetRuleState *rule)
     array_deinit(NULL, &to);
 }
 
-/* Reports the nodes that a client needs and cannot reach. A cut that the client shares with the majority side is part
- * of the partition, and is not reported here. */
+/* Reports the nodes that a client needs and cannot reach. Nodes that are cut off from the majority anyway are left out,
+ * unless requests for their slots fail. */
 static void find_cut_client(Findings *findings, HostId client)
 {
     const Survey *survey = findings->survey;

@@ -149,7 +149,7 @@ static void find_migrating(Findings *findings, NodeId source, const OpenSlotStat
     const Member *target = &survey->nodes[open->peer];
     if (!is_split || !lasts || target->runs || survey->input->lists) return;
     bitset_add(findings->involved, open->peer);
-    /* Say that only the dead target has the moved keys, unless it has a replica or has lost its slots to one. */
+    /* Warn that only the migration's dead target has the moved keys, unless it has a replica or was failed over. */
     if (target->is_primary && target->first_replica == NODE_NONE &&
         (target->owned > 0 || target->epoch == 0))
         text_append(&cause->text, " The keys that have moved %s only on %s.",
@@ -203,7 +203,7 @@ static void find_few_replicas(Findings *findings, NodeId node)
     }
     bitset_add(findings->involved, node);
     for (EACH_REPLICA(replica, survey, node)) bitset_add(findings->involved, replica);
-    /* A primary that `node` has replaced in a failover would return as its replica, so its absence is a cause too. */
+    /* Also blame any absent primary that `node` has replaced: if it returned, it would be the missing replica. */
     for (EACH_NODE(former, &survey->members)) {
         if (survey_may_have_replaced(survey, node, former)) bitset_add(findings->involved, former);
     }
@@ -228,7 +228,7 @@ static void find_full_disk(Findings *findings, NodeId node)
         result = "It cannot persist writes, so it refuses them.";
     else if (refuses) result = "It will refuse writes as soon as it cannot persist one.";
     else if (!member->is_primary) result = "It cannot store a copy of the data of its primary.";
-    /* If a failed AOF write would make the server exit, the outlook depends on whether clients send writes. */
+    /* If a needed server would exit on a failed AOF write, the forecast is uncertain: clients might not write. */
     bool is_needed = config->min_replicas_to_write > 0 || refuses;
     findings->is_uncertain |= exits && member->runs && is_needed;
     findings_add(findings, CAUSE_DISK_FULL,

@@ -56,7 +56,7 @@ SimSpan survey_suspects_in(const Survey *survey, NodeId observer, NodeId node)
     uint64_t timeout_ms = config->node_timeout_ms;
     uint64_t ping_ms = times.ping_ms;
     if (ping_ms == 0) {
-        /* The kernel closes the links of a crashed process, and reconnecting counts as a ping. */
+        /* A crash closes the node's links at once, and a peer's attempt to reconnect starts the ping timeout. */
         bool is_closed =
             !survey->nodes[node].has_process && !survey_details(survey, node)->has_no_power;
         ping_ms = is_closed ? times.data_ms : times.pong_ms + cron_ping_interval_ms(config);
@@ -122,8 +122,8 @@ static bool counts_quorum(const Survey *survey, NodeId observer, const uint64_t 
     return count >= survey->quorum;
 }
 
-/* Returns whether the observer will mark the node FAIL without reports. Valkey does so if its next link finds another
- * node at the address (§13.8). */
+/* Returns whether the observer will mark the node FAIL without failure reports from others. Valkey does so when it
+ * reconnects to the node's address and finds another node ID there (§13.8). */
 static bool finds_replaced(const Survey *survey, NodeId observer, NodeId node)
 {
     return rule_on(&survey_details(survey, observer)->rules, RULE_NOADDR_FAILS) &&
@@ -235,7 +235,7 @@ static SimSpan asks_in(Survey *survey, NodeId replica, SimSpan failed_in)
     return span_max(retry_in, failed_in) + delay;
 }
 
-/* Sets the reasons that bar the replica from promotion, and returns the time until it would win its election. */
+/* Stores in Member.bars why the replica cannot be promoted, if so. Returns the time until its election would end. */
 static SimSpan judge_replica(Survey *survey, NodeId replica, NodeId primary)
 {
     Member *member = &survey->nodes[replica];

@@ -24,7 +24,7 @@ static void set_link(Survey *survey, NodeId from, NodeId to)
     bitset_add(matrix_row(&survey->hears, to), from);
 }
 
-/* Returns whether `from` can reach `to` at the address in its present table. A starting node counts as knowing all. */
+/* Returns whether `from` reaches `to` at the address in its table, or at any address if `from` is still starting. */
 static bool has_link(const Survey *survey, NodeId from, NodeId to)
 {
     HostId a = survey->nodes[from].host, b = survey->nodes[to].host;
@@ -51,7 +51,7 @@ static bool will_learn(const Survey *survey, NodeId from, NodeId to)
     if (!survey_finds_announced(survey, a, b, PORT_BUS)) return false;
     bool is_pinged = matrix_has(&survey->links, to, from);
     if (survey_belief(survey, from, to)->known) return is_pinged || hears_of(survey, from, to);
-    /* `from` ignores the pings of an unknown node, so it needs a repeated MEET or gossip from a third node. */
+    /* `from` ignores pings of `to`, which it does not know; only a repeated MEET or gossip can introduce them. */
     if (is_pinged && rule_on(&survey_details(survey, to)->rules, RULE_MEET_REPEATED)) return true;
     const uint64_t *heard = matrix_row(&survey->links, from);
     for (uint32_t other = bitset_next(heard, survey->node_count, 0); other < survey->node_count;

@@ -74,8 +74,8 @@ static void join_acquainted(const Survey *survey, NodeId *parent, NodeId node)
     }
 }
 
-/* Chooses among the groups of nodes that know each other the cluster to diagnose: the group of that node in `hosts`
- * whose table has the most slots, and then the most nodes. */
+/* Chooses which cluster to diagnose if the nodes form several: that of the node in `hosts` whose table lists the most
+ * slots, and then the most nodes. Returns the node that represents that cluster in the union-find array `parent`. */
 static NodeId choose_group(const Survey *survey, NodeId *parent, const uint64_t *hosts)
 {
     NodeId best = NODE_NONE;
@@ -136,8 +136,8 @@ void survey_find_members(Survey *survey, const uint64_t *hosts)
 
 /* --- roles and slots --- */
 
-/* Returns the belief about `node` with the highest epoch among the nodes on one side of a partition (NODE_NONE: all
- * nodes). In a tie it is that of Survey.witness, which represents the majority side. */
+/* Returns the entry for `node` with the highest epoch in the tables of the nodes on one side of a partition (NODE_NONE:
+ * of all nodes), or NULL. A tie goes to Survey.witness, the node that represents the majority side. */
 static const Belief *recall(const Survey *survey, NodeId side, NodeId node)
 {
     const Belief *best = NULL;
@@ -169,8 +169,8 @@ static void claim_slots(const Survey *survey, NodeId *table, uint64_t *epochs, N
     }
 }
 
-/* Computes each slot's owner as the majority side knows it (survey->owner), and across all sides (survey->newest). For
- * the former, nodes on that side count with their own claims, and other nodes with what that side believes of them. */
+/* Computes two owners for each slot: survey->owner is the one that the majority side of a partition knows, and
+ * survey->newest is the node that claims the slot with the highest epoch on any side. */
 static void fill_tables(Survey *survey)
 {
     NodeId side = survey->witness == NODE_NONE ? NODE_NONE : survey->nodes[survey->witness].side;

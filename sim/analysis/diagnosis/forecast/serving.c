@@ -18,7 +18,7 @@ const OpenSlotState *survey_open_slot(const Survey *survey, NodeId node, uint16_
     return NULL;
 }
 
-/* Multi-key requests can fail in any slot that its owner migrates: an end that lacks a key replies TRYAGAIN (§9.4). */
+/* While a slot's owner migrates it, multi-key requests can get TRYAGAIN, as the keys are on two nodes (§9.4). */
 bool survey_is_slot_split(const Survey *survey, NodeId source, const OpenSlotState *open)
 {
     NodeId owner = survey->owner[open->slot];
@@ -51,7 +51,7 @@ bool survey_client_reaches(const Survey *survey, HostId client, NodeId node)
            survey_stays_connected(survey, client, host, PORT_CLIENTS);
 }
 
-/* Also counts the refusals (Member.refuses) that the server will begin only with its next periodic check. */
+/* Also returns false if the server still accepts writes, but will refuse them after its next periodic check. */
 bool survey_accepts_writes(const Survey *survey, NodeId node)
 {
     const Member *member = &survey->nodes[node];

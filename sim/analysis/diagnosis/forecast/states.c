@@ -98,7 +98,7 @@ static bool will_cover(const Survey *survey, NodeId node, View *view)
     return bitset_count(view->covered, SLOT_WORDS) == SLOT_COUNT;
 }
 
-/* Returns whether `node` lists the slot for a replica that wrongly calls itself a primary, and so redirects onwards. */
+/* Returns whether `node` lists the slot for a replica that wrongly calls itself a primary, owing to a server defect. */
 static bool lists_unelected_primary(const Survey *survey, NodeId node, uint16_t slot)
 {
     for (EACH_NODE(other, &survey->members)) {
@@ -124,7 +124,7 @@ static uint32_t find_blocked_slot(const Survey *survey, NodeId node)
         SlotsId listed = survey_belief(survey, node, owner)->slots;
         if (survey->nodes[owner].successor != NODE_NONE) return slot;
         if (bitset_has(input_slots(survey->input, listed), slot)) continue;
-        /* The slot stays covered in the importer's table if that lists it for a source that still owns other slots. */
+        /* The importing node keeps serving if its table lists the slot for the source, and that still owns slots. */
         NodeId source = open->items[i].peer;
         listed = survey_belief(survey, node, source)->slots;
         if (!bitset_has(input_slots(survey->input, listed), slot) ||

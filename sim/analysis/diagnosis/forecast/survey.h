@@ -57,9 +57,9 @@ typedef struct Member {
     SlotsId listed; /* the node's slots as the majority side of the network knows them */
     uint32_t owned; /* how many slots the node owns, without those that a newer claim has taken */
     NodeId first_replica, sibling; /* a linked list of the node's replicas; see EACH_REPLICA */
-    NodeId side; /* identifies its side of a partition by the side's first node, if it runs */
+    NodeId side; /* for a running node, its side of a partition, named by the side's first node */
 
-    /* The next four fields are for a primary with slots. */
+    /* The fields from is_lost to replaced_in apply only to a primary with slots. */
     bool is_lost;      /* this primary is down, cut off from the majority, or stays marked FAIL */
     SimSpan failed_in; /* the time until this primary is marked FAIL, or SPAN_NEVER */
     NodeId successor;  /* the replica that will replace this primary, or NODE_NONE */
@@ -68,7 +68,7 @@ typedef struct Member {
     uint8_t bars;
     uint32_t votes;  /* how many votes this replica can get in an election */
     bool must_retry; /* this replica's election has failed, and it must wait to retry */
-    /* The remaining fields are for a primary with slots, or for a replica that will be promoted. */
+    /* The fields from here to the end apply only to a primary with slots, or a replica that will be promoted. */
     bool will_serve; /* the node will own its slots and be in cluster_state:ok */
     SimSpan serves_in;
     uint8_t refuses, will_refuse;
@@ -109,7 +109,7 @@ typedef struct Survey {
 
     SlotService present, future;
     bool majority_serves; /* a client on the majority side will be served on every slot */
-    SimSpan served_in;    /* the time until clients get the service predicted in `future` */
+    SimSpan served_in;    /* the time until the predicted recovery is complete for clients */
 } Survey;
 
 /* Analyses `input`, which it borrows. `hosts` selects one of several clusters (NULL: the one with the most slots). */
@@ -134,7 +134,7 @@ bool survey_finds_announced(const Survey *survey, HostId from, HostId to, Server
 bool survey_can_connect(const Survey *survey, HostId from, HostId to, ServerPort port);
 /* Returns whether no cut or firewall breaks an established connection. */
 bool survey_stays_connected(const Survey *survey, HostId from, HostId to, ServerPort port);
-/* Returns the node that will answer a handshake, or NODE_NONE. */
+/* Returns the node that will answer the MEET handshake that `node` has begun, or NODE_NONE if none will. */
 NodeId survey_handshake_partner(const Survey *survey, NodeId node, const HandshakeState *handshake);
 bool survey_is_on_main_side(const Survey *survey, NodeId node);
 
@@ -163,13 +163,13 @@ NodeId survey_find_ending_exit(const Survey *survey, SimSpan *served_in);
 
 /* --- states.c, writes.c and serving.c --- */
 
-/* Finds why `node` refuses writes, or will. `old` is the present primary of its shard, and may be `node` itself. */
+/* Stores in the node's Member why it refuses writes, or will. `old` is its shard's present primary, possibly itself. */
 void survey_find_refusals(Survey *survey, NodeId node, NodeId old);
 void survey_serve_clients(Survey *survey);
 SyncProblem survey_sync_problem(const Survey *survey, NodeId replica, NodeId primary);
 /* Returns the node that will own `slots`, now listed for `node`: that node itself, or one that takes them over. */
 NodeId survey_future_owner(const Survey *survey, NodeId node, SlotsId slots);
-/* Returns whether `former` is a down or cut-off primary that has lost its slots, and `node` has a higher epoch. */
+/* Guesses whether `node` replaced `former`: a down or cut-off primary with no slots left and a lower epoch. */
 bool survey_may_have_replaced(const Survey *survey, NodeId node, NodeId former);
 /* Returns whether `node` will learn that `future_owner` has taken slots from it (is_own_claim) or from a third node. */
 bool survey_learns_of(const Survey *survey, NodeId node, NodeId future_owner, bool is_own_claim);

@@ -82,7 +82,7 @@ NodeConfig input_config_at(const Trace *trace, const TraceState *state, HostId h
 void input_apply_condition(HostDetails *details, uint16_t condition);
 void input_read_failures(DiagnosisInput *input, const Trace *trace, uint64_t seq);
 
-/* The callback to which input_each_command passes each command of a trace, up to `until`, of a kind in `kinds`. */
+/* input_each_command calls this with each command of a trace up to the time `until` whose kind is in `kinds`. */
 typedef void CommandTaker(void *context, const Command *command);
 void input_each_command(const Trace *trace, SimTime until, uint64_t kinds, CommandTaker *take,
                         void *context);

@@ -15,7 +15,7 @@ typedef struct Settings {
     NodeConfig config;
     uint64_t password, masterauth;
     bool may_skip_nodes;
-    bool has_users; /* ACL users exist, so replication may not use `requirepass` */
+    bool has_users; /* ACL users exist, so replicas might log in with other than `requirepass` */
     /* The values of cluster-announce-ip, -port, -bus-port and -tls-port, and of tls-cluster. */
     char announced[5][IP_TEXT_SIZE];
 } Settings;
@@ -29,7 +29,7 @@ typedef struct Reader {
     DiagnosisInput *input;
     HostSettings *hosts;
     uint32_t added;
-    Rules rules; /* the server version's rules that newly added hosts get */
+    Rules rules; /* the version-specific behaviour that hosts added from now on get */
     Slices words;
     Text scratch;
 } Reader;
@@ -53,7 +53,7 @@ static void set_directive(Settings *settings, Slice name, Slice value)
     }
 }
 
-/* Reads a redis.conf. The host's server version may change after the file is written, so every version is tried. */
+/* Reads a redis.conf as `version` would, or else as any version that accepts it, since the host might be upgraded. */
 static void read_file(Settings *settings, Slice text, Profile version)
 {
     ConfProblem problem;

@@ -24,7 +24,7 @@ typedef struct HostScan {
     SimTime started_at;
     SimTime learned_at; /* when flags or slots last changed in the host's node table */
     SimTime cleared_at; /* when the host last cleared a PFAIL while in cluster_state:fail, or 0 */
-    /* The address of the host's primary in its node table, and the address before that until the host reconnects. */
+    /* The address that the host lists for its primary, and the previous one, which it uses until it reconnects. */
     AddrId listed_addr, old_addr;
     SimTime readdressed_at;
     SimTime gave_up_at;   /* when the host's last attempt to connect to its primary failed, or 0 */
@@ -34,9 +34,9 @@ typedef struct HostScan {
 typedef struct Scan {
     DiagnosisInput *input;
     HostScan *hosts;
-    HostId *owners; /* by slot: its owner, if that has maxmemory; NULL if no host has */
+    HostId *owners; /* by slot: its owner, if that has a memory limit; NULL if none has */
     const Trace *trace;
-    TraceState earlier; /* the state one rejoin delay (§5.7) ago; read on first use */
+    TraceState earlier; /* the state as long ago as a primary waits after a partition (§5.7) */
 } Scan;
 
 static bool begins_with(TraceText text, const char *start)
@@ -225,8 +225,8 @@ static bool seems_out_of_memory(const HostDetails *details, const HostScan *host
            config->min_replicas_to_write == 0 && !details->server.has_disk_error;
 }
 
-/* Returns whether the host lacked a majority one rejoin delay ago, that is the time for which a primary waits after a
- * partition (§5.7). Nodes nearly always have the same delay, so the same earlier state is used for all. */
+/* Returns whether the host lacked a majority so recently that it still waits before it serves (§5.7). For speed, the
+ * past state that is read for the first host is reused for all, as their waiting times rarely differ. */
 static bool was_in_minority(Scan *scan, HostId host)
 {
     const DiagnosisInput *input = scan->input;
@@ -282,7 +282,7 @@ static void finish_host(Scan *scan, HostId number)
         details->minority_ms =
             input_clock(input, number, 0) - (NodeMs)((input->now - ended) / SIM_MS);
     }
-    /* With ACL users, passwords are unknown and stored as 0, so 1 marks a rejected replica's masterauth as wrong. */
+    /* A trace with ACL users hides passwords (all are 0), so give a rejected replica a differing masterauth. */
     if (input->has_acl_users && is_turned_away(scan, number)) details->server.masterauth = 1;
     SimTime pause_end = host->paused_at + 2 * SIM_MS * details->config.manual_failover_ms;
     if (host->paused_at > 0 && details->server.pause == PAUSE_OFF) {
@@ -362,7 +362,7 @@ void input_of_trace(DiagnosisInput *input, const Trace *trace, uint64_t seq, Sim
     input->copied_marks = mem_alloc(NULL, input->state.hosts.count * sizeof(*input->copied_marks));
     input->history = mem_alloc(NULL, input->state.hosts.count * sizeof(*input->history));
 
-    /* Commands have times but no record numbers, so those at `now` count only if all records at `now` are included. */
+    /* Commands cannot be ordered among records of the same time, so omit those at `now` unless `seq` is the last. */
     bool is_mid_instant = seq < trace_last_at(trace, input->now) && input->now > 0;
     SimTime until = is_mid_instant ? input->now - 1 : input->now;
     input_read_commands(input, trace, until);

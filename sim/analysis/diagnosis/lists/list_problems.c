@@ -145,7 +145,7 @@ static bool is_explained(const Lists *lists, const TwinProblem *problem)
                (has_node_in_state_fail(lists) || diagnosis_has(diagnosis, CAUSE_UNCOVERED_SLOTS) ||
                 (diagnosis->impact != IMPACT_NONE && diagnosis_has(diagnosis, CAUSE_UNREACHABLE)) ||
                 (node != NODE_NONE && lists->nodes[node].own));
-    /* A broken replication link is explained by any cause if its node is known; else by a down node or replica. */
+    /* Any fault found explains a known replica's broken link; an unknown one's needs a node or link that is down. */
     if (kind == PROBLEM_LINK_DOWN)
         return node != NODE_NONE ? has_fault
                                  : diagnosis_has(diagnosis, CAUSE_UNREACHABLE) ||
@@ -155,7 +155,7 @@ static bool is_explained(const Lists *lists, const TwinProblem *problem)
     if (kind == PROBLEM_LOOPBACK)
         return diagnosis_has(diagnosis, CAUSE_WRONG_ADDRESS) ||
                diagnosis_has(diagnosis, CAUSE_OLD_OWN_ADDRESS);
-    /* This problem has the address of the replica, not of the unknown primary, so match a cause about any node. */
+    /* This error names the replica, but its cause is about the primary, so accept a cause about any node. */
     if (kind == PROBLEM_UNKNOWN_PRIMARY) node = NODE_NONE;
     return has_cause(diagnosis, cause_of(kind), node);
 }
@@ -171,7 +171,7 @@ static void append_place(const Twin *twin, const TwinProblem *problem, Text *out
     else if (problem->address.chars[0]) text_append(out, " (%s)", problem->address.chars);
 }
 
-/* Returns a cause for the input's errors of this kind that `lists` (may be NULL) do not explain; no text if none. */
+/* Builds a cause from the pasted errors of this kind that the node lists do not explain; its text is empty if none. */
 static Cause describe_kind(const Twin *twin, const Lists *lists, TwinProblemKind kind)
 {
     Cause cause = {.kind = cause_of(kind)};
@@ -196,8 +196,8 @@ static Cause describe_kind(const Twin *twin, const Lists *lists, TwinProblemKind
     return cause;
 }
 
-/* Adds causes for the errors in the input that nothing explains, and returns whether there are any. All are added at
- * the end, so that none of them counts as the explanation of another error. */
+/* Adds causes for the errors in the pasted text that the diagnosis does not explain, and returns whether there are any.
+ * They are collected first and added together, so that one new cause cannot count as explaining another error. */
 static bool add_causes(ListDiagnosis *out, const Twin *twin, const Lists *lists)
 {
     Cause causes[PROBLEM_KIND_COUNT] = {0};

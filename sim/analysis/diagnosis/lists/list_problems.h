@@ -6,8 +6,8 @@
 #include "sim/analysis/diagnosis/lists/lists.h"
 #include "sim/twin/problems.h"
 
-/* Adds a cause for each kind of error in the pasted text that the causes so far do not explain; the diagnosis then no
- * longer says that requests succeed. Call it after the repairs are found, since the new causes need not have a node. */
+/* Adds a cause for each kind of error in the pasted text that the diagnosis does not explain, and withdraws its claim
+ * that requests succeed. Call it after the search for repairs, which cannot handle a cause that names no node. */
 void list_problems_review(const Lists *lists);
 /* Diagnoses pasted text that has no usable node list, from its INFO output, errors and log lines alone. */
 void list_problems_diagnose(ListDiagnosis *out, const Twin *twin);

@@ -4,8 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* The virtual time at which pasted node lists are placed: late enough that an event can be as old as any rule
- * requires. */
+/* The virtual time that stands for "now" in pasted node lists: a day, so that past events have positive times. */
 #define LISTS_NOW    (86400 * SIM_SEC)
 #define PING_LATE_MS 2000 /* a node with an older unanswered ping counts as not answering */
 
@@ -53,7 +52,7 @@ static void add_dropped_moves(Lists *lists)
     }
 }
 
-/* Builds one node list from the twin's merged nodes, for pasted formats that omit epochs or nodes. */
+/* Builds one node list from all pasted text together, for formats that, unlike CLUSTER NODES, omit epochs or nodes. */
 static void merge_views(Lists *lists)
 {
     const Twin *twin = lists->twin;
@@ -131,7 +130,7 @@ static Contact contact_of(const NodeList *list, const TwinRow *row)
     return is_back ? CONTACT_ANSWERS : CONTACT_SILENT;
 }
 
-/* Reads one row of a node list. `earlier` is the same node's entry in the previous list, whose address it may reuse. */
+/* Converts one line of a node list. `earlier`, the node's entry in the previous list, saves parsing its address. */
 static ListEntry read_row(Lists *lists, const NodeList *list, const TwinRow *row,
                           const ListEntry *earlier)
 {
@@ -169,7 +168,7 @@ static void read_rows(Lists *lists, uint32_t index)
         if (list_reaches(list, (NodeId)row->node)) bitset_add(node->reached_by, index);
         else node->silent_ms = span_max(node->silent_ms, ping_age_ms(list, row));
     }
-    /* The prompt above a node list may name a node that is not in it; then it is unknown who printed the list. */
+    /* If the list does not show its supposed author (from the redis-cli prompt) as reachable, the author is unknown. */
     if (list->reporter != NODE_NONE && !list_reaches(list, list->reporter)) {
         list->reporter = NODE_NONE;
         list->is_anonymous = true;
@@ -193,8 +192,8 @@ static uint32_t standing_of(const Lists *lists, const NodeList *list)
     return bitset_count(lists->nodes[list->reporter].reached_by, BITSET_WORDS(TWIN_NODES_MAX));
 }
 
-/* Chooses for each node that printed no list another node's list to stand for its view. Among the nodes that reach it,
- * the one that is itself reached by the most nodes is taken, since the others may be forgotten or cut off. */
+/* For each node whose own CLUSTER NODES was not pasted, chooses another node's list as a substitute: of the nodes that
+ * reach it, that of the one which most nodes reach, as that one is least likely to be forgotten or cut off. */
 static void find_sources(Lists *lists)
 {
     for (EACH_LIST(list, lists)) {

@@ -33,20 +33,20 @@ typedef struct ListEntry {
 typedef struct NodeList {
     const TwinView *view;
     NodeId reporter;    /* the node that printed this list; NODE_NONE if no node answers */
-    bool is_anonymous;  /* it is unknown who printed the list, so `reporter` is a stand-in */
+    bool is_anonymous;  /* it is unknown which node printed the list, so `reporter` is a guess */
     uint64_t newest_ms; /* the list's latest ping or pong time, about when it was printed; or 0 */
     ListEntry *entries; /* what the list says about each node, by NodeId */
 } NodeList;
 
 typedef struct ListedNode {
     const NodeList *own; /* the list that this node has printed, or NULL */
-    /* The list that stands for this node's view: its own, else that of a node that reaches it; NULL if it is down. */
+    /* The pasted list used as this node's table: its own, else that of a node that reaches it; NULL if it is down. */
     const NodeList *source;
     uint64_t reached_by[BITSET_WORDS(TWIN_NODES_MAX)]; /* the lists that show this node reachable */
     uint64_t silent_ms; /* the age of the oldest ping to this node that is unanswered */
-    AddrId prompt;      /* the address in the prompt above this node's own list, or ADDR_NONE */
+    AddrId prompt;      /* the address in the redis-cli prompt above its list, or ADDR_NONE */
     bool is_replaced;   /* another node ID answers at this node's address */
-    bool is_at_prompt;  /* the node's address is from the pasted prompt, as no list has it */
+    bool is_at_prompt;  /* its address is taken from a pasted redis-cli prompt, not from a list */
     bool has_guessed_bus_port;
     bool contradicts_table; /* the node reports cluster_state:fail, but its list implies ok */
 } ListedNode;
@@ -57,8 +57,8 @@ typedef struct Lists {
     ARRAY_OF(NodeList) items;
     ListedNode *nodes; /* what the lists show about each node, by NodeId */
     NodeId node_count;
-    TwinView merged; /* the only list, if the input has neither CLUSTER NODES nor a nodes.conf */
-    /* Open slots whose migration partner is unknown. Here `peer` is the node that is itself importing or migrating. */
+    TwinView merged; /* a list pieced together, if the input has no CLUSTER NODES or nodes.conf */
+    /* Open slots whose migration partner is unknown. Each `peer` is instead the node that has the slot open. */
     OpenSlotStates lone_marks;
     bool knows_timeout;
     bool has_guessed_min_replicas;

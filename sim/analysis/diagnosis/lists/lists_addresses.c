@@ -76,7 +76,7 @@ static bool reaches_any(const Lists *lists, const NodeList *list)
     return false;
 }
 
-/* Returns whether the prompt above the node's list shows its real IP, not a host name, a tunnel or a local shell's. */
+/* Returns whether the redis-cli prompt pasted above the node's list has its real IP, not a host name or a tunnel's. */
 static bool is_prompt_usable(const Lists *lists, NodeId node, AddrId listed)
 {
     AddrId prompt = lists->nodes[node].prompt;
@@ -147,7 +147,7 @@ static void place_running(Lists *lists, NodeId node, int32_t bus_offset)
     if (actual == ADDR_NONE && own) {
         AddrId reported = self_reported(lists, node);
         actual = locate(lists, node, reported, bus_offset);
-        /* If the node reaches others, it has sent them its announced address; assume it is the one that it lists. */
+        /* A node that reaches others has announced an address to them; assume that it is the one in its own line. */
         announced = reaches_any(lists, own) && lists_has_ip(lists, reported) ? reported : actual;
     }
     if (actual == ADDR_NONE) actual = announced = intern(lists, "", 6379, 16379);
@@ -169,7 +169,7 @@ static bool is_taken(const Lists *lists, AddrId addr)
 static void place_silent(Lists *lists, NodeId node)
 {
     AddrId addr = listed_by_others(lists, node, false);
-    /* `noaddr` means that another node has the address, except in a merged list, where it may just be unknown. */
+    /* `noaddr` means that another node has taken the address. In a pieced-together list it can mean "unknown". */
     bool has_lost_it = lists_flags(lists, node) & FLAG_NOADDR && lists->merged.rows.count == 0;
     lists->nodes[node].is_replaced = has_lost_it || (addr != ADDR_NONE && is_taken(lists, addr));
     if (lists->nodes[node].is_replaced) return;

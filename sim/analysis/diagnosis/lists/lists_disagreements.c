@@ -27,7 +27,7 @@ static bool is_disputed(const Comparison *comparison)
     return false;
 }
 
-/* Appends the names of the node lists that give this answer, and clears their answers so that none is named twice. */
+/* Appends the names of the node lists that give `answer` to a compared question, and marks them as already named. */
 static void take_sources(const Comparison *comparison, uint64_t answer, Text *out)
 {
     const Lists *lists = comparison->lists;
@@ -110,7 +110,7 @@ static void write_role(const Survey *survey, uint64_t answer, Text *out)
     else text_append(out, "a replica of %s", NAME(survey, (NodeId)answer));
 }
 
-/* Returns the entry's epoch for comparison, or NO_OPINION for a node without slots, whose epoch has no effect. */
+/* Returns the epoch in a node list's entry, or NO_OPINION (not to be compared) if the entry has no slots. */
 static uint64_t ask_epoch(const Lists *lists, const ListEntry *entry)
 {
     (void)lists;

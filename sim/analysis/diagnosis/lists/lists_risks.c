@@ -87,7 +87,7 @@ static void find_fragile_majority(const Survey *survey, Remarks *risks)
     }
 }
 
-/* Warns of nodes that report an own address that clients may not reach, unless that is certain and thus a cause. */
+/* Warns of nodes whose self-reported address might be unreachable for clients. Proven cases are causes, not risks. */
 static void find_doubtful_addresses(const Survey *survey, Remarks *risks, AddressDoubt doubt)
 {
     const Lists *lists = survey->input->lists;

@@ -15,8 +15,8 @@ static bool share_a_list(const ListedNode *a, const ListedNode *b)
     return false;
 }
 
-/* Guesses whether `node`, which printed no list, reaches the running node `other`. It does if `other` reaches it. But
- * if the list that stands in for `node` has an asymmetric link with `other`, that list's view of `other` is used. */
+/* Guesses whether `node`, whose node list was not pasted, reaches the running node `other`. Links are assumed to work
+ * both ways, unless the list used instead of the missing one has a one-way link with `other`; then it decides. */
 static bool is_taken_to_reach(const Lists *lists, NodeId node, NodeId other)
 {
     const NodeList *source = lists->nodes[node].source, *theirs = lists->nodes[other].own;
@@ -36,7 +36,7 @@ Belief lists_own_belief(const Lists *lists, NodeId node)
     return belief;
 }
 
-/* Returns what `node` believes about `other`. Without its own list, it shares a peer's beliefs, except about links. */
+/* Returns the entry for `other` in the table of `node`. If that table was not pasted, a peer's entry is adapted. */
 static Belief belief_of(const Lists *lists, NodeId node, NodeId other)
 {
     const ListedNode *listed = &lists->nodes[node];
@@ -183,8 +183,8 @@ static void find_handshakes(Lists *lists, const NodeList *list)
     }
 }
 
-/* Notes a failed primary whose replacement is overdue. An election follows FAIL within seconds, so a node list that
- * still shows one means that no replica can take over, unless its ping times prove that the failure is that recent. */
+/* Notes that the failover of a primary marked FAIL is overdue. An election follows FAIL within seconds, so an
+ * unreplaced primary means that no replica can take over, unless the ping times show that it has only just failed. */
 static void find_overdue(Lists *lists, NodeId node)
 {
     uint64_t silent_ms = lists->nodes[node].silent_ms;

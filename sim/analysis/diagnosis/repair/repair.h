@@ -28,10 +28,10 @@ typedef enum ActionKind {
     ACTION_DISK_SPEED,
     ACTION_WAIT, /* delays the following actions by `number` ms; it is not shown as a step */
     ACTION_HEAL, /* removes the network fault with the rule number `number` */
-    ACTION_CALL, /* sends the command `line`; `other` is the node of a MEET, `number` any open slot */
+    ACTION_CALL, /* sends the command in `line`; `other` is a MEET's target, and `number` the slot, if any */
     ACTION_FIX_COVERAGE, /* runs redis-cli --cluster fix; only for a real cluster */
     ACTION_ADD_REPLICA, /* runs --cluster add-node, as a replica of `other`; only for a real cluster */
-    ACTION_FIND_ADDRESS, /* the operator finds the host's address, and has `other` MEET it; real clusters only */
+    ACTION_FIND_ADDRESS, /* asks the operator of a real cluster to find the host's address and MEET it from `other` */
     ACTION_MIGRATE_KEYS,  /* moves the keys of slot `number` to `other` */
     ACTION_SET_MASTERAUTH /* sets the host's masterauth to the password of the primary `other` */
 } ActionKind;
@@ -41,7 +41,7 @@ typedef enum SlotStep {
     SLOT_STEP_NONE,       /* the action is not about an open slot */
     SLOT_STEP_CORRECTION, /* SETSLOT NODE, to name the true owner at a node that imports the slot */
     SLOT_STEP_PLAIN,
-    SLOT_STEP_GATHERING, /* collects keys left on other nodes; a repair's shell script finds those by itself */
+    SLOT_STEP_GATHERING, /* collects the slot's keys from further nodes; a repair script instead searches for them */
     SLOT_STEP_RELEASE, /* SETSLOT STABLE at a node whose leftover keys of the slot have been moved */
     SLOT_STEP_HANDOVER, /* SETSLOT NODE, to pass the slot from the source `other` to the target */
     SLOT_STEP_ABANDON   /* SETSLOT STABLE that leaves keys on a node that does not own the slot */
@@ -113,7 +113,7 @@ typedef struct Trial {
     SimImage *image; /* the snapshot of the simulator from which each test of a repair starts */
     SimTime start;
     SimSpan node_timeout; /* the longest cluster-node-timeout in the cluster */
-    uint32_t workloads;   /* how many workloads the run has; further ones test the repair */
+    uint32_t workloads;   /* the number of the run's own workloads; higher ones send test writes */
     uint64_t budget;      /* how many more events all tests of repairs together may simulate */
     uint64_t stop_event;  /* the event count at which the run's workloads stop; 0 afterwards */
     bool is_used;
@@ -131,7 +131,7 @@ void trial_rewind(Trial *trial, TrialClients clients);
 bool trial_has_client(const Trial *trial, uint32_t workload);
 void trial_submit(Trial *trial, const Command *command, uint32_t *number);
 bool trial_run_until(Trial *trial, SimTime time); /* false if the event budget is spent */
-/* Runs the simulator until the command numbered `call` is answered. Returns the RESP reply; empty after `limit`. */
+/* Runs the simulator until the command with the ID `call` is answered. Returns the RESP reply, or empty on timeout. */
 Slice trial_await(Trial *trial, uint32_t call, SimSpan limit);
 /* Runs until each voter that can open a link to the replica has done so. After a firewall or a partition, that takes
  * until its next SYN, and a vote without a link is lost (§6.6). */
@@ -191,7 +191,7 @@ typedef enum RiskKind {
 
 typedef struct Risks {
     uint64_t erased[BITSET_WORDS_HOSTS]; /* one host of each shard that the repair leaves empty */
-    /* By RiskKind: the hosts to warn about, because the count of lost keys does not show their risk. */
+    /* For each kind of risk: the hosts to warn about. A risk is left out if the count of lost keys shows it already. */
     uint64_t hosts[RISK_KIND_COUNT][BITSET_WORDS_HOSTS];
 } Risks;
 
@@ -232,10 +232,10 @@ typedef struct Plan {
 } Plan;
 typedef ARRAY_OF(Plan) Plans;
 
-/* Returns whether `remedy` can replace `other`: they are equal, or FAILOVER TAKEOVER and FORCE at the same node. */
+/* Returns whether `remedy` does all that `other` does: it is equal, or a FAILOVER TAKEOVER where `other` is a FORCE. */
 bool remedy_stands_for(const Remedy *remedy, const Remedy *other);
-/* Returns whether `plan` is redundant: it has all remedies of one of `plans`, and is no better. A loss of data that has
- * not been measured yet counts as none. */
+/* Returns whether `plan` is redundant, because one of `plans` uses only a subset of its remedies and is at least as
+ * good. If the data that `plan` loses has not been measured yet, it is assumed to lose none. */
 bool plans_cover(const Plans *plans, const Plan *plan);
 bool plan_starts_node(const Plan *plan);
 bool plan_has_harm(const Plan *plan, Harm harm);

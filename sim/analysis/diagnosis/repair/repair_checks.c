@@ -51,7 +51,7 @@ static void wait_until_slotless(RepairScript *script, HostId observer, NodeId no
                 checks_id_of(script, node));
 }
 
-/* Begins the script's line for a command, which is echoed unless it has a password. The caller appends "|| ...". */
+/* Writes the action's command to the shell script, echoed unless it has a password. The caller appends "|| ...". */
 static Text *begin_command(RepairScript *script, const Action *action)
 {
     Text *out =
@@ -146,8 +146,8 @@ static void ask_about_loss(RepairScript *script, const Overwrite *overwrite)
     text_deinit(&sentence);
 }
 
-/* Writes the safety check for a step that erases the data of a node that does not answer: a primary that the step
- * replaces, or a node that it brings back. If a primary's writes may be lost, the script asks the operator instead. */
+/* Writes the safety check for a step that discards the data of a node that does not answer, by replacing it or by
+ * bringing it back as a replica. If a primary's writes could be lost, the shell script asks the operator to confirm. */
 static void check_absent_copy(RepairScript *script, const Overwrite *overwrite)
 {
     CopyComparison copies = overwrite->copies;
@@ -245,7 +245,7 @@ static void await_primary(RepairScript *script, const Action *action)
                     checks_id_of(script, primary));
 }
 
-/* Writes a check before REPLICATE or RESET discards a replica's keys, if no primary answers to compare with. */
+/* Makes the script ask before REPLICATE or RESET erases a replica's keys, if no primary answers to compare with. */
 static void check_departure(RepairScript *script, const Action *action)
 {
     NodeId node = checks_node_at(script, action->host),
@@ -265,7 +265,7 @@ static void check_forget(RepairScript *script, const Remedy *remedy, const Actio
     if (node == NODE_NONE || node == script->forgotten) return;
     script->forgotten = node;
     checks_confirm_down(script, node, action->host);
-    /* Before FORGET the script waits until the node has no slots, unless an outdated table would list them forever. */
+    /* Do not wait for the node to lose its slots before FORGET if an outdated table would list them forever. */
     bool is_outdated =
         script->survey->nodes[node].owned == 0 &&
         state_belief(&script->survey->input->state, action->host, node)->slots != SLOTS_EMPTY;

@@ -1,8 +1,8 @@
 /* repair_guess.c -- This file predicts the likely repairs when no branch of the run can test them, as for a trace. */
 #include "sim/analysis/diagnosis/repair/repair.h"
 
-/* Returns whether the remedy fits the plan. An outage ends either with its failed nodes or without them, so a guess
- * does not mix restarts and promotions. */
+/* Returns whether the remedy suits the untested repair plan. A plan either restarts the failed nodes or promotes their
+ * replicas, but never does both. */
 static bool suits(const Diagnosis *diagnosis, const Plan *plan, const Remedy *remedy)
 {
     if (!is_lasting_outage(diagnosis)) return remedy->harm < HARM_FORCE;
@@ -95,7 +95,7 @@ static void guess_risks(const Diagnosis *diagnosis, const Survey *survey, Plan *
     mem_free(NULL, outcome, sizeof(*outcome));
 }
 
-/* Builds a plan from each remedy of the first cause that has any, and from each restart that can end the outage. */
+/* Each guessed plan starts with a remedy for the most important treatable cause, or a restart that ends the outage. */
 void repairs_guess(Diagnosis *diagnosis, const Survey *survey, const uint64_t *hosts)
 {
     Plans plans = {0};

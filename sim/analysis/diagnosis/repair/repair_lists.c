@@ -54,7 +54,7 @@ static bool has_stray_replica(const Survey *survey)
     return false;
 }
 
-/* Returns whether the uncovered slots may be given an owner: not while, say, a failed shard may have their keys. */
+/* Returns whether it is safe to assign the uncovered slots. It is not if, say, a failed shard might have their keys. */
 static bool may_assign_slots(const Proposal *proposal)
 {
     const Diagnosis *diagnosis = proposal->planner.diagnosis;
@@ -111,8 +111,8 @@ static bool add_replica(Proposal *proposal)
     return true;
 }
 
-/* Handles the causes that need another remedy in a real cluster. Returns false if the remedy for a simulated run
- * applies. */
+/* Adds the remedy for a cause that a real cluster must treat differently from a simulated one. Returns false if the
+ * cause needs no special treatment. */
 static bool treat_for_lists(Proposal *proposal, const Cause *cause)
 {
     const Survey *survey = proposal->survey;
@@ -121,7 +121,7 @@ static bool treat_for_lists(Proposal *proposal, const Cause *cause)
     if (cause->kind == CAUSE_NOT_MET) return add_replica(proposal);
     if (cause->kind != CAUSE_REPLICA_DISCONNECTED) return false;
     NodeId subject = cause->hosts.items[0], primary = survey->nodes[subject].primary;
-    /* A replication link that is merely down gets no remedy: the network must return, or only the log shows why. */
+    /* Leave a replica without a known primary alone if the input is incomplete or some slots are uncovered. */
     if (primary == NODE_NONE && (!proposal->sees_all || survey->assigned < SLOT_COUNT)) return true;
     if (primary == NODE_NONE) attach(proposal, subject, find_orphan(survey), 0);
     else if (!survey->nodes[primary].is_primary)
@@ -142,7 +142,7 @@ static bool will_be_primary(const Proposal *proposal, NodeId node)
     return primary == NODE_NONE || proposal->survey->nodes[primary].successor == node;
 }
 
-/* Returns whether a remedy that was written for a simulated run may also be used for a real cluster. */
+/* Returns whether a remedy that was designed for a simulated run is also safe and useful for a real cluster. */
 static bool is_adopted(const Proposal *proposal, const Remedy *remedy)
 {
     CauseKind kind = proposal->planner.diagnosis->causes.items[remedy->cause].kind;

@@ -63,7 +63,7 @@ static void remove_deleted(KeyMarks *keys, uint32_t first, const Sim *sim)
     keys->count = kept;
 }
 
-/* Adds the keys of one node to *holdings. Keys that a crashed node had in memory count while clients are sent to it. */
+/* Adds one node's keys to *holdings. Those that a crashed node had in memory count only if clients still need it. */
 static void read_node(Holdings *holdings, NodeId node)
 {
     const Survey *survey = holdings->survey;
@@ -74,7 +74,7 @@ static void read_node(Holdings *holdings, NodeId node)
     bool is_needed = member->owned > 0 || survey->witness == NODE_NONE ||
                      (!member->has_process && is_migration_target(survey, node));
     if (member->has_process || is_needed) sim_mark_keys(sim, member->host, NULL, &holdings->keys);
-    /* An owner's keys count even if a client has deleted them: it may have done so only at an outdated primary. */
+    /* Keep a current owner's keys even if recorded as deleted: the deletion might have reached only an old primary. */
     if (member->owned > 0 && !is_stale) first = holdings->keys.count;
     if (!member->has_process) sim_mark_saved_keys(sim, member->host, NULL, &holdings->keys);
     remove_deleted(&holdings->keys, first, sim);
@@ -129,8 +129,8 @@ static void read_served(const Trial *trial, const Service *service, KeyMarks *se
     array_deinit(NULL, &keys);
 }
 
-/* Returns the host from whose data the slot is served now. That is the former owner if it has restarted, since a
- * replica can copy it and then replace it. */
+/* Returns the host from which the slot's present data came: its former owner if the repair restarted that (a replica
+ * could have copied it before taking over), and otherwise its present owner. */
 static HostId source_of(const Trial *trial, const Holdings *holdings, const Service *service,
                         uint16_t slot)
 {
@@ -157,7 +157,8 @@ static HostId find_replica(const Trial *trial, HostId primary)
     return HOST_NONE;
 }
 
-/* Counts the lost keys, finds the restart that explains them, and fills the per-slot fields of *outcome. */
+/* Counts in *loss the keys that a tested repair lost, and notes there any primary whose restart lost them all. Stores
+ * in *outcome each slot's owner, and whether it had and still has keys. */
 static void count_keys(const Trial *trial, const Holdings *holdings, Loss *loss, Outcome *outcome)
 {
     const KeyMarks *before = &holdings->keys;
@@ -184,7 +185,7 @@ static void count_keys(const Trial *trial, const Holdings *holdings, Loss *loss,
         if (owner != HOST_NONE) bitset_add(is_lost ? losing : keeping, owner);
     }
     HostId owner = (HostId)bitset_next(losing, HOSTS_MAX, 0);
-    /* Blame the owner's restart, unless its successor has some of its keys: that node may just have lagged behind. */
+    /* Blame the lost keys on the owner's restart, unless a replica took over with some keys: it might have lagged. */
     if (bitset_count(losing, BITSET_WORDS_HOSTS) == 1 && bitset_has(holdings->down, owner) &&
         !(is_replaced && bitset_has(keeping, owner))) {
         loss->restarted = owner;
@@ -247,8 +248,8 @@ Loss loss_measure(const Trial *trial, const Holdings *before)
     return loss;
 }
 
-/* Compares two losses by the shards that lose all keys, then by lost keys and writes, then by shards left with outdated
- * data. RISK_OVERRULED is ignored, since a newer claim had beaten that one before the repair. */
+/* Compares the data that two repairs lose: first the shards that lose all keys, then lost keys and writes, then shards
+ * left with outdated data. Writes on a primary whose slot claim had already lost before the repair add no risk. */
 int loss_compare(const Loss *a, const Loss *b)
 {
     uint64_t sizes[2][3];
@@ -297,7 +298,7 @@ void loss_describe(const Loss *loss, const Survey *survey, Repair *repair)
                     "%sThis loses the target's value of %u key%s, which may be the newer one.",
                     repair->loss.size > 0 ? " " : "", loss->overwritten,
                     loss->overwritten == 1 ? "" : "s");
-    if (loss->keys > 0 && loss->restarted != HOST_NONE) /* the text names it already */
+    if (loss->keys > 0 && loss->restarted != HOST_NONE) /* this restart is already described */
         bitset_remove(risks.hosts[RISK_SNAPSHOT], loss->restarted);
     risks_describe(&risks, survey, repair);
 }

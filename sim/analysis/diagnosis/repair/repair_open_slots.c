@@ -75,7 +75,7 @@ static HostId find_target(const Planner *planner, uint16_t slot, HostId source)
     if (importer != HOST_NONE) return importer;
     HostId successor = guess_successor(planner, source, mark->peer);
     if (!planner->brings_back || host_of(planner, named)->addr == ADDR_NONE) return successor;
-    /* If the target seems to have been replaced, choose none: only when it is back will it show its new primary. */
+    /* If the migration's dead target seems failed over, choose no target: its successor is unknown until it returns. */
     return successor == HOST_NONE ? named : HOST_NONE;
 }
 
@@ -133,11 +133,11 @@ static void move_keys(Planner *planner, uint16_t slot, HostId from, HostId to, S
 typedef struct Closing {
     uint16_t slot;
     HostId owner, target; /* each may be HOST_NONE */
-    HostId keeper;        /* owner or target, whichever gets all keys; HOST_NONE if no key moves */
+    HostId keeper; /* the node that ends up with all the slot's keys; HOST_NONE if none move */
 } Closing;
 
-/* Sends SETSLOT STABLE to one node. In a real cluster its keys of the slot first move to `keeper`; a scenario cannot
- * move keys without overwriting. An outdated owner is skipped: it gives the slot up on hearing the newer claim. */
+/* Closes an open slot at one node with SETSLOT STABLE. In a real cluster, the node's keys of the slot are first moved
+ * to closing.keeper. A node that still claims the slot is skipped: it gives the slot up on hearing the newer claim. */
 static void close_at(Planner *planner, Closing closing, HostId host)
 {
     uint16_t slot = closing.slot;
@@ -157,7 +157,7 @@ static void close_at(Planner *planner, Closing closing, HostId host)
     stable->other = host;
 }
 
-/* Closes the slot at the nodes that give up its keys. The target is first, since clients read its copies. */
+/* Closes an open slot at the nodes that give up its keys; first at the migration's target, which clients read. */
 static void close_at_others(Planner *planner, Closing closing)
 {
     if (closing.target != HOST_NONE) close_at(planner, closing, closing.target);
@@ -210,7 +210,7 @@ static bool can_finish(const Planner *planner, uint16_t slot)
     if (closing.target != HOST_NONE)
         return remedies_find_incompatible_target(planner, slot) == HOST_NONE &&
                can_gather(planner, closing);
-    /* Without a target, finishing can only clear a leftover IMPORTING mark; the owner must not be MIGRATING. */
+    /* A migration without a target can be finished only if the owner is not MIGRATING: then only IMPORTING remains. */
     const OpenSlotState *leaving = find_mark(planner, closing.owner, slot);
     return !leaving || leaving->importing;
 }
@@ -226,7 +226,7 @@ static void finish(Planner *planner, uint16_t slot)
         close_at_all(planner, closing);
         return;
     }
-    bool is_unsure = planner->input->lists != NULL; /* lists may show marks only in part */
+    bool is_unsure = planner->input->lists != NULL; /* pasted lists can omit open slots */
     if (is_unsure || !find_mark(planner, target, slot))
         set_slot(planner, target, slot, "IMPORTING", source);
     if (is_unsure || !leaving || leaving->peer != host_of(planner, target)->node)
@@ -240,8 +240,8 @@ static void finish(Planner *planner, uint16_t slot)
     }
 }
 
-/* Cancels a migration. In a real cluster, the keys that have moved are sent back. A target that is down gets STABLE
- * too, since it returns with the mark from its nodes.conf. */
+/* Cancels a slot's migration. In a real cluster, the keys that have moved are sent back. A target that is down is also
+ * sent SETSLOT STABLE, since it would restore its IMPORTING state from nodes.conf. */
 static void cancel(Planner *planner, uint16_t slot)
 {
     Closing closing = find_closing(planner, slot);

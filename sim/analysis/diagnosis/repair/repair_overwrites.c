@@ -104,8 +104,8 @@ static void add_action(Walk *walk, const Action *action)
         add(walk, action, kept, node);
 }
 
-/* For a remedy that closes open slots, adds the disconnected replicas of the shards involved that have unique data. If
- * one has the only copy of the slot's keys, promoting it afterwards may not bring them back. */
+/* For a remedy that closes open slots, lists as endangered each disconnected replica in the shards involved that has
+ * the only copy of some data. Once the slot is closed, promoting that replica might no longer bring its keys back. */
 static void add_closing(Walk *walk, const Remedy *remedy)
 {
     const Survey *survey = walk->survey;

@@ -11,7 +11,7 @@
 typedef struct Overwrite {
     /* The step that causes the overwrite. NULL if the cause is that nodes reconnect, at an unknown step. */
     const Action *action;
-    CopyComparison copies; /* the two nodes' data, compared as it was before the plan */
+    CopyComparison copies; /* how the erased data compares with the data that replaces it */
 } Overwrite;
 typedef ARRAY_OF(Overwrite) Overwrites;
 

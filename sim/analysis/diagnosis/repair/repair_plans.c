@@ -117,7 +117,7 @@ void plan_append_title(const Plan *plan, Text *out)
                                                        : " and ";
         const char *title = remedies->items[i].title;
         size_t end = strlen(title), name = shared_verb(remedies, i);
-        /* When titles are joined, the words that follow the node name are written only once, after the last name. */
+        /* If the next title is joined to this one ("restart *n1* and *n2*"), cut this one after its node name. */
         if (name > 0) end = name + strcspn(title + name + 1, "*") + 2;
         text_append(out, "%s%.*s", joint, (int)(end - verb), title + verb);
     }
@@ -162,8 +162,8 @@ static void add_repair(Diagnosis *diagnosis, const Plan *plan, const Survey *sur
     array_push(NULL, &diagnosis->repairs, repair);
 }
 
-/* Offers the best plans as repairs. If they all restart a node, which may be impossible, the last is one that does
- * not. */
+/* Offers the best plans as repairs. An operator might be unable to restart a node, so if all of them need a restart,
+ * the last one is replaced by the best plan that needs none. */
 void plans_offer(Diagnosis *diagnosis, Plans *plans, const Survey *survey, bool is_tested)
 {
     uint32_t independent = 0;

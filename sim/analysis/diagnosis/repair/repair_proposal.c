@@ -72,7 +72,7 @@ static uint64_t keys_at_risk_of(const Risk *risk, CopyComparison copies)
     case COPY_DELETED:
     case COPY_SMALLER: return erased - keys_of(risk, copies.kept);
     case COPY_RESTARTED:
-    case COPY_DIVERGED: return 1; /* the real number is unknown */
+    case COPY_DIVERGED: return 1; /* an unknown number of keys is lost */
     case COPY_EMPTY: return erased;
     }
     return 0;
@@ -101,7 +101,7 @@ static uint64_t keys_of_slot(const Risk *risk)
     return risk->typical * risk->survey->voters.count / SLOT_COUNT + 1;
 }
 
-/* Adds the risk for the moved keys of an open slot, if they are abandoned or their target is down. */
+/* Adds the risk of losing the keys that an unfinished migration has moved, if it is abandoned or its target is down. */
 static void weigh_open_slot(Risk *risk, const Action *action)
 {
     const Survey *survey = risk->survey;
@@ -238,7 +238,7 @@ static PlanEffects find_effects(const Plan *plan)
     return effects;
 }
 
-/* Writes the text on what the plan can lose. A sentence that calls keys safe names the check on which it relies. */
+/* Writes into repair->loss which keys the plan can lose, or else which check of the repair script protects them. */
 static void describe_loss(const Risk *risk, Repair *repair)
 {
     const Plan *plan = &risk->proposal->plan;

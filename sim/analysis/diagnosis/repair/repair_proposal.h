@@ -8,7 +8,7 @@
 
 typedef enum Approach {
     APPROACH_RESTORE, /* brings back the nodes that do not answer */
-    APPROACH_PROMOTE, /* promotes replicas that have keys; brings back the failed primaries without one */
+    APPROACH_PROMOTE, /* promotes replicas that have keys, and restarts failed primaries that have no such replica */
     APPROACH_REPLACE, /* replaces or forgets the nodes that do not answer */
     APPROACH_DISCARD, /* chooses the remedies that give up data, such as cancelling a migration */
     APPROACH_COUNT
@@ -20,7 +20,7 @@ typedef struct Proposal {
     Approach approach;
     Planner planner;
     Plan plan;
-    bool sees_all; /* the node lists are complete; if not, no slot is assigned, no node removed */
+    bool sees_all; /* the node lists are complete, so it is safe to assign slots or remove nodes */
     bool is_incomplete; /* this approach cannot end the outage */
     bool is_partial;    /* the plan is only a first step; the rest needs new node lists */
     NodeId promoted;    /* the last replica that the plan promotes, or NODE_NONE */
@@ -29,8 +29,8 @@ typedef struct Proposal {
 
 /* Adds the remedies for the nodes that do not answer. */
 void proposal_treat_silent_nodes(Proposal *proposal);
-/* Adds the promotion of a disconnected replica that has the only copy of some data. That discards the keys of its
- * primary, so unless the primary is empty, only APPROACH_PROMOTE does it. */
+/* Adds the promotion of a disconnected replica that has the only copy of some data. That discards its primary's keys,
+ * so it is added only if the primary is empty, or the proposal's approach is to promote replicas. */
 void proposal_rescue_replica(Proposal *proposal, NodeId replica);
 bool survey_has_lost_owner(const Survey *survey);
 bool survey_has_running_replica(const Survey *survey, NodeId primary);

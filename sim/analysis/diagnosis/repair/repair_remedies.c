@@ -175,8 +175,8 @@ static bool is_within(const Planner *planner, const uint64_t *side, const Hosts 
     return named == nodes;
 }
 
-/* Adds actions that remove the network faults that affect `subject`, and returns their number. With is_own, a fault is
- * skipped if the subject's side of it includes a node that the cause does not name. */
+/* Adds actions that remove the network faults that affect the host `subject`, and returns their number. With is_own, it
+ * removes only faults in which all nodes on the same side as `subject` are among cause->hosts. */
 static uint32_t add_heals(Planner *planner, const Cause *cause, HostId subject, bool is_own)
 {
     uint32_t count = 0;

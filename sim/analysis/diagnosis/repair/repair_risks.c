@@ -32,8 +32,8 @@ static void add_replicas(Risks *risks, const Survey *survey, NodeId primary, uin
     }
 }
 
-/* Records that the slots of `group` may lose all keys, for the reason `kind`. If some keys survive the repair, records
- * only outdated data. If keys existed and all are lost, the reason is omitted: the count of lost keys reports it. */
+/* Records that a repair could erase all keys in the slots of `group`, for the reason `kind`. If a test showed that some
+ * keys survive, records only a risk of outdated data. If it showed the loss itself, no separate warning is added. */
 static void add_erasure(Risks *risks, const SlotGroup *group, RiskKind kind, HostId host)
 {
     if (group->keeps_keys) {
@@ -86,7 +86,7 @@ static void judge_group(Risks *risks, const Survey *survey, const Outcome *outco
     HostId successor = outcome->owner[group->first], restarted = successor;
     HostId former = owner == NODE_NONE ? HOST_NONE : survey->nodes[owner].host;
     if (successor == HOST_NONE) return;
-    /* A restarted owner can erase the data even if it is replaced later: its replica may first copy it, empty. */
+    /* A primary that restarts empty can erase its shard even if it is failed over later: its replica can sync first. */
     if (former != HOST_NONE && bitset_has(outcome->restarted_owners, former) && !group->keeps_keys)
         restarted = former;
     if (restarts_without_aof(survey, restarted)) {
@@ -120,8 +120,8 @@ static SlotGroup group_at(const Survey *survey, const Outcome *outcome, uint32_t
     return group;
 }
 
-/* Adds the risk that the target of a migration restarts empty. Open slots are added to `done`, so that the general rule
- * skips them: their keys move with the change of owner. */
+/* Adds the risk that the target of a migration restarts without its keys. Adds all open slots to `done`, the slots that
+ * need no further judging: a change of their owner loses nothing, since their keys move too. */
 static void judge_migrations(Risks *risks, const Survey *survey, const Outcome *outcome,
                              uint64_t *done)
 {

@@ -7,8 +7,8 @@
 #include "sim/world/query/service.h"
 
 #define RELAPSES_MOST 3
-/* The extra wait before a restart. A node that restarts before its failover keeps its slots, and a real election can
- * come later than in the trial. */
+/* How much longer a repair waits for a failover before it restarts the failed node. The election can come later than it
+ * did when the repair was tested, and a node that restarts before it would keep its slots. */
 #define FAILOVER_MARGIN (2 * SIM_SEC)
 #define LOOK_EVERY      (500 * SIM_MS)
 #define LOOKS_MOST      40 /* the most diagnoses while waiting for a recovery of unknown length */
@@ -82,7 +82,7 @@ static bool looks_repaired(Search *search)
     return is_served(&search->now) && !search->now.is_at_risk && !search->now.has_misleading_owner;
 }
 
-/* Returns whether requests succeed now, and again after late failure reports have expired. */
+/* Returns whether requests succeed now, and still do four node timeouts later, when old failure reports are gone. */
 static bool is_repaired(Search *search)
 {
     Trial *trial = &search->trial;
@@ -91,8 +91,8 @@ static bool is_repaired(Search *search)
            trial_serves(trial);
 }
 
-/* Returns whether to apply another remedy instead of waiting. If the outlook is unknown, it does so for a primary that
- * may be suspected at random, a wrong address (a failover would be luck), or an endless script (slow to simulate). */
+/* Returns whether the repair needs another step, because the cluster will not recover by itself. If that is unknown, it
+ * does not wait when a primary could be suspected at any time, announces a wrong address, or is busy in a script. */
 static bool needs_next_remedy(const Diagnosis *diagnosis)
 {
     if (diagnosis->outlook != OUTLOOK_UNKNOWN) return diagnosis->outlook == OUTLOOK_STAYS;
@@ -137,9 +137,9 @@ static bool starts_owner(const Search *search, const Remedy *remedy)
     return false;
 }
 
-/* Returns the rank of a remedy as the next step; lower comes first. Migrations come late, since they need a cluster
- * that is up. In an outage, restarts come last unless the plan began with a restart; restarts of slot owners come last
- * unless it began with one of those, since a replica's disk can have the only copy of the data. */
+/* Ranks a remedy as the next step of a plan that began with `first`; the lowest rank is chosen. Migrations rank late,
+ * since they need a cluster that is up. In an outage, a restart ranks last unless `first` is a restart too, and a
+ * restart of a slot owner ranks last unless `first` also restarts a slot owner. */
 static uint32_t rank_of(const Search *search, const Remedy *remedy, const Remedy *first)
 {
     const Cause *cause = &search->now.causes.items[remedy->cause];

@@ -79,8 +79,8 @@ static void write_remedy(RepairScript *script, const Remedy *remedy, Repair *rep
     slot_loops_write_script(script, remedy);
 }
 
-/* Returns whether the repair needs a shell script. Instructions alone do not, nor does one command other than
- * redis-cli. */
+/* Returns whether the repair needs a shell script: it has a pause, calls redis-cli, or has a command among several
+ * steps. */
 static bool needs_script(const Repair *repair)
 {
     bool has_command = false;

@@ -13,7 +13,7 @@ typedef struct RepairScript {
     const Plan *plan;
     Overwrites overwrites;
     Shell shell;
-    /* The remaining fields record what the steps so far have done. */
+    /* The hosts whose node ID the script has checked so far, and the hosts that its steps have started. */
     uint64_t identified[BITSET_WORDS_HOSTS], started[BITSET_WORDS_HOSTS];
     uint64_t found_down[BITSET_WORDS(NODES_MAX)];
     NodeId forgotten; /* the node of the last CLUSTER FORGET, or NODE_NONE */
@@ -22,7 +22,7 @@ typedef struct RepairScript {
 
 /* Writes the checks that run before the first step. */
 void checks_write_start(RepairScript *script);
-/* Writes an action and its safety checks to the script. Actions on open slots are written as loops instead. */
+/* Writes an action and its safety checks to the shell script. It is not used for the actions that close open slots. */
 void checks_write_action(RepairScript *script, const Remedy *remedy, const Action *action);
 void checks_write_end(RepairScript *script);
 

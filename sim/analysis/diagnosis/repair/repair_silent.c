@@ -128,7 +128,7 @@ static bool offer_meeting(Proposal *proposal, NodeId primary)
     return true;
 }
 
-/* Gives the slots of a primary away without its data, but only if neither it nor a replica is running. */
+/* Gives a failed primary's slots to another node, without their keys, unless it or one of its replicas is running. */
 static void abandon(Proposal *proposal, NodeId primary)
 {
     uint32_t before = proposal->planner.out->count;
@@ -184,7 +184,7 @@ void proposal_rescue_replica(Proposal *proposal, NodeId replica)
     if (!is_wanted || !shard_copy_is_isolated(survey, replica) ||
         best_replica(survey, primary) != replica)
         return;
-    /* The plan ends after the promotion: whatever broke the link may also keep the old primary from replicating. */
+    /* Plan no later step: what broke the replication link might also keep the old primary from becoming a replica. */
     proposal->is_partial |= promote(proposal, primary);
 }
 

@@ -42,8 +42,8 @@ void slot_checks_write_stranded(RepairScript *script, const uint64_t *slots, Hos
     append_ranges(&script->shell, slots);
 }
 
-/* Writes the checks that precede an assignment of slots. The operator must confirm each replica that has keys and whose
- * primary is gone, since no primary has those keys. */
+/* Writes the shell script's checks before slots are assigned. For each replica that has keys and whose primary is gone,
+ * the script asks the operator whether to go on, since clients would lose those keys. */
 static void begin_assignment(RepairScript *script)
 {
     const Survey *survey = script->survey;

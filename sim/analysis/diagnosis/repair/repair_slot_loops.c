@@ -12,7 +12,7 @@
 
 /* --- loops --- */
 
-/* The consecutive actions of a remedy for one slot. Those that correct a wrongly listed owner are kept apart. */
+/* A run of a remedy's actions for one open slot. Actions that only correct a node's wrong owner form their own run. */
 typedef struct SlotSteps {
     const Action *first, *end;
     uint16_t slot;
@@ -51,7 +51,7 @@ static Action with_variable(const Action *action)
     return copy;
 }
 
-/* Adds the slot to the loop with the same body, or to a new loop. Takes ownership of *body. */
+/* Adds the slot to the shell loop whose commands equal *body, or to a new loop. Takes ownership of *body. */
 static void add_to_loop(Loops *loops, SlotSteps steps, Text *body)
 {
     uint32_t i = 0;
@@ -139,7 +139,7 @@ static void write_gathering(RepairScript *script, HostId keeper)
                 HOST(script, keeper), checks_id_of(script, checks_node_at(script, keeper)));
 }
 
-/* Writes one SETSLOT of a loop. It may fail at a source that has given away its last slot and so become a replica. */
+/* Writes a SETSLOT in a shell loop. Its error is ignored if the source lost its last slot and became a replica. */
 static void write_command(RepairScript *script, const Action *action)
 {
     Action looped = with_variable(action);

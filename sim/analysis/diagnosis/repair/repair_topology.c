@@ -26,7 +26,7 @@ static void meet(Planner *planner, HostId from, HostId to)
     last_action(planner)->other = to;
 }
 
-/* Picks the sender of the MEETs: a running node that reaches lost[0], preferably one outside `lost`; or HOST_NONE. */
+/* Picks a running node to send MEET to the isolated nodes in `lost`, preferably not one of them; or HOST_NONE. */
 static HostId find_anchor(const Planner *planner, const Hosts *lost)
 {
     uint64_t is_lost[BITSET_WORDS_HOSTS] = {0};
@@ -44,7 +44,7 @@ static HostId find_anchor(const Planner *planner, const Hosts *lost)
     return anchor;
 }
 
-/* Adds a remedy in which one node meets all of `lost`. One of them meets it back, so that it learns its own address. */
+/* Adds a remedy in which one node sends MEET to each host in `lost`, and gets a MEET back to learn its own address. */
 void remedies_meet(Planner *planner, const Hosts *lost)
 {
     HostId anchor = find_anchor(planner, lost), last = HOST_NONE;
@@ -185,7 +185,7 @@ static HostId find_receiver(const Planner *planner, HostId except)
         HostId host = planner->members.items[i];
         if (host == except || !is_primary(planner, host)) continue;
         uint32_t count = bitpool_members(planner->input->slots, self_of(planner, host)->slots);
-        if (count == 0) count = SLOT_COUNT; /* last choice: it may be outside the cluster */
+        if (count == 0) count = SLOT_COUNT; /* rank an empty node last: it might not be a member */
         if (count >= fewest) continue;
         best = host;
         fewest = count;
@@ -245,8 +245,8 @@ static HostId find_holder(const Planner *planner, const uint64_t *slots)
     return holder;
 }
 
-/* Sends DELSLOTSRANGE to the primary's replicas. Redis 7.0 would otherwise go on noting there that the primary has
- * stopped claiming the slots, and lose the slots after the next failover (protocol.md §6.10). */
+/* Sends DELSLOTSRANGE to the primary's replicas, to avoid a defect of Redis 7.0: a replica would keep its note that the
+ * primary no longer claims these slots, and would lose the slots after the next failover (protocol.md §6.10). */
 static void unassign_on_replicas(Planner *planner, HostId primary, const uint64_t *slots)
 {
     for (uint32_t i = 0; i < planner->members.count; i++) {

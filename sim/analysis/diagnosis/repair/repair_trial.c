@@ -79,12 +79,12 @@ void trial_rewind(Trial *trial, TrialClients clients)
     spend_on_copy(trial);
     trial->stop_event = clients == CLIENTS_GO_ON ? sim_event_count(sim) + CLIENT_EVENTS : 0;
     for (uint32_t i = 1; i <= sim_workload_count(sim); i++) {
-        /* Always stop a workload that sends only a sample of its operations: the event budget would not limit it. */
+        /* Always stop a workload that simulates only a sample of its operations: counting events cannot limit it. */
         if (clients == CLIENTS_STOP || sim_workload_weight(sim, i) > 1) stop_workload(trial, i);
     }
 }
 
-/* Charges the budget for the events since the count `before`, and stops the run's clients once their share is used. */
+/* Deducts the events since the count `before` from the budget for testing repairs. Stops the run's clients when due. */
 static void count_events(Trial *trial, uint64_t before)
 {
     Sim *sim = trial->sim;
@@ -102,7 +102,7 @@ bool trial_run_until(Trial *trial, SimTime time)
         uint64_t before = sim_event_count(sim);
         SimTime next = sim_now(sim) + (trial->stop_event > 0 ? 10 * SIM_MS : 500 * SIM_MS);
         sim_run_until(sim, next < time ? next : time);
-        spend(trial, 1); /* so that the loop ends even without events */
+        spend(trial, 1); /* uses up budget, so that the loop ends even if no events occur */
         count_events(trial, before);
     }
     return trial->budget > 0;
@@ -148,7 +148,7 @@ void trial_await_voters(Trial *trial, HostId replica)
 
 /* --- requests --- */
 
-/* Adds a workload with the default client library, which knows the running nodes, and returns its number. */
+/* Adds a client workload on `machine` for sending test writes, seeded with the running nodes. Returns its number. */
 static uint32_t add_probe(Trial *trial, HostId machine)
 {
     uint32_t workload = 0;
@@ -255,7 +255,7 @@ bool trial_would_serve(Trial *trial)
     return serves;
 }
 
-/* Returns whether the host is a ready primary. A demoted owner is ready as a replica, but its successor may not be. */
+/* Returns whether the host is a primary that serves. A demoted one does not count, as its successor might not serve. */
 static bool is_ready_primary(const Sim *sim, HostId host)
 {
     Belief self;

@@ -4,7 +4,7 @@
  * to the remedies that it needs, and replayed with fixed times and running clients, as a caller would apply it. */
 #include "sim/analysis/diagnosis/repair/repair.h"
 
-#define TRIALS_MOST 6 /* the most first remedies that are tried for each level of Harm */
+#define TRIALS_MOST 6 /* the most plans tried whose first remedy has the same level of Harm */
 
 /* --- the search --- */
 
@@ -23,8 +23,8 @@ static Plan plan_without(const Plan *plan, uint32_t dropped)
     return rest;
 }
 
-/* Drops the remedies that the plan does not need, unless it loses more without them. The last one is
- * needed, because the trial was stuck before it. */
+/* Drops each remedy without which the plan still repairs the cluster and loses no more data. The last remedy always
+ * stays, because it was added when the cluster had not recovered without it. */
 static void reduce(Search *search, Plan *plan)
 {
     for (uint32_t i = plan->remedies.count - 1; i-- > 0;) {
@@ -46,7 +46,7 @@ static bool is_worth_keeping(Search *search, const Plans *plans, Plan *plan)
     plan->loss = loss_measure(&search->trial, &search->holdings);
     reduce(search, plan);
     if (plans_cover(plans, plan) || !plan_replay(search, plan, CLIENTS_GO_ON)) return false;
-    /* Running clients have changed the timing of this replay. If the slots got other owners, measure the loss again. */
+    /* With clients running, the repair's timing differs. If slots got other owners, measure the lost data again. */
     if (loss_owners(&search->trial) == plan->loss.owners) return true;
     Loss loss = loss_measure(&search->trial, &search->holdings);
     if (loss_compare(&loss, &plan->loss) > 0) plan->loss = loss;
@@ -58,8 +58,8 @@ static bool best_loses_data(const Plans *plans)
     return plans->count > 0 && !loss_is_none(&plans->items[0].loss);
 }
 
-/* Returns whether to try a plan that begins with `first`. Not if a plan found earlier contains it, or begins with FORCE
- * where it is a TAKEOVER, or if its cause has no part in the outage; but always while the best plan loses data. */
+/* Returns whether a repair plan that begins with the remedy `first` is worth testing. If the best plan so far loses
+ * data, it always is. Otherwise it is not if `first` does nothing against the outage, or a known plan has its equal. */
 static bool begins_trial(const Search *search, const Diagnosis *diagnosis, const Plans *plans,
                          const Remedy *first)
 {
@@ -73,7 +73,7 @@ static bool begins_trial(const Search *search, const Diagnosis *diagnosis, const
     return true;
 }
 
-/* Returns whether enough plans without loss were found that no riskier plan could be offered. */
+/* Returns whether the search can stop: enough plans lose no data, and at least one of those needs no restart. */
 static bool has_enough(const Plans *plans)
 {
     uint32_t lossless = 0, independent = 0;

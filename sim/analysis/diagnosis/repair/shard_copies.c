@@ -6,7 +6,7 @@
 #include "sim/world/branch.h"
 
 #define CLOCK_TOLERANCE_S                                                                          \
-    2 /* the times of the input are rounded, and were not read at one moment */
+    2 /* allowance for pasted times, which are rounded and were not read at one moment */
 
 /* --- reading a copy --- */
 
@@ -101,7 +101,7 @@ bool shard_copy_may_be_frozen(const Survey *survey, NodeId node)
     return 2 * open >= lists->items.count;
 }
 
-/* A frozen primary explains less of the replica's link downtime, since the link stays up for most of repl-timeout. */
+/* If the primary might be frozen, less downtime is put down to its silence: the link stays up until repl-timeout. */
 int64_t shard_copy_disconnected_s(const Survey *survey, NodeId replica, NodeId primary)
 {
     const Lists *lists = survey->input->lists;
@@ -126,8 +126,8 @@ static bool has_restarted_since(const Survey *survey, NodeId node, NodeId absent
 
 /* --- comparing --- */
 
-/* Returns whether the kept node's replication history contains all of the erased node's. An append-only file has no
- * replication ID, so a primary that has loaded one is assumed to have all that its replica has. */
+/* Returns whether the replication history `kept` contains all writes of the history `erased`. An append-only file has
+ * no replication ID, so a primary that has loaded one is assumed to have all that its replica has. */
 static bool continues(const Survey *survey, CopyComparison pair, const History *kept,
                       const History *erased)
 {
@@ -238,7 +238,7 @@ NodeId shard_copy_source(const Survey *survey, NodeId node)
 {
     NodeId top = survey->nodes[node].primary == NODE_NONE ? node : survey->nodes[node].primary;
     if (survey->nodes[top].primary != NODE_NONE) top = survey->nodes[top].primary;
-    /* A replica stays with a primary that loses only some of its slots. */
+    /* A replica switches to the new owner only if its primary has lost all of its slots. */
     bool is_demoted = top == node || survey->nodes[top].owned == 0;
     NodeId successor = is_demoted ? find_successor(survey, top) : NODE_NONE;
     if (successor != NODE_NONE) top = successor;
@@ -256,8 +256,7 @@ static bool has_any_key(const Survey *survey)
     return false;
 }
 
-/* A connected replica is never isolated: its key count and offset differ only because they were read at another
- * time. */
+/* A connected replica has no data of its own: if its key count or offset differs, it was read at another time. */
 bool shard_copy_is_isolated(const Survey *survey, NodeId node)
 {
     const Lists *lists = survey->input->lists;

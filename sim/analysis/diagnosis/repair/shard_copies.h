@@ -43,7 +43,7 @@ bool shard_copy_is_newer(const Survey *survey, NodeId node, NodeId other, bool *
 NodeId shard_copy_source(const Survey *survey, NodeId node);
 /* Returns whether a node of a real cluster does not answer, but may still have its keys in memory. */
 bool shard_copy_may_be_frozen(const Survey *survey, NodeId node);
-/* Returns for how many seconds the replication link has been down, or 0 if the primary has been silent that long. */
+/* Returns the seconds for which the replica's link has been down, or 0 if its primary's failure accounts for them. */
 int64_t shard_copy_disconnected_s(const Survey *survey, NodeId replica, NodeId primary);
 
 CopyComparison shard_copy_compare(const Survey *survey, NodeId kept, NodeId erased);

@@ -73,7 +73,7 @@ static Cause *find_cause_about(const Findings *findings, HostId host)
     return NULL;
 }
 
-/* This covers only disconnected replicas. In a simulated run, why_nodes.c warns of one that is about to synchronize. */
+/* Warns only of replicas that are disconnected; why_nodes.c warns of a simulated one that is about to synchronize. */
 void shard_copies_warn(Findings *findings)
 {
     const Survey *survey = findings->survey;
