@@ -45,7 +45,7 @@ typedef struct RunGoal {
 /* Compiles a scenario without running it. Returns NULL and sets *err on failure. The path "-" is standard input. `path`
  * must outlive the script, unless options.reproduce (the command printed on a failed assertion) is set. */
 Script *runner_open(const char *path, Slice source, RunUse use, ScriptOptions options, Error *err);
-/* Runs the scenario up to goal->until, its end or its limit. Sets *err for RUN_FAILED and RUN_LIMITED. */
+/* Runs the present moment, then up to goal->until, the end or the limit. Sets *err for RUN_FAILED and RUN_LIMITED. */
 RunStatus runner_advance(Script *script, const RunGoal *goal, Error *err);
 /* Runs the scenario up to the time `until` or to its end, without any other limit. Sets *err if it fails. */
 RunStatus runner_advance_to(Script *script, SimTime until, Error *err);

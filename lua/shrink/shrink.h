@@ -28,7 +28,7 @@ bool shrink_drawn(const Text *text, const ScriptFault *faults, uint32_t count, S
 void shrink_calm(const Text *text, Text *out);
 /* Writes the source without its `profile { }` call, which sets the servers' version rules. False if there is none. */
 bool shrink_by_rules(const Text *text, Text *out);
-/* Writes the source without its calls of `expect`, the scenario's own assertions. */
+/* Writes the source without its `expect` assertions, which have fixed results in a scenario made from a trace. */
 void shrink_unasked(const Text *text, Text *out);
 /* Writes the source without one fault; `number` counts from 0 for the last. Returns false if there is no such fault. */
 bool shrink_without_fault(const Text *text, uint32_t number, Text *out);

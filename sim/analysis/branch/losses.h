@@ -10,8 +10,8 @@
  * slow. */
 #define LOSSES_MARGIN (50 * SIM_MS)
 
-/* Finds the run's lost writes, by comparing all acknowledged writes with the values that the slots' owners hold now,
- * and leaves them in `ledger`. `hosts` selects one of several clusters (NULL: all hosts). */
+/* Finds the run's lost writes, by comparing its acknowledged writes with the values that the slots' owners hold now,
+ * and leaves them in `ledger` (ledger_limit applies). `hosts` selects one of several clusters (NULL: all hosts). */
 void losses_judge(Ledger *ledger, const Sim *sim, const uint64_t *hosts);
 /* Sets *lost to the number of lost writes. Returns false if they cannot be counted: no client has written, or a client
  * simulates only a sample of its requests. */
@@ -30,7 +30,7 @@ void losses_judge_real(RealLosses *losses, const Sim *sim, const uint64_t *hosts
 void losses_deinit_real(RealLosses *losses);
 /* Returns when and why the write with this index was lost, or NULL if it may still survive. */
 const LostWrite *losses_step(const RealLosses *losses, uint32_t write);
-/* Returns whether a real client's write counts as lost in scenarios: it is gone, or no running node serves its key. */
+/* Returns whether scenarios count a real client's write as lost: gone but not obsolete, or its key is unserved. */
 bool losses_is_missing(const AuditLoss *write);
 
 #endif

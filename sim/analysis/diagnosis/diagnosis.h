@@ -98,7 +98,7 @@ typedef struct Diagnosis {
     Outlook outlook;
     SimSpan recovers_in; /* the estimated time until every slot is served, for OUTLOOK_RECOVERS */
     bool needs_repair;   /* some fault will not end by itself, whether or not clients notice it */
-    bool is_at_risk;     /* peers cannot ping a serving primary, so it could fail at any time */
+    bool is_at_risk;     /* a serving primary will be flagged PFAIL at some random time */
     /* Some serving primary reports its own old address, so a new client that asks it cannot reach its slots. */
     bool has_misleading_owner;
     Text forecast;            /* the outlook as a sentence, such as "The cluster is healthy." */

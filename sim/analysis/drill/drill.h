@@ -100,7 +100,7 @@ void drill_note_inapplicable(DrillCluster *cluster, uint32_t kinds);
 /* The maximum client impact over several runs (sim/analysis/metrics/impact.h). */
 typedef struct DrillImpact {
     double outage, failed, discarded;
-    bool is_known; /* false for results of an older Slotscope, which measured no client impact */
+    bool is_known; /* false for older results, whose `outage` is the longest unserved time */
     bool is_open;  /* the outage of a client had not ended when the run did */
 } DrillImpact;
 
@@ -108,7 +108,7 @@ typedef struct DrillFault { /* one failure of a drill, with the results of its r
     DrillKind kind;
     /* The one or two nodes that crash, or one node of the zone or machine that fails. Unused entries are DRILL_NONE. */
     uint32_t nodes[2];
-    uint32_t runs, failed; /* the runs with a result so far, and those not survived */
+    uint32_t runs, failed; /* runs with a result (an inferred one is 1), and those not survived */
     uint32_t broken;       /* runs that gave no result; not included in `runs` */
     bool is_inferred;
     char model[IP_TEXT_SIZE + 8]; /* the equivalent failure whose results this one copies */

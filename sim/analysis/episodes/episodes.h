@@ -83,7 +83,7 @@ void episodes_update(Episodes *self, Moment until, bool has_ended);
 
 /* Returns the episodes in order; there is at least one. They are valid until the next update, which can merge them. */
 const Episode *episodes_list(const Episodes *self, uint32_t *count);
-/* Returns when the episode that contains `moment` began, ignoring the merging of episodes in long runs. */
+/* Returns when the episode that contains `moment` began, before any merging of episodes. No later record changes it. */
 Moment episodes_begin_at(const Episodes *episodes, Moment moment);
 
 /* Replaces *out with the caption for `state` at `time`, which must be before the next record. The result depends on no
@@ -95,7 +95,7 @@ void episodes_caption_of(Episodes *self, uint32_t index, const TraceState *state
 void caption_deinit(Caption *caption);
 
 RunResult episodes_result(Episodes *self);
-void result_append_failovers(const RunResult *result, Text *out);
+void result_append_failovers(const RunResult *result, Text *out); /* "1 failover, 12 handovers" */
 /* The first and the present owner of each slot, or HOST_NONE; each array has SLOT_COUNT entries. */
 void episodes_owners(const Episodes *self, HostId *before, HostId *after);
 

@@ -159,7 +159,7 @@ static void take_steps(Episodes *self, const TraceRecord *record)
     }
 }
 
-/* Adds the events for a record of an administrative operation. The initial creation of the cluster gets no event. */
+/* Adds the events for an operation's record. A cluster creation that no event precedes is part of the first episode. */
 static void take_operation(Episodes *self, const TraceRecord *record)
 {
     if (record->type == TRACE_OPERATION_STEP || record->type == TRACE_OPERATION_ENDED)

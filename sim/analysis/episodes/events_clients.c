@@ -153,7 +153,7 @@ static bool has_outage(const Episodes *self)
     return is_outage_open(self, HOST_NONE);
 }
 
-/* Returns whether an outage's cause needs an event of its own: not if other events show it, or it ends by itself. */
+/* Returns whether an outage's cause needs an event of its own: not if other events show it, or it ends in moments. */
 static bool deserves_event(CauseKind kind)
 {
     static const CauseKind known[] = {

@@ -143,9 +143,9 @@ struct Episodes {
     const Trace *trace;
     Metrics *metrics;
     bool owns_metrics;
-    const RunFacts *facts;
-    Moment now;       /* the moment up to which the trace has been read */
-    uint64_t instant; /* the last record with an earlier time than now.time */
+    const RunFacts *facts; /* owned by `metrics` */
+    Moment now;            /* the moment up to which the trace has been read */
+    uint64_t instant;      /* the last record with an earlier time than now.time */
 
     ARRAY_OF(HostTrack) hosts;
     Samples roles;

@@ -7,7 +7,7 @@
 #include "sim/base/text/count.h"
 #include "sim/config/rule.h"
 
-#define COMPARED_OWNERS 16U           /* the most suspected primaries compared for a caption */
+#define COMPARED_OWNERS 16U           /* suspected primaries to compare; hundreds are too slow */
 #define LATE_RECOVERY   (5 * SIM_SEC) /* the longest rejoin delay (protocol.md §5.7) */
 
 /* Returns whether the run has switched this protocol rule off, for the cluster or for any node. */
@@ -381,7 +381,7 @@ static bool of_rivals(const ClientEffect *self)
     return false;
 }
 
-/* Says how long failure detection and the election took. If the winner began its election late, says why instead. */
+/* Says how long failure detection and the election took. If the winner began its election late, reports that delay. */
 static bool say_phases(const ClientEffect *self, const NodeFailure *failure)
 {
     Sentence sentence = failure->replaced - failure->down > self->opener->number

@@ -17,7 +17,7 @@ typedef struct JunitCase {
     const char *group, *name;
     JunitResult result;
     const char *message; /* one line; required unless the test has passed */
-    const char *details;
+    const char *details; /* may be NULL */
     SimSpan time;
 } JunitCase;
 

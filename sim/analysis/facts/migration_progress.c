@@ -46,8 +46,8 @@ static void balance_pairs(MigrationProgress *progress, bool keeps_target)
     }
 }
 
-/* Fills in the planned and moved slots of each source-target pair. A slot that moved between other nodes than planned
- * is transferred to the planned count of the pair that really moved it. */
+/* Fills in the planned and moved slots of each source-target pair, counting a slot for the pair that really moved it.
+ * Each source keeps its planned total; if a slot outside the plan has moved, each target keeps its total instead. */
 static void add_moves(const SlotMigration *migration, MigrationProgress *progress)
 {
     uint16_t planned_pair[SLOT_COUNT] = {0}; /* by slot: 1 + its index in progress->pairs, or 0 */

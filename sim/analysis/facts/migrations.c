@@ -117,8 +117,8 @@ static void take_plan(Migrations *migrations, uint32_t hosts, const TraceRecord 
     mem_free(NULL, words, (size_t)text.size + 1);
 }
 
-/* Counts a slot that an operation such as a reshard reports as moved. Reports of atomic migrations and of `--cluster
- * fix` are ignored, since their slots are counted when the target takes them. */
+/* Counts a slot that an operation such as a reshard reports as moved. Atomic migrations and `--cluster fix` count when
+ * the target takes the slot instead; `fix` also reports a move when it only returns keys to their owner. */
 static void take_moved(Migrations *migrations, uint32_t hosts, const TraceRecord *record)
 {
     const TraceOPERATION_MOVED *moved = &record->u.OPERATION_MOVED;

@@ -54,7 +54,7 @@ typedef struct MetricsRow {
     /* For clients and slots: the time spent waiting for operations that failed, took a second or more, or are pending.
      * For a node: the time in which it did not run, or reported cluster_state:fail after having reported ok. */
     SimSpan without_service;
-    /* For clients: from the first failed or overdue request until service resumed. Else equal to without_service. */
+    /* For clients: from the first failed or overdue request until service resumed (outages.h). Else without_service. */
     SimSpan outage;
     uint64_t discarded; /* acknowledged writes that were lost; for METRIC_NODE and METRIC_ALL */
     SimSpan lag;        /* the longest time that a replica lacked a write; for nodes and ALL */

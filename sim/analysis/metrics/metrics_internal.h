@@ -160,7 +160,7 @@ void pending_read(Metrics *measure, const Trace *trace);
 void pending_take(const Metrics *measure, MetricKind kind, uint32_t first, uint32_t end,
                   Stretch window, TallyCounts *out);
 
-/* Counts the record if it reports the requests or an outage of a real client. */
+/* Counts a record of a real client, which must report its replies, its errors or an outage. */
 void programs_take(Metrics *measure, const TraceRecord *record);
 /* Returns the outages of the real client with this number, or NULL if there is no such client. */
 const Stretches *programs_outages(const Metrics *measure, uint32_t number);

@@ -24,8 +24,8 @@ static Text *add_release(DefectScan *scan, DefectKind defect, HostId number, con
     return text;
 }
 
-/* Detects the defect lost-slot: a node gives up a slot for a claim with a lower epoch, because the slot's bit in
- * owner_not_claiming_slot is set (§6.10). Versions that clear the bit when a slot is assigned are not affected. */
+/* Detects the defect lost-slot: a node gives up a slot for a claim with a lower epoch, through owner_not_claiming_slot
+ * (§6.10). Versions that clear that bit are excluded: they set it on an own slot only in an atomic migration. */
 static void check_lost_slot(DefectScan *scan, const TraceRecord *record)
 {
     const DefectHost *host = &scan->hosts[record->host];
@@ -105,7 +105,7 @@ static bool find_claim(const Trace *trace, uint64_t seq, HostId host, NodeId pee
 }
 
 /* When a host takes over the slots of a demoted primary (§13.2), remembers those that the primary had claimed although
- * the host knew an owner with a higher epoch. A later loss of those slots is then traced to that claim. */
+ * the host knew an owner with a higher epoch. The previous record changed that primary, so it is `changed_peer`. */
 static void examine_handover(DefectScan *scan, const TraceRecord *record)
 {
     DefectHost *host = &scan->hosts[record->host];

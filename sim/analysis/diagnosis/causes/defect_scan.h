@@ -30,7 +30,7 @@ typedef struct DefectHost {
     TraceSLOTS_MOVED claim; /* the last slot claim that the host has accepted */
     SimTime claim_time;
     uint64_t claim_seq;   /* the record in which the host last accepted a slot claim, or 0 */
-    uint64_t release_seq; /* the record in which an accepted claim took the host's slots, or 0 */
+    uint64_t release_seq; /* the record in which the last claim took the host's slots, or 0 */
     uint64_t election_seq, promotion_seq, full_sync_seq, exit_seq;
     WonElection won;       /* the last election that the host has won */
     bool is_bumped_by_fix; /* the running `--cluster fix` has sent the host CLUSTER BUMPEPOCH */

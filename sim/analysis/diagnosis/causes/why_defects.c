@@ -211,7 +211,7 @@ static void find_unelected(const Survey *survey, History *history, Cause *cause)
 
 /* --- slot-on-replica --- */
 
-/* Blames a wrong slot owner on the defect that leaves slots listed for a replica. Node lists can only suggest that. */
+/* Blames a wrong owner on the defect slot-on-replica. Node lists only suggest it: they hide a replica's own epoch. */
 static void find_slot_on_replica(const Survey *survey, History *history, Cause *cause)
 {
     HostId host = cause->hosts.items[0];

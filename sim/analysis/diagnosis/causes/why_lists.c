@@ -204,7 +204,7 @@ static void find_uncertainty(Findings *findings)
                               !lists_are_complete(survey);
 }
 
-/* Reports the nodes whose CLUSTER INFO says cluster_state:fail although their node list implies ok. If a lasting fault
+/* Reports the nodes whose CLUSTER INFO says cluster_state:fail although their node list implies ok. If a lasting outage
  * has been found, reports nothing: CLUSTER INFO was then probably collected later, when the outage had spread. */
 static void find_contradiction(Findings *findings)
 {

@@ -39,7 +39,7 @@ bool survey_will_suspect(const Survey *survey, NodeId observer, NodeId node)
 {
     if (observer == node || matrix_has(&survey->links, observer, node)) return false;
     if (!survey->nodes[observer].has_process) return !matrix_has(&survey->hears, observer, node);
-    /* An existing PFAIL or FAIL stays: only a pong on the observer's own link clears it, and that link is down. */
+    /* Only a pong on the observer's own link clears PFAIL or FAIL, but any packet from the node prevents a new flag. */
     if (is_flagged(survey, observer, node, FLAG_PFAIL | FLAG_FAIL)) return true;
     return survey_belief(survey, observer, node)->known &&
            !matrix_has(&survey->hears, observer, node) && !loses_address(survey, observer, node);
@@ -89,7 +89,7 @@ static bool may_report(const Survey *survey, NodeId node)
            !rule_on(&survey_details(survey, node)->rules, RULE_REPORTS_ONLY_SLOTTED);
 }
 
-/* Fills `reporters` with the primaries that will report the node as failing. Returns the time until a quorum does. */
+/* Fills `reporters` with the primaries that will suspect the node. Returns the time to a quorum, or SPAN_NEVER. */
 static SimSpan find_reporters(const Survey *survey, NodeId node, uint64_t *reporters)
 {
     ARRAY_OF(SimSpan) times = {0};

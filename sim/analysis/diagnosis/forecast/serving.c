@@ -18,7 +18,7 @@ const OpenSlotState *survey_open_slot(const Survey *survey, NodeId node, uint16_
     return NULL;
 }
 
-/* While a slot's owner migrates it, multi-key requests can get TRYAGAIN, as the keys are on two nodes (§9.4). */
+/* During a migration, source and target both reply TRYAGAIN if they lack one of the keys of a request (§9.4). */
 bool survey_is_slot_split(const Survey *survey, NodeId source, const OpenSlotState *open)
 {
     NodeId owner = survey->owner[open->slot];

@@ -90,7 +90,7 @@ typedef struct Survey {
     Nodes members;
     Nodes outsiders;   /* running nodes that were to be diagnosed, but have not met the cluster */
     Nodes voters;      /* the cluster's primaries that own slots */
-    NodeId witness;    /* a well connected node that represents the majority side; or NODE_NONE */
+    NodeId witness;    /* a well connected node on the majority side; NODE_NONE if none runs */
     NodeId *owner;     /* by slot: its owner as the majority side knows it, or NODE_NONE */
     NodeId *newest;    /* by slot: the node that claims it with the highest epoch, on any side */
     uint32_t assigned; /* the number of slots that have an owner */
@@ -140,12 +140,12 @@ bool survey_is_on_main_side(const Survey *survey, NodeId node);
 
 /* --- failover.c --- */
 
-/* Returns whether the observer will flag the node PFAIL or FAIL for good. survey_suspects_in says how soon. */
+/* These return whether the observer will flag the node PFAIL or FAIL for good, and how soon (else SPAN_NEVER). */
 bool survey_will_suspect(const Survey *survey, NodeId observer, NodeId node);
 SimSpan survey_suspects_in(const Survey *survey, NodeId observer, NodeId node);
 /* Returns the time until a quorum of primaries suspects the node, or SPAN_NEVER. */
 SimSpan survey_quorum_suspects_in(const Survey *survey, NodeId node);
-/* Returns whether so many voters lack a link to this serving primary that a late ping from it will cause an outage. */
+/* Returns whether the node serves, or will, but so many voters lack a link to it that its late ping will end that. */
 bool survey_is_at_risk(const Survey *survey, NodeId node);
 /* Returns whether the replica's data will be too old for a promotion once the time `later` has passed (§6.2). */
 bool survey_is_stale(const Survey *survey, NodeId replica, SimSpan later);
@@ -175,7 +175,7 @@ bool survey_may_have_replaced(const Survey *survey, NodeId node, NodeId former);
 bool survey_learns_of(const Survey *survey, NodeId node, NodeId future_owner, bool is_own_claim);
 /* Returns the time until a primary has waited out the delays after a start or a partition (§5.7). */
 SimSpan survey_rejoins_in(const Survey *survey, NodeId node);
-bool survey_accepts_writes(const Survey *survey, NodeId node);
+bool survey_accepts_writes(const Survey *survey, NodeId node); /* now, not as predicted */
 /* Returns whether the client reaches the node. HOST_NONE stands for a client on the majority side of the network. */
 bool survey_client_reaches(const Survey *survey, HostId client, NodeId node);
 const OpenSlotState *survey_open_slot(const Survey *survey, NodeId node, uint16_t slot,

@@ -29,7 +29,7 @@ typedef struct DiagnosisInput {
     uint64_t tls_hosts[BITSET_WORDS_HOSTS];       /* hosts whose main port requires TLS */
     /* Clients with a failed request in the last second. */
     uint64_t failing_clients[BITSET_WORDS_HOSTS];
-    bool has_conditions; /* the input has recorded server conditions, such as OOM and pauses */
+    bool has_conditions; /* OOM, pauses etc. are recorded; not in node lists or old traces */
     uint32_t operations; /* runs of redis-cli --cluster that have not ended */
     bool has_beliefs;    /* `state` has the node tables; false for a trace of level 0 */
 
@@ -70,7 +70,7 @@ static inline bool input_has_process(const DiagnosisInput *input, HostId host)
 NodeMs input_clock(const DiagnosisInput *input, HostId host, SimSpan later);
 PeerTimes input_peer_times(const DiagnosisInput *input, HostId observer, NodeId node);
 
-/* Returns what the server does with a GET or SET for a slot that it owns: serves it, refuses it or holds it. */
+/* Returns whether the server serves, refuses or holds a request for its slot. Unrecorded conditions are inferred. */
 RequestResult input_result(const DiagnosisInput *input, HostId host, Access access);
 
 /* Returns the configuration that one host of `state` had at an earlier time. */
@@ -80,6 +80,7 @@ NodeConfig input_config_at(const Trace *trace, const TraceState *state, HostId h
 
 /* Sets the pause, OOM, disk and script states in *details from the CONDITION_* flags that a trace has recorded. */
 void input_apply_condition(HostDetails *details, uint16_t condition);
+/* Sets input->failing_clients from the records up to `seq`. */
 void input_read_failures(DiagnosisInput *input, const Trace *trace, uint64_t seq);
 
 /* input_each_command calls this with each command of a trace up to the time `until` whose kind is in `kinds`. */

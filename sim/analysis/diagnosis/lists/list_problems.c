@@ -171,7 +171,7 @@ static void append_place(const Twin *twin, const TwinProblem *problem, Text *out
     else if (problem->address.chars[0]) text_append(out, " (%s)", problem->address.chars);
 }
 
-/* Builds a cause from the pasted errors of this kind that the node lists do not explain; its text is empty if none. */
+/* Builds a cause from the pasted errors of this kind that `lists` (may be NULL) does not explain; no text if none. */
 static Cause describe_kind(const Twin *twin, const Lists *lists, TwinProblemKind kind)
 {
     Cause cause = {.kind = cause_of(kind)};

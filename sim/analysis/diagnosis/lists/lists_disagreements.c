@@ -110,7 +110,7 @@ static void write_role(const Survey *survey, uint64_t answer, Text *out)
     else text_append(out, "a replica of %s", NAME(survey, (NodeId)answer));
 }
 
-/* Returns the epoch in a node list's entry, or NO_OPINION (not to be compared) if the entry has no slots. */
+/* Returns the epoch in a node list's entry, or NO_OPINION (not compared) if it has no slots, and so no effect. */
 static uint64_t ask_epoch(const Lists *lists, const ListEntry *entry)
 {
     (void)lists;
@@ -220,7 +220,7 @@ static void compare_unused(const Survey *survey, const TwinView *view)
     }
 }
 
-/* Returns whether a complete node list confirms the role and the slots in this row of a filtered, partial list. */
+/* Returns whether a complete node list confirms this row of a filtered list: the same role, and at least its slots. */
 static bool is_confirmed(const Lists *lists, const TwinView *view, const TwinRow *row)
 {
     uint64_t slots[SLOT_WORDS];

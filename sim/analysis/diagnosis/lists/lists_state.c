@@ -3,7 +3,7 @@
 #include "sim/cluster/clusterstate.h"
 
 #define FLAGS_FAILING (FLAG_PFAIL | FLAG_FAIL)
-#define PAUSE_MAX_MS  (INT64_C(365) * 86400 * 1000) /* a longer pause of writes counts as endless */
+#define PAUSE_MAX_MS  (INT64_C(365) * 86400 * 1000) /* a longer client pause has no known end */
 
 /* --- tables --- */
 
@@ -108,7 +108,7 @@ static void find_replication(Lists *lists, NodeId node, NodeId primary)
     if (down_s >= 0) link->repl_down_since_s = down_s < now_s ? now_s - (uint32_t)down_s : 1;
 }
 
-/* Reads from INFO whether a primary has too few good replicas. INFO says so only if min-replicas-to-write is set. */
+/* Reads a primary's count of good replicas from INFO, whose presence also shows that min-replicas-to-write is set. */
 static void find_good_replicas(Lists *lists, NodeId node)
 {
     NodeConfig *config = &lists->input.details[node].config;

@@ -163,7 +163,7 @@ bool action_sends(const Action *action, const char *command);
 bool action_needs_tls(const Action *action, const DiagnosisInput *input);
 /* Appends the action as the shell command that an operator types, without any safety check. */
 void action_append_command(Text *out, const Action *action, const DiagnosisInput *input);
-/* Appends the action as a shell command. One that closes a slot is made to run only if the slot's keys have moved. */
+/* Appends the action as a shell command. One that would strand or delete keys runs only if those keys have moved. */
 void action_append_guarded_command(Text *out, const Action *action, const DiagnosisInput *input);
 
 /* The result of a repair plan, measured on a branch or predicted, from which its risks to data are judged. */

@@ -195,8 +195,8 @@ void action_append_command(Text *out, const Action *action, const DiagnosisInput
     }
 }
 
-/* A command that closes a slot first checks that no key is left to move, because people and programs run the commands
- * of a repair one by one, and continue after a failed MIGRATE. */
+/* A command that would strand or delete keys first checks that none is left to move, because people and programs run
+ * the commands of a repair one by one, and continue after a failed MIGRATE. */
 void action_append_guarded_command(Text *out, const Action *action, const DiagnosisInput *input)
 {
     if (action->slot_step == SLOT_STEP_HANDOVER || action->slot_step == SLOT_STEP_RELEASE) {

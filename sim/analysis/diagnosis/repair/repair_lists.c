@@ -121,7 +121,7 @@ static bool treat_for_lists(Proposal *proposal, const Cause *cause)
     if (cause->kind == CAUSE_NOT_MET) return add_replica(proposal);
     if (cause->kind != CAUSE_REPLICA_DISCONNECTED) return false;
     NodeId subject = cause->hosts.items[0], primary = survey->nodes[subject].primary;
-    /* Leave a replica without a known primary alone if the input is incomplete or some slots are uncovered. */
+    /* A link that is merely down gets no remedy: it returns with the network, or only the log shows the reason. */
     if (primary == NODE_NONE && (!proposal->sees_all || survey->assigned < SLOT_COUNT)) return true;
     if (primary == NODE_NONE) attach(proposal, subject, find_orphan(survey), 0);
     else if (!survey->nodes[primary].is_primary)
@@ -282,7 +282,7 @@ static bool is_worth_offering(const Proposal *proposal, const Plans *earlier)
     return true;
 }
 
-/* Inserts the repair into the diagnosis, sorted by keys at risk. On a tie, complete repairs precede partial ones. */
+/* Inserts the repair, sorted by keys at risk. On a tie, complete repairs come first, and then the earlier Approach. */
 static void insert_repair(Diagnosis *diagnosis, Proposal *proposal, uint64_t *risks)
 {
     uint64_t keys;

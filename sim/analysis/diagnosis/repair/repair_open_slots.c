@@ -136,8 +136,8 @@ typedef struct Closing {
     HostId keeper; /* the node that ends up with all the slot's keys; HOST_NONE if none move */
 } Closing;
 
-/* Closes an open slot at one node with SETSLOT STABLE. In a real cluster, the node's keys of the slot are first moved
- * to closing.keeper. A node that still claims the slot is skipped: it gives the slot up on hearing the newer claim. */
+/* Closes an open slot at one node, unless it still claims the slot: the newer claim will end that. Only in a real
+ * cluster are its keys moved to closing.keeper first, as no step of a scenario leaves a differing value alone. */
 static void close_at(Planner *planner, Closing closing, HostId host)
 {
     uint16_t slot = closing.slot;
@@ -226,7 +226,7 @@ static void finish(Planner *planner, uint16_t slot)
         close_at_all(planner, closing);
         return;
     }
-    bool is_unsure = planner->input->lists != NULL; /* pasted lists can omit open slots */
+    bool is_unsure = planner->input->lists != NULL; /* open slots in node lists may be guesses */
     if (is_unsure || !find_mark(planner, target, slot))
         set_slot(planner, target, slot, "IMPORTING", source);
     if (is_unsure || !leaving || leaving->peer != host_of(planner, target)->node)
@@ -273,7 +273,7 @@ void remedies_cancel(Planner *planner, const uint64_t *slots)
     for (EACH_SLOT(slot, slots)) cancel(planner, slot);
 }
 
-/* Offers two remedies for the node's open slots: finishing the migrations, or cancelling them and losing moved keys. */
+/* Offers two remedies for the node's open slots: to finish the migrations, or to cancel them and strand moved keys. */
 void remedies_close_slots(Planner *planner, HostId host)
 {
     const OpenSlotStates *marks = &host_of(planner, host)->open_slots;

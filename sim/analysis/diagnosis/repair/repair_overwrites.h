@@ -11,7 +11,7 @@
 typedef struct Overwrite {
     /* The step that causes the overwrite. NULL if the cause is that nodes reconnect, at an unknown step. */
     const Action *action;
-    CopyComparison copies; /* how the erased data compares with the data that replaces it */
+    CopyComparison copies; /* the erased and the kept data, compared before the plan */
 } Overwrite;
 typedef ARRAY_OF(Overwrite) Overwrites;
 

@@ -91,8 +91,8 @@ static bool is_repaired(Search *search)
            trial_serves(trial);
 }
 
-/* Returns whether the repair needs another step, because the cluster will not recover by itself. If that is unknown, it
- * does not wait when a primary could be suspected at any time, announces a wrong address, or is busy in a script. */
+/* Returns whether the repair needs another step, as the cluster will not recover by itself. If that is unknown, it does
+ * not rely on a chance failover (as with a wrong address), nor wait for a busy script, which is slow to simulate. */
 static bool needs_next_remedy(const Diagnosis *diagnosis)
 {
     if (diagnosis->outlook != OUTLOOK_UNKNOWN) return diagnosis->outlook == OUTLOOK_STAYS;
@@ -138,8 +138,8 @@ static bool starts_owner(const Search *search, const Remedy *remedy)
 }
 
 /* Ranks a remedy as the next step of a plan that began with `first`; the lowest rank is chosen. Migrations rank late,
- * since they need a cluster that is up. In an outage, a restart ranks last unless `first` is a restart too, and a
- * restart of a slot owner ranks last unless `first` also restarts a slot owner. */
+ * since they need a cluster that is up. In an outage, a restart ranks last unless `first` is a restart too. So does an
+ * owner's restart if `first` restarts only replicas, whose disks can have the only copy of the data. */
 static uint32_t rank_of(const Search *search, const Remedy *remedy, const Remedy *first)
 {
     const Cause *cause = &search->now.causes.items[remedy->cause];

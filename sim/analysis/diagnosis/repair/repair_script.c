@@ -24,7 +24,7 @@ static bool is_for_open_slots(const Remedy *remedy)
     return remedy->actions.items[0].slot_step != SLOT_STEP_NONE;
 }
 
-/* Returns how long to sleep before an action. A remedy for open slots sleeps only before its first action. */
+/* Returns how long to sleep before an action. Actions for open slots await their replies, so only the first sleeps. */
 static SimSpan pause_before(const Remedy *remedy, const Action *action, SimSpan elapsed)
 {
     bool is_in_loop = is_for_open_slots(remedy) && action > remedy->actions.items;

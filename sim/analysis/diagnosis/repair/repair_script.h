@@ -26,7 +26,7 @@ void checks_write_start(RepairScript *script);
 void checks_write_action(RepairScript *script, const Remedy *remedy, const Action *action);
 void checks_write_end(RepairScript *script);
 
-/* These two write a remedy for open slots as shell loops: as bare commands, or into the script with safety checks. */
+/* These two write a remedy for open slots, one loop for slots with equal steps: bare, or in the script with checks. */
 void slot_loops_write_commands(const Remedy *remedy, const DiagnosisInput *input, Text *out);
 void slot_loops_write_script(RepairScript *script, const Remedy *remedy);
 

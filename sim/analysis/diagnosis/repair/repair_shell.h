@@ -9,8 +9,8 @@
 
 #include "sim/base/text/text.h"
 
-/* The shell functions that a script can call; arguments are in capitals, in order. A NODE is "IP:PORT"; RANGES are slot
- * pairs. One that asks the operator aborts unless the answer is yes. *Stray* keys are not at their slot's owner. */
+/* The shell functions of a script; arguments are in capitals, in order. A NODE is "IP:PORT"; RANGES are first and last
+ * slots. One that asks the operator aborts unless the answer is yes. *Stray* keys are not at their slot's owner. */
 typedef enum ShellFunction {
     SHELL_ABORT_REPAIR, /* ends the script with an error, and prints the optional REASON */
     SHELL_ASK_OPERATOR, /* prints SENTENCE, and aborts unless the operator types yes */
@@ -29,9 +29,9 @@ typedef enum ShellFunction {
     SHELL_CHECK_DOWN, /* aborts if anything answers at the address NODE */
 
     SHELL_CHECK_COPY,      /* asks the operator unless node KEPT has all data of node ERASED */
-    SHELL_CHECK_CUT_COPY,  /* asks the operator if KEPT lacks data of ERASED, or either is down */
+    SHELL_CHECK_CUT_COPY,  /* asks the operator if KEPT lacks data of ERASED or one is silent */
     SHELL_CHECK_PROMOTION, /* asks the operator if the replica NODE is empty or has never synced */
-    SHELL_CHECK_REPLICA,   /* if NODE is a replica with keys, asks the operator SENTENCE, once */
+    SHELL_CHECK_REPLICA,   /* if NODE is a replica with keys, asks SENTENCE unless just asked */
     SHELL_CHECK_RETURN,    /* asks the operator if KEPT may be older than the dead ERASED (ID) */
 
     SHELL_CHECK_HEADROOM, /* asks the operator, once, if searching NODE could make it evict keys */
@@ -39,10 +39,10 @@ typedef enum ShellFunction {
     SHELL_SHOW_STRAYS,    /* prints the nodes and slots of the stray keys that were selected last */
     SHELL_SELECT_STRAYS,  /* selects stray keys outside NODE in the slot RANGES; fails if none */
     SHELL_CHECK_STRANDED, /* asks the operator if others than NODE have keys in the slot RANGES */
-    SHELL_CHECK_MOVED,    /* asks the operator if only dead node ID has a SLOT's moved keys */
+    SHELL_CHECK_MOVED,    /* for the dead target ID, asks if a SLOT has no stray keys */
     SHELL_CHECK_HOLDERS, /* selects stray keys in RANGES; aborts if two nodes have keys of one slot */
     SHELL_CLAIM_SLOTS, /* assigns the slots of the selected stray keys to the nodes that have them */
-    SHELL_CHECK_READABLE, /* aborts if clients cannot reach keys that the operator has not given up */
+    SHELL_CHECK_READABLE, /* aborts on stray keys outside open slots, unless given up */
 
     SHELL_LIST_KEYS,    /* lists the keys of the slot being moved, at its source; fails if none */
     SHELL_QUERY_KEYS,   /* sends NODE a COMMAND [OPTIONS] for each key of the slot being moved */
@@ -50,7 +50,7 @@ typedef enum ShellFunction {
     SHELL_SEND_KEYS,    /* sends the keys of the slot being moved, by MIGRATE with OPTIONS */
     SHELL_COMPARE_KEYS, /* asks the operator if a key being moved differs on nodes KEPT and ERASED */
     SHELL_MOVE_KEYS, /* moves all keys of SLOT from SOURCE to TARGET; SOURCE's values win if `served`, not if `stray` */
-    SHELL_GATHER_KEYS, /* moves all keys of SLOT to NODE (ID), starting at node FIRST, and closes it on the others */
+    SHELL_GATHER_KEYS, /* moves the stray keys of SLOT to NODE (ID), any on FIRST first, and closes it at their nodes */
     SHELL_FUNCTION_COUNT
 } ShellFunction;
 

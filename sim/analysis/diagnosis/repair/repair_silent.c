@@ -141,8 +141,7 @@ static void abandon(Proposal *proposal, NodeId primary)
 
 /* --- forgetting --- */
 
-/* Returns whether an open slot migrates from or to the node. FORGET would then strand moved keys (protocol.md
- * §4.6). */
+/* Returns whether an open slot migrates from or to the node. FORGET would then strand moved keys (§4.6). */
 static bool is_in_migration(const Survey *survey, NodeId node)
 {
     for (EACH_NODE(other, &survey->members)) {

@@ -26,7 +26,7 @@ static void meet(Planner *planner, HostId from, HostId to)
     last_action(planner)->other = to;
 }
 
-/* Picks a running node to send MEET to the isolated nodes in `lost`, preferably not one of them; or HOST_NONE. */
+/* Picks a running node that reaches the first of `lost`, to send MEET; preferably not one of them. Else HOST_NONE. */
 static HostId find_anchor(const Planner *planner, const Hosts *lost)
 {
     uint64_t is_lost[BITSET_WORDS_HOSTS] = {0};
@@ -262,7 +262,7 @@ static void unassign_on_replicas(Planner *planner, HostId primary, const uint64_
     }
 }
 
-/* Adds a remedy that deletes the slots which the host's table wrongly assigns to replicas; then any claim wins them. */
+/* Adds a remedy that unassigns the slots that the host wrongly lists for replicas; then any claim wins them. */
 void remedies_unassign_replicas(Planner *planner, HostId host)
 {
     remedy_begin(planner, HARM_SETTING, "correct the slot map of *%s*", name_of(planner, host));

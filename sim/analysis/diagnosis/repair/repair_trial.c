@@ -11,7 +11,7 @@
 
 #define NODES_MOST      128
 #define MEMORY_MOST     ((size_t)256 << 20)
-#define BUDGET_EVENTS   1500000 /* for all trials together: about a second of CPU */
+#define BUDGET_EVENTS   1500000 /* for all trials: about 1 s of CPU; six nodes need a twentieth */
 #define BYTES_PER_EVENT 2048    /* copying this much of the simulator counts as one event */
 #define CLIENT_EVENTS   20000   /* a trial stops the run's own clients after this many events */
 #define CONNECT_LIMIT   (140 * SIM_SEC) /* the kernel has given up a TCP connect by then */

@@ -58,8 +58,8 @@ static bool best_loses_data(const Plans *plans)
     return plans->count > 0 && !loss_is_none(&plans->items[0].loss);
 }
 
-/* Returns whether a repair plan that begins with the remedy `first` is worth testing. If the best plan so far loses
- * data, it always is. Otherwise it is not if `first` does nothing against the outage, or a known plan has its equal. */
+/* Returns whether a plan that begins with the remedy `first` is worth testing. It always is if the best plan loses
+ * data. Otherwise not if it does nothing against the outage, or a known plan has it or begins with FORCE instead. */
 static bool begins_trial(const Search *search, const Diagnosis *diagnosis, const Plans *plans,
                          const Remedy *first)
 {
