@@ -22,7 +22,7 @@ void bitpool_destroy(BitPool *pool);
 
 /* Returns the id of the set that equals `words`, and adds the set if it is new. */
 uint32_t bitpool_intern(BitPool *pool, const uint64_t *words);
-/* Interns a copy of set `id` in which the words in `span` are taken from `words`. No other part of `words` is read. */
+/* Returns the id of a set that equals set `id`, except that its 64-bit words in `span` are those of `words`. */
 uint32_t bitpool_intern_changed(BitPool *pool, uint32_t id, const uint64_t *words, WordSpan span);
 /* Returns a range of 64-bit words outside of which the bitmaps of the sets `a` and `b` are equal. */
 WordSpan bitpool_difference(const BitPool *pool, uint32_t a, uint32_t b);
@@ -32,14 +32,14 @@ bool bitpool_has(const BitPool *pool, uint32_t id, uint32_t bit);
 
 /* Returns set `id` as a bitmap, which is valid until the set is removed from the pool or bitpool_release is called. */
 const uint64_t *bitpool_words(const BitPool *pool, uint32_t id);
-/* Frees the cached bitmaps if many sets were added since the last time. No result of bitpool_words may be in use. */
+/* Frees the bitmaps that bitpool_words has cached, but only once many new sets were added. None must be in use. */
 void bitpool_release(BitPool *pool);
 
 /* Removes all sets but the first `count`, which must be at least 1, so that the empty set stays. */
 void bitpool_trim(BitPool *pool, uint32_t count);
 /* How many sets, from id 0 on, are the same in both pools. */
 uint32_t bitpool_common(const BitPool *a, const BitPool *b);
-/* Makes `to` hold exactly the first `count` sets of `from`. Only sets that `to` has never held are copied. */
+/* Makes `to` hold exactly the first `count` sets of `from`. Leading sets that `to` already stores are not copied. */
 void bitpool_assign(BitPool *to, const BitPool *from, uint32_t count);
 
 #endif

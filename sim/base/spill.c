@@ -6,7 +6,7 @@
 
 struct Spill {
     const SpillDevice *device;
-    SpillFile *file;  /* NULL until more than the device's threshold of bytes was offered */
+    SpillFile *file;  /* opened only once more than SpillDevice.threshold bytes were to be stored */
     uint64_t offered; /* all bytes passed to spill_put, whether stored or not */
     uint64_t size;    /* bytes written to the file */
     bool has_failed;  /* opening or writing the file has failed, and is not tried again */

@@ -14,7 +14,7 @@ void workload_list_pending(const Workload *workload, HostId client, PendingReque
         const Request *request = &workload->requests.items[i];
         if (request->state == REQUEST_FREE) continue;
         const Op *op = &workload->ops.items[request->op];
-        /* Commands of workload_call, and stand-ins for aggregated requests, are counted elsewhere. */
+        /* Skip one-off commands, and requests sent only to learn the outcome of others: both are counted elsewhere. */
         if (op->kind == OP_CALL || op->is_messenger) continue;
         PendingRequest pending = {op->begun, client, request->slot, request->is_read,
                                   is_listed[request->op]};
@@ -24,7 +24,7 @@ void workload_list_pending(const Workload *workload, HostId client, PendingReque
     mem_free(NULL, is_listed, size);
 }
 
-/* Drops the oldest start times from `recent` while their operations have all ended or have waited for WAITING_MIN. */
+/* Stops tracking the operations that are no longer recent: those that have ended, or have waited for WAITING_MIN. */
 static void drop_obsolete(RecentOps *recent, SimTime now)
 {
     OpsBegun *items = recent->instants.items;
@@ -59,7 +59,7 @@ void workload_count_end(Workload *workload, SimTime begun)
     uint32_t at;
     workload->under_way--;
     array_search(at, recent->first, recent->instants.count, items[at].time < begun);
-    /* An operation that has waited for WAITING_MIN may have been dropped from `recent` already. */
+    /* The operation's start time is not found if it has waited so long (WAITING_MIN) that it is no longer tracked. */
     if (at == recent->instants.count || items[at].time != begun) return;
     items[at].count--;
     recent->count--;

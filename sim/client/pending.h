@@ -6,7 +6,8 @@
 #include "sim/client/workload.h"
 #include "sim/trace/pending.h"
 
-/* Appends the unfinished requests of the fully simulated operations, whether sent, paused or waiting for a slot map. */
+/* Appends the workload's unfinished requests, including those that wait for a retry or a slot map. Omits one-off
+ * commands, and the operations that are not simulated in full (WorkloadConfig.weight). */
 void workload_list_pending(const Workload *workload, HostId client, PendingRequests *out);
 /* Returns how many unfinished operations, whether simulated in full or not, began at least WAITING_MIN before `now`.
  * The cost does not depend on that number. `now` must not decrease between calls. */

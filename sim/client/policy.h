@@ -59,8 +59,8 @@ typedef enum PolicyReconnect {
 
 typedef enum PolicyBackoff {
     BACKOFF_STEADY,
-    BACKOFF_DRAWN, /* before a retry, waits the retry rule's time t plus a random time below t * 2^(sends so far) */
-    BACKOFF_SHARE /* before a retry, waits a random share of what is left of the budget, timeout * Policy.sends */
+    BACKOFF_DRAWN, /* waits a fixed time t plus a random time below t * 2^(sends so far) before a retry */
+    BACKOFF_SHARE /* waits a random part of the time left for all of a command's attempts, as Jedis does */
 } PolicyBackoff;
 
 /* Where reads go if reading from replicas is enabled: to a random replica, to each node of the shard in turn, or never
@@ -82,13 +82,13 @@ typedef struct Policy {
     bool defers;          /* a slot map refresh that comes too soon is postponed, not dropped */
     uint32_t apart_ms;    /* least time between two slot map refreshes that errors trigger */
     uint32_t max_age_ms;  /* a command that finds the slot map older than this refreshes it */
-    uint32_t moves;       /* every n-th MOVED makes the command wait for a new slot map */
+    uint32_t moves;       /* after every n-th MOVED, the retry waits for a new slot map */
     uint32_t drop_ms;     /* delay before closing connections to nodes that left the slot map */
 
     uint32_t sends;     /* limit on how often one command is sent */
     uint32_t attempts;  /* limit on sends of one command, not counting redirections */
     uint32_t redirects; /* limit on the redirections of one command */
-    uint32_t rounds;    /* how often a command may start over, with its retry counts reset */
+    uint32_t rounds;    /* how often a command can start over after its retries run out */
     /* A redirection or a refresh of the slot map resets a command's count of lost connections. */
     bool counts_consecutive;
 
@@ -101,9 +101,9 @@ typedef struct Policy {
     uint32_t longest_ms; /* upper limit of the random, exponential wait before a retry */
 
     PolicyReads reads;
-    bool is_all_readonly;      /* if it reads from replicas, it sends READONLY to primaries too */
+    bool is_all_readonly;      /* with reads from replicas on, primaries get READONLY too */
     uint32_t avoid_ms;         /* how long reads avoid a replica that has failed */
-    PolicyApart several, dels; /* for keys in different slots: in MGET and MSET, and in DEL */
+    PolicyApart several, dels; /* how MGET/MSET, and DEL, treat keys of different slots */
 } Policy;
 
 typedef enum HabitMap {

@@ -17,7 +17,7 @@
 
 #define REDIALS_PER_ATTEMPT 5
 #define REDIALS_PAUSE       (100 * SIM_MS)
-#define REDIALS_POOL_SIZE   20 /* failures until go-redis takes a node offline: 5 x 4 cores */
+#define REDIALS_POOL_SIZE   20 /* failed attempts until go-redis stops using a node (pool size) */
 #define REDIALS_PROBE_PAUSE SIM_SEC
 
 static void set_due(Workload *workload, uint16_t node, SimTime due)
@@ -53,7 +53,7 @@ static void drain_queue(Workload *workload, uint16_t node, void (*step)(Workload
     array_deinit(workload->mem, &last.queued);
 }
 
-/* Counts a failed reconnect as an attempt of a queued request, which fails after WorkloadConfig.attempts, if set. */
+/* After a failed reconnect, queues waiting request number `place` again, or fails it if it has no attempts left. */
 static void count_attempt(Workload *workload, uint32_t place)
 {
     uint32_t most = workload->config.attempts;
@@ -140,7 +140,7 @@ void workload_send_offline(Workload *workload, uint32_t place)
     workload_in_trouble(workload, place, TROUBLE_CLOSED, NODE_UNKNOWN);
 }
 
-/* Schedules another connect within the request's current attempt, as go-redis does. False if none is left. */
+/* After a failed connect, schedules another for request number `place`, as go-redis does. False if it must give up. */
 static bool redial(Workload *workload, uint32_t place)
 {
     Request *request = &workload->requests.items[place];

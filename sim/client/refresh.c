@@ -24,7 +24,7 @@ static void add_once(Workload *workload, bool *is_added, uint32_t node)
     array_push(workload->mem, &workload->question.order, (uint16_t)node);
 }
 
-/* Adds to the nodes to ask for a slot map those of the last map, in its order, and then those that MOVED has named. */
+/* Lists the nodes to ask for a slot map: those of the last map, in its order, then those learned from MOVED replies. */
 static void add_mapped(Workload *workload, bool *is_added)
 {
     for (uint32_t i = 0; i < workload->members.count; i++) {
@@ -37,7 +37,7 @@ static void add_mapped(Workload *workload, bool *is_added)
     }
 }
 
-/* Orders the nodes to ask for the slot map. `redirector` is the one whose redirection caused this, or NODE_UNKNOWN. */
+/* Orders the nodes to ask for the slot map. `redirector` is the node whose redirection led to this, or NODE_UNKNOWN. */
 static void choose_order(Workload *workload, uint16_t redirector)
 {
     PolicyAsks asks = workload->policy->asks;
@@ -66,8 +66,8 @@ bool workload_is_refreshing(const Workload *workload)
     return workload->question.node != NODE_UNKNOWN || workload->question.handshakes > 0;
 }
 
-/* Starts the timeout of a request for the slot map: the workload's command timeout, or else the library's own for the
- * map. If the library has no default command timeout, the shorter of the two applies. */
+/* Starts the timeout of a request for the slot map: the workload's command timeout if set, else Policy.map_timeout_ms.
+ * For a library whose commands have no timeout by default, the shorter of these two applies. */
 static void set_timeout(Workload *workload)
 {
     const Policy *policy = workload->policy;
@@ -113,8 +113,8 @@ static void connect_to_all(Workload *workload)
     set_timeout(workload);
 }
 
-/* Lettuce sends CLUSTER NODES to every reachable node and keeps one reply. As a simplification, the node whose reply is
- * kept is drawn beforehand, and gets CLUSTER SLOTS instead. */
+/* Asks all reachable nodes for the topology, as Lettuce does, which keeps one reply. Simplified: a random node gets
+ * CLUSTER SLOTS, and the others get CLUSTER NODES, whose replies are ignored. */
 static void ask_all(Workload *workload)
 {
     const Question *question = &workload->question;
@@ -279,7 +279,7 @@ void workload_map_is_late(Workload *workload)
         time_out(workload, question->node);
         return;
     }
-    /* Time out the pending connects. The last one starts the slot map request, whose deadline ends this loop. */
+    /* Time out all unfinished connects. Stop once that starts the request for the slot map, with a new deadline. */
     for (uint32_t i = 0; i < workload->nodes.count; i++) {
         const KnownNode *node = &workload->nodes.items[i];
         if (question->handshakes == 0 || workload->now != question->due) return;

@@ -39,7 +39,7 @@
 
 typedef struct WorkloadConfig {
     uint32_t rate; /* operations begun per second; if 0, each begins when another ends */
-    /* If `rate` is 0: how many loops each begin an operation when their last one ends. If 0 too, none is begun. */
+    /* If `rate` is 0: the number of concurrent loops, each of which begins an operation when its last one has ended. */
     uint32_t loops;
     uint64_t limit;      /* the total number of operations; 0 for no limit */
     uint32_t sets, gets; /* relative frequencies of SET and GET */
@@ -59,7 +59,7 @@ typedef struct WorkloadConfig {
     uint32_t value_least, value_most;
     /* The first hot_keys keys get hot_ppm millionths of the operations. */
     uint32_t hot_keys, hot_ppm;
-    uint32_t weight; /* one operation in this many is simulated in full; 0 means 1 */
+    uint32_t weight; /* for speed, only 1 operation in this many is simulated in full; 0 means 1 */
 } WorkloadConfig;
 
 WorkloadConfig workload_config_default(void); /* 100 SET/s, timeout 1 s, retry after 100 ms */
@@ -93,30 +93,33 @@ typedef struct NodeAddress {
 } NodeAddress;
 
 typedef enum WorkloadEffectKind {
-    WORKLOAD_CONN, /* do `wish` on the connection to `node`: open it to `address`, send `text`, or close it */
+    WORKLOAD_CONN, /* open, close or send on the connection to a node, as WorkloadEffect.wish says */
     WORKLOAD_WAKE, /* call workload_on_wake(token) at `time` */
-    /* A write of `value` to the key `text` has ended with result `end` after `took`. `node` accepted it, if any did. */
+    /* Reports that a write of one key has ended. The effect has its key, value, result, latency and accepting node. */
     WORKLOAD_WROTE,
-    /* One request of an MSET or DEL has ended with the result `end` after `took`; `open` others have not. A
-     * WORKLOAD_WROTE follows for each of its `keys`. */
+    /* Reports that one request of an MSET or DEL has ended; such a command can be split into a request for each slot. A
+     * WORKLOAD_WROTE follows for each key of the request. */
     WORKLOAD_WROTE_SEVERAL,
-    /* A read of `keys` keys ended with `read_end` after `took`. `node` replied; `text` is the first key and value. */
+    /* Reports that a read has ended. The effect has its result, latency, node, and first key and value. */
     WORKLOAD_READ,
-    /* `node` has redirected a request for `slot` to the node `to` (may be unknown): by ASK if `ask`, else by MOVED. */
+    /* Reports that a node has redirected a request by MOVED or ASK. The effect names the slot and both nodes. */
     WORKLOAD_REDIRECTED,
-    /* A reply of `node` has changed the client's slot map by `changes`; `whole` is set if it was a complete new map. */
+    /* Reports that a node's reply has changed the client's slot map. The effect lists the changed ranges of slots. */
     WORKLOAD_LEARNED,
-    /* The workload_call with `token` has ended. `text` is the reply of `node`, or the error if that is NODE_UNKNOWN. */
+    /* Reports the end of a one-off command (workload_call). The effect's text is the reply, or the client's error. */
     WORKLOAD_REPLIED,
-    WORKLOAD_NEXT, /* with a weight above 1: call workload_next for loop number `token` at `time` */
-    WORKLOAD_STREAM, /* with a weight above 1: operations at the fixed rate start at `time`; `token` names this start */
-    /* The request `token` of workload_send_messenger has ended with the result `light` and the errors in `met`. */
+    /* If only some operations are simulated in full: asks the world to call workload_next at the effect's time. */
+    WORKLOAD_NEXT,
+    /* If only some operations are simulated in full: asks the world to begin operations at the workload's fixed
+     * rate. */
+    WORKLOAD_STREAM,
+    /* Reports the outcome of a request that was sent to learn the fate of others, which are not simulated in full. */
     WORKLOAD_ARRIVED
 } WorkloadEffectKind;
 
 typedef enum LightEnd { LIGHT_WELL, LIGHT_FAILED, LIGHT_UNKNOWN } LightEnd;
 
-/* The redirections and errors that an operation received. Aggregated requests that share its outcome count them too. */
+/* The redirections and errors of one operation, to be counted also for similar ones that are not simulated in full. */
 typedef struct Met {
     uint32_t moved, asked, clusterdown, tryagain, other_errors;
 } Met;
@@ -133,7 +136,7 @@ typedef struct WorkloadEffect {
     bool ask, whole;
     NodeAddress address;
     uint32_t text, text_size; /* offset and size in WorkloadEffects.texts */
-    uint32_t key_size;        /* WORKLOAD_READ: `text` is a key of this size, then its value */
+    uint32_t key_size; /* for a read: the key's size in the effect's text; the value follows */
     uint32_t changes, change_count; /* index and count in WorkloadEffects.changes */
     uint64_t token, value;
     SimTime time;
@@ -192,21 +195,21 @@ SimSpan workload_patience(const Workload *workload);
 bool workload_is_open(const Workload *workload, uint16_t node);
 /* Returns true if READONLY has been sent on the connection to the node. */
 bool workload_is_readonly(const Workload *workload, uint16_t node);
-/* Begins the next operation of a workload with a weight above 1. TURN_LIGHT: the operation is aggregated, and *light
- * describes it. TURN_FULL: it must be simulated in full, for which the caller must call workload_begin. */
+/* Decides on the next operation of a workload that simulates only a sample in full. TURN_FULL: it is in the sample, and
+ * the caller must call workload_begin. TURN_LIGHT: it has begun in simplified form, which *light describes. */
 WorkloadTurn workload_next(Workload *workload, uint32_t loop, SimTime now, LightRequest *light);
 /* Begins an operation that is simulated in full, after workload_next has returned TURN_FULL. */
 void workload_begin(Workload *workload, uint32_t loop, SimTime now);
 /* Returns the time from the first operation to operation number n, at the workload's fixed rate. */
 SimSpan workload_offset(const Workload *workload, uint64_t n);
-/* Returns true if the workload has not been stopped since the WORKLOAD_STREAM effect with the token `stream`. */
+/* Returns true if the workload has run without a stop since the start that `stream` identifies (WORKLOAD_STREAM). */
 bool workload_streams(const Workload *workload, uint64_t stream);
-/* Simulates an aggregated request in full, to learn its outcome. The effect WORKLOAD_ARRIVED reports the result. */
+/* Simulates in full a request that was only being approximated, to learn its outcome; WORKLOAD_ARRIVED reports that. */
 void workload_send_messenger(Workload *workload, const LightRequest *light, uint64_t token,
                              SimTime now);
-/* Counts the redirections and errors in `met` for an aggregated request that shares the outcome of a full one. */
+/* Adds the redirections and errors in `met` to the counters, for a request that was not itself simulated in full. */
 void workload_met(Workload *workload, const Met *met);
-/* Counts the end of an aggregated request. Returns when its loop begins the next; SIM_TIME_NEVER at a fixed rate. */
+/* Counts the end of a request not simulated in full. Returns when the next is due; SIM_TIME_NEVER at a fixed rate. */
 SimTime workload_light_ended(Workload *workload, const LightRequest *light, uint32_t loop,
                              LightEnd end, SimSpan took, SimTime now);
 
@@ -218,13 +221,13 @@ NodeAddress workload_address(const Workload *workload, uint16_t node);
 /* If `ip` stands for a host name that a node has announced (cluster-preferred-endpoint-type), returns that name, which
  * the caller must resolve before it connects. Returns an empty slice for a real IP. */
 Slice workload_name(const Workload *workload, uint32_t ip);
-/* Makes the workload address its known nodes at `ip` by `name`, the host name that CLUSTER SLOTS and MOVED use. */
+/* Replaces `ip` by the host name `name` in the addresses of known nodes, to match what CLUSTER SLOTS and MOVED say. */
 void workload_name_ip(Workload *workload, uint32_t ip, Slice name);
 const WorkloadCounts *workload_counts(const Workload *workload);
 uint32_t workload_under_way(const Workload *workload); /* operations begun but not ended */
 /* Returns true if the workload is idle: it was stopped or has reached its limit, and all its operations have ended. */
 bool workload_rests(const Workload *workload);
-/* Returns how many loops begin operations: 0 at a fixed rate, or once the workload is stopped or at its limit. */
+/* Returns how many operations the workload keeps going in closed loops; 0 if it has a fixed rate or has stopped. */
 uint32_t workload_loops(const Workload *workload);
 
 #endif

@@ -24,7 +24,7 @@ typedef struct Op { /* an operation that the application asks of the library */
     uint32_t batch;
     uint64_t key, value; /* the numbers of the operation's first key and of its value */
     uint64_t token;      /* the caller's token from workload_call or workload_send_messenger */
-    bool is_messenger;   /* stands in for an aggregated request, which is counted instead */
+    bool is_messenger;   /* sent only to learn the outcome of other requests; not counted */
     bool maybe;          /* one of the operation's writes may have been executed without a reply */
     Met met;
     SimTime begun;
@@ -40,7 +40,7 @@ typedef enum RequestState {
 
 typedef struct Request { /* one command, sent until it has a result or fails */
     RequestState state;
-    uint32_t serial; /* tells this request's timers from those of earlier ones at its index */
+    uint32_t serial; /* tells this request from earlier ones that used the same array entry */
     uint32_t op;
     uint32_t keys; /* a bit for each key of the operation that this request covers */
     uint16_t slot; /* the hash slot of the request's keys */
@@ -48,22 +48,22 @@ typedef struct Request { /* one command, sent until it has a result or fails */
     bool maybe;         /* an attempt got no answer: it may have been executed */
     bool anywhere;      /* the request may be sent to any node, whatever the slot map says */
     bool is_redirected; /* the next send does not count as a new attempt */
-    bool is_detached; /* its own pooled connection has stalled, so the request can only time out */
-    bool is_dialing;  /* if is_detached: the request's stalled connection was never established */
-    uint8_t dials;    /* failed connects in this attempt */
-    uint8_t map;      /* while paused: whether to refresh the slot map afterwards (HabitMap) */
-    bool answered;    /* the last attempt got an error or a redirection as its reply */
-    uint16_t to;      /* the node for the next attempt; NODE_UNKNOWN to use the slot map */
+    bool is_detached;   /* the request's pooled connection has stalled, so it can only time out */
+    bool is_dialing;    /* if is_detached: the request's stalled connection was never established */
+    uint8_t dials;      /* failed connects in this attempt */
+    uint8_t map;        /* whether to refresh the slot map after the wait for a retry (HabitMap) */
+    bool answered;      /* the last attempt got an error or a redirection as its reply */
+    uint16_t to;        /* the node for the next attempt; NODE_UNKNOWN to use the slot map */
     uint16_t sent_to;
     SimTime due; /* when the request times out or, if it is paused, when it is retried */
     uint32_t sends, attempts, redirects, rounds;
-    uint8_t troubles[TROUBLE_COUNT]; /* errors by kind, since the command last started over */
+    uint8_t troubles[TROUBLE_COUNT]; /* errors by kind; reset if the command starts over */
     Text bytes;
     Text error; /* the last error reply, kept only for a command of workload_call */
 } Request;
 
 typedef struct Queued {
-    uint32_t place, serial; /* index and serial number of a request, which may have ended since */
+    uint32_t place, serial; /* a request's index and serial number; it can have ended since */
 } Queued;
 
 typedef struct KnownNode {
@@ -86,7 +86,7 @@ typedef struct KnownNode {
     ARRAY_OF(uint32_t) waiting;
 } KnownNode;
 
-#define WAITS_FOR_MAP       UINT32_MAX       /* the awaited reply is that to CLUSTER SLOTS */
+#define WAITS_FOR_MAP       UINT32_MAX       /* marks an awaited reply to CLUSTER SLOTS */
 #define WAITS_FOR_HANDSHAKE (UINT32_MAX - 1) /* a PING that tests if the node is reachable */
 #define WAITS_FOR_VIEW      (UINT32_MAX - 2) /* a CLUSTER NODES whose reply is ignored */
 
@@ -114,7 +114,7 @@ typedef ARRAY_OF(MapRange) MapRanges;
 typedef struct Question {     /* the state of a refresh of the slot map */
     uint16_t node;            /* the node being asked for the slot map, or NODE_UNKNOWN */
     ARRAY_OF(uint16_t) order; /* the nodes to ask for the slot map, until one answers */
-    uint32_t tried;           /* how many nodes of `order` have been asked */
+    uint32_t tried;           /* how many nodes have been asked for the slot map so far */
     uint32_t handshakes;      /* unfinished connects, if the library asks all nodes (ASKS_ALL) */
     SimTime due;              /* when the current connects or slot map request time out */
     SimTime asked_at;         /* when the last slot map refresh began; 0 if there was none */
@@ -130,8 +130,8 @@ typedef struct OpsBegun { /* the unfinished operations that began at one instant
 } OpsBegun;
 
 typedef struct RecentOps {       /* unfinished operations that are younger than WAITING_MIN */
-    ARRAY_OF(OpsBegun) instants; /* sorted by time; entries before index `first` are obsolete */
-    uint32_t first, count;       /* first valid index in `instants`; sum of their operations */
+    ARRAY_OF(OpsBegun) instants; /* by start time; the first RecentOps.first are obsolete */
+    uint32_t first, count; /* how many oldest entries are obsolete; operations in the others */
 } RecentOps;
 
 struct Workload {
@@ -146,26 +146,27 @@ struct Workload {
     uint32_t starts; /* how often the workload has been started */
     Rng rng;
     ARRAY_OF(KnownNode) nodes;
-    uint32_t seed_count;      /* the first seed_count of `nodes` are the seed nodes */
-    uint16_t map[SLOT_COUNT]; /* by slot: an index in `nodes`, or NODE_UNKNOWN */
+    uint32_t seed_count;      /* the seed nodes, which come first in Workload.nodes */
+    uint16_t map[SLOT_COUNT]; /* by slot: an index in Workload.nodes, or NODE_UNKNOWN */
     /* By slot: an index in `shards`, or NO_SHARD; used only for reads from replicas. */
     uint16_t shard[SLOT_COUNT];
     ARRAY_OF(Shard) shards;
     ARRAY_OF(Text) names; /* the host names that nodes have announced (workload_name) */
     ARRAY_OF(uint16_t) members;
-    MapRanges ranges; /* the CLUSTER SLOTS reply behind `map`; empty if `map` changed since */
+    MapRanges ranges; /* the last CLUSTER SLOTS reply; empty if the slot map has changed since */
     Question question;
     ARRAY_OF(uint32_t) awaiting; /* requests that wait for a new slot map */
     uint32_t moved;              /* MOVED replies so far; some libraries refresh after every n-th */
     ARRAY_OF(Op) ops;
     ARRAY_OF(Request) requests;
     IdPool op_ids, request_ids;
-    ARRAY_OF(uint32_t) batches; /* by loop (WorkloadConfig.loops): its unfinished operations */
+    ARRAY_OF(uint32_t) batches; /* unfinished operations of each of the concurrent loops */
     uint32_t serials, under_way;
     RecentOps recent; /* the unfinished operations that are younger than WAITING_MIN */
     uint64_t next_key;
-    uint64_t turns; /* operations so far; every `weight`-th is simulated in full */
-    /* By key number: its slot + 1, or 0 if not computed yet. NULL if the weight is 1, or there are too many keys. */
+    uint64_t turns; /* operations so far; every n-th is simulated in full (n: the weight) */
+    /* Caches each key's slot + 1 (0: not computed), by the number in its name. NULL if the workload simulates all
+     * operations in full, or has too many keys. */
     uint16_t *slots;
     uint64_t *bins; /* histogram of the latency of successful operations (bins.h) */
     Text scratch;
@@ -175,7 +176,7 @@ struct Workload {
 
 #define NO_SHARD UINT16_MAX
 
-/* A timer normally carries the index ("place") of a request. The PLACE_ values identify the other timers. */
+/* A timer's token normally holds the index of the request that it is for. The PLACE_ values mark all other timers. */
 #define PLACE_MAP      0xFFFFFFu /* timer: the request for the slot map times out */
 #define PLACE_NEXT     0xFFFFFEu /* timer: the next operations at a fixed rate begin */
 #define PLACE_AGAIN    0xFFFFFDu /* timer: a loop of the workload begins its next operation */
@@ -200,13 +201,13 @@ void workload_on_opening(Workload *workload, uint16_t node);
 void workload_on_connected(Workload *workload, uint16_t node);
 void workload_on_disconnected(Workload *workload, uint16_t node, bool was_up);
 void workload_node_due(Workload *workload, uint16_t node);
-/* Queues or fails an attempt of the request at index `place`, whose node is being reconnected in the background. */
+/* Queues or fails request number `place`, because the library is reconnecting to its node in the background. */
 void workload_send_offline(Workload *workload, uint32_t place);
 /* Handles a request whose connection has ended, or was never established. */
 void workload_request_lost(Workload *workload, uint32_t place, bool was_up);
 
 /* --- request.c: sending and retrying one request --- */
-void workload_transmit(Workload *workload, uint32_t place); /* sends a request to its `sent_to` */
+void workload_transmit(Workload *workload, uint32_t place); /* sends a request to its chosen node */
 void workload_pause_request(Workload *workload, uint32_t place, SimSpan wait, HabitMap map);
 void workload_try(Workload *workload, uint32_t place);
 void workload_in_trouble(Workload *workload, uint32_t place, Trouble trouble, uint16_t named);
@@ -214,17 +215,18 @@ void workload_fail(Workload *workload, uint32_t place);
 void workload_line_lost(Workload *workload);
 void workload_request_due(Workload *workload, uint32_t place, uint32_t serial);
 
-/* Creates an operation's requests, with their indexes in `places`. Returns their number; 0 if the library refuses. */
+/* Turns operation number `op` into one request, or one for each slot of its keys, and stores their indexes in `places`.
+ * Returns how many; 0 if the client library rejects keys of different slots. */
 uint32_t workload_say(Workload *workload, uint32_t op, uint32_t places[WORKLOAD_SEVERAL]);
 uint32_t workload_key_count(const Workload *workload, const Op *op);
-uint64_t workload_value(const Op *op, uint32_t key); /* what to write to the op's n-th key */
+uint64_t workload_value(const Op *op, uint32_t key); /* the value for the operation's n-th key */
 void workload_key(const Workload *workload, const Op *op, uint32_t key, Text *out);
 
 /* --- workload.c, ended.c: the beginning and end of requests --- */
 uint32_t workload_new_request(Workload *workload, uint32_t op, uint16_t slot);
 void workload_request_ended(Workload *workload, uint32_t place, uint16_t by, Slice reply);
 
-/* Records the outcome of a request. Call it before the request is subtracted from Op.requests. `by` is the node that
+/* Records the outcome of a request in its operation, whose Op.requests must still include it. `by` is the node that
  * gave the result, or NODE_UNKNOWN if the request has failed. */
 void workload_note_end(Workload *workload, const Request *request, uint16_t by, Slice reply);
 /* Records an operation that the library refuses to send. */
@@ -232,7 +234,7 @@ void workload_note_refusal(Workload *workload, const Op *op);
 /* Returns true if the workload will begin no further operation by itself. */
 bool workload_is_over(const Workload *workload);
 
-/* Counts an operation that begins now as unfinished. Not for those of workload_call or workload_send_messenger. */
+/* Counts a newly begun operation of the workload's own stream as unfinished; one-off commands are not counted. */
 void workload_count_begin(Workload *workload);
 void workload_count_end(Workload *workload, SimTime begun);
 
@@ -249,7 +251,7 @@ void workload_ask_map(Workload *workload);
 void workload_renew_map(Workload *workload); /* the periodic refresh of the slot map */
 void workload_check_map_age(Workload *workload);
 bool workload_is_refreshing(const Workload *workload);
-/* Makes a request wait for a new slot map, then retries it; possibly at once if WorkloadConfig.refresh is off. */
+/* Makes request number `place` wait for a new slot map and then retry. With refreshes off, it can retry at once. */
 void workload_await_map(Workload *workload, uint32_t place);
 /* Handles the reply to a command that was sent to refresh the slot map. `values` is NULL if the connection ended. */
 void workload_on_refresh_reply(Workload *workload, uint16_t from, uint32_t waits,

@@ -7,8 +7,8 @@
 
 /* Starts a handshake with `addr`. Returns false if one is already in progress (Redis: clusterStartHandshake). */
 bool handshake_start(Node *self, AddrId addr, uint16_t flags, NodeEnv *env);
-/* Ends the handshake `ref` when a PONG arrives on its outbound link: the record gets the sender's ID or is deleted
- * (§4.2 step 3). Returns the ref of the known peer, or PEER_NONE if the record is gone. */
+/* Ends the handshake `ref` when a PONG arrives (§4.2 step 3): the peer gets the sender's real ID, and its new PeerRef
+ * is returned. If that ID is known already, the handshake is deleted, and PEER_NONE is returned. */
 PeerRef handshake_on_pong(Node *self, PeerRef ref, const Msg *msg, NodeEnv *env);
 /* If the address in `msg` differs from that of the sender's record, updates the record, closes its link and returns
  * true (§4.5, nodeUpdateAddressIfNeeded). */

@@ -10,8 +10,8 @@
 #define PORT_BYTES             2u
 
 static const struct {
-    const char *directive, *field; /* the label's names in redis.conf and in nodes.conf */
-    Rule rule; /* the rule that enables the label; RULE_COUNT if all versions have it */
+    const char *directive, *field; /* an announced value's names in redis.conf and nodes.conf */
+    Rule rule; /* the version rule under which nodes announce the value; RULE_COUNT: always */
     bool is_port;
 } rows[LABEL_COUNT] = {
     [LABEL_HOSTNAME] = {"cluster-announce-hostname", NULL, RULE_COUNT, false},
@@ -130,8 +130,8 @@ void labels_put(LabelTable *table, NodeId node, const Slice *values, const Rules
     table->understood = understood_under(rules);
 }
 
-/* Since Redis 7.2, a changed label is saved to nodes.conf at once; in 7.0, a host name waits for the next save.
- * Simplified: the labels are those that the sender announces now, not those at the time of sending. */
+/* Since Redis 7.2, a change in what a peer announces (such as its host name) is saved to nodes.conf at once; 7.0 waits
+ * for the next save. Simplified: this uses what the sender announces now, not at the time of sending. */
 void labels_hear(Node *self, NodeId sender, NodeEnv *env)
 {
     LabelTable *table = &self->labels;

@@ -20,30 +20,30 @@ typedef enum Label {
     LABEL_COUNT
 } Label;
 
-/* The values that one node announces. A set is immutable and freed only with the run, as others may still use it. */
+/* What a node announces, such as its host name and zone. Immutable and kept until the run ends, as peers share it. */
 struct Labels {
     const char *values[LABEL_COUNT]; /* by Label; NULL if the node does not announce that value */
 };
 
 const char *label_directive(Label label);
 const char *
-/* Returns the name of the label's field in nodes.conf; NULL for the host name, which has no field name. */
+/* Returns the field name in nodes.conf of an announced value such as the zone; NULL for the (unnamed) host name. */
 label_field(Label label);
-/* Returns a set of labels with these LABEL_COUNT values: NULL if none is set, and `old` if it has the same values. */
+/* Returns a node's announced values (host name, zone, ...) as Labels: NULL if all are empty, `old` if unchanged. */
 const Labels *labels_make(const Slice *values, const Labels *old, Mem *mem);
 
-/* Returns a label of a node; NULL if the node has not announced it, or if this server's version lacks that label. */
+/* Returns a value that a peer has announced, such as its zone; NULL if it has not, or this version ignores it. */
 const char *labels_get(const LabelTable *table, PeerRef ref, Label label);
-/* Stores the labels of a node that were read from nodes.conf. `values` has one element for each Label. */
+/* Stores a node's announced host name, zone etc. as read from nodes.conf. `values` has one element for each Label. */
 void labels_put(LabelTable *table, NodeId node, const Slice *values, const Rules *rules, Mem *mem);
 void labels_forget(LabelTable *table, NodeId node);
 void labels_copy(LabelTable *to, const LabelTable *from, Mem *mem);
 void labels_deinit(LabelTable *table, Mem *mem);
 
-/* Updates the labels of `sender` when its PING, PONG or MEET arrives (clusterProcessPingExtensions). Also called when
- * this node's own labels change. */
+/* Updates the host name, zone etc. that `sender` announces, when its PING, PONG or MEET arrives (Redis:
+ * clusterProcessPingExtensions). Also called when this node's own values change. */
 void labels_hear(Node *self, NodeId sender, NodeEnv *env);
-/* Returns the bytes that this node's own labels add to each of its heartbeats, as extensions. */
+/* Returns how many bytes the extensions with this node's host name, zone etc. add to each of its heartbeats. */
 uint32_t labels_bytes(const Node *self);
 /* Appends the fields of a node's line in nodes.conf between the host name and the shard ID, each after a comma. */
 void labels_append_fields(const LabelTable *table, NodeId node, uint16_t tls_port, Text *out);

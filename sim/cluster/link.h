@@ -29,8 +29,8 @@ PeerRef link_find_outbound(const Node *self, LinkId link, NodeId hint);
 NodeId link_find_inbound(const Node *self, LinkId link, NodeId hint);
 /* Notes that the outbound link to a peer is gone: it was refused, closed by the other end, or abandoned. */
 void link_lose(Node *self, PeerRef ref, NodeEnv *env);
-/* An attempt to connect to a crashed peer has only a placeholder for its link (redial.h). This function replaces the
- * placeholder by the real connection `link`, unless the node has closed the placeholder meanwhile. */
+/* For speed, a connect to a crashed peer gets a dummy LinkId instead of a simulated connection. This function replaces
+ * that dummy by the connection `link`, unless the node has closed the link meanwhile. */
 void link_replace(Node *self, PeerRef ref, LinkId link);
 /* Returns true if there is an outbound link to the peer, even one that is still connecting. */
 static inline bool link_exists(const Node *self, PeerRef ref)

@@ -12,7 +12,7 @@ void meet_confirm(Node *self, NodeId sender, NodeEnv *env);
 /* Returns the handshake that a MEET on this inbound link has started; PEER_NONE if there is none. */
 PeerRef meet_handshake_of(const Node *self, LinkId link);
 
-/* Makes room in Node.unlinked_ms for all nodes, if this version repeats MEET. Called at the start of a cron tick. */
+/* Grows the array of times since which peers have had no link to this node, if this version repeats MEET to them. */
 void meet_reserve(Node *self, NodeEnv *env);
 /* Sends MEET to a node that has had no link to this node for a handshake timeout, and so does not seem to know it. */
 void meet_again(Node *self, NodeId node, NodeEnv *env);

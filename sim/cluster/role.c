@@ -7,8 +7,8 @@
 #include "sim/cluster/slots.h"
 #include "sim/config/rule.h"
 
-/* Handles a heartbeat from a primary. A promoted replica of an empty primary claims no slots, but Valkey still
- * processes that empty claim. */
+/* Applies the role and slots in a primary's heartbeat. Valkey processes a newly promoted node's claim even if it has no
+ * slots, as after the failover of an empty shard. */
 static void take_primary(Node *self, NodeId sender, const Msg *msg, NodeEnv *env)
 {
     const Peer *peer = &self->peers[sender];
@@ -37,7 +37,7 @@ static bool demote_in_shard(Node *self, NodeId sender, NodeId primary, uint64_t 
         slots_hand_over(self, sender, primary, epoch, env);
         if (primary == self->self) effect_push(env, (Effect){.kind = EFFECT_REPL_STOP});
     }
-    /* If `primary` was a primary already, the sender keeps its slots until another node claims them. */
+    /* Flag the sender as a replica. If its slots were not handed over above, it keeps them until they are claimed. */
     uint16_t flags = peer->flags & (uint16_t) ~(FLAG_PRIMARY | FLAG_MIGRATE_TO);
     peer_set_flags(self, sender, flags | FLAG_REPLICA, env);
     self->before_sleep |= SLEEP_SAVE | SLEEP_STATE | SLEEP_FSYNC;
@@ -59,7 +59,7 @@ static bool take_replica(Node *self, NodeId sender, const Msg *msg, NodeEnv *env
     }
     peer_make_replica(self, sender, primary, env);
     if (is_new) LOG_EVENT(env, LOG_NOW_REPLICA, .node = sender, .other = primary);
-    /* Follow a demoted primary before shard_hear updates the shard IDs, because that step compares the old ones. */
+    /* If this node's own primary became a replica, follow the new primary; do so before the shard IDs change below. */
     if (is_new && rule_on(env->rules, RULE_CHAIN_AT_ONCE)) slots_follow_chain(self, env);
     if (is_new && rule_on(env->rules, RULE_SHARD_BY_HEARTBEAT))
         shard_hear(self, sender, shard_of(self, primary), env);

@@ -23,7 +23,7 @@ ShardId shard_of_text(const Directory *directory, const char *text);
 /* Compares the texts of two shard IDs, with a result like that of strcmp. */
 int shard_compare(ShardId a, ShardId b, const Directory *directory);
 
-/* Returns this node's shard. Generates an ID first if shard IDs were switched on while the node was running. */
+/* Returns this node's shard ID. Generates it first if the rule for shard IDs was switched on while the node ran. */
 ShardId shard_own(Node *self, NodeEnv *env);
 
 /* Puts a newly added peer into a shard of its own, where it stays until this node learns the peer's real shard ID. */

@@ -94,7 +94,7 @@ static Keyspace *read_copy_options(Cmd *cmd, bool *replace)
 
 static void count_copy(Work *work, const Value *value)
 {
-    if (value->type == VALUE_LIST) { /* costs by size: Redis copies a list in whole blocks */
+    if (value->type == VALUE_LIST) { /* Redis copies a list in blocks, so CPU cost is by size */
         work_add(work, WORK_KIB, value_bytes(value) / 1024 * 2);
         return;
     }

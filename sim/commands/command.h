@@ -67,21 +67,21 @@ struct Cmd {
     const char *event;
     void *client; /* the sender's Client (sim/server); NULL in tests that have no server */
 
-    bool reads_loose; /* the command has read a hashtable or skiplist, which changes its CPU cost */
+    bool reads_loose; /* a value read was a hashtable or skiplist, which changes the CPU cost */
 
     /* The following fields are the results of the command. */
     uint64_t dirty; /* the number of changes; the command is not propagated if it is 0 */
-    bool blocked;   /* the client must wait, as in BLPOP; `block` says for what */
+    bool blocked;   /* the client must wait, as in BLPOP; Cmd.block says for what */
     struct {
         uint32_t first_key, key_count; /* the awaited keys, as a range of argv */
         uint64_t timeout_ms;           /* when the wait ends, in Unix ms; 0 waits forever */
     } block;
     Text before;      /* DELs of keys found expired, in RESP; propagated before the command */
-    uint32_t expired; /* the number of DELs in `before` */
-    uint32_t fields_expired; /* the number of HDELs of expired hash fields in `before` */
+    uint32_t expired; /* keys found expired, whose DELs are propagated before the command */
+    uint32_t fields_expired; /* hash fields found expired, whose HDELs are propagated first */
     /* The keyspace hits and misses of this command, for INFO. */
     uint32_t hits, misses;
-    bool rewritten; /* `instead` is propagated in place of argv (SPOP -> SREM, ...) */
+    bool rewritten; /* replicas get Cmd.instead, not the command itself (SPOP -> SREM, ...) */
     Text instead;   /* the replacement commands in RESP; if empty, nothing is propagated */
     uint32_t instead_count;
 };
@@ -165,9 +165,9 @@ Key *cmd_unless_expired(Cmd *cmd, Key *key);
 Key *cmd_lookup_type(Cmd *cmd, Slice name, ValueType type, bool *wrong);
 /* Registers a change of the key: increments `dirty`, invalidates WATCHes, and emits the keyspace notification. */
 void cmd_changed(Cmd *cmd, Key *key);
-/* Registers a change of the key as cmd_changed does, but emits `event`, in the generic class of notifications. */
+/* Registers a change of the key (dirty count, WATCH), and emits the generic keyspace notification `event`. */
 void cmd_changed_by(Cmd *cmd, Key *key, const char *event);
-void cmd_note_change(Cmd *cmd, Key *key);       /* cmd_changed without the keyspace notification */
+void cmd_note_change(Cmd *cmd, Key *key);       /* registers a change, without notification */
 void cmd_tell_change(Cmd *cmd, const Key *key); /* only emits the keyspace notification */
 void cmd_delete(Cmd *cmd, Key *key); /* deletes the key, counts the change, and emits "del" */
 /* Parses argument `arg` as an integer. Returns false after replying "value is not an integer or out of range". */
@@ -192,7 +192,7 @@ bool cmd_read_count(Cmd *cmd, uint32_t arg, int64_t *count);
 typedef struct MultiPop {
     uint32_t first_key, keys;
     int64_t count; /* the COUNT option; 1 by default */
-    bool second;   /* WHERE is the second of its two allowed words (RIGHT, or MAX) */
+    bool second;   /* true for RIGHT or MAX, false for LEFT or MIN */
 } MultiPop;
 bool cmd_read_multi_pop(Cmd *cmd, uint32_t arg, const char *first, const char *second,
                         MultiPop *pop);
@@ -206,7 +206,7 @@ void cmd_add_words(Cmd *cmd, Text *out, const Slice *words, uint32_t count);
 void cmd_reply_wrongtype(Cmd *cmd);
 void cmd_reply_syntax(Cmd *cmd);
 
-/* Returns the counters of simulated CPU work, for extra work. Changed elements and reply strings are counted anyway. */
+/* Returns the counters of simulated CPU cost. Changed elements and reply strings are added to them automatically. */
 Work *cmd_work(Cmd *cmd);
 
 /* --- for who runs them --- */

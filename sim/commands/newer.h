@@ -15,11 +15,11 @@ const CommandRow *newer_sub(const Rules *rules, const CommandRow *container, uin
 /* Finds a command by name, ignoring case; NULL if a server with these rules does not have it. */
 const CommandRow *newer_find(const Rules *rules, Slice name);
 
-/* These two test for and find a command given a version instead of rules; for configuration files and ACL rules. */
+/* Whether a server version has a command, and (next line) its lookup by name; for configuration files and ACL rules. */
 bool newer_in_version(Profile version, const CommandRow *row);
 const CommandRow *newer_find_in(Profile version, Slice name);
 
-/* Returns a copy of the row with the version's arity and flags. command_is, which compares addresses, fails on it. */
+/* Returns a copy of the command's row with that version's arity and flags. Do not pass the copy to command_is. */
 CommandRow newer_definition(Profile version, const CommandRow *row);
 uint32_t newer_flags(const Rules *rules, const CommandRow *row);
 bool newer_arity_ok(const Rules *rules, const CommandRow *row, uint32_t argc);

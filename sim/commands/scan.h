@@ -21,8 +21,8 @@ typedef struct ScanOptions {
 bool scan_read_cursor(Cmd *cmd, uint32_t at, ScanOptions *options);
 bool scan_read_options(Cmd *cmd, uint32_t at, ScanOptions *options);
 
-/* Appends members of a set or sorted set, or fields of a hash, and returns the next cursor. A compact encoding is
- * returned whole, whatever the cursor; a hash table in an order that depends on the server's hash seed. */
+/* One step of SSCAN, ZSCAN or HSCAN: appends members or fields to `batch`, and returns the next cursor. A compact
+ * encoding is returned whole, whatever the cursor; a hash table in an order that depends on the server's hash seed. */
 uint32_t scan_names(Cmd *cmd, const Value *value, uint64_t cursor, ScanBatch *batch);
 /* Writes the reply of HSCAN, SSCAN or ZSCAN. `value` is NULL for a missing key. */
 void scan_value(Cmd *cmd, const Value *value, const ScanOptions *options);

@@ -69,9 +69,8 @@ typedef struct NodeConfig {
 #undef DIRECTIVE
     SavePoints save;
     OutputLimit output[OUTPUT_COUNT];
-    uint64_t node_timeout_rest_ms; /* the part of cluster-node-timeout above NODE_TIMEOUT_MAX_MS */
-    /* The server version whose directives and defaults apply. In a Command for the simulator, it is always Redis
-     * 7.0. */
+    uint64_t node_timeout_rest_ms; /* the excess of cluster-node-timeout over its 5-day limit */
+    /* The server version whose directives and defaults apply. Always Redis 7.0 in a Command passed to sim_submit. */
     Profile version;
 } NodeConfig;
 

@@ -30,8 +30,7 @@ typedef enum Profile {
 } Profile;
 
 const char *profile_name(Profile profile);
-/* Gets the rules of a profile such as "redis-7.0". For an unknown name, returns false and lists the known ones in
- * *err. */
+/* Gets the rules of a server version such as "redis-7.0". If it is unknown, returns false and lists all in *err. */
 bool rules_profile(const char *name, Rules *rules, Error *err);
 /* The version that a node with these rules reports. It decides which directives the node has, and their defaults. */
 Profile rules_version(const Rules *rules);

@@ -54,10 +54,10 @@ uint32_t setting_count(void);
 const Setting *setting_at(uint32_t index);
 /* The directive as a version defines it; NULL if the version does not have it. */
 const Setting *setting_in(uint32_t index, Profile version);
-/* Returns a directive's definition in the version of `rules`. If that version lacks the directive, it still has one
- * while the rule for the directive's feature is switched on; otherwise returns NULL. */
+/* Returns a directive's definition for a server with these rules, or NULL if the server lacks it. A server also has a
+ * directive of another version if the rule for that directive's feature is switched on. */
 const Setting *setting_under(uint32_t index, const Rules *rules);
-/* Returns the definition for checking a redis.conf: the version's own, or that of a directive that a rule could add. */
+/* Returns the directive's definition for checking a redis.conf; NULL if neither `version` nor any rule enables it. */
 const Setting *setting_in_file(uint32_t index, Profile version);
 /* Returns a directive's definition in `version`, or else in the first version that has the directive. */
 const Setting *setting_nearest(uint32_t index, Profile version);
@@ -68,8 +68,8 @@ uint32_t setting_index(const char *name);
 bool setting_find(Slice name, uint32_t *index);
 bool setting_is_named(const Setting *setting, Slice name); /* `setting` may be NULL */
 
-/* Checks the form and the limits of a value. Returns false and sets *err to the message of redis-server if it is
- * invalid. */
+/* Checks the form and the limits of a value. If it is invalid, returns false and sets *err to redis-server's
+ * message. */
 bool setting_check(const Setting *setting, const char *text, Error *err);
 /* Returns false if the value asks for a feature that is not simulated, such as RDMA. */
 bool setting_is_possible(uint32_t index, const char *text);

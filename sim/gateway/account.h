@@ -17,12 +17,12 @@ typedef struct Caller { /* the statistics of one real client's connection */
     HostId host;
     uint32_t ip;    /* the IP address of the client's machine, if known */
     uint32_t place; /* the index of this connection in the Account's list of open ones */
-    /* 1 + the index of the statistics for this client's program and node; 0 while it has sent only HELLO, AUTH etc. */
+    /* 1 + the index of the counters that this program's connections to this node share; 0 during connection setup. */
     uint32_t talk;
     /* `waits` is when the client began to wait for its next reply, or SIM_TIME_NEVER if it expects none. */
     SimTime opened, waits;
     uint64_t asked, answered; /* the numbers of requests and replies so far */
-    uint64_t question_number; /* which request, counted from 1, has its first bytes in `question` */
+    uint64_t question_number; /* which request (from 1) is kept as a sample in Caller.question */
     uint32_t question_size;
     char question[CALLER_QUESTION];
     Greeting greeting;

@@ -15,7 +15,7 @@ typedef struct ControlClient { /* the state of a control connection; all zero at
     Text user, password;
     bool speaks_resp3;
     ControlCall call;
-    bool is_waiting; /* a SLOTSCOPE request is still running, and must be passed in again */
+    bool is_waiting; /* a SLOTSCOPE request is still running; its bytes must be offered again */
     bool is_closing; /* the connection is to be closed once the replies so far are sent */
 } ControlClient;
 

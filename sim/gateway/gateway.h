@@ -34,8 +34,7 @@ typedef struct GatewayConfig {
 
 typedef struct Gateway Gateway; /* opaque; defined in gateway_internal.h */
 
-/* Returns NULL and sets *err if a socket cannot be opened. The strings and `state` of the configuration are
- * borrowed. */
+/* Returns NULL and sets *err if a socket cannot be opened. The configuration's strings and `state` are borrowed. */
 Gateway *gateway_create(Sim *sim, const GatewayConfig *config, Error *err);
 void gateway_destroy(Gateway *gateway);
 /* Runs one pass of the gateway's loop, waiting for input at most `wait_ms`, and not beyond the next simulated event.

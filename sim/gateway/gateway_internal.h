@@ -28,7 +28,7 @@ typedef struct Backlog {
     struct Block *first, *last;
     uint64_t size, reported; /* unsent bytes: now, and as last reported to the simulator */
     uv_write_t write;
-    uint32_t writing; /* the bytes that the pending libuv request `write` covers; 0 if none */
+    uint32_t writing; /* the bytes that libuv is writing asynchronously; 0 if none */
     bool is_listed;   /* the client is in Gateway.slow, the list of clients with unsent replies */
 } Backlog;
 
@@ -41,12 +41,12 @@ typedef struct Client {
     Relay relay;
     struct Client *next_controlling;
     Text input;       /* received bytes that could not be passed to the node at once */
-    uint32_t done;    /* how many bytes at the start of `input` have been passed to the node */
+    uint32_t done;    /* how many bytes of Client.input have been passed to the node */
     uint32_t portion; /* the number of requests to pass to the node in one batch */
     size_t answered;  /* bytes of replies since the last batch of requests was passed on */
     Backlog backlog;
-    bool is_waiting;     /* its input waits for the node, so it is in Gateway.waiting */
-    bool is_controlling; /* its relay has queued requests, so it is in Gateway.controlling */
+    bool is_waiting;     /* the client has input that its node is not yet ready to take */
+    bool is_controlling; /* requests of the client are queued because of a SLOTSCOPE command */
     bool is_reading;
     bool has_finished; /* the client has shut down its sending side */
     bool is_ending;    /* the connection is closed once the unsent replies are written */
@@ -74,13 +74,13 @@ struct Gateway {
     uint64_t began;        /* the real time (uv_hrtime, ns) that corresponds to virtual time 0 */
     uint64_t paused;       /* the uv_hrtime at which the pause began; 0 if not paused */
     bool is_current;       /* virtual time has caught up with real time in this gateway_turn */
-    bool is_owed;          /* a client may be waiting for a reply, so virtual time may run ahead */
+    bool is_owed;          /* a reply is expected, so virtual time is allowed ahead of real time */
     bool has_begun;        /* the ports of the initial nodes have been opened */
     bool has_had_client;
     uint64_t rejected_count;
     Control control;
     ControlPort *control_port; /* NULL if the gateway has no control port */
-    Client *controlling;       /* a linked list of the clients whose relay has queued requests */
+    Client *controlling;       /* list of clients with requests queued because of SLOTSCOPE */
     Account *account;
     /* True if a trace or window shows the clients' activity; if false, their replies are not counted. */
     bool shows_clients;
@@ -99,7 +99,7 @@ void clock_start(Gateway *gateway);
 void clock_catch_up(Gateway *gateway);
 /* Advances the run to real time at the end of a gateway_turn, and a little further while a client waits for a reply. */
 void clock_run(Gateway *gateway);
-/* Returns true if replies must wait for real time to catch up, because one was delayed by the simulated network. */
+/* Returns true if replies must be held back: virtual time is ahead, and would hide a simulated network delay. */
 bool clock_holds_replies(const Gateway *gateway);
 /* Returns the milliseconds, at most `most`, until there is work even if no client sends anything. */
 uint32_t clock_wait_ms(const Gateway *gateway, uint32_t most);
@@ -119,7 +119,7 @@ void connections_close(Client *client);
 void connections_close_orphans(Gateway *gateway);
 void clients_remove(Clients *clients, const Client *client);
 
-/* Sets up the relay of a new client, and starts to read its requests. */
+/* Starts to read a new client's requests, and sets up the Relay that forwards them to its node. */
 void requests_start(Client *client);
 void requests_stop(Client *client);
 /* Passes the next batch of requests to the simulator, for each waiting client whose node is ready for it. */
@@ -128,7 +128,7 @@ void requests_feed(Gateway *gateway);
 /* Sets up the execution of SLOTSCOPE, and opens the control port, if any. Returns false and sets *err on failure. */
 bool controls_open(Gateway *gateway, Error *err);
 void controls_close(Gateway *gateway);
-/* Keeps the client in Gateway.controlling while its relay has queued requests. Call it whenever that may change. */
+/* Lists or unlists the client as one with requests queued because of SLOTSCOPE. Call it whenever that can change. */
 void controls_watch(Client *client);
 void controls_turn(Gateway *gateway);
 

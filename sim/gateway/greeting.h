@@ -9,12 +9,12 @@
 
 typedef struct Greeting {
     char name[GREETING_NAME]; /* "" if the client has given no name */
-    bool is_own;              /* `name` was set by SETNAME, and is not just the library's name */
+    bool is_own;              /* the name comes from SETNAME, and is not just the library's name */
     uint32_t requests;        /* the setup requests so far: CLIENT, HELLO, AUTH, READONLY, SELECT */
 } Greeting;
 
-/* Consumes the setup requests (CLIENT, HELLO, AUTH, READONLY, SELECT) at the front of `bytes`, and notes the client's
- * name. If no bytes remain, more of them may follow. */
+/* Consumes the setup requests (CLIENT, HELLO, AUTH, READONLY, SELECT) at the front of *bytes, and notes the client's
+ * name. If that leaves *bytes empty, the setup is possibly not over: call it again with the client's next bytes. */
 void greeting_take(Greeting *greeting, Slice *bytes);
 
 #endif

@@ -10,14 +10,14 @@ typedef enum ItemKind { ITEM_BYTES, ITEM_REQUEST, ITEM_FINISH } ItemKind;
 struct RelayItem {
     RelayItem *next;
     ItemKind kind;
-    SplitCommand command; /* for an ITEM_REQUEST: which command it is */
+    SplitCommand command; /* which command this queued input is, if it is one request */
     Text bytes;
-    uint64_t requests; /* the number of requests for the node that end in `bytes` */
-    Slices words;      /* for an ITEM_REQUEST: its arguments, pointing into `bytes` or `scratch` */
+    uint64_t requests; /* how many requests for the node end within this queued input */
+    Slices words;      /* the arguments, if this queued input is one request */
     Text scratch;
     bool follows_multi; /* the request came after a MULTI, so it may belong to a transaction */
-    bool has_begun;     /* this SLOTSCOPE has passed the ACL check, or this EXEC went to the node */
-    bool is_done;       /* `reply` is complete */
+    bool has_begun;     /* a SLOTSCOPE has passed its ACL check, or an EXEC was sent to the node */
+    bool is_done;       /* the gateway's own reply to this request is complete */
     uint32_t position; /* in a transaction: how many commands the node had queued before this one */
     ControlCall call;
     Reply reply;
@@ -160,8 +160,8 @@ static void follow_peer(Relay *relay, const GatePeer *peer)
     if (!relay->has_own_login) set_user(relay, peer->user);
 }
 
-/* Returns true if the relay may send a reply of its own now: every earlier request is answered, and no message from the
- * node is half forwarded. Relay.limit then holds back what follows, even if the node goes on sending pushes. */
+/* Returns true if the gateway can send its own reply now without breaking the order: all earlier requests are answered,
+ * and no message from the node is half forwarded. Holds back the node's later output, such as pushes. */
 static bool reach_turn(Relay *relay, const GatePeer *peer)
 {
     if (relay->has_limit) return relay->forwarded == relay->limit;
@@ -222,7 +222,7 @@ static bool answer_control(Relay *relay, RelayItem *item)
         is_done = obey(relay, item);
         if (is_done && !peer.is_muted && !peer.skips_reply)
             send(relay, slice_of_text(&item->reply.out));
-        /* The skipped reply was the relay's, so send the node a PING to use up its pending CLIENT REPLY SKIP. */
+        /* CLIENT REPLY SKIP applied to SLOTSCOPE, which the node never saw. Make it skip a PING's reply instead. */
         if (is_done && peer.skips_reply) pass(relay, slice_of("*1\r\n$4\r\nPING\r\n"), 1);
     }
     set_limit(relay, false, 0);
@@ -351,7 +351,7 @@ static bool has_transaction(const Relay *relay)
     return relay->transaction.count > 0 || relay->is_aborted;
 }
 
-/* Answers a queued item or passes it to the node. Returns false if the item has to wait. */
+/* Answers a queued piece of the client's input, or passes it to the node. Returns false if it has to wait. */
 static bool handle(Relay *relay, RelayItem *item)
 {
     if (item->kind == ITEM_FINISH) {
@@ -415,7 +415,7 @@ static void take_bytes(void *state, Slice bytes)
     else pass(relay, bytes, count_requests(relay));
 }
 
-/* Returns true if the relay must handle this request itself. Most requests just pass through with the stream. */
+/* Returns true if the gateway must intercept this request to support SLOTSCOPE. Most go straight to the node. */
 static bool wants_request(void *state, SplitCommand command)
 {
     Relay *relay = state;

@@ -19,7 +19,7 @@ typedef struct RelaySink {
     bool (*is_congested)(void *state);      /* true if the client has many unread replies */
 } RelaySink;
 
-typedef struct RelayItem RelayItem; /* a queued request, run of bytes, or end of input; opaque */
+typedef struct RelayItem RelayItem; /* a piece of a client's input that waits; opaque */
 
 typedef struct RelayItems { /* a linked list of queued input from the client */
     RelayItem *first, *last;
@@ -29,45 +29,45 @@ typedef struct RelayItems { /* a linked list of queued input from the client */
 typedef struct Relay {
     const Control *control;
     const RelaySink *sink;
-    void *state; /* the first argument of the callbacks in `sink` */
+    void *state; /* the first argument of the RelaySink callbacks */
     HostId host;
     uint32_t conn;
     Split split;
-    uint64_t counted; /* how many of split.requests were passed to the node or queued */
+    uint64_t counted; /* how many of the client's requests were passed to the node or queued */
     bool sent_multi;  /* the client has sent MULTI, and no EXEC or DISCARD since */
 
     RelayItems queue;
-    RelayItem *scanned; /* the last queued item searched for SLOTSCOPE during a freeze, or NULL */
+    RelayItem *scanned; /* how far the queue was searched for SLOTSCOPE while the node is frozen */
     uint64_t queued_bytes;
 
     uint64_t passed;    /* bytes passed to the node */
-    uint64_t settled;   /* the value of `passed` when the node last had nothing to answer */
+    uint64_t settled;   /* the bytes passed to the node when it last had nothing to answer */
     uint64_t forwarded; /* bytes forwarded from the node to the client */
-    bool has_limit;     /* forwarding stops at `limit`, where the relay inserts its own reply */
+    bool has_limit;     /* the node's output stops at Relay.limit, for a reply of the gateway */
     uint64_t limit;
-    Text held;           /* bytes from the node beyond `limit`, not yet sent to the client */
-    uint32_t drop_lines; /* replies of the node to drop, because the relay has answered that AUTH */
+    Text held;           /* the node's output that is held back until the gateway has replied */
+    uint32_t drop_lines; /* the node's replies to drop, for AUTHs that the gateway answered */
 
     Text user;          /* the client's ACL user; empty if it has not authenticated */
-    bool has_own_login; /* `user` comes from an AUTH or HELLO that the node has not executed yet */
+    bool has_own_login; /* the gateway has accepted a login that the node has not executed yet */
     Text unsent_login;  /* an AUTH answered for a frozen node, which the node has yet to get */
     uint8_t protocol;
 
     RelayItems transaction; /* SLOTSCOPE requests between MULTI and EXEC */
-    bool is_aborted;        /* a request in `transaction` was refused, so EXEC must fail */
+    bool is_aborted;        /* a SLOTSCOPE inside MULTI was refused, so EXEC must fail */
 } Relay;
 
 /* Sets up the relay for the connection `conn` to `host`. `control`, `sink` and `state` are borrowed. */
 void relay_init(Relay *relay, const Control *control, const RelaySink *sink, void *state,
                 HostId host, uint32_t conn);
 void relay_deinit(Relay *relay);
-/* Consumes bytes from the client until `most` more requests for the node have ended, and returns how many it took. */
+/* Forwards or queues input from the client, up to `most` requests for the node. Returns the number of bytes taken. */
 uint32_t relay_take(Relay *relay, Slice bytes, uint32_t most);
 void relay_finish(Relay *relay); /* call this when the client has shut down its sending side */
 /* Forwards bytes from the node to the client. It never executes a SLOTSCOPE request or changes the run. */
 void relay_give(Relay *relay, Slice bytes);
 void relay_end(Relay *relay); /* call this when the node has closed the connection */
-/* Returns true if requests are queued. While they are, call relay_advance whenever the simulation has advanced. */
+/* Returns true if requests wait because of a SLOTSCOPE. If so, call relay_advance after each step of the simulation. */
 bool relay_is_waiting(const Relay *relay);
 void relay_advance(Relay *relay);
 

@@ -11,11 +11,11 @@
 #include <string.h>
 
 #define PORTION_FIRST 8u
-#define PORTION_MAX   200u /* the most requests in one batch, so that others are served too */
+#define PORTION_MAX   200u /* limit on one client's batch of requests, for fairness */
 #define REPLIES_LARGE ((size_t)1 << 20)
 /* When the unsent replies of all clients reach this size, clients with unsent replies get no more requests executed. */
 #define BACKLOG_TOTAL_MAX ((uint64_t)384 << 20)
-#define STORED_MAX        (1u << 30) /* per client: the default of client-query-buffer-limit */
+#define STORED_MAX        (1u << 30) /* bytes of input per client (client-query-buffer-limit) */
 
 /* --- passing requests on --- */
 
@@ -80,7 +80,7 @@ static uint32_t next_portion(const Client *client)
     return portion < PORTION_MAX / 2 ? portion * 2 : PORTION_MAX;
 }
 
-/* Passes a batch of requests to the relay, and returns its bytes. Sets *is_all if no complete request is left. */
+/* Forwards one batch of the requests in `bytes`; returns the bytes taken. Sets *is_all if no whole request is left. */
 static uint32_t hand_on(Client *client, Slice bytes, bool *is_all)
 {
     uint64_t before = client->relay.split.requests;
@@ -93,7 +93,7 @@ static uint32_t hand_on(Client *client, Slice bytes, bool *is_all)
     return size;
 }
 
-/* Passes the next batch of the client's stored requests to the relay. Returns true if no complete request is left. */
+/* Forwards the next batch of the client's buffered requests to its node. Returns true if no whole request is left. */
 static bool hand_on_input(Client *client)
 {
     bool is_all;

@@ -27,14 +27,14 @@ typedef enum SplitCommand {
     SPLIT_MULTI,
     SPLIT_EXEC,
     SPLIT_DISCARD, /* DISCARD or RESET, both of which end a transaction */
-    SPLIT_HTTP /* "POST" or "Host:", at which a server disconnects; never given to a SplitSink */
+    SPLIT_HTTP /* "POST" or "Host:", the start of an HTTP request, at which a server disconnects */
 } SplitCommand;
 
 typedef struct Split { /* the state of the scanner of requests; all zero at first */
     SplitState state;
     uint64_t number; /* the number that is being read, or the remaining bytes of a bulk string */
     uint32_t digits;
-    uint32_t http;     /* how many characters of " HTTP/" the first line has matched */
+    uint32_t http;     /* characters of " HTTP/" matched in the first line, to detect HTTP */
     uint64_t values;   /* the arguments left in this request, including the current one */
     uint64_t requests; /* the complete requests for the server so far */
 } Split;
@@ -42,15 +42,15 @@ typedef struct Split { /* the state of the scanner of requests; all zero at firs
 typedef struct SplitSink {
     void *state;
     void (*pass)(void *state, Slice bytes); /* takes the bytes that go to the server unchanged */
-    /* Called when a request of this command begins, perhaps repeatedly. If it returns true, the whole request goes to
-     * `take` instead of `pass`. */
+    /* Asks whether the gateway intercepts a request of this command; can be called repeatedly for one request. If so,
+     * the whole request goes to SplitSink.take instead of to the server. */
     bool (*wants)(void *state, SplitCommand command);
     void (*take)(void *state, SplitCommand command, Slice request);
 } SplitSink;
 
-/* Consumes bytes until `most` more requests for the server have ended, and returns the number of bytes consumed. The
- * caller must pass the rest again, followed by any new bytes. If fewer requests have ended, the rest is the beginning
- * of a request that may be for the gateway, of at most SPLIT_LARGEST bytes. */
+/* Scans a client's input, and hands it to `sink`, until `most` requests for the server have ended. Returns the number
+ * of bytes consumed; the caller must offer the rest again, followed by new bytes. It also stops before an incomplete
+ * request that the gateway might intercept, of at most SPLIT_LARGEST bytes. */
 uint32_t split_take(Split *split, Slice bytes, uint32_t most, const SplitSink *sink);
 
 #endif

@@ -6,7 +6,7 @@
 #include "sim/analysis/metrics/metrics.h"
 #include "sim/trace/state/peer_runs.h"
 
-/* Counts the peers that a run of consecutive PEER_* records adds to one host, and skips those records. */
+/* Counts the peers that consecutive PEER_* trace records add to one host's table, without reading those records. */
 void metrics_take_peers(Metrics *measure, const PeerRun *run);
 
 #endif

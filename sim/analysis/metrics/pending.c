@@ -82,8 +82,8 @@ static void add_calls(Metrics *measure)
     }
 }
 
-/* Adds the waiting requests of workloads to the pending operations. Each counts once: even if a workload simulates only
- * one operation in n in full, the trace lists all that wait. */
+/* Adds the requests that workloads still wait for at the end of the trace. Each has the weight 1, because the trace
+ * lists every waiting request, even of a workload that otherwise records only a sample of its operations. */
 static void add_workloads(Metrics *measure, const Trace *trace)
 {
     PendingRequests requests = {0};
@@ -168,7 +168,7 @@ void pending_read(Metrics *measure, const Trace *trace)
     if (!measure->lists_pending) add_silent_workloads(measure);
     if (measure->pending.count == 0) return;
     qsort(measure->pending.items, measure->pending.count, sizeof(Pending), compare_begun);
-    /* The list is sorted by start time. Going backwards leaves each `since` at the start of its oldest request. */
+    /* Note since when each client and slot has been waiting. The oldest request comes last here, so its time stays. */
     for (uint32_t i = measure->pending.count; i-- > 0;) {
         const Pending *pending = &measure->pending.items[i];
         measure->since = measure->machines.items[pending->client].since = pending->begun;
@@ -184,7 +184,7 @@ void pending_take(const Metrics *measure, MetricKind kind, uint32_t first, uint3
 {
     uint32_t at;
     const Pending *items = measure->pending.items;
-    if (kind == METRIC_NODE) return; /* a node's metrics count only answered requests */
+    if (kind == METRIC_NODE) return; /* a node's metrics omit unanswered requests */
     array_search(at, 0, measure->pending.count, items[at].begun + OVERDUE < window.from);
     for (; at < measure->pending.count && items[at].begun + OVERDUE < window.to; at++) {
         const Pending *pending = &items[at];

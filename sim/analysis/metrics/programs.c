@@ -8,7 +8,7 @@ static uint32_t number_of(uint32_t index)
     return HOSTS_MAX - 1 - index;
 }
 
-/* Returns the index of a real client's name, and adds it if new. Those beyond REAL_PROGRAMS_MAX share an index. */
+/* Returns a real client's index in measure->programs, adding it if new. Clients past the limit share one entry. */
 static uint32_t index_of(Metrics *measure, TraceText name)
 {
     ProgramMetrics added = {0};
@@ -75,7 +75,7 @@ void programs_take(Metrics *measure, const TraceRecord *record)
 
 const Stretches *programs_outages(const Metrics *measure, uint32_t number)
 {
-    uint32_t index = number_of(number); /* number_of also maps a number back to its index */
+    uint32_t index = number_of(number);
     return index < measure->programs.count ? &measure->programs.items[index].vain : NULL;
 }
 

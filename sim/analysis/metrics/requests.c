@@ -5,9 +5,9 @@
 #include "sim/trace/record.h"
 
 #define EXTENT_BINS         256U
-#define EXTENT_BIN_REQUESTS 20U /* fewer requests in a bin make its ratios too noisy */
+#define EXTENT_BIN_REQUESTS 20U /* requests per time interval, for a stable share of failures */
 
-/* A request that ended promptly, as most do. The entries hold running sums, so that a query need not visit each. */
+/* A request that ended without delay, as most do. It holds running totals, so a query need not visit each request. */
 typedef struct PromptRequest {
     SimTime sent, ended;
     uint64_t served, failed; /* sums over the prompt requests up to and including this one */

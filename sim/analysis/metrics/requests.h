@@ -10,13 +10,13 @@
 
 typedef struct RequestTotals {
     uint64_t served, waiting, failed; /* these add up to all requests sent so far */
-    uint64_t hanging; /* the part of `waiting` that has waited for WAITING_MIN or longer */
+    uint64_t hanging; /* waiting requests that were sent at least 250 ms (WAITING_MIN) ago */
 } RequestTotals;
 
 typedef enum RequestClass {
     REQUESTS_FAILED,
-    REQUESTS_DELAYED, /* delayed by WAITING_MIN or more, or until their server recovered; served or waiting */
-    REQUESTS_PAUSED, /* delayed by less than WAITING_MIN, until a server ended its pause */
+    REQUESTS_DELAYED, /* slower than WAITING_MIN, or sent before the server recovered from an outage */
+    REQUESTS_PAUSED, /* held up by a server's pause of clients, but for less than WAITING_MIN */
     REQUESTS_SERVED,
     REQUEST_CLASS_COUNT
 } RequestClass;
@@ -39,8 +39,8 @@ uint32_t requests_client_count(const Metrics *metrics);
 RequestClient requests_client(const Metrics *metrics, uint32_t client);
 
 RequestTotals requests_totals(const Metrics *metrics, uint32_t client, SimTime now);
-/* Adds the requests that were sent in `window` to `count` bins of equal duration. A request that hangs at `now` counts
- * as delayed, whatever its result will be. */
+/* Divides `window` into `count` equal intervals, and counts in `bins` the requests sent in each, by outcome. A request
+ * that has been waiting for WAITING_MIN at `now` counts as delayed, whatever its result will be. */
 void requests_add_bins(const Metrics *metrics, uint32_t client, Stretch window, SimTime now,
                        RequestBin *bins, uint32_t count);
 

@@ -24,28 +24,28 @@ typedef struct Tally {
     SimSpan tick;            /* the current length of a time bucket; merging doubles it */
     SimTime end;             /* when the latest time bucket ends */
     uint32_t counts_max;     /* with more stored counts, neighbouring time buckets are merged */
-    ARRAY_OF(uint32_t) ends; /* by time bucket: the index in `store` after its last count */
+    ARRAY_OF(uint32_t) ends; /* by time bucket: where its counts end in Tally.store */
     TallyStore store;
     TallyCounts fresh;             /* the counts of the latest time bucket, not sorted yet */
     uint32_t fresh_max;            /* the unsorted counts are sorted when there are this many */
     TallyCounts spare;             /* scratch space for sorting */
-    uint32_t places[TALLY_PLACES]; /* by hash of a key: its probable index in `fresh` */
+    uint32_t places[TALLY_PLACES]; /* by key hash: a guess of the key's index in Tally.fresh */
 } Tally;
 
-#define TALLY_COUNTS_MAX (6u << 20) /* default limit on stored counts: 72 MiB, spilled or not */
+#define TALLY_COUNTS_MAX (6u << 20) /* default limit on stored counts: 72 MiB with those on disk */
 #define TALLY_TICKS_MAX  (1u << 16) /* limit on time buckets: 2 1/4 hours at their initial length */
 
 void tally_init(Tally *tally, TallyJoin join);
 void tally_deinit(Tally *tally);
-/* Makes the tally move older counts to `spill` (NULL: keep them in memory). Call it before the first tally_add. */
+/* Makes the tally move older counts to the temporary file `spill` (NULL: never). Call it before adding any count. */
 void tally_set_spill(Tally *tally, Spill *spill);
 /* Records `count` for a key at `time`, which must not be earlier than in the previous call. */
 void tally_add(Tally *tally, SimTime time, uint32_t key, uint64_t count);
 /* Sorts the counts that were added since the last call. Call it before reading the tally. */
 void tally_settle(Tally *tally);
 
-/* Appends the counts with keys in [first, end) from the time buckets that begin in [from, to); both times are rounded
- * down to whole buckets. A key may appear several times, and equal keys in *out may be merged. */
+/* Appends to *out the counters whose keys are in [first, end), for the period [from, to). Both times are rounded down
+ * to multiples of tally->tick. A key can appear several times in *out, so the caller must merge equal keys. */
 void tally_take(const Tally *tally, SimTime from, SimTime to, uint32_t first, uint32_t end,
                 TallyCounts *out);
 /* Sorts the counts by key and merges equal keys. `spare` is scratch space. */

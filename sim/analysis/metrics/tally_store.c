@@ -34,7 +34,7 @@ static uint32_t spilled_count(const TallyStore *store)
 
 /* --- writing --- */
 
-/* Spills one page of keys and counts, from index `at` of those in memory. Returns false if it was not stored. */
+/* Writes a page of keys and counts, from index `at` in memory, to the temporary file. Returns true if it was stored. */
 static bool spill_page(TallyStore *store, uint32_t at)
 {
     TallyPage page;

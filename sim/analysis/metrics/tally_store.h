@@ -29,12 +29,12 @@ typedef struct TallyStore {
     /* Entries not yet spilled. Keys and counts are separate arrays, since a count is as large as two keys. */
     ARRAY_OF(uint32_t) keys;
     ARRAY_OF(uint64_t) counts;
-    /* The spilled pages that were read back last; allocated separately, so that a const store can fill it. */
+    /* The pages last read back from the temporary file. A pointer, so that reading a const store can update them. */
     TallyCache *cache;
 } TallyStore;
 
 void tally_store_deinit(TallyStore *store);
-/* Replaces the entries from index `first` on. The earlier entries can no longer be replaced after this call. */
+/* Replaces all entries from index `first` on by `counts`. Entries before `first` become final, and can be spilled. */
 void tally_store_replace(TallyStore *store, uint32_t first, const TallyCounts *counts);
 uint32_t tally_store_key(const TallyStore *store, uint32_t index);
 /* Appends to *out the entries with indexes in [first, end). */

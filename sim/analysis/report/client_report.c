@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Events this close belong to one request: an outage and its first error, or an error in MULTI and its EXECABORT. */
+/* Events this close in time come from one request, such as an error inside MULTI and the EXECABORT that follows. */
 #define SAME_REQUEST (500 * SIM_MS)
 #define OUTAGE_MIN   SIM_MS /* shorter outages are mere retries, and are not listed */
 
@@ -66,7 +66,7 @@ static const Annotation *cause_of_abort(const ReportedClient *client, SimTime ti
     return NULL;
 }
 
-/* Returns the likely cause of a REAL_ERRORS record. If an outage begins with this error reply, it gets that cause. */
+/* Returns the likely cause of a real client's errors in `record`. An outage that they begin gets the same cause. */
 static const Annotation *assign_cause(const ClientReport *report, ReportedClient *client,
                                       const TraceRecord *record)
 {
@@ -122,8 +122,8 @@ static void take_errors(const ClientReport *report, ReportedClient *client,
     client->error_count += errors->count;
 }
 
-/* Each REAL_OUTAGE record covers the whole outage so far, so it extends the last outage of the node or begins a new
- * one. A record with `recovered` and a span of 0 only marks the last outage as recovered. */
+/* Adds a REAL_OUTAGE record to the client's outages: it extends the last one at that node if they overlap, or else
+ * begins a new one. A record with `recovered` and a duration of 0 only marks that last outage as recovered. */
 static void take_outage(ClientReport *report, ReportedClient *client, const TraceRecord *record)
 {
     const TraceREAL_OUTAGE *recorded = &record->u.REAL_OUTAGE;
@@ -147,7 +147,7 @@ static void take_outage(ClientReport *report, ReportedClient *client, const Trac
     outage->to = record->time;
     outage->recovered = recorded->recovered;
     outage->is_open = !recorded->recovered && record->time == sim_audit_ended(report->sim);
-    /* Metrics judge by the end of the trace, which may be later than the clients' exit. */
+    /* Report the outage as unfinished even if it ended in the trace, after the real clients had exited. */
     if (outage->is_open) report->impact.is_open = true;
 }
 
@@ -181,7 +181,7 @@ static void take_retries(ReportedClient *client, const TraceREAL_RETRIES *retrie
 static void read_records(ClientReport *report)
 {
     const Trace *trace = sim_trace(report->sim);
-    /* Records of errors are read after all others, because their causes depend on the outages. */
+    /* The numbers of the error records. They are processed last, because finding their causes needs all outages. */
     ARRAY_OF(uint64_t) errors = {0};
     Dict *places = dict_create(NULL);
     for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
@@ -244,8 +244,8 @@ static uint32_t group_of(ReportedClient *client, const AuditLoss *write, const L
     return client->losses.count - 1;
 }
 
-/* Returns true the first time that a client's key is seen in this LossGroup. Lost writes to one key share the pointer
- * to its name, so the pointer is compared instead of the text. */
+/* Returns true if this is the first lost write to its key, by its client, in group number `group`. Keys are compared by
+ * pointer, because all lost writes to one key share the same copy of its name. */
 static bool is_new_key(Dict *seen, const AuditLoss *write, uint32_t group)
 {
     const uintptr_t words[] = {(uintptr_t)write->key.chars, (uintptr_t)write->program, group};

@@ -25,7 +25,7 @@ typedef struct ErrorGroup { /* errors of one kind with one cause */
     uint64_t unknown; /* how many of the errors are writes without a reply */
     SimTime first, last;
     bool is_denial;      /* the errors are replies due to the node's state, such as CLUSTERDOWN */
-    HostId node;         /* the node that got the group's example request */
+    HostId node;         /* the node that received the first request with this error */
     Text request, reply; /* the first request that got this error, and its reply; may be empty */
 } ErrorGroup;
 
@@ -46,14 +46,14 @@ typedef struct Unserved {
     const Annotation *cause;
 } Unserved;
 
-typedef struct LossGroup { /* lost or possibly lost writes with one verdict, node and cause */
+typedef struct LossGroup { /* lost or endangered writes that share outcome, node and cause */
     AuditVerdict verdict;
     HostId by;
     const Annotation *cause;
     const LostWrite *step; /* when and how the writes were lost; NULL if they may yet survive */
     uint64_t count, unconfirmed;
     SimTime first, last;
-    ARRAY_OF(uint32_t) writes; /* indexes into ClientReport.losses, one for each key */
+    ARRAY_OF(uint32_t) writes; /* a lost write per key, by index in ClientReport.losses */
 } LossGroup;
 
 typedef struct ReportedClient {
@@ -61,7 +61,7 @@ typedef struct ReportedClient {
     MetricsRow totals;
     uint64_t acked, error_count;
     uint64_t by_verdict[VERDICT_COUNT];
-    /* Distinct requests that failed, that were then retried, and that succeeded on a retry. */
+    /* Counts of distinct requests: those that failed, those that were then retried, and those whose retry succeeded. */
     uint64_t failed, repeated, succeeded;
     uint64_t unanswered[UNANSWERED_RESULT_COUNT];
     Recovery recovery;
@@ -116,13 +116,13 @@ typedef struct ClientReport {
     ClientImpact impact;
     RealLosses losses;
     UnansweredWrites unanswered;
-    uint64_t untracked;   /* writes without a reply whose fate was not tracked */
+    uint64_t untracked;   /* unanswered writes of which it is unknown if they were executed */
     Annotation *events;   /* faults, failovers and operations, in the order of their starts */
-    const Fault **faults; /* by index in `events`: its fault in the trace, or NULL */
-    HostId *replaced; /* by index in `events`: the old primary of a manual failover, or HOST_NONE */
-    SimTime *disrupts_until; /* by index in `events`: until when it left slots unserved, or 0 */
+    const Fault **faults; /* for each of ClientReport.events: its fault, or NULL */
+    HostId *replaced;     /* by event: the primary that a manual failover replaced, or HOST_NONE */
+    SimTime *disrupts_until; /* by event: until when that fault left slots unserved, or 0 */
     uint32_t event_count;
-    ARRAY_OF(Unserved) unserved; /* when connects may have failed; sorted by start */
+    ARRAY_OF(Unserved) unserved; /* periods when clients possibly could not connect; sorted */
     ARRAY_OF(ReportedClient) clients;
     ARRAY_OF(Expectation) expectations;
     ARRAY_OF(ClientFinding) findings; /* sorted by topic, then by importance */
@@ -156,7 +156,7 @@ const Annotation *report_cause_of_denial(const ClientReport *report, HostId node
                                          TraceText kind);
 /* Returns the event that most likely kept the node from replying in this span, or NULL. */
 const Annotation *report_cause_of_outage(const ClientReport *report, HostId node, Stretch span);
-/* Returns the event that most likely caused the loss of a write, or NULL. `step` is NULL if it may yet survive. */
+/* Returns the likely cause of a write's loss, or NULL. `step` says how it was lost; NULL if it is only at risk. */
 const Annotation *report_cause_of_loss(const ClientReport *report, const AuditLoss *write,
                                        const LostWrite *step);
 /* Returns the network fault that kept the lost writes from the replica that was later promoted, or NULL. */
@@ -170,7 +170,7 @@ void report_list_unserved(ClientReport *report);
 /* --- report_findings.c, report_verdict.c --- */
 
 void report_list_findings(ClientReport *report);
-/* Returns whether a finding advises a change to this client, or to any client if `client` is NULL. */
+/* Returns whether the report has advice for this client's application; for any client's if `client` is NULL. */
 bool report_has_advice(const ClientReport *report, const ReportedClient *client);
 
 #define SUMMARY_LINES_MAX 10

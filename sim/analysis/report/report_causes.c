@@ -116,7 +116,7 @@ static uint32_t count_nodes(const Sim *sim, const uint64_t *hosts)
     return count;
 }
 
-/* Returns whether a fault that concerns the node also stops it from serving. A partition spares its larger side. */
+/* Returns whether a fault that involves the node stops it from serving. A partition stops only its smaller side. */
 static bool stops(const Sim *sim, const Fault *fault, HostId node)
 {
     if (!fault_is_cut(fault)) return fault->kind == FAULT_EXIT || fault->kind == FAULT_FREEZE;
@@ -127,7 +127,8 @@ static bool stops(const Sim *sim, const Fault *fault, HostId node)
     return others == 0 || count_nodes(sim, is_target ? rule->to : rule->from) <= others;
 }
 
-/* Returns how an event is related to a node in `span`. The event must not begin after the end of the span. */
+/* Classifies fault or failover number `index` as a possible cause of the node's problem during `span`. That event must
+ * not begin after the end of the span. */
 static Relation relation_of(const ClientReport *report, uint32_t index, HostId node, Stretch span)
 {
     const Annotation *event = &report->events[index];
@@ -141,7 +142,7 @@ static Relation relation_of(const ClientReport *report, uint32_t index, HostId n
     if (fault && is_here && end >= span.from && stops(report->sim, fault, node)) return STOPS_HERE;
     if (until > 0 && until + HANDOVER >= span.from && (!is_here || end >= span.from))
         return DISRUPTS_CLUSTER;
-    if (is_here && !fault) end += HANDOVER; /* a manual failover acts until all nodes know of it */
+    if (is_here && !fault) end += HANDOVER; /* until all nodes know of the manual failover */
     if (end < span.from && span.from - end > AFTERMATH && until < span.from) return UNRELATED;
     if (event->kind == ANNOTATION_FAILOVER && replaced == HOST_NONE) return AUTOMATIC_FAILOVER;
     if (end >= span.from) return is_here ? DEGRADES_HERE : ACTIVE_ELSEWHERE;

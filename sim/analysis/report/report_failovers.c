@@ -5,7 +5,7 @@
 
 #include <stdio.h>
 
-/* Backdates the manual failover report->events[at] to its request, when clients are paused. Keeps the events sorted. */
+/* Moves the start of the manual failover report->events[at] back to `from`, when it began. Keeps the events sorted. */
 static void begin_earlier(ClientReport *report, uint32_t at, SimTime from)
 {
     Annotation event = report->events[at];

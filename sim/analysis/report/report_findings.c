@@ -126,7 +126,7 @@ static Text *add_unanswered(ClientReport *report, const ReportedClient *client,
         cause =
             report_cause_of_outage(report, sample->node, (Stretch){sample->sent, sample->failed});
     Text *out = add(report, client, DUPLICATED, count, cause);
-    /* Retries that a client library has queued during an outage are not always recognized, so more may exist. */
+    /* The count of writes executed twice is a lower bound: retries queued during an outage can go unrecognized. */
     if (client->totals.without_service >= AT_ONCE) text_append(out, "at least ");
     report_append_count(out, count, "write");
     text_append(out, " (%s%s) executed without a reply, and again when retried",
@@ -192,8 +192,8 @@ static void find_abandoned(ClientReport *report, const ReportedClient *client, K
     text_append(out, " s.");
 }
 
-/* Adds a finding if the program failed during the client's longest outage. If the client has survived a longer outage,
- * the program has probably failed for another reason. */
+/* Reports that the client program gave up too early, if it exited with an error during its longest outage. If it has
+ * survived a longer outage, it has probably failed for another reason. */
 static void find_early_exit(ClientReport *report, const ReportedClient *client)
 {
     const ClientOutage *longest = NULL;

@@ -187,8 +187,8 @@ static void relate_counts(const ReportedClient *client, Text *out)
     text_append(out, ".\n");
 }
 
-/* Describes the last `most` groups of a client's errors. Up to `most` earlier groups are added if no fault explains
- * them, because their error replies are then the only clue. */
+/* Describes the client's errors, grouped by kind and cause: the last `most` groups, and up to `most` earlier ones that
+ * no fault explains, because their error replies are then the only clue. */
 static void describe_groups(const ClientReport *report, const ReportedClient *client, uint32_t most,
                             Text *out)
 {

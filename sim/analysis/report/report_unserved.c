@@ -26,8 +26,8 @@ static SimTime replaced_at(const ClientReport *report, const Fault *fault)
     return SIM_TIME_NEVER;
 }
 
-/* Returns whether the fault explains a period with unserved slots. A crash or freeze must coincide with the start of
- * one of its parts. A partition takes effect only after the node timeout, so it need only be active at the start. */
+/* Returns whether the fault explains an outage, given as adjacent periods with unserved slots (`parts`). A crash or
+ * freeze must happen just as a period begins. A partition acts with a delay, so it need only be active at the start. */
 static bool disrupts(const Fault *fault, const UnservedPeriod *parts, uint32_t count)
 {
     if (fault_is_cut(fault)) return fault->from <= parts[0].from && parts[0].from <= fault->to;
@@ -37,7 +37,7 @@ static bool disrupts(const Fault *fault, const UnservedPeriod *parts, uint32_t c
     return false;
 }
 
-/* Finds the faults behind one outage of the cluster (`count` adjacent parts), and lists it if one is a crash. */
+/* Finds the faults behind an outage of `count` adjacent periods, and adds it to report->unserved if one is a crash. */
 static void take_period(ClientReport *report, const UnservedPeriod *parts, uint32_t count)
 {
     Unserved period = {.from = parts[0].from, .to = parts[count - 1].to, .slots = SLOT_COUNT};

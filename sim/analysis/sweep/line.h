@@ -11,8 +11,8 @@
  * failed expectations instead. */
 void line_write(const SweepGroup *group, uint64_t seed, const Trace *trace, const RunEnd *end,
                 const char *why, Text *out);
-/* Appends the JSON result line of one run of a drill. Its field `at` is the time of the script's last STEP record,
- * after which the failure is injected. It measures only the impact on clients since then. */
+/* Appends the JSON result line of one run of a drill. The impact on clients is measured only from the time at which the
+ * drill injects its failure, which is that of the script's last step; the line gives that time as `at`. */
 void line_write_drill(const SweepGroup *group, uint64_t seed, const Trace *trace, const char *why,
                       Text *out);
 /* Appends the JSON result line of a run that left no trace; `end` is "crashed" or "endless". */

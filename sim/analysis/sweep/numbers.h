@@ -18,7 +18,7 @@ typedef struct RunNumber {
 } RunNumber;
 
 typedef struct RunNumbers {
-    /* First the values that the script reported, then the standard measures, each in the order in which they came. */
+    /* First the values that the script reported, then those measured for every run, such as the number of failovers. */
     ARRAY_OF(RunNumber) items;
 } RunNumbers;
 
@@ -32,13 +32,13 @@ typedef struct RunEnd {
 
 /* Adds the value of a REPORT record, which a script wrote. *numbers must be zero-initialized at first. */
 void numbers_add_report(RunNumbers *numbers, const TraceRecord *record);
-/* Adds the values that a run's script reported, and its standard measures. Returns how its expectations fared. */
+/* Adds the values that the script reported and those measured for every run. Returns the tally of expectations. */
 Outcome numbers_read(RunNumbers *numbers, const Trace *trace, const RunEnd *end);
 void numbers_deinit(RunNumbers *numbers);
-/* Returns the number with this name, or NULL. A value that the script reported hides a standard measure of its name. */
+/* Returns the result with this name, or NULL. If the script reported one of that name, it wins over a built-in one. */
 const RunNumber *numbers_find(const RunNumbers *numbers, const char *name);
 
-/* Returns whether `name` is a standard measure, even if a particular run does not have it. */
+/* Returns whether `name` is a built-in result of runs, such as "p99_ms", even if a particular run lacks it. */
 bool numbers_is_measure(const char *name);
 /* numbers_rank orders the results of a run in tables: the outage, failed requests and discarded writes have the ranks 0
  * to 2, and any other result has this rank. */

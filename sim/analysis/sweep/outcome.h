@@ -11,10 +11,10 @@ typedef struct Outcome {
     /* The moment to view: the first failed expectation, or else the first refused vote or expired election, or else the
      * first won election, or else the end. */
     SimTime moment;
-    int interest; /* how notable the record at `moment` is; only a more notable one replaces it */
+    int interest; /* importance of the most notable event so far, which sets the moment to view */
 } Outcome;
 
-/* Reads the next record. Before the first call, set `moment` to the end of the run and the other fields to 0. */
+/* Updates *outcome from a trace record. At first, outcome->moment must be the end of the run, and all else 0. */
 void outcome_take(Outcome *outcome, const TraceRecord *record);
 
 #endif

@@ -21,9 +21,9 @@ typedef struct SweepPlan {
 void plan_init(SweepPlan *plan, const char *scenario); /* the plan varies no setting yet */
 void plan_deinit(SweepPlan *plan);
 void plan_clear_groups(SweepPlan *plan);
-/* Adds a setting to a group, and copies the name and the value. */
+/* Adds a copy of the setting name=value to `group`, a combination of settings for runs of a sweep. */
 void plan_set(SweepGroup *group, const char *name, const char *value, size_t value_size);
-/* Varies the setting `name`: each combination of settings is replaced by one for each of `values`, e.g. "1s,5s,15s". */
+/* Makes the sweep try each of `values` ("1s,5s,15s") for the setting `name`, with every combination of the others. */
 void plan_vary(SweepPlan *plan, const char *name, const char *values);
 
 /* Fills `settings` with those that all runs share, followed by those of `group`, and returns their number. */

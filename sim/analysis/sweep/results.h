@@ -33,7 +33,7 @@ void sweep_group_text(const SweepGroup *group, Text *out);
 /* Adds a copy of one run's JSON line. Returns false if its settings match none of `groups`, or if it is incomplete, as
  * the last line of a killed sweep can be. */
 bool results_add(SweepResults *results, const char *line, const SweepGroup *groups, uint32_t count);
-/* Adds the runs in `text`, one JSON line each, and overwrites its line feeds. Skips incomplete and foreign lines. */
+/* Adds the runs in `text`, one JSON line each; modifies `text`. Skips lines that are cut off or match no group. */
 void results_read(SweepResults *results, char *text, const SweepGroup *groups, uint32_t count);
 /* Sorts the runs by their settings and seed, and removes duplicates. */
 void results_sort(SweepResults *results);
@@ -43,8 +43,8 @@ void results_deinit(SweepResults *results);
 
 /* Appends the results as CSV. */
 void results_csv(const SweepResults *sorted, const SweepGroup *groups, Text *out);
-/* Appends a summary for people: how the runs ended; n, median, p10, p90, p99, min and max for each measure and group;
- * and a histogram of `measure`, or of the script's first report. Returns false if `measure` is given but unknown. */
+/* Appends a summary for people: how the runs ended, statistics of each result for each combination of settings, and a
+ * histogram of the result `measure` (default: the script's first). Returns false if no result has that name. */
 bool results_table(const SweepResults *sorted, const SweepGroup *groups, uint32_t count,
                    const char *measure, Text *out);
 

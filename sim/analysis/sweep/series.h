@@ -7,14 +7,14 @@
 
 typedef struct Series {
     char *name;
-    bool is_report; /* reported by the script, not a standard measure */
+    bool is_report; /* the scenario's script reported this value; it is not built in */
     ARRAY_OF(double) values;
-    uint32_t *ends; /* by combination of settings: the index in `values` after its last value */
+    uint32_t *ends; /* by combination of settings: where its values end in Series.values */
     uint32_t groups;
 } Series;
 
 typedef struct SeriesList {
-    ARRAY_OF(Series) items; /* the script's own values first, in order of first appearance */
+    ARRAY_OF(Series) items; /* results that the script reported first, then built-in ones */
 } SeriesList;
 
 void series_read(SeriesList *list, const SweepResults *sorted, uint32_t groups);

@@ -60,7 +60,7 @@ uint32_t reply_mark(const Reply *reply);
 void reply_array_at(Reply *reply, uint32_t mark, uint32_t count);
 void reply_map_at(Reply *reply, uint32_t mark, uint32_t pairs);
 void reply_raw(Reply *reply, Slice bytes); /* appends encoded RESP */
-/* Inserts encoded RESP at a position that reply_mark has returned. */
+/* Inserts encoded RESP into the reply at `mark`, an earlier write position that reply_mark has returned. */
 void reply_raw_at(Reply *reply, uint32_t mark, Slice bytes);
 void reply_deinit(Reply *reply);
 
@@ -82,7 +82,7 @@ typedef ARRAY_OF(Slice) Slices;
  * RESP_BAD: *err has the text after "ERR Protocol error: ", and the caller must close the connection. */
 RespStatus resp_take_request(Slice bytes, Slices *words, Text *scratch, uint32_t *used, Error *err,
                              Mem *mem);
-/* Parses one request as resp_take_request does, but refuses a bulk string above `word_max` (proto-max-bulk-len). */
+/* Parses the request at the start of `bytes` into `words`; an argument over `word_max` bytes is a protocol error. */
 RespStatus resp_take_short_request(Slice bytes, uint64_t word_max, Slices *words, Text *scratch,
                                    uint32_t *used, Error *err, Mem *mem);
 /* Returns the size of the first request if it is a complete array, as client libraries write it; otherwise 0. */

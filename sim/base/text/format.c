@@ -10,7 +10,7 @@
 
 #define DIGITS_MAX 20 /* decimal digits of the largest uint64_t */
 
-/* The state of formatting without libc. A function that takes it returns false to leave the whole text to vsnprintf. */
+/* The state of the fast snprintf. Its helpers return false to give up, and vsnprintf then formats the whole text. */
 typedef struct Formatter {
     char *at;
     const char *end; /* the last byte, which is kept for the NUL */

@@ -187,10 +187,10 @@ static void append_json_escape(Text *out, unsigned char c)
 
 void quote_json_contents(Text *out, Slice text)
 {
-    uint32_t at = 0, plain = 0; /* the bytes from `plain` to `at` are copied in one piece */
+    uint32_t at = 0, plain = 0; /* bytes `plain` to `at` are still to be copied unescaped */
     while (at < text.size) {
         uint32_t c, size = utf8_decode(text, at, &c);
-        /* These private-use code points stand for invalid bytes, so a real one must be escaped byte by byte. */
+        /* Invalid bytes are written as these private-use code points, so the real characters must be escaped. */
         bool is_reserved = c >= QUOTE_JSON_BYTE + 0x80 && c <= QUOTE_JSON_BYTE + 0xFF;
         if (size > 0 && c >= 0x20 && c != '"' && c != '\\' && c != 0x7F && !is_reserved) {
             at += size;

@@ -9,7 +9,7 @@
 #define BLANKS     " \t\r"
 #define QUOTES     "'\""
 #define SEPARATORS ";|&\n" /* the characters that end a shell command */
-#define LOOKBACK   32u     /* how many words before an argument its Redis command is searched */
+#define LOOKBACK   32u     /* how many words back to look for a command such as AUTH */
 
 static Slice part(Slice text, uint32_t from, uint32_t to)
 {
@@ -54,7 +54,7 @@ bool redact_is_sensitive(const Slice *argv, uint32_t at)
     return at > first + 1 && slice_is(argv[at - 2], pair);
 }
 
-/* Treats every ACL rule other than a permission or a keyword as secret, including a password that lacks its ">". */
+/* Returns whether an ACL rule must be hidden: all but permissions and keywords, since a password can lack its ">". */
 static bool is_secret_rule(Slice rule)
 {
     return !scan_at(rule, 0, "+-~&%(") && scan_over(rule, 0, SCAN_LOWER "-") < rule.size &&
@@ -96,7 +96,7 @@ static bool takes_secret(Slice word)
     if (scan_over(word, 0, NAME) < word.size) return false;
     if (scan_at(word, 0, "-"))
         return slice_equal(word, slice_of("-a")) || redact_is_secret_name(word);
-    /* A directive such as requirepass precedes a secret. A bare "auth" or "pass" is more often a name of a test. */
+    /* The word after a directive such as requirepass is a secret; not after "auth" or "pass", often test names. */
     return redact_is_secret_name(word) && scan_over(word, 0, SCAN_LOWER) == word.size &&
            !slice_is(word, "auth") && !slice_is(word, "pass");
 }
@@ -125,11 +125,11 @@ typedef struct Scanner {
     Slice text;
     bool is_script;
     uint32_t at;
-    char quote;   /* the quotation mark that is open at `at`, or NUL */
+    char quote;   /* the quotation mark that is open at the scan position, or NUL */
     Slices words; /* the words of the current shell command so far */
 } Scanner;
 
-/* The end of the shell word at the cursor, or of the quotation that encloses the cursor. */
+/* Returns where the value at scanner->at ends: at an unquoted character of `stops`, or with its enclosing quotation. */
 static uint32_t value_end(const Scanner *scanner, const char *stops)
 {
     Slice text = scanner->text;
@@ -145,7 +145,7 @@ static uint32_t value_end(const Scanner *scanner, const char *stops)
     return text.size;
 }
 
-/* Returns whether the cursor follows NAME=, where NAME suggests a secret. In scripts also NAME = "x" or "NAME": "x". */
+/* Returns whether scanner->at follows a name such as PASSWORD and "="; in scripts also NAME = "x" or "NAME": "x". */
 static bool follows_secret_name(const Scanner *scanner)
 {
     Slice text = scanner->text;
@@ -157,7 +157,7 @@ static bool follows_secret_name(const Scanner *scanner)
     return redact_is_secret_name(part(text, 0, end));
 }
 
-/* The end of "user:password" in a URL. An unescaped password may contain "@" and "/". */
+/* Returns the end of "user:password" in a URL: the last "@", since an unescaped password can contain "@" and "/". */
 static uint32_t userinfo_end(Slice text, uint32_t from)
 {
     uint32_t end = from;
@@ -168,7 +168,7 @@ static uint32_t userinfo_end(Slice text, uint32_t from)
     return end;
 }
 
-/* Adds a word that begins at scanner->at to scanner->words. Returns its end if it is a secret, else scanner->at. */
+/* Remembers the shell word that begins at scanner->at, if any. Returns its end if it is a secret, else scanner->at. */
 static uint32_t take_word(Scanner *scanner)
 {
     Slice text = scanner->text;
@@ -242,7 +242,7 @@ void redact_argument(Text *out, const Slice *argv, uint32_t at)
         text_append(out, REDACTED);
         return;
     }
-    /* In an argument like PASSWORD=a b, the secret is the whole rest. But the argument after `sh -c` is a script. */
+    /* Detect the script after `sh -c`. In any other argument, all that follows PASSWORD= is secret, even spaces. */
     bool is_script = at > 0 && scan_over(argv[at - 1], 0, "-") == 1 && ends_with(argv[at - 1], "c");
     for (uint32_t end = scan_over(word, 0, NAME); !is_script && scan_at(word, end, "=");
          end = scan_over(word, end + 1, NAME)) {

@@ -32,7 +32,7 @@ bool admin_find_node(AdminCall *call, Slice id, NodeId *node);
 /* Returns the IP that replies show for a node; "" for this node itself until it has learned its own IP. */
 IpText admin_ip(const AdminCall *call, NodeId node);
 uint16_t admin_port(const AdminCall *call,
-                    NodeId node); /* the node's TLS or plain port, as this client uses */
+                    NodeId node); /* the node's TLS port for a TLS client, else its plain port */
 /* Returns the node's TLS port if `is_tls`, else its plain port; 0 if it has no such port. */
 uint16_t admin_port_of_kind(const AdminCall *call, NodeId node, bool is_tls);
 /* Returns a node's replication offset from the peer table or, for this node itself, from its replication state. */

@@ -15,9 +15,9 @@ typedef struct NodesLine {
     AddrState addr;           /* an IP of 0 is unknown, and is left out of the line */
     const char *host_name;    /* the announced host name, or NULL */
     const char *shard_id;     /* only for nodes.conf of versions with shard IDs; otherwise NULL */
-    const LabelTable *labels; /* announced zone etc.; used only with shard_id; may be NULL */
+    const LabelTable *labels; /* announced zone etc., for nodes.conf with shard IDs; or NULL */
     NodeId node;
-    bool is_tls;               /* addr.port is the TLS port; matters only if shard_id is set */
+    bool is_tls;               /* the client port is a TLS port; only for files with shard IDs */
     uint16_t flags;            /* FLAG_* bits, such as myself, master and fail */
     const char *primary_id;    /* the ID of a replica's primary; NULL is printed as "-" */
     uint64_t ping_ms, pong_ms; /* last ping sent and pong received, in Unix time; 0 for none */

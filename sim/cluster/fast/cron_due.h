@@ -44,7 +44,7 @@ static inline bool cron_is_failover_replica(const Node *self, PeerRef ref)
            self->election.mf_replica == ref;
 }
 
-/* Fills Derived.looks with the peers that this clusterCron tick must examine, in the order of Node.known. */
+/* Lists in Derived.looks the peers for which this clusterCron tick can have work, in the order of the peer table. */
 void cron_list_looks(Node *self, NodeEnv *env);
 
 /* Called at the end of a clusterCron tick: computes how many of the following ticks will have nothing to do. */

@@ -17,10 +17,10 @@
 
 typedef struct Reading {
     const Section *section;
-    Section without_reports; /* a copy of *section that leaves the failure reports alone */
+    Section without_reports; /* the gossip section's parameters, with failure reports disabled */
     uint16_t quorum;
-    uint16_t unreported_flags; /* a node with one of these flags gets no failure report */
-    /* If a failing node has one of these bits in Derived.traits, gossip may bring a new address for it. */
+    uint16_t unreported_flags; /* a node with one of these flags is not reported as failing */
+    /* Gossip can change a failing peer's address only if its cached flags (Derived.traits) have one of these bits. */
     uint16_t address_traits;
     ReportBatch batch;
 } Reading;
@@ -35,8 +35,8 @@ typedef struct Tables {
     uint32_t second_end; /* gossiped pong times from this second on are ignored */
 } Tables;
 
-/* Stores the pong time of a gossip entry. Returns 0 if the entry, provided that it calls the node healthy, needs no
- * further work. A time before Derived.heard_base_s wraps around to a large value, and is ignored. */
+/* Stores a gossiped pong time if it is newer and in range. Returns 0 if the gossip entry needs no other processing,
+ * assuming that it describes `node` as healthy. `second` counts from Derived.heard_base_s. */
 static inline uint32_t take_second(const Tables *tables, uint32_t node, uint32_t second)
 {
     _Static_assert(HEARD_CLOSED == UINT16_MAX && REPORT_COLUMN_NONE == UINT16_MAX, "all bits");
@@ -59,8 +59,8 @@ static uint32_t select_brief(Tables tables, const BriefEntry *entries, uint32_t 
     return count;
 }
 
-/* Stores the pong times of gossip entries in the full format, and lists in `selected` those that need further work,
- * including all that have one of `flags`. Returns their number. */
+/* Stores the pong times of gossip entries that carry flags (the full form). Lists in `selected` the entries that need
+ * more processing, including all that have one of `flags`, and returns their number. */
 static uint32_t select_whole(Tables tables, const GossipEntry *entries, uint32_t size,
                              uint32_t base_s, uint32_t flags, uint8_t *selected)
 {
@@ -75,7 +75,7 @@ static uint32_t select_whole(Tables tables, const GossipEntry *entries, uint32_t
     return count;
 }
 
-/* Lists the gossip entries that need more than a pong time stored, as offsets from `first`. Returns their number. */
+/* Stores gossiped pong times from entry `first` on. Lists the entries that need more work, and returns their number. */
 static uint32_t select_entries(Node *self, const Msg *msg, uint32_t first, const Reading *reading,
                                uint8_t *selected)
 {
@@ -125,7 +125,7 @@ static inline void take_failing(Node *self, const GossipEntry *entry, Reading *r
         failure_mark_if_needed(self, node, env);
 }
 
-/* For gossip that calls a suspected node healthy: returns true if that may add it, or update its pong or address. */
+/* Returns true if gossip that calls `node` healthy could add it to the peer table, or update its pong or address. */
 static bool may_refresh(const Node *self, NodeId node, const Reading *reading)
 {
     uint16_t traits = self->derived.traits[node];
@@ -157,7 +157,7 @@ static void begin(const Node *self, const Section *section, Reading *reading, co
     reading->without_reports.counts = false;
     reading->quorum = clusterstate_quorum(self);
     reading->unreported_flags = rule_on(env->rules, RULE_FAILED_UNREPORTED) ? FLAG_FAIL : 0;
-    /* Unless a side has its own table of addresses (AddrRow), gossip can give an address only to an unlinked peer. */
+    /* If sender and receiver use the run's default addresses, gossip can give an address only to an unlinked peer. */
     reading->address_traits =
         section->addr_row || self->derived.addr_row ? TRAIT_KNOWN : TRAIT_NO_LINK;
     failure_batch_begin(

@@ -27,10 +27,10 @@ typedef struct Section {
     bool reports;  /* the sender's failure reports are accepted, since it is a primary (§5.2) */
     /* The entries can withdraw the sender's failure reports, and make the receiver check the quorum for FAIL. */
     bool counts;
-    bool introduces;         /* the receiver adds unknown nodes that the gossip names (§4.4) */
-    NodeMs pong_max;         /* gossiped pong times after this are ignored; 0 to ignore all */
-    int32_t second_max;      /* pong_max in seconds since Derived.heard_base_s */
-    const AddrRow *addr_row; /* the sender's addresses of all nodes; NULL if the usual ones */
+    bool introduces;    /* the receiver adds unknown nodes that the gossip names (§4.4) */
+    NodeMs pong_max;    /* gossiped pong times after this are ignored; 0 to ignore all */
+    int32_t second_max; /* the latest accepted pong time, in seconds since Derived.heard_base_s */
+    const AddrRow *addr_row; /* the addresses the sender knows; NULL if the run's defaults */
 } Section;
 
 /* Processes one gossip entry by the rules of the protocol, without any fast path. */
@@ -47,8 +47,8 @@ static inline GossipEntry gossip_about(const Node *self, NodeId node)
 
 #define GOSSIP_TRIES 3 /* random draws of a peer allowed for each wanted gossip entry */
 
-/* Returns a new value with which one gossip section marks in out->stamps the nodes that it names, so that it names none
- * twice. Grows that array to `count` nodes. */
+/* Starts a gossip section, and returns a new serial number for it. Storing that in out->stamps[node] marks a node as
+ * already named, so that the section names none twice. Grows that array to `count` nodes. */
 uint8_t gossip_stamp(EffectList *out, uint32_t count);
 
 /* --- the fast paths --- */
@@ -60,11 +60,11 @@ uint32_t gossip_fill_quickly(Node *self, Msg *msg, uint32_t wanted, NodeId recei
 /* Writes the gossip entries about `nodes` into msg, if possible in the brief form: only the node and its pong time. */
 void gossip_write(const Node *self, Msg *msg, const NodeId *nodes, uint32_t count,
                   const NodeEnv *env);
-/* Adds gossip about at most `wanted` PFAIL peers (§3.5 step 3) after the first `count` entries. Returns how many. */
+/* Adds entries about at most `wanted` PFAIL peers to msg, which has `count` so far (§3.5 step 3). Returns how many. */
 uint32_t gossip_add_pfails(Node *self, Msg *msg, uint32_t count, uint32_t wanted,
                            const NodeEnv *env);
 
-/* From this many PFAIL entries on, messages share them. Fewer fit into a cache line, and are copied. */
+/* With this many gossip entries about PFAIL nodes, a node's messages share one copy of them to save time and memory. */
 #define GOSSIP_SHARED_MIN 8
 
 /* Returns true if this many PFAIL entries are shared between messages, instead of being copied into each. */
@@ -80,8 +80,8 @@ static inline bool gossip_may_withdraw(const Node *self, const Section *section)
 }
 
 void gossip_take_quickly(Node *self, const Msg *msg, Section *section, NodeEnv *env);
-/* Processes a message's gossip entries from index `first` on, and changes the sender's failure reports in one batch.
- * Requires a trace level below 2, and that failure_batch_is_possible returns true. */
+/* A fast path that processes a message's gossip entries from index `first` on, and applies all changes to the sender's
+ * failure reports at once. Requires a trace level below 2, and that failure_batch_is_possible returns true. */
 void gossip_take_batch(Node *self, const Msg *msg, uint32_t first, const Section *section,
                        NodeEnv *env);
 

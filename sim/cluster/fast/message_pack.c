@@ -11,7 +11,7 @@
 
 _Static_assert(HEADER_WORDS <= 56 && sizeof(Msg) % WORD_SIZE == 0, "a bit for each word");
 
-/* Returns a gossip entry that is stored in the message, not shared with others. One in brief form gets no flags. */
+/* Returns gossip entry `index` of the message's own array. Its flags are 0 if the message stores none (BriefEntry). */
 static inline GossipEntry own_entry(const Msg *msg, uint32_t index)
 {
     if (!msg->flag_row) return msg->gossip[index];

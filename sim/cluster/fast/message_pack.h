@@ -18,7 +18,7 @@ typedef struct PackedMsg {
     uint8_t bytes[sizeof(Msg) + 3 * PACKED_ENTRIES_MAX];
 } PackedMsg;
 
-/* Packs a message and returns the size, or 0 if its gossip does not fit. *packed takes over what msg references. */
+/* Compresses a message; returns the size, or 0 if its gossip does not fit. *packed takes over msg's shared data. */
 size_t msg_pack(const Msg *msg, PackedMsg *packed);
 /* Restores a message. `entries` is the storage for its gossip entries, and becomes Msg.gossip. */
 void msg_unpack(const PackedMsg *packed, Msg *msg, GossipEntry *entries);

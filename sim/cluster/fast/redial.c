@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-/* Returns the index at which `node` is or belongs in Derived.redials, which has the order of Node.known. */
+/* Returns where `node` is, or is to be inserted, in the list of crashed peers, which is in peer table order. */
 static uint32_t place_of(const Node *self, NodeId node)
 {
     uint32_t at, order = self->peers[node].order;
@@ -21,7 +21,7 @@ static bool may_park(const Node *self, NodeId node)
     const Peer *peer = &self->peers[node];
     if (peer->flags & FLAG_NOADDR || peer->addr == ADDR_NONE) return false;
     if (self->in_links[node] != LINK_NONE) return false;
-    /* If the node tracks since when a peer has no link to it, to repeat its MEET, that time must be set already. */
+    /* Valkey's repeated MEET needs the time since which the peer has had no link here, so it must be recorded first. */
     return node >= self->unlinked_size || self->unlinked_ms[node] != 0;
 }
 

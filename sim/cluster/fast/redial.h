@@ -19,14 +19,14 @@ static inline LinkId redial_placeholder(NodeId node)
     return LINK_PLACEHOLDER | (LinkId)node << 1;
 }
 
-/* Handles a connect to `node` that is certain to be refused: drops the link and, if possible, moves ("parks") the peer
- * to Derived.redials, from which further attempts are cheap. */
+/* Handles a connect to `node` that is certain to be refused: drops the link and, if possible, puts the peer on the list
+ * of crashed peers (Derived.redials), from which further attempts are cheap. */
 void redial_on_refusal(Node *self, NodeId node, NodeEnv *env);
-/* Attempts another connect to a peer in Derived.redials, without touching its entry in the peer table. */
+/* Attempts another connect to a crashed peer, using only `redial` and not its larger entry in the peer table. */
 void redial_open(Node *self, Redial *redial, NodeEnv *env);
-/* If the peer is in Derived.redials, removes it from there and copies its link state back to the peer table. */
+/* Takes the peer off the fast-path list of crashed peers, if it is there, and updates its link state in its Peer. */
 void redial_unpark(Node *self, PeerRef ref);
-/* Renumbers the peers in Derived.redials after the entry at index `order` was removed from Node.known. */
+/* Corrects the peer table indexes in the list of crashed peers, after the table's entry `order` was removed. */
 void redial_shift(Node *self, uint32_t order);
 
 #endif

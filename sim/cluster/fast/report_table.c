@@ -48,7 +48,7 @@ void failure_deinit(Node *self, Mem *mem)
     *table = (ReportTable){0};
 }
 
-/* Gives `peer` the first free column of the table of failure reports. All columns before `at` are in use. */
+/* Assigns a column of the table of failure reports to the reports about `peer`: the first free one from `at` on. */
 static uint16_t take_column(Node *self, NodeId peer, uint16_t at, NodeEnv *env)
 {
     ReportTable *table = &self->report_table;
@@ -60,7 +60,7 @@ static uint16_t take_column(Node *self, NodeId peer, uint16_t at, NodeEnv *env)
     }
     table->columns.items[at] = (ReportColumn){.peer = peer, .oldest_ms = env->now_ms};
     table->column_of[peer] = at;
-    peer_refresh(self, peer); /* gossip about a reported peer cannot take the fast path */
+    peer_refresh(self, peer); /* gossip about a peer with failure reports needs the full rules */
     return at;
 }
 
@@ -103,7 +103,7 @@ static inline void count_added(Node *self, uint32_t column, Report report, NodeE
     report_notes_add(self, true, report, env);
 }
 
-/* Counts and traces the removal of a failure report. Frees the peer's column if no report about it is left. */
+/* Counts and traces the removal of a failure report. Frees the table column of its subject if that was the last. */
 static inline void count_removed(Node *self, uint32_t column, uint32_t reporter, NodeEnv *env)
 {
     ReportTable *table = &self->report_table;
@@ -145,7 +145,7 @@ static bool is_expired(const Node *self, NodeMs time_ms, const NodeEnv *env)
     return clock_since(env->now_ms, time_ms) > self->cfg.node_timeout_ms * REPORT_VALIDITY_MULT;
 }
 
-/* Drops the report if it has expired; otherwise lowers *oldest_ms to its time. */
+/* Drops `reporter`'s failure report about the peer of `column` if expired; else lowers *oldest_ms to its time. */
 static void expire_cell(Node *self, uint32_t column, uint32_t reporter, NodeMs *oldest_ms,
                         NodeEnv *env)
 {
@@ -177,7 +177,7 @@ static void expire_tile(Node *self, uint32_t first_column, uint32_t reporter, No
     }
 }
 
-#define ROW_BLOCK 16 /* reporters whose oldest reports are checked at once; divides Node.capacity */
+#define ROW_BLOCK 16 /* reporters checked at once for expired reports; divides Node.capacity */
 
 /* Returns the least nonzero time among ROW_BLOCK times, or 0. Subtracting 1 turns 0 into the largest value, so the loop
  * needs no branch and can be vectorized. */

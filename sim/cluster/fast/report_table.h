@@ -60,18 +60,18 @@ typedef union ColumnSet {
     TileCells tiles[NODES_MAX / TILE_COLUMNS];
 } ColumnSet;
 
-/* Collects changes to one reporter's failure reports. Until it ends, reports may be changed only through it. */
+/* Collects changes to one reporter's failure reports, to apply them at once. No other change is allowed meanwhile. */
 typedef struct ReportBatch {
-    NodeId reporter; /* whose failure reports change; with NODE_NONE, no change is allowed */
+    NodeId reporter; /* the author of the changed failure reports; NODE_NONE forbids changes */
     bool has_renewed;
     uint16_t used_before; /* the search for a free column of the report table starts here */
-    /* The table columns (peers) that the reporter reports. Bit REPORT_COLUMN_NONE % NODES_MAX is initialized too, so
-     * that a peer without a column can be looked up without a branch. */
+    /* The peers that the reporter currently reports as failing, a bit for each one's column in the table of reports.
+     * The bit for a peer without a column (REPORT_COLUMN_NONE % NODES_MAX) is initialized too, to avoid a branch. */
     ColumnSet held;
     ColumnSet renewed, removed;
 } ReportBatch;
 
-/* Returns true if changes may use a ReportBatch: the table has reports and its full size, and none can have expired. */
+/* Returns true if failure reports can be changed in bulk: some exist, none has expired, and the table need not grow. */
 bool failure_batch_is_possible(const Node *self, const NodeEnv *env);
 void failure_batch_begin(const Node *self, NodeId reporter, ReportBatch *batch);
 /* Adds or refreshes the failure report about `peer` by the batch's reporter. Returns true if it is new. */

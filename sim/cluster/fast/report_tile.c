@@ -1,4 +1,4 @@
-/* report_tile.c -- This file stores the times of failure reports as small codes, in bit planes (report_tile.h). */
+/* report_tile.c -- This file compresses the times of failure reports, by storing equal times once (report_tile.h). */
 #include "sim/cluster/fast/report_tile.h"
 
 #include "sim/base/bitset.h"
@@ -91,7 +91,7 @@ TileCells tile_cells_before(const ReportTile *tile, NodeMs limit_ms, NodeMs *old
 
 /* --- writing --- */
 
-/* Finds a code (an index of a stored time) that no report uses, and puts it in tile->latest. False if there is none. */
+/* Finds an entry of the tile's array of times that no failure report uses, and sets tile->latest to it; else false. */
 static bool reuse_code(ReportTile *tile)
 {
     uint32_t last = last_code(tile->plane_count);
@@ -103,7 +103,8 @@ static bool reuse_code(ReportTile *tile)
     return false;
 }
 
-/* Reallocates the tile with one more bit for each report's time code, and sets `latest` to the first new code. */
+/* Makes room for about twice as many distinct times of failure reports, by widening each report's index into the array
+ * of times by one bit. Returns the reallocated tile, whose `latest` refers to the first added entry of that array. */
 static ReportTile *add_plane(ReportTile *old, Mem *mem)
 {
     uint32_t count = old ? old->plane_count : 0;
@@ -117,7 +118,7 @@ static ReportTile *add_plane(ReportTile *old, Mem *mem)
     return tile;
 }
 
-/* Stores the time in the tile, and sets tile->latest to its code. Returns the tile, which may have been reallocated. */
+/* Adds a failure report's time to the tile's array of times, and sets tile->latest to it. Can reallocate the tile. */
 static ReportTile *with_time(ReportTile *tile, NodeMs time_ms, Mem *mem)
 {
     if (tile && times_of(tile)[tile->latest - 1] == time_ms) return tile;

@@ -19,17 +19,19 @@ typedef struct TileCells {
 /* The times of one reporter's failure reports about up to TILE_COLUMNS peers. A tile without reports is NULL. */
 typedef struct ReportTile {
     uint32_t plane_count;
-    uint32_t latest;    /* 1 + the index of the time that was stored last */
-    TileCells planes[]; /* plane i has bit i of each report's code; the array of times follows */
+    uint32_t latest; /* 1 + the index of the newest entry in the array of report times */
+    /* Each report's 1-based index into the array of times that follows; planes[i] has bit i of all these indexes. */
+    TileCells planes[];
 } ReportTile;
 
 void tile_free(ReportTile *tile, Mem *mem);
 
-/* Returns the set of the tile's cells, one for each peer, that hold a failure report. */
+/* Returns the peers about which `tile`, a block of one reporter's failure reports, holds a report: a bit for each. */
 TileCells tile_cells(const ReportTile *tile);
-/* Returns the time of the failure report in this cell, or 0 if there is none. */
+/* Returns the time of the failure report about peer number `cell` within this block of reports; 0 if there is none. */
 NodeMs tile_time(const ReportTile *tile, uint32_t cell);
-/* Returns the cells with a time before `limit_ms`, and lowers *oldest_ms to the oldest time of the other cells. */
+/* Returns the set of peers whose failure reports in this block are older than `limit_ms`. Lowers *oldest_ms (0: not set
+ * yet) to the time of the oldest report that is not in that set. */
 TileCells tile_cells_before(const ReportTile *tile, NodeMs limit_ms, NodeMs *oldest_ms);
 
 void tile_set(ReportTile **place, uint32_t cell, NodeMs time_ms, Mem *mem);

@@ -17,14 +17,14 @@
 /* The results of SAMPLE_BLOCK consecutive random draws from the hash table of peers. */
 typedef struct SampleBlock {
     uint64_t ends;  /* bit i is set if random draw i yields a peer, which is found[i] */
-    uint64_t carry; /* 1 if the next block's first draw picks within a hash bucket's chain */
+    uint64_t carry; /* 1 if the next draw picks one of a hash bucket's peers, not a bucket */
     uint64_t states[SAMPLE_WORDS]; /* the random generator's state after each random number */
     uint64_t draws[SAMPLE_WORDS];
     uint16_t found[SAMPLE_BLOCK];
-    uint16_t last; /* the hash bucket entry that the previous block's last draw found */
+    uint16_t last; /* the hash bucket contents that the previous batch's last draw found */
 } SampleBlock;
 
-/* An iterator over random records:
+/* An iterator over randomly drawn peers, as needed for gossip:
  *
  *     samples_begin(&samples, self, env);
  *     while (...) ref = samples_next(&samples, about_how_many_more);
@@ -35,9 +35,9 @@ typedef struct Samples {
     const Node *self;
     Rng *rng;        /* the node's random number generator */
     Rng next;        /* a copy of the node's generator that runs ahead of the peers returned */
-    Draws draws;     /* random bits for drawing peers one at a time (`single`) */
-    uint64_t left;   /* a bit for each draw of the block whose peer was not returned yet */
-    uint32_t latest; /* index in the block of the draw that found the last returned peer */
+    Draws draws;     /* unused random bits, for when peers are drawn one at a time */
+    uint64_t left;   /* a bit for each peer that was drawn in advance and not yet returned */
+    uint32_t latest; /* which of the draws made in advance found the last returned peer */
     uint32_t count;  /* peers returned so far */
     bool single;     /* peers are drawn one at a time instead of in blocks */
     SampleBlock block;
@@ -45,7 +45,7 @@ typedef struct Samples {
 
 void samples_begin(Samples *samples, const Node *self, const NodeEnv *env);
 void samples_end(Samples *samples);
-/* Draws the next block of random peers, of which about `wanted` are needed; only one peer if samples->single is set. */
+/* Draws a batch of random peers in advance, of which about `wanted` are needed; only one if samples->single is set. */
 void samples_draw(Samples *samples, uint32_t wanted);
 
 static inline PeerRef samples_next(Samples *samples, uint32_t wanted)

@@ -24,7 +24,7 @@ void report_notes_begin(const Node *self, bool added, Report report, NodeEnv *en
     out->reports.shared = SHARED_NOTHING;
 }
 
-/* Returns an emptied buffer for the text of the turn's trace record with this index. Later turns reuse the buffers. */
+/* Returns an empty, reusable buffer for the string that trace record number `record` of this turn will point to. */
 static Text *next_buffer(EffectList *out, uint32_t record)
 {
     while (out->record_texts.count <= record)

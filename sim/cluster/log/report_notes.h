@@ -10,7 +10,7 @@
 /* A node that knows at most this many nodes writes a separate trace record for each change of a failure report. */
 #define SINGLE_REPORTS_MAX 24
 
-/* Begins a trace record for an added or removed failure report, after completing the previous record of that kind. */
+/* Starts a trace record for an added or removed failure report, into which later such changes can be merged. */
 void report_notes_begin(const Node *self, bool added, Report report, NodeEnv *env);
 /* Completes the trace record into which failure reports are being merged. Call it before effects are carried out. */
 void report_notes_end(NodeEnv *env);

@@ -60,7 +60,7 @@ static uint64_t unix_ms_of(const NodeEnv *env)
 static LogEntry begin_line(const NodeEnv *env, LogLevel level)
 {
     ServerLog *log = env->log;
-    /* Drop old lines early: a line that crossed the limit would double the size of the buffer. */
+    /* Drop old lines before the limit is reached, because exceeding it would make the buffer grow to twice its size. */
     if (log->text.size + 2 * MESSAGE_SIZE > SERVERLOG_BYTES_MAX) drop_older_half(log);
     LogEntry entry = {.time = env->now, .start = log->text.size, .level = level};
     text_append(&log->text, "%u:", log->pid);

@@ -44,9 +44,9 @@ typedef struct ServerLog {
     bool is_child;        /* selects the role letter C, for a child process */
     char client[256];     /* the sender of the last CLUSTER command, as Valkey describes a client */
     bool is_from_primary; /* the last CLUSTER command arrived in the replication stream */
-    uint8_t refusal;      /* the ElectRefusal of the last "Currently unable to failover" */
+    uint8_t refusal;      /* the last logged reason for "unable to failover" (ElectRefusal) */
     uint32_t refusal_s;   /* when "Currently unable to failover" was last logged, in seconds */
-    uint8_t down_reason;  /* the DownReason of the last "Cluster is currently down" */
+    uint8_t down_reason;  /* the last logged reason for "Cluster is currently down" */
     uint64_t dropped;     /* the number of old lines that were dropped to limit the log's size */
     ARRAY_OF(LogEntry) entries;
     Text text;

@@ -14,8 +14,8 @@
 
 /* Remembers what nodes.conf holds for this peer. Call it before the Peer changes. */
 void saved_keep(Node *self, PeerRef ref, NodeEnv *env);
-/* Call this instead of saved_keep if only the peer's ping or pong time will change. That happens constantly, so two
- * bits of the Peer remember what nodes.conf holds, and no copy is made. */
+/* Call it before only the ping or pong time of a peer changes: it marks the peer as differing from nodes.conf. Unlike
+ * saved_keep, it does not copy the peer's saved line, because these times change constantly. */
 void saved_keep_times(Node *self, PeerRef ref, NodeEnv *env);
 /* Initializes the tracking of what nodes.conf holds, after the node has loaded its peers from `disk`. */
 void saved_load(Node *self, const NodeDisk *disk);

@@ -14,7 +14,7 @@ typedef struct FormedMember {
     AddrId addr;
     uint64_t epoch;   /* its config epoch, as given by CLUSTER SET-CONFIG-EPOCH */
     SlotsId slots;    /* the slots that the member owns; SLOTS_EMPTY for a replica */
-    uint32_t primary; /* for a replica, its primary's index in `members`; else FORMED_PRIMARY */
+    uint32_t primary; /* a replica's primary, as an index of a member; else FORMED_PRIMARY */
     uint16_t flags;   /* extra flags that the other members have for it: FAIL, PFAIL, NOADDR, ... */
     AddrId seen;      /* the address at which the other members know it */
 } FormedMember;
@@ -26,7 +26,7 @@ typedef struct FormedCluster {
     uint32_t count;
     /* The member that started first, whose table of slot owners all members share; NULL if this node is the first. */
     const Node *first;
-    uint32_t me; /* the index in `members` of the node that is being created */
+    uint32_t me; /* the index of the node being created among the cluster's members */
     /* By member index: the starting node's link to that member; LINK_NONE for itself. */
     const LinkId *outbound;
     const LinkId *inbound; /* by member index: the starting node's inbound link from that member */

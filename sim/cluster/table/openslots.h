@@ -12,13 +12,13 @@ NodeId openslots_peer(const Node *self, uint32_t slot, bool importing);
 void openslots_open(Node *self, uint32_t slot, NodeId peer, bool importing, NodeEnv *env);
 void openslots_close(Node *self, uint32_t slot, bool importing);
 
-/* Ends or redirects the MIGRATING and IMPORTING marks of `slots`, which now belong to `owner` (setslot-replicated). */
+/* When `owner` gets `slots`, ends their MIGRATING or IMPORTING state, or makes it the new source (Valkey, §13.5). */
 void openslots_on_claim(Node *self, const uint64_t *slots, NodeId owner, NodeEnv *env);
-/* Updates the MIGRATING and IMPORTING marks of the slots that `sender` does not claim (rule setslot-replicated). If the
- * sender has replaced a migration's target, the mark now names it. If it is the source, this node takes the slot. */
+/* Updates the migrations of slots that `sender` does not claim (Valkey, §13.5). If it has replaced the target of a
+ * migration by a failover, it becomes the target. If it is the source of an import, this node takes the slot. */
 void openslots_on_unclaimed(Node *self, const uint64_t *claimed, NodeId sender, uint64_t epoch,
                             NodeEnv *env);
-/* After a failover, makes the MIGRATING and IMPORTING marks that name `before` name `after` (setslot-replicated). */
+/* After a failover, points the slots MIGRATING to or IMPORTING from `before` at its successor (Valkey, §13.5). */
 void openslots_on_failover(Node *self, NodeId before, NodeId after, NodeEnv *env);
 
 #endif

@@ -18,7 +18,7 @@ static inline bool peer_known(const Node *self, NodeId node)
     return node < self->capacity && (self->derived.traits[node] & TRAIT_KNOWN);
 }
 
-/* Returns the flags of a node from Derived.traits, which is faster than reading its Peer. */
+/* Returns a peer's FLAG_* bits from a compact cache (Derived.traits), which is faster than reading its Peer. */
 static inline uint16_t peer_flags(const Node *self, NodeId node)
 {
     return self->derived.traits[node] & TRAIT_FLAGS;
@@ -53,7 +53,7 @@ void peer_set_epoch(Node *self, PeerRef ref, uint64_t epoch, NodeEnv *env);
 void peer_set_slots(Node *self, PeerRef ref, SlotsId slots, NodeEnv *env);
 void peer_set_primary(Node *self, PeerRef ref, NodeId primary, NodeEnv *env);
 void peer_set_addr(Node *self, PeerRef ref, AddrId addr, NodeEnv *env);
-/* Updates Derived.addr_row, so that gossip carries the address that this peer has now. */
+/* Copies the peer's current address into the array of addresses that this node's gossip refers to (AddrRow). */
 void peer_keep_addr(Node *self, NodeId node, const NodeEnv *env);
 void peer_set_link(Node *self, PeerRef ref, LinkId link, PeerLink state, NodeEnv *env);
 void peer_set_ping(Node *self, PeerRef ref, NodeMs ping_ms, NodeEnv *env);
@@ -65,8 +65,8 @@ void peer_keep_link(Node *self, PeerRef ref, LinkId link);
 void peer_set_inbound(Node *self, NodeId node, LinkId link);
 /* Updates the cached pong time and flags of a known node (Derived.heard and Derived.traits) from its Peer. */
 void peer_refresh(Node *self, NodeId node);
-/* Updates only the TRAIT_* bits that depend on whether an outbound link to the peer exists. For a crashed peer they
- * change twice in each tick. No message or election depends on them, so the shared FlagRow is not copied first. */
+/* Updates the peer's cached bits (Derived.traits) that say whether it has an outbound link. The cache is shared with
+ * sent messages, but need not be copied first, because no message depends on these bits. */
 static inline void peer_set_link_traits(Node *self, NodeId node, bool has_link)
 {
     uint16_t before = self->derived.traits[node], traits = peer_with_link_traits(before, has_link);
@@ -80,7 +80,7 @@ void peer_touch(Node *self, PeerRef ref, const NodeEnv *env);
 void peer_list_pfail(Node *self, PeerRef ref, NodeEnv *env);
 /* Writes the whole state of a peer to the trace, after it was loaded from nodes.conf or has finished its handshake. */
 void peer_note_all(Node *self, NodeId node, NodeEnv *env);
-/* Advances the base of the 16-bit pong times (Derived.heard_base_s) if it is hours behind the clock. */
+/* Keeps the cached pong times within 16 bits: moves their base time up if it has fallen hours behind the clock. */
 void peers_rebase_heard(Node *self, NodeMs now_ms);
 /* Returns the peer's pong_received in whole seconds; from the cache in Derived if possible, else from its Peer. */
 static inline uint32_t peer_pong_s(const Node *self, NodeId node)

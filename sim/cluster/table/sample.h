@@ -13,7 +13,7 @@
 #include "sim/cluster/node.h"
 
 #define SAMPLE_NONE ((uint16_t)0xFFFF) /* a bucket of the hash table that holds no peer */
-/* A bucket with several peers holds SAMPLE_CHAIN + the index of their chain. No PeerRef has these top two bits. */
+/* Marks a hash bucket with several peers; the other bits are the index of their list. No PeerRef looks like this. */
 #define SAMPLE_CHAIN ((uint16_t)0x4000)
 #define SAMPLE_KIND  ((uint16_t)0xC000)
 

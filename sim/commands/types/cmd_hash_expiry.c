@@ -212,7 +212,7 @@ static void set_field(Fields *fields, const SetOptions *options, Change *change,
     DictEntry *entry = fields_put(fields, pair[0], pair[1], &added);
     if (change->kind == CHANGE_DELETE) apply(fields, change, entry, pair[0]);
     else if (!keeps_ttl) fields_set_expiry(fields, entry, change->expire_ms);
-    /* Propagate an HDEL first, or a replica would keep the expiry of the expired field that was overwritten. */
+    /* With KEEPTTL over an expired field, propagate an HDEL first, or a replica would keep the old expiry. */
     if (keeps_ttl && existed && added) fields_propagate_deletion(fields, pair[0]);
 }
 

@@ -20,7 +20,7 @@ static bool refuse(Cmd *cmd, const char *message)
     return false;
 }
 
-/* Describes the time argument of HEXPIRE and its variants as the equivalent option of HSETEX. */
+/* Returns the option (EX, PX, EXAT or PXAT) that says how to read the time argument of this variant of HEXPIRE. */
 static SetOptions time_of_hexpire(const Cmd *cmd)
 {
     uint32_t option = SET_EX;

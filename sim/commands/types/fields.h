@@ -18,7 +18,7 @@ typedef struct Fields {
 
 /* Looks up the hash in argument 1. Returns false after a WRONGTYPE reply. */
 bool fields_open(Cmd *cmd, Fields *fields);
-/* Deletes the key if it has no field left. The handle stays usable. */
+/* Deletes the hash's key if no field is left. `fields` can still be used afterwards. */
 void fields_close(Fields *fields);
 
 /* Returns the field, or NULL if it is missing or expired; deletes nothing. Valid until the hash next changes. */

@@ -20,7 +20,7 @@ uint32_t set_option_named(Slice word)
     return 0;
 }
 
-/* Returns the options after which `option` is a syntax error. Only Valkey rejects NX, XX or IFEQ after IFEQ. */
+/* Returns the options that must not precede `option` in a request. Only Valkey rejects NX, XX or IFEQ after IFEQ. */
 static uint32_t excluded_by(const Cmd *cmd, uint32_t option)
 {
     uint32_t only_valkey = rule_on(cmd->rules, RULE_REPLIES_OF_VALKEY) ? SET_IFEQ : 0;

@@ -40,7 +40,7 @@ bool set_options_read(Cmd *cmd, uint32_t first, uint32_t end, uint32_t allowed,
                       SetOptions *options);
 /* Converts the time after EX, PX, EXAT or PXAT, if any, to options->expire_ms. Returns false after an error reply. */
 bool set_options_read_time(Cmd *cmd, ExpirySign sign, SetOptions *options);
-/* Propagates the command with its expiry as an absolute PXAT, and without the `omitted` options before argv[end]. */
+/* Propagates the command with an absolute expiry (PXAT), dropping the options in `omitted` that precede argv[end]. */
 void set_options_propagate(Cmd *cmd, const SetOptions *options, uint32_t omitted, uint32_t end);
 
 /* The result of IFEQ and the other comparisons on a string key. After COMPARISON_INVALID, reply with an error. */
