@@ -22,7 +22,7 @@ void bitpool_destroy(BitPool *pool);
 
 /* Returns the id of the set that equals `words`, and adds the set if it is new. */
 uint32_t bitpool_intern(BitPool *pool, const uint64_t *words);
-/* Returns the id of a set that equals set `id`, except that its 64-bit words in `span` are those of `words`. */
+/* Returns the id of set `id` with its 64-bit words in `span` replaced from `words`, of which no others are read. */
 uint32_t bitpool_intern_changed(BitPool *pool, uint32_t id, const uint64_t *words, WordSpan span);
 /* Returns a range of 64-bit words outside of which the bitmaps of the sets `a` and `b` are equal. */
 WordSpan bitpool_difference(const BitPool *pool, uint32_t a, uint32_t b);
@@ -32,7 +32,7 @@ bool bitpool_has(const BitPool *pool, uint32_t id, uint32_t bit);
 
 /* Returns set `id` as a bitmap, which is valid until the set is removed from the pool or bitpool_release is called. */
 const uint64_t *bitpool_words(const BitPool *pool, uint32_t id);
-/* Frees the bitmaps that bitpool_words has cached, but only once many new sets were added. None must be in use. */
+/* Frees the bitmaps that bitpool_words has cached, if many sets were added since. No such bitmap may be in use. */
 void bitpool_release(BitPool *pool);
 
 /* Removes all sets but the first `count`, which must be at least 1, so that the empty set stays. */

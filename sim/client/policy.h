@@ -88,7 +88,7 @@ typedef struct Policy {
     uint32_t sends;     /* limit on how often one command is sent */
     uint32_t attempts;  /* limit on sends of one command, not counting redirections */
     uint32_t redirects; /* limit on the redirections of one command */
-    uint32_t rounds;    /* how often a command can start over after its retries run out */
+    uint32_t rounds;    /* 1 + how often a command may start over with its retry counts reset */
     /* A redirection or a refresh of the slot map resets a command's count of lost connections. */
     bool counts_consecutive;
 

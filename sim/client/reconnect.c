@@ -17,7 +17,7 @@
 
 #define REDIALS_PER_ATTEMPT 5
 #define REDIALS_PAUSE       (100 * SIM_MS)
-#define REDIALS_POOL_SIZE   20 /* failed attempts until go-redis stops using a node (pool size) */
+#define REDIALS_POOL_SIZE   20 /* failures until go-redis stops using a node: 5 per core, 4 cores */
 #define REDIALS_PROBE_PAUSE SIM_SEC
 
 static void set_due(Workload *workload, uint16_t node, SimTime due)

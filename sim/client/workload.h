@@ -39,7 +39,7 @@
 
 typedef struct WorkloadConfig {
     uint32_t rate; /* operations begun per second; if 0, each begins when another ends */
-    /* If `rate` is 0: the number of concurrent loops, each of which begins an operation when its last one has ended. */
+    /* If `rate` is 0: the number of loops, each running one operation after another. With 0, none begins by itself. */
     uint32_t loops;
     uint64_t limit;      /* the total number of operations; 0 for no limit */
     uint32_t sets, gets; /* relative frequencies of SET and GET */
@@ -95,25 +95,25 @@ typedef struct NodeAddress {
 typedef enum WorkloadEffectKind {
     WORKLOAD_CONN, /* open, close or send on the connection to a node, as WorkloadEffect.wish says */
     WORKLOAD_WAKE, /* call workload_on_wake(token) at `time` */
-    /* Reports that a write of one key has ended. The effect has its key, value, result, latency and accepting node. */
+    /* A write of the key `text` has ended: see the effect's `end`, `value`, `took`, and accepting `node` (if any). */
     WORKLOAD_WROTE,
-    /* Reports that one request of an MSET or DEL has ended; such a command can be split into a request for each slot. A
-     * WORKLOAD_WROTE follows for each key of the request. */
+    /* One request of an MSET or DEL, which can be split into a request for each slot, has ended: see the effect's
+     * `end`, `took` and `open`. A WORKLOAD_WROTE follows for each of the request's `keys`. */
     WORKLOAD_WROTE_SEVERAL,
-    /* Reports that a read has ended. The effect has its result, latency, node, and first key and value. */
+    /* A read has ended: see the effect's `read_end`, `took`, `keys`, `node`, and `text` (the first key and value). */
     WORKLOAD_READ,
-    /* Reports that a node has redirected a request by MOVED or ASK. The effect names the slot and both nodes. */
+    /* The effect's `node` has redirected a request for `slot` to `to` (maybe unknown), by ASK if `ask`, else MOVED. */
     WORKLOAD_REDIRECTED,
-    /* Reports that a node's reply has changed the client's slot map. The effect lists the changed ranges of slots. */
+    /* A reply of the effect's `node` has made `changes` to the client's slot map; `whole` means a complete new map. */
     WORKLOAD_LEARNED,
-    /* Reports the end of a one-off command (workload_call). The effect's text is the reply, or the client's error. */
+    /* The workload_call `token` has ended. `text` is the reply of `node`, or the error if `node` is NODE_UNKNOWN. */
     WORKLOAD_REPLIED,
-    /* If only some operations are simulated in full: asks the world to call workload_next at the effect's time. */
+    /* If only some operations are simulated in full: the world must call workload_next for loop `token` at `time`. */
     WORKLOAD_NEXT,
-    /* If only some operations are simulated in full: asks the world to begin operations at the workload's fixed
-     * rate. */
+    /* If only some operations are simulated in full: asks the world to begin operations at the workload's fixed rate,
+     * from `time` on. `token` identifies this start for workload_streams. */
     WORKLOAD_STREAM,
-    /* Reports the outcome of a request that was sent to learn the fate of others, which are not simulated in full. */
+    /* The request `token`, sent to learn the fate of others, has ended with the result `light` and the errors `met`. */
     WORKLOAD_ARRIVED
 } WorkloadEffectKind;
 

@@ -46,7 +46,7 @@ typedef struct Request { /* one command, sent until it has a result or fails */
     uint16_t slot; /* the hash slot of the request's keys */
     bool is_read, ask;
     bool maybe;         /* an attempt got no answer: it may have been executed */
-    bool anywhere;      /* the request may be sent to any node, whatever the slot map says */
+    bool anywhere;      /* send to a random primary, or a random replica for replica reads */
     bool is_redirected; /* the next send does not count as a new attempt */
     bool is_detached;   /* the request's pooled connection has stalled, so it can only time out */
     bool is_dialing;    /* if is_detached: the request's stalled connection was never established */
@@ -179,17 +179,18 @@ struct Workload {
 /* A timer's token normally holds the index of the request that it is for. The PLACE_ values mark all other timers. */
 #define PLACE_MAP      0xFFFFFFu /* timer: the request for the slot map times out */
 #define PLACE_NEXT     0xFFFFFEu /* timer: the next operations at a fixed rate begin */
-#define PLACE_AGAIN    0xFFFFFDu /* timer: a loop of the workload begins its next operation */
+#define PLACE_AGAIN    0xFFFFFDu /* timer: loop number `serial` begins its next operation */
 #define PLACE_TIMER    0xFFFFFCu /* timer: the periodic refresh of the slot map is due */
 #define PLACE_DEFERRED 0xFFFFFBu /* timer: a postponed refresh of the slot map is due */
-#define PLACE_NODE     0xFFFFFAu /* timer: a connect times out, or a reconnect is due */
-#define PLACE_DROP     0xFFFFF9u /* timer: disconnect from a node that left the slot map */
+#define PLACE_NODE     0xFFFFFAu /* timer: node `serial`'s connect times out, or reconnect is due */
+#define PLACE_DROP     0xFFFFF9u /* timer: disconnect node `serial` if the slot map still omits it */
 void workload_wake(Workload *workload, uint32_t place, uint32_t serial, SimTime time);
 
 /* --- answers.c: connections and replies --- */
 void workload_count_error(Workload *workload, LastErrorKind kind, Slice text);
 void workload_open(Workload *workload, uint16_t node);
-void workload_send(Workload *workload, uint16_t node, Slice bytes, uint32_t waits);
+void workload_send(Workload *workload, uint16_t node, Slice bytes,
+                   uint32_t waits); /* opens a connection to the node if there is none */
 void workload_send_words(Workload *workload, uint16_t node, const char *first, const char *second,
                          uint32_t waits);
 void workload_hang_up(Workload *workload, uint16_t node);
@@ -234,7 +235,7 @@ void workload_note_refusal(Workload *workload, const Op *op);
 /* Returns true if the workload will begin no further operation by itself. */
 bool workload_is_over(const Workload *workload);
 
-/* Counts a newly begun operation of the workload's own stream as unfinished; one-off commands are not counted. */
+/* These count an operation that begins or ends now, except those of workload_call and workload_send_messenger. */
 void workload_count_begin(Workload *workload);
 void workload_count_end(Workload *workload, SimTime begun);
 

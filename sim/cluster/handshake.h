@@ -5,7 +5,7 @@
 
 #include "sim/cluster/node.h"
 
-/* Starts a handshake with `addr`. Returns false if one is already in progress (Redis: clusterStartHandshake). */
+/* Starts a handshake (CLUSTER MEET: flags HANDSHAKE|MEET). False if one with `addr` exists (clusterStartHandshake). */
 bool handshake_start(Node *self, AddrId addr, uint16_t flags, NodeEnv *env);
 /* Ends the handshake `ref` when a PONG arrives (§4.2 step 3): the peer gets the sender's real ID, and its new PeerRef
  * is returned. If that ID is known already, the handshake is deleted, and PEER_NONE is returned. */
@@ -14,7 +14,7 @@ PeerRef handshake_on_pong(Node *self, PeerRef ref, const Msg *msg, NodeEnv *env)
  * true (§4.5, nodeUpdateAddressIfNeeded). */
 bool handshake_update_address(Node *self, NodeId sender, const Msg *msg, NodeEnv *env);
 bool handshake_blacklisted(Node *self, NodeId node, const NodeEnv *env);
-/* Keeps gossip from adding a forgotten node again for 60 s (§4.6). */
+/* Keeps gossip from adding a forgotten node again for cluster-blacklist-ttl, by default 60 s (§4.6). */
 void handshake_blacklist(Node *self, NodeId node, NodeEnv *env);
 
 /* Adds the blacklisted nodes, each with its remaining time, to a heartbeat (§13.1, rule forget-told). */

@@ -26,9 +26,8 @@ struct Labels {
 };
 
 const char *label_directive(Label label);
-const char *
 /* Returns the field name in nodes.conf of an announced value such as the zone; NULL for the (unnamed) host name. */
-label_field(Label label);
+const char *label_field(Label label);
 /* Returns a node's announced values (host name, zone, ...) as Labels: NULL if all are empty, `old` if unchanged. */
 const Labels *labels_make(const Slice *values, const Labels *old, Mem *mem);
 

@@ -35,7 +35,7 @@
 #define CF_SKIP_MONITOR      0x10000
 #define CF_SKIP_SLOWLOG      0x20000
 #define CF_ALLOW_BUSY        0x40000
-#define CF_PROTECTED         0x80000 /* needs enable-debug-command or the like (DEBUG, MODULE) */
+#define CF_PROTECTED         0x80000 /* Redis's CMD_PROTECTED (DEBUG, MODULE); not enforced here */
 #define CF_NO_ASYNC_LOADING  0x100000
 #define CF_NEWER             0x400000 /* not in Redis 7.0; newer.h decides which versions have it */
 #define CF_NO_MANDATORY_KEYS 0x200000 /* the command may have no keys, as EVAL may */

@@ -15,7 +15,7 @@
 #define REPLIES_LARGE ((size_t)1 << 20)
 /* When the unsent replies of all clients reach this size, clients with unsent replies get no more requests executed. */
 #define BACKLOG_TOTAL_MAX ((uint64_t)384 << 20)
-#define STORED_MAX        (1u << 30) /* bytes of input per client (client-query-buffer-limit) */
+#define STORED_MAX        (1u << 30) /* per client: the default of client-query-buffer-limit */
 
 /* --- passing requests on --- */
 

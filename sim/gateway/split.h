@@ -27,7 +27,7 @@ typedef enum SplitCommand {
     SPLIT_MULTI,
     SPLIT_EXEC,
     SPLIT_DISCARD, /* DISCARD or RESET, both of which end a transaction */
-    SPLIT_HTTP /* "POST" or "Host:", the start of an HTTP request, at which a server disconnects */
+    SPLIT_HTTP /* "POST" or "Host:" (HTTP), at which a server disconnects; never given to a sink */
 } SplitCommand;
 
 typedef struct Split { /* the state of the scanner of requests; all zero at first */

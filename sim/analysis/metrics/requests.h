@@ -15,7 +15,7 @@ typedef struct RequestTotals {
 
 typedef enum RequestClass {
     REQUESTS_FAILED,
-    REQUESTS_DELAYED, /* slower than WAITING_MIN, or sent before the server recovered from an outage */
+    REQUESTS_DELAYED, /* served or waiting; took WAITING_MIN or more, or waited for its server to recover */
     REQUESTS_PAUSED, /* held up by a server's pause of clients, but for less than WAITING_MIN */
     REQUESTS_SERVED,
     REQUEST_CLASS_COUNT

@@ -116,7 +116,7 @@ typedef struct ClientReport {
     ClientImpact impact;
     RealLosses losses;
     UnansweredWrites unanswered;
-    uint64_t untracked;   /* unanswered writes of which it is unknown if they were executed */
+    uint64_t untracked;   /* unanswered writes beyond UNANSWERED_MAX; their fate is unknown */
     Annotation *events;   /* faults, failovers and operations, in the order of their starts */
     const Fault **faults; /* for each of ClientReport.events: its fault, or NULL */
     HostId *replaced;     /* by event: the primary that a manual failover replaced, or HOST_NONE */
@@ -156,7 +156,7 @@ const Annotation *report_cause_of_denial(const ClientReport *report, HostId node
                                          TraceText kind);
 /* Returns the event that most likely kept the node from replying in this span, or NULL. */
 const Annotation *report_cause_of_outage(const ClientReport *report, HostId node, Stretch span);
-/* Returns the likely cause of a write's loss, or NULL. `step` says how it was lost; NULL if it is only at risk. */
+/* Returns the likely cause of a write's loss, or NULL. `step` says how it was lost; NULL if it may yet survive. */
 const Annotation *report_cause_of_loss(const ClientReport *report, const AuditLoss *write,
                                        const LostWrite *step);
 /* Returns the network fault that kept the lost writes from the replica that was later promoted, or NULL. */

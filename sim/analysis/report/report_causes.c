@@ -7,7 +7,7 @@
 
 #include <stdio.h>
 
-#define AFTERMATH (10 * SIM_SEC) /* a fault may cause errors for this long after its end */
+#define AFTERMATH (10 * SIM_SEC) /* a fault or failover may cause errors this long after its end */
 #define HANDOVER  SIM_SEC        /* the nodes learn of a failover within this time */
 
 /* How a fault, failover or operation is related to the node and the time at which a client had a problem. */
@@ -116,7 +116,7 @@ static uint32_t count_nodes(const Sim *sim, const uint64_t *hosts)
     return count;
 }
 
-/* Returns whether a fault that involves the node stops it from serving. A partition stops only its smaller side. */
+/* Returns whether a fault that involves the node stops it from serving. A partition does not stop its larger side. */
 static bool stops(const Sim *sim, const Fault *fault, HostId node)
 {
     if (!fault_is_cut(fault)) return fault->kind == FAULT_EXIT || fault->kind == FAULT_FREEZE;

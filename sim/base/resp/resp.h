@@ -82,7 +82,7 @@ typedef ARRAY_OF(Slice) Slices;
  * RESP_BAD: *err has the text after "ERR Protocol error: ", and the caller must close the connection. */
 RespStatus resp_take_request(Slice bytes, Slices *words, Text *scratch, uint32_t *used, Error *err,
                              Mem *mem);
-/* Parses the request at the start of `bytes` into `words`; an argument over `word_max` bytes is a protocol error. */
+/* Parses one request into `words`. A bulk string over `word_max` bytes (proto-max-bulk-len) is a protocol error. */
 RespStatus resp_take_short_request(Slice bytes, uint64_t word_max, Slices *words, Text *scratch,
                                    uint32_t *used, Error *err, Mem *mem);
 /* Returns the size of the first request if it is a complete array, as client libraries write it; otherwise 0. */

@@ -32,7 +32,7 @@ typedef struct Tables {
     const uint16_t *traits, *column_of;
     const uint64_t *held;
     uint32_t address_traits;
-    uint32_t second_end; /* gossiped pong times from this second on are ignored */
+    uint32_t second_end; /* pong times from this second on are ignored; at most HEARD_PINGED */
 } Tables;
 
 /* Stores a gossiped pong time if it is newer and in range. Returns 0 if the gossip entry needs no other processing,

@@ -64,7 +64,7 @@ void gossip_write(const Node *self, Msg *msg, const NodeId *nodes, uint32_t coun
 uint32_t gossip_add_pfails(Node *self, Msg *msg, uint32_t count, uint32_t wanted,
                            const NodeEnv *env);
 
-/* With this many gossip entries about PFAIL nodes, a node's messages share one copy of them to save time and memory. */
+/* Messages share one copy of this many or more gossip entries about PFAIL nodes. Fewer fit into a cache line. */
 #define GOSSIP_SHARED_MIN 8
 
 /* Returns true if this many PFAIL entries are shared between messages, instead of being copied into each. */

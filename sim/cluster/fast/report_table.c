@@ -12,7 +12,7 @@
 
 #include <string.h>
 
-#define REPORT_VALIDITY_MULT 2 /* a failure report expires after this many node timeouts */
+#define REPORT_VALIDITY_MULT 2 /* node timeouts until expiry (CLUSTER_FAIL_REPORT_VALIDITY_MULT) */
 
 /* --- memory --- */
 

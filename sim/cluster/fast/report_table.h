@@ -60,7 +60,7 @@ typedef union ColumnSet {
     TileCells tiles[NODES_MAX / TILE_COLUMNS];
 } ColumnSet;
 
-/* Collects changes to one reporter's failure reports, to apply them at once. No other change is allowed meanwhile. */
+/* Collects changes to one reporter's failure reports. Meanwhile, reports may be counted, but not changed otherwise. */
 typedef struct ReportBatch {
     NodeId reporter; /* the author of the changed failure reports; NODE_NONE forbids changes */
     bool has_renewed;

@@ -46,7 +46,7 @@ typedef struct ServerLog {
     bool is_from_primary; /* the last CLUSTER command arrived in the replication stream */
     uint8_t refusal;      /* the last logged reason for "unable to failover" (ElectRefusal) */
     uint32_t refusal_s;   /* when "Currently unable to failover" was last logged, in seconds */
-    uint8_t down_reason;  /* the last logged reason for "Cluster is currently down" */
+    uint8_t down_reason;  /* the last logged DownReason for "Cluster is currently down" */
     uint64_t dropped;     /* the number of old lines that were dropped to limit the log's size */
     ARRAY_OF(LogEntry) entries;
     Text text;

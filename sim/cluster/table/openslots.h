@@ -12,7 +12,7 @@ NodeId openslots_peer(const Node *self, uint32_t slot, bool importing);
 void openslots_open(Node *self, uint32_t slot, NodeId peer, bool importing, NodeEnv *env);
 void openslots_close(Node *self, uint32_t slot, bool importing);
 
-/* When `owner` gets `slots`, ends their MIGRATING or IMPORTING state, or makes it the new source (Valkey, §13.5). */
+/* Ends migrations of `slots`; a new `owner` in the source's shard becomes the source instead (Valkey, §13.5). */
 void openslots_on_claim(Node *self, const uint64_t *slots, NodeId owner, NodeEnv *env);
 /* Updates the migrations of slots that `sender` does not claim (Valkey, §13.5). If it has replaced the target of a
  * migration by a failover, it becomes the target. If it is the source of an import, this node takes the slot. */

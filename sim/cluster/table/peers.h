@@ -66,7 +66,7 @@ void peer_set_inbound(Node *self, NodeId node, LinkId link);
 /* Updates the cached pong time and flags of a known node (Derived.heard and Derived.traits) from its Peer. */
 void peer_refresh(Node *self, NodeId node);
 /* Updates the peer's cached bits (Derived.traits) that say whether it has an outbound link. The cache is shared with
- * sent messages, but need not be copied first, because no message depends on these bits. */
+ * sent messages, but need not be copied first, because no message or election depends on these bits. */
 static inline void peer_set_link_traits(Node *self, NodeId node, bool has_link)
 {
     uint16_t before = self->derived.traits[node], traits = peer_with_link_traits(before, has_link);
