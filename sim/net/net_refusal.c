@@ -1,8 +1,8 @@
 /* net_refusal.c -- a shortcut that predicts the refusal of a connect to a dead server, instead of simulating it. */
 #include "sim/net/net_internal.h"
 
-/* The refusal of a connect is predicted instead of simulated only on paths with at least this much jitter. With less,
- * many events have the same time, and their order depends on connection numbers, which a prediction lacks. */
+/* A connect to a dead server skips the simulation of its packets only on paths with at least this much jitter. With
+ * less, many events are simultaneous and are ordered by connection number, which a skipped connect does not have. */
 #define JITTER_MIN SIM_US
 
 static bool is_foreseeable(const NetProfile *path)
@@ -47,7 +47,7 @@ LinkId net_open_foreseen(Net *net, HostId from, const NetAttempt *attempt, bool 
     return 2 * id;
 }
 
-/* Orders a predicted refusal and a network event of the same time: the one that was scheduled first runs first. */
+/* Does a connect's refusal run before a network event of the same time? Whichever was scheduled first runs first. */
 bool net_refusal_precedes(const Net *net, const NetAttempt *attempt, const NetHappening *happening)
 {
     if (happening->kind == NET_ARRIVED || happening->kind == NET_CLOSED)

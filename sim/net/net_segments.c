@@ -5,7 +5,7 @@
 #include "sim/net/net_internal.h"
 
 #define SEGMENTS_KEPT 65536 /* the table of segments never shrinks below this many entries */
-#define TAKES_A_LOOK  65536 /* allocations between attempts to shrink a large, mostly free table */
+#define TAKES_A_LOOK  65536 /* allocations between two attempts to shrink the table of segments */
 
 /* Releases the free entries at the end of the table, and sorts the free list by index. */
 static void shrink(Net *net)
@@ -17,7 +17,7 @@ static void shrink(Net *net)
         uses += segment->on_wire ? 2 : 1;
         end = i + 1;
     }
-    if (uses != net->segment_uses) return; /* a cancelled arrival event still names a segment */
+    if (uses != net->segment_uses) return; /* a cancelled event still refers to a freed entry */
     if (end < SEGMENTS_KEPT) end = SEGMENTS_KEPT;
     if (end <= net->segments.count / 4) {
         net->segments.items =

@@ -5,7 +5,7 @@
 
 #include "sim/plan/plan.h"
 
-/* The worst way in which nodes of one shard share a host. */
+/* Whether nodes of one shard share a host: none do, only replicas do, or (worst) a replica and its primary do. */
 typedef enum Affinity { AFFINITY_NONE, AFFINITY_AMONG_REPLICAS, AFFINITY_WITH_PRIMARY } Affinity;
 
 /* Chooses the primaries, and assigns slots and replicas to them. There must be enough nodes for one primary. */

@@ -43,7 +43,7 @@ typedef struct RebalanceNode { /* a primary that takes part in a rebalance, and 
 } RebalanceNode;
 
 typedef struct RebalanceResult {
-    bool is_needed; /* some node's slot count misses its target by more than the threshold */
+    bool is_needed; /* a node's slot count is further from its target than the threshold allows */
     float weight;   /* the sum of the weights of all nodes */
 } RebalanceResult;
 

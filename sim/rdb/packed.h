@@ -29,7 +29,7 @@ typedef struct Packed {
 } Packed;
 
 Packed packed_open(PackedForm form, Slice bytes);
-/* Reads the next element; *word survives one more call. Returns false at the end, or if the encoding is invalid. */
+/* Reads the next element; *word stays valid through one more call. Returns false at the end or on invalid input. */
 bool packed_next(Packed *packed, Slice *word);
 /* Reads the next element as an integer. Any other element marks the input as invalid. */
 bool packed_next_integer(Packed *packed, int64_t *value);

@@ -9,7 +9,7 @@
 #include "sim/base/text/text.h"
 #include "sim/rdb/rdb_version.h"
 
-/* The opcodes that introduce the parts of a file other than keys. Lower numbers are value types. */
+/* The opcodes that introduce the parts of an RDB file other than keys. Bytes below these denote the type of a key. */
 typedef enum RdbMark {
     RDB_SLOT_IMPORT = 243, /* an unfinished atomic slot import; written by Valkey 9 */
     RDB_SLOT_SIZES = 244,  /* the key counts of one slot; written since Redis 7.4 */

@@ -33,7 +33,7 @@ typedef struct RdbKey {
     Slice name;
     uint64_t expire_ms; /* Unix time; 0 if the key does not expire */
     uint8_t type;       /* the RdbType of `body`, in an encoding that Redis 7.0 reads */
-    Slice body;   /* the RDB encoding of the value; with `type` and a footer, a RESTORE payload */
+    Slice body;         /* the RDB encoding of the value, without its type byte */
     Value *value; /* the decoded value, with field expiries; RdbReader.take_key may change it */
 } RdbKey;
 

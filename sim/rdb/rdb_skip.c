@@ -15,7 +15,7 @@ static void skip_module_parts(ByteReader *in, Text *scratch)
     }
 }
 
-/* The ID of a module's type is nine characters of six bits each, and a version of ten bits. */
+/* Decodes the name of a module's data type from its ID: nine characters of six bits each, then a ten-bit version. */
 static void name_module_type(uint64_t id, char name[RDB_TYPE_NAME_SIZE])
 {
     static const char characters[] =

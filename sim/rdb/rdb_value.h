@@ -8,7 +8,7 @@
 
 typedef enum RdbType {
     RDB_STRING = 0,
-    RDB_LIST = 1, /* stored element by element, like most types up to RDB_ZSET_2 */
+    RDB_LIST = 1, /* a list stored element by element, not as a ziplist or listpack */
     RDB_SET = 2,
     RDB_ZSET = 3, /* a sorted set whose scores are stored as text */
     RDB_HASH = 4,

@@ -12,7 +12,7 @@
 #include "sim/repl/repl_state.h"
 #include "sim/repl/stop_points.h"
 
-/* During a dual-channel sync, the replica's stream buffer grows in blocks of these sizes, as real INFO shows. */
+/* The block size in which a replica buffers the replication stream while it receives an RDB on a second connection. */
 #define BLOCK_OF_VALKEY 20464
 #define BLOCK_OF_REDIS  1048560
 
@@ -47,7 +47,7 @@ static uint64_t limit_of(const Repl *repl)
     return repl->buffer_limit > 0 ? repl->buffer_limit : repl->cfg.output[OUTPUT_REPLICA].hard;
 }
 
-/* Returns how much of the stream a replica buffers during a full sync: up to the first whole block above its limit. */
+/* Returns how many bytes of replication stream a replica buffers during a full sync: its limit, in whole blocks. */
 static uint64_t capacity(const Repl *repl)
 {
     if (limit_of(repl) == 0) return UINT64_MAX;
@@ -133,7 +133,7 @@ void channel_on_link_up(Repl *repl, NodeEnv *env)
     conf.is_rdb_channel = true;
     conf.channel = repl->channel.kind;
     repl_send(repl, repl->channel.link, conf, env);
-    stop_points_reach(repl, STOP_BEFORE_RDB_CHANNEL, env); /* DEBUG REPL-PAUSE, before PSYNC */
+    stop_points_reach(repl, STOP_BEFORE_RDB_CHANNEL, env); /* stops here if DEBUG REPL-PAUSE asks */
 }
 
 void channel_stop(Repl *repl, NodeEnv *env)

@@ -35,7 +35,8 @@ typedef struct DiskAof {
     uint32_t safe;   /* bytes of `tail` that have been fsynced */
     uint64_t data;   /* the size of filler data (simulated without keys) at the last write */
     uint64_t safe_data;
-    Lineage lineage, safe_lineage; /* which writes the whole file has, and its fsynced part */
+    /* Identify the client writes that the whole file contains, and those that its fsynced part contains. */
+    Lineage lineage, safe_lineage;
 } DiskAof;
 
 struct DataDisk {
@@ -61,7 +62,8 @@ void disk_lose_power(DataDisk *disk);
 
 /* Replaces dump.rdb, and takes ownership of rdb.image. */
 void disk_put_rdb(DataDisk *disk, DiskRdb rdb, Mem *mem);
-/* Replaces the base of the append-only file, taking base.image. Keeps the appended commands from byte `from` on. */
+/* Replaces the snapshot with which the AOF begins, and takes ownership of base.image. Of the commands after the old
+ * snapshot, keeps those from byte `from` on. */
 void disk_put_base(DataDisk *disk, DiskRdb base, uint32_t from, Mem *mem);
 void disk_append(DataDisk *disk, Slice commands, uint64_t data, Mem *mem);
 void disk_drop_aof(DataDisk *disk, Mem *mem);

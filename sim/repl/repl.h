@@ -45,7 +45,7 @@ typedef enum ReplMsgKind {
     REPLMSG_FULLRESYNC, /* primary -> replica: replication ID and offset; the RDB follows */
     REPLMSG_NOLINK,     /* -NOMASTERLINK: the primary is itself a disconnected replica */
     REPLMSG_NEWLINE,    /* primary -> replica: a keepalive while the RDB is not ready */
-    REPLMSG_RDB,        /* primary -> replica: a piece of the RDB; ReplMsg.stream counts the rest */
+    REPLMSG_RDB,        /* primary -> replica: one chunk of the RDB file */
     REPLMSG_STREAM,     /* primary -> replica: stream bytes, `offset` is the offset after them */
     REPLMSG_ACK,        /* replica -> primary: REPLCONF ACK with the offset that it has processed */
     REPLMSG_NOAUTH,     /* primary -> replica: the password is missing, wrong, or not expected */
@@ -65,13 +65,13 @@ typedef struct ReplMsg {
     uint32_t bytes; /* the size of the message on the network */
     ReplHistory history;
     uint64_t offset;
-    uint64_t stream;   /* REPLMSG_STREAM: its bytes of stream; REPLMSG_RDB: pieces still to come */
+    uint64_t stream;   /* the replication stream bytes carried; for an RDB, the chunks to follow */
     uint64_t data;     /* the sender's total of filler data, which is simulated without keys */
     Lineage lineage;   /* identifies the writes that the replica's data has after this message */
     AddrId addr;       /* in PING and REPLCONF: the address at which the replica listens */
     AddrId announced;  /* in REPLCONF: the address from replica-announce-ip and -port */
     uint32_t database; /* in FULLRESYNC: the database that the replication stream has selected */
-    /* A client ID that pairs the two connections of a dual-channel sync: in PSYNC, that of the other connection. */
+    /* Pairs the two connections of a dual-channel sync: a PSYNC on one carries the client ID of the second. */
     uint32_t client;
     ReplChannel channel; /* the dual-channel protocol that a replica offers or a primary accepts */
     bool is_rdb_channel; /* in REPLCONF: this connection is to carry only the RDB */
@@ -90,10 +90,10 @@ ReplMsgId replmsg_new(ReplPool *pool, const ReplMsg *msg); /* takes ownership of
 /* Returns a message. The pointer is valid until the next replmsg_new. */
 const ReplMsg *replmsg_at(const ReplPool *pool, ReplMsgId id);
 void replmsg_free(ReplPool *pool, ReplMsgId id);
-/* Appends to `copies` (on the C heap) the Lineage of each message in flight with data: which writes that data has. */
+/* For finding lost writes: appends to `copies` (C heap) an ID of the writes that each message in flight contains. */
 void replpool_list_copies(const ReplPool *pool, Lineages *copies);
 
-/* Replication counters for INFO. The first three are sync_full, sync_partial_ok and sync_partial_err. */
+/* Replication counters for INFO, such as sync_full, sync_partial_ok and sync_partial_err. */
 typedef struct ReplStats {
     uint64_t full, partial_ok, partial_err;
     uint64_t accepted;       /* the connections accepted from replicas */
@@ -121,13 +121,13 @@ typedef struct Repl Repl;         /* the replication state of one process */
  * `keys` must outlive the Repl. Tests may pass NULL; then only offsets and sizes are simulated. */
 Repl *repl_create(const NodeConfig *config, HostId host, AddrId addr, Keyspace *keys, NodeEnv *env);
 void repl_destroy(Repl *repl, Mem *mem);
-/* Returns the replication ID and offset that an RDB written now would store. is_known is false on a primary without a
- * backlog, and on a disconnected replica that has no cached primary. */
+/* Returns the replication ID and offset that an RDB written now would store. They are marked unknown on a primary
+ * without a backlog, and on a disconnected replica that cannot try a partial resynchronization. */
 ReplPoint repl_point(const Repl *repl);
 /* Returns the previous replication ID (master_replid2) and the offset at which it ended; is_known is false if none. */
 ReplPoint repl_previous_point(const Repl *repl);
-/* Restores the replication ID and offset from a loaded RDB (Redis: loadDataFromDisk). A replica may resynchronize
- * partially from them; a primary keeps them as its previous ID (replid2). */
+/* Restores the replication ID and offset from a loaded RDB (Redis: loadDataFromDisk). A replica can then try a partial
+ * resynchronization from them; a primary keeps them as its previous ID (replid2). */
 void repl_restore(Repl *repl, const ReplPoint *point, uint64_t data, bool is_primary, NodeEnv *env);
 /* Sets the disk that a full synchronization writes to. It is borrowed for the life of the Repl. */
 void repl_set_disk(Repl *repl, DataDisk *disk);
@@ -188,9 +188,8 @@ void repl_follow_anew(Repl *repl, NodeId primary, AddrId addr, NodeEnv *env);
 void repl_promote(Repl *repl, NodeEnv *env);
 /* DEBUG CHANGE-REPL-ID: sets a random replication ID and clears replid2, so that no partial resync can succeed. */
 void repl_change_id(Repl *repl, NodeEnv *env);
-/* Sets up `replica` as if it had long followed `primary` over the connection with these two ends. Both get the same
- * replication ID and offset, and a backlog. Neither may hold data yet. Only the replica's changes are traced
- * (`env`). */
+/* Makes `replica` a synchronized replica of `primary` at once, without a handshake, over the connection with these two
+ * ends. Both must be empty, and get the same replication ID and offset. `env` is the replica's. */
 void repl_adopt(Repl *primary, LinkId primary_end, Repl *replica, LinkId replica_end,
                 NodeId identity, AddrId primary_addr, NodeEnv *env);
 /* repl_flush deletes all data. repl_drop_keys shrinks the filler data, which has a size but no keys, when the node
@@ -225,7 +224,7 @@ bool repl_set_fsynced(Repl *repl, bool has_aof, uint64_t offset);
 void repl_count_unreplicated(Repl *repl, uint32_t commands, NodeEnv *env);
 /* Returns how many online replicas have identified themselves as Valkey (REPLCONF VERSION). */
 uint32_t repl_valkey_replicas(const Repl *repl);
-/* Sets the RDB version of all attached replicas, after the rules of every server in the run have changed. */
+/* Changes the RDB version that a primary assumes for its replicas, when the version of all servers has been changed. */
 void repl_assume_version(Repl *repl, uint8_t version);
 /* Returns true if every attached replica has acknowledged all of the stream (isReadyToShutdown). */
 bool repl_all_acked(const Repl *repl);
@@ -234,18 +233,18 @@ void repl_want_acks(Repl *repl, NodeEnv *env);
 /* Answers REPLCONF GETACK: acknowledges all received bytes except the last `left`, which are not applied yet. */
 void repl_ack_now(Repl *repl, uint64_t left, NodeEnv *env);
 
-/* Call this with the new link right after opening the connection that a REPL_WISH_OPEN has requested. */
+/* Passes in the ID of the connection to the primary. Call it right after opening that connection (REPL_WISH_OPEN). */
 void repl_link_opened(Repl *repl, LinkId link);
 void repl_on_link_up(Repl *repl, LinkId link, NodeEnv *env);
 /* Handles a link that was closed, refused or has timed out, on a primary or a replica. */
 void repl_on_link_down(Repl *repl, LinkId link, NodeEnv *env);
 void repl_on_message(Repl *repl, LinkId link, const ReplMsg *msg, NodeEnv *env);
-/* A fast path for a 100 ms tick without replication work: counts it and returns true. On false, call repl_on_cron. */
+/* Skips a 100 ms cron tick and returns true if replication has no work in it. Otherwise call repl_on_cron. */
 bool repl_skip_tick(Repl *repl);
 void repl_on_cron(Repl *repl, NodeEnv *env); /* call every 100 ms (Redis: replicationCron) */
 /* Returns true if the replication stream has unsent bytes. They are sent together, once per turn. */
 bool repl_has_unsent(const Repl *repl);
-/* Returns true if the stream that a replica has yet to be sent has reached its hard client-output-buffer-limit. */
+/* Returns true if the data that waits to be sent to some replica has reached the hard client-output-buffer-limit. */
 bool repl_has_burst(const Repl *repl);
 void repl_send_stream(Repl *repl, NodeEnv *env);
 /* Takes the oldest queued request to open, close or send on a connection. Returns false if there is none. */
@@ -258,18 +257,18 @@ NodeId repl_primary(const Repl *repl);      /* NODE_NONE for a primary */
 AddrId repl_primary_addr(const Repl *repl); /* the address at which a replica dials its primary */
 uint64_t repl_offset(const Repl *repl);     /* this server's replication offset, as traced */
 uint64_t repl_data_size(const Repl *repl);
-/* Appends to `copies` (on the C heap) the Lineage of all data yet to be sent or applied: which writes it contains. */
+/* For finding lost writes: appends to `copies` (C heap) an ID of the writes in all data yet to be sent or applied. */
 void repl_list_copies(const Repl *repl, Lineages *copies);
 uint64_t repl_backlog_used(const Repl *repl); /* bytes in the backlog */
 
-/* The functions below serve external replicas: real programs that send SYNC or PSYNC, and are not simulated nodes. The
- * server reports their `count`, and the offset up to which all have the stream (`sent`), after each change. */
+/* The functions below serve external replicas: real programs that send SYNC or PSYNC, and are not simulated nodes.
+ * repl_set_outside stores how many there are, and the offset up to which all have been sent the stream. */
 #define REPL_ID_SIZE 40 /* the length of a replication ID, in hexadecimal digits */
 void repl_set_outside(Repl *repl, uint32_t count, uint64_t sent, NodeEnv *env);
-/* Returns true if all replicas were dropped since the last call; the server must then close the external ones too. */
+/* Returns true once after all simulated replicas were disconnected; the server must then disconnect real ones too. */
 bool repl_take_outside_dropped(Repl *repl);
-void repl_outside_synced(Repl *repl); /* counts a full sync of an external replica */
-/* Returns true if an external replica can resynchronize partially from this ID and offset, and counts that in INFO. */
+void repl_outside_synced(Repl *repl); /* counts a full sync for a real (not simulated) replica */
+/* Returns true if a real (not simulated) replica can resync partially from this ID and offset; counts that in INFO. */
 bool repl_outside_continues(Repl *repl, Slice id, uint64_t offset);
 void repl_append_id(const Repl *repl, Text *out);
 /* Appends the replication stream after offset `from`, in RESP. Returns false if the backlog lacks part of it. */
@@ -304,7 +303,7 @@ typedef struct ReplClient {
     bool is_primary, is_replica; /* both false for a replica whose PSYNC is not answered yet */
     bool is_rdb_channel; /* the connection carries only an RDB; Redis shows it with the flag C */
     bool waits;          /* the replica's handshake waits for the end of a CLIENT PAUSE */
-    ReplMsgKind last;    /* the last message of a replica */
+    ReplMsgKind last;    /* the kind of the last message received from a replica */
     uint32_t age_s, idle_s;
 } ReplClient;
 /* Returns the next CLIENT ID. Replication links and the server's other clients share one sequence. */
@@ -315,7 +314,7 @@ void repl_close_client(Repl *repl, uint32_t id, NodeEnv *env); /* for CLIENT KIL
 /* Holds or resumes the handshakes of replicas. CLIENT PAUSE applies to them, because they are plain clients until PSYNC
  * is answered. Resuming answers the held messages. */
 void repl_hold_handshakes(Repl *repl, bool hold, NodeEnv *env);
-/* Appends the section "# Replication" of INFO. `others` more connections (of slot migrations) count as replicas. */
+/* Appends the section "# Replication" of INFO. It counts `others` connections of slot migrations as extra replicas. */
 void repl_info_text(const Repl *repl, uint32_t others, const AddrState *addrs, const NodeEnv *env,
                     Text *out);
 

@@ -17,12 +17,12 @@
 /* The state of a replica's connection, as its primary sees it. */
 typedef enum AttachPhase {
     ATTACH_HANDSHAKE,    /* the connection is a plain client, because PSYNC is not answered yet */
-    ATTACH_WAIT_CHANNEL, /* Redis's dual-channel sync: the main connection awaits the RDB's fork */
+    ATTACH_WAIT_CHANNEL, /* the replica's main connection awaits a dual-channel sync's fork */
     ATTACH_WAIT_START,   /* the replica awaits the fork for its full sync (WAIT_BGSAVE_START) */
     ATTACH_SAVING,       /* a child writes the RDB to the disk first (WAIT_BGSAVE_END) */
     ATTACH_SENDING,      /* a child sends the RDB; the command stream waits for the first ACK */
     ATTACH_SENDING_FILE, /* the RDB is sent from the disk, without a child (SEND_BULK) */
-    ATTACH_BUFFERING,    /* the main connection gets the stream while a second one gets the RDB */
+    ATTACH_BUFFERING,    /* the replica gets the stream here, and the RDB on a second link */
     ATTACH_ONLINE
 } AttachPhase;
 
@@ -42,16 +42,18 @@ typedef struct Attached {
     uint8_t version; /* the replica's RDB version, from the handshake */
     uint64_t sent;   /* the replication offset up to which this replica has been sent data */
     uint64_t acked, fsynced;
-    ReplChannel channel;  /* the dual-channel protocol that the replica offered in REPLCONF */
-    bool is_rdb_channel;  /* this connection carries only the RDB */
-    uint32_t main_client; /* on an RDB-only connection: the client ID of the replica's main one */
-    bool is_claimed;    /* on an RDB-only connection: the replica's main one now gets the stream */
+    ReplChannel channel; /* the dual-channel protocol that the replica offered in REPLCONF */
+    bool is_rdb_channel; /* this connection carries only the RDB */
+    /* The client ID of the replica's connection for the command stream, if this connection carries only the RDB. */
+    uint32_t main_client;
+    /* This connection carries only the RDB, and the same replica now gets the command stream on a second one. */
+    bool is_claimed;
     bool fits_socket;   /* the RDB is so small that the kernel has buffered all of it */
     bool is_child_done; /* the child that sent a small RDB has exited before the replica's ACK */
-    uint32_t since_s;   /* in seconds: when `phase` began or, once online, the last ACK came */
+    uint32_t since_s;   /* in seconds: the last step of the sync or, once online, the last ACK */
     uint32_t client, opened_s; /* the client ID and the time of connecting, for CLIENT LIST */
     ReplMsgKind last;          /* the replica's last message */
-    bool is_held; /* the handshake message in `held` waits for the end of a CLIENT PAUSE */
+    bool is_held; /* a handshake message of the replica waits for the end of a CLIENT PAUSE */
     ReplMsg held;
     OutputExcess excess;
     SlowCopy slow;
@@ -77,23 +79,23 @@ typedef struct RdbChannel {
     uint64_t bytes;           /* the bytes of stream in `buffer` */
 } RdbChannel;
 
-/* An indivisible part of the replication stream: one command or transaction, a PING, or filler that has only a size. */
+/* An indivisible part of the replication stream: a command, a transaction, a PING, or data that has only a size. */
 typedef struct StreamPiece {
     uint64_t size;
     Slice commands; /* in RESP; empty if only the size of this part of the stream is simulated */
 } StreamPiece;
 
-/* A block of the replication backlog: consecutive StreamPieces, encoded as replication messages carry them. */
+/* A block of the replication backlog. It holds consecutive commands, in the encoding of the messages to replicas. */
 typedef struct StreamBlock {
     uint64_t start, end; /* the replication offsets at which the block begins and ends */
     ByteWriter pieces;
-    /* A hint for seeking: the replication offset at which the latest batch of unsent stream began in this block. */
+    /* The replication offset at which the latest message to the replicas begins in this block; it speeds up seeking. */
     uint64_t unsent;
-    /* The byte position in `pieces` of the offset `unsent`, where the next message to the replicas usually begins. */
+    /* The byte position in this block at which the latest message to the replicas begins; it speeds up seeking. */
     size_t unsent_at;
 } StreamBlock;
 
-/* A position in the replication backlog, at the start of a StreamPiece. */
+/* A read position in the replication backlog, at the start of a command or transaction. */
 typedef struct StreamCursor {
     uint32_t block;
     size_t at;
@@ -114,7 +116,7 @@ struct Repl {
     DataDisk *disk;    /* the host's disk, to which a full sync writes the RDB; NULL in tests */
     bool write_failed; /* the last RDB from a primary did not fit on the disk */
     bool is_replaced;  /* a full sync has replaced the data, and the server has not been told yet */
-    /* The backlog, oldest first; the first block may begin before backlog_start. */
+    /* The replication backlog in blocks, oldest first. The first can also hold bytes that have left the backlog. */
     ARRAY_OF(StreamBlock) blocks;
     Text apply;   /* commands received and not yet taken by the server */
     Text applied; /* owns the commands that repl_next_apply returned last, until its next call */
@@ -124,11 +126,11 @@ struct Repl {
     uint64_t id2_end;
     uint64_t offset;
     uint64_t data; /* the size of filler data, which is simulated without keys or contents */
-    uint64_t backlog_start; /* the offset of the backlog's first byte; it ends at `offset` */
+    uint64_t backlog_start; /* the replication offset of the backlog's first byte */
     uint32_t no_replicas_since_s;
-    uint64_t held;   /* bytes of filler writes (repl_feed) that wait for the end of a write pause */
-    bool has_child;  /* a BGSAVE or BGREWRITEAOF is running, so no full sync can start */
-    bool wants_save; /* a disk-based full synchronization waits for a BGSAVE */
+    uint64_t held;  /* bytes of size-only (keyless) writes that wait for the end of a write pause */
+    bool has_child; /* a BGSAVE or BGREWRITEAOF is running, so no full sync can start */
+    bool wants_save;        /* a disk-based full synchronization waits for a BGSAVE */
     bool is_selected;       /* the stream has selected a database (slaveseldb) */
     uint32_t database;      /* the database that the replication stream has selected */
     uint32_t good_replicas; /* replicas within min-replicas-max-lag when they were last counted */
@@ -138,16 +140,16 @@ struct Repl {
     ReplState state;
     FollowStep step;
     LinkId link; /* the connection to the primary; LINK_NONE if there is none */
-    /* The primary's replication ID. It equals this replica's `id`, unless DEBUG CHANGE-REPL-ID has changed that. */
+    /* The primary's replication ID. The replica's own ID equals it, unless DEBUG CHANGE-REPL-ID has changed that. */
     ReplHistory source_id;
-    bool cached; /* a partial resynchronization from cached_id and cached_offset can be tried */
+    bool cached; /* this replica has kept a replication ID and offset for a partial resync */
     ReplHistory cached_id;
     uint64_t cached_offset;
     ReplHistory sync_id; /* the replication ID that FULLRESYNC named for the running full sync */
     uint64_t sync_offset;
     uint32_t sync_database;
     uint8_t sync_version;
-    bool is_copy_waiting;  /* the whole RDB has arrived, but loading waits, as for the next cron */
+    bool is_copy_waiting;  /* the whole RDB has arrived, but its loading is postponed */
     bool was_copy_refused; /* the last RDB had a version that this server cannot read */
     bool has_copy;         /* the whole RDB has arrived, and is not loaded yet */
     Blob copy;
@@ -174,7 +176,7 @@ struct Repl {
     StreamPause stream_pause;
     ARRAY_OF(ReplMsg) paused_stream; /* stream messages that wait for the end of a CLIENT PAUSE */
 
-    uint32_t stop_points; /* a bit for each StopPoint at which DEBUG REPL-PAUSE stops the process */
+    uint32_t stop_points; /* a bit for each sync step that DEBUG REPL-PAUSE has selected */
     bool wants_stop;
 
     Blob own_password, primary_password;
@@ -199,7 +201,7 @@ void repl_close(Repl *repl, LinkId link, NodeEnv *env);
 void repl_note_changes(Repl *repl, NodeEnv *env);
 
 /* The primary's side of replication (repl_primary.c). */
-uint32_t primary_replica_count(const Repl *repl); /* without those still in the handshake */
+uint32_t primary_replica_count(const Repl *repl); /* excludes replicas still in the handshake */
 void primary_create_backlog(Repl *repl);
 /* Sets a random replication ID, clears replid2 and creates an empty backlog. */
 void primary_begin_history(Repl *repl, NodeEnv *env);
@@ -267,13 +269,13 @@ void slow_drop(Attached *attached, Mem *mem);
 void stream_add(Repl *repl, uint64_t size, Slice commands, NodeEnv *env);
 void stream_trim(Repl *repl); /* frees the stream data before the backlog's first byte */
 void stream_clear(Repl *repl);
-/* Returns a cursor at the first StreamPiece of the backlog that ends after offset `from`, or else at the end. */
+/* Returns a read position in the backlog: at the first command that ends after offset `from`, or else at the end. */
 StreamCursor stream_seek(const Repl *repl, uint64_t from);
-/* Reads the StreamPiece of the backlog at the cursor, and advances the cursor. Returns false at the end. */
+/* Reads the backlog's next command or transaction into *piece, and advances the cursor. Returns false at the end. */
 bool stream_next(const Repl *repl, StreamCursor *cursor, StreamPiece *piece);
 /* Returns the replication stream after offset `from`, encoded as the content of a message to a replica. */
 Blob stream_pack(const Repl *repl, uint64_t from, NodeEnv *env);
-bool stream_has_commands(Blob content); /* false if a stream message has only PINGs and filler */
+bool stream_has_commands(Blob content); /* does this message have commands to execute? */
 /* Adds a stream message from the primary to this replica's backlog, and queues its commands for execution. */
 void stream_unpack(Repl *repl, Blob content, NodeEnv *env);
 
@@ -289,7 +291,7 @@ void follow_give_up(Repl *repl, NodeEnv *env);
 ReplMsg follow_conf(const Repl *repl, const NodeEnv *env);
 void follow_on_fullresync(Repl *repl, const ReplMsg *msg);
 void follow_on_rdb(Repl *repl, const ReplMsg *msg, NodeEnv *env);
-/* Proceeds to load the RDB of a full sync, unless it must wait for the next cron or for the stream to begin. */
+/* Starts to load a received RDB, unless it must wait for the next cron tick or for a dual-channel sync's stream. */
 void follow_open_if_due(Repl *repl, NodeEnv *env);
 void follow_on_stream(Repl *repl, const ReplMsg *msg, NodeEnv *env);
 void follow_on_link_up(Repl *repl, NodeEnv *env);
@@ -312,7 +314,7 @@ void repl_log_refusal(const Repl *repl, const Attached *attached, const ReplMsg 
                       const NodeEnv *env);
 void repl_log_lost_replica(const Attached *attached, const NodeEnv *env);
 void repl_log_timeout(const Repl *repl, const NodeEnv *env);   /* logs a timeout of the primary */
-void repl_log_link_down(const Repl *repl, const NodeEnv *env); /* a failed connect or transfer */
+void repl_log_link_down(const Repl *repl, const NodeEnv *env); /* logs a failed connect or sync */
 /* Updates the letter (M or S) by which each line of the server's log shows its role. */
 void repl_log_role(const Repl *repl, const NodeEnv *env);
 

@@ -33,8 +33,8 @@ typedef enum BlockKind {
     BLOCK_SHUTDOWN
 } BlockKind;
 
-/* The first request in Client.input, cached so that it is parsed only once. Its words point into that buffer, so the
- * cache is discarded whenever the buffer moves. */
+/* The first unexecuted request of a client, cached so that it is parsed only once. Its arguments point into the
+ * client's input buffer, so the cache is discarded whenever that buffer moves. */
 typedef struct NextRequest {
     bool is_read;
     RespStatus status;
@@ -60,8 +60,8 @@ typedef struct Follower {
 typedef struct ClientTotals { /* counters since the client connected, for CLIENT LIST */
     uint64_t bytes_in, bytes_out, commands;
     uint64_t data_commands; /* the number of the client's commands that read or write keys */
-    uint64_t in_scripts;    /* the part of data_commands that the client's scripts issued */
-    uint64_t last_write;    /* the value of data_commands after the client's last write */
+    uint64_t in_scripts;    /* how many of the client's commands on keys its scripts issued */
+    uint64_t last_write;    /* the client's count of commands on keys, as of its last write */
 } ClientTotals;
 
 typedef struct RequestUsage { /* the slot statistics of the client's latest request (slotusage.h) */
@@ -73,7 +73,7 @@ typedef struct RequestUsage { /* the slot statistics of the client's latest requ
 
 typedef struct Client {
     ClientId id;     /* CLIENT_NONE if the client disconnected while its script is still running */
-    ClientId number; /* the connection's ClientId; unlike `id`, it survives a disconnection */
+    ClientId number; /* identifies the connection, even after the client has disconnected */
     uint32_t shown_id; /* the ID that CLIENT ID reports; each process counts its own */
     uint32_t place;    /* the index in Server.clients */
     bool is_heard;     /* the client is in Server.heard, the list of those with unexecuted input */
@@ -98,7 +98,7 @@ typedef struct Client {
     /* This entry stands for the server's own connection to the target of a Valkey atomic slot migration. */
     bool exports;
     bool is_internal;  /* the client has logged in as another node, with the cluster's secret */
-    NodeId stands_for; /* in Redis's atomic slot migration: the node the client claims to be */
+    NodeId stands_for; /* the node that this client claims to be, in a Redis slot migration */
     bool no_evict;     /* set by CLIENT NO-EVICT; its only effect is a flag in CLIENT LIST */
     uint32_t db;       /* the database chosen by SELECT */
     const CommandRow *last; /* the client's last command, or NULL */

@@ -158,7 +158,8 @@ static bool is_wanted(const Request *request, const Scan *scan, const Key *key)
     return scan->type == VALUE_NONE || scan->type == key->value.type;
 }
 
-/* Replies with the next keys of the cursor's slot and, unless SLOT or MATCH fixes it, its owner's adjacent slots. */
+/* Replies with the next keys, from the cursor's slot on. Unless the scan is limited to one slot, it continues through
+ * the following slots that have the same owner. */
 static void scan_range(Request *request, const Scan *scan)
 {
     const NodeId *owner = request->server->parts.node->owner;

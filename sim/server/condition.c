@@ -5,7 +5,7 @@
 #include "sim/server/server_internal.h"
 #include "sim/trace/observed.h"
 
-/* The time left that is reported for a pause without a deadline (cluster-slot-migration-write-pause-timeout). */
+/* The duration that is reported for a pause of clients that has no deadline, as in an atomic slot migration. */
 #define PAUSE_ASSUMED_MS 10000
 
 uint64_t password_hash(Slice password)

@@ -31,8 +31,8 @@ static void expire_hash(Server *server, Keyspace *keys, Key *key, FieldsCycle *c
     keyspace_field_expiry(keys)->expired_by_cycle += done.count;
 }
 
-/* Expires the hash fields of one database, and returns a lower bound of the remaining expiry times. The loop runs
- * backwards, because a hash that has no expiring field left is replaced in the list by the last hash. */
+/* Deletes the expired hash fields of one database, and returns a time before which no other field expires. It visits
+ * the list of hashes with expiring fields backwards, because removing a hash moves the last one into its place. */
 static uint64_t expire_database(Server *server, Keyspace *keys, FieldsCycle *cycle, NodeEnv *env)
 {
     uint64_t due_ms = UINT64_MAX;

@@ -4,7 +4,7 @@
 #include "sim/base/hash/hash.h"
 #include "sim/base/hash/xxh3.h"
 
-#define FILTER_BITS 3u /* the bits that each SET-like command of a script sets in a Bloom filter */
+#define FILTER_BITS 3u /* bits set per command in the Bloom filter of a script's writes */
 
 typedef enum ChangeKind { IDEMPOTENT, ASSIGNS, CUMULATIVE } ChangeKind;
 
@@ -48,7 +48,7 @@ static uint32_t hash_of(Slice key)
     return (uint32_t)xxh3_of(key) | 1;
 }
 
-/* Marks a request as unsafe to repeat after INCR, RPUSH or the like, unless it has just deleted or set that key. */
+/* Marks a request as unsafe to repeat if it runs INCR, RPUSH or the like on a key that it has not just reset itself. */
 void idempotence_note_change(RequestEffect *effect, const CommandRow *row, const Slice *argv,
                              uint32_t argc)
 {
@@ -56,7 +56,7 @@ void idempotence_note_change(RequestEffect *effect, const CommandRow *row, const
     effect->is_cumulative |= effect->replaced_key == 0 || effect->replaced_key != hash_of(argv[1]);
 }
 
-/* Hashes the arguments of a script's SET-like command. If a retry passes others, they depended on the old data. */
+/* Records a hash of the arguments of a script's SET-like command, to detect whether a retry writes other values. */
 void idempotence_note_assignment(RequestEffect *effect, const CommandRow *row, const Slice *argv,
                                  uint32_t argc)
 {

@@ -8,7 +8,7 @@
 
 /* A summary of the changes made by one execution of a request. Initialize it to zero. */
 typedef struct RequestEffect {
-    uint64_t assignments;  /* a Bloom filter of the arguments of a script's SET-like commands */
+    uint64_t assignments;  /* a Bloom filter of a script's writes, for comparison with a retry */
     uint32_t replaced_key; /* a hash of the last key that the request has deleted or overwritten */
     bool is_cumulative;    /* a write such as INCR built on the old value, so a retry adds to it */
 } RequestEffect;

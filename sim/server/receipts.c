@@ -88,7 +88,7 @@ bool receipts_begin_command(const Request *request)
     if (request->argc > 1) provenance_prefetch(origin->provenance, request->argv[1]);
     if (server->current->receipt.sink) note_sources(request);
     origin->is_recording = true;
-    /* Migrating or flushing a key that no client wrote (as from DEBUG POPULATE) starts no history of its writes. */
+    /* Do not track keys that no client wrote (as from DEBUG POPULATE) just because they are migrated or flushed. */
     origin->skips_new_keys = imports(request) || (effect_of(request->row) == FLUSHES &&
                                                   server->current->receipt.program == PROGRAM_NONE);
     origin->drops_on_request = effect_of(request->row) != CHANGES_PART;

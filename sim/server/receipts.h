@@ -19,10 +19,10 @@ typedef struct Receipt {
     uint64_t reply_end;    /* the offset at which the reply ends in the server's byte stream */
     const CommandRow *row; /* the command's entry in the table of commands; NULL if it is unknown */
     Blob error;            /* the beginning of an error reply, without the "-"; else empty */
-    Lineage lineage; /* identifies the writes in the server's data after this request's last one */
+    Lineage lineage; /* identifies the set of writes in the server's data after this request */
     RequestEffect effect;
     uint32_t client;
-    uint32_t write_count; /* the number of entries in Receipts.writes that belong to this request */
+    uint32_t write_count; /* the number of writes that were recorded for this request */
     bool has_reply, is_queued;
     bool has_blocked; /* the request was a blocking command, and has waited for keys or replicas */
     /* The request was a WAIT or WAITAOF that reported too few acknowledgements. */
@@ -53,7 +53,7 @@ void server_want_receipts(Server *server, uint32_t client, uint8_t program, Rece
 bool receipts_begin_command(const Request *request);
 /* Ends the tracking of the keys that a command changes. `is_dirty` says whether it has changed data. */
 void receipts_end_command(const Request *request, bool is_dirty);
-/* Reports a finished request to the audit. Call it before the reply is sent, or discarded if `is_muted`. */
+/* Reports a finished request to the audit. Call it before the reply is sent or (`is_muted`: CLIENT REPLY) dropped. */
 void receipts_on_flush(Server *server, Client *client, bool is_muted);
 /* Returns an array of WriteRef that identifies the writes which the reply to a simulated client acknowledges. It is
  * empty for real clients, whose writes are reported in Receipts. The caller frees it. */

@@ -18,7 +18,7 @@ typedef enum Redirect {
     REDIRECT_MOVED /* RedirectAnswer names the slot and its owner */
 } Redirect;
 
-/* A command to be routed. The routing of EXEC considers one for each queued command. */
+/* A command whose keys decide between execution and redirection. For EXEC there is one for each queued command. */
 typedef struct RedirectCommand {
     const CommandRow *row;
     const Slice *argv;
@@ -51,7 +51,7 @@ typedef struct RedirectAnswer {
 RedirectAnswer redirect_decide(const Node *self, const Keyspace *keys, uint64_t now_ms,
                                const RedirectQuery *query, Mem *mem);
 bool redirect_is_importing(const Node *self, uint16_t slot);
-/* Returns the primary whose slots this node may serve reads from: the node itself, unless it is a replica. */
+/* Returns the primary whose slots this node is allowed to serve reads for: the node itself, unless it is a replica. */
 NodeId redirect_read_owner(const Node *self, bool follows_chain);
 /* Writes the error reply; nothing for REDIRECT_LOCAL. `endpoint` is "10.0.0.2:6379". */
 void redirect_reply(const RedirectAnswer *answer, const char *endpoint, Reply *reply);

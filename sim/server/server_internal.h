@@ -28,7 +28,7 @@ typedef struct Output { /* bytes for a client that the simulator has not yet col
     Blob writes; /* which writes this reply acknowledges (an array of WriteRef) */
 } Output;
 
-/* A slot with sharded Pub/Sub subscribers, and its ownership at the last check for slots that have moved away. */
+/* A slot with sharded Pub/Sub subscribers, and its last known owner, so that they are unsubscribed when it moves. */
 typedef struct ShardSlot {
     uint16_t slot;
     NodeId owner;
@@ -53,7 +53,7 @@ struct Server {
     const AddrState *addrs;
     ARRAY_OF(Client *) clients; /* in the order in which they connected */
     ARRAY_OF(Client *) by_id;   /* the same clients, sorted by ClientId */
-    ARRAY_OF(Client *) heard;   /* all clients with unexecuted input; may include some without */
+    ARRAY_OF(Client *) heard;   /* the clients that possibly have unexecuted input; no others do */
     uint32_t turn;              /* the index of the next client to serve in round-robin order */
     ARRAY_OF(Output) outputs;
     uint32_t output_head;
@@ -71,7 +71,7 @@ struct Server {
     uint32_t monitors;  /* clients in MONITOR */
     uint32_t followers; /* the number of clients that have sent SYNC or PSYNC (follower.c) */
     bool has_followers; /* the replication stream is being kept for SYNC or PSYNC clients */
-    bool has_blocked;   /* a client may be blocked; false only if none is */
+    bool has_blocked;   /* false if no client is blocked; true if one possibly is */
     /* A key has changed, so clients that are blocked on keys must be checked. */
     bool keys_signalled;
     ARRAY_OF(Renamed) renamed;
@@ -121,7 +121,7 @@ struct Server {
     SimSpan extra_cost; /* the CPU time that the current request has used so far (request_run) */
     uint64_t commands, connections, expired, hits, misses; /* counters that INFO reports */
     uint64_t rejected, evicted;
-    /* The number of forks, and of unsaved changes, at the last fork; for the estimate of copy-on-write memory. */
+    /* The counts of forks and of unsaved changes as of the last fork, from which copy-on-write memory is estimated. */
     uint64_t forks_noted, dirty_at_fork;
     EvictionPool eviction;
     /* At the last request, memory was above maxmemory and eviction could not free enough. */
@@ -145,7 +145,7 @@ struct Request {
     uint32_t *streamed; /* points to the number of commands collected for propagation */
     bool waited;        /* the request was blocked on keys, and is now running again */
     bool called;        /* the command was executed, not refused or queued */
-    bool replicated;    /* the request is a SETSLOT that the replicas have already executed */
+    bool replicated; /* the request is a CLUSTER SETSLOT that the replicas have already executed */
 };
 
 /* The function that executes a command marked BY_SERVER in commands.def. */
@@ -226,8 +226,8 @@ void pending_note(Server *server, Client *client, const Pending *pending, SimTim
                   const PendingEnd *end);
 
 void client_append_addr(AddrState addr, Text *out);
-/* Counts the server-to-server links that INFO reports as clients: the link to the primary, replicas still in the
- * handshake, and slot exports. Adds those that are waiting to *waiting. */
+/* Counts the server-to-server connections that INFO reports as clients: to the primary, from replicas still in the
+ * handshake, and to targets of slot migrations. Adds those that CLIENT PAUSE holds back to *waiting. */
 uint32_t client_plain_links(const Server *server, const NodeEnv *env, uint32_t *waiting);
 
 void client_append_line(const Request *request, Client *client, Text *out);
@@ -253,13 +253,13 @@ void configure_read(Server *server, Slice conf); /* `conf` must be a validated r
 void address_init(Server *server);
 /* The listening port; 0 if there is none. */
 uint16_t address_port(const Server *server, bool is_tls);
-/* Would this CONFIG SET change the use of TLS, or a port of a TLS node? The simulator needs a restart for that. */
+/* Would this CONFIG SET change the use of TLS, or a port of a TLS node? In the simulator only a restart can do that. */
 bool address_is_fixed(const Server *server, const char *directive, Slice value);
 /* Connects to the client port of a node. */
 OutboundId address_connect(Server *server, NodeId node, OutboundListener *listener);
 /* Applies CONFIG SET port. Returns false if the port is in use. */
 bool address_listen(Server *server, Slice port, const Rules *rules);
-/* Applies a CONFIG SET to the announced addresses. `told_ip` says that cluster-announce-ip was set before. */
+/* Updates the node's announced addresses after a CONFIG SET. `told_ip`: cluster-announce-ip was set before it. */
 void address_on_config(Request *request, bool told_ip);
 /* Does this CONFIG SET request set the directive `name`? */
 bool configure_sets(const Request *request, const char *name);
@@ -378,7 +378,7 @@ void blocked_on_cron(Server *server, NodeEnv *env);
 void blocked_serve(Server *server, NodeEnv *env);
 /* Implements CLIENT UNBLOCK: ends the wait like a timeout, or with an error. Returns false if it cannot be ended. */
 bool blocked_end(Server *server, Client *client, bool error, NodeEnv *env);
-/* The node has a new primary: blocked clients get an error and are disconnected, or are redirected (§13.6). */
+/* Call when the node gets a new primary: disconnects blocked clients with an error, or redirects them (§13.6). */
 void blocked_on_new_primary(Server *server, NodeEnv *env);
 
 void backlog_set(Server *server, Client *client, uint64_t bytes);

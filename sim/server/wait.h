@@ -8,7 +8,7 @@
 /* Blocks the client until `count` replicas have acknowledged `offset`. A timeout of 0 waits forever (blocked.c). */
 void blocked_on_acks(Request *request, uint64_t offset, uint32_t count, uint64_t timeout_ms);
 
-/* Whether a waiting client has its acknowledgements, or can never get them. */
+/* Can a blocked WAIT or WAITAOF end? It can if it has enough acknowledgements, or needs an AOF that is now disabled. */
 bool wait_is_over(const Server *server, const Client *client);
 /* Replies to a blocked WAIT or WAITAOF with the number of acknowledgements so far. */
 void wait_reply(const Server *server, Client *client);

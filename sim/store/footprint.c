@@ -12,7 +12,7 @@
 
 #define OBJECT_SIZE         16
 #define EXPIRY_SIZE         8
-#define EMBEDDED_ENTRY_MAX  128 /* the most bytes of a hash field and value in one allocation */
+#define EMBEDDED_ENTRY_MAX  128 /* the largest hash field plus value that share one allocation */
 #define QUICKLIST_SIZE      48
 #define QUICKLIST_NODE_SIZE 40
 #define INTSET_HEADER       8
@@ -39,8 +39,8 @@ static const Layout layouts[PROFILE_COUNT] = {
     [PROFILE_VALKEY_9_1] = {16, 150, 150, 96, 2, 41, 560, 8, 10, 40},
 };
 
-/* How allocations are measured. With is_nominal, as in Redis's MEMORY USAGE, most are not rounded up to a size class of
- * jemalloc, and every element of a hash table is assumed to have an entry of 24 bytes. */
+/* Selects how memory is estimated. The "nominal" way is that of Redis's MEMORY USAGE: most allocations are not rounded
+ * up to a size class of jemalloc, and each element of a hash table counts an entry of 24 bytes. */
 typedef struct Meter {
     const Layout *layout;
     bool is_valkey, is_nominal;
@@ -50,7 +50,7 @@ typedef struct Meter {
 
 /* --- blocks --- */
 
-/* jemalloc has a size class for every 8 bytes up to 64, and then four for each doubling. */
+/* Rounds a size up to what jemalloc allocates: a multiple of 8 up to 64 bytes, then one of four sizes per doubling. */
 static uint64_t allocated(uint64_t size)
 {
     uint64_t step = 8;

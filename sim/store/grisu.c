@@ -45,7 +45,7 @@ static const Binary powers[POWER_COUNT] = {
     {0xbf21e44003acdd2du, 933},   {0x8e679c2f5e44ff8fu, 960},   {0xd433179d9c8cb841u, 986},
     {0x9e19db92b4e31ba9u, 1013},  {0xeb96bf6ebadf77d9u, 1039},  {0xaf87023b9bf0ee6bu, 1066}};
 
-/* With a binary exponent in EXPONENT_MIN..EXPONENT_MAX, the integer part of a 64-bit significand fits into 32 bits. */
+/* Grisu scales a number until its binary exponent is in this range, so that its integer part fits into 32 bits. */
 #define EXPONENT_MIN (-60)
 #define EXPONENT_MAX (-32)
 
@@ -78,8 +78,8 @@ static uint64_t multiply(uint64_t a, uint64_t b)
     return a_high * b_high + (a_high * b_low >> 32) + (a_low * b_high >> 32) + (middle >> 32);
 }
 
-/* Returns the index of a power of ten that scales this exponent into EXPONENT_MIN..EXPONENT_MAX. Two may do so, and the
- * last digit can depend on the choice, so the search starts from the same estimate as in the real servers. */
+/* Returns the index of the power of ten that scales a number with this binary exponent into the range that digit
+ * generation needs. Two can fit and give different last digits, so the search starts where the real servers' does. */
 static int find_power(int exponent)
 {
     int estimate = (int)((int64_t) - (exponent + POWER_COUNT) * 301029995664 / 1000000000000);
@@ -91,9 +91,9 @@ static int find_power(int exponent)
 
 /* The numbers that parse back to the double being printed form an interval. These are distances from its upper end. */
 typedef struct Distances {
-    uint64_t digits; /* from the rounding interval's upper end to the digits generated so far */
+    uint64_t digits; /* how far the digits so far are below the largest acceptable number */
     uint64_t value;
-    uint64_t lower; /* from the upper to the lower end of the double's rounding interval */
+    uint64_t lower; /* the width of the range of numbers that parse back to the same value */
 } Distances;
 
 /* Decrements the last digit, whose weight is `unit`, as long as that brings the digits closer to the exact value. */
@@ -111,8 +111,8 @@ static void add_digit(Decimal *out, uint64_t digit)
     if (digit > 0 || out->count > 0) out->digits[out->count++] = (char)('0' + digit);
 }
 
-/* Generates decimal digits of the upper end of the double's rounding interval, until they denote a number within the
- * interval. to.digits starts as that upper end, a fixed-point number with `shift` fractional bits. */
+/* Generates the decimal digits of the largest number that parses back to the value being printed, and stops as soon as
+ * the digits so far parse back to it too. to.digits is that number, in fixed point with `shift` fractional bits. */
 static void generate(Decimal *out, Distances to, int shift)
 {
     uint64_t one = UINT64_C(1) << shift, divisor = 1000000000;

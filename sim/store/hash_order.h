@@ -26,8 +26,8 @@ void hashorder_remove(HashOrder *order, Slice name);
 /* The result of one call of a scan, which may cover several tables. */
 typedef struct ScanBatch {
     Slices names;
-    Mem *mem;         /* the allocator of the array `names`, which the caller frees */
-    uint64_t count;   /* the batch is full after this many names, or ten times as many buckets */
+    Mem *mem;       /* the allocator of the array `names`, which the caller frees */
+    uint64_t count; /* the scan's COUNT: it stops after this many names, or 10 times the buckets */
     uint64_t buckets; /* the number of buckets visited so far */
 } ScanBatch;
 

@@ -10,8 +10,8 @@
 #include "sim/store/keyspace.h"
 #include "sim/trace/enums.h"
 
-#define WATCHED_KEYS_MAX   64 /* figures can watch this many keys by name, and as many by slot */
-#define JOURNAL_VALUE_SIZE 40 /* of a longer string value, only the size is recorded */
+#define WATCHED_KEYS_MAX   64 /* the most keys traced for figures by name; as many more by slot */
+#define JOURNAL_VALUE_SIZE 40 /* the longest string value that is traced; else only its size is */
 
 typedef struct WatchedKey {
     Blob name;
@@ -41,18 +41,18 @@ typedef struct JournalEntry {
 struct Journal {
     WatchedKeys *watched; /* the keys whose changes are collected; if NULL, none are */
     ARRAY_OF(JournalEntry) entries;
-    uint32_t committed; /* the entries before this index have their final value and cause */
+    uint32_t committed; /* how many of the recorded key changes have their final value and cause */
 };
 
 int watched_keys_find(const WatchedKeys *watched, Slice name); /* the key's list index, or -1 */
-/* Adds a new key to those whose changes are recorded. The caller has checked WATCHED_KEYS_MAX. */
+/* Adds a new key to those whose changes are traced for figures. The caller has checked that the list has room. */
 void watched_keys_add(WatchedKeys *watched, Slice name);
-/* Returns the key's index in `watched`, or -1. First adds the key if its whole slot is watched and there is room. */
+/* Returns the key's index among the keys traced for figures, or -1. Adds it first if its slot is traced and it fits. */
 int watched_keys_admit(WatchedKeys *watched, const Key *key);
 
-/* Call when a key has changed or is about to be removed. Returns its uncommitted entry; NULL if no figure shows it. */
+/* Starts to record a change or removal of a key, for figures. Returns the entry, or NULL if no figure shows the key. */
 JournalEntry *journal_open(Journal *journal, const Key *key);
-/* Completes the uncommitted entries with the current values of their keys, and with `change` and `client` as cause. */
+/* Finishes the key changes that are being recorded for figures: stores the keys' current values, and the cause. */
 void journal_commit(Keyspace *keyspace, KeyChange change, uint32_t client);
 
 #endif

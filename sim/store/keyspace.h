@@ -92,8 +92,8 @@ typedef struct DataOrigin {
     /* Cluster mode is off, so keys of the same name on other servers are unrelated. */
     bool is_alone;
     bool is_recording; /* the running client command's changes are recorded to trace lost writes */
-    bool skips_new_keys; /* do not record this command's changes to keys without recorded writes */
-    /* Keys that this command drops with their slot count as client deletions. */
+    bool skips_new_keys; /* this command's changes are tracked only for keys with tracked writes */
+    /* If this command (such as CLUSTER FLUSHSLOT) empties a slot, the keys count as deleted, not as migrated. */
     bool drops_on_request;
     Tombstones *tombstones; /* the keys that were deleted anywhere in the run; may be NULL */
     /* A client's write command is running, whether or not writes are recorded. */
@@ -168,13 +168,12 @@ uint32_t keyspace_places(const Keyspace *keyspace);
 Key *keyspace_at_place(const Keyspace *keyspace, uint32_t place);
 /* The bucket at which the expiry cycle continues. */
 uint32_t *keyspace_expiry_place(Keyspace *keyspace);
-/* keyspace_order returns the keys of a slot, or of ALL_SLOTS, in a real server's hash order; valid until the next
- * call. */
+/* keyspace_order returns the keys of one slot, or of all, in a real server's hash order; valid until the next call. */
 #define ALL_SLOTS SLOT_COUNT
 const HashOrder *keyspace_order(Keyspace *keyspace, uint32_t slot);
 /* Iterates over all keys, slot by slot. Pass NULL to get the first key; returns NULL after the last. */
 Key *keyspace_next(const Keyspace *keyspace, const Key *key);
-/* How many slots ahead keyspace_prefetch_walk reads, in a read-only loop over all keys. Zero its KeysAhead first. */
+/* How many slots ahead a read-only loop over all keys prefetches them into the CPU cache (keyspace_prefetch_walk). */
 #define KEYS_AHEAD 8
 typedef struct KeysAhead {
     const Key *cursors[KEYS_AHEAD];
@@ -190,8 +189,8 @@ typedef struct FieldExpiry { /* the state of the expiry of hash fields, shared b
     uint64_t expired, expired_by_cycle; /* counts of expired fields, for INFO */
 } FieldExpiry;
 FieldExpiry *keyspace_field_expiry(Keyspace *keyspace);
-/* Implements WATCH, and returns a handle. Any creation, change, expiry or deletion of the name touches the watch, even
- * if the key does not exist now (Redis: touchWatchedKey). Handles are reused after keyspace_unwatch. */
+/* Implements WATCH, and returns a handle. Any creation, change, expiry or deletion of a key with this name marks the
+ * watch as modified, even if no such key exists now (Redis: touchWatchedKey). Released handles are reused. */
 uint32_t keyspace_watch(Keyspace *keyspace, Slice name);
 bool keyspace_watch_touched(const Keyspace *keyspace, uint32_t watch);
 void keyspace_unwatch(Keyspace *keyspace, uint32_t watch);

@@ -9,9 +9,9 @@
 
 #include "sim/base/text/ip.h"
 
-/* The first pseudo IPv4 number for names and IPv6 addresses. Workloads give lower ones to names in their slot maps. */
+/* The first fake IPv4 number that stands for a host name or IPv6 address. Simulated clients use the lower ones. */
 #define IP_TEXT_FIRST 0x00010000u
-#define IP_UNNUMBERED 0x00FFFFFFu /* the `ip` of a name or IPv6 address that has no number yet */
+#define IP_UNNUMBERED 0x00FFFFFFu /* stands for a name or IPv6 address not yet given a number */
 
 typedef struct AddrState {
     uint32_t ip;             /* 10.0.0.1 is 0x0A000001; 0: unknown */

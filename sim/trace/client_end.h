@@ -23,7 +23,7 @@ typedef struct ClientOperation {
     SimSpan took;              /* the latency of a workload's operation; 0 for other commands */
 } ClientOperation;
 
-/* Counts the WRITE_ENDED records of a multi-key operation that have not been read yet. It starts as all zero. */
+/* How many per-key WRITE_ENDED records of a multi-key write are still to come, so that it is counted only once. */
 typedef struct ClientParts {
     HostId client;
     uint32_t left;

@@ -18,7 +18,7 @@ typedef struct Acquaintance {
  * clusters. `nodes` is the number of NodeIds in use. */
 uint16_t clusters_find(const Acquaintance *hosts, uint32_t count, uint32_t nodes,
                        uint16_t *cluster_of);
-/* Sets cluster_of[] for each host, and returns the number of clusters. A dead process counts with its last peers. */
+/* Sets cluster_of[] for each host, and returns the number of clusters. A dead server stays with the nodes it knew. */
 uint16_t clusters_at(const Trace *trace, const TraceState *state, uint16_t *cluster_of);
 
 #endif

@@ -27,7 +27,7 @@
     V(MSG_REPLY, "REPLY")
 typedef enum MsgKind { MSG_VALUES(ENUM_NAME) MSG_COUNT } MsgKind;
 
-/* cluster_state of one node, §5.6 */
+/* The values of cluster_state on one node (§5.6). */
 #define STATE_VALUES(V) \
     V(STATE_FAIL, "fail") \
     V(STATE_OK, "ok")
@@ -49,7 +49,7 @@ typedef enum ExitReason { EXIT_VALUES(ENUM_NAME) EXIT_COUNT } ExitReason;
     V(LOST_CLOSED, "connection closed")
 typedef enum LostReason { LOST_VALUES(ENUM_NAME) LOST_COUNT } LostReason;
 
-/* replication link of a replica to its primary, §10 */
+/* The states of a replica's replication link to its primary (§10). */
 #define REPL_VALUES(V) \
     V(REPL_NONE, "none") \
     V(REPL_CONNECT, "connect") \
@@ -85,7 +85,7 @@ typedef enum AtomicStep { ATOMIC_VALUES(ENUM_NAME) ATOMIC_COUNT } AtomicStep;
     V(CLEAR_NOBODY_SERVES, "reachable again and nobody is serving its slots")
 typedef enum ClearReason { CLEAR_VALUES(ENUM_NAME) CLEAR_COUNT } ClearReason;
 
-/* answer to a vote request, in the order of §6.6 */
+/* The answers to a request for a failover vote, in the order in which a primary checks them (§6.6). */
 #define VOTE_VALUES(V) \
     V(VOTE_GRANTED, "granted") \
     V(VOTE_NOT_A_VOTER, "not a voter") \

@@ -45,8 +45,8 @@ bool fault_changes(const TraceRecord *record)
     return kind_of(record) != FAULT_NONE;
 }
 
-/* Returns whether the record ends the fault. A host has at most one fault of each kind, so slow(3) ends slow(2). An
- * exit also ends a freeze. */
+/* Returns whether the record ends the fault. A host has at most one fault of each kind, so a new slowdown ends the
+ * previous one. The exit of a process also ends its freeze. */
 static bool ends(const TraceRecord *record, const Fault *fault)
 {
     if (fault->rule)
@@ -190,7 +190,7 @@ static Impact impact_of_rule(const NetRuleState *rule, HostId a, HostId b, SimSp
                       (bitset_has(rule->from, b) && bitset_has(rule->to, a));
     if (!is_between || rule->port == PORT_CLIENTS) return IMPACT_NONE;
     if (rule_stops(rule)) return IMPACT_BLOCKS;
-    /* Can the latency explain the peer's silence? Reconnecting and one ping cross the link four times. */
+    /* Latency can explain an unanswered ping if four trips (reconnect, ping, pong) take as long as the silence. */
     bool is_slow = rule->latency + rule->jitter >= silence / 4 || rule->bytes_per_s > 0;
     return rule->only_new || rule->loss_ppm > 0 || is_slow ? IMPACT_DELAYS : IMPACT_NONE;
 }
@@ -207,7 +207,7 @@ static Impact impact_of(const Fault *fault, const TraceRecord *suspicion, FaultN
     case FAULT_FREEZE: return at_peer ? IMPACT_BLOCKS : at_observer ? IMPACT_DELAYS : IMPACT_NONE;
     case FAULT_DISK_SLOW:
     case FAULT_SLOW: return at_peer || at_observer ? IMPACT_DELAYS : IMPACT_NONE;
-    /* Only a jump of the clock matters, because it makes an unanswered ping look old. */
+    /* A wrong clock causes a suspicion only if it jumped during the wait, which makes the ping look older. */
     case FAULT_CLOCK: return at_observer && fault->from >= since ? IMPACT_DELAYS : IMPACT_NONE;
     case FAULT_NETWORK: return impact_of_rule(fault->rule, suspicion->host, peer.host, silence);
     case FAULT_MESSAGE: return at_peer || at_observer ? IMPACT_DELAYS : IMPACT_NONE;

@@ -22,10 +22,10 @@ typedef enum FaultKind {
     FAULT_MESSAGE /* one dropped or delayed message; a momentary fault of its sender */
 } FaultKind;
 
-/* The kind of fault that this record starts, or FAULT_NONE. slow(1), free_disk() and a corrected clock end faults, so
- * their records start none. */
+/* The kind of fault that this record starts, or FAULT_NONE. A record that restores a host's normal speed, disk space or
+ * clock starts none. */
 FaultKind fault_started_by(const TraceRecord *record);
-/* Does the record start or end a fault? Every start of a process counts. */
+/* Does the record start or end a fault? True for every start of a process, even the first. */
 bool fault_changes(const TraceRecord *record);
 
 /* Marks an exit that is a step of an operation, such as a rolling restart. FaultList includes it because the node stops
@@ -68,15 +68,14 @@ void faults_deinit(FaultList *faults); /* leaves the list empty */
 /* Returns whether the host is down or has neither slots nor a primary, and all other nodes have forgotten it. `state`
  * must include the beliefs about other nodes. */
 bool faults_is_forgotten(const FaultList *faults, const TraceState *state, HostId host);
-/* Is record `seq` an exit that an operation, such as a rolling restart, planned? The record must have been read. */
+/* Is record `seq` a planned exit, as in a rolling restart? It must already have been passed to faults_read. */
 PlannedStop faults_planned(const FaultList *faults, uint64_t seq);
 /* These return the label ("removed") and the sentence ("is switched off after its removal") for a planned exit. */
 const char *planned_stop_label(PlannedStop stop);
 const char *planned_stop_sentence(PlannedStop stop, uint32_t host_count);
 
-/* Returns the fault that explains a SUSPECTED record, or NULL. The trace names no cause, because a node cannot know why
- * it gets no reply. The result is the first fault that blocked all replies during the silence, or else the last fault
- * that could delay them. */
+/* Returns the fault that explains why a node flagged a peer PFAIL (a SUSPECTED record), or NULL. That is the first
+ * fault that blocked all of the peer's replies while the node waited, or else the last fault that could delay them. */
 const Fault *faults_behind(const FaultList *faults, const TraceRecord *suspicion);
 
 /* Returns whether the fault is in effect right after record `seq`. */

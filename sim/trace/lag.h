@@ -14,8 +14,8 @@ Lags *lags_create(Mem *mem);
 void lags_destroy(Lags *lags); /* NULL is allowed */
 /* Updates the lags from the next record of the trace, which may be of any type. */
 void lags_take(Lags *lags, const TraceRecord *record);
-/* Returns the first host from `host` on that has lagged since it was last queried, or HOST_NONE. Sets *lag to its
- * highest lag in that period, and resets that maximum. */
+/* Iterates over lagging replicas: returns the first host from `host` on with any replication lag since its last query,
+ * or HOST_NONE. Sets *lag to its highest lag in that period, and starts a new period. */
 HostId lags_next(Lags *lags, HostId host, SimTime now, SimSpan *lag);
 
 #endif

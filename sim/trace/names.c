@@ -43,7 +43,7 @@ static uint32_t run_end(const Names *names, uint32_t from)
     return end - from >= 3 ? end : from + 1;
 }
 
-/* Appends the names and frees them. If they are too many, it appends their count with `noun` and returns false. */
+/* Appends the names and frees them. If they are too many, appends a count such as "57 nodes" and returns false. */
 static bool append_names(Names *names, NameStyle style, const char *noun, Text *out)
 {
     uint32_t pieces = 0, piece = 0, start = out->size;

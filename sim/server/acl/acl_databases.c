@@ -61,7 +61,7 @@ void acl_describe_databases(const AclUser *user, const char *if_none, Text *out)
 
 /* --- commands --- */
 
-/* May the user access the database that `word` names? An invalid number passes; the command itself rejects it. */
+/* Is the user allowed to access the database numbered `word`? True for an invalid number, which the command rejects. */
 static bool may_name(const AclUser *user, Slice word, AclDatabase current)
 {
     int64_t number = 0;

@@ -31,7 +31,7 @@ typedef enum ClientField {
     FIELD_COUNT
 } ClientField;
 
-/* An attribute of a client: `number` up to FIELD_IDLE, else `text`. An empty name or address matches no filter. */
+/* The value of a client's attribute: a number (ID, type, database, age, idle time) or a text (all others). */
 typedef struct FieldValue {
     int64_t number;
     Slice text;

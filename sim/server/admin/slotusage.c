@@ -118,8 +118,8 @@ void slotusage_check_owners(Server *server, const NodeEnv *env)
 
 /* --- the slot of a request --- */
 
-/* Stores the slot of the command's keys in *usage. Returns false if the keys span several slots, or if *usage already
- * holds another slot. */
+/* Finds the slot to which a request's statistics are charged, and stores it in *usage. Returns false if the keys span
+ * several slots, or if *usage already holds another slot. */
 static bool take_slot(const CommandRow *row, const Slice *argv, uint32_t argc, RequestUsage *usage,
                       Mem *mem)
 {
@@ -177,8 +177,8 @@ void slotusage_add_output(Server *server, uint16_t slot, uint64_t bytes)
     if (counts(server, SLOT_STATS_NETWORK)) counters_of(server, slot)->bytes_out += bytes;
 }
 
-/* Counts the reply to a redis.call as output. The script itself is charged to the slot of its keys, or to no slot if it
- * may use several slots, as every script without a shebang may. */
+/* Adds the size of a redis.call's reply to the output statistics of its slot. The script itself is charged to the slot
+ * of its keys, or to none if it is allowed to use several slots, as every script without "#!" is. */
 static void on_script_call(const Request *request, uint32_t reply_bytes)
 {
     Server *server = request->server;
@@ -190,7 +190,7 @@ static void on_script_call(const Request *request, uint32_t reply_bytes)
     script->slot = (uint16_t)run->slot;
 }
 
-/* As in the real servers, each command in a transaction counts EXEC's whole reply so far as output of its slot. */
+/* Adds a command's reply to its slot's output. As in real servers, inside EXEC that includes all earlier replies. */
 void slotusage_on_call(const Request *request, uint32_t reply_start)
 {
     Server *server = request->server;

@@ -23,7 +23,7 @@ typedef struct SlotCounters {
 typedef struct SlotUsage {
     uint32_t groups;        /* the enabled kinds of metrics, as SLOT_STATS_* flags */
     SlotCounters *counters; /* an array indexed by slot; NULL while all counters are 0 */
-    /* This shard's primary and (next field) its slots when last checked; a change resets the counters concerned. */
+    /* This shard's primary and its slots at the last check, so that the counters of moved slots can be reset. */
     NodeId primary;
     SlotsId slots;
     Client *requester; /* the client whose request is being answered, or NULL */
@@ -31,7 +31,7 @@ typedef struct SlotUsage {
 
 /* Applies the current value of cluster-slot-stats-enabled. */
 void slotusage_on_config(Server *server);
-/* May CONFIG SET change cluster-slot-stats-enabled to this well-formed value? */
+/* Is CONFIG SET allowed to change cluster-slot-stats-enabled to this well-formed value? */
 bool slotusage_can_enable(const Request *request, Slice value);
 /* Appends the value of cluster-slot-stats-enabled, as CONFIG GET reports it. */
 void slotusage_append_config(const Server *server, Text *out);

@@ -22,7 +22,7 @@ typedef struct UsageSample {
 
 typedef struct Usage { /* the usage counters of one Server */
     uint64_t in, out, reads, writes;
-    /* The bytes received and sent for Valkey's atomic slot migrations; they are included in `in` and `out`. */
+    /* The bytes received and sent for Valkey's atomic slot migrations; the server's traffic totals include them. */
     uint64_t slots_in, slots_out;
     SimSpan work, sockets; /* CPU time used for everything but socket I/O, and for socket I/O */
     uint64_t memory_peak;

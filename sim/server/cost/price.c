@@ -39,8 +39,8 @@ static uint32_t range_count(const Node *node)
     return count;
 }
 
-/* Valkey caches the reply to CLUSTER SLOTS for each RESP version. Simplified: the cache counts as rebuilt only when the
- * reply has changed, not at every change of nodes.conf. */
+/* Is this CLUSTER SLOTS reply charged only the CPU time of a cached one? Valkey caches one per RESP version.
+ * Simplified: the cache counts as rebuilt only when the reply has changed, not at every change of nodes.conf. */
 static bool finds_slots_cached(const Request *request, ReplyStart start)
 {
     if (!rule_on(request->env->rules, RULE_REPLIES_CACHED)) return false;

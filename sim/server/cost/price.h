@@ -12,7 +12,7 @@ typedef enum Price {
 #undef PRICE
 } Price;
 
-/* Adds to the request's CPU time `count` times the measured time of one operation, `price` (prices.def). */
+/* Adds to the request's CPU time the cost of `count` operations of the kind `price`, as measured in prices.def. */
 void price_add(const Request *request, Price price, uint64_t count);
 
 /* Where the reply to a request begins in the client's buffer. */

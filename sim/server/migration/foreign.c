@@ -29,7 +29,7 @@ bool foreign_is_hidden(const Server *server, uint32_t slot, const NodeEnv *env)
     return hides(server, env) && is_foreign(server->parts.node, slot);
 }
 
-/* Must this request skip keys in slots of other shards? DBSIZE on a primary does so only during an atomic import. */
+/* Does this request list or count keys, and so skip other shards' slots? A primary's DBSIZE: only while importing. */
 static bool lists_keys(const Request *request)
 {
     const SlotTask *task = request->server->slottasks.active;

@@ -29,7 +29,7 @@ typedef struct OutboundWish {
 } OutboundWish;
 
 typedef struct OutboundNews {
-    ConnNews kind; /* CONN_CLOSED invalidates `id`; CONN_LATE (id 0) means that a wait timed out */
+    ConnNews kind; /* what happened to the connection, or that a blocking wait timed out */
     OutboundId id;
     Slice bytes; /* for CONN_BYTES: the received data, valid only during the callback */
 } OutboundNews;
@@ -40,7 +40,7 @@ typedef void OutboundListener(Server *server, const OutboundNews *news, NodeEnv 
 /* The outbound connections of one Server. */
 typedef struct Outbound {
     ARRAY_OF(OutboundListener *) listeners; /* each connection's callback, at OutboundId - 1 */
-    OutboundListener *holder; /* the callback that gets CONN_LATE if a blocking wait times out */
+    OutboundListener *holder; /* the callback to notify if MIGRATE's wait for a reply times out */
     ARRAY_OF(OutboundWish) wishes;
     uint32_t wish_head;
     OutboundId last_id;

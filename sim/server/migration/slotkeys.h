@@ -50,10 +50,10 @@ void slotkeys_begin(Server *server, SlotCopy *copy, const uint64_t *slots, SimTi
 bool slotkeys_next(SlotCopy *copy, SimTime now, SlotPiece *piece);
 /* Records that the target has acknowledged a chunk of the snapshot. Returns how many more chunks may be sent now. */
 uint32_t slotkeys_on_read(SlotCopy *copy, SimTime now);
-/* Returns the time at which the child will have written everything, or 0 if that cannot be predicted yet. The child
- * ends before the receiver has read the last part, because the socket buffers take that part. */
+/* Predicts when the child process that sends a migration's snapshot will exit; returns 0 if that is not known yet. It
+ * exits before the target has read the last bytes, because the socket buffers take them. */
 SimTime slotkeys_child_ends(const SlotCopy *copy, SimTime now);
-/* When a snapshot's child stops writing if the target stalls: it has finished, or the sockets are full (is_blocked). */
+/* When the child that sends a snapshot stops writing if the target reads no more, and whether full sockets block it. */
 typedef struct ChildStop {
     SimTime time;
     bool is_blocked;

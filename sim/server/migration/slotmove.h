@@ -59,7 +59,7 @@ typedef struct SlotExport {
     /* The entry for the connection to the target in CLIENT LIST; NULL before SYNCSLOTS ESTABLISH, and after it ends. */
     Client *client;
     Text input;
-    /* A sequence number: of the waiting migrations, the one whose target was ready first gets the next snapshot. */
+    /* Orders the migrations that wait for a snapshot: the one whose target was ready first has the lowest number. */
     uint32_t ready;
     SlotCopy copy;
     uint64_t paused_until_ms; /* when the source's write pause for the handover ends, in Unix ms */
@@ -67,7 +67,7 @@ typedef struct SlotExport {
     uint64_t streamed, confirmed;
     uint64_t asked_at; /* the bytes of writes sent when the target was last asked to acknowledge */
     bool is_asked, is_granted;
-    uint32_t greetings; /* keepalives that the target has yet to answer; those ACKs are ignored */
+    uint32_t greetings; /* keepalives whose ACK is still due; those ACKs confirm no data */
     OutputExcess excess;
     bool had_no_owner; /* some of the slots were unassigned for a time, as after DELSLOTS */
 } SlotExport;
@@ -75,14 +75,14 @@ typedef struct SlotExport {
 typedef struct SlotMove {
     SlotMoveState state;
     bool is_import;
-    bool was_told;    /* the import is known only from the primary or a file, without its nodes */
+    bool was_told;    /* the import was learned from the primary or a data file, not the source */
     bool was_demoted; /* the importing node has become a replica, and only tracks the import */
     /* For an import that must be aborted before the event loop sleeps: the error message; otherwise NULL. */
     const char *failure;
     char name[NODE_ID_SIZE];
     NodeId source, target;
     uint64_t slots[BITSET_WORDS(SLOT_COUNT)];
-    SlotsId seen;         /* the slots that the source owned when the owners were last checked */
+    SlotsId seen;         /* the source's slots at the last check, to detect a change of owner */
     Text ranges, message; /* `ranges` lists the slots, as in "0-99 200-200" */
     uint64_t created_s, updated_s, heard_ms; /* Unix times of creation, last change, last contact */
     ClientId client;                         /* for an import: the source's connection */
@@ -96,13 +96,13 @@ typedef struct SlotMoves {
     uint32_t open;              /* the number of unfinished migrations */
     uint32_t ready; /* counts the migrations whose target has become ready for a snapshot */
     bool announces; /* a PONG to all nodes is due, to announce a change of slot ownership */
-    bool prevents_pause, prevents_takeover; /* DEBUG SLOTMIGRATION: stall before that step */
+    bool prevents_pause, prevents_takeover; /* DEBUG SLOTMIGRATION stalls these two steps */
 } SlotMoves;
 
 void slotmove_on_cron(Server *server, NodeEnv *env);
 void slotmove_before_sleep(Server *server, NodeEnv *env);
 void slotmove_deinit(Server *server);
-/* Returns true if this primary has an unfinished Valkey migration, so that writes must be passed to slotmove_feed. */
+/* Returns true if this primary has an unfinished Valkey slot migration, which must see each propagated write. */
 bool slotmove_is_fed(const Server *server);
 void slotmove_feed(Server *server, const SlotChange *change, NodeEnv *env);
 void slotmove_end_feed(Server *server, NodeEnv *env);
@@ -113,7 +113,7 @@ bool slotmove_has_child(const Server *server);
 void slotmove_append_memory(const Server *server, Text *out);
 /* Is this server the source of an unfinished migration? */
 bool slotmove_exports(const Server *server);
-/* Fails the unfinished imports that a starting primary has found in its data file. */
+/* Marks as failed the unfinished slot imports that a starting primary has found in its data file. */
 void slotmove_after_loading(Server *server, NodeEnv *env);
 /* Call before a replica becomes an empty primary. Aborts the slot imports that it tracks for its old primary. */
 void slotmove_on_detach(Server *server, NodeEnv *env);
@@ -126,7 +126,7 @@ void slotmove_check_reply(Server *server, Client *client, const NodeEnv *env);
 /* For CLIENT LIST: returns the connection to a migration target with the lowest client ID above `shown_id`, or NULL. */
 Client *slotmove_client_after(const Server *server, uint32_t shown_id);
 
-/* Returns true until the migration has succeeded, failed or been cancelled. The rest is for slotmove*.c only. */
+/* Is the migration unfinished? This and the following functions are for the slotmove*.c files only. */
 static inline bool slotmove_is_open(const SlotMove *move)
 {
     return move->state < SLOTMOVE_SUCCESS;

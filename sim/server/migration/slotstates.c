@@ -55,12 +55,12 @@ typedef enum Origin { FROM_FILE, FROM_PRIMARY } Origin;
 static void load(Server *server, Origin origin, NodeEnv *env)
 {
     Node *node = server->parts.node;
-    /* Read from a copy, because each import that ends or begins below overwrites the saved state. */
+    /* Read from a copy, because restoring the slot migrations below overwrites the keyspace's saved state of them. */
     Blob saved = blob_copy(server->mem, keyspace_open_slots(server->parts.keys));
     ByteReader in = {.bytes = (const uint8_t *)saved.chars, .size = saved.size};
     bool adopts = origin == FROM_PRIMARY && rule_on(env->rules, RULE_SETSLOT_REPLICATED) &&
                   !node_is_primary(node);
-    slottrim_cancel(server, env); /* Redis cancels only key deletions, not its migration tasks */
+    slottrim_cancel(server, env); /* unlike Valkey, Redis keeps its migrations after a load */
     slotmove_clear(server, env);
     while (in.at < in.size) {
         uint64_t record = bytes_get_varint(&in);
@@ -72,7 +72,7 @@ static void load(Server *server, Origin origin, NodeEnv *env)
             if (origin == FROM_PRIMARY) slottask_track_import(server, ranges);
         } else {
             NodeId peer = (NodeId)bytes_get_varint(&in);
-            /* Valkey adds an unknown node that an open slot names to its node table, without address or role. */
+            /* If a migrating or importing slot names an unknown node, Valkey adds it, without address or role. */
             if (adopts && !peer_known(node, peer)) peer_add(node, peer, ADDR_NONE, 0, env);
             if (adopts) openslots_open(node, (uint32_t)(record >> 1), peer, record & 1, env);
         }

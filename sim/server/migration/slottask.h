@@ -72,7 +72,7 @@ typedef struct SlotTask {
     uint64_t slots[BITSET_WORDS(SLOT_COUNT)];
     Text ranges, error; /* `ranges` lists the slots, as in "0-99 200-200" */
     SlotNews news;
-    SlotsId seen; /* the slots that the source owned when the owners were last checked */
+    SlotsId seen; /* the source's slots at the last check, to detect a change of owner */
     uint32_t retries;
     uint64_t created_ms, started_ms, ended_ms, paused_ms; /* Unix time; 0 until the event occurs */
     uint64_t heard_ms;
@@ -81,11 +81,11 @@ typedef struct SlotTask {
     /* The destination's connections to the source: `main` for new writes, and `rdb` for the snapshot. */
     TaskChannel main, rdb;
     uint64_t accumulated; /* bytes of writes buffered at the destination when the snapshot ended */
-    /* The destination has served its other clients, so it may apply the next batch of buffered writes. */
+    /* The destination has served its clients, so it now applies more of the writes buffered during the snapshot. */
     bool is_batch_due;
     bool has_logged_wait, has_logged_limit;
 
-    /* The rest is for the source only. These are the destination's connections for new writes and for the snapshot. */
+    /* On the source: the client IDs of the destination's connections for new writes and for the snapshot. */
     ClientId main_client, rdb_client;
     SlotTaskState rdb_state;
     SlotCopy copy;
@@ -121,11 +121,11 @@ typedef struct SlotTasks {
     bool has_child;      /* a child process is sending keys, or its exit has not been noticed yet */
     SimTime child_until; /* when the child that sends the snapshot exits; 0 if not known yet */
     ToldTask *told;      /* on a replica: the migration that its primary has reported, or NULL */
-    /* The number of cron ticks and the Unix time of the last one, valid while a task exists. Every tenth tick retries a
-     * failed import. Timeouts use clock_ms, because redis-server reads the clock for them only once per tick. */
+    /* The number of cron ticks and the Unix time of the last one, valid while a migration exists. Every tenth tick
+     * retries a failed import. Timeouts use this time, because redis-server reads its clock only once per tick. */
     uint64_t ticks, clock_ms;
     uint64_t buffer_peak; /* the largest input buffer of any import, in bytes */
-    /* The destination's main connection after STREAM-EOF; the source closes it once it is itself a synced replica. */
+    /* The destination's connection after a finished transfer; the source closes it if it becomes a synced replica. */
     ClientId ended_channel;
     TaskPoint fail_channel;
     SlotTaskState fail_state;
@@ -154,7 +154,7 @@ void slottask_append_memory(const Server *server, Text *out); /* appends fields 
 /* Is this destination applying the writes that it buffered during the snapshot? Each batch of them needs a turn. */
 bool slottask_has_batches(const Server *server);
 
-void slottask_on_idle(Server *server); /* no input waits: lets more buffered writes run */
+void slottask_on_idle(Server *server); /* lets an import apply more of its buffered writes */
 /* Returns how many received bytes a destination leaves unread on this connection because its buffer is full. */
 uint64_t slottask_unread(const Server *server, OutboundId conn);
 /* Records how many bytes of output for this client do not fit into the socket buffers. */
@@ -163,7 +163,7 @@ void slottask_set_unsent(Server *server, ClientId client, uint64_t bytes);
 /* Creates one side of a slot migration. This and the following functions are for the slottask*.c files only. */
 SlotTask *slottask_create(Server *server, bool is_import, const uint64_t *slots, NodeEnv *env);
 void slottask_enter(Server *server, SlotTask *task, SlotTaskState state, NodeEnv *env);
-/* Fails the current attempt of a migration. The formatted reason and its states become last_error in its status. */
+/* Fails the current attempt of a migration, and stores the formatted reason for CLUSTER MIGRATION STATUS. */
 void slottask_fail(Server *server, SlotTask *task, NodeEnv *env, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
 /* Cancels a slot migration, and moves it to the list of past ones, so that it is not retried. */
@@ -173,9 +173,8 @@ void slottask_complete(Server *server, SlotTask *task, NodeEnv *env);
 void slottask_tell(Server *server, const SlotTask *task, NodeEnv *env);
 /* On a replica: stores the state of a migration that its primary reports with CLUSTER SYNCSLOTS CONF ASM-TASK. */
 void slottask_take_told(Server *server, Slice words);
-/* Returns true if the keys of the slots in `lost`, which this node has just lost, must not be deleted now. Either their
- * deletion is already scheduled (slottrim.h), or the node has lost all slots of its failed migration and no others:
- * Redis then only cancels the migration, and the keys stay, hidden. */
+/* Returns true if this node must not delete the keys of the slots that it has just lost. Either their deletion is
+ * already scheduled, or they are exactly the slots of its failed outgoing migration, whose keys Redis keeps hidden. */
 bool slottask_keeps_lost_keys(const Server *server, const uint64_t *lost);
 /* Records that this replica has synchronized with a primary that is importing the slots in `ranges`. */
 void slottask_track_import(Server *server, Slice ranges);

@@ -9,7 +9,7 @@
 
 #include <inttypes.h>
 
-#define BLOCK_BYTES ((uint64_t)1 << 20) /* the destination's buffer grows in such blocks */
+#define BLOCK_BYTES ((uint64_t)1 << 20) /* the block size of the destination's buffer of writes */
 
 /* Executes a command from the migration's source as a hidden client. Its CPU time is charged at the end of the turn. */
 static void run_command(Server *server, const Slices *words, NodeEnv *env)
@@ -74,7 +74,7 @@ static uint64_t waiting_bytes(const SlotTask *task)
     return buffers ? task->main.input.size - task->main.consumed : 0;
 }
 
-/* Returns the memory of the destination's buffer of writes: whole blocks, up to the first that exceeds its limit. */
+/* Returns the memory in which the destination buffers writes during the snapshot: whole blocks, up to its limit. */
 static uint64_t buffer_size(const Server *server)
 {
     uint64_t blocks = (waiting_bytes(server->slottasks.active) + BLOCK_BYTES - 1) / BLOCK_BYTES;
@@ -125,7 +125,7 @@ void slottask_on_idle(Server *server)
     if (slottask_has_batches(server)) server->slottasks.active->is_batch_due = true;
 }
 
-/* Applies one batch of the writes buffered during the snapshot. Each 16 KiB costs one key-load-delay. */
+/* Applies one batch of the writes buffered during the snapshot. The setting key-load-delay is charged per 16 KiB. */
 static void apply_batch(Server *server, SlotTask *task, NodeEnv *env)
 {
     uint64_t before = task->applied, left = task->accumulated - before;

@@ -15,7 +15,7 @@ typedef struct Request Request;
 typedef struct Server Server;
 typedef struct SlotTrims SlotTrims; /* a server's scheduled and running deletions of slots' keys */
 
-void slottrim_add(Server *server, const uint64_t *slots); /* schedules deleting their keys */
+void slottrim_add(Server *server, const uint64_t *slots); /* schedules deleting the slots' keys */
 /* Schedules deleting the keys of those of `slots` that contain keys although this node does not own them. */
 void slottrim_add_strangers(Server *server, const uint64_t *slots, const NodeEnv *env);
 void slottrim_start(Server *server, const uint64_t *slots, const NodeEnv *env);
@@ -28,7 +28,7 @@ void slottrim_deinit(Server *server);
 bool slottrim_has(const Server *server, const uint64_t *slots);
 bool slottrim_has_all(const Server *server, const uint64_t *slots);
 bool slottrim_is_quiet(const Server *server);
-/* Must this replica stop applying the stream, as its primary imports slots whose old keys it is still deleting? */
+/* Must this replica hold back the replication stream, because its primary imports slots that it is still emptying? */
 bool slottrim_blocks_primary(const Server *server);
 void slottrim_add_hidden(const Server *server, uint64_t *hidden);
 void slottrim_append_info(const Server *server, Text *out); /* appends fields to CLUSTER INFO */

@@ -19,7 +19,7 @@ static bool check_trim(const Request *request, uint64_t *slots)
     if (ranges < 1 || ranges > SLOT_COUNT || request->argc != 3 + 2 * (uint64_t)ranges)
         return refuse(request, "invalid number of ranges");
     if (!slottask_read_slots(request, 3, slots)) return false;
-    /* Skip the check of ownership while loading: later commands in the append-only file may import the slots again. */
+    /* While an AOF loads, allow TRIMSLOTS even on slots that this node owns: it can have imported them again later. */
     if (request->server->persist.is_loading) return true;
     uint32_t slot = bitset_next(slots, SLOT_COUNT, 0);
     for (; node_is_primary(node) && slot < SLOT_COUNT;

@@ -47,12 +47,13 @@ typedef struct Persist {
     bool save_scheduled, rewrite_scheduled;
     AofState aof;
     Text buffer; /* commands that were executed, but not yet written to the append-only file */
-    Text first;  /* commands that wait while the rewrite that creates the first AOF is running */
+    Text first;  /* commands that wait until the initial AOF has been created by a rewrite */
     uint64_t last_fsync_s, postponed_s;
     SimTime fsync_done;    /* when the running background fsync completes; 0 if none is running */
     uint32_t fsync_target; /* the bytes of AOF commands that the running fsync makes durable */
     uint64_t fsync_data;
-    /* The writes that the AOF has: after the running fsync, after the next kernel write-back, and with `first`. */
+    /* Identify the client writes that the AOF will contain: durably after the running fsync, durably after the kernel's
+     * next flush of dirty pages, and after its initial rewrite. */
     Lineage fsync_lineage, write_back_lineage, first_lineage;
     uint64_t fsync_offset; /* the replication offset that the running fsync covers */
     uint64_t safe_offset;  /* the replication offset up to which the AOF is durable, for WAITAOF */
@@ -89,11 +90,11 @@ void persist_deinit(Server *server);
  * append-only file, if there is one, and count as changes for the `save` directive. */
 void persist_take_initial_keys(Server *server, NodeEnv *env);
 
-/* Appends to `copies` (on the C heap) the Lineage of all data still being written to disk: which writes it contains. */
+/* For finding lost writes: appends to `copies` (C heap) an ID of the writes in all data still on its way to disk. */
 void persist_list_copies(const Server *server, Lineages *copies);
 /* Appends propagated commands to the buffer of the append-only file. */
 void persist_feed(Server *server, Slice commands);
-/* Returns the time until which persist_cron has no work unless something else happens; 0 if it may have work now. */
+/* Returns the time until which the cron tick has no persistence work, if the server gets no input; 0 if unknown. */
 SimTime persist_quiet_until(const Server *server);
 void persist_cron(Server *server, NodeEnv *env);
 /* Writes the append-only file before the event loop sleeps, and thus before replies are sent. Returns how long the
@@ -121,7 +122,7 @@ void persist_flush_all(Server *server, NodeEnv *env); /* writes and fsyncs the a
 
 /* Returns the MISCONF error, with its '-', if a disk error makes the server refuse writes; otherwise NULL. */
 const char *diskerror_misconf(const Server *server);
-/* Are writes refused until a snapshot succeeds, or will they be once the failing child exits? */
+/* Does the server refuse writes (MISCONF) because a snapshot has failed, or will it once the running BGSAVE fails? */
 bool diskerror_awaits_save(const Server *server);
 /* Returns true and sets *why if a disk error refuses this write or PING. If the write comes from the primary or from a
  * slot import, the process exits, unless replica-ignore-disk-write-errors is set. */
@@ -140,7 +141,7 @@ uint64_t persist_load_bytes(const Server *server);
 void persist_load(Server *server, NodeEnv *env);
 /* Returns false if the data file has an RDB version that this server cannot read; loading it ends the process. */
 bool persist_can_load(const Server *server, const NodeEnv *env);
-/* The *_span functions return the time to load data, and persist_read_* load it, as for DEBUG RELOAD and LOADAOF. */
+/* Returns the time to load a serialized keyspace. The next functions time and load the RDB file and the AOF. */
 SimSpan persist_image_span(const Server *server, Slice image, uint64_t data);
 SimSpan persist_rdb_span(const Server *server);
 SimSpan persist_aof_span(const Server *server);

@@ -105,7 +105,7 @@ typedef struct Call {
     Run *run;
     uint32_t flags;
     bool is_from_primary;
-    /* Only a script's first write can be refused because of the server's state. */
+    /* This is the script's first write. Only that one is refused for OOM, MISCONF, READONLY or too few replicas. */
     bool is_first_write;
     int32_t slot; /* the slot of the command's keys; -1 if the command was not routed */
 } Call;
@@ -171,7 +171,7 @@ static const char *check_replicas(Call *call)
     return "-NOREPLICAS Not enough good replicas to write.";
 }
 
-/* From here on the script counts as having written, even if a later check refuses the command. */
+/* Marks the script as having written, which holds even if a later check refuses this write command. */
 static const char *mark_written(Call *call)
 {
     call->run->written |= call->is_first_write;

@@ -79,7 +79,7 @@ bool script_call(Server *server, const Slice *words, uint32_t count, Slice *repl
 /* Sets the RESP version, 2 or 3, in which redis.call replies (redis.setresp). */
 void script_set_protocol(Server *server, uint8_t protocol);
 uint8_t script_protocol(const Server *server);
-/* Implements redis.set_repl. Simplified: the bit REPL_REPLICA (2) decides for both the replicas and the AOF. */
+/* Implements redis.set_repl. Simplified: the flag REPL_REPLICA switches propagation to both replicas and the AOF. */
 void script_set_replication(Server *server, uint32_t targets);
 /* The result of redis.acl_check_cmd. */
 typedef enum ScriptPermission {

@@ -55,7 +55,7 @@ typedef struct Scripting {
     ScriptState *states[SCRIPT_KIND_COUNT]; /* the Lua interpreters; NULL until first used */
     ARRAY_OF(CachedScript) cache;
     ARRAY_OF(Library) libraries;
-    /* The keyspace's change counter for function libraries, as it was when they were last loaded into the engine. */
+    /* The version of the keyspace's function libraries that the interpreter has loaded, to detect when to reload. */
     uint64_t libraries_version;
     uint32_t libraries_made;
     Library *loading; /* the library that FUNCTION LOAD is filling with functions */

@@ -26,7 +26,7 @@ Provenance *provenance_create(Mem *mem, const SimTime *now)
 
 /* --- the tree --- */
 
-/* Does the data at `copy` contain `write`? Walks up the tree of writes, where parents have lower branch numbers. */
+/* Does the copy of the data at position `copy` in the tree of all writes contain `write`, that is, descend from it? */
 bool provenance_contains(const Provenance *provenance, Lineage copy, Lineage write)
 {
     while (lineage_branch(copy) > lineage_branch(write))
@@ -39,8 +39,8 @@ HostId provenance_writer(const Provenance *provenance, Lineage write)
     return provenance->branches.items[lineage_branch(write)].host;
 }
 
-/* Numbers a new write, and returns the data's new position in the tree of writes. The tree forks unless the data's
- * previous write is the last one of a branch that this host has started. */
+/* Adds a new write to the tree of all writes, as a child of the last write in this server's data, and returns its
+ * position. It starts a new branch of the tree, unless that last write ends a branch that this host has started. */
 static Lineage advance(DataOrigin *origin)
 {
     Provenance *provenance = origin->provenance;
@@ -117,7 +117,7 @@ static void grow_table(Provenance *provenance)
 static void mark_changed(Provenance *provenance, KeyHistory *history)
 {
     if (history->rounds == 0) array_push(provenance->mem, &provenance->changed, history);
-    history->rounds = 2; /* compact twice: data that is in transit now will have arrived by then */
+    history->rounds = 2; /* tidy this key's writes twice, as some are still being replicated now */
 }
 
 static KeyHistory *add_key(Keyspace *keys, const Key *key)
@@ -138,7 +138,7 @@ static KeyHistory *add_key(Keyspace *keys, const Key *key)
 
 /* --- writes --- */
 
-/* Appends a WriteRun for one new write to the key's history. Most keys need one or two, so the capacity starts at 1. */
+/* Appends an entry for one new write to the key's list of writes. Most keys need one or two, so it grows from 1. */
 static WriteRun *add_run(DataOrigin *origin, KeyHistory *history, uint32_t flags)
 {
     Provenance *provenance = origin->provenance;
@@ -227,7 +227,7 @@ void provenance_discard(Provenance *provenance)
 {
     for (uint32_t i = 0; i < provenance->open.count; i++) {
         provenance->open.items[i].history->open = 0;
-        /* Queues the key for compaction, which frees its history if that has no writes. */
+        /* Queue the key for the periodic cleanup, which frees its list of writes if that is empty. */
         mark_changed(provenance, provenance->open.items[i].history);
     }
     array_clear(&provenance->open);
@@ -264,7 +264,8 @@ void provenance_copy(Keyspace *keys, Slice name, uint64_t now_ms)
     mem_free(NULL, fates, history->count);
 }
 
-/* Records a deletion that found no key. Simplified: it is not replicated, so it counts as impossible to lose. */
+/* Records a client's deletion of a key that did not exist, which makes the loss of earlier writes to it harmless.
+ * Simplified: it is not replicated, so it counts as impossible to lose. */
 static void note_deleted(Provenance *provenance, KeyHistory *history)
 {
     if (history->open == 0) history->replaced = ++provenance->write_count;
@@ -288,7 +289,7 @@ void provenance_flush(Keyspace *keys, const uint64_t *slots, bool all_databases)
     }
 }
 
-/* Returns the WriteRun that contains the write, or NULL. Those of different client programs can overlap in numbers. */
+/* Returns the entry of the key's history (consecutive writes of one client program) that includes `ref`, or NULL. */
 static WriteRun *find_run(const KeyHistory *history, WriteRef ref)
 {
     uint32_t at;

@@ -15,9 +15,9 @@
 
 #include "sim/store/keyspace.h"
 
-/* A Lineage (a position in the tree of writes) has the write's number in this many low bits, and the branch above. */
+/* The ID of a write has its sequence number in this many low bits, and above them its branch in the tree of writes. */
 #define LINEAGE_WRITE_BITS 42
-#define PROGRAM_NONE       0 /* the client program number of writers that are not real clients */
+#define PROGRAM_NONE       0 /* stands for "no real client program" as the author of a write */
 
 typedef enum WriteFlag {
     WRITE_CREATES = 1,  /* the write created the key */
@@ -25,7 +25,7 @@ typedef enum WriteFlag {
     WRITE_REPLACES = 4, /* the result does not depend on the old value: SET, DEL */
     WRITE_DROPS = 8,    /* the server has dropped the key, because the key or its slot has moved */
     WRITE_IMPORTS = 16, /* the key has migrated here */
-    WRITE_COPIED = 32   /* a value that lacks this write was copied into another key */
+    WRITE_COPIED = 32   /* this write was lost, and the key was then copied to another key */
 } WriteFlag;
 
 /* A series of successive writes by one client program to one key. */
@@ -35,7 +35,7 @@ typedef struct WriteRun {
     SimTime first_time, last_time;
     union {
         uint64_t expire_ms; /* the key's expiry after the last write */
-        Lineage source; /* for a migrated key: identifies the source server's data at that time */
+        Lineage source;     /* for a migrated key: which writes the source server had then */
     };
     uint64_t acked; /* writes whose reply has reached the client */
     /* The number of acknowledged writes that have already been counted as lost, so that none counts twice. */
@@ -44,7 +44,7 @@ typedef struct WriteRun {
     uint32_t unconfirmed; /* acknowledged writes that the client's next WAIT failed to confirm */
     uint32_t digest; /* a hash of the value, if the last write set a short string; otherwise 0 */
     uint8_t program, flags;
-    /* The data that clients see lacked these writes at the last count of losses, or ever since their execution. */
+    /* These writes were absent from the data that clients see when losses were last counted, or never were in it. */
     bool is_missing;
 } WriteRun;
 
@@ -52,22 +52,22 @@ typedef struct KeyHistory {
     struct KeyHistory *next;
     WriteRun *runs; /* the key's writes, oldest first */
     uint32_t count, capacity;
-    /* The number of the last write that overwrote or deleted the key and cannot be lost; it masks earlier losses. */
+    /* The number of the key's last overwrite or deletion that cannot be lost. Losing earlier writes is harmless. */
     uint64_t replaced;
-    Lineage exported; /* identifies the source's data when the key last migrated; 0 if never */
+    Lineage exported; /* which writes the source server had when the key last migrated, or 0 */
     uint64_t request; /* the number of the request that changed the key last */
     uint32_t id, hash, database, size;
     /* 1 + the key's index in the list of keys that the current command has changed; 0 if it is not in that list. */
     uint32_t open;
     uint16_t slot;
     HostId server;  /* the key's server if cluster mode is off; otherwise HOST_NONE */
-    uint8_t rounds; /* how many more compactions of the write histories will visit this key */
+    uint8_t rounds; /* how many more passes that merge old writes will visit this key */
     char name[];
 } KeyHistory;
 
 typedef struct Branch {
     Lineage parent, tip;
-    Lineage dropped; /* this branch's last event in which a server dropped a moved key; or 0 */
+    Lineage dropped; /* the last time in this chain of writes that a moved key was deleted, or 0 */
     HostId host;
 } Branch;
 
@@ -85,19 +85,19 @@ struct Provenance {
     KeyHistory **table;
     uint32_t places, key_count, last_id;
     ARRAY_OF(OpenWrite) open;
-    ARRAY_OF(KeyHistory *) changed; /* recently written keys, whose histories need compacting */
+    ARRAY_OF(KeyHistory *) changed; /* recently written keys, whose writes await merging */
 };
 
 typedef struct WriteRef {
     uint64_t number;
     uint32_t hash, key;  /* the hash of the key's name, and the ID of the key's history */
-    KeyHistory *history; /* valid, like the index `run`, only until histories are next compacted */
+    KeyHistory *history; /* caches the key's list of writes, until old writes are merged */
     uint32_t run;
     uint8_t program;
 } WriteRef;
 typedef ARRAY_OF(WriteRef) WriteRefs;
 
-/* Describes the command whose changes provenance_commit records as writes. */
+/* Describes the client command whose changes to keys are being recorded as writes. */
 typedef struct Writer {
     uint8_t program;
     bool replaces, imports;
@@ -126,7 +126,7 @@ uint32_t provenance_digest(const Key *key); /* a hash of a short string value; 0
 
 /* Prefetches the memory that a write to this key will need. It changes no result. */
 void provenance_prefetch(const Provenance *provenance, Slice name);
-/* provenance_open notes that the current command changes a key. provenance_commit or provenance_discard must follow. */
+/* How the running command changes a key. provenance_open notes a change; the caller then commits or discards it. */
 typedef enum OpenStep { OPEN_ADDED, OPEN_CHANGED, OPEN_REMOVED } OpenStep;
 void provenance_open(Keyspace *keys, const Key *key, OpenStep step);
 void provenance_commit(Keyspace *keys, const Writer *writer);
@@ -135,19 +135,20 @@ void provenance_discard(Provenance *provenance);
 void provenance_remove(Keyspace *keys, const Key *key, KeyChange change);
 /* Records that the key is being sent to another server. Does nothing if the keyspace has no Provenance. */
 void provenance_export(Keyspace *keys, const Key *key);
-/* Call before a client copies this key's value into another key. Marks the key's lost writes, which then count as lost
- * even if the key is overwritten later, because the other key lacks them too. */
+/* Call before a client copies this key's value into another key. Writes to this key that are lost now then stay counted
+ * as lost even if it is overwritten later, because the copy lacks them too. */
 void provenance_copy(Keyspace *keys, Slice name, uint64_t now_ms);
 /* These record that a client has deleted a key, or all keys of `slots` (NULL: every slot), even if they did not
  * exist. */
 void provenance_delete(Keyspace *keys, Slice name);
 void provenance_flush(Keyspace *keys, const uint64_t *slots, bool all_databases);
 
-/* Returns the history of the write's key, or NULL if compaction has removed it. */
+/* Returns the recorded writes of the key that `ref` wrote, or NULL if they were forgotten because none can be lost. */
 const KeyHistory *provenance_find_key(const Provenance *provenance, WriteRef ref);
 /* Returns the series of writes that contains this write, or NULL if the write can no longer be lost. */
 WriteRun *provenance_find(const Provenance *provenance, WriteRef ref);
-/* Returns the key's last series of writes in the data `copy` that has an unacknowledged write of `program`, or NULL. */
+/* Finds the latest entry for writes to this key that the data `copy` contains and that the client `program` has not had
+ * acknowledged. Returns NULL if there is none. */
 WriteRun *provenance_find_unacked(const Provenance *provenance, Lineage copy, Slice name,
                                   uint8_t program);
 
@@ -166,7 +167,7 @@ typedef enum WriteFate {
     FATE_LOST
 } WriteFate;
 
-/* Some copies of the data, and one key as they hold it. provenance_judge finds the writes to the key that they lack. */
+/* The input for finding one key's lost writes: the copies of the data to check, and the key as it exists in them. */
 typedef struct Holding {
     const Lineages *copies; /* a write is not lost if any of these copies of the data contains it */
     const Key *key;         /* NULL if no copy has the key */
@@ -175,7 +176,7 @@ typedef struct Holding {
 
 /* Has the key migrated to another server with a value that includes `write`? */
 bool provenance_is_exported(const Provenance *provenance, const KeyHistory *history, Lineage write);
-/* Decides for each WriteRun in the key's history whether it is kept, obsolete or lost, and stores that in `fates`. */
+/* Decides for each entry in a key's list of writes whether it is kept, lost, or missing but overwritten anyway. */
 void provenance_judge(const Provenance *provenance, const KeyHistory *history,
                       const Holding *holding, uint8_t *fates);
 

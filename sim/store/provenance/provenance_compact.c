@@ -14,8 +14,8 @@
 typedef struct Compaction {
     Provenance *provenance;
     const Lineages *copies;
-    Lineages cuts; /* where the tree of writes forks or a copy of the data ends; sorted */
-    /* The states of the data from which the current key has migrated. Writes must not be merged across them. */
+    Lineages cuts; /* sorted: the last write of each data copy, and writes where copies diverge */
+    /* The source server's last write at each migration of this key. Writes before and after one are never merged. */
     Lineages exports;
 } Compaction;
 
@@ -42,8 +42,8 @@ static void sort_unique(Lineages *list)
     list->count = kept;
 }
 
-/* Lists the positions in the tree of writes across which writes must not be merged: the ends of copies of the data, and
- * all forks. Some forks are needless, but finding out would take a walk to the root for each copy. */
+/* Lists the writes that must not be merged with later ones, because some copy of the data might have only the earlier:
+ * the last write of each copy, and every write after which two servers' data diverged. */
 static void list_cuts(Compaction *compaction)
 {
     const Provenance *provenance = compaction->provenance;
@@ -72,8 +72,8 @@ static bool is_in_a_copy(const Compaction *compaction, Lineage write)
     return false;
 }
 
-/* May two writes be merged, because every copy of the data has both or neither? `a` is the earlier one. Lost writes on
- * different branches of the tree of writes are kept apart, because their causes differ. */
+/* Can the records of two writes be merged, because every copy of the data has both or neither? `a` is the earlier one.
+ * Lost writes from different branches of the data's history are kept apart, because their causes differ. */
 static bool share_fate(const Compaction *compaction, Lineage a, Lineage b)
 {
     const Provenance *provenance = compaction->provenance;
@@ -90,7 +90,7 @@ static bool share_fate(const Compaction *compaction, Lineage a, Lineage b)
 
 /* --- one key --- */
 
-/* Does a later import of the key make this one redundant? An atomic slot migration imports each change of a key. */
+/* Is this record of the key's arrival by migration redundant? An atomic migration adds another with each change. */
 static bool is_superseded_import(const Compaction *compaction, const KeyHistory *history,
                                  uint32_t index)
 {
@@ -125,7 +125,7 @@ static bool continues(const Compaction *compaction, const WriteRun *earlier, con
     return share_fate(compaction, earlier->last, run->last);
 }
 
-/* Merges `run` into a series of writes, which has one WriteRun for each client program. Returns the new length. */
+/* Merges the writes `run` into the array `series`, which keeps one entry per client program. Returns its new length. */
 static inline uint32_t join(WriteRun *series, uint32_t count, WriteRun run)
 {
     uint8_t creates = count > 0 ? series[0].flags & WRITE_CREATES : 0;
@@ -156,7 +156,7 @@ static void forget_series(KeyHistory *history, const WriteRun *series, uint32_t 
     }
 }
 
-/* Does the series have a missing write that must be remembered: one not yet counted as lost, or a real client's? */
+/* Must these writes be remembered? Yes if one is missing, and is either not yet counted as lost or a real client's. */
 static bool has_missing_write(const WriteRun *series, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
@@ -166,7 +166,7 @@ static bool has_missing_write(const WriteRun *series, uint32_t count)
     return false;
 }
 
-/* Merges two adjacent series of writes that each create and remove the key, as a lock does. Returns the new length. */
+/* Merges the writes of two successive lifetimes (creation to removal) of a key, such as a lock. Returns the length. */
 static uint32_t join_lives(WriteRun *series, uint32_t count, uint32_t more)
 {
     uint32_t length = count;
@@ -186,8 +186,8 @@ static bool is_all_missing(const WriteRun *series, uint32_t count)
 static void merge_runs(const Compaction *compaction, KeyHistory *history)
 {
     WriteRun *runs = history->runs;
-    uint32_t start = 0, length = 0; /* the range in `runs` of the series of writes being merged */
-    /* runs[life .. life_end) is the last series of writes that creates and removes the key, and is missing entirely. */
+    uint32_t start = 0, length = 0; /* the range of the key's write entries that is being merged */
+    /* The range of entries for the key's last lifetime (creation to removal) whose writes are all missing. */
     uint32_t life = 0, life_end = 0;
     for (uint32_t i = 0; i < history->count; i++) {
         if (length > 0 && !continues(compaction, &runs[start + length - 1], &runs[i])) {

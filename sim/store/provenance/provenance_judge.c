@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#define IN_COPY 0x80 /* a temporary flag in a WriteFate: some copy of the data contains the write */
+#define IN_COPY 0x80 /* temporarily marks a write that some copy of the data contains */
 
 /* An iterator that goes backwards through the writes to a key that one copy of the data contains, across migrations. */
 typedef struct Walk {
@@ -26,7 +26,7 @@ static bool walk_back(Walk *walk)
     return false;
 }
 
-/* Marks a data copy's writes since the key's creation as not lost. Returns false if no recorded write created it. */
+/* Marks as kept the writes to a key that one copy of the data has, back to its creation. False if none created it. */
 static bool mark_copy(Walk walk, uint8_t *fates)
 {
     while (walk_back(&walk)) {
@@ -36,9 +36,8 @@ static bool mark_copy(Walk walk, uint8_t *fates)
     return false;
 }
 
-/* Marks the writes from a key's creation to its removal at `start` as not lost if no copy of the data has any of them:
- * the key's absence is then the right result. `has_original`: a copy has the key from before the first recorded
- * write. */
+/* If no copy of the data has any write from a key's creation to its removal (at `start`), marks those writes as not
+ * lost, since the key is rightly absent. `has_original`: some copy has the key from before its recorded writes. */
 static void excuse_life(Walk start, bool has_original, uint8_t *fates)
 {
     Walk walk = start;

@@ -3,17 +3,17 @@
 
 #include "sim/base/hash/hash.h"
 
-/* The copies of the data that contain a part of one branch of the tree of writes. Only these matter for its writes. */
+/* The copies of the data that have any write of one branch (a chain of consecutive writes made by one server). */
 typedef struct BranchCopies {
-    Lineage reach; /* the last write on this branch of the tree of writes that any data copy has */
+    Lineage reach; /* the last write of this chain of writes that any copy of the data has */
     Lineages copies;
-    const KeyHistory *chosen_for; /* the last key that selected these copies; avoids duplicates */
+    const KeyHistory *chosen_for; /* the last key checked against these copies; avoids repeats */
 } BranchCopies;
 
 typedef struct LossCount {
     const Provenance *provenance;
     const DataCopies *copies;
-    /* By branch of the tree of writes: the data copies that clients will see, and those that may be overwritten. */
+    /* For each chain of writes, the data copies that have part of it: those that clients will see, and stale ones. */
     BranchCopies *current, *outdated;
     Lineages chosen;
     ARRAY_OF(uint8_t) fates, fates_of_all;
@@ -74,8 +74,8 @@ static bool is_plainly_kept(const LossCount *count, const KeyHistory *history)
     return true;
 }
 
-/* The writes to a deleted or expired key normally count as not lost. This marks them as lost again if they were already
- * missing before, because clients of the other copies of the data have not seen them. */
+/* Writes to a key that was deleted or has expired normally do not count as lost. This counts them as lost after all if
+ * they were already missing while the key existed, because clients could then see their absence. */
 static void keep_risks(LossCount *count, const KeyHistory *history)
 {
     for (uint32_t i = 0; i < history->count; i++) {
@@ -90,8 +90,8 @@ static void keep_risks(LossCount *count, const KeyHistory *history)
     }
 }
 
-/* Selects the copies of the data that can contain writes to this key. Each branch of the tree of writes adds its copies
- * only once, because two primaries can alternate thousands of times. */
+/* Collects the copies of the data that can contain writes to this key. It visits each server's chain of writes only
+ * once, because two primaries can write the key alternately thousands of times. */
 static void choose_copies(LossCount *count, const KeyHistory *history, BranchCopies *index)
 {
     for (uint32_t i = 0; i < history->count; i++) {

@@ -6,14 +6,14 @@
 #include "sim/store/provenance/provenance.h"
 
 typedef struct DataCopies {
-    /* The data copies that clients see, or would after a failover or restart, and those that may be overwritten. */
+    /* The copies of the data that clients see (now, or after a failover or restart), and the stale copies. */
     Lineages current, outdated;
     ARRAY_OF(Keyspace *) keyspaces; /* the in-memory data that clients see or will see */
     uint64_t now_ms;
 } DataCopies;
 
 typedef struct WriterLosses {
-    uint64_t at_risk;   /* writes that exist only in copies of the data that may be overwritten */
+    uint64_t at_risk;   /* writes that exist only in stale data, which a resync would overwrite */
     uint64_t discarded; /* writes that no copy of the data has, and that were not counted before */
 } WriterLosses;
 
@@ -22,7 +22,7 @@ typedef struct WriterLosses {
 void provenance_count_losses(Provenance *provenance, const DataCopies *copies,
                              WriterLosses *losses);
 
-/* Returns a hash that changes whenever the copies of the data lack other writes than before, or a server drops keys. */
+/* Returns a hash of which writes the copies of the data lack, so that the caller can tell when to recount losses. */
 uint64_t provenance_hash_gaps(const Provenance *provenance, const DataCopies *copies);
 
 #endif

@@ -11,7 +11,7 @@ static uint64_t *bucket_of(const Tombstones *tombstones, uint64_t key)
     return tombstones->table + key % BUCKET_COUNT * BUCKET_KEYS;
 }
 
-/* Returns the index of `key` in the bucket, or the last index if it is absent. */
+/* Returns the index of `key` in the bucket or, if it is absent, the bucket's last index, which holds the oldest key. */
 static uint32_t index_in(const uint64_t *bucket, uint64_t key)
 {
     uint32_t index = 0;

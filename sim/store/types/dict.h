@@ -22,7 +22,7 @@ typedef struct DictEntry {
     bool used;
 } DictEntry;
 
-/* The high-water marks of a Dict. They decide its encoding, because redis-server never returns to a compact one. */
+/* The largest sizes that a hash or set has ever had. They decide its encoding, as Redis never converts it back. */
 typedef struct DictHistory {
     uint32_t most;    /* the largest number of entries that the Dict has ever had */
     uint32_t longest; /* the longest field or value, in bytes */
@@ -45,7 +45,7 @@ const DictEntry *dict_next(const Dict *dict, uint32_t *at);
 const DictEntry *dict_at(const Dict *dict, uint32_t index); /* by insertion order, from 0 */
 uint64_t dict_bytes(const Dict *dict); /* the total size of fields and values */
 const DictHistory *dict_history(const Dict *dict);
-/* Gives a new copy the high-water marks of its original, and so the same encoding. Call it before filling the copy. */
+/* Gives a copy the largest sizes that its original ever had, and so the same encoding. Call it before filling it. */
 void dict_set_history(Dict *dict, DictHistory history);
 /* The fields in the order of a real server's hash table. */
 const HashOrder *dict_order(Dict *dict, const ValueLimits *limits, Mem *mem);

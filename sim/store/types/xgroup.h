@@ -11,7 +11,7 @@ typedef struct XConsumer {
     uint32_t number; /* counts from 1; pending entries refer to their consumer by this number */
     uint32_t pending;
     uint64_t seen_ms;
-    /* The time of the last delivery; -1 if none; 0 in Redis 7.0, which does not record it. */
+    /* When this consumer was last given an entry; -1 if never. Always 0 in Redis 7.0, which does not record it. */
     int64_t active_ms;
     Blob name;
 } XConsumer;

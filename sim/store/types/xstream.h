@@ -43,7 +43,7 @@ Stream *xstream_copy(const Stream *stream, Mem *mem);
 bool xstream_equal(const Stream *a, const Stream *b);
 uint32_t xstream_count(const Stream *stream);
 uint64_t xstream_bytes(const Stream *stream);  /* the size of the listpacks in a real server */
-uint64_t xstream_memory(const Stream *stream); /* listpacks plus unacknowledged deliveries */
+uint64_t xstream_memory(const Stream *stream); /* bytes of entries and pending-entry lists */
 
 /* The metadata of a stream that outlasts its entries. */
 typedef struct StreamHistory {
@@ -62,7 +62,7 @@ XGroups *xstream_groups(Stream *stream);
 const StreamEntry *xstream_first(const Stream *stream);
 const StreamEntry *xstream_last(const Stream *stream);
 
-/* Has XDEL deleted an entry whose ID is at least `from`, and that came after the first remaining entry? */
+/* Has XDEL left a gap at or after the ID `from`? Deletions before the stream's first entry do not count. */
 bool xstream_has_gap(const Stream *stream, StreamId from);
 /* Returns the number of entries ever added up to and including this ID, or -1 if that cannot be determined. */
 int64_t xstream_ordinal(const Stream *stream, StreamId id);

@@ -31,7 +31,7 @@ Slice xstream_unpack(Blob packed, uint32_t *at);
 
 /* Does this entry have the same field names as the node's first entry? If so, the listpack omits them. */
 bool xstream_has_names(const StreamNode *node, const Slice *words, uint32_t count);
-/* Returns the number of listpack elements of an entry, excluding the final element that stores this number. */
+/* Returns how many listpack elements a stream entry takes, without the trailing element that stores this count. */
 static inline uint32_t xstream_elements(uint32_t words, bool has_names)
 {
     return has_names ? 3 + words / 2 : 4 + words;

@@ -19,7 +19,7 @@ uint32_t zset_count(const Zset *zset);
 uint64_t zset_bytes(const Zset *zset);
 Dict *zset_members(const Zset *zset); /* the member-to-score table; do not change entries */
 const DictHistory *zset_history(const Zset *zset);
-/* Gives a new copy the high-water marks of its original, and so the same encoding. Call it before filling the copy. */
+/* Gives a copy the largest sizes that its original ever had, and so the same encoding. Call it before filling it. */
 void zset_set_history(Zset *zset, DictHistory history);
 /* Sets *score to the member's score. Returns false if there is no such member. */
 bool zset_score(const Zset *zset, Slice member, double *score);
@@ -27,7 +27,7 @@ bool zset_rank(const Zset *zset, Slice member, uint32_t *rank); /* from 0, lowes
 ZsetItem zset_at(const Zset *zset, uint32_t rank);
 /* Has the set ever been too large for a listpack? This matters because a listpack stores a score of -0 as 0. */
 bool zset_is_skiplist(const Zset *zset);
-/* Makes the set count as a skiplist, however small. SORT does that, and so do ZUNION etc. for an unstored result. */
+/* Forces the skiplist encoding, however small the set is, as SORT does, and ZUNION etc. for their temporary result. */
 void zset_make_skiplist(Zset *zset);
 /* Adds the member or changes its score; true when it was added. */
 bool zset_put(Zset *zset, Slice member, double score, Mem *mem);

@@ -47,7 +47,7 @@ static void close_open_block(CommandLog *log)
     uint32_t count = log->starts.count;
     if (count == 0) return;
     bytes_put_raw(&log->open, log->starts.items + 1, (count - 1) * sizeof(uint32_t));
-    if (log->open.size == 0) return; /* the block holds only one empty command, so leave it open */
+    if (log->open.size == 0) return; /* only one empty command so far; keep filling this block */
     add_block(log, log->open.bytes, (uint32_t)log->open.size, count);
     log->open.size = 0;
     array_clear(&log->starts);
@@ -82,8 +82,7 @@ static const uint8_t *bytes_of(const CommandLog *log, const CommandBlock *block)
     return cache->bytes.bytes;
 }
 
-/* Returns the offset at which command `at` of the block starts, or for at == block->count, where the last command
- * ends. */
+/* Returns the byte offset of command number `at` in the block; for `at` one past the last, the end of the commands. */
 static uint32_t start_in(const CommandBlock *block, const uint8_t *bytes, uint32_t at)
 {
     uint32_t table = block->size - (block->count - 1) * (uint32_t)sizeof(uint32_t), start;
@@ -117,7 +116,7 @@ const uint8_t *command_log_get(const CommandLog *log, uint32_t index, uint32_t *
 
 /* --- cutting --- */
 
-/* Truncates the log to `count` commands inside a finished block, which becomes the block that is being filled again. */
+/* Truncates the log to `count` commands when the cut is inside a full block; new commands then go into that block. */
 static void reopen(CommandLog *log, uint32_t count)
 {
     uint32_t number = array_until(&log->blocks, count) - 1;

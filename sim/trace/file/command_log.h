@@ -17,7 +17,7 @@ typedef struct CommandBlock {
     uint32_t size, count;
 } CommandBlock;
 
-/* The spilled block that was read last. */
+/* A cache of the block of commands that was last read back from the temporary file. */
 typedef struct CommandCache {
     ByteWriter bytes;
     uint64_t offset;

@@ -32,8 +32,8 @@ Trace *trace_open(ByteWriter *bytes, const char *name, TraceRefusal *refuse, Err
 bool trace_reach(const Trace *trace, uint64_t seq, Error *err);
 bool trace_try_keyframe(const Trace *trace, uint32_t index, TraceState *state, Error *err);
 
-/* Applies a record of the trace to a state that came from the same trace. If they contradict each other, an opened file
- * is refused as damaged; in any other trace, that is a bug. */
+/* Applies a record to a cluster state from the same trace. If they contradict each other, a trace that was opened from
+ * a file is reported as damaged; in any other trace, that is a bug. */
 void trace_fold(const Trace *trace, TraceState *state, const TraceRecord *record);
 
 #endif

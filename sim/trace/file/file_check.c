@@ -30,8 +30,8 @@ static bool has_process(const HostState *host)
     return host->status == PROCESS_RUNNING || host->status == PROCESS_IS_FROZEN;
 }
 
-/* Advances the state past a valid record that changes a node's failure reports, without applying it. Returns false for
- * any other record, which the caller must then apply and check in full. */
+/* Speeds up checking a file: skips a well-formed record about failure reports, and only advances the state's position.
+ * Returns false for any other record, which the caller must then apply and check in full. */
 static bool skip_reports(TraceState *state, const TraceRecord *record)
 {
     ReportChange change;
@@ -44,8 +44,8 @@ static bool skip_reports(TraceState *state, const TraceRecord *record)
     return true;
 }
 
-/* Shortcut for a record at time 0 that sets a belief about another node: notes only that the peer is known, which is
- * all that the partial check (FILE_CHECK_OUTLINE) needs. Returns false if the record must be applied in full. */
+/* Speeds up checking a file: of a record at time 0 about another node, applies only that the node is known. Returns
+ * false if the record must be applied in full. */
 static bool skip_belief(TraceState *state, const TraceRecord *record)
 {
     static const Belief known = {.known = true, .primary = NODE_NONE};

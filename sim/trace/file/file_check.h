@@ -10,9 +10,8 @@
 
 typedef enum FileCheckDepth {
     FILE_CHECK_ALL,
-    /* A faster, partial check. Records of failure reports, which are most of a large trace, are checked for their
-     * syntax but not applied; only readers that apply them depend on their order. Beliefs at time 0 about other nodes
-     * are skipped too. */
+    /* A faster, partial check of a file. It checks only the syntax of the records about failure reports, which are most
+     * of a large trace, and skips the nodes' beliefs about each other at time 0. */
     FILE_CHECK_OUTLINE
 } FileCheckDepth;
 
@@ -28,14 +27,14 @@ void file_check_deinit(FileCheck *check);
 
 /* Decodes the next record, checks it by applying it to the state so far, and appends it to the trace. */
 bool file_check_record(FileCheck *check, CodecReader *reader, Error *err);
-/* Compares a keyframe with the records so far, and appends it to the trace. Needs FILE_CHECK_ALL. */
+/* Checks that a keyframe equals the state after the records so far, and appends it. Not for the partial check. */
 bool file_check_keyframe(FileCheck *check, const uint8_t *bytes, size_t size, Error *err);
 
 /* Returns a hash of the outline of a state: everything except the failure reports and the beliefs about other nodes.
  * Readers rely on this part of a keyframe to agree with the records. */
 uint64_t file_check_outline(const TraceState *state);
-/* Decodes the keyframe after record `seq`, and checks that it is a possible state. Its hash by file_check_outline must
- * equal `outline`, the hash of the state that the records give at that point. */
+/* Decodes the keyframe after record `seq`, and checks that it is a possible state. Its hash, without failure reports
+ * and beliefs, must equal `outline`, the same hash of the state that the records give at that point. */
 bool file_check_lone_keyframe(const Trace *trace, uint64_t seq, uint64_t outline,
                               const ByteWriter *bytes, TraceState *state, Error *err);
 

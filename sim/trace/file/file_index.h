@@ -11,7 +11,7 @@
 typedef struct FileBlock {
     Section section;
     uint64_t hash, size; /* of the block's uncompressed content */
-    /* For records, the last one's number; for a keyframe, the record before it; for commands, their count so far. */
+    /* The number of the block's last record, or of the record before its keyframe, or the commands up to its end. */
     uint64_t last;
     SimTime time; /* for a block of records: the time of the last one */
 } FileBlock;

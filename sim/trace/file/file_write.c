@@ -36,7 +36,7 @@ static void put_content(Writer *self, FileBlock block, const uint8_t *content, s
     finish_block(self, &block);
 }
 
-/* Writes a block that is already compressed in `packed`. Returns false if that is empty or the file is uncompressed. */
+/* Copies an already compressed block to the file. Returns false if there is none, or the file is to be uncompressed. */
 static bool put_packed(Writer *self, FileBlock block, const PackedBlock *packed)
 {
     if (packed->size == 0 || self->packing == TRACE_STORED) return false;

@@ -34,7 +34,7 @@ typedef struct LogBlock {
     uint64_t used; /* the log's read counter at the block's last use, for LRU eviction */
 } LogBlock;
 
-/* A saved read position before record `seq`, in an uncompressed block or at its end. A cursor with seq 0 is unused. */
+/* A saved read position in the trace, just before record `seq`; it speeds up sequential reads. seq 0: unused. */
 typedef struct LogCursor {
     uint64_t seq;
     uint32_t block;

@@ -10,7 +10,7 @@
 #include "sim/trace/trace.h"
 
 #define FILE_VERSION            3
-#define FILE_VERSION_UNOBSERVED 2  /* the older format that does not record a host's pauses etc. */
+#define FILE_VERSION_UNOBSERVED 2  /* the older file format, without records of pauses, OOM etc. */
 #define FILE_START_SIZE         12 /* the bytes of the magic string and the format version */
 #define FILE_KEYFRAMES_MAX      ((uint32_t)1 << 16)
 #define FILE_THINNED_MAX        24
@@ -54,7 +54,7 @@ bool file_refuse(const FileReader *file, SectionKind kind, size_t offset, const 
     __attribute__((format(printf, 4, 5)));
 /* Reads the magic string and the format version. Returns false if this is not a trace file of a known version. */
 bool file_read_start(FileReader *file, uint32_t *version);
-/* Reads the section HEAD. The caller has already set header->lacks_observations from the version. */
+/* Reads the file's header section. The caller has already set header->lacks_observations from the format version. */
 bool file_read_header(FileReader *file, TraceHeader *header);
 /* Reads the final section, whose tag is "END.". Returns false if it is not empty or if more bytes follow. */
 bool file_read_end(FileReader *file);

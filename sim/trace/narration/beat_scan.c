@@ -3,7 +3,7 @@
 
 #include "sim/trace/record.h"
 
-/* Is this an OUTCOME record that reveals the answer to a question of an earlier beat? It then begins a new beat. */
+/* Does this record reveal the answer to a prediction that an earlier beat asked for? It then begins a new beat. */
 static bool is_late_outcome(const BeatScan *scan, const Trace *trace, const TraceRecord *record)
 {
     if (record->type != TRACE_OUTCOME || !record->u.OUTCOME.known) return false;
