@@ -43,7 +43,7 @@ typedef struct RebalanceNode { /* a primary that takes part in a rebalance, and 
 } RebalanceNode;
 
 typedef struct RebalanceResult {
-    bool is_needed; /* a node's slot count is further from its target than the threshold allows */
+    bool is_needed; /* some node misses its target slot count by more than the threshold (in %) */
     float weight;   /* the sum of the weights of all nodes */
 } RebalanceResult;
 

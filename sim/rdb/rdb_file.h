@@ -24,7 +24,7 @@ typedef struct RdbAbout {
 } RdbAbout;
 
 typedef enum RdbContents { RDB_ALL_DATA, RDB_FUNCTIONS_ONLY } RdbContents;
-/* Writes all databases (`keys` is database 0) in RDB version 10, or in a later version if hash fields expire. */
+/* Writes all databases (`keys` is database 0) in RDB version 10, which all servers read, unless hash fields expire. */
 void rdb_file_write(const Keyspace *keys, RdbContents contents, const RdbAbout *about,
                     ByteWriter *out);
 

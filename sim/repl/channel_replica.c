@@ -47,7 +47,7 @@ static uint64_t limit_of(const Repl *repl)
     return repl->buffer_limit > 0 ? repl->buffer_limit : repl->cfg.output[OUTPUT_REPLICA].hard;
 }
 
-/* Returns how many bytes of replication stream a replica buffers during a full sync: its limit, in whole blocks. */
+/* Returns how many stream bytes a replica buffers in a full sync: it stops after the first block above its limit. */
 static uint64_t capacity(const Repl *repl)
 {
     if (limit_of(repl) == 0) return UINT64_MAX;

@@ -71,7 +71,7 @@ typedef struct ReplMsg {
     AddrId addr;       /* in PING and REPLCONF: the address at which the replica listens */
     AddrId announced;  /* in REPLCONF: the address from replica-announce-ip and -port */
     uint32_t database; /* in FULLRESYNC: the database that the replication stream has selected */
-    /* Pairs the two connections of a dual-channel sync: a PSYNC on one carries the client ID of the second. */
+    /* Pairs dual-channel links: USE_CHANNEL and FULLRESYNC give this link's client ID; PSYNC gives the other link's. */
     uint32_t client;
     ReplChannel channel; /* the dual-channel protocol that a replica offers or a primary accepts */
     bool is_rdb_channel; /* in REPLCONF: this connection is to carry only the RDB */
@@ -188,8 +188,8 @@ void repl_follow_anew(Repl *repl, NodeId primary, AddrId addr, NodeEnv *env);
 void repl_promote(Repl *repl, NodeEnv *env);
 /* DEBUG CHANGE-REPL-ID: sets a random replication ID and clears replid2, so that no partial resync can succeed. */
 void repl_change_id(Repl *repl, NodeEnv *env);
-/* Makes `replica` a synchronized replica of `primary` at once, without a handshake, over the connection with these two
- * ends. Both must be empty, and get the same replication ID and offset. `env` is the replica's. */
+/* Makes `replica` a synchronized replica of `primary` at once, over the link with these two ends. Both must be empty,
+ * and get the same replication ID and offset, and a backlog. `env` is the replica's; only its changes are traced. */
 void repl_adopt(Repl *primary, LinkId primary_end, Repl *replica, LinkId replica_end,
                 NodeId identity, AddrId primary_addr, NodeEnv *env);
 /* repl_flush deletes all data. repl_drop_keys shrinks the filler data, which has a size but no keys, when the node
@@ -241,10 +241,10 @@ void repl_on_link_down(Repl *repl, LinkId link, NodeEnv *env);
 void repl_on_message(Repl *repl, LinkId link, const ReplMsg *msg, NodeEnv *env);
 /* Skips a 100 ms cron tick and returns true if replication has no work in it. Otherwise call repl_on_cron. */
 bool repl_skip_tick(Repl *repl);
-void repl_on_cron(Repl *repl, NodeEnv *env); /* call every 100 ms (Redis: replicationCron) */
-/* Returns true if the replication stream has unsent bytes. They are sent together, once per turn. */
+void repl_on_cron(Repl *repl, NodeEnv *env); /* each 100 ms; every tenth is replicationCron */
+/* Returns true if the replication stream has unsent bytes. They go once per turn (handleClientsWithPendingWrites). */
 bool repl_has_unsent(const Repl *repl);
-/* Returns true if the data that waits to be sent to some replica has reached the hard client-output-buffer-limit. */
+/* Returns true if the unsent stream of an online or buffering replica has reached the hard output buffer limit. */
 bool repl_has_burst(const Repl *repl);
 void repl_send_stream(Repl *repl, NodeEnv *env);
 /* Takes the oldest queued request to open, close or send on a connection. Returns false if there is none. */
@@ -314,7 +314,7 @@ void repl_close_client(Repl *repl, uint32_t id, NodeEnv *env); /* for CLIENT KIL
 /* Holds or resumes the handshakes of replicas. CLIENT PAUSE applies to them, because they are plain clients until PSYNC
  * is answered. Resuming answers the held messages. */
 void repl_hold_handshakes(Repl *repl, bool hold, NodeEnv *env);
-/* Appends the section "# Replication" of INFO. It counts `others` connections of slot migrations as extra replicas. */
+/* Appends INFO's "# Replication", with CRLF line ends. `others` (slot migration links) count as extra replicas. */
 void repl_info_text(const Repl *repl, uint32_t others, const AddrState *addrs, const NodeEnv *env,
                     Text *out);
 

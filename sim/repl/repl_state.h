@@ -17,7 +17,7 @@
 /* The state of a replica's connection, as its primary sees it. */
 typedef enum AttachPhase {
     ATTACH_HANDSHAKE,    /* the connection is a plain client, because PSYNC is not answered yet */
-    ATTACH_WAIT_CHANNEL, /* the replica's main connection awaits a dual-channel sync's fork */
+    ATTACH_WAIT_CHANNEL, /* Redis: the main link awaits the fork of a dual-channel sync */
     ATTACH_WAIT_START,   /* the replica awaits the fork for its full sync (WAIT_BGSAVE_START) */
     ATTACH_SAVING,       /* a child writes the RDB to the disk first (WAIT_BGSAVE_END) */
     ATTACH_SENDING,      /* a child sends the RDB; the command stream waits for the first ACK */
@@ -206,11 +206,11 @@ void primary_create_backlog(Repl *repl);
 /* Sets a random replication ID, clears replid2 and creates an empty backlog. */
 void primary_begin_history(Repl *repl, NodeEnv *env);
 void primary_drop_backlog(Repl *repl);
-/* Can a PSYNC with this ID, whose first wanted byte is `offset`, be served from the backlog (§10.3)? */
+/* Can the backlog serve a PSYNC with this ID from byte `offset` on (§10.3; masterTryPartialResynchronization)? */
 bool primary_can_continue(const Repl *repl, const ReplHistory *id, uint64_t offset);
 void primary_disconnect(Repl *repl, uint32_t index, NodeEnv *env); /* `index` is in Repl.attached */
 void primary_disconnect_all(Repl *repl, NodeEnv *env);             /* Redis: disconnectSlaves */
-void primary_count_good(Repl *repl, const NodeEnv *env);           /* for min-replicas-to-write */
+void primary_count_good(Repl *repl, const NodeEnv *env); /* Redis: refreshGoodSlavesCount */
 /* Appends to the stream, for the backlog and the replicas. Does nothing without a backlog (§10.1). */
 void primary_append(Repl *repl, uint64_t bytes, Slice commands, NodeEnv *env);
 bool primary_on_message(Repl *repl, LinkId link, const ReplMsg *msg, NodeEnv *env);
@@ -225,7 +225,7 @@ void primary_adopt(Repl *repl, LinkId link, const Repl *replica, NodeEnv *env);
 /* Queues a replica whose PSYNC was refused for a full synchronization, which may start at once. */
 void sync_ask(Repl *repl, Attached *attached, NodeEnv *env);
 void sync_need_backlog(Repl *repl, NodeEnv *env); /* creates the backlog for the first replica */
-void sync_start_if_due(Repl *repl, NodeEnv *env); /* forks for the replicas that await an RDB */
+void sync_start_if_due(Repl *repl, NodeEnv *env); /* Redis: replicationStartPendingFork */
 void sync_end_child_if_due(Repl *repl, const NodeEnv *env);
 /* Returns the lowest offset that some replica has yet to be sent, or UINT64_MAX if none needs the stream. The backlog
  * must keep the stream from there on, even beyond its size, as during a full synchronization. */
@@ -281,9 +281,9 @@ void stream_unpack(Repl *repl, Blob content, NodeEnv *env);
 
 /* The replica's side of replication (repl_replica.c). This function frees an RDB that was received but not loaded. */
 void follow_drop_copy(Repl *repl, Mem *mem);
-/* Before a full sync is loaded: forgets the position for a partial resync, and disconnects this server's replicas. */
+/* Before loading a full sync: drops the cached position and this server's replicas (replicationAttachToNewMaster). */
 void follow_attach_anew(Repl *repl, NodeEnv *env);
-void follow_connect(Repl *repl, NodeEnv *env); /* opens a connection to the primary */
+void follow_connect(Repl *repl, NodeEnv *env); /* dials the primary (connectWithMaster) */
 /* Closes the link to the primary, and keeps the position for a partial resynchronization. */
 void follow_stop(Repl *repl, NodeEnv *env);
 /* Abandons the synchronization. The next attempt is made in the next second. */
@@ -301,7 +301,7 @@ void follow_on_message(Repl *repl, const ReplMsg *msg, NodeEnv *env);
 bool follow_asks_again(const Repl *repl);
 void follow_cron(Repl *repl, NodeEnv *env);
 
-void repl_new_primary_client(Repl *repl, const NodeEnv *env); /* gives the primary a client ID */
+void repl_new_primary_client(Repl *repl, const NodeEnv *env); /* replicationCreateMasterClient */
 void repl_hold_message(Attached *attached, const ReplMsg *msg, Mem *mem);
 
 /* A replication ID as 40 hexadecimal digits. */

@@ -5,7 +5,7 @@
 #include "sim/server/server_internal.h"
 #include "sim/trace/observed.h"
 
-/* The duration that is reported for a pause of clients that has no deadline, as in an atomic slot migration. */
+/* The length reported for a client pause without a deadline (default of cluster-slot-migration-write-pause-timeout). */
 #define PAUSE_ASSUMED_MS 10000
 
 uint64_t password_hash(Slice password)

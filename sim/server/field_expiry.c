@@ -11,7 +11,7 @@
 #include <inttypes.h>
 
 #define FIELD_COST (2 * SIM_US) /* the CPU time to delete one field */
-/* The most expired hash fields that one cron tick deletes, as measured on real Redis and Valkey servers. */
+/* The most expired hash fields that a cron tick deletes, as measured. Redis has a fixed rate, Valkey a CPU share. */
 #define REDIS_FIELDS  1000
 #define VALKEY_FIELDS 10000
 

@@ -33,13 +33,13 @@ typedef struct RedirectQuery {
     bool exec;     /* the commands are those of a transaction being executed */
     bool asking;   /* the client sent ASKING before */
     bool readonly; /* the client sent READONLY */
-    /* MULTI is queuing the command, in a version that checks for missing keys only at EXEC. */
+    /* MULTI is queuing the command, in a version that checks for missing keys only at EXEC (rule exec-finds-keys). */
     bool is_queued;
-    bool has_pubsub; /* EXEC has a Pub/Sub command, and is routed like SPUBLISH (newer versions) */
-    bool crossslot_first; /* this version reports CROSSSLOT before an unassigned slot */
-    bool knows_open;    /* in this version, replicas know which slots are migrating or importing */
-    bool has_databases; /* this version allows several databases in cluster mode */
-    bool follows_chain; /* in this version, a replica's replica serves reads for the top primary */
+    bool has_pubsub;      /* EXEC with Pub/Sub is routed like SPUBLISH (rule pubsub-routes-exec) */
+    bool crossslot_first; /* CROSSSLOT precedes an unassigned slot (rule crossslot-first) */
+    bool knows_open;      /* replicas know which slots are moving (rule setslot-replicated) */
+    bool has_databases;   /* cluster mode has several databases (rule cluster-databases) */
+    bool follows_chain;   /* a replica's replica serves reads (rule reads-follow-chain) */
 } RedirectQuery;
 
 typedef struct RedirectAnswer {

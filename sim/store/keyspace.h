@@ -168,19 +168,19 @@ uint32_t keyspace_places(const Keyspace *keyspace);
 Key *keyspace_at_place(const Keyspace *keyspace, uint32_t place);
 /* The bucket at which the expiry cycle continues. */
 uint32_t *keyspace_expiry_place(Keyspace *keyspace);
-/* keyspace_order returns the keys of one slot, or of all, in a real server's hash order; valid until the next call. */
+/* keyspace_order returns the keys of a slot, or ALL_SLOTS, in a real server's hash order; valid until the next call. */
 #define ALL_SLOTS SLOT_COUNT
 const HashOrder *keyspace_order(Keyspace *keyspace, uint32_t slot);
 /* Iterates over all keys, slot by slot. Pass NULL to get the first key; returns NULL after the last. */
 Key *keyspace_next(const Keyspace *keyspace, const Key *key);
-/* How many slots ahead a read-only loop over all keys prefetches them into the CPU cache (keyspace_prefetch_walk). */
+/* How many slots a read-only loop over all keys prefetches ahead (keyspace_prefetch_walk). Zero its KeysAhead first. */
 #define KEYS_AHEAD 8
 typedef struct KeysAhead {
     const Key *cursors[KEYS_AHEAD];
     uint32_t turn;
 } KeysAhead;
 void keyspace_prefetch_walk(const Keyspace *keyspace, const Key *key, KeysAhead *ahead);
-/* These give access to the list of hashes with expiring fields. When a hash leaves it, the last one takes its index. */
+/* These index the hashes with expiring fields, as keyspace_touch lists them. Removal moves the last into the gap. */
 uint32_t keyspace_expiring_hash_count(const Keyspace *keyspace);
 Key *keyspace_expiring_hash(const Keyspace *keyspace, uint32_t index);
 typedef struct FieldExpiry { /* the state of the expiry of hash fields, shared by all databases */

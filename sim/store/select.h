@@ -13,7 +13,7 @@
 #define SELECT_NONE UINT32_MAX /* the replication stream has not selected a database yet */
 
 void select_append(Text *stream, uint32_t database); /* appends "SELECT <database>" */
-/* Call these before and after appending commands for the database `keys`, to SELECT it and then database 0 again. */
+/* Call these around commands for the database `keys`: they SELECT it, then database 0. No-ops for database 0. */
 void select_enter(Text *stream, const Keyspace *keys);
 void select_leave(Text *stream, const Keyspace *keys);
 /* Whether the words of a propagated command are a SELECT; if so, sets *database. */

@@ -9,7 +9,7 @@
 
 #include "sim/base/text/ip.h"
 
-/* The first fake IPv4 number that stands for a host name or IPv6 address. Simulated clients use the lower ones. */
+/* The first fake IPv4 number for a host name or IPv6 address. Workloads use lower ones for the names that they read. */
 #define IP_TEXT_FIRST 0x00010000u
 #define IP_UNNUMBERED 0x00FFFFFFu /* stands for a name or IPv6 address not yet given a number */
 

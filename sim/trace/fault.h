@@ -19,7 +19,7 @@ typedef enum FaultKind {
     FAULT_DISK_SLOW,
     FAULT_CLOCK,
     FAULT_NETWORK,
-    FAULT_MESSAGE /* one dropped or delayed message; a momentary fault of its sender */
+    FAULT_MESSAGE /* a sender's lost or late message; never active; `to` is the delay's end */
 } FaultKind;
 
 /* The kind of fault that this record starts, or FAULT_NONE. A record that restores a host's normal speed, disk space or

@@ -72,8 +72,8 @@ bool acl_allows_command(const AclUser *user, const CommandRow *row, const Slice 
 /* Checks the command, its keys, channels and database. On a denial, *at is the index of the refused argument. */
 AclVerdict acl_judge(const AclUser *user, const CommandRow *row, const Slice *argv, uint32_t argc,
                      AclDatabase database, uint32_t *at, Mem *mem);
-/* Appends a permission error in the wording of Redis 7.2 and later, which names the user. `object` is the refused key,
- * channel or database, or NULL to conceal its name. */
+/* Appends a permission error that names the user, as versions after Redis 7.0 do (rule noperm-names-user). `object` is
+ * the refused key, channel or database, or NULL to conceal its name. */
 void acl_append_denial(Text *out, const AclUser *user, const CommandRow *row, AclVerdict verdict,
                        const Slice *object);
 

@@ -1,4 +1,4 @@
-/* client_filter.c -- the filters of CLIENT LIST and CLIENT KILL (Valkey: parseClientFiltersOrReply). */
+/* client_filter.c -- filters of CLIENT LIST and KILL (Valkey: parseClientFiltersOrReply, clientMatchesFilter). */
 #include "sim/server/admin/client_filter.h"
 
 #include "sim/config/rule.h"

@@ -31,7 +31,7 @@ typedef enum ClientField {
     FIELD_COUNT
 } ClientField;
 
-/* The value of a client's attribute: a number (ID, type, database, age, idle time) or a text (all others). */
+/* A client's attribute: a number (ID, type, database, age, idle) or a text. An empty name or address never matches. */
 typedef struct FieldValue {
     int64_t number;
     Slice text;

@@ -8,9 +8,9 @@
 
 /* Returns true if the shard neither owns nor imports the slot, and this server version hides the keys of such slots. */
 bool foreign_is_hidden(const Server *server, uint32_t slot, const NodeEnv *env);
-/* Hides the keys in slots that the shard neither owns nor imports. If true, the caller must later unhide them. */
+/* Hides the keys in slots that the shard neither owns nor imports. If true, call slotkeys_hide later to undo that. */
 bool foreign_hide_keys(Server *server, const NodeEnv *env);
-/* For KEYS, SCAN and the like: hides the keys in other shards' slots. If true, the caller must later unhide them. */
+/* For KEYS, SCAN and the like: hides the keys in other shards' slots. If true, call slotkeys_hide later to undo it. */
 bool foreign_hide(const Request *request);
 
 #endif

@@ -18,7 +18,7 @@
 #include "sim/server/migration/outbound.h"
 
 #define MIGRATE_SOCKETS_MAX   64 /* the most cached connections (MIGRATE_SOCKET_CACHE_ITEMS) */
-#define MIGRATE_SOCKET_IDLE_S 10 /* a cached connection is closed after this idle time */
+#define MIGRATE_SOCKET_IDLE_S 10 /* idle time before closing (MIGRATE_SOCKET_CACHE_TTL) */
 #define MIGRATE_TIMEOUT_MS    1000
 
 /* A connection that is cached for the next MIGRATE to the same address. */

@@ -29,7 +29,7 @@ typedef struct OutboundWish {
 } OutboundWish;
 
 typedef struct OutboundNews {
-    ConnNews kind; /* what happened to the connection, or that a blocking wait timed out */
+    ConnNews kind; /* CONN_CLOSED invalidates the id; CONN_LATE (id 0): MIGRATE timed out */
     OutboundId id;
     Slice bytes; /* for CONN_BYTES: the received data, valid only during the callback */
 } OutboundNews;

@@ -115,7 +115,7 @@ void slotmove_append_memory(const Server *server, Text *out);
 bool slotmove_exports(const Server *server);
 /* Marks as failed the unfinished slot imports that a starting primary has found in its data file. */
 void slotmove_after_loading(Server *server, NodeEnv *env);
-/* Call before a replica becomes an empty primary. Aborts the slot imports that it tracks for its old primary. */
+/* Call before a replica becomes an empty primary: aborts its tracked slot imports, as the flush is not propagated. */
 void slotmove_on_detach(Server *server, NodeEnv *env);
 /* Fails all migrations and empties the list, because the data set was replaced. */
 void slotmove_clear(Server *server, NodeEnv *env);

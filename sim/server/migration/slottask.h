@@ -125,7 +125,7 @@ typedef struct SlotTasks {
      * retries a failed import. Timeouts use this time, because redis-server reads its clock only once per tick. */
     uint64_t ticks, clock_ms;
     uint64_t buffer_peak; /* the largest input buffer of any import, in bytes */
-    /* The destination's connection after a finished transfer; the source closes it if it becomes a synced replica. */
+    /* The destination's main link after STREAM-EOF. It counts as a replica: a demoted source closes it once synced. */
     ClientId ended_channel;
     TaskPoint fail_channel;
     SlotTaskState fail_state;

@@ -74,7 +74,7 @@ static uint64_t waiting_bytes(const SlotTask *task)
     return buffers ? task->main.input.size - task->main.consumed : 0;
 }
 
-/* Returns the memory in which the destination buffers writes during the snapshot: whole blocks, up to its limit. */
+/* Returns the size of the destination's buffer of writes: whole blocks, up to the first that exceeds its limit. */
 static uint64_t buffer_size(const Server *server)
 {
     uint64_t blocks = (waiting_bytes(server->slottasks.active) + BLOCK_BYTES - 1) / BLOCK_BYTES;

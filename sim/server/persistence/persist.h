@@ -94,7 +94,7 @@ void persist_take_initial_keys(Server *server, NodeEnv *env);
 void persist_list_copies(const Server *server, Lineages *copies);
 /* Appends propagated commands to the buffer of the append-only file. */
 void persist_feed(Server *server, Slice commands);
-/* Returns the time until which the cron tick has no persistence work, if the server gets no input; 0 if unknown. */
+/* Returns the time until which the cron tick has no persistence work, barring input; 0 if it may have work now. */
 SimTime persist_quiet_until(const Server *server);
 void persist_cron(Server *server, NodeEnv *env);
 /* Writes the append-only file before the event loop sleeps, and thus before replies are sent. Returns how long the

@@ -105,7 +105,7 @@ bool function_flags(const Request *request, uint32_t *flags);
 void function_clear(Server *server);
 /* Reloads the engine's libraries if those in the keyspace have changed. */
 void function_refresh(Server *server);
-/* Brings the engine's libraries up to date. Returns false after an error reply if the program has no script engine. */
+/* Updates the libraries unless a script is suspended. Returns false after an error reply if there is no engine. */
 bool function_ready(Request *request);
 
 void function_list(Request *request);

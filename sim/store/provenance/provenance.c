@@ -289,7 +289,7 @@ void provenance_flush(Keyspace *keys, const uint64_t *slots, bool all_databases)
     }
 }
 
-/* Returns the entry of the key's history (consecutive writes of one client program) that includes `ref`, or NULL. */
+/* Returns the entry of the key's history with the write `ref`, or NULL. Different programs' entries can overlap. */
 static WriteRun *find_run(const KeyHistory *history, WriteRef ref)
 {
     uint32_t at;

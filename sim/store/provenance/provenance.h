@@ -67,7 +67,7 @@ typedef struct KeyHistory {
 
 typedef struct Branch {
     Lineage parent, tip;
-    Lineage dropped; /* the last time in this chain of writes that a moved key was deleted, or 0 */
+    Lineage dropped; /* the branch's last write that dropped a key (WRITE_DROPS), or 0 */
     HostId host;
 } Branch;
 
@@ -91,7 +91,7 @@ struct Provenance {
 typedef struct WriteRef {
     uint64_t number;
     uint32_t hash, key;  /* the hash of the key's name, and the ID of the key's history */
-    KeyHistory *history; /* caches the key's list of writes, until old writes are merged */
+    KeyHistory *history; /* this and the index `run` are valid until old writes are merged */
     uint32_t run;
     uint8_t program;
 } WriteRef;

@@ -42,8 +42,8 @@ static void sort_unique(Lineages *list)
     list->count = kept;
 }
 
-/* Lists the writes that must not be merged with later ones, because some copy of the data might have only the earlier:
- * the last write of each copy, and every write after which two servers' data diverged. */
+/* Lists the writes that must not be merged with later ones: the last write of each copy of the data, and every write
+ * after which two servers diverged. Some of the latter are needless, but that saves a tree walk for each copy. */
 static void list_cuts(Compaction *compaction)
 {
     const Provenance *provenance = compaction->provenance;

@@ -6,7 +6,7 @@
 #include "sim/store/provenance/provenance.h"
 
 typedef struct DataCopies {
-    /* The copies of the data that clients see (now, or after a failover or restart), and the stale copies. */
+    /* Data copies that clients see (now, or after failover or restart), and stale ones (sim/world/observe/copies.h). */
     Lineages current, outdated;
     ARRAY_OF(Keyspace *) keyspaces; /* the in-memory data that clients see or will see */
     uint64_t now_ms;
@@ -22,7 +22,7 @@ typedef struct WriterLosses {
 void provenance_count_losses(Provenance *provenance, const DataCopies *copies,
                              WriterLosses *losses);
 
-/* Returns a hash of which writes the copies of the data lack, so that the caller can tell when to recount losses. */
+/* Returns a hash of which writes the data copies lack and which keys they dropped, to tell when to recount losses. */
 uint64_t provenance_hash_gaps(const Provenance *provenance, const DataCopies *copies);
 
 #endif

@@ -22,7 +22,7 @@ typedef struct DictEntry {
     bool used;
 } DictEntry;
 
-/* The largest sizes that a hash or set has ever had. They decide its encoding, as Redis never converts it back. */
+/* The largest sizes that a hash, set or sorted set has had. They decide its encoding, as Redis never converts back. */
 typedef struct DictHistory {
     uint32_t most;    /* the largest number of entries that the Dict has ever had */
     uint32_t longest; /* the longest field or value, in bytes */

@@ -128,7 +128,7 @@ uint64_t file_check_outline(const TraceState *state)
     return hash;
 }
 
-/* Returns false if a host without a running or frozen process has beliefs or failure reports, which is impossible. */
+/* Returns false if a host without a process has beliefs or failure reports. The decoders have checked their IDs. */
 static bool beliefs_are_possible(const TraceState *state, HostId host)
 {
     if (has_process(&state->hosts.items[host])) return true;

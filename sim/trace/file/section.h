@@ -10,7 +10,7 @@
 #include "sim/trace/trace.h"
 
 #define FILE_VERSION            3
-#define FILE_VERSION_UNOBSERVED 2  /* the older file format, without records of pauses, OOM etc. */
+#define FILE_VERSION_UNOBSERVED 2  /* format 3 without the records of pauses etc. (observed.h) */
 #define FILE_START_SIZE         12 /* the bytes of the magic string and the format version */
 #define FILE_KEYFRAMES_MAX      ((uint32_t)1 << 16)
 #define FILE_THINNED_MAX        24
