@@ -32,7 +32,7 @@ enum {
 
 typedef struct Observed {
     uint64_t discarded; /* writes that this host acknowledged and no copy of the data has */
-    uint64_t at_risk;   /* acknowledged writes that only an outdated copy has */
+    uint64_t at_risk;   /* acknowledged writes held only by a copy that may be overwritten */
     uint32_t waiting;   /* on a client host: its requests that are unanswered after WAITING_MIN */
     uint16_t condition;
 } Observed;
@@ -67,7 +67,7 @@ struct HostState;
 /* What a server does with a GET or SET for a slot that it owns, in the order of protocol.md §1.4. Only the status,
  * cluster state, cluster mode and condition of `host` are read. */
 RequestResult observed_result(const struct HostState *host, Access access);
-/* Returns the result of only those checks that a server makes before it redirects, which apply to every slot. */
+/* Returns a request's outcome after only the checks that a server makes for any slot, before it would redirect. */
 RequestResult observed_admission(const struct HostState *host, Access access);
 
 /* Returns whether the server answers a read or a write (`access`) for a slot that it owns with an error reply. */

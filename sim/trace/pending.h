@@ -13,7 +13,7 @@ typedef struct PendingRequest {
     HostId client;
     uint16_t slot;
     bool is_read;
-    bool is_part; /* not the first listed request of an operation that has several */
+    bool is_part; /* another listed request already stands for the same client operation */
 } PendingRequest;
 
 typedef struct PendingRequests {
@@ -21,7 +21,7 @@ typedef struct PendingRequests {
     uint32_t count, capacity;
 } PendingRequests;
 
-/* A callback that appends the unanswered requests to *out (with a NULL Mem). Returns false if there is no workload. */
+/* A callback that appends the unanswered requests to *out, which grows on the heap. False if there is no workload. */
 typedef bool PendingLister(const void *context, PendingRequests *out);
 void trace_set_pending_lister(Trace *trace, PendingLister *list, const void *context);
 

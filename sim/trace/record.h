@@ -63,7 +63,7 @@ struct TraceRecord {
     uint64_t seq;   /* set by trace_append */
     uint64_t cause; /* seq of the record that caused this one; 0 if none */
     HostId host; /* the host that acts or whose belief changes; HOST_NONE for the run as a whole */
-    uint16_t type; /* TraceType */
+    uint16_t type; /* a TraceType */
     union {
 #define TRACE_EVENT(NAME, level, fields) Trace##NAME NAME;
 #include "sim/trace/trace_events.def"

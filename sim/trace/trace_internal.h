@@ -17,9 +17,9 @@
 
 typedef struct Keyframe {
     uint64_t seq;   /* the last record before the keyframe */
-    uint8_t *bytes; /* the encoded keyframe; NULL if in `packed`, or still in the opened file */
+    uint8_t *bytes; /* the encoded keyframe; NULL if it is compressed, or not yet read from file */
     uint32_t size;
-    PackedBlock packed;      /* holds the keyframe instead of `bytes` if the trace spills to disk */
+    PackedBlock packed;      /* the compressed keyframe, if the trace spills old data to disk */
     DefinitionCounts counts; /* the numbers of addresses, nodes and slot sets at the keyframe */
     uint64_t log_size;       /* the size in bytes of all records before the keyframe */
 } Keyframe;
@@ -34,12 +34,12 @@ struct Trace {
     Definitions definitions;
     ARRAY_OF(Keyframe) keyframes;
     uint64_t keyframe_bytes; /* the total size of all keyframes */
-    uint32_t thinned;        /* how often every second keyframe was dropped */
+    uint32_t thinned;        /* how often every second keyframe was dropped to save memory */
     CommandLog commands;
     Spill *spill;       /* the storage for old records and commands; NULL: all stay in memory */
     ByteWriter draft;   /* the most recently encoded keyframe; the buffer is reused for the next */
-    uint64_t draft_seq; /* the last record before the keyframe in `draft` */
-    KeyframeCursor cursor;       /* how far the keyframe in `draft` is encoded */
+    uint64_t draft_seq; /* the seq of the last record before the latest encoded keyframe */
+    KeyframeCursor cursor;       /* the progress of a keyframe that is encoded in steps */
     TraceState *blank;           /* reused to build the next keyframe's state; NULL until needed */
     PendingLister *list_pending; /* asks the running simulator for unanswered requests; else NULL */
     const void *pending_context;

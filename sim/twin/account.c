@@ -180,7 +180,7 @@ static void append_places(const Twin *twin, const TwinNote *note, Text *out)
 
 /* --- printing --- */
 
-/* Appends the text without the markers of TWIN_PRIVATE. In an anonymous twin, the marked parts become "(hidden)". */
+/* Appends text for the user. If the twin is anonymized, the IDs, addresses and names in it become "(hidden)". */
 static void append_public(const Twin *twin, Slice text, Text *out)
 {
     bool is_hiding = false;

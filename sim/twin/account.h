@@ -13,16 +13,16 @@
 typedef struct TwinPlace {
     /* an input file and a range of its lines; `first` is 0 if unknown */
     uint32_t file, first, last;
-    uint32_t view; /* the TwinView whose node the report names, or TWIN_NO_VIEW */
+    uint32_t view; /* the node that these lines are from (index in Twin.views), or TWIN_NO_VIEW */
 } TwinPlace;
 
-/* One remark in the report on a twin's input: "TOPIC of NODES: NAMES (FILES AND LINES)". TWIN_TAKEN omits the lines. */
+/* One remark in the report that tells the user what a twin took from its input, assumed, or could not use. */
 struct TwinNote {
     TwinNoteKind kind;
-    bool is_routine;    /* the note is unimportant, and printed after the other notes of its kind */
-    bool is_diagnostic; /* the note is about input lines that only a diagnosis uses, not the twin */
+    bool is_routine;    /* this remark on the input is minor, so the report prints it last */
+    bool is_diagnostic; /* this remark is about input that a diagnosis uses, but a twin does not */
     Text topic;
-    Text names; /* what the note lists after its topic, such as directives, in the form ", a, b," */
+    Text names; /* the names, such as directives, that this remark lists, in the form ", a, b," */
     ARRAY_OF(TwinPlace) places;
 };
 
@@ -35,7 +35,7 @@ static inline TwinPlace place_of_line(uint32_t file, uint32_t line)
     return (TwinPlace){file, line, line, TWIN_NO_VIEW};
 }
 
-/* Adds a range of input lines, and `name` unless it is NULL, to the report's note on `topic`, creating it if needed. */
+/* Adds input lines, and `name` unless NULL, to the remark on `topic` in the report on the twin's input. */
 void account_cite(Twin *twin, TwinNoteKind kind, TwinPlace place, const char *topic,
                   const char *name);
 /* Adds `name`, a kind of input that needs no attention, to the list "also read" in the report on the twin's input. */

@@ -15,8 +15,8 @@ void twin_set_ports(TwinNode *node, int32_t plain_port, int32_t tls_port);
 void twin_keep_address(TwinNode *node, const TwinNode *old);
 /* Applies `tls-cluster yes` to all nodes. The arguments are the directives port and tls-port, or 0 if unknown. */
 void twin_use_tls(Twin *twin, uint16_t plain_port, uint16_t tls_port);
-/* Applies the directives port and tls-port of a configuration without tls-cluster to `node` (may be TWIN_NO_NODE), and
- * to all nodes whose port is `plain_port`. */
+/* Notes the additional TLS port of a configuration that has tls-port but not tls-cluster. It applies to `node` (or
+ * TWIN_NO_NODE), and to all nodes that listen on `plain_port`. */
 void twin_add_tls_port(Twin *twin, uint32_t node, uint16_t plain_port, uint16_t tls_port);
 /* Marks all nodes as using TLS if the address of any node shows that the cluster does. */
 void twin_settle_ports(Twin *twin);

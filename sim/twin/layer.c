@@ -80,7 +80,7 @@ static void cite_refused(Parse *parse, const TwinDirective *directive, const cha
         is_valid = is_valid || is_accepted(line, other, &ignored);
     /* The parser's error message repeats the directive's value, so it is shown only if the value is a single word. */
     bool is_short = strchr(line, ' ') == strrchr(line, ' ');
-    /* A server that is newer than the simulated version may accept further keywords as the directive's value. */
+    /* If the real server is newer than the simulated one, a keyword that the parser refuses can be valid. */
     SettingKind kind = setting_at(directive->setting)->kind;
     bool is_newer = parse->twin->has_newer_server && (kind == SETTING_BOOL || kind == SETTING_ENUM);
     if (is_valid)
@@ -117,7 +117,7 @@ static void accept(Parse *parse, uint32_t index, const char *line, const char *v
     layer->values[setting] = added;
     array_push(NULL, &layer->lines, (LayerLine){.directive = index});
     if (layer->source != SOURCE_FILE && strcmp(setting_at(setting)->name, "save") == 0)
-        /* a reply lists all save points, so reset them */
+        /* CONFIG GET lists all save points, so clear the earlier ones */
         text_append(&parse->accepted, "save \"\"\n");
     text_append(&parse->accepted, "%s\n", line);
 }
@@ -232,7 +232,7 @@ void layer_read(Twin *twin, uint32_t first, uint32_t end, ValuePool *pool, Layer
     NodeConfig config = config_default_of(layer->profile);
     ConfProblem problem;
     read_range(&parse, first, end);
-    /* Directives that are each valid can be refused together only if their `save` lines have too many save points. */
+    /* Each line was valid alone, so parsing them together can fail only because of too many save points. */
     bool is_read = conf_read(&config, slice_of(text_chars(&parse.accepted)), &problem);
     if (!is_read)
         twin_note(twin, TWIN_UNUSED, "all but the last line of save: %s", problem.advice.text);

@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-#define SPANS_MAX      4096 /* errors in TwinLogSpans beyond this number are never marked as ended */
+#define SPANS_MAX      4096 /* the most log sections (one process each) that are tracked */
 #define THREAD_SKEW_MS 10   /* threads and children of a server write slightly out of order */
 #define HOST_PID_MIN   100  /* lower process IDs recur in containers, so they identify no server */
 
@@ -26,7 +26,7 @@ static uint64_t hash_stem(uint64_t hash, Slice name)
     return hash_text(hash_text(hash, (Slice){name.chars, end}), suffix);
 }
 
-/* Whether a word in a log line's prefix (a date, time or line number) can vary between the lines of one server. */
+/* Whether a word in a log line's prefix is a date, time or line number, and so does not identify the server. */
 static bool is_changing(Slice word)
 {
     uint32_t ip;
@@ -173,8 +173,8 @@ static Evidence find_evidence(const TwinLogSpan *a, const TwinLogSpan *b)
                                                                           : EVIDENCE_NONE;
 }
 
-/* Returns the span (the log lines of one process) in which the same server continues after `span`, or NULL. Evidence,
- * such as an equal port, does not count if a third span from the same period has it too. */
+/* Returns the stretch of log lines in which the server that wrote `span` continues, or NULL. A clue, such as an equal
+ * port, does not count if a third stretch from the same period has it too. */
 static const TwinLogSpan *find_next(const Twin *twin, const TwinLogSpan *span)
 {
     const TwinLogSpan *all = twin->log_spans.items, *next = NULL;

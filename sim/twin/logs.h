@@ -20,17 +20,17 @@ typedef struct LogEnd {
 /* The log lines of one process in one file, for as long as their timestamps do not go backwards. */
 struct TwinLogSpan {
     uint32_t file, pid;
-    uint64_t origin; /* hash of the heading, container or host named with the lines */
-    /* hashes of the origin and the file name without a suffix such as ".1" */
+    uint64_t origin; /* hash of the heading, container or host name pasted with the log */
+    /* hashes of the log's container or host name, and of its file name, without a rotation suffix such as ".1" */
     uint64_t origin_stem, file_stem;
     uint64_t folder;
     int64_t first_ms, last_ms;
     uint64_t node_id; /* hash of the node ID that the server logged; 0: none */
     uint16_t port;    /* the port that the server logged at its start; 0: none */
     bool has_start;   /* these log lines include the start of the process */
-    /* for each kind of problem and node ID, the first line that shows it is over */
+    /* the log lines that show a problem to be over: the first for each kind of problem and node ID */
     ARRAY_OF(LogEnd) ends;
-    /* Whether these log lines show that the process exited. logs_end_problems sets this field and `next`. */
+    /* These log lines show that the process exited. It is set only after all input has been read. */
     bool has_exited;
     const TwinLogSpan *next; /* where the log of the same server continues, or NULL */
 };
@@ -38,7 +38,7 @@ struct TwinLogSpan {
 /* Adds a log line to the TwinLogSpan of its process, and returns 1 + the index of that span, or LOG_SPAN_UNKNOWN.
  * `names` is the heading, prefix or command line that came with the line. */
 uint32_t logs_add_line(Twin *twin, uint32_t file, Slice names, const LogLine *line);
-/* Marks the problems in log span `span` that the line `end` resolves as ended, and keeps the line for earlier spans. */
+/* Ends the problems that log line `end` resolves in one process's log (`span`). Earlier logs are checked later. */
 void logs_add_end(Twin *twin, uint32_t span, const LogEnd *end);
 /* Marks the logged problems as ended that a later log of the same server shows to be over. Call it after all input. */
 void logs_end_problems(Twin *twin);

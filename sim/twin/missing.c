@@ -48,8 +48,7 @@ bool missing_check(Twin *twin, Error *err)
         int64_t known = twin_view_number(view, "cluster_known_nodes");
         if (known < 0) continue;
         const TwinView *list = find_list(twin, view);
-        /* Replies that Slotscope fetched itself are complete; their node counts differ only if a handshake just
-         * began. */
+        /* Replies that Slotscope fetched itself lack no lines; a handshake can change the node count between them. */
         bool is_collected = twin->is_collected && view->file == 0;
         if (list && !is_collected && known > list->rows.count)
             return refuse(twin, list, known, err);

@@ -19,15 +19,15 @@ typedef struct TwinEndpoint {
     char chars[TWIN_NAME_SIZE + 8];
 } TwinEndpoint;
 
-#define LOG_SPAN_UNKNOWN UINT32_MAX /* TwinProblem.span if the time or process is unknown */
+#define LOG_SPAN_UNKNOWN UINT32_MAX /* stands for a log line that cannot be assigned to a process */
 
 /* An error that the input reports. Repeated reports are one problem, whose `place` is the line of the last report. */
 struct TwinProblem {
     TwinProblemKind kind;
-    TwinPlace place; /* the input line; place.view is set only if INFO fields show the problem */
+    TwinPlace place; /* the input line that reports the problem */
     TwinEndpoint address;
     char id[NODE_ID_SIZE + 1]; /* the failed node, for PROBLEM_NODE_FAILED and PROBLEM_FLAGGED */
-    /* 1 + the index in Twin.log_spans of its log; 0: not from a log; or LOG_SPAN_UNKNOWN */
+    /* the log that reports the problem: 1 + its index in Twin.log_spans, LOG_SPAN_UNKNOWN, or 0 if not from a log */
     uint32_t span;
     bool is_probe; /* for PROBLEM_NO_CONNECTION: redis-cli failed to connect, not an application */
     bool is_unanswered; /* for PROBLEM_NO_CONNECTION: there was no reply, and no error either */

@@ -8,7 +8,7 @@
 
 #include "sim/twin/account.h"
 
-/* Where a directive was read: redis.conf, INFO or CONFIG GET. For one node, a later value here overrides an earlier. */
+/* Where a directive was read. For one node, CONFIG GET overrides INFO, which overrides redis.conf. */
 typedef enum SettingSource { SOURCE_FILE, SOURCE_INFO, SOURCE_REPLY, SOURCE_COUNT } SettingSource;
 
 #define DIRECTIVE_INCLUDE UINT32_MAX
@@ -19,7 +19,7 @@ struct TwinDirective {
     uint32_t view;
     SettingSource source;
     TwinPlace place;
-    uint32_t line; /* offset in Twin.directive_lines of its text, or of the path to include */
+    uint32_t line; /* where its text, or the path to include, starts in Twin.directive_lines */
 };
 
 /* Returns whether any version of Redis or Valkey has a configuration directive of this name. */

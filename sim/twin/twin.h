@@ -41,7 +41,7 @@ typedef struct TwinNode {
     bool has_keys;
     uint64_t keys;
     uint32_t follows; /* index of its primary (set by twin_finish), or TWIN_NO_NODE */
-    /* The input line that describes the node. Of several descriptions, the one with the highest `rank` wins. */
+    /* The input file and line that describe the node. If several do, the text with the highest epoch wins. */
     uint32_t file, line;
     uint64_t rank;
     Profile profile;
@@ -53,7 +53,7 @@ typedef struct TwinNode {
 /* One side of an open slot: a node is migrating the slot to another node, or importing it from there. */
 typedef struct TwinMove {
     char id[NODE_ID_SIZE + 1], other[NODE_ID_SIZE + 1]; /* `other`: the peer's ID, or "" */
-    uint32_t node, to; /* `id` and `other` as indexes in Twin.nodes */
+    uint32_t node, to; /* the indexes in Twin.nodes of this node and of its migration peer */
     uint16_t slot;
     bool importing;
     /* the input shows only the peer's side of this migration, so this side is inferred */
@@ -96,7 +96,7 @@ typedef struct Twin {
     ARRAY_OF(TwinProblem) problems;
     ARRAY_OF(TwinLogSpan) log_spans;
     ARRAY_OF(TwinNote) notes;
-    uint32_t reading_notes; /* how many of `notes` were made while reading, before twin_finish */
+    uint32_t reading_notes; /* how many remarks for the user were made before twin_finish */
     /* nodes that CLUSTER INFO counts but no list has; 0 if there is a CLUSTER NODES */
     uint64_t missing_nodes;
     uint16_t logged_port; /* the port of the last server start in a pasted log; 0: none */
@@ -106,7 +106,7 @@ typedef struct Twin {
     uint32_t slot_node[SLOT_COUNT];
     Profile profile;       /* the simulated server version of most nodes */
     bool has_newer_server; /* a real server is newer than the version that simulates it */
-    /* the report on the input cites no file name or lines of the first text, as suits a live cluster */
+    /* the first text is from a live cluster, so the report on the input cites no file name or lines for it */
     bool is_live;
     /* Slotscope fetched the first input text from the servers, so it is complete */
     bool is_collected;

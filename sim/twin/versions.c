@@ -142,8 +142,8 @@ static Version most_common(const Version *versions, uint32_t count)
     return best;
 }
 
-/* Stores the version that each node reports in `versions`. Returns the version to assume for the other nodes: one from
- * an INFO of unknown origin (if several, one whose RDB files the others cannot read), or else the most common one. */
+/* Stores the version that each node reports in `versions`. Returns the version to assume for nodes that report none:
+ * that of an INFO from an unidentified node, or else the most common one. */
 static Version collect(Twin *twin, Version *versions)
 {
     Version stray = {0};
@@ -206,8 +206,8 @@ static void note_profiles(Twin *twin, const Version *versions)
     }
 }
 
-/* Reports the replicas whose version cannot synchronize with their primary. Valkey cannot have received data from Redis
- * 7.4 or later, so such a replica starts empty. An older replica of a newer primary may be in sync after a failover. */
+/* Reports the replicas that cannot load their primary's RDB file. A Valkey replica of Redis 7.4 or later starts empty.
+ * An older replica of a newer primary keeps its data, because it may be in sync after a failover. */
 static void check_replicas(Twin *twin, const Version *versions)
 {
     TwinSet empty = {{0}}, endangered = {{0}}, misjudged = {{0}};

@@ -140,8 +140,8 @@ static bool mentions_port(const char *text, const TwinNode *node)
     return mentions(text, port);
 }
 
-/* Returns the node that the text and port identify, or TWIN_NO_NODE if they are ambiguous. A mentioned host decides; if
- * the text mentions several hosts or none, the port does. */
+/* Returns the node whose host name or IP occurs in `text`. If several or none do, the port decides. Returns
+ * TWIN_NO_NODE if that leaves no single node. */
 static uint32_t find_mentioned(const Twin *twin, const char *text, uint16_t port)
 {
     enum { BY_HOST, BY_BOTH, BY_PORT, WAYS };

@@ -18,9 +18,9 @@ typedef struct KeyMark {
 } KeyMark;
 typedef ARRAY_OF(KeyMark) KeyMarks;
 
-/* Appends a KeyMark for each key of the host's process, or for each that its last process held when it ended. */
+/* Appends a fingerprint of each key in the host's memory or, if the host is down, of each that it held at exit. */
 void sim_mark_keys(const Sim *sim, HostId host, Mem *mem, KeyMarks *out);
-/* Appends a KeyMark for each key that a stopped node would load. An AOF is assumed to have all keys held at exit. */
+/* Appends a fingerprint of each key that a stopped node would load. An AOF is assumed to have all keys held at exit. */
 void sim_mark_saved_keys(const Sim *sim, HostId host, Mem *mem, KeyMarks *out);
 /* Returns the number of keys in the slot whose values differ between the two nodes. */
 uint32_t sim_count_differing_keys(const Sim *sim, HostId first, HostId second, uint16_t slot);

@@ -39,8 +39,8 @@ typedef enum CommandNeeds {
 /* If Command.text of CMD_CONNECT has this value, the server's second client port (TLS or plain) is used. */
 #define CALL_OTHER_PORT "other-port"
 
-/* If Command.text of CMD_GATE_OPEN has this value, network faults can reach the real client. If Command.text2 of
- * CMD_CLIENT_ADD has it, the new machine stands in such faults for the program named in `text`, or for all programs. */
+/* Makes real clients subject to network faults. As the text of CMD_GATE_OPEN, it applies to that connection. As the
+ * text2 of CMD_CLIENT_ADD, it makes the new machine stand for a program's real clients in such faults. */
 #define GATE_EXTERNAL "external"
 
 /* The progress events of an operation, such as a run of redis-cli --cluster. */
@@ -60,7 +60,7 @@ typedef struct RealClients {
     SimSpan waits;
 } RealClients;
 
-/* Selects what the trace records in detail. A key or slot stays selected; the rest lasts until the next request. */
+/* Selects what the trace records in detail for a figure. A new request replaces the old, but keys and slots add up. */
 typedef struct WatchRequest {
     bool heartbeats, load;
     bool has_slot;
@@ -105,7 +105,7 @@ typedef struct Command {
             /* The numeric field of the narration record, by type: EXPECT.held, PREDICT.answer and OUTCOME.answer (from
              * 1), PREDICTED.choice, PICTURE.kind, FIGURE.kind, PACE.factor, SCENE.continues or VERDICT.won. */
             uint8_t number;
-            bool known; /* TRACE_OUTCOME: the answer to the prediction `question` is known now */
+            bool known; /* TRACE_OUTCOME: the true answer to the learner's question is known now */
             uint32_t question;
         } note;
         /* For CMD_OPERATION. Command.text has the operation's name, plan, steps, cause of waiting or reason to end. */

@@ -9,7 +9,7 @@
 #include "sim/world/slices.h"
 #include "sim/world/world.h"
 
-/* Calls the function `step` now or, if a turn is suspended, after that turn and the calls queued before this one. */
+/* Calls `step` now or, if a long turn was interrupted to let the window draw, after that turn has ended. */
 static inline void long_turn_then(Sim *sim, HostId host, TurnStep *step)
 {
     LongTurn *turn = &sim->long_turn;
@@ -33,7 +33,7 @@ static inline void long_turn_finish(Sim *sim, HostId host, TurnStep *finish)
     else finish(sim, host);
 }
 
-/* Carries out the next SLICE_EFFECTS effects of the suspended turn, and after the last, the calls queued behind it. */
+/* Continues a turn that was interrupted to let the window draw. At its end, it makes the calls that waited for it. */
 void long_turn_continue(Sim *sim);
 
 #endif

@@ -37,7 +37,7 @@ static inline NodeMs process_clock(const Host *host, SimTime now)
     return NODE_CLOCK_BASE_MS + (NodeMs)(now / SIM_MS) + (NodeMs)host->clock_ms;
 }
 
-/* Returns the environment for a step of the node, with the given `facts`. The host stays on the fast path (quiet.h). */
+/* Returns the NodeEnv for a call into the node. Unlike process_env, it keeps the host's fast path on (quiet.h). */
 static inline NodeEnv process_env_with(Sim *sim, Host *host, const NodeFacts *facts)
 {
     uint32_t size;
@@ -65,8 +65,8 @@ static inline NodeEnv process_env_with(Sim *sim, Host *host, const NodeFacts *fa
     };
 }
 
-/* Returns true if the turn has queued packets for the bus. Their write handlers make the event loop run once more at
- * once. Replies and the replication stream do not, because they are written before it sleeps. */
+/* Returns true if the turn has queued bus packets. In Redis those need another pass of the event loop, whereas replies
+ * and the replication stream are written before the loop sleeps. */
 static inline bool process_has_written(const Sim *sim)
 {
     for (uint32_t i = 0; i < sim->effects.items.count; i++) {

@@ -75,7 +75,7 @@ Route routes_find(const Sim *sim, HostId from, const AddrState *addr, LinkUse us
     return route;
 }
 
-/* An `ip` from IP_TEXT_FIRST on stands for an address in text form, such as ::1, and gives its index in Sim.addrs. */
+/* Returns whether `ip` is a loopback address. It can also be a number that stands for a text address, such as ::1. */
 static bool is_loopback_ip(const Sim *sim, uint32_t ip)
 {
     AddrId numbered = ip - IP_TEXT_FIRST;

@@ -100,7 +100,7 @@ void action_commands_print(App *app, LiveCommand command, bool was_down)
     text_deinit(&call);
 }
 
-/* Recognizes a displayed shell command by the suffix of its Lua line, because saved work keeps only that text. */
+/* Entries that only display a shell command are recognized by their Lua text, because saved work keeps nothing else. */
 bool action_commands_is_printed(const HandCommand *entry)
 {
     size_t size = strlen(entry->text);

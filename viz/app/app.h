@@ -32,10 +32,10 @@ typedef struct App {
     bool director;   /* playback slows down by itself for rare events; toggled by the key J */
     int64_t speed_permille; /* the playback speed that the user chose; 1000 is real time */
     int64_t slow_pace; /* the automatic slow motion, in virtual ns per wall ms; 0 if it is off */
-    /* The narration record whose sentence is on the screen; read_ms is how long it has been shown. */
+    /* The seq of the narration record whose sentence is on the screen. */
     uint64_t read_seq;
     uint64_t read_ms;
-    /* The record that reveals the answer to the present question; told_ms is how long the answer has been shown. */
+    /* The seq of the record that reveals the answer to the learner's present question. */
     uint64_t told_seq;
     uint64_t told_ms;
     /* The first record of the step-by-step operation, such as a resharding, to which the timeline has zoomed. */
@@ -100,7 +100,6 @@ float app_next_scale(int width, int height, float scale);
 /* Draws the current frame into app->list. */
 void app_frame(App *app, const TextMetrics *metrics);
 Layout app_layout(const App *app);
-/* Returns the host with this name, or HOST_NONE. */
 HostId app_find_host(const App *app, const char *name);
 void app_message(App *app, const char *format, ...) __attribute__((format(printf, 2, 3)));
 

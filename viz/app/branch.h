@@ -32,7 +32,7 @@ typedef struct Branches {
     SimTime until;
     SimSpan stride;  /* the virtual time to simulate between two checks of the wall clock */
     bool is_changed; /* the change has been applied to the second branch */
-    /* How many of the five steps after simulating are done: read each branch's end, then its metrics, then compare. */
+    /* How many steps of the evaluation after simulating are done: two for each branch, then their comparison. */
     uint32_t read;
     BranchDiff parting;
     FutureChange change;
@@ -44,7 +44,7 @@ typedef enum WhatIfKind {
     WHAT_IF_CHANGE,
     WHAT_IF_RULES,
     WHAT_IF_LINE,
-    WHAT_IF_KEY /* the menu row acts like the keyboard key in WhatIf.keys */
+    WHAT_IF_KEY /* choosing this row of the dialog acts like pressing a key */
 } WhatIfKind;
 typedef struct WhatIf { /* the "What if?" dialog, and the meaning of each of its answers */
     bool is_open;

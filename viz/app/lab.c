@@ -59,7 +59,7 @@ static void read_records(App *app)
         lab->screen.hint = 0;
         lab->active_at = source_end(&app->source);
     }
-    /* Give each goal a dummy beat at the present moment, because the lesson's final summary draws from beats. */
+    /* Give each goal a dummy beat, because a lab reuses the final summary of lessons, which is drawn from beats. */
     Moment now = {trace_count(app->source.trace), source_end(&app->source)};
     array_clear(&lesson->beats);
     for (uint32_t i = 0; i < state->goal_count; i++)
@@ -117,7 +117,7 @@ static void show_goal(App *app)
     app_terminal_flush(app);
 }
 
-/* Runs a Lua line for the learner, such as a goal's solution, at most once per `record`. The view does not advance. */
+/* Runs a Lua line on the learner's behalf, such as a goal's solution, but only once for the trace record `record`. */
 static void answer(App *app, uint64_t record, const char *line)
 {
     LabPlayer *lab = app->lab;
@@ -126,7 +126,7 @@ static void answer(App *app, uint64_t record, const char *line)
     if (source_do(&app->source, line, &lab->problem)) hand_log(app, source_end(&app->source), line);
 }
 
-/* Simulates 100 ms towards the wanted goal. A goal on the way is solved and left automatically. */
+/* Fast-forwards the lab by 100 ms towards the requested goal, solving earlier goals automatically. */
 static void advance(App *app)
 {
     LabPlayer *lab = app->lab;
@@ -226,7 +226,7 @@ static void begin_preparing(App *app, uint32_t goal, bool rewinds)
     while (lab->screen.is_preparing && lab->screen.state.goal_count == 0);
 }
 
-/* A goal's solution may not work after the learner's attempts, so a skipped goal is restarted before it is solved. */
+/* The learner's attempts can break a goal's solution, so a skipped goal is restarted before it is solved for them. */
 void lab_go_to(App *app, uint32_t goal)
 {
     LabPlayer *lab = app->lab;

@@ -12,9 +12,9 @@ struct LabPlayer {
     LabStandby standby;
     /* The goal that is shown or being fast-forwarded to; goal_count or more for the lab's final summary. */
     uint32_t wanted;
-    bool is_rewinding; /* a restart waits until a second run has replayed up to the goal */
+    bool is_rewinding; /* a goal is being restarted, and the replay up to it is not ready */
     bool is_resumed;   /* the lab was restored from saved work, so old output stays in view */
-    uint64_t answered; /* the record of the last goal that was solved or left automatically */
+    uint64_t answered; /* the last record that fast-forwarding has reacted to, to react once */
     SimTime active_at; /* when a command last ran, or the goal last changed */
     Error problem;     /* why the wanted goal cannot be reached */
 };
@@ -26,7 +26,7 @@ void lab_close(App *app);
 /* Goes to a goal. Earlier goals that the learner has not met are solved automatically, over several frames. */
 void lab_go_to(App *app, uint32_t goal);
 void lab_restart_goal(App *app);
-void lab_suspend(App *app, bool is_suspended); /* shows or hides the final summary early */
+void lab_suspend(App *app, bool is_suspended); /* shows or hides the final summary */
 void lab_read_again(App *app); /* rereads the goals if the dashboard has replaced the run */
 
 bool lab_is_shown(const App *app); /* true if a goal is shown, not the final summary */
@@ -37,7 +37,7 @@ void lab_bind_screen(App *app); /* updates the lab's screen; call before each fr
 void lab_pass_time(App *app, uint32_t wall_ms);
 bool lab_is_busy(const App *app);
 
-/* For exports, which have no event loop: the first runs up to the wanted goal at once, and the second solves it. */
+/* For exports, which have no event loop: fast-forwards at once to the requested goal. lab_solve also solves it. */
 void lab_finish_preparing(App *app);
 void lab_solve(App *app);
 

@@ -16,7 +16,7 @@ void lab_standby_close(LabStandby *standby)
     source_close(&standby->source);
 }
 
-/* Counts the learner's actions until a goal was met at `met_at`, without the one that continues to the next goal. */
+/* Counts the learner's actions up to `met_at`, when a goal was met. Moving on to the next goal is not counted. */
 static uint32_t actions_before(const Source *source, SimTime met_at)
 {
     uint32_t count = 0;

@@ -281,7 +281,7 @@ const char *learner_restore_turn(App *app)
     for (uint32_t i = 0; i < record->entries.count; i++) {
         const WorkEntry *entry = &record->entries.items[i];
         if (entry->kind != kind || entry->number != number) continue;
-        /* Count every attempt but the last answer to an exercise, which is counted when it is checked again. */
+        /* Count the saved tries, except an exercise's last answer: the caller checks that again, which counts it. */
         turn->tries += kind == WORK_TRY || last;
         last = entry;
         if (kind == WORK_TRY && entry->points > 0) break;

@@ -50,7 +50,7 @@ void learner_create(App *app);
 void learner_update(App *app);
 void learner_finish(App *app); /* call before closing the run: saves the final score */
 void learner_destroy(App *app);
-/* The next two handle input and pasted text on the final summary. They return false if it is not meant for that. */
+/* The next two handle input and pasted text on a lesson's final summary. They return false for any other input. */
 bool learner_input(App *app, const Input *input);
 bool learner_paste(App *app, const char *text);
 
@@ -66,7 +66,7 @@ void learner_restore_predictions(App *app);
 const char *learner_restore_turn(App *app);
 /* Call when a lab or free play begins: schedules the replay of its recorded actions, and starts recording new ones. */
 void learner_resume(App *app);
-bool learner_is_replaying(const App *app); /* saved actions are replaying: do not run the Sim */
+bool learner_is_replaying(const App *app); /* true while saved actions are being replayed */
 bool learner_replay(App *app); /* replays saved actions for one frame; false when done */
 uint32_t learner_replayed_percent(const App *app);
 

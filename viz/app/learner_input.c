@@ -17,7 +17,7 @@ static void hand_in(App *app)
     Learner *self = app->learner;
     if (!learner_shown_card(app) || !self->card.can_hand_in) return;
     learner_reload(app);
-    if (!self->card.can_hand_in) return; /* the reload found the saved work deleted */
+    if (!self->card.can_hand_in) return; /* the saved work has been deleted meanwhile */
     self->is_dirty = true;
     learner_update(app);
     hand_in_form_submit(&self->card.form, &self->store, text_chars(&self->record.scenario),

@@ -16,20 +16,20 @@ struct Learner {
 
     LearnerStore store; /* all zero if no store is attached */
     Text key;
-    Text stored; /* the text in the store under `key`, as last read or written */
-    /* The key under which `stored` is archived at the next save; empty if not needed. */
+    Text stored; /* the learner's saved work, as last read from storage or written to it */
+    /* The storage key under which the next save archives work that it would overwrite; empty if there is none. */
     Text old_key;
     bool is_dirty; /* the learner's work has changed since it was saved */
     bool has_save_failed;
 
     bool records_actions;
-    uint32_t recorded; /* how many of the user's actions in the run are in `record` */
-    /* The saved actions that are being replayed, or empty. Nothing is added to `record` meanwhile. */
+    uint32_t recorded; /* how many of the user's actions in the run are in the saved work */
+    /* The saved actions that are being replayed, or empty. No new actions are recorded meanwhile. */
     WorkActions replay;
     SimTime replay_end;
 
     WorkCard card;
-    uint32_t notice_beat; /* the beat (from 1) at which card.notice was first shown */
+    uint32_t notice_beat; /* the beat (from 1) at which the message to the learner appeared */
 };
 
 /* Initializes an empty record of work for the scenario, seed and settings of `source`. */

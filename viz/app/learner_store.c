@@ -82,8 +82,8 @@ static bool meets_same_goals(const Script *lab, WorkRecord *record)
     return is_same;
 }
 
-/* Is the saved work valid for this version of the scenario? It survives a corrected sentence or an upgrade if the
- * questions and goals still fit. The work keeps the version in which it began, which `slotscope grade` reports. */
+/* Is the saved work valid for this version of the scenario? Work from another version is, if the questions and the
+ * goals still match, as after a corrected sentence. */
 static bool fits_edition(const App *app, WorkRecord *found)
 {
     const WorkRecord *own = &app->learner->record;
@@ -94,7 +94,7 @@ static bool fits_edition(const App *app, WorkRecord *found)
     return script_has_beats(script) && has_same_questions(script, found);
 }
 
-/* Continues the work saved in `text` if it fits the scenario and options. Otherwise sets *id to its archive ID. */
+/* Continues the saved work in `text` if it fits the scenario and options; else *id gets a hash to archive it under. */
 static Fit adopt(App *app, const char *text, uint64_t *id)
 {
     Learner *self = app->learner;
@@ -168,7 +168,7 @@ static bool save(const Learner *self, const Text *key, const Text *text)
     return self->store.save(self->store.state, text_chars(key), text_chars(text));
 }
 
-/* Archives the work about to be overwritten, also under a hash of its questions, for other versions of the scenario. */
+/* Archives saved work before it is overwritten, under keys by which its own version of the scenario finds it again. */
 static bool save_displaced(const Learner *self)
 {
     WorkRecord old;

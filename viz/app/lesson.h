@@ -23,7 +23,7 @@ typedef struct LessonPlayer {
     bool has_reached_end; /* the user has stepped past the last beat, rather than jumped there */
     bool lacks_beats;     /* the script announces beats, but its run has none */
     Moment last;          /* the end of the script; valid once screen.is_complete */
-    uint32_t slow_ms;     /* the wall time that slow motion has not yet turned into progress */
+    uint32_t slow_ms;     /* wall time left over from the last frame of slow motion */
     LessonRequest request;
 } LessonPlayer;
 
@@ -49,10 +49,9 @@ void lesson_pass_time(App *app, uint64_t wall_ms);
 bool lesson_is_busy(App *app);
 /* Starts a beat of the lesson that is shown, or its final summary if `beat` is past the last one. */
 void lesson_go_to(App *app, uint32_t beat);
-/* Returns the beat to store in a link or as progress. If a lab shows its summary early, that is the current goal. */
+/* Returns the beat or goal to store in a link or as progress. A glance at a lab's summary does not change it. */
 uint32_t lesson_position(const App *app);
 
-/* Handles a keyboard or mouse event in lesson mode. */
 void lesson_input(App *app, const Input *input);
 void lesson_activate(App *app, Hit hit); /* acts like a click on this element */
 /* Answers the open question; `choice` may be CHOICE_SKIPPED. */

@@ -86,8 +86,8 @@ bool live_is_free_play(const char *scenario)
            slice_equal(name, work_scenario_name(EMPTY_NODES_FILE));
 }
 
-/* Completes the replay of saved actions at once, because the dashboard cannot show its progress. Unless a start time
- * was `chosen`, it then jumps past those actions, because a new action at an earlier time would discard them. */
+/* Replays the user's saved actions at once, because the dashboard cannot show progress. It then shows the time `chosen`
+ * or, if that is 0, the end of those actions, because a new action at an earlier time would discard them. */
 static void restore_in_dashboard(App *app, SimTime chosen)
 {
     bool has_actions = learner_is_replaying(app);
@@ -143,8 +143,8 @@ bool live_prepare(App *app)
     return source_end(replay) + 1 < time;
 }
 
-/* Returns the number that the last record shown will have in the lesson's replay. It can differ if the lesson came from
- * a trace file: the scenario generated from that file repeats the commands of operations, but not their records. */
+/* Pausing a lesson replays it. Returns the seq that the last record on screen will have in that replay, which differs
+ * for a lesson from a trace file: its replay lacks the records of operations such as a resharding. */
 static uint64_t last_record(const App *app)
 {
     const Model *model = &app->model;
@@ -160,7 +160,7 @@ static uint64_t last_record(const App *app)
     return last;
 }
 
-/* Sets the lesson's run aside and continues with the replay, which must have stopped just before the shown frame. */
+/* Pauses a lesson for the user to experiment: swaps its run for a replay that has stopped at the frame on screen. */
 static void pause_lesson(App *app, bool is_free)
 {
     LivePlayer *player = &app->live;
@@ -266,7 +266,7 @@ void live_close(App *app)
     diagram_deinit(&app->live.menu.page);
 }
 
-/* Shows a sentence about a change that may have replaced the run, and resets what depends on the old run. */
+/* Tells the user that the run was changed, and resets the live screen's state that refers to the old run. */
 static void report_change(App *app, const char *sentence)
 {
     LivePlayer *player = &app->live;
@@ -290,7 +290,7 @@ bool live_undo(App *app)
     return true;
 }
 
-/* Switches between the live screen and the dashboard. The latter may change the run, so its end is shown on return. */
+/* Switches between the live screen and the dashboard. On return, the live screen shows the latest moment of the run. */
 void live_toggle_dashboard(App *app)
 {
     LivePlayer *player = &app->live;

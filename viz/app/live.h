@@ -26,11 +26,11 @@ typedef struct LiveCommand {
 typedef struct LivePlayer {
     LiveScreen screen;
     NodeMenu menu;
-    bool is_open;      /* the user controls the run, on the live screen or in the dashboard */
+    bool is_open;      /* the user is experimenting, on the live screen or in the dashboard */
     LessonRun *lesson; /* the lesson's run, while it is set aside; NULL without a lesson */
 
     Source replay;       /* reruns the lesson up to the shown frame once a node is selected */
-    LiveCommand pending; /* the user's command, waiting until the lesson is replayed */
+    LiveCommand pending; /* the user's command, held until the lesson has been paused */
     Error problem;       /* the reason if the lesson cannot be replayed */
 
     uint64_t findings;     /* a hash of the diagnosis, without its times */
@@ -47,12 +47,12 @@ bool live_is_free_play(const char *scenario); /* `scenario` has no folder or ext
 /* If the scenario is one for free play, starts that and returns true. With `is_shown` false, it shows the dashboard. */
 bool live_open_free_play(App *app, bool is_shown);
 void live_open_present(App *app); /* starts free play at the end of any live run */
-/* Whether the user can interrupt the lesson or walkthrough here to inject a fault. During a learner's task, no. */
+/* Whether the user can now interrupt the lesson or walkthrough to inject a fault; never during a learner's task. */
 bool live_can_pause(const App *app);
 /* Carries out the user's command. During a beat it first pauses the lesson, which may take several frames. */
 void live_command(App *app, LiveCommand command);
-/* Replays the lesson a little further towards the shown frame, where the user wants to act. Returns false when the
- * replay is just before that frame, or has failed. */
+/* Before the user can act in a lesson, it must be replayed up to the frame on screen. This advances that replay a
+ * little, and returns false when it is ready or has failed. */
 bool live_prepare(App *app);
 /* Discards the run in which the user has experimented, and shows the lesson as it was. */
 void live_return(App *app);

@@ -25,15 +25,15 @@
 typedef enum PicturePart {
     PART_KEY,    /* the picture shows only the characters of the key */
     PART_NUMBER, /* the picture also shows the CRC16 of the key */
-    PART_BITS,   /* the low 14 bits of the CRC16 */
+    PART_BITS,   /* the picture also shows the low 14 bits of the key's CRC16 */
     PART_SLOT,
     PART_OWNER
 } PicturePart;
 
 typedef enum BoxRule {
-    BOX_REMAINDER, /* a key lies on server (hash mod number of servers) */
-    BOX_MISSES,    /* keys lie by hash mod N; those that now map to another server are marked */
-    BOX_SLOTS      /* a key lies on the owner of its slot */
+    BOX_REMAINDER, /* a key is drawn on server number (its hash mod the number of servers) */
+    BOX_MISSES,    /* marks the keys whose server (hash mod N) changed when N changed */
+    BOX_SLOTS      /* a key is drawn on the server that owns its slot */
 } BoxRule;
 
 typedef struct PictureRow {

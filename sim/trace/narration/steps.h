@@ -20,7 +20,8 @@
 /* lua/api/admin writes these texts into the records of an operation. Readers match them, so they must not change. */
 #define OPERATION_KILLED "the operator was killed" /* the reason in OPERATION_ENDED.why */
 #define OPERATION_PAUSED "it is resumed"           /* what a paused operation waits for */
-#define OPERATION_STOPS  "; then it stops" /* suffix of OPERATION_STEP.waits on a stop request */
+/* Ends the text of what an operation waits for, if the operation was asked to stop after its present step. */
+#define OPERATION_STOPS "; then it stops"
 
 typedef enum StepKind {
     STEP_OTHER,

@@ -5,8 +5,8 @@
 
 #include "sim/trace/trace.h"
 
-/* Returns whether the record is an annotation: narration, a change of seed or rules, a periodic statistic, an
- * observation, or a record that only a figure requests. */
+/* Returns whether the record only describes the run and is no event in it: narration, a change of seed or rules, a
+ * statistic, an observation such as a count of lost writes, or a detail that a figure has requested. */
 bool trace_is_told(const TraceRecord *record);
 /* Returns whether records of this TraceType are written only when a figure asks for them. They never affect a run. */
 bool trace_type_is_watched(uint32_t type);

@@ -21,7 +21,7 @@ typedef enum TurnKind {
     TURN_CARDS     /* an exercise of several cards, each answered by picking a choice */
 } TurnKind;
 
-typedef struct TurnChoice { /* a knob's value, a challenge's move or a card's answer */
+typedef struct TurnChoice { /* one option that a lesson's task offers to the learner */
     TraceText value, label;
 } TurnChoice;
 
@@ -31,13 +31,13 @@ typedef struct TurnCard {
 
 typedef struct TurnMeasure { /* a quantity that is plotted against the value of a slider */
     TraceText title, note;
-    TraceText unit;     /* appended to a number; includes any leading space */
-    TraceText relation; /* in words, how the value must compare with `goal`; empty if no goal */
-    uint64_t max, goal; /* in thousandths of the measure's unit */
+    TraceText unit;     /* the text after each plotted number, with any leading space */
+    TraceText relation; /* how the plotted value must compare with its target, in words; or empty */
+    uint64_t max, goal; /* the plotted quantity's maximum and target, in thousandths of its unit */
 } TurnMeasure;
 
 typedef struct MeasuredValue {
-    uint64_t number; /* in thousandths of the measure's unit */
+    uint64_t number; /* a quantity measured in a try, in thousandths of its unit */
     bool meets_goal;
 } MeasuredValue;
 
@@ -54,10 +54,10 @@ typedef struct Turn {
     TurnKind kind;
     TraceText name, goal, label, hint, solution;
     uint32_t limit; /* for a challenge: the most moves that the learner may make in one try */
-    bool can_play;  /* the learner can run a simulation of each card of the exercise */
+    bool can_play;  /* the learner can watch a simulation of each question of the exercise */
     ARRAY_OF(TurnChoice) choices;
     ARRAY_OF(TurnCard) cards;
-    TraceText first_hint; /* shown before `hint`, which gives away the answer of an exercise */
+    TraceText first_hint; /* an exercise's first hint; the second one gives away the answer */
     TraceText question, forecasts[TURN_FORECASTS_MAX];
     uint32_t forecast_count, measure_count;
     TurnMeasure measures[TURN_MEASURES_MAX];

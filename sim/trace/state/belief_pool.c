@@ -119,8 +119,8 @@ BeliefCell belief_pool_add_private(Mem *mem, BeliefPool *pool, const Belief *bel
 
 enum { UNUSED, USED_SHARED, USED_PRIVATE };
 
-/* Moves the entries that `marks` shows as used to the front of the pool, and stores the new BeliefCell of each in
- * `marks`. A shared entry that no longer fits into the hash table stays valid, but is not shared any further. */
+/* Removes unused Beliefs from the pool. On entry, marks[i] says whether entry i is in use; on return, it holds the new
+ * reference (BeliefCell) of each entry that was kept. */
 static void compact(BeliefPool *pool, uint32_t *marks)
 {
     uint32_t kept = 0;

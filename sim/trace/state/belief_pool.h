@@ -55,7 +55,7 @@ void belief_pool_reset(Mem *mem, BeliefPool *pool);
 void belief_pool_deinit(Mem *mem, BeliefPool *pool);
 void belief_pool_copy(Mem *mem, BeliefPool *to, const BeliefPool *from);
 
-/* Both return a cell for `belief`, shared or private. They may move the entries, so it must not point into the pool. */
+/* The next two store `belief` in the pool, shared or as a private copy. `belief` must not point into the pool. */
 BeliefCell belief_pool_share(Mem *mem, BeliefPool *pool, const Belief *belief);
 BeliefCell belief_pool_add_private(Mem *mem, BeliefPool *pool, const Belief *belief);
 
@@ -64,13 +64,13 @@ static inline Belief *belief_pool_entry(const BeliefPool *pool, BeliefCell cell)
     return &pool->entries.items[cell / 2];
 }
 
-/* Returns whether enough entries were added to justify a garbage collection over `cell_count` cells. */
+/* Returns whether the pool has grown enough to justify a garbage collection, which visits `cell_count` references. */
 static inline bool belief_pool_wants_collection(const BeliefPool *pool, uint32_t cell_count)
 {
     return pool->entries.count > 2 * pool->live + cell_count / 32 + 256;
 }
 
-/* Drops the entries to which no cell refers, and renumbers the cells. */
+/* Frees the pool's Beliefs that no element of the matrix `cells` refers to, and updates the references in it. */
 void belief_pool_collect(BeliefPool *pool, BeliefCells cells);
 
 #endif

@@ -9,10 +9,10 @@
 
 #define REFERENCES_MAX 8
 
-/* The hosts whose rows of beliefs are already encoded, and from which the next row can be stored as differences. */
+/* A keyframe stores a host's beliefs as differences from those of an earlier host. These are the candidate hosts. */
 typedef struct References {
     HostId hosts[REFERENCES_MAX];
-    uint32_t count, last; /* last: the index in `hosts` used last, which is likely to fit again */
+    uint32_t count, last; /* last: the index of the host that the latest row was based on */
     bool may_have_columns;
 } References;
 

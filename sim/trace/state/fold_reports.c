@@ -32,7 +32,7 @@ static bool can_follow(const ReportMatrix *reports, const ReportChange *change,
     return true;
 }
 
-/* Applies a change to the matrix: bit by bit if it has a single peer, otherwise a word at a time. */
+/* Adds or removes the failure reports of `change` in a process's bit matrix of reports. */
 static void apply(Mem *mem, ReportMatrix *reports, const ReportChange *change)
 {
     const NodeSet *peers = &change->peers;

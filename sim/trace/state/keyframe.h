@@ -32,7 +32,7 @@ void definitions_init(Definitions *definitions, Mem *mem);
 void definitions_deinit(Definitions *definitions);
 /* Adds the addresses, nodes and slot sets of `state` that `definitions` does not have yet. */
 void definitions_add(Definitions *definitions, const TraceState *state);
-/* Drops the addresses, nodes and slot sets beyond these counts. */
+/* Truncates the trace's tables of addresses, nodes and slot sets to the sizes in `counts`. */
 void definitions_cut(Definitions *definitions, DefinitionCounts counts);
 DefinitionCounts definitions_counts(const Definitions *definitions);
 /* Returns whether `state` has all the addresses, nodes and slot sets of `definitions`. It may have more. */
@@ -47,8 +47,8 @@ typedef struct KeyframeCursor {
     uint32_t hosts, rows;
     References references;
 } KeyframeCursor;
-/* Continues to encode a keyframe from *cursor, for at most `parts` hosts or rows of beliefs. Returns true when the
- * keyframe is complete. If `source` is not NULL, it supplies the failure reports. */
+/* Encodes a keyframe in steps: each call continues from *cursor, for at most `parts` hosts or hosts' beliefs. Returns
+ * true when the keyframe is complete. If `source` is not NULL, it supplies the failure reports. */
 bool keyframe_encode_parts(const TraceState *state, const ReportSource *source,
                            KeyframeCursor *cursor, uint32_t parts, ByteWriter *out);
 /* Encodes a state without its beliefs and failure reports. The result is only used to compare states. */

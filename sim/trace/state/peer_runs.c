@@ -4,7 +4,7 @@
 #include "sim/trace/record.h"
 #include "sim/trace/trace_internal.h"
 
-#define RUN_MIN 256 /* a shorter sequence of PEER_* records is not worth the memory of a PeerRun */
+#define RUN_MIN 256 /* the fewest consecutive PEER_* records worth indexing for readers to skip */
 
 /* Every PEER_* record type has the peer as its first field, so u.PEER_ADDED.peer is valid for all of them. */
 NodeId peer_runs_subject(const TraceRecord *record)

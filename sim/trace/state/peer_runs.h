@@ -17,7 +17,7 @@ typedef struct PeerRun {
     uint64_t added[BITSET_WORDS(NODES_MAX)]; /* bit set of the nodes that these records add */
 } PeerRun;
 
-/* Returns the PeerRun that contains record `seq`, or NULL. It is valid until the trace is next read or changed. */
+/* Returns the long sequence of PEER_* records that contains `seq`, or NULL. Valid until the trace is next used. */
 const PeerRun *trace_peer_run(const Trace *trace, uint64_t seq);
 /* Returns the PeerRun (a sequence of PEER_* records) that begins right after record `seq`, or NULL. */
 const PeerRun *trace_peer_run_after(const Trace *trace, uint64_t seq);
@@ -26,18 +26,18 @@ const PeerRun *trace_peer_run_after(const Trace *trace, uint64_t seq);
 
 typedef struct PeerRuns {
     ARRAY_OF(PeerRun) list;
-    /* the unfinished PeerRun that the latest record belongs to; `first` is 0 if none */
+    /* the sequence of PEER_* records that is still growing; its `first` is 0 if there is none */
     PeerRun open;
     bool has_process;
     HostId host; /* the host of the latest PROCESS_STARTED record */
     NodeId node;
 } PeerRuns;
 
-/* Returns the peer that a PEER_* record is about, or NODE_NONE if a PeerRun cannot contain the record's type. */
+/* Returns the peer that a PEER_* record is about; NODE_NONE for PEER_REMOVED and for other types of records. */
 NodeId peer_runs_subject(const TraceRecord *record);
-/* Adds a record to the index of PeerRuns. Call it for each record of time 0, and for the first record after them. */
+/* Updates the index of long sequences of PEER_* records. Call it for each record of time 0, and for the next one. */
 void peer_runs_take(Mem *mem, PeerRuns *runs, const TraceRecord *record);
-/* Drops the PeerRuns that extend beyond the first `count` records, when the trace is truncated. */
+/* Forgets the indexed sequences of PEER_* records that extend past record `count`, when the trace is truncated. */
 void peer_runs_cut(PeerRuns *runs, uint64_t count);
 
 #endif

@@ -52,8 +52,8 @@ static uint64_t *row_at(const ReportMatrix *reports, NodeId reporter)
     return reports->words + (size_t)(reports->row_of.items[reporter] - 1) * reports->width;
 }
 
-/* Returns the row of a reporter, after creating it or widening it to `width` words. The number of rows grows by a
- * quarter instead of doubling, because the failure reports of all hosts are the largest part of a state. */
+/* Returns the bit set of the peers that `reporter` reports as failing, after creating it or widening it to `width`
+ * words. The matrix grows by a quarter instead of doubling, because failure reports are the largest part of a state. */
 static uint64_t *need_row(Mem *mem, ReportMatrix *reports, NodeId reporter, uint32_t width)
 {
     SIM_ASSERT(reporter < NODES_MAX);
@@ -200,7 +200,7 @@ void reports_encode(const ReportMatrix *reports, ByteWriter *out)
     text_deinit(&scratch);
 }
 
-/* Decodes a set of nodes into *set. An empty encoding means "same as before", and leaves *set unchanged. */
+/* Decodes a set of nodes into *set. An empty encoding repeats the previous set, so it leaves *set unchanged. */
 static void get_set(ByteReader *reader, uint32_t node_count, NodeSet *set)
 {
     TraceText bytes;

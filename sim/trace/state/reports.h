@@ -20,12 +20,12 @@ typedef struct ReportMatrix {
     uint32_t width; /* the number of 64-bit words in each row */
     uint32_t row_count, row_capacity;
     uint64_t *words;
-    /* indexed by the reporter's NodeId: 1 + its row, or 0 if it has none */
+    /* by a reporter's NodeId: 1 + the matrix row with its failure reports, or 0 if it has none */
     ARRAY_OF(uint16_t) row_of;
 } ReportMatrix;
 
-void reports_deinit(Mem *mem, ReportMatrix *reports); /* it stays usable, and is empty */
-void reports_clear(ReportMatrix *reports);            /* empties it, keeps its memory */
+void reports_deinit(Mem *mem, ReportMatrix *reports);
+void reports_clear(ReportMatrix *reports); /* keeps its memory */
 void reports_copy(Mem *mem, ReportMatrix *to, const ReportMatrix *from);
 
 /* These add or remove the reports of one reporter about a bit set of peers. Added reports must all be absent before,
@@ -54,7 +54,7 @@ uint32_t reports_count_about(const ReportMatrix *reports, NodeId peer);
 /* Sets *peers to the nodes that at least one reporter reports as failing. */
 void reports_subjects(const ReportMatrix *reports, NodeSet *peers);
 
-/* The initial *report for reports_next, which iterates by reporter and then by peer, and returns false at the end. */
+/* Set a Report to this value to begin iterating over a matrix of failure reports with reports_next. */
 #define REPORT_START ((Report){NODE_NONE, NODE_NONE})
 bool reports_next(const ReportMatrix *reports, Report *report);
 /* Finds a report that `a` has and `b` lacks; false if there is none. */

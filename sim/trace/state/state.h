@@ -114,7 +114,7 @@ struct TraceState {
     uint64_t seq; /* the number of records applied to this state so far */
     SimTime time; /* the time of the last record applied */
     uint64_t title_seq, step_seq, say_seq, predict_seq,
-        predicted_seq; /* the seq of the latest such narration record; 0 if none */
+        predicted_seq; /* each is the seq of the latest record of the type in its name; or 0 */
     uint32_t expect_held, expect_failed;
     ARRAY_OF(AddrState) addrs; /* indexed by AddrId; element 0 stands for ADDR_NONE */
     ARRAY_OF(NodeState) nodes;
@@ -125,7 +125,7 @@ struct TraceState {
     BeliefPool belief_pool;
     BeliefCell *beliefs; /* a matrix of host_stride rows (hosts) by node_stride columns (nodes) */
     uint32_t host_stride, node_stride;
-    /* the cells of `beliefs` beyond the present hosts and nodes need no clearing */
+    /* the unused rows and columns of the matrix of beliefs are blank, so new hosts and nodes need not clear them */
     bool is_spare_blank;
 };
 

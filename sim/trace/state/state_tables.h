@@ -5,7 +5,6 @@
 
 #include "sim/trace/state/state.h"
 
-/* Truncates the state's table of hosts to the first `kept` hosts. */
 void state_drop_hosts(TraceState *state, uint32_t kept);
 
 #endif

@@ -61,7 +61,7 @@ static int64_t read_time(Slice text)
            ((hour * 60 + minute) * 60 + second) * 1000 + ms;
 }
 
-/* Times without a year count as ordered only within half a year, because a December may precede a January. */
+/* If the log has no years, times more than half a year apart are not ordered: December could precede January. */
 bool log_times_are_ordered(int64_t first_ms, int64_t second_ms)
 {
     bool has_year = first_ms >= days_since_1970(MISSING_YEAR + 1, 1, 1) * DAY_MS;

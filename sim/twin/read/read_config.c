@@ -190,7 +190,7 @@ static bool read_directive(Reading *reading)
 {
     Slice line = paste_line(&reading->paste, reading->at), name = first_word(line);
     if (!settings_knows(name)) return false;
-    /* "name value" of RESP3 CONFIG GET */
+    /* In reply to CONFIG GET, an unquoted line is a name and its value, as RESP3 prints them. */
     if (reading->asked == ASKED_CONFIG && !scan_has(line, "\"")) {
         add_pair(reading, name, scan_from(line, name.size + 1), reading->at, reading->at);
         return true;

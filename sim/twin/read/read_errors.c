@@ -37,7 +37,7 @@ static bool append_silence(Reading *reading, Slice line, Text *out)
     if (!scan_starts(line, "Could not connect") && !scan_starts(line, "Error: ") &&
         !scan_starts(line, "I/O error"))
         return false;
-    /* no known command precedes the line, so do not quote it */
+    /* The error follows no known command, so the report does not quote its text. */
     if (reading->asked == ASKED_UNKNOWN) {
         text_append(out, "no answer");
         return true;

@@ -9,7 +9,7 @@
 
 typedef bool LogReader(const Paste *paste, uint32_t i, LogLine *out);
 
-/* Parses line `i` into *out if it has the phrase, has the current line's origin, and is not from a forked child. */
+/* Parses log line `i` if it contains `phrase`, is from the same pod or host as the current line, and not a child. */
 static bool read_nearby(const Reading *reading, LogReader *read, uint32_t i, const char *phrase,
                         LogLine *out)
 {
@@ -22,8 +22,8 @@ static bool read_nearby(const Reading *reading, LogReader *read, uint32_t i, con
            read(paste, i, out) && !out->is_child;
 }
 
-/* Attributes a log line to its parent server. A forked child has its own process ID, and so does a server before it
- * daemonizes. The parent is the nearby server that names the child, reports its failure, or completes the start. */
+/* Gives a log line of a forked child, or of a server before it daemonizes, the process ID of the server proper. That ID
+ * comes from a nearby line that names the child, reports its failure, or announces the completed start. */
 static void find_parent(const Reading *reading, LogReader *read, LogLine *line)
 {
     LogLine parent;

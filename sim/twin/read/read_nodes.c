@@ -47,7 +47,7 @@ static bool begins_record(Reading *reading, uint32_t i)
     return line_node_start(&reading->more) < reading->more.count;
 }
 
-/* Whether line `i` cannot be the wrapped rest of the CLUSTER NODES line above. Leaves its words in reading->more. */
+/* Whether line `i` cannot continue a wrapped CLUSTER NODES line above it. Leaves its words in reading->more. */
 static bool stands_alone(Reading *reading, uint32_t i)
 {
     if (begins_record(reading, i) || reading->more.count == 0) return true;
@@ -151,8 +151,8 @@ static bool parse(Reading *reading, Break how, Record *record)
     return line_read_node(record->words, end - start, &record->node, reading->twin, &record->why);
 }
 
-/* Parses a wrapped line of CLUSTER NODES as broken between words and as broken anywhere, because a single line does not
- * show which happened. A result that leaves no words over at the end is preferred. */
+/* Parses a wrapped line of CLUSTER NODES. The paste does not show whether it was wrapped between words or within them,
+ * so both are tried. A result that leaves no extra words at the end is preferred. */
 static bool parse_best(Reading *reading, Record *record)
 {
     Break usual = reading->breaks, other = usual == BREAK_WORDS ? BREAK_ANYWHERE : BREAK_WORDS;

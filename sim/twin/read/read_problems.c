@@ -138,7 +138,7 @@ static void end_tool_problems(Reading *reading, const LogEnd *end)
     }
 }
 
-/* Marks the earlier problems that this line resolves as ended. Returns whether it has any phrase that resolves one. */
+/* Marks earlier problems as over if this line says so ("Cluster state changed: ok"). True for any such line. */
 static bool end_problems(Reading *reading, const char *line, uint32_t span)
 {
     bool is_end = false;

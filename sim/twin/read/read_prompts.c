@@ -13,7 +13,7 @@ static void turn_to(Reading *reading, Slice address, Slice names)
                    (names.size == 0 || slice_equal(slice_of(text_chars(&view->names)), names));
     if (is_same) return;
     bool is_new = view->rows.count == 0 && !view->has_data && !view->address[0];
-    if (!is_new) reading_section_next(reading); /* an unused TwinView is reused instead */
+    if (!is_new) reading_section_next(reading); /* begin another node's output */
     view = reading_view(reading);
     line_copy(address, view->address, sizeof(view->address));
     if (names.size > 0 && view->names.size > 0) text_append(&view->names, " ");

@@ -44,7 +44,7 @@ static bool take(Tokens *tokens, Token *token)
     return false;
 }
 
-/* Consumes the next token if it equals `word`. Like the take_* functions below, it consumes nothing on a mismatch. */
+/* Consumes the next token and returns true if it equals `word`. Otherwise it consumes nothing. */
 
 static bool take_word(Tokens *tokens, const char *word)
 {
@@ -319,7 +319,7 @@ static void merge_entry(Entries *entries, const Entry *entry)
     array_push(NULL, entries, *entry);
 }
 
-/* Reads one slot range of CLUSTER SLOTS with its nodes. A range already in `listed` begins another reply: false. */
+/* Reads one slot range of CLUSTER SLOTS with its nodes. False if it is in `listed`: another reply then begins. */
 static bool take_slots_entry(Tokens *tokens, Entries *entries, uint64_t *listed)
 {
     Entry primary = {.fields[FIELD_ROLE] = "master"};

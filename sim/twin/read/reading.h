@@ -42,12 +42,12 @@ typedef struct Reading {
     bool is_one_line;
     bool is_conf; /* most lines of the text are directives, as in a redis.conf */
     Break breaks;
-    /* the line after the last unquoted name and value of CONFIG GET; 0: none */
+    /* the line at which an unquoted reply to CONFIG GET would continue; 0: none */
     uint32_t after_pair;
     uint32_t after_secret; /* the line onto which a password may have been wrapped; 0: none */
     bool awaits_reply;     /* the previous line sends CLUSTER NODES, so its reply should follow */
     bool is_filtered;      /* the last shell command filters a node list, as grep does */
-    TwinProblem no_reply;  /* the problem to report if that CLUSTER NODES gets no reply */
+    TwinProblem no_reply;  /* the problem to report if the last CLUSTER NODES gets no reply */
     /* the sum of the slots in the lines of `redis-cli --cluster info` so far */
     uint32_t counted_slots;
 
@@ -78,7 +78,7 @@ TwinRow *reading_add_node(Reading *reading, TwinList list, const TwinNode *node,
 
 /* --- read_prompts.c, read_errors.c --- */
 
-/* Attributes the current line to the pod, host or file that its prefix names, starting a new TwinView if needed. */
+/* Attributes the current line to the pod, host or file in its prefix. A new name begins another node's output. */
 void reading_follow_origin(Reading *reading);
 bool reading_prompt(Reading *reading);
 /* Adds a problem if the last CLUSTER NODES in the text got no reply. It is called at a prompt and at the end. */
@@ -98,8 +98,8 @@ typedef enum LineSeverity {
 /* Returns a problem that is located at the current line, with the address of the node that was queried. */
 TwinProblem reading_problem(const Reading *reading, TwinProblemKind kind);
 void reading_add_problem(Reading *reading, TwinProblemKind kind);
-/* Adds the problem that the line reports, and ends those that it resolves. Returns true if it adds one. `span` is the
- * result of logs_add_line, or 0 if the line is not from a log. */
+/* Adds the problem that the line reports, and marks as over those that it resolves. Returns true if it adds one. `span`
+ * identifies the process whose log has the line, and is 0 if the line is not from a log. */
 bool reading_find_problem(Reading *reading, Slice line, LineSeverity severity, uint32_t span);
 bool reading_is_warning(Slice message);
 bool reading_log(Reading *reading);

@@ -27,8 +27,8 @@ void reading_section_begin(Reading *reading)
     array_clear(&reading->list_places);
 }
 
-/* Returns whether the node list just read is from another node than the prompt or INFO beside it: their port belongs to
- * a listed node that is not `myself`. */
+/* Returns whether the node list just read is from another node than the prompt or INFO pasted with it. That is so if
+ * the port of the prompt or INFO belongs to a listed node that is not `myself`. */
 static bool has_foreign_list(const Reading *reading)
 {
     const TwinView *view = reading_view(reading);
@@ -42,7 +42,7 @@ static bool has_foreign_list(const Reading *reading)
     return is_other && view->has_data && reading->asked != ASKED_NODES;
 }
 
-/* Moves the node list out of the current TwinView into a new one, which becomes the current TwinView. */
+/* Splits the current node's output in two: the node list, with which reading continues, and everything else. */
 static void separate_list(Reading *reading)
 {
     TwinView *rest = reading_view(reading), list = *rest;

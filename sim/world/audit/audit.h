@@ -24,7 +24,7 @@ typedef enum AuditStep {
     AUDIT_STEP_COUNT
 } AuditStep;
 
-/* Each of these functions submits a CMD_AUDIT with the AuditStep of its name, unless that would have no effect. */
+/* The next functions start, flush and end the audit of real clients, or report their events, as a CMD_AUDIT. */
 void sim_audit_begin(Sim *sim);
 void sim_audit_flush(Sim *sim);
 void sim_audit_note_disconnect(Sim *sim, HostId host, const char *program);
@@ -53,7 +53,7 @@ typedef struct AuditLoss {
 } AuditLoss;
 typedef ARRAY_OF(AuditLoss) AuditLosses;
 
-/* In the functions below, the bit set `hosts` selects the writes that those nodes executed. NULL selects all. */
+/* In the sim_audit_* queries, the bit set `hosts` selects the writes that those nodes executed. NULL selects all. */
 
 /* Appends the acknowledged writes that are lost, unavailable or at risk, oldest first (with a NULL Mem). */
 void sim_audit_losses(const Sim *sim, const uint64_t *hosts, AuditLosses *losses);

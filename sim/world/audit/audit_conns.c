@@ -173,7 +173,7 @@ static void take_error(Sim *sim, AuditConn *conn, const Asked *asked, Slice erro
     if (is_outage) outage_note_failure(sim, conn->stats, asked->slot, scope, since);
 }
 
-/* Counts a write whose reply was lost as acknowledged, because its retry succeeded without a change (a second SADD). */
+/* Counts a write whose reply was lost as acknowledged, once its retry succeeds but changes nothing (as SADD does). */
 static void acknowledge_first_attempt(Sim *sim, const AuditConn *conn, const Asked *asked)
 {
     const Host *host = world_host(sim, conn->stats->host);
@@ -258,7 +258,7 @@ static void take_reply(Sim *sim, AuditConn *conn, const Receipt *receipt)
     outage_note_success(sim, conn->stats, &asked);
 }
 
-/* Drops the processed part of each of the connection's queues once it is half the queue, to keep pipelines linear. */
+/* Frees the data of answered requests, but only once it is half of a buffer, so long pipelines take linear time. */
 static void trim(AuditConn *conn)
 {
     uint32_t done = (uint32_t)(conn->answered - conn->requests_start),
@@ -401,7 +401,7 @@ void audit_on_reply(Sim *sim, Conn *of, uint32_t size)
 {
     AuditConn *conn = of->audit;
     if (conn->finished != SIM_TIME_NEVER && sim->now - conn->finished > CLIENT_TIMEOUT_MIN) {
-        audit_release(sim, conn); /* the client closed its side too long ago to read this */
+        audit_release(sim, conn); /* the client half-closed too long ago to read the reply */
         return;
     }
     conn->received += size;

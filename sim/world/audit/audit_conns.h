@@ -20,20 +20,20 @@ typedef struct Sending {
 struct AuditConn {
     ClientNodeStats *stats;
     uint32_t number, place;
-    uint8_t server_program; /* the number of the client program, as last reported to the server */
+    uint8_t server_program; /* the client program's number that the server tags its writes with */
     bool has_data_replies, expects_close, was_redirected;
     Text requests;
-    /* stream offsets of `requests`, and of the first unanswered request */
+    /* offsets in the client's byte stream: of the first byte still buffered, and of the first unanswered request */
     uint64_t requests_start, answered;
     ARRAY_OF(Sending) sendings;
     ARRAY_OF(Receipt) receipts;
     WriteRefs writes;
     uint32_t done_sendings, done_receipts, done_writes;
-    /* how many elements of `writes` precede the client's last WAIT command */
+    /* how many of the connection's remembered writes precede the client's last WAIT command */
     uint32_t waited_writes;
     Transaction transaction;
     uint64_t received;
-    /* the last reply or excusable delay; a request's wait counts only from then */
+    /* when a reply last came, or a delay was last not the node's fault; waiting time counts only from then */
     SimTime progress;
     SimTime finished; /* when the client sent its FIN; SIM_TIME_NEVER if it has not */
 };

@@ -75,7 +75,7 @@ static bool waits_in_vain(Sim *sim, const AuditConn *conn, const Asked *asked)
     return !may_block(asked) && conns_at(sim, conn->number)->gate.backlog == 0;
 }
 
-/* Returns whether a request has waited for `min_wait`. If so, and the node is at fault, all unanswered ones fail. */
+/* Returns whether a request has waited for `min_wait`. If the node is to blame, all unanswered requests then fail. */
 static bool fail_if_waiting(Sim *sim, AuditConn *conn, SimSpan min_wait, const char *kind)
 {
     Asked asked;

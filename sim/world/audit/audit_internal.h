@@ -38,27 +38,27 @@ typedef struct Outage {
     bool has_new_failure, is_unserved;
     /* the outage is only a guess: no request of the program has failed at the node yet */
     bool is_presumed;
-    /* the outage was guessed from one topology request; a second must confirm it */
+    /* the outage was inferred from a request such as CLUSTER SLOTS, and is dropped unless the program asks again */
     bool needs_round;
     bool is_steady; /* the program was using the node steadily, so only a success ends the outage */
-    /* the program may be idle while it injects the fault, so is_steady is ignored */
+    /* the program has just sent SLOTSCOPE and might be idle, so its silence does not prolong the outage */
     bool may_have_paused;
     bool ignores_moved;
-    HostId successor; /* the host that took over the failed node's slots, if `moved_at` is not 0 */
+    HostId successor; /* the host that took over the failed node's slots, once one has */
     SimTime moved_at;
-    /* How long the outage went on although the slots were served again, and how long with a stale slot map. */
+    /* How long the client's outage outlasted the cluster's, and for how much of that its slot map was stale. */
     SimSpan served_for, stale_for;
     SimSpan longest_wait; /* the longest that the program waited for a reply without sending more */
     uint64_t slots[BITSET_WORDS(SLOT_COUNT)];
 } Outage;
 
-/* A series of events with no pause longer than AUDIT_GRACE. Events within one AUDIT_TICK count once. */
+/* A series of events, such as successful requests, without a long pause. Each audit tick counts one at most. */
 typedef struct Series {
     SimTime first, last;
     uint32_t count;
 } Series;
 
-/* The last failure of a request that a real client may still retry; these are the values of Program.failures. */
+/* The last failure of a request, remembered so that a retry by the real client can be recognised. */
 typedef struct FailedRequest {
     SimTime time;
     HostId node;
@@ -76,10 +76,10 @@ typedef struct ClientNodeStats {
     LatencyBin replies[LATENCY_BINS]; /* latency histogram, not yet written to the trace */
     ARRAY_OF(ErrorTally) errors;
     Outage *outage; /* the program's current outage at this node, or NULL */
-    /* the program's successful requests with a key here; continues across an outage */
+    /* the program's current streak of successful requests at this node, which shows steady use */
     Series successes;
     uint32_t last_slot;
-    /* When an outage at this node last ended by a success elsewhere. Requests sent earlier start no new outage. */
+    /* When the program last recovered by using this node's successor. Requests sent earlier start no new outage. */
     SimTime left_at;
     Series redirections; /* redirections to this node since it last answered a request with a key */
 } ClientNodeStats;
@@ -120,7 +120,7 @@ typedef struct Audit {
     Text scratch;
     AuditUsage *usage; /* when real clients last used each slot; NULL until they use a key */
     SimTime replies_due, ended;
-    SimTime controlled_until; /* a client's SLOTSCOPE command may explain faults until this time */
+    SimTime controlled_until; /* until then, a client might be idle after sending SLOTSCOPE */
     bool replays_1_0;         /* follows the rules of Slotscope 1.0, to replay one of its traces */
     bool has_tick, has_unrecorded, has_ended;
 } Audit;
@@ -198,7 +198,7 @@ static inline bool ends_transaction(const CommandRow *row)
 typedef struct EndedRequest {
     const ClientNodeStats *stats;
     Transaction *transaction;
-    const Asked *asked; /* the request; if it got a reply, only `bytes` and `row` are set */
+    const Asked *asked; /* the request; parsed in full only if it got no reply */
     uint64_t end;       /* the offset at which the request ends in the client's byte stream */
     SimTime sent;
 } EndedRequest;
@@ -210,8 +210,8 @@ typedef struct Execution {
     bool is_done;
 } Execution;
 
-/* Each request of a connection is passed, in order, to unanswered_note_reply or to unanswered_note_failure. `receipt`
- * is the server's account of executing it, and `write` the first write that it made, or NULL. */
+/* These two report each request of a connection, in order, as answered or failed, so that retries of writes can be
+ * found. `receipt` is the server's account of executing the request, and `write` its first write, or NULL. */
 void unanswered_note_reply(Sim *sim, const EndedRequest *request, const Receipt *receipt,
                            const WriteRef *write);
 void unanswered_note_failure(Sim *sim, const EndedRequest *request, Conn *conn, const char *kind);
@@ -224,7 +224,7 @@ bool execution_is_duplicated(Judging *judging, const Execution *own, const Execu
 
 /* --- audit_repeats.c --- */
 
-/* Records that a program's wait for a node, since `began`, has ended in a success; queued writes may now be resent. */
+/* Notes the end of a program's outage, so that duplicates among the writes that it sends next can be detected. */
 void repeats_note_recovery(Sim *sim, const ClientNodeStats *stats, SimTime began);
 /* Records an answered request that changed data, to detect writes that a client repeats after an outage. */
 void repeats_note_write(Sim *sim, const EndedRequest *request, uint64_t digest,
@@ -234,7 +234,7 @@ void repeats_note_write(Sim *sim, const EndedRequest *request, uint64_t digest,
 
 Judging *judging_create(const Sim *sim);
 void judging_destroy(Judging *judging);
-/* Returns true if the data that clients are served from contains the write. `lineage` identifies the data after it. */
+/* Returns true if the cluster still serves data that contains `write`. `lineage` is the data's version after it. */
 bool judging_has_write(Judging *judging, WriteRef write, Lineage lineage);
 
 /* --- audit_outages.c --- */
@@ -251,8 +251,8 @@ void outage_note_disconnect(Sim *sim, ClientNodeStats *stats);
 void outage_note_topology_request(Sim *sim, const ClientNodeStats *stats);
 /* Notes that another node has redirected the program to `target` for this slot. */
 void outage_note_redirection(Sim *sim, ClientNodeStats *target, uint32_t slot);
-/* Records a reply to a request with a key. Returns true if it is to be sampled: the caller then parses the request and
- * calls outage_note_success even though there is no outage. */
+/* Notes a reply to a request with a key. Returns true about once per audit tick: the caller must then parse the request
+ * and pass it to outage_note_success, which tracks whether the program uses the node steadily. */
 bool outage_note_reply(Sim *sim, ClientNodeStats *stats);
 void outage_note_success(Sim *sim, ClientNodeStats *stats, const Asked *asked);
 /* updates all outages; returns false if no further tick is needed */
@@ -266,7 +266,7 @@ bool outage_lasts(const Sim *sim, const ClientNodeStats *stats);
 typedef enum OutageEnd { OUTAGE_RECOVERED, OUTAGE_LEFT_OPEN } OutageEnd;
 void recovery_on_served_tick(Sim *sim, const ClientNodeStats *stats);
 void recovery_on_outage_end(Sim *sim, const ClientNodeStats *stats, OutageEnd end);
-/* Counts a failed request as abandoned, unless the program may still retry it. */
+/* Counts a failed request as abandoned by the client, unless a retry could still come. */
 void recovery_note_unsuccessful(Sim *sim, Program *program, const FailedRequest *request);
 
 #endif

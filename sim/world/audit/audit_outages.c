@@ -13,7 +13,7 @@
 
 #include <string.h>
 
-#define STEADY_MIN   3u /* successes in this many audit ticks, with short gaps, are steady use */
+#define STEADY_MIN   3u /* a client uses a node steadily after successes in this many ticks */
 #define FORGET_AFTER (60 * SIM_SEC)
 /* A program that has just used this many short-lived connections in a row is presumed to go on connecting. */
 #define BRIEF_COUNT_MIN 5u
@@ -102,14 +102,14 @@ static void extend(Series *series, SimTime now)
     series->last = now;
 }
 
-/* Returns whether the program was steadily using this node at `time`, last in one of `slots` (NULL: any slot). */
+/* Returns whether the program was steadily using this node at `time`, with its last key in `slots` (NULL: any). */
 static bool was_in_steady_use(const ClientNodeStats *stats, const uint64_t *slots, SimTime time)
 {
     return stats->successes.count >= STEADY_MIN && time <= stats->successes.last + AUDIT_GRACE &&
            (!slots || bitset_has(slots, stats->last_slot));
 }
 
-/* Begins an outage and returns it. Returns NULL if no slot depends on the node. */
+/* Begins a program's outage at a node, and returns it. Returns NULL if a cluster node has no slots to be affected. */
 static Outage *begin(Sim *sim, ClientNodeStats *stats, uint32_t slot, OutageScope scope,
                      SimTime since)
 {
@@ -211,16 +211,16 @@ static bool has_closed_primary(const Sim *sim)
     return false;
 }
 
-/* Returns since when a program that keeps asking for the topology has been blocked by this host: the later of its last
- * success and the death of the node if it was working until recently, otherwise now. */
+/* Estimates when a program became unable to reach this host. If the host is down and the program had a success
+ * recently, that is the later of the crash and that success. Otherwise it is now. */
 static SimTime stall_start(const Sim *sim, const Polling *polling, const Host *host)
 {
     if (host_has_process(host) || sim->now - polling->last_success > ROUND_GAP_MAX) return sim->now;
     return host->since > polling->last_success ? host->since : polling->last_success;
 }
 
-/* A program asks for the topology, so assume that it has an outage at each primary that accepts no connections. These
- * outages are recorded only if later evidence confirms them, which a mere monitoring program never gives. */
+/* A program that asks for the topology might be unable to connect, so this presumes an outage at each primary whose
+ * port is closed. It is recorded only if later evidence confirms it, so monitoring programs get no outage. */
 static void presume_stall(Sim *sim, const Program *program)
 {
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
@@ -233,7 +233,7 @@ static void presume_stall(Sim *sim, const Program *program)
     }
 }
 
-/* Keeps the outages that were guessed from one topology request if the program has asked again, or else drops them. */
+/* Keeps the outages inferred from a program's CLUSTER SLOTS or the like if it has asked again; else drops them. */
 static void settle_stalls(Sim *sim, uint8_t program, bool is_repeated)
 {
     for (uint32_t i = 0; i < sim->audit->stats.count; i++) {
@@ -265,8 +265,8 @@ static bool ends(const ClientNodeStats *failed, const ClientNodeStats *served, c
     return outage->slot < SLOT_COUNT ? bitset_has(outage->slots, asked->slot) : failed == served;
 }
 
-/* After an outage, treats the program as still steadily using the node that now serves the slots. Its other nodes also
- * stay in steady use, because the outage may have blocked the whole program. */
+/* After an outage, counts the program as a steady user of the node that now serves the slots, and of the nodes that it
+ * used before: its silence there does not mean that it was idle, as the outage can block the whole program. */
 static void resume_use(Sim *sim, const ClientNodeStats *failed, ClientNodeStats *served)
 {
     for (uint32_t i = 0; i < sim->audit->stats.count; i++) {

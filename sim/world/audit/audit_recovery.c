@@ -5,12 +5,12 @@
 
 #include <string.h>
 
-/* a client that recovers sooner had a usual timeout or backoff */
+/* a client is reported as slow if it recovers more than this long after the cluster */
 #define SLOW_RECOVERY (5 * SIM_SEC)
 
 /* --- stalls --- */
 
-/* Whether the program, or one that uses no keys, read the topology since then (ioredis does so under another name). */
+/* Whether the program read the topology after `since`. Programs without keys count too: ioredis uses a second name. */
 static bool has_read_topology(const Audit *audit, uint8_t number, SimTime since)
 {
     for (uint32_t i = 0; i < audit->programs.count; i++) {
@@ -48,7 +48,7 @@ void recovery_on_served_tick(Sim *sim, const ClientNodeStats *stats)
         outage->stale_for += delay;
 }
 
-/* Returns why a client stayed in an outage after the cluster recovered. The reason must explain most of that time. */
+/* Returns the reason, such as a stale slot map, for most of the time that a client's outage outlasted the cluster's. */
 static StallReason reason_of(const Outage *outage)
 {
     if (outage->ignores_moved) return STALL_IGNORES_MOVED;
@@ -56,7 +56,7 @@ static StallReason reason_of(const Outage *outage)
     return outage->stale_for > outage->served_for / 2 ? STALL_STALE_MAP : STALL_UNKNOWN;
 }
 
-/* Ranks two delayed recoveries of a client. One with a known reason ranks higher, as it may have caused the other. */
+/* Whether `stall` is the worse of two late recoveries of a client: by never recovering, a known reason, then length. */
 static bool is_worse(const Stall *stall, const Stall *other)
 {
     bool has_reason = stall->reason != STALL_UNKNOWN;
@@ -83,7 +83,7 @@ void recovery_on_outage_end(Sim *sim, const ClientNodeStats *stats, OutageEnd en
 
 /* --- abandoned requests --- */
 
-/* Returns true if the program may still retry the request, or may be retrying unseen at a node that is down. */
+/* Returns true if a retry of the request could still come, or could be going unseen because its node is down. */
 static bool may_be_retried(Sim *sim, const Program *program, const FailedRequest *request)
 {
     const ClientNodeStats *stats = audit_client_node_stats(sim, program->name, request->node);

@@ -25,7 +25,7 @@ typedef struct Stall {
 /* Failed requests that never succeeded, although the client continued to work. */
 typedef struct Abandoned {
     uint64_t count;
-    SimTime time; /* when, and at which `node`, the earliest abandoned request last failed */
+    SimTime time; /* when the earliest of the abandoned requests last failed */
     HostId node;
 } Abandoned;
 

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #define BACKLOG_WITHIN SIM_SEC /* a library sends its queued requests this soon after an outage */
-/* how late a repeated write can come, after a connect timeout */
+/* a write counts as a duplicate from an outage only within this time after the outage */
 #define REPEAT_WITHIN  (15 * SIM_SEC)
 #define ORDINARY_MIN   3u
 #define RATE_FACTOR    10u
@@ -47,7 +47,7 @@ struct Repeats {
     ARRAY_OF(Repeat) list;
     EndedOutage outages[UINT8_MAX + 1]; /* the last outage of each program */
     CommandUse *uses[UINT8_MAX + 1];    /* counts of writes and repeats, by program and command */
-    uint32_t seen[SEEN_PLACES]; /* `seen` and `delayed` are caches, indexed by a write's hash */
+    uint32_t seen[SEEN_PLACES]; /* hashes of recent writes, to tell new writes from repeated ones */
     DelayedWrite delayed[DELAYED_PLACES];
 };
 
@@ -108,8 +108,8 @@ void repeats_note_write(Sim *sim, const EndedRequest *request, uint64_t digest,
     }
 }
 
-/* Returns true if the program may send identical writes with this command routinely, not just after an outage. A few
- * repeats at ordinary times do not show that, because they may be due to an outage that no node has observed. */
+/* Returns true if repeated writes with this command could be normal for the program, and so prove no duplicates: it has
+ * too few writes outside outages to compare, or repeats them there at a similar rate. */
 static bool may_be_routine(const CommandUse *use)
 {
     return use->ordinary.writes < ORDINARY_MIN ||

@@ -14,7 +14,7 @@
 
 #define RECENT_PLACES 65536u
 
-/* A write that got no reply. Entries are referred to by 1 + their index; 0 means none. */
+/* A write that got no reply. Links between such writes hold 1 + an array index, or 0 for none. */
 typedef struct Entry {
     uint64_t digest, request_end;
     SimTime sent, failed, retried;
@@ -23,9 +23,9 @@ typedef struct Entry {
     Text request;
     Execution own, retry;
     uint32_t conn;
-    /* 1 + the index of the Entry of a retry that got no reply either; 0: none */
+    /* 1 + the index of this write's retry, if that got no reply either; otherwise 0 */
     uint32_t failed_retry;
-    uint32_t next_equal; /* 1 + the index of the next Entry with an identical request; 0: none */
+    uint32_t next_equal; /* 1 + the index of the next identical unanswered write; 0: none */
     bool is_ambiguous, lacks_key;
 } Entry;
 
@@ -37,7 +37,7 @@ typedef struct RetryQueue {
 struct Unanswered {
     ARRAY_OF(Entry) entries;
     uint64_t untracked;
-    Dict *queues; /* a RetryQueue for each hash of a write that awaits a retry */
+    Dict *queues; /* by hash of the request: the unanswered writes that await a retry */
     /* hashes of recent writes that were not retries of a failed one */
     uint32_t recent[RECENT_PLACES];
 };
@@ -216,7 +216,7 @@ void unanswered_note_failure(Sim *sim, const EndedRequest *request, Conn *conn, 
     if (conn->unanswered == 0) conn->unanswered = state->entries.count;
 }
 
-/* Records the late execution of a write that got no reply. The entries of one connection are adjacent in the array. */
+/* Notes that the server has executed a write after all, although it had already been counted as unanswered. */
 void unanswered_note_receipt(Sim *sim, Conn *conn, const Receipt *receipt, const WriteRef *write)
 {
     const Unanswered *state = sim->audit->unanswered;

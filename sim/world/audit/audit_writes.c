@@ -28,7 +28,7 @@ struct Judging {
     ARRAY_OF(Service *) services;
     Lineages all_copies, current_copies, copies;
     ARRAY_OF(uint8_t) fates, other_fates;
-    /* The history of writes to the key that is being examined. select_key sets this field and the following ones. */
+    /* The history of writes to the key that is being checked for lost writes. */
     const KeyHistory *history;
     Holding holding;
     HostId owner;
@@ -155,8 +155,8 @@ static bool find_copies(Judging *judging)
     return true;
 }
 
-/* Returns true if the key's slot is being migrated and the running nodes of that migration lack the key. It may then be
- * on the migration's other node, which is down. */
+/* Returns true if the key's slot is being migrated and no running node of that migration has the key. The key could
+ * then be on a source or target that is down. */
 static bool has_left_open_slot(const Judging *judging)
 {
     const Node *node = host_at(judging, judging->owner)->node;
@@ -173,8 +173,8 @@ static bool is_in_copies(const Judging *judging, const Lineages *copies, Lineage
     return false;
 }
 
-/* Decides for each write to the key whether the copies in `holding` have kept it. A write that was once seen to be
- * missing still counts as lost (FATE_OBSOLETE) after its key has expired or been deleted. */
+/* Decides for each write to the key under examination whether the copies of the data in `holding` have kept it. A write
+ * that was once seen to be missing still counts as lost after its key has expired or been deleted. */
 static void find_fates(const Judging *judging, const Holding *holding, uint8_t *fates)
 {
     const Provenance *provenance = judging->sim->observer.provenance;
@@ -241,7 +241,7 @@ static void judge_unavailable(Judging *judging)
     for (uint32_t i = 0; i < history->count; i++) {
         WriteFate fate = judging->fates.items[i];
         if (fate == FATE_LOST) add_loss(judging, &history->runs[i], AUDIT_LOST);
-        else if (fate == FATE_OBSOLETE) /* a lost deletion matters if the key comes back */
+        else if (fate == FATE_OBSOLETE) /* a lost deletion matters if the key returns */
             add_loss(judging, &history->runs[i],
                      history->runs[i].flags & WRITE_REMOVES ? AUDIT_UNAVAILABLE : AUDIT_OBSOLETE);
         else if (!(last->flags & WRITE_REMOVES) || history->runs[i].is_missing)
@@ -289,7 +289,7 @@ static void judge_key(Judging *judging, const KeyHistory *history)
     }
 }
 
-/* The history of a removed key may no longer list the write. Then only the current copies of the data are checked. */
+/* The writes to a removed key can be forgotten. Then this checks only the data that clients are served from. */
 bool judging_has_write(Judging *judging, WriteRef write, Lineage lineage)
 {
     const Provenance *provenance = judging->sim->observer.provenance;

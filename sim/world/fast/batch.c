@@ -30,8 +30,8 @@ static bool has_next_packet(const Sim *sim, const Host *host)
     return is_bus_packet(sim, &host->inbox.items[host->inbox_head]);
 }
 
-/* Returns true if the effects from index `first` on can wait while another packet is processed. Changes to links, keys
- * or replication cannot. Nothing can during a handshake, whose trace records hold a pointer to its ID. */
+/* Returns true if the effects from index `first` on can be postponed until another packet has been processed. Only
+ * records and sends can, and not during a handshake, whose records point to an ID that could be freed. */
 static bool can_defer(const Sim *sim, const Host *host, uint32_t first)
 {
     for (uint32_t i = first; i < sim->effects.items.count; i++) {
@@ -47,7 +47,7 @@ static MsgId message_ahead(const Sim *sim, const Host *host, uint32_t ahead)
     return index < host->inbox.count ? message_of(sim, &host->inbox.items[index]) : MSG_NONE;
 }
 
-/* Loads the data of the next four packets into the CPU cache, following one more pointer as a packet moves up. */
+/* Prefetches the data of the next four packets in the inbox into the CPU cache, more of it for the nearer ones. */
 static void prefetch_inbox(const Sim *sim, const Host *host, const NodeEnv *env)
 {
     msg_prefetch_address(sim->msgs, message_ahead(sim, host, 3));

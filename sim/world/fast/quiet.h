@@ -16,7 +16,7 @@ void quiet_begin(Sim *sim, Host *host);
 /* Handles a bus message or a refused connection in a turn that skips clients, persistence and replication. The process
  * must be free to run. Returns false if a full turn is needed. */
 bool quiet_take(Sim *sim, const NetHappening *happening);
-/* In a bus-only turn, quiet_step processes one message, and quiet_end_turn ends the turn. `env` must use Host.facts. */
+/* The next two process one bus message, and end the turn, on the fast path for a server that has no other work. */
 bool quiet_step(Sim *sim, const NetHappening *happening, NodeEnv *env);
 void quiet_end_turn(Sim *sim, HostId host, NodeEnv *env);
 /* Runs a cron tick that involves only the cluster protocol. Returns false if the server needs a full turn. */
@@ -26,7 +26,8 @@ bool quiet_tick(Sim *sim, HostId host);
  * and returns true. The caller must then do the event's work at once. */
 static inline bool quiet_jump(Sim *sim, SimTime time)
 {
-    if (sim->light.queue || sim->samples_load) return false; /* these may have earlier work */
+    /* timing-only requests or a sample of the load could be due before `time` */
+    if (sim->light.queue || sim->samples_load) return false;
     if (time > sim->until || queue_next_time(sim->queue) <= time) return false;
     sim->now = time;
     sim->event_count++;

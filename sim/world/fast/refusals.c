@@ -5,7 +5,7 @@
 #include "sim/world/process_internal.h"
 #include "sim/world/fast/refusals_internal.h"
 
-#define DELAY_MAX (CRON_PERIOD / 2) /* a later refusal is simulated as a full connection */
+#define DELAY_MAX (CRON_PERIOD / 2) /* a refusal that takes longer bypasses the fast path */
 
 /* --- the life of a list --- */
 
@@ -40,7 +40,7 @@ void refusals_end_list(Sim *sim, Host *host)
     sim->refused_count--;
 }
 
-/* Returns room for one more connection attempt. Filling it in place is faster than copying a struct just written. */
+/* Returns the free element after the last connection attempt in the list, for the caller to fill in place. */
 static Attempt *next_attempt(Sim *sim, Refusals *list)
 {
     array_reserve(sim->mem, &list->attempts, list->attempts.count + 1);
@@ -92,8 +92,8 @@ static Mark first_from(const Refusals *list, Mark from)
     return first;
 }
 
-/* Adds the turns for the refused connections that arrive before `limit` to the host's busy time. Each counts as the
- * events that it replaces: one, or two if it finds the process busy and so would need an EVENT_WAKE. */
+/* Adds the CPU time for handling the refused connections that arrive before `limit` to the host's busy time. It also
+ * advances the count of events by those that a simulation without the fast path would run. */
 static void book_until(Sim *sim, Host *host, Mark limit)
 {
     Refusals *list = host->refusals;

@@ -15,27 +15,27 @@
 
 /* Notes a bus connection that will be refused, without opening it. Returns false if it must be simulated in full. */
 bool refusals_add(Sim *sim, HostId host, const Effect *effect);
-/* Turns the host's noted connection attempts into real connections, and returns the link for this placeholder. */
+/* Returns the real link for a placeholder that the fast path gave the node, after opening the skipped connections. */
 LinkId refusals_link(Sim *sim, HostId host, LinkId placeholder);
 
 /* The functions below require a host whose refused connections are on the fast path (Host.is_refused). */
 
-/* Call at the end of a turn. If the host has any other work, its noted attempts become real connections. */
+/* Call at the end of a turn. If the host has other work, the connections that the fast path skipped are opened. */
 void refusals_end_turn(Sim *sim, HostId host);
-/* Adds the refused connections that precede the host's next input to its busy time. Call before reading its inbox. */
+/* Charges the host the CPU time for the refused connections before its next input. Call before reading its inbox. */
 void refusals_advance(Sim *sim, HostId host);
-/* Accounts for the refused connections that precede this network event. The caller then handles or queues it. */
+/* Charges the host the CPU time for the refused connections that arrive before this network event. */
 void refusals_on_happening(Sim *sim, const NetHappening *happening);
 /* Returns true if a refused connection must be handled before the first entry of the inbox, which must not be empty. */
 bool refusals_come_first(const Host *host);
 /* Posts an EVENT_WAKE as a timer, so that it can be cancelled if the host's connection attempts leave the fast path. */
 void refusals_post_wake(Sim *sim, Event wake);
 void refusals_on_event(Sim *sim, const Event *event); /* handles EVENT_REFUSALS */
-/* Turns the host's noted connection attempts into real connections and events. Call it only between two turns. */
+/* Leaves the fast path: opens the host's connections to crashed nodes after all. Call it only between two turns. */
 void refusals_expand(Sim *sim, HostId host);
 
-/* Turns the noted connection attempts of all hosts into real connections, which makes Sim.event_count exact. Call this
- * before a Command is executed, and before a host begins to listen. */
+/* Opens, for all hosts, the connections to crashed nodes that the fast path has skipped, which makes the count of
+ * events exact. Call this before a Command is executed, and before a host begins to listen. */
 void refusals_expand_all(Sim *sim);
 
 #endif

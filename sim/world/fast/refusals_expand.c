@@ -1,4 +1,4 @@
-/* refusals_expand.c -- This file turns connection attempts that the fast path only noted into real connections. */
+/* refusals_expand.c -- This file opens the connections to crashed nodes that the fast path had skipped (refusals.h). */
 #include "sim/world/fast/refusals.h"
 
 #include "sim/cluster/link.h"
@@ -13,13 +13,13 @@ static int compare_marks(const void *a, const void *b)
     return (*(const Mark *)a > *(const Mark *)b) - (*(const Mark *)a < *(const Mark *)b);
 }
 
-/* Removes from the host's busy time the turns for refused connections that have not begun. Returns how many have. */
+/* Refunds CPU time charged in advance for refused connections not yet being handled. Returns how many stay charged. */
 static uint32_t unbook(Sim *sim, Host *host)
 {
     Refusals *list = host->refusals;
     uint32_t booked = list->booked_count;
     if (host->busy_until != list->run_end || host->busy_until <= sim->now) return booked;
-    SIM_ASSERT(list->cost > 0); /* a refusal that added busy time has a cost */
+    SIM_ASSERT(list->cost > 0); /* handling a refusal takes CPU time, or none was charged */
     uint32_t later = (uint32_t)((host->busy_until - sim->now - 1) / list->cost);
     if (later > list->run_length) later = list->run_length;
     host->busy_until -= later * list->cost;
@@ -36,8 +36,8 @@ static void open_attempt(Sim *sim, HostId number, uint32_t index, NetHappening *
     link_replace(host->node, attempt->peer, attempt->link);
 }
 
-/* Merges the refused connections from list->marks[next] on, as far as they have arrived, into the inbox in the order of
- * arrival. Returns the index of the first one that has not arrived. */
+/* Inserts into the host's inbox, in order of arrival, the connection refusals that the fast path had skipped: from
+ * number `next` on, those that precede `arrived`. Returns the number of the first one that is left. */
 static uint32_t fill_inbox(Sim *sim, HostId number, uint32_t next, Mark arrived)
 {
     Host *host = world_host(sim, number);
@@ -59,8 +59,8 @@ static uint32_t fill_inbox(Sim *sim, HostId number, uint32_t next, Mark arrived)
     return next;
 }
 
-/* Turns the host's noted connection attempts into real connections; those refused before `time` enter its inbox. It
- * adds no busy time, because during a turn Host.busy_until is not yet the end of that turn. */
+/* Opens the connections to crashed nodes that the fast path had skipped; those refused before `time` enter the host's
+ * inbox. It charges no CPU time, because it can be called in a turn, whose end is not yet known. */
 static void expand(Sim *sim, HostId number, SimTime time)
 {
     Host *host = world_host(sim, number);

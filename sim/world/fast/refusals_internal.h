@@ -8,14 +8,14 @@
 
 #include "sim/world/world.h"
 
-/* Sorts refused connections by arrival: the time since the cron tick is in the high bits, the attempt's index below. */
+/* A sort key for the arrival of a refused connection: the time since the cron tick, then the index of the attempt. */
 typedef uint64_t Mark;
 #define MARK_INDEX_BITS 16
 #define MARK_END        UINT64_MAX
 
 typedef struct Attempt {
     NetAttempt net;
-    LinkId link; /* set when the attempt becomes a real connection */
+    LinkId link; /* LINK_NONE until the skipped connection is really opened */
     NodeId peer;
 } Attempt;
 
@@ -25,13 +25,14 @@ typedef struct Refusals {
     SimSpan cost; /* the CPU time of the turn that handles one refused connection */
     ARRAY_OF(Attempt) attempts;
     ARRAY_OF(Mark) marks; /* when the refusal of each attempt arrives */
-    /* For each of the newest inbox entries, its position among the refusals: those with a lower Mark came first. */
+    /* For each of the newest inbox entries, a sort key that places it among the arrivals of refused connections. */
     ARRAY_OF(Mark) waiters;
-    Mark booked, applied; /* refusals below these are in busy_until; have reached the node */
+    /* How far, in order of arrival, refusals have been charged as CPU time, and have been reported to the node. */
+    Mark booked, applied;
     uint32_t booked_count;
-    Mark last;           /* the position of the refusal that arrives last */
-    SimTime run_end;     /* Host.busy_until after refusals were last added to it */
-    uint32_t run_length; /* the number of refusals whose turns run without a gap until run_end */
+    Mark last;           /* the sort key of the refused connection that arrives last */
+    SimTime run_end;     /* when the host finishes the refusals charged to it so far */
+    uint32_t run_length; /* how many of the last charged refusals are handled back to back */
     TimerId timer, wake; /* the pending EVENT_REFUSALS, and the last EVENT_WAKE posted */
     struct Refusals *next_idle;
 } Refusals;
@@ -59,7 +60,7 @@ static inline uint32_t count_before(const Refusals *list, Mark limit)
     return count;
 }
 
-/* Returns the mark that separates the refusals that arrived before entry `index` of the inbox from the later ones. */
+/* Returns a sort key for entry `index` of the inbox: refused connections with a lower key arrived before it. */
 static inline Mark mark_of_waiter(const Host *host, uint32_t index)
 {
     const Refusals *list = host->refusals;
@@ -67,9 +68,9 @@ static inline Mark mark_of_waiter(const Host *host, uint32_t index)
     return from_end > list->waiters.count ? 0 : list->waiters.items[list->waiters.count - from_end];
 }
 
-/* Adds the refused connections that precede both `arrived` and the host's next input to its busy time. */
+/* Charges the host the CPU time for the refused connections that precede both `arrived` and its next input. */
 void refusals_advance_to(Sim *sim, Host *host, Mark arrived);
-/* Returns the host's list of connection attempts to the pool. It stays readable until another list begins. */
+/* Takes the host off the fast path, and recycles its list of connection attempts, which is readable until reused. */
 void refusals_end_list(Sim *sim, Host *host);
 
 #endif

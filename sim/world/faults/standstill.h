@@ -16,7 +16,7 @@ void standstill_note(Sim *sim, const NetHappening *connected);
 void standstill_end(Sim *sim, Host *host);
 /* Call when a cron tick is due while inputs wait. The tick will run after those inputs, however many more arrive. */
 void standstill_end_round(Host *host);
-/* Counts off one of the inputs that must precede a delayed cron tick. Returns true once, when the tick is next. */
+/* Call before each input while a cron tick waits behind earlier inputs. Returns true once, when the tick is next. */
 bool standstill_is_tick_next(Host *host);
 /* Drops the bytes from `sender` that `host` has not read and that do not fit into the socket buffers, since they never
  * left the sender. Call this when the sender has died, or has closed the connection whose other end is `only`. */

@@ -49,8 +49,8 @@ static void note_slots(Sim *sim, const Host *observer, const TracePEER_SLOTS *ch
     host->is_replaced = sim->observer.copies_changed = true;
 }
 
-/* Returns true if this primary has slots, and is down or another node claims them with at least its epoch. Otherwise a
- * primary that was failed over counts as the owner again, because the promotion may never have become known. */
+/* Returns true if this primary has slots, and is down or another node claims them with at least its epoch. Without such
+ * a rival, a primary that was failed over counts as the owner again. */
 static bool has_rival(const Sim *sim, const Host *host)
 {
     SlotsId slots = own_slots(host);
@@ -113,9 +113,8 @@ static bool has_data_in_memory(const Host *host)
     return host_has_process(host) && !host->loading;
 }
 
-/* Finds the *detached* primaries: those that have running replicas, but are down, frozen, or cut off from all of them.
- * A running primary is not detached if its only replica is the former primary and has not synchronized yet, because the
- * writes that only the former primary holds would then seem safe. */
+/* Finds the primaries that have running replicas, but are down, frozen, or cut off from all of them. For a running
+ * primary, a replica that is the former primary and has not synchronized yet is ignored. */
 void copies_find_detached(Sim *sim)
 {
     if (!sim->observer.is_detached_stale) return;

@@ -15,13 +15,13 @@ void copies_note_record(Sim *sim, const TraceRecord *record);
 /* Call this when a process has loaded its data. It writes a record if a primary has restarted without its keys. */
 void copies_note_loaded(Sim *sim, HostId host);
 
-/* Returns true if, after this record, its host no longer counts as holding keys that its primary lost in a restart. */
+/* A replica can hold keys that its primary lost in a restart. Returns true if this record ends that situation. */
 bool copies_ends_unique_keys(const TraceRecord *record);
 /* Recomputes, if needed, which primaries reach none of their running replicas (Host.is_detached). */
 void copies_find_detached(Sim *sim);
 /* Returns true if this primary has lost its slots to another node, or reaches none of its running replicas. */
 bool copies_is_outdated_primary(Sim *sim, HostId host);
-/* Appends each copy of the data to copies->current if clients will still see it, and otherwise to copies->outdated. */
+/* Sorts the copies of the data into those that clients will still see, and those that could be overwritten. */
 void copies_classify(const Sim *sim, DataCopies *copies);
 /* Appends the Lineage (the set of writes) of each copy of the data: in memory, in transit, or on a disk. */
 void copies_list_all(const Sim *sim, Lineages *copies);

@@ -9,14 +9,14 @@
 
 typedef struct Observer {
     Provenance *provenance; /* tracks which copy of the data has which writes; NULL at first */
-    SimTime sample_due;     /* when to take the next sample; SIM_TIME_NEVER if none is needed */
+    SimTime sample_due;     /* when to record waiting requests and lost writes; or SIM_TIME_NEVER */
     Blob reply_writes;      /* the writes acknowledged by the reply that a workload is reading */
     bool copies_changed;    /* a copy of the data may have been replaced or lost in this event */
     bool is_detached_stale; /* recompute which primaries are cut off from their replicas */
-    SimTime next_count;     /* samples before this time do not recount lost writes, to save time */
+    SimTime next_count;     /* lost writes are not recounted before this time, for speed */
     bool has_risk;      /* some acknowledged writes exist only in copies that may be overwritten */
     bool has_late_ack;  /* a write was acknowledged that is lost, or will be */
-    uint64_t gaps_hash; /* a hash of the writes that each copy of the data lacked last time */
+    uint64_t gaps_hash; /* detects changes in which writes each copy of the data lacks */
 } Observer;
 
 /* Records the host's condition (loading, blocked, without power and so on) if it has changed. */
@@ -32,9 +32,9 @@ void observe_compact(Sim *sim);
 
 /* Marks the writes that real clients made in this turn as at risk, if their primary is replaced or cut off. */
 void observe_real_writes(Sim *sim, const WriteRefs *writes);
-/* Counts one more write of this series as acknowledged. In a sampled workload it stands for `weight` writes. */
+/* Counts one more write of `run`, a series of writes to one key, as acknowledged; it stands for `weight` writes. */
 void observe_ack(Sim *sim, WriteRun *run, uint32_t weight);
-/* Counts the writes in Observer.reply_writes as acknowledged, because the client has accepted their reply. */
+/* Counts the writes behind the reply that a workload has just accepted as acknowledged, each `weight` times. */
 void observe_ack_reply(Sim *sim, uint32_t weight);
 
 /* Records the acknowledged writes that are newly lost, and changes in the number of those that may still be lost. */

@@ -10,8 +10,8 @@
 #include "sim/world/observe/copies.h"
 #include "sim/world/world.h"
 
-/* The least time, per stored key, between two counts of lost writes while only clients change the data. A count visits
- * every key, so this keeps the share of counting in the run time constant. */
+/* Counting lost writes visits every key. To bound its cost, periodic counts are at least this long apart for each
+ * stored key. */
 #define PAUSE_PER_KEY (10 * SIM_US)
 
 /* --- the record of writes --- */
@@ -40,7 +40,7 @@ static bool has_outdated_writer(Sim *sim, const WriteRun *run)
     return copies_is_outdated_primary(sim, provenance_writer(sim->observer.provenance, run->last));
 }
 
-/* Marks writes to a replaced or cut-off primary as at risk at once: a key such as a lock may be gone before a count. */
+/* Marks writes to a replaced or cut-off primary as at risk now, since a short-lived key could be gone when checked. */
 void observe_real_writes(Sim *sim, const WriteRefs *writes)
 {
     for (uint32_t i = 0; i < writes->count; i++) {
@@ -106,7 +106,7 @@ static void count_losses(Sim *sim, const DataCopies *copies)
     mem_free(NULL, losses, size);
 }
 
-/* Counting lost writes visits every key, so it is skipped while the copies of the data lack the same ones as before. */
+/* Counting lost writes visits every key, so it is skipped unless the writes that some copy lacks can have changed. */
 void observe_losses(Sim *sim)
 {
     Observer *observer = &sim->observer;

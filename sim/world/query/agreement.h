@@ -8,7 +8,7 @@
 /* Caches the last check of whether the nodes of a Sim agree. It must be all zero before the first check. */
 typedef struct Agreement {
     uint64_t revision; /* the change counter of the nodes' tables when the result was cached */
-    uint64_t hosts[BITSET_WORDS_HOSTS]; /* the hosts that `is_converged` is about */
+    uint64_t hosts[BITSET_WORDS_HOSTS]; /* the bit set of hosts that the cached result is about */
     bool is_converged;
     uint32_t host, other; /* the two hosts that disagreed last; they are checked first */
 } Agreement;

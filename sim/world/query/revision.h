@@ -34,7 +34,7 @@ typedef struct Revisions {
     uint64_t changes[REVISION_SCOPE_COUNT];
     uint8_t states[HOSTS_MAX]; /* each host's last recorded ClusterState + 1; 0 if unknown */
     uint64_t running[BITSET_WORDS(NODES_MAX)]; /* a cached set of the running NodeIds */
-    uint64_t running_at; /* the REVISION_OWN counter when `running` was computed */
+    uint64_t running_at; /* the change counter when the set of running nodes was cached */
 } Revisions;
 
 /* Returns a counter that grows whenever this part of the state changes. It is never 0, so 0 can mean "not cached". */

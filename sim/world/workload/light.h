@@ -34,10 +34,10 @@ static inline void light_catch_up(Sim *sim)
 }
 
 /* --- called by workloads.c --- */
-void light_begin(Sim *sim, uint32_t workload); /* sets a workload up to aggregate requests */
+void light_begin(Sim *sim, uint32_t workload); /* enables timing-only requests for it */
 void light_next(Sim *sim, uint32_t workload, uint32_t loop, SimTime time);
 void light_stream(Sim *sim, uint32_t workload, uint64_t stream, SimTime time);
-/* Reports how a request that was sent in full as a probe ended. The aggregated requests behind it share the outcome. */
+/* Reports the outcome of a request that was sent in full on behalf of timing-only requests, which share it. */
 void light_arrived(Sim *sim, uint32_t request, LightEnd end, const Met *met);
 
 /* --- called during the turns of a process --- */
@@ -46,7 +46,7 @@ void light_arrived(Sim *sim, uint32_t request, LightEnd end, const Met *met);
 void light_note_request(Sim *sim, Host *host, uint32_t conn, Slice bytes);
 void light_note_reply(Sim *sim, Host *host, uint32_t conn, Slice bytes);
 void light_end_turn(Sim *sim, HostId host, SimSpan took);
-/* Serves the aggregated requests that waited behind inbox entries which the process has now read. */
+/* Serves the aggregated (timing-only) requests whose predecessors in the host's inbox have now been read. */
 void light_serve_waiting(Sim *sim, HostId host);
 /* Releases the aggregated (timing-only) requests that wait at a process. Call this when it is frozen or ends. */
 void light_stop(Sim *sim, Host *host);
