@@ -18,7 +18,7 @@ bool report_change_is(const TraceRecord *record);
 bool report_change_read(const TraceRecord *record, uint32_t node_count, ReportChange *change);
 uint32_t report_change_count(const ReportChange *change);
 
-/* Advances *report (first REPORT_START) to the change's next failure report. Returns false after the last one. */
+/* Advances *report from REPORT_START through the change's reports, by reporter and then peer; false at the end. */
 bool report_change_next(const ReportChange *change, Report *report);
 /* Returns a REPORT_ADDED or REPORT_REMOVED record for one report, with the seq, time, cause and host of `record`. */
 TraceRecord report_change_single(const TraceRecord *record, bool added, Report report);

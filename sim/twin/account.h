@@ -16,7 +16,7 @@ typedef struct TwinPlace {
     uint32_t view; /* the node that these lines are from (index in Twin.views), or TWIN_NO_VIEW */
 } TwinPlace;
 
-/* One remark in the report that tells the user what a twin took from its input, assumed, or could not use. */
+/* One remark in the report on what a twin took, assumed or could not use: "TOPIC of NODES: NAMES (PLACES)". */
 struct TwinNote {
     TwinNoteKind kind;
     bool is_routine;    /* this remark on the input is minor, so the report prints it last */

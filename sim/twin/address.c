@@ -39,7 +39,7 @@ static void swap_ports(TwinNode *node)
     node->other_port = port;
 }
 
-/* Decides which port of a node uses TLS. One sign of a TLS cluster is a bus port that is the TLS port + 10000. */
+/* A nodes.conf lists the plain port first even in a TLS cluster, which shows in a bus port of TLS port + 10000. */
 void twin_set_ports(TwinNode *node, int32_t plain_port, int32_t tls_port)
 {
     if (plain_port >= 0) {

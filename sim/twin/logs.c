@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-#define SPANS_MAX      4096 /* the most log sections (one process each) that are tracked */
+#define SPANS_MAX      4096 /* per-process logs tracked; problems in further ones never end */
 #define THREAD_SKEW_MS 10   /* threads and children of a server write slightly out of order */
 #define HOST_PID_MIN   100  /* lower process IDs recur in containers, so they identify no server */
 

@@ -24,7 +24,7 @@ typedef struct TwinEndpoint {
 /* An error that the input reports. Repeated reports are one problem, whose `place` is the line of the last report. */
 struct TwinProblem {
     TwinProblemKind kind;
-    TwinPlace place; /* the input line that reports the problem */
+    TwinPlace place; /* the reporting line; has a view only if INFO fields show the problem */
     TwinEndpoint address;
     char id[NODE_ID_SIZE + 1]; /* the failed node, for PROBLEM_NODE_FAILED and PROBLEM_FLAGGED */
     /* the log that reports the problem: 1 + its index in Twin.log_spans, LOG_SPAN_UNKNOWN, or 0 if not from a log */

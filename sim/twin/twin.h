@@ -53,7 +53,7 @@ typedef struct TwinNode {
 /* One side of an open slot: a node is migrating the slot to another node, or importing it from there. */
 typedef struct TwinMove {
     char id[NODE_ID_SIZE + 1], other[NODE_ID_SIZE + 1]; /* `other`: the peer's ID, or "" */
-    uint32_t node, to; /* the indexes in Twin.nodes of this node and of its migration peer */
+    uint32_t node, to; /* after twin_finish: indexes in Twin.nodes of this node and its peer */
     uint16_t slot;
     bool importing;
     /* the input shows only the peer's side of this migration, so this side is inferred */

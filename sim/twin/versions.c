@@ -143,7 +143,7 @@ static Version most_common(const Version *versions, uint32_t count)
 }
 
 /* Stores the version that each node reports in `versions`. Returns the version to assume for nodes that report none:
- * that of an INFO from an unidentified node, or else the most common one. */
+ * an unidentified node's (preferring one whose RDB files the others cannot read), or else the most common one. */
 static Version collect(Twin *twin, Version *versions)
 {
     Version stray = {0};

@@ -38,7 +38,7 @@ typedef struct TwinRow {
 struct TwinView {
     uint32_t file, line; /* the input file and line at which this node's output begins */
     uint32_t node; /* index of the node whose output this view holds; TWIN_NO_NODE if unknown */
-    /* The ID of the node whose output this is, or "". The next fields hold further clues to that node. */
+    /* The ID of the node whose output this is. The next fields hold further clues to it; each is "" or 0 if unknown. */
     char id[NODE_ID_SIZE + 1];
     char address[TWIN_NAME_SIZE]; /* from redis-cli's prompt or options: "10.0.0.1:6379" */
     uint16_t port;
@@ -50,7 +50,7 @@ struct TwinView {
     bool is_partial; /* a command such as grep has filtered the node list */
     ARRAY_OF(TwinRow) rows;
     ARRAY_OF(TwinRange) ranges;
-    ARRAY_OF(TwinMove) moves; /* the migrating and importing slots that the node list shows */
+    ARRAY_OF(TwinMove) moves; /* the list's open slots; only IDs, `slot` and `importing` are set */
     Text fields;              /* the lines of INFO and CLUSTER INFO: "name:value\n" */
     bool has_data;            /* the node's output has more than a node list, such as INFO */
     bool is_silent;           /* the node did not answer a command */

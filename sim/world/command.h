@@ -40,7 +40,7 @@ typedef enum CommandNeeds {
 #define CALL_OTHER_PORT "other-port"
 
 /* Makes real clients subject to network faults. As the text of CMD_GATE_OPEN, it applies to that connection. As the
- * text2 of CMD_CLIENT_ADD, it makes the new machine stand for a program's real clients in such faults. */
+ * text2 of CMD_CLIENT_ADD, it makes the new machine stand for the real clients of the program in `text`, or of all. */
 #define GATE_EXTERNAL "external"
 
 /* The progress events of an operation, such as a run of redis-cli --cluster. */
@@ -143,8 +143,8 @@ typedef struct Command {
          * sample request, and the reply. */
         RealClients real;
     } u;
-    Slice text;  /* the first string argument, such as the line of CMD_CALL; not owned */
-    Slice text2; /* the second string argument, such as the choices of a question, one per line */
+    Slice text;  /* not owned; such as CMD_CALL's line, a question, or a report's name */
+    Slice text2; /* a second string: a question's choices (one per line), a report's value etc. */
 } Command;
 
 void command_encode(const Command *command, ByteWriter *out);

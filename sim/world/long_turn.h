@@ -33,7 +33,7 @@ static inline void long_turn_finish(Sim *sim, HostId host, TurnStep *finish)
     else finish(sim, host);
 }
 
-/* Continues a turn that was interrupted to let the window draw. At its end, it makes the calls that waited for it. */
+/* Carries out the next SLICE_EFFECTS effects of an interrupted turn. After the last, it makes the calls that waited. */
 void long_turn_continue(Sim *sim);
 
 #endif

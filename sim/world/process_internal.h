@@ -17,7 +17,7 @@ static inline bool process_can_run(const Sim *sim, const Host *host)
     return host->status == PROCESS_RUNNING && host->busy_until <= sim->now && !host->exiting;
 }
 
-/* Returns true if the network event is the arrival of a bus message for which no trace records are written. */
+/* Returns true if the network event is the arrival of an untraced bus message; never on a client connection. */
 static inline bool process_is_bus_message(const NetHappening *happening)
 {
     return happening->kind == NET_ARRIVED && (happening->payload & PAYLOAD_TAG) == PAYLOAD_MSG;

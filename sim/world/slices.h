@@ -10,8 +10,8 @@
 /* Returns the number of events run plus effects carried out so far, as a measure of work. */
 uint64_t sim_work(const Sim *sim);
 
-/* Limits the work until sim_end_slice, so that the window can draw in time. The functions that run the simulator then
- * return early: when sim_work reaches `last_work`, or within a long turn, keyframe or CMD_FORM. */
+/* Limits the work until sim_end_slice, so that the window can draw in time. sim_run_until and sim_run_to_notice may
+ * then return at `last_work`, or within a turn or keyframe, with the clock at the last event; CMD_FORM may stop too. */
 void sim_begin_slice(Sim *sim, uint64_t last_work);
 bool sim_end_slice(Sim *sim); /* lifts the work limit; true if it cut some work short */
 
@@ -22,8 +22,8 @@ bool sim_has_incomplete_keyframe(const Sim *sim);
 /* Continues a keyframe that was interrupted to let the window draw. Returns true when it is complete. */
 bool sim_continue_keyframe(Sim *sim);
 
-/* Returns true while CMD_FORM is still building a cluster. The Sim must then not be run, changed or saved. */
+/* Returns true while CMD_FORM is incomplete. The Sim must then not be run, changed or saved; its trace can be read. */
 bool sim_is_forming(const Sim *sim);
-void sim_continue_forming(Sim *sim); /* continues to build a cluster that CMD_FORM began */
+void sim_continue_forming(Sim *sim); /* continues CMD_FORM; to its end without a work limit */
 
 #endif

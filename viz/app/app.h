@@ -32,10 +32,10 @@ typedef struct App {
     bool director;   /* playback slows down by itself for rare events; toggled by the key J */
     int64_t speed_permille; /* the playback speed that the user chose; 1000 is real time */
     int64_t slow_pace; /* the automatic slow motion, in virtual ns per wall ms; 0 if it is off */
-    /* The seq of the narration record whose sentence is on the screen. */
+    /* The seq of the narration record whose sentence is on the screen; read_ms is how long it has been shown. */
     uint64_t read_seq;
     uint64_t read_ms;
-    /* The seq of the record that reveals the answer to the learner's present question. */
+    /* The seq of the record that reveals the answer to the present question; told_ms is how long it has been shown. */
     uint64_t told_seq;
     uint64_t told_ms;
     /* The first record of the step-by-step operation, such as a resharding, to which the timeline has zoomed. */
@@ -50,7 +50,7 @@ typedef struct App {
     /* The last record checked for a failure of the slot migration that the user started; 0 if none is running. */
     uint64_t move_seq;
     uint32_t source_steps;   /* the number of narration steps in the script's source text */
-    const char *want_select; /* the node named by --select, until it exists and is selected */
+    const char *want_select; /* the node named by --select (want_as: by --as), until it exists */
     bool want_dock;          /* --tab was given, and the first frame has yet to open that tab */
     const char *want_as;
     AppTerminal *terminal;
@@ -93,7 +93,7 @@ void app_close(App *app);
 #define LAYOUT_HEIGHT_MIN 260
 /* Sets the size of the window or image, in device pixels. */
 void app_resize(App *app, int width, int height, float scale);
-/* Returns the default UI scale for a window: 1 for 1920 x 1080, 2 for 3840 x 2160, and 1.5 for 1280 x 720. */
+/* Returns a window's default UI scale: 1 for 1920 x 1080, 2 for 3840 x 2160, 1.5 for 1280 x 720 (view tokens §5). */
 float app_natural_scale(int width, int height);
 /* Returns the UI scale that F9 switches to: the next larger one at which the layout still fits, or else the default. */
 float app_next_scale(int width, int height, float scale);

@@ -12,7 +12,7 @@
 #define IDLE_SPAN         ((SimSpan)30 * SIM_SEC)
 #define UNATTENDED_SPAN   ((SimSpan)600 * SIM_SEC)
 #define PREPARING_STEP    ((SimSpan)100 * SIM_MS)
-#define PREPARING_STEPS   200u /* the most simulation steps per frame on the way to a goal */
+#define PREPARING_STEPS   200u /* steps per frame to a goal, unless they add PREPARING_RECORDS */
 #define PREPARING_RECORDS 8000u
 
 bool lab_is_available(const App *app)
@@ -117,7 +117,7 @@ static void show_goal(App *app)
     app_terminal_flush(app);
 }
 
-/* Runs a Lua line on the learner's behalf, such as a goal's solution, but only once for the trace record `record`. */
+/* Runs a Lua line for the learner, at most once for the trace record `record`. Unlike hand_do, it leaves the model. */
 static void answer(App *app, uint64_t record, const char *line)
 {
     LabPlayer *lab = app->lab;

@@ -83,7 +83,7 @@ static bool meets_same_goals(const Script *lab, WorkRecord *record)
 }
 
 /* Is the saved work valid for this version of the scenario? Work from another version is, if the questions and the
- * goals still match, as after a corrected sentence. */
+ * goals still match, as after a corrected sentence. It keeps the version in which it began, which `grade` reports. */
 static bool fits_edition(const App *app, WorkRecord *found)
 {
     const WorkRecord *own = &app->learner->record;
@@ -168,7 +168,7 @@ static bool save(const Learner *self, const Text *key, const Text *text)
     return self->store.save(self->store.state, text_chars(key), text_chars(text));
 }
 
-/* Archives saved work before it is overwritten, under keys by which its own version of the scenario finds it again. */
+/* Archives saved work before it is overwritten. A second copy serves scenario versions with the same questions. */
 static bool save_displaced(const Learner *self)
 {
     WorkRecord old;

@@ -32,7 +32,7 @@ typedef enum PicturePart {
 
 typedef enum BoxRule {
     BOX_REMAINDER, /* a key is drawn on server number (its hash mod the number of servers) */
-    BOX_MISSES,    /* marks the keys whose server (hash mod N) changed when N changed */
+    BOX_MISSES,    /* as BOX_REMAINDER, and marks keys that now map to another server */
     BOX_SLOTS      /* a key is drawn on the server that owns its slot */
 } BoxRule;
 

@@ -119,8 +119,8 @@ BeliefCell belief_pool_add_private(Mem *mem, BeliefPool *pool, const Belief *bel
 
 enum { UNUSED, USED_SHARED, USED_PRIVATE };
 
-/* Removes unused Beliefs from the pool. On entry, marks[i] says whether entry i is in use; on return, it holds the new
- * reference (BeliefCell) of each entry that was kept. */
+/* Removes unused Beliefs from the pool. marks[i] says whether entry i is in use, and is replaced by its new BeliefCell.
+ * A shared entry that does not fit into the hash table is left out of it, which only prevents further sharing. */
 static void compact(BeliefPool *pool, uint32_t *marks)
 {
     uint32_t kept = 0;

@@ -33,7 +33,7 @@ static inline Belief belief_blank(void)
     return (Belief){.primary = NODE_NONE};
 }
 
-/* A reference to a Belief in the pool: twice the index of its entry, plus BELIEF_PRIVATE if the entry is not shared. */
+/* Refers to a pooled Belief: 2 * its index, plus BELIEF_PRIVATE if unshared. Different cells can have equal Beliefs. */
 typedef uint32_t BeliefCell;
 #define BELIEF_BLANK   ((BeliefCell)0)
 #define BELIEF_PRIVATE ((BeliefCell)1)
@@ -51,7 +51,7 @@ typedef struct BeliefCells {
     uint32_t rows, columns, stride;
 } BeliefCells;
 
-void belief_pool_reset(Mem *mem, BeliefPool *pool);
+void belief_pool_reset(Mem *mem, BeliefPool *pool); /* keeps only the blank entry; may be zeroed */
 void belief_pool_deinit(Mem *mem, BeliefPool *pool);
 void belief_pool_copy(Mem *mem, BeliefPool *to, const BeliefPool *from);
 

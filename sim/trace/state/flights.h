@@ -29,7 +29,7 @@ typedef struct FlightState { /* a message in flight */
 
 typedef struct Flights { /* a zeroed Flights is an empty list */
     uint32_t count;      /* messages in flight */
-    uint32_t used;       /* array elements in use, including the gaps left by removed messages */
+    uint32_t used;       /* elements in use, with gaps of removed messages; the last is no gap */
     uint32_t capacity;
     FlightState *places;
     uint32_t of_kind[MSG_COUNT], rare_of_kind[MSG_COUNT]; /* messages in flight, by kind */

@@ -24,8 +24,8 @@ typedef struct ReportMatrix {
     ARRAY_OF(uint16_t) row_of;
 } ReportMatrix;
 
-void reports_deinit(Mem *mem, ReportMatrix *reports);
-void reports_clear(ReportMatrix *reports); /* keeps its memory */
+void reports_deinit(Mem *mem, ReportMatrix *reports); /* leaves the matrix empty and usable */
+void reports_clear(ReportMatrix *reports);            /* keeps its memory */
 void reports_copy(Mem *mem, ReportMatrix *to, const ReportMatrix *from);
 
 /* These add or remove the reports of one reporter about a bit set of peers. Added reports must all be absent before,
@@ -54,7 +54,7 @@ uint32_t reports_count_about(const ReportMatrix *reports, NodeId peer);
 /* Sets *peers to the nodes that at least one reporter reports as failing. */
 void reports_subjects(const ReportMatrix *reports, NodeSet *peers);
 
-/* Set a Report to this value to begin iterating over a matrix of failure reports with reports_next. */
+/* reports_next iterates over failure reports from this value, by reporter and then peer; it is false at the end. */
 #define REPORT_START ((Report){NODE_NONE, NODE_NONE})
 bool reports_next(const ReportMatrix *reports, Report *report);
 /* Finds a report that `a` has and `b` lacks; false if there is none. */

@@ -44,7 +44,7 @@ static bool take(Tokens *tokens, Token *token)
     return false;
 }
 
-/* Consumes the next token and returns true if it equals `word`. Otherwise it consumes nothing. */
+/* The following take_* functions consume the next token only if it matches, such as `word` here. */
 
 static bool take_word(Tokens *tokens, const char *word)
 {

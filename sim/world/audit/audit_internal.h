@@ -41,10 +41,10 @@ typedef struct Outage {
     /* the outage was inferred from a request such as CLUSTER SLOTS, and is dropped unless the program asks again */
     bool needs_round;
     bool is_steady; /* the program was using the node steadily, so only a success ends the outage */
-    /* the program has just sent SLOTSCOPE and might be idle, so its silence does not prolong the outage */
+    /* overrides is_steady: some client has just sent SLOTSCOPE, so the program may have paused to inject the fault */
     bool may_have_paused;
     bool ignores_moved;
-    HostId successor; /* the host that took over the failed node's slots, once one has */
+    HostId successor; /* the host that took over the slots, at `moved_at` (0 if none has) */
     SimTime moved_at;
     /* How long the client's outage outlasted the cluster's, and for how much of that its slot map was stale. */
     SimSpan served_for, stale_for;
@@ -52,7 +52,7 @@ typedef struct Outage {
     uint64_t slots[BITSET_WORDS(SLOT_COUNT)];
 } Outage;
 
-/* A series of events, such as successful requests, without a long pause. Each audit tick counts one at most. */
+/* A series of events, such as successful requests, with no pause over AUDIT_GRACE. One counts per AUDIT_TICK. */
 typedef struct Series {
     SimTime first, last;
     uint32_t count;
@@ -76,7 +76,7 @@ typedef struct ClientNodeStats {
     LatencyBin replies[LATENCY_BINS]; /* latency histogram, not yet written to the trace */
     ARRAY_OF(ErrorTally) errors;
     Outage *outage; /* the program's current outage at this node, or NULL */
-    /* the program's current streak of successful requests at this node, which shows steady use */
+    /* the program's successful requests with a key at this node, which show steady use; an outage does not break it */
     Series successes;
     uint32_t last_slot;
     /* When the program last recovered by using this node's successor. Requests sent earlier start no new outage. */
@@ -88,7 +88,7 @@ typedef struct ClientNodeStats {
 typedef struct Polling {
     /* when the program last asked for the topology, and when a request with a key last succeeded */
     SimTime last_round, last_success;
-    uint32_t routine_count; /* topology requests made while no primary's port was closed */
+    uint32_t routine_count; /* rounds of topology requests while no primary's port was closed */
 } Polling;
 
 typedef struct Program {

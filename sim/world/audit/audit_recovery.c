@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-/* a client is reported as slow if it recovers more than this long after the cluster */
+/* a client is slow if it recovers more than this long after the cluster; less is a usual timeout or backoff */
 #define SLOW_RECOVERY (5 * SIM_SEC)
 
 /* --- stalls --- */

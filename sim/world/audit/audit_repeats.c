@@ -6,7 +6,7 @@
 #include <string.h>
 
 #define BACKLOG_WITHIN SIM_SEC /* a library sends its queued requests this soon after an outage */
-/* a write counts as a duplicate from an outage only within this time after the outage */
+/* a write counts as a duplicate only this long after an outage; some attempts first wait for a connect timeout */
 #define REPEAT_WITHIN  (15 * SIM_SEC)
 #define ORDINARY_MIN   3u
 #define RATE_FACTOR    10u
@@ -108,8 +108,8 @@ void repeats_note_write(Sim *sim, const EndedRequest *request, uint64_t digest,
     }
 }
 
-/* Returns true if repeated writes with this command could be normal for the program, and so prove no duplicates: it has
- * too few writes outside outages to compare, or repeats them there at a similar rate. */
+/* Returns true if the program may repeat this command routinely: outside outages it has too few writes to compare, or
+ * at least 1/RATE_FACTOR of the rate of repeats. Fewer repeats there may be due to an outage that no node saw. */
 static bool may_be_routine(const CommandUse *use)
 {
     return use->ordinary.writes < ORDINARY_MIN ||

@@ -216,7 +216,7 @@ void unanswered_note_failure(Sim *sim, const EndedRequest *request, Conn *conn, 
     if (conn->unanswered == 0) conn->unanswered = state->entries.count;
 }
 
-/* Notes that the server has executed a write after all, although it had already been counted as unanswered. */
+/* Notes that an unanswered write ran after all. A connection's entries are adjacent: its requests fail together. */
 void unanswered_note_receipt(Sim *sim, Conn *conn, const Receipt *receipt, const WriteRef *write)
 {
     const Unanswered *state = sim->audit->unanswered;

@@ -16,7 +16,7 @@ void quiet_begin(Sim *sim, Host *host);
 /* Handles a bus message or a refused connection in a turn that skips clients, persistence and replication. The process
  * must be free to run. Returns false if a full turn is needed. */
 bool quiet_take(Sim *sim, const NetHappening *happening);
-/* The next two process one bus message, and end the turn, on the fast path for a server that has no other work. */
+/* The next two process one bus message, and end the turn, at a server with no other work. `env` must use Host.facts. */
 bool quiet_step(Sim *sim, const NetHappening *happening, NodeEnv *env);
 void quiet_end_turn(Sim *sim, HostId host, NodeEnv *env);
 /* Runs a cron tick that involves only the cluster protocol. Returns false if the server needs a full turn. */

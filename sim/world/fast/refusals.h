@@ -24,7 +24,7 @@ LinkId refusals_link(Sim *sim, HostId host, LinkId placeholder);
 void refusals_end_turn(Sim *sim, HostId host);
 /* Charges the host the CPU time for the refused connections before its next input. Call before reading its inbox. */
 void refusals_advance(Sim *sim, HostId host);
-/* Charges the host the CPU time for the refused connections that arrive before this network event. */
+/* Charges the host for the refused connections before this network event, which the caller must then run or enqueue. */
 void refusals_on_happening(Sim *sim, const NetHappening *happening);
 /* Returns true if a refused connection must be handled before the first entry of the inbox, which must not be empty. */
 bool refusals_come_first(const Host *host);

@@ -97,7 +97,7 @@ void refusals_end_turn(Sim *sim, HostId number)
     list->cost = machine_turn(host, sim->config.turn) * host->slow_permille / 1000;
     if (!host->quiet || has_work || list->cost == 0) {
         expand(sim, number, sim->now);
-    } else if (list->timer == TIMER_NONE) { /* fire when all refusals have been handled */
+    } else if (list->timer == TIMER_NONE) { /* fire when the last refusal should be handled */
         SimTime last = time_at(list, list->last), busy = host->busy_until;
         SimTime over = (last > busy ? last : busy) + list->marks.count * list->cost;
         list->timer =

@@ -50,7 +50,7 @@ static void note_slots(Sim *sim, const Host *observer, const TracePEER_SLOTS *ch
 }
 
 /* Returns true if this primary has slots, and is down or another node claims them with at least its epoch. Without such
- * a rival, a primary that was failed over counts as the owner again. */
+ * a rival, a primary that was failed over is the owner again, because the promotion may never have become known. */
 static bool has_rival(const Sim *sim, const Host *host)
 {
     SlotsId slots = own_slots(host);
@@ -113,8 +113,8 @@ static bool has_data_in_memory(const Host *host)
     return host_has_process(host) && !host->loading;
 }
 
-/* Finds the primaries that have running replicas, but are down, frozen, or cut off from all of them. For a running
- * primary, a replica that is the former primary and has not synchronized yet is ignored. */
+/* Finds the primaries that have running replicas, but are down, frozen, or cut off from all of them. A partition from
+ * only the unsynchronized former primary does not count, because the writes that it holds would then seem safe. */
 void copies_find_detached(Sim *sim)
 {
     if (!sim->observer.is_detached_stale) return;

@@ -34,7 +34,7 @@ void watch_heartbeat(Sim *sim, const NetHappening *happening, const Msg *msg);
 void watch_keys_begin(Sim *sim, const Command *command);
 void watch_keys_attach(Sim *sim, Host *host);  /* watches the keyspace of a new process */
 void watch_keys_record(Sim *sim, HostId host); /* records changes of the watched keys */
-void watch_keys_crash(Sim *sim, HostId host);  /* records that a crash loses the keys */
+void watch_keys_crash(Sim *sim, HostId host);  /* call before a crash frees the keyspace */
 
 /* --- watch_load.c; only while Sim.samples_load --- */
 void watch_load_begin(Sim *sim);

@@ -5,7 +5,7 @@
 
 #include "sim/world/sim.h"
 
-/* Appends a row for each non-default setting, with the nodes that have it. A stopped node's redis.conf counts. */
+/* Appends the rows of a SETTINGS record (docs/reference/trace.md). For a stopped node, its redis.conf counts. */
 void sim_changed_settings(const Sim *sim, Text *rows);
 
 #endif

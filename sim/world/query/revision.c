@@ -1,4 +1,4 @@
-/* revision.c -- This file counts state changes for cached queries. It relies on a record for every change of a peer. */
+/* revision.c -- This file counts state changes for cached queries. It needs a record of each change (table/peers.h). */
 #include "sim/world/query/revision.h"
 
 #include "sim/world/world.h"
