@@ -203,7 +203,7 @@ static HostId find_entry(App *app)
     return HOST_NONE;
 }
 
-/* If nodes share the IP address of `entry`, appends Lua fields that give a new node that IP and the next port. */
+/* If several hosts share the IP of host `entry`, appends Lua fields that give a new node that IP and a new port. */
 static void append_shared_address(const TraceState *state, HostId entry, Text *line)
 {
     const AddrState *address = &state->addrs.items[state->hosts.items[entry].addr];

@@ -6,8 +6,8 @@
 #define DIAGNOSIS_MS 200u
 #define STABLE_MS    400u /* repairs are tested only after the diagnosis has been stable this long */
 
-/* Sets `hosts` to the drawn nodes of the cluster of the figure's subject (the node last acted on), or to all standalone
- * nodes if that node is standalone. */
+/* Sets `hosts` to the nodes to diagnose: the drawn nodes in the cluster of the node that the user last acted on or, if
+ * that node is standalone, all drawn standalone nodes. */
 void live_scope(App *app, uint64_t *hosts)
 {
     const Model *model = &app->model;

@@ -111,7 +111,7 @@ static bool press_action(App *app, uint32_t key)
     return true;
 }
 
-/* Is this one of the keys that the live screen passes on to the lesson, because they do not change the beat? */
+/* Is this a key that the live screen leaves to the lesson's key handler? These keys do not change the beat. */
 static bool is_lesson_key(uint32_t key)
 {
     return key == KEY_F1 || key == KEY_F10 || (key < 128 && strchr("vb.mlq?", (int)key));
@@ -141,7 +141,7 @@ static bool press(App *app, const Input *input)
     if (key == KEY_NONE || key == KEY_F5 || key == KEY_F11) return false;
     if (lab_is_shown(app)) {
         lab_press(app, key);
-        /* Swallow L and Q too, which in a lesson would leave it: a stray letter must not end the lab. */
+        /* Also consume L and Q, the keys that leave a lesson, so that a stray letter cannot end the lab. */
         return !is_lesson_key(key) || key == 'l' || key == 'q';
     }
     if (key == 't') {

@@ -5,12 +5,13 @@
 #include "viz/app/terminal.h"
 #include "viz/terminal/terminal.h"
 
-/* The virtual time of one slice. After each slice, live_run_towards checks whether it has used up WORK_A_TURN. */
+/* The virtual time that a live run simulates between two checks of how much work the frame has done. */
 #define SLICE ((SimSpan)2 * SIM_MS)
 /* The limit on events + records + time slices in one pass of the window's event loop, so that input is not delayed. */
-#define WORK_A_TURN   4000u
-#define WAIT_DECAY_MS 1500u /* wall time in which the rest of a sleep shrinks to 1/e */
-#define SLOT_MS       3u    /* the least wall time per moved slot; 4,096 slots take 12 s */
+#define WORK_A_TURN 4000u
+/* Fast-forwarding slows towards its end: in this wall time, the virtual time still to skip shrinks to 1/e. */
+#define WAIT_DECAY_MS 1500u
+#define SLOT_MS       3u /* the least wall time per moved slot; 4,096 slots take 12 s */
 #define SLOW_FACTOR   4U
 #define FAILOVER_SPAN ((SimSpan)4 * SIM_SEC)
 #define SLOT_STEP     ((SimSpan)500 * SIM_US)

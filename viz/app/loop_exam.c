@@ -18,7 +18,7 @@ static void fit_window(Window *window, float chosen)
 
 static void show(Loop *loop, ExamScreen *desk, const Options *options, Exits *exits)
 {
-    /* Do not enlarge the exam on a large display, as lessons are for projectors: a student sits close to it. */
+    /* Default to scale 1. Lessons grow with the display, for projectors, but a student sits close to the exam. */
     fit_window(loop->window, options->scale > 0 ? options->scale : 1);
     Rect window = loop_begin_frame(loop);
     exam_screen_resize(desk, window.w, window.h);

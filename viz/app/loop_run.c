@@ -88,8 +88,8 @@ static int rest_of_frame(const RunLoop *run, uint64_t begun)
     return spent < FRAME_MS ? (int)(FRAME_MS - spent) : 1;
 }
 
-/* Returns the wall time that a walkthrough may spend on simulating ahead. It is 0 if input needs a new frame, and grows
- * with the drawing time, so that slow drawing does not starve the simulation. */
+/* Returns the wall time in this frame for simulating a walkthrough ahead of playback; 0 if a redraw is due. Slow
+ * drawing increases it, so that the simulation still advances. */
 static uint32_t spare_ms(const RunLoop *run)
 {
     const App *app = run->app;
@@ -169,7 +169,7 @@ int loop_serve(Loop *loop, App *app, const Options *options)
     Error err = {{0}};
     Gateway *gateway = serve_open(app, options, &err);
     if (!gateway) return loop_refuse(err.text);
-    uint64_t drawing = 0; /* ms spent on the last frame; clients are served 3 times as long */
+    uint64_t drawing = 0; /* wall ms that drawing the last frame took */
     if (!options->wants_dashboard) walkthrough_open(app);
     wall_start(&wall, app);
     show(&run); /* draw once first, because handling input needs the layout */

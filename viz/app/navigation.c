@@ -153,7 +153,7 @@ Destination navigation_turn(Navigation *navigation)
     App *app = navigation->app;
     LessonRequest request = app->lesson.request;
     app->lesson.request = REQUEST_NOTHING;
-    /* Clear the message that the script has ended, because the bar with the next lesson replaces it. */
+    /* Remove the message that the script has ended: the dashboard shows a link to the next lesson instead. */
     if (app->ended && !navigation->has_script_end && is_at_dashboard_end(navigation))
         app->ui.message[0] = '\0';
     navigation->has_script_end = app->ended;

@@ -10,7 +10,7 @@ typedef struct Navigation {
     Start *start;
     App *app;
     Exits exits;
-    bool has_script_end; /* the script's end had been announced at the last navigation_turn */
+    bool has_script_end; /* the script had already ended in the previous pass of the event loop */
 } Navigation;
 
 /* Starts the navigation for a run that was opened from the start screen or from the command line. */

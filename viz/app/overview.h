@@ -62,8 +62,8 @@ bool drill_repair(DrillScreen *board, const char *folder, Error *err);
 /* The screen of `slotscope odds`, in curve.c. */
 bool curve_read(Curve *curve, const char *folder, Error *err);
 OverviewWish curve_input(Curve *curve, const char *folder, const Input *input);
-/* Opens the run just before the selected jump in the curve of the odds. With `without`, also shows a branch that omits
- * the fault that caused the jump. */
+/* Opens the run just before the selected jump (a sudden change of probability) in the curve of `slotscope odds`. With
+ * `without`, also shows a branch that omits the fault that caused the jump. */
 bool curve_open_run(const Curve *curve, const char *folder, bool without, App *app, Error *err);
 
 #endif

@@ -42,7 +42,7 @@ bool play_is_read(const App *app);
 #define LETTER_WALL_MS 40 /* the reading time per character of narration */
 
 /* The "director", which slows playback down for rare events, in director.c. */
-/* Have so many nodes failed that single messages are not worth watching? */
+/* Have so many nodes failed that playback should no longer slow down to show single messages? */
 bool director_is_overrun(const App *app);
 /* Does playback slow down while a rare message of this kind is in flight? */
 bool director_cares(const App *app, uint8_t kind);

@@ -107,8 +107,8 @@ static void read_lesson(Recorder *recorder)
                         &recorder->cue);
 }
 
-/* Records a beat's animation, and then holds its last frame for the reading time of the subtitle. The pause before the
- * animation counts for up to half of that time. */
+/* Films a beat's animation, and then holds its last frame until the subtitle can have been read. Any pause for reading
+ * before the animation shortens this hold, by at most half. */
 static bool play_shot(void *state)
 {
     Recorder *recorder = state;
@@ -127,8 +127,8 @@ static bool play_shot(void *state)
 
 /* --- a walkthrough --- */
 
-/* Sets the subtitle to the first line of the walkthrough's caption. It is taken from a step's still picture, because
- * during playback the numbers in the caption change with each frame. */
+/* Sets the subtitle to the first line of the walkthrough's caption. Call it while a step's still picture is shown,
+ * because during playback the numbers in the caption change with each frame. */
 static void read_step(Recorder *recorder)
 {
     WalkScreen *screen = &recorder->app->walk.screen;

@@ -56,7 +56,7 @@ static bool walk_cases(App *app, bool warns, ShotVisitor *visit, void *state)
     TurnScreen *turn = &app->lesson.screen.turn;
     for (uint32_t i = 0; i < turn->turn.cards.count; i++) {
         if (i > 0) act(app, TURN_GO_TO_CARD, i);
-        /* A trace file cannot simulate the exercise's cases. The message that says so does not belong in an export. */
+        /* Keep the message that a trace file cannot simulate the exercise's cases out of the export. */
         if (!app->source.script) text_clear(&turn->message);
         if (!visit(state)) return false;
         act(app, TURN_PICK, turn_find_choice(&turn->turn, turn->turn.cards.items[i].answer));
@@ -221,8 +221,8 @@ void moments_deinit(Moments *moments)
     array_deinit(NULL, &moments->episodes);
 }
 
-/* Shows entry `index` of `moments`. Narration is shown up to SETTLE_SPAN after its record, so that its first effects
- * are visible, but before the next narration or STEP record. */
+/* Shows the export's moment number `index`. For narration, it shows the state up to SETTLE_SPAN later, so that the
+ * first effects are visible, but stops before the next narration or STEP record. */
 void moments_show(const Moments *moments, App *app, uint32_t index)
 {
     if (moments->episodes.count > 0) {

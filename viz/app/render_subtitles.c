@@ -71,7 +71,7 @@ static bool is_option(const ContentItem *item)
     return item->kind == CONTENT_CHOICE || item->kind == CONTENT_MOVE;
 }
 
-/* Appends one item of the lesson screen to a subtitle, on a new line. Only a series of options shares a line. */
+/* Appends a text of the lesson screen to a subtitle, on a new line. Consecutive answer options share one line. */
 static void append_item(const ContentItem *item, bool follows_option, Text *out)
 {
     if (out->size > 0) text_append(out, is_option(item) && follows_option ? " \xC2\xB7 " : "\n");
@@ -89,7 +89,7 @@ static bool is_control(const ContentItem *item)
            (item->kind == CONTENT_FIELD && item->value.size == 0);
 }
 
-/* Is this item of the lesson screen omitted now, because an earlier subtitle had it or a later one will? */
+/* Should the current subtitle omit this text of the lesson screen, because an earlier or later subtitle has it? */
 static bool is_repeated(LessonScreen *screen, const ContentItem *item)
 {
     const TurnScreen *turn = &screen->turn;

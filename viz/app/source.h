@@ -14,14 +14,14 @@ typedef struct SourceOptions {
     uint8_t level;
     ScriptSetting settings[SCRIPT_SETTINGS_MAX];
     uint32_t setting_count;
-    uint32_t real_ip; /* with the next two: the nodes' address and clock for real clients */
+    uint32_t real_ip; /* the IPv4 address at which real clients reach the nodes */
     uint16_t real_port;
     uint64_t unix_ms;
     ScriptSkippedFault spared; /* a fault of the script that this branch omits */
     ScriptPause pause;
     ScriptWatchdog *watchdog;
     bool has_learner; /* a learner is present, so a lab waits until the user meets each goal */
-    /* Keeps a window responsive: a walkthrough may open before time 0 is loaded, and spreads long seeks over frames. */
+    /* Keeps a window responsive in large runs, by spreading loading and long seeks over many frames. */
     bool reads_lazily;
 } SourceOptions;
 
@@ -91,10 +91,10 @@ bool source_again(Source *source, SimTime time, uint32_t kept, Error *err);
 /* Makes a copy that has not been run yet, with the user actions up to `time`. The copy of a trace is a scenario that is
  * generated from the trace's inputs (lua/codegen). */
 bool source_copy(Source *copy, const Source *source, SimTime time, Error *err);
-/* Runs a Source from source_copy up to `time`, and replays each user action at its time; *done counts those replayed.
- * It may stop where the script ends; the next call continues from there. */
+/* Runs a copy of a run up to `time`, and replays each user action at its time; *done counts those replayed. It returns
+ * early if the script ends before `time`; the next call continues from there. */
 void source_follow(Source *source, SimTime time, uint32_t *done);
-/* Runs a copy towards `time` and replays the user's actions, but may return early to keep a window responsive. */
+/* Runs a copy of a run towards `time` with the user's actions, but does little work per call, for a responsive UI. */
 void source_follow_slice(Source *source, SimTime time, uint32_t *done);
 /* Does the script have more to do at the current virtual time? True before it begins, or if it was stopped midway. */
 bool source_is_suspended(const Source *source);

@@ -163,7 +163,7 @@ Destination start_choose_file(Start *start, const char *path)
     struct stat about;
     Error err = {{0}};
     choose(start, path);
-    /* Use the copy: the argument may point into a list that is about to be replaced. */
+    /* Use the stored copy of the path: the argument can point into the file chooser's list, which is replaced below. */
     path = text_chars(&start->path);
     if (stat(path, &about) != 0) {
         error_set(&err, "%s cannot be read: %s", path, strerror(errno));
@@ -188,7 +188,7 @@ bool start_open_run(Start *start, App *app)
     Error err = {{0}};
     const char *path = text_chars(&start->path);
     if (!app_open(app, path, &options, &err)) {
-        /* Any text file is read as Lua, but a syntax error would not tell the user that this is not a scenario. */
+        /* Unless the file is a trace or is named *.lua, say that it is not a run instead of reporting a Lua error. */
         if (!is_named_scenario(path) && access(path, R_OK) == 0 && !file_holds_trace(path))
             error_set(&err, NOT_A_RUN, path);
         start_refuse(start, &err);

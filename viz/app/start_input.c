@@ -159,7 +159,6 @@ Destination start_input(Start *start, const Input *input)
         return press(start, &typed);
     }
     if (input->kind == INPUT_WHEEL) scroll(&start->screen, input->by.y);
-    /* A double click counts once (see below): its second click would hit a control of the newly opened page. */
     bool is_click = input->kind == INPUT_MOUSE_UP && input->button == BUTTON_LEFT;
     Rect field = transform_rect(transform_fit(START_GRID, start->window), START_SEARCH);
     if (is_click && start->screen.page == START_COURSE && rect_contains(field, input->at))
@@ -168,6 +167,7 @@ Destination start_input(Start *start, const Input *input)
         return DESTINATION_SAME;
     bool turns_page =
         start->screen.controls.items.items[start->screen.focus].action == START_TURN_PAGE;
+    /* Ignore the second click of a double click: it would hit a control of the page that the first has opened. */
     if (input->clicks == 2 && !turns_page) return DESTINATION_SAME;
     start->screen.message = (Error){{0}};
     return activate(start);

@@ -30,7 +30,7 @@ static const Sim *replayed_sim(App *app)
     }
     if (!log->replay.sim) return NULL;
     replay_advance(&log->replay, recorded, app->time, FRAME_EVENTS);
-    /* The replay fails if a live run got a command at a time that the replay had already passed. Start it again. */
+    /* Restart a failed replay if the run has new commands: the replay may have passed their time before they came. */
     if (!log->replay.sim && log->commands_at_start < trace_command_count(recorded))
         begin_replay(log, &app->source);
     return log->replay.sim;

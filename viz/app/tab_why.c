@@ -24,7 +24,7 @@ struct Why {
     uint64_t due_ms;
 };
 
-/* Returns the selected node, to diagnose its cluster, if another cluster also has slots; otherwise HOST_NONE. */
+/* Chooses the cluster to diagnose: returns the selected node if a cluster besides its own has slots, else HOST_NONE. */
 static HostId subject_of(const App *app)
 {
     const Model *model = &app->model;
@@ -127,7 +127,7 @@ bool tab_why_has_work(const App *app)
     return app->tabs.ui.why.repairs == REPAIRS_PENDING || wants_test(app);
 }
 
-/* Diagnoses or tests repairs. A test is first only marked as pending, so that one frame can show that it has begun. */
+/* Makes the diagnosis, or tests its repairs. A test runs one call after it is announced, so a frame can show that. */
 void tab_why_work(App *app)
 {
     if (!tab_why_has_work(app)) return;

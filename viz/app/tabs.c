@@ -107,7 +107,7 @@ void tabs_click(App *app, Point at)
     hit_deinit(&hits);
 }
 
-/* Lists the clickable areas of the dock. It updates the tabs first, as no frame may have followed the last input. */
+/* Lists the clickable areas of the tabbed panel. It updates the tabs first, in case input has changed them. */
 void tabs_hits(App *app, HitList *hits)
 {
     Layout layout = app_layout(app);

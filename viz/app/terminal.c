@@ -127,7 +127,7 @@ bool app_terminal_takes_input(const App *app)
            !app->live.menu.is_open;
 }
 
-/* A trace file is read-only in the dashboard. Other screens turn it into a scenario when the user enters a command. */
+/* Commands cannot be entered for a trace file in the dashboard. Other screens convert the trace to a scenario first. */
 bool app_terminal_is_read_only(const App *app)
 {
     return !app->lesson.is_shown && !app->source.script;

@@ -80,8 +80,7 @@ static void choose_footer(App *app, TerminalScene *scene, TerminalExplanation *e
     else add_hint(app, status, &explanation->text);
 }
 
-/* Scrolls to the beginning of a server's long reply. For a tool or a log, the end stays in view, as it has the
- * result. */
+/* Scrolls to the beginning of a server's long reply. Other output, such as a log, stays scrolled to its end. */
 static void show_reply(App *app, TerminalStatus status)
 {
     AppTerminal *self = app->terminal;

@@ -191,7 +191,7 @@ static void press(App *app, const Input *input)
     }
 }
 
-/* Will the terminal open once the lesson has been replayed? False in a web page, which has its own input field. */
+/* Is a request to open the terminal waiting for the lesson's replay? Never in a web page, which has its own field. */
 static bool is_opening(const App *app)
 {
     return live_action_opens_terminal(app->live.pending.action) &&

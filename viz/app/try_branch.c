@@ -38,7 +38,7 @@ bool try_branches_has_request(const TryBranches *branches)
     return branches->is_wanted || branches->is_trying;
 }
 
-/* Returns how far branches->next may run. Without a try, it stops just before the learner's value is needed. */
+/* Returns the virtual time up to which to simulate. A branch that still awaits a try stops just before the task. */
 static SimTime limit_of(const TryBranches *branches)
 {
     return branches->is_trying ? TRY_TIME_MAX : branches->time > 0 ? branches->time - 1 : 0;
@@ -79,7 +79,7 @@ TryProgress try_branches_work(TryBranches *branches, Error *err)
     if (status == SCRIPT_RUNNING) return TRY_PENDING;
 
     Script *ended = branches->next;
-    /* If a branch without a try has ended before the learner's task, so will all others: disable tries. */
+    /* If the script has ended before it reached the learner's task, no try can reach the task: disable tries. */
     if (!branches->is_trying) branches->lesson = NULL;
     branches->next = NULL;
     branches->is_trying = false;

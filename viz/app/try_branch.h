@@ -15,7 +15,7 @@ typedef struct TryBranches {
     SimTime time;         /* the virtual time of the learner's task (the turn) */
     ScriptTry wanted; /* the requested try; wanted.turn identifies the task, and never changes */
     bool is_wanted;   /* the try `wanted` is requested, but its simulation has not begun */
-    Script *next;     /* the branch in progress: a try, or one that runs ahead to wait for a try */
+    Script *next;     /* the branch being simulated: a try, or one prepared for the next try */
     bool is_trying;
 
     Script *shown; /* the last finished try, or NULL */

@@ -239,8 +239,7 @@ static void go_to_card(App *app, uint32_t card)
     if (turn->turn.can_play) request(app, count_text(card + 1).chars, TRY_HELD);
 }
 
-/* Shows a try given with --set. For a challenge the run has only the result, so the try is simulated again to show
- * it. */
+/* Shows a try that --set has given. A challenge's try is simulated again, because the trace has only its result. */
 static void take_given_try(App *app, const Beat *beat)
 {
     TurnScreen *turn = &app->lesson.screen.turn;

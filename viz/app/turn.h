@@ -13,7 +13,7 @@ typedef struct App App;
 typedef enum TryEntrance {
     TRY_PLAYS,
     TRY_AT_END,       /* show only its final frame, as while a slider is dragged or text is typed */
-    TRY_PLAYS_SCENES, /* after a slider drag: play a try of several beats, else show its end */
+    TRY_PLAYS_SCENES, /* play the try if it has several beats; else show only its final frame */
     TRY_HELD
 } TryEntrance;
 
@@ -23,7 +23,7 @@ typedef struct TurnPlayer {
     bool is_own;       /* the last requested try is the learner's, not an example or the solution */
     ScriptTry own_try; /* the learner's try that is being simulated; .turn is 0 for other tries */
     Error failure;     /* the error of the last try in which the script failed */
-    bool announces;    /* the next turn_work does nothing, so that a frame can show "busy" first */
+    bool announces;    /* delay simulating the try by one frame, so that "busy" is drawn first */
 } TurnPlayer;
 
 /* Discards earlier tries, and sets up the controls if the current beat is a task for the learner. */

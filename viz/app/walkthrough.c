@@ -31,7 +31,7 @@ static void settle(App *app)
     walkthrough_read_to(app, now_of(app));
     screen->step = walk_steps_find(&screen->steps, now_of(app), screen->step);
     app->time = app->model.time;
-    if (app->time > 0) screen->is_loading = false; /* a jump past time 0 has loaded all of it */
+    if (app->time > 0) screen->is_loading = false; /* the initial state is now complete */
     question_settle(app);
     if (app->ui.question_open && walk_screen_episode(screen)->kind != EPISODE_QUESTION) {
         bool was_paused = app->ui.paused;
@@ -42,7 +42,7 @@ static void settle(App *app)
 
 static void move_to(App *app, Moment moment)
 {
-    /* While the records of time 0 are still being loaded, do not seek within them: loading gets there anyway. */
+    /* While the initial state (time 0) is still being loaded, ignore a seek to time 0: loading leads there anyway. */
     if (app->walk.screen.is_loading && moment.time == 0) moment = now_of(app);
     model_seek_moment(&app->model, moment.seq, moment.time);
     app->walk.held_ms = 0;
@@ -71,8 +71,8 @@ uint32_t walkthrough_step(const App *app)
     return is_seeking(&app->walk) ? app->walk.wanted - 1 : app->walk.screen.step;
 }
 
-/* Moves the model towards record `seq`, and returns true if the remaining distance is short. The keyframes of a large
- * cluster are millions of records apart, so a window spreads the seek over several frames. */
+/* Does one frame's share of a long seek to record `seq`, and returns true once the rest of the seek is short. Seeks can
+ * be long because the keyframes of a large cluster are millions of records apart. */
 static bool approach(App *app, uint64_t seq)
 {
     Model *model = &app->model;
@@ -140,7 +140,7 @@ void walkthrough_play_step(App *app, uint32_t step)
     const WalkStep *played = &app->walk.screen.steps.items[step];
     bool is_instant = played->end.time - played->begin.time < INSTANT && played->slot.count == 0;
     Moment begin = is_instant ? played->shown : played->begin;
-    /* Begin after all records that have the step's start time; in later steps, only if one frame can apply them. */
+    /* Skip the records at the step's start time. Except in the first step, do so only if they fit into one frame. */
     if (played->shown.time > begin.time && played->slot.count == 0) {
         uint64_t last = trace_last_at(app->source.trace, begin.time);
         if (step == 0 || last < begin.seq + RECORDS_A_FRAME) begin.seq = last;
@@ -358,7 +358,7 @@ static void play(App *app, uint32_t wall_ms)
     }
 }
 
-/* Is playback advancing? With real clients, it does so only to replay the migration of one slot. */
+/* Is playback advancing? While real clients are served, only the replay of one slot's migration counts as playback. */
 static bool is_playing(const App *app)
 {
     const LessonScreen *lesson = &app->lesson.screen;

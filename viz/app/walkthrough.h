@@ -27,7 +27,7 @@ typedef struct Walkthrough {
     SimSpan slice; /* the virtual time to simulate in the next slice of work; adapted to the load */
 
     uint32_t wanted;      /* the walkthrough step to show once it is simulated, from 1; 0 if none */
-    bool wants_final;     /* wait for the end of the run, when the step numbers are final */
+    bool wants_final;     /* show the requested step only once the whole run is simulated */
     bool is_seeking;      /* the requested step is simulated, and the model is seeking to it */
     uint32_t held_ms;     /* how long the current moment has been shown during playback */
     uint32_t event_ms;    /* how long the message about the user's action has been shown */
@@ -74,7 +74,7 @@ bool walkthrough_is_busy(const App *app);
 void walkthrough_forget_run(App *app);
 void walkthrough_read_to(App *app, Moment moment); /* finds the episodes up to `moment` */
 void walkthrough_complete(App *app); /* simulates to the end, and finds all episodes */
-/* Whether records of time 0 are still unread. A formed cluster of 2,000 nodes has millions. */
+/* Whether the trace has more records at time 0 than have been read. A ready cluster of 2,000 nodes has millions. */
 bool walkthrough_has_long_start(const App *app);
 /* Simulates the start of the run (time 0). If that is too much work, sets `is_loading` and continues later. */
 void walkthrough_begin_run(App *app);

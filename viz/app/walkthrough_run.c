@@ -9,19 +9,19 @@
 #include "viz/terminal/terminal.h"
 
 #define WORK_MS        2U   /* the least wall time per frame for simulating ahead */
-#define HOSTS_PER_MS   600U /* the least time for simulating ahead grows by 1 ms per so many hosts */
+#define HOSTS_PER_MS   600U /* a frame simulates for 1 ms longer per this many hosts */
 #define URGENT_WORK_MS 25U  /* the wall time per frame for simulating while the user waits for it */
-/* How many slices of work are simulated before the first frame, so that a small run has a picture at once. */
+/* The most short bursts of simulation before the first frame, so that a small run has a picture at once. */
 #define OPENING_SLICES 16U
 #define SLICE_WORK     400U /* the number of events and records that a slice of work aims at */
 #define SLICE_MIN      ((SimSpan)50)
-/* One slice of work simulates at most this virtual time, divided by the number of hosts. */
+/* This, divided by the number of hosts, is the most virtual time that one short burst of simulation covers. */
 #define SLICE_MAX     ((SimSpan)400 * SIM_MS)
 #define READ_RECORDS  1000U
 #define LOAD_RECORDS  100000U /* the most records of time 0 that load_start applies in one call */
 #define AHEAD_SPAN    ((SimSpan)600 * SIM_SEC)
 #define AHEAD_RECORDS 2000000U
-#define WANTED_FACTOR 10U /* simulate this many times further ahead to find a requested step */
+#define WANTED_FACTOR 10U /* multiplies the look-ahead while a requested step is not yet found */
 #define AFTERMATH     ((SimSpan)45 * SIM_SEC)
 
 /* --- reading --- */
@@ -65,7 +65,7 @@ void walkthrough_read_to(App *app, Moment moment)
     Walkthrough *walk = &app->walk;
     WalkScreen *screen = &walk->screen;
     if (moment_is_after(walk->read, moment)) moment = walk->read;
-    /* The run can end only while the walkthrough is shown: on other screens, the cluster may outlive its script. */
+    /* Mark the run as ended only while the walkthrough is shown: other screens simulate past the script's end. */
     bool has_ended = (walk->has_ended || walkthrough_is_shown(app)) && is_simulated(app) &&
                      !moment_is_after(end_of(&app->source), moment);
     if (screen->episodes && has_ended == walk->has_ended && !moment_is_after(moment, walk->read))
@@ -149,8 +149,8 @@ static bool can_simulate(const App *app)
            trace_count(source->trace) < app->model.state.seq + factor * AHEAD_RECORDS;
 }
 
-/* Simulates a short span, and adapts the next span to the work done: after a mass failure, one microsecond holds
- * thousands of events. While the script is running, source_run_slice limits the work instead. */
+/* Simulates a short span of virtual time. Once the script has ended, the span is adapted to the work that the last one
+ * took, since after a mass failure one microsecond holds thousands of events. */
 static void simulate_slice(App *app)
 {
     Walkthrough *walk = &app->walk;
@@ -179,7 +179,7 @@ static void refuse(App *app, const char *reason)
     markup_escape(reason, &app->live.screen.event);
 }
 
-/* Enters the waiting terminal lines. A quick reply is shown at once; a longer command resumes playback. */
+/* Enters the terminal lines that waited for a replay, and resumes playback unless their command ends at once. */
 static void enter_lines(App *app, bool was_paused)
 {
     app->ui.paused = true;
@@ -232,7 +232,7 @@ static bool rewind_run(App *app, SimTime time, bool keeps_last)
     if (!keeps_last) hand_log(app, time, "-- the lines of this time were undone");
     else if (copy.by_hand.count < original.by_hand.count)
         hand_log(app, time, "-- rewound: a new branch starts here");
-    uint32_t answered = 0; /* the answers up to `time` are kept, as the replay asks again */
+    uint32_t answered = 0; /* counts the learner's answers up to `time`, which are kept */
     for (uint32_t i = 0; i < app->answers.count; i++) {
         if (app->answers.items[i].seq <= last)
             app->answers.items[answered++] = app->answers.items[i];
@@ -274,8 +274,8 @@ static bool has_unread(const App *app)
     return moment_is_after(end_of(&app->source), app->walk.read);
 }
 
-/* Applies more of the records of time 0 to the model. This starts only when all of them have been read, as a keyframe
- * usually allows skipping them. The first records define the nodes and cost the most, so the batches begin small. */
+/* Loads more of the initial state (the records of time 0) into the model, skipping to a keyframe where possible. The
+ * first records define the nodes and cost the most, so the batches begin small. */
 static void load_start(App *app)
 {
     const Trace *trace = app->source.trace;

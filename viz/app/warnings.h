@@ -11,7 +11,7 @@ void warnings_print_options(const Options *options);
 void warnings_print_trace(const Options *options, const char *path);
 /* Warns that --seed has no effect, if the recorded exam that is opened has another seed (`seed`). */
 void warnings_print_exam(const Options *options, uint64_t seed);
-/* Call after a jump to the `time` of an option such as --at. Warns on stderr or in the picture if it is unreached. */
+/* Warns if the run has stopped before `time`, the value of an option such as --at. Call it after jumping there. */
 void warnings_show_time(App *app, const char *option, SimTime time);
 /* Call after runs were shown: warns if a limit cut one short, and of each setting (--set) that none of them used. */
 void warnings_print_runs(const Source *const *sources, uint32_t count);

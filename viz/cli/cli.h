@@ -23,14 +23,14 @@ int cli_start_view(const CommandLine *line);
 int cli_refuse(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* Returns the options for a script that the command line gives: its seed, the trace's level of detail, and settings. */
 ScriptOptions cli_run_options(const CommandLine *line);
-/* The first compiles a scenario for a run; the second checks whether this version reproduces a recorded trace. Both
- * spill the old parts of the trace to a temporary file. */
+/* Compiles a scenario for a run whose trace spills its old records to a temporary file. */
 Script *cli_open_run(const char *path, const ByteWriter *source, RunUse use, ScriptOptions options,
                      Error *err);
+/* Returns whether this version of Slotscope reproduces the recorded trace when it replays the run. */
 bool cli_reproduces(const Trace *recorded);
 /* Warns of each --set and --profile that has had no effect. */
 void cli_warn_of_settings(Script *script, RunStatus status);
-/* Returns false and sets *err if a scenario has finished without reading a setting; else warns of unused settings. */
+/* Fails with *err if the scenario has finished without reading a setting (--set). Else only warns of unused ones. */
 bool cli_check_settings(Script *script, RunStatus status, Error *err);
 /* Loads the files of --rdb into the nodes when the script first waits. Returns false and sets *err on failure. */
 bool cli_import(const CommandLine *line, Script *script, Error *err);

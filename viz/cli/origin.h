@@ -20,13 +20,12 @@ typedef struct Origin {
 
 /* Reads the file that the command line names. On failure it prints the error and returns false. */
 bool origin_read(Origin *origin, const CommandLine *line);
-/* Reads the operand, which need not be a scenario. If it is one, the caller must check SCRIPT_SIZE_MAX. */
+/* Reads the operand, up to `text_size_max` bytes of text. For a scenario, the caller must enforce SCRIPT_SIZE_MAX. */
 bool origin_read_up_to(Origin *origin, const CommandLine *line, size_t text_size_max);
 void origin_set_seed(Origin *origin, uint64_t seed); /* overrides the seed of the command line */
 void origin_deinit(Origin *origin);
-/* origin_begin creates a run at time 0, whose trace has the given level of detail. On a script error it returns
- * NULL. */
 #define ORIGIN_ALL 3 /* the trace level that includes bus messages, unless the cluster is large */
+/* Creates a run at time 0, whose trace has the given level of detail. Returns NULL on a script error. */
 Script *origin_begin(const Origin *origin, uint8_t level, Error *err);
 /* Creates a run at time 0 whose trace is neither written nor shown, and so has little detail and no keyframes. */
 Script *origin_begin_search(const Origin *origin, Error *err);

@@ -52,7 +52,7 @@ typedef struct Stroke {
     bool round_caps;
 } Stroke;
 
-/* Fill patterns (view tokens §7). DrawItem.period is their spacing, and DrawItem.weight their thickness, in px. */
+/* Fill patterns (view.md §7). DrawItem.period is their spacing, and DrawItem.weight their thickness, in px. */
 typedef enum Pattern {
     PATTERN_NONE,
     PATTERN_HATCH,        /* lines at 45 degrees */
@@ -93,7 +93,7 @@ typedef struct DrawItem {
     uint32_t count; /* the number of the item's points, bytes of text, or colours */
     uint16_t columns, rows;
     float cell;
-    /* DRAW_CELLS: how much of `fill` is mixed into the last pixel row and column of each cell; 0 for none. */
+    /* For a grid of cells: how much of the colour `fill` is mixed into each cell's bottom and right edge, or 0. */
     float shade;
 } DrawItem;
 
@@ -115,7 +115,7 @@ void draw_deinit(DrawList *list);
 typedef struct TextMetrics {
     void *state;
     float (*width)(void *state, FontFace face, float size, const char *chars, uint32_t count);
-    /* Flags the bytes at which a character or a line may begin. If NULL, letters_mark (letters.h) does so. */
+    /* Flags the bytes at which a character starts or a line break is allowed. If NULL, simpler built-in rules apply. */
     void (*marks)(void *state, const char *chars, uint32_t count, uint8_t *marks);
     /* Computes the Unicode bidirectional level of each byte. If NULL, letters_level (letters.h) does so. */
     void (*levels)(void *state, const char *chars, uint32_t count, bool is_leftward,

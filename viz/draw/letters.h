@@ -21,7 +21,7 @@ uint32_t letters_character(const char *chars, uint32_t count, uint32_t *columns)
 /* Returns true for the letters of right-to-left scripts, such as Hebrew and Arabic. */
 bool letter_is_leftward(uint32_t code);
 
-/* Returns `count` without an incomplete UTF-8 sequence at the end, as truncation to a buffer can leave it. */
+/* Returns the size of the text without an incomplete UTF-8 sequence at its end, such as truncation can leave. */
 uint32_t letters_whole(const char *chars, uint32_t count);
 /* True if the text needs no shaping, so that it can be laid out code point by code point. */
 bool letters_are_plain(const char *chars, uint32_t count);

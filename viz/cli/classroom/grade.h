@@ -12,11 +12,11 @@ int grade_table(Grading *grading, const CommandLine *line);
 int grade_hand_in(Grading *grading, const CommandLine *line);
 int grade_exams(const CommandLine *line);
 int grade_make_zip(const CommandLine *line);
-/* Grades hand-in files against the scenario `origin`; if NULL, against those of --course, or those the files name. */
+/* Grades hand-in files on the scenario `origin`; if NULL, on the scenarios of --course or those named in the files. */
 int grade_homework(const CommandLine *line, const Origin *origin);
 
-/* Returns whether `grade` was given hand-in files (learners' saved work): the folder of --hand-in has one or, without
- * that option, the operands have more of them than of recorded exams. */
+/* Returns whether `grade` should treat its input as hand-in files (learners' saved work): if the folder of --hand-in
+ * has at least one or, without that option, if they outnumber the recorded exams among the operands. */
 bool grade_finds_homework(const CommandLine *line);
 bool grade_is_lab(const Origin *origin);
 

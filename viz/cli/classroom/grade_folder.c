@@ -21,7 +21,7 @@ typedef enum FileState {
     FILE_REPLACEABLE, /* the file is absent, or nobody has edited it since `grade` wrote it */
     FILE_EDITED,      /* the teacher has edited it, and the grades in it have not changed */
     FILE_CONFLICTING, /* the teacher has edited it, and the grades in it have changed */
-    FILE_MERGED,      /* edited with changed grades, and the edits were merged into the new file */
+    FILE_MERGED,      /* the grades have changed, and the teacher's edits were merged in */
     FILE_UNVERIFIED,  /* it differs from the new contents, and no checksum shows if it was edited */
     FILE_OBSOLETE,    /* it has grades of a student who is no longer graded */
     FILE_STATE_COUNT
@@ -37,7 +37,7 @@ typedef struct Folder {
     const Gradebook *book;
     Text *warnings;
     ResultFiles before, now;
-    ARRAY_OF(Step) steps;     /* the state on disk of each file in `now` */
+    ARRAY_OF(Step) steps; /* for each file to be written, the state of its old version on disk */
     ARRAY_OF(ino_t) obsolete; /* the inodes of the files of students who are no longer graded */
     Staging staging;
     Text earlier; /* this run's backup folder, such as "earlier/2"; empty until it is needed */
@@ -105,7 +105,7 @@ static uint64_t checksum_of(Folder *folder, const char *name)
     return checksum;
 }
 
-/* Is there no old version of `file`? An obsolete file at its path is none: "anna" and "Anna" may be one folder. */
+/* Has `file` no old version on disk? A dropped student's file at a path that differs only in case does not count. */
 static bool is_absent(Folder *folder, const ResultFile *file)
 {
     struct stat about;
@@ -365,7 +365,7 @@ static bool move_if_obsolete(Folder *folder, const ResultFile *file, Error *err)
     return true;
 }
 
-/* Installs the backup of marks.csv, and then the new file. No other file can have set folder->earlier by now. */
+/* Moves the staged backup of marks.csv, if there is one, and then the new marks.csv to their final paths. */
 static bool install_table(Folder *folder, Error *err)
 {
     bool ok = true;

@@ -108,7 +108,7 @@ static void remove_staged(const Staging *staging)
     rmdir(text_chars(&staging->path));
 }
 
-/* After an interruption, rewrites the list of checksums: new ones for files already installed, else the old ones. */
+/* Repairs the list of checksums after an interrupted `grade`: only files already installed get their new checksum. */
 static bool recover_checksums(Staging *staging, Error *err)
 {
     ResultFiles journal = {0}, before = {0}, files = {0};

@@ -17,7 +17,7 @@
 
 #define GRADE_STAGING_NAME  ".slotscope-staging"
 #define GRADE_BASE_NAME     ".slotscope-table"    /* marks.csv without the teacher's edits */
-#define GRADE_WARNINGS_NAME ".slotscope-warnings" /* unprinted warnings on marks.csv's edits */
+#define GRADE_WARNINGS_NAME ".slotscope-warnings" /* warnings that are yet to be printed */
 
 typedef struct Staging {
     const char *folder;

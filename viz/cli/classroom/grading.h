@@ -16,20 +16,20 @@ typedef struct Grading {
     uint32_t cpu_seconds; /* the CPU time limit for grading one student */
 } Grading;
 
-/* The first plays the scenario to find its correct answers; the second fails if the given `answers` change them. */
+/* Plays the scenario to find its correct answers. answer_keys_confirm fails if a student's `answers` change them. */
 bool answer_keys_find(AnswerKeys *keys, const Origin *origin, Error *err);
 bool answer_keys_confirm(const AnswerKeys *keys, const Origin *origin, const Text *answers,
                          Error *err);
 
 bool grading_play(Grading *grading, Error *err);
-/* If the answers fit the questions that the lesson had in Slotscope 1.0, these switch to them and say so in *notice. */
+/* If the answers are for the lesson's old questions (Slotscope 1.0), these two grade by those and say so in *notice. */
 void grading_fit_table(Grading *grading, const CsvTable *cells, Text *notice);
 void grading_fit_text(Grading *grading, const char *text, Text *notice);
 void grading_deinit(Grading *grading);
 const Questions *grading_questions(const Grading *grading);
 ColumnQuiz grading_quiz(Grading *grading);
-/* Returns false and sets *err if one answer must serve several exercises with the same name, and no answer solves them
- * all. `sheet` is NULL for submitted texts. */
+/* Returns false and sets *err if two exercises share a name, and so get the same answer from a student, but no answer
+ * solves both. `sheet` has the columns of a class table, or is NULL for one student's text. */
 bool grading_check_names(Grading *grading, const AnswerColumns *sheet, Error *err);
 /* Appends a template of the name=answer lines that a student must submit, such as " lost=... stop=...". */
 void grading_append_lines(const Grading *grading, Text *out);
@@ -44,9 +44,9 @@ bool grading_mark(const Grading *grading, const Answers *answers, GradeReport *p
 void grading_append_title(Script *script, const char *path, Text *out);
 /* Appends a text of a scenario without its markup for emphasis. */
 void grading_append_plain(Text *out, const char *prose);
-/* Returns the CPU time limit for another run of a scenario whose first run began at this clock() and has just ended. */
+/* Returns a CPU time limit for rerunning a scenario, based on its first run, from clock() value `begun` until now. */
 uint32_t grading_cpu_seconds(clock_t begun);
-/* Warns of each exercise without a `type` whose correct answer could be graded as one word or letter by letter. */
+/* Warns of each exercise that lacks a `type`, so that it is a guess whether to grade its answer whole or by letter. */
 void grading_report_guessed_types(Script *script, const char *path);
 
 #endif

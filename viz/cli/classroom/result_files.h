@@ -16,7 +16,7 @@ typedef struct ResultFile {
     Text name; /* the path within the folder of grades: "Anna/marks.txt" */
     uint64_t checksum;
     Text contents;            /* the new contents; set only for a file that is to be written */
-    OutputRecognizer *is_own; /* for a file to be written: did Slotscope write an existing one? */
+    OutputRecognizer *is_own; /* tests whether Slotscope wrote the file that is to be replaced */
 } ResultFile;
 typedef ARRAY_OF(ResultFile) ResultFiles; /* sorted by name */
 

@@ -184,7 +184,7 @@ void drill_write_junit(const DrillReport *report, Text *out)
         add_failure_case(report, i, &suite);
     for (uint32_t i = 0; i < cluster->untried.count; i++) {
         const DrillNote *note = &cluster->untried.items[i];
-        /* Of the reasons why something was not tested, only "clusters" (the scenario has several) is an error. */
+        /* Report an untested part as skipped, or as an error if the cause is a scenario with several clusters. */
         bool is_error = strcmp(note->id, "clusters") == 0;
         junit_add(&suite, &(JunitCase){.group = note->id,
                                        .name = "Not tried",

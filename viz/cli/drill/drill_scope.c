@@ -7,7 +7,7 @@
 #include <string.h>
 
 #define UNGROUPED_NODES_MAX 12u
-/* Unless --faults or --all is given, two simultaneous failures are tested only up to this many nodes and pairs. */
+/* Without --faults or --all, pairs of failures are tested only up to this many nodes, and this many distinct pairs. */
 #define PAIRS_NODES_MAX  300u
 #define PAIRS_PLAYED_MAX 5000u
 /* Above this many nodes, a rolling restart is tested with proportionally fewer seeds, because the cost of one run grows
@@ -29,7 +29,7 @@ static void omit(Choice *choice, DrillKind kind, const char *why)
                drill_kind_word(kind));
 }
 
-/* Plans the runs, and returns how many failures are simulated. A failure that is inferred from a similar one is not. */
+/* Plans the drill's runs. Returns the number of failures to simulate, without those inferred from a similar failure. */
 static uint32_t make_plan(const Choice *choice)
 {
     drill_plan(choice->cluster, choice->kinds, choice->plan);

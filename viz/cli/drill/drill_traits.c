@@ -106,7 +106,8 @@ static void read_own_traits(const Reading *reading)
 
 /* --- its relations to other shards --- */
 
-/* Can nodes with this diagnosed cause still count as alike? Yes if it is transient, or already part of their hash. */
+/* Can a node with this diagnosed problem share a drill's result with similar nodes? It can if the problem is transient,
+ * or is already part of the hash by which nodes are compared. */
 static bool is_covered(CauseKind kind)
 {
     return kind == CAUSE_CRASHED || kind == CAUSE_LOST_REPLICA || kind == CAUSE_REPLICA_SYNCING ||
@@ -143,12 +144,13 @@ static uint32_t donor_rank(const Reading *reading, const uint32_t *replicas, uin
     return rank;
 }
 
-/* Makes the traits unique for nodes that replica migration (protocol.md §8) may soon involve: primaries without a
- * replica, and the spare replicas with the smallest IDs, plus two more because a drilled failure can remove two. */
+/* Ensures that the failure of a node is simulated, not inferred, if replica migration (protocol.md §8) may soon
+ * involve it: a primary without a replica, or one of the spare replicas with the smallest IDs. Two more spare replicas
+ * than needed are included, because a drill can make two nodes fail. */
 static void set_migration_apart(const Reading *reading)
 {
     DrillCluster *cluster = reading->cluster;
-    uint32_t replicas[HOSTS_MAX], orphans = 0; /* replicas[i]: those running in node i's shard */
+    uint32_t replicas[HOSTS_MAX], orphans = 0; /* by node: running replicas in its shard */
     bool has_spare = false;
     for (uint32_t i = 0; i < cluster->nodes.count; i++) {
         const DrillNode *node = &cluster->nodes.items[i];

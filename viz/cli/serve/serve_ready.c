@@ -94,8 +94,8 @@ static bool are_in_sync(Sim *sim, Error *why)
     return true;
 }
 
-/* May the program after `--` start? The cluster must serve. Replicas must also be in sync, but only if the scenario has
- * ended: waiting for them earlier could make the program miss the scenario's faults. */
+/* Is the cluster ready for the user's program (given after `--`)? It must serve requests. If the scenario has ended,
+ * the replicas must also be in sync; waiting for that earlier could make the program miss the scenario's faults. */
 static bool may_start_command(const Serving *serving, Error *why)
 {
     Sim *sim = script_sim(serving->script);

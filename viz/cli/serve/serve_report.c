@@ -214,7 +214,7 @@ static bool has_advice_on_loss(const ClientReport *report)
     return false;
 }
 
-/* With --fail-on-loss, fails the run if acknowledged writes were lost. Without it, returns whether to suggest it. */
+/* With --fail-on-loss, fails the run if acknowledged writes were lost. Returns whether to recommend that option. */
 static bool judge_losses(Serving *serving, ClientReport *report)
 {
     ServeOutcome *outcome = &serving->outcome;

@@ -8,7 +8,7 @@
 #include <string.h>
 #include <time.h>
 
-#define REST_MINUTES 10 /* the virtual time that a scenario may run on after the user's program */
+#define REST_MINUTES 10 /* the most virtual time simulated after the user's program has ended */
 #define REST_SLICE   (100 * SIM_MS)
 
 /* --- the run --- */

@@ -20,8 +20,8 @@ typedef struct Failure {
  * because shrinking has removed the cluster. */
 typedef enum Proof {
     PROOF_NONE,
-    PROOF_CALM, /* the expectation passes once all faults are removed, with Redis's behaviour */
-    /* The expectation passes if one fault is removed. Some, such as "another node takes over", need a fault to pass. */
+    PROOF_CALM, /* the expectation passes without any of the faults and the server profile */
+    /* The expectation passes without one of the faults. This suits one that needs a fault, as for a failover. */
     PROOF_ONE
 } Proof;
 
@@ -39,7 +39,7 @@ Script *trial_play(const Trial *trial, const Text *text, uint64_t seed, const Fa
                    Failure *failure, Error *err);
 /* Returns the strongest evidence that this scenario fails because of its injected faults, by rerunning it without. */
 Proof trial_find_proof(const Trial *trial, const Text *text, uint64_t seed);
-/* Returns whether the scenario fails like trial->wanted, and its faults are the cause, as trial->proof requires. */
+/* Returns whether the edited scenario `text` still fails as the original did, and still because of its faults. */
 bool trial_fails(const Trial *trial, const Text *text, uint64_t seed);
 void trial_forget(Failure *failure);
 

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-/* If a local file uses localStorage before Chromium has committed the navigation, it gets an empty
- * storage whose writes are lost without an error. Reading document.cookie waits for the commit. */
+/* A script that makes a page wait until Chromium has finished navigating to it, by reading document.cookie. Before
+ * that, a local file gets an empty localStorage whose writes are silently lost. */
 #define AWAIT_COMMIT_SCRIPT                                                                        \
     "<script>try{if(location.protocol==\"file:\")document.cookie}catch{}</script>\n"
 
@@ -49,7 +49,7 @@ void html_begin(Text *out, const char *language, const char *root_class, const c
     text_append(out, "<!doctype html>\n<html");
     html_append_attribute(out, "lang", language);
     if (root_class) html_append_attribute(out, "class", root_class);
-    /* Extend a page under a phone's notch only if it is a player page (no root_class), whose CSS avoids the notch. */
+    /* Only pages that play a scenario (no root_class) extend under a phone's notch, as only their CSS allows for it. */
     text_append(out,
                 ">\n<head>\n<meta charset=\"utf-8\">\n"
                 "<meta name=\"viewport\" content=\"width=device-width%s\">\n<title>",

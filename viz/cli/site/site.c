@@ -14,7 +14,7 @@
 #include <string.h>
 #include <strings.h>
 
-/* The most built-in scenarios in a course whose points are counted, because counting them needs a run of each. */
+/* The maximum scores of a course's built-in scenarios are computed only up to this many, since each needs a run. */
 #define COUNTED_MAX 8
 
 static const char *const free_play[] = {"free-play", "empty-nodes"};

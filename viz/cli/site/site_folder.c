@@ -134,8 +134,8 @@ static bool plan_removals(Update *update, const SiteFiles *files, Error *err)
     return ok;
 }
 
-/* Plans to install a new file, unless its name is taken by a file that this command did not write. The inode identifies
- * an old file even on file systems that ignore case. */
+/* Plans to install a new file. Fails if its path holds a file that is not from the previous site. Inodes are compared,
+ * because on some file systems names that differ in case denote the same file. */
 static bool plan_addition(Update *update, const SiteFile *file, Error *err)
 {
     struct stat about;

@@ -29,8 +29,8 @@ typedef struct Runs {
 
     SweepResults results;
     Progress progress;
-    /* The remaining fields are private to runs.c. */
-    ARRAY_OF(uint64_t) todo; /* the remaining runs, each as group index * seed count + seed index */
+    /* The fields from here on are private to runs.c. */
+    ARRAY_OF(uint64_t) todo; /* the runs to play, each as group index * seed count + seed index */
     FILE *journal;
     uint32_t done, bad;
 } Runs;

@@ -11,7 +11,7 @@
 
 /* --- endpoints --- */
 
-/* Is this a valid DNS name? It is checked label by label, as ip_parse limits the length. It must not begin with "-". */
+/* Is this a valid DNS name that does not begin with "-", which redis-cli would take for an option? */
 static bool is_name(Slice name)
 {
     IpText parsed;
@@ -84,7 +84,7 @@ static bool is_among(const char *word, const char *const *words)
     return *words != NULL;
 }
 
-/* Sets *err for an argument that may not be passed to redis-cli. Only options are quoted: others may be passwords. */
+/* Sets *err for a forbidden argument to redis-cli. It quotes only options, since another word could be a password. */
 static bool refuse_option(const char *word, uint32_t position, Error *err)
 {
     if (is_among(word, addresses))
@@ -158,7 +158,7 @@ static void take_reply(const RedisCli *cli, const Capture *capture, CliRequest *
         text_append(reply, "%s printed nothing", cli->program);
 }
 
-/* Sends each request by running cli->program. Returns CAPTURE_EXITED if it could be started; else no reply is set. */
+/* Runs redis-cli once for each request, and stores the replies. Returns CAPTURE_EXITED, or why it could not start. */
 static CaptureEnd send_with(const RedisCli *cli, CliRequest *requests, uint32_t count, Error *err)
 {
     Capture *captures = mem_alloc(NULL, count * sizeof(*captures));

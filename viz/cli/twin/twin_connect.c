@@ -63,8 +63,8 @@ static const TwinView *read_list(Twin *twin, const Text *reply)
     return NULL;
 }
 
-/* Adds the nodes in a member's reply to CLUSTER NODES. The reply is discarded if another node answers at that address,
- * since it may belong to another cluster. */
+/* Adds the nodes that a member lists in its reply to CLUSTER NODES. The reply is discarded if its sender's ID is not
+ * the expected one, since that node could belong to another cluster. */
 static void take_list(Members *members, uint32_t index)
 {
     Member *member = &members->items[index];

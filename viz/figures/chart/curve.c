@@ -58,7 +58,7 @@ static void draw_points(Diagram *diagram, const Bars *bars, const Plot *plot)
         if (i + 1 < bars->row_count && row[1].bars[0].is_harm == row->bars[0].is_harm) continue;
         if (at.y < free_from || at.x < rect_center(plot->x.area).x) continue;
         TextStyle style = {.weight = WEIGHT_BOLD, .align = ALIGN_RIGHT, .color = color};
-        /* A dot at or below the goal's value gets a dashed line down to the x axis, and its label there. */
+        /* If the dot's value is within the chart's limit, draw a dashed line down to the x axis, and label it there. */
         if (bars->limit > 0 && row->bars[0].value <= bars->limit) {
             Point foot = {at.x, rect_bottom(plot->y.area)};
             draw_line(&diagram->list, at, foot, stroke_dashed(color, 2, 5, 5));

@@ -302,8 +302,8 @@ static void find_events(const Chart *self, Events *events)
     }
 }
 
-/* Returns the highest row in which an event's label fits, at *left or else to the right of the event's line, which must
- * not cross a label of a lower row. Returns event_rows if there is no room. */
+/* Returns the highest row above the chart with room for an event's label, or event_rows if none has. The label begins
+ * at *left, which is moved to the right of the event's vertical line at `x` if that place is taken. */
 static uint32_t place_label(const Chart *self, const float *free_from, float x, float width,
                             float *left)
 {

@@ -49,7 +49,7 @@ static void draw_arrows(const Cluster *self, const Request *request)
     diagram_arrow(diagram, exchange->ended, route.points, route.count, style);
 }
 
-/* Draws "no reply" or "refused". Among rows of message labels it may lie on an arrow, so it gets a background. */
+/* Draws "no reply" or "refused" for a request. With `is_in_row`, a background hides any arrow behind the text. */
 static void draw_missing_reply(Diagram *diagram, const Request *request, Point at, bool is_in_row)
 {
     const char *text = request->exchange.is_refused ? "refused" : "no reply";

@@ -13,7 +13,7 @@
 typedef struct Segment {
     ServiceRange range; /* spans the segment's first slot to its last, including any gaps */
     uint32_t slots;
-    /* Index in Bands.columns; column_count if the slots have no drawn owner; INDEX_NONE if zoomed out of view. */
+    /* The owner's column in the figure; column_count if no owner is drawn; INDEX_NONE if a zoom hides the owner. */
     uint16_t column;
 
     Rect rect;
@@ -27,7 +27,7 @@ Color bands_column_hue(const Bands *self, uint32_t column)
     return diagram_fill(self->diagram, shard ? shard->members->look.shard : SHARD_NONE);
 }
 
-/* Divides the slot bar by owner and, unless `vantage` is NULL, by what its clients get. The result is in slot order. */
+/* Splits the slot bar, in slot order, by owner and by the result of requests from the clients in `vantage`, if any. */
 static Segments find_segments(const Bands *self, const Vantage *vantage)
 {
     static const ServiceRange all = {.last = SLOT_COUNT - 1};
@@ -59,7 +59,7 @@ static Segments find_segments(const Bands *self, const Vantage *vantage)
     return segments;
 }
 
-/* Merges the pieces of the slot bar into one for each column of shards and service state, and places them in `bar`. */
+/* Sorts the slot bar by owner: merges the pieces with the same column and request result, and places them in `bar`. */
 static void gather(const Bands *self, Segments *segments, Rect bar)
 {
     Segment sums[BAND_COLUMNS_MAX + 1][SERVICE_STATE_COUNT] = {0};
@@ -218,7 +218,7 @@ static void draw_label(const Bands *self, const Segment *segment, TextStyle styl
     diagram_text(diagram, (Point){rect_center(rect).x, rect_center(rect).y - 1}, style, label);
 }
 
-/* Draws a piece of the slot bar. For scattered slots, the object's first_slot and last_slot only encode a count. */
+/* Draws a piece of the slot bar, which stands for one range or for scattered slots. */
 static void draw_segment(const Bands *self, const Segment *segment, bool is_dim)
 {
     Diagram *diagram = self->diagram;
@@ -368,8 +368,8 @@ static void leave_room_for_spares(const Bands *self, Band *band)
     diagram_text(diagram, rect_center(rect), style, word);
 }
 
-/* Where clients get different results, draws an extra slot bar for each but the worst result, whose bar is the main
- * one. Below each extra bar it draws the line that names the clients of the next bar. */
+/* If groups of clients get different results, draws a thin slot bar for each group except the worst served, which has
+ * the main bar. Below each thin bar goes the caption of the next bar. */
 static void draw_other_bars(const Bands *self, const Band *band)
 {
     Rect room = band->other_bars;

@@ -138,7 +138,7 @@ static FigureText names_text(const Block *block, uint32_t most)
                                  : text;
 }
 
-/* Returns a text such as "9 FAIL, 1 PFAIL", or "" without flags. One flag on exactly `all` nodes gets no number. */
+/* Returns a text such as "9 FAIL, 1 PFAIL", or "" without flags. If `all` nodes have one flag, it omits the count. */
 static FigureText flags_text(const Block *block, uint32_t all)
 {
     uint32_t flagged = 0, failed = 0;

@@ -10,16 +10,16 @@
 #define MARK_LEAST   12.0F
 #define NODE_GAP     4.0F
 #define FUNNEL_LEAST 8.0F
-/* Most spare height that the rows of nodes on one partition side take up together, unless the rows are zones. */
+/* The most px by which spare height stretches the rows of nodes of one partition side, unless the rows are zones. */
 #define EXTRA_MAX 190.0F
 /* With more nodes than this affected by faults or changes, shards are drawn in groups and not one by one. */
 #define MIXED_AFFECTED_MAX 24U
-#define FULL_COLUMN        280.0F /* least column width for full notes beside nodes */
-#define NOTED_COLUMNS      6U     /* with fewer columns, short notes fit without extra room */
+#define FULL_COLUMN        280.0F /* least column width for the most detailed node texts */
+#define NOTED_COLUMNS      6U     /* from this many columns, node texts get reserved room */
 #define NOTED_SHARDS       3U     /* most shards that get extra room for notes on their nodes */
-#define NOTED_IN_ZONES     9U     /* with zones as rows, most columns that get room for notes */
+#define NOTED_IN_ZONES     9U     /* with zones, most columns to reserve room for node texts */
 #define NOTE_WIDTH         140.0F
-#define ROW_NODES_MAX      8U /* this layout takes at most this many nodes per possible column */
+#define ROW_NODES_MAX      8U /* limits the nodes to this many times the most columns */
 
 typedef struct Attempt {
     float size, mark;
@@ -43,7 +43,7 @@ static bool needs_name(const Bands *self, const BandShard *shard, const NodePlac
     return place->member->is_affected || shard->phase == SHARD_LEADERLESS;
 }
 
-/* Places those nodes of a shard that are on one side of a partition. Returns false if they need too many rows. */
+/* Places one shard's nodes that are on partition side `band` into its column. False if they need too many rows. */
 static bool add_places(Bands *self, Attempt *attempt, uint16_t column, uint16_t band)
 {
     const BandShard *shard = self->columns[column].shard;
@@ -94,7 +94,7 @@ static float note_room(const Bands *self, const Attempt *attempt, uint32_t colum
     return attempt->has_notes && needs_note(self->columns[column].shard) ? NOTE_WIDTH : 0;
 }
 
-/* Returns how far to move a column right from its tightly packed place, to space all columns as evenly as possible. */
+/* Returns how far right to move a shard's column from packed[column], its x without gaps, to space columns evenly. */
 static float offset_near_slots(const Bands *self, const float *packed, uint32_t column, float spare)
 {
     float count = (float)self->column_count, kept = spare / 4, most = 0, least = spare - kept;

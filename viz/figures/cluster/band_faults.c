@@ -21,8 +21,8 @@ static uint32_t size_of(const uint64_t *hosts)
 
 /* --- the entries --- */
 
-/* Fills in the hosts at both ends of a link fault. For a cut, it keeps only hosts that share a side with the other end,
- * since the partition already shows the rest. */
+/* Fills in the hosts at the two ends of a link fault, and returns whether any remain. For a cut, it omits hosts that
+ * are on no partition side with a host of the opposite end, since the drawn partition already shows that. */
 static bool find_ends(const Bands *self, FaultEntry *entry)
 {
     const uint64_t *all[] = {entry->rule->from, entry->rule->to};
@@ -57,8 +57,8 @@ const Member *bands_whole_zone(const Bands *self, const uint64_t *hosts)
     return first && count == self->sides.items[0].in_zone[first->zone] ? first : NULL;
 }
 
-/* Sets is_singled_out on the nodes at one end of a link fault, as the ones that the fault is about, unless that end has
- * at least twice the hosts of the other or is a large whole zone. */
+/* Marks the nodes at one end of a link fault as the ones that the figure blames for it. It does not if that end has at
+ * least twice as many hosts as the opposite end, or is a large whole zone. */
 static void mark_end(Bands *self, const FaultEntry *entry, uint32_t end)
 {
     uint32_t size = fault_end_size(entry, end), other = fault_end_size(entry, 1 - end);
@@ -86,7 +86,7 @@ void bands_find_link_faults(Bands *self)
     }
 }
 
-/* Whether a host can join an entry of the fault list with the same text. Key counts of different shards stay apart. */
+/* Whether `host`, with this text, can join an entry in the list of faults. Key counts of different restarts cannot. */
 static bool shares_entry(const Bands *self, const FaultEntry *entry, HostId host,
                          const FigureText *text)
 {
@@ -133,7 +133,7 @@ static void add_conditions(Bands *self)
     }
 }
 
-/* Adds the lesson's keys, with their values on the primaries, to the fault list: the nodes are too small for keys. */
+/* Adds the lesson's keys and their values to the list below the nodes, since the nodes are too small to show keys. */
 static void add_keys(Bands *self)
 {
     TraceText key;
@@ -199,7 +199,7 @@ void bands_list_faults(Bands *self)
     add_conditions(self);
     add_keys(self);
     Point at = {0, 6};
-    /* A line of the fault list that begins at or below this y is its last. */
+    /* The list of faults gets no further line once a line begins at or below this y. */
     float bottom = self->frame.h < 400 ? 0 : self->band_count > 1 ? 46.0F : 86.0F;
     for (uint32_t i = 0; i < self->faults.count && i < ENTRIES_MAX; i++) {
         FaultEntry *entry = &self->faults.items[i];

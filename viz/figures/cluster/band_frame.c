@@ -8,7 +8,7 @@
 #define BAR_LABEL_WIDTH 84.0F
 #define SHARED_BODY     68.0F
 #define VANTAGES_MAX    3U
-#define ZONE_BADGES     10U /* most node badges in a zone whose label says the same */
+#define ZONE_BADGES     10U /* in a larger zone that is down, nodes get no badges */
 
 static float margin_of(const Bands *self)
 {
@@ -28,7 +28,7 @@ static FigureText label_of(const Bands *self, uint32_t zone)
 
 /* --- places --- */
 
-/* Whether to sort the slot bar by owner. If shards lack colours of their own, less fragmentation triggers this. */
+/* Whether to sort the slot bar by owner, not by slot: when shards are grouped or zoomed, or ranges are fragmented. */
 bool bands_is_gathered(const Bands *self)
 {
     uint32_t most =
@@ -62,7 +62,7 @@ static float bar_height(const Bands *self, const Band *band)
     return self->crowding == CROWDING_SOME ? 24 : self->band_count > 1 ? 30.0F : 38.0F;
 }
 
-/* Places the header and the slot bars above the nodes of a band, and returns their height. */
+/* Places the header and the slot bars above the nodes of one partition side, and returns their height. */
 static float place_head(const Bands *self, Band *band, float top)
 {
     Rect room = {self->frame.x + margin_of(self), top, self->frame.w - 2 * margin_of(self),
@@ -131,7 +131,7 @@ bool bands_place(Bands *self)
 
 /* --- headers --- */
 
-/* Writes three wordings of the band's title, from the longest to the shortest. */
+/* Writes three wordings, longest first, of the title of a partition side, such as "15 nodes, cut off". */
 static void find_titles(const Bands *self, const Band *band, FigureText titles[3])
 {
     uint32_t nodes = 0, down = 0;

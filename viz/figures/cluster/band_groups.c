@@ -9,7 +9,7 @@
 #define GROUP_GAP   8.0F
 #define BLOCK_LEAST 46.0F /* least height of a set of nodes with its caption */
 #define TITLED_BODY 230.0F
-#define SMALL_SIDE  0.7F /* least weight of a partition side in sharing the height */
+#define SMALL_SIDE  0.7F /* a partition side's least relative share of spare height */
 #define TITLE_LINE  28.0F
 
 /* The criteria by which shards are grouped, from the finest to the coarsest. */
@@ -23,8 +23,8 @@ static uint32_t key_of(const Bands *self, const BandShard *shard, Grouping group
     if (grouping == BY_AFFECTED) return is_calm && !is_spare;
     if (grouping == BY_KIND) return is_calm + is_spare;
     if (grouping == BY_STATE) return (is_calm + is_spare) * SERVICE_STATE_COUNT + state;
-    /* Ignore the service state of failed-over shards: a client learns the new owners one by one, which would split
-     * their group. */
+    /* Group failed-over shards whatever their requests get: a client learns the new owners one by one, which would
+     * split the group. */
     if (shard->phase == SHARD_FAILED_OVER) state = 0;
     uint32_t key = (shard->phase * SERVICE_STATE_COUNT + state) * BANDS_MAX +
                    (is_spare ? 0U : shard->members->band);
@@ -254,8 +254,8 @@ static void draw_roles(const Bands *self, Block blocks[2], Rect rect)
     bands_draw_block(self, &blocks[0], rect, NULL);
 }
 
-/* Sorts the nodes of one group of shards on one partition side into `blocks`, by zone or by role. Returns the bottom of
- * the last row with a primary, or 0. */
+/* Sorts the nodes of one group of shards on one partition side into `blocks`, by zone or by role. Returns the y of the
+ * lower edge of the lowest row that has a primary, or 0. */
 static float fill_blocks(const Bands *self, const Band *band, uint32_t column, Block *blocks)
 {
     float bottom = 0;

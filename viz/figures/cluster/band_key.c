@@ -67,7 +67,7 @@ void bands_draw_key(const Bands *self)
     Rect line = {header.x, rect_bottom(self->bands[0].body) - BAND_KEY_HEIGHT - 2, header.w,
                  BAND_KEY_HEIGHT};
     uint32_t badges = 0, flags = 0, roles[NODE_REPLICATES + 1] = {0};
-    /* The legend counts the nodes by role only without a partition, when the counts add up to the running nodes. */
+    /* Show the number of nodes of each role only without a partition; only then do they add up to the running nodes. */
     bool has_counts = self->band_count == 1;
     bool has_gaps = false;
     Point at;

@@ -6,8 +6,8 @@
 #define ARROWS_MAX 3U
 #define FAN_HEIGHT 24.0F /* least room above the nodes for one node's link faults */
 
-/* Draws an arrow in each direction that a network rule affects. At fraction `part` of the middle leg it adds a wall
- * symbol if the rule cuts the link or applies to one port, and otherwise a clock. */
+/* Draws a faulty link along `points`, with an arrowhead for each affected direction. At fraction `part` of the middle
+ * segment it adds a wall symbol if the rule cuts the link or applies to one port, and otherwise a clock. */
 static void draw_arrow(const Bands *self, const NetRuleState *rule, const Point points[4],
                        float part)
 {
@@ -40,7 +40,7 @@ void bands_draw_faulty_link(const Bands *self, const NetRuleState *rule, Point f
                0.5F);
 }
 
-/* Draws a faulty link through the gap between two rows. Returns false unless both nodes border on a high enough gap. */
+/* Draws the arrow of a faulty link in the gap below the upper node's row. Returns false if it does not fit there. */
 static bool draw_between(Bands *self, const NetRuleState *rule, const NodePlace *from,
                          const NodePlace *to, uint32_t number)
 {
@@ -77,7 +77,7 @@ static bool draw_between(Bands *self, const NetRuleState *rule, const NodePlace 
     return true;
 }
 
-/* Returns the place of the only node at this end of a link fault, if both ends are in the top row; else NULL. */
+/* Returns the node at this end of a link fault, if it is the only one and both ends are in the top row; else NULL. */
 static const NodePlace *find_hub(const Bands *self, const FaultEntry *entry, uint32_t end)
 {
     const NodePlace *hub = NULL;

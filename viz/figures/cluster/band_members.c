@@ -13,7 +13,7 @@
 
 /* --- shards --- */
 
-/* Finds each slot's owner: from the model for its main cluster, and from the nodes' own claims for other clusters. */
+/* Finds each slot's owner. The model has the owners of one cluster; for any other, the highest epoch's claim wins. */
 static void find_holders(Bands *self)
 {
     const Model *model = self->model;
@@ -57,7 +57,7 @@ static void count_holdings(Bands *self, Holdings *holdings)
     }
 }
 
-/* Returns the node that heads the column of `host`: usually its primary, or the host itself. */
+/* Returns the node in whose column `host` is drawn: usually the primary of its shard, which can be `host` itself. */
 static HostId leader_of(const Bands *self, const Holdings *holdings, HostId host)
 {
     const HostModel *host_model = &self->model->hosts.items[host];
@@ -79,7 +79,7 @@ static int by_order(const void *a, const void *b)
                                       : one->look.host - other->look.host;
 }
 
-/* Packs nodes without slots and replicas into shared columns, each with one node per zone or, without zones, two. */
+/* Saves width by letting nodes that belong to no shard share columns: one node per zone or, without zones, two. */
 static void pack_single_nodes(Bands *self)
 {
     uint16_t sizes[HOSTS_MAX] = {0}, singles[HOSTS_MAX] = {0};
@@ -164,7 +164,7 @@ static void read_faults(Bands *self)
         const Fault *fault = &facts->faults.all.items[i];
         Member *member = bands_member(self, fault->host);
         if (!member || fault->kind == FAULT_MESSAGE) continue;
-        /* Count a node as restarted at once; the rolling operation's step ends only when the cluster is healthy. */
+        /* In a rolling restart, count a node as restarted as soon as it stops, not once the cluster has recovered. */
         member->is_rolled |=
             fault->planned == PLANNED_RESTART && procedure->seq > 0 && fault->seq > procedure->seq;
         if (fault_is_active(fault, seq)) {
@@ -258,7 +258,7 @@ static void read_changes(Bands *self)
     }
 }
 
-/* Assigns writes at risk to the node that holds them. The trace counts them at the primary that acknowledged them. */
+/* Counts the unsafe writes that `writer` has acknowledged at the node that now holds them, which can be another. */
 static void place_writes(Bands *self, Member *writer)
 {
     const RunIndex *index = self->input->index;
@@ -301,8 +301,8 @@ static void read_migration(Bands *self)
     }
 }
 
-/* Returns the PFAIL and FAIL flags that some peer on the main partition side has for `node`; with faulty links, peers
- * disagree. Peers with a link fault of their own are ignored, unless `member` has one too. */
+/* Returns the PFAIL and FAIL flags that any peer on the main side of the partition has set for `member`, whose ID is
+ * `node`. Peers with a link fault of their own are ignored, unless `member` has one too. */
 static uint16_t flags_among_peers(const Bands *self, const Member *member, NodeId node)
 {
     uint16_t flags = 0;
@@ -328,7 +328,7 @@ static uint16_t flag_of(const Bands *self, const Member *member)
         member->lacks_quorum || member->fault)
         return self->model->hosts.items[member->look.host].worst_flag;
     if (observer == HOST_NONE || node >= state->nodes.count) return 0;
-    /* Show FAIL if most nodes say so: the table read below may be the node's own, or one of few without the flag. */
+    /* Show FAIL if most nodes say so, even if the one node table that is otherwise consulted lacks the flag. */
     if (self->sides.count == 1 &&
         2U * self->model->hosts.items[member->look.host].failed_by > self->members.count)
         return FLAG_FAIL;
@@ -352,8 +352,8 @@ static Badge badge_of(const Bands *self, const Member *member, RequestResult res
     return member->flag && self->model->is_belief ? BADGE_SUSPECTED : BADGE_NONE;
 }
 
-/* Sets a node's failure flag, its badge, and whether it is emphasised (is_affected). Replying CLUSTERDOWN earns
- * emphasis only if few nodes do so. */
+/* Sets a node's PFAIL or FAIL flag, its status badge, and whether it is emphasised. A node is emphasised for replying
+ * CLUSTERDOWN only if few nodes do so. */
 static void judge_member(const Bands *self, Member *member)
 {
     const HostState *process = bands_process(self, member);
@@ -395,7 +395,7 @@ static ShardPhase phase_of(const BandShard *shard)
                                                                    : SHARD_CHANGING;
 }
 
-/* Decides whose PFAIL or FAIL flag is drawn: that of each current slot owner, and all if only few are flagged. */
+/* Decides which nodes show their PFAIL or FAIL flag: all if only a few have one, and otherwise only slot owners. */
 static void choose_flags(Bands *self)
 {
     uint32_t flagged = 0;
@@ -435,7 +435,7 @@ void bands_find_affected(Bands *self)
         if (shard->phase < SHARD_WEAKENED && shard->members->look.shard < HOSTS_MAX)
             bitset_add(self->diagram->palette.affected, shard->members->look.shard);
     }
-    /* Drop the highlight of affected shards if it would cover all, or an arbitrary side when none has a majority. */
+    /* Highlight no shards if all are affected, or if no partition side has a majority and the choice is arbitrary. */
     if (self->name.chars[0] == '\0' &&
         (self->has_no_majority || self->affected_shards == self->owning_shards))
         memset(self->diagram->palette.affected, 0, sizeof(self->diagram->palette.affected));

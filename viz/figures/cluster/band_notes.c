@@ -271,7 +271,7 @@ static bool is_below_others(const Bands *self, const NodePlace *place, Rect rect
     return false;
 }
 
-/* Finds room for a note to the right of a node, below it or to its left. Beside it, other nodes must be further off. */
+/* Finds free room for a text of the size of *rect: right of the node, else below it, else left of it. */
 static bool find_room(const Bands *self, const NodePlace *place, Rect *rect, TextAlign *align)
 {
     Rect node = place->rect;
@@ -280,7 +280,7 @@ static bool find_room(const Bands *self, const NodePlace *place, Rect *rect, Tex
                           [ALIGN_CENTER] = {rect_center(node).x - rect->w / 2 - 4,
                                             rect_bottom(node) + 2, rect->w + 8, rect->h},
                           [ALIGN_RIGHT] = {node.x - rect->w - 44, y, rect->w + 30, rect->h}};
-    if (node.h <= 0) { /* a place without height stands for the bottom of a column */
+    if (node.h <= 0) { /* the text goes below a whole column, not at one node */
         *align = ALIGN_CENTER;
         *rect = rooms[ALIGN_CENTER];
         rect->x = fmaxf(fminf(rect->x, self->right - rect->w - 1), self->left);
@@ -294,7 +294,7 @@ static bool find_room(const Bands *self, const NodePlace *place, Rect *rect, Tex
     return false;
 }
 
-/* Draws the first `lines` remarks on a node, shortened from line `brief_from` on. Returns false if there is no room. */
+/* Draws the first `lines` texts beside a node, in short wording from index `brief_from` on. False without room. */
 static bool try_note(Bands *self, const NodePlace *place, const Remarks *remarks, uint32_t lines,
                      uint32_t brief_from)
 {
@@ -348,8 +348,8 @@ static Remarks wrapped(Remark remark)
     return lines;
 }
 
-/* Draws a note that has no room at its node: with the node's name, beside its row. A warning about a running node may
- * also go below its column. */
+/* Draws a text for which there is no room next to its node: beside the node's row, with the node's name in front. If
+ * that fails too, a warning about a running node goes below the node's column. */
 static void draw_apart(Bands *self, const NodePlace *place, Remarks remarks)
 {
     NodePlace foot = *place, row = *place;
@@ -383,7 +383,7 @@ static void draw_note(Bands *self, const NodePlace *place)
         draw_apart(self, place, remarks);
 }
 
-/* Sets `voted_for` from the last election, while that election runs or its winner is newly promoted. */
+/* Records for each voter its candidate in the last election, if that is still running or was won during this beat. */
 static void find_votes(const Bands *self)
 {
     Records votes = figure_records(self->input, TRACE_VOTE_GRANTED, 0);

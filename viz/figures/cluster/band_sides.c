@@ -8,8 +8,8 @@
 
 /* --- sides --- */
 
-/* Whether the node table of `host` represents its partition side better than that of `than`. A node that knows slot
- * owners beats a new one; otherwise the node whose table more nodes agree with wins. */
+/* Whether `host` is better than `than` as the node whose table stands for a partition side. A node that knows slot
+ * owners beats one that knows none; otherwise the node with whose table more nodes agree wins. */
 static bool observes_better(const Bands *self, HostId host, HostId than)
 {
     const Model *model = self->model;
@@ -112,7 +112,7 @@ static bool is_drawn_client(const Bands *self, HostId host)
            !self->is_overview && !cluster_client_has_stopped(self->input, host);
 }
 
-/* Puts each client that reaches the main side of a partition on that side. Returns whether any client has no side. */
+/* Assigns clients that reach the main side of a partition to that side. Returns whether some client is on no side. */
 static bool place_clients(Bands *self)
 {
     const BandSide *sides = self->sides.items;

@@ -7,7 +7,7 @@ bool bands_is_voter(const Bands *self, const Member *member)
            state_runs_node(bands_process(self, member));
 }
 
-/* Counts a partition side's voters from one of its node tables, plus promoted nodes that this table still lacks. */
+/* Counts the voters on a partition side as one of its nodes sees them, plus promoted nodes unknown to that node. */
 VoterCount bands_voters(const Bands *self, const BandSide *side)
 {
     if (side->observer == HOST_NONE || self->model->is_belief) return (VoterCount){0};

@@ -67,7 +67,7 @@ bool cluster_zoom_at(const Diagram *still, Point at, uint32_t *zoom)
     return false;
 }
 
-/* Whether the object is the frame of a partition side. A cluster's first one stores the default zoom and its title. */
+/* Whether the object is the frame of a partition side. Such objects also carry the figure's zoom and zoom title. */
 static bool is_band(const DiagramObject *object)
 {
     return object->kind == OBJECT_SHAPE && strcmp(object->name, "band") == 0;
@@ -159,7 +159,7 @@ static void fit_all(Bands *self)
     }
 }
 
-/* Measures a migration's progress strip above the slot bar, and gives the target its colour of the reshard layout. */
+/* Measures the progress strip of a slot migration, and gives the migration's target the colour for targets. */
 static void read_strip(Bands *self)
 {
     ShardPalette *palette = &self->diagram->palette;
@@ -241,7 +241,7 @@ static uint64_t choose_clusters(const FigureInput *input, Rect frame, const uint
                                 uint32_t count)
 {
     const Model *model = input->model;
-    uint16_t island_of[CLUSTER_GROUPS_MAX] = {0}; /* by cluster: first partition side seen + 1 */
+    uint16_t island_of[CLUSTER_GROUPS_MAX] = {0}; /* by cluster: 1 + a side that it is on */
     uint64_t faulty = 0, chosen = 0;
     for (uint32_t host = 0; host < model->hosts.count; host++) {
         uint8_t group = group_of[host];

@@ -16,7 +16,7 @@
 #define BAND_MARK_PITCH  10.0F /* spacing at which unnamed nodes stay at least 6 px wide */
 #define BAND_KEY_HEIGHT  28.0F
 #define BAND_FEW         8U  /* at most this many nodes get the same note or badge */
-#define BAND_NAMED_MAX   24U /* most nodes in a captioned set that show their names */
+#define BAND_NAMED_MAX   24U /* a larger group of nodes is drawn without names */
 #define BAND_STEPS       4U  /* steps of a manual failover */
 #define INDEX_NONE       0xFFFF
 
@@ -30,7 +30,7 @@ typedef struct Member {
     HostId voted_for;
     /* A network rule that slows or degrades the links of this node in particular, or NULL. */
     const NetRuleState *slow_link;
-    /* A restart without data: of this node, or of the primary whose last copy it held. NULL if there was none. */
+    /* The restart without data of this node, or of its primary if this node had the last copy of the data; or NULL. */
     const EmptyRestart *emptied;
     uint64_t at_risk; /* acknowledged writes of which this node has the last copy */
     uint32_t reached; /* how many voters the node reaches, if lacks_quorum */
@@ -47,7 +47,7 @@ typedef struct Member {
     bool is_rolled;        /* a rolling restart or upgrade has restarted the node */
     bool is_silent;        /* the node is frozen, or down without a planned shutdown */
     float least_width;     /* width that the node's name needs; 0: not measured yet */
-    /* The node counts as replaced only because it does not serve its slots yet; its claim has the higher epoch. */
+    /* The node claims slots with a higher epoch than their present owner, but does not serve them yet. */
     bool is_rival;
 } Member;
 
@@ -70,8 +70,8 @@ typedef struct BandShard {
     uint16_t first_slot, last_slot; /* bounds of the shard's largest range */
     uint16_t column;                /* index in Bands.columns; INDEX_NONE if zoomed out of view */
     ShardPhase phase;
-    ServiceState state; /* the worst service that the shard's slots give to Bands.main_client */
-    /* A former owner still in the shown client's slot map, so that its requests wait or fail; else HOST_NONE. */
+    ServiceState state; /* the worst result of the shown client's requests to this shard */
+    /* A former owner of the shard's slots to which the shown client still sends requests; else HOST_NONE. */
     HostId stale_entry;
 } BandShard;
 
@@ -110,13 +110,13 @@ typedef struct NodePlace {
 
 typedef enum Detail { DETAIL_FULL, DETAIL_NAMED, DETAIL_MIXED, DETAIL_GROUPED } Detail;
 typedef enum RowKind { ROWS_ZONES, ROWS_ROLES, ROWS_STACKED, ROWS_SINGLE } RowKind;
-/* How much the headers and bars shrink to leave room for the nodes. */
+/* How much the headers and slot bars shrink to leave room for the nodes. */
 typedef enum Crowding { CROWDING_NONE, CROWDING_SOME, CROWDING_MOST } Crowding;
 
 typedef struct FaultEntry {
-    const NetRuleState *rule; /* a link fault; NULL if the entry is about the hosts in `ends[0]` */
+    const NetRuleState *rule; /* the faulty link's rule; NULL for an entry about hosts */
     uint64_t ends[2][BITSET_WORDS_HOSTS];
-    Badge badge; /* with BADGE_NONE and no rule, the entry shows a server version or a key */
+    Badge badge; /* the status symbol; none for a link, a server version or a key */
     FigureText names[2], text;
     Rect rect; /* place within the list of faults; 0 px wide if there is no room */
 } FaultEntry;
@@ -145,7 +145,7 @@ typedef struct Bands {
     uint32_t zone_count, range_count, owning_shards;
     Band bands[BANDS_MAX];
     uint32_t band_count;
-    HostId crossing; /* a client that reaches both main sides of a partition, or HOST_NONE */
+    HostId crossing;         /* a client that reaches the first two partition sides, or HOST_NONE */
     const char *main_client; /* the client from whose view the shards' states are judged, or NULL */
     Handover handover;
     /* Target of the migration that is shown above the bar, while it is a primary; else NULL. */
@@ -154,7 +154,7 @@ typedef struct Bands {
     uint32_t affected_shards; /* number of shards whose primary a fault or change affects */
     bool has_no_majority;     /* no side of the partition has a majority */
     bool has_two_majorities;  /* two sides each count a majority, after a TAKEOVER */
-    /* The main partition side was the minority until a FAILOVER TAKEOVER, so it is still drawn below the other. */
+    /* Draw the main partition side below the second one: it was the minority, and drawn there, until a TAKEOVER. */
     bool is_inverted;
     bool shows_versions;
 
@@ -198,7 +198,7 @@ static inline bool bands_is_bystander(const Bands *self, const BandShard *shard)
            shard->slots > 0;
 }
 
-/* Whether a shard whose slots are not served is at fault itself, and not a victim of another shard's failure. */
+/* Whether a shard's slots are unserved because of its own failure, rather than because another shard has failed. */
 static inline bool bands_is_cause(const Bands *self, const Band *band, const BandShard *shard)
 {
     return band != self->bands || shard->phase <= SHARD_IMPAIRED ||
@@ -277,8 +277,8 @@ void bands_draw_frames(Bands *self); /* also hides node badges that a heading su
 
 /* --- band_columns.c --- */
 
-/* Lays out a column for each shard, with at least the detail `least`, and headers shrunk by at most `most`. Returns
- * false if the columns do not fit. */
+/* Lays out a column for each shard, trying ever less detail down to `least`, and ever smaller headers up to `most`.
+ * Returns false if the columns do not fit. */
 bool bands_fit_columns(Bands *self, Detail least, Crowding most);
 
 /* --- band_groups.c --- */
@@ -290,7 +290,7 @@ void bands_draw_groups(const Bands *self, const Band *band);
 /* --- band_blocks.c --- */
 
 void bands_draw_member(const Bands *self, const Member *member, Rect rect, bool is_named);
-/* Returns the preferred height of a block of nodes at this width. */
+/* Returns the preferred height of a set of nodes with its caption, at this width. */
 float bands_block_height(const Bands *self, const Block *block, float width);
 /* Draws a set of nodes with a caption. Without a `title`, the caption counts the nodes by role. */
 void bands_draw_block(const Bands *self, const Block *block, Rect rect, const char *title);
@@ -299,7 +299,7 @@ void bands_draw_shared(const Bands *self, const Band *band);
 
 /* --- band_bars.c --- */
 
-#define BAND_OTHER_BAR 48.0F /* height of an extra slot bar for clients with other results */
+#define BAND_OTHER_BAR 48.0F /* height of each extra slot bar for better-served clients */
 #define BAND_LINE_NAME "slot order"
 
 void bands_draw_bars(const Bands *self, Band *band);

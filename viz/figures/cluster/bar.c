@@ -41,7 +41,7 @@ static const char *denial_of(const Cluster *self, SlotRun run)
     const HostState *owner = cluster_process(self, run.owner);
     if (owner->status == PROCESS_IS_FROZEN) return "no reply";
     if ((!is_wanted && input->is_question) || !observed_rejects(owner, ACCESS_READ)) return NULL;
-    /* The terminal uses "refused" for a port on which no process listens, so next to it the label is "errors". */
+    /* Beside the terminal, avoid the label "refused": there it means that a connection was refused. */
     return input->terminal ? "errors" : "refused";
 }
 
@@ -121,7 +121,7 @@ static void full_label(const Cluster *self, SlotRun run, char label[OBJECT_TEXT_
     range_label(run, run.mouth.w > 0 ? "" : owner_name(self, run), label);
 }
 
-/* Whether slot numbers fit into the main range of every node. If not, the slot bar shows no numbers at all. */
+/* Whether each owner's largest range is wide enough for its slot numbers. If not, the slot bar shows no numbers. */
 static bool has_room_for_numbers(const Cluster *self, const Side *side, const Bar *bar)
 {
     TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .is_mono = true};
@@ -135,8 +135,8 @@ static bool has_room_for_numbers(const Cluster *self, const Side *side, const Ba
     return true;
 }
 
-/* Beside the terminal, draws slots without an owner as a neutral outline while the cluster is being created or its
- * state is concealed. Returns false in other cases. */
+/* Beside the terminal, draws unowned slots as a neutral outline, not as an outage, if no cluster exists yet or the
+ * learner has yet to discover their owner. Returns whether it drew them. */
 static bool draw_vacant_range(const Cluster *self, SlotRun run, Rect rect)
 {
     const FigureTerminal *terminal = self->input->terminal;
@@ -206,7 +206,7 @@ static bool draw_name_below(const Cluster *self, const Side *side, const SlotRun
     TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER};
     Rect place = {0, rect_bottom(range) + 2,
                   diagram_text_width(self->diagram, style, owner_name(self, *run)), 20};
-    /* If arrows descend through the middle of a narrow range, the name may overhang it. */
+    /* To avoid arrows, the owner's name is allowed to extend beyond its slot range by up to half of its width. */
     float right = rect_right(range) - place.w, overhang = place.w / 2 - 1;
     const float lefts[] = {rect_center(range).x - place.w / 2, range.x, right, right + overhang,
                            range.x - overhang};
@@ -322,7 +322,7 @@ static uint32_t slots_of(const Cluster *self, HostId owner)
     return owner == HOST_NONE ? 0 : cluster_host_model(self, owner)->slot_count;
 }
 
-/* Draws a fragmented slot bar as narrow cells. Each shows the largest and the smallest owner among its slots. */
+/* Draws a fragmented slot bar as narrow cells. Of a cell's owners, it shows those with the most and fewest slots. */
 static void draw_texture(const Cluster *self, const Side *side, const Bar *bar)
 {
     uint32_t count = (uint32_t)fmaxf(side->bar.w / RANGE_WIDTH_MIN, 1);

@@ -46,7 +46,7 @@ static bool is_lost_at(const Cluster *self, uint32_t key, HostId host, KeyState 
 
 /* --- sizes --- */
 
-/* Whether a node's card has a place for the key: if it owns the slot, holds the key in this beat, or has lost it. */
+/* Whether to reserve room for a key in a node: if the node owns its slot, holds it in this beat, or has lost it. */
 static bool has_cell(const Cluster *self, uint32_t key, HostId host)
 {
     const uint64_t *slots =
@@ -157,7 +157,7 @@ static uint32_t cell_of(const Column *column, uint32_t key)
 
 /* --- drawing --- */
 
-/* Whether the key has a value other than `value` on the node's primary or, without one, on the owner of its slot. */
+/* Whether `value`, the key's value on `host`, differs from that on the host's primary, or else on the slot's owner. */
 static bool differs(const Cluster *self, uint32_t key, HostId host, TraceText value)
 {
     HostId source = cluster_primary_of(self, host);

@@ -29,7 +29,7 @@
 #define FIELD_HEIGHT_MIN    52.0f
 #define BAND_WIDTH          48.0f /* width of a slot range's link to its owner through zones */
 
-/* Acknowledged writes that have not reached a replica because of a cut. Their *field* is a box with a mark for each. */
+/* Acknowledged writes that have not reached a replica because of a cut. They are drawn as a box with a symbol each. */
 typedef struct IsolatedWrites {
     uint64_t count;
     bool is_expected; /* some writes will be isolated by the end of the beat: reserve room */
@@ -51,7 +51,7 @@ typedef enum ColumnKind { COLUMN_SHARD, COLUMN_WRITES } ColumnKind;
 typedef struct Column {
     ColumnKind kind;
     uint32_t side;
-    uint32_t first, count; /* range in Cluster.nodes; for COLUMN_WRITES, `first` is the writer */
+    uint32_t first, count; /* its nodes in Cluster.nodes, or the node whose writes it shows */
     uint64_t keys;         /* a bit for each of Cluster.keys that this column's nodes show */
     uint32_t keys_per_row;
     float x, width;
@@ -63,7 +63,7 @@ typedef struct Route {
     uint32_t count;
 } Route;
 
-/* The place where the arrows to a node turn down from the horizontal lanes above the slot bar. */
+/* Where the arrows from a client, which run horizontally above the slot bar, turn down towards a node. */
 typedef struct Descent {
     const NodeBox *node; /* the target; NULL if the arrows end at the slot bar or a partition */
     float x;
@@ -71,10 +71,10 @@ typedef struct Descent {
     bool enters_sideways; /* the arrows enter the node from the side, and not from above */
     bool is_blocked;      /* the network stops the requests */
     bool is_behind;       /* the arrows pass behind another node's range of the slot bar */
-    bool is_bent;         /* below the slot bar, the arrows move sideways to x = `entry` */
-    /* In portrait, the arrows follow the margin to another side of the partition, and there go to x = `entry`. */
+    bool is_bent;         /* below the slot bar, the arrows shift sideways to their node */
+    /* In portrait, the arrows run along the figure's margin to reach a node on another side of the partition. */
     bool is_across;
-    bool ends_at_bar; /* with is_across: the arrows end at the slot bar of the other side */
+    bool ends_at_bar; /* arrows into another partition side end at that side's slot bar */
     float entry;
 } Descent;
 
@@ -98,7 +98,7 @@ typedef struct Side {
     Rect rect, bar;
     Rows rows;
     bool has_caption;
-    /* Rows for message labels between the clients and the slot bar; 0 if the labels are on the horizontal arrows. */
+    /* The number of rows for message labels between the clients and the slot bar; 0 if the labels are on the arrows. */
     uint32_t pill_rows;
     Request requests[CLUSTER_SHOWN_MAX];
     uint32_t request_count;
@@ -141,7 +141,7 @@ typedef struct Cluster {
     /* A request passes a client on another partition side, so all arrows run below the clients. */
     bool shares_lanes;
     bool omits_client; /* a client is left out for lack of room */
-    bool has_fields;   /* unreplicated writes get a box with a mark each, and not just a text */
+    bool has_fields;   /* unreplicated writes are drawn as symbols in a box, not as a text */
     bool has_bar, has_client_row, has_low_lanes;
 
     KeyForm key_form;
@@ -184,8 +184,8 @@ static inline bool cluster_is_vertical(const Cluster *self)
 
 /* --- members.c --- */
 
-/* Assigns each host the number of its group, whose hosts share a slot bar, and returns the number of groups. All
- * clusters beyond CLUSTER_GROUPS_MAX form one more group; clusters without an actor get UINT8_MAX. */
+/* Groups the hosts by the slot bar that they share, and returns the number of groups. All clusters beyond
+ * CLUSTER_GROUPS_MAX form one more group; hosts of clusters that the figure does not show get UINT8_MAX. */
 uint32_t cluster_find_groups(const FigureInput *input, uint8_t group_of[HOSTS_MAX]);
 /* Finds the partition sides, shard columns, nodes and clients to draw. Returns false if there are too many. */
 bool cluster_find_members(Cluster *self, uint32_t most_sides);
@@ -212,8 +212,8 @@ void cluster_draw_write_marks(Diagram *diagram, IsolatedWrites writes, Rect room
 
 /* --- history.c --- */
 
-/* Draws the diverging writes of two nodes. Returns false unless the option `show` lists "history" and one of the nodes
- * was promoted after a cut. */
+/* Draws the writes of two nodes as a line that forks where the network cut them apart. Returns false unless the
+ * figure's option `show` lists "history" and one of the nodes was promoted after the cut. */
 bool cluster_draw_history(const Cluster *cluster);
 
 /* --- layout.c --- */
@@ -223,8 +223,8 @@ bool cluster_lay_out(Cluster *self); /* false if the nodes do not fit even at th
 /* --- rows.c --- */
 
 bool cluster_place_rows(Cluster *self); /* false if the rows do not fit */
-/* Whether a node is drawn as high as all rows together. On a small partition side, this holds for a node that shows
- * keys and has no node above or below it; in portrait, also for all nodes of a side that needs only one row. */
+/* Whether a node takes the height of all rows of nodes. That happens only in a narrow figure of a partition: to a node
+ * that shows keys and has no node above or below it, and in portrait also to nodes of a side with one row. */
 bool cluster_spans_rows(const Cluster *self, const NodeBox *node);
 
 /* --- columns.c --- */
@@ -311,13 +311,13 @@ void cluster_draw_cuts(const Cluster *self);
 
 #define LANE_DISTANCE 30.0f /* distance between the vertical arrows of request and reply */
 
-/* If a request's vertical arrow is nearer to its client than this, it starts at the base of the client. */
+/* The least length of an arrow's horizontal part. If it would be shorter, the arrow starts at the client's base. */
 #define SHORTEST_LANE 60.0f
 
 typedef enum LaneKind { LANE_REQUEST, LANE_REPLY, LANE_TRAFFIC } LaneKind;
 
 float cluster_lane_y(const Cluster *self, const ClientBox *client, LaneKind lane);
-/* Chooses where arrows run down to a node, away from the `count` requests in `taken`. `slot` is -1 if there is none. */
+/* Chooses where the arrows of a request for `slot` (-1: none) run down to a node, clear of the requests in `taken`. */
 Descent cluster_descent(const Cluster *self, const NodeBox *node, int slot, const Request *taken,
                         uint32_t count);
 /* Moves the vertical arrows into an enlarged node as far left as possible, to leave room for their labels. */
@@ -331,8 +331,8 @@ Route cluster_route(const Cluster *self, const ClientBox *client, Descent descen
 
 /* --- requests.c --- */
 
-/* Places the clients, and fills in the requests of each side. Returns false if it has increased `wanted_pill_rows`, so
- * that the layout should be repeated. */
+/* Places the clients and their requests on each partition side. Returns false if the message labels need more rows than
+ * the layout has, so that it should be repeated. */
 bool cluster_plan_requests(Cluster *self);
 PillLook cluster_pill_look(const Request *request, LaneKind lane);
 

@@ -19,7 +19,7 @@ static float node_width(const Cluster *self, const NodeBox *node, float card)
     return node->is_open ? card : diagram_node_width(self->diagram, node->look, self->node_size);
 }
 
-/* Returns the width of a column's nodes in one row, including their gaps. */
+/* Returns the width of a shard's nodes in one row, with their gaps. `card` is the width of a node that shows keys. */
 static float row_width(const Cluster *self, const Column *column, uint32_t row, float card)
 {
     float width = 0;
@@ -61,7 +61,7 @@ static float least_width(const Cluster *self, const Column *column, float margin
     return has_writes_below(self, column) ? fmaxf(width, WRITES_WIDTH) : width;
 }
 
-/* Returns a column's width with room for longer values, so that the partition does not move when a value changes. */
+/* Returns a shard's width with room for longer values of its keys, so that nothing moves when a value changes. */
 static float reserved_width(const Cluster *self, const Column *column, float margin)
 {
     if (column->kind != COLUMN_SHARD || self->is_compact) return column->width;
@@ -97,8 +97,8 @@ static bool share(float *widths, uint32_t count, float total)
     return fits;
 }
 
-/* Places the only shard of a partition side below its slots or, without a partition, halfway from there to the middle.
- * The shard does not move when the box with its unreplicated writes appears. */
+/* Places the only shard of a partition side below its slot range; without a partition, halfway between that range and
+ * the middle of the slot bar. `writes` is the column for its unreplicated writes, or NULL. */
 static void place_single_shard(Cluster *self, Column *shard, Column *writes)
 {
     Rect bar = self->sides[shard->side].bar;
@@ -183,7 +183,7 @@ bool cluster_place_sides(Cluster *self, float margin)
     }
     float room = self->area.w + 2 * FIGURE_BLEED - gap * (float)(count - 1), needed = 0;
     for (uint32_t i = 0; i < count; i++) needed += widths[i];
-    /* As an overview inside another figure, spread the nodes out to leave room for that figure's arrows. */
+    /* If this figure is embedded in another one, spread the nodes out to leave room for that figure's arrows. */
     for (uint32_t i = 0; self->is_overview && needed < room && i < count; i++)
         widths[i] = floorf(widths[i] * room / needed);
     bool fits = share(widths, count, room);
@@ -223,7 +223,7 @@ uint32_t cluster_arrange_keys(Cluster *self)
 
 /* --- nodes --- */
 
-/* Returns how far to shift a node sideways, off the link from the slot bar to an owner in a lower zone. */
+/* Returns how far to shift a node sideways, so that it does not cover the link from the slot bar to a node below it. */
 static float shift_from_funnel(const Cluster *self, const Column *column, uint32_t row, float width)
 {
     float shift = (BAND_WIDTH + width) / 2 + 2;

@@ -10,7 +10,7 @@
 #define ROW_NODE     34.0F
 #define ROW_PITCH    (ROW_NODE + COMPACT_LINE + 3)
 #define ROW_CELL     48.0F
-#define BANDS_HEIGHT 300.0F /* least height left for a large cluster below command arrows */
+#define BANDS_HEIGHT 300.0F /* a command gets arrows only if this height remains for nodes */
 #define CONCEALED    "Only what your commands have shown"
 
 static void draw_caption(Diagram *diagram, Rect row, const char *text)
@@ -101,8 +101,8 @@ static void draw_columns(const Compact *self)
 
 /* --- only nodes --- */
 
-/* Chooses at most `places` nodes to draw: the first ones, and the one that the user points at. If some are omitted, it
- * keeps one place free for their count, *others. */
+/* Chooses the nodes to draw if only `places` fit: the first ones, and the one that the user points at. Returns their
+ * number. *others counts the omitted nodes; one of the places is kept for showing that count. */
 static uint32_t choose_nodes(const FigureInput *input, uint32_t places, HostId *hosts,
                              uint32_t *others)
 {
@@ -213,7 +213,7 @@ void compact_draw(Cluster *cluster)
 {
     Compact self = {.cluster = cluster};
     bool is_low = cluster->area.h < FIGURE_ROW_LIMIT;
-    cluster->is_overview = true; /* leave clients and node texts to the compact layout */
+    cluster->is_overview = true; /* the shared drawing code must omit clients and node texts */
     cluster->diagram->is_dense = true;
     if (compact_lay_out(&self) && !is_low) draw_columns(&self);
     else if (is_low || cluster->input->terminal->revealed) draw_rows(&self);

@@ -47,14 +47,14 @@ typedef struct NodeLabels {
     uint32_t note_count, card_count;
 } NodeLabels;
 
-/* A line below the cluster that counts nodes, such as voters. It shows `subject`, `before`, `hosts` and `after`. */
+/* A line of text and nodes below the cluster that counts nodes, such as "Can vote: n1 n2, 2 of 3 primaries". */
 typedef struct NodeTally {
     HostId subject; /* the node that the line is about, or HOST_NONE */
     FigureText before, after;
     HostId hosts[CLUSTER_NODES_MAX];
     uint32_t count, needed;
-    float elapsed; /* if not 0, a progress bar at this fraction is drawn instead of `hosts` */
-    const struct NodeFailure *failure; /* if set, its timeline is drawn instead of `hosts` */
+    float elapsed; /* if not 0, the line shows a progress bar at this fraction, not nodes */
+    const struct NodeFailure *failure; /* if set, the line shows this failover's timeline */
 } NodeTally;
 
 typedef struct CompactStyle {
@@ -91,7 +91,7 @@ static inline const RevealedNode *compact_revealed(const Cluster *cluster, HostI
     return revealed ? &revealed->nodes[host] : NULL;
 }
 
-/* Whether the lab's goal is about votes and the area is low, so that vote counts take the room of redis-cli. */
+/* Whether the figure has little height and the lab's goal is about votes. Vote counts then replace redis-cli in it. */
 static inline bool compact_is_crowded(const Cluster *cluster)
 {
     return cluster->area.h < COMPACT_HIGH && cluster->input->terminal->subject.shows_votes;
@@ -115,10 +115,10 @@ Landing compact_landing(const Compact *self, const NodeBox *node);
 
 /* Whether a node has no slots, and is alone or has been forgotten by all members. */
 bool compact_is_outside(const Cluster *cluster, HostId host);
-/* Adds to `listers` the other members that have the host in their node table, even under an ID from before a reset. */
+/* Adds to `listers` each other cluster member whose node table has `host`, even under an ID from before a reset. */
 void compact_find_listers(const Cluster *cluster, HostId host,
                           uint64_t listers[BITSET_WORDS_HOSTS]);
-/* Whether the learner has seen neither the node's role nor a replica of it. It is then drawn between the two rows. */
+/* Whether the learner has yet to discover the node's role. It is then drawn between the primaries and the replicas. */
 bool compact_hides_role(const Cluster *cluster, const NodeBox *node);
 void compact_find_notes(Compact *self, uint32_t index); /* call after compact_find_keys */
 void compact_add_note(NodeLabels *labels, Note note);
@@ -150,7 +150,7 @@ void compact_note_reshard(Compact *self);
 
 /* --- compact_mesh.c --- */
 
-/* Once a lab's goal about all members is met, draws the cluster bus links, not the command. Else returns false. */
+/* Draws all links of the cluster bus once a lab's goal about membership is met. Returns whether it drew them. */
 bool compact_draw_mesh(const Compact *self);
 
 /* --- compact_tallies.c, compact_tally_rows.c --- */

@@ -70,7 +70,7 @@ static bool find_card(const Cluster *cluster, NodeLook look, uint64_t seq, KeyCa
     bool is_new = terminal->command.input_seq > 0 && state.seq > terminal->command.input_seq &&
                   state.change != KEY_INITIAL;
     if (key->is_pinned && terminal->subject.pin_count == 1) card->value = figure_text(state.value);
-    /* Animate a new key as flying in even where it was written; fading in, it would appear after the replica's copy. */
+    /* A new key flies in even on the node that wrote it; if it faded in, a replica's copy would appear first. */
     if (is_new) card->source = cluster_node(cluster, state.from) ? state.from : look.host;
     card->style = is_stranded(cluster, look, key->slot)    ? KEY_AT_RISK
                   : is_stale(cluster, key, state)          ? KEY_STALE
@@ -79,7 +79,7 @@ static bool find_card(const Cluster *cluster, NodeLook look, uint64_t seq, KeyCa
     return true;
 }
 
-/* Finds the keys to draw for a node. A changed key has room at once, but changes with the command's last message. */
+/* Finds the keys to draw in a node. They keep their old state until all messages of the typed command are animated. */
 void compact_find_keys(const Cluster *cluster, NodeLook look, NodeLabels *labels)
 {
     const FigureTerminal *terminal = cluster->input->terminal;
@@ -124,7 +124,7 @@ uint32_t compact_card_rows(const Compact *self, uint32_t index, float width)
 {
     const NodeLabels *labels = &self->labels[index];
     uint32_t rows = 0, most = self->style.cards[self->cluster->nodes[index].row];
-    /* If the keys come only from earlier commands, show one row of them, to leave room for vote or member counts. */
+    /* If no key concerns the lab's goal or last command, show only one, leaving room for vote or member counts. */
     bool are_earlier = self->tally_count > 0 && most > 1;
     for (uint32_t i = 0; i < labels->card_count; i++)
         are_earlier = are_earlier && labels->cards[i].key->is_earlier;
@@ -136,7 +136,7 @@ uint32_t compact_card_rows(const Compact *self, uint32_t index, float width)
     return rows;
 }
 
-/* Draws a node's keys. If not all fit, the last row counts the remaining ones. */
+/* Draws a node's keys, one per row. If not all fit, the last row has a count such as "+3 keys". */
 float compact_draw_keys(const Compact *self, uint32_t index, Rect room)
 {
     const NodeLabels *labels = &self->labels[index];

@@ -9,7 +9,7 @@
 
 #define SIDES_MAX    3U
 #define CELL_LEAST   56.0F
-#define CELL_EASY    72.0F /* with less width per column, nodes without a shard are paired */
+#define CELL_EASY    72.0F /* with narrower columns, two shardless nodes share one */
 #define FLAT_ROOM    46.0F /* least width of the labels beside a node */
 #define NODE_GAP     18.0F
 #define PORT_ROOM    88.0F /* width beside a node that its port number and arrows need */
@@ -235,7 +235,7 @@ static bool addresses_replica(const Cluster *cluster, uint32_t column)
     return false;
 }
 
-/* Whether the chosen sizes can show the typed command. For example, labels beside nodes block arrows to replicas. */
+/* Whether the chosen layout leaves room for the arrows of the typed command, which labels beside nodes can block. */
 static bool suits_command(const Compact *self)
 {
     uint32_t hops = self->cluster->input->terminal->command.count;
@@ -273,8 +273,8 @@ static bool has_cut(const Cluster *cluster)
     return false;
 }
 
-/* Moves the slot bar below the nodes if an owner is not below its own range: its arrows would come from behind another
- * node's range and seem to assign it. With a workload the bar is always below, so that it does not jump. */
+/* Moves the slot bar below the nodes if an owner is not below its own range, where arrows would suggest a wrong owner.
+ * With a workload the bar is always below, so that it does not jump. */
 static void choose_bar_place(Compact *self)
 {
     Cluster *cluster = self->cluster;

@@ -22,7 +22,7 @@ static bool is_empty_and_alone(const Cluster *cluster, HostId host)
     return true;
 }
 
-/* Whether a primary with slots has the host in its node table. If no slot is covered, every node counts as a member. */
+/* Whether the host is a cluster member: some primary with slots knows it, or no slot has an owner yet. */
 static bool is_member(const Cluster *cluster, HostId host)
 {
     const Model *model = cluster->model;
@@ -65,8 +65,8 @@ static bool is_forgotten(const Cluster *cluster, HostId host)
     return false;
 }
 
-/* Whether a node is not part of the cluster. A node that is down never counts as outside just for looking empty: with
- * the whole cluster down, the model lacks the slots and members that each nodes.conf still has. */
+/* Whether a node is not part of the cluster: it was forgotten, or is empty and alone. A node that is down can merely
+ * look empty, because its nodes.conf is not read, so that test applies to it only if no shard exists. */
 bool compact_is_outside(const Cluster *cluster, HostId host)
 {
     if (cluster_host_model(cluster, host)->slot_count == 0 && is_forgotten(cluster, host))
@@ -198,7 +198,7 @@ void compact_add_note(NodeLabels *labels, Note note)
 
 static bool never_fails_over(const Cluster *cluster, NodeLook look)
 {
-    if (compact_revealed(cluster, look.host)) return false; /* the learner must find nofailover */
+    if (compact_revealed(cluster, look.host)) return false; /* a diagnosis task hides this flag */
     return state_runs_node(cluster_process(cluster, look.host)) &&
            state_own_entry(&cluster->model->state, look.host)->flags & FLAG_NOFAILOVER;
 }

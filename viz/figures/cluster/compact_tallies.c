@@ -170,7 +170,7 @@ static void note_winner(Compact *self, const TraceRecord *start)
         add_note(self, old, (Note){TONE_PLAIN, {{"old primary"}}});
 }
 
-/* Adds a line with the votes of the last election in `starts`. Returns false if none, or if its candidate is down. */
+/* Adds a summary line with the votes of the last election in `starts`. False if none, or if its candidate is down. */
 static bool find_election(Compact *self, Records starts, bool has_notes)
 {
     const Cluster *cluster = self->cluster;
@@ -199,8 +199,8 @@ static bool find_election(Compact *self, Records starts, bool has_notes)
     return true;
 }
 
-/* Adds the line "Can vote:" while a primary is missing. In a diagnosis task the line would give the answer away, so it
- * waits until commands have shown all owners and, for a suspicion, until the task names nodes. */
+/* Adds the summary line "Can vote:" while some primary cannot vote. In a diagnosis task, that could give the answer
+ * away, so the line appears only after the learner's commands have revealed the owners of all slots. */
 static void find_voters(Compact *self)
 {
     const Cluster *cluster = self->cluster;
@@ -302,8 +302,8 @@ static bool find_suspicions(Compact *self, const NodeFailure *failure)
     return true;
 }
 
-/* Adds lines with the votes of the elections during the lab's goal and its setup. With two elections, nothing is
- * written beside the voters, since it would be ambiguous. */
+/* Adds summary lines with the votes of the elections during a lab's goal and its setup. With two elections, the voters
+ * get no "voted" text beside them, since it would be ambiguous. */
 static bool find_elections(Compact *self, uint64_t takeover)
 {
     const FigureInput *input = self->cluster->input;
@@ -331,7 +331,7 @@ static void find_votes(Compact *self)
         HostId host = cluster->nodes[i].look.host;
         const RevealedNode *revealed = compact_revealed(cluster, host);
         if (!terminal->subject.names_keys) note_epoch(self, host);
-        /* A server log that the learner has read also has votes of earlier goals, so check for a vote in this one. */
+        /* Show a vote that the learner has found in a server log only if it was cast for the lab's current goal. */
         if (revealed && revealed->has_voted &&
             records_last_of(figure_records(cluster->input, TRACE_VOTE_GRANTED, since), host).seq >
                 0)

@@ -130,7 +130,7 @@ static void draw_data_file(const DiskFigure *self)
     uint64_t seq = trace_last_at(input->model->trace, input->scene.time);
     for (uint32_t i = 0; i < self->key_count && figure_option(input, "key", i, &key); i++) {
         KeyState state = watched_state(&input->index->watched, key, self->host, input->scene.seq);
-        if (state.seq == 0) /* the key's recording began only with this figure */
+        if (state.seq == 0) /* the trace has no earlier state of the key: use the first one */
             state = watched_state(&input->index->watched, key, self->host, seq);
         FigureText name = figure_text(key), value = figure_text(state.value);
         bool is_saved = figure_lists(input, "disk key", name.chars);

@@ -10,8 +10,8 @@ typedef struct NodeFlag {
     Rect rect;
 } NodeFlag;
 
-/* Returns the PFAIL or FAIL flag to show for a node. A minority suspects all others, so its flags count only for nodes
- * on its own side. Flags that a node still marked FAIL has set on a running node are ignored too. */
+/* Returns the PFAIL or FAIL flag to show for a node. A minority suspects everyone else, so its opinion counts only for
+ * nodes on its own side. For a running node, the opinion of peers that are themselves flagged FAIL is ignored. */
 uint16_t cluster_flag_of(const Cluster *self, HostId host)
 {
     const Model *model = self->model;

@@ -1,6 +1,5 @@
-/* history.c -- the writes of two nodes as a trunk that forks at the last cut; see cluster.h.
- *
- * Each branch has two periods, before and after the promotion. Their widths are not to scale. */
+/* history.c -- draws the writes of two nodes as a line that forks where the network cut them apart; see cluster.h. Each
+ * of the two lines shows the periods before and after the promotion, not to scale. */
 #include "viz/figures/cluster/cluster.h"
 
 #include "sim/trace/record.h"
@@ -19,7 +18,7 @@ typedef struct History {
     uint64_t cut;
     TraceRecord promotion;
     Point fork;
-    Rect periods[2], heads; /* areas for writes before and after the promotion; for the nodes */
+    Rect periods[2], heads; /* areas: writes before and after the promotion; the two nodes */
 } History;
 
 static bool find_fork(History *self)

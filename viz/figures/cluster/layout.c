@@ -10,12 +10,12 @@
 
 #define TIGHT_SIDES_MAX 4U     /* most partition sides in a narrow area */
 #define LOW_LANES_AREA  440.0f /* least height at which arrows can run below the clients */
-#define OVERVIEW_MARGIN 56.0f  /* column margin for the arrows of an embedding figure */
+#define OVERVIEW_MARGIN 56.0f  /* room between shards for an enclosing figure's arrows */
 
 typedef enum Opening {
     OPEN_ALL,
     OPEN_PRIMARIES,
-    OPEN_SHARDS,    /* from this value on, nodes without keys are not enlarged */
+    OPEN_SHARDS,    /* enlarge the shards that have keys, never those without */
     OPEN_CONCERNED, /* enlarge only the shards that the beat is about */
     OPEN_ONE_SHARD, /* enlarge only the shard that is most relevant to the beat */
     OPEN_WITH_KEYS, /* enlarge only primaries that have keys */
@@ -173,8 +173,8 @@ static bool try_form(Cluster *self, float margin)
     return fits;
 }
 
-/* Whether arrows must run below the clients: for single requests of clients side by side, but not for workloads.
- * Requests before the last removal of a network fault are ignored, since that rearranges the figure anyway. */
+/* Whether arrows must run below the clients, because clients stand side by side and send single requests. Requests
+ * before the last removal of a network fault are ignored, since that rearranges the figure anyway. */
 static bool needs_low_lanes(const Cluster *self)
 {
     const FigureInput *input = self->input;
@@ -193,8 +193,8 @@ static bool needs_low_lanes(const Cluster *self)
            !cluster_is_vertical(self);
 }
 
-/* Whether to reserve rows for message labels in advance, because the horizontal arrows will be too short for them: in
- * portrait without a partition, or in a narrow area with one. A partition in portrait has no height to spare. */
+/* Whether message labels will need rows of their own, because the horizontal arrows will be too short to carry them: in
+ * portrait without a partition, or in a narrow landscape area with a partition and keys. */
 static bool expects_pill_rows(const Cluster *self)
 {
     if (self->is_portrait) return self->side_count == 1;

@@ -87,7 +87,7 @@ uint32_t cluster_find_groups(const FigureInput *input, uint8_t group_of[HOSTS_MA
     return count;
 }
 
-/* Finds or adds the figure's side for one part of a partition and one slot bar. Returns NULL if there is no room. */
+/* Finds or adds the figure's section for partition side `island` and slot bar `group`. NULL if `most` exist already. */
 static Side *need_side(Cluster *self, uint16_t island, uint32_t group, uint32_t most)
 {
     for (uint32_t i = 0; i < self->side_count; i++) {
@@ -101,8 +101,8 @@ static Side *need_side(Cluster *self, uint16_t island, uint32_t group, uint32_t 
 
 /* --- columns --- */
 
-/* Returns the host that identifies a node's column: the first owner of its shard, or a primary without slots. Columns
- * are sorted by this host, so a column does not move when it gets its first slot. */
+/* Returns the host that identifies the column in which `host` is drawn: the first owner of its shard, or a primary
+ * without slots. Columns are sorted by that host, so a column does not move when it gets its first slot. */
 static HostId column_host(const Cluster *self, HostId host)
 {
     const Model *model = self->model;
@@ -158,8 +158,8 @@ static void add_column(Cluster *self, Column column, bool is_alone)
     column.keys = cluster_column_keys(self, &column);
     self->columns[self->column_count++] = column;
 
-    /* The box of unreplicated writes takes the place of the cut-off replica, or else gets its own column. In portrait,
-     * that column fits only beside a single node. */
+    /* Find room for each box of unreplicated writes: where the cut-off replica was, or else in a new column. In
+     * portrait it goes below the nodes, unless its node is alone on its partition side. */
     for (uint32_t i = column.first; i < column.first + column.count; i++) {
         IsolatedWrites *writes = &self->nodes[i].writes;
         if (!writes->is_expected) continue;

@@ -235,7 +235,7 @@ void cluster_draw_backgrounds(const Cluster *self)
 
 /* --- cut links --- */
 
-/* Height of a cut link above the replicas' row beside the terminal, where the primaries have labels below them. */
+/* Beside the terminal, a cut link is drawn this far above the replicas, to clear the labels below the primaries. */
 #define LOW_CUT 14.0F
 
 static void draw_bricks(const Cluster *self, Point at, Point size)

@@ -53,7 +53,7 @@ bool cluster_call_is_bookkeeping(const FigureInput *input, const TraceRecord *re
     return false;
 }
 
-/* Returns the record after which commands are drawn outside lessons. It skips redis-cli operations, which send many. */
+/* Outside lessons, only commands after the returned record are drawn. This hides the many that redis-cli tools send. */
 static uint64_t after_operations(const FigureInput *input)
 {
     TraceRecord last = {0};

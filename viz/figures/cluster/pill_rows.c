@@ -33,7 +33,7 @@ static float x_at(const Route *route, float y)
     return route->points[route->count - 1].x;
 }
 
-/* Returns the centre of a message's label. It extends away from the opposite arrow, as far as there is room. */
+/* Returns the centre of a message's label. Labels of a request and its reply shift away from each other's arrow. */
 Point cluster_pill_in_row(const Cluster *self, const ClientBox *client, const Request *request,
                           LaneKind lane)
 {

@@ -235,7 +235,7 @@ bool probes_figure_draw(Diagram *diagram, const FigureInput *input, Rect area)
     Rect column = rect_take_right(&area, fminf(area.w / 2 + 8, 350));
     float spare = fmaxf(column.h - MEMBERS * MEMBER_HEIGHT - (ROWS - MEMBERS) * VOTER_HEIGHT, 0);
     static const float gaps[ROWS] = {0.04F, 0.64F, 0.2F,
-                                     0.1F}; /* each row's share of the spare height above it */
+                                     0.1F}; /* share of the spare height put above each row */
     for (uint32_t row = 0; row < ROWS; row++) {
         rect_take_top(&column, gaps[row] * spare);
         self.cards[row] = rect_take_top(&column, row < MEMBERS ? MEMBER_HEIGHT : VOTER_HEIGHT);

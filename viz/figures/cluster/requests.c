@@ -17,8 +17,8 @@
 #define PILL_GAP       10.0f
 #define PILL_WIDTH_MIN 90.0f
 #define PILL_WIDTH_MAX 520.0f
-#define MOVE_COST      0.02f /* penalty per px that clients move; a px lacking for labels is 1 */
-#define ASIDE_COST     7.0f  /* penalty for putting a beat's last labels beside their arrows */
+#define MOVE_COST      0.02f /* penalty per px that clients move off their default x */
+#define ASIDE_COST     7.0f  /* penalty for labels beside their arrows, not on them */
 #define LACKING_MAX    8.0f  /* a layout is good enough if labels lack at most this many px */
 
 typedef struct Conversation { /* the requests of one client, up to the end of the beat */
@@ -187,7 +187,7 @@ static void make_requests(const Cluster *self, const Conversation *conversation,
     }
 }
 
-/* Returns the room for labels on the horizontal arrows, from the turn at `x` to the client or to another turn. */
+/* Returns the part of a horizontal arrow that is free for labels, between the client and its turn down at `x`. */
 static Rect lane_room(const ClientBox *client, const Request *requests, uint32_t count, float x)
 {
     float middle = rect_center(client->screen).x, way = x < middle ? -1.0f : 1.0f;
@@ -201,8 +201,8 @@ static Rect lane_room(const ClientBox *client, const Request *requests, uint32_t
     return (Rect){way > 0 ? middle + near : middle - far, 0, far - near, 0};
 }
 
-/* If the horizontal arrows are too short for the labels of a single request, places these beyond the turn, or on the
- * other side of the client. Returns false if neither has room. */
+/* Places the labels of a request and its reply left or right of the client and its arrows, for when the arrows are too
+ * short to carry them. Returns false if there is no room. */
 static bool place_aside(const Cluster *self, const ClientBox *client, Request *request)
 {
     Rect side = rect_inset(self->sides[client->side].rect, 8, 0);
@@ -311,7 +311,7 @@ static float try_plan(Cluster *self, uint32_t side, const Conversation *conversa
     return lacking[best];
 }
 
-/* Whether a lesson has only about half of a wide area for these clients, as in a partition or one of two branches. */
+/* Whether, in a lesson, a group of clients has only about half of the usual width, as in a partition. */
 static bool is_half_width(const Cluster *self)
 {
     return self->input->beats && !self->is_compact &&
@@ -334,8 +334,8 @@ static bool is_distinct_pair(const Cluster *self, const Conversation *conversati
     return fabsf(pair[0].descent.x - pair[1].descent.x) >= 4 * LANE_DISTANCE;
 }
 
-/* Lays out a partition side whose message labels have their own rows. Its clients are in the middle; a single client
- * moves above its last vertical arrow if that is too near for a horizontal part. */
+/* Places the clients of a partition side whose message labels have their own rows, and returns how to draw the
+ * requests. The clients are centred, but a single one moves above its last arrow if that is nearly below it anyway. */
 static Plan plan_rows(Cluster *self, uint32_t index, const Conversation *conversations,
                       uint32_t count)
 {

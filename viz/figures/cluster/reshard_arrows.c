@@ -14,7 +14,7 @@
 #define FLOWS_MAX    (RESHARD_COLUMNS_MAX * RESHARD_COLUMNS_MAX)
 
 typedef struct Flow {
-    PairProgress sum;    /* totals of the arrow; `from` and `to` name its first pair of nodes */
+    PairProgress sum;    /* the summed progress of all slot moves that the arrow stands for */
     uint32_t columns[2]; /* the arrow's column in the row of sources, and in that of targets */
     float x[2], width;
     Rect label;
@@ -239,7 +239,7 @@ static void draw_label(const Reshard *self, const Flows *flows, Flow *flow)
     diagram_text(diagram, rect_center(flow->label), style, text.chars);
 }
 
-/* Where nodes share a column, aims each arrow at the middle of the nodes that it concerns, unless arrows would meet. */
+/* Where the sources (`end` 0) or targets (1) form one group, aims each arrow at its own nodes, unless arrows touch. */
 static void aim_at_members(const Reshard *self, uint32_t end, Flows *flows)
 {
     const ReshardRow *group = end == 0 ? &self->sources : &self->targets,

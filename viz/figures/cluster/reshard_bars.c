@@ -11,8 +11,8 @@ typedef struct Bar {
     ReshardBar which;
     Rect rect;
     bool is_fragmented;
-    bool names_bystanders; /* the bar names owners that are not drawn singly as source or target */
-    bool names_subjects;   /* the bar names single sources and targets; else names go above it */
+    bool names_bystanders; /* names fit into the bar for owners not drawn individually */
+    bool names_subjects;   /* names fit into the bar for sources and targets drawn individually */
 } Bar;
 
 static float slot_x(Rect bar, uint32_t slot)
@@ -69,7 +69,7 @@ static Color fill_of(const Bar *bar, uint32_t slot)
     return bar->which == BAR_NOW ? hue : color_mix(hue, diagram->colors.stage, fade);
 }
 
-/* Returns the fraction of the slots under `rect` that move, so that scattered ones need not fill the bar's height. */
+/* Returns the fraction of the slots under `rect` that are migrating. Scattered ones get that share of the height. */
 static float moving_share(const Bar *bar, Rect rect)
 {
     float scale = SLOT_COUNT / bar->rect.w, left = rect.x - bar->rect.x - 0.5F;
@@ -91,7 +91,7 @@ static void draw_runs(const Bar *bar, bool moving)
         rect.w = slot_x(bar->rect, end) - rect.x;
         if (moving) rect.w = fmaxf(rect.w, bar->is_fragmented ? 1 : 3);
         else if (bar->is_fragmented && end < SLOT_COUNT)
-            rect.w += 1; /* also fill behind the next moving slots, which may be drawn lower */
+            rect.w += 1; /* overlap the next migrating slots, which can be drawn less high */
         if (rect.w <= 0 || rect_right(rect) <= painted) continue;
         painted = rect_right(rect);
         if (moving && bar->is_fragmented && rect.w <= 1)
@@ -153,8 +153,8 @@ static float name_width(const Reshard *self, HostId host)
                               self->input->model->state.hosts.items[host].name);
 }
 
-/* Decides whether owners' names fit into the slot bars: for all single sources and targets or none, and likewise for
- * all other nodes. */
+/* Decides whether owners' names fit into the slot bars. It decides once for all sources and targets that are drawn
+ * individually, and once for all other nodes. */
 static void choose_names(Bar *bar, float width)
 {
     const Reshard *self = bar->reshard;
@@ -175,7 +175,7 @@ static void choose_names(Bar *bar, float width)
     }
 }
 
-/* Names each single source and target above its first slot range. Returns false if `row` is too short. */
+/* Names each individually drawn source and target above its first slot range. Returns false if `row` is too short. */
 static bool draw_callouts(const Reshard *self, Rect row)
 {
     Diagram *diagram = self->diagram;

@@ -13,7 +13,7 @@
 #define NOTE_WIDTH   190.0F /* width of the text beside a source node */
 #define GROUP_HEIGHT 90.0F
 #define GROUP_MIN    540.0F
-#define GROUP_MOUTH  200.0F /* width over which arrows meet nodes that share a column */
+#define GROUP_MOUTH  200.0F /* most width over which arrows meet a group of nodes */
 #define TITLE_HEIGHT 26.0F
 
 static float widest_node(const Reshard *self, const ReshardRow *row, float size)
@@ -155,7 +155,7 @@ static void draw_group(const Reshard *self, ReshardRow *row)
                      cell.x, cell.y};
         row->x_of[host] = rect_center(rect).x;
         draw_member(self, (HostId)host, rect_take_top(&rect, (float)size));
-        if (lines == 1 && self->has_plan) /* a progress bar is ambiguous between lines of nodes */
+        if (lines == 1 && self->has_plan) /* progress bars only for a single line of nodes */
             reshard_meter(
                 self->diagram, (Rect){rect.x + rect.h / 2, rect.y + 4, rect.w - rect.h, 4},
                 row->sums[host].moved, row->sums[host].planned, self->diagram->colors.text2);

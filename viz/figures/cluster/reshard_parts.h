@@ -26,11 +26,11 @@ typedef struct ReshardRow {
     uint32_t host_count;
     PairProgress sums[HOSTS_MAX]; /* by host: the totals of its moves */
     uint8_t column_of[HOSTS_MAX];
-    float x_of[HOSTS_MAX]; /* by host: its x if the nodes share one column; 0: not drawn */
+    float x_of[HOSTS_MAX]; /* by host: its x within a group of nodes; 0 if not drawn */
     ReshardColumn columns[RESHARD_COLUMNS_MAX];
     uint32_t count;
     bool is_grouped;
-    float pitch; /* spacing of nodes that share a column, if named and in one line; else 0 */
+    float pitch; /* x distance of grouped nodes if they are named and in one line; else 0 */
 } ReshardRow;
 
 typedef struct Reshard {

@@ -65,7 +65,7 @@ static void read_present_owners(Reshard *self)
     }
 }
 
-/* Enters a migration's planned sources or targets into a slot bar, unless the plan has been completed. */
+/* For an unfinished migration, sets the owners of its slots in `bar`: the targets for BAR_PLAN, else the sources. */
 static void apply_plan(Reshard *self, const SlotMigration *migration, ReshardBar bar)
 {
     if (array_until(&migration->moves, self->input->model->state.seq) >= migration->planned) return;
@@ -130,7 +130,7 @@ static void read_shares(Reshard *self)
         uint32_t before = self->shares[BAR_BEFORE][host];
         if (before + in->planned < out->planned || before + in->moved < out->moved) continue;
         self->shares[BAR_NOW][host] = (uint16_t)(before + in->moved - out->moved);
-        if (self->first == self->last) /* a later plan may repeat slots of an earlier one */
+        if (self->first == self->last) /* the plans of several migrations can overlap */
             self->shares[BAR_PLAN][host] = (uint16_t)(before + in->planned - out->planned);
     }
 }

@@ -7,8 +7,8 @@
 #define LINE_HEIGHT  26.0F
 #define STRIP_HEIGHT 26.0F
 
-/* Returns the migration to show, or NULL: the last one while it runs, and for the beat in which it stops. It stays
- * while a slot is left migrating or its plan is unfinished; a repair closes that slot, but does not resume the plan. */
+/* Returns the slot migration to show above the slot bar, or NULL. The last one is shown while it runs, in the beat in
+ * which it stops, and afterwards as long as it has left a slot open or planned slots unmoved. */
 static const SlotMigration *find_shown(const FigureInput *input)
 {
     const Model *model = input->model;

@@ -26,7 +26,7 @@ float cluster_lane_y(const Cluster *self, const ClientBox *client, LaneKind lane
     return side->bar.y - 24 - (lane == LANE_REQUEST ? LANE_PITCH - 2 : 0);
 }
 
-/* Returns the distance between the vertical arrows of a request and its reply, which is less in portrait's gaps. */
+/* Returns the distance between the vertical arrows of a request and its reply. It is smaller in portrait layouts. */
 static float pair_distance(const Cluster *self, Descent descent)
 {
     if (descent.is_across) return 9;
@@ -93,8 +93,8 @@ static bool passes_through(Rect gate, float x, float margin)
     return x >= gate.x + margin && x <= rect_right(gate) - margin;
 }
 
-/* Returns a path down into the node's top edge through its slot range, `gate`, as near to x as possible. If the range
- * is not above the node, the arrows bend below the slot bar if there is room, and otherwise pass behind it. */
+/* Returns a path for arrows down through the node's slot range, `gate`, into its top edge, as near to x as possible. If
+ * the range is not above the node, they bend below the slot bar or, without room, cross another range. */
 static Descent descent_from_above(const Cluster *self, const NodeBox *node, Rect gate, float x)
 {
     Rect rect = node->rect;
@@ -187,7 +187,7 @@ static void add_point(Route *route, float x, float y)
     route->points[route->count++] = (Point){x, y};
 }
 
-/* Appends the part of an arrow that runs down to its node. It descends at `x`, and the opposite arrow at `other`. */
+/* Appends the part of an arrow that runs down at `x` to its node. `other` is the x of the reverse arrow. */
 static void add_descent(const Cluster *self, Route *route, Descent descent, float x, float other,
                         Rect bar)
 {

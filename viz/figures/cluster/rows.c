@@ -98,7 +98,7 @@ static float total_height(const Heights *heights)
            heights->fields * (heights->field + FIELD_GAP) + heights->caption;
 }
 
-/* Places a partition side's rows from `top` on. Texts below its nodes may reach `bottom`, or its boxes of writes. */
+/* Sets the y of a partition side's slot bar, rows of nodes and boxes of unreplicated writes, from `top` to `bottom`. */
 static void place_side(Cluster *self, uint32_t index, const Heights *heights, float top,
                        float bottom)
 {
@@ -173,7 +173,7 @@ static bool place_side_by_side(Cluster *self)
     bool fits = spare >= (self->node_size > NODE_SIZE ? 130.0f : 0.0f);
     share_spare_height(self, &heights, &spare);
     float top = room.y + (self->is_overview ? 0 : floorf(fmaxf(spare, 0) / 2));
-    if (self->is_portrait && cluster_ballots_height(self) > 0) /* keep the vote count near */
+    if (self->is_portrait && cluster_ballots_height(self) > 0) /* keep votes near the nodes */
         rect_take_bottom(&room, fmaxf(spare / 2 - 12, 0));
     for (uint32_t i = 0; i < self->side_count; i++)
         place_side(self, i, &heights, top, rect_bottom(room));
@@ -209,7 +209,7 @@ static void share_vertical(Heights *sides, uint32_t count, float *spare)
         for (Heights *side = sides; side < end; side++)
             grow(&side->notes, notes, side->gaps == 0 ? 1 : 0, spare);
         for (Heights *side = sides; side < end; side++) {
-            /* Take from *spare only what the side's total height grows; a tall node may already provide the room. */
+            /* Charge *spare only for the growth of the side's total height: beside a tall node, gaps grow for free. */
             float before = total_height(side), room = *spare;
             grow(&side->gap, notes + 20, side->gaps, &room);
             grow(&side->field, 96, side->fields, &room);

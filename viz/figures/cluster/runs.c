@@ -7,7 +7,8 @@
 #include <math.h>
 #include <string.h>
 
-#define BEND_HEIGHT 24.0f /* a range's link to its owner may slant by its height minus this */
+/* A slot range gets a link to its owner only if the link's sideways offset is at most its height minus this. */
+#define BEND_HEIGHT 24.0f
 
 /* --- owners --- */
 
@@ -135,7 +136,7 @@ static bool is_main(const Cluster *self, const SlotRun *run)
            run->first < first + count;
 }
 
-/* Returns one slot range's part of `mouth`, the end at their owner that several ranges' links share in slot order. */
+/* Several slot ranges can link to one owner, side by side in `mouth`. Returns the part of `mouth` for range `run`. */
 static Rect part_of_mouth(const Bar *bar, const SlotRun *run, Rect mouth)
 {
     float before = 0, own = 0, total = 0;

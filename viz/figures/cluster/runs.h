@@ -13,7 +13,7 @@ typedef struct SlotRun {
     RangeState state;
     bool is_contested;
     bool is_main; /* these slots are in the range that holds most of a drawn owner's slots */
-    /* The end, at the owner, of the link from these slots: from the first row down to the node. 0 px wide if none. */
+    /* Where the tapering link from these slots meets their owner, extended down to the node; 0 px wide if none. */
     Rect mouth;
 } SlotRun;
 

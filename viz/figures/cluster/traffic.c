@@ -11,10 +11,10 @@
 #include <math.h>
 
 #define BINS                5u
-#define SCANNED_MAX         128u /* most client operations examined for one time interval */
-#define DECODED_MAX         12u  /* most unanswered operations decoded per time interval */
+#define SCANNED_MAX         128u /* most requests examined per period when sampling dots */
+#define DECODED_MAX         12u  /* most unanswered requests per period to find a node for */
 #define DOTS_MAX            96u
-#define FLOWS_WITH_ALL_DOTS 4u /* from this many arrows on, each shows only some dots */
+#define FLOWS_WITH_ALL_DOTS 4u /* from this many arrows on, fewer requests are drawn as dots */
 #define DOT_RADIUS          10.0f
 #define WINDOW_LEAST        ((SimSpan)600 * SIM_MS)
 

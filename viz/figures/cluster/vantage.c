@@ -102,7 +102,7 @@ void vantages_add_real(Vantages *all, const FigureInput *input, HostId observer)
 {
     const TraceState *state = &input->model->state;
     const RealIndex *real = &input->index->real;
-    /* If the scenario's real_clients() has added a host that stands for the real clients, they need no own entry. */
+    /* Do not add the real clients if the scenario has a host that stands for them (made by real_clients()). */
     for (uint32_t i = 0; i < state->hosts.count && real->programs.count > 0; i++) {
         if (figure_is_client(input, (HostId)i) &&
             strncmp(state->hosts.items[i].name, "real_", 5) == 0)

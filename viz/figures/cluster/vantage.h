@@ -12,7 +12,7 @@
 
 typedef struct Vantage {
     Availability availability;
-    uint64_t signature; /* hash of the slot map and network rules of the last client added */
+    uint64_t signature; /* hash of a member client's slot map and network rules, as a cache key */
     ClientLook clients[VANTAGE_NAMES];
     uint32_t client_count; /* 0: no client is here; the results are a hypothetical client's */
     bool has_waiting;      /* one of the clients has an overdue request */
@@ -20,8 +20,8 @@ typedef struct Vantage {
 
 typedef ARRAY_OF(Vantage) Vantages; /* groups of clients with equal results, worst first */
 
-/* Adds what requests from host `from` would get: a client, or a node beside which one could be. HOST_NONE is a place
- * that no cut affects. */
+/* Adds `from` to the group of clients whose requests would get the same results. If `from` is a node, it stands for a
+ * hypothetical client beside it; HOST_NONE stands for one that no network cut affects. */
 void vantages_add(Vantages *all, const FigureInput *input, HostId from, HostId observer);
 void vantages_add_real(Vantages *all, const FigureInput *input, HostId observer);
 /* Keeps the `count` groups of clients with the worst results, and returns how many clients the others had. */

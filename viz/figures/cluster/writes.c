@@ -14,7 +14,7 @@
 #define RULES_MAX    16u            /* only the latest network rules are examined */
 #define LOSS_SHOWN   (10 * SIM_SEC) /* how long lost writes stay shown outside a lesson */
 #define MARKS_MAX    240u
-#define MARKS_WIDTH  256.0f /* greatest width of the write symbols, so they do not rewrap */
+#define MARKS_WIDTH  256.0f /* greatest width of a row of symbols for unreplicated writes */
 #define TITLE_HEIGHT 42.0f
 
 typedef struct Span { /* a range of record numbers */
@@ -105,7 +105,7 @@ static bool is_at_risk(const Cluster *self, HostId host, HostId replica)
     return true;
 }
 
-/* Whether lost writes are still shown: in a lesson, until the next figure or backstage(); otherwise for LOSS_SHOWN. */
+/* Whether lost writes are still shown: in a lesson, until the script's next figure or backstage(); else for 10 s. */
 static bool is_recent(const Cluster *self, Moment loss)
 {
     const FigureInput *input = self->input;

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define KEPT_MAX 3U /* most bytes of a common prefix kept to complete a word, as in "1a" */
+#define KEPT_MAX 3U /* most bytes of the zones' common prefix that a label keeps */
 
 /* Returns the length of the prefix that `zone` shares with similar names, cut at a word boundary if one is near. */
 static uint32_t common_prefix(const char *const *zones, uint32_t count, const char *zone)
@@ -40,7 +40,7 @@ FigureText zone_label(const Diagram *diagram, TextStyle style, const char *const
             diagram_text_width(diagram, style, zone + at) + 2 * style.size <= room)
             prefix = at;
     }
-    /* Zones of different regions can end alike, so keep the first two letters unless all share the prefix. */
+    /* Unless all zones share the dropped prefix, keep its first two letters, as different names can end alike. */
     uint32_t start = 0;
     for (uint32_t i = 0; i < count; i++) {
         if (zones[i][0] && strncmp(zones[i], zone, prefix) != 0) start = letters_whole(zone, 2);

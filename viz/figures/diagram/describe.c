@@ -70,7 +70,7 @@ static void describe_range(const Model *model, const DiagramObject *range, Text 
     else text_append(out, ": %s %s", states[range->state], host_name(model, range->host));
 }
 
-/* Describes a message from its label. Only a vote's label has a host; it shows just a letter, so it is spelt out. */
+/* Appends a description of the message whose label is `pill`. A label that has a host is a vote from that host. */
 static void describe_message(const Diagram *still, const Model *model, const DiagramObject *pill,
                              Text *out)
 {

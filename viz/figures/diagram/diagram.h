@@ -51,7 +51,7 @@ typedef struct DiagramObject {
     char value[OBJECT_TEXT_SIZE];   /* a key's value; other kinds keep a text here */
     uint32_t state;                 /* a NodeRole, KeyStyle, RangeState, ..., depending on `kind` */
     uint16_t first_slot, last_slot; /* the slots that a slot range covers */
-    uint16_t zoom; /* 1 + the value of the option `zoom` that enlarges the object; 0 if none does */
+    uint16_t zoom; /* 1 + the figure's `zoom` option that enlarges this object; 0 if none */
     bool in_focus;
     Entrance entrance;
     bool follows;          /* this message is animated after the other new messages have arrived */
@@ -80,8 +80,8 @@ void diagram_begin(Diagram *diagram, const TextMetrics *metrics, const ShardPale
 void diagram_finish(Diagram *diagram);
 void diagram_deinit(Diagram *diagram);
 
-/* Starts an object: everything drawn into diagram->list until the next call belongs to it. Its id, by which animations
- * match objects in order, is a hash of `kind`, `host` and `name`. The result is valid until the next call. */
+/* Starts an object: everything drawn into diagram->list until the next call belongs to it. Animations match objects by
+ * their id, a hash of `kind`, `host` and `name`. The result is valid until the next call. */
 DiagramObject *diagram_object(Diagram *diagram, ObjectKind kind, HostId host, const char *name);
 /* The first object of a kind with this host (HOST_NONE: any) and name (NULL: any), or NULL. */
 const DiagramObject *diagram_find(const Diagram *diagram, ObjectKind kind, HostId host,

@@ -110,7 +110,7 @@ DiagramObject *diagram_range(Diagram *diagram, RangeLook look, Rect rect)
     if (look.first == look.last) snprintf(numbers, sizeof(numbers), "%u", look.first);
     else snprintf(numbers, sizeof(numbers), "%u\xE2\x80\x93%u", look.first, look.last);
     DiagramObject *object = diagram_object(diagram, OBJECT_RANGE, HOST_NONE, numbers);
-    object->host = look.host; /* set after the id, so that a range keeps its id under a new owner */
+    object->host = look.host; /* not part of the id, so a range is animated across owners */
     object->state = look.state;
     object->first_slot = look.first;
     object->last_slot = look.last;
@@ -160,7 +160,7 @@ DiagramObject *diagram_funnel(Diagram *diagram, HostId owner, uint16_t shard, Re
 {
     DiagramObject *object = diagram_object(diagram, OBJECT_FUNNEL, HOST_NONE, "");
     object->host = owner;
-    object->id += shard; /* so that the animation moves this link to a promoted replica */
+    object->id += shard; /* identified by shard, so the link glides to a promoted replica */
     Color fill = color_alpha(diagram_stroke(diagram, shard), diagram->in_focus ? FUNNEL_MIX : 0.4f);
     mouth.h = 0;
     symbol_funnel(diagram, range, mouth, fill);

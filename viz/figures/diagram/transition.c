@@ -19,10 +19,10 @@ typedef ARRAY_OF(uint32_t) Indexes;
 
 typedef struct Transition {
     const Diagram *from, *to;
-    Indexes before;       /* for each object of `to`, the index of its match in `from` */
-    Indexes after;        /* for each object of `from`, the index of its match in `to` */
+    Indexes before;       /* by object of the new picture: its index in the old one */
+    Indexes after;        /* by object of the old picture: its index in the new one */
     float travel, change; /* progress from 0 to 1 of the new messages, and of all other changes */
-    float following;      /* progress of the messages that start after the others have arrived */
+    float following;      /* progress from 0 to 1 of a second wave of messages */
     DrawList *list;
 } Transition;
 
@@ -275,7 +275,7 @@ static void draw_entrance(const Transition *self, const DiagramObject *object)
     }
 }
 
-/* Fades out the old picture's unmatched objects from `first` up to the next match; messages fade as new ones travel. */
+/* Fades out the objects that only the old picture has, from index `first` up to the next one that is in both. */
 static void draw_exits(const Transition *self, uint32_t first, bool has_travel)
 {
     for (uint32_t i = first; i < self->after.count && self->after.items[i] == NO_MATCH; i++) {

@@ -116,7 +116,7 @@ typedef enum RangeState {
     RANGE_PLANNED,     /* slots that are only planned or claimed: a dashed outline */
     RANGE_UNREACHABLE, /* its owner is on another side of a partition */
     RANGE_NOT_SERVED,  /* its owner is down, or there is none */
-    RANGE_SERVED,      /* this and the following states mirror ServiceState: what a request gets */
+    RANGE_SERVED,      /* from here on, the states say what a request for the slots gets */
     RANGE_AT_RISK,
     RANGE_DEGRADED,
     RANGE_PAUSED,
@@ -129,8 +129,8 @@ static inline RangeState range_state_of(ServiceState state)
     return (RangeState)(RANGE_SERVED + (int)state);
 }
 
-/* These three functions accept only the states from RANGE_SERVED on. symbol_availability fills `rect` with the state's
- * pattern, and returns the style for a label on it. */
+/* These three accept only the states that say what a request gets (RANGE_SERVED and later). They return its name,
+ * return whether it is a failure, and fill `rect` with its pattern and return the style for a label on it. */
 const char *range_word(RangeState state);
 bool range_is_harm(RangeState state);
 TextStyle symbol_availability(Diagram *diagram, Rect rect, RangeState state, Color hue);

@@ -18,7 +18,7 @@ typedef struct Path {
     Point points[PATH_POINTS];
     uint32_t count;
     bool is_blocked; /* the arrow ends at a partition */
-    bool is_merged;  /* a vote's arrow that joins those of other votes at its first corner */
+    bool is_merged;  /* the arrow joins those of other votes for the same candidate */
 } Path;
 
 typedef struct RouteLane {
@@ -193,7 +193,8 @@ static bool route(const Diagram *diagram, const Arrows *all, Arrow arrow, Rect r
     return is_found;
 }
 
-/* Clears is_merged if no other vote ends with this one, and moves a vertical arrow aside if another ends near it. */
+/* Separates arrow `index` from the others: it stays merged only with votes that end at the same point, and a vertical
+ * arrow moves aside if another ends near it. */
 static void adjust_path(const Diagram *diagram, const Arrows *arrows, Path *paths, uint32_t index)
 {
     Path *path = &paths[index], mirrored = *path;
