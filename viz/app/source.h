@@ -67,7 +67,7 @@ void source_close(Source *source);
 void source_run(Source *source, SimTime time);
 /* Simulates a live run up to `time`, or to the end of its script if that comes first. */
 void source_run_script(Source *source, SimTime time);
-/* Runs the script towards `time`, but may return early, even between simultaneous events, for a responsive UI. */
+/* Runs the script towards `time`, but may stop early for the UI, even within one instant (lua/host/script_slice.h). */
 void source_run_slice(Source *source, SimTime time);
 /* Simulates up to a `time` from the command line, and returns it. For SIM_TIME_MAX, simulates until the run ends or
  * hits its limit, and returns that time. */

@@ -38,7 +38,7 @@ static bool passes_filter(const char *text, const char *filter)
     return true;
 }
 
-/* Does the Events tab list this record? It hides address and slot definitions, and records that control a lesson. */
+/* Does the Events tab list this record? It hides definitions, and the records of a lesson that can reveal answers. */
 static bool is_event(const TraceRecord *record)
 {
     switch ((int)record->type) {

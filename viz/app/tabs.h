@@ -16,7 +16,7 @@ typedef struct Tabs {
     EditLine filtered; /* the filter text of the last search of the Events tab */
     /* The record last clicked in the Events list, which does not scroll while that record is shown; 0 if none. */
     uint64_t clicked;
-    /* A later state of the cluster, from which the Events list takes the names of nodes added after the shown time. */
+    /* A later state of the cluster, for the Events list to name nodes added after the shown time; NULL until needed. */
     TraceState *names;
     Why *why;       /* the state of the Why? tab; NULL before the first diagnosis */
     LogReplay *log; /* the replay that produces server logs; NULL until a log is shown */

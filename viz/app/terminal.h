@@ -35,7 +35,7 @@ bool app_terminal_close_tab(App *app);
 bool app_terminal_has_focus(const App *app); /* if so, keys are text and not shortcuts */
 void app_terminal_focus(App *app, bool has_focus);
 
-/* Selects the row that the terminal's footer explains (the "pointed" row); APP_TERMINAL_NO_ROW selects none. */
+/* Selects the row that the footer explains, or APP_TERMINAL_NO_ROW. The row and its node are then called "pointed". */
 void app_terminal_point(App *app, uint32_t row);
 void app_terminal_show_from(App *app, uint32_t row); /* scrolls so that this row stays visible */
 uint32_t app_terminal_pointed_row(App *app);
@@ -57,7 +57,7 @@ void app_terminal_draw_tab(App *app); /* draws the dashboard's Terminal tab into
 bool app_terminal_submit(App *app, const char *text);
 void app_terminal_interrupt(App *app); /* does what Ctrl+C does in a shell */
 void app_terminal_end_input(App *app); /* does what Ctrl+D does in a shell */
-/* Returns the entered lines that must wait until the run has been replayed up to the shown moment, or "". */
+/* Returns the entered lines that wait for a replay up to the shown moment, each with its line feed; "" if none. */
 const char *app_terminal_pending(const App *app);
 /* Enters the lines that had to wait for a replay of the run. Call it when the replay has reached their moment. */
 void app_terminal_flush(App *app);

@@ -91,7 +91,7 @@ bool walkthrough_has_long_start(const App *app)
     return next.time == 0;
 }
 
-/* Finds the episodes in the next records of the trace. Also indexes the records, so that a later seek is fast. */
+/* Finds the episodes in the next records of the trace. Also extends the model's history, so later seeks are fast. */
 static void read_slice(App *app)
 {
     Moment until = end_of(&app->source);

@@ -25,9 +25,9 @@ bool origin_read_up_to(Origin *origin, const CommandLine *line, size_t text_size
 void origin_set_seed(Origin *origin, uint64_t seed); /* overrides the seed of the command line */
 void origin_deinit(Origin *origin);
 #define ORIGIN_ALL 3 /* the trace level that includes bus messages, unless the cluster is large */
-/* Creates a run at time 0, whose trace has the given level of detail. Returns NULL on a script error. */
+/* Creates a run at time 0, whose trace has this level of detail. Returns NULL and sets *err on a script error. */
 Script *origin_begin(const Origin *origin, uint8_t level, Error *err);
-/* Creates a run at time 0 whose trace is neither written nor shown, and so has little detail and no keyframes. */
+/* Creates a run at time 0 whose trace is neither written nor shown, and so has detail level 1 and no keyframes. */
 Script *origin_begin_search(const Origin *origin, Error *err);
 
 #endif

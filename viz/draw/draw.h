@@ -52,7 +52,7 @@ typedef struct Stroke {
     bool round_caps;
 } Stroke;
 
-/* Fill patterns (view.md §7). DrawItem.period is their spacing, and DrawItem.weight their thickness, in px. */
+/* Fill patterns in screen space (view.md §7). DrawItem.period is their spacing, .weight their thickness, in px. */
 typedef enum Pattern {
     PATTERN_NONE,
     PATTERN_HATCH,        /* lines at 45 degrees */
@@ -68,7 +68,7 @@ typedef enum DrawKind {
     DRAW_PIE,     /* a filled sector in `rect` from a0 to a1, in degrees clockwise from the top */
     DRAW_ARC,     /* the arc of a DRAW_PIE, as a stroke */
     DRAW_LINE,    /* points[0..count-1] as an open polyline */
-    DRAW_CURVE,   /* a quadratic Bezier curve through its points: start, control and end */
+    DRAW_CURVE,   /* a quadratic Bezier curve; its points are start, control and end */
     DRAW_POLYGON, /* the closed polygon of the item's points; filled and stroked */
     DRAW_TEXT,    /* rect.x, rect.y is the start, centre or end of the baseline, by `align` */
     DRAW_PATTERN, /* fills `rect`, with corners rounded by `radius`, with `pattern` */
@@ -115,7 +115,7 @@ void draw_deinit(DrawList *list);
 typedef struct TextMetrics {
     void *state;
     float (*width)(void *state, FontFace face, float size, const char *chars, uint32_t count);
-    /* Flags the bytes at which a character starts or a line break is allowed. If NULL, simpler built-in rules apply. */
+    /* Flags the bytes at which a character or a line may begin. If NULL, letters_mark (letters.h) does so. */
     void (*marks)(void *state, const char *chars, uint32_t count, uint8_t *marks);
     /* Computes the Unicode bidirectional level of each byte. If NULL, letters_level (letters.h) does so. */
     void (*levels)(void *state, const char *chars, uint32_t count, bool is_leftward,

@@ -6,7 +6,7 @@
 #include "lua/host/script.h"
 #include "sim/analysis/drill/drill.h"
 
-/* Fills *cluster with the nodes of the script's first cluster, and the zone, machine, shard and key count of each. */
+/* Fills *cluster with the nodes of the script's first cluster: the zone, machine, shard, keys and traits of each. */
 void drill_survey(Script *script, DrillCluster *cluster);
 /* Diagnoses the cluster before any failure is injected, and stores its health and its risks in *cluster. */
 void drill_check(Script *script, DrillCluster *cluster);

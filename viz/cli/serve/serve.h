@@ -20,7 +20,7 @@ typedef struct ServePlan {
     const char *const *command; /* the user's program and its arguments, given after `--` */
     uint32_t command_count;     /* the number of words in `command`; 0 if there is no program */
     bool has_chaos;
-    uint32_t chaos_kinds; /* a bit for each kind of fault that --chaos may inject */
+    uint32_t chaos_kinds; /* a bit for each kind of fault (lua/host/script_chaos.h) */
     bool has_free_ports;
     bool has_control;
     uint16_t control_port; /* the value of --control-port; 0 selects any free port */

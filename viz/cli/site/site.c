@@ -14,7 +14,7 @@
 #include <string.h>
 #include <strings.h>
 
-/* The maximum scores of a course's built-in scenarios are computed only up to this many, since each needs a run. */
+/* If a course has more built-in scenarios than this, their maximum scores are not computed, since each needs a run. */
 #define COUNTED_MAX 8
 
 static const char *const free_play[] = {"free-play", "empty-nodes"};

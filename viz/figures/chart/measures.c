@@ -302,8 +302,8 @@ static void find_events(const Chart *self, Events *events)
     }
 }
 
-/* Returns the highest row above the chart with room for an event's label, or event_rows if none has. The label begins
- * at *left, which is moved to the right of the event's vertical line at `x` if that place is taken. */
+/* Returns the highest row with room for an event's label, or event_rows if none has. The label begins at *left, which
+ * moves right of the event's vertical line at `x` if it is taken. That line must cross no label of a lower row. */
 static uint32_t place_label(const Chart *self, const float *free_from, float x, float width,
                             float *left)
 {

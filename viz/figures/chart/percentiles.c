@@ -15,8 +15,8 @@ static int compare_spans(const void *left, const void *right)
     return (a > b) - (a < b);
 }
 
-/* Computes the latency percentiles of the drawn clients' successful workload requests. The period begins at the time in
- * the option `since`, or else with the figure. Returns false if there are no requests. */
+/* Computes the latency percentiles of the drawn clients' successful workload requests, ignoring their weights. The
+ * period begins at the time in the option `since`, or else with the figure. Returns false if there are no requests. */
 static bool read_percentiles(const FigureInput *input, SimSpan percentiles[PERCENTILES])
 {
     const RunIndex *index = input->index;

@@ -218,7 +218,7 @@ static void draw_label(const Bands *self, const Segment *segment, TextStyle styl
     diagram_text(diagram, (Point){rect_center(rect).x, rect_center(rect).y - 1}, style, label);
 }
 
-/* Draws a piece of the slot bar, which stands for one range or for scattered slots. */
+/* Draws a piece of the slot bar. For scattered slots, the object's first_slot and last_slot only encode the count. */
 static void draw_segment(const Bands *self, const Segment *segment, bool is_dim)
 {
     Diagram *diagram = self->diagram;

@@ -70,7 +70,7 @@ static bool draw_between(Bands *self, const NetRuleState *rule, const NodePlace 
     array_push(NULL, &self->taken,
                (Rect){fminf(points[1].x, points[2].x) - 12, y - 14,
                       fabsf(points[2].x - points[1].x) + 24, 28});
-    /* Place the fault's symbol halfway or a quarter along the arrow, whichever lies between two columns. */
+    /* Place the fault's symbol halfway or a quarter along the arrow, to keep it off the replication links. */
     if (from->column == to->column && from->row != to->row)
         bands_draw_faulty_link(self, rule, points[0], points[3]);
     else draw_arrow(self, rule, points, (from->column + to->column) % 2 ? 0.5F : 0.25F);

@@ -18,7 +18,7 @@ static void find_holders(Bands *self)
 {
     const Model *model = self->model;
     if (self->is_shown_cluster) memcpy(self->holder, model->holder_host, sizeof(self->holder));
-    else memset(self->holder, 0xFF, sizeof(self->holder));
+    else memset(self->holder, 0xFF, sizeof(self->holder)); /* sets every entry to HOST_NONE */
     for (uint32_t i = 0; i < self->members.count; i++) {
         HostId host = self->members.items[i].look.host;
         const HostModel *host_model = &model->hosts.items[host];
@@ -191,7 +191,7 @@ static void read_faults(Bands *self)
 
 void bands_find_members(Bands *self)
 {
-    memset(self->member_of, 0xFF, sizeof(self->member_of));
+    memset(self->member_of, 0xFF, sizeof(self->member_of)); /* sets every entry to INDEX_NONE */
     for (uint32_t i = 0; i < self->model->hosts.count; i++) {
         if (!bitset_has(self->hosts, i) || figure_is_client(self->input, (HostId)i)) continue;
         Member member = {figure_node_look(self->model, (HostId)i), .predecessor = HOST_NONE,
@@ -395,7 +395,7 @@ static ShardPhase phase_of(const BandShard *shard)
                                                                    : SHARD_CHANGING;
 }
 
-/* Decides which nodes show their PFAIL or FAIL flag: all if only a few have one, and otherwise only slot owners. */
+/* Decides which nodes show their PFAIL or FAIL flag: all if few have one, else only slot owners not yet replaced. */
 static void choose_flags(Bands *self)
 {
     uint32_t flagged = 0;

@@ -55,7 +55,7 @@ static void list_sides(Bands *self)
 {
     const Model *model = self->model;
     uint16_t of_island[HOSTS_MAX];
-    memset(of_island, 0xFF, sizeof(of_island));
+    memset(of_island, 0xFF, sizeof(of_island)); /* sets every entry to INDEX_NONE */
     memset(self->side_of, 0xFF, sizeof(self->side_of));
     for (uint32_t i = 0; i < self->members.count; i++) {
         const Member *member = &self->members.items[i];

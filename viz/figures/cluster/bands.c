@@ -67,7 +67,7 @@ bool cluster_zoom_at(const Diagram *still, Point at, uint32_t *zoom)
     return false;
 }
 
-/* Whether the object is the frame of a partition side. Such objects also carry the figure's zoom and zoom title. */
+/* Whether the object is the frame of a partition side. A cluster's first one stores the default zoom and zoom title. */
 static bool is_band(const DiagramObject *object)
 {
     return object->kind == OBJECT_SHAPE && strcmp(object->name, "band") == 0;

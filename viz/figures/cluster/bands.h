@@ -13,7 +13,7 @@
 #define BAND_ROWS_MAX    6U
 #define BAND_COLUMNS_MAX 64U
 #define BAND_NODE_LEAST  40.0F /* least size of a node that is drawn with its name */
-#define BAND_MARK_PITCH  10.0F /* spacing at which unnamed nodes stay at least 6 px wide */
+#define BAND_MARK_PITCH  10.0F /* spacing of unnamed nodes 6 px wide on the smallest dashboard */
 #define BAND_KEY_HEIGHT  28.0F
 #define BAND_FEW         8U  /* at most this many nodes get the same note or badge */
 #define BAND_NAMED_MAX   24U /* a larger group of nodes is drawn without names */
@@ -47,7 +47,7 @@ typedef struct Member {
     bool is_rolled;        /* a rolling restart or upgrade has restarted the node */
     bool is_silent;        /* the node is frozen, or down without a planned shutdown */
     float least_width;     /* width that the node's name needs; 0: not measured yet */
-    /* The node claims slots with a higher epoch than their present owner, but does not serve them yet. */
+    /* The node claims slots with a higher epoch than their owner, but does not serve them yet; is_replaced is set. */
     bool is_rival;
 } Member;
 
@@ -71,13 +71,13 @@ typedef struct BandShard {
     uint16_t column;                /* index in Bands.columns; INDEX_NONE if zoomed out of view */
     ShardPhase phase;
     ServiceState state; /* the worst result of the shown client's requests to this shard */
-    /* A former owner of the shard's slots to which the shown client still sends requests; else HOST_NONE. */
+    /* A former owner to which the shown client still sends requests, which wait or are refused; else HOST_NONE. */
     HostId stale_entry;
 } BandShard;
 
 typedef struct BandSide {
     uint16_t island;
-    HostId first, observer; /* `observer`: the node whose table represents this partition side */
+    HostId first, observer; /* `observer`: running node whose table is used, or HOST_NONE */
     uint32_t nodes, down, removed, rolled, owners, replaced, clients;
     uint32_t without_quorum; /* slot owners on this partition side that reach no quorum */
     uint32_t in_zone[BAND_ROWS_MAX];
@@ -230,10 +230,10 @@ static inline const char *plural_s(uint64_t count)
 
 /* --- bands.c --- */
 
-/* Draws the layout for many nodes into `frame`. With `is_overview`, it omits clients and the texts beside nodes. */
+/* Draws the layout for many nodes, with backgrounds, into `frame`. An overview omits clients and texts beside nodes. */
 void bands_draw(Diagram *diagram, const FigureInput *input, Rect frame, bool is_overview);
 bool bands_is_taken(const Bands *self, Rect rect);
-uint16_t bands_zoom_of(const Bands *self, const BandShard *shard);
+uint16_t bands_zoom_of(const Bands *self, const BandShard *shard); /* its DiagramObject.zoom */
 FigureText bands_text(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* Returns the first of the texts that is not empty and fits into `width`, or else "". */
 const char *bands_fitting(const Bands *self, TextStyle style, float width, const FigureText *texts,

@@ -234,7 +234,7 @@ static void draw_key(const Cluster *self, const NodeBox *node, uint32_t key, Rec
     bool is_unused = false;
     if (state.exists) look.state = style_of(self, node, key, state);
     else is_unused = !style_of_missing(self, node, key, &state, &look.state);
-    if (is_unused && self->node_count > 1) return;
+    if (is_unused && self->node_count > 1) return; /* only a lone server shows unused key cells */
     FigureText name = figure_text(self->keys[key]), value = figure_text(state.value);
     look.name = name.chars;
     look.label = is_unused ? "" : name.chars;

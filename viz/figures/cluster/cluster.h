@@ -71,8 +71,8 @@ typedef struct Descent {
     bool enters_sideways; /* the arrows enter the node from the side, and not from above */
     bool is_blocked;      /* the network stops the requests */
     bool is_behind;       /* the arrows pass behind another node's range of the slot bar */
-    bool is_bent;         /* below the slot bar, the arrows shift sideways to their node */
-    /* In portrait, the arrows run along the figure's margin to reach a node on another side of the partition. */
+    bool is_bent;         /* below the slot bar, the arrows shift sideways to x = `entry` */
+    /* In portrait, the arrows run along the figure's margin to another partition side, and there go to x = `entry`. */
     bool is_across;
     bool ends_at_bar; /* arrows into another partition side end at that side's slot bar */
     float entry;
@@ -136,7 +136,7 @@ typedef struct Cluster {
     NodeBox nodes[CLUSTER_NODES_MAX];
     ClientBox clients[CLUSTER_CLIENTS_MAX];
     TraceText keys[CLUSTER_KEYS_MAX];
-    const char *zones[CLUSTER_ZONES_MAX]; /* names of the zones that form the rows of nodes */
+    const char *zones[CLUSTER_ZONES_MAX]; /* names of the rows of nodes, if zone_count > 0 */
     uint32_t side_count, column_count, node_count, client_count, key_count, zone_count;
     /* A request passes a client on another partition side, so all arrows run below the clients. */
     bool shares_lanes;

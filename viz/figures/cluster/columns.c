@@ -97,8 +97,8 @@ static bool share(float *widths, uint32_t count, float total)
     return fits;
 }
 
-/* Places the only shard of a partition side below its slot range; without a partition, halfway between that range and
- * the middle of the slot bar. `writes` is the column for its unreplicated writes, or NULL. */
+/* Places the only shard of a partition side below its slot range; without a partition, halfway from there to the
+ * middle. The shard does not move when `writes`, the column for its unreplicated writes (or NULL), appears. */
 static void place_single_shard(Cluster *self, Column *shard, Column *writes)
 {
     Rect bar = self->sides[shard->side].bar;

@@ -118,7 +118,7 @@ bool compact_is_outside(const Cluster *cluster, HostId host);
 /* Adds to `listers` each other cluster member whose node table has `host`, even under an ID from before a reset. */
 void compact_find_listers(const Cluster *cluster, HostId host,
                           uint64_t listers[BITSET_WORDS_HOSTS]);
-/* Whether the learner has yet to discover the node's role. It is then drawn between the primaries and the replicas. */
+/* Whether the learner has yet to discover the node's role or a replica of it. It is then drawn between the two rows. */
 bool compact_hides_role(const Cluster *cluster, const NodeBox *node);
 void compact_find_notes(Compact *self, uint32_t index); /* call after compact_find_keys */
 void compact_add_note(NodeLabels *labels, Note note);
@@ -175,7 +175,7 @@ uint32_t compact_hop_hosts(const Cluster *cluster, HostId hosts[COMPACT_HOPS]);
 void compact_draw_hops(const Cluster *cluster, Rect room, const Landing *landings);
 /* Draws the typed command in one row without arrows: each node stands between its request and its reply. */
 void compact_draw_hop_pills(const Cluster *cluster, Rect row);
-void compact_land(Route *route, Landing landing, float x);
+void compact_land(Route *route, Landing landing, float x); /* extends an arrow down to its node */
 Rect compact_segment(const Point ends[2]);
 
 /* --- compact_fans.c --- */

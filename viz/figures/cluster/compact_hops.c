@@ -18,12 +18,12 @@
 #define CLIENT_STEP  3.0F
 #define ROW_ARROW    22.0F
 #define COST_OVERLAP 1000.0F
-/* The penalty, when layouts are compared, for drawing the redis-cli client away from its usual place. */
+/* A layout's penalty for moving redis-cli from its usual place. A label's penalty is about the rank of its place. */
 #define COST_MOVE 3.5F
 
 typedef struct Message {
     FigureText text;
-    PillLook look;  /* the style of the message's label */
+    PillLook look;  /* the style of the message's label, without its text */
     uint32_t order; /* the message's position in the animation, from 0 */
     bool has_arrow;
     Route route; /* the arrow's points, starting at redis-cli even for a reply */

@@ -199,8 +199,8 @@ static bool find_election(Compact *self, Records starts, bool has_notes)
     return true;
 }
 
-/* Adds the summary line "Can vote:" while some primary cannot vote. In a diagnosis task, that could give the answer
- * away, so the line appears only after the learner's commands have revealed the owners of all slots. */
+/* Adds the summary line "Can vote:" while some primary cannot vote. So as not to give a diagnosis task away, the
+ * learner must have found all slot owners, and a mere suspicion (PFAIL) counts only once the task names nodes. */
 static void find_voters(Compact *self)
 {
     const Cluster *cluster = self->cluster;

@@ -90,7 +90,7 @@ void compact_draw_tallies(const Compact *self)
     if (room.h <= 0) return;
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "tallies");
     draw_rect(&diagram->list, rect_inset(room, -2, -1), 6, diagram->colors.panel, STROKE_NONE);
-    /* If only one of two summary lines fits, omit the first if it is a failover's timeline or lists no members. */
+    /* If only one of two lines fits, omit a first that lists no members, or is a timeline followed by its election. */
     const NodeTally *first = &self->tallies[0];
     bool skips_first = self->tally_count > 1 && room.h <= COMPACT_TALLY &&
                        (first->failure ? self->tallies[1].subject != HOST_NONE

@@ -53,7 +53,7 @@ uint32_t cluster_find_groups(const FigureInput *input, uint8_t group_of[HOSTS_MA
     HostId first[HOSTS_MAX], next[HOSTS_MAX]; /* the nodes with slots, as a list for each cluster */
     uint32_t count = 1;
     memset(of_cluster, UINT8_MAX, sizeof(of_cluster));
-    memset(first, 0xFF, sizeof(first));
+    memset(first, 0xFF, sizeof(first)); /* sets every entry to HOST_NONE */
     for (uint32_t host = 0; host < model->hosts.count; host++) {
         const HostModel *host_model = &model->hosts.items[host];
         if (host_model->cluster >= HOSTS_MAX || host_model->slots == SLOTS_EMPTY) continue;

@@ -17,7 +17,7 @@
 #define PILL_GAP       10.0f
 #define PILL_WIDTH_MIN 90.0f
 #define PILL_WIDTH_MAX 520.0f
-#define MOVE_COST      0.02f /* penalty per px that clients move off their default x */
+#define MOVE_COST      0.02f /* penalty per px that clients move; 1 px that labels lack is 1 */
 #define ASIDE_COST     7.0f  /* penalty for labels beside their arrows, not on them */
 #define LACKING_MAX    8.0f  /* a layout is good enough if labels lack at most this many px */
 

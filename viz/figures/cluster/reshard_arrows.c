@@ -14,7 +14,7 @@
 #define FLOWS_MAX    (RESHARD_COLUMNS_MAX * RESHARD_COLUMNS_MAX)
 
 typedef struct Flow {
-    PairProgress sum;    /* the summed progress of all slot moves that the arrow stands for */
+    PairProgress sum;    /* summed over the arrow's pairs; `from` and `to` are the first pair's */
     uint32_t columns[2]; /* the arrow's column in the row of sources, and in that of targets */
     float x[2], width;
     Rect label;

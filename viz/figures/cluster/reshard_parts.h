@@ -25,8 +25,8 @@ typedef struct ReshardRow {
     HostId hosts[HOSTS_MAX]; /* from left to right */
     uint32_t host_count;
     PairProgress sums[HOSTS_MAX]; /* by host: the totals of its moves */
-    uint8_t column_of[HOSTS_MAX];
-    float x_of[HOSTS_MAX]; /* by host: its x within a group of nodes; 0 if not drawn */
+    uint8_t column_of[HOSTS_MAX]; /* by host: its index in `columns` */
+    float x_of[HOSTS_MAX];        /* by host: its x within a group of nodes; 0 if not drawn */
     ReshardColumn columns[RESHARD_COLUMNS_MAX];
     uint32_t count;
     bool is_grouped;
@@ -46,7 +46,7 @@ typedef struct Reshard {
     ReshardRow sources, targets;
 } Reshard;
 
-/* Reads the owners, sources and targets of the migrations `first` to `last`, and sets the diagram's palette. */
+/* Reads slot owners, sources and targets, and sets the palette. `diagram`, `input`, `first` and `last` must be set. */
 void reshard_read(Reshard *self);
 void reshard_order(Reshard *self); /* sorts sources and targets; their column counts must be set */
 void reshard_add(PairProgress *sum, const PairProgress *pair);

@@ -28,7 +28,7 @@ static bool claims_before(const Cluster *self, const Side *side, uint32_t slot, 
 
 static void find_owners(const Cluster *self, const Side *side, HostId *owners)
 {
-    memset(owners, 0xFF, SLOT_COUNT * sizeof(*owners));
+    memset(owners, 0xFF, SLOT_COUNT * sizeof(*owners)); /* sets every entry to HOST_NONE */
     for (uint32_t i = 0; i < self->model->hosts.count; i++) {
         HostId host = (HostId)i;
         SlotsId claim = cluster_host_model(self, host)->slots;

@@ -69,7 +69,7 @@ typedef struct Diagram {
     const TextMetrics *metrics;
     ShardPalette palette;
     Theme colors;     /* the theme, with weaker text colours while in_focus is false */
-    Color background; /* the colour behind the objects that are drawn next */
+    Color background; /* the colour behind the next objects drawn; initially colors.stage */
     bool in_focus;
     bool is_dense; /* nodes and clients are tighter, and text goes down to TEXT_SIZE_DENSE */
 } Diagram;
@@ -80,8 +80,8 @@ void diagram_begin(Diagram *diagram, const TextMetrics *metrics, const ShardPale
 void diagram_finish(Diagram *diagram);
 void diagram_deinit(Diagram *diagram);
 
-/* Starts an object: everything drawn into diagram->list until the next call belongs to it. Animations match objects by
- * their id, a hash of `kind`, `host` and `name`. The result is valid until the next call. */
+/* Starts an object, which gets all that is drawn into diagram->list until the next call. Animations match objects by
+ * id, a hash of `kind`, `host` and `name`, and equal ids in their order. The result is valid until the next call. */
 DiagramObject *diagram_object(Diagram *diagram, ObjectKind kind, HostId host, const char *name);
 /* The first object of a kind with this host (HOST_NONE: any) and name (NULL: any), or NULL. */
 const DiagramObject *diagram_find(const Diagram *diagram, ObjectKind kind, HostId host,

@@ -116,7 +116,7 @@ typedef enum RangeState {
     RANGE_PLANNED,     /* slots that are only planned or claimed: a dashed outline */
     RANGE_UNREACHABLE, /* its owner is on another side of a partition */
     RANGE_NOT_SERVED,  /* its owner is down, or there is none */
-    RANGE_SERVED,      /* from here on, the states say what a request for the slots gets */
+    RANGE_SERVED,      /* from here on: what a request gets, in the order of ServiceState */
     RANGE_AT_RISK,
     RANGE_DEGRADED,
     RANGE_PAUSED,
