@@ -27,9 +27,9 @@ typedef enum MarkKind {
     MARK_THAWED,
     /* A host's node timeout changes; Mark.value: the new timeout in ms. The initial timeout is in HostTrack. */
     MARK_TIMEOUT,
-    MARK_SUSPECTED, /* Mark.other is flagged PFAIL; kept only for the first few nodes that do so */
+    MARK_SUSPECTED, /* a node flags Mark.other PFAIL; only the first few such nodes are kept */
     MARK_FAILED,    /* a node flags the peer Mark.other as FAIL */
-    MARK_CLEARED,   /* Mark.other loses PFAIL or FAIL; kept only for the first few observers */
+    MARK_CLEARED,   /* a node clears PFAIL or FAIL on Mark.other; the first few are kept */
     MARK_DELAYED,   /* a replica schedules an election; Mark.value: its delay */
     MARK_ASKED,     /* a replica requests votes; Mark.value: the epoch */
     MARK_WON,       /* a replica wins an election; Mark.value: the epoch */
@@ -37,7 +37,7 @@ typedef enum MarkKind {
     MARK_VOTE,      /* a primary votes for the candidate Mark.other in the epoch Mark.value */
     MARK_ROLE,      /* a node changes role; Mark.other: its primary, Mark.value: a RoleReason */
     MARK_STATE,     /* a node's cluster_state changes; Mark.value: the new ClusterState */
-    /* The slots for which a host accepts writes change; Mark.value: the id of the new slot set in History.accepted. */
+    /* A host's set of writable slots changes; Mark.value: the id of the new set in the pool History.accepted. */
     MARK_CLAIM,
     MARK_CARRIES,   /* the node Mark.other now belongs to the shard Mark.value */
     MARK_FOUNDED,   /* the node Mark.other is the first of the new shard Mark.value */
@@ -85,7 +85,7 @@ typedef struct HostTrack { /* a host's state at the last record that the History
     Membership membership;
     uint64_t knows[BITSET_WORDS(NODES_MAX)];
     OpenTrack *open;  /* its MIGRATING and IMPORTING slots; NULL if it has never had any */
-    uint32_t accepts; /* the slots that it accepts writes for; id in History.accepted */
+    uint32_t accepts; /* the host's writable slots, as an id in the pool History.accepted */
 } HostTrack;
 
 typedef struct NodeTrack {
@@ -93,7 +93,7 @@ typedef struct NodeTrack {
     uint16_t shard;
     uint16_t ordinal;     /* 1 for the first node created on its host, and so on */
     uint32_t doubted;     /* roughly how many other nodes flag this node PFAIL */
-    uint32_t cleared;     /* how often a peer has cleared its flag on it since one last set PFAIL */
+    uint32_t cleared;     /* how many times peers have unflagged this node since its last PFAIL */
     uint64_t adopted_seq; /* the record at which another host took over this node's ID; 0 if none */
     HostId former_host;   /* the node's host before another one took over its ID */
 } NodeTrack;
@@ -103,7 +103,7 @@ typedef struct StepList { /* the planned steps of an operation such as a rolling
     ARRAY_OF(OperationStep) steps; /* without their texts (`words`), which point into the trace */
 } StepList;
 
-typedef struct StepNews { /* an operation begins one of its steps, or a new wait within a step */
+typedef struct StepNews { /* an operation such as a rolling restart begins a step or a wait */
     uint64_t seq;
     SimTime time;
     uint16_t step; /* the operation's current step, counted from 1 */
@@ -226,7 +226,7 @@ typedef struct History {
     uint32_t next_watched, running; /* `running`: the number of running processes */
     ClientParts parts;
     uint64_t answered_seq; /* the record at which the first client request ended; 0 if none has */
-    /* Nonzero while slots migrate: MIGRATING and IMPORTING states, plus running atomic migrations and reshard plans. */
+    /* Counts the MIGRATING and IMPORTING states, atomic migrations and reshards in progress; 0 if no slot is moving. */
     uint32_t open_marks;
     BitPool *accepted;            /* the sets of slots for which nodes accept writes */
     uint16_t writers[SLOT_COUNT]; /* how many nodes accept writes for each slot */
@@ -256,8 +256,8 @@ void history_carry(History *history, NodeId node, uint16_t shard, const TraceRec
 /* Reads an OPERATION_* record, such as those of redis-cli --cluster (operation.c). */
 void history_operation(History *history, const TraceRecord *record);
 void operations_deinit(History *history);
-/* Returns the operation, such as a reshard, that a migration belongs to. If there is none, the result describes the
- * migration itself, and its `seq` is 0 if the slots move without a plan. */
+/* Returns the operation, such as a reshard, that a migration belongs to. Without one, it returns a stand-in with the
+ * migration's own times, whose `seq` is 0 if the number of slots to move was not known in advance. */
 OperationTrack history_command(const History *history, const SlotMigration *migration);
 /* Updates the History from an ATOMIC_MIGRATION record, which reports one phase of an atomic slot migration. */
 void history_atomic(History *history, const TraceRecord *record);
@@ -276,12 +276,11 @@ void history_pair(History *history, HostId source, HostId target, const TraceRec
 void history_open_marks(History *history, int32_t change, const TraceRecord *record);
 /* Updates History.opened from a SLOT_OPENED, SLOT_KEYS or SLOT_CLOSED record. */
 void history_opened_slot(History *history, const TraceRecord *record);
-/* This function and the next four add the events of migrating slots to History.slot_news. In order, they read the
- * records SLOT_OPENED/KEYS/CLOSED, PEER_SLOTS, a change of a process's status, REDIRECTED, and CLIENT_MAP. */
+/* Adds the event in a SLOT_OPENED, SLOT_KEYS or SLOT_CLOSED record to History.slot_news, the log of migrating slots. */
 void history_slot_news(History *history, const TraceRecord *record);
-void history_hears(History *history, const TraceRecord *record);
+void history_hears(History *history, const TraceRecord *record); /* reads a PEER_SLOTS record */
 void history_set_status(History *history, const TraceRecord *record, ProcessStatus status);
-void history_sent_on(History *history, const TraceRecord *record);
+void history_sent_on(History *history, const TraceRecord *record); /* reads a REDIRECTED record */
 void history_client_learns(History *history, const TraceRecord *record, const char *changes);
 void history_real(History *history, const TraceRecord *record); /* reads a REAL_CLIENTS record */
 void history_real_deinit(History *history);

@@ -35,7 +35,7 @@ typedef struct Shard {
 typedef struct Island { /* hosts that reach each other in both directions */
     uint16_t number;    /* the island's index; islands are ordered by their lowest HostId */
     uint16_t hosts;     /* number of running hosts */
-    uint16_t voters;    /* primaries with slots on this side of the partition, per `observer` */
+    uint16_t voters; /* primaries with slots on this side of the partition, as one node sees it */
     uint16_t size; /* primaries with slots in the whole cluster, as the host `observer` believes */
     bool has_majority; /* a majority of the primaries with slots runs on this side */
     /* The host whose node table is used to count this island's primaries; HOST_NONE if no process runs there. */
@@ -79,7 +79,7 @@ typedef struct HostModel {
     /* The host belongs to a cluster other than the one shown. A cluster is a group of nodes that know each other and
      * have slots. */
     bool is_apart;
-    /* is_primary, primary and slots are what the node believes, or if it is dead, the largest agreeing group. */
+    /* Role and slots are as the node believes or, if it is dead, as the largest group of agreeing nodes does. */
     bool is_primary;
     NodeId primary; /* NODE_NONE for primaries */
     SlotsId slots;  /* SLOTS_EMPTY for replicas */
@@ -92,7 +92,7 @@ typedef struct HostModel {
     bool accepts;          /* the node would accept a write for its slots now */
     DeadlineKind deadline; /* the pending timer that the view counts down for this host */
     SimTime deadline_at, deadline_from;
-    /* For DEADLINE_WRITE_STOP: deadline_at is only an upper bound, because the trace has no pings. */
+    /* The time at which this primary will stop accepting writes is only an upper bound, as the trace has no pings. */
     bool deadline_at_latest;
     /* For DEADLINE_PONG and DEADLINE_WRITE_STOP: the peer whose reply is awaited; otherwise NODE_NONE. */
     NodeId deadline_peer;
@@ -199,7 +199,7 @@ typedef struct ProcedureModel {
 #define MIGRATION_PAUSE (10 * SIM_SEC)
 typedef struct MigrationNode {
     HostId host;
-    /* The node joined the migration as a target, not a source. This stays even if it later gives slots away. */
+    /* The node first took part in the migration as a target. This stays true even if it later gives slots away. */
     bool is_target;
     SimTime since;
     /* The migration's round. A new one begins when, after a pause, slots move in the opposite direction. */
@@ -236,13 +236,13 @@ typedef struct Model {
     uint32_t opinions;                  /* number of different slot tables in the cluster shown */
     ARRAY_OF(HostModel) hosts;          /* by HostId */
     ARRAY_OF(OpenSlotModel) open_slots; /* MIGRATING or IMPORTING on any node; sorted by slot */
-    uint16_t owner_shard[SLOT_COUNT];   /* the shard of each slot's holder_host, or SHARD_NONE */
+    uint16_t owner_shard[SLOT_COUNT];   /* the shard of each slot's owner, or SHARD_NONE */
     /* Each slot's owner, running or not: normally the host that claims it with the highest epoch. HOST_NONE if none. */
     HostId holder_host[SLOT_COUNT];
     HostId owner_host[SLOT_COUNT]; /* the host that would accept a write now, or HOST_NONE */
     /* A second host that would accept a write (the slot is contested), or HOST_NONE. */
     HostId second_host[SLOT_COUNT];
-    uint32_t covered;                /* number of slots whose owner (holder_host) is running */
+    uint32_t covered;                /* number of slots whose owner is running */
     ARRAY_OF(VersionModel) versions; /* empty if all nodes have always run one version */
     ElectionModel election;
     OperationModel operation;
@@ -374,7 +374,7 @@ typedef struct LaneSpan {
     bool open;      /* the bar has not ended, and is drawn up to now */
     uint16_t shard; /* the shard whose colour the span has; SHARD_NONE for a neutral colour */
     LaneTexture texture;
-    uint16_t toward; /* the shard whose colour the dots or stripes have: a migration's target */
+    uint16_t toward; /* a migration target's shard; its colour dots or stripes the bar */
 } LaneSpan;
 
 /* The quantity that a lane (row) of the timeline plots as a curve, in addition to its bars and ticks. */
@@ -399,14 +399,14 @@ typedef struct Lane {
     uint16_t curve_shard;      /* the shard whose colour the curve has, or SHARD_NONE */
     uint32_t high;             /* the curve's value at the top edge of the lane */
     ARRAY_OF(uint32_t) values; /* the curve: one value for each interval up to now */
-    uint16_t under_shard;      /* for CURVE_KEYS: the source's shard, which colours `under` */
+    uint16_t under_shard;      /* for CURVE_KEYS: the source's shard, for the rear curve's colour */
     /* For CURVE_KEYS: the keys at source and target together, drawn behind `values`. */
     ARRAY_OF(uint32_t) under;
 } Lane;
 
 typedef struct LaneMoving { /* a single migrating slot, which gets its own rows in the timeline */
     bool is_shown;
-    bool hides_owner; /* hide who believes in which owner, because the learner is being asked */
+    bool hides_owner; /* hide which nodes know the new owner, as a question asks about it */
     uint16_t slot;
     HostId source, target;
     SimTime since;
@@ -439,8 +439,7 @@ void lanes_deinit(Lanes *lanes);
  * danger, ">" a bar that has not ended, and "~" an expected event. */
 void lanes_dump(const Lanes *lanes, Text *out);
 
-/* Returns false if the trace does not record the conditions of servers, such as pauses. A model that a test has filled
- * in has no trace, and counts as having observations. */
+/* Whether the trace records the conditions of servers, such as pauses. Also true for a test's model without a trace. */
 static inline bool model_has_observations(const Model *model)
 {
     return !model->trace || trace_has_observations(model->trace);

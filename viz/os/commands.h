@@ -23,8 +23,8 @@ const char *cli_served_scenario(const CommandLine *line);
 bool cli_branch_change(const CommandLine *line, Text *lua, uint64_t *seed, Error *err);
 /* Returns true for a `fork` without --do, --rule, --profile or --reseed; its --seed then reseeds the second branch. */
 bool cli_seed_is_change(const CommandLine *line);
-/* cli_beat parses --beat, which counts from 1. It gives 0 without the option; with allows_all, also for "all". */
 #define CLI_END_CARD UINT32_MAX /* the result for "--beat end", accepted only with allows_all */
+/* Parses the option --beat, which counts from 1. *beat is 0 without the option, and for "all" if `allows_all`. */
 bool cli_beat(const CommandLine *line, bool allows_all, uint32_t *beat, Error *err);
 void cli_describe_missing_beat(const char *path, uint32_t beat, uint32_t count, Error *err);
 

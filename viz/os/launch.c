@@ -26,9 +26,9 @@ static const int forwarded[] = {SIGINT,  SIGTERM, SIGHUP, SIGQUIT, SIGUSR1, SIGU
 };
 
 struct Launch {
-    pid_t pid;   /* of the user's command; also the ID of its process group */
-    pid_t guard; /* a helper process that ends the user's command if this process dies */
-    int start;   /* a pipe for the command's environment variables; closing it starts the command */
+    pid_t pid;      /* of the user's command; also the ID of its process group */
+    pid_t guard;    /* a helper process that ends the user's command if this process dies */
+    int start;      /* pipe that sends the environment to the forked child, which execs on EOF */
     int lifeline;   /* a pipe to the guard process, which sees EOF on it if this process dies */
     int terminal;   /* the controlling terminal, or -1 */
     Text variables; /* environment variables for the command: NUL-terminated names and values */

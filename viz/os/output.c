@@ -54,8 +54,8 @@ static bool refuse_errno(const char *name, int number, Error *err)
 
 /* --- inputs --- */
 
-/* Returns true if the file `about` is this input. Equal inode numbers are not enough, since a deleted file's is reused,
- * as when an editor saves a scenario. So the file must also be unchanged, or still have the input's name. */
+/* Whether `about` is the stat() data of this input file. An equal inode number is not enough, because it is reused
+ * after a deletion, as when an editor saves. So the file must also be unchanged, or still have the input's name. */
 static bool is_input(const Protected *input, const struct stat *about)
 {
     struct stat now;

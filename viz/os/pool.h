@@ -28,8 +28,8 @@ typedef struct Pool {
 /* Runs all tasks. Returns false and sets *err if no process can be started. */
 bool pool_run(const Pool *pool, Error *err);
 
-/* Limits the CPU time and additional memory of the calling task, in a pool with is_isolated. Exceeding the time gives
- * POOL_CRASHED with SIGXCPU; exceeding the memory, with signal 0. Lower inherited limits stay. */
+/* Limits the CPU time and additional memory of the calling task, which must have its own process (Pool.is_isolated). A
+ * task that exceeds them ends as POOL_CRASHED, with SIGXCPU for time or signal 0 for memory. No limit is raised. */
 void pool_limit_task(uint32_t cpu_seconds, size_t more_memory);
 
 #endif

@@ -19,7 +19,7 @@
 
 typedef struct Candidate {
     HostId host;
-    /* The ELECTION_STARTED record of the latest election; seq is 0 if there is none, or the next is scheduled. */
+    /* The candidate's latest ELECTION_STARTED record; its seq is 0 if there is none, or a retry has been scheduled. */
     TraceRecord election;
     uint32_t votes, refusals;
     Point at;
@@ -177,7 +177,7 @@ static void draw_message(const Race *self, const Candidate *candidate, uint32_t 
     }
 }
 
-/* Draws a candidate's value of the figure's first key. */
+/* Draws the value that a candidate has stored for the key in the figure's option `key`. */
 static void draw_copy(const Race *self, HostId host, Point left)
 {
     const FigureInput *input = self->input;

@@ -101,7 +101,7 @@ static void draw_frames(const Copies *self)
     }
 }
 
-/* Whether the comparison with Raft shows a rejected vote: a node without the write asks a running node that has it. */
+/* Whether to draw a vote that Raft would refuse: one replica lacks the last write, and a running node has it. */
 static bool is_rejecting(const Copies *self)
 {
     if (!self->is_raft || self->stored == self->members) return false;
@@ -168,7 +168,7 @@ static void draw_column(const Copies *self, uint32_t index)
     DiagramObject *drawn =
         diagram_key(diagram, card,
                     (Rect){x - width / 2, rect_bottom(self->row) - KEY_HEIGHT, width, KEY_HEIGHT});
-    /* Raft would have kept a crashed node's copy on disk. That copy is hypothetical, so it is no OBJECT_KEY. */
+    /* Under Raft, a crashed node would still have the key on disk. In this run it has not, so draw a mere shape. */
     if (self->is_raft && look.is_down) drawn->kind = OBJECT_SHAPE;
 }
 

@@ -160,7 +160,7 @@ static const Fault *fault_at(const FigureInput *input, HostId subject, uint64_t 
     return cut;
 }
 
-/* Whether a suspicion is void: the host has a new node ID, and the suspecting node no longer flags the old one. */
+/* Whether a SUSPECTED record no longer matters: `host` now has a new node ID, and the old ID is no longer flagged. */
 static bool is_obsolete(const TraceState *state, const TraceRecord *suspicion, HostId host)
 {
     NodeId peer = suspicion->u.SUSPECTED.peer;
@@ -220,7 +220,7 @@ static void find_promotion(Failover *self, const FigureInput *input)
     const Failovers *failovers = &input->index->facts->failovers;
     const Model *model = input->model;
     uint16_t shard = model_shard_of(model, self->subject);
-    /* If the node still owns its shard, any promotion that replaced it was in an earlier cluster on the same hosts. */
+    /* A primary that still owns its shard was not replaced; skip failovers of earlier clusters on the same hosts. */
     if (shard < model->shards.count && model->shards.items[shard].owner == self->subject) return;
     for (uint32_t i = array_until(&failovers->promotions, model->state.seq); i-- > 0;) {
         const Promotion *promotion = &failovers->promotions.items[i];

@@ -15,7 +15,7 @@
 #define COLUMN_GAP   90.0f /* largest gap between the nodes and the quorum meters beside them */
 #define NODES_WIDTH  690.0f
 #define NODES_HEIGHT 330.0f
-#define NODES_SNUG   290.0f /* a higher area for the nodes has room for labels below the replicas */
+#define NODES_SNUG   290.0f /* above this height, room is left for labels below the replicas */
 #define NOTE_ROOM    28.0f
 #define TOP_MARGIN   12.0f
 #define ROW_GAP      14.0f /* gap above the bar that shows the phases of the outage */
@@ -106,7 +106,7 @@ void election_figure_draw(Diagram *diagram, const FigureInput *input)
 Cue election_figure_cue(const FigureInput *input, const TraceRecord *record)
 {
     switch ((int)record->type) {
-    case TRACE_PEER_FLAGS: /* a node records its PFAIL flag before it records SUSPECTED */
+    case TRACE_PEER_FLAGS: /* PFAIL appears with this record, just before the SUSPECTED record */
         return record->u.PEER_FLAGS.flags & FLAG_PFAIL &&
                        figure_is_voter(input->model, record->host)
                    ? CUE_CONCURRENT

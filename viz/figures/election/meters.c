@@ -62,8 +62,8 @@ static void draw_voter(Diagram *diagram, const Voters *meter, Voter voter, const
         draw_mark(diagram, meter, voter.state, (Point){left + MARK_WIDTH / 2 - 1, center.y});
 }
 
-/* Whether a voter's box gets a symbol, such as a cross. Where the boxes count failure reports, a node that is
- * unreachable but up gets no cross, which would seem to confirm that it has failed. */
+/* Whether the box that stands for a voter gets a symbol, such as a cross. When failure reports are counted, a voter
+ * that is unreachable but up gets none, because a cross would suggest that it has really failed. */
 static bool is_marked(const Model *model, const Voters *meter, Voter voter)
 {
     if (voter.state != VOTER_SILENT) return voter.state != VOTER_PENDING;

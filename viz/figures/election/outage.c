@@ -10,7 +10,7 @@
 #define TICKS_HEIGHT   30.0f
 #define BAR_HEIGHT     42.0f
 #define CLIENT_ROW     62.0f
-#define HEIGHT_FOR_ROW 390.0f /* a lower figure omits the row that shows a client's requests */
+#define HEIGHT_FOR_ROW 390.0f /* least height of the figure for a row of client requests */
 #define CAUSE_WIDTH    170.0f /* left of the outage's bar, for a cause such as "n1 is cut off" */
 #define GUTTER         84.0f  /* room right of the outage's time bar, for the number of errors */
 #define NAME_ROW       26.0f  /* in portrait, room for the name of the outage's last phase */
@@ -113,7 +113,7 @@ static Moment write_stop(const FigureInput *input, const Failover *failover)
     return (Moment){0};
 }
 
-/* When the candidate's election has timed out. */
+/* Returns the moment at which the candidate's latest election timed out; its seq is 0 if that has not happened. */
 static Moment expiry(const FigureInput *input, const Failover *failover)
 {
     TraceRecord record;
@@ -266,7 +266,7 @@ static void draw_ticks(Diagram *diagram, const FigureInput *input, const Failove
         float width = diagram_text_width(diagram, style, text);
         float at = x_of(axis, phases->items[i].from),
               left = fminf(at - width / 2, limit - 12 - width);
-        /* Omit this phase's time if the previous phase is too narrow for its name, and needs this room for a label. */
+        /* Omit the start time of this phase of the outage if the previous phase needs the room for its name. */
         bool is_hidden = i + 1 < phases->count && i > 1 && phase->is_named && !phase[-1].is_named;
         if (is_hidden || left + width < at - 2 || left < axis->x + 12) continue;
         diagram_label(diagram, (Point){left, y}, style, "%s", text);

@@ -71,7 +71,7 @@ static void draw_flag(Diagram *diagram, HostId host, uint16_t flag, Rect node, R
     float width = diagram_flag_width(diagram, kind, text);
     Rect beside = {rect_right(node) + 1, node.y - 9, width - 5, FLAG_HEIGHT};
     Point at = {rect_right(node) - 4, node.y + 8};
-    Rect needed = beside; /* widen it, so that a small neighbour has room for its own flag */
+    Rect needed = beside; /* widened below, to leave room for the next node's PFAIL or FAIL label */
     needed.w += fmaxf(width - node.w - 6, 0);
     if (!arrows_have_room(diagram, needed) || rect_right(beside) > rect_right(room) + 4)
         at = (Point){rect_right(node) + 12 - width,
@@ -146,8 +146,8 @@ static HostId sole_decider(const FigureInput *input, const Failover *failover)
     return is_new ? failover->decider : HOST_NONE;
 }
 
-/* Labels the voters that suspect the failed node or refuse client requests, and adds them to `noted`. During an
- * election, the label "refuses" would seem to be about the vote, so it is left out. */
+/* Labels the voters that suspect the failed node or refuse client requests, and adds the labelled hosts to `noted`. The
+ * label "refuses" is left out during an election, where it would be misread as a refused vote. */
 static void draw_opinions(Diagram *diagram, const FigureInput *input, const Failover *failover,
                           Rect room, uint64_t *noted)
 {
@@ -315,7 +315,7 @@ Arrow protocol_ballot(const FigureInput *input, const TraceRecord *election, Hos
     return arrow;
 }
 
-/* Adds arrows for the vote requests and votes of one election; for a rival of the main candidate, only the votes. */
+/* Adds arrows for one election's vote requests and votes. If several replicas compete, only one gets request arrows. */
 static void add_election(Arrows *arrows, const Diagram *diagram, const FigureInput *input,
                          const Failover *failover, const TraceRecord *election)
 {

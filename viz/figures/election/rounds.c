@@ -15,7 +15,7 @@
 
 typedef struct WaitLane {
     TraceRecord record; /* the host's last vote request (as a candidate) or vote (as a voter) */
-    SimTime end;        /* when the host may ask or vote again, but no later than now */
+    SimTime end;        /* end of the host's wait before it asks or votes again; at most now */
 } WaitLane;
 
 typedef struct Round {

@@ -40,7 +40,7 @@ static bool is_silent(const FigureInput *input, HostId host, HostId listener, ui
     return false;
 }
 
-/* Adds to `meter` a voter for each owner of slots at record `seq`: the present owners, with later failovers undone. */
+/* Adds to `meter` the primaries that had slots at record `seq`, which it finds by undoing the failovers since then. */
 static void add_voters(Voters *meter, const FigureInput *input, HostId listener, uint64_t seq)
 {
     const Model *model = input->model;
@@ -113,8 +113,8 @@ static uint64_t last_start(const FigureInput *input, HostId host, uint64_t until
     return records_last_of(starts, host).seq;
 }
 
-/* Counts the failure reports about the failed node that a record adds. Records are read backwards, so reporters in
- * `seen`, whose report a later record has added or removed, are skipped. */
+/* Counts the failure reports about the failed node that `record` adds. The caller goes from new records to old ones,
+ * and only each reporter's newest change counts; `seen` is the set of reporters already dealt with. */
 static void count_change(Voters *meter, const Model *model, const Failover *failover,
                          const TraceRecord *record, uint64_t *seen)
 {

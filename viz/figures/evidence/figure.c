@@ -144,7 +144,7 @@ static float line_height(const Evidence *self, const Line *line)
                  has_chip(self, line) ? chip : 0);
 }
 
-/* Returns the height of the panel that begins with line `first`, and sets *end to the first line of the next panel. */
+/* Returns the height of the box of quoted output that begins at line `first`. Sets *end to the line after that box. */
 static float panel_height(const Evidence *self, uint32_t first, uint32_t *end)
 {
     float height = 2 * PADDING;

@@ -43,7 +43,8 @@ static Line *add_line(Console *self, uint64_t seq)
     return &self->lines[self->count++];
 }
 
-/* Adds a line for the last redis-cli --cluster operation. Returns the record after which to list single commands. */
+/* Adds one line for the last redis-cli --cluster operation, in place of the commands that it sent. Returns the number
+ * of the record after which the operator's commands are listed individually again. */
 static uint64_t add_operation(Console *self)
 {
     const FigureInput *input = self->input;
@@ -64,7 +65,7 @@ static uint64_t add_operation(Console *self)
     return has_ended ? ended.seq : input->model->state.seq;
 }
 
-/* Sets line->reply to the first line of the server's reply. In an Exchange, a line break has become two spaces. */
+/* Sets line->reply to the first line of the server's reply. exchange->reply has two spaces for each line break. */
 static void set_reply(const FigureInput *input, Line *line, const Exchange *exchange)
 {
     const char *reply = exchange->has_reply ? exchange->reply : exchange->ended ? "no reply" : "";
@@ -175,7 +176,7 @@ static void draw_line_of(Diagram *diagram, const FigureInput *input, const Line 
         diagram_label(diagram, at, style, "\xE2\x86\x92 %s", line->reply);
 }
 
-/* Draws the latest commands that fit. A narrow figure has no operator's laptop, so a spare row names the program. */
+/* Draws the operator's latest commands that fit. In a narrow figure, a spare row says which program sent them. */
 static void draw_lines(Diagram *diagram, const Console *self, Rect rect)
 {
     bool is_narrow = figure_is_narrow(self->input);

@@ -219,8 +219,8 @@ static void find_first_suspicion(Fact *fact, const FigureInput *input)
     }
 }
 
-/* Returns the heartbeat to show if none has carried the gossiped fact: the first of the beat, or else of the figure.
- * Returns 0 if one will carry it later in this beat, so that a beat shows only one heartbeat. */
+/* Chooses a heartbeat to show while none has carried the fact that the figure follows: the beat's first, or else the
+ * first since the figure appeared. Returns 0 if the fact arrives later in this beat; that heartbeat is shown then. */
 static uint64_t plain_heartbeat(const Fact *fact, const FigureInput *input)
 {
     TraceRecord record;
@@ -236,7 +236,7 @@ static uint64_t plain_heartbeat(const Fact *fact, const FigureInput *input)
 
 /* --- forgotten nodes --- */
 
-/* Newer servers spread FORGET's 60 s ban by gossip, so the command may have gone to a node other than removal->host. */
+/* Looks for CLUSTER FORGET at any node, because newer servers spread its 60 s ban on the forgotten node by gossip. */
 SimSpan fact_forget_left(const FigureInput *input, const TraceRecord *removal)
 {
     const char *id = input->model->state.nodes.items[removal->u.PEER_REMOVED.peer].id;

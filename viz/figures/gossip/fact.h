@@ -20,7 +20,7 @@ typedef struct Knowledge {
     Moment since;
     HostId from;     /* the node whose message brought the gossiped fact, or HOST_NONE */
     SimSpan ignores; /* after FORGET, how much longer gossip about the forgotten node is ignored */
-    uint64_t forgot; /* the PEER_REMOVED record at which this node began to ignore that gossip */
+    uint64_t forgot; /* the PEER_REMOVED record that began this node's 60 s FORGET ban */
 } Knowledge;
 
 typedef struct Fact {
@@ -54,7 +54,7 @@ bool fact_is_learned(const TraceRecord *record);
 HostId fact_sender(const Model *model, const TraceRecord *learned);
 /* Returns the type of the message that caused a record, such as "PING", or "" if there is none. */
 const char *fact_message_word(const Model *model, const TraceRecord *learned);
-/* For FACT_SLOTS: returns the other node that `host` believes to own the slots of fact->subject, or HOST_NONE. */
+/* When gossip about a node's slots is shown: returns the other node that `host` takes for their owner, or HOST_NONE. */
 HostId fact_rival(const Fact *fact, const Model *model, HostId host);
 
 #endif

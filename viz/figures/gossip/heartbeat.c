@@ -17,7 +17,7 @@
 typedef struct Measures {
     float padding, glyph;
     float header, sender, heading, entry; /* heights of the parts of the heartbeat's card */
-    /* To save height, the sender's role is beside the heading, and the sender's symbol is beside its slot bitmap. */
+    /* Draw the heartbeat in fewer rows: its sender's role beside the heading, and its symbol beside the slot bitmap. */
     bool is_compact;
     bool has_footer; /* texts such as the message's size go to a footer, not beside a heading */
 } Measures;
@@ -245,7 +245,7 @@ static void draw_entry(Diagram *diagram, const Measures *measures, const Model *
     diagram->background = colors->panel;
 }
 
-/* Draws, as a dashed outline, the slot bitmap that a gossip entry does not have. */
+/* Draws a dashed bar labelled with the extra bytes that a gossip entry would need if it included a slot bitmap. */
 static void draw_absent_bitmap(Diagram *diagram, const Measures *measures, const Model *model,
                                HostId host, Rect row)
 {

@@ -183,7 +183,7 @@ static void draw_ignored_gossip(const Lists *self, uint32_t list, const Entry *e
                  (Point){(from + to) / 2, y});
 }
 
-/* Draws a node's table of known nodes. In a narrow table, the row of self->subject is twice as high, for its remark. */
+/* Draws a node's table of known nodes. If it is narrow, the entry that the lesson is about gets a row twice as high. */
 static void draw_table(const Lists *self, uint32_t list, Rect table)
 {
     Diagram *diagram = self->diagram;
@@ -268,8 +268,8 @@ static uint32_t changed_row(const Lists *self, uint32_t from, uint32_t to)
     return row;
 }
 
-/* Returns the text of a message's label. The addresses of sender and receiver are not part of a message, but come from
- * the connection, so they are written as "from" and "to". */
+/* Returns the label of a message that changed a table entry, such as "n3's slots". If the receiver learned an address
+ * from the connection rather than from the message, the label reads like "PING from 10.0.0.1". */
 static FigureText message_text(const Lists *self, uint32_t from, uint32_t to, uint32_t row)
 {
     const Entry *entry = &self->entries[to][row];

@@ -66,8 +66,8 @@ static void find_changes(Lists *self, TraceType type, const char *part)
     }
 }
 
-/* Marks the table entries of forgotten nodes, which are drawn struck out: with show = "timers" for the 60 s of FORGET's
- * ban, and otherwise until the end of the beat. */
+/* Finds the table entries that CLUSTER FORGET removed, to draw them struck out. They stay until the end of the beat or,
+ * with the figure's option show = "timers", for the 60 s in which the node ignores gossip about them. */
 static void find_removals(Lists *self)
 {
     bool has_timers = figure_lists(self->input, "show", "timers");

@@ -11,12 +11,12 @@ typedef struct Entry {
     EntryState state;
     HostId from;  /* sender of the message that added, changed or removed the entry, or HOST_NONE */
     uint64_t seq; /* the record at which the entry was added, changed or removed */
-    const char *part; /* the name of what has changed in the entry, for the message's label */
+    const char *part; /* what changed in the entry, such as "slots"; it labels the message */
     /* For a forgotten node, the time until gossip about it is accepted again; may be 0. */
     SimSpan left;
     uint64_t ignored; /* a HEARTBEAT whose gossip about the forgotten node was ignored, or 0 */
     HostId gossiper;  /* the sender of the heartbeat whose gossip was ignored */
-    /* The HEARTBEAT record of a PING that this entry's node sent while the receiver did not know it; 0 if none. */
+    /* The record of a PING that the listed node sent before the table's owner knew it; 0 if there is none. */
     uint64_t untrusted;
 } Entry;
 

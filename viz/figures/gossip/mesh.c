@@ -37,7 +37,7 @@ static bool all_refuse(const Mesh *self)
 
 /* --- layout --- */
 
-/* Returns the direction from the ring's centre to node number `place`. Nodes run clockwise; 0 and 1 flank the top. */
+/* Returns the direction from the ring's centre to node number `place`. Nodes run clockwise from the top left. */
 static Point direction_of(const Mesh *self, uint32_t place)
 {
     float angle = 2 * PI * ((float)place - 0.5f) / (float)self->count;
@@ -154,7 +154,7 @@ static void draw_pair(const Mesh *self, uint32_t a, uint32_t b, PairState state)
     draw_cross(diagram, cross_point(self, a, b, ends));
 }
 
-/* Whether the line between nodes `a` and `b` is drawn from a to b, such as when a opened the only connection. */
+/* Whether the line between two nodes starts at `a` rather than `b`, as when `a` opened their only bus connection. */
 static bool leads(const Mesh *self, uint32_t a, uint32_t b, PairState state)
 {
     if (state == PAIR_SINGLE) return mesh_has_opened(self, self->hosts[a], self->hosts[b]);
@@ -262,7 +262,7 @@ static void draw_flag(const Mesh *self, uint32_t place)
 
 /* --- counts --- */
 
-/* The legend for the lines between nodes, in painting order. Only the last two entries that apply are shown. */
+/* The special kinds of lines between nodes, in painting order. The legend lists the last two kinds that occur. */
 static const struct {
     PairState state;
     const char *text;

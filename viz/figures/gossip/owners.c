@@ -28,7 +28,8 @@ typedef struct Claim {
     HostId owner;
     uint64_t epoch;     /* the highest epoch that any node has recorded for this claimant */
     uint64_t believers; /* a bit for each drawn node that believes this claim to the slot */
-    uint32_t place; /* index of the claimant among the drawn nodes, or else of its first believer */
+    /* Where the claim to the slot is drawn: the index of its claimant or, if not drawn, of its first believer. */
+    uint32_t place;
 } Claim;
 
 typedef struct Claims {
@@ -47,7 +48,7 @@ static NodeId believed_owner(const TraceState *state, HostId host, uint32_t slot
     return NODE_NONE;
 }
 
-/* Returns the claim of `owner` to the slot, adding it if necessary. Claims stay in the order of the drawn nodes. */
+/* Returns the entry for the claim that `owner` owns the shown slot. A new one is inserted in the nodes' drawn order. */
 static Claim *need_claim(Claims *claims, const Lineup *lineup, HostId owner, uint32_t believer)
 {
     uint32_t place = believer;
@@ -124,8 +125,8 @@ static void draw_believers(Diagram *diagram, const Lineup *lineup, const Claim *
     }
 }
 
-/* Whether the host has noted that the slot's owner no longer claims it. The option `unclaimed` lists the hosts with
- * that bit set when the figure began; it is cleared when the process exits, or accepts a claim of the slot's owner. */
+/* Whether the host has noticed that the node that it takes for the slot's owner no longer claims the slot. The figure's
+ * option `unclaimed` lists such hosts at its start; an exit, or a new claim by that owner, ends this state. */
 static bool is_unclaimed(const FigureInput *input, HostId host, uint32_t slot)
 {
     char number[8];

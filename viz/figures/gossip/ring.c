@@ -24,12 +24,12 @@ typedef struct Ring {
     const Fact *fact;
     Rect rect; /* the area for the nodes and their labels */
     bool is_small;
-    /* Show whether each node suspects the silent node itself, instead of whether it has heard that another one does. */
+    /* Label each node with its own opinion of the suspected node, not with what gossip has reported. */
     bool has_opinions;
     Point center;
     float radius, size; /* `radius` of the circle; `size` of a node */
     HostId hosts[PLACES_MAX];
-    uint32_t count, places; /* drawn nodes; positions on the ring, with one for all omitted nodes */
+    uint32_t count, places; /* drawn nodes; the same, plus 1 if a stack stands for omitted nodes */
     uint32_t others, others_down;
 } Ring;
 
@@ -72,7 +72,7 @@ static void choose_nodes(Ring *ring, const TraceRecord *heartbeat)
     ring->places = ring->count + (ring->others > 0);
 }
 
-/* Returns the direction from the ring's centre to position `place`. Positions run clockwise; 0 and 1 flank the top. */
+/* Returns the direction from the ring's centre to position `place`. These run clockwise, from just left of the top. */
 static Point direction_of(const Ring *ring, uint32_t place)
 {
     float angle = 2 * PI * ((float)place - 0.5f) / (float)ring->places;
@@ -161,7 +161,7 @@ static void place_pill(const Diagram *diagram, const Ring *ring, Curve *curve)
         Point at = curve->points[i];
         float room = fmaxf(fabsf(at.x - ring->center.x) - (ring->is_small ? 104.0f : 118.0f),
                            fabsf(at.y - ring->center.y) - (ring->is_small ? 64.0f : 78.0f));
-        /* Without a fact to follow, no count stands in the centre for the label to avoid. */
+        /* The label need not avoid the ring's centre if the count of nodes informed by gossip is not drawn there. */
         if (ring->is_small && ring->fact->subject == HOST_NONE) room = INFINITY;
         for (uint32_t place = 0; place < ring->count; place++) {
             Rect node = bounds_at(diagram, ring, place);
@@ -215,8 +215,8 @@ static void draw_sources(Diagram *diagram, const Ring *ring, const TraceRecord *
     }
 }
 
-/* The receiver of the heartbeat `opened` has ignored its gossip after FORGET. This draws a dashed arrow from each other
- * node whose gossip that receiver has ignored since. */
+/* Draws dashed arrows for gossip that a node ignores after CLUSTER FORGET. `opened` is one such heartbeat; the arrows
+ * lead to its receiver from all other nodes whose gossip it has ignored since. */
 static void draw_ignored(Diagram *diagram, const Ring *ring, const TraceRecord *opened)
 {
     uint64_t senders[BITSET_WORDS_HOSTS] = {0};

@@ -196,8 +196,7 @@ bool figure_in_focus(const FigureInput *input, HostId host)
     return bitset_has(input->named, host) || bitset_has(input->active, host);
 }
 
-/* Whether all shards in the actors' clusters have different hues, although the whole run may have more shards than
- * hues. */
+/* Whether no two shards of the drawn clusters share a hue. Hues repeat if the run has more than SHARD_HUES shards. */
 static bool have_distinct_hues(const FigureInput *input)
 {
     const Model *model = input->model;
@@ -257,8 +256,8 @@ bool figure_is_voter(const Model *model, HostId host)
            model->hosts.items[host].slot_count > 0;
 }
 
-/* Returns the shard whose hue a host has. A migration target that has never owned a slot gets the shard that it will
- * create. */
+/* Returns the shard in whose colour a host is drawn. For a migration target without a shard, it predicts the number of
+ * the new shard. */
 static uint16_t shard_shown(const Model *model, HostId host)
 {
     uint32_t next = model->shards.count;

@@ -88,7 +88,7 @@ uint32_t figure_actors(const FigureInput *input, HostId *actors, uint32_t most);
 bool figure_is_client(const FigureInput *input, HostId host);
 HostId figure_host_named(const FigureInput *input, TraceText name); /* HOST_NONE: there is none */
 
-/* Whether a node is in focus (not dimmed): the beat's sentence names it or no node, or it is active in the beat. */
+/* Whether a node is drawn undimmed: the beat's sentence names it, or names no node, or the beat's events involve it. */
 bool figure_in_focus(const FigureInput *input, HostId host);
 /* Whether the beat's sentence has this word in `backticks`, alone or in a command. */
 bool figure_names(const FigureInput *input, const char *word);
@@ -109,7 +109,7 @@ typedef enum Cue {
     CUE_NONE,
     CUE_MESSAGE,   /* the record gets an animation step of its own */
     CUE_CHANGE,    /* the record shares an animation step with others of the same virtual time */
-    CUE_CONCURRENT /* the record joins the animation step of a recent record of its type */
+    CUE_CONCURRENT /* animated together with a recent record of the same type */
 } Cue;
 
 /* Returns whether a record gets a step in the animation, by the rule of most figures: requests and replies of actors

@@ -88,7 +88,7 @@ static void draw_marks(Diagram *diagram, const FigureInput *input, Rect row)
     }
 }
 
-/* Counts the ASKs among the run's first `redirects` redirects. Returns 0 if these are too many to scan in one frame. */
+/* Counts the ASKs among the run's first `redirects` redirects. For speed, it returns 0 if that number is large. */
 static uint32_t count_asks(const RunIndex *index, uint64_t redirects)
 {
     uint32_t asks = 0;
@@ -203,7 +203,7 @@ void outcomes_draw_redirect(Diagram *diagram, const FigureInput *input, Rect row
     float width = diagram_text_width(diagram, style, lead) + 8, y = rect_center(row).y;
     if (width + diagram_pill_width(diagram, pill) > row.w) return;
     diagram_label(diagram, (Point){row.x, y}, style, "%s", lead);
-    /* As an OBJECT_LABEL, the text of the redirect is not animated like a message in transit. */
+    /* Mark the redirect's text as a plain label, or it would be animated like a message in transit. */
     diagram_pill(diagram, pill, (Point){row.x + width, y})->kind = OBJECT_LABEL;
 }
 
@@ -217,8 +217,8 @@ const Redirect *outcomes_last_ask(const FigureInput *input)
     return NULL;
 }
 
-/* Draws request `number` (1 or 2) of an ASK redirect: the client, an arrow and the node. Returns the rest of the
- * row. */
+/* Draws the original request (`number` 1) or the retry (2) of an ASK redirect, as an arrow from the client to the node.
+ * Returns the unused part of `row`. */
 static Rect draw_hop(Diagram *diagram, const Model *model, const Redirect *ask, uint32_t number,
                      Rect row)
 {

@@ -26,9 +26,9 @@ HostId outcomes_find_servers(const FigureInput *input, uint64_t hosts[BITSET_WOR
 void outcomes_draw_map(Diagram *diagram, const FigureInput *input, Rect row, float title);
 /* Draws the last redirect, unless it precedes the last redis-cli --cluster operation or the current goal of a lab. */
 void outcomes_draw_redirect(Diagram *diagram, const FigureInput *input, Rect row);
-/* outcomes_last_ask returns the last ASK redirect of the current --cluster operation and lab goal, or NULL.
- * outcomes_draw_ask draws the two requests of that redirect, one in each row. */
+/* Returns the last ASK, or NULL if it precedes the last redis-cli --cluster operation or the current goal of a lab. */
 const Redirect *outcomes_last_ask(const FigureInput *input);
+/* Draws the request that got the last ASK, and its retry, one in each row. */
 void outcomes_draw_ask(Diagram *diagram, const FigureInput *input, Rect room);
 
 #endif

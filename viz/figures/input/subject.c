@@ -46,8 +46,8 @@ static void read_task(FigureSubject *self, const Model *model, TraceText rows)
     }
 }
 
-/* Reads the options of a lab's goal. Its keys are marked on the bar of slots only if all share one slot; otherwise they
- * are just sample data. */
+/* Reads which keys and details a lab's goal wants the figure to show. The keys' slot is marked on the bar of all slots
+ * only if they share one; keys in several slots are taken to be mere sample data. */
 static void read_options(FigureSubject *self, TraceText rows)
 {
     PictureRow row;

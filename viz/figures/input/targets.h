@@ -5,8 +5,8 @@
 
 #include "viz/figures/input/input.h"
 
-/* Sets the diagram's palette. With more than six shards, counting new ones, only the targets get hues: one each for up
- * to four targets, else one for all. If at most six shards will remain, they already get their final hues. */
+/* Chooses the shards' colours for a migration. There are six hues. If more shards than that will have slots afterwards,
+ * only those that receive slots are coloured: each in its own hue if there are up to four, else all in the same. */
 void figure_color_targets(Diagram *diagram, const Model *model, const MigrationProgress *progress);
 
 #endif

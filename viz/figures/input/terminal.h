@@ -7,14 +7,14 @@
 #include "viz/model/revealed.h"
 #include "viz/terminal/hops.h"
 
-#define FIGURE_POINTED "pointed" /* names the ring around the node that the user points at */
+#define FIGURE_POINTED "pointed" /* object name of the ring around the node under the mouse */
 
 struct FigureTerminal {
     FigureSubject subject;
     TerminalHops command;
-    uint32_t shown; /* messages of the last typed command drawn so far; there is room for all */
+    uint32_t shown; /* how many messages of the last typed command the animation has reached */
     HostId pointed; /* the node in the terminal line that the user points at, or HOST_NONE */
-    /* If the figure may show only what the terminal's output has revealed, this is that knowledge; otherwise NULL. */
+    /* What the terminal's replies have revealed about the cluster, if the figure must show no more; otherwise NULL. */
     const Revealed *revealed;
 };
 

@@ -81,7 +81,7 @@ static void draw_expected_strip(const MigrationScene *scene)
                                                       .is_prose = true,
                                                       .align = ALIGN_CENTER},
                                           scene->layout.strips[SIDE_TARGET]);
-    object->id++; /* differ from the id of the real slot, which the animation will move here */
+    object->id++; /* or the animation would confuse this outline with the migrating slot */
 }
 
 /* --- what a node does with requests for the slot (docs/protocol.md §9.4) --- */

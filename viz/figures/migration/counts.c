@@ -120,7 +120,7 @@ static bool has_replica(const Model *model, HostId host)
     return false;
 }
 
-/* Whether the node may still load keys from its disk. Without observations in the trace, any crashed node may. */
+/* Whether the node has keys on disk still to load. If the trace does not record that, any crashed node counts. */
 static bool may_load_keys(const Model *model, HostId host)
 {
     const HostState *process = &model->state.hosts.items[host];

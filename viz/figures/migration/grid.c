@@ -57,7 +57,7 @@ static KeyStyle style_of(const MigrationScene *scene, const MigrationKey *key, S
     return state == KEY_SHOWN && is_lit ? KEY_HIGHLIGHTED : state;
 }
 
-/* Adds a cell for the key that the client requests, even if it does not exist, provided that all keys have names. */
+/* Adds the key that the client requests to the drawn keys, even if it does not exist, if all keys have names. */
 static void add_requested(MigrationScene *scene)
 {
     MigrationKeys *keys = &scene->keys;
@@ -192,7 +192,7 @@ void migration_plan_grids(MigrationScene *scene)
     add_requested(scene);
     scene->grid = lay_out(scene);
     bool shows_all = scene->grid.shown == scene->keys.count && scene->grid.fits;
-    if (scene->stream.key) scene->prefix = 0; /* show = "stream" has room for whole key names */
+    if (scene->stream.key) scene->prefix = 0; /* show = "stream" uses unabridged key names */
     if (shows_all || scene->stream.key || scene->layout.frame.w >= FIGURE_AREA.w) return;
     scene->layout.has_rules = false;
     scene->grid = lay_out(scene);

@@ -97,7 +97,7 @@ static uint64_t last_flush(const FigureInput *input, HostId host, uint64_t until
     return 0;
 }
 
-/* Takes the names of the slot's keys from the writes before the migration, if these explain all keys of the source. */
+/* Infers the names of the slot's keys from earlier writes. Keeps none unless their number is the source's key count. */
 static void name_written(const FigureInput *input, const Migration *migration, MigrationKeys *keys)
 {
     uint64_t marked = migration->marked[SIDE_SOURCE];
@@ -179,7 +179,7 @@ static void add_nameless(MigrationKeys *keys)
     }
 }
 
-/* Marks as many keys as the node has lost or may lose. It takes the oldest, since newer ones arrived after the loss. */
+/* Sets as many drawn keys to KEY_LOST or KEY_AT_RISK as keys->counts says, beginning with those that arrived first. */
 static void mark_losses(MigrationKeys *keys, Side side)
 {
     uint32_t lost = keys->counts.lost[side], harmed = lost + keys->counts.at_risk[side];

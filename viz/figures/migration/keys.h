@@ -12,7 +12,7 @@ typedef struct MigrationKey {
     KeyStyle state[SIDE_COUNT];          /* KEY_SHOWN, KEY_ABSENT, KEY_AT_RISK or KEY_LOST */
     bool is_new[SIDE_COUNT];             /* the key arrived or was written during this beat */
     bool is_imported[SIDE_COUNT];        /* the key was migrated here from the other node */
-    uint64_t moved; /* record of its last MIGRATE, unless the key has records of its own; else 0 */
+    uint64_t moved; /* record of the key's last MIGRATE; 0 if none, or if keys are traced singly */
 } MigrationKey;
 
 typedef struct MigrationKeys {

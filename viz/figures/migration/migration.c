@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-/* Limits two backward searches: most SLOT_OPENED records of other slots skipped, and most operator's commands read. */
+/* Most unrelated records (about other slots, or other commands of the operator) that a backward search skips. */
 #define OTHER_MARKS_MAX 64u
 #define CLAIMS_MAX      1024u /* most records examined for the change of owner */
 
@@ -247,7 +247,7 @@ static void read_state(const FigureInput *input, Migration *migration)
 bool migration_find(const FigureInput *input, Migration *migration)
 {
     int slot = migration_named_slot(input);
-    uint32_t followed = SLOT_COUNT; /* option `follow`: a slot, whose keys need not be traced */
+    uint32_t followed = SLOT_COUNT; /* the slot in the option `follow`, which walkthroughs set */
     figure_number(input, "follow", SLOT_COUNT - 1, &followed);
     *migration = (Migration){.hosts = {HOST_NONE, HOST_NONE}};
     if (!find_atomic(input, slot, followed, migration)) {

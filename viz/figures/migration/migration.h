@@ -13,7 +13,7 @@ typedef struct Migration {
     HostId hosts[SIDE_COUNT];
     HostId owner; /* the slot's current owner, which may be a third node, or HOST_NONE */
     const AtomicModel *atomic;  /* NULL unless it is an atomic migration */
-    AtomicModel followed;       /* storage for the `atomic` pointer, with the option `follow` */
+    AtomicModel followed;       /* what `atomic` points to if a walkthrough chose the slot */
     bool is_marked[SIDE_COUNT]; /* MIGRATING at the source, IMPORTING at the target */
     bool is_operator_down;
 

@@ -15,14 +15,14 @@ typedef struct MigrationLayout {
     Rect frame;
     Rect cards[SIDE_COUNT], strips[SIDE_COUNT];
     Rect middle;   /* the area between the boxes of the source and the target */
-    float lane_y;  /* y of the arrows of the upper sender's requests; replies are LANE_GAP lower */
+    float lane_y;  /* y of the topmost request arrow; the reply's arrow is LANE_GAP lower */
     float guest_y; /* y of the centre of a third node, or of the operator below a client */
     float path_y;  /* y of the arrow from the source to the target */
     Rect steps;
-    bool has_rules, has_guest; /* there is room for: the redirect rules; a third node or operator */
+    bool has_rules, has_guest; /* room for: how each node redirects; a third node or the operator */
 
     bool is_portrait; /* the following fields are set only in portrait */
-    bool is_shared;   /* the sender is at the left, beside a third node or the operator */
+    bool is_shared;   /* the requester shares the middle with a third node or the operator */
     bool has_way;     /* the arrow from the source to the target is drawn, at x = way_x */
     float way_x, pills_end;
     Rect counts;
@@ -71,7 +71,7 @@ void migration_draw_detours(const MigrationScene *scene);
 /* --- stream.c --- */
 
 void migration_find_stream(MigrationScene *scene); /* needs scene->keys and scene->traffic */
-/* With show = "stream", replaces the status text of the source or target by one such as "paused", if any applies. */
+/* Overwrites `note`, the status of a node in an atomic migration, with "paused" etc. if that applies. */
 void migration_stream_note(const MigrationScene *scene, Side side, char *note, size_t size);
 void migration_draw_values(const MigrationScene *scene); /* the keys' values, for show = "stream" */
 void migration_draw_stream(const MigrationScene *scene);
@@ -93,16 +93,17 @@ typedef struct ExchangePlace {
     Point request_pill, reply_pill;
     float pill_width;
     float reply_width; /* largest width of the reply's label; 0: the same as for the request */
-    /* The labels are beside the arrows: the request's ends at request_pill, and the reply's begins at reply_pill. */
+    /* Labels stand beside the arrows: request_pill is then a label's right end, and reply_pill a label's left end. */
     bool is_beside;
 } ExchangePlace;
 
 /* Draws a request and its reply. `number` is the step number of the request, or 0 for none; the reply gets the next. */
 void migration_draw_exchange(Diagram *diagram, const Exchange *exchange, const ExchangePlace *place,
                              uint32_t number);
-/* These two shorten the request's or the reply's text until its label fits into `width`. They return its width. */
+/* Shortens the request's text until its label fits into `width`, and returns the label's width. */
 float migration_fit_request(const MigrationScene *scene, Exchange *exchange, uint32_t number,
                             float width);
+/* Shortens the reply's text until its label fits into `width`, and returns the label's width. */
 float migration_fit_reply(const MigrationScene *scene, Exchange *exchange, uint32_t number,
                           float width);
 
@@ -111,9 +112,10 @@ float migration_fit_reply(const MigrationScene *scene, Exchange *exchange, uint3
 MigrationLayout migration_lay_out_portrait(const MigrationScene *scene, Rect area);
 /* Returns the centre of the screen of the laptop that represents the sending client or operator. */
 Point migration_sender_center(const MigrationLayout *layout, float width);
-/* These two place a request and its reply: to the source or target, and to a third node. Texts are shortened to fit. */
+/* Places the arrows and labels of a request to the source or target and of its reply, in the portrait layout. */
 ExchangePlace migration_place_portrait(const MigrationScene *scene, Exchange *exchange, Rect screen,
                                        uint32_t number);
+/* Places a request to a node other than the source and the target, and its reply, in the portrait layout. */
 ExchangePlace migration_place_third_portrait(const MigrationScene *scene, Exchange *exchange,
                                              Rect screen, Rect node, uint32_t number);
 

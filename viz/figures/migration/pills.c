@@ -27,7 +27,7 @@ static void draw_pill(Diagram *diagram, PillLook look, const ExchangePlace *plac
 void migration_draw_exchange(Diagram *diagram, const Exchange *exchange, const ExchangePlace *place,
                              uint32_t number)
 {
-    /* One record can both end a redirected request and send the next, so requests get even ids and replies odd ones. */
+    /* Arrow ids come from record numbers: even for requests, odd for replies, as one record can be both. */
     uint64_t request = 2 * exchange->sent, reply = 2 * exchange->ended + 1;
     bool follows = number > 1;
     diagram_arrow(diagram, request, place->request, 3, (ArrowStyle){0})->follows = follows;
@@ -43,7 +43,7 @@ void migration_draw_exchange(Diagram *diagram, const Exchange *exchange, const E
                      .color = kind == PILL_ERROR ? diagram->colors.danger_text : COLOR_NONE});
     Exchange shown = *exchange;
     if (number) exchange_delimit_reply(&shown);
-    /* The reply to MIGRATE gets no step number, because RESTORE and its OK take the numbers after the request's. */
+    /* The reply to MIGRATE is not numbered, because the RESTORE that MIGRATE causes is drawn with the next number. */
     if (request_is_word(request_word(exchange->command, 0), "migrate")) number = 0;
     draw_pill(diagram, (PillLook){reply, kind, shown.reply, .number = number ? number + 1 : 0},
               place, place->reply_pill, false);

@@ -87,7 +87,7 @@ static void draw_third(const MigrationScene *scene, Exchange *exchange, Rect scr
                            .reply_pill = {right + gap, y},
                            .pill_width = room,
                            .is_beside = true};
-    if (is_tight) { /* the reply's label may extend above the target, unless the slot is there */
+    if (is_tight) { /* widen the reply's label into the place above the target, if that is empty */
         bool is_taken = scene->migration.owner == scene->migration.hosts[SIDE_TARGET];
         float more = is_taken ? 0 : layout->strips[SIDE_TARGET].w;
         migration_fit_request(scene, exchange, number, room);
@@ -127,7 +127,7 @@ Rect migration_draw_client(Diagram *diagram, const Model *model, HostId client, 
                   (RangeLook){owner, slot, slot, figure_node_look(model, owner).shard, RANGE_COPY,
                               entry.chars, .align = ALIGN_CENTER},
                   (Rect){screen.x + 12, screen.y + 43, width - 24, 30});
-    diagram->objects.count--; /* make the slot map entry just drawn a part of the laptop's object */
+    diagram->objects.count--; /* merge the slot map entry just drawn into the client's object */
     return screen;
 }
 
@@ -150,7 +150,7 @@ static void draw_map_note(const MigrationScene *scene, uint16_t slot, Rect scree
                   "%s", note);
 }
 
-/* Adds the slot number to a waiting request for another slot, if it fits: the source pauses writes to all slots. */
+/* An atomic migration pauses writes to all slots. If a waiting request is for another slot, adds that to its label. */
 static void name_other_slot(const MigrationScene *scene, Exchange *exchange, float room)
 {
     int slot = request_key_slot(exchange->key);

@@ -19,7 +19,7 @@
 
 typedef struct Wanted {
     const FigureInput *input;
-    const Migration *migration; /* non-NULL: select the operator's commands; NULL: the clients' */
+    const Migration *migration; /* NULL selects clients' requests, else the operator's */
     uint16_t slot;
 } Wanted;
 
@@ -85,8 +85,8 @@ static uint64_t last_change(const FigureInput *input, const Migration *migration
     return seq;
 }
 
-/* Picks the redirect from source to target to draw: the first of the latest SAMPLE_PERIOD that has one, so that it
- * stays readable; NULL if it is too old. Sets *client to the client of the latest such redirect. */
+/* Picks one recent redirect from the source to the target to draw, or NULL. So that it stays long enough to be read,
+ * the choice changes only once per SAMPLE_PERIOD. Sets *client to the client that was redirected last. */
 static const Redirect *sample_redirect(const FigureInput *input, const Migration *migration,
                                        HostId *client)
 {
@@ -198,8 +198,8 @@ static HostId named_third(const FigureInput *input, const Migration *migration)
     return HOST_NONE;
 }
 
-/* Chooses the senders that a lesson draws. A client or operator that will send during the beat is shown from the beat's
- * start, instead of those that sent earlier. */
+/* Chooses whether a lesson's figure draws a client, the operator or both. One that sends a request later in the beat is
+ * drawn from the beat's start, and replaces one that sent only in earlier beats. */
 static void cast_lesson(const Wanted *clients, const Wanted *orders, Traffic *traffic)
 {
     const FigureInput *input = clients->input;

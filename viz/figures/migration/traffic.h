@@ -20,7 +20,7 @@ typedef struct Traffic {
     HostId third; /* another node that the client asks or the lesson names, or HOST_NONE */
     Chain requests, commands; /* the client's latest requests; the operator's latest commands */
     bool has_one_transfer;    /* the beat has exactly one MIGRATE */
-    bool numbers_commands;    /* number the messages: a beat has several commands, or one MIGRATE */
+    bool numbers_commands;    /* number the arrows, as the beat has several commands or a MIGRATE */
 } Traffic;
 
 void traffic_find(const FigureInput *input, const Migration *migration, Traffic *traffic);

@@ -50,7 +50,7 @@ void slot_walk_caption(const SlotWalk *walk, const Model *model, Text *event, Te
 typedef struct MigrationSlides {
     Moment plan;
     SlotWalk slot; /* the steps of one example slot; its count is 0 if there is none */
-    /* About halfway through the migration. Its seq is 0 if only one slot moves, or the last slide is itself midway. */
+    /* About halfway through the migration. Its seq is 0 if no such moment precedes the last slot's move. */
     Moment middle;
     Moment result;
     char rows[WALK_ROWS_SIZE];

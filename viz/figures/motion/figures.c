@@ -20,7 +20,7 @@ static const struct {
 } figures[FIGURE_COUNT] = {
     [FIGURE_CLUSTER] = {cluster_figure_draw, cluster_figure_cue},
     [FIGURE_BRANCHES] = {cluster_figure_draw,
-                         /* A stand-in for when the trace lacks the two branches (panels.h). */
+                         /* Falls back on the cluster figure if a branch is missing. */
                          cluster_figure_cue},
     [FIGURE_SLOTS] = {slots_figure_draw, slots_figure_cue},
     [FIGURE_MIGRATION] = {migration_figure_draw, migration_figure_cue},

@@ -12,10 +12,10 @@
 #define MOTION_MS_MIN 1000u
 #define WAIT_MS       1500u /* screen time for passing time in which the figure changes */
 #define IDLE_MS       600u  /* screen time for passing time in which only the clock changes */
-/* A shorter stretch of virtual time gets no animation step of its own, but is merged into the next one. */
+/* The least virtual time between two events that is animated as a wait; a shorter gap is skipped. */
 #define WAIT_MIN        ((SimSpan)300 * SIM_MS)
 #define CONCURRENT_SPAN ((SimSpan)50 * SIM_MS)
-#define CUES_OF_TYPE    12u /* more records of one type in a beat get no animation steps */
+#define CUES_OF_TYPE    12u /* a record type needing more animation steps per beat gets none */
 #define NOT_CACHED      UINT32_MAX
 
 /* --- stills --- */
@@ -41,7 +41,7 @@ static FigureInput input_of(const MotionSource *source, Shot shot)
         input.rows = record.u.FIGURE.rows;
         input.scene = (Moment){record.seq, record.time};
     }
-    LessonBranch pair[2]; /* if two branches are compared, the right one drives the animation */
+    LessonBranch pair[2]; /* of two compared branches, the right one decides what is animated */
     if (branches_read(&source->index->records, beat->figure, pair)) input.kind = pair[1].kind;
     input.sentence = beat_text(trace, beat);
     return input;
@@ -120,12 +120,12 @@ static void find_cues(CueRecords *cues, const MotionSource *source, Shot shot)
 /* --- planning --- */
 
 typedef struct Planner {
-    Motion *motion; /* its `from` holds the picture at the moment planned so far */
+    Motion *motion; /* the animation being planned; motion->from is the latest picture */
     const MotionSource *source;
     Moment now;
 } Planner;
 
-/* Draws the picture at the next moment to plan, and returns the ms that the animation from the previous one takes. */
+/* Moves the planning of an animation on to `moment`. Returns the ms that the transition to that picture takes. */
 static uint32_t advance(Planner *planner, Moment moment)
 {
     Motion *motion = planner->motion;

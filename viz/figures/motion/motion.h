@@ -20,7 +20,7 @@ typedef struct MotionSource {
     ThemeName theme;
     Rect area;      /* the area of the figure */
     Rect beat_area; /* the figure's area in ordinary beats, which are not the learner's turn */
-    /* A narrow area shows only one of two branches. If true, it is the one that a beat does not begin with. */
+    /* A narrow area shows one of two compared branches at a time. True if the user has switched to the other. */
     bool shows_other_branch;
 } MotionSource;
 
@@ -38,9 +38,9 @@ typedef struct MotionStep {
 
 typedef struct Motion {
     Shot shot;
-    ARRAY_OF(MotionStep) steps; /* the first step leads over from the previous picture */
+    ARRAY_OF(MotionStep) steps; /* steps[0] is the transition from the previous picture */
     uint32_t ms;                /* total duration of the steps */
-    Diagram from, to;           /* the first and last picture of step number `cached` */
+    Diagram from, to;           /* the pictures before and after the step being played */
     uint32_t cached;
 } Motion;
 

@@ -54,8 +54,8 @@ const DiagramObject *panels_find_folded(const Diagram *still)
     return diagram_find(still, OBJECT_SHAPE, HOST_NONE, FOLDED_PANEL_OBJECT);
 }
 
-/* Returns the input of a branch's figure. Unless the branch advances with the current beat (`is_live`), its whole
- * length is drawn as one beat, which is stored in whole->items[0]. */
+/* Returns the input for drawing one of two compared branches. A branch that does not advance with the current beat is
+ * drawn as if it were a single beat from its start to its end; `whole` provides the storage for that beat. */
 static FigureInput input_of(const FigureInput *beat, const LessonBranch *branch, Beats *whole)
 {
     FigureInput input = *beat;

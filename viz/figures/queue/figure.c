@@ -10,7 +10,7 @@
 #include <math.h>
 
 #define KEY_WIDTH    140.0f
-#define KEYED_ROWS   4u /* most rows of nodes if each also shows a key, which makes it higher */
+#define KEYED_ROWS   4u /* most nodes drawn if each node's row also shows a key */
 #define FRAME_MARGIN 18.0f
 
 /* Draws the first key in the option `keys` whose slot the node owns. */

@@ -8,7 +8,7 @@
 #define LOAD_NODES_MAX 64u
 
 typedef struct NodeLoad {
-    HostId host; /* HOST_NONE: the sum of all nodes without their own row */
+    HostId host; /* HOST_NONE if this entry sums up the nodes that are not drawn singly */
     double waiting, throughput;
     double busy; /* the node's utilisation, from 0 to 1 */
 } NodeLoad;

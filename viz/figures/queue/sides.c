@@ -20,9 +20,9 @@ static HostId first_node(const FigureInput *input, uint32_t index)
     return host < input->model->hosts.count ? (HostId)host : HOST_NONE;
 }
 
-/* Makes a copy of the input for each of two compared clusters, with only that cluster's nodes as actors. The list of
- * actors is cut at the second cluster's first node, because the model does not know the cluster of a crashed node that
- * no other node knows. Nodes that joined later are at the end of the list, and are assigned by their cluster. */
+/* Divides the actors between two compared clusters, and makes a copy of the input for each. Actors listed before the
+ * second cluster's first node go to the first cluster, since the model cannot tell the cluster of a crashed node that
+ * no other node knows. The rest go to the second, unless the model has them in the first (nodes that joined later). */
 static bool split(const FigureInput *input, FigureInput sides[2])
 {
     const HostModel *hosts = input->model->hosts.items;

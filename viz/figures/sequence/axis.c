@@ -10,8 +10,8 @@
 
 #define TICK_WIDTH  130.0f
 #define TICK_HEIGHT 70.0f /* least distance between ticks when time runs downwards */
-#define STRETCH_MAX 0.1f  /* the axis is dashed if labels take up more than this part of it */
-#define SHIFT_MAX   0.06f /* ticks follow events that labels shift beyond this part of the axis */
+#define STRETCH_MAX 0.1f  /* the axis is dashed if room for labels exceeds this fraction of it */
+#define SHIFT_MAX   0.06f /* the axis is off scale if labels shift an event by this part of it */
 
 typedef struct Ticks {
     const Sequence *self;
@@ -117,7 +117,7 @@ static void draw_span_ticks(Ticks *ticks)
     }
 }
 
-/* Whether much of the axis between the first and last tick is room for labels and short messages, not elapsed time. */
+/* Whether the time axis is noticeably not to scale, because room was added for labels and for very short messages. */
 static bool is_stretched(const Sequence *self)
 {
     if (self->span) return is_off_scale(self);

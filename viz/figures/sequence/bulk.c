@@ -25,7 +25,7 @@ static float column_x(const Sequence *self, uint32_t column)
     return self->anchors.items[0].x + ((float)column + 0.3f) * DOT_PITCH;
 }
 
-/* Draws a message as a thin line between two hosts' lanes. At a network cut it ends in a cross until it arrives. */
+/* Draws a message as a thin line between two hosts' timelines. While a network cut holds it, it ends in a cross. */
 static void draw_thread(const Sequence *self, Transfer flight, float x, Color color)
 {
     Diagram *diagram = self->diagram;
@@ -198,7 +198,7 @@ static void draw_refusal(const Sequence *self, const Track *track, float left, f
         diagram_text(diagram, rect_center(rect), style, text);
 }
 
-/* Finds the x range of the first actor's commands to this lane's node whose result was `end`. Returns false if none. */
+/* Finds the x range in which the first actor's commands to the node of `track` had the result `end`; false if none. */
 static bool find_ends(const Sequence *self, const Track *track, ClientEnd end, float *left,
                       float *right)
 {

@@ -14,7 +14,7 @@
 #define KEY_ROW       28.0f
 #define LAPTOP_BASE   24.0f
 #define GAP_MAX       300.0f
-#define GAP_NODES     76.0f /* between two nodes' lanes, if a client's labels need the rest */
+#define GAP_NODES     76.0f /* between two nodes' timelines, if a client's labels need room */
 #define GAP_PAIR      8.0f  /* between the two lanes of a node that shows two keys */
 #define GAP_PARTITION (WALL_HEIGHT + 10)
 #define ARROW_MIN     34.0f /* least arrow length from a request-and-reply label to its node */
@@ -123,8 +123,8 @@ bool sequence_label_column(const Sequence *self, Rect band, TextStyle style, con
 
 /* --- pills --- */
 
-/* Finds the horizontal room for the labels of a request and its reply: between the nodes' lanes nearest to the client
- * or, if that is too narrow, across all lanes. */
+/* Finds the horizontal room for the labels of a request and its reply: between the vertical timelines of the nodes on
+ * either side of the client or, if that is too narrow, across all timelines. */
 static void find_room(const Sequence *self, const Call *call, float *left, float *right)
 {
     *left = self->plot.y + 2;

@@ -193,7 +193,7 @@ static void receive_streamed(Sequence *self, Transfer arrival)
     }
 }
 
-/* Ends the "crashed" section of a lane when its node restarts without the key, which records no change of value. */
+/* Shows a key as absent from when its crashed node restarts without it. The trace has no record of that change. */
 static void add_empty_restart(Track *track, Instant start, Instant before)
 {
     ValueChange *last = &track->values.items[track->values.count - 1];
@@ -285,8 +285,8 @@ static void find_late_arrival(const Sequence *self, Call *call)
     }
 }
 
-/* Estimates when a request reaches the node and when its reply leaves. The trace has the arrival only if the request
- * writes the shown key; otherwise each way takes half the round trip, or the link's latency if the node waits. */
+/* Estimates when a request reaches the node and when its reply leaves, which the trace shows only for writes of the
+ * drawn key. Each direction gets half the round trip or, if the node delays its reply, the link's latency. */
 static void place_flights(const Sequence *self, Call *call)
 {
     const Exchange *exchange = &call->exchange;
@@ -380,7 +380,7 @@ static bool has_inner_error(const Sequence *self, const Exchange *exchange)
     return false;
 }
 
-/* No pill has room for the source of a script, so only the last argument is shown. */
+/* Abbreviates an EVAL to its last argument, because the script's source would not fit into the request's label. */
 static void label_script(Exchange *exchange)
 {
     TraceText command = exchange->command;
@@ -414,8 +414,8 @@ static void read_calls(Sequence *self)
         place_flights(self, call);
         fit_to_pause(self, call);
         find_confirmation(self, call);
-        /* A single record ends a redirected request and sends the next. Separate the two where each needs room for its
-         * label: when time runs downwards, and after a request that had to wait. */
+        /* A redirect and its retry share one record, and so one place on the axis. Move the retry on if both labels
+         * need room: when time runs downwards, and after a request that had to wait. */
         if (i > 0 && (self->has_columns || call[-1].is_held) &&
             call[-1].ended.order == call->sent.order)
             call->sent.order++;

@@ -110,8 +110,8 @@ static bool fits(Sequence *self, Moment start, Detail detail)
     return (is_few || detail == DETAIL_BULK) && sequence_scale(self);
 }
 
-/* Chooses how much detail messages get, and where the time axis starts. If not everything fits, the messages of earlier
- * beats are dropped before labels are, unless those beats show why a timeout expires. */
+/* Chooses how fully messages are labelled, and where the time axis starts. If room is short, it drops the messages of
+ * earlier beats first; with the option show = "timeout" it keeps them, and shortens the labels instead. */
 static void choose_detail(Sequence *self)
 {
     Moment scene = start_of(self), beat = self->input->begin;

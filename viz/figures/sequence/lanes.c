@@ -11,7 +11,7 @@
 #define PADDING     14.0f
 #define VALUE_WIDTH 200.0f /* largest width of the text of a key's value */
 #define NAME_WIDTH  220.0f
-#define RUN_WIDTH   70.0f /* with many writes, values whose boxes would be narrower share one */
+#define RUN_WIDTH   70.0f /* successive values of a key are merged into boxes of this least width */
 #define THIN_BAND   9.0f
 
 static const TextStyle name_style = {.is_mono = true, .width = NAME_WIDTH};
@@ -76,7 +76,7 @@ static const char *down_word(RoleChange role)
     return role.is_shut_down ? "stopped" : "crashed";
 }
 
-/* Returns a word such as "deleted" for why a key is gone; "" if the key exists, or if an arrow may cross the word. */
+/* Returns a word such as "deleted" that says why a key is gone; "" if it exists, or an arrow might cover the word. */
 static const char *absence_of(const Sequence *self, const Track *track, const ValueChange *value)
 {
     SimTime time = value == track->values.items ? self->start.time : value->at.time;
@@ -169,7 +169,7 @@ static Rect pause_rect(const Sequence *self, const Track *track, const Pause *pa
                                                           : lane_end(self));
 }
 
-/* Sets *band to the next section of a lane between *left and `right` in which the node is not paused; false if none. */
+/* Sets *band to the next part of a node's timeline, from x = *left to `right`, that has no pause; false if none. */
 static bool take_band(const Sequence *self, const Track *track, float *left, float right,
                       Rect *band)
 {
@@ -309,7 +309,7 @@ static void read_own_slots(const Model *model, const TraceRecord *record, HostId
 
 bool sequence_claims_at(const Sequence *self, HostId host, uint32_t slot, uint64_t seq)
 {
-    uint64_t present = self->input->model->state.seq; /* later slot sets are not defined yet */
+    uint64_t present = self->input->model->state.seq; /* the model lacks later records' slots */
     Records records = records_between(&self->input->index->records, TRACE_PEER_SLOTS, 0,
                                       seq < present ? seq : present);
     bool is_owner = false;
@@ -410,8 +410,8 @@ static void draw_partitions(const Sequence *self)
     }
 }
 
-/* Whether a node's lane shows when it takes writes, instead of a key's values. With show = "cap" (the CAP theorem), a
- * node that gets no write shows its old value. */
+/* Whether a node's timeline shows the periods in which it takes writes, instead of a key's values. In the figure for
+ * the CAP theorem (show = "cap"), a node that gets no write still shows its old value. */
 static bool shows_writes(const Sequence *self, const Track *track)
 {
     return figure_lists(self->input, "show", "writes") &&

@@ -219,7 +219,7 @@ static void draw_mark(const Sequence *self, uint32_t index, Instant at, Color co
     TextStyle style = {.weight = WEIGHT_BOLD, .color = color};
     float x = sequence_x(self, at), half = track->breadth / 2;
     float side = sequence_marks_below(self, index) ? 1 : -1;
-    /* Start the line at the lane's edge, to keep it off the text there. With bulk traffic, it crosses the lane. */
+    /* Start at the edge of the host's timeline, clear of the text on it; cross it if requests are drawn unlabelled. */
     Point from = {x, track->y + side * (self->detail == DETAIL_BULK ? -half : half)},
           to = {x, track->y + side * (half + (self->has_columns ? 12.0f : 30.0f))};
     diagram_object(self->diagram, OBJECT_SHAPE, track->host, "mark");

@@ -12,7 +12,7 @@
 #define PILL_WIDTH_MAX 330.0f
 #define PILL_GAP       10.0f
 #define STOP_WIDTH     46.0f /* length of the arrow of a message that a cut stops */
-#define LAG_WIDTH_MIN  60.0f /* least width at which a replica's earlier lags are shaded too */
+#define LAG_WIDTH_MIN  60.0f /* only one period of replica lag is shaded if narrower than this */
 #define COMPACT_SIZE   (2 * EXCHANGE_LABEL_SIZE + 8)
 
 static float x_at(Point from, Point to, float y)
@@ -44,8 +44,8 @@ static Instant end_of_hold(const Sequence *self, Transfer flight, const Fault *c
     return end;
 }
 
-/* Draws a network cut that separates only some hosts, as a brick wall that later messages share. If other hosts' lanes
- * lie between the two, the wall covers only the message's path, and gets a label. */
+/* Draws a network cut that separates only some hosts as a brick wall, unless an earlier message has drawn it. If the
+ * timelines of sender and receiver are not adjacent, the wall covers only the message's path, and names them. */
 static void draw_partial_cut(const Sequence *self, Transfer flight, Point left, Instant end)
 {
     Diagram *diagram = self->diagram;
@@ -278,7 +278,7 @@ static CallPath path_of(const Sequence *self, const Call *call)
     } else if (call->is_compact) {
         path.sent.y = path.ended.y += side * PILL_HEIGHT / 2;
     } else if (sequence_cut(self, call->node, call->client, call->sent) ||
-               (call > self->calls && has_timed_out(call - 1))) { /* avoid a cut's drawn wall */
+               (call > self->calls && has_timed_out(call - 1))) { /* keep the label off the wall */
         path.label_y = path.sent.y + side * fminf(54, fmaxf(self->pitch / 2 - 40, 26));
     }
     return path;

@@ -24,7 +24,7 @@
 /* The time axis omits an idle gap that is more than this many times as long as all the time that is drawn to scale. */
 #define IDLE_FACTOR 4u
 
-/* When time runs downwards, all message labels use this one Anchor.row, so that no two of them are side by side. */
+/* Labels with the same Anchor.row are placed one after another. When time runs downwards, all messages use this row. */
 #define COLUMN_ROW    1u
 #define COLUMN_FLIGHT 10.0f
 #define COLUMN_TURN   14.0f
@@ -51,7 +51,7 @@ static Anchor plain(Instant at, float gap, int in_transit)
     return (Anchor){.at = at, .gap = gap, .row = TRACK_NONE, .in_transit = in_transit};
 }
 
-/* Makes sure that the instant `at` is placed after the end of the earlier labels in `row`. */
+/* Keeps the event at `at` from overlapping the earlier labels in `row`, by moving it along the time axis. */
 static void keep_clear(Sequence *self, Instant at, uint32_t row, float left)
 {
     add(self, (Anchor){.at = at, .lead = FLIGHT_WIDTH + LABEL_GAP, .row = row, .left = left});
@@ -286,7 +286,7 @@ static float place(Sequence *self, double px_per_ns)
 {
     float free_from[2 * TRACKS_MAX];
     float x = reserve_first_labels(self, free_from), right = x;
-    float spread = (float)(px_per_ns / PX_PER_NS_MAX); /* spare height spreads out the requests */
+    float spread = (float)(px_per_ns / PX_PER_NS_MAX); /* 0..1: scales the gap between labels */
     float label_gap = self->has_columns ? COLUMN_GAP + (self->span ? 0 : 16 * spread) : LABEL_GAP;
     if (self->has_columns) /* with many lanes, message labels would cover the lanes' first values */
         free_from[COLUMN_ROW] = self->plot.x + (self->track_count > 3 ? COLUMN_TEXT : 0);

@@ -93,7 +93,7 @@ typedef struct Transfer { /* a write on its way to a replica, or the replica's c
 typedef struct Signal { /* a message between nodes, or an event at one node if from == to */
     Transfer flight;
     PillKind kind;
-    AtomicStep awaits; /* the receiver's migration step that proves arrival, or ATOMIC_COUNT */
+    AtomicStep awaits; /* receiver's migration step that marks arrival; ATOMIC_COUNT if none */
     bool is_ping;
     bool is_periodic; /* a replica's ACK, which gets no label if a network cut stops it */
     bool is_queued;   /* the message leaves only when its sender next wakes up */
@@ -122,8 +122,8 @@ typedef struct SlowLink {
 typedef struct Anchor { /* an instant that gets its own position on the axis */
     Instant at;
     float gap;         /* least distance on the time axis from the previous instant */
-    float lead;        /* on an axis of fixed length, how far it is drawn before its true place */
-    uint32_t row;      /* row of its label: 2 * the lane's index, + 1 if below it; or TRACK_NONE */
+    float lead;        /* px by which it is drawn early, if the time axis has a fixed length */
+    uint32_t row;      /* its label's row: 2 * index of its timeline, + 1 if below; or TRACK_NONE */
     float left, right; /* the room that its label needs before and after it */
     int in_transit;    /* 1 if a message departs at this instant, -1 if one arrives */
     bool has_tick;
@@ -200,7 +200,7 @@ Instant sequence_restart_begin(const Track *track, Instant start);
 bool sequence_claims_at(const Sequence *self, HostId host, uint32_t slot, uint64_t seq);
 /* Returns the network cut that stops a message between the hosts of two lanes at this instant, or NULL. */
 const Fault *sequence_cut(const Sequence *self, uint32_t from, uint32_t to, Instant instant);
-/* If the cut is a single wall between two adjacent lanes, returns the index of the first of them; else TRACK_NONE. */
+/* If the network cut separates timelines 0..i from all the others, returns i; otherwise TRACK_NONE. */
 uint32_t sequence_wall_below(const Sequence *self, const Fault *cut);
 
 /* --- scale.c --- */
@@ -232,7 +232,7 @@ void sequence_draw_pause(const Sequence *self, const Track *track, const Pause *
 /* --- signals.c --- */
 
 void sequence_read_signals(Sequence *self);
-/* Rewinds the figure to the arrival of message `number` between nodes, counted from 1, and removes the later ones. */
+/* Ends the figure at the arrival of the `number`th message between nodes (from 1), and removes the later messages. */
 void sequence_stop_at_signal(Sequence *self, uint32_t number);
 void sequence_draw_signals(const Sequence *self);
 
@@ -246,7 +246,7 @@ Instant sequence_promotion(const Sequence *self, uint32_t track);
 const Transfer *sequence_lost_copy(const Sequence *self, uint32_t track, Instant instant);
 /* Whether this change of the key's value discards a write that no other drawn node has. */
 bool sequence_loses_write(const Sequence *self, const Track *track, const ValueChange *value);
-/* Whether a full synchronisation has overwritten this value, which the promoted replica never received. */
+/* Whether this value of the key is a write lost in a failover, which a full synchronisation has since overwritten. */
 bool sequence_is_overwritten(const Sequence *self, const Track *track, const ValueChange *value);
 /* Returns when the primary of lane `track` first suspects another node, or INSTANT_NEVER if that is not shown. */
 Instant sequence_timeout(const Sequence *self, uint32_t track);
@@ -261,12 +261,13 @@ void sequence_draw_queue(const Sequence *self);    /* shades the time that MULTI
 /* --- timers.c --- */
 
 void sequence_draw_timers(const Sequence *self);
-void sequence_draw_ack_age(const Sequence *self); /* shades from the last ACK to the first error */
+/* Shades the time from a replica's last REPLCONF ACK to the first request that the client is refused. */
+void sequence_draw_ack_age(const Sequence *self);
 
 /* --- thread.c --- */
 
-/* Draws how a node's thread executes two simultaneous writes; the labels are only queued. Returns false unless the
- * option `show` lists "thread" or "race", and two clients write at once. */
+/* Draws how a node's single thread executes two simultaneous writes; sequence_draw_notes adds the labels later. Returns
+ * false unless the figure's option `show` lists "thread" or "race", and two clients write at once. */
 bool sequence_draw_thread(Sequence *self);
 
 /* --- axis.c --- */
@@ -310,7 +311,7 @@ void sequence_draw_messages(const Sequence *self);
 bool sequence_has_workload(const Sequence *self);
 void sequence_draw_bulk(const Sequence *self);
 void sequence_draw_handover(const Sequence *self); /* shades when none or two nodes take writes */
-void sequence_draw_cap(const Sequence *self);      /* shades "not consistent", "not available" */
+void sequence_draw_cap(const Sequence *self);      /* shades inconsistent or unavailable periods */
 void sequence_draw_writes(const Sequence *self, const Track *track);
 
 /* --- traffic.c --- */

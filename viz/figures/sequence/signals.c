@@ -13,8 +13,8 @@ typedef struct Reader {
     Sequence *self;
     const TraceRecord *record;
     uint32_t track;             /* the lane of the record's host */
-    uint32_t paused, candidate; /* manual failover: lane `paused` has yet to send its offset */
-    uint32_t winner, replaced;  /* lanes: the new primary has yet to send the old one its PONG */
+    uint32_t paused, candidate; /* manual failover: timelines of the primary and its replica */
+    uint32_t winner, replaced;  /* timelines of a new primary and the old one, for their PONG */
     AtomicStep steps[TRACKS_MAX];
 } Reader;
 
@@ -23,7 +23,7 @@ static Instant instant_now(const Reader *reader)
     return instant_of(reader->record->seq, reader->record->time);
 }
 
-/* Adds a message from the current record's host to lane `to`. Returns NULL without that lane or a free entry. */
+/* Adds a message from the host of reader->record to timeline `to`. Returns NULL for TRACK_NONE or a full list. */
 static Signal *add(const Reader *reader, uint32_t to, PillKind kind, const char *text)
 {
     Sequence *self = reader->self;
@@ -64,7 +64,7 @@ static void read_failover(Reader *reader)
     if (sent->kind == MSG_MFSTART) {
         add(reader, to, PILL_REQUEST, "MFSTART");
     } else if (sent->kind == MSG_AUTH_ACK || sent->kind == MSG_AUTH_REQUEST) {
-        /* The candidate's own primary votes too, but that is not drawn: its lane shows the manual failover. */
+        /* Leave out the vote of the candidate's own primary, whose timeline shows the manual failover's messages. */
         bool is_vote = sent->kind == MSG_AUTH_ACK;
         if (to == TRACK_NONE || sequence_role_at(&self->tracks[is_vote ? to : reader->track],
                                                  instant_of(self->start.seq, self->start.time))
@@ -92,7 +92,7 @@ static void read_migration(Reader *reader)
     static const struct {
         bool importing;
         AtomicStep step, causes;
-        const char *text, *part; /* `part`: the value of `show` that draws it; NULL: always */
+        const char *text, *part; /* drawn if `part` is NULL or is listed in the option `show` */
     } messages[] = {{false, ATOMIC_COPIES, ATOMIC_FOLLOWS, "snapshot", "migration"},
                     {true, ATOMIC_FOLLOWS, ATOMIC_PAUSES, "pause", "migration"},
                     {false, ATOMIC_PAUSES, ATOMIC_PAUSES, "paused", "handover"},
@@ -119,7 +119,7 @@ static void read_migration(Reader *reader)
     }
 }
 
-/* Removes the pings from lane `from` (if TRACK_NONE, between all lanes) to lane `to` that are not overdue at `now`. */
+/* Removes the drawn pings that are not overdue at `now`: those from timeline `from` to `to`, or all for TRACK_NONE. */
 static void drop_recent_pings(Sequence *self, uint32_t from, uint32_t to, SimTime now)
 {
     uint32_t kept = 0;
@@ -213,8 +213,8 @@ static bool delivers(const Sequence *self, const TraceRecord *record, const Sign
            record->u.ATOMIC_MIGRATION.step <= ATOMIC_DONE;
 }
 
-/* The trace does not say when a message leaves that waited for its sender to wake up, so this gives it the transit time
- * of an earlier message on its link. Such a message is left out if it has not arrived. */
+/* Estimates the departure of messages that were queued until their sender woke up, which the trace does not record.
+ * Each gets the transit time of an earlier message on its link, or is left out if it has not arrived. */
 static void place_queued(Sequence *self)
 {
     uint32_t kept = 0;
@@ -289,7 +289,7 @@ void sequence_draw_signals(const Sequence *self)
                        !figure_lists(self->input, "show", "grant") &&
                        !figure_lists(self->input, "show", "acks") &&
                        !figure_lists(self->input, "show", "restarts");
-    for (uint32_t i = self->signal_count; i-- > 0;) { /* labels are placed in reverse order */
+    for (uint32_t i = self->signal_count; i-- > 0;) { /* the last label queued is placed first */
         const Signal *signal = &self->signals[i];
         Transfer flight = signal->flight;
         if (!sequence_has_passed(self, flight.sent)) continue;

@@ -90,8 +90,8 @@ static void draw_one_thread(const Sequence *self)
     }
 }
 
-/* Draws a race between two threads. This is an illustration, not simulated: neither command waits, so both do what the
- * first one did. */
+/* Draws the lost update that two threads would cause: both read the key's old value, and both store the same new one.
+ * This is an illustration, and is not simulated. */
 static void draw_race(const Sequence *self)
 {
     static const char *const names[] = {"thread 1", "memory", "thread 2"};

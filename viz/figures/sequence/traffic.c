@@ -142,7 +142,7 @@ static void read_events(Window *window)
 
 /* --- places --- */
 
-/* Sets the x of events `first` to `end` - 1, `extra` px further apart than needed. Returns their right end. */
+/* Lays out events `first` to `end` - 1 from left to right, with `extra` px added to each gap. Returns the right end. */
 static float place(Window *window, uint32_t first, uint32_t end, float extra)
 {
     const Sequence *self = window->self;

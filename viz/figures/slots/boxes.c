@@ -19,8 +19,8 @@ typedef struct Tally {
     uint32_t most; /* most keys on one server at the end of the animation */
 } Tally;
 
-/* Counts the keys that have landed on each server at `progress` (0 to 1) of the animation. If servers were added after
- * the keys were stored, all keys are in place, and the number of keys that are not found grows instead. */
+/* Counts each server's keys at `progress` (0 to 1) of an animation that stores them one by one. If servers were added
+ * after the keys were stored, the animation instead counts up the keys that clients no longer find. */
 static Tally tally_of(const Boxes *boxes, float progress)
 {
     Tally tally = {.most = 1};

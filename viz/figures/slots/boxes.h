@@ -9,7 +9,7 @@
 
 typedef struct Boxes {
     KeyRange keys;
-    bool is_single; /* there is one key, not a numbered range; its name is in keys.before */
+    bool is_single; /* one key is shown, not a pattern such as "k{1..9}"; keys.before names it */
     bool hides_remainders;
     BoxRule rule;
     PictureRow names;                /* the names of the servers */

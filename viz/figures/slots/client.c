@@ -20,7 +20,7 @@
 /* Joins out-of-date ranges of a client's slot map that only a few slots separate, so that they share one outline. */
 static void join_stale_parts(HostId stale[SLOT_COUNT])
 {
-    /* `end` is one past the last stale slot. */
+    /* `end` is the slot after the out-of-date slot seen last. */
     for (uint32_t slot = 0, end = 0; slot < SLOT_COUNT; slot++) {
         if (stale[slot] == HOST_NONE) continue;
         for (; end > 0 && slot - end <= FRAME_GAP && end < slot; end++) stale[end] = stale[slot];

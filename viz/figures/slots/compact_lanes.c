@@ -171,8 +171,8 @@ static void draw_move(Diagram *diagram, const LaneLayout *layout, PlannedRange r
     figure_draw_plate(diagram, HOST_NONE, at, style, text);
 }
 
-/* Outlines where the operation's remaining slots will arrive, and draws an arrow for the next slot to move. Returns
- * that slot, or SLOT_COUNT if none is left. */
+/* Draws the slots that a reshard or similar operation has not moved yet as outlines in their targets' rows, and an
+ * arrow for the next slot to move. Returns that slot, or SLOT_COUNT if none is left. */
 static uint32_t draw_plan(Diagram *diagram, const LaneLayout *layout)
 {
     const OperationModel *operation = &layout->input->model->operation;
@@ -265,7 +265,7 @@ static void draw_requests(Diagram *diagram, const LaneLayout *layout, float top)
         draw_request(diagram, layout, lane_of(layout, last), top, (ArrowStyle){.width = 2});
 }
 
-/* Writes how many keys and slots have moved. The keys include those already moved of the unfinished slot `next`. */
+/* Writes how many keys and slots have moved. The count of keys includes the moved part of the migrating slot `next`. */
 static void draw_progress(Diagram *diagram, const LaneLayout *layout, uint32_t next)
 {
     const OperationModel *operation = &layout->input->model->operation;
@@ -304,7 +304,7 @@ void slots_draw_compact_lanes(Diagram *diagram, const FigureInput *input)
         screen =
             outcomes_draw(diagram, input, rect_take_top(&room, is_high ? OUTCOMES_HEIGHT : 30));
         bool shows_hops =
-            is_high && input->terminal->subject.begun == 0; /* labs show an ASK another way */
+            is_high && input->terminal->subject.begun == 0; /* no ASK diagram here during a lab */
         Rect row = rect_take_top(&room, shows_hops ? OUTCOMES_ASK_HEIGHT + 4
                                         : is_high  ? 36.0F
                                                    : 6.0F);

@@ -162,7 +162,7 @@ static Rect draw_name_below(Diagram *diagram, const Funnels *self, RangeLook loo
     return (Rect){0};
 }
 
-/* Returns the rectangle of the node that owns these slots, if it is drawn and they are most of its slots; else NULL. */
+/* Returns the rectangle of the node that owns a slot range, if it is drawn and has most of its slots there; or NULL. */
 static const Rect *funnel_target(const Funnels *self, SlotRun run)
 {
     const Rect *node = node_of(self, run.host);
@@ -187,8 +187,8 @@ static bool are_funnels_clear(const Funnels *self, const SlotRuns *runs)
     return funnels == owners;
 }
 
-/* Whether a node is undimmed. All are, unless the beat's sentence names only some keys; then their owners are, and the
- * nodes that the beat puts in focus. */
+/* Whether a node is drawn undimmed. Nodes are dimmed only if the beat's sentence names some of the drawn keys but not
+ * all; even then, the owners of highlighted slots and the nodes that figure_in_focus accepts are not. */
 static bool is_in_focus(const Funnels *self, HostId host)
 {
     const FigureInput *input = self->lookup->input;

@@ -189,7 +189,7 @@ static void draw_run(Diagram *diagram, const LaneLayout *layout, SlotRun run)
     float width = diagram_text_width(diagram, style, range->name);
     Point at = {rect_center(room).x, rect_center(room).y - 2};
     if (look.state != RANGE_OWNED) return;
-    if (width + 12 >= room.w) { /* too narrow: in portrait, a node's main range is labelled above */
+    if (width + 12 >= room.w) { /* the label does not fit: put it above the range, or omit it */
         bool is_main = 2 * (run.last - run.first + 1) > layout->owners.slots[run.host];
         if (!layout->is_portrait || layout->has_pin_row || operation || !is_main ||
             !has_lane(&layout->owners, run.host))

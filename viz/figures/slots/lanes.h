@@ -50,7 +50,7 @@ void slots_draw_owner_bar(Diagram *diagram, const FigureInput *input, const Owne
  * after them, call moves_draw for the planned and current migrations. */
 void moves_draw_trails(Diagram *diagram, const LaneLayout *layout);
 void moves_draw(Diagram *diagram, const LaneLayout *layout);
-/* Writes the x coordinates of the migration arrows that pass just above `strip`, ascending. Returns their number. */
+/* Sets `xs` to the ascending x of the migration arrows that cross the top of a node's row `strip`. Returns how many. */
 uint32_t moves_crossings(const LaneLayout *layout, Rect strip, float xs[MOVES_MAX]);
 
 /* Draws slots that have yet to migrate: striped in their owner's lane (row), and outlined in the target's. */

@@ -93,8 +93,8 @@ static uint32_t latest_pin(const Pins *pins, const FigureInput *input)
 }
 
 /* Chooses the keys whose hashing is drawn (lookup->paths): all if there are at most three, else those that the beat's
- * sentence names, or else the one written last. Also removes from `pins` the keys whose slots must stay hidden, and
- * highlights the chosen keys, unless the sentence names others. */
+ * sentence names, or else the one written last. In `pins`, the keys drawn above the slot bar, it highlights the chosen
+ * ones unless the sentence names others, and removes those whose slot the learner must not see yet. */
 static void choose_paths(Lookup *lookup, Pins *pins)
 {
     const FigureInput *input = lookup->input;

@@ -37,7 +37,7 @@ typedef struct Lookup {
 
 /* --- lookup.c --- */
 
-/* Draws keys, their slots and the owners. For a key pattern, the fraction `fallen` (0..1) has landed on its slots. */
+/* Draws keys, slots and owners. `fallen` (0..1) is the progress of keys like "k{1..99}" falling into slots. */
 void slots_draw_lookup(Diagram *diagram, const FigureInput *input, Rect area, float fallen);
 Stage slots_stage(const FigureInput *input);
 /* Sets *name to the first pattern such as "order:{1..100}" among the figure's keys. Returns false if there is none. */

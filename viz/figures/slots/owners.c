@@ -120,7 +120,7 @@ static void insert_by_shard(Owners *owners, const Model *model, HostId host)
     owners->hosts[at] = host;
 }
 
-/* Adds to `owners` at most `places` of the hosts whose priority in `ranks` is `rank`, evenly spaced among them. */
+/* Adds to `owners` up to `places` hosts with ranks[host] == rank. If there are more, it takes an even sample. */
 static void take_evenly(Owners *owners, const Model *model, const uint8_t *ranks, uint32_t rank,
                         uint32_t places)
 {

@@ -34,8 +34,8 @@ typedef struct Owners {
     uint16_t slots[HOSTS_MAX]; /* how many slots each host owns */
 } Owners;
 
-/* Chooses at most `room` primaries to draw, from the actors and `wanted`; one fewer if a label must stand for omitted
- * ones. It prefers the nodes that the beat names, then the ends of a migration, then those in `wanted` or down. */
+/* Chooses at most `room` primaries to draw, from the actors and the set `wanted`; one fewer if "N others" needs a
+ * place. It prefers nodes that the beat names, then a migration's source and target, then those in `wanted` or down. */
 void slots_choose_owners(Owners *owners, const FigureInput *input, const uint64_t *wanted,
                          uint32_t room);
 

@@ -70,7 +70,7 @@ static void spread(Pin *pins, uint32_t count, Rect bar, float left, float right)
     }
 }
 
-/* Places the key cards so that none covers an x in `gaps`. Returns false if one has no room near enough to its slot. */
+/* Places the keys' boxes side by side, avoiding the x positions in `gaps`. False if one is too far from its slot. */
 static bool spread_between(Pins *pins, Rect bar, const float *gaps, uint32_t gap_count)
 {
     uint32_t first = 0;
@@ -96,11 +96,11 @@ static bool spread_between(Pins *pins, Rect bar, const float *gaps, uint32_t gap
     return true;
 }
 
-/* Gives the keys cards for as long as there is room: highlighted keys first, then from the end of the list. */
+/* If not all keys fit above the slot bar, highlighted keys get a place first, and then those listed last. */
 void pins_place(Pins *pins, const Diagram *diagram, Rect bar, float y, const float *gaps,
                 uint32_t gap_count)
 {
-    uint32_t places[PINS_MAX] = {0}; /* the index of each pin after sorting */
+    uint32_t places[PINS_MAX] = {0}; /* each key's index after sorting by slot */
     Pins listed = *pins;
     for (uint32_t i = 0; i < pins->count; i++) {
         for (uint32_t k = 0; k < pins->count; k++)

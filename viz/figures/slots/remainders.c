@@ -73,8 +73,8 @@ static void draw_move(const Remainders *self, uint32_t row, Rect from, Rect to)
     diagram_arrow(self->diagram, 1 + row, points, 2, style);
 }
 
-/* Draws a key on each server that stores it. With `is_subject`, it also shows if the server that the key's hash selects
- * lacks the key. */
+/* Draws a key on each server that stores it. If `is_subject` is true and the key's hash now selects a server that lacks
+ * the key, it also draws the miss on that server. */
 static void draw_key(const Remainders *self, const Pin *pin, uint32_t row, bool is_subject)
 {
     Diagram *diagram = self->diagram;

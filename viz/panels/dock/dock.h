@@ -17,16 +17,16 @@ void dock_draw(const Scene *scene, Rect rect);
 #define DOCK_TAB_BAR 40.0f
 
 void dock_inspector(const Scene *scene, Rect rect); /* the selected node's state and table */
-/* dock_message, dock_client and dock_program replace the inspector for a selected message, simulated or real client. */
+/* Draws the details of the selected message, in place of the node inspector. */
 void dock_message(const Scene *scene, Rect rect, uint64_t seq);
-void dock_client(const Scene *scene, Rect rect, HostId client);
-void dock_program(const Scene *scene, Rect rect, HostId program);
+void dock_client(const Scene *scene, Rect rect, HostId client); /* details of a simulated client */
+void dock_program(const Scene *scene, Rect rect, HostId program); /* details of a real client */
 void dock_why(const Scene *scene, Rect rect);       /* the diagnosis, and one event's causes */
 void dock_agreement(const Scene *scene, Rect rect); /* which nodes believe what */
 void dock_metrics(const Scene *scene, Rect rect);   /* the Metrics tab */
-/* The height of the Metrics tab's charts of client results. dock_has_service returns false if there is nothing to
- * chart: no workload in the last minute, no current outage, no discarded write, and no large migration. */
-#define DOCK_SERVICE_HEIGHT 180.0f
+#define DOCK_SERVICE_HEIGHT 180.0f /* height of the Metrics tab's charts of client results */
+/* Whether there are client results to chart: a workload in the last minute, a current outage, a discarded write, or a
+ * large migration. */
 bool dock_has_service(const Scene *scene);
 void dock_service(const Scene *scene, Rect rect);
 /* Rows that one notch of the mouse wheel scrolls. In the Metrics tab, this many rows count as one page. */

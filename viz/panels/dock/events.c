@@ -13,7 +13,7 @@
 void dock_event_text(const TraceRecord *record, const TraceState *names, const RunIndex *index,
                      Text *out)
 {
-    /* The text for the end of a network fault needs the fault's rule, so use a copy of the state that still has it. */
+    /* To describe the end of a network fault, make a copy of the state with the network rule that was just removed. */
     TraceState state = *names;
     for (uint32_t i = 0;
          record->type == TRACE_NET_RULE_REMOVED && i < index->facts->faults.all.count; i++) {
@@ -46,7 +46,7 @@ static void draw_toolbar(const Scene *scene, Rect bar)
     ui_hit(&scene->draw, bar, (Action){DOCK_ACTION_FILTER, 0});
 }
 
-/* Returns the index of the first event to show. While the list follows playback, a third of its rows are future. */
+/* Returns the index of the first event to list. During playback, the last third of the rows shows future events. */
 static uint32_t first_row(const Scene *scene, uint32_t rows)
 {
     const EventsUi *events = &scene->ui->tabs->events;

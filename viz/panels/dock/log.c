@@ -52,7 +52,7 @@ static uint32_t count_rows(Slice message, uint32_t columns)
     return rows;
 }
 
-/* Returns the earliest log entry from which all entries before `end` fit into `rows` rows; at least one is included. */
+/* Goes back from log entry `end` while the entries fit into `rows` rows, at least by one. Returns the index reached. */
 static uint32_t first_fitting(const ServerLog *log, uint32_t end, uint32_t rows, uint32_t columns)
 {
     uint32_t first = end;
@@ -89,7 +89,7 @@ static void draw_entry(const Ui *ui, Rect *row, const ServerLog *log, const LogE
     } while (message.size > 0);
 }
 
-/* Draws as many of the latest entries as fit, of the log's first `count`, allowing for the dock's scroll position. */
+/* Draws the latest lines of a server log that fit, or earlier ones if scrolled. Entries from `count` on are ignored. */
 static void draw_log(const Scene *scene, Rect inside, const ServerLog *log, uint32_t count)
 {
     const Ui *ui = &scene->draw;

@@ -41,7 +41,7 @@ typedef struct EventsUi {
 
 typedef enum RepairStatus {
     REPAIRS_NOT_NEEDED,
-    /* Simulating the diagnosis's repairs would interrupt playback or take long, so it waits for the user's click. */
+    /* The proposed repairs are simulated only on a click, because that would interrupt playback or take long. */
     REPAIRS_ON_REQUEST,
     REPAIRS_PENDING,
     REPAIRS_DONE

@@ -12,7 +12,7 @@
 #include "viz/scene/shard.h"
 
 #define MAP_SIDE         128u /* cells on each side of the slot map: 128 x 128 = 16384 */
-#define SLOTS_TAPE_MAX   6u   /* with more shards, slots default to a Hilbert curve, not rows */
+#define SLOTS_TAPE_MAX   6u   /* with more shards, the default layout is a Hilbert curve */
 #define SLOTS_LABELS_MAX 60u  /* with more owners, only faulty or selected shards get labels */
 #define SLOTS_LIST_MAX   60u  /* with more owners, the list beside the map is summarized */
 #define SLOTS_WORDS_MAX  (2 * SLOTS_LABELS_MAX)
@@ -77,7 +77,7 @@ typedef struct SlotView {
     uint32_t covered, contested;
     /* The MIGRATING or IMPORTING slots. When one node's view is shown, only those that are so on that node. */
     ARRAY_OF(OpenSlotModel) open;
-    const OperationModel *many; /* an operation that moves slots too fast to show singly, or NULL */
+    const OperationModel *many; /* a reshard that is too fast to show slot by slot, or NULL */
 } SlotView;
 
 /* Computes the owner, condition and colour of every slot for the model's moment. */
@@ -98,9 +98,8 @@ MapCell slots_cell(bool is_hilbert, uint32_t slot);
 uint32_t slots_at(bool is_hilbert, MapCell cell);
 /* Writes the slot of every cell, row by row. Use this instead of slots_at to go through the whole map. */
 void slots_lay_out(bool is_hilbert, uint16_t slot_at[SLOT_COUNT]);
-/* slots_rects covers the slots first..last with at most this many rects, measured in cells: rows, or squares of the
- * Hilbert curve. It returns their number. */
 #define SLOTS_RECTS_MAX 48u
+/* Writes rectangles, measured in cells of the map, that cover the slots first..last. Returns their number. */
 uint32_t slots_rects(bool is_hilbert, uint32_t first, uint32_t last, Rect out[SLOTS_RECTS_MAX]);
 /* Converts a rect from cells to px. */
 Rect slots_px(const SlotView *view, Rect cells);
@@ -124,41 +123,40 @@ void slots_draw_labels(const SlotView *view, SlotWords *words);
 void slots_name_small_owners(const SlotView *view, SlotWords *words);
 void slots_draw_hovered(const SlotView *view);
 void slots_draw_list(const SlotView *view, Rect rect);
-/* slots_fill_client takes the view's slot owners from a client's slot map. The next three draw, for that map, frames
- * around tiny stale ranges, the list of owners, and a bar of how many slots are up to date. */
+/* Fills the view with the slot owners according to a client's slot map, and marks the slots that are out of date. */
 void slots_fill_client(SlotView *view);
-void slots_draw_old(const SlotView *view);
+void slots_draw_old(const SlotView *view); /* frames tiny out-of-date ranges of a client's map */
 void slots_draw_client_list(const SlotView *view, Rect rect);
+/* Draws a bar that shows how many slots of a client's slot map are up to date. */
 void slots_draw_client_meter(const SlotView *view, Rect rect);
-/* slots_draw_votes draws the votes of the current election, and returns the y below them (rect.y if there is none).
- * slots_draw_reports lists the selected node's failure reports, and returns false if it has none. slots_draw_meter
- * draws the votes or voters in one line. All three are in votes.c. */
+/* Draws the votes of the current election, and returns the y below them; rect.y if there is no election. */
 float slots_draw_votes(const SlotView *view, Rect rect);
+/* Lists the selected node's failure reports. Returns false if it has none. */
 bool slots_draw_reports(const SlotView *view, Rect rect);
-void slots_draw_meter(const SlotView *view, Rect rect);
-/* While many slots move, dots the cells of the slots still to move, and brightens those just moved (moving.c). */
+void slots_draw_meter(const SlotView *view, Rect rect); /* draws the votes or voters in one line */
+/* During a reshard, puts dots on the map's cells of slots still to move, and brightens those that have just moved. */
 void slots_color_moving(const SlotView *view, Color of_slot[SLOT_COUNT]);
 /* Draws the progress of an operation that moves many slots, beside the map (progress.c). */
 void slots_draw_progress(const SlotView *view, Rect rect);
-/* slots_heat counts each slot's requests or keys for the heat map. The next four colour the cells by these counts, and
- * highlight the hottest slot; slots_hottest returns false if no slot stands out. */
+/* Counts each slot's requests or keys for the heat map. */
 void slots_heat(SlotView *view);
 Color slots_heat_color(const SlotView *view, uint32_t slot, Color cell);
 void slots_draw_glow(const SlotView *view);
-bool slots_hottest(const SlotView *view, Rect *frame);
+bool slots_hottest(const SlotView *view, Rect *frame); /* false if no slot stands out as busiest */
 void slots_draw_hottest(const SlotView *view, SlotWords *words);
-/* The next four functions draw, for the heat map, rings around the busiest slots, their list, a line from the busiest
- * to that list, and the buttons that choose the heat mode; slots_draw_switch returns false if those are not offered. */
 #define HEAT_BRIGHT 0.85f /* how far the busiest slot's colour is mixed towards white */
-void slots_draw_rings(const SlotView *view);
+void slots_draw_rings(const SlotView *view); /* draws rings around the busiest slots */
 void slots_draw_hot_list(const SlotView *view, Rect rect);
+/* Draws a line from the busiest slot's cell on the map to its row in the list of hot slots. */
 void slots_draw_hot_leader(const SlotView *view, Rect list);
+/* Draws the buttons Owners, Requests and Keys, which choose what the map shows. False if they are not offered. */
 bool slots_draw_switch(const SlotView *view, Rect line);
 /* Returns the part of the title line after the word "Slots" (slots.c). */
 Rect slots_title_line(const Ui *ui, const Layout *layout);
 Rect slots_list_rect(const SlotView *view); /* the area of the list beside the slot map */
-/* slots_cell_frame returns a frame around one slot's cell. slots_name_cell labels a frame, avoiding other labels. */
+/* Returns a frame around one slot's cell on the map. */
 Rect slots_cell_frame(const SlotView *view, uint32_t slot);
+/* Labels the frame around a slot on the map, avoiding the other labels in `words`. */
 void slots_name_cell(const SlotView *view, SlotWords *words, Rect frame, Color color,
                      const char *chars, const char *short_chars);
 /* The most keys of a script's picture whose slots get a frame on the slot map. */
@@ -181,9 +179,9 @@ typedef struct SlotFrame {
 uint32_t slots_open_frames(const SlotView *view, SlotFrame frames[SLOTS_FRAMES_MAX]);
 /* Returns the migrating slot to show in detail: the one under the mouse, or else the first; NULL if there is none. */
 const OpenSlotModel *slots_open_shown(const SlotView *view);
-/* slots_draw_leader draws a line from the cell of the migrating slot that is shown in detail to the list at x `right`.
- * slots_draw_open_section draws that slot magnified, and returns the y below it. */
+/* Draws a line from the map's cell of the migrating slot that is shown in detail to the list at x = `right`. */
 void slots_draw_leader(const SlotView *view, float right, const SlotWords *labels);
+/* Draws one migrating slot magnified, and returns the y below it. */
 float slots_draw_open_section(const SlotView *view, Rect rect);
 void slots_open_swatch(const SlotView *view, Rect rect, const OpenSlotModel *entry);
 /* If all slots are covered but an owner rejects requests, writes a text such as "n1 rejects writes" and returns

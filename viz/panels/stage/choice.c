@@ -121,7 +121,7 @@ static FigureKind choose_migration(const Model *model, const UiState *ui)
 
 /* --- the mesh --- */
 
-/* Returns true if several nodes run, none has a slot, and there is no client, which the gossip figure would omit. */
+/* Whether the gossip figure suits a new cluster: several nodes run, none has a slot, and no client needs drawing. */
 static bool has_no_slots_yet(const Model *model)
 {
     uint32_t nodes = 0;

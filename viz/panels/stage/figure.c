@@ -159,13 +159,13 @@ void stage_plan_figure(StagePlan *plan, const StageMap *map, const Model *model,
 {
     plan->fit = stage_fit(map, ui);
     draw_still(&plan->still, map->figure, model, ui, plan->fit.area, metrics);
-    /* The figure has chosen its compact style although the cluster is small, so draw it again at the matching scale. */
+    /* The scale assumed normal text, but the figure came out in its dense style with small text: redraw it to match. */
     if (plan->still.is_dense && !map->has_many_nodes) {
         plan->fit = fit_field(map, ui, true);
         plan->is_changing = false;
         draw_still(&plan->still, map->figure, model, ui, plan->fit.area, metrics);
     }
-    for (uint32_t i = plan->still.objects.count; i-- > 0;) { /* so a host's first shape wins */
+    for (uint32_t i = plan->still.objects.count; i-- > 0;) { /* keeps a host's first shape */
         const DiagramObject *object = &plan->still.objects.items[i];
         HostId host = object->host;
         if (!diagram_is_host(object) || host >= plan->places.count) continue;

@@ -69,7 +69,7 @@ typedef struct Stage {
     HostId observer; /* the node or client whose view is shown; HOST_NONE for the true state */
     /* When a client's view is shown: for each host, how many slots the client's slot map wrongly assigns to it. */
     uint16_t stale_slots[HOSTS_MAX];
-    uint32_t old_slots; /* how many slots the shown client maps wrongly; last_old is the highest */
+    uint32_t old_slots; /* number of out-of-date slots in the slot map of the shown client */
     uint16_t last_old;
     StageWords client_words; /* the areas of the error and redirect labels on clients' lines */
     bool has_moving;         /* a single slot is migrating, and `moving` describes it */
@@ -102,10 +102,9 @@ bool stage_is_running(const Stage *stage, HostId host); /* neither dead nor froz
 /* Returns true if another running process knows the host's node. A host whose node was forgotten, or was lost with its
  * disk, is not part of the cluster. */
 bool stage_is_known(const Model *model, HostId host);
-/* stage_is_by_client returns true if the user has chosen to see a client's view of the cluster. The next two functions
- * count the stale slots in that client's slot map, and write the panel's title for that view. */
+/* Returns true if the user has chosen to see the cluster as one client's slot map describes it. */
 bool stage_is_by_client(const Stage *stage);
-void stage_read_client_map(Stage *stage);
+void stage_read_client_map(Stage *stage); /* counts the shown client's out-of-date slots */
 void stage_client_title(const Stage *stage, Text *head, Text *under);
 /* Returns true if the host whose view is shown has a running or frozen process, and therefore has beliefs. */
 bool stage_is_believer(const Stage *stage);
@@ -115,21 +114,19 @@ bool stage_is_present(const Stage *stage, NodeId node);
 void stage_seconds(const Stage *stage, SimSpan span, char out[24]);
 /* Formats a small count as a word ("six"), and a larger one in digits ("13"). */
 const char *stage_count_word(uint32_t count, char out[16]);
-/* stage_islands_count counts the sides of a partition that have a running process. stage_is_cut returns true if a
- * partition is drawn, which it never is in the view of one node or client. */
+/* Counts the sides of a partition that have a running process. */
 uint32_t stage_islands_count(const Model *model);
-bool stage_is_cut(const Stage *stage);
+bool stage_is_cut(const Stage *stage); /* true if a partition is drawn; never in a host's view */
 
 /* ---- voters ---- */
 
-/* stage_voters lists the voting primaries as one host sees them (reachable, not heard from, or lost), and returns their
- * number, at most this. */
 #define VOTERS_MAX 512u
+/* Lists the voting primaries as `host` sees them (reachable, not heard from, or lost). Returns their number. */
 uint32_t stage_voters(const Stage *stage, HostId host, Voter voters[VOTERS_MAX]);
 /* Lists the voting primaries that the current election's candidate knows, with their votes. Returns their number. */
 uint32_t stage_votes(const Stage *stage, Voter voters[VOTERS_MAX]);
-/* Sorts the voters by state, with those that are reachable or have voted first, so that the quorum meter fills from one
- * end. Returns the number of those first voters. */
+/* Sorts the voters by state, so that the bar that shows the quorum fills from one end. Returns how many are reachable
+ * or have voted; these come first. */
 uint32_t stage_sort_voters(Voter *voters, uint32_t count);
 
 /* ---- paths ---- */
@@ -177,7 +174,7 @@ bool stage_client_pace(const Stage *stage, HostId client, char out[32]);
 /* Returns the path from a client's box to a node, avoiding the other nodes. */
 StagePath stage_client_path(const Stage *stage, HostId client, HostId to);
 void stage_common_tokens(const Stage *stage); /* draws PING, PONG and replication in flight */
-void stage_rare_tokens(const Stage *stage);   /* draws the other, lettered messages in flight */
+void stage_rare_tokens(const Stage *stage);   /* draws rare messages in flight, such as FAIL */
 void stage_title(const Stage *stage);
 void stage_legend(const Stage *stage);
 
