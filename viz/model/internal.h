@@ -16,7 +16,7 @@
 #include "viz/model/model.h"
 #include "sim/trace/names.h"
 
-/* What a node's clock shows at virtual time 0, in ms. The trace times pings and elections by that clock. */
+/* What a node's clock shows at virtual time 0, in ms. auth_ms and ping_ms (sim/trace/state/state.h) use that clock. */
 #define MODEL_CLOCK_BASE_MS UINT64_C(100000000)
 
 typedef enum MarkKind {
@@ -40,7 +40,7 @@ typedef enum MarkKind {
     /* A host's set of writable slots changes; Mark.value: the id of the new set in the pool History.accepted. */
     MARK_CLAIM,
     MARK_CARRIES,   /* the node Mark.other now belongs to the shard Mark.value */
-    MARK_FOUNDED,   /* the node Mark.other is the first of the new shard Mark.value */
+    MARK_FOUNDED,   /* the node Mark.other founds shard Mark.value, whose letter may be reused */
     MARK_CONTESTED, /* two nodes of one cluster begin to accept writes for the same slot */
     MARK_SETTLED,   /* two nodes of one cluster no longer accept writes for any one slot */
     /* An atomic migration pauses writes; Mark.value: the SlotsId of the slots, or SLOTS_EMPTY when writes resume. */
@@ -98,7 +98,7 @@ typedef struct NodeTrack {
     HostId former_host;   /* the node's host before another one took over its ID */
 } NodeTrack;
 
-typedef struct StepList { /* the planned steps of an operation such as a rolling restart */
+typedef struct StepList { /* an operation's planned steps, until a later list replaces them */
     uint64_t seq;
     ARRAY_OF(OperationStep) steps; /* without their texts (`words`), which point into the trace */
 } StepList;
@@ -183,7 +183,7 @@ typedef struct MigrationPulse { /* slot migration starts after a period without 
     bool goes_on;
 } MigrationPulse;
 
-/* How a node treats the requests of real clients: it answers them, leaves some waiting, or some end in errors. */
+/* How a node serves real clients (programs outside the simulator), from best to worst: replies, waits or errors. */
 typedef enum RealLuck { REAL_WELL, REAL_WAITS, REAL_REFUSED } RealLuck;
 typedef struct RealAtNode {
     uint64_t program; /* hash of the real client's name */

@@ -71,12 +71,12 @@ void lanes_roles(LaneWork *work);
 /* Adds a timeline lane for real clients; returns false instead if they had no errors, waits or lost connections. */
 bool lanes_real(LaneWork *work);
 void lanes_owners(LaneWork *work);
-/* Adds the timeline's rows for one migrating slot: its states, keys and redirects, and who knows its new owner. */
+/* Adds the timeline's rows for one migrating slot. They must be rebuilt whenever lanes_slot_key changes. */
 void lanes_slot(LaneWork *work);
 uint64_t lanes_slot_key(const LaneWork *work);
 void lanes_fill_keys(const LaneWork *work, Lane *lane);
-/* Adds the timeline's rows for a slot migration: pauses, sources, slots moved, redirects and errors. The rows are
- * cached, except for the values of their curves, which lanes_curves recomputes each time. */
+/* Adds the timeline's rows for a slot migration: pauses, sources, slots moved, redirects and errors. They must be
+ * rebuilt whenever lanes_moves_key changes, whereas lanes_curves refills their curves each time. */
 void lanes_moves(LaneWork *work);
 uint64_t lanes_moves_key(const LaneWork *work);
 void lanes_curves(const LaneWork *work);

@@ -199,10 +199,10 @@ typedef struct ProcedureModel {
 #define MIGRATION_PAUSE (10 * SIM_SEC)
 typedef struct MigrationNode {
     HostId host;
-    /* The node first took part in the migration as a target. This stays true even if it later gives slots away. */
+    /* The node joined this round of the migration as a target. This stays true even if it later gives slots away. */
     bool is_target;
     SimTime since;
-    /* The migration's round. A new one begins when, after a pause, slots move in the opposite direction. */
+    /* The migration's round. A new one begins when, after all slots were closed, slots move the opposite way. */
     uint32_t round;
 } MigrationNode;
 typedef struct MigrationModel { /* the most recent migration */
@@ -237,7 +237,7 @@ typedef struct Model {
     ARRAY_OF(HostModel) hosts;          /* by HostId */
     ARRAY_OF(OpenSlotModel) open_slots; /* MIGRATING or IMPORTING on any node; sorted by slot */
     uint16_t owner_shard[SLOT_COUNT];   /* the shard of each slot's owner, or SHARD_NONE */
-    /* Each slot's owner, running or not: normally the host that claims it with the highest epoch. HOST_NONE if none. */
+    /* Each slot's owner, running or not: the host whose claim counts (docs/internals/model.md), or HOST_NONE. */
     HostId holder_host[SLOT_COUNT];
     HostId owner_host[SLOT_COUNT]; /* the host that would accept a write now, or HOST_NONE */
     /* A second host that would accept a write (the slot is contested), or HOST_NONE. */
@@ -414,7 +414,7 @@ typedef struct LaneMoving { /* a single migrating slot, which gets its own rows 
 
 typedef struct LaneOptions {
     SimTime from, to; /* the time range of the timeline */
-    SimTime until;    /* if later than the model's time, the timeline shows events up to here */
+    SimTime until;    /* 0, or a time after the model's up to which the timeline shows events */
     uint32_t bins;    /* number of intervals in which the timeline counts records; 0 for none */
     int slot;         /* a slot whose successive owners get a row in the timeline; -1 for none */
     LaneMoving moving;

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #define HEAD_SIZE      65536
-#define LIST_HEAD_SIZE (4u << 20) /* bytes searched for CLUSTER NODES output, which may be late */
+#define LIST_HEAD_SIZE (4u << 20) /* bytes searched: config files may precede a node list */
 
 static bool begins_with_number(const char *text, const char *prefix)
 {

@@ -5,7 +5,7 @@
 
 #include "viz/figures/election/failover.h"
 
-/* The state of a voter's box in a quorum meter, also stored in its OBJECT_VOTER. The boxes are sorted in this order. */
+/* The state of a voter's box in a quorum meter (an OBJECT_VOTER named after the meter). Boxes sort in this order. */
 typedef enum VoterState { VOTER_COUNTED, VOTER_PENDING, VOTER_REFUSED, VOTER_SILENT } VoterState;
 
 typedef struct Voter {

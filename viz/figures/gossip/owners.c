@@ -21,12 +21,12 @@
 #define ROW_HEIGHT    120.0f
 #define ZONE_HEIGHT   56.0f
 #define ZONE_WIDTH    84.0f /* in portrait, the width of the column of zone names */
-#define COLUMN_WIDTH  96.0f
+#define COLUMN_WIDTH  96.0f /* in portrait, the width of the column of nodes */
 #define CLAIM_UPRIGHT 150.0f
 
 typedef struct Claim {
     HostId owner;
-    uint64_t epoch;     /* the highest epoch that any node has recorded for this claimant */
+    uint64_t epoch;     /* the claimant's highest epoch among the nodes that believe the claim */
     uint64_t believers; /* a bit for each drawn node that believes this claim to the slot */
     /* Where the claim to the slot is drawn: the index of its claimant or, if not drawn, of its first believer. */
     uint32_t place;

@@ -108,8 +108,8 @@ uint32_t figure_actors(const FigureInput *input, HostId *actors, uint32_t most)
 
 /* --- focus --- */
 
-/* Whether `word` occurs in the sentence between two `mark` characters, such as backticks. If `alone`, nothing else may
- * stand between them. */
+/* Whether `word` occurs in the sentence as a whole word between two `mark` characters, such as backticks. If `alone`,
+ * nothing else may stand between them. */
 static bool has_marked(TraceText sentence, char mark, const char *word, bool alone)
 {
     size_t size = strlen(word);

@@ -35,7 +35,7 @@ typedef struct FigureInput {
     /* End of the beat. A layout may reserve room for events up to this moment, but must not show them early. */
     Moment end;
     uint64_t messages; /* only messages after the record with this number are drawn */
-    /* The learner has yet to answer a question: the beat does not advance, and nothing may hint at the answer. */
+    /* The learner has yet to answer a question: `end` equals `begin`, and nothing may hint at the answer. */
     bool is_question;
     const FigureTerminal *terminal; /* NULL unless the figure is beside the terminal */
 

@@ -5,8 +5,8 @@
 
 #include "viz/figures/input/input.h"
 
-/* Chooses the shards' colours for a migration. There are six hues. If more shards than that will have slots afterwards,
- * only those that receive slots are coloured: each in its own hue if there are up to four, else all in the same. */
+/* Chooses the shards' colours for a migration. If at most six shards will remain, they already get their final hues.
+ * Otherwise only those that receive slots are coloured: each in its own hue if there are up to four, else all alike. */
 void figure_color_targets(Diagram *diagram, const Model *model, const MigrationProgress *progress);
 
 #endif

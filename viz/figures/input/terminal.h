@@ -7,7 +7,7 @@
 #include "viz/model/revealed.h"
 #include "viz/terminal/hops.h"
 
-#define FIGURE_POINTED "pointed" /* object name of the ring around the node under the mouse */
+#define FIGURE_POINTED "pointed" /* object name of the ring around a pointed-at node */
 
 struct FigureTerminal {
     FigureSubject subject;

@@ -10,7 +10,7 @@
 typedef struct Measures { /* the dimensions of a panel that shows one redirected request */
     float inset, heading, title_size;
     float node_size, lane_gap;
-    float above, below; /* from the panel's top and bottom to the centres of its two nodes */
+    float above, below; /* from the panel's heading and bottom to the centres of its two nodes */
     float out, back;    /* from the left edge of the client's laptop to its two arrows */
 } Measures;
 

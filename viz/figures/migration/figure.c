@@ -11,7 +11,7 @@
 #include <math.h>
 
 #define HEIGHT_MAX   540.0f
-#define HEIGHT_FULL  460.0f /* in a lower area, the parts of the figure move closer together */
+#define HEIGHT_FULL  460.0f /* with less height, the figure's parts move closer together */
 #define TITLE_HEIGHT 44.0f
 #define STRIP_WIDTH  210.0f
 

@@ -179,7 +179,7 @@ static void add_nameless(MigrationKeys *keys)
     }
 }
 
-/* Sets as many drawn keys to KEY_LOST or KEY_AT_RISK as keys->counts says, beginning with those that arrived first. */
+/* Marks as many keys lost or at risk as keys->counts says: the first to arrive, as later ones came after the loss. */
 static void mark_losses(MigrationKeys *keys, Side side)
 {
     uint32_t lost = keys->counts.lost[side], harmed = lost + keys->counts.at_risk[side];

@@ -18,7 +18,7 @@ typedef struct Orders {
     uint64_t until;
 } Orders;
 
-/* Starts an iteration over the operator's commands after record `after` and up to `until`; at most about 500. */
+/* Iterates over the operator's CLUSTER and MIGRATE commands in the records (after, until]; about the first 500 only. */
 Orders orders_between(const FigureInput *input, uint64_t after, uint64_t until);
 bool orders_take(Orders *orders, Order *order);
 

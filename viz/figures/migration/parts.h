@@ -112,10 +112,10 @@ float migration_fit_reply(const MigrationScene *scene, Exchange *exchange, uint3
 MigrationLayout migration_lay_out_portrait(const MigrationScene *scene, Rect area);
 /* Returns the centre of the screen of the laptop that represents the sending client or operator. */
 Point migration_sender_center(const MigrationLayout *layout, float width);
-/* Places the arrows and labels of a request to the source or target and of its reply, in the portrait layout. */
+/* In portrait, places a request to the source or target and its reply, and shortens their texts to fit. */
 ExchangePlace migration_place_portrait(const MigrationScene *scene, Exchange *exchange, Rect screen,
                                        uint32_t number);
-/* Places a request to a node other than the source and the target, and its reply, in the portrait layout. */
+/* In portrait, places a request to a node other than source and target, and its reply; shortens their texts to fit. */
 ExchangePlace migration_place_third_portrait(const MigrationScene *scene, Exchange *exchange,
                                              Rect screen, Rect node, uint32_t number);
 

@@ -38,7 +38,7 @@ typedef struct SlotWalk {
     char rows[WALK_ROWS_SIZE]; /* the options with which the migration figure draws this slot */
 } SlotWalk;
 
-/* Finds the steps by which a slot moves, as far as `index` has them. Returns false if it has not begun to move. */
+/* Finds the steps by which a slot moves in `migration`, as far as `index` has them; false if it has not begun to. */
 bool slot_walk_find(const RunIndex *index, const SlotMigration *migration, uint16_t slot,
                     SlotWalk *walk);
 /* Sets *event and *effect to the caption of the migration's step at the model's moment: what happens, and what follows
@@ -50,7 +50,7 @@ void slot_walk_caption(const SlotWalk *walk, const Model *model, Text *event, Te
 typedef struct MigrationSlides {
     Moment plan;
     SlotWalk slot; /* the steps of one example slot; its count is 0 if there is none */
-    /* About halfway through the migration. Its seq is 0 if no such moment precedes the last slot's move. */
+    /* About halfway through the migration. Its seq is 0 if all slots move at once, or if `result` is itself midway. */
     Moment middle;
     Moment result;
     char rows[WALK_ROWS_SIZE];

@@ -102,8 +102,8 @@ static void draw_replies(const Queue *self, const NodeLoad *node, Point from, Po
     }
 }
 
-/* Animates one example request from the client through the queue and back. It spends 80% of its latency in the queue,
- * and 10% on each way through the network. */
+/* Animates one example request from the client through the queue and back. The drawing gives 80% of its latency to
+ * the queue, and 10% to each way through the network, although the real ways are much shorter. */
 static void draw_followed(const Queue *self, const ClientEvent *event, const Places *places)
 {
     const Point *way = places->way;

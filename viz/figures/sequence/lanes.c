@@ -11,7 +11,7 @@
 #define PADDING     14.0f
 #define VALUE_WIDTH 200.0f /* largest width of the text of a key's value */
 #define NAME_WIDTH  220.0f
-#define RUN_WIDTH   70.0f /* successive values of a key are merged into boxes of this least width */
+#define RUN_WIDTH   70.0f /* in bulk traffic, a key's narrower values are merged into one box */
 #define THIN_BAND   9.0f
 
 static const TextStyle name_style = {.is_mono = true, .width = NAME_WIDTH};

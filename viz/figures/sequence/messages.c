@@ -12,7 +12,7 @@
 #define PILL_WIDTH_MAX 330.0f
 #define PILL_GAP       10.0f
 #define STOP_WIDTH     46.0f /* length of the arrow of a message that a cut stops */
-#define LAG_WIDTH_MIN  60.0f /* only one period of replica lag is shaded if narrower than this */
+#define LAG_WIDTH_MIN  60.0f /* a narrower replica lag is not shaded once another is labelled */
 #define COMPACT_SIZE   (2 * EXCHANGE_LABEL_SIZE + 8)
 
 static float x_at(Point from, Point to, float y)

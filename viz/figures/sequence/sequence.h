@@ -255,13 +255,13 @@ bool sequence_offset(const Sequence *self, uint32_t track, uint64_t seq, uint64_
 /* Whether a lane's labels go below it, because there is no room above. */
 bool sequence_marks_below(const Sequence *self, uint32_t track);
 void sequence_draw_marks(const Sequence *self, uint32_t track);
-void sequence_draw_election(const Sequence *self); /* shades the time of an election */
+void sequence_draw_election(const Sequence *self); /* shades an election, behind the lanes */
 void sequence_draw_queue(const Sequence *self);    /* shades the time that MULTI queues commands */
 
 /* --- timers.c --- */
 
 void sequence_draw_timers(const Sequence *self);
-/* Shades the time from a replica's last REPLCONF ACK to the first request that the client is refused. */
+/* Shades, behind the lanes, the time from a replica's last REPLCONF ACK to the client's first refused request. */
 void sequence_draw_ack_age(const Sequence *self);
 
 /* --- thread.c --- */
@@ -279,7 +279,7 @@ void sequence_draw_time_arrow(const Sequence *self); /* draws the time axis with
 
 void sequence_place_columns(Sequence *self, Rect area);
 void sequence_draw_head(const Sequence *self, const Track *track);
-/* Writes a text at the top of a box on a vertical lane. Returns false if it does not fit; only values are truncated. */
+/* Writes a text at the top of a box on a vertical lane; false if it does not fit. Only monospaced text is truncated. */
 bool sequence_label_column(const Sequence *self, Rect band, TextStyle style, const char *text);
 /* Returns the width available for the label of a request or its reply, when time runs downwards. */
 float sequence_pill_room(const Sequence *self, const Call *call);

@@ -13,8 +13,8 @@ typedef struct Reader {
     Sequence *self;
     const TraceRecord *record;
     uint32_t track;             /* the lane of the record's host */
-    uint32_t paused, candidate; /* manual failover: timelines of the primary and its replica */
-    uint32_t winner, replaced;  /* timelines of a new primary and the old one, for their PONG */
+    uint32_t paused, candidate; /* lanes: a paused primary, and the replica awaiting its offset */
+    uint32_t winner, replaced;  /* lanes: a new primary, and the old one yet to get its PONG */
     AtomicStep steps[TRACKS_MAX];
 } Reader;
 

@@ -1,4 +1,4 @@
-/* compact_lanes.c -- the slots figure beside the terminal: a lane (row) for each primary while slots move. */
+/* compact_lanes.c -- the slots figure beside the terminal: a row for each primary while slots move; see lanes.h. */
 #include "viz/figures/slots/lanes.h"
 
 #include "viz/figures/input/outcomes.h"

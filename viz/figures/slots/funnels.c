@@ -237,7 +237,7 @@ static void draw_leaving(Diagram *diagram, const Lookup *lookup)
     }
 }
 
-/* Highlights the slot marked[index] on the slot bar, and draws an arrow from there to its owner. */
+/* Marks slot marked[index] on the slot bar, with an arrow to its owner. In a transition, it glides to the next key. */
 static void draw_mark(Diagram *diagram, const Funnels *self, uint32_t index)
 {
     uint16_t slot = self->marked[index];

@@ -70,7 +70,7 @@ static void spread(Pin *pins, uint32_t count, Rect bar, float left, float right)
     }
 }
 
-/* Places the keys' boxes side by side, avoiding the x positions in `gaps`. False if one is too far from its slot. */
+/* Places the keys' cards side by side, avoiding the x positions in `gaps`. False if one has no room near its slot. */
 static bool spread_between(Pins *pins, Rect bar, const float *gaps, uint32_t gap_count)
 {
     uint32_t first = 0;

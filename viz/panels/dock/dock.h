@@ -8,8 +8,8 @@
 #include "viz/ui/control.h"
 #include "viz/ui/table.h"
 
-/* If no host or message is selected, chooses the tab (unless the user has) and the inspected node that best show the
- * current events. Returns a text that says why this node was chosen, or NULL. */
+/* If no host or message is selected, chooses the tab (unless the user has) that best shows the current events, and for
+ * the inspector also a node. Returns a text that says why this node was chosen, or NULL. */
 const char *dock_follow(const Model *model, UiState *ui);
 
 /* Draws the whole dock with its tab bar into `rect`, which comes from scene_dock_rect. */

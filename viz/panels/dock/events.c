@@ -46,7 +46,7 @@ static void draw_toolbar(const Scene *scene, Rect bar)
     ui_hit(&scene->draw, bar, (Action){DOCK_ACTION_FILTER, 0});
 }
 
-/* Returns the index of the first event to list. During playback, the last third of the rows shows future events. */
+/* Returns the first listed event's index. If the list follows the moment shown, its last third has later events. */
 static uint32_t first_row(const Scene *scene, uint32_t rows)
 {
     const EventsUi *events = &scene->ui->tabs->events;

@@ -26,8 +26,8 @@ void transcript_build(Transcript *transcript, const Model *model, const UiState 
                       uint32_t columns);
 void transcript_deinit(Transcript *transcript);
 
-/* Parses a reply from the plain text form in which a trace stores it. The text must not be empty. If it was truncated,
- * an array gets only the elements that are present. The strings in *values point into `reply`. */
+/* Parses a reply from the text form in which a trace stores it (resp_plain_text). The text must not be empty. If it was
+ * truncated, an array gets only the elements that are present. The strings in *values point into `reply`. */
 void transcript_read_plain(TraceText reply, RespValues *values);
 
 #endif

@@ -13,7 +13,7 @@
 
 #define MAP_SIDE         128u /* cells on each side of the slot map: 128 x 128 = 16384 */
 #define SLOTS_TAPE_MAX   6u   /* with more shards, the default layout is a Hilbert curve */
-#define SLOTS_LABELS_MAX 60u  /* with more owners, only faulty or selected shards get labels */
+#define SLOTS_LABELS_MAX 60u  /* with more owners, only highlighted shards get labels */
 #define SLOTS_LIST_MAX   60u  /* with more owners, the list beside the map is summarized */
 #define SLOTS_WORDS_MAX  (2 * SLOTS_LABELS_MAX)
 
@@ -77,7 +77,7 @@ typedef struct SlotView {
     uint32_t covered, contested;
     /* The MIGRATING or IMPORTING slots. When one node's view is shown, only those that are so on that node. */
     ARRAY_OF(OpenSlotModel) open;
-    const OperationModel *many; /* a reshard that is too fast to show slot by slot, or NULL */
+    const OperationModel *many; /* an operation whose moving slots are shown together, or NULL */
 } SlotView;
 
 /* Computes the owner, condition and colour of every slot for the model's moment. */
@@ -142,7 +142,7 @@ void slots_draw_progress(const SlotView *view, Rect rect);
 void slots_heat(SlotView *view);
 Color slots_heat_color(const SlotView *view, uint32_t slot, Color cell);
 void slots_draw_glow(const SlotView *view);
-bool slots_hottest(const SlotView *view, Rect *frame); /* false if no slot stands out as busiest */
+bool slots_hottest(const SlotView *view, Rect *frame); /* sets *frame; false if none stands out */
 void slots_draw_hottest(const SlotView *view, SlotWords *words);
 #define HEAT_BRIGHT 0.85f /* how far the busiest slot's colour is mixed towards white */
 void slots_draw_rings(const SlotView *view); /* draws rings around the busiest slots */
@@ -159,11 +159,11 @@ Rect slots_cell_frame(const SlotView *view, uint32_t slot);
 /* Labels the frame around a slot on the map, avoiding the other labels in `words`. */
 void slots_name_cell(const SlotView *view, SlotWords *words, Rect frame, Color color,
                      const char *chars, const char *short_chars);
-/* The most keys of a script's picture whose slots get a frame on the slot map. */
+/* slots_key_frames computes frames around the slots of a picture's keys, and returns their number, at most this. */
 #define SLOTS_KEYS_MAX 3u
 uint32_t slots_key_frames(const SlotView *view, Rect frames[SLOTS_KEYS_MAX]);
 void slots_draw_keys(const SlotView *view, SlotWords *words);
-/* Draws the MIGRATING or IMPORTING slots on the slot map. */
+/* Draws the MIGRATING or IMPORTING slots on the slot map. Other functions add frames that make tiny ranges visible. */
 void slots_draw_open(const SlotView *view);
 /* Returns the hue of a host's shard, or the text colour if the shard has no hue. */
 Color slots_host_hue(const SlotView *view, HostId host);

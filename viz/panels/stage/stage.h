@@ -69,8 +69,8 @@ typedef struct Stage {
     HostId observer; /* the node or client whose view is shown; HOST_NONE for the true state */
     /* When a client's view is shown: for each host, how many slots the client's slot map wrongly assigns to it. */
     uint16_t stale_slots[HOSTS_MAX];
-    uint32_t old_slots; /* number of out-of-date slots in the slot map of the shown client */
-    uint16_t last_old;
+    uint32_t old_slots;      /* number of out-of-date slots in the slot map of the shown client */
+    uint16_t last_old;       /* the highest out-of-date slot in that slot map */
     StageWords client_words; /* the areas of the error and redirect labels on clients' lines */
     bool has_moving;         /* a single slot is migrating, and `moving` describes it */
     MovingSlot moving;
@@ -173,7 +173,7 @@ Rect stage_client_box(const Stage *stage, HostId client);
 bool stage_client_pace(const Stage *stage, HostId client, char out[32]);
 /* Returns the path from a client's box to a node, avoiding the other nodes. */
 StagePath stage_client_path(const Stage *stage, HostId client, HostId to);
-void stage_common_tokens(const Stage *stage); /* draws PING, PONG and replication in flight */
+void stage_common_tokens(const Stage *stage); /* draws routine messages, behind the texts */
 void stage_rare_tokens(const Stage *stage);   /* draws rare messages in flight, such as FAIL */
 void stage_title(const Stage *stage);
 void stage_legend(const Stage *stage);
