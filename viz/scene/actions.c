@@ -16,7 +16,7 @@ typedef enum ActionCondition {
     IF_NET_FAULT,
     IF_CLUSTERED,
     IF_SELECTION, /* slots are selected */
-    IF_UNSERVED /* no real clients are served; the only condition that allows an action on a trace file */
+    IF_UNSERVED /* the action is enabled unless real clients use the cluster; it also works on a trace file */
 } ActionCondition;
 
 static const struct {

@@ -16,7 +16,7 @@ typedef enum UserAction {
 
 typedef enum ActionScreens {
     ON_DASHBOARD = 1,
-    ON_WALKTHROUGH = 2, /* a walkthrough also offers the actions flagged ON_LIVE */
+    ON_WALKTHROUGH = 2, /* the action is offered in a walkthrough */
     ON_LIVE = 4,        /* the action is offered in lessons and free play */
     ON_RUN = ON_DASHBOARD | ON_WALKTHROUGH,
     ON_ALL = ON_RUN | ON_LIVE

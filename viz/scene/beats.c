@@ -34,8 +34,8 @@ static bool is_comment(const RecordLists *lists, const Beat *beat)
     return beat->end.time == beat->begin.time;
 }
 
-/* Appends `beat`, which ends at `end`. The beat keeps the previous beat's message arrows in its figure if it answers
- * that beat's question, or if it takes no virtual time and injects no fault. */
+/* Appends `beat`, which ends at `end`, and decides from which record on its figure draws messages. The previous beat's
+ * messages stay visible if this beat answers its question, or takes no virtual time and injects no fault. */
 static void finish(Beats *beats, const RecordLists *lists, Beat beat, Moment end)
 {
     const Beat *before = beats->count > 0 ? &beats->items[beats->count - 1] : NULL;
@@ -53,7 +53,7 @@ static void finish(Beats *beats, const RecordLists *lists, Beat beat, Moment end
 typedef struct Reader {
     Beats *beats;
     const RecordLists *lists;
-    Beat open; /* the beat being read; begin.seq is 0 in parts that the learner does not see */
+    Beat open;       /* the beat being read; its begin.seq is 0 while the script runs unseen */
     uint64_t figure; /* the last FIGURE record */
     BeatScan scan;
 } Reader;
@@ -118,8 +118,8 @@ void beats_read(Beats *beats, const RecordLists *records, const Moment *last)
     if (last) close_beat(&reader, *last);
 }
 
-/* A try is played as a series of beats, one for each SCENE record. A scene that takes no virtual time is omitted,
- * unless it is the last of the try, or its caption would otherwise never be shown. */
+/* Lists the beats up to a learner's task, then those that animate the learner's try: one for each SCENE record. One
+ * that takes no virtual time is omitted, unless it is the last, or its caption would otherwise never be shown. */
 uint32_t beats_read_try(Beats *beats, const RecordLists *records, uint64_t turn)
 {
     TraceRecord record = {.seq = turn};

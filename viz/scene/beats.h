@@ -9,9 +9,9 @@
 typedef enum BeatKind {
     BEAT_SENTENCE, /* begins at a SAY record */
     BEAT_QUESTION, /* begins at a PREDICT record */
-    BEAT_VERDICT,  /* begins at the OUTCOME of an earlier beat's question */
-    BEAT_TURN,     /* a task for the learner; begins at a TURN record, and has no animation */
-    BEAT_SCENE     /* one part of the playback of a learner's try; begins at a SCENE record */
+    BEAT_VERDICT, /* reveals the answer to an earlier beat's question; begins at an OUTCOME record */
+    BEAT_TURN,    /* a task for the learner; begins at a TURN record, and has no animation */
+    BEAT_SCENE    /* one part of the playback of a learner's try; begins at a SCENE record */
 } BeatKind;
 
 typedef struct Beat {
@@ -32,7 +32,7 @@ void beats_read(Beats *beats, const RecordLists *records, const Moment *last);
 uint32_t beats_read_try(Beats *beats, const RecordLists *records, uint64_t turn);
 /* Returns the beat's sentence, question or caption, with markup; empty if the beat is a task for the learner. */
 TraceText beat_text(const Trace *trace, const Beat *beat);
-/* Whether a record after this one begins or ends a beat. */
+/* Returns true if the trace has a record after record `seq` that begins or ends a beat. */
 bool beats_change_after(const RecordLists *records, uint64_t seq);
 /* The index of the last beat that begins at or before a record; 0 if there is none. */
 uint32_t beats_find(const Beats *beats, uint64_t seq);

@@ -16,8 +16,8 @@ bool branches_is_end(const TraceRecord *figure)
     return begins_with(figure, "branch", &row);
 }
 
-/* Finds branch `number`, counted from 1, among the lesson's branches that end before the record `figure`. Number 0
- * means the branch that is still in progress. */
+/* Finds one of the periods of a run ("branches") that a lesson compares side by side. `number` counts, from 1, the
+ * periods that end before the record `figure`; 0 selects the period that has not ended yet. */
 static bool find_branch(const RecordLists *lists, uint64_t figure, uint64_t number,
                         LessonBranch *branch)
 {

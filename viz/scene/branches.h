@@ -16,7 +16,7 @@ typedef struct LessonBranch {
     bool is_live; /* the branch is still in progress, and advances with the current beat */
 } LessonBranch;
 
-/* Whether this FIGURE record only ends a branch, and leaves the figure as it is. */
+/* Returns true if this FIGURE record selects no figure, but only marks the end of a period that the lesson compares. */
 bool branches_is_end(const TraceRecord *figure);
 /* Reads the two branches that the FIGURE record `figure` shows. Returns false if it shows none, or if `figure` is 0. */
 bool branches_read(const RecordLists *lists, uint64_t figure, LessonBranch pair[2]);

@@ -9,7 +9,7 @@
 
 #define REQUESTS_MAX 2000u
 #define HOPS_MAX     16u /* most redirects that are followed for one command */
-#define NEIGHBOURS   64  /* how far RunIndex.calls is searched to pair ASKING with a request */
+#define NEIGHBOURS   64  /* most index entries searched between an ASKING and its request */
 
 typedef struct Search {
     const RunIndex *index;
@@ -22,7 +22,7 @@ typedef struct Search {
 /* A command of the script, with its redirects and its reply, even if those come after the moment shown. */
 typedef struct Call {
     uint32_t position;              /* the index of the request in RunIndex.calls */
-    const IndexEntry *sent, *ended; /* request and reply; `ended` is NULL if the trace has no end */
+    const IndexEntry *sent, *ended; /* request and reply; `ended` is NULL if none is recorded */
     TraceText command, key;
     const Redirect *redirects[HOPS_MAX];
     uint32_t redirect_count;
@@ -56,7 +56,8 @@ static const IndexEntry *end_of(const IndexEntries *calls, uint32_t position)
     return NULL;
 }
 
-/* Returns the next (`step` 1) or previous (-1) request of the same client to the same node; NULL if none is near. */
+/* Returns the next (`step` 1) or previous (-1) request of the same client to the same node as the request at index
+ * `position`; NULL if there is none nearby. */
 static const IndexEntry *neighbour_of(const IndexEntries *calls, uint32_t position, int step)
 {
     const IndexEntry *own = &calls->items[position];
@@ -74,8 +75,8 @@ static bool is_asking(TraceText command)
     return request_is_word(request_word(command, 0), "asking");
 }
 
-/* Collects the redirects of a call. A REDIRECTED record does not name its call, and the client's workload causes such
- * records too. So this takes those for the call's slot that lead from the first node asked to the node that replied. */
+/* Collects the redirects that a script's command has followed. A REDIRECTED record does not name its command, so this
+ * takes the client's redirects for the command's slot that lead from the node first asked to the node that replied. */
 static void find_redirects(const RunIndex *index, Call *call)
 {
     int slot = request_key_slot(call->key);
@@ -97,8 +98,8 @@ static void find_redirects(const RunIndex *index, Call *call)
 
 /* --- exchanges --- */
 
-/* Inserts an exchange into the results in order of sending. If they are full, the oldest result is dropped, so the
- * caller must have checked that the new exchange is not older than that one. */
+/* Inserts a request-reply pair into the search results, sorted by sending. If they are full, this drops the oldest, so
+ * the caller must have checked that the new pair is more recent than that. */
 static void insert(Search *search, const Exchange *exchange)
 {
     Exchange *found = search->found;
@@ -201,7 +202,7 @@ static void add_call(Search *search, uint32_t position)
     for (uint32_t hop = call.redirect_count + 1; hop-- > 0;) add_hop(search, &call, hop, first);
 }
 
-/* Returns true for an operator's command. Such a record has a server as its host, not a client machine. */
+/* Returns true if the operator, not a client, sent this command. The record's host is then the receiving server. */
 static bool is_of_operator(const TraceState *state, const IndexEntry *entry)
 {
     return entry->host < state->hosts.count &&

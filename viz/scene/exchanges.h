@@ -23,7 +23,7 @@ typedef struct Exchange {
     bool is_refused;    /* no reply, because the machine refused the connection */
     ClientEnd end;      /* the outcome; CLIENT_LOST if there was no reply */
     bool is_ask;        /* the reply is ASK */
-    bool is_asking;     /* ASKING preceded the request, and has no Exchange of its own */
+    bool is_asking;     /* the client sent ASKING just before this request */
     char reply_type;    /* the first character of the reply in RESP, such as ':'; else 0 */
     HostId redirect_to; /* the node that a MOVED or ASK reply names; else HOST_NONE */
     /* The command as sent, and its first key (or empty). Both are borrowed from the trace. */
@@ -34,7 +34,7 @@ typedef struct Exchange {
     char reply[EXCHANGE_LABEL_SIZE];
 } Exchange;
 
-/* Returns true to keep an exchange. The labels, `is_asking` and `redirect_to` are not filled in yet. */
+/* Returns true to include a request-reply pair in a search's results. Its labels and redirect are not filled in yet. */
 typedef bool ExchangeFilter(const Exchange *exchange, const void *context);
 
 typedef struct ExchangeQuery {
@@ -44,8 +44,8 @@ typedef struct ExchangeQuery {
     const void *context;
 } ExchangeQuery;
 
-/* Writes the last `most` exchanges that match the query, oldest first, and returns their number. Only the last 2,000
- * requests are examined. `state` provides the names and addresses of hosts. */
+/* Writes the last `most` request-reply pairs that match the query, oldest first, and returns their number. Only the
+ * last 2,000 requests are examined. `state` provides the names and addresses of hosts. */
 uint32_t exchanges_last(const RunIndex *index, const TraceState *state, const ExchangeQuery *query,
                         Exchange *exchanges, uint32_t most);
 

@@ -15,7 +15,7 @@ typedef struct HotSlot {
     uint16_t slot;
     uint32_t requests;
     char key[HEAT_KEY_SIZE]; /* the slot's busiest key; "" if unknown */
-    uint32_t percent;        /* approximate share of the slot's requests that go to `key` */
+    uint32_t percent;        /* approximate share of the slot's requests for its busiest key */
 } HotSlot;
 
 typedef struct Heat {

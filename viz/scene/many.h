@@ -8,13 +8,14 @@
 #include "viz/scene/scene.h"
 
 #define MANY_A_SECOND 1u
-#define MANY_SLOTS    5u /* more migrating slots than this count as many */
-#define FEW_A_SECOND  5u /* slots/s above which a migration of a few slots is drawn as a whole */
+#define MANY_SLOTS    5u /* a migration of more slots than this counts as large */
+/* Slots per second of playback above which even a small migration is drawn as a whole, not slot by slot. */
+#define FEW_A_SECOND 5u
 /* How long the combined picture of many migrating slots stays after the migration has ended. */
 #define MANY_STAYS ((SimSpan)5 * SIM_SEC)
 
 typedef enum MoveForm {
-    MOVE_NONE,      /* no slot moves, and none is open */
+    MOVE_NONE,      /* no slot is moving, or in the state MIGRATING or IMPORTING */
     MOVE_ONE_SLOT,  /* slots move slowly enough to be shown one by one */
     MOVE_MANY_SLOTS /* all migrating slots are drawn together in one picture */
 } MoveForm;
@@ -30,7 +31,7 @@ bool many_had(const Model *model, const UiState *ui, uint16_t slot);
 /* Returns how long the latest migration has run so far, or in total if it has ended; never 0. */
 SimSpan many_took(const Model *model);
 
-/* A client counts as active (many_clients) if it has a slot map, and got a result or a redirect within this time. */
+/* A client is drawn as active if it has a slot map, and got a result or a redirect at most this long ago. */
 #define MANY_LATELY ((SimSpan)10 * SIM_SEC)
 void many_clients(const Model *model, const UiState *ui, uint64_t clients[BITSET_WORDS_HOSTS]);
 

@@ -8,7 +8,7 @@
 typedef enum MessageOutcome {
     MESSAGE_AHEAD,   /* not sent yet at this moment */
     MESSAGE_FLYING,  /* in flight */
-    MESSAGE_STOPPED, /* in flight, with no known time of arrival */
+    MESSAGE_STOPPED, /* in flight, but held up on a blocked link */
     MESSAGE_ARRIVED,
     MESSAGE_LOST
 } MessageOutcome;

@@ -9,8 +9,7 @@
 
 #include <stddef.h>
 
-/* Returns a drawing context that records no clickable areas. It uses the larger text sizes for projectors only if the
- * window has the small layout and is also scaled up; at scale 1 those sizes would be too small. */
+/* Returns a drawing context that records no clickable areas. It has large text if the window is small and scaled up. */
 Ui panel_ui(DrawList *list, const UiState *ui, const TextMetrics *metrics);
 
 typedef struct Scene { /* what every panel needs */
@@ -49,7 +48,7 @@ const char *panel_host(const Model *model, HostId host); /* such as "n5"; "none"
 void panel_node_name(const Model *model, NodeId node, Text *out); /* such as "n5" or "n5#2" */
 void panel_address(const Model *model, HostId host,
                    Text *out); /* appends an address such as "10.0.0.5:6379", if the host has one */
-/* Appends "every slot is served", or the obstacle, such as "n1 has paused its clients". */
+/* Appends "every slot is served", or else the reason why a slot is not, such as "n1 has paused its clients". */
 void panel_append_service(const Model *model, Text *out);
 HostId panel_node_host(const Model *model, NodeId node);
 bool panel_is_running(const Model *model, HostId host); /* a frozen process counts as running */

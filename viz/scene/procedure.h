@@ -9,7 +9,7 @@
 #include "viz/scene/scene.h"
 #include "viz/ui/ui.h"
 
-/* How long a completed multi-step operation stays on screen. An interrupted one stays until the next STEP record. */
+/* How long a completed operation, such as a rolling restart, stays on screen. */
 #define PROCEDURE_STAYS ((SimSpan)10 * SIM_SEC)
 
 /* Returns the multi-step operation, such as a rolling restart, that is running or has recently ended; else NULL. */
@@ -23,12 +23,12 @@ uint32_t procedure_shards(const Model *model, uint16_t shards[2]);
 void procedure_title(const Model *model, Text *out);
 /* Appends a subtitle such as "shard D, 4 of 10; a replica takes over before its primary restarts". */
 void procedure_facts(const Model *model, Text *out);
-/* Describes a step in two parts, such as "n14 takes over" and "from n4". The second may be "". */
+/* Describes a step of an operation such as a rolling restart in two parts: "n14 takes over" and "from n4" (or ""). */
 void procedure_step_words(const Model *model, uint32_t step, Text *first, Text *second);
 /* Describes a step in one sentence, with node names in bold: "*n14* takes over from *n4*". */
 void procedure_sentence(const Model *model, uint32_t step, Text *out);
-/* procedure_waits appends the condition that the current step waits for, if any. procedure_why appends the reason why
- * the procedure ended. Both put node names in bold. */
+/* For an operation such as a rolling restart, procedure_waits appends the condition that its current step waits for, if
+ * any, and procedure_why the reason why it ended. Both put node names in bold. */
 StepWait procedure_waits(const Model *model, Text *out);
 void procedure_why(const Model *model, Text *out);
 

@@ -35,10 +35,9 @@ bool real_now(const Model *model, const UiState *ui, uint32_t i, RealNow *now);
 uint32_t real_pairs(const UiState *ui); /* the number of (real client, node) pairs */
 RealNow real_sum(const Model *model, const UiState *ui, HostId program);
 void real_rate(uint32_t rate, char *out, size_t size); /* formats a rate such as "20 000/s" */
-/* Formats a program's activity, such as "30 open, 120/s". A `length` of 1 or 2 selects a shorter form, which may be
- * "". */
+/* Formats a real client's connections and request rate: "30 open, 120/s". `length` 1 or 2 selects shorter forms. */
 void real_pace(const RealNow *sum, uint32_t length, char *out, size_t size);
-/* Returns the record of the last request of real clients to a node, if it is recent and requests are rare; else 0. */
+/* Returns the record of the real clients' last request to a node; 0 if it is over 5 s old, or one of over 20 per s. */
 uint64_t real_last_request(const Model *model, const UiState *ui, HostId node);
 /* Returns the real client program with the most connections, or HOST_NONE. */
 HostId real_busiest(const Model *model, const UiState *ui);

@@ -7,7 +7,7 @@
 
 #define BLOCK     512u   /* records read at a time, since a trace can only be decoded forwards */
 #define FOUND_MAX 50000u /* with more cached matches than this, the search starts afresh */
-/* The search keeps its results if its position jumps by at most this many times RecordQuery.budget records. */
+/* A search starts afresh if it is moved so far that reading the records in between would take more calls than this. */
 #define BRIDGE_RUNS 4u
 
 void record_search_clear(RecordSearch *search)

@@ -7,8 +7,8 @@
 
 typedef struct RecordQuery {
     const Trace *trace;
-    uint64_t around; /* the record around which to search; at most `last` */
-    uint64_t last;   /* the last record that may be examined */
+    uint64_t around; /* matches are sought on both sides of the record with this number */
+    uint64_t last;   /* the search does not go beyond this record */
     uint32_t before; /* how many matches are wanted at or before record `around` */
     uint32_t after;  /* how many matches are wanted after record `around` */
     uint32_t budget; /* records to examine in one call */

@@ -23,7 +23,7 @@ typedef struct IndexEntry {
     SimTime time;
     HostId host;   /* HOST_NONE if the record concerns the whole run */
     HostId to;     /* the node that a client sent its request to; otherwise HOST_NONE */
-    uint32_t call; /* the number of the request that this record sends or ends; 0 if none */
+    uint32_t call; /* an ID that a request shares with its reply; 0 for other records */
     bool is_end;   /* the record ends the request */
     ClientEnd end; /* how the request ended */
 } IndexEntry;
@@ -83,15 +83,14 @@ typedef struct TrafficBin { /* cluster bus messages sent in one interval of leng
     uint64_t bytes;
 } TrafficBin;
 
-/* A question of the script (a PREDICT record), and the record that reveals its answer: the script's OUTCOME, or else
- * the next STEP at a later time. */
+/* A question that the script asks the learner (a PREDICT record), and the moment at which its answer is revealed. */
 typedef struct IndexQuestion {
-    /* Record numbers, or 0: the question, what reveals its answer, and the first later failed EXPECT. */
+    /* Record numbers, or 0: the question, the record that reveals its answer, and the next failed expectation. */
     uint64_t seq, told, missed;
     SimTime time, told_at;
     uint8_t answer; /* the right choice, from 1; 0 if no choice is right, or if not known yet */
-    bool is_judged; /* the run decides the answer; the script did not state it */
-    bool is_held;   /* the answer stays hidden until an OUTCOME record, not until the next STEP */
+    bool is_judged; /* the right answer depends on the run; the script did not state it */
+    bool is_held;   /* the script reveals the answer explicitly, not at its next step */
 } IndexQuestion;
 
 /* The contents of one REAL_CLIENTS record: the activity of a real client (real.h) at one node. */
@@ -103,13 +102,13 @@ typedef struct RealTold {
 } RealTold;
 
 typedef struct RealPair {
-    uint32_t program; /* index into RealIndex.programs */
+    uint32_t program; /* the real client program, as an index into RealIndex.programs */
     HostId to;
     ARRAY_OF(RealTold) told;
 } RealPair;
 
 typedef struct RealProgram {
-    uint64_t seq; /* the first record that names the program */
+    uint64_t seq; /* the first record that names this real client program */
     char name[24];
 } RealProgram;
 
@@ -126,7 +125,7 @@ typedef struct RunIndex {
     uint64_t seq;          /* the last record that has been indexed */
     uint64_t limit;        /* later records are not read yet; 0: no limit */
     Metrics *measure;      /* the clients' metrics; NULL before the first update */
-    const RunFacts *facts; /* outages, faults and migrations; owned by `measure` */
+    const RunFacts *facts; /* the run's outages, faults and migrations; not owned */
     HeatCache *heat;       /* cached request counts for the heat map of the slots */
     Measured *measured;    /* cached tables and series of metrics for the panels */
     IndexEntries steps;    /* the STEP records, which divide a script's narration */
@@ -138,7 +137,7 @@ typedef struct RunIndex {
     uint64_t first_read;
     ClientParts parts;
     ARRAY_OF(Redirect) redirects;
-    IndexEntries rests;    /* WORKLOAD_RESTS; is_end means that the workload became idle */
+    IndexEntries rests;    /* when workloads became idle (is_end is set) or resumed */
     IndexEntries paces;    /* the PACE records, by which a script sets the playback speed */
     IndexEntries pictures; /* the PICTURE records: illustrations that a script displays */
 
@@ -146,10 +145,11 @@ typedef struct RunIndex {
     ARRAY_OF(uint32_t) acked_of; /* by HostId: the number of acknowledged writes so far */
     ARRAY_OF(KeysMoved) moves;
     ARRAY_OF(SlotTouch) touches;
-    ARRAY_OF(SlotTouch) namers; /* key accesses, without workloads' reads and repeated writes */
-    KeySet written;             /* keys that workloads have written */
-    KeySet ordered;             /* keys written by individual commands, not by workloads */
-    ARRAY_OF(SlotTouch) keys;   /* the first write of each key */
+    /* Key accesses by clients. Of a workload's accesses, only its first acknowledged write of each key is listed. */
+    ARRAY_OF(SlotTouch) namers;
+    KeySet written;           /* keys that workloads have written */
+    KeySet ordered;           /* keys written by individual commands, not by workloads */
+    ARRAY_OF(SlotTouch) keys; /* the first write of each key */
     ARRAY_OF(StreamMark) stream;
     ARRAY_OF(uint64_t) host_offset; /* by HostId: the last replication offset */
     ARRAY_OF(TrafficBin) traffic;
@@ -192,7 +192,7 @@ uint32_t run_index_acked(const RunIndex *index, uint64_t seq, HostId client);
 /* Returns the script's question that was last asked or answered up to record `seq`. Returns NULL if there is none, or
  * if the script has begun a later step since the answer. */
 const IndexQuestion *run_index_question(const RunIndex *index, uint64_t seq);
-/* The last entry of that host (HOST_NONE: any) up to record `seq`; NULL when there is none. */
+/* Returns the last of `entries` for `host` (HOST_NONE: any host) up to record `seq`; NULL if there is none. */
 const IndexEntry *run_index_last(const IndexEntries *entries, uint64_t seq, HostId host);
 
 #endif

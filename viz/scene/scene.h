@@ -10,7 +10,7 @@
 #include "viz/ui/ask.h"
 #include "viz/ui/edit.h"
 
-/* The point of view: the true state, one node's beliefs, or one client's slot map (keys 1, 2, 3). */
+/* What the view shows: the true state, one node's beliefs, or one client's slot map. */
 typedef enum Lens { LENS_TRUTH, LENS_NODE, LENS_CLIENT } Lens;
 typedef enum DockTab {
     DOCK_INSPECTOR,
@@ -56,9 +56,9 @@ typedef struct UiState {
     uint64_t chosen_message, hovered_message; /* messages, as MSG_SENT records; 0 if none */
     int hovered_slot;                         /* -1 if none */
     DockTab dock;
-    bool dock_follows; /* the user has opened no tab, so the events of the run select the tab */
+    bool dock_follows; /* the tabbed panel switches tabs by itself, until the user picks one */
     SlotLayout slot_layout;
-    bool heat_chosen; /* the user has set the heat map's mode; otherwise heavy load turns it on */
+    bool heat_chosen; /* the user has chosen whether the slot map shows a heat map */
     uint8_t heat;     /* a HeatMode: what the brightness of the slot map shows */
     bool paused;
     int64_t speed_permille; /* playback speed: 1000 is real time, 1 is x1/1000 */
@@ -93,18 +93,18 @@ typedef struct UiState {
     Film film;            /* the periods in which playback is slowed for short events */
     bool looks_closer;    /* playback is paused to show one of many migrating slots in detail */
     bool is_reading;      /* playback waits to give the user time to read the narration */
-    bool slot_by_key;     /* the keyboard set hovered_slot, so its tooltip ignores the mouse */
+    bool slot_by_key;     /* the highlighted slot was chosen by keyboard, not by hovering */
     bool mouse_gone;      /* the mouse is outside the window, so there is no tooltip */
     SimTime marks[UI_MARKS_MAX]; /* the times that the user has bookmarked */
     uint32_t mark_count;
     const DrawList *terminal; /* the contents of the Console tab; NULL if it is empty */
     const TabsUi *tabs;       /* the state of the tabs Why?, Sequence, Events and Log, or NULL */
-    bool question_void;       /* the user has changed the run, so the answer is not graded */
+    bool question_void;       /* the user has changed the run, so the question is not graded */
     bool at_end;              /* the script or trace has ended here */
     const uint16_t *hands;    /* votes of a class for each answer; NULL if not counted */
     const EditLine *remark;   /* the annotation that the user is typing, or NULL */
-    int hands_at;             /* the answer (from 1) whose votes are being typed in; 0 if none */
-    float card_more;          /* extra height of the narration panel, for a long question */
+    int hands_at;    /* the answer (from 1) for which a class's votes are being typed, or 0 */
+    float card_more; /* extra height of the narration panel, for a long question */
     /* The user has selected the slots between choice_from and choice_to, in order to move them. */
     bool has_choice;
     uint16_t choice_from, choice_to; /* in any order */

@@ -5,8 +5,7 @@
 
 #include "viz/scene/scene.h"
 
-/* True from any question until its answer is shown. Replies for a migrating slot and the beliefs
- * about its owner are hidden meanwhile. */
+/* Returns true while a question's answer is not revealed yet, so that panels must hide what would give it away. */
 bool secret_is_kept(const Model *model, const UiState *ui);
 
 #endif

@@ -22,13 +22,13 @@ typedef struct ShardPalette {
     bool all_have_hues;
     /* Unless this is 0, the shards from this index on are being emptied by a migration, and are grey. */
     uint16_t first_drained;
-    uint16_t pins[SHARD_PINS_MAX]; /* highlighted shards; unused if all_have_hues */
+    uint16_t pins[SHARD_PINS_MAX]; /* the shards that are highlighted with their own colour */
     uint32_t pin_count;
     bool by_position; /* too many shards for a colour each, so only highlighted ones differ */
     uint64_t affected[BITSET_WORDS_HOSTS];
     /* The shards that receive slots in a migration. They are coloured green, sky blue, yellow and purple. */
     uint16_t targets[SHARD_TARGETS_MAX];
-    /* The number of shards that receive slots. Above SHARD_TARGETS_MAX, all highlighted shards are green. */
+    /* The number of shards that receive slots in a migration. Above SHARD_TARGETS_MAX, highlights are green. */
     uint32_t target_count;
 } ShardPalette;
 

@@ -6,10 +6,10 @@
 #include "viz/scene/moving_slot.h"
 
 typedef enum AskedFor {
-    ASKED_STAYED, /* a key that the source still has */
-    ASKED_LEFT,   /* a key that has moved to the target */
-    ASKED_NEW,    /* a write to a key that neither node has */
-    ASKED_ASKING, /* a key that has moved, requested after ASKING */
+    ASKED_STAYED, /* a request for a key that is still on the migration's source */
+    ASKED_LEFT,   /* a request for a key that has already moved to the migration's target */
+    ASKED_NEW,    /* a write to a key that neither the migration's source nor its target has */
+    ASKED_ASKING, /* a request after ASKING for a key that has already migrated */
     ASKED_TWO,    /* a request for two keys, of which only one has moved */
     ASKED_COUNT
 } AskedFor;
@@ -26,7 +26,7 @@ typedef enum SlotAnswer {
 } SlotAnswer;
 
 SlotAnswer slot_answer(const Model *model, const MovingSlot *moving, HostId host, AskedFor asked);
-/* Returns true if this kind of request can occur now. For example, a request for a moved key needs one to exist. */
+/* Returns true if the migrating slot has the keys that this kind of request needs, such as a key that has moved. */
 bool slot_answer_matters(const MovingSlot *moving, AskedFor asked);
 
 #endif

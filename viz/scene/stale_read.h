@@ -4,8 +4,8 @@
 
 #include "viz/scene/exchanges.h"
 
-/* Returns true if a replica answered `read` with its old value of a key that the trace records, although its primary
- * had acknowledged another value before the request was sent. `primary` is HOST_NONE if the node is not a replica. */
+/* Returns true if a replica answered `read` with an outdated value: its primary had acknowledged another value before
+ * the request was sent. Only keys whose changes are traced count. `primary` is HOST_NONE if the node is no replica. */
 bool stale_read_detect(const RunIndex *index, const TraceState *state, const Exchange *read,
                        HostId primary);
 

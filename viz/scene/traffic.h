@@ -19,7 +19,7 @@ typedef struct Hop {
     uint64_t message; /* the MSG_SENT record of a message between nodes; otherwise 0 */
 } Hop;
 
-/* Fills in *hop with the kind, sender and receiver of a record. Returns false if the record matches no HopKind. */
+/* Fills in *hop with a record's sender and receiver. Returns false unless it is traffic or a process or role change. */
 bool traffic_hop(const Trace *trace, const TraceRecord *record, Hop *hop);
 /* Returns true for routine records: heartbeats, replication traffic, the times and offsets that they change, and the
  * operations of workloads. */

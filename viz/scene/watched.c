@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-#define KEYS_MAX 256 /* twice the most keys that a run can record; a damaged trace may have more */
+#define KEYS_MAX 256 /* most keys indexed; only a damaged trace can exceed this limit */
 
 typedef struct KeyMark {
     uint64_t seq;
@@ -131,8 +131,8 @@ uint32_t watched_in_slot(const WatchedIndex *index, uint16_t slot, uint64_t seq,
     return count;
 }
 
-/* Returns true if `mark` rather than `other`, both removals of a key, is the cause of the key's loss. The later removal
- * is the cause, unless it only replicates a removal on the primary. */
+/* Returns true if the removal `mark` explains a key's loss better than the removal `other`. A removal that a replica
+ * only copied from its primary ranks lowest; otherwise the later removal wins. */
 static bool explains_better(const KeyMark *mark, const KeyMark *other)
 {
     bool is_copy = mark->change == KEY_REPLICATED, other_is_copy = other->change == KEY_REPLICATED;

@@ -19,7 +19,7 @@ typedef struct WatchedIndex {
 void watched_add(WatchedIndex *index, const Trace *trace, const TraceRecord *record);
 void watched_deinit(WatchedIndex *index); /* leaves it empty and usable */
 
-/* A key on one host, after its last change there. */
+/* The value of a key on one host, and the last change that was made to it there. */
 typedef struct KeyState {
     uint64_t seq; /* the record of the last change; 0 if the host has never had the key */
     SimTime time;

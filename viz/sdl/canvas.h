@@ -54,9 +54,8 @@ void canvas_fill_box(Canvas *canvas, Box box, Color color);
 
 /* Paints a coverage mask, such as a rasterized text, in a colour, with the mask's origin at device px (x, y). */
 void canvas_mask(Canvas *canvas, const Mask *mask, int x, int y, Color color);
-/* Paints a coverage mask, stretched by repeating its middle column and row. Its top left quarter is painted as if the
- * mask's origin were the top left corner of `origins`, and its bottom right quarter as if it were the opposite
- * corner. */
+/* Paints a mask (a bitmap of opacities) enlarged by the width and height of `origins`, by repeating its middle column
+ * and row, so that its corners keep their shape. The mask's origin is placed at the top left corner of `origins`. */
 void canvas_mask_stretched(Canvas *canvas, const Mask *mask, Box origins, Color color);
 /* Paints a grid of coloured squares (DRAW_CELLS); `colors` has a colour for each square. */
 void canvas_cells(Canvas *canvas, const DrawItem *item, const Color *colors);

@@ -18,7 +18,7 @@
 void desktop_identify(void)
 {
     SDL_SetHint(SDL_HINT_APP_NAME, "Slotscope");
-    /* This hint is for SDL 3 under sdl2-compat; SDL 2 reads only the environment. */
+    /* Set the application ID: by a hint for SDL 3 (under sdl2-compat), and through the environment for SDL 2. */
     SDL_SetHint("SDL_APP_ID", APPLICATION_ID);
     SDL_setenv("SDL_VIDEO_X11_WMCLASS", APPLICATION_ID, 0);
     SDL_setenv("SDL_VIDEO_WAYLAND_WMCLASS", APPLICATION_ID, 0);
@@ -108,6 +108,6 @@ SDL_Rect desktop_place(int width, int height, float unit)
     int room_height = SDL_max(usable.h - (int)((float)reserved_height * unit), usable.h / 2);
     SDL_Rect place = {.w = SDL_min(width, room_width), .h = SDL_min(height, room_height)};
     place.x = usable.x + (usable.w - place.w) / 2;
-    place.y = usable.y + (usable.h - place.h) / 3; /* above centre: the title bar may add to y */
+    place.y = usable.y + (usable.h - place.h) / 3; /* above centre, to allow for a title bar */
     return place;
 }

@@ -14,7 +14,7 @@ typedef struct EventState {
     Point from;       /* the mouse position when the first of the held buttons was pressed */
     bool is_drag;     /* the mouse has moved far enough with a button held to be a drag */
     uint32_t key;     /* the last key pressed, to which the next text event belongs */
-    uint32_t held;    /* SDL's modifiers at the last key event */
+    uint32_t held;    /* the modifier keys, such as Shift, that were held at the last key event */
     bool is_keypad;   /* the last key is on the numeric keypad */
 } EventState;
 

@@ -24,7 +24,7 @@ float font_width(FontSet *fonts, FontFace face, float size, const char *chars, u
 /* Returns the coverage mask of the text at `size` device px. The start of its baseline must be painted at a whole
  * px. */
 const Mask *font_mask(FontSet *fonts, FontFace face, float size, const char *chars, uint32_t count);
-/* Draws the text as glyphs in cairo's current source, starting at the origin of cairo's coordinates. */
+/* Draws the text as vector glyphs in cairo's current colour, starting at the origin of cairo's coordinates. */
 void font_show(FontSet *fonts, FontFace face, float size, const char *chars, uint32_t count,
                cairo_t *cairo);
 

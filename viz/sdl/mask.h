@@ -24,7 +24,7 @@ void mask_cache_destroy(MaskCache *cache); /* NULL is allowed */
 
 /* The mask with that key, or NULL. */
 const Mask *mask_cache_find(MaskCache *cache, const void *key, uint32_t key_size);
-/* Adds an empty mask; its coverage is filled in by the caller through mask_cache_fill. */
+/* Adds an empty mask (a bitmap of opacities) to the cache under `key`. mask_cache_fill then allocates its pixels. */
 Mask *mask_cache_add(MaskCache *cache, const void *key, uint32_t key_size);
 /* Gives `mask` room for width x height coverage bytes, all 0. */
 void mask_cache_fill(MaskCache *cache, Mask *mask, int32_t width, int32_t height);

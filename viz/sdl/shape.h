@@ -8,7 +8,7 @@
 
 #include "viz/sdl/canvas.h"
 
-typedef struct ShapeCache ShapeCache; /* caches small shapes and the tiles of textures */
+typedef struct ShapeCache ShapeCache; /* caches bitmaps of small shapes and of fill patterns */
 
 ShapeCache *shape_cache_create(void);
 void shape_cache_destroy(ShapeCache *cache); /* NULL is allowed */

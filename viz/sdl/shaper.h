@@ -13,7 +13,7 @@
 
 typedef struct Shaper Shaper;
 
-/* `families` names the font family for each face. If one is NULL, that face is drawn in cairo's built-in font. */
+/* Creates a text shaper with a font family for each FontFace. A NULL family selects cairo's built-in font. */
 Shaper *shaper_create(const char *const families[FONT_FACE_COUNT]);
 void shaper_destroy(Shaper *shaper); /* NULL is allowed */
 
@@ -30,8 +30,9 @@ void shaper_mask(Shaper *shaper, FontFace face, float size, const char *chars, M
  * together with the glyphs, so that ligatures can be copied. */
 void shaper_show(Shaper *shaper, FontFace face, float size, const char *chars, cairo_t *cairo);
 
-/* For each byte of a text, these compute whether a character or a line may begin there, and its bidirectional level. */
+/* Sets flags in `marks` for each byte of a text: whether a character begins there, and whether a line can break. */
 void shaper_marks(const char *chars, uint32_t count, uint8_t *marks);
+/* Computes the bidirectional level (of the Unicode algorithm) for each byte of a text. */
 void shaper_levels(const char *chars, uint32_t count, bool is_leftward, uint8_t *levels);
 
 #endif

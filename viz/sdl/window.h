@@ -34,7 +34,7 @@ void window_set_fullscreen(Window *window, bool on);
 bool window_is_fullscreen(const Window *window);
 /* A minimized window need not be painted. INPUT_EXPOSE follows when it is restored. */
 bool window_is_minimized(const Window *window);
-/* Sets where an input method shows its text and candidates (DrawList.caret). */
+/* Reports the text cursor's rect to the system, so that an input method (IME) shows its suggestions beside it. */
 void window_set_caret(Window *window, Rect caret);
 
 /* Waits at most timeout_ms for the next input; 0 polls, and a negative value waits indefinitely. Returns false and

@@ -61,14 +61,14 @@ static void add_choice(Completion *completion, Slice label, Slice text, const ch
     if (size >= (int)sizeof(choice.text)) return;
     for (uint32_t i = 0; i < choices->list.count; i++) {
         if (strcmp(choices->list.items[i].text, choice.text) != 0) continue;
-        choices->list.items[i].badge = NO_BADGE; /* several nodes share this port or IP address */
+        choices->list.items[i].badge = NO_BADGE; /* the text fits several nodes, so name none */
         return;
     }
     terminal_printable(label, choice.label, sizeof(choice.label));
     array_push(NULL, &choices->list, choice);
 }
 
-/* Returns the text to append after a completed word. redis-cli --cluster accepts no space after an answer. */
+/* Returns what follows a completed word: a space, "=" before a weight, or "" in an answer to redis-cli --cluster. */
 static const char *word_ending(const TerminalModel *terminal, Operand operand)
 {
     if (operand == OPERAND_WEIGHT) return "=";
@@ -134,8 +134,7 @@ static void add_goal_keys(Completion *completion)
     }
 }
 
-/* Offers the Redis keys of the lab's goal and of recent commands, and on a phone the punctuation that its keyboard
- * hides. */
+/* Offers Redis keys as completions: those of the lab's goal and of recent commands. A phone also gets ":", "{", "}". */
 static void add_redis_keys(Completion *completion)
 {
     static const char *const marks[] = {":", "{", "}"};

@@ -36,7 +36,7 @@ static TerminalBadge primary_at(const LineSentence *sentence, Slice address)
 {
     TerminalBadge badge = terminal_primary_badge(
         sentence->terminal, sentence->block, terminal_host_at(sentence->terminal->model, address));
-    /* A migration's target has no shard until it owns a slot, so use the shard that it has now. */
+    /* If the node had no shard when the line was printed, as a migration's empty target, use its present shard. */
     if (badge.shard == SHARD_NONE)
         badge.shard = terminal_badge(sentence->terminal, badge.host).shard;
     return badge;

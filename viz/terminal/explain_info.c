@@ -7,7 +7,7 @@
 /* The explanations of the fields of INFO and CLUSTER INFO. The first row with a matching name and value applies. */
 static const struct {
     const char *name;
-    const char *value; /* NULL matches any count, and "" any value */
+    const char *value; /* the field's value that this row explains; NULL: any count; "": anything */
     const char *pattern;
 } fields[] = {
     {"cluster_state", "ok", "@s considers the cluster up; this says nothing about replicas."},

@@ -43,7 +43,7 @@ static void set_other(LineSentence *sentence, const char *id)
     if (host == sentence->speaker.host) sentence->speaker = sentence->other;
 }
 
-/* Appends a node's role to the sentence, without the primary's ID and the epoch if remarks such as `fail?` follow. */
+/* Appends a listed node's role to the explanation. To save room, it omits IDs and epochs if there are `remarks`. */
 static void say_role(LineSentence *sentence, const ListedNode *listed, const Remarks *remarks)
 {
     const TwinNode *node = &listed->node;

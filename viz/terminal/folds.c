@@ -46,7 +46,7 @@ static uint32_t bytes_in(const TerminalModel *terminal, LineRange range)
     return last->first + last->size - terminal->lines.items[range.first].first;
 }
 
-/* Returns true if the block of output has a "Moving slot" line for each slot, unlike that of --cluster rebalance. */
+/* Returns true if this output of redis-cli --cluster has a "Moving slot" line for each slot, as that of reshard has. */
 static bool lists_slots(const TerminalModel *terminal, const TerminalBlock *block)
 {
     return block->kind == BLOCK_MOVES &&

@@ -115,7 +115,7 @@ static const GrammarRow option_rows[] = {{"-p", OPERAND_PORT, NULL, NULL},
                                          {"--cluster-threshold", OPERAND_NONE, NULL, NULL},
                                          {0}};
 
-/* The answers to the questions of redis-cli --cluster. Here the pattern is a substring of the question. */
+/* The completions for answers to redis-cli --cluster. Each row begins with a substring of the question it answers. */
 static const GrammarRow question_rows[] = {{"yes", OPERAND_NONE, "yes,no", NULL},
                                            {"node ID", OPERAND_PRIMARY_ID, NULL, NULL},
                                            {"Source node #1:", OPERAND_PRIMARY_ID, "all", NULL},

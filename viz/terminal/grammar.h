@@ -11,7 +11,7 @@ typedef enum Operand {
     OPERAND_COMMAND,
     OPERAND_SUBCOMMAND,
     OPERAND_KEY,
-    OPERAND_ID, /* this and all later operands name a node */
+    OPERAND_ID, /* a node ID; this and all later kinds of argument identify a node */
     OPERAND_PRIMARY_ID,
     OPERAND_WEIGHT, /* a node ID followed by "=", for --cluster-weight */
     OPERAND_ADDRESS,
@@ -23,7 +23,7 @@ typedef enum Operand {
     OPERAND_CONF
 } Operand;
 
-/* What can come next in a command line: a kind of argument, and two comma-separated lists of keywords, or NULL. */
+/* What can come next in a command line: a kind of argument, and keywords in two comma-separated lists (or NULL). */
 typedef struct NextWords {
     Operand operand;
     const char *usual; /* keywords (or phrases) suggested even before a letter is typed */

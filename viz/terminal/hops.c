@@ -43,7 +43,7 @@ static void read_reply(TerminalHops *hops, const Model *model, const TraceRecord
     HostId host = terminal_event_host(&event, 0, model);
     if (host == HOST_NONE) return;
     TerminalHop *hop = hops->count > 0 ? &hops->hops[hops->count - 1] : NULL;
-    /* A failed connection has a reply record but no request record, so its entry is created here. */
+    /* A failed connection has a reply record but no request record, so add the missing request here. */
     if (!hop || hop->host != host) hop = add_hop(hops, host, record);
     hop->result = result_named(terminal_event_field(&event, 1));
     hop->target = terminal_event_host(&event, 2, model);

@@ -33,7 +33,7 @@ typedef struct TerminalHops {
     bool is_running;
     TerminalHop hops[TERMINAL_HOPS_MAX]; /* the last command line's latest requests */
     uint32_t count;
-    /* The subcommand of redis-cli --cluster that the last line started or answered, such as "reshard"; "" if none. */
+    /* The redis-cli --cluster subcommand, such as "reshard", that the last entered line started or answered, or "". */
     char tool[16];
     HostId tool_host; /* the node whose address was given to redis-cli --cluster, or HOST_NONE */
     uint64_t tool_seq;

@@ -11,7 +11,7 @@
 #define RECENT_KEYS_MAX 4u
 
 typedef enum BlockKind {
-    BLOCK_PLAIN, /* this kind and those before BLOCK_INPUT are output of a command */
+    BLOCK_PLAIN, /* ordinary output; all kinds up to BLOCK_INPUT (exclusive) are output of commands */
     BLOCK_NODES,
     BLOCK_CLUSTER_INFO,
     BLOCK_INFO,
@@ -22,7 +22,7 @@ typedef enum BlockKind {
     BLOCK_CHECK,
     BLOCK_PLAN,
     BLOCK_MOVES,
-    BLOCK_INPUT, /* this kind and the later ones are command lines, or output of the scenario */
+    BLOCK_INPUT, /* a typed command line; this and the later kinds are not the output of a command */
     BLOCK_ACTION,
     BLOCK_PRINTED,
     BLOCK_PASSED,
@@ -37,7 +37,7 @@ typedef struct TerminalBlock {
     uint32_t slots;       /* for BLOCK_PLAN: the number of slots that the resharding plan moves */
     uint32_t prompt_size; /* for BLOCK_INPUT: the bytes of the prompt */
     HostId host;          /* the host whose reply or log this is, or HOST_NONE */
-    HostId target;        /* the node that the last reply before this block redirected to */
+    HostId target;        /* the target of the MOVED or ASK that preceded these lines, if any */
     TerminalResult result;
     bool is_open; /* the collapsible lines of this block are expanded */
     bool is_from_tool;
@@ -58,7 +58,7 @@ typedef struct RecentKey {
 typedef struct TerminalReader {
     uint64_t seq;          /* the last record that was read */
     uint64_t fingerprint;  /* a hash of the last record read, to detect a replaced trace */
-    TerminalBlock section; /* the kind, host and other fields that the next block of output gets */
+    TerminalBlock section; /* the template (kind, host and so on) for the next lines of output */
     bool continues_block, continues_line;
     uint32_t first_block; /* the first block of lines after the last `clear` command */
     char prompt[PROMPT_SIZE], short_prompt[PROMPT_SIZE];
@@ -98,7 +98,7 @@ struct TerminalModel {
 /* --- terminal.c, read.c --- */
 
 void terminal_remember(TerminalModel *terminal, Slice line);
-/* Renumbers the displayed rows from block `block` on, and records that the rows from `row` on may have changed. */
+/* Call this when the terminal's output has changed from line group `block` and displayed row `row` on. */
 void terminal_rows_changed(TerminalModel *terminal, uint32_t block, uint32_t row);
 void terminal_read(TerminalModel *terminal, const TraceRecord *record);
 
@@ -110,7 +110,7 @@ typedef struct LineRange {
 
 typedef struct RowPlace {
     const TerminalBlock *block;
-    LineRange lines; /* one line, or all lines of a fold */
+    LineRange lines; /* the lines of output behind this row: one, or a collapsible range */
     bool is_fold;
 } RowPlace;
 

@@ -19,7 +19,7 @@ HostId terminal_host_at(const Model *model, Slice address);
 
 /* Returns a host's badge, the label that shows its name, shard and role, as they are now. */
 TerminalBadge terminal_badge(const TerminalModel *terminal, HostId host);
-/* Returns the badge (name label) of a host as a primary, with the shard that it had when `block` was printed. */
+/* Returns the name label of a host, styled as a primary of its shard at the time of the output `block`. */
 TerminalBadge terminal_primary_badge(const TerminalModel *terminal, const TerminalBlock *block,
                                      HostId host);
 /* Appends a node's badge (name label) to a text. The badge is shown, but is left out when the text is copied. */

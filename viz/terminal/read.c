@@ -116,7 +116,7 @@ static void read_section(TerminalModel *terminal, const TerminalEvent *event)
     reader->section = section;
 }
 
-/* Sets short_prompt: the prompt without the default address 127.0.0.1, or else without the default port. */
+/* Derives the short prompt for phones: it omits the default address 127.0.0.1, or else the default port. */
 static void shorten_prompt(TerminalReader *reader)
 {
     static const char loopback[] = "127.0.0.1:", default_port[] = ":6379";

@@ -38,7 +38,8 @@ static void forget_slots(Revealed *facts, HostId host)
     }
 }
 
-/* Marks a node's role and `flags` as known to the user. If the role has changed, its slots and epoch become unknown. */
+/* Records that the terminal has shown the user a node's role and those of its flags that are in the mask `flags`. If
+ * the role has changed, what the user knew about the node's slots and epoch is forgotten. */
 static void reveal_role(Revealed *facts, HostId host, const Belief *entry, uint16_t flags)
 {
     RevealedNode *node = &facts->nodes[host];
@@ -66,8 +67,8 @@ static void reveal_link(Reading *self)
         self->state.hosts.items[source].repl == REPL_CONNECTED ? REVEALED_UP : REVEALED_DOWN;
 }
 
-/* Marks a node's role, `flags` and slots as known to the user, as the replying node believes them, and returns its
- * host. Returns HOST_NONE if the replying node does not know the node, or if its host has since become another node. */
+/* Records that the terminal has shown the user a node's role, `flags` and slots, as the replying node believes them.
+ * Returns the node's host; HOST_NONE if the replying node does not know it, or its host has become another node. */
 static HostId reveal_entry(Reading *self, NodeId node, uint16_t flags)
 {
     const TraceState *state = &self->state;
@@ -125,8 +126,8 @@ static void read_log_line(Reading *self, Slice line)
     }
 }
 
-/* Marks the nodes in a printed list of processes as up. Dead nodes are marked as down only if the list has all running
- * nodes. */
+/* Records what a printed list of processes shows the user: the listed nodes are up. Dead nodes are shown to be down
+ * only if the list is complete, that is, has all running nodes. */
 static void read_processes(Reading *self, const TraceRecord *record, Slice text)
 {
     const TraceState *state = &self->state;

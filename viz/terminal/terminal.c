@@ -128,7 +128,7 @@ void terminal_update(TerminalModel *terminal, const Model *model, const RecordLi
     TerminalOptions old = terminal->options;
     terminal->model = model;
     terminal->options = options;
-    /* Start over if hosts are gone after a seek back: in a damaged trace, lines already read may refer to them. */
+    /* Read the trace afresh if a seek back has removed hosts, to which earlier lines of a damaged trace could refer. */
     bool has_fewer_hosts = model->state.hosts.count < terminal->host_count;
     terminal->host_count = model->state.hosts.count;
     if (options.shows_script != old.shows_script || has_fewer_hosts ||
@@ -219,7 +219,7 @@ void terminal_remember(TerminalModel *terminal, Slice line)
     for (uint32_t i = 0; i < terminal->history.count; i++) {
         const HistoryEntry *old = &terminal->history.items[i];
         if (old->seq != entry.seq || strcmp(old->line.chars, entry.line.chars) != 0) continue;
-        text_deinit(&entry.line); /* the history has this line from an earlier reading */
+        text_deinit(&entry.line); /* a duplicate: its record was read again after a seek */
         return;
     }
     if (terminal->history.count == HISTORY_MAX) forget(terminal, 0);

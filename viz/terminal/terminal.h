@@ -17,7 +17,7 @@ typedef struct TerminalModel TerminalModel;
 typedef struct TerminalOptions {
     bool shows_full;     /* node IDs and timestamps are shown in full, not abridged */
     bool shows_script;   /* the scenario's own prints, reports and expectations are shown too */
-    bool conceals_roles; /* a node's name label shows its role only if the output line does */
+    bool conceals_roles; /* node labels hide roles and shards that the output does not state */
     uint64_t goal; /* the record of the lab's goal, whose Redis keys Tab completes; 0 if none */
 } TerminalOptions;
 
@@ -37,7 +37,7 @@ typedef enum TerminalContext {
 } TerminalContext;
 
 typedef struct TerminalStatus {
-    bool is_running; /* a command is running; both prompts are then "" */
+    bool is_running; /* a command is running, so there is no prompt */
     TerminalContext context;
     const char *prompt;       /* the current prompt; not a row until a line is entered */
     const char *short_prompt; /* the prompt on a phone: "7000> ", or "> " for a question */
@@ -50,7 +50,7 @@ typedef struct TerminalStatus {
 } TerminalStatus;
 
 TerminalStatus terminal_status(const TerminalModel *terminal);
-/* Returns how many leading rows are unchanged since the previous call. */
+/* Returns how many rows at the start of the terminal's output are unchanged since the last call of this function. */
 uint32_t terminal_take_unchanged(TerminalModel *terminal);
 
 typedef enum TerminalRowKind {
@@ -67,7 +67,7 @@ typedef struct TerminalRow { /* zero it before its first use; free `text` after 
     uint32_t id; /* identifies the row even when lines above it are collapsed or expanded */
     StyledText text;
     TerminalBadge badge; /* the node's name label that is drawn in the row's left margin */
-    /* The byte of text.shown at which a row that is too wide should break; 0 for any space. */
+    /* The preferred byte offset at which to wrap the row if it is too wide; 0 to wrap at any space. */
     uint32_t wrap_at;
     bool continues; /* the next row continues the same line */
     bool has_explanation;
@@ -79,7 +79,7 @@ void terminal_row(const TerminalModel *terminal, uint32_t index, TerminalRow *ro
 bool terminal_toggle_fold(TerminalModel *terminal, uint32_t index);
 
 typedef struct TerminalPosition {
-    uint32_t row, byte; /* `byte` is an offset in the displayed row; both may be too large */
+    uint32_t row, byte; /* a row of output and an offset in its text; either can be past the end */
 } TerminalPosition;
 
 /* Appends the unabridged text between two positions, given in either order. It includes collapsed lines. */

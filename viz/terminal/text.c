@@ -32,7 +32,7 @@ TerminalSpan *terminal_text_substitute(StyledText *text, TerminalStyle style, Sl
     return &text->spans.items[text->spans.count - 1];
 }
 
-/* Appends text that needs no escaping. It joins the last span if that has the same style and is not abridged. */
+/* Appends text that needs no escaping. It extends the last piece of text if that has this style and is not abridged. */
 static void add_printable(StyledText *text, TerminalStyle style, Slice chars)
 {
     if (chars.size == 0) return;

@@ -31,7 +31,7 @@ typedef struct TerminalBadge {
 typedef struct TerminalSpan {
     TerminalStyle style;
     uint32_t first, size; /* the span's offset and size in the displayed text, StyledText.shown */
-    /* The span's offset and size in the text for copying. If full_size differs from size, it is copied only whole. */
+    /* This piece's offset and size in the unabridged text for the clipboard. An abridged piece is copied only whole. */
     uint32_t full_first, full_size;
     TerminalBadge badge; /* TERMINAL_BADGE only */
 } TerminalSpan;

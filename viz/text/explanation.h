@@ -16,7 +16,7 @@ typedef struct ExplainedCluster {
 
 typedef struct Explanation {
     SimTime time;
-    bool is_stored; /* made from the records of a trace, since this version cannot replay it */
+    bool is_stored; /* the diagnosis uses only a trace file, which this version cannot replay */
     TraceState state;
     ClientImpact impact;          /* what the clients have suffered up to `time` */
     DefectEvents defects;         /* the known server defects that occurred up to `time` */

@@ -30,7 +30,7 @@ typedef void NarratorListener(void *context, SimTime time, const char *text, Sty
 /* From now on the events go to the listener instead of the printer. */
 void narrator_pass_events(Narrator *narrator, NarratorListener *listener, void *context);
 
-/* Reads the new records of the trace. A line is not printed yet while later events may still be merged into it. */
+/* Narrates the new records of the trace. A line is held back as long as later events can still be merged into it. */
 void narrator_read(Narrator *narrator);
 /* Narrates the next record of the trace, which the caller has already decoded. */
 void narrator_take(Narrator *narrator, const TraceRecord *record);

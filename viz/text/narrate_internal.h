@@ -41,7 +41,7 @@ typedef struct TerminalNarration {
     Text continued;         /* the earlier lines of a command that is typed over several lines */
     bool is_note, is_error; /* the current output is Slotscope's own note, or an error */
     bool has_password;      /* the last input has a password, which an error may repeat */
-    bool repeats_input;     /* the output repeats the input, as that of --cluster call does */
+    bool repeats_input;     /* the output echoes the typed command, and thus any password in it */
     bool is_calling;        /* a typed command is running; do not narrate its requests too */
 } TerminalNarration;
 
@@ -52,7 +52,7 @@ struct Narrator {
     FaultList faults;
     Migrations migrations;
     ARRAY_OF(Line *) lines;   /* unprinted lines, oldest first; later events may join them */
-    ARRAY_OF(uint64_t) sums;  /* for each line, a hash that is equal for lines that can be merged */
+    ARRAY_OF(uint64_t) sums;  /* a hash per unprinted line, equal for lines that can be merged */
     ARRAY_OF(uint16_t) known; /* by host: how many nodes its process knows */
     ARRAY_OF(uint16_t) votes; /* by host: the number of failover votes that it last counted */
     /* The number of running nodes; the sum over all nodes of how many nodes each knows; and the number of nodes when
@@ -60,7 +60,7 @@ struct Narrator {
     uint32_t running, known_total, announced;
     bool has_formed;     /* the script has created a ready-made cluster (a CLUSTER_FORMED record) */
     SimTime formed_at;   /* the time of the last CLUSTER_FORMED record */
-    SimTime quiet_until; /* no unprinted line is ready before this time; 0 if unknown */
+    SimTime quiet_until; /* no line of narration is ready to print before this time; 0 if unknown */
     uint64_t question;   /* the PREDICT record whose answer is still to be printed, or 0 */
     SimTime asked;       /* when the question that still awaits its answer was asked */
     bool is_held; /* the open question's answer is not printed until an OUTCOME record reveals it */
@@ -74,19 +74,19 @@ struct Narrator {
 };
 
 /* Adds a line of narration about the record's host, or merges it into a similar line that is not printed yet. The
- * narrator takes ownership of `line`. line->peer may be NODE_NONE. */
+ * narrator takes ownership of `line`. */
 void narrator_add(Narrator *narrator, const TraceRecord *record, Line *line);
 /* Closes a line, so that no later event is merged into it. */
 void narrator_close_line(Narrator *narrator, Line *line);
-/* Stops later events from being merged into the unprinted lines of this kind about `peer`. */
+/* Stops later events from being merged into the unprinted lines of narration of this kind about the node `peer`. */
 void narrator_close(Narrator *narrator, LineKind kind, NodeId peer);
 /* Prints all lines that were waiting for more events to merge. */
 void narrator_flush(Narrator *narrator);
 
-/* Returns true if one of the unprinted lines from index `first` to before `end` can report a cause of the event in
- * `line`, which must then be printed after it. */
+/* Returns true if a possible cause of the event in `line` is among the unprinted lines of narration with the indexes
+ * [first, end). `line` must then be printed after those. */
 bool narrator_has_cause(const Narrator *narrator, const Line *line, uint32_t first, uint32_t end);
-/* Returns true if `line`, such as a crash, may cause any event of this kind, so none may be moved before it. */
+/* Returns true if `line`, such as a crash, could be the cause of any event of `kind`, which must then stay after it. */
 bool narrator_is_barrier(const Line *line, LineKind kind);
 
 /* Adds the lines for a record about processes, operators, the network or the cluster (narrate_events.c). */

@@ -4,8 +4,8 @@
 #include "sim/trace/narration/picture.h"
 #include "sim/trace/record.h"
 
-/* Returns true if a lab's feedback record has the same time as the previous one, and so repeats it. The feedback on a
- * correct line of evidence is recorded twice: once for the transcript, and again for the screen of the next task. */
+/* Returns true if a lab's feedback record repeats the previous one, which has the same time, and is not to be
+ * printed. */
 static bool repeats_feedback(Narrator *narrator, const TraceRecord *record)
 {
     if (!trace_text_equal(record->u.LAB.kind, trace_text("feedback"))) return false;

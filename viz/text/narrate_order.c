@@ -15,10 +15,10 @@ _Static_assert(LINE_KIND_COUNT <= 64, "a set of kinds is one word");
 /* For one kind of event, the sets of LineKind that can be its cause. An event happens at a host, and may be about
  * another node, its peer. */
 typedef struct LineCauses {
-    uint64_t at_host;    /* kinds that are a cause if they happen at the event's host */
-    uint64_t at_peer;    /* kinds that are a cause if at the node that the event is about */
-    uint64_t about_host; /* kinds that are a cause if they are about the event's host */
-    uint64_t about_peer; /* kinds that are a cause if they are about the same node as the event */
+    uint64_t at_host;    /* the kinds of event that can cause this one from the same host */
+    uint64_t at_peer;    /* kinds of event that can cause this one from the node that it is about */
+    uint64_t about_host; /* kinds of event that can cause this one by being about its host */
+    uint64_t about_peer; /* kinds of event that can cause this one by being about the same node */
 } LineCauses;
 
 static const LineCauses causes[LINE_KIND_COUNT] = {
@@ -66,7 +66,7 @@ static bool happens_at(const Narrator *narrator, const Line *line, NodeId node)
 
 bool narrator_is_barrier(const Line *line, LineKind kind)
 {
-    /* Scripts often stop, reconfigure and start hosts in a loop. Lines of these kinds may merge across such steps. */
+    /* Scripts often stop, reconfigure and start hosts in a loop, so merge these kinds of event across such steps. */
     uint64_t exempt = PROCESS | KIND(MOVED) | KIND(NODE_RULES);
     return has_kind(PROCESS | KIND(OPERATOR), line->kind) && !has_kind(exempt, kind);
 }

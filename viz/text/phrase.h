@@ -17,15 +17,16 @@ typedef enum LineKind {
     LINE_KIND_COUNT
 } LineKind;
 
-/* These flags select the fields that must be equal for two lines of narration to be merged. KEY_WHO forbids merging. */
+/* Each KEY_* flag names a field of a Line that must be equal for two lines of narration to be merged into one. */
 #define KEY_PEER   1
 #define KEY_OTHER  2
 #define KEY_NUMBER 4
 #define KEY_WORD   8
 #define KEY_WHO    16
-/* Lines are summarized in one sentence only if they share a host, and no host would be both subject and object. */
+/* Lines of narration are summarized only if they share a host, and the summary would not have a node act on itself. */
 #define KEY_APART 32
-#define KEY_PAIRS 64 /* summarize only lines with equal `word`; list each peer's own hosts */
+/* A summary of such lines of narration pairs each node with its own hosts. Their Line.word must be equal. */
+#define KEY_PAIRS 64
 
 typedef struct PhraseRow {
     const char *one;    /* the sentence pattern for a single line */
@@ -45,16 +46,17 @@ typedef struct Line {
     SimTime time;
     uint64_t who[BITSET_WORDS_HOSTS];
     uint64_t peers[NODES_MAX / 64];
-    NodeId peer, other; /* nodes that the line is about, or NODE_NONE; `peer` is in `peers` */
+    NodeId peer, other; /* up to two nodes that the line of narration is about, or NODE_NONE */
     uint64_t number, total;
     SimSpan span;
-    Text word;      /* text to insert into the sentence: a reason, a command, or a whole sentence */
-    Text fault[2];  /* the description of a fault, worded for one host and for several */
-    uint32_t topic; /* lines are summarized together only if this many bytes of `word` are equal */
-    bool crowd;     /* this line summarizes several lines of one kind */
-    bool closed;    /* no further event is merged into it */
-    bool is_split;  /* not merged into an earlier line, since it would then precede its own cause */
-    ARRAY_OF(LinePart) parts; /* in a summary of several lines: each peer with its hosts */
+    Text word;     /* text to insert into the sentence: a reason, a command, or a whole sentence */
+    Text fault[2]; /* the description of a fault, worded for one host and for several */
+    /* The length of the prefix of Line.word, such as a command's name, that lines must share to be summarized. */
+    uint32_t topic;
+    bool crowd;    /* this line summarizes several lines of one kind */
+    bool closed;   /* no further event is merged into it */
+    bool is_split; /* kept apart from a similar earlier line, so as not to precede its cause */
+    ARRAY_OF(LinePart) parts; /* in a summary: each node that it is about, with its hosts */
 } Line;
 
 static inline bool lines_share_host(const Line *a, const Line *b)
@@ -66,7 +68,7 @@ static inline bool lines_share_host(const Line *a, const Line *b)
 }
 
 const PhraseRow *phrase_row(LineKind kind);
-/* The sentence of the line; names come from the state. */
+/* Appends the sentence for a line of narration, with the names of hosts and nodes as of `state`. */
 void phrase_text(const Line *line, const TraceState *state, Text *out);
 
 #endif

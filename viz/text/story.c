@@ -43,7 +43,7 @@ void story_destroy(StoryPrinter *self)
 static bool is_narrated(const TraceRecord *record)
 {
     switch ((unsigned)record->type) {
-    case TRACE_COMMAND: /* skip these three types, which a migration records for every slot */
+    case TRACE_COMMAND: /* not narrated, like the next two: a migration has one for every slot */
     case TRACE_SLOTS_DEFINED:
     case TRACE_OPERATION_MOVED: return false;
     case TRACE_LOGGED: return narrator_refuses_conf(record);
@@ -58,8 +58,8 @@ void story_read_next(StoryPrinter *self, TraceRecord *record)
     if (is_narrated(record)) array_push(NULL, &self->narrated, record->seq);
 }
 
-/* Advances the cluster's state to record `seq`; never backwards, because the trace may have no keyframes. At trace
- * level 0, keyframes are not used, since they hold details that the records omit. */
+/* Advances the cluster's state to record `seq`, never backwards. It skips ahead by keyframes, except at trace level 0
+ * (the least detailed), where they hold details that the records omit. */
 static void advance(StoryPrinter *self, uint64_t seq)
 {
     const Trace *trace = self->narrator->trace;
@@ -138,7 +138,7 @@ static void print_episode(StoryPrinter *self, uint32_t index, const Episode *epi
     episodes_caption_of(self->episodes, index, &self->state, caption);
     text_append(&margin, "%5.1f s  ", rounded_seconds(episode->begin.time));
     print_line(self->narrator, text_chars(&margin), &caption->event, STYLE_PLAIN);
-    if (episode->kind == EPISODE_MIGRATION && !caption->is_harmful) { /* count up to its end */
+    if (episode->kind == EPISODE_MIGRATION && !caption->is_harmful) { /* report its final counts */
         advance(self, episode->end.seq);
         shown = episode->end.time;
         episodes_caption_at(self->episodes, &self->state, shown, caption);

@@ -9,7 +9,7 @@
 
 #define LABEL_GAP 6.0f
 #define OVERHANG  14.0f /* px by which the last label may reach beyond the area */
-#define ROUNDING  1e-6  /* tolerance in tick spacings, so that rounding drops no end tick */
+#define ROUNDING  1e-6  /* tolerance, in tick intervals, that keeps a tick at the axis's very end */
 
 double axis_step(double least)
 {

@@ -20,8 +20,8 @@ void control_choice(const Ui *ui, Rect rect, uint32_t number, const char *title,
 /* Draws a button with an icon. */
 void control_icon_button(const Ui *ui, Rect rect, Icon icon, ControlState state, Action action);
 
-/* control_segments draws `count` titles side by side, with the one at `chosen` inverted. Each segment's action has its
- * index as argument. It returns the width, which control_segments_width computes without drawing. */
+/* The height of a segmented control: a row of adjacent buttons, of which one is selected. control_segments draws it and
+ * returns its width. A click on a button triggers `action` with the button's index as its argument. */
 #define CONTROL_SEGMENTS_HEIGHT 28.0f
 float control_segments(const Ui *ui, Point top_left, const char *const *titles, uint32_t count,
                        uint32_t chosen, uint32_t action);

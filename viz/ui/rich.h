@@ -24,7 +24,7 @@ typedef struct RichStyle {
     void *glyph_state;
 } RichStyle;
 
-/* Draws wrapped text, and returns its height. Only style->lines_max limits the height, not rect.h. */
+/* Draws wrapped text, and returns its height. The rect's height is ignored; only style->lines_max limits the text. */
 float rich_draw(const Ui *ui, Rect rect, const RichStyle *style, const char *chars);
 /* Returns the height that rich_draw would use, without drawing. */
 float rich_height(const Ui *ui, float width, const RichStyle *style, const char *chars);

@@ -11,7 +11,7 @@
 
 typedef struct TableColumn {
     const char *title; /* if this is NULL in all columns, the table has no header row */
-    float width;       /* px, including the gap; 0 to share the remaining width */
+    float width;       /* px, including the gap; 0 to share what the fixed-width columns leave */
     TextAlign align;
     bool is_strong; /* drawn in Theme.text instead of the dimmer Theme.text2 */
 } TableColumn;

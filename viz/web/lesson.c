@@ -8,7 +8,7 @@
 
 #include <math.h>
 
-#define FIGURE_SCALE_MIN 0.7F /* the least scale of a figure beside the terminal: 14 px text */
+#define FIGURE_SCALE_MIN 0.7F /* least scale of a figure beside the terminal, to keep it legible */
 
 /* --- beats --- */
 
@@ -22,9 +22,8 @@ EXPORT uint32_t page_beat(void)
     return lesson->is_shown ? lesson_position(web_app()) + 1 : 0;
 }
 
-/* Shows a beat or the end card, or the first beat if the number is too large. Free play, which has no beats, is
- * started. Any other run without beats becomes a walkthrough, which plays if it opens at its first step. Returns the
- * number of the lesson's beats that are known so far. */
+/* Shows a lesson's beat (from 1) or its closing page; the first beat if the number is too large. A run without beats
+ * opens as free play or as a walkthrough instead. Returns the number of the lesson's beats that are known so far. */
 EXPORT uint32_t page_show_beat(uint32_t beat)
 {
     App *app = web_app();
@@ -56,7 +55,7 @@ EXPORT bool page_conceals(void)
     return lab_conceals(web_app());
 }
 
-/* Returns the name of the view that page_leave_dashboard opens. It is set when the dashboard draws a frame. */
+/* Returns the name of the view to which the user can switch from the dashboard, as of the dashboard's last frame. */
 EXPORT const char *page_other_view(void)
 {
     return web_app()->ui.other_view;
@@ -94,7 +93,7 @@ EXPORT LessonRequest page_take_request(void)
 
 /* --- the figure --- */
 
-/* Returns the figure's area for a Shape of figure.ts: 0 is wide, 1 narrow, 2 portrait, 3 a walkthrough on a phone. */
+/* Returns the figure's area for a layout: `shape` 0 is wide, 1 narrow, 2 portrait, and 3 a walkthrough on a phone. */
 static Rect area_of(uint32_t shape)
 {
     if (shape == 3) return WALK_PHONE_AREA;
@@ -195,7 +194,7 @@ EXPORT const char *page_lesson(void)
     cJSON_AddBoolToObject(json, "isLive", is_live);
     cJSON_AddBoolToObject(json, "isLab", is_lab);
     cJSON_AddBoolToObject(json, "hasTerminal", content.has_terminal);
-    /* Allow typing ahead, except after the button Connect: the line would run before redis-cli has started. */
+    /* Let the user type while the terminal is opening, except after "Connect": redis-cli would not be running yet. */
     cJSON_AddBoolToObject(json, "opensTerminal",
                           live_action_opens_terminal(pending) && pending != LIVE_CONNECT);
     cJSON_AddBoolToObject(json, "isLong", content.is_long);

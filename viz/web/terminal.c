@@ -162,7 +162,7 @@ EXPORT const char *page_terminal_copy(uint32_t from_row, uint32_t from_byte, uin
 
 /* --- input --- */
 
-/* Submits a command line. It first opens the terminal if needed, since the playground shows the prompt even before. */
+/* Submits a command line. It first opens the terminal if needed, since the playground always shows a prompt. */
 EXPORT bool page_terminal_submit(const char *text)
 {
     App *app = web_app();

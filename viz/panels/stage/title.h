@@ -1,5 +1,5 @@
-/* title.h -- A Title collects the text at the top left of the stage before it is drawn. title.c and title_slots.c both
- * fill it in. */
+/* title.h -- A Title collects the heading and the vote meter that stand at the top left of the panel that shows the
+ * nodes (the "stage"), before they are drawn. title.c and title_slots.c both fill it in. */
 #ifndef PANELS_STAGE_TITLE_H
 #define PANELS_STAGE_TITLE_H
 

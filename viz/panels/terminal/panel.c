@@ -14,7 +14,7 @@
 /* The footer explains a row of output. It always has room for two lines, so that the rows do not move. */
 #define FOOTER_HEIGHT 56.0F
 #define FOOTER_LINE   25.0F
-#define LOW_HEIGHT    300.0F /* in a shorter panel, the footer replaces the header */
+#define LOW_HEIGHT    300.0F /* in a terminal of less height, the footer replaces the header */
 #define BODY_PADDING  7.0F
 #define NO_CURSOR     UINT32_MAX
 
@@ -57,7 +57,7 @@ static void draw_header(TerminalPanel *panel, const TerminalScene *scene, Rect r
 typedef struct Block {
     Flow flow;
     uint32_t cursor;
-    uint32_t lines; /* lines shown: the first ones, or those up to the cursor */
+    uint32_t lines; /* how many wrapped lines of the text have room on the screen */
 } Block;
 
 /* Takes the height that the wrapped `text` needs from the bottom of *room, but at most two thirds of *room. */
@@ -117,8 +117,7 @@ static void draw_block(const Block *block, Rect *box, bool has_focus)
     }
 }
 
-/* Builds the prompt and the typed line, with a space at the end for the cursor. Returns the cursor's byte offset, or
- * NO_CURSOR. */
+/* Writes the prompt and the typed line into `text`. Returns the text cursor's byte offset, or NO_CURSOR. */
 static uint32_t compose_prompt(const TerminalScene *scene, StyledText *text)
 {
     const EditLine *line = scene->line;

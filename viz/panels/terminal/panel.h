@@ -36,10 +36,10 @@ typedef struct TerminalPanel {
     bool is_scrolled; /* the user has scrolled up; if false, the newest output stays visible */
     TerminalPlace top;
     int scroll;       /* pending scroll distance in lines, applied by the next frame */
-    uint32_t cleared; /* rows before this one were cleared, and are seen only by scrolling */
+    uint32_t cleared; /* number of rows that clearing the screen has scrolled out of view */
     TerminalPosition anchor, head; /* the ends of the selected text; equal if there is none */
 
-    /* The results of drawing the last frame. */
+    /* This field and the following ones hold the results of drawing the last frame. */
     Diagram page;
     HitList links;
     ARRAY_OF(TerminalLine) lines;
@@ -69,7 +69,7 @@ void terminal_panel_deinit(TerminalPanel *panel);
 float terminal_panel_draw_rows(TerminalPanel *panel, const TerminalScene *scene, Rect rect);
 /* Returns the line drawn in the last frame that is vertically nearest to a point; NULL if no line was drawn. */
 const TerminalLine *terminal_panel_line_near(const TerminalPanel *panel, Point at);
-/* Returns the position of the character under a point, in the line that terminal_panel_line_near finds. */
+/* Returns the row and byte offset of the text at a point of the window, using the nearest line of the last frame. */
 TerminalPosition terminal_panel_position(TerminalPanel *panel, const TerminalModel *terminal,
                                          Point at);
 bool terminal_panel_has_selection(const TerminalPanel *panel);

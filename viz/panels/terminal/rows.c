@@ -34,7 +34,7 @@ static const char *badge_name(const Rows *rows)
     return host < state->hosts.count ? state->hosts.items[host].name : NULL;
 }
 
-/* Loads output row `index` into panel->row, and returns its indentation in px (for a node's badge or a fold). */
+/* Loads row `index` of the output into panel->row. Returns its indentation in px, for a node's name or an icon. */
 static float load(const Rows *rows, uint32_t index)
 {
     TerminalPanel *panel = rows->panel;

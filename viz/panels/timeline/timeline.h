@@ -15,10 +15,10 @@ typedef struct Plot {
     SimTime from, to;
     float top, pitch; /* y of the first row, and the distance between rows */
     uint32_t rows;    /* number of timeline rows, including the histogram of events */
-    uint32_t bins;    /* number of time intervals in the event histogram and in the curves */
+    uint32_t bins;    /* number of equal intervals into which the charts divide the time axis */
     bool has_density; /* the top row shows a histogram of events over time */
-    float now_x;      /* x of the playback handle, inside the plot */
-    SimTime told;     /* events are shown up to this time (scene_told_to) */
+    float now_x;      /* x of the marker for the current moment of playback */
+    SimTime told;     /* the timeline hides events that are later than this time */
     float told_x;
 } Plot;
 
@@ -31,17 +31,17 @@ float plot_x(const Plot *plot, SimTime time);
 /* Returns the rect of a row, across the whole plot. */
 Rect plot_row(const Plot *plot, uint32_t row);
 
-/* plot_handle returns the rect of the playback handle at now_x. plot_draw_axis omits the labels that it would cover. */
+/* Returns the rect of the draggable marker that shows the current time on the timeline. */
 Rect plot_handle(const Plot *plot);
 void plot_draw_axis(const Plot *plot, Rect handle);
 void plot_draw_handle(const Plot *plot, Rect handle);
 
-/* Draws the bars and ticks of one lane with their labels, without overlaps. */
+/* Draws one row of the timeline: a labelled bar for each period, and a labelled tick for each instant. */
 void plot_lane(const Plot *plot, const Lane *lane, uint32_t row);
-/* Draws a timeline lane's running timers and planned steps, in the part of the time axis whose events are still hidden.
- * They follow from the current state, so they reveal no later event. */
+/* Draws the expected future in one row of the timeline: when running timers expire, and the planned steps of an
+ * operation. These follow from the current state, so they give away no later event of the trace. */
 void plot_lane_expected(const Plot *plot, const Lane *lane, uint32_t row);
-/* Returns true if the timeline lane has no running timer or planned step to draw in the future. */
+/* Returns true if this row of the timeline has no expected event (a timeout or a planned step) to draw. */
 bool plot_lane_is_clear(const Plot *plot, const Lane *lane);
 
 void scene_timeline(DrawList *list, const Model *model, const Lanes *lanes, const UiState *ui,
@@ -51,7 +51,7 @@ void scene_timeline_span(const Layout *layout, const UiState *ui, float *left, f
 /* Returns the time up to which the timeline shows events: the latest time seen so far, or only the current time while a
  * question is open. */
 SimTime scene_told_to(const Model *model, const UiState *ui);
-/* The moment that the label under a point of the timeline stands for; SIM_TIME_NEVER: no label. */
+/* Returns the time of the event whose timeline label lies under a point; SIM_TIME_NEVER if no label is there. */
 SimTime scene_timeline_moment_at(const Model *model, const Lanes *lanes, const UiState *ui,
                                  const Layout *layout, const TextMetrics *metrics, Point at);
 

@@ -12,7 +12,7 @@ enum { /* the action codes of the screen's clickable areas */
        CURVE_OPEN = 1,
        CURVE_WITHOUT,
        CURVE_SMALLER,
-       CURVE_STEP /* selects a jump of the probability; argument: its index in Curve.steps */
+       CURVE_STEP /* selects an event that changed the outcome's probability; argument: its index */
 };
 
 #define CURVE_LANES 4u
@@ -29,10 +29,10 @@ typedef struct CurveStep {
 typedef struct Curve {
     OddsFile file;
     Trace *trace;
-    Model model; /* the cluster's state at the selected jump of the probability */
+    Model model; /* the cluster's state at the event that the user has selected */
     RunIndex index;
-    ARRAY_OF(CurveStep) steps; /* the jumps of the probability, the largest first */
-    uint32_t chosen;           /* the selected jump of the probability, as an index in `steps` */
+    ARRAY_OF(CurveStep) steps; /* events that changed the outcome's odds, largest change first */
+    uint32_t chosen;           /* the index of the event that the user has selected */
     SimTime end;
     Lane lanes[CURVE_LANES];
     uint32_t lane_count;
@@ -50,9 +50,9 @@ typedef struct Curve {
 void curve_open(Curve *curve, OddsFile *file, Trace *trace);
 void curve_close(Curve *curve);
 void curve_resize(Curve *curve, float width, float height, bool projector);
-void curve_step(Curve *curve, int direction); /* selects the next or previous jump of the odds */
+void curve_step(Curve *curve, int direction); /* selects the next or previous event */
 void curve_choose(Curve *curve, uint32_t step);
-const CurveStep *curve_chosen(const Curve *curve); /* the selected jump of the odds; NULL if none */
+const CurveStep *curve_chosen(const Curve *curve); /* the selected event; NULL if none */
 /* Appends the command that repeats the run, such as "slotscope run x.lua --seed 88". */
 void curve_command(const Curve *curve, Text *out);
 void curve_frame(Curve *curve, const TextMetrics *metrics);

@@ -12,11 +12,11 @@
 #include "viz/scene/shard.h"
 #include "viz/ui/ui.h"
 
-#define BRANCH_SCREEN_OTHERS 3u /* most alternative changes that the screen offers to simulate */
+#define BRANCH_SCREEN_OTHERS 3u /* most "what if" alternatives that the screen offers */
 
 /* The action codes of the screen's clickable areas. */
 enum {
-    BRANCH_SCREEN_OTHER = 1, /* simulates another change; argument: its index in `others` */
+    BRANCH_SCREEN_OTHER = 1, /* simulates an alternative "what if" change; argument: its index */
     BRANCH_SCREEN_PAUSE,
     BRANCH_SCREEN_LENS, /* sets the point of view (true state, node or client); argument: a Lens */
     BRANCH_SCREEN_SIDE, /* a click on the picture of a branch; argument: the branch, 0 or 1 */
@@ -75,9 +75,9 @@ typedef struct BranchScreen {
     ARRAY_OF(BranchRow) rows;
     uint32_t first_row; /* the scroll position of the comparison table */
     char reason[400];   /* the sentence that compares the outcomes, with *names* in markup */
-    bool is_reason;     /* `reason` explains why the branches differ, not only how */
+    bool is_reason;     /* the summary sentence says why the branches differ, not only how */
     ARRAY_OF(BranchDifference) differences;
-    uint32_t difference; /* the header describes this entry of `differences` */
+    uint32_t difference; /* index of the difference between the branches that the header shows */
     char others[BRANCH_SCREEN_OTHERS][64];
     uint32_t chosen; /* the branch (0 or 1) under the mouse */
     UiState ui;      /* shared by both branches: colours, size, speed and highlighted node */
@@ -95,10 +95,10 @@ void branch_screen_resize(BranchScreen *futures, float width, float height, floa
 void branch_screen_grow(BranchScreen *futures);
 SimTime branch_screen_known_to(const BranchScreen *futures);
 void branch_screen_seek(BranchScreen *futures, SimTime time);
-/* Call these when both branches are complete and end at the same time: branch_screen_read_end for each side, then
- * branch_screen_compare. The work is split because it is slow in a long run. `parting` has the numbers that `slotscope
- * fork` prints. */
+/* Moves the model of one branch (`side`) to its end, in preparation for branch_screen_compare. Call it for each side
+ * once both branches are complete and end at the same time. It is a separate step because it is slow in a long run. */
 void branch_screen_read_end(BranchScreen *futures, uint32_t side);
+/* Compares the two complete branches. `parting` has the numbers that `slotscope fork` prints. */
 void branch_screen_compare(BranchScreen *futures, const BranchDiff *parting);
 /* Seeks to the next or previous event that occurs in only one branch. Returns false if there is none. */
 bool branch_screen_step(BranchScreen *futures, int direction);

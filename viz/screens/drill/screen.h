@@ -20,7 +20,7 @@ enum {
 typedef struct DrillScreenZone {
     char name[24];
     Rect band;
-    uint32_t fault; /* the index of this zone's failure; DRILL_NONE if it was not simulated */
+    uint32_t fault; /* index of the simulated failure of this whole zone, or DRILL_NONE */
 } DrillScreenZone;
 
 typedef struct DrillScreen {
@@ -30,7 +30,7 @@ typedef struct DrillScreen {
     DrillCluster cluster;
     Drill drill, repaired; /* the results before and after the weaknesses were repaired */
     DrillCluster better;   /* the cluster with its weaknesses repaired */
-    /* has_repaired: there are results for the repaired cluster. is_repairing: its drill is still running. */
+    /* Whether the cluster with its weaknesses repaired has drill results, and whether that drill is still running. */
     bool has_repaired, is_repairing;
 
     uint32_t repaired_runs; /* runs of the repaired cluster's drill that have finished */
@@ -46,7 +46,7 @@ typedef struct DrillScreen {
     float cell;
 
     uint32_t place; /* the index of the selected weakness, or DRILL_NONE */
-    /* The failure under the mouse or chosen by key. If DRILL_NONE, the failure of the selected weakness applies. */
+    /* The index of the simulated failure that the user has highlighted with the mouse or keyboard, or DRILL_NONE. */
     uint32_t fault;
     int kind; /* the kind of failure whose table row is under the mouse, or -1 */
     DrawList list;
@@ -76,7 +76,7 @@ void drill_screen_command(const DrillScreen *board, Text *out);
 
 /* --- for the files of viz/screens/drill --- */
 
-/* Returns true if `node` is one of the two nodes at most that the highlighted failure (board->fault) names. */
+/* Returns true if `node` is one of the nodes that fail in the simulated failure which the user has highlighted. */
 bool drill_screen_is_marked(const DrillScreen *board, uint32_t node);
 /* Returns the failure whose cell in the matrix of node pairs lies under a point, or DRILL_NONE. */
 uint32_t drill_screen_pair_at(const DrillScreen *board, Point at);

@@ -12,14 +12,15 @@
 const char *exam_look_title(ExamLook look);
 /* Returns an example line of a repair script, or NULL after the last one. */
 const char *exam_example(const Exam *exam, uint32_t index);
-/* Returns how many causes the student can choose from. A diagnosis is cause * exam_hosts_per_cause + host. */
+/* Returns how many possible causes of the outage the student can choose from in the diagnosis. */
 uint32_t exam_cause_count(const Exam *exam);
-uint32_t exam_hosts_per_cause(const Exam *exam); /* hosts to choose from; 1 if none is asked for */
+/* Returns how many hosts the student can blame for a cause; 1 if the exam does not ask for a host. */
+uint32_t exam_hosts_per_cause(const Exam *exam);
 void exam_rules_text(const Exam *exam,
                      Text *out); /* appends the rules that a student reads before starting */
 
 uint32_t exam_minutes_left(const ExamScreen *desk);
-/* Returns when the clients' errors ended, or EXAM_MORNING if they never did; the current time while the exam lasts. */
+/* Returns when the clients' errors ended, or the exam's deadline if they never did; during the exam, the time now. */
 SimTime exam_errors_end(const ExamScreen *desk);
 uint32_t exam_minutes_since(const ExamScreen *desk, const SessionLook *look);
 bool exam_is_stale(const ExamScreen *desk, const SessionLook *look);
@@ -37,7 +38,8 @@ const char *exam_role_text(ExamRole role); /* "says: primary", "no reply", "not 
 ExamRole exam_role(const ExamScreen *desk, uint32_t host);
 /* Returns true if the node has replied to CLUSTER NODES. */
 bool exam_has_flags(const ExamScreen *desk, uint32_t host);
-/* Returns what `host` has reported of `other`: '.' ok, '?' PFAIL, '!' FAIL, ' ' nothing. Requires exam_has_flags. */
+/* Returns the state of node `other` in the CLUSTER NODES reply of `host`, which must exist: '.' ok, '?' PFAIL, '!'
+ * FAIL, ' ' not listed or `host` itself. */
 char exam_flag(const ExamScreen *desk, uint32_t host, uint32_t other);
 /* Returns true if a line of a reply indicates a problem. */
 bool exam_line_is_bad(const char *line);

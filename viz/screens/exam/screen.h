@@ -13,8 +13,8 @@
 
 enum {
     EXAM_SCREEN_NODE = 1, /* selects a node; argument: its host */
-    EXAM_SCREEN_LOOK,     /* inspects a node; argument: host * EXAM_LOOKS + the ExamLook */
-    /* Shows again the reply to an earlier inspection of the selected node, at no cost; argument: the ExamLook. */
+    EXAM_SCREEN_LOOK,     /* runs a query on a node; argument: host * EXAM_LOOKS + kind of query */
+    /* Shows a node's earlier reply again, without costing points; argument: the kind of query (an ExamLook). */
     EXAM_SCREEN_READ,
     EXAM_SCREEN_CAUSE,  /* submits the diagnosis; argument: cause * exam_hosts_per_cause + host */
     EXAM_SCREEN_SCRIPT, /* gives the keyboard focus to the editor of the repair script */
@@ -37,10 +37,10 @@ typedef struct ExamScreen {
     uint32_t draft; /* the cause that is selected but not yet submitted; EXAM_CAUSES if none */
     Editor editor;
     uint32_t host; /* the chosen node */
-    ExamLook read; /* the inspection whose reply is shown; EXAM_LOOKS for the latest */
+    ExamLook read; /* the kind of query whose reply is shown; EXAM_LOOKS for the latest */
     bool types;    /* the editor of the repair script has the keyboard focus */
     bool asks;     /* the repair waits for the student's confirmation */
-    char letter;   /* the cause's key that was just pressed, or 0; a second press submits */
+    char letter;   /* the letter key just pressed to select a cause, or 0; twice submits it */
     Debriefing debriefing;
     bool is_debriefed;
     /* Asks the caller to replay the exam in the dashboard; the caller resets it. */
@@ -66,7 +66,7 @@ void exam_screen_close(ExamScreen *desk);
 bool exam_screen_do(ExamScreen *desk, const char *line);
 /* Sets the student's name. Returns false and sets desk->message if the name is refused. */
 bool exam_screen_set_name(ExamScreen *desk, const char *name);
-/* Performs the action of a click or key. The caller must delay the result to a multiple of EXAM_REPLY_MS. */
+/* Performs the action of a click or key. The caller must delay the result, to hide how long the simulation took. */
 void exam_screen_act(ExamScreen *desk, uint32_t action, int64_t argument);
 void exam_screen_choose(ExamScreen *desk, uint32_t host);
 void exam_screen_look(ExamScreen *desk, ExamLook look);     /* inspects the chosen node */
@@ -79,15 +79,14 @@ void exam_screen_frame(ExamScreen *desk, const TextMetrics *metrics);
 
 /* --- for the files of viz/screens/exam --- */
 
-/* Returns the last inspection of a host, of one kind or (EXAM_LOOKS) of any; NULL if there was none. */
+/* Returns the student's last query of kind `look` to a host (EXAM_LOOKS: of any kind); NULL if there was none. */
 const SessionLook *exam_screen_last_look(const ExamScreen *desk, uint32_t host, ExamLook look);
 void exam_screen_draw_nodes(const ExamScreen *desk, const Ui *ui);
 void exam_screen_draw_matrix(const ExamScreen *desk, const Ui *ui);
 void exam_screen_draw_reply(const ExamScreen *desk, const Ui *ui);
 void exam_screen_draw_causes(const ExamScreen *desk, const Ui *ui);
 void exam_screen_draw_debriefing(const ExamScreen *desk, const Ui *ui);
-/* Returns true if the explanation after the exam replaces the panel of the nodes' replies. It does so if it has a
- * reason or a repair script to show, and always under version 2 of the rules. */
+/* Returns true if the exam is over and there is an explanation to show the student in place of the nodes' replies. */
 bool exam_screen_has_advice(const ExamScreen *desk);
 void exam_screen_draw_script(ExamScreen *desk, const Ui *ui); /* draws the repair script's editor */
 void exam_screen_draw_points(const ExamScreen *desk, const Ui *ui);

@@ -5,7 +5,7 @@
 
 #include "viz/screens/lesson/screen.h"
 
-/* The kinds of item on a screen. Keep this enum and ContentMark in step with their names in viz/web/content.c. */
+/* The kinds of text and control on a lesson's screen. viz/web/content.c lists their names, and must be kept in step. */
 typedef enum ContentKind {
     CONTENT_SENTENCE,
     CONTENT_PREMISE, /* context above a question or its result: the previous sentence, or the question */
@@ -17,9 +17,9 @@ typedef enum ContentKind {
     CONTENT_WARNING,
     CONTENT_TAKEAWAY, /* a conclusion of the lesson; `text` is its title, `value` its text, `argument` its index */
     CONTENT_CHOICE, /* an answer to a question; `number` is the digit key that selects it */
-    CONTENT_MOVE,   /* a move of a challenge; `number` is its position among those picked, or 0 */
+    CONTENT_MOVE, /* a move offered in a challenge; `number` is its place in the learner's sequence, or 0 */
     CONTENT_BUTTON,
-    CONTENT_SLIDER, /* has `number` positions, and is at position `argument`, whose label is `value` */
+    CONTENT_SLIDER, /* a slider; `number` counts its positions, `argument` is the current one, and `value` its label */
     CONTENT_FIELD, /* a text field with the contents `value` */
     CONTENT_GOAL,  /* the name of goal `number` of a lab */
     CONTENT_HINT,  /* a hint for a lab's goal; `number` counts the hints from 1 */

@@ -31,7 +31,7 @@ static bool is_row(const PictureRow *row, const char *name)
     return row->count >= 2 && strcmp(figure_text(row->cells[0]).chars, name) == 0;
 }
 
-/* Returns the last object of the drawn figure with this name, or else the last whose name begins with this word. */
+/* Returns the last drawn object of the figure that has this name or, failing that, whose name begins with this word. */
 static const DiagramObject *find_named(const Diagram *still, const char *name)
 {
     const DiagramObject *found = NULL;
@@ -47,8 +47,8 @@ static const DiagramObject *find_named(const Diagram *still, const char *name)
     return found;
 }
 
-/* Copies the figure's object that a row of a TAKEAWAY record names into `parts`; its position is set later. If the
- * figure has no such object, the name is drawn as a MOVED or ASK reply, or else as a key. */
+/* Adds one object to `parts`, the illustration of a lesson's conclusion. `row` names the object, which is copied from
+ * the figure `still`. If it is not in that figure, the name is drawn as a MOVED or ASK reply, or else as a key. */
 static void add_part(Diagram *parts, const Diagram *still, const Model *model,
                      const PictureRow *row)
 {
@@ -101,7 +101,7 @@ static Transform arrange(const DiagramObject *objects, uint32_t count, Rect room
     return transform_fit(all, room);
 }
 
-/* Draws the objects of `parts`, scaled to fit `room`. Omits the first ones if the scale would be below `scale_min`. */
+/* Draws the objects of a conclusion's illustration, scaled to fit `room`. Drops leading objects to keep `scale_min`. */
 static void place_parts(Diagram *page, const Diagram *parts, Rect room, float scale_min)
 {
     const DiagramObject *objects = parts->objects.items;
@@ -136,7 +136,7 @@ static void draw_objects(LessonScreen *screen, const TraceRecord *record, Rect r
     diagram_deinit(&parts);
 }
 
-/* Returns the value of the row `name` ("title" or "text") of a TAKEAWAY record, a conclusion of the lesson. */
+/* Returns the field `name` ("title" or "text") of a lesson's conclusion, from its TAKEAWAY record. */
 static TraceText text_of(const TraceRecord *takeaway, const char *name)
 {
     PictureRow row;

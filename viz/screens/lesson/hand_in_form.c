@@ -42,7 +42,7 @@ static void draw_name(Diagram *page, const HandInForm *form, Rect rect)
                  form->name.size > 0 ? form->name.chars + skipped : CARD_NAME_HINT);
 }
 
-/* Moves as much of *text as fits into `width` to `line`. A path may break after a slash, and a long name anywhere. */
+/* Wraps text: moves what fits into `width` from *text to `line`. It breaks after a space or slash if there is one. */
 static void take_line(const Diagram *page, const char **text, float width, Text *line)
 {
     Slice rest = {*text, (uint32_t)strcspn(*text, "\n")};

@@ -173,8 +173,8 @@ static void draw_dashboard_key(LessonScreen *screen)
     hit_add(&screen->hits, (Rect){1088, 24, 160, 34}, LESSON_DASHBOARD, 0);
 }
 
-/* Draws the server settings and the clock in the header. The settings leave room for a clock such as "2.0 s later"; a
- * clock such as "100× slower" appears only if it fits. */
+/* Draws the labels of the server settings in the header and, at their right, a note on the beat's virtual time. Room is
+ * reserved for a note such as "2.0 s later"; one such as "100× slower" appears only if it fits. */
 static void draw_strip_and_clock(LessonScreen *screen, float left, float right)
 {
     const Beat *beat = &lesson_screen_source(screen)->beats->items[screen->motion.shot.beat];

@@ -75,7 +75,8 @@ typedef struct TryVerdict {
 
 bool turn_has_card(LessonScreen *screen);
 bool turn_is_done(LessonScreen *screen);
-void turn_append_case(const Turn *turn, uint32_t card, Text *out); /* appends question `card` */
+/* Appends the question with index `card` of an exercise, after its number: "2 of 5: ...". */
+void turn_append_case(const Turn *turn, uint32_t card, Text *out);
 Rect turn_figure_area(LessonScreen *screen);
 float turn_draw(LessonScreen *screen); /* draws the learner's task; returns the y of its text */
 bool turn_is_playing(LessonScreen *screen);
@@ -87,8 +88,7 @@ bool turn_verdict(LessonScreen *screen, TryVerdict *verdict);
 void turn_button(LessonScreen *screen, Rect rect, ButtonKind kind, const char *label,
                  int64_t argument);
 
-/* The controls_* functions lay out a learner's task below the figure; the *_card_* functions use a panel beside it. The
- * *_result functions append the feedback as text with markup, which may be empty. */
+/* The functions from here on lay out a learner's task, either below the figure (controls_*) or in a panel beside it. */
 bool controls_fit_cases(LessonScreen *screen); /* each question of the exercise fits on one row */
 bool controls_fit_moves(LessonScreen *screen); /* all moves of the challenge fit on one row */
 Rect controls_figure_area(LessonScreen *screen);
@@ -118,9 +118,9 @@ void end_card_content(LessonScreen *screen, Content *content);
 #define WORK_CARD_HEIGHT 200.0f
 
 void work_card_draw(LessonScreen *screen, float top);
-/* Draws a small button for a CardCommand, and returns its left edge. */
+/* Draws a small button of the panel "Your work", ending at `right`, and returns the x of its left edge. */
 float work_button_draw(LessonScreen *screen, Point right, const char *label, uint32_t command);
-/* Draws the notice about the learner's work or its storage. Returns false if there is no notice. */
+/* Draws a one-line message about the learner's answers or their storage. Returns false if there is no such message. */
 bool work_notice_draw(LessonScreen *screen, Point left, float right);
 void work_notice_content(const LessonScreen *screen, Content *content);
 
@@ -128,7 +128,7 @@ typedef struct KeyHelp {
     const char *keys, *action;
 } KeyHelp;
 
-/* Draws the keyboard help. An entry whose `keys` is NULL expands to the shortcuts of the actions for `targets`. */
+/* Draws a list of keyboard shortcuts. An entry without `keys` stands for those of all user actions on `targets`. */
 void key_list_draw(LessonScreen *screen, const KeyHelp *list, size_t count, ActionTargets targets);
 void key_help_draw(LessonScreen *screen);
 

@@ -210,8 +210,8 @@ static TraceText premise_of(const LessonScreen *screen)
     return record.u.SAY.text;
 }
 
-/* Draws `text` so that it ends at y = `bottom`, and `above` in smaller type over it. `above` is omitted if `text` is
- * the result of the question and needs several lines. Returns the y of the top. */
+/* Draws a question or its result (`text`), ending at y = `bottom`, and its context (`above`) in smaller type over it.
+ * The context is omitted above a result of several lines. Returns the y of the top. */
 static float draw_texts(const Card *card, TraceText above, TraceText text, float bottom)
 {
     LessonScreen *screen = card->screen;
@@ -260,7 +260,7 @@ void prediction_content(LessonScreen *screen, const Beat *beat, bool has_motion_
     Card card = card_of(screen, beat, has_motion_ended);
     Text response = {0};
     write_response(&card, has_motion_ended, &response);
-    /* If the answer is revealed in a later beat, the question must be repeated there, so it is a CONTENT_NOTE. */
+    /* Add the context line. In a beat that reveals an earlier question's answer, it is that question, as a note. */
     content_add(content, beat->kind == BEAT_VERDICT ? CONTENT_NOTE : CONTENT_PREMISE,
                 response.size > 0 ? card.question.text : premise_of(screen));
     if (response.size > 0) content_add(content, CONTENT_SENTENCE, trace_text(response.chars));
@@ -275,7 +275,7 @@ void prediction_content(LessonScreen *screen, const Beat *beat, bool has_motion_
     content_add_navigation(screen, content, next_label(&card), !card.is_open && has_motion_ended);
 }
 
-/* Returns the width for the answer buttons. The button Next gives up its label if they need that room for one row. */
+/* Returns the width of a row of answer buttons. It is larger, at the expense of the Next button, if they need it. */
 static float row_width(const Card *card)
 {
     float used = -CHOICE_GAP, usual = CHOICES_WIDTH - BUTTON_HEIGHT - CHOICE_GAP;

@@ -154,7 +154,7 @@ static void draw_figure(LessonScreen *screen)
     const Beat *beat = &screen->beats.items[screen->beat];
     const MotionSource *source = lesson_screen_source(screen);
     plan(screen);
-    /* The dashboard and the header read the lesson's own model, even while a branch is shown. */
+    /* Even while the figure shows a try's branch, move the lesson's own model: the header and dashboard read it. */
     if (source->model != screen->source.model)
         model_seek_moment(screen->source.model, beat->begin.seq, beat->begin.time);
     motion_draw(&screen->figure, &screen->motion, source, screen->elapsed);
@@ -197,7 +197,7 @@ static Transform then(Transform first, Transform second)
     return (Transform){first.scale * second.scale, transform_point(second, first.offset)};
 }
 
-/* Copies the page's objects whose first draw item is in [from, to) to `list`. Only the beat's sentence fades in. */
+/* Copies to `list` the objects of the page that begin at draw items [from, to). A beat's sentence is faded in. */
 static void copy_page(DrawList *list, const LessonScreen *screen, Transform to_window,
                       uint32_t from, uint32_t to)
 {

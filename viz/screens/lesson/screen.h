@@ -32,7 +32,7 @@ typedef enum LessonAction {
     LESSON_MOTION,        /* pauses, resumes or replays the beat's animation */
     LESSON_MORE_SETTINGS, /* scrolls the header's list of settings; argument: the first one to show */
     LESSON_OTHER_BRANCH,
-    LESSON_TURN, /* acts on the learner's task; the argument is built by TURN_ARGUMENT */
+    LESSON_TURN, /* an input in the learner's task; the argument packs a TurnCommand and an index */
     LESSON_WORK  /* acts on the panel "Your work"; argument: a CardCommand */
 } LessonAction;
 
@@ -47,14 +47,14 @@ typedef struct LessonScreen {
     MotionSource source;
     Beats beats;
     bool is_complete;       /* the script has ended, so `beats` is complete */
-    uint32_t beat_estimate; /* the expected number of beats, until is_complete */
+    uint32_t beat_estimate; /* the expected number of beats, used while the script still runs */
     const char *failure;    /* the script's error message; NULL if it has not failed */
     const char *file_name;
     CoursePlace course;
     const struct WorkCard *work; /* the learner's results, for the panel "Your work" */
-    bool is_lab;                 /* each beat stands for a goal, which the live screen shows */
-    bool is_export;              /* drawing an exported slide or video, without buttons or input */
-    Rect bare_area; /* if not empty, only the figure is drawn, here; a browser shows the rest */
+    bool is_lab;    /* the scenario is a lab, so each beat stands for one of its goals */
+    bool is_export; /* drawing an exported slide or video, without buttons or input */
+    Rect bare_area; /* in a browser, which draws the texts itself, the figure's area; else empty */
 
     uint32_t beat;    /* an index in `beats`; beats.count means the lesson's closing page */
     uint32_t elapsed; /* ms since the beat's motion began */
@@ -69,7 +69,7 @@ typedef struct LessonScreen {
 
     /* Results of drawing the last frame. Unless noted, coordinates are px of the 1280 x 720 layout grid. */
     Motion motion;
-    bool is_planned; /* false if the animation in `motion` must be computed again */
+    bool is_planned; /* the beat's animation is computed; if false, the next frame does that */
     Diagram page;    /* everything except the figure */
     DrawList figure;
     Transform to_room; /* scales the figure down when a long text takes some of its room */
@@ -83,7 +83,8 @@ bool lesson_screen_is_bare(const LessonScreen *screen);
 /* Appends a frame that holds only screen->figure, for a browser. Sets screen->to_room to the figure's transform. */
 void lesson_screen_copy_bare(DrawList *list, LessonScreen *screen, float width, float height);
 
-Shot lesson_screen_shot(const LessonScreen *screen); /* what to animate; needs a current beat */
+/* Returns the current beat's index, and whether its question is unanswered. Not for the lesson's closing page. */
+Shot lesson_screen_shot(const LessonScreen *screen);
 /* Returns what the figure is drawn from: the lesson's run, or the branch of a try. Call only while a beat is shown. */
 const MotionSource *lesson_screen_source(const LessonScreen *screen);
 /* Returns the length in ms of the current animation (of one part, if a try is playing); 0 on the closing page. */
@@ -91,11 +92,12 @@ uint32_t lesson_screen_duration(LessonScreen *screen);
 bool lesson_screen_has_ended(LessonScreen *screen);
 void lesson_screen_pass_time(LessonScreen *screen, uint32_t ms);
 void lesson_screen_finish(LessonScreen *screen);
-void lesson_screen_switch_branch(LessonScreen *screen); /* shows the other compared branch */
+/* Switches the figure from one of the two branches that the lesson compares to the other. */
+void lesson_screen_switch_branch(LessonScreen *screen);
 void lesson_screen_replay(LessonScreen *screen);
 /* Returns for how many more ms the animation waits for the learner to read the sentence; 0 if it is not waiting. */
 uint32_t lesson_screen_reading_ms(LessonScreen *screen);
-/* Starts a motion that is paused or waiting; false if it is neither. */
+/* Starts the beat's animation if it is paused, or waits for the learner to read. Returns false otherwise. */
 bool lesson_screen_resume(LessonScreen *screen);
 
 typedef enum MotionControl {
@@ -118,7 +120,7 @@ const Diagram *lesson_screen_still(const LessonScreen *screen); /* the figure of
 bool describe_failed_check(const RunIndex *index, const Model *model, char *text, size_t size);
 FigureText lesson_screen_title(const LessonScreen *screen);
 FigureText
-lesson_screen_place(const LessonScreen *screen); /* "#10.7", or outside the course "Beat 7" */
+lesson_screen_place(const LessonScreen *screen); /* "#10.7" for beat 7 of lesson 10, or "Beat 7" */
 uint32_t
 lesson_screen_beat_count(const LessonScreen *screen); /* only an estimate while the script runs */
 

@@ -42,11 +42,11 @@ static void add_chip(Reader *reader, Text *text, uint64_t since, bool is_version
     text_deinit(text);
 }
 
-/* Describes those nodes of the figure that belong to a given set of hosts, such as the hosts with one setting. */
+/* A summary of the figure's nodes that share some property, such as the value of a server setting. */
 typedef struct Group {
     uint32_t count;
-    const char *name; /* the name of the figure's last node that is in the set of hosts */
-    bool lacks_node;  /* some running node of the figure is not in the set of hosts */
+    const char *name; /* the name of the last node that is counted in this group */
+    bool lacks_node;  /* the figure shows a running node that is not in this group */
 } Group;
 
 static Group group_of(const FigureInput *input, const uint64_t *hosts)
@@ -182,8 +182,8 @@ static bool has_chip(const StripChips *chips, const StripChip *chip)
     return false;
 }
 
-/* Adds the labels for the settings of one of two compared branches. A setting that the other branch lacks is prefixed
- * with `side`, such as "left". */
+/* Adds header labels for the server settings of one of two branches shown side by side. A setting that only this branch
+ * has is prefixed with the branch's position `side`, such as "left". */
 static void add_side(Reader *reader, const StripChips *own, const StripChips *other,
                      const char *side)
 {
@@ -224,7 +224,7 @@ void settings_strip_read(const LessonScreen *screen, StripChips *chips)
         read_lab(screen->source.index, chips);
         return;
     }
-    /* The chart shows a try that has not run yet, so its settings are unknown. */
+    /* Show no settings while the learner is predicting a try's result on the chart: that try has not run yet. */
     if (screen->turn.needs_forecast && screen->turn.turn.measure_count > 0) return;
     const MotionSource *source = lesson_screen_source(screen);
     Shot shot = screen->motion.shot;

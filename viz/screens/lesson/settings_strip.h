@@ -15,7 +15,7 @@ typedef struct StripChip {
 
 typedef ARRAY_OF(StripChip) StripChips;
 
-/* Fills an empty list with the labels for the beat drawn last: server versions first, then settings, newest first. */
+/* Fills an empty list with the header's labels for the current beat: server versions, then settings, newest first. */
 void settings_strip_read(const LessonScreen *screen, StripChips *chips);
 /* Draws the labels of the settings into *room. A last label counts those that do not fit; a click on it shows them. */
 void settings_strip_draw(LessonScreen *screen, Rect *room);

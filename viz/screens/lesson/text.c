@@ -21,7 +21,7 @@ static float place_glyph(void *state, const char *chars, uint32_t count, float s
     if (size < (screen->page.is_dense ? TEXT_SIZE_LABEL : GLYPH_TEXT_MIN) ||
         !figure_find_node(lesson_screen_source(screen)->model, (TraceText){chars, count}, &look))
         return 0;
-    look.hides_badge = screen->page.is_dense; /* the figure already shows the node's status icon */
+    look.hides_badge = screen->page.is_dense; /* in a compact layout, omit the status icon */
     if (screen->is_export) look.name_size = size * EXPORTED_NAME;
     float height = roundf(size * GLYPH_SIZE),
           width = diagram_node_width(&screen->page, look, height);

@@ -7,17 +7,17 @@
 #include "viz/figures/motion/motion.h"
 #include "viz/ui/edit.h"
 
-/* The learner's inputs in a task. TURN_ARGUMENT packs one, with an index, into the argument of LESSON_TURN. */
+/* The kinds of input that the learner can make in a task, such as picking an answer or dragging the slider. */
 typedef enum TurnCommand {
-    TURN_PICK, /* picks an entry of a menu, a move of a challenge, or an answer in an exercise */
-    TURN_SLIDE, /* drags the slider; the clickable area is its track plus TURN_TRACK_MARGIN at each end */
+    TURN_PICK,  /* picks an entry of a menu, a move of a challenge, or an answer in an exercise */
+    TURN_SLIDE, /* the learner drags the slider */
     TURN_FOCUS,
     TURN_SUBMIT,
     TURN_SOLVE,
     TURN_RETRY,
     TURN_REPLAY,
     TURN_GO_TO_CARD,
-    TURN_FORECAST /* picks the learner's prediction of the result, and then starts the pending try */
+    TURN_FORECAST /* the learner predicts the result of the chosen try, which then starts */
 } TurnCommand;
 
 #define TURN_ARGUMENT(command, index) ((int64_t)(index) << 8 | (command))
@@ -41,7 +41,7 @@ typedef struct TurnScreen {
     /* What the figure shows: the lesson's own run, or a branch. */
     MotionSource source;
     Beats beats;      /* the lesson's beats up to this task, then those that play the try */
-    uint32_t first;   /* the index in `beats` of the task's own beat */
+    uint32_t first;   /* the index of the task's own beat, after which the try's beats follow */
     uint32_t scene;   /* the index in `beats` of the beat that is shown */
     uint64_t verdict; /* the seq of the try's VERDICT record; 0 if there is no try */
     bool is_held;     /* the figure stays at the start of the try, so as not to reveal its result */
@@ -52,7 +52,7 @@ typedef struct TurnScreen {
     ARRAY_OF(TriedStop) tried; /* the slider positions tried so far, in ascending order */
     Diagram curve;             /* the chart of the tries; empty unless the last frame showed it */
 
-    /* The index chosen in a slider or a menu; UINT32_MAX if the value is not listed. */
+    /* The index of the learner's value among those that the slider or menu offers; UINT32_MAX if it is not one. */
     uint32_t choice;
     EditLine field;
     FieldFocus focus;

@@ -312,7 +312,7 @@ float controls_draw(LessonScreen *screen)
     float extra = fmaxf((float)prose_lines(screen, prose, text) - RESULT_LINES, 0) * prose.line;
     Rect row = {MARGIN, VERDICT_TOP - extra - GAP - ROW_HEIGHT, CONTENT_WIDTH, ROW_HEIGHT};
     float top = row.y - GAP / 2 - goal_height(screen);
-    /* If the tries are shown as a chart, the text of the goal moves below the chart's axis. */
+    /* If a chart shows the results of the tries, draw the task's goal one row lower, below the chart's axis. */
     float drop = screen->turn.turn.measure_count > 0 ? ROW_HEIGHT + GAP : 0;
     prose_draw(screen, goal_prose(screen), (Point){MARGIN, top + drop}, screen->turn.turn.goal);
     if (drop > 0) row.y += GAP + 4;

@@ -66,8 +66,7 @@ static FigureText value_text(const TurnMeasure *measure, double value)
 
 /* --- one measure --- */
 
-/* Returns the label of the chart's goal line: "goal: ", the comparison and the value. The prefix is omitted if the
- * comparison's text contains a colon, and so has a prefix of its own. */
+/* Returns the label of the chart's line that marks the goal: a prefix such as "goal: ", a comparison and a value. */
 static FigureText goal_text(const TurnMeasure *measure)
 {
     FigureText text, relation = figure_text(measure->relation);
@@ -209,8 +208,8 @@ static double scale_step(double max, float height)
     return max >= 1 ? fmax(step, 1) : step;
 }
 
-/* Connects the points of neighbouring tries. If only one of two meets the goal and untried values lie between them, no
- * line is drawn, because it would suggest where the threshold is. */
+/* Connects the chart's points for neighbouring tries. It draws no line from a try that meets the goal to one that does
+ * not if untried values lie between them, because the line would suggest where the threshold is. */
 static void join_tries(const Plot *plot)
 {
     for (uint32_t i = 1; i < plot->turn->tried.count; i++) {
@@ -249,7 +248,7 @@ static void draw_measure(Plot *plot, Rect area)
     for (uint32_t i = 0; i < turn->tried.count; i++)
         draw_mark(plot, &turn->tried.items[i], has_goal);
     label_values(plot, true);
-    /* With many tries, the goal line's label is placed first, so that the labels of the points leave it room. */
+    /* With many tries, label the line that marks the goal before the points, whose labels could leave it no room. */
     bool is_crowded = turn->tried.count > FEW_TRIES;
     if (!is_crowded) label_values(plot, false);
     if (has_goal && !plot->has_goal_in_title) label_goal(plot, measure);

@@ -33,7 +33,7 @@ float work_button_draw(LessonScreen *screen, Point right, const char *label, uin
     return rect.x;
 }
 
-/* Draws a row's symbols for right, wrong and unanswered items. Many are drawn smaller, on up to two lines. */
+/* Draws a symbol (right, wrong or unanswered) for each of the learner's tasks in one row of the results panel. */
 static void draw_marks(Diagram *page, const CardRow *row, float y)
 {
     bool is_dense = row->mark_count > MARKS_SHOWN;
@@ -102,8 +102,8 @@ void work_card_draw(LessonScreen *screen, float top)
 
 /* --- notices --- */
 
-/* Returns the label of the button for starting again, shown beside a notice about the learner's work. Returns NULL on
- * the lesson's closing page and in free play, which have that button elsewhere. */
+/* Returns the label of the restart button beside a message about the learner's saved answers. Returns NULL on the
+ * lesson's closing page and in free play, which have that button elsewhere. */
 static const char *notice_button(const LessonScreen *screen)
 {
     return screen->beat < screen->beats.count ? screen->work->again_label : NULL;

@@ -23,7 +23,7 @@ typedef enum CardCommand {
     CARD_FOCUS_NAME,
     CARD_SUBMIT, /* the button "Hand in" */
     CARD_START_AGAIN,
-    CARD_FINISH_ROW /* add a row's index to this value: goes to the row's first unfinished question or goal */
+    CARD_FINISH_ROW /* plus a row's index: the action that opens the first unfinished task of that results row */
 } CardCommand;
 
 typedef enum CardMark { CARD_MARK_OPEN, CARD_MARK_RIGHT, CARD_MARK_WRONG } CardMark;
@@ -53,7 +53,6 @@ typedef struct WorkCard {
     bool can_hand_in;    /* false if a trace file is shown instead of a scenario */
     HandInForm form;
 
-    /* The lesson and live screens also list the following fields in their Content, for the browser. */
     bool is_early;           /* the learner has opened this panel before the lab's end */
     const char *notice;      /* a message about the learner's work or its storage, or NULL */
     const char *again_label; /* the label of the button for starting again; NULL hides it */
@@ -67,7 +66,7 @@ void work_card_points(char *text, size_t size, uint32_t points, uint32_t maximum
 #define FORM_BUTTON(at) ((Rect){(at).x, (at).y + 60, FORM_WIDTH, 52})
 
 void hand_in_form_reset(HandInForm *form); /* restores the default message */
-/* Draws the form. Returns true if its message did not fit below the button, and was drawn in `wide` instead. */
+/* Draws the hand-in form. Returns true if its message is too long to go below the button, and was drawn in `wide`. */
 bool hand_in_form_draw(Diagram *page, const HandInForm *form, Point at, Rect wide);
 
 #endif

@@ -80,7 +80,7 @@ static Prose prose_of(const Card *card, float size, Color color)
                    .color = color};
 }
 
-/* Takes a row from the top of the card. Unlike rect_take_top, it leaves a negative height when the room has run out. */
+/* Removes and returns a row from the top of the panel's free area. A negative height left over shows an overflow. */
 static Rect take(Card *card, float height)
 {
     Rect rect = {card->rest.x, card->rest.y, card->rest.w, height};
@@ -111,7 +111,7 @@ static Rect add_heading(Card *card, const char *title, bool has_rule)
     return rect;
 }
 
-/* Adds a button to a heading that shows the list's next page. The action's argument is that page's first item. */
+/* Draws a paging button ("3 more") in the heading of the list of causes or repairs, unless the whole list is shown. */
 static void add_more(Card *card, Rect heading, Page list, LiveAction action)
 {
     Diagram *page = &card->lesson->page;
@@ -206,7 +206,7 @@ static uint32_t repair_at(const Card *card, uint32_t place)
     return card->repairs.first + place;
 }
 
-/* Returns true if a repair can share a row with another: it has a short title, loses no data, and has no warning. */
+/* Returns true if a suggested repair needs only half a row: it has a short title, loses no data, and has no warning. */
 static bool is_half(const Card *card, uint32_t place, float width)
 {
     if (place >= card->repairs.shown) return false;
@@ -265,7 +265,7 @@ static Page page_of(uint32_t first, uint32_t count, uint32_t most)
     return (Page){first, count - first < most ? count - first : most, count};
 }
 
-/* Returns true if the panel's contents fit, both with the first page of repairs and with each later repair alone. */
+/* Returns true if the diagnosis fits its panel whichever page of the suggested repairs the user turns to. */
 static bool fits(Card card)
 {
     if (!lay_out(&card)) return false;
@@ -293,7 +293,7 @@ static void shrink_to_fit(Card *card)
     }
 }
 
-/* Chooses the font size and the items to show. All pages of repairs share a layout, so the paging button stays put. */
+/* Chooses the diagnosis panel's font size and items. Paging through repairs keeps the layout, so no button moves. */
 static void choose_layout(Card *card)
 {
     const LiveScreen *live = card->live;

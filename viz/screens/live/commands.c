@@ -15,7 +15,7 @@ static uint64_t identity_of(const TerminalHops *command)
     return command->tool[0] ? command->tool_seq : command->input_seq;
 }
 
-/* Returns true if a failover has happened since the command got an error or a redirect, which is now outdated. */
+/* Returns true if the terminal's last command got an error or a redirect that a later failover has made outdated. */
 static bool is_outdated(const FigureInput *input, const TerminalHops *command)
 {
     if (command->count == 0 || command->is_running) return false;
@@ -70,8 +70,8 @@ static bool keeps_lanes(const FigureInput *input)
                0;
 }
 
-/* Returns true if the slots figure replaces the cluster figure to show a migration. It does not during a partition or
- * after a later command, because it can show neither. */
+/* Returns true if the live screen should draw the slots figure, to show a migration, instead of the cluster figure. It
+ * should not during a partition or after a later terminal command, because the slots figure cannot show those. */
 static bool shows_lanes(const FigureInput *input)
 {
     const Model *model = input->model;
@@ -85,7 +85,7 @@ static bool shows_lanes(const FigureInput *input)
            (model->time < operation->ended + RESULT_SPAN || keeps_lanes(input));
 }
 
-/* Highlights a host, its primary if it has one, and the nodes whose votes for it the terminal has revealed. */
+/* Highlights a host, its primary if it has one, and the nodes that the terminal's output shows to have voted for it. */
 static void focus_on(FigureInput *input, HostId host)
 {
     HostId primary = figure_host_of(input->model, input->model->hosts.items[host].primary);

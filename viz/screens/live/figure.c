@@ -16,10 +16,9 @@
 
 #define ANIMATED_HOSTS 120U /* with more hosts, animating changes would take too long */
 #define RECENT_EVENTS  256u
-#define CLIENT_WIDTH   200.0f /* the width needed for each client; 1.5 times that in a partition */
+#define CLIENT_WIDTH   200.0f /* px for each client in the figure; 1.5 times that in a partition */
 
-/* Returns true if an option of the lesson's figure also applies to the live figure. A `key` option does not if it is a
- * range, or comes from a queue or chart figure; `show` and `hide` do only if they come from a cluster figure. */
+/* Returns true if an option of a lesson's figure of this `kind` is carried over to the real-time cluster figure. */
 static bool keeps_row(const PictureRow *row, FigureKind kind)
 {
     if (row->count < 2) return false;
@@ -44,7 +43,7 @@ void live_figure_begin(LiveFigure *figure, const Model *model, uint64_t record)
     PictureRow row;
     forget_commands(figure);
     text_clear(&figure->rows);
-    text_append(&figure->rows, "hide\toperator\n"); /* the caption names the user's action */
+    text_append(&figure->rows, "hide\toperator\n"); /* the caption says what the user did */
     figure->subject = HOST_NONE;
     figure->since = model->state.seq;
     figure->host_count = model->hosts.count;
@@ -74,7 +73,7 @@ static void remove_other_clusters(FigureInput *input, HostId subject)
     }
 }
 
-/* Keeps as many clients as fit: first those that use the drawn nodes, then idle ones. */
+/* Removes the clients that do not fit into the figure, preferring to keep those that send requests to its nodes. */
 static void choose_clients(FigureInput *input)
 {
     const Model *model = input->model;

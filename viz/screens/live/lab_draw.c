@@ -132,7 +132,7 @@ static void draw_task(LessonScreen *lesson, const ContentItem *item, Color color
     prose_draw(lesson, prose, (Point){TASK.x, TASK.y + 4}, text);
 }
 
-/* Draws a lab's button at a fixed place, so that the second click of a double click never lands on "Restart goal". */
+/* Draws a lab's button. Each has a fixed place, so that a repeated click cannot hit "Restart goal" by accident. */
 static void draw_button(LessonScreen *lesson, const ContentItem *item)
 {
     Rect rect = BUTTONS;

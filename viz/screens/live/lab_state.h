@@ -14,9 +14,9 @@ typedef struct LabState { /* all zero before the first record */
     LabPhase phase;
     uint32_t goal, goal_count; /* the current goal's index, and the number of goals */
     SimTime met_at[LAB_GOALS_MAX];
-    SimTime waits_until; /* if the goal only needs time to pass, until when; otherwise 0 */
+    SimTime waits_until; /* the time that the learner must wait for to meet the goal; 0 if none */
 
-    /* The number of the current LAB record of each kind, or 0. `verdict` is the feedback, failure or explanation. */
+    /* The latest trace record, or 0, for: the lab's start, the goal's start, its task, its hints, and its feedback. */
     uint64_t begin, start, task, hints, verdict;
     uint64_t last;
 } LabState;

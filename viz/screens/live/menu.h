@@ -28,7 +28,7 @@ typedef struct NodeMenu {
     Diagram page;
 } NodeMenu;
 
-/* Opens the menu beside the host. `still` must be the figure that `lesson` has drawn last. */
+/* Opens the context menu beside a host. `still` must be the figure that the lesson screen has drawn last. */
 void node_menu_open(NodeMenu *menu, const LessonScreen *lesson, const Diagram *still, HostId host);
 /* Fills the menu with the actions that are possible now. With `can_reconfigure`, a node can also be made a replica. */
 void node_menu_fill(NodeMenu *menu, const Model *model, bool can_reconfigure);

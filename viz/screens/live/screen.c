@@ -102,7 +102,7 @@ static bool narrate_move(const LiveScreen *live, const Model *model, Text *text)
 }
 
 /* Writes the text below the figure. If the diagnosis panel is closed, the text includes as much of the diagnosis as
- * fits in the style `prose`, or all of it if `prose` is NULL. */
+ * fits there in the font and width of `prose`; all of it if `prose` is NULL. */
 static void narrate(const LiveScreen *live, LessonScreen *lesson, const Prose *prose, Text *text)
 {
     static const struct {

@@ -12,7 +12,7 @@
 /* The actions of clicks on the live screen. They start at 100, because they share a list with LessonAction values. */
 typedef enum LiveAction {
     LIVE_SELECT = 100, /* argument: a host */
-/* One for each UserAction; argument: the node that its label names. */
+/* Defines LIVE_<NAME> for each user action of actions.def, such as a crash; argument: the node that it applies to. */
 #define USER_ACTION(NAME, ...) LIVE_##NAME,
 #include "viz/scene/actions.def"
 #undef USER_ACTION
@@ -51,9 +51,9 @@ static inline bool live_needs_host(int64_t action)
 
 /* The state of the cluster figure that follows a running simulation. */
 typedef struct LiveFigure {
-    Text rows;           /* the options of the figure */
-    uint64_t since;      /* the last record of the lesson; earlier messages are not drawn */
-    uint32_t host_count; /* number of hosts at record `since`; later hosts are always drawn */
+    Text rows;           /* the figure's options, one "name<TAB>value" on each line */
+    uint64_t since;      /* messages from before this record (the lesson's last) are not drawn */
+    uint32_t host_count; /* hosts when the figure began; those added later are always drawn */
     HostId subject;      /* the node that was changed last; its cluster is diagnosed */
     Diagram before, still;
     uint64_t shape;                       /* a hash of the drawn figure, to detect changes */
@@ -68,9 +68,9 @@ typedef struct LiveFigure {
 typedef struct LiveScreen {
     LiveFigure figure;
     Diagnosis diagnosis;
-    Diagnosis tested; /* the diagnosis with its repairs; valid if has_repairs */
+    Diagnosis tested; /* the diagnosis including its repairs, once they have been tested */
     bool has_repairs;
-    uint32_t first_cause, first_repair; /* the first ones that the diagnosis panel shows */
+    uint32_t first_cause, first_repair; /* scroll positions in the diagnosis panel's two lists */
     Text event;                         /* what the user did last, or why it was refused */
     bool is_free;                       /* free play, as opposed to a paused lesson */
     bool has_card, has_lesson, has_walkthrough, is_stopped, is_still;
@@ -88,7 +88,7 @@ void live_screen_content(const LiveScreen *live, LessonScreen *lesson, Content *
 void live_screen_deinit(LiveScreen *live);
 Rect live_figure_area(const LiveScreen *live, const MotionSource *source);
 
-/* Starts the figure with the actors and keys of the FIGURE record with this seq, or without any if it is 0. */
+/* Resets the live figure to show the actors and keys that the FIGURE record number `record` names; 0 names none. */
 void live_figure_begin(LiveFigure *figure, const Model *model, uint64_t record);
 /* Sets `hosts` to the hosts that the figure draws: its actors, and the rest of their clusters. */
 void live_figure_hosts(const LiveScreen *live, const MotionSource *source, uint64_t *hosts);

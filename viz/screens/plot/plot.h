@@ -13,7 +13,7 @@
 
 typedef struct PlotRun {
     const Metrics *measure;
-    MetricKind kind; /* METRIC_ALL, or whether `number` identifies a client or a node */
+    MetricKind kind; /* whose metrics are plotted: all clients', one client's or one node's */
     uint32_t number;
     char name[64]; /* the name of the run's file */
     SimTime end;

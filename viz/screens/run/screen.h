@@ -31,9 +31,8 @@ typedef struct MenuRow {
 uint32_t scene_menu_rows(const Model *model, const UiState *ui, MenuRow *rows);
 /* Returns the row of the open menu under a point, or -1. */
 int scene_menu_at(const Model *model, const UiState *ui, Point at);
-/* Draws the whole frame with all panels. Updates the caller's `plan` (the positions of the nodes, for mouse input) and
- * `lanes` (a cache of the timeline). Both must be zeroed at first; the picture does not depend on their old
- * contents. */
+/* Draws the whole dashboard. Updates the caller's `plan` (the positions of the nodes, for mouse input) and `lanes` (a
+ * cache of the timeline). Both must be zeroed at first; the picture does not depend on their old contents. */
 void scene_frame(DrawList *list, const Model *model, const UiState *ui, StagePlan *plan,
                  Lanes *lanes, const TextMetrics *metrics);
 

@@ -20,7 +20,7 @@ static Rect row_of(const StartScreen *screen, uint32_t position)
     return hit_find(&screen->controls, START_LESSON, course_get()->lessons[position].number)->rect;
 }
 
-/* Returns a style in which the text fits: its size is reduced, down to 16, before its end is cut off. */
+/* Returns `style` with a font small enough for the text to fit `width`, but at least 16 px; the rest is cut off. */
 static TextStyle fitted(const Diagram *diagram, TextStyle style, float width, const char *text)
 {
     while (style.size > 16 && diagram_text_width(diagram, style, text) > width) style.size--;

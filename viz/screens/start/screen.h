@@ -92,7 +92,7 @@ typedef struct StartScreen {
     Diagram diagram;
 } StartScreen;
 
-/* Lays out the controls after `page`, `entries` or `first` have changed, and focuses the control with this action. */
+/* Lays out the controls after the screen's page, list or scroll position has changed, and focuses that of `action`. */
 void start_screen_arrange(StartScreen *screen, StartAction action, int64_t argument);
 /* Moves the focus to the nearest control in a direction, such as {0, -1} for up. */
 void start_screen_move_focus(StartScreen *screen, Point direction);
@@ -101,7 +101,8 @@ uint32_t start_screen_current_lesson(const StartScreen *screen); /* the lesson t
 /* Returns true if the text in the search field is the lesson's number, or a part of its title. */
 bool start_screen_matches(const StartScreen *screen, uint32_t number);
 uint32_t start_screen_page_count(const StartScreen *screen);
-HandInForm *start_screen_form(StartScreen *screen); /* also updates the form's has_focus */
+/* Returns the form for handing in work, after updating whether its name field has the keyboard focus. */
+HandInForm *start_screen_form(StartScreen *screen);
 void start_screen_clear_entries(StartScreen *screen);
 void start_screen_deinit(StartScreen *screen);
 

@@ -38,7 +38,7 @@ typedef struct SweepScreen {
     size_t read_size; /* the size of the results file when it was read; maintained by the caller */
     SeriesList series;
     uint32_t measures[SWEEP_SCREEN_MEASURES], measure_count,
-        measure; /* indices in `series`; `measure` is the chosen index in `measures` */
+        measure; /* the measures offered, their number, and the index of the selected one */
     ARRAY_OF(SweepScreenRun) runs;
     ARRAY_OF(SweepScreenRow) rows;
     float width, height;
@@ -49,7 +49,7 @@ typedef struct SweepScreen {
     uint32_t runs_a_dot;
     float pitch;
     uint32_t chosen; /* index in runs */
-    char why[400];   /* the field `why` of the chosen run's result, or "" */
+    char why[400];   /* why the selected run failed, or "" */
     bool has_range; /* the table of statistics covers only the values from range_from to range_to */
     double range_from, range_to;
     DrawList list;
@@ -67,7 +67,7 @@ bool sweep_screen_point(SweepScreen *cloud, Point at);
 void sweep_screen_choose_range(SweepScreen *cloud, Point a, Point b);
 /* Returns the sorted values of a row's runs, restricted to the range that the user has dragged, if any. */
 const double *sweep_screen_values(const SweepScreen *cloud, uint32_t row, uint32_t *count);
-/* Takes over the measure, the chosen run, the range, the theme and the size from an earlier screen. */
+/* Copies the user's selections (measure, run, range, theme and size) from the screen that this one replaces. */
 void sweep_screen_follow(SweepScreen *cloud, const SweepScreen *before);
 /* Chooses the run with the next higher value if `direction` is positive, or else with the next lower one. */
 void sweep_screen_step(SweepScreen *cloud, int direction);

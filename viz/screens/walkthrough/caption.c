@@ -110,7 +110,7 @@ static float reason_height(WalkScreen *screen, Rect room)
                : 0;
 }
 
-/* Returns the largest font in which the caption fits, or else the smallest allowed, in which `code` still has 16 px. */
+/* Returns the largest font in which the caption fits `room`, or else the smallest legible one. Sets *height. */
 static Prose fit(WalkScreen *screen, Rect room, float *height)
 {
     bool is_wide = room.w > WIDE_ROOM;
@@ -124,7 +124,7 @@ static Prose fit(WalkScreen *screen, Rect room, float *height)
                   height_of(screen, prose, &screen->note) + reason_height(screen, room);
     } while (*height > room.h && prose.size > (is_wide ? 22.0F : 18.0F));
     float reason = reason_height(screen, room);
-    if (reason > 0 && *height > room.h + REASON_LINE) { /* drop the reason if two lines too high */
+    if (reason > 0 && *height > room.h + REASON_LINE) { /* no room for the line that says why */
         text_clear(&screen->caption.reason);
         *height -= reason;
     }

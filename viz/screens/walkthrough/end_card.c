@@ -17,7 +17,7 @@ typedef struct ResultCard {
 
 #define PRINT(field, ...) snprintf(field, sizeof(field), __VA_ARGS__)
 
-/* Returns true if a client's requests are stuck without a reply. A run may end before that counts as an outage. */
+/* Returns true if a client's requests are stuck without a reply, even if not yet long enough to count as an outage. */
 static bool has_hanging_requests(const MotionSource *source)
 {
     const Metrics *metrics = source->index->measure;
@@ -122,8 +122,8 @@ static ResultCard loss_card(const RunResult *result)
     return card;
 }
 
-/* Adds the keys that restarts without data have lost to the card of lost writes. If there are any, they become the
- * card's main number, and the lost writes move to its second line. */
+/* Adds to the result card about lost writes the keys that were lost when nodes restarted empty. If there are any, they
+ * become the card's main number, and the lost writes move to its second line. */
 static void add_lost_keys(ResultCard *card, const ClientImpact *impact, const MotionSource *source)
 {
     const EmptyRestarts *restarts = &source->index->facts->empty_restarts;

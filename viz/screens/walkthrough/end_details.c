@@ -190,8 +190,8 @@ static void draw_owner(Diagram *diagram, const Model *model, HostId owner, Color
         diagram_text(diagram, rect_center(rect), style, name);
 }
 
-/* Draws slot ranges in a bar. With a `highlight` colour, it draws those whose owner in `owners` differs from that in
- * `others`; with COLOR_NONE, it draws those whose owner is the same. */
+/* Draws slot ranges with their `owners` in a bar. Given a `highlight` colour, it draws only the slots that have another
+ * owner in `others` (the owners at another time); given COLOR_NONE, only the slots that have the same owner. */
 static void draw_ranges(Diagram *diagram, const Model *model, const HostId *owners,
                         const HostId *others, Color highlight, Rect bar)
 {

@@ -52,8 +52,8 @@ static void add_procedure(OperationSummary *summary, const ProcedureModel *proce
     }
 }
 
-/* Adds the progress of the last migration to the summary. Migrations of a single slot are skipped if there is an
- * earlier one, because such a repair must not make an unfinished large migration look complete. */
+/* Adds the progress of the last migration to the summary. A migration of a single slot is passed over in favour of an
+ * earlier one, so that a one-slot repair does not make an unfinished resharding look complete. */
 static void add_migration(OperationSummary *summary, const MotionSource *source)
 {
     const Migrations *migrations = &source->index->facts->migrations;

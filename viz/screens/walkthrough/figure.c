@@ -3,12 +3,13 @@
 
 #include <inttypes.h>
 
-#define SLOT_SCALE    ((float)TEXT_SIZE_DENSE / TEXT_SIZE_SMALL)
-#define SLOT_PORTRAIT ((Rect){40, 64, 434, 506}) /* the migration figure's least upright area */
-/* The migration figure looks this many records before a slot's first step for the command that began to move it. */
+#define SLOT_SCALE ((float)TEXT_SIZE_DENSE / TEXT_SIZE_SMALL)
+/* The smallest area in which the migration figure is drawn in portrait orientation. */
+#define SLOT_PORTRAIT ((Rect){40, 64, 434, 506})
+/* How many records before the start of a slot's migration are searched for the command that caused it. */
 #define COMMAND_RECORDS 100U
 
-/* Returns the portrait area, made as high as possible without scaling the figure's text too small. */
+/* Returns the migration figure's area in an upright window: as tall as possible while its text stays legible. */
 static Rect portrait_area(Rect room)
 {
     Rect area = SLOT_PORTRAIT;

@@ -14,7 +14,7 @@
 /* Draws the figure of the current step into lesson->figure, and returns the area in which it is laid out. */
 Rect walk_figure_draw(WalkScreen *screen, Rect area);
 
-/* Returns the height of the text below the figure: at least that of `room`, from which a longer text grows upwards. */
+/* Returns the height of the caption below the figure: that of `room`, or more if the text needs it. */
 float walk_caption_height(WalkScreen *screen, Rect room);
 void walk_caption_draw(WalkScreen *screen, Rect room);
 void walk_choices_draw(WalkScreen *screen, Rect room);
@@ -24,12 +24,12 @@ void walk_caption_content(const WalkScreen *screen, Content *content);
 void time_bar_draw(WalkScreen *screen, Rect rect);
 void time_bar_content(const WalkScreen *screen, Content *content);
 
-/* The rows of the strip, a chart of the clients' requests over time in the time bar and on the end card. */
+/* The most rows in the chart of the clients' requests over time, which a walkthrough shows in its time bar. */
 #define STRIP_ROWS_MAX 2U
 
 typedef struct StripRow {
     uint32_t client;
-    bool is_rest; /* the row shows all clients except `client` */
+    bool is_rest; /* the row covers all clients except the one that has a row of its own */
     char name[OBJECT_TEXT_SIZE];
 } StripRow;
 

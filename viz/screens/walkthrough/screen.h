@@ -11,7 +11,7 @@
 
 #define WALK_PHONE_AREA ((Rect){24, 46, 342, 424})
 
-/* What a click in a walkthrough does. One HitList holds these, LessonAction and LiveAction, so they must differ. */
+/* The actions of clicks in a walkthrough. Their values must differ from those of LessonAction and LiveAction. */
 typedef enum WalkAction {
     WALK_TOGGLE_PAUSE = 200,
     WALK_SCRUB,
@@ -36,7 +36,7 @@ typedef struct WalkScreen {
     bool is_slide; /* the user jumped to this step, so the caption covers the whole episode */
     /* The record of an unanswered question, or 0. The time bar hides later episodes, which would reveal the answer. */
     uint64_t hidden_after;
-    /* The slot whose migration is shown after the user clicked on a moving range; its count is 0 if there is none. */
+    /* The slot whose migration is shown after the user clicked on moving slots; followed.count is 0 if none. */
     SlotWalk followed;
     bool is_zoomed;
     uint32_t zoom;
@@ -47,7 +47,7 @@ typedef struct WalkScreen {
     /* The records of time 0 are still being read, so the state is incomplete, and is neither drawn nor described. */
     bool is_loading;
 
-    /* The layout of the last frame. `grid` is the whole screen in layout px, which `to_window` scales to the window. */
+    /* The whole screen in the last frame, in the px of the layout, before it is scaled to the window. */
     Rect grid;
     Transform to_window;
     ARRAY_OF(Chapter) chapters;

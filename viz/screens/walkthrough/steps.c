@@ -1,8 +1,8 @@
 /* steps.c -- see steps.h. */
 #include "viz/screens/walkthrough/steps.h"
 
-/* Splits the last step at `begin`, and returns the new second part, whose figure shows the moment `shown`. Returns NULL
- * and changes nothing unless each part would contain the moment that it shows, and the two moments differ. */
+/* Splits the walkthrough's last step at `begin`, and returns the new second step, whose figure shows the moment
+ * `shown`. Returns NULL and changes nothing if either step would show a moment outside itself, or both the same one. */
 static WalkStep *split(WalkSteps *steps, Moment begin, Moment shown)
 {
     WalkStep *last = &steps->items[steps->count - 1];
@@ -31,7 +31,7 @@ static void split_migration(WalkSteps *steps, const Episode *episode, const RunI
         reached = slot->steps[slot->count - 1].at;
     }
     if (split(steps, reached, slides.middle)) reached = slides.middle;
-    /* An episode of several migrations is shown at its end, where one sentence covers all of them. */
+    /* If the episode covers several migrations, its last step shows the episode's moment, after all of them. */
     bool is_late = migration->end.seq > 0 && moment_is_after(episode->shown, migration->end);
     split(steps, reached, is_late ? episode->shown : slides.result);
 }

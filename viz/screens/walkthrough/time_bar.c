@@ -9,9 +9,11 @@
 #define CONTINUATION_WIDTH 110.0F
 #define BARE_WIDTH         16.0F
 #define NUMBER_WIDTH       30.0F
-#define SHIFT_MAX          30.0F /* px that an episode's tab may shift to keep its label */
-#define PADDING            6.0F
-#define GAP                3.0F
+/* A tab of the time bar shows only its episode's number if the tabs before it push it further right than this, in
+ * px. */
+#define SHIFT_MAX 30.0F
+#define PADDING   6.0F
+#define GAP       3.0F
 
 static const TextStyle label_style = {.size = TEXT_SIZE_DENSE, .weight = WEIGHT_SEMIBOLD};
 
@@ -76,9 +78,8 @@ static float list_chapters(WalkScreen *screen, bool is_wide)
     return used;
 }
 
-/* Narrows the episodes' sections until their total width `used` fits `room`, and returns the new total. A section
- * shrinks to its short label, or to its number if `drops`. The widest go first; faults and losses count as half as
- * wide. */
+/* Narrows the episodes' sections of the time bar, the widest first, until their total width `used` fits `room`, and
+ * returns the new total. A section shrinks to the width of a short label or, if `drops` is set, of its number. */
 static float shorten_labels(WalkScreen *screen, float used, float room, bool drops)
 {
     uint32_t count;

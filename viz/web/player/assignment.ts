@@ -22,7 +22,7 @@ export interface Work {
 export interface Entry {
   title: string;
   work: Work | null;
-  isMissing: boolean; // the lesson has answers that this page cannot read
+  isMissing: boolean; // the learner has answered in this lesson, but this page cannot read the stored answers
 }
 
 export function findWork(scenario: string): Work | null {

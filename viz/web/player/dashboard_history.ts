@@ -10,7 +10,7 @@ export class DashboardHistory {
   private isShown = false;
 
   constructor(slotscope: Slotscope) {
-    if (history.state === STATE) setAddress(location.href, false); // after a reload, only the URL decides the view
+    if (history.state === STATE) setAddress(location.href, false); // after a reload, drop the dashboard's flag
     window.addEventListener("popstate", ({ state }) => {
       if (this.isLeaving) this.isLeaving = false;
       else if (state === STATE) slotscope._page_show_dashboard();

@@ -34,7 +34,7 @@ function lineElement({ kind, text, runs }: Line): HTMLElement {
   if (kind === "command") return commandBlock(text);
   if (kind !== "prose" && kind !== "heading") return element("h2", kind, text);
   const made = element(kind === "prose" ? "p" : "h3", kind);
-  // Show node names as plain text: their symbols would have the state in the figure, not that in the diagnosis.
+  // Show node names as plain text: a node's symbol would show its state in the running figure, not in this diagnosis.
   made.append(...runElements(runs.map(({ face, text }) => ({ face, text }))));
   return made;
 }

@@ -26,7 +26,7 @@ export function loadExam(seed: bigint): Saved {
   const empty = emptyExam(seed),
     inHistory: Partial<Saved> | null = history.state;
   const record = readStored(`exam ${seed}`) ?? inHistory?.record;
-  // Accept a saved exam with this seed. One from version 1.0 (no "rules 2") is resumed only if it has an action.
+  // Resume a saved exam only if it has this seed and, if release 1.0 saved it (no "rules 2"), at least one action.
   if (!record?.match(`^seed ${seed}( rules 2 attempt [1-9]\\d*\n|\n.)`)) return empty;
   return { record, draft: readStored(`repair ${seed}`) ?? inHistory?.draft ?? "" };
 }

@@ -59,7 +59,7 @@ export class LessonView implements View {
   isLab = false;
   private advice = ""; // a lab's task, hints and feedback as last shown, to find new ones and scroll to them
   private isLong = false;
-  private drawsCommands = false; // the figure shows the terminal's commands, wherever the terminal is placed
+  private drawsCommands = false; // there is a terminal, so the figure animates the commands typed into it
   private shown = ""; // identifies the last screen shown, so that a new one starts scrolled to the top
 
   constructor(
@@ -279,7 +279,7 @@ export class LessonView implements View {
     const parts = [...this.content.root.children],
       fresh = parts.filter((part) => !this.advice.includes(part.textContent ?? ""));
     this.advice = parts.map((part) => part.textContent).join("\n");
-    // scrollIntoView would also scroll a page that embeds the lab.
+    // Scroll by hand, because scrollIntoView would also scroll an outer page that embeds this one.
     const box = this.content.root.getBoundingClientRect();
     for (const part of fresh.reverse()) {
       const { top, bottom, height } = part.getBoundingClientRect();

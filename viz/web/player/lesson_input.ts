@@ -53,7 +53,7 @@ export function listenToKeys(
   });
 }
 
-/** A swipe presses Next or Back. */
+/** Makes a swipe on a touch screen act as the button Next or Back. */
 export function listenToSwipes(root: HTMLElement): void {
   let start: PointerEvent | null = null;
   root.addEventListener("pointerdown", (event) => {

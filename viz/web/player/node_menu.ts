@@ -23,7 +23,7 @@ export class NodeMenu {
     });
   }
 
-  /** `selected` is the host whose menu is open, or -1. */
+  /** Shows the menu with these items. `selected` is the host whose menu is open, or -1. */
   show(items: Item[], selected: number): void {
     const { root } = this,
       hadFocus = root.contains(document.activeElement);

@@ -17,7 +17,7 @@ import { readStored, removeStored, store } from "./site_storage";
 import { chooseTheme, currentTheme, themeButton } from "./theme";
 import { type ImportResult, type ImportTarget, importButton } from "./work_import";
 
-/** As LessonRequest in viz/app/lesson.h. */
+/** Requests of the C code to open another page. The values must match LessonRequest in viz/app/lesson.h. */
 const NEXT_LESSON = 1;
 const ALL_LESSONS = 2;
 const MESSAGE_MS = 8000;
@@ -283,7 +283,7 @@ export class Player {
     requestAnimationFrame(() => this.turn());
     const { slotscope, next, index } = this.session;
     if (this.isWaiting) return;
-    // Advance the playback unless a seek is under way. Skip that before the first frame, so that it appears at once.
+    // Advance the playback, unless a seek is under way or the first frame is still to be shown.
     if (!this.seeker.advance() && this.view) slotscope._page_turn();
     const request = slotscope._page_take_request();
     const target = request === NEXT_LESSON ? next : request === ALL_LESSONS ? index : null;

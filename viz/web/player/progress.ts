@@ -57,7 +57,7 @@ function merge(a: State, b: State): State {
 export class Progress {
   isStored = false;
   private state: State;
-  private recorded = ""; // the beat and completion that this page stored last, so that they are not stored again
+  private recorded = ""; // the position in the lesson that this page stored last, to avoid storing it again
   private hasFinished = false;
 
   constructor() {

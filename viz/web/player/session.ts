@@ -69,7 +69,7 @@ export class Session {
     this.nameInCourse = isInCourse ? run.name.replace(/\.lua$/i, "") : "";
     if (this.index && !isShared)
       withText(slotscope, this.next?.title ?? "", (title) => slotscope._page_set_course(title));
-    // Save the learner's work only for a shared or unedited script: each edit in the playground makes a new script.
+    // Save the learner's work only for an unedited script or one from a shared link: each edit makes a new script.
     slotscope.work.folder = isShared ? "shared/" : "";
     if (isShared || (isOriginal && !run.trace && !this.data.examples))
       withText(slotscope, work, (text) => slotscope._page_work_attach(text));
@@ -98,7 +98,7 @@ export class Session {
     return this.slotscope._page_is_walkthrough() !== 0;
   }
 
-  /** Like `beat`, but 0 in a walkthrough, whose steps advance by themselves and change with each edit of the script. */
+  /** The current beat, from 1; 0 in the dashboard, and in a walkthrough, whose steps advance by themselves. */
   get lessonBeat(): number {
     return this.isWalkthrough ? 0 : this.beat;
   }
@@ -106,7 +106,7 @@ export class Session {
   /** Shows a beat. Returns an error message if there is no such beat, or else "". */
   showBeat(beat: number): string {
     const count = this.slotscope._page_show_beat(beat);
-    if (this.isWalkthrough) return ""; // a walkthrough reports a missing step itself, once its run has ended
+    if (this.isWalkthrough) return ""; // a walkthrough checks the number itself, once its run has ended
     return this.beat < beat ? `There is no beat ${beat}: this lesson has ${count}.` : "";
   }
 }

@@ -16,7 +16,7 @@ export const escaped = (text: string): string =>
 /** A piece of a page. A site that lacks the page `needs` omits the piece. */
 interface Part {
   text: string;
-  needs?: string; // the name of a page, without .html; a site that lacks it omits this text
+  needs?: string; // a page (without .html) that the site must have, or else this piece of text is omitted
 }
 
 export interface Page {

@@ -21,7 +21,7 @@ export interface Row {
   id: number;
   kind: "output" | "input" | "action" | "script" | "folded" | "unfolded";
   spans: Span[];
-  tail?: Span[]; // the part of the row after `spans`, which moves to a new line if the row is too wide
+  tail?: Span[]; // the end of the row's text, which moves to a new line as a whole if the row is too wide
   badge?: Badge;
 }
 
@@ -29,7 +29,7 @@ export interface TerminalFacts {
   revision: number;
   rowCount: number;
   inputMax: number;
-  isPointing: boolean; // a row is pointed at; the C code may reset this, such as when a lab takes the row as evidence
+  isPointing: boolean; // the user has pointed at a row of output, and the C code has not cleared that selection
   isRunning: boolean;
   isFromServer: boolean; // the last output is a server's reply, not from a tool or a file
   isInShell: boolean;
@@ -38,7 +38,7 @@ export interface TerminalFacts {
   wantsFocus: boolean;
   prompt: string;
   shortPrompt: string;
-  pending: string; // entered lines that cannot run until the simulator has replayed the run up to this moment
+  pending: string; // entered command lines, which wait until the simulator has caught up with the view
   notice: string;
   line: string; // a text that the C code wants in the input field; it is reported only once
   explained: number; // the row that `explanation` is about, or NO_ROW

@@ -58,7 +58,7 @@ export class TerminalLog {
     new ResizeObserver(() => this.keepInView()).observe(root);
   }
 
-  /** The rows are read again whenever `version` changes. */
+  /** Updates the displayed output. The rows are fetched from the C code again whenever `version` changes. */
   show({ rowCount, explained, isPointing }: TerminalFacts, version: string): void {
     if (!isPointing) this.point(NO_ROW, NO_ROW);
     if (version !== this.version) {
@@ -145,7 +145,7 @@ export class TerminalLog {
   }
 
   private noteScroll(): void {
-    if (this.version === "") return; // ignore stale scroll events between follow() and the next frame
+    if (this.version === "") return; // ignore stale scroll events just after a jump to the newest output
     const { scrollTop, scrollHeight, clientHeight } = this.root;
     if (this.start !== NO_ROW && scrollTop > this.scrolledTo) {
       this.start = NO_ROW;
@@ -153,7 +153,7 @@ export class TerminalLog {
     }
     if (scrollHeight - scrollTop - clientHeight < END_PX) this.follows = this.first + this.rows.length === this.count;
     else if (scrollTop < this.scrolledTo) this.follows = false;
-    // "read-back" shrinks the figure. Set it only when the user scrolls up, not down through a long reply.
+    // When the user scrolls up to read older output, make room for it: the CSS class "read-back" shrinks the figure.
     if (!this.follows && this.selected === NO_ROW && scrollTop < this.scrolledTo) this.root.classList.add("read-back");
     this.scrolledTo = scrollTop;
   }

@@ -18,7 +18,7 @@ export interface WorkRecord {
   title: string;
   version: string;
   edition: string;
-  questions: string; // a hash of the lesson's questions; zero if the lesson had not been simulated to its end
+  questions: string; // a hash of the lesson's questions; zero if not all were known when the record was saved
   seed: string;
   settings: Record<string, string>;
   points: number;
