@@ -16,7 +16,7 @@ typedef enum ActionCondition {
     IF_NET_FAULT,
     IF_CLUSTERED,
     IF_SELECTION, /* slots are selected */
-    IF_UNSERVED /* the action is enabled unless real clients use the cluster; it also works on a trace file */
+    IF_UNSERVED /* no real clients use the cluster; the only condition that can hold for a trace file */
 } ActionCondition;
 
 static const struct {

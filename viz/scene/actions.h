@@ -16,7 +16,7 @@ typedef enum UserAction {
 
 typedef enum ActionScreens {
     ON_DASHBOARD = 1,
-    ON_WALKTHROUGH = 2, /* the action is offered in a walkthrough */
+    ON_WALKTHROUGH = 2, /* offered in a walkthrough, in addition to the ON_LIVE actions */
     ON_LIVE = 4,        /* the action is offered in lessons and free play */
     ON_RUN = ON_DASHBOARD | ON_WALKTHROUGH,
     ON_ALL = ON_RUN | ON_LIVE
@@ -36,7 +36,7 @@ UserAction user_action_of_key(ActionScreens screen, uint32_t key);
 char user_action_key(UserAction action); /* returns the shortcut key in lower case, or 0 */
 ActionTargets user_action_targets(UserAction action);
 
-/* Returns true if the host's menu lists the action. HOST_NONE selects the menu of the whole cluster. */
+/* Returns true if the host's menu lists the action. Here and below, HOST_NONE stands for the whole cluster. */
 bool user_action_is_listed(UserAction action, ActionScreens screen, const Model *model,
                            HostId host);
 /* Returns true if the action is possible now. `ui` is NULL outside the dashboard, such as in a lesson. */

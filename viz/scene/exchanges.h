@@ -23,7 +23,7 @@ typedef struct Exchange {
     bool is_refused;    /* no reply, because the machine refused the connection */
     ClientEnd end;      /* the outcome; CLIENT_LOST if there was no reply */
     bool is_ask;        /* the reply is ASK */
-    bool is_asking;     /* the client sent ASKING just before this request */
+    bool is_asking;     /* the client sent ASKING just before; that is not listed separately */
     char reply_type;    /* the first character of the reply in RESP, such as ':'; else 0 */
     HostId redirect_to; /* the node that a MOVED or ASK reply names; else HOST_NONE */
     /* The command as sent, and its first key (or empty). Both are borrowed from the trace. */
@@ -34,7 +34,7 @@ typedef struct Exchange {
     char reply[EXCHANGE_LABEL_SIZE];
 } Exchange;
 
-/* Returns true to include a request-reply pair in a search's results. Its labels and redirect are not filled in yet. */
+/* Returns true to keep a request-reply pair in a search. Its labels, `is_asking` and `redirect_to` are not set yet. */
 typedef bool ExchangeFilter(const Exchange *exchange, const void *context);
 
 typedef struct ExchangeQuery {

@@ -8,8 +8,8 @@
 #include "viz/scene/scene.h"
 
 #define MANY_A_SECOND 1u
-#define MANY_SLOTS    5u /* a migration of more slots than this counts as large */
-/* Slots per second of playback above which even a small migration is drawn as a whole, not slot by slot. */
+#define MANY_SLOTS    5u /* a migration with more planned or open slots than this counts as large */
+/* Slots per second of playback above which a migration of up to MANY_SLOTS slots is not drawn slot by slot. */
 #define FEW_A_SECOND 5u
 /* How long the combined picture of many migrating slots stays after the migration has ended. */
 #define MANY_STAYS ((SimSpan)5 * SIM_SEC)

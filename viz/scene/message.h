@@ -8,7 +8,7 @@
 typedef enum MessageOutcome {
     MESSAGE_AHEAD,   /* not sent yet at this moment */
     MESSAGE_FLYING,  /* in flight */
-    MESSAGE_STOPPED, /* in flight, but held up on a blocked link */
+    MESSAGE_STOPPED, /* in flight, but cut off or lost, so it has no time of arrival */
     MESSAGE_ARRIVED,
     MESSAGE_LOST
 } MessageOutcome;

@@ -9,7 +9,7 @@
 #include "viz/scene/scene.h"
 #include "viz/ui/ui.h"
 
-/* How long a completed operation, such as a rolling restart, stays on screen. */
+/* How long a completed multi-step operation stays on screen. An interrupted one stays until the script's next step. */
 #define PROCEDURE_STAYS ((SimSpan)10 * SIM_SEC)
 
 /* Returns the multi-step operation, such as a rolling restart, that is running or has recently ended; else NULL. */

@@ -7,7 +7,7 @@
 
 typedef struct RecordQuery {
     const Trace *trace;
-    uint64_t around; /* matches are sought on both sides of the record with this number */
+    uint64_t around; /* the search spreads out from this record, which is at most `last` */
     uint64_t last;   /* the search does not go beyond this record */
     uint32_t before; /* how many matches are wanted at or before record `around` */
     uint32_t after;  /* how many matches are wanted after record `around` */

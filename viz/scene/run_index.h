@@ -83,7 +83,7 @@ typedef struct TrafficBin { /* cluster bus messages sent in one interval of leng
     uint64_t bytes;
 } TrafficBin;
 
-/* A question that the script asks the learner (a PREDICT record), and the moment at which its answer is revealed. */
+/* A question to the learner (a PREDICT record). An OUTCOME, or else the next STEP at a later time, gives the answer. */
 typedef struct IndexQuestion {
     /* Record numbers, or 0: the question, the record that reveals its answer, and the next failed expectation. */
     uint64_t seq, told, missed;
@@ -145,7 +145,7 @@ typedef struct RunIndex {
     ARRAY_OF(uint32_t) acked_of; /* by HostId: the number of acknowledged writes so far */
     ARRAY_OF(KeysMoved) moves;
     ARRAY_OF(SlotTouch) touches;
-    /* Key accesses by clients. Of a workload's accesses, only its first acknowledged write of each key is listed. */
+    /* The `touches` that may name a new key: those of single commands, and each key's first acked workload write. */
     ARRAY_OF(SlotTouch) namers;
     KeySet written;           /* keys that workloads have written */
     KeySet ordered;           /* keys written by individual commands, not by workloads */

@@ -58,7 +58,7 @@ typedef struct UiState {
     DockTab dock;
     bool dock_follows; /* the tabbed panel switches tabs by itself, until the user picks one */
     SlotLayout slot_layout;
-    bool heat_chosen; /* the user has chosen whether the slot map shows a heat map */
+    bool heat_chosen; /* the user has set `heat`; otherwise heavy load turns the heat map on */
     uint8_t heat;     /* a HeatMode: what the brightness of the slot map shows */
     bool paused;
     int64_t speed_permille; /* playback speed: 1000 is real time, 1 is x1/1000 */
@@ -80,7 +80,7 @@ typedef struct UiState {
     const char *source_text; /* the script, NULL for a trace file */
     const char *source_name;
     uint32_t source_line; /* the script's current line, from 1; 0 if none */
-    uint32_t steps_total; /* the number of STEP records in the whole script; 0 if unknown */
+    uint32_t steps_total; /* the expected number of steps in the whole script; 0 if unknown */
     uint32_t dock_first;  /* the scroll position of the tabbed panel, in rows */
     /* The tabbed panel is open on top of the other panels. In a small window, that is the only way to show it. */
     bool dock_over;
@@ -93,7 +93,7 @@ typedef struct UiState {
     Film film;            /* the periods in which playback is slowed for short events */
     bool looks_closer;    /* playback is paused to show one of many migrating slots in detail */
     bool is_reading;      /* playback waits to give the user time to read the narration */
-    bool slot_by_key;     /* the highlighted slot was chosen by keyboard, not by hovering */
+    bool slot_by_key;     /* hovered_slot was chosen by key or from a list, not by hovering */
     bool mouse_gone;      /* the mouse is outside the window, so there is no tooltip */
     SimTime marks[UI_MARKS_MAX]; /* the times that the user has bookmarked */
     uint32_t mark_count;

@@ -5,7 +5,7 @@
 
 #include "viz/scene/scene.h"
 
-/* Returns true while a question's answer is not revealed yet, so that panels must hide what would give it away. */
+/* Returns true while a question's answer is hidden. Panels also hide a migrating slot's replies and believed owner. */
 bool secret_is_kept(const Model *model, const UiState *ui);
 
 #endif

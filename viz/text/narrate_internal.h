@@ -74,7 +74,7 @@ struct Narrator {
 };
 
 /* Adds a line of narration about the record's host, or merges it into a similar line that is not printed yet. The
- * narrator takes ownership of `line`. */
+ * narrator takes ownership of `line`. line->peer may be NODE_NONE. */
 void narrator_add(Narrator *narrator, const TraceRecord *record, Line *line);
 /* Closes a line, so that no later event is merged into it. */
 void narrator_close_line(Narrator *narrator, Line *line);

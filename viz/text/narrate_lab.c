@@ -4,8 +4,8 @@
 #include "sim/trace/narration/picture.h"
 #include "sim/trace/record.h"
 
-/* Returns true if a lab's feedback record repeats the previous one, which has the same time, and is not to be
- * printed. */
+/* Returns true for the second of two feedback records of a lab at the same time, which is not to be printed. The
+ * feedback on a learner's evidence is recorded both before and after the next task. */
 static bool repeats_feedback(Narrator *narrator, const TraceRecord *record)
 {
     if (!trace_text_equal(record->u.LAB.kind, trace_text("feedback"))) return false;

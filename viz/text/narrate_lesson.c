@@ -173,7 +173,7 @@ static void print_turn_record(Narrator *narrator, const TraceRecord *record)
 
 /* --- records --- */
 
-/* Prints a failed expectation. One that held is printed only if it checks the learner's answer to an exercise. */
+/* Prints a failed expectation, or one that held if it checks the answer to an exercise (lua/api/exercises.lua). */
 static void print_check(Narrator *narrator, const TraceEXPECT *check)
 {
     static const char answer[] = "your answer ";

@@ -17,7 +17,7 @@ typedef enum LineKind {
     LINE_KIND_COUNT
 } LineKind;
 
-/* Each KEY_* flag names a field of a Line that must be equal for two lines of narration to be merged into one. */
+/* These flags name the fields that must be equal for two Lines to be merged. Lines with KEY_WHO are never merged. */
 #define KEY_PEER   1
 #define KEY_OTHER  2
 #define KEY_NUMBER 4

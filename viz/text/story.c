@@ -58,8 +58,8 @@ void story_read_next(StoryPrinter *self, TraceRecord *record)
     if (is_narrated(record)) array_push(NULL, &self->narrated, record->seq);
 }
 
-/* Advances the cluster's state to record `seq`, never backwards. It skips ahead by keyframes, except at trace level 0
- * (the least detailed), where they hold details that the records omit. */
+/* Advances the cluster's state to record `seq`; never backwards, since the trace may have no keyframes. It skips ahead
+ * by keyframes, except at trace level 0 (the least detailed), where they hold details that the records omit. */
 static void advance(StoryPrinter *self, uint64_t seq)
 {
     const Trace *trace = self->narrator->trace;

@@ -28,7 +28,7 @@ typedef struct Summary {
     bool is_lesson, is_lab; /* is_lesson is also true for a lab */
 
     bool interrupted; /* the run was stopped by a signal; set by the caller */
-    bool chose_level; /* the program, not the user, chose a trace level without most bus messages */
+    bool chose_level; /* set by the caller: the default trace level omitted most bus messages */
     const char *idle_settings; /* set by the caller: the redis.conf directives that had no effect */
     ARRAY_OF(SummaryFailure) failures;
     ARRAY_OF(SummaryReport) reports; /* the last value that the script reported for each name */

@@ -9,7 +9,7 @@ typedef enum VoterState {
     VOTER_REACHED, /* a solid box: the primary is reachable, or has voted */
     VOTER_ASKED,   /* an outlined box: the primary is reachable, but has not replied */
     VOTER_STALE, /* a dashed box: the primary is believed to be reachable, but has not been heard from */
-    VOTER_LOST
+    VOTER_LOST /* a box that is struck through */
 } VoterState;
 
 typedef struct Voter {

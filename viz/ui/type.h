@@ -18,7 +18,7 @@ typedef enum TypeRole {
     TYPE_HEADER_MONO, /* numbers in a header: monospaced, weight 500, 15 px on 20 px lines */
     TYPE_VALUE_MONO,  /* numbers in the inspector: monospaced, weight 500, 14 px on 20 px lines */
     TYPE_ANNOTATION,  /* a remark beside a node: font Inter, weight 600, 14 px on 19 px lines */
-    TYPE_QUESTION,    /* questions to the learner: font Inter, weight 500, 15 px on 22 px lines */
+    TYPE_QUESTION,    /* questions and explanations: font Inter, weight 500, 15 px on 22 px lines */
     TYPE_NARRATION,   /* narration: font Inter, weight 400 (600 for names), 16 px on 25 px lines */
     TYPE_STAGE_TITLE, /* a lesson's name, the heading above a figure: font Inter, weight 600, 16 px */
     TYPE_NODE_NAME,   /* a node's name: font Inter, weight 700, 18 px */

@@ -8,7 +8,7 @@
 
 #include <math.h>
 
-#define FIGURE_SCALE_MIN 0.7F /* least scale of a figure beside the terminal, to keep it legible */
+#define FIGURE_SCALE_MIN 0.7F /* least scale beside the terminal: 20 px text must keep 14 px */
 
 /* --- beats --- */
 

@@ -8,7 +8,7 @@
 
 /* --- storage --- */
 
-/* Loads a stored text into a JavaScript variable, and returns its size. C then fetches it with js_copy_result. */
+/* js_load and js_deliver keep their text in JavaScript and return its size. C then fetches it with js_copy_result. */
 EM_JS(uint32_t, js_load, (const char *key), {
     Module.result = Module.work.load(UTF8ToString(key));
     return lengthBytesUTF8(Module.result);

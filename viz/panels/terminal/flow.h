@@ -19,7 +19,7 @@ typedef struct Flow {
 float flow_width(const Flow *flow, uint32_t from, uint32_t to);
 /* Returns the offset up to which the text in [from, to) fits into `width`. A node's badge is never split. */
 uint32_t flow_fit(const Flow *flow, uint32_t from, uint32_t to, float width);
-/* Returns where to wrap the line that begins at byte `from`: at the preferred offset `best`, or else after a space. */
+/* Returns where to wrap the line that begins at byte `from`: at offset `best` if that fits, or else after a space. */
 uint32_t flow_break(const Flow *flow, uint32_t from, float width, uint32_t best);
 uint32_t flow_count_lines(const Flow *flow, float width, uint32_t best);
 /* Returns the position of the character after the one at `at`. */

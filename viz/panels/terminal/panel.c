@@ -14,7 +14,7 @@
 /* The footer explains a row of output. It always has room for two lines, so that the rows do not move. */
 #define FOOTER_HEIGHT 56.0F
 #define FOOTER_LINE   25.0F
-#define LOW_HEIGHT    300.0F /* in a terminal of less height, the footer replaces the header */
+#define LOW_HEIGHT    300.0F /* a lower terminal shows no hints, and its footer replaces the header */
 #define BODY_PADDING  7.0F
 #define NO_CURSOR     UINT32_MAX
 
@@ -117,7 +117,7 @@ static void draw_block(const Block *block, Rect *box, bool has_focus)
     }
 }
 
-/* Writes the prompt and the typed line into `text`. Returns the text cursor's byte offset, or NO_CURSOR. */
+/* Writes the prompt, the typed line and a space for the cursor to `text`. Returns the cursor's offset or NO_CURSOR. */
 static uint32_t compose_prompt(const TerminalScene *scene, StyledText *text)
 {
     const EditLine *line = scene->line;

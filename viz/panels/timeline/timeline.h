@@ -31,12 +31,12 @@ float plot_x(const Plot *plot, SimTime time);
 /* Returns the rect of a row, across the whole plot. */
 Rect plot_row(const Plot *plot, uint32_t row);
 
-/* Returns the rect of the draggable marker that shows the current time on the timeline. */
+/* Returns the rect of the timeline's marker for the current time. plot_draw_axis omits the labels that it covers. */
 Rect plot_handle(const Plot *plot);
 void plot_draw_axis(const Plot *plot, Rect handle);
 void plot_draw_handle(const Plot *plot, Rect handle);
 
-/* Draws one row of the timeline: a labelled bar for each period, and a labelled tick for each instant. */
+/* Draws one row of the timeline: a bar for each period and a tick for each instant, with non-overlapping labels. */
 void plot_lane(const Plot *plot, const Lane *lane, uint32_t row);
 /* Draws the expected future in one row of the timeline: when running timers expire, and the planned steps of an
  * operation. These follow from the current state, so they give away no later event of the trace. */

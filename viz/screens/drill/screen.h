@@ -9,7 +9,7 @@
 #include "viz/ui/ui.h"
 
 enum {
-    DRILL_SCREEN_PLACE = 1, /* the card of a weakness that the drill found; argument: its index */
+    DRILL_SCREEN_PLACE = 1, /* a weakness's card or node in the drill; argument: its index */
     DRILL_SCREEN_ROW,  /* a row in the table of simulated failures; argument: the kind of failure */
     DRILL_SCREEN_ZONE, /* an availability zone; argument: its index in DrillScreen.zones */
     DRILL_SCREEN_PAIRS, /* the triangular matrix of node pairs; drill_screen_pair_at finds the cell */

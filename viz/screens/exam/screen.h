@@ -66,7 +66,7 @@ void exam_screen_close(ExamScreen *desk);
 bool exam_screen_do(ExamScreen *desk, const char *line);
 /* Sets the student's name. Returns false and sets desk->message if the name is refused. */
 bool exam_screen_set_name(ExamScreen *desk, const char *name);
-/* Performs the action of a click or key. The caller must delay the result, to hide how long the simulation took. */
+/* Performs a click's or key's action. The caller must pad its duration (EXAM_REPLY_MS) to hide the computing time. */
 void exam_screen_act(ExamScreen *desk, uint32_t action, int64_t argument);
 void exam_screen_choose(ExamScreen *desk, uint32_t host);
 void exam_screen_look(ExamScreen *desk, ExamLook look);     /* inspects the chosen node */
@@ -86,9 +86,9 @@ void exam_screen_draw_matrix(const ExamScreen *desk, const Ui *ui);
 void exam_screen_draw_reply(const ExamScreen *desk, const Ui *ui);
 void exam_screen_draw_causes(const ExamScreen *desk, const Ui *ui);
 void exam_screen_draw_debriefing(const ExamScreen *desk, const Ui *ui);
-/* Returns true if the exam is over and there is an explanation to show the student in place of the nodes' replies. */
+/* Returns true if the debriefing replaces the nodes' replies: if it has advice, and always under EXAM_RULES_2. */
 bool exam_screen_has_advice(const ExamScreen *desk);
-void exam_screen_draw_script(ExamScreen *desk, const Ui *ui); /* draws the repair script's editor */
+void exam_screen_draw_script(ExamScreen *desk, const Ui *ui); /* also sets desk->lines */
 void exam_screen_draw_points(const ExamScreen *desk, const Ui *ui);
 void exam_screen_draw_night(const ExamScreen *desk, const Ui *ui);
 

@@ -9,8 +9,8 @@
 
 /* The kinds of input that the learner can make in a task, such as picking an answer or dragging the slider. */
 typedef enum TurnCommand {
-    TURN_PICK,  /* picks an entry of a menu, a move of a challenge, or an answer in an exercise */
-    TURN_SLIDE, /* the learner drags the slider */
+    TURN_PICK, /* picks an entry of a menu, a move of a challenge, or an answer in an exercise */
+    TURN_SLIDE, /* drags the slider; the clickable area is its track plus TURN_TRACK_MARGIN at each end */
     TURN_FOCUS,
     TURN_SUBMIT,
     TURN_SOLVE,

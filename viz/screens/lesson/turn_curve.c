@@ -1,4 +1,4 @@
-/* turn_curve.c -- draws the results of a knob's tries as one or two charts whose x axis is the slider; see parts.h. */
+/* turn_curve.c -- draws a knob's tries as one or two charts with fixed scales and the slider as x axis; see parts.h. */
 #include "viz/screens/lesson/parts.h"
 
 #include "viz/figures/chart/chart.h"
@@ -66,7 +66,7 @@ static FigureText value_text(const TurnMeasure *measure, double value)
 
 /* --- one measure --- */
 
-/* Returns the label of the chart's line that marks the goal: a prefix such as "goal: ", a comparison and a value. */
+/* Returns the label of the chart's goal line: "goal: " (unless the relation has a colon), the relation and a value. */
 static FigureText goal_text(const TurnMeasure *measure)
 {
     FigureText text, relation = figure_text(measure->relation);

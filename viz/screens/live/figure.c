@@ -18,7 +18,7 @@
 #define RECENT_EVENTS  256u
 #define CLIENT_WIDTH   200.0f /* px for each client in the figure; 1.5 times that in a partition */
 
-/* Returns true if an option of a lesson's figure of this `kind` is carried over to the real-time cluster figure. */
+/* Returns true if an option of a lesson's figure carries over to the live figure, which draws no ranges of keys. */
 static bool keeps_row(const PictureRow *row, FigureKind kind)
 {
     if (row->count < 2) return false;
@@ -73,7 +73,7 @@ static void remove_other_clusters(FigureInput *input, HostId subject)
     }
 }
 
-/* Removes the clients that do not fit into the figure, preferring to keep those that send requests to its nodes. */
+/* Keeps as many clients as fit: first those that use the drawn nodes, then idle ones, but none that uses others. */
 static void choose_clients(FigureInput *input)
 {
     const Model *model = input->model;

@@ -14,7 +14,7 @@ typedef struct LabScreen {
     uint32_t restored_percent; /* progress of replaying the learner's saved work; otherwise 0 */
     LivePace pace;
     uint32_t hint; /* the hint that is shown, from 1; 0 for none */
-    bool has_line; /* the learner has selected a line of terminal output, to offer as evidence */
+    bool has_line; /* a terminal line is hovered or selected, and can be offered as evidence */
 } LabScreen;
 
 /* Fills `content` with the texts and buttons of the lab's current goal. */

@@ -16,7 +16,7 @@ typedef struct LabState { /* all zero before the first record */
     SimTime met_at[LAB_GOALS_MAX];
     SimTime waits_until; /* the time that the learner must wait for to meet the goal; 0 if none */
 
-    /* The latest trace record, or 0, for: the lab's start, the goal's start, its task, its hints, and its feedback. */
+    /* The current LAB record of each kind, or 0. `verdict` is the goal's feedback, failure or final explanation. */
     uint64_t begin, start, task, hints, verdict;
     uint64_t last;
 } LabState;

@@ -56,7 +56,7 @@ typedef struct LiveFigure {
     uint32_t host_count; /* hosts when the figure began; those added later are always drawn */
     HostId subject;      /* the node that was changed last; its cluster is diagnosed */
     Diagram before, still;
-    uint64_t shape;                       /* a hash of the drawn figure, to detect changes */
+    uint64_t shape;                       /* a hash of `still` without its traffic */
     uint32_t change_ms, elapsed;          /* the length and progress of the transition, in ms */
     struct LiveCommands *commands;        /* animates the terminal's last command; owned */
     const struct TerminalModel *terminal; /* NULL unless the terminal is shown */
@@ -68,7 +68,7 @@ typedef struct LiveFigure {
 typedef struct LiveScreen {
     LiveFigure figure;
     Diagnosis diagnosis;
-    Diagnosis tested; /* the diagnosis including its repairs, once they have been tested */
+    Diagnosis tested; /* the diagnosis including its repairs; valid only if has_repairs */
     bool has_repairs;
     uint32_t first_cause, first_repair; /* scroll positions in the diagnosis panel's two lists */
     Text event;                         /* what the user did last, or why it was refused */

@@ -110,7 +110,7 @@ static float reason_height(WalkScreen *screen, Rect room)
                : 0;
 }
 
-/* Returns the largest font in which the caption fits `room`, or else the smallest legible one. Sets *height. */
+/* Returns the largest font in which the caption fits `room`, but keeps code in it at 16 px or more. Sets *height. */
 static Prose fit(WalkScreen *screen, Rect room, float *height)
 {
     bool is_wide = room.w > WIDE_ROOM;

@@ -6,7 +6,7 @@
 #define SLOT_SCALE ((float)TEXT_SIZE_DENSE / TEXT_SIZE_SMALL)
 /* The smallest area in which the migration figure is drawn in portrait orientation. */
 #define SLOT_PORTRAIT ((Rect){40, 64, 434, 506})
-/* How many records before the start of a slot's migration are searched for the command that caused it. */
+/* The figure of a slot's migration draws messages from this many records earlier, to include its first command. */
 #define COMMAND_RECORDS 100U
 
 /* Returns the migration figure's area in an upright window: as tall as possible while its text stays legible. */

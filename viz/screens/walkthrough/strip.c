@@ -76,7 +76,7 @@ void strip_draw(Diagram *diagram, const MotionSource *source, const StripRow *ro
     uint32_t count = (uint32_t)fmaxf(wanted, 1);
     fill_bins(source, row, span, bins, count);
     draw_rect(&diagram->list, rect, 0, strip_served_color(diagram), STROKE_NONE);
-    for (uint32_t left = count; left > 0; left--) /* columns get even widths, to stay sharp */
+    for (uint32_t left = count; left > 0; left--) /* even px widths stay sharp at scale 1.5 */
         draw_bin(diagram, &bins[count - left],
                  rect_take_left(&rect, left == 1 ? rect.w : 2 * roundf(rect.w / (float)left / 2)));
 }

@@ -78,8 +78,8 @@ static float list_chapters(WalkScreen *screen, bool is_wide)
     return used;
 }
 
-/* Narrows the episodes' sections of the time bar, the widest first, until their total width `used` fits `room`, and
- * returns the new total. A section shrinks to the width of a short label or, if `drops` is set, of its number. */
+/* Narrows the time bar's sections to a short label (with `drops`, a number) until their total width `used` fits `room`.
+ * The widest go first; those of faults and losses count with half their width. Returns the new total. */
 static float shorten_labels(WalkScreen *screen, float used, float room, bool drops)
 {
     uint32_t count;

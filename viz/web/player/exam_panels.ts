@@ -58,7 +58,7 @@ export function nodesPanel(facts: ExamFacts, act: Act): Node[] {
   });
 }
 
-/** Builds the panel with the selected node's reply. Its earlier replies can be read again without using exam time. */
+/** Builds the panel with the selected node's reply. Its earlier replies can be read again, free of any cost. */
 export function replyPanel({ reply, nodes, host }: ExamFacts, act: Act): Node[] {
   if (!reply) return [element("h2", "", `${nameOf(host)} has not been inspected yet`)];
   const title = element("h2", "", `${nameOf(host)} at ${reply.clock}${reply.isStale ? ", may be stale" : ""}`);

@@ -379,7 +379,7 @@ export class Painter {
     context.fill();
   }
 
-  /** Returns a fill pattern, such as hatching, that repeats over the whole screen. */
+  /** Returns a fill pattern, such as hatching, that repeats over the whole screen. One tile holds a few periods. */
   private tile(pattern: Pattern, period: number, weight: number, color: number): CanvasPattern {
     const key = `${pattern} ${period} ${weight} ${color}`;
     const known = this.tiles.get(key);

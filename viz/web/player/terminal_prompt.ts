@@ -19,7 +19,7 @@ export class TerminalPrompt {
   private version = "";
   private listed = "";
   private back = 0; // how many lines back in the history the field is; 0 for the new line being typed
-  private recalled = ""; // the command last recalled from the history, to detect whether the user has edited it
+  private recalled = ""; // the line last recalled from the history; if the user edits it, it becomes the draft
   private draft = "";
 
   constructor(

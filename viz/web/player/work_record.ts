@@ -110,8 +110,8 @@ export function byPoints(preferred: WorkRecord, other: WorkRecord): [WorkRecord,
   return awaitsScore(other) || other.points > preferred.points ? [other, preferred] : [preferred, other];
 }
 
-/** Merges two records of work on the same questions; null if that is impossible. Only a question's first answer counts,
- * so the record with more points goes first. For a lab, the two lists of commands become two attempts. */
+/** Merges two records of work on the same questions; null if that is impossible. First answers count, so the better
+ * record goes first, and the result has at least the points of each. A lab's commands become two attempts. */
 export function mergeRecords(file: WorkRecord, stored: WorkRecord): WorkRecord | null {
   if (continues(stored, file)) return stored;
   if (continues(file, stored)) return file;
