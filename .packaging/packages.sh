@@ -117,10 +117,14 @@ report() {
 find_missing "$@"
 wanted=$(names "$required" "$embedded" "$view" "$optional")
 if [ -n "$wanted" ] && may_install "$wanted"; then
-    if [ -n "${WHILE_INSTALLING:-}" ]; then $WHILE_INSTALLING </dev/null >/dev/null 2>&1 & fi
+    if [ -n "${WHILE_INSTALLING:-}" ]; then
+        $WHILE_INSTALLING </dev/null >/dev/null 2>&1 &
+        trap 'kill $! 2>/dev/null; exit 130' INT TERM # a command in the background ignores Ctrl-C
+    fi
     install_missing "$wanted"
     [ -z "${WHILE_INSTALLING:-}" ] || say "compiling the simulator"
     wait
+    trap - INT TERM
     find_missing "$@"
 fi
 report

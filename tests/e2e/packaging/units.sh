@@ -1,6 +1,7 @@
 #!/bin/sh
 # Files that are compiled as a unit behave as if each were compiled alone, and a new file needs no entry in any list.
 #   tests/e2e/packaging/units.sh
+# shellcheck disable=SC2317 # the functions are called by check
 set -u
 root=$PWD
 work=$(mktemp -d)
