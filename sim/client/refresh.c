@@ -66,8 +66,8 @@ bool workload_is_refreshing(const Workload *workload)
     return workload->question.node != NODE_UNKNOWN || workload->question.handshakes > 0;
 }
 
-/* Starts the timeout of a request for the slot map: the workload's command timeout if set, else Policy.map_timeout_ms.
- * For a library whose commands have no timeout by default, the shorter of these two applies. */
+/* Starts the timeout of a request for the slot map. The command timeout applies, or Policy.map_timeout_ms if there is
+ * none. If the user has set a command timeout for a library that has none by default, the shorter one applies. */
 static void set_timeout(Workload *workload)
 {
     const Policy *policy = workload->policy;

@@ -13,12 +13,12 @@ _Static_assert(LINE_KIND_COUNT <= 64, "a set of kinds is one word");
 #define PROCESS    (KIND(FAULT) | KIND(STOPPED) | KIND(RECOVERY) | KIND(RESTARTED) | KIND(REBORN))
 
 /* For one kind of event, the sets of LineKind that can be its cause. An event happens at a host, and may be about
- * another node, its peer. */
+ * another node, its peer. The four sets differ in how the earlier event, the cause, relates to the later one. */
 typedef struct LineCauses {
-    uint64_t at_host;    /* the kinds of event that can cause this one from the same host */
-    uint64_t at_peer;    /* kinds of event that can cause this one from the node that it is about */
-    uint64_t about_host; /* kinds of event that can cause this one by being about its host */
-    uint64_t about_peer; /* kinds of event that can cause this one by being about the same node */
+    uint64_t at_host;    /* causes that happen at the host of the later event */
+    uint64_t at_peer;    /* causes that happen at the node that the later event is about */
+    uint64_t about_host; /* causes that are about the host of the later event */
+    uint64_t about_peer; /* causes that are about the node that the later event is about */
 } LineCauses;
 
 static const LineCauses causes[LINE_KIND_COUNT] = {

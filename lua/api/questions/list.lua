@@ -1,7 +1,7 @@
 -- This module keeps the questions that the run has asked, in order: predictions, exercises, knobs and challenges.
 --
--- keys.lua gives an exercise its type. judge.lua judges every answer, which choices.lua, quantities.lua, words.lua or tries.lua reads.
--- grader.lua is the interface for lua/host.
+-- keys.lua derives from the correct answer which kind of answer an exercise expects. judge.lua judges every answer, which
+-- choices.lua, quantities.lua, words.lua or tries.lua reads. grader.lua is the interface for lua/host.
 local core = require "core"
 
 ---@class Asked

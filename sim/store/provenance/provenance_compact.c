@@ -125,7 +125,7 @@ static bool continues(const Compaction *compaction, const WriteRun *earlier, con
     return share_fate(compaction, earlier->last, run->last);
 }
 
-/* Merges the writes `run` into the array `series`, which keeps one entry per client program. Returns its new length. */
+/* Merges consecutive writes of one author into `series`, which has one entry per author. Returns its new length. */
 static inline uint32_t join(WriteRun *series, uint32_t count, WriteRun run)
 {
     uint8_t creates = count > 0 ? series[0].flags & WRITE_CREATES : 0;

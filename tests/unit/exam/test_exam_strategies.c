@@ -1,4 +1,4 @@
-/* test_exam_strategies.c -- under rules 2, a student who inspects passes and one who guesses fails (lua/classroom/exam).
+/* test_exam_strategies.c -- under rules 2, a student who inspects passes and one who guesses fails the exam.
  *
  * THOROUGH=1 plays seeds 1 to 100, and prints how many each strategy passes. */
 #include "lua/classroom/exam/causes.h"

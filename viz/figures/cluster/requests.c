@@ -282,7 +282,8 @@ static float home_of(const Cluster *self, uint32_t side)
     return column > middle + 1 || !self->has_bar ? column - LANE_LENGTH : column + LANE_LENGTH;
 }
 
-/* Moves the clients to the best place for one way of drawing their requests. Returns how many px the labels lack. */
+/* Moves the clients of one side of the figure to the place where the labels of their requests fit best, in the style
+ * that `plan` gives. Returns the space that the labels still lack, in px, summed over all of them. */
 static float try_plan(Cluster *self, uint32_t side, const Conversation *conversations,
                       uint32_t count, Plan plan)
 {

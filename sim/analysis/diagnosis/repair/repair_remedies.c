@@ -176,7 +176,7 @@ static bool is_within(const Planner *planner, const uint64_t *side, const Hosts 
 }
 
 /* Adds actions that remove the network faults that affect the host `subject`, and returns their number. With is_own, it
- * removes only faults in which all nodes on the same side as `subject` are among cause->hosts. */
+ * removes a fault only if the cause names every node on that side of the fault where `subject` is. */
 static uint32_t add_heals(Planner *planner, const Cause *cause, HostId subject, bool is_own)
 {
     uint32_t count = 0;
