@@ -199,7 +199,7 @@ typedef struct ProcedureModel {
 #define MIGRATION_PAUSE (10 * SIM_SEC)
 typedef struct MigrationNode {
     HostId host;
-    /* The node was a target when it first took part in this migration, even if it later gives slots away. */
+    /* The node first received slots, not gave them, since slots last changed direction (see `round`). */
     bool is_target;
     SimTime since;
     /* The migration's round. A new one begins when, after all slots were closed, slots move the opposite way. */
