@@ -1,4 +1,4 @@
-/* bands.c -- the bands of the cluster figure at the episodes of a scenario; see checks.h. */
+/* bands.c -- checks the bands into which the cluster figure groups the nodes, at each episode of a scenario. */
 #include "tests/beats/checks.h"
 
 #include "lua/eval/redis_script.h"
@@ -13,13 +13,13 @@
 #include <stdio.h>
 #include <string.h>
 
-#define PROBED_NODES 120U /* a replay of more is too slow */
+#define PROBED_NODES 120U /* replaying a run with more hosts would be too slow */
 
 typedef struct BandCheck {
     Checker *checker;
     FigureInput input;
     Diagram still;
-    Sim *replay; /* NULL: nothing is probed */
+    Sim *replay; /* receives the probe writes; NULL if the cluster is too large to probe */
     uint32_t replayed;
     bool is_planned;
     char rows[48], state[80];
@@ -49,7 +49,7 @@ static bool has_text(const Diagram *still, const DiagramObject *object)
 
 /* --- nodes --- */
 
-/* Two nodes share a band exactly if they are on one side, unless the band has several sides. */
+/* Two nodes share a band exactly if they are on the same side of a partition, unless the band has several sides. */
 static void check_pair(Checker *checker, const Diagram *still, const DiagramObject *a,
                        const DiagramObject *b)
 {
@@ -216,7 +216,7 @@ void check_bands(Checker *checker, bool is_planned)
     config.scripts = redis_script_engine();
     if (app->index.facts->outline.hosts.count <= PROBED_NODES)
         self.replay = sim_create(&config, NULL);
-    /* Commands refer to the numbers of records, so the replay must write the same ones. */
+    /* Commands refer to records by number, so the replay must write the same records as the original run. */
     if (self.replay &&
         records_between(&app->index.records, TRACE_REPLICA_BEHIND, 0, UINT64_MAX).count > 0)
         sim_tell_lag(self.replay);
@@ -226,7 +226,7 @@ void check_bands(Checker *checker, bool is_planned)
     episodes_update(episodes, (Moment){trace_count(trace), end}, true);
     const Episode *list = episodes_list(episodes, &count);
     for (uint32_t i = 0; i < count; i++) {
-        app->lesson.screen.beat = i; /* for reports */
+        app->lesson.screen.beat = i; /* report() prints it as the beat's number */
         check_episode(&self, &app->model, &list[i]);
     }
     checker->state = "";

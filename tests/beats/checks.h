@@ -1,5 +1,5 @@
-/* checks.h -- the mechanical tests of lessons (docs/internals/figures.md#tests). They use the real
- * fonts, so they are a program of their own: build/beats. */
+/* checks.h -- These functions check that the frames of a lesson are legible and true (docs/internals/figures.md#tests).
+ * They use the real fonts, so they are a program of their own: build/beats. */
 #ifndef BEATS_CHECKS_H
 #define BEATS_CHECKS_H
 
@@ -14,60 +14,61 @@ typedef struct Checker {
     const char *file;
     uint64_t seed;
     uint32_t first_area, area_count,
-        area;          /* of those in main.c: which are checked, and the present one */
-    const char *state; /* of the beat, for reports */
+        area; /* indexes of the layout areas in main.c: the range to check, and the current area */
+    const char *state; /* the phase of the beat, such as ", in motion", for failure messages */
     uint32_t frames, probes, failures;
-    ARRAY_OF(uint64_t) reported; /* hashes: a failure is printed once for each beat */
+    ARRAY_OF(uint64_t) reported; /* hashes of printed failures; each is printed once per beat */
 } Checker;
 
 void report(Checker *checker, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
-/* main.c. Lays out for one of the checked areas, which share the run and its tries. Beyond the last one, it
- * returns false and restores the first. */
+/* Lays the lesson out for the checked area (screen, narrow or portrait) with this index. The areas share the run and
+ * its tries. Beyond the last area, returns false and restores the first one. */
 bool use_area(Checker *checker, uint32_t index);
-/* The present frame in all sizes; the stills of the motion that was drawn last. */
+/* check_frame checks the current frame in all window sizes; check_figure checks the stills of the figure drawn last. */
 void check_frame(Checker *checker, const char *state);
 void check_figure(Checker *checker, bool with_motion);
 
-/* turns.c: the present beat with its solution, with other tries, and with each answer. */
+/* Checks the learner's task in the current beat: with its solution, with other tries, and with each answer. */
 void check_turn(Checker *checker, bool is_first_theme);
 
-/* terms.c: the present frame, at 1280 x 720, if the file is a lesson of the course. */
+/* In a lesson of the course, checks that the current frame (1280 x 720) uses no term before it has been introduced. */
 void check_terms(Checker *checker);
 
-/* legibility.c. Texts lie inside `room`, are at least `least` px high, and can be read. */
+/* Checks that the texts lie inside `room`, are at least `least` px high, have enough contrast and are not covered. */
 void check_texts(Checker *checker, const DrawList *list, Rect room, float least);
-/* Shapes in focus stand out, and each served range is joined to its owner. */
+/* Checks that the shapes in focus have enough contrast, and that each served slot range is joined to its owner. */
 void check_shapes(Checker *checker, const Diagram *still);
 
-/* truth.c. The model stands at the moment of the still. */
+/* These compare a still with what its sentence names, and with the trace. The model must be at the still's moment. */
 void check_marks(Checker *checker, const Diagram *still, TraceText sentence);
 void check_facts(Checker *checker, const Diagram *still, FigureKind kind);
 
-/* bands.c: runs a scenario without beats to its end. Planned work must not look like harm. */
+/* Runs a scenario without beats, and checks each episode's cluster figure. `is_planned` forbids the danger colour. */
 void check_bands(Checker *checker, bool is_planned);
 const DiagramObject *band_around(const Diagram *still,
-                                 const DiagramObject *object); /* NULL: none */
+                                 const DiagramObject *object); /* NULL if it is in no band */
 
-/* probes.c: each range, or in a large cluster one for each bar and state. `sim` is at the moment of the still. */
+/* Sends a write to each slot range of the still (in a large cluster, to one for each bar and state), and checks that
+ * the result is as drawn. `sim` must be at the moment of the still. */
 void check_probes(Checker *checker, const Diagram *still, Sim *sim);
 
-/* faults.c */
+/* The options of check_faults, which crashes, restarts and isolates each node at each beat. */
 typedef struct FaultOptions {
-    uint32_t one_in, share; /* which of the cases run */
+    uint32_t one_in, share; /* one case in `one_in` runs; `share` selects which */
     Painter *painter;
-    const char *prefix; /* of pictures of the cases that fail; NULL: none are written */
+    const char *prefix; /* of the file names for pictures of failed cases; NULL: none are written */
 } FaultOptions;
 
 void check_faults(Checker *checker, const FaultOptions *options);
 
-/* times.c: with the solution of each turn. */
+/* Prints the length of the lesson in beats, seconds and words, when each turn is played with its solution. */
 void print_times(Checker *checker);
 
-/* walkthrough.c: instead of all others, for a run without beats. */
+/* Checks the walkthrough of a run without beats. It replaces the checks of lessons. */
 void check_walkthrough(Checker *checker, const AppOptions *options);
 
-/* playback.c */
+/* These check Page Up and Page Down, that a replayed beat ends in the same frame, and that questions hide answers. */
 void check_remote(Checker *checker);
 void check_playback(Checker *checker, uint32_t beat);
 void check_question(Checker *checker, uint32_t beat);

@@ -1,4 +1,4 @@
-/* faults.c -- a fault by hand at each beat: crash, restart or isolate each node; see checks.h.
+/* faults.c -- at each beat, crashes, restarts or isolates each node as a user would, and checks the screen.
  *
  * The lesson is replayed only once. Each case runs in a child process, which starts from the replay
  * as it stands just before the beat's last frame. */
@@ -26,7 +26,7 @@ typedef struct FaultCase {
     const FaultOptions *options;
     HostId host;
     char key;
-    const Text *frame; /* of the beat */
+    const Text *frame; /* the dumped last frame of the beat, to which Esc must return */
     char state[96];
 } FaultCase;
 
@@ -35,7 +35,7 @@ static void press(App *app, uint32_t key)
     app_input(app, &(Input){.kind = INPUT_KEY, .key = key});
 }
 
-/* The clock stands while the transition ends and the repairs are tested. */
+/* Stops the virtual clock, and lets the screen finish its transition and test the repairs. */
 static void settle(Checker *checker)
 {
     App *app = checker->app;
@@ -58,7 +58,7 @@ static void check_card(Checker *checker)
         report(checker, "the card is not filled");
 }
 
-/* The only record of the script since the pause is the sentence that announces it. */
+/* Checks that the script has written only one record since the lesson paused: the sentence that announces the pause. */
 static void check_silence(Checker *checker, uint64_t since)
 {
     static const TraceType types[] = {TRACE_SAY,  TRACE_BEAT,   TRACE_PREDICT, TRACE_OUTCOME,
@@ -106,7 +106,7 @@ static void check_screen(const FaultCase *fault, const char *moment)
     if (checker->failures > failures && fault->options->prefix) write_picture(fault, moment);
 }
 
-/* Until a failover would be over; under heavy load, for a shorter time. */
+/* Runs the simulator until a failover would be over; under heavy load, for a shorter time. */
 static void run_on(App *app, HostId host)
 {
     Source *source = &app->source;
@@ -151,7 +151,7 @@ static void check_case(const FaultCase *fault)
     text_deinit(&frame);
 }
 
-/* The result has the hashes of the new reports. */
+/* Runs in a child process, and returns the hashes of the newly reported failures in `result`. */
 static void run_case(void *state, Text *result)
 {
     const FaultCase *fault = state;

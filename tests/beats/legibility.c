@@ -37,7 +37,7 @@ static bool fills(const DrawList *list, const DrawItem *item, Point at)
     return hypotf(dx, dy) <= radius;
 }
 
-/* The colour at a point after the first `count` items. *top is the last opaque item there, plus 1. */
+/* Returns the colour at `at` after the first `count` items. *top is 1 + the index of the last opaque item there. */
 static Color color_at(const DrawList *list, uint32_t count, Point at, Color color, uint32_t *top)
 {
     *top = 0;
@@ -81,7 +81,7 @@ static bool is_visible_text(const DrawList *list, const DrawItem *item)
            chars_of(list, item)[strspn(chars_of(list, item), " ")] != '\0';
 }
 
-/* A level line in the colour of a text, along all of it, strikes it out on purpose. */
+/* A horizontal line along the whole of a text, in the text's colour or the danger colour, strikes it out on purpose. */
 static bool strikes_out(const Checker *checker, const DrawList *list, const DrawItem *line,
                         const DrawItem *text)
 {
@@ -159,7 +159,7 @@ static float best_contrast(const Diagram *still, const DiagramObject *object, Co
         if (item->fill & 0xFF) best = fmaxf(best, color_contrast(item->fill, behind));
         if (item->stroke.color & 0xFF)
             best = fmaxf(best, color_contrast(item->stroke.color, behind));
-        if (object->kind == OBJECT_ARROW || item->kind == DRAW_RECT) /* against what surrounds it */
+        if (object->kind == OBJECT_ARROW || item->kind == DRAW_RECT) /* also against the stage */
             best = fmaxf(
                 best,
                 color_contrast(item->stroke.color & 0xFF ? item->stroke.color : item->fill, stage));

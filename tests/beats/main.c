@@ -50,7 +50,7 @@ static Rect window_of(uint32_t area)
     return area == AREA_SCREEN ? LESSON_GRID : figure_frame(bare_area(area));
 }
 
-/* Bare figures are checked in one theme. */
+/* Figures without the lesson screen around them (the narrow and portrait areas) are checked in the first theme only. */
 bool use_area(Checker *checker, uint32_t index)
 {
     bool exists = index < (checker->app->ui.theme == 0 ? checker->area_count : 1);
@@ -88,7 +88,7 @@ void check_frame(Checker *checker, const char *state)
     App *app = checker->app;
     checker->state = state;
     app->lesson.screen.elapsed = MOTION_MS_MAX;
-    if (lesson_screen_is_bare(&app->lesson.screen)) { /* check_figure reads its texts */
+    if (lesson_screen_is_bare(&app->lesson.screen)) { /* check_figure checks the texts instead */
         app_frame(app, checker->metrics);
         checker->frames++;
         return;
@@ -107,7 +107,7 @@ void check_frame(Checker *checker, const char *state)
         report(checker, "the text is too long; shorten it or split the beat");
 }
 
-/* Each panel shows its own moment of the run. */
+/* Checks a figure of two panels, each against the moment of the run that the panel shows. */
 static void check_panels(Checker *checker, const MotionSource *source, const Diagram *still,
                          const LessonBranch pair[2])
 {
@@ -129,7 +129,7 @@ static void check_panels(Checker *checker, const MotionSource *source, const Dia
     model_seek_moment(model, now.seq, now.time);
 }
 
-/* A phone scales a figure by as little as 0.65, so the pages of the site cannot use dense ones. */
+/* A phone scales a figure to as little as 0.65, so the lessons and incidents of the site may not use the dense size. */
 static float least_text_size(const Checker *checker, const Diagram *still)
 {
     bool is_on_site = strstr(checker->file, "lessons/") || strstr(checker->file, "incidents/");
@@ -150,7 +150,7 @@ static void check_still(Checker *checker, const MotionSource *source, const Diag
     else check_facts(checker, still, record.u.FIGURE.kind);
 }
 
-/* The stills between which the motion passes. */
+/* Checks the duration of the beat's motion, and each still through which the motion passes. */
 static void check_motion(Checker *checker, const MotionSource *source)
 {
     const Motion *motion = &checker->app->lesson.screen.motion;
@@ -191,7 +191,7 @@ void check_figure(Checker *checker, bool with_motion)
         Shot shot = screen->motion.shot;
         motion_still(&other, &switched, shot, shot.is_open ? beat->begin : beat->end);
         check_still(checker, &switched, &other);
-        append_objects(&other, &screen->motion.to); /* the sentence is about both */
+        append_objects(&other, &screen->motion.to); /* the sentence is about both branches */
     }
     if (!beat->question || screen->motion.shot.is_open)
         check_marks(checker, is_folded ? &other : &screen->motion.to,

@@ -1,4 +1,4 @@
-/* playback.c -- the remote, replays, and open questions; see checks.h. */
+/* playback.c -- checks the keys of a presenter's remote control, the replay of a beat, and unanswered questions. */
 #include "tests/beats/checks.h"
 
 #include "viz/app/keys.h"
@@ -49,7 +49,7 @@ static void play(Checker *checker)
     }
 }
 
-/* The beat has been reached by seeking, and its final frame is drawn. */
+/* The caller must have reached the beat by seeking, and drawn its final frame. */
 void check_playback(Checker *checker, uint32_t beat)
 {
     App *app = checker->app;
@@ -75,7 +75,7 @@ void check_playback(Checker *checker, uint32_t beat)
     text_deinit(&sought);
 }
 
-/* A copy of the trace that ends at a moment. */
+/* Writes a copy of the trace that ends at `moment`. */
 static void write_past(const Trace *trace, Moment moment, ByteWriter *bytes)
 {
     Error err = {{0}};
@@ -91,7 +91,7 @@ static void write_past(const Trace *trace, Moment moment, ByteWriter *bytes)
     trace_destroy(copy);
 }
 
-/* The question is open and drawn. It must look the same in a trace that has no future. */
+/* Checks that the unanswered question, which the caller has drawn, looks the same in a trace that ends there. */
 void check_question(Checker *checker, uint32_t beat)
 {
     static App past;

@@ -1,11 +1,11 @@
-/* probes.c -- real writes on a branch get what the slot bars show; see checks.h. */
+/* probes.c -- checks that writes sent into a replay of the run get the results that the slot bars show. */
 #include "tests/beats/checks.h"
 
 #include "sim/trace/file/file.h"
 #include "sim/world/branch.h"
 #include "tests/cluster/facts/probe.h"
 
-/* The client whose line is nearest above a bar, or else the first node of its band; HOST_NONE. */
+/* Returns the client drawn nearest above the slot range, or else the first node of its band, or else HOST_NONE. */
 static HostId sender_of(const Diagram *still, const DiagramObject *range)
 {
     const DiagramObject *band = band_around(still, range), *client = NULL;
@@ -19,7 +19,7 @@ static HostId sender_of(const Diagram *still, const DiagramObject *range)
     return client ? client->host : node;
 }
 
-/* A new client. In a partition, it reaches what that node reaches. */
+/* Adds a client that, in a partition, reaches the same hosts as `node`. */
 static HostId add_client_beside(Checker *checker, Sim *sim, HostId node)
 {
     const Model *model = checker->model;
@@ -52,7 +52,7 @@ static HostId entry_of(const TraceState *state, SlotRequest request, HostId draw
     return entry == HOST_NONE ? drawn : entry;
 }
 
-/* Over such a link, a reply can come after the timeout of a probe. */
+/* Over a slow or lossy link, a reply can arrive after the timeout of a probe. */
 static bool has_slow_link(const TraceState *state, HostId host)
 {
     for (uint32_t i = 0; i < state->rules.count; i++) {
@@ -96,7 +96,7 @@ void check_probes(Checker *checker, const Diagram *still, Sim *sim)
 {
     SimImage *image = sim_save(sim);
     TraceState state;
-    uint32_t probed = 0; /* the states of the present bar */
+    uint32_t probed = 0; /* a bit for each range state that was probed in the current bar */
     state_init(&state, NULL);
     trace_state_at(sim_trace(sim), trace_count(sim_trace(sim)), &state);
     for (uint32_t i = 1; i < still->objects.count; i++) {

@@ -7,8 +7,8 @@
 #include <string.h>
 #include <strings.h>
 
-/* By lesson number. A term is introduced in bold, in one of its forms, which | separates. Forms in lower case
- * also match at the beginning of a sentence, and with the endings below. */
+/* The terms that each lesson introduces, by lesson number. A term is introduced in bold, in one of its forms, which |
+ * separates. Lower-case forms also match at the start of a sentence. All forms match with the endings in ends_word. */
 static const char *const terms[COURSE_NUMBER_MAX + 1][20] = {
     /* 01-one-box-many-boxes */
     [1] = {"server", "client", "request", "reply|replies", "key", "value", "throughput", "latency",
@@ -104,7 +104,7 @@ static bool introduces(TraceText sentence, const char *forms)
     return does;
 }
 
-/* The number of beats if none does. */
+/* Returns the index of the first beat that introduces the term, or the number of beats if none does. */
 static uint32_t introducing_beat(const Checker *checker, const char *forms)
 {
     const Beats *beats = &checker->app->lesson.screen.beats;
@@ -115,7 +115,7 @@ static uint32_t introducing_beat(const Checker *checker, const char *forms)
     return beat;
 }
 
-/* The words below the header, which has the lesson's title. */
+/* Appends the words on the screen, except for the header, which has the lesson's title. */
 static void read_words(const Checker *checker, Text *out)
 {
     const DrawList *list = &checker->app->list;
@@ -146,7 +146,7 @@ void check_terms(Checker *checker)
             uint32_t beat = lesson == number ? introducing_beat(checker, term) : UINT32_MAX;
             if (is_end && beat == screen->beats.count)
                 report(checker, "no beat introduces the term \"%s\"", term);
-            /* A reply may be the answer to a question, if the next beat names it. */
+            /* The name of a reply, such as MOVED, may appear one beat early as the answer to a question. */
             uint32_t early = is_answered && isupper((unsigned char)*term) ? 1 : 0;
             if (screen->beat + early < beat && has_term(text_chars(&words), term))
                 report(checker, "\"%s\" is used before lesson %u introduces it", term, lesson);

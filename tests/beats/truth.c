@@ -45,7 +45,7 @@ static void check_mark(Checker *checker, const Diagram *still, char mark, const 
     else if (!object->in_focus) report(checker, "the text marks %s, which is out of focus", word);
 }
 
-/* Also in the plural. */
+/* Also matches the word with a plural s. */
 static bool has_word(const char *text, const char *word)
 {
     for (const char *at = strstr(text, word); at; at = strstr(at + 1, word)) {
@@ -162,7 +162,7 @@ static uint64_t last_election(const Checker *checker)
     return records_take_last(&started, &record) ? record.u.ELECTION_STARTED.epoch : 0;
 }
 
-/* A node has crashed since the last election was won, so the figure has a new subject. */
+/* Returns whether a process has exited since an election was won after record `granted`. The figure then shows that. */
 static bool has_new_subject(const Checker *checker, uint64_t granted)
 {
     const RecordLists *lists = &checker->index->records;
@@ -233,7 +233,7 @@ static bool is_text(TraceText text, const char *chars)
     return strcmp(figure_text(text).chars, chars) == 0;
 }
 
-/* `has_had_value`: now if `is_present`, else at any time. */
+/* The result's `has_had_value` refers to the current moment if `is_present`, and otherwise to any moment so far. */
 static KeyFacts key_facts(const Checker *checker, const DiagramObject *key, bool is_present)
 {
     uint64_t holders[BITSET_WORDS_HOSTS] = {0};
@@ -256,7 +256,7 @@ static KeyFacts key_facts(const Checker *checker, const DiagramObject *key, bool
     return facts;
 }
 
-/* The lanes of a sequence show earlier values too, and a lost key shows its last one. */
+/* The sequence figure also shows earlier values of a key, and a lost key is drawn with its last value. */
 static void check_key(Checker *checker, const DiagramObject *key, FigureKind kind)
 {
     bool is_past = kind == FIGURE_SEQUENCE || key->state == KEY_LOST;
@@ -272,7 +272,7 @@ static void check_key(Checker *checker, const DiagramObject *key, FigureKind kin
         report(checker, "%s is drawn on %s with the wrong value %s", key->name, name, key->value);
 }
 
-/* The number on the largest stack, such as "3 more keys". */
+/* Returns the number on the largest stack of unnamed keys, such as 3 for "3 more keys". */
 static unsigned long stacked_keys(const Diagram *still)
 {
     unsigned long most = 0;

@@ -4,7 +4,7 @@
 #include "sim/base/rng.h"
 #include "viz/ui/rect.h"
 
-/* Text that has run out of its room lies on the buttons of the card, or below it. */
+/* Checks that no text overflows the card to the right or at the bottom. */
 static void check_card(Checker *checker)
 {
     const Diagram *page = &checker->app->lesson.screen.page;
@@ -18,7 +18,7 @@ static void check_card(Checker *checker)
     }
 }
 
-/* Every scene from the present one on. */
+/* Checks each scene of the learner's turn, from the current scene to the last. */
 static void check_scenes(Checker *checker, const char *state, bool with_motion)
 {
     App *app = checker->app;
@@ -58,7 +58,7 @@ static void check_cases(Checker *checker, bool plays)
     }
 }
 
-/* The ends of a slider on the first two seeds, and otherwise a random try. */
+/* Checks a random try. With seeds 1 and 2, a knob gets its last and its first choice instead. */
 static void check_other_try(Checker *checker)
 {
     App *app = checker->app;

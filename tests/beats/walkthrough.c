@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-#define PLAYED_FRAMES 19U /* of 100 ms, into each step */
+#define PLAYED_FRAMES 19U /* frames of 100 ms that are played of each walkthrough step */
 
 static void check_slide(Checker *checker, uint32_t step)
 {
@@ -54,7 +54,7 @@ static void check_same(Checker *checker, App *app, const Text *played_figure,
     text_deinit(&words);
 }
 
-/* The simulator of `truncated` stands at the moment that is shown. */
+/* Checks the request totals against the simulator of `truncated`, a second run that has stopped at the moment shown. */
 static void check_requests(Checker *checker, const App *truncated)
 {
     const App *app = checker->app;
@@ -86,7 +86,7 @@ static void check_moment(Checker *checker, App *truncated, uint32_t step)
     for (uint32_t i = 0; i < PLAYED_FRAMES; i++) walkthrough_pass_time(app, 100, NULL);
     SimTime time = app->time;
     if (time == begin || app->model.state.seq < trace_last_at(app->source.trace, time))
-        return; /* no time names it */
+        return; /* seeking to a time cannot reach this moment */
     describe(checker, app, &figure, &words);
     checker->state = ", scrubbed";
     walkthrough_go_to(app, step + 1, true);

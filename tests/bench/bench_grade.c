@@ -23,7 +23,7 @@
 
 typedef struct Class {
     Script *script;
-    WorkRecord judged; /* each distinct answer and try */
+    WorkRecord judged; /* a cache of the points for each distinct answer and try */
     uint64_t draws;
 } Class;
 
@@ -32,7 +32,7 @@ static uint32_t draw(Class *class, uint32_t count)
     return (uint32_t)(hash_u64(HASH_START, class->draws++) >> 32) % count;
 }
 
-/* Returns whether it earns all points. */
+/* Judges an answer or try, and adds it to `record`. Returns whether it earns full points. */
 static bool add_judged(Class *class, const WorkQuestion *question, const char *text,
                        WorkRecord *record)
 {

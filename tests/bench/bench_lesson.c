@@ -46,7 +46,7 @@ static double cpu_ms(void)
     return cpu_seconds() * 1e3;
 }
 
-/* As the window opens a lesson. False if the file has no beats. */
+/* Opens a lesson as the window does. Returns false if the file has no beats. */
 static bool player_open(Player *player, const char *path)
 {
     Error err = {{0}};
@@ -121,7 +121,7 @@ static void report(const char *what, Frames *frames, uint32_t percentile, double
     figure(name, frame.ms, target);
 }
 
-/* Lets the script run ahead while the first beat waits; returns the longest turn. */
+/* Lets the script run ahead while the first beat waits. Returns the ms of the longest pass of the window's loop. */
 static double run_ahead(App *app)
 {
     double longest = 0;
@@ -134,7 +134,7 @@ static double run_ahead(App *app)
     return longest;
 }
 
-/* Returns whether it then waits without asking for more frames. */
+/* Plays the motion of the current beat. Returns whether the app is then idle and asks for no more frames. */
 static bool play_motion(Player *player, Frames *starts, Frames *frames)
 {
     App *app = &player->app;

@@ -22,7 +22,7 @@
 #include <sys/resource.h>
 
 #define FRAME_MS (1000.0 / 30)
-#define SECTION  (5 * SIM_SEC) /* of virtual time, for one line */
+#define SECTION  (5 * SIM_SEC) /* the virtual time that one line of output covers */
 
 static const char mass_failure[] =
     "local count = setting('nodes', 400) // 2\n"
@@ -90,7 +90,7 @@ static void print_section(Player *player)
 
 /* --- playing --- */
 
-/* Returns the ms that the frame took, after filling in its parts. */
+/* Plays one frame, and returns its CPU time in ms. `parts` receives the time of each Part. */
 static double frame(Player *player, Wall *wall, double *parts)
 {
     App *app = &player->app;
@@ -114,10 +114,10 @@ static void play(Player *player)
     Wall wall = {.milliseconds = wall_ms, .state = player};
     double parts[PART_COUNT];
     wall_start(&wall, app);
-    /* A scenario does what it does at time 0 in the first turn in which time passes. */
+    /* A scenario's actions at time 0 run only once some wall time has passed. */
     player->waited_ms += 1;
     double opening = cpu_ms(), slowest = frame(player, &wall, parts);
-    while (app->walk.screen.is_loading) /* those show no cluster */
+    while (app->walk.screen.is_loading) /* the loading frames show no cluster yet */
         slowest = fmax(slowest, frame(player, &wall, parts));
     figure("seconds until the first picture", cpu_seconds(), 0);
     figure("ms until the first frame begins", opening, 0);
@@ -146,7 +146,7 @@ static void play(Player *player)
 
 /* --- keys --- */
 
-/* The first frame includes the handling of the key. */
+/* Presses a key, and prints the slowest frame that follows. The first frame includes the handling of the key. */
 static void press(Player *player, const char *name, uint32_t key)
 {
     App *app = &player->app;
@@ -179,7 +179,7 @@ static void press_keys(Player *player)
 /* --- the command line --- */
 
 typedef struct Arguments {
-    const char *file; /* NULL: mass_failure */
+    const char *file; /* NULL: the built-in script mass_failure */
     bool is_small, has_director, is_walkthrough, presses_keys;
     AppOptions options;
 } Arguments;

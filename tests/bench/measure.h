@@ -1,4 +1,4 @@
-/* measure.h -- what the benchmarks of single components share: CPU time, and the format of a figure. */
+/* measure.h -- These functions let all benchmarks measure CPU time and print their results in the same way. */
 #ifndef BENCH_MEASURE_H
 #define BENCH_MEASURE_H
 
@@ -8,7 +8,7 @@
 #include <string.h>
 #include <time.h>
 
-/* CPU time of this process: other programs on the machine count less than in wall time. */
+/* Returns the CPU time of this process, which other programs on the machine affect less than wall time. */
 static inline double cpu_seconds(void)
 {
     struct timespec now;
@@ -16,7 +16,7 @@ static inline double cpu_seconds(void)
     return (double)now.tv_sec + (double)now.tv_nsec / 1e9;
 }
 
-/* One line: what was measured, and the share of a target when there is one (0: none). */
+/* Prints one measured value, and its ratio to `target` unless that is 0. */
 static inline void figure(const char *name, double value, double target)
 {
     int decimals = value < 0.1 ? 4 : value < 1 ? 3 : value < 10 ? 2 : value < 100 ? 1 : 0;

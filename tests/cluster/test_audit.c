@@ -31,7 +31,7 @@ static bool is_caused_by(const Annotation *cause, const char *text)
 
 typedef struct Row {
     const char *before, *cut_off,
-        *after; /* requests: replicated, to the cut-off primary, to its successor */
+        *after; /* requests before the cut, to the cut-off primary, and to its successor */
     uint64_t acked, lost, superseded;
 } Row;
 
@@ -128,7 +128,7 @@ static void move_lock_to_first(Fixture *fixture)
     fixture_run(fixture, 2 * SIM_SEC);
 }
 
-/* The key has migrated before, and its record is compacted during and after the cut. */
+/* The lock's key has migrated before, and the record of its writes is compacted during and after the network cut. */
 static void check_released_locks(SimSpan cut_span, uint64_t discarded)
 {
     ClientReport report;
@@ -336,7 +336,7 @@ static void an_idle_client_has_no_outage(void)
 typedef struct Poller {
     uint32_t rounds_before; /* requests for the topology before the crash */
     SimSpan period;
-    bool writes; /* after the failover */
+    bool writes; /* the client also writes after the failover */
     uint32_t outages;
 } Poller;
 
@@ -483,7 +483,7 @@ static void memory_is_bounded(void)
         load(&fixture, &next);
         if (round == 3) early = sim_memory(fixture.sim);
     }
-    CU_ASSERT_TRUE(sim_memory(fixture.sim) < early + 48000); /* one byte for each write */
+    CU_ASSERT_TRUE(sim_memory(fixture.sim) < early + 48000); /* allows one byte for each write */
     fixture_close(&fixture);
 }
 

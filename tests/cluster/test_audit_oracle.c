@@ -33,7 +33,7 @@ typedef struct Play {
     Fixture fixture;
     Rng rng;
     const char *profile;
-    uint32_t cut; /* 0: none */
+    uint32_t cut; /* the ID of the network cut in force; 0: none */
     uint32_t write_count;
     uint8_t key_of[WRITES_MAX];
     bool is_acked[WRITES_MAX];
@@ -71,7 +71,7 @@ static void append_write(uint32_t key, uint32_t number, Text *out)
                 number, TYPES[type].suffix);
 }
 
-/* Every second reply is that of a write. */
+/* Notes which writes were acknowledged. ASKING precedes each write, so every second reply is that of a write. */
 static void note_replies(Play *play, const uint32_t *numbers, const Text *replies)
 {
     Slice bytes = {text_chars(replies), replies->size};
@@ -85,7 +85,7 @@ static void note_replies(Play *play, const uint32_t *numbers, const Text *replie
     array_deinit(NULL, &values);
 }
 
-/* A recent write that has failed, or a new one. */
+/* Returns the number of the write to send next: a recent one that has failed, if the client retries, or a new one. */
 static uint32_t choose_write(Play *play, uint32_t *older)
 {
     while (play->retries && *older > 0 && play->write_count - *older < 4 * BURST &&
@@ -95,7 +95,7 @@ static uint32_t choose_write(Play *play, uint32_t *older)
     return play->write_count++;
 }
 
-/* Any node may believe that it owns a key, so each gets some. A crash may come before all replies have left. */
+/* Sends a pipeline of writes to `host`, which may wrongly believe that it owns a key, or crash before it replies. */
 static void write_burst(Play *play, HostId host)
 {
     Text lines = {0}, replies = {0};
@@ -179,7 +179,7 @@ static void migrate(Play *play)
 
 static void repair(Play *play)
 {
-    Error ignored; /* those that need no repair refuse */
+    Error ignored; /* nodes that are not frozen or dead refuse these commands */
     if (play->cut > 0) fixture_heal(&play->fixture, play->cut);
     play->cut = 0;
     for (HostId host = 0; host < HOSTS; host++) {
@@ -208,7 +208,7 @@ static void inject(Play *play)
 
 /* --- reading back --- */
 
-/* NULL: no node serves it. */
+/* Returns the contents of the key from the owner of its slot, or NULL if no node serves it. */
 static const char *read_key(Play *play, uint32_t key)
 {
     uint32_t type = key % ARRAY_LENGTH(TYPES);

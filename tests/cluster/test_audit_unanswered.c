@@ -55,7 +55,7 @@ static void expect_results(const Fixture *fixture, const char *want)
     array_deinit(NULL, &writes);
 }
 
-/* The server's own digest of the value confirms each row. */
+/* DEBUG DIGEST-VALUE confirms each row: exactly the retries that count as duplicated change the value. */
 static void a_duplicate_is_a_retry_that_changes_the_value(void)
 {
     static const struct {
@@ -94,7 +94,7 @@ static void a_duplicate_is_a_retry_that_changes_the_value(void)
         lose_reply(&fixture, rows[i].request);
         snprintf(once, sizeof(once), "%s", fixture_call(&fixture, 0, "DEBUG DIGEST-VALUE b"));
 
-        real_talk(&fixture, 1, rows[i].request, NULL); /* MOVED */
+        real_talk(&fixture, 1, rows[i].request, NULL); /* the wrong node: MOVED */
         real_talk(&fixture, 0, rows[i].request, NULL);
 
         expect_results(&fixture, rows[i].want);
@@ -180,7 +180,7 @@ static void a_discarded_execution_is_no_duplicate(void)
               "INCR {b}1\nINCR {b}3\nINCR {b}4\nDEL {b}1\n", NULL);
 
     for (uint32_t round = 0; round < 2;
-         round++) { /* the second: after deleted keys are forgotten */
+         round++) { /* round 1 comes after deleted keys are forgotten */
         expect_results(&fixture, "INCR {b}1: duplicated, INCR {b}2: applied, INCR {b}3: discarded, "
                                  "INCR {b}4: discarded");
         for (uint32_t i = 0; i < 1100; i++) real_talk(&fixture, 1, "INCR c\nINCR c\n", NULL);

@@ -22,7 +22,7 @@ static FixtureConfig config_with(uint32_t hosts)
 /* The observer is frozen while replicas announce their promotions, each of which it must save. */
 static void fill_inbox(Fixture *fixture)
 {
-    /* An acknowledgement of its replica would end the batch. */
+    /* Freeze the observer's replica too, because its replication ACK would end the batch. */
     fixture_command(fixture, CMD_FREEZE, (HostId)(fixture->primaries + OBSERVER));
     fixture_command(fixture, CMD_FREEZE, OBSERVER);
     for (uint32_t i = 0; i < TAKEOVERS; i++) {
@@ -31,7 +31,7 @@ static void fill_inbox(Fixture *fixture)
     }
 }
 
-/* In how many turns the observer has learned of the promotions. Each must have its own packet as its cause. */
+/* Counts the turns in which the observer learned of the promotions. Each promotion's cause must be its own packet. */
 static uint32_t count_turns(const Sim *sim, uint64_t after)
 {
     uint32_t turns = 0, promotions = 0;

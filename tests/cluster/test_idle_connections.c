@@ -6,7 +6,7 @@
 #define VALUE_SIZE       100000u
 #define CONNECTION_COUNT 20u
 
-/* On a new connection, which stays open. */
+/* Reads a reply of 100,000 bytes on a new connection, which stays open. */
 static void read_large_reply(Fixture *fixture)
 {
     Command command = {.kind = CMD_CONN_CALL,

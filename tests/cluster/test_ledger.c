@@ -26,7 +26,7 @@ static void a_refused_deletion_explains_no_loss(void)
         "expect(book.lost == 1 and book.by_window[8] == 1, '%d lost', book.lost)");
 }
 
-/* Window 9: the replica that has the writes may not take over, so the one that lacks them does. */
+/* Loss window 9 of §10.5: the replica that has the writes may not take over, so the one that lacks them does. */
 static void a_replica_that_was_behind_is_the_reason(void)
 {
     expect_well(

@@ -30,7 +30,7 @@ static const char *log_of(const Fixture *fixture, HostId host)
 
 /* --- against real logs --- */
 
-/* The history of tests/real/logs/record.sh. */
+/* Repeats the actions with which tests/real/logs/record.sh recorded the logs of real servers. */
 static void play_history(Fixture *fixture)
 {
     static const char *const slots[] = {"0 5000", "5001 10000", "10001 16383"};

@@ -8,7 +8,7 @@
 void test_verdict_suite(void);
 
 #define SLOT_OF_B     3300 /* on n1; the key "c" is on n2 */
-#define FINDING_WIDTH 145  /* 160 columns with its label */
+#define FINDING_WIDTH 145  /* so that a finding and its label fit into 160 columns */
 #define PACE          (200 * SIM_MS)
 
 static Fixture open_cluster(void)
@@ -71,7 +71,7 @@ static void recovers(Fixture *fixture)
 static void keeps_its_map(Fixture *fixture)
 {
     notices_crash(fixture);
-    real_talk(fixture, 1, "CLUSTER SLOTS\n", NULL); /* too early */
+    real_talk(fixture, 1, "CLUSTER SLOTS\n", NULL); /* before the failover, so the map is stale */
     fixture_run(fixture, 90 * SIM_SEC);
 }
 
@@ -164,7 +164,7 @@ static void resends_to_a_silent_node(Fixture *fixture)
     repeat_for(fixture, 0, "GET b\n", 12 * SIM_SEC);
 }
 
-/* Its first attempt waits on a connection that is reset much later. */
+/* The client's first attempt waits on a connection that is reset much later. */
 static void retries_elsewhere(Fixture *fixture)
 {
     fixture_command(fixture, CMD_FREEZE, 0);
@@ -176,7 +176,7 @@ static void retries_elsewhere(Fixture *fixture)
     fixture_run(fixture, 10 * SIM_SEC);
 }
 
-/* It sends one request at a time, and the second fault follows the first failover. */
+/* The client sends one request at a time, and a second primary crashes after the first failover. */
 static void waits_for_another_shard(Fixture *fixture)
 {
     notices_crash(fixture);
@@ -241,7 +241,7 @@ static void retries_incr_before_a_crash(Fixture *fixture)
     recovers(fixture);
 }
 
-/* The library keeps `backlog` until the failover is over. */
+/* The client library queues the requests in `backlog`, and sends them when the failover is over. */
 static void send_backlog(Fixture *fixture, const char *before, const char *backlog)
 {
     talk_to_owner(fixture, before);
@@ -350,7 +350,7 @@ static void uses_wait(Fixture *fixture)
 
 static void writes_during_lag(Fixture *fixture)
 {
-    fixture_fault(fixture, 1, 32, (NetRule){.cut = true}); /* n6 is not its replica */
+    fixture_fault(fixture, 1, 32, (NetRule){.cut = true}); /* n6 is not a replica of n1 */
     fixture_heal(fixture, fixture_fault(fixture, 1, 24, (NetRule){.cut = true}));
     fixture_fault(fixture, 1, 8, (NetRule){.cut = true});
     talk_to_owner(fixture, "SET b 1\n");
@@ -448,7 +448,7 @@ static void an_outage_without_recovery_stays_open(void)
     fixture_close(&fixture);
 }
 
-/* Its commands refer to events by their numbers. */
+/* Uses the audit rules of Slotscope 1.0, which must stay: the commands of old traces refer to events by number. */
 static void an_old_trace_keeps_its_outages(void)
 {
     ClientReport report;
@@ -504,7 +504,7 @@ static void clusterdown_is_due_to_the_failed_primary(void)
     fixture_kill(&fixture, 5, false);
     repeat_for(&fixture, 1, "MULTI\nINCR c\nEXEC\n", 5 * SIM_SEC);
 
-    expect_errors(&fixture, 2, "n1 killed"); /* and EXECABORT */
+    expect_errors(&fixture, 2, "n1 killed"); /* EXECABORT is the second error */
 }
 
 static void a_replaced_node_explains_no_later_outage(void)

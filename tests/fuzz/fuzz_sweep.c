@@ -30,7 +30,7 @@ static void use_drill(const char *json, const SweepPlan *plan, const SweepResult
     cluster_deinit(&cluster);
 }
 
-/* --resume and merge compare plans by what they write. */
+/* A plan must be written the same after it is read back, because --resume and merge compare plans as text. */
 static void check_rewritten(const SweepPlan *plan)
 {
     SweepPlan again;
@@ -60,7 +60,7 @@ static void use_sweep(const SweepPlan *plan, char *lines, const char *cluster)
     text_deinit(&text);
 }
 
-/* Ends the file at `text`, and returns the next one. */
+/* Terminates the file that starts at `text`, at its form feed, and returns the start of the next file. */
 static char *next_file(char *text)
 {
     char *end = text + strcspn(text, "\f");

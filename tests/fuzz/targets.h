@@ -1,5 +1,5 @@
-/* targets.h -- the fuzz targets, one function a parser. Each takes any bytes and must neither crash
- * nor leak nor go on without end; what it returns is 0. */
+/* targets.h -- This header declares the fuzz targets, one function for each parser, so that one program can run them
+ * all. A target takes any bytes, must not crash, leak or hang, and returns 0. */
 #ifndef FUZZ_TARGETS_H
 #define FUZZ_TARGETS_H
 
@@ -11,8 +11,7 @@
 #include "targets.inc"
 #undef TARGET
 
-/* What libFuzzer calls; each target's file defines it weakly, so that several can be linked
- * together. */
+/* The entry point of libFuzzer. Each target's file defines it weakly, so that several can be linked together. */
 int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size);
 
 #endif

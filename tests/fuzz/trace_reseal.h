@@ -1,5 +1,5 @@
-/* trace_reseal.h -- makes the checksums of a changed trace file right again, so that a test reaches the checks behind
- * them. It follows docs/reference/trace.md §6 and shares no code with the reader. */
+/* trace_reseal.h -- These functions correct the checksums of a changed trace file, so that a test reaches the checks
+ * behind them. They follow docs/reference/trace.md §6 and share no code with the reader. */
 #ifndef FUZZ_TRACE_RESEAL_H
 #define FUZZ_TRACE_RESEAL_H
 
@@ -31,7 +31,7 @@ static inline void reseal_put(uint8_t *at, uint64_t value)
     for (uint32_t i = 0; i < 8; i++) at[i] = (uint8_t)(value >> (8 * i));
 }
 
-/* Moves to the next complete section with this tag; NULL: with any. */
+/* Moves *section to the next complete section with this tag (any tag if NULL). Returns false if there is none. */
 static inline bool reseal_next(const uint8_t *bytes, size_t size, const char *tag,
                                FileSection *section)
 {
@@ -44,7 +44,7 @@ static inline bool reseal_next(const uint8_t *bytes, size_t size, const char *ta
     return true;
 }
 
-/* The index gets the hash of each stored block. That of a compressed block stays. */
+/* Updates the hash of each uncompressed block in the file's index. The hash of a compressed block stays as it is. */
 static inline void reseal_index(uint8_t *bytes, size_t size)
 {
     FileSection index = {0}, block = {0};

@@ -59,7 +59,7 @@ static void repairs_are_untested_while_real_clients_are_served(void)
 
 typedef struct Incident {
     const char *name;
-    const char *cause; /* the first one, with its hosts */
+    const char *cause; /* the diagnosis's first cause, with its hosts */
     Outlook outlook;
     const char *command; /* a part of one step of a tested repair that loses nothing */
 } Incident;

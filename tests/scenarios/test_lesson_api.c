@@ -12,7 +12,7 @@ void test_lesson_api_suite(void);
     "local c = cluster { primaries = 3, formed = true } local shop = client { name = 'shop' }\n"
 #define ASK "predict { '?', choices = { 'a', 'b' }, answer = 2 }\n"
 
-/* The script's records by name; an OUTCOME that is not known yet is left out. */
+/* Compares the type names of the script's narration records with `expected`. An OUTCOME not yet known is left out. */
 static void expect_story(const char *source, const char *expected)
 {
     Text story = {0};

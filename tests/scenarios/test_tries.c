@@ -24,7 +24,7 @@ typedef struct Lesson {
     const char *name;
     uint32_t seed;
     const Script *script;
-    TraceText listed; /* its file of tries */
+    TraceText listed; /* the lesson's file in tests/scenarios/tries */
     uint32_t listed_played, losses;
     uint32_t number; /* of the present turn */
     Turn turn;
@@ -95,7 +95,7 @@ static void expect_of_turn(const Lesson *lesson, bool holds, const char *otherwi
     CU_ASSERT_TRUE(holds);
 }
 
-/* These tries have no forecast, so they must miss the goal itself. */
+/* Plays tries that need no thought, which must lose. They have no forecast, so they must miss the goal itself. */
 static void play_blindly(const Lesson *lesson)
 {
     static const char moves[TURN_MOVES_MAX + 1] = "abcdefghijkl";

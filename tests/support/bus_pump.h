@@ -1,9 +1,7 @@
-/* bus_pump.h -- a tiny world for tests of sim/cluster: nodes, connections of fixed latency, cuts,
- * crashes.
+/* bus_pump.h -- A Pump is a tiny world for tests of sim/cluster: nodes, connections, network cuts and crashes.
  *
- * Far simpler than sim/world: a turn takes no time, data is not replicated, a cut holds packets
- * back and delivers them when it ends. Every record is folded, so that a test can ask whether the
- * trace tells the truth. */
+ * It is far simpler than sim/world: a turn takes no time, data is not replicated, and a cut holds packets back until it
+ * ends. Every record is applied to a TraceState, so that a test can check the trace against the nodes. */
 #ifndef SUPPORT_BUS_PUMP_H
 #define SUPPORT_BUS_PUMP_H
 
@@ -15,9 +13,9 @@
 typedef struct PumpEvent {
     SimTime time;
     uint64_t seq;
-    int kind; /* enum in bus_pump.c */
+    int kind; /* PUMP_CRON, PUMP_DELIVER, PUMP_CONNECT or PUMP_CLOSED */
     HostId host;
-    uint32_t process; /* of that host; another one ignores the event */
+    uint32_t process; /* the host's process when the event was posted; a later one ignores it */
     LinkId link;
     MsgId msg;
 } PumpEvent;
@@ -31,7 +29,7 @@ typedef struct PumpLink { /* a connection */
 typedef struct PumpHost {
     Node *node; /* NULL: dead */
     NodeDisk disk;
-    DiskPeer written[PUMP_NODES_MAX]; /* all records as they were at the last save, to compare */
+    DiskPeer written[PUMP_NODES_MAX]; /* the node's whole table at its last save, to check `disk` */
     NodeConfig config;
     Rng rng;
     NodeFacts facts;
@@ -52,29 +50,29 @@ typedef struct Pump {
     uint32_t host_count;
     bool cut[PUMP_NODES_MAX][PUMP_NODES_MAX]; /* from, to */
     SimSpan latency, jitter;
-    bool long_way;              /* NodeEnv.long_way */
+    bool long_way;              /* disables the fast paths (NodeEnv.long_way) */
     ARRAY_OF(PumpEvent) events; /* a heap by (time, seq) */
     ARRAY_OF(PumpLink) links;
-    TraceState state; /* the fold of all records */
-    uint64_t hash;    /* of everything carried out */
+    TraceState state; /* the result of applying all records so far */
+    uint64_t hash;    /* of all effects that were carried out */
     uint64_t sent[MSG_COUNT];
     uint32_t records[TRACE_TYPE_COUNT];
     SimTime last[TRACE_TYPE_COUNT]; /* when the last record of that type was made */
-    bool refused;                   /* the fold refused a record; why: */
+    bool refused;                   /* `state` rejected a record; `error` says why */
     Error error;
 } Pump;
 
-/* `count` fresh nodes, started, each with its own phase of the tick; nothing known to anybody. */
+/* Starts `count` new nodes that do not know each other. Each runs its cron at a random phase. */
 Pump *pump_create(uint64_t seed, uint32_t count, uint32_t node_timeout_ms);
 void pump_destroy(Pump *pump);
 
 NodeEnv pump_env(Pump *pump, HostId host);
-/* The work before sleep and the effects of what a test did to a node by hand. */
+/* Runs node_before_sleep and carries out the pending effects. Call it after changing a node directly. */
 void pump_finish_turn(Pump *pump, HostId host);
 void pump_run(Pump *pump, SimSpan span);
-/* Everybody meets node 0; runs until all know all, at most `limit`. */
+/* Lets every node meet node 0, and runs until all know each other. Returns false if `limit` passes first. */
 bool pump_join(Pump *pump, SimSpan limit);
-/* Gives node i of 0..primaries-1 its share of the slots, and an epoch. */
+/* Gives each of the first `primaries` nodes an equal share of the slots. Node i gets the epoch i + 1. */
 void pump_share_slots(Pump *pump, uint32_t primaries);
 void pump_follow(Pump *pump, HostId replica, NodeId primary);
 void pump_kill(Pump *pump, HostId host);
@@ -84,30 +82,29 @@ void pump_cut(Pump *pump, HostId a, HostId b, bool cut); /* both ways */
 /* --- one node by hand: steps are taken without the pump running, and wishes stay in pump->effects
  * --- */
 
-/* The node of `host` knows every other identity, as a primary without slots, by an established
- * link, heard of now, with nothing outstanding. Its own first tick is over. */
+/* Makes the node of `host` know every other node as a primary without slots, with a connected link and a fresh pong.
+ * Then runs its first cron tick, and discards the effects. */
 Node *pump_acquaint(Pump *pump, HostId host);
-LinkId pump_out_link(NodeId node); /* the outbound link that pump_acquaint made up */
-LinkId pump_in_link(NodeId node);  /* an inbound link one may make up */
-/* A blank packet of `sender`, as that node would fill in the header now. */
+LinkId pump_out_link(NodeId node); /* the ID that pump_acquaint gives the link to `node` */
+LinkId pump_in_link(NodeId node);  /* an ID that tests can use for a link from `node` */
+/* Builds a packet without gossip, with the header that `sender` would write now. */
 MsgId pump_packet(Pump *pump, HostId sender, MsgKind kind, uint16_t gossip_capacity);
-/* The node receives the packet on `link`, which is released. */
+/* Lets the node of `host` receive the packet on `link`, and then releases the packet. */
 void pump_receive(Pump *pump, HostId host, LinkId link, bool inbound, MsgId packet);
 void pump_tick(Pump *pump, HostId host);
-/* How many wishes of this kind are in the list, and how many messages of this kind. */
+/* These count the pending effects of this kind, and the messages of this kind that the pending effects send. */
 uint32_t pump_wishes(const Pump *pump, EffectKind kind);
 uint32_t pump_sendings(const Pump *pump, MsgKind kind);
-/* The last message of that kind in the list, and where it goes (PEER_NONE: an answer); NULL if
- * none. */
+/* Returns the last pending message of this kind, or NULL. *to is its receiver, or PEER_NONE for a reply on a link. */
 const Msg *pump_sending(const Pump *pump, MsgKind kind, PeerRef *to);
-/* Forgets the wishes. */
+/* Discards the pending effects. */
 void pump_clear(Pump *pump);
 
-/* A number that a row of a table, or a test, expects; says which when it is another. */
+/* Asserts that `got` equals `want`, and prints both with the name of the table row if they differ. */
 void expect_eq(const char *row, const char *what, uint64_t got, uint64_t want);
 #define EXPECT_EQ(row, got, want) expect_eq((row), #got, (uint64_t)(got), (uint64_t)(want))
 
-/* Does the fold of the records equal what the nodes hold? *why names the first difference. */
+/* Returns whether the state that follows from the records equals that of the nodes. *why names the first difference. */
 bool pump_trace_is_true(Pump *pump, Error *why);
 
 #endif

@@ -1,4 +1,4 @@
-/* content_plain.c -- see content_plain.h. */
+/* content_plain.c -- turns the content of a screen into plain text (content_plain.h). */
 #include "tests/support/content_plain.h"
 
 #include "viz/scene/markup.h"

@@ -1,4 +1,4 @@
-/* content_plain.h -- the content of a screen as plain text. */
+/* content_plain.h -- This function turns the content of a screen into plain text, which tests can search. */
 #ifndef TESTS_CONTENT_PLAIN_H
 #define TESTS_CONTENT_PLAIN_H
 

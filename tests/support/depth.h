@@ -1,4 +1,4 @@
-/* depth.h -- how many seeds or moments an exhaustive test tries. */
+/* depth.h -- These functions decide how many seeds or scenarios an exhaustive test tries, to keep `make test` short. */
 #ifndef SUPPORT_DEPTH_H
 #define SUPPORT_DEPTH_H
 
@@ -14,8 +14,8 @@ static inline uint32_t test_depth(uint32_t usual, uint32_t thorough)
     return getenv("THOROUGH") ? thorough : usual;
 }
 
-/* Each of these takes as long as many other scenarios, so tests that go through whole folders
- * run them only with THOROUGH=1. SCENARIO=13- selects the files with that text in their paths. */
+/* Returns whether a test of a whole folder skips this scenario. The slowest scenarios run only with THOROUGH=1.
+ * SCENARIO=13- selects the files with that text in their paths. */
 static inline bool test_skips_scenario(const char *path)
 {
     static const char *const slow[] = {"big-300", "operators_die", "restarter_dies"};

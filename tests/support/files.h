@@ -1,4 +1,4 @@
-/* files.h -- the files of a folder, for tests that go through all of them. */
+/* files.h -- This function lists the files of a folder, for tests that go through all of them. */
 #ifndef SUPPORT_FILES_H
 #define SUPPORT_FILES_H
 

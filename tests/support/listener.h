@@ -1,4 +1,4 @@
-/* listener.h -- a client that stays connected to a node and hears what nobody has asked for: messages of channels. */
+/* listener.h -- A Listener is a client that stays connected to a node, so that tests can read Pub/Sub messages. */
 #ifndef SUPPORT_LISTENER_H
 #define SUPPORT_LISTENER_H
 
@@ -13,9 +13,9 @@ typedef struct Listener {
 
 Listener listener_open(Fixture *fixture, HostId host);
 void listener_close(Listener *listener);
-/* Sends a line, as a person types it. */
+/* Sends a line as an inline command. */
 void listener_say(Listener *listener, const char *line);
-/* What has come since the last call: all texts, with a blank between them. Valid until the next call. */
+/* Runs for 10 ms, and returns the strings received since the last call, space-separated. Valid until the next call. */
 const char *listener_heard(Listener *listener);
 
 #endif

@@ -1,9 +1,9 @@
-/* lone_node.h -- one node alone: its records are set by hand, its wishes are read, nothing else
- * exists.
+/* lone_node.h -- A LoneNode is one cluster node without a network, so that a test can check one rule at a time: it
+ * fills in the node's table directly, and reads the effects.
  *
- * Identity i has the ID "00ii000...", so that IDs are ordered like numbers; the node is
- * LONE_SELF, in the middle, with time LONE_START. Everything is level 2, links are connected unless
- * a test closes them. */
+ * Identity i has the ID "00ii000...", so that IDs are ordered like numbers. The node itself is LONE_SELF, in the
+ * middle, and its clock starts at LONE_START_MS. The trace level is 2; links are connected unless a test closes
+ * them. */
 #ifndef SUPPORT_LONE_NODE_H
 #define SUPPORT_LONE_NODE_H
 
@@ -25,7 +25,7 @@ typedef struct LoneNode {
     NodeFacts facts;
     AddrState addrs[LONE_NODES + 8];
     uint32_t addr_count;
-    NodeConfig config; /* as created with: T = 2000 */
+    NodeConfig config; /* the initial configuration; the node timeout is 2000 ms */
     NodeEnv env;
     Node *node;
     Text reply;
@@ -33,41 +33,40 @@ typedef struct LoneNode {
 } LoneNode;
 
 LoneNode *lone_create(void);
-/* A replica of 6; 7 and 8 are the other primaries, and the epoch is 3. */
+/* Creates a replica of node 6. Nodes 7 and 8 are the other primaries, and the current epoch is 3. */
 LoneNode *lone_create_replica(void);
 void lone_destroy(LoneNode *lone);
 
 void lone_wait(LoneNode *lone, uint32_t ms);
-/* Records of others. Slots as ranges, "" for none. */
+/* These set the table entries of other nodes. Slots are given as ranges, "" for none. */
 void lone_primary(LoneNode *lone, NodeId node, uint64_t epoch, const char *ranges);
 void lone_replica(LoneNode *lone, NodeId node, NodeId primary, uint64_t offset);
 void lone_flag(LoneNode *lone, NodeId node, uint16_t flags, bool on);
-/* What the node is itself. */
+/* These set the node's own role and epochs. */
 void lone_be_primary(LoneNode *lone, uint64_t epoch, const char *ranges);
 void lone_be_replica(LoneNode *lone, NodeId primary);
 void lone_epochs(LoneNode *lone, uint64_t current, uint64_t last_vote);
 
 SlotsId lone_slots(LoneNode *lone, const char *ranges);
-/* The slots of a record as ranges; "" for none. Valid until the next call. */
+/* Returns the slots that the table lists for `node`, as ranges; "" for none. Valid until the next call. */
 const char *lone_ranges(LoneNode *lone, NodeId node);
-/* A header as `sender` would write it, by its record here; the message belongs to the caller. */
+/* Returns the header that `sender` would write, judging by its table entry. The message belongs to the caller. */
 Msg lone_msg(LoneNode *lone, MsgKind kind, NodeId sender);
 
-/* What was wished and noted since lone_clear. */
+/* Discards the node's effects and trace records. The functions below inspect those produced since. */
 void lone_clear(LoneNode *lone);
 uint32_t lone_effects(const LoneNode *lone, EffectKind kind);
-const Effect *lone_effect(const LoneNode *lone, EffectKind kind); /* the last one; NULL */
+const Effect *lone_effect(const LoneNode *lone, EffectKind kind); /* the last one, or NULL */
 uint32_t lone_notes(const LoneNode *lone, TraceType type);
-const TraceRecord *lone_note(const LoneNode *lone, TraceType type); /* the last one; NULL */
+const TraceRecord *lone_note(const LoneNode *lone, TraceType type); /* the last one, or NULL */
 uint32_t lone_sent(const LoneNode *lone, MsgKind kind);
-const Msg *lone_message(const LoneNode *lone, MsgKind kind); /* the last one sent; NULL */
+const Msg *lone_message(const LoneNode *lone, MsgKind kind); /* the last one sent, or NULL */
 bool lone_sent_to(const LoneNode *lone, MsgKind kind, NodeId node);
 
-/* Executes a CLUSTER command, words parted by single blanks; "#5" stands for the ID of node 5.
- * Returns the reply. */
+/* Executes a CLUSTER command, and returns the reply. Spaces separate the words; "#5" stands for the ID of node 5. */
 const char *lone_command(LoneNode *lone, const char *line);
 
-/* Do owner array, records and counts agree. */
+/* Returns whether the array of slot owners, the slot sets of the peers, and the slot counts agree. */
 bool lone_is_consistent(const LoneNode *lone);
 
 /* CU_ASSERT that prints row, got and want. */

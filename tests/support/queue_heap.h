@@ -1,12 +1,11 @@
-/* queue_heap.h -- the plain way to do what queue.h promises: a 4-ary heap of (time, seq).
- *
- * The tests compare the wheel with it, and the benchmark measures what the wheel buys. */
+/* queue_heap.h -- A QueueHeap is a plain implementation of the event queue (queue.h): a 4-ary heap of (time, seq).
+ * Tests compare the simulator's timing wheel with it, and a benchmark measures how much faster the wheel is. */
 #ifndef SUPPORT_QUEUE_HEAP_H
 #define SUPPORT_QUEUE_HEAP_H
 
 #include "sim/engine/queue.h"
 
-typedef struct QueueHeap QueueHeap; /* opaque; tests/support/queue_heap.c */
+typedef struct QueueHeap QueueHeap;
 
 QueueHeap *queue_heap_create(Mem *mem);
 void queue_heap_destroy(QueueHeap *heap);

@@ -1,4 +1,4 @@
-/* real_client.c -- see real_client.h. */
+/* real_client.c -- acts as a real client of a simulator, without sockets (real_client.h). */
 #include "tests/support/real_client.h"
 
 #include "sim/base/assert.h"

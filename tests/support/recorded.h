@@ -1,4 +1,5 @@
-/* recorded.h -- scripts with the replies that redis-server 7.0.15 gave, from a file:
+/* recorded.h -- These functions read and write files of EVAL scripts with the replies that redis-server 7.0.15 gave, so
+ * that tests need no real server:
  *
  *     # what follows shows ...
  *     > return 1
@@ -15,14 +16,14 @@
 #include "sim/base/text/text.h"
 
 typedef struct Recorded {
-    Text notes;  /* the lines before it */
-    Text script; /* without the marks */
+    Text notes;  /* the comment lines before the script */
+    Text script; /* without the "> " prefixes */
     Text reply;  /* as it came, with "\r" and "\n" escaped */
 } Recorded;
 
 typedef struct RecordedRows {
     ARRAY_OF(Recorded) rows;
-    Text rest; /* lines behind the last one */
+    Text rest; /* the lines after the last script */
 } RecordedRows;
 
 #define RECORDED_WORDS 8
@@ -30,7 +31,7 @@ typedef struct RecordedRows {
 bool recorded_read(RecordedRows *all, const char *path);
 bool recorded_write(const RecordedRows *all, const char *path);
 void recorded_free(RecordedRows *all);
-/* The words of the command of this row; they point into it. */
+/* Sets `words` to the EVAL command for this row. The script's word points into the row. */
 void recorded_words(const Recorded *row, Slice words[RECORDED_WORDS]);
 void recorded_escape(Slice bytes, Text *out);
 

@@ -1,4 +1,4 @@
-/* skip.h -- reports a check that cannot run on this machine. */
+/* skip.h -- This function reports a check that cannot run on this machine, so that it is counted as skipped. */
 #ifndef SUPPORT_SKIP_H
 #define SUPPORT_SKIP_H
 

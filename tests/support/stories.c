@@ -1,4 +1,4 @@
-/* stories.c -- see stories.h. */
+/* stories.c -- runs a seeded random scenario (stories.h). */
 #include "tests/support/stories.h"
 
 ScriptRun story_run(uint64_t seed)

@@ -1,4 +1,4 @@
-/* stories.h -- seeded random scenarios without narration, such as a new user writes. */
+/* stories.h -- This function gives tests seeded random scenarios without narration, such as a new user writes. */
 #ifndef SUPPORT_STORIES_H
 #define SUPPORT_STORIES_H
 

@@ -1,27 +1,27 @@
-/* watch.h -- what the trace of a fixture tells: when something happened first, who is what. */
+/* watch.h -- These functions let a test ask when something happened in a Fixture's trace, and what role a node has. */
 #ifndef SUPPORT_WATCH_H
 #define SUPPORT_WATCH_H
 
 #include "sim/trace/record.h"
 #include "tests/support/fixture.h"
 
-/* A place in the trace: what comes later is looked at. */
+/* Returns the current position in the trace. The functions that take a `mark` look only at later records. */
 uint64_t watch_mark(const Fixture *fixture);
-/* The first record of this type after `mark`, of this host (HOST_NONE: of any); false and a record
- * of time 0 when there is none. */
+/* Finds the first record of this type and host (HOST_NONE: any) after `mark`. If none, zeroes *record; returns
+ * false. */
 bool watch_first(const Fixture *fixture, uint64_t mark, TraceType type, HostId host,
                  TraceRecord *record);
 uint32_t watch_count(const Fixture *fixture, uint64_t mark, TraceType type, HostId host);
-/* Runs until there is such a record; returns its time, or 0 when `limit` passed first. */
+/* Runs until a record of this type and host follows `mark`. Returns its time, or 0 if `limit` passed first. */
 SimTime watch_until(Fixture *fixture, uint64_t mark, TraceType type, HostId host, SimSpan limit);
 
 /* When a host first logs that an atomic slot migration is in this state, after `mark`; 0: never. */
 SimTime watch_migration(const Fixture *fixture, uint64_t mark, HostId host, const char *state);
 
-/* What a process believes of itself; not known when it does not run. */
+/* Returns what a process believes of itself. The result's `known` is false if the process does not run. */
 Belief watch_self(const Fixture *fixture, HostId host);
 bool watch_is_primary(const Fixture *fixture, HostId host);
-HostId watch_primary_of(const Fixture *fixture, HostId host); /* whom it replicates; HOST_NONE */
+HostId watch_primary_of(const Fixture *fixture, HostId host); /* HOST_NONE if it is no replica */
 /* The number in a reply ":5"; -1 for anything else. */
 int64_t watch_number(const char *reply);
 

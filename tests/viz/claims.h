@@ -1,5 +1,5 @@
-/* claims.h -- the sentences of the view that test_claims.c can judge, and how each is worked out
- * again from the facts. */
+/* claims.h -- This module lists the sentences of the view that test_claims.c can judge, each with a function that
+ * checks the sentence against the facts of the trace (facts.h). */
 #ifndef TESTS_CLAIMS_H
 #define TESTS_CLAIMS_H
 
@@ -8,25 +8,25 @@
 #define CLAIM_WORDS_SIZE 120
 #define CLAIMS_SAID_MAX  1024
 
-typedef struct Claim { /* what stands in a sentence, in the order of its pattern */
+typedef struct Claim { /* the numbers and words that a pattern matched in a sentence, in order */
     uint64_t number[4];
     char word[4][CLAIM_WORDS_SIZE];
     uint32_t numbers, words;
 } Claim;
 
-/* Reads a text by a pattern: # is a number and $ are words; everything else stands for itself. */
+/* Matches a text against a pattern, in which # matches a number, $ matches words, and all else matches itself. */
 bool claim_read(const char *text, const char *pattern, Claim *claim);
 
-/* A frame while it is read: what it has said so far, and what "it" in a sentence stands for. */
+/* The context while the sentences of a frame are judged: those seen so far, and what "it" in a sentence refers to. */
 typedef struct Reading {
     Facts facts;
     HostId observer;  /* whose beliefs the frame shows; HOST_NONE: the truth */
-    HostId subject;   /* named last in a title */
-    HostId candidate; /* for whom votes are told */
-    int place;        /* the island or zone named last; -1 */
+    HostId subject;   /* the host that the last title named */
+    HostId candidate; /* the candidate whose votes the frame reports */
+    int place;        /* the group of the island or zone named last, or -1 */
     HostId owner;     /* named last in the list of owners */
     bool is_reach;    /* the next numbers are those of "Reachable voters" */
-    bool is_count;    /* or of "votes received" */
+    bool is_count;    /* the next numbers are those of "votes received" */
     char said[CLAIMS_SAID_MAX][CLAIM_WORDS_SIZE];
     uint32_t said_count;
 } Reading;
@@ -39,17 +39,17 @@ static inline uint32_t claim_if(bool is_true)
 
 typedef struct ClaimRow {
     const char *pattern;
-    uint32_t (*allowed)(Reading *r, const Claim *c); /* so often it may be said; 0: it is false */
-    bool is_rare; /* no lesson of every day brings it: it need not occur */
+    uint32_t (*allowed)(Reading *r, const Claim *c); /* how often a frame may say it; 0: false */
+    bool is_rare; /* the test does not require that this sentence occurs */
 } ClaimRow;
 
 extern const ClaimRow claim_rows[];
 extern const uint32_t claim_row_count;
-extern const ClaimRow belief_rows[]; /* claims_belief.c: for frames with an observer */
+extern const ClaimRow belief_rows[]; /* for frames that show the beliefs of one node */
 extern const uint32_t belief_row_count;
 
-void reading_begin(Reading *reading); /* another frame; the facts stay */
-/* The row of a sentence in its table, and whether it is true; -1: no sentence of ours. */
+void reading_begin(Reading *reading); /* resets the context for a new frame; keeps the facts */
+/* Returns the index of the ClaimRow that matches the sentence, and sets *is_true. Returns -1 if no row matches. */
 int reading_judge(Reading *reading, const char *sentence, bool *is_true);
 
 #endif

@@ -1,4 +1,4 @@
-/* figure_bench.c -- see figure_bench.h. */
+/* figure_bench.c -- draws the stills of figures for tests, and searches them (figure_bench.h). */
 #include "tests/viz/figure_bench.h"
 
 #include "viz/figures/motion/figures.h"

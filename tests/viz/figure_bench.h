@@ -1,5 +1,5 @@
-/* figure_bench.h -- stills of figures for tests, from a script that app_bench.h has opened.
- * Each result is valid until the next call. */
+/* figure_bench.h -- These functions give tests the stills of figures, from a script that a Bench (app_bench.h) has
+ * opened. Each result is valid until the next call. */
 #ifndef TESTS_FIGURE_BENCH_H
 #define TESTS_FIGURE_BENCH_H
 
@@ -7,7 +7,7 @@
 
 /* The final still of a beat, counted from 1. */
 const Diagram *still_of_beat(Bench *bench, uint32_t beat);
-/* A figure of all hosts outside a lesson, at a time; what has happened in the last second is new. */
+/* Draws a figure of all hosts at `time`, outside a lesson. What happened in the last second counts as new. */
 const Diagram *still_at(Bench *bench, FigureKind kind, SimTime time);
 const Diagram *still_in(Bench *bench, FigureKind kind, SimTime time, Rect area);
 

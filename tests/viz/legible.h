@@ -1,25 +1,26 @@
-/* legible.h -- can what a frame draws be read? For tests of whole frames and of the stage. */
+/* legible.h -- These functions check that the texts of a draw list can be read, for tests of frames and of the
+ * stage. */
 #ifndef TESTS_LEGIBLE_H
 #define TESTS_LEGIBLE_H
 
 #include "viz/draw/draw.h"
 
 typedef struct Legible {
-    const char *row; /* named in complaints */
+    const char *row; /* names the test case in failure messages */
     const DrawList *list;
     const TextMetrics *metrics;
-    float size_least; /* logical px of the smallest type allowed */
+    float size_least; /* the smallest font size allowed, in logical px */
     Rect may_cut;     /* where texts may end in an ellipsis */
-    Rect may_leave;   /* where they may end at the edge of their panel */
+    Rect may_leave;   /* where texts may be clipped by the edge of their panel */
 } Legible;
 
-/* Each returns how many there are, and prints the first. */
+/* Counts the texts that are too small. Like the other functions here, it prints the first that it finds. */
 uint32_t legible_small(const Legible *frame);
-/* Texts that end in an ellipsis, or that the edge of a panel cuts. What servers and clients say (in
- * mono or in quotes) may be longer than any room. */
+/* Counts the texts that end in an ellipsis, or that the edge of a panel cuts. The words of servers and clients
+ * (monospaced or quoted) may end in an ellipsis, because they can have any length. */
 uint32_t legible_cut(const Legible *frame);
-/* Texts on one another, and texts under a shape that was painted later. A single letter may lie on
- * anything: it is a message under way. */
+/* Counts the texts that lie under another text, or under a shape that was painted later. A single letter may lie on any
+ * text, because it marks a message in flight. */
 uint32_t legible_covered(const Legible *frame);
 
 #endif

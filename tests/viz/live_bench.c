@@ -1,4 +1,4 @@
-/* live_bench.c -- see live_bench.h. */
+/* live_bench.c -- drives the live screen, a lab or a walkthrough in tests (live_bench.h). */
 #include "tests/viz/live_bench.h"
 
 #include "tests/viz/legible.h"

@@ -1,14 +1,14 @@
-/* live_bench.h -- the live screen, a lab or a walkthrough as a user drives them. */
+/* live_bench.h -- These functions let tests drive the live screen, a lab or a walkthrough as a user does. */
 #ifndef TESTS_LIVE_BENCH_H
 #define TESTS_LIVE_BENCH_H
 
 #include "tests/viz/app_bench.h"
 
 void live_bench_open(Bench *bench, const char *path); /* 1280x720, seed 1 */
-void live_bench_pass(Bench *bench, uint32_t wall_ms); /* after a replay that is in progress */
+void live_bench_pass(Bench *bench, uint32_t wall_ms); /* first finishes a pending replay */
 bool live_bench_offers(Bench *bench, uint32_t action);
 void live_bench_click(Bench *bench, uint32_t action, int64_t argument);
-void live_bench_enter(Bench *bench, const char *line); /* and lets 300 ms pass */
+void live_bench_enter(Bench *bench, const char *line); /* types it, then lets 300 ms pass */
 bool live_bench_draws(Bench *bench, const char *words);
 bool live_bench_has_output(Bench *bench, const char *words); /* anywhere in the terminal */
 bool live_bench_is_legible(Bench *bench);

@@ -1,4 +1,4 @@
-/* monkey.c -- see monkey.h. */
+/* monkey.c -- generates random input for a screen of the window (monkey.h). */
 #include "tests/viz/monkey.h"
 
 #include <math.h>
@@ -65,7 +65,7 @@ static void press_character(Monkey *monkey)
     else add_text(monkey, text, one_in(monkey, 8) ? MODIFIER_SHIFT : 0);
 }
 
-/* Opens a place for text, types a line there, and mostly sends it. */
+/* Opens a text field, types a line there, and usually presses Return. */
 static void type_line(Monkey *monkey)
 {
     static const char *const openers[] = {"9", "9", "y", "f", "/"};
@@ -89,7 +89,7 @@ static void type_line(Monkey *monkey)
                                         "\xFF\x80\xC3"};
     const char *line = PICK(monkey, lines), *opener = PICK(monkey, openers);
     add_text(monkey, opener, 0);
-    if (opener[0] == 'f') add_key(monkey, KEY_UP, 0); /* the last answer takes a line of Lua */
+    if (opener[0] == 'f') add_key(monkey, KEY_UP, 0); /* the fork dialog's last choice takes Lua */
     if (opener[0] != 'y' && opener[0] != '/') add_key(monkey, KEY_RETURN, 0);
     for (uint32_t i = one_in(monkey, 20) ? 60 : 1; i > 0; i--) add_text(monkey, line, 0);
     if (one_in(monkey, 4)) add_key(monkey, KEY_PASTE, 0);
@@ -165,7 +165,7 @@ void monkey_plan_scrub(Monkey *monkey, Rect bar)
     add(monkey, input);
 }
 
-/* Tab opens the menu of the next node, and with Shift that of the last ones, which a scale-out adds. */
+/* Tab opens the menu of the next node. Shift-Tab goes backwards, and so reaches the nodes that a scale-out adds. */
 void monkey_plan_fault(Monkey *monkey)
 {
     static const char *const keys[] = {"k", "k", "k", "r", "c", "c", "u", "z"};

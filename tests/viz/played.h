@@ -1,4 +1,4 @@
-/* played.h -- runs that have been played, each with a screen of 1920x1080 to look at it on. */
+/* played.h -- These helpers pair a simulated run with a screen of 1920x1080, on which tests draw its panels. */
 #ifndef TESTS_PLAYED_H
 #define TESTS_PLAYED_H
 
@@ -6,18 +6,18 @@
 #include "tests/support/script_run.h"
 #include "tests/viz/story.h"
 
-/* A script, run to its end with seed 1; the view stands there. */
+/* A script that has run to its end with seed 1, and a view of its last moment. */
 typedef struct ScriptView {
     ScriptRun run;
     StoryView view;
 } ScriptView;
 
 void script_view_open(ScriptView *played, const char *script);
-/* The same as the app shows it: the dock follows the run, and the timeline spans all of it. */
+/* Opens the script as the app would show it: the dock follows the run, and the timeline spans all of it. */
 void script_view_follow(ScriptView *played, const char *script);
 void script_view_close(ScriptView *played);
 
-/* Three primaries with a replica each, created and agreed; the run can go on. */
+/* A converged cluster of three primaries with a replica each, which can run on, and a view of it. */
 typedef struct ClusterView {
     Fixture fixture;
     StoryView view;
@@ -25,7 +25,7 @@ typedef struct ClusterView {
 
 void cluster_view_open(ClusterView *played);
 void cluster_view_close(ClusterView *played);
-/* As it is now. */
+/* Draws the panel at the simulator's current time. */
 void cluster_view_draw(ClusterView *played, ScenePanel *panel);
 
 #endif

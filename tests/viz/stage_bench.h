@@ -1,4 +1,4 @@
-/* stage_bench.h -- models made by hand, of any size, and the stage drawn from them. */
+/* stage_bench.h -- A StageBench builds a model of any size without simulating, so that tests can draw its stage. */
 #ifndef TESTS_STAGE_BENCH_H
 #define TESTS_STAGE_BENCH_H
 
@@ -14,19 +14,19 @@ typedef struct StageBench {
     TextMetrics metrics;
 } StageBench;
 
-/* `hosts` running processes n1, n2, ...; in `zones` zones by turns (0: none named). */
+/* Creates `hosts` running processes n1, n2, ..., assigned round-robin to `zones` zones (0: no zones). */
 void stage_bench_init(StageBench *bench, uint32_t hosts, uint32_t zones, Rect rect);
 void stage_bench_deinit(StageBench *bench);
-/* The first `shards` hosts are primaries with equal parts of the slots, the others their replicas
- * as the usual way of creating a cluster spreads them (protocol.md §9.11). */
+/* Makes the first `shards` hosts primaries with equal shares of the slots, and the others their replicas, distributed
+ * as when a cluster is created in the usual way (protocol.md §9.11). */
 void stage_bench_create(StageBench *bench, uint32_t shards);
-/* All know all, and all links are up; up to 64 hosts. */
+/* Makes all nodes know each other, with all links up. It handles up to 64 hosts. */
 void stage_bench_meet(StageBench *bench);
 /* Cuts these hosts off from the others. */
 void stage_bench_cut(StageBench *bench, const HostId *hosts, uint32_t count);
 void stage_bench_kill(StageBench *bench, HostId host);
 
 void stage_bench_plan(StageBench *bench);
-void stage_bench_draw(StageBench *bench); /* with the plan */
+void stage_bench_draw(StageBench *bench); /* calls stage_bench_plan first */
 
 #endif

@@ -1,4 +1,4 @@
-/* terminal_bench.c -- see terminal_bench.h. */
+/* terminal_bench.c -- types into the window's terminal in tests, and reads its panel (terminal_bench.h). */
 #include "tests/viz/terminal_bench.h"
 
 #include "tests/viz/draw_expect.h"

@@ -1,4 +1,4 @@
-/* terminal_bench.h -- the terminal of the window: input through events, and what its panel draws. */
+/* terminal_bench.h -- These functions let tests type into the window's terminal, and read what its panel draws. */
 #ifndef TESTS_TERMINAL_BENCH_H
 #define TESTS_TERMINAL_BENCH_H
 
@@ -10,7 +10,7 @@ void press_control(Bench *bench, uint32_t key);
 const char *typed_line(const Bench *bench);
 const char *node_id_of(const Bench *bench, HostId host);
 const char *shown_prompt(Bench *bench);
-uint32_t panel_count(const Bench *bench, const char *part); /* in the text form of its draw list */
-Point panel_text_at(const Bench *bench, const char *start); /* in the window */
+uint32_t panel_count(const Bench *bench, const char *part); /* occurrences in the dumped panel */
+Point panel_text_at(const Bench *bench, const char *start); /* in window coordinates */
 
 #endif

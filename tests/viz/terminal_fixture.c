@@ -1,4 +1,4 @@
-/* terminal_fixture.c -- see terminal_fixture.h. */
+/* terminal_fixture.c -- keeps a run with the model of its terminal, for tests without a window (terminal_fixture.h). */
 #include "tests/viz/terminal_fixture.h"
 
 #include "sim/base/text/quote.h"

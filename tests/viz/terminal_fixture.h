@@ -1,4 +1,5 @@
-/* terminal_fixture.h -- a run with the model of its terminal. In all texts, <1> stands for the ID of n1, and so on. */
+/* terminal_fixture.h -- A TerminalFixture is a run with the model of its terminal, for tests that need no window. In
+ * all texts, <1> stands for the ID of n1, and so on. */
 #ifndef TESTS_TERMINAL_FIXTURE_H
 #define TESTS_TERMINAL_FIXTURE_H
 
@@ -14,18 +15,18 @@ typedef struct TerminalFixture {
     RunIndex index;
     TerminalModel *terminal;
     TerminalOptions options;
-    Text expanded, result; /* behind the returned texts, until the next call */
+    Text expanded, result; /* buffers for the returned strings, valid until the next call */
 } TerminalFixture;
 
 TerminalFixture *term_open(const char *source);
 void term_close(TerminalFixture *fixture);
 void term_seek(TerminalFixture *fixture, uint64_t seq);
-/* Both go to the new end of the run. The first adds a record, and the second uses the interpreter. */
+/* term_record appends a TERMINAL record, and term_enter runs a line in the interpreter. Both then seek to the end. */
 void term_record(TerminalFixture *fixture, const char *kind, const char *text);
 void term_enter(TerminalFixture *fixture, const char *line);
 
 const char *term_expand(TerminalFixture *fixture, const char *text);
-/* Badges are [n1] and (n4), an abridged ID is #, and a fold begins with + or, if it is open, with -. */
+/* Returns all rows as text. Badges are [n1] and (n4), an abridged ID is #, and a fold begins with + or, if open, -. */
 const char *term_rows(TerminalFixture *fixture);
 const char *term_explanation(TerminalFixture *fixture, uint32_t row);
 uint32_t term_row_count(const TerminalFixture *fixture);

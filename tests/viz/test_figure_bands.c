@@ -17,7 +17,7 @@ void test_figure_bands_suite(void);
 #define SIX              CLUSTER("primaries = 3, replicas = 1") SHOP
 #define MANY             CLUSTER("primaries = 7, replicas = 1") SHOP
 
-/* At the moment of the model, with everything since 0.5 s as the episode. */
+/* Draws the cluster figure at the model's moment, with everything since 0.5 s as the episode. */
 static const Diagram *draw(Bench *bench, const char *rows)
 {
     App *app = &bench->app;

@@ -302,7 +302,7 @@ static void portrait_sides_stand_below_each_other_and_keep_their_cards(void)
     CU_ASSERT(node_at(still, N1).y < bricks.y && node_at(still, N4).y > rect_bottom(bricks));
     CU_ASSERT(still_has_text(still, "SET cart:mia mug") && still_has_text(still, "tea") &&
               still_has_text(still, "only on n1"));
-    for (HostId a = 0; a < 6; a++) { /* each is a touch target */
+    for (HostId a = 0; a < 6; a++) { /* nodes must be far enough apart to tap */
         for (HostId b = 0; b < a; b++)
             CU_ASSERT(point_distance(node_at(still, a), node_at(still, b)) >= 56);
     }

@@ -91,7 +91,7 @@ static void a_key_is_lost_unless_it_exists_or_was_deleted(void)
 {
     static const struct {
         const char *source;
-        HostId place; /* HOST_NONE: not lost */
+        HostId place; /* the host on which the key was lost; HOST_NONE: not lost */
         KeyChange change;
     } rows[] = {
         {SHOP "c.n1:kill()", 0, KEY_CRASHED},
@@ -121,7 +121,7 @@ static void a_key_is_lost_unless_it_exists_or_was_deleted(void)
 
 /* --- exchanges --- */
 
-/* One line for each: "shop n1 GET cart:mia = tea". */
+/* `expected` has a line for each request with its reply, such as "shop n1 GET cart:mia = tea". */
 static void expect_exchanges(const Indexed *run, ExchangeQuery query, uint32_t most,
                              const char *expected)
 {

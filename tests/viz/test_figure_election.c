@@ -42,7 +42,7 @@ static void open_file(Bench *bench, const char *path)
     free(source);
 }
 
-/* The boxes of a meter from the left, a letter each: counted, pending, refused or silent. */
+/* Checks the boxes of a meter from the left. `wanted` has a letter for each: counted, pending, refused or silent. */
 static void expect_meter(const Diagram *still, const char *name, const char *wanted)
 {
     char letters[64] = "";
@@ -225,7 +225,7 @@ static void a_portrait_area_has_room_for_both_votes(void)
     bench_close(&bench);
 }
 
-/* The numbers of the nodes within a shape, from the left. */
+/* Checks which nodes are drawn within a shape. `wanted` has the digits of their names, from the left. */
 static void expect_within(const Diagram *still, const char *shape, const char *wanted)
 {
     const DiagramObject *frame = diagram_find(still, OBJECT_SHAPE, HOST_NONE, shape);

@@ -200,7 +200,7 @@ static void keys_are_counted_without_a_mark(void)
     bench_close(&bench);
 }
 
-/* At every record, also while a key is on both nodes, and beyond twelve cells. */
+/* The total of keys stays 30, also while a key is on both nodes, and although only twelve cells are drawn per node. */
 static void the_total_never_changes(void)
 {
     Bench bench;
@@ -301,7 +301,7 @@ static void a_lesson_needs_only_a_key(void)
     bench_close(&bench);
 }
 
-/* With only its first key, the MGET would not explain the reply. */
+/* If the MGET were shortened to its first key, it would not explain the TRYAGAIN. */
 static void small_areas_shorten_requests_and_steps(void)
 {
     Bench bench;

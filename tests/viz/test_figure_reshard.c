@@ -37,7 +37,7 @@ typedef struct Play {
     RunIndex index;
     TextMetrics metrics;
     Diagram still;
-    const SlotMigration *migration; /* the last one */
+    const SlotMigration *migration; /* the run's last migration */
     MigrationSlides slides;
 } Play;
 
@@ -186,7 +186,7 @@ static void check_objects(const Play *play, Rect frame)
     CU_ASSERT_EQUAL(planned, recorded_moves(play, play->index.seq));
 }
 
-/* The run must complete its last plan. */
+/* Checks the plan, middle and result slides of the run's last migration, which must be complete. */
 static void check_slides(ScriptRun run)
 {
     const Rect areas[] = {{16, 8, 350, 452}, FIGURE_PORTRAIT, FIGURE_NARROW, {40, 60, 1200, 452}};
@@ -389,7 +389,7 @@ static void crowded_bars_name_the_subjects_and_no_bystander(void)
         CU_ASSERT_EQUAL(diagram_find(&play.still, OBJECT_LABEL, HOST_NONE, name) != NULL,
                         host == 2 || host == 19);
     }
-    uint32_t borders = 0; /* in the bar "now": a drained range of 31 px has several */
+    uint32_t borders = 0; /* between owners in the bar "now"; a drained 31 px range has several */
     for (uint32_t i = 0; i < play.still.list.items.count; i++) {
         const DrawItem *item = &play.still.list.items.items[i];
         borders += item->kind == DRAW_RECT && item->rect.w == 1 && item->rect.h == 38;

@@ -65,7 +65,7 @@ static void only_reads_between_the_ok_and_the_copy_are_stale(void)
     const Diagram *still = still_of_beat(&bench, 1);
     CU_ASSERT_EQUAL(count_named(still, "stale"), 2);
     CU_ASSERT(still_has_text(still, "80 ms: the replica is behind"));
-    CU_ASSERT_EQUAL(still_count(still, OBJECT_ARROW), 5 * 2 + 2); /* the copy and the axis */
+    CU_ASSERT_EQUAL(still_count(still, OBJECT_ARROW), 5 * 2 + 2); /* + replication and time axis */
     still = still_of_beat(&bench, 2);
     CU_ASSERT(still_has_text(still, "SET cart:mia jam"));
     CU_ASSERT_FALSE(still_has_text(still, "stale") || still_has_text(still, "behind"));
@@ -106,7 +106,7 @@ static void bulk_traffic_shows_the_gap_between_two_primaries(void)
     bench_close(&bench);
 }
 
-/* Labels that do not fit turn a sequence into dots, and that overlaps nothing. */
+/* Labels that do not fit would turn the messages into dots, which the checks for overlap would not notice. */
 static void a_narrow_area_keeps_the_messages_in_order_downwards(void)
 {
     static const char *const texts[] = {"MOVED 1191 n5", "SET cart:mia jam", "OK"};

@@ -115,7 +115,7 @@ static void an_open_question_hides_the_slot_of_its_key(void)
 
     CU_ASSERT_TRUE(still_has_text(&open, "14374"));
     CU_ASSERT_FALSE(still_has_text(&open, "2117") || still_has_text(&open, "51269"));
-    CU_ASSERT_EQUAL(still_count(&open, OBJECT_KEY), 2 + 1); /* only the first has a pin */
+    CU_ASSERT_EQUAL(still_count(&open, OBJECT_KEY), 2 + 1); /* 2 keys, and a pin for the first */
     CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 2), "2117"));
     diagram_deinit(&open);
     bench_close(&bench);

@@ -20,7 +20,7 @@ void test_figure_terminal_suite(void);
 #define TALL_AREA ((Rect){40, 68, 448, FIGURE_TALL_PHONE})
 #define LOW_AREA  ((Rect){40, 68, 448, FIGURE_ROW_LIMIT})
 
-/* Each `mark` is a moment to draw. */
+/* Lua helpers for the scripts. Each call of mark() records a moment at which the test draws the figure. */
 #define HELPERS                                                                                    \
     "local function mark() report('mark', 1) end "                                                 \
     "local function cli(line) terminal('redis-cli ' .. line) mark() end "
@@ -87,7 +87,7 @@ static const Diagram *draw(Play *play, Rect area)
     return still;
 }
 
-/* Checks the next mark in all areas, and returns the largest still. */
+/* Draws and checks the figure at the script's next mark() in all areas, and returns the largest still. */
 static const Diagram *next(Play *play)
 {
     TraceRecord mark;
@@ -425,7 +425,7 @@ static void a_revealed_role_replaces_the_slots_of_the_old_one(void)
     play_close(&play);
 }
 
-/* UINT32_MAX if the key is not drawn there. */
+/* Returns the state in which the key is drawn on this host, or UINT32_MAX if it is not drawn there. */
 static uint32_t key_style(const Diagram *still, HostId host, const char *key)
 {
     const DiagramObject *card = diagram_find(still, OBJECT_KEY, host, key);

@@ -116,7 +116,7 @@ static uint64_t read_clock(void *state)
     return clock->now += clock->step;
 }
 
-/* The virtual time that a live run gains in a turn, 100 ms after the last, if reading the clock takes `step`. */
+/* Returns the virtual time that a live run gains in a frame, 100 ms after the last, if a clock read takes `step`. */
 static SimSpan gain_of_turn(uint64_t step)
 {
     Bench bench;

@@ -426,7 +426,7 @@ static void a_skipped_goal_can_be_finished_later(void)
     end();
 }
 
-/* Returns the number of turns that the replay has taken. */
+/* Reopens free play, and returns how many passes of the window's loop the replay of the saved work takes. */
 static uint32_t restart_free_play(const char *link)
 {
     uint32_t turns = 0;

@@ -41,7 +41,7 @@ static bool shows(const Bench *bench, const char *part)
     return found;
 }
 
-/* Returns how long the motion took. */
+/* Plays the beat's motion to its end, and returns how many ms that took. */
 static uint32_t play(Bench *bench)
 {
     const LessonScreen *screen = &bench->app.lesson.screen;
@@ -122,7 +122,7 @@ static void motion_waits_for_the_reader_and_obeys_its_button(void)
     lesson_go_to(&bench.app, 0);
     pass(&bench, 3000);
     CU_ASSERT_EQUAL(status(&bench, 0), PROCESS_RUNNING);
-    use_button(&bench, LESSON_NEXT); /* starts it, and does not skip it */
+    use_button(&bench, LESSON_NEXT); /* starts the motion, and does not skip it */
     CU_ASSERT(lesson_screen_reading_ms(screen) == 0 && !lesson_screen_has_ended(screen));
 
     use_button(&bench, LESSON_MOTION);

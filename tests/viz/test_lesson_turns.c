@@ -195,8 +195,8 @@ static void each_try_of_a_challenge_begins_at_the_call(void)
 
     choose(&bench, TURN_PICK, 1);
     choose(&bench, TURN_PICK, 2);
-    choose(&bench, TURN_PICK, 3); /* beyond the limit */
-    choose(&bench, TURN_PICK, 1); /* taken back */
+    choose(&bench, TURN_PICK, 3); /* beyond the limit of moves */
+    choose(&bench, TURN_PICK, 1); /* picking a move again takes it back */
     CU_ASSERT_STRING_EQUAL(screen->turn.moves, "c");
     choose(&bench, TURN_SUBMIT, 0);
     CU_ASSERT(says(&bench, "Not yet. c ok") && says(&bench, "Voters."));

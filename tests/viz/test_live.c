@@ -423,7 +423,7 @@ static void free_play_starts_with_the_cluster_of_the_course(void)
     Bench bench;
     open_free_play(&bench);
 
-    click_on(&bench, LIVE_TOGGLE_TERMINAL, 0); /* the keys need its room */
+    click_on(&bench, LIVE_TOGGLE_TERMINAL, 0); /* makes room to draw the keys */
     pass(&bench, 500);
 
     const Diagram *still = live_still(&bench.app);

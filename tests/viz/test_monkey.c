@@ -25,7 +25,7 @@ void test_monkey_suite(void);
 
 #define INPUTS 150 /* for each screen and seed */
 
-/* Clients, zones, a moving slot, a failover, a picture's worth of steps and a question. */
+/* A scenario with clients, zones, a reshard, a failover, named steps and a question. */
 static const char busy[] =
     "title 'Busy'\n"
     "local c = cluster { primaries = 3, replicas = 1, node_timeout = '1s', formed = true,\n"
@@ -36,7 +36,7 @@ static const char busy[] =
     "predict { 'Who?', choices = { 'n4', 'nobody' }, answer = 1 }\n"
     "wait '2s' c.n1:restart() say 'Back.' c:add_node(node {}) wait '1s'\n";
 
-/* Every figure, a question, and turns. */
+/* A lesson with the figures, a question, and each kind of task for the learner. */
 static const char lesson[] =
     "title 'Beats'\n"
     "local c = cluster { primaries = 3, replicas = 1, node_timeout = '1s', formed = true }\n"
@@ -120,7 +120,7 @@ static void draw_app(MonkeyTest *test, App *app)
     check_frame(test, &app->list);
 }
 
-/* Returns whether a turn and a frame follow. */
+/* Gives the app one random input. Returns whether the app should now work and draw a frame. */
 static bool give_input(MonkeyTest *test, App *app)
 {
     Monkey *monkey = &test->monkey;
@@ -170,7 +170,7 @@ static void play_empty_run(MonkeyTest *test)
     play_script(test, sources[test->seed % ARRAY_LENGTH(sources)], 0);
 }
 
-/* V leaves lesson mode, so it is entered again and again. */
+/* The key V leaves lesson mode, so each round enters it again. */
 static void play_lesson(MonkeyTest *test)
 {
     Bench bench;
@@ -236,7 +236,7 @@ static void play_trace(MonkeyTest *test)
     bytes_deinit(&bytes);
 }
 
-/* Esc leaves the two futures, so they are opened again and again. */
+/* Esc closes the screen that compares two branches, so each round opens it again. */
 static void play_two_futures(MonkeyTest *test)
 {
     static const char *const lines[] = {"c.n2:kill()", "node {}", "error 'no'", "reseed(2)"};
@@ -311,7 +311,7 @@ static void write_long_run(MonkeyTest *test, Text *out)
                     slots, slots);
 }
 
-/* As the window opens it. Every seventh run is read from its trace. */
+/* Opens a random long run as the window does. Every seventh run is read from its trace. */
 static void open_long_run(MonkeyTest *test, App *app)
 {
     AppOptions options = {.source = {.seed = test->seed, .reads_lazily = true}};
@@ -353,7 +353,7 @@ static void plan_gesture(MonkeyTest *test, App *app)
     }
 }
 
-/* A turn does from one slice of work to a few dozen, as on machines of different speeds.
+/* A pass of the window's loop does from one slice of work to a few dozen, as on machines of any speed.
  *
  * The index falls behind the trace only after SOURCE_FIRST_RECORDS. Two of three seeds lower that limit, so that a
  * cheap run has the states of a long one. */
@@ -441,7 +441,7 @@ static void write_file(const char *path, const void *bytes, size_t size)
     fclose(file);
 }
 
-/* A real run, whose curve rises where n1 dies; with even seeds it has no step. */
+/* Opens the odds of a simulated run, whose curve rises where n1 dies. With even seeds, the list "steps" is empty. */
 static void play_odds(MonkeyTest *test)
 {
     char folder[] = "/tmp/slotscope-monkey-XXXXXX", json[64], run[64];
@@ -555,7 +555,7 @@ static void a_fault_key_works_at_time_0(void)
     }
 }
 
-/* Seeds 1 and 11 drew a reshard from metrics that were still being collected. Seed 6 cuts a cluster of 100 nodes. */
+/* Seeds 1 and 11 draw a reshard while its metrics are still being collected. Seed 6 cuts a cluster of 100 nodes. */
 static void a_run_is_drawn_while_it_is_simulated(void)
 {
     play_seed("walkthrough", play_long_run, 6);

@@ -90,7 +90,7 @@ static void selecting_a_new_node_keeps_the_slot_map(void)
     bench_close(&bench);
 }
 
-/* One slot, and three ranges that are each too low for a label in the small layout. */
+/* n5 owns one slot, and n4 owns three ranges that are each too short for a label in the small layout. */
 static void every_owner_has_a_label_on_the_map(void)
 {
     static const char script[] = "local c = cluster { primaries = 3, formed = true }\n"

@@ -114,7 +114,7 @@ static void node_lens_draws_beliefs(void)
     bench_close(&bench);
 }
 
-/* The client has rested since before the slots moved. */
+/* The client has been idle since before the slots moved. */
 static void client_lens_draws_its_slot_map(void)
 {
     Bench bench;
@@ -130,7 +130,7 @@ static void client_lens_draws_its_slot_map(void)
 
     const DiagramObject *range = diagram_find(&bench.app.plan.still, OBJECT_RANGE, 0, NULL);
     CU_ASSERT_TRUE(range && range->first_slot == 0 && range->last_slot == 5460);
-    CU_ASSERT_EQUAL(state_of(&bench, 3), UINT32_MAX); /* it knows no replicas */
+    CU_ASSERT_EQUAL(state_of(&bench, 3), UINT32_MAX); /* the client knows no replicas */
     CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"100 stale slots\""), 1);
     bench_close(&bench);
 }

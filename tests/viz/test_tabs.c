@@ -56,7 +56,7 @@ static void turn_wheel(Bench *bench, float notches)
     frame(bench);
 }
 
-/* The first record of a type after `after`; of messages, the first of a kind. Its seq is 0 without one. */
+/* Returns the first record of this type after `after` (for MSG_SENT, of this kind). Its seq is 0 if there is none. */
 static TraceRecord first_of(const Bench *bench, TraceType type, MsgKind kind, uint64_t after)
 {
     const Trace *trace = bench->app.source.trace;
@@ -331,7 +331,7 @@ static void choose_first_vote(Bench *bench)
     click_hit(bench, DOCK_ACTION_EVENT, (int64_t)first_vote(bench).seq);
 }
 
-/* The last line of the log, at the top of the scenario, must give the same run. */
+/* Checks that the last line of Lua that the view printed, put at the top of the scenario, gives the same run. */
 static void check_reproduction(Bench *bench, const char *rest)
 {
     Bench again;

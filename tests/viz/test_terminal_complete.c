@@ -82,7 +82,7 @@ static void a_click_inserts_what_the_line_needs(void)
     term_close(f);
 }
 
-/* Only the first four keys, which a phone shows without scrolling. */
+/* Taps a suggestion key, which must be among the first four, since a phone shows only those without scrolling. */
 static void tap(TerminalFixture *f, const char *label, Text *line)
 {
     TerminalChoices keys = {0};

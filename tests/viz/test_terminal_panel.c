@@ -15,7 +15,7 @@ void test_terminal_panel_suite(void);
 static Bench bench;
 static App *const app = &bench.app;
 
-/* With a stopped clock. */
+/* Opens free play with a stopped clock, and starts redis-cli in its terminal. */
 static void open_free_play(void)
 {
     bench_open_at(&bench, CLUSTER, 3 * SIM_SEC);

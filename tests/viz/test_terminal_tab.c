@@ -17,7 +17,7 @@ void test_terminal_tab_suite(void);
 static Bench bench;
 static App *const app = &bench.app;
 
-/* Paused at 4 s, with n1 selected. It owns user:1000. */
+/* Opens the Console tab, paused at 4 s, with n1 selected. n1 owns user:1000. */
 static void open_tab(void)
 {
     bench_open(&bench, "local c = cluster { primaries = 3, node_timeout = '2s' } c:create()\n"
@@ -128,7 +128,7 @@ static void keys_are_text_while_it_has_the_focus(void)
     CU_ASSERT_TRUE(app_terminal_has_focus(app));
     click(&bench, place(&bench, 1), BUTTON_LEFT);
     CU_ASSERT_TRUE(!app_terminal_has_focus(app) && app->ui.selected == 1);
-    type(&bench, "9cluster forget "); /* without a frame after the shortcut */
+    type(&bench, "9cluster forget "); /* 9 opens the tab; no frame is drawn before the text */
     click(&bench, place(&bench, 2), BUTTON_LEFT);
     CU_ASSERT_PTR_NOT_NULL(strstr(typed_line(&bench), node_id_of(&bench, 2)));
     CU_ASSERT_EQUAL(app->ui.selected, 1);

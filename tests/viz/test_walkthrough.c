@@ -196,7 +196,7 @@ static void a_large_cluster_zooms(void)
     type(&bench, "+");
     click_on(WALK_ZOOM_OUT, 0);
     CU_ASSERT_FALSE(screen->is_zoomed);
-    click_on(LIVE_SELECT, 30); /* too small for a menu */
+    click_on(LIVE_SELECT, 30); /* the node is too small for a menu, so the click zooms */
     CU_ASSERT(screen->is_zoomed && rect_of(LIVE_SELECT, 30).w >= 40);
     type(&bench, "-");
     CU_ASSERT_FALSE(screen->is_zoomed);
@@ -341,7 +341,7 @@ static void drained_sources_stand_in_slot_order_and_are_explained(void)
     bench_close(&bench);
 }
 
-/* Compares a run in slices with one without. Returns how many slices ended within a keyframe, or within a task. */
+/* Checks that simulating in time slices gives the same trace. Returns how many slices ended in a keyframe or task. */
 static uint32_t count_suspensions(const char *script, bool in_keyframes)
 {
     open_run(script);
@@ -507,7 +507,7 @@ static void long_turns_are_sliced_without_changing_the_run(void)
             source_run_slice(&app->source, 60 * SIM_SEC);
             if (sim_work(sim) - before > most) most = sim_work(sim) - before;
             if (sim_has_incomplete_turn(sim) && ++suspensions == 2)
-                source_run_script(&app->source, 0); /* completes it without a slice */
+                source_run_script(&app->source, 0); /* completes the server's turn at once */
         }
         CU_ASSERT(suspensions >= 3 && app->source.status == SCRIPT_FINISHED);
         CU_ASSERT(most < SLICE_EFFECTS * 3 / 2);
@@ -588,7 +588,7 @@ static void a_turn_works_for_its_spare_time(void)
     walkthrough_work(app, &(Wall){.milliseconds = tick, .state = &now, .spare_ms = 12});
     CU_ASSERT_EQUAL(now, 12);
     SimTime end = source_end(&app->source);
-    walkthrough_work(app, &(Wall){.milliseconds = tick, .state = &now}); /* it is late */
+    walkthrough_work(app, &(Wall){.milliseconds = tick, .state = &now}); /* no spare time is left */
     CU_ASSERT(now == 13 && source_end(&app->source) > end);
     bench_close(&bench);
 }

@@ -96,7 +96,7 @@ static void repairs_of_a_served_run_are_untested(void)
     bench_close(&bench);
 }
 
-/* With other rules in its header, the replay differs as that of an older version would. */
+/* With another profile in the trace's header, the replay differs, as it would for a trace of an older version. */
 static void a_trace_has_tested_repairs_only_if_it_replays(void)
 {
     for (int is_same = 0; is_same < 2; is_same++) {

@@ -1,5 +1,5 @@
-/* view_run.h -- what the tests of the panels share: a run to look at, a screen to look at it on,
- * and the question whether words lie on each other. */
+/* view_run.h -- These helpers give the tests of the panels a run with a failover and a screen on which to draw it, and
+ * check that texts do not overlap. */
 #ifndef TESTS_VIEW_RUN_H
 #define TESTS_VIEW_RUN_H
 
@@ -16,11 +16,11 @@ typedef struct ViewRun {
     UiState ui;
 } ViewRun;
 
-/* So many primaries with so many replicas each, and the first primary dies; the model stands at the
- * end, some seconds later, when a successor serves. 1920x1080, dark, in truth. */
+/* Runs a cluster with `replicas` replicas per primary, and kills the first primary. The model is at the end, 8 s later,
+ * when a successor serves. The screen is 1920x1080 and dark, and shows the truth rather than one node's beliefs. */
 void view_run_open(ViewRun *run, uint32_t primaries, uint32_t replicas);
 void view_run_close(ViewRun *run);
-/* The window in device px at a scale, as the app does it. */
+/* Sets the size of the window in device px, and its scale, as the app does. */
 void view_run_resize(ViewRun *run, float width, float height, float scale);
 
 /* How many pairs of texts in the list cover each other; the first one is printed. */

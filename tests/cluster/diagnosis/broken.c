@@ -31,7 +31,8 @@ static void observe(Broken *broken)
         node->epoch = self.epoch;
         node->shards = 0;
         for (uint32_t i = 0; i < broken->primaries; i++) {
-            uint16_t neighbour = (uint16_t)(broken->shards[i].slot + 1); /* no fault touches it */
+            /* Unlike the shard's own slot, the next slot is never migrated or unassigned by a fault. */
+            uint16_t neighbour = (uint16_t)(broken->shards[i].slot + 1);
             if (sim_owner_seen(broken->sim, host, neighbour) == id) node->shards |= 1u << i;
         }
     }
@@ -69,7 +70,7 @@ void broken_wait(Broken *broken, SimSpan span)
     observe(broken);
 }
 
-/* The line may wait for replies, so it runs as a task. */
+/* Runs a line of Lua and appends it to the scenario. The line may wait for replies, so it runs as a task. */
 void broken_do(Broken *broken, const char *lua, ...)
 {
     char body[400], line[440];
@@ -84,7 +85,7 @@ void broken_do(Broken *broken, const char *lua, ...)
     broken_wait(broken, 10 * SIM_MS);
 }
 
-/* A tag near the middle of the range of each primary. */
+/* Chooses a hash tag for each primary, whose slot is more than 100 slots from both ends of the primary's range. */
 static void choose_tags(Broken *broken)
 {
     uint32_t share = SLOT_COUNT / broken->primaries;
@@ -137,7 +138,7 @@ static void start(Broken *broken, uint64_t seed)
     observe(broken);
 }
 
-/* No process has the key, nor had it when it ended. */
+/* Returns whether no running process has the key, and no dead process had it when it ended. */
 static bool is_key_gone(const Broken *broken, const char *key)
 {
     KeyMarks keys = {0};
@@ -165,7 +166,7 @@ static void observe_uncovered_keys(Broken *broken)
     }
 }
 
-/* During the detection of a failure, during its failover, or long afterwards. */
+/* Returns a random wait after a fault, which ends during failure detection, during the failover, or long afterwards. */
 static SimSpan random_span(Broken *broken)
 {
     const SimSpan limits[] = {broken->timeout, 2 * broken->timeout, 4 * broken->timeout,
@@ -173,8 +174,8 @@ static SimSpan random_span(Broken *broken)
     return rng_below64(&broken->rng, limits[rng_below(&broken->rng, ARRAY_LENGTH(limits))]);
 }
 
-/* The numbers go through the profiles, and through the fault that comes last; the others are drawn, crashes
- * and frozen processes more often. */
+/* Consecutive numbers cycle through the profiles, and through the faults that are injected last. The earlier faults are
+ * random; crashes and frozen processes are more likely than the others. */
 void broken_open(Broken *broken, uint64_t number)
 {
     static const char *const profiles[] = {"redis-7.0", "redis-8.6", "valkey-9.1"};

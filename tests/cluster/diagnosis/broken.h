@@ -1,11 +1,6 @@
-/* broken.h -- random broken clusters, and what a diagnosis must say about them.
- *
- *   broken.c    builds a cluster, and keeps the book of its faults
- *   faults.c    the faults
- *   expected.c  the causes that follow from the book
- *   requests.c  whether the cluster serves requests
- *
- * None of them uses the rules of the diagnosis. */
+/* broken.h -- A Broken is a random cluster with injected faults, and a record of these faults. Tests derive from it
+ * what a diagnosis must say, and send requests to see whether the cluster serves them. None of this uses the rules of
+ * the diagnosis, so it checks them independently. */
 #ifndef DIAGNOSIS_BROKEN_H
 #define DIAGNOSIS_BROKEN_H
 
@@ -21,33 +16,33 @@
 typedef struct BrokenNode {
     /* The injected faults that are in force: */
     bool is_killed, is_frozen;
-    uint32_t side; /* of the partitions; 0: with the rest */
+    uint32_t side; /* its side of the network partitions; 0: not cut off */
     bool has_closed_bus, announces_wrongly, has_no_failover, has_wrong_masterauth;
     bool has_full_disk, has_full_memory;
-    bool has_announced_wrongly; /* ever: that address can stay in its nodes.conf */
+    bool has_announced_wrongly; /* at any time; the wrong address can stay in its nodes.conf */
     uint32_t min_replicas;
     SimTime started_at;  /* 0: never restarted */
-    SimTime meets_until; /* a handshake with nobody */
+    SimTime meets_until; /* when its handshake with an unused address times out */
     /* What its process said of itself when it was last seen: */
     bool is_primary;
     HostId primary;
     uint64_t epoch;
-    uint32_t shards; /* whose keys it claims, a bit each */
+    uint32_t shards; /* a bit for each shard whose slots it claims */
 } BrokenNode;
 
 typedef struct BrokenShard {
     char tag[8];
     uint16_t slot;         /* of the tag */
-    HostId source, target; /* that slot is open; else HOST_NONE */
-    HostId released_by;    /* that slot is uncovered; else HOST_NONE */
-    uint32_t missing_keys; /* when the slot last had an owner that ran, or since on every node */
+    HostId source, target; /* of the slot's unfinished migration; HOST_NONE if there is none */
+    HostId released_by;    /* the last owner of the slot if it is unassigned; else HOST_NONE */
+    uint32_t missing_keys; /* keys that the last running owner lacked, or that no node has now */
 } BrokenShard;
 
 typedef struct Broken {
     Script *script;
     Sim *sim;
     Rng rng;
-    Text scenario; /* that repeats it */
+    Text scenario; /* the Lua scenario that reproduces this state */
     const char *profile;
     uint32_t primaries, replicas;
     HostId node_count;
@@ -60,31 +55,31 @@ typedef struct Broken {
 
 /* --- broken.c --- */
 
-/* One to three faults, and a random time after them. The number decides everything. */
+/* Builds a cluster, injects one to three faults, and runs for a random time. `number` determines every choice. */
 void broken_open(Broken *broken, uint64_t number);
 void broken_close(Broken *broken);
 void broken_do(Broken *broken, const char *lua, ...) __attribute__((format(printf, 2, 3)));
 void broken_wait(Broken *broken, SimSpan span);
-void broken_run_until(Broken *broken, SimTime time); /* not a part of the scenario */
+void broken_run_until(Broken *broken, SimTime time); /* adds no wait to the scenario */
 bool broken_runs(const Broken *broken, HostId node);
-HostId broken_owner(const Broken *broken, uint32_t shard); /* the newest claim, also of the dead */
+HostId broken_owner(const Broken *broken, uint32_t shard); /* the newest claimant, even if dead */
 
 /* --- faults.c --- */
 
 typedef struct Fault {
     const char *name;
-    /* False, without any effect, if the cluster has no nodes for it. */
+    /* Injects the fault. Returns false, without any effect, if the cluster has no suitable node. */
     bool (*inject)(Broken *broken);
-    uint32_t replicas; /* that each primary needs at least */
+    uint32_t replicas; /* the least number of replicas per primary that the fault needs */
     bool needs_password;
-    bool is_brief; /* it shows for less than a node timeout */
+    bool is_brief; /* its symptoms last for less than a node timeout */
 } Fault;
 
-const Fault *fault_at(uint64_t index); /* the list repeats */
+const Fault *fault_at(uint64_t index); /* the index is taken modulo the number of faults */
 
 /* --- expected.c --- */
 
-/* Appends a line for each cause that is missing or invented. */
+/* Appends a line for each cause that the diagnosis omits or names wrongly. */
 void expected_compare(const Broken *broken, const Diagnosis *diagnosis, Text *mismatches);
 
 /* --- requests.c --- */
@@ -92,12 +87,12 @@ void expected_compare(const Broken *broken, const Diagnosis *diagnosis, Text *mi
 /* Runs on to `end`, and sends writes and reads for all shards from the side of the client. Returns the
  * time since which all have succeeded, or SIM_TIME_NEVER. The run must be restored afterwards. */
 SimTime requests_served_since(Broken *broken, SimTime end, bool obeys_partitions);
-/* How many of the keys that the shard began with the owner of their slot lacks. */
+/* Returns how many of the shard's initial keys the owner of their slot lacks. */
 uint32_t requests_missing_keys(const Broken *broken, uint32_t shard);
-/* The first keys of all shards, a bit each, that some node lists in reply to KEYS. Nodes that are down
- * are started in isolation, so that they show what their disks hold. The run ends as it was. */
+/* Returns a bit for each initial key of the shards that some node lists in reply to KEYS. Nodes that are down are
+ * started in isolation, so that they show what their disks hold. The simulator is restored afterwards. */
 uint32_t requests_held_keys(Broken *broken);
-/* Those that a client gets, after requests_served_since. */
+/* Returns a bit for each initial key of the shards that a client can read. Call requests_served_since first. */
 uint32_t requests_readable_keys(Broken *broken);
 
 #endif

@@ -1,7 +1,7 @@
 /* expected.c -- the causes that follow from the injected faults (broken.h).
  *
  * For each kind of cause and each node, the diagnosis must name it, may name it, or must not. "May" is for
- * true statements that add nothing, and for states that change within the next moments. Beside the book
+ * true statements that add nothing, and for states that change within the next moments. Besides the record
  * of faults, this reads only what an operator sees: INFO, CLUSTER NODES, and the log of elections. */
 #include "tests/cluster/diagnosis/broken.h"
 
@@ -10,14 +10,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define WHOLE     BROKEN_NODES_MAX /* the subject of a cause that is about no node */
+#define WHOLE     BROKEN_NODES_MAX /* stands in for the node if a cause is about no node */
 #define VOTES_DUE (400 * SIM_MS)
 
 typedef enum Need { NEED_NOT, NEED_MAY, NEED_MUST } Need;
 
 typedef struct Seen {
-    bool is_linked, was_linked; /* to its primary: now, and ever */
-    SimSpan silence;            /* of that link */
+    bool is_linked, was_linked; /* whether its replication link is up, and ever was */
+    SimSpan silence;            /* how long its replication link has been silent or down */
     bool migrates, imports;
     uint64_t election; /* the epoch of its last election that it has not won; 0: none */
     SimTime asked_at, planned_at;
@@ -131,7 +131,7 @@ static bool is_present(const Expected *expected, HostId node)
     return are_connected(expected->broken, node, expected->main);
 }
 
-/* The majority side has the most primaries with slots, and then the most nodes. */
+/* Ranks the side of the partition on which `node` is: first by its primaries with slots, and then by its nodes. */
 static uint32_t weight_of_side(const Broken *broken, HostId node)
 {
     uint32_t weight = 0;
@@ -142,7 +142,7 @@ static uint32_t weight_of_side(const Broken *broken, HostId node)
     return weight;
 }
 
-/* The others cannot open a link to it, although it can to them. */
+/* Returns whether the node can open links to the others, but they cannot open a link to the node. */
 static bool is_one_way(const Broken *broken, HostId node)
 {
     return broken_runs(broken, node) &&
@@ -155,7 +155,7 @@ static bool follows(const Broken *broken, HostId node, HostId primary)
            broken->nodes[node].primary == primary;
 }
 
-/* How many nodes of the majority side have one of these flags for it; *of: how many could. */
+/* Returns how many other nodes of the majority side have one of `flags` for `node`. *of is how many were examined. */
 static uint32_t count_flags(const Expected *expected, HostId node, uint16_t flags, uint32_t *of)
 {
     const Broken *broken = expected->broken;
@@ -227,7 +227,7 @@ static void expect_node(Expected *expected, HostId host)
     }
 }
 
-/* What passes by itself, or only says that redundancy is missing. */
+/* Allows the causes that pass by themselves, or that only say that redundancy is missing. */
 static void expect_consequences(Expected *expected, HostId host)
 {
     const Broken *broken = expected->broken;
@@ -279,7 +279,8 @@ static void expect_slots(Expected *expected, uint32_t index)
 
 /* --- failovers --- */
 
-/* Is its data too old (protocol.md §6.2): surely, perhaps by the time of an election, or not? */
+/* Returns whether the replica's data is too old for a failover (protocol.md §6.2): certainly (NEED_MUST), perhaps by
+ * the time of an election (NEED_MAY), or not. */
 static Need staleness(const Expected *expected, HostId replica)
 {
     const Seen *seen = &expected->seen[replica];
@@ -305,7 +306,7 @@ static void expect_bars(Expected *expected, HostId replica, Need most)
     expect(expected, CAUSE_STALE_REPLICA, replica, stale < most ? stale : most);
 }
 
-/* Whichever of the replicas is named, this is what may be said of it. */
+/* Allows the causes that explain why `replica` has not replaced `primary` yet. A diagnosis may name any replica. */
 static void expect_wait(Expected *expected, HostId primary, HostId replica)
 {
     const Seen *seen = &expected->seen[replica];
@@ -319,7 +320,7 @@ static void expect_wait(Expected *expected, HostId primary, HostId replica)
     if (may_wait)
         expect(expected, seen->had_rival ? CAUSE_SPLIT_VOTE : CAUSE_ELECTION_RETRY, replica,
                NEED_MAY);
-    /* An election that it has won, or that another replica has made needless, also delays the next. */
+    /* An election that the replica has won, or that another replica has made needless, also delays its next one. */
     if (seen->planned_at > 0 && seen->planned_at < now &&
         now < seen->planned_at + retry + SIM_SEC && seen->election == 0)
         expect(expected, CAUSE_ELECTION_RETRY, replica, NEED_MAY);
@@ -341,7 +342,7 @@ static void expect_failover(Expected *expected, HostId primary, bool has_voters)
     const Broken *broken = expected->broken;
     uint32_t of, running = 0, present = 0, candidates = 0;
     bool is_lost = !is_present(expected, primary);
-    /* A primary that is back can still be replaced, and one that cannot be reached is never cleared. */
+    /* A primary that is back can still be replaced, and one that cannot be reached never loses its FAIL flag. */
     if (!is_lost && count_flags(expected, primary, FLAG_PFAIL | FLAG_FAIL, &of) == 0 &&
         !(is_one_way(broken, primary) && has_one_way_voter(expected)))
         return;
@@ -369,7 +370,7 @@ static void expect_failover(Expected *expected, HostId primary, bool has_voters)
     expected->awaits_failover[primary] = is_lost && candidates > 0;
 }
 
-/* The majority side does not know of a takeover that it cannot hear of. */
+/* Returns the owner of the shard as the majority side sees it, which may not know of a takeover behind a partition. */
 static HostId owner_for_majority(const Expected *expected, uint32_t shard)
 {
     const Broken *broken = expected->broken;
@@ -396,7 +397,7 @@ static void expect_all(Expected *expected)
     for (uint32_t i = 0; i < broken->primaries; i++) {
         HostId owner = owner_for_majority(expected, i);
         expect_slots(expected, i);
-        if (!broken_runs(broken, expected->main)) continue; /* no node could say why */
+        if (!broken_runs(broken, expected->main)) continue; /* no node runs to explain a failover */
         expect_failover(expected, owner, has_voters);
         if (!has_voters && !is_present(expected, owner))
             expect(expected, CAUSE_TOO_FEW_VOTERS, owner, NEED_MUST);
@@ -465,7 +466,7 @@ static void compare(const Expected *expected, Named named, Text *out)
     }
 }
 
-/* Of sides of equal weight, any may be taken for the majority side. */
+/* If several sides of a partition are equally large, the diagnosis may take any of them for the majority side. */
 void expected_compare(const Broken *broken, const Diagnosis *diagnosis, Text *mismatches)
 {
     Expected expected = {.broken = broken};

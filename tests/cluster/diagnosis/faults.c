@@ -1,11 +1,11 @@
-/* faults.c -- the faults of random broken clusters. Each is written to the book (broken.h). */
+/* faults.c -- the faults of random broken clusters. Each records itself in the Broken (broken.h). */
 #include "tests/cluster/diagnosis/broken.h"
 
-#define N(host) ((host) + 1u) /* the number in its name */
+#define N(host) ((host) + 1u) /* the number in the host's name: host 0 is n1 */
 
 typedef bool Filter(const Broken *broken, HostId node);
 
-/* It runs, and is not cut off. */
+/* Returns whether the node runs and is not cut off. */
 static bool is_usable(const Broken *broken, HostId node)
 {
     return broken_runs(broken, node) && broken->nodes[node].side == 0;
@@ -58,7 +58,7 @@ static HostId pick(Broken *broken, Filter *fits)
     return count > 0 ? found[rng_below(&broken->rng, count)] : HOST_NONE;
 }
 
-/* More often a primary than a replica. */
+/* Picks a running node that is not cut off; a primary is more likely than a replica. */
 static HostId pick_any(Broken *broken)
 {
     return pick(broken, rng_below(&broken->rng, 2) == 0 ? is_owner : is_usable);
@@ -200,7 +200,7 @@ static bool crash_with_stale_replicas(Broken *broken)
     return true;
 }
 
-/* Each of two replicas is far from half of the voters, until they have asked for votes. */
+/* Kills a primary, and slows the links of two of its replicas to different halves of the voters during the election. */
 static bool split_vote(Broken *broken)
 {
     HostId primary = pick(broken, has_two_replicas);
@@ -272,7 +272,7 @@ static bool partition_and_heal(Broken *broken)
     return true;
 }
 
-/* The old primary goes on serving until it misses the majority. */
+/* The old primary goes on serving until it notices that it cannot reach a majority. */
 static bool take_over_in_partition(Broken *broken)
 {
     HostId primary = pick(broken, has_replica);
@@ -333,7 +333,7 @@ static BrokenShard *pick_shard(Broken *broken, HostId *owner)
     return NULL;
 }
 
-/* At every node, because the others would keep a slot that only its owner gives up. */
+/* Sends DELSLOTS to every node, because the others would keep a slot that only its owner gives up. */
 static bool release_slot(Broken *broken)
 {
     HostId owner;

@@ -8,9 +8,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#define VALUE_SIZE  1500 /* a few of them fill the last block of a file on a full disk */
+#define VALUE_SIZE  1500 /* a few such values fill the last block of a file on a full disk */
 #define ROUND       (250 * SIM_MS)
-#define QUIET_ROUND (5 * SIM_SEC) /* once nothing has changed for a while */
+#define QUIET_ROUND (5 * SIM_SEC) /* between requests, once nothing has changed for a while */
 
 static uint32_t submit(Broken *broken, const Command *command)
 {
@@ -20,7 +20,7 @@ static uint32_t submit(Broken *broken, const Command *command)
     return number;
 }
 
-/* The machine of the client. A cluster without one gets one beside the nodes that are not cut off. */
+/* Returns the client's machine. If the cluster has no client, adds a machine beside the nodes that are not cut off. */
 static HostId find_machine(Broken *broken, bool obeys_partitions)
 {
     if (broken->has_client) return sim_find_host(broken->sim, "shop");
@@ -36,7 +36,7 @@ static HostId find_machine(Broken *broken, bool obeys_partitions)
     return machine;
 }
 
-/* An owner that imports a slot, because it may have another map than the rest; else the first one. */
+/* Chooses the seed node: an owner that imports a slot, since its slot map may differ, or else the first owner. */
 static HostId choose_seed(const Broken *broken)
 {
     for (uint32_t i = 0; i < broken->primaries; i++) {
@@ -48,7 +48,7 @@ static HostId choose_seed(const Broken *broken)
     return sim_owner(broken->sim, broken->shards[0].slot);
 }
 
-/* A library that has just started, and asks one node for the map. */
+/* Adds a client library that has just started, and that asks one node for the slot map. */
 static uint32_t add_library(Broken *broken, HostId machine)
 {
     Command add = {.kind = CMD_WORKLOAD_ADD, .host = machine, .text = slice_of("unused")};
@@ -68,7 +68,7 @@ static bool has_owners(const Broken *broken)
     return true;
 }
 
-/* A write of a new key, and a read of old keys together with it, for each shard. */
+/* Returns whether each shard serves a write of a new key, and a read of that key together with old ones. */
 static bool is_served(Broken *broken, uint32_t library)
 {
     uint32_t calls[2 * BROKEN_SHARDS_MAX] = {0};
@@ -100,7 +100,7 @@ SimTime requests_served_since(Broken *broken, SimTime end, bool obeys_partitions
     while (sim_now(sim) < end) {
         SimTime begin = sim_now(sim);
         bool was_served = since != SIM_TIME_NEVER, can_ask = has_owners(broken);
-        /* An established connection would hide a wrong address. */
+        /* Use a new library, because an established connection would hide a wrong address. */
         if (can_ask && (!was_served || is_quiet)) library = add_library(broken, machine);
         bool serves = can_ask && is_served(broken, library);
         if (serves != was_served) {
@@ -138,12 +138,12 @@ static void isolate_and_start(Broken *broken, HostId node)
     submit(broken, &cut);
     if (broken_runs(broken, node)) return;
     bool is_frozen = sim_host_status(broken->sim, node) == PROCESS_IS_FROZEN;
-    Error err; /* it may be starting already */
+    Error err; /* ignored: the node may be starting already */
     sim_submit(broken->sim, &(Command){.kind = is_frozen ? CMD_THAW : CMD_START, .host = node},
                NULL, &err);
 }
 
-/* As text; empty if there is none in time. */
+/* Returns the reply to the command as text; empty if none arrives in time. */
 static Text reply_to(Broken *broken, const Command *command)
 {
     Text reply = {0};

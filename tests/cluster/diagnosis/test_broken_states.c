@@ -31,7 +31,7 @@ typedef struct Check {
     Broken broken;
     Diagnosis diagnosis;
     Text mismatches;
-    uint32_t held_keys; /* requests_held_keys, before any repair */
+    uint32_t held_keys; /* the keys that any node or disk held before the repairs */
     Figures *figures;
     bool is_verbose;
 } Check;
@@ -88,7 +88,7 @@ static uint32_t keys_said_lost(const Repair *repair)
     return strncmp(end, " key", 4) == 0 ? (uint32_t)count : 0;
 }
 
-/* The client writes keys of its own, so only a cluster without one has an upper bound. */
+/* Checks how many keys the repair says it loses. A client writes more keys, so with one there is no upper bound. */
 static void check_loss(Check *check, const Repair *repair)
 {
     uint32_t missing = 0, missed_before = 0, said = keys_said_lost(repair);
@@ -106,7 +106,7 @@ static void check_loss(Check *check, const Repair *repair)
                 text_chars(&repair->title), said, missing, missed_before);
 }
 
-/* Builds the state again, and gives the lines of Lua to its script, as the window does. */
+/* Builds the broken state again, and runs the repair's lines of Lua in its script, as the window does. */
 static void check_repair(Check *check, const Repair *repair)
 {
     Broken *broken = &check->broken;
@@ -260,18 +260,18 @@ static void states_with_rare_outcomes_agree_too(void)
         4810, /* an owner keeps its old address, and is among the nodes with stale addresses */
         5322, /* the keys of an uncovered slot are lost before the repair */
         5399, /* late pings cause the failover of a primary with a wrong address */
-        6413, /* the same, after 47 s */
+        6413, /* as in 5399, but after 47 s */
         6466, /* a failover follows the repair, and interrupts the service again */
         8387, /* an open slot has two owners */
         900,  /* late pings get a primary behind a closed bus port marked FAIL */
-        7036, /* the same, without a replica */
+        7036, /* as in 900, but the primary has no replica */
         1322, /* a primary with a full disk exits when it must save the FAIL of another primary */
-        7588, /* the same, of an isolated replica */
-        7978, /* the same, of its own frozen replica */
+        7588, /* as in 1322, but it must save the FAIL of an isolated replica */
+        7978, /* as in 1322, but it must save the FAIL of its own frozen replica */
         1406, /* a promoted replica claims an uncovered slot in which it has keys */
     };
     Figures figures = {0};
-    if (getenv("BROKEN_FIRST")) return; /* only the chosen states */
+    if (getenv("BROKEN_FIRST")) return; /* the user has asked for particular states */
     for (size_t i = 0; i < ARRAY_LENGTH(numbers); i++) check_state(numbers[i], &figures, false);
     CU_ASSERT_EQUAL(figures.mismatches, 0);
     CU_ASSERT_EQUAL(figures.without_repair, 0);

@@ -23,7 +23,7 @@ static bool has_any(const char *text, const char *const *parts)
     return *parts != NULL;
 }
 
-/* What the Lua expression gives within 100 ms; nothing if a node does not reply. */
+/* Sets `out` to the text that the Lua expression returns within 100 ms; empty if a node does not reply. */
 static void evaluate(Broken *broken, const char *expression, Text *out)
 {
     const Trace *trace = sim_trace(broken->sim);
@@ -39,7 +39,7 @@ static void evaluate(Broken *broken, const char *expression, Text *out)
     }
 }
 
-/* The simulator knows which nodes are primaries; the input may not. */
+/* Returns whether the repair restarts a dead slot owner. The simulator knows the owners; the pasted input may not. */
 static bool restarts_owner(const Broken *broken, const Repair *repair)
 {
     bool restarts = false;

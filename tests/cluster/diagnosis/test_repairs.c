@@ -52,7 +52,7 @@ static void apply(Script *script, const Repair *repair)
     run_for(script, repair->takes + 10 * SIM_SEC);
 }
 
-/* "Restart *n1*. This loses 5 keys. | ..." */
+/* Appends the title and loss of each repair, as in "Restart *n1*. This loses 5 keys. | ...". */
 static void describe(const Diagnosis *diagnosis, Text *out)
 {
     for (uint32_t i = 0; i < diagnosis->repairs.count; i++) {
@@ -213,7 +213,7 @@ static void a_repair_leaves_no_cause_that_stops_the_cluster_later(void)
     script_run_close(&run);
 }
 
-/* As the twin of a real cluster, this one has no keys to lose. */
+/* Like the twin of a real cluster, this cluster has no keys to lose. */
 static void abandoning_a_shard_without_keys_has_a_warning(void)
 {
     ScriptRun run = script_run_whole(CLUSTER("") "c.n1:kill() c.n5:kill() wait \"6s\"", 1);
@@ -276,7 +276,7 @@ static void write_trace(Script *script, ByteWriter *out)
     trace_write(sim_trace(script_sim(script)), out);
 }
 
-/* With clients, a waiting script and a call without a reply. */
+/* The repairs are tried while a client runs, the script waits, and a call has no reply yet. */
 static void the_run_goes_on_as_if_nothing_had_been_tried(void)
 {
     static const char source[] =
@@ -308,7 +308,7 @@ static void the_run_goes_on_as_if_nothing_had_been_tried(void)
     bytes_deinit(&ends[1]);
 }
 
-/* Every kind of action, on nodes with a password, and with a fault that was made in the window. */
+/* Covers every kind of action, on nodes with a password, and with a fault that was made in the window. */
 static void the_lines_of_lua_give_the_same_run_as_the_tested_steps(void)
 {
     static const char source[] = CLUSTER("requirepass = \"secret\"") SHOP
@@ -360,7 +360,7 @@ static void the_lines_of_lua_give_the_same_run_as_the_tested_steps(void)
     script_run_close(&runs[1]);
 }
 
-/* The client wrote to the old primary until that missed the majority. What the same node had lost in an
+/* The client wrote to the old primary until that noticed the loss of the majority. What the same node had lost in an
  * earlier partition does not count. */
 static void the_loss_is_what_the_ledger_finds_afterwards(void)
 {

@@ -1,4 +1,4 @@
-/* probe.c -- see probe.h. */
+/* probe.c -- sends a GET or SET in a simulator, and compares its result with the prediction (probe.h). */
 #include "tests/cluster/facts/probe.h"
 
 #include <stdio.h>
@@ -12,7 +12,7 @@
 #define TIMEOUT       (BLOCKED_MIN + 10 * SIM_MS) /* a shorter stall is only latency */
 #define REDIRECTS_MAX 8
 
-/* A number whose digits are a hash tag of the slot. */
+/* Returns a number whose decimal digits hash to the slot, for use as a hash tag. */
 static uint32_t tag_of(uint16_t slot)
 {
     static uint32_t tags[SLOT_COUNT], next = 1;

@@ -1,4 +1,5 @@
-/* probe.h -- sends a real GET or SET in a simulator and follows its redirects, independently of the facts. */
+/* probe.h -- A probe sends a GET or SET in a simulator and follows its redirects. Tests compare its result with the
+ * prediction of sim/analysis/facts. */
 #ifndef FACTS_PROBE_H
 #define FACTS_PROBE_H
 
@@ -9,9 +10,9 @@
  * unexpected reply RESULT_COUNT. `state` only translates addresses. */
 SlotResult probe_send(Sim *sim, const TraceState *state, SlotRequest request, HostId entry);
 
-/* A client cannot know why it waits. */
+/* Compares a predicted result with a probe's. A client cannot know why it waits, so every wait matches no reply. */
 bool probe_agrees(SlotResult fact, SlotResult real);
-/* Did the facts change to the real result while the request was under way? */
+/* Returns whether the predicted result changed to the probe's result while the request was under way. */
 bool probe_becomes_true(const Sim *sim, const TraceState *before, SlotRequest request, HostId entry,
                         SlotResult real);
 

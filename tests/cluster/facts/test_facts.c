@@ -39,7 +39,7 @@ static void check_request(Sim *sim, const TraceState *state, SlotRequest request
         return;
     }
     if (real.result == RESULT_NO_REPLY)
-        sim_run_until(sim, sim_now(sim) + 2 * BLOCKED_MIN); /* until a block counts */
+        sim_run_until(sim, sim_now(sim) + 2 * BLOCKED_MIN); /* until the trace records the stall */
     if (probe_becomes_true(sim, state, request, entry, real)) {
         totals->changed++;
         return;
@@ -52,7 +52,7 @@ static void check_request(Sim *sim, const TraceState *state, SlotRequest request
            real.result, real.host);
 }
 
-/* Half of the time an open slot, if there is one. */
+/* Returns a random slot, or half of the time a migrating or importing slot, if there is one. */
 static uint16_t pick_slot(const TraceState *state, Rng *rng)
 {
     bool wants_open = rng_below(rng, 2) == 0;
@@ -147,7 +147,7 @@ static void requests_and_losses_are_as_the_facts_say(void)
     CU_ASSERT_TRUE(totals.runs_with_losses * 3 >= runs);
     for (RequestResult result = 0; result < RESULT_COUNT; result++) {
         printf("  %u: %s\n", totals.by_result[result], service_predicate(result));
-        /* A server that loads still reports cluster_state:fail, unless it allows reads then. */
+        /* Not required: a server that loads its data reports cluster_state:fail, unless it allows reads while down. */
         if (result != RESULT_LOADING && result != RESULT_NO_OWNER)
             CU_ASSERT_TRUE(totals.by_result[result] > 0);
     }

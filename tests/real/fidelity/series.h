@@ -1,4 +1,5 @@
-/* series.h -- runs of real servers, our runs with the same fields, and a verdict about each figure. */
+/* series.h -- A Series holds runs measured on real servers and simulated runs with the same fields, so that the
+ * fidelity report can judge whether each measured quantity agrees. */
 #ifndef REAL_FIDELITY_SERIES_H
 #define REAL_FIDELITY_SERIES_H
 
@@ -10,8 +11,8 @@
 typedef struct Series {
     cJSON *file, *again_file;
     const cJSON *runs;
-    /* A median of a dozen runs is uncertain by more than the 5% of T that is asked for. So where again.json
-     * has more runs, the verdict is about all. NULL: it has none. */
+    /* Further measured runs from again.json, or NULL. The median of a dozen runs is uncertain by more than the
+     * tolerance of 5% of the node timeout, so the verdict includes these runs. */
     const cJSON *again;
     cJSON *ours;
     const char *profile; /* of the version that was measured */
@@ -19,19 +20,19 @@ typedef struct Series {
     uint32_t timeout_ms, primaries, replicas;
 } Series;
 
-/* The runs are the list `list` of this file. Prints the heading. */
+/* Reads the measured runs from the JSON array `list` of the oracle file, and prints a heading for the report. */
 Series series_open(const char *file, const char *list);
 void series_close(Series *series);
-/* Begins one of our runs, and gives a field to the last one. */
+/* series_add_run begins a simulated run, and series_note records a value of the latest one. */
 void series_add_run(Series *series);
 void series_note(Series *series, const char *key, double value);
 
 typedef enum Verdict {
-    VERDICT_TIMES, /* ms: the medians within 5% of T, and the distributions alike */
-    VERDICT_MEDIAN, /* ms: the medians only, where the speed of the machine shapes the distribution */
-    VERDICT_RANGE, /* ms: our median lies between the fastest and the slowest real run */
-    VERDICT_EQUAL, /* a count: equal medians */
-    VERDICT_SHARE  /* in how many runs it is above 0: equal within the error of the measurement */
+    VERDICT_TIMES,  /* medians within 5% of the node timeout, and similar distributions */
+    VERDICT_MEDIAN, /* only the median times, where the machine's speed shapes the distribution */
+    VERDICT_RANGE,  /* the simulated median time lies between the fastest and slowest real run */
+    VERDICT_EQUAL,  /* a count: equal medians */
+    VERDICT_SHARE   /* the shares of runs with a value above 0 agree within the sampling error */
 } Verdict;
 
 typedef struct Figure {
@@ -39,7 +40,7 @@ typedef struct Figure {
     Verdict verdict;
 } Figure;
 
-/* A row for each figure that the measured runs have. */
+/* Adds a report row for each of the quantities in `figures` that the measured runs have. */
 void series_compare(const Series *series, const Figure *figures, uint32_t count,
                     FidelityReport *report);
 

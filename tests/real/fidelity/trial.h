@@ -1,7 +1,7 @@
-/* trial.h -- clusters that are treated as the measured one was.
+/* trial.h -- A Trial repeats a measurement of real servers on simulated clusters, in the way in which it was made.
  *
- * A measurement used one cluster for all of its runs: after each, everything came together again, and the next one
- * began at a random phase of the timers. What nodes remember of the run before (protocol.md §6.14) is in the data. */
+ * A measurement used one cluster for all of its runs: after each, the cluster recovered, and the next run began at a
+ * random phase of the timers. So the data include what nodes remember of the previous run (protocol.md §6.14). */
 #ifndef REAL_FIDELITY_TRIAL_H
 #define REAL_FIDELITY_TRIAL_H
 
@@ -17,33 +17,33 @@ typedef struct Trial {
     bool has_quick_ack; /* the kernel did not delay acknowledgements */
     Fixture fixture;
     Rng rng;
-    /* Of the run under way. */
+    /* The trace position and the time at which the current run began. */
     uint64_t mark;
     SimTime start;
-    HostId primaries[TRIAL_HOSTS_MAX]; /* at its start, in a random order */
+    HostId primaries[TRIAL_HOSTS_MAX]; /* at the start of the current run, in a random order */
 } Trial;
 
-/* One run. False when it does not end as it should. */
+/* Plays one run of the measurement. Returns false if it does not end as it should. */
 typedef bool TrialRun(Trial *trial);
 
-/* `seeds` clusters, each with as many runs as were measured, up to 30. Then the rows of the report;
- * the series is closed. */
+/* Simulates `seeds` clusters, each with as many runs as were measured, up to 30. Then adds the rows to the report, and
+ * closes the series. */
 void trial_play(Trial *trial, TrialRun *run, uint32_t seeds, const Figure *figures, uint32_t count,
                 FidelityReport *report);
 
-/* The clock of the run begins anew. */
+/* Makes the current moment the start of the run, from which times are measured and records are searched. */
 void trial_begin(Trial *trial);
 double trial_ms(const Trial *trial, SimTime time);
-/* Notes when the first such record of this run came, at this host or, with HOST_NONE, at any. Returns these ms. */
+/* Stores under `key`, and returns, the ms until the run's first record of this type at `host` (HOST_NONE: any host). */
 double trial_note_first(Trial *trial, const char *key, TraceType type, HostId host);
-/* When a host first knew of a FAIL in this run, by itself or from a message; HOST_NONE: any. */
+/* Returns the ms until `host` (HOST_NONE: any) first marked a node FAIL or received a FAIL message; 0 if it has not. */
 double trial_fail_ms(const Trial *trial, HostId host);
 /* The replica of this primary that has the lowest number, apart from `besides`. */
 HostId trial_replica_of(const Trial *trial, HostId primary, HostId besides);
 uint16_t trial_slot_of(const Trial *trial, HostId primary);
-/* Runs until all that run know that the slot has gone to another owner, looking every 10 ms as the measurement did. */
+/* Runs until all running nodes know the slot's successor to `old`, polling every 10 ms as the measurement did. */
 bool trial_await_heir(Trial *trial, HostId old, uint16_t slot);
-/* Runs until this host is a replica; notes when, and is false after 10 s. */
+/* Runs until the host is a replica, and stores the time under `key`. Returns false 10 s after the start of the run. */
 bool trial_await_replica(Trial *trial, HostId host, const char *key);
 
 #endif

@@ -1,4 +1,4 @@
-/* learner.c -- see learner.h. */
+/* learner.c -- plays a lab for tests, as a learner would (learner.h). */
 #include "tests/scenarios/labs/learner.h"
 
 #include "lua/classroom/work/actions.h"
@@ -12,7 +12,7 @@
 
 #define TICK      (250 * SIM_MS)
 #define TICKS_MAX 800
-#define TASK_MAX  150U /* characters that fit the screen */
+#define TASK_MAX  150U /* the longest task text that fits the screen, in characters */
 #define TEXT_MAX  200U
 
 static bool is(TraceText text, const char *word)

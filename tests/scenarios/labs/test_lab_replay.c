@@ -24,7 +24,7 @@ static GoalSet replay(const WorkRecord *work, const Script *lab, ReplayTiming ti
     return confirmed;
 }
 
-/* As if the learner had worked on a version in which everything takes this much of its present time. */
+/* Replays the learner's work with its times scaled to `percent`, as if from an edition with other timing. */
 static GoalSet replay_scaled(const Learner *learner, uint32_t percent, ReplayTiming timing)
 {
     WorkRecord scaled = {0};
@@ -38,7 +38,7 @@ static GoalSet replay_scaled(const Learner *learner, uint32_t percent, ReplayTim
     return confirmed;
 }
 
-/* On a text of the lab whose node timeout is this much of the present one. */
+/* Replays the learner's work on a copy of the lab whose node timeout is scaled to `percent`. */
 static GoalSet replay_with_timeout(const Learner *learner, const char *path,
                                    const ScriptOptions *options, uint32_t percent)
 {

@@ -92,7 +92,7 @@ static void check(const State *state, Profile profile, const char *source,
     text_deinit(&causes);
 }
 
-/* A recovery comes within twice its estimate and a second. */
+/* Checks that the cluster recovers within twice the estimated time plus one second. */
 static void check_recovery(const State *state, Sim *sim, SimSpan estimate)
 {
     Service *service = mem_alloc(NULL, sizeof(*service));
@@ -156,7 +156,7 @@ static bool has_state(const char *id)
 static void each_cause_has_a_state(void)
 {
     for (int kind = 0; kind < CAUSE_UNKNOWN; kind++) {
-        /* These need node lists (tests/e2e/explain/explain_lists.sh) or a defect (explain_defects.sh). */
+        /* These causes need node lists (tests/e2e/explain/explain_lists.sh) or a server defect (explain_defects.sh). */
         if (kind == CAUSE_SEPARATE_CLUSTERS || kind == CAUSE_WRONG_OWNER ||
             kind == CAUSE_NOT_PROMOTED || kind == CAUSE_UNREACHABLE ||
             kind == CAUSE_CONTRADICTION || kind == CAUSE_REPORTED_ERROR)

@@ -14,7 +14,7 @@
 
 void test_episodes_suite(void);
 
-#define HANGS   (400 * SIM_MS) /* WAITING_MIN and one sampling interval */
+#define HANGS   (400 * SIM_MS) /* a request hangs after WAITING_MIN plus a sampling interval */
 #define MOMENTS 40U
 
 static Episodes *episodes_of(const Trace *trace)
@@ -49,7 +49,7 @@ static void append_story(const Trace *trace, Episodes *episodes, Text *out)
 
 static const struct {
     const char *options, *actions;
-    const char *parts; /* in this order, separated by | */
+    const char *parts; /* expected phrases, in this order, separated by | */
 } STORIES[] = {
     {"", "c.n1:kill() wait '8s' c.n1:restart()",
      "3 primaries share all 16,384 slots, with 3 replicas.|Primary n1 crashes. Requests for 33% of "
@@ -370,7 +370,7 @@ static void a_slot_map_is_old_only_after_a_change_of_owner(void)
     check_reason("", "c.n1:power_off()", "has an old slot map, and asks n1,", true);
 }
 
-/* The winner claims the slot; only its importer ignores that. */
+/* The election's winner claims the slot; only the node that imports the slot ignores that claim. */
 static void a_blocked_import_is_no_partial_failover(void)
 {
     const char *actions = "c.n2:setslot(1, 'importing', c.n1) c.n1:kill()";
@@ -442,7 +442,7 @@ static void reasons_omit_disabled_rules(void)
 
 /* --- random runs --- */
 
-/* The times in which a request hangs, from the records of their ends, which a caption cannot know. */
+/* Finds the periods in which a request hangs, using the later records of their ends, which a caption cannot know. */
 static void find_hanging(const Trace *trace, Stretches *out)
 {
     ClientParts parts = {0};
@@ -490,7 +490,7 @@ typedef struct Coverage {
     uint32_t reassuring, hanging;
 } Coverage;
 
-/* `growing` has read only the records up to each moment. */
+/* Compares the captions of `whole`, which has read the whole trace, with those of `growing`, read up to each moment. */
 static void check_moments(const Trace *trace, Episodes *whole, Episodes *growing,
                           Coverage *coverage)
 {

@@ -70,7 +70,7 @@ static void metrics_follow_their_definitions(void)
         {TEN_WRITES OPEN_SLOT CLOSE_SLOT "wait '11s'", "discarded", 10, 10},
         {"cut(c.n1, replica) " TEN_WRITES "wait '300ms'", "at_risk", 10, 10},
         {"cut(c.n1, replica) " TEN_WRITES "wait '300ms' heal() wait '1s'", "at_risk", 0, 0},
-        /* A primary that has outbid a takeover is no longer replaced. */
+        /* A primary that has reached a higher epoch than a replica's takeover no longer counts as replaced. */
         {TEN_WRITES "wait '1s' isolate(replica) replica:call 'CLUSTER FAILOVER TAKEOVER' "
                     "for _, i in ipairs { 1, 2, 1 } do c[i]:call 'CLUSTER BUMPEPOCH' wait '3s' end "
                     "heal() wait '20s' cut(c.n1, replica) wait '300ms'",
@@ -84,7 +84,7 @@ static void metrics_follow_their_definitions(void)
         {TEN_WRITES "wait '1s' replica:call 'SAVE' c:del_node(replica) replica:kill() c.n1:kill()",
          "discarded", 10, 10},
         {NO_RETRY "c:call('BLPOP', 'q', 2)", "outage_s", 0, 0},
-        /* The two corrections of released metrics. */
+        /* `down` ignores nodes that have not joined, and `failover` measures a manual failover from its command. */
         {"local new = node {} wait '5s' c:add_node(new) wait '5s' c:del_node(new) wait '5s'",
          "down", 0, 0},
         {"isolate(replica) wait '9s'", "down", 5, 7},

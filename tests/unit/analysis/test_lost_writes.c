@@ -1,4 +1,5 @@
-/* test_lost_writes.c -- the ledger, which keeps no write, beside the definition applied to all writes. */
+/* test_lost_writes.c -- compares the ledger, which stores no writes, with the definition of loss applied to each
+ * write. */
 #include "sim/analysis/check/ledger.h"
 #include "sim/base/rng.h"
 #include "sim/trace/record.h"
@@ -21,7 +22,7 @@ typedef struct History {
     uint64_t finals[KEYS]; /* 0: the key does not exist */
 } History;
 
-/* Overlapping writes with any end. A final value may be that of any write, or of none. */
+/* Generates overlapping writes with random outcomes. A key's final value may be that of any write, or of none. */
 static History draw_history(Rng *rng)
 {
     History history;
@@ -61,7 +62,7 @@ static bool is_acked(const Write *write)
     return write->end == WRITE_ACKED || write->end == WRITE_REPEATED;
 }
 
-/* Every write that may have left the final value is acknowledged, and ended before this one was sent. */
+/* An acked write is lost if all writes that may have left the final value were acked before it was sent. */
 static bool is_lost(const History *history, const Write *write)
 {
     uint64_t final = history->finals[write->key];

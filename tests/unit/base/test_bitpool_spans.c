@@ -10,7 +10,7 @@
 #define BITS  1024u
 #define WORDS BITSET_WORDS(BITS)
 
-/* Mostly ranges that end at or near the border of a word; sometimes enough noise to need a bitmap. */
+/* Returns a random word of a set: mostly part of a long run of bits, sometimes noise that forces a bitmap. */
 static uint64_t draw_word(Rng *rng)
 {
     uint32_t kind = rng_below(rng, 40);
@@ -53,7 +53,7 @@ static void sets_are_equal_outside_their_difference(void)
 
         for (uint32_t i = 0; i < WORDS; i++) before[i] ^= after[i];
         WordSpan least = bitset_span(before, WORDS);
-        bool is_whole = span.first == 0 && span.end == WORDS; /* as it is for bitmaps */
+        bool is_whole = span.first == 0 && span.end == WORDS; /* bitmaps give the whole span */
         CU_ASSERT(is_whole || (span.first == least.first && span.end == least.end));
         for (uint32_t i = 0; i < WORDS; i++)
             CU_ASSERT(before[i] == 0 || (i >= span.first && i < span.end));

@@ -12,7 +12,7 @@
 
 #define BUFFER_SIZE 80
 
-/* For every size of the buffer: the same result, the same bytes, and none written beyond it. */
+/* Checks, for every buffer size, that format_into gives snprintf's result and bytes, and writes nothing beyond them. */
 static void expect_like_snprintf(const char *format, ...) __attribute__((format(printf, 1, 2)));
 static void expect_like_snprintf(const char *format, ...)
 {
@@ -56,7 +56,7 @@ static void strings_end_at_their_nul_or_precision(void)
     expect_like_snprintf("%.*s", -1, "whole");
 }
 
-/* The arguments before such a conversion are read a second time. */
+/* vsnprintf takes over at a conversion that format_into lacks, and must read the earlier arguments a second time. */
 static void other_conversions_go_to_the_library(void)
 {
     expect_like_snprintf("%s %u %03u", "padded", 1u, 7u);

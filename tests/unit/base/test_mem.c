@@ -78,7 +78,7 @@ static uint32_t count_other_than(const unsigned char *bytes, size_t size, unsign
     return count + (bytes[size - 1] != value);
 }
 
-/* Their pages are released while they move, and when they are freed. */
+/* The pages of large blocks are released while the blocks move, and when they are freed. */
 static void large_blocks_keep_their_bytes_and_come_back_zero(void)
 {
     size_t size = ((size_t)17 << 20) + 5;

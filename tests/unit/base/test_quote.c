@@ -19,7 +19,7 @@ void test_quote_suite(void);
 
 /* --- random texts --- */
 
-/* Random bytes alone would rarely form what is special in one of the languages. */
+/* Mixes in pieces that are special in Lua, sh, JSON, CSV or a terminal, which random bytes alone would rarely form. */
 static void random_text(Rng *rng, bool with_nul, Text *text)
 {
     static const char *const pieces[] = {"\"",
@@ -117,7 +117,7 @@ static bool is_utf8(Slice text)
 
 /* --- Lua --- */
 
-/* Through the whole loader of scenarios, which also corrects curly quotation marks. */
+/* Reads the quoted texts back through the whole scenario loader, which also corrects curly quotation marks. */
 static void check_lua(const Text texts[TEXTS])
 {
     Text source = {0};
@@ -178,7 +178,7 @@ static void any_bytes_survive_the_shell(void)
 
 /* --- CSV --- */
 
-/* One field of RFC 4180 that ends at any usual separator; returns the bytes that it takes. */
+/* Reads one CSV field (RFC 4180) that ends at any usual separator. Returns the number of bytes consumed. */
 static uint32_t read_field(Slice text, Text *field)
 {
     bool in_quotes = false;

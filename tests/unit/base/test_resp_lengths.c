@@ -1,4 +1,4 @@
-/* test_resp_lengths.c -- the lines with numbers in a request: the usual ones have a short path. */
+/* test_resp_lengths.c -- the length lines of a RESP request, for whose usual forms the parser has a fast path. */
 #include "sim/base/resp/resp.h"
 #include "tests/support/lone_node.h"
 

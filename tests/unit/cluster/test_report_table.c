@@ -12,8 +12,8 @@
 void test_report_table_suite(void);
 
 #define REPORTERS 4
-#define FIRST     (LONE_SELF + 1) /* of the reporters and the peers */
-#define VALID_MS  4000            /* 2T */
+#define FIRST     (LONE_SELF + 1) /* the lowest node number of the reporters and the peers */
+#define VALID_MS  4000            /* reports expire after twice the node timeout */
 
 typedef struct Trial {
     LoneNode *lone;
@@ -69,7 +69,7 @@ static void check_count(Trial *trial, NodeId peer)
     trial->wrong += failure_report_count(trial->lone->node, peer, &trial->lone->env) != valid;
 }
 
-/* A message names one node or many. Single ones give a tile as many different times as it has cells. */
+/* Applies a message about one node or 40. Messages about one node give each cell of a ReportTile a time of its own. */
 static void take_message(Trial *trial, Rng *rng)
 {
     LoneNode *lone = trial->lone;

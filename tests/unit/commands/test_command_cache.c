@@ -1,4 +1,5 @@
-/* test_command_cache.c -- the cache of rows against command_resolve, and command_key_count against command_keys. */
+/* test_command_cache.c -- the command lookup cache against command_resolve, and command_key_count against
+ * command_keys. */
 #include "sim/base/rng.h"
 #include "sim/commands/command_cache.h"
 #include "tests/support/lone_node.h"

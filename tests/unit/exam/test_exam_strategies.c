@@ -1,4 +1,4 @@
-/* test_exam_strategies.c -- under rules 2, a student who inspects passes and one who guesses fails the exam.
+/* test_exam_strategies.c -- under version 2 of the exam's rules, a student who inspects passes; one who guesses fails.
  *
  * THOROUGH=1 plays seeds 1 to 100, and prints how many each strategy passes. */
 #include "lua/classroom/exam/causes.h"
@@ -27,7 +27,7 @@ static Session begin(uint64_t seed)
     return session;
 }
 
-/* Returns the points. */
+/* Ends the exam, frees the session, and returns the points. */
 static uint32_t finish(Session *session)
 {
     exam_give_up(session->exam);
@@ -53,7 +53,7 @@ __attribute__((format(printf, 2, 3))) static bool type(Session *session, const c
 
 /* --- a student who reads only the replies, and applies the remedies of the course --- */
 
-/* Nodes are numbers from 1 on. */
+/* Runs an inspection command of the exam on a node (1 is n1), and returns the reply. */
 static const char *inspect(Session *session, const char *what, int node)
 {
     CU_ASSERT_TRUE_FATAL(type(session, "%s n%d", what, node));
@@ -104,7 +104,7 @@ static bool solve_failed_primary(Session *session, const char *list, int primary
                   "n:firewall { bus = 'open' } n:failover { force = true }");
 }
 
-/* False if nothing is wrong with this shard. */
+/* Inspects a shard, and submits its diagnosis and repair. Returns false if nothing is wrong with the shard. */
 static bool solve_shard(Session *session, const char *list, int primary)
 {
     char row[ROW_SIZE], remedy[ROW_SIZE];
@@ -143,7 +143,7 @@ static bool solve(Session *session)
     return false;
 }
 
-/* Without THOROUGH, the first seed of each cause. */
+/* Without THOROUGH, only the first seed of each cause is played. */
 static void inspections_lead_to_a_pass(void)
 {
     uint32_t seen[EXAM_CAUSES] = {0}, passed = 0, lowest = EXAM_MOST;
@@ -171,7 +171,7 @@ static void inspections_lead_to_a_pass(void)
 #define CONFIGURE_ALL(setting)                                                                     \
     ON_ALL("each:call 'CONFIG SET " setting "' each:call 'CONFIG REWRITE'")
 
-/* n is the faulty node, and `other` the other node of its shard. */
+/* In these scripts, n is the faulty node, and `other` is the other node of its shard. */
 static const struct {
     uint32_t seed;
     const char *script;
@@ -253,7 +253,7 @@ static bool diagnose(Session *session, uint32_t choice)
                 choice % EXAM_HOSTS + 1);
 }
 
-/* The choice that is right most often in SEEDS seeds, and how often. */
+/* Returns the diagnosis that is right most often in SEEDS seeds from `first` on. *count is how often. */
 static uint32_t best_guess(uint64_t first, uint32_t *count)
 {
     uint32_t counts[EXAM_CHOICES] = {0}, best = 0;
@@ -302,8 +302,8 @@ static bool passes(uint64_t seed, uint32_t first, uint32_t count, const char *re
     return finish(&session) >= EXAM_PASS;
 }
 
-/* Every seed shows the same for free, so the best guess from that is the best fixed guess. The guessers are even
- * given the right repair. */
+/* Without inspections, every seed looks the same, so no guess beats the best fixed guess. The guessers are even given
+ * the right repair. */
 static void blind_strategies_fail(void)
 {
     Text first_shown = {0};
@@ -373,7 +373,7 @@ static void reading_is_no_action(void)
     }
 }
 
-/* The sign that the incident closed-bus-port teaches. In seed 1, the client port of n3 is closed. */
+/* The incident closed-bus-port teaches this symptom. In seed 1, the client port of n3 is closed. */
 static void a_closed_client_port_sets_no_flag(void)
 {
     Session session = begin(1);

@@ -1,5 +1,5 @@
 /* test_poll.c -- wait_until skips calls of its condition only where that changes nothing (lua/host/poll.h): each script
- * must give the same trace as by the long way, which makes every call and keeps no answer. */
+ * must give the same trace as without this optimization, when every call is made and no answer is cached. */
 #include "lua/host/bytecode.h"
 #include "lua/host/host.h"
 #include "sim/world/world.h"
@@ -16,7 +16,7 @@ typedef struct Played {
     lua_Integer calls; /* of probe() */
 } Played;
 
-/* probe(): false. It is declared read-only, so that its count shows how often a condition was called. */
+/* probe() returns false and counts its calls. It is declared read-only, so that wait_until may skip calls. */
 static int l_probe(lua_State *L)
 {
     ++*(lua_Integer *)lua_touserdata(L, lua_upvalueindex(1));
@@ -182,7 +182,7 @@ static void a_line_of_the_user_is_seen_by_a_waiting_condition(void)
     script_destroy(script);
 }
 
-/* As slotscope drill does it. */
+/* Runs the shared warm-up and then the fault, as slotscope drill does. Returns the hash of the trace. */
 static uint64_t play_after_warm_up(const char *source, const char *fault)
 {
     Error err = {{0}};
@@ -199,7 +199,7 @@ static uint64_t play_after_warm_up(const char *source, const char *fault)
     return hash;
 }
 
-/* A drill keeps its last result until a revision changes. */
+/* A drill caches its last result until the simulator's state changes (sim/world/query/revision.h). */
 static void a_drill_gives_the_same_result(void)
 {
     static const char *const faults[] = {"n1", "n1 n2", "zone a", "restart", "rolling", "power"};

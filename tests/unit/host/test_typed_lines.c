@@ -36,7 +36,7 @@ static void type(ScriptRun *run, const char *lines, SimSpan span)
     text_deinit(&lua);
 }
 
-/* Each record is written as "kind:text|". */
+/* Returns whether the run's TERMINAL records, each written as "kind:text|", end with `records`. */
 static bool ends_with(const ScriptRun *run, const char *records)
 {
     Text all = {0};

@@ -10,12 +10,12 @@
 #define KEPT_SIZE   60000
 
 typedef struct Model {
-    uint64_t offsets[PIECE_COUNT + 1]; /* before each piece */
+    uint64_t offsets[PIECE_COUNT + 1]; /* the replication offset before each piece */
     size_t places[PIECE_COUNT + 1];    /* of each piece in `packed` */
     ByteWriter packed;
 } Model;
 
-/* A PING, a command, or one that is larger than a block. */
+/* Appends a random piece to the replication stream and the model: a PING, a small command, or one over a block. */
 static void add_piece(Repl *repl, Model *model, uint32_t index, NodeEnv *env)
 {
     static char letters[20000];

@@ -12,7 +12,7 @@
 void test_footprint_suite(void);
 
 #define TOLERANCE_PERCENT 15
-#define SPREAD_KEYS       4000 /* as in memory.py: the slots that they use matter */
+#define SPREAD_KEYS       4000 /* as in memory.py, because the number of slots in use matters */
 
 typedef struct Measurement {
     long bytes[4]; /* used_memory and MEMORY USAGE of Redis, then of Valkey */

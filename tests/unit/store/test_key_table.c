@@ -9,11 +9,11 @@
 
 static Slice name_of(uint32_t number, char *buffer, size_t size)
 {
-    /* Few tags, so that a place often has several keys of one slot. */
+    /* Few hash tags, so that a bucket often has several keys of one slot. */
     return (Slice){buffer, (uint32_t)format_into(buffer, size, "{%u}%u", number % 7, number)};
 }
 
-/* The plain way to fill a new table: slot by slot, each key in front of its place. `newest` came afterwards. */
+/* Checks the order of a rebuilt table: keys go in slot by slot, each at the head of its bucket, and `newest` last. */
 static void expect_rebuilt_by_slots(const Keyspace *keys, const Key *newest)
 {
     uint32_t places = keyspace_places(keys);

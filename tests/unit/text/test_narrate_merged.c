@@ -43,7 +43,7 @@ typedef struct Statement {
 
 typedef ARRAY_OF(Statement) Statements;
 
-/* The first group has the hosts, and the second the peers. */
+/* The patterns of the log's sentences. The first group of a pattern matches the hosts, and the second the peers. */
 static const struct {
     Kind kind;
     const char *pattern;
@@ -68,7 +68,7 @@ typedef struct Log {
     Statements said, events;
     Text text;
     Script *script;
-    bool is_shortened; /* some list is only counted */
+    bool is_shortened; /* some sentence has an abridged list of nodes */
 } Log;
 
 /* --- reading --- */
@@ -99,7 +99,7 @@ static void read_sentence(void *context, SimTime time, const char *text, Style s
             Statement said = {sentences[i].kind, time, read_list(at, match[1]),
                               read_list(at, match[2]),
                               share ? (uint32_t)strtoul(share + strlen(", in "), NULL, 10) : 0};
-            if (said.hosts == 0) { /* the sentence does not name them */
+            if (said.hosts == 0) { /* the sentence names no hosts */
                 said.hosts = UINT32_MAX;
                 said.pairs = (uint32_t)__builtin_popcount(said.peers);
             }
@@ -214,7 +214,7 @@ static bool leads_to(const Statement *cause, const Statement *effect)
     }
 }
 
-/* The event has a sentence, and each of its causes has an earlier one. */
+/* Returns whether the event has a sentence, and each of its causes has an earlier sentence. */
 static bool is_in_order(const Log *log, uint32_t index)
 {
     const Statement *effect = &log->events.items[index];

@@ -124,13 +124,13 @@ static void a_failover_is_measured_from_its_cause(void)
         /* An earlier fault of another node is not the cause. */
         {"c.n6:kill() wait '5s' c.n1:slow(1000) c.n1:call('EVAL', 'for i = 1, 50000 do end', '0')",
          10 * SIM_SEC},
-        /* Nor is a later one, nor the end of one. */
+        /* A later fault is not the cause, nor is the end of a fault. */
         {"c.n1:kill() wait '1s' c.n6:kill()", 5 * SIM_SEC},
         {"c.n1:power_off() wait '1s' c.n6:fill_disk() c.n5:set_clock { ahead = '1ms' }",
          5 * SIM_SEC},
         {"c.n1:freeze() wait '1s' link(c.n2, c.n3, { latency = '1ms' }) c.n5:slow(2)", 5 * SIM_SEC},
         {"c.n1:slow(2) wait '1s' isolate(c.n1) wait '500ms' c.n1:slow(1)", 6 * SIM_SEC},
-        /* Nor one of the primary that ended in time. */
+        /* A fault of the primary that ended in time is not the cause. */
         {"c.n1:freeze() wait '100ms' c.n1:thaw() wait '2900ms' c.n1:kill()", 8 * SIM_SEC},
         {"isolate(c.n1) wait '900ms' c.n1:kill()", 5 * SIM_SEC},
         {"link(c.n1, { c.n2, c.n3, c.n4, c.n5, c.n6 }, { latency = '5s' }) wait '1s' "

@@ -57,7 +57,7 @@ static void the_first_bytes_stay_in_memory(void)
     spill_destroy(spill);
 }
 
-/* The file as it was at an earlier fork: a child of that moment appends at the offset of "later". */
+/* Acts as a child forked when the file had 6 bytes: it appends at the offset where the parent wrote "later". */
 static void write_in_child(void *state, Text *result)
 {
     char first[6], own[6];
@@ -169,7 +169,7 @@ static bool has_sums(const Tally *tally, uint32_t from, uint32_t to,
     return is_right && sums[0] == 0;
 }
 
-/* With the smaller limit, ticks become longer while their counts are in the spill. */
+/* With the smaller limit, the tally merges its time buckets while their counts are spilled. */
 static void a_tally_reads_its_counts_from_the_spill(void)
 {
     static const uint32_t limits[] = {TALLY_COUNTS_MAX, 40000};
@@ -201,7 +201,7 @@ static void a_tally_reads_its_counts_from_the_spill(void)
 
 /* --- whole runs --- */
 
-/* Everything is asked for the first time at the end, long after it has happened. */
+/* A script that first asks for metrics, the ledger and a log at its end, long after the events. */
 static const char late_questions[] =
     "local c = cluster { primaries = 3, replicas = 1, node_timeout = '1s', formed = true }\n"
     "local shop = c:client { rate = 1000, keys = 'k:{1..100000}', mix = { set = 3, get = 1 } }\n"

@@ -115,7 +115,7 @@ static void opened_file_is_the_trace_as_far_as_it_is_intact(void)
     bytes_deinit(&stored);
 }
 
-/* Is only the last keyframe refused, and only when it is asked for? */
+/* Checks that only the file's last keyframe is refused, with `words` in the error, and only when it is asked for. */
 static void check_last_keyframe(const ByteWriter *file, const char *words)
 {
     Error err = {{0}};
@@ -173,7 +173,7 @@ static void forge(TraceState *state, Forgery forgery)
     CU_FAIL("no process knows another node");
 }
 
-/* The first random trace at whose end a process knows another node; each new type of record changes which that is. */
+/* Returns the first random trace that ends with a process knowing another node. New record types change its seed. */
 static Trace *trace_with_beliefs(TraceState *state)
 {
     for (uint64_t seed = 2;; seed++) {
@@ -257,7 +257,7 @@ static void very_regular_block_can_be_read_again(void)
     mem_free(NULL, zeros, SIZE);
 }
 
-/* Two hosts, of which the first runs, and then this record. */
+/* Checks that the record `belief` is refused with `words`, in a trace of two hosts of which only the first runs. */
 static void check_refused_belief(TraceRecord belief, const char *words)
 {
     Error err = {{0}};

@@ -20,7 +20,7 @@ static SpillFile *open_memory(void)
     return mem_alloc(NULL, sizeof(SpillFile));
 }
 
-/* It is soon full, so that some packed blocks stay in the trace. */
+/* This spill device is soon full, so that some packed blocks stay in the trace. */
 static bool write_memory(SpillFile *file, uint64_t offset, const void *bytes, size_t size)
 {
     if (offset > 100000) return false;
@@ -47,7 +47,7 @@ typedef struct Pair {
     Trace *plain, *packed;
 } Pair;
 
-/* Appends the same records and keyframes to both. */
+/* Appends the same records and keyframes to the plain and the packed trace, until they have `count` records. */
 static void grow(Pair *pair, uint64_t count, uint64_t salt)
 {
     char chars[TEXT_MAX];

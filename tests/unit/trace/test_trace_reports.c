@@ -14,7 +14,7 @@
 
 void test_trace_reports_suite(void);
 
-#define NODES 150 /* three words */
+#define NODES 150 /* a set of them takes three 64-bit words */
 #define WORDS BITSET_WORDS(NODES_MAX)
 
 /* clang-format off */
@@ -89,7 +89,7 @@ static uint64_t append(Run *run, TraceRecord record)
     return record.seq;
 }
 
-/* A process runs on the first of NODES hosts. */
+/* Starts a trace with NODES hosts, of which only the first runs a process. */
 static void begin(Run *run)
 {
     TraceHeader header = {.level = 1};

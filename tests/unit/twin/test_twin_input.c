@@ -1,4 +1,4 @@
-/* test_twin_input.c -- a twin takes each line of its input, or names it in its account (sim/twin).
+/* test_twin_input.c -- a twin uses each line of its input, or reports that it has not (sim/twin).
  *
  * samples/topology has the replies of real servers on loopback, taken after one primary of each cluster was killed. */
 #include "sim/twin/twin.h"
@@ -18,7 +18,7 @@ void test_twin_input_suite(void);
 #define C "cccccccccccccccccccccccccccccccccccccccc"
 #define D "dddddddddddddddddddddddddddddddddddddddd"
 
-/* n3 follows n1 and n4 follows n2, each in the other subnet. */
+/* n3 replicates n1 and n4 replicates n2; each replica is in the other subnet than its primary. */
 #define LINE_1 A " 10.0.1.1:6379@16379 myself,master - 0 0 1 connected 0-8000"
 #define LINE_2 B " 10.0.2.1:6379@16379 master - 0 0 2 connected 8001-16383"
 #define LINE_3 C " 10.0.2.2:6379@16379 slave " A " 0 0 1 connected"

@@ -22,7 +22,7 @@ static void an_edition_ignores_the_encoding(void)
     work_deinit(&changed);
 }
 
-/* Letters: r is a right answer, w a wrong one, and s shows the solution. */
+/* Checks the mark after the actions in `letters`: r is a right answer, w a wrong one, and s shows the solution. */
 static void expect_mark(WorkQuestionKind kind, const char *letters, WorkState state, uint32_t tries)
 {
     static const WorkEntryKind answers[] = {WORK_PREDICTION, WORK_TRY, WORK_ANSWER, WORK_CARD};

@@ -9,7 +9,7 @@
 
 void test_gate_network_suite(void);
 
-#define N1 1u /* as a group of hosts; it owns the key "b" */
+#define N1 1u /* n1 as a bit mask of hosts; it owns the key "b" */
 #define N2 2u
 #define MB (UINT64_C(1) << 20)
 
@@ -61,7 +61,7 @@ static bool answers(Fixture *fixture, uint32_t conn, SimSpan within)
     return strcmp(ask(fixture, conn, "PING\r\n", within).text, "+PONG\r\n") == 0;
 }
 
-/* The machine that stands for the real clients of a program, as a group of hosts. */
+/* Adds the machine that stands for the real clients of a program, and returns it as a bit mask of hosts. */
 static uint64_t machine_for(Fixture *fixture, const char *program)
 {
     Command add = {.kind = CMD_CLIENT_ADD,
@@ -104,7 +104,7 @@ static void power_failure_is_silence_and_then_a_reset(void)
     CU_ASSERT_FALSE(sim_gate_can_write(fixture.sim, busy));
 
     fixture_command(&fixture, CMD_START, 0);
-    CU_ASSERT_TRUE(ask(&fixture, busy, "", 4 * SIM_SEC).last.reset); /* by its retransmission */
+    CU_ASSERT_TRUE(ask(&fixture, busy, "", 4 * SIM_SEC).last.reset); /* on a retransmission */
     CU_ASSERT_EQUAL(sim_gate_port(fixture.sim, 0), GATE_PORT_OPEN);
     CU_ASSERT_TRUE(ask(&fixture, idle, "PING\r\n", SIM_MS).last.reset); /* only when it sends */
     check_replay_and_close(&fixture);
@@ -150,7 +150,7 @@ static void latency_delays_each_direction(void)
 
     CU_ASSERT_TRUE(is_silent(ask(&fixture, conn, "PING\r\n", 50 * SIM_MS)));
     CU_ASSERT_EQUAL(sim_gate_intake(fixture.sim, conn),
-                    GATE_READY); /* for the rest of a pipeline */
+                    GATE_READY); /* the rest of a pipeline may follow at once */
     CU_ASSERT_TRUE(is_silent(ask(&fixture, conn, "", 149 * SIM_MS)));
     CU_ASSERT_STRING_EQUAL(ask(&fixture, conn, "", 3 * SIM_MS).text, "+PONG\r\n");
     fixture_close(&fixture);

@@ -29,7 +29,7 @@ static const Trace *trace_of(const ScriptRun *run)
 
 /* --- keys --- */
 
-/* "n1 stored tea; n4 replicated tea n1; ", with "-" for a key that does not exist. */
+/* Appends the changes of watched keys, as in "n1 stored tea; n4 replicated tea n1; ". "-" means no such key. */
 static void append_changes(const Trace *trace, Text *out)
 {
     for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
@@ -138,7 +138,7 @@ static void a_heartbeat_names_the_nodes_that_are_new(void)
     script_run_close(&run);
 }
 
-/* The sums of all samples, and the client's own count of requests. */
+/* Runs a client, and returns the sums of n1's load samples. *requests is the client's own count of requests. */
 static TraceLOAD_SAMPLED load_of(uint32_t loops, uint32_t weight, uint64_t *requests,
                                  uint32_t *samples)
 {
@@ -197,7 +197,7 @@ static void load_samples_agree_with_the_client(void)
 typedef struct Reader {
     const Trace *trace;
     uint64_t seq;
-    ARRAY_OF(uint64_t) numbers; /* by record: its number if no watched record were there; else 0 */
+    ARRAY_OF(uint64_t) numbers; /* each record's number without the watched records, which get 0 */
     uint64_t kept;
     uint32_t watched[TRACE_TYPE_COUNT];
 } Reader;

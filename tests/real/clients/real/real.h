@@ -1,8 +1,5 @@
-/* real.h -- real client libraries on loopback: their process, and sockets for the servers of a story.
- *
- *   library.c  the process: command lines in, a line for each that has ended out
- *   play.c     the sockets, and a story from beginning to end
- *   main.c     build/habits */
+/* real.h -- These functions run a real client library in a child process, against mock servers on loopback that play a
+ * story (policies.h). The process reads one command per line, and writes a line when a command has ended. */
 #ifndef REAL_CLIENTS_REAL_REAL_H
 #define REAL_CLIENTS_REAL_REAL_H
 
@@ -11,20 +8,20 @@
 #include <sys/types.h>
 
 typedef struct Library {
-    const char *name; /* as the policy */
+    const char *name; /* the name of its policy in sim/client/policies.def */
     char version[24];
     const char *driver; /* a program given with --driver, or NULL */
     pid_t pid;
     int in, out; /* its standard input, and its standard output */
 } Library;
 
-/* Is the library here? Fills in its version. */
+/* Returns whether the library is installed, and fills in its version. */
 bool library_find(Library *library);
 bool library_start(Library *library, const Story *story, uint16_t port);
 void library_say(const Library *library, const char *command);
 void library_stop(Library *library);
 
-/* False with a sentence on stderr. */
+/* Plays the story with the real library, and writes its transcript. On failure, prints an error and returns false. */
 bool real_play(Library *library, const Story *story, Text *transcript);
 
 #endif

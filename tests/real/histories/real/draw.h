@@ -1,8 +1,5 @@
-/* draw.h -- what the parts that draw the steps of a story share.
- *
- *   steps.c          the cluster; data, failovers, restarts, slots, membership; the choice of a step
- *   steps_shards.c   empty primaries, nodes that join again, atomic migrations
- *   steps_clients.c  subscribers, and maxmemory */
+/* draw.h -- This header has what the generators of random story steps (steps*.c) share: a Guess, which tracks the
+ * likely roles and slot owners so that most steps make sense, and functions for random choices. */
 #ifndef REAL_HISTORIES_REAL_DRAW_H
 #define REAL_HISTORIES_REAL_DRAW_H
 
@@ -37,7 +34,7 @@ static inline uint32_t running(Guess *guess)
     return node;
 }
 
-/* A running node of this role, mostly. */
+/* Returns a random node that probably runs and has this role; it gives up after 20 attempts. */
 static inline uint32_t with_role(Guess *guess, bool replica)
 {
     uint32_t node = running(guess);
@@ -64,7 +61,7 @@ static inline const char *pick(Guess *guess, const char *const *texts, uint32_t 
     pick(guess, (const char *const[]){__VA_ARGS__},                                                \
          (uint32_t)(sizeof((const char *const[]){__VA_ARGS__}) / sizeof(const char *)))
 
-/* "$" in a pattern is a tag, "#" a number. */
+/* Appends the pattern, with the hash tag in place of each "$" and a random number in place of each "#". */
 static inline void append_data(Guess *guess, uint32_t tag, const char *pattern, Text *out)
 {
     for (; *pattern; pattern++) {
@@ -74,7 +71,7 @@ static inline void append_data(Guess *guess, uint32_t tag, const char *pattern, 
     }
 }
 
-/* Each appends one or several acts. */
+/* Appends one or several actions to a story step. */
 typedef void StepMaker(Guess *guess, Text *out);
 
 StepMaker step_give_slot, step_empty_primary, step_join_again, step_change_shard, step_migrate;

@@ -1,11 +1,5 @@
-/* real.h -- stories on real redis-servers, beside virtual nodes: `make stories`.
- *
- *   steps.c    a story drawn from a seed (draw.h)
- *   servers.c  the side of the real servers
- *   relay.c    a port that can be closed without a word
- *   duel.c     both sides play a story; the shortest one that still shows a difference
- *   verdict.c  whether a difference repeats; what is printed and kept of it
- *   main.c     many stories, several at once; what is left behind is cleaned up */
+/* real.h -- These functions make up `make stories`: they play random stories (histories.h) on real redis-servers beside
+ * virtual nodes, check whether a difference repeats, and shorten the story that shows it. */
 #ifndef REAL_HISTORIES_REAL_REAL_H
 #define REAL_HISTORIES_REAL_REAL_H
 
@@ -21,29 +15,28 @@ void story_draw(Story *story, uint64_t seed, const char *profile);
 
 #define SITE_PORTS 20
 
-/* Where the servers of one job run. */
+/* The folder and the ports for the real servers of one of the parallel jobs. */
 typedef struct Site {
     const char *folder;
     uint16_t port; /* the first of its SITE_PORTS */
 } Site;
 
 typedef struct Servers {
-    Side side; /* first: it is a Side */
+    Side side; /* must be first, so that a Side pointer can be cast to a Servers */
     Real *reals[STORY_NODES_MAX];
     Wire wires[STORY_NODES_MAX][LINE_COUNT];
-    pid_t relays[STORY_NODES_MAX]; /* before the bus of those that close it; 0: none */
+    pid_t relays[STORY_NODES_MAX]; /* proxies for the bus ports that the story closes; 0: none */
 } Servers;
 
-/* Starts the cluster of a story in new directories at the site. False with a sentence on stderr.
- */
+/* Starts the story's cluster on real servers, in new directories. On failure, prints an error and returns false. */
 bool servers_open(Servers *servers, const Story *story, const Site *site);
-void servers_logs(const Servers *servers, Text *out); /* each line after the letter of its node */
+void servers_logs(const Servers *servers, Text *out); /* prefixes each line with A, B, ... */
 void servers_close(Servers *servers);
-uint64_t clock_ms(void); /* of this machine, from some beginning */
+uint64_t clock_ms(void); /* the machine's time since an arbitrary origin */
 
 /* --- relay.c --- */
 
-/* A process that passes on to the port `bus` what comes to *port; SIGSTOP closes it. -1: none. */
+/* Starts a process that forwards a new port, *port, to the port `bus`; SIGSTOP blocks it. Returns -1 on error. */
 pid_t relay_start(uint16_t bus, uint16_t *port);
 void relay_stop(pid_t pid);
 
@@ -63,15 +56,15 @@ typedef struct Difference {
 } Difference;
 
 void difference_deinit(Difference *difference);
-/* Plays the steps of `story` on both sides until something differs that virtual nodes do not do in
- * `attempts` other runs either. Replaces what `result` holds. */
+/* Plays the story on real servers and virtual nodes, until a step has a real result that the virtual nodes do not
+ * reproduce in `attempts` further runs. Replaces what `result` holds. */
 Outcome duel(const Story *story, const Site *site, uint32_t attempts, Difference *result);
-/* Leaves out one step after the other as long as a difference remains, in at most `plays` plays. */
+/* Removes each step of the story without which a difference remains, playing the story at most `plays` times. */
 void shorten(Difference *difference, const Site *site, uint32_t attempts, uint32_t plays);
 
 /* --- verdict.c --- */
 
-/* What a story's process ends with. */
+/* The verdict on a story, with which the process that played it exits. */
 typedef enum End {
     END_ALIKE,
     END_DIFFERENT,
@@ -86,14 +79,13 @@ typedef enum End {
 
 typedef struct Trial {
     Site site;
-    const char *keep; /* a folder for the recordings; NULL: none */
-    const char
-        *shared;     /* a folder of all jobs, where they note the differences that they shorten */
-    uint32_t plays;  /* for deciding whether a difference repeats; at most PLAYS_MAX */
-    uint32_t shrink; /* plays for shortening a story that differs */
+    const char *keep;   /* a folder for the recordings; NULL: none */
+    const char *shared; /* a folder in which all jobs note which differences they shorten */
+    uint32_t plays;     /* for deciding whether a difference repeats; at most PLAYS_MAX */
+    uint32_t shrink;    /* plays for shortening a story that differs */
 } Trial;
 
-/* Plays a story, and again if it differs; prints what differs. */
+/* Plays a story on real servers and virtual nodes, and again if they differ. Prints what differs. */
 End verdict_play(const Story *story, const Trial *trial);
 /* Plays a recording on virtual nodes only. */
 End verdict_follow(const Story *story);

@@ -1,13 +1,13 @@
 /* steps_clients.c -- steps with subscribers, and with a limit on memory (draw.h). */
 #include "tests/real/histories/real/draw.h"
 
-/* The tag of all sharded channels of a story, so that publishers and subscribers meet. */
+/* Returns the hash tag of all sharded channels of a story. It is fixed, so that subscribers get what is published. */
 static uint32_t channel_tag(const Guess *guess)
 {
     return (uint32_t)(guess->story->seed % TAGS);
 }
 
-/* Mostly a node of the shard that has this tag: its primary or a replica. */
+/* Returns a random node, most likely the primary or a replica of the shard that owns this hash tag. */
 static uint32_t in_shard(Guess *guess, uint32_t tag)
 {
     uint32_t node = running(guess);

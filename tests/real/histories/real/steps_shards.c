@@ -16,13 +16,13 @@ static uint32_t other_primary(Guess *guess, uint32_t node)
     return other;
 }
 
-/* A primary that began without slots, if there is one, and otherwise any. */
+/* Returns the primary of a shard that began without slots, if there is one, and otherwise a random primary. */
 static uint32_t small_primary(Guess *guess)
 {
     return guess->story->empty > 0 ? guess->primary[0] : with_role(guess, false);
 }
 
-/* A tag of the primary that began without slots, if it has one: that may be its last slot. */
+/* Returns a hash tag of the primary that began without slots (perhaps its last slot), or else a random tag. */
 static uint32_t draw_tag(Guess *guess)
 {
     for (uint32_t tag = 0; guess->story->empty > 0 && tag < TAGS; tag++)
@@ -36,7 +36,7 @@ static uint32_t draw_target(Guess *guess, uint32_t from)
     return to == from ? other_primary(guess, from) : to;
 }
 
-/* One slot with all its keys, as redis-cli moves it, to an empty primary or back. */
+/* Appends a step that moves one slot with all its keys as redis-cli does, preferably to an empty primary or back. */
 void step_give_slot(Guess *guess, Text *out)
 {
     uint32_t tag = draw_tag(guess), slot = slot_of(tag), to = draw_target(guess, guess->owner[tag]);
@@ -50,7 +50,7 @@ void step_give_slot(Guess *guess, Text *out)
     guess->owner[tag] = to;
 }
 
-/* All slots that a primary had at the beginning, as "first last". */
+/* Appends the initial slot range of a random shard as "first last", and returns the shard's primary. */
 static uint32_t append_all_slots(Guess *guess, Text *out)
 {
     const Story *story = guess->story;
@@ -107,7 +107,7 @@ void step_change_shard(Guess *guess, Text *out)
     uint32_t to = way == 0 ? other_primary(guess, node) : draw_target(guess, guess->primary[node]);
     if (way == 2) text_append(out, "%c CLUSTER REPLICATE NO ONE", name(node));
     else text_append(out, "%c CLUSTER REPLICATE @id%c", name(node), name(to));
-    if (way == 0 && guess->story->empty == 0) return; /* it has slots, and refuses */
+    if (way == 0 && guess->story->empty == 0) return; /* the node has slots, so it refuses */
     guess->replica[node] = way != 2;
     guess->primary[node] = way == 2 ? node : to;
 }
@@ -121,7 +121,7 @@ static void begin_migration(const Guess *guess, const char *slots, char from, ch
     else text_append(out, "%c CLUSTER MIGRATION IMPORT %s", to, slots);
 }
 
-/* Something happens at one of the two sides while the keys are on their way. */
+/* Appends a failover, or a restart or command at `side` (the source or the target), to disturb a running migration. */
 static void disturb(Guess *guess, uint32_t tag, uint32_t side, Text *out)
 {
     const char *cancel =
@@ -144,7 +144,7 @@ static void disturb(Guess *guess, uint32_t tag, uint32_t side, Text *out)
     }
 }
 
-/* Redis 7.0 has none, and moves a slot key by key instead. */
+/* Appends an atomic slot migration. Redis 7.0 has none, and moves a slot with MIGRATE instead. */
 void step_migrate(Guess *guess, Text *out)
 {
     if (strcmp(guess->story->profile, PROFILE_DEFAULT) == 0) {

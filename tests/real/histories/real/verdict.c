@@ -1,4 +1,4 @@
-/* verdict.c -- whether a difference repeats, and what is printed and kept of it.
+/* verdict.c -- decides whether a difference between real servers and virtual nodes repeats, and prints and saves it.
  *
  * A difference repeats when the same step differs in two plays of a story. A play in which this
  * machine was late does not count. A story whose difference does not repeat is played until it has
@@ -15,7 +15,7 @@
 #include <unistd.h>
 
 #define ATTEMPTS       24  /* other runs of the virtual nodes, in search of the real outcome */
-#define ATTEMPTS_AGAIN 160 /* in a story that has differed: the real outcome may be a rare one */
+#define ATTEMPTS_AGAIN 160 /* reruns once a story has differed: the real outcome may be rare */
 
 static void print_difference(const Difference *difference, const char *verdict)
 {
@@ -37,7 +37,7 @@ static void write_file(const char *stem, const char *ending, const Text *text)
     if (!file || fclose(file) != 0 || !written) fprintf(stderr, "stories: cannot write %s\n", path);
 }
 
-/* What the real servers did, and their logs if it differs; `kind` begins the names of the files. */
+/* Saves the story as the real servers played it, and any logs, in `folder`. `kind` is the prefix of the file names. */
 static void keep(const Difference *played, const char *folder, const char *kind)
 {
     const Story *story = &played->story;
@@ -52,7 +52,7 @@ static void keep(const Difference *played, const char *folder, const char *kind)
     text_deinit(&text);
 }
 
-/* True for the first job whose differing step has these commands, whatever their nodes and keys. */
+/* Returns true only for the first job whose differing step has these commands, whatever their nodes and keys. */
 static bool is_first_of_its_kind(const Story *story, const char *shared)
 {
     const char *acts = story->steps.items[story->steps.count - 1].acts;
@@ -68,11 +68,11 @@ static bool is_first_of_its_kind(const Story *story, const char *shared)
     return file >= 0;
 }
 
-/* `last` has the last play, and `odd` the last one before it that differed. */
+/* Plays the story until there is a verdict. `last` receives the last play, and `odd` the play before it. */
 static End play_until_judged(const Story *story, const Trial *trial, Difference *last,
                              Difference *odd)
 {
-    uint32_t steps[PLAYS_MAX], count = 0; /* that have differed */
+    uint32_t steps[PLAYS_MAX], count = 0; /* the step at which each play differed */
     for (uint32_t play = 0; play < trial->plays; play++) {
         if (play > 0) {
             difference_deinit(odd);

@@ -1,4 +1,4 @@
-/* side.c -- see side.h. */
+/* side.c -- starts and stops the real or virtual nodes on which redis-cli plays a case (side.h). */
 #include "tests/real/operators/real/side.h"
 
 #include <dirent.h>

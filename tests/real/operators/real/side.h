@@ -1,5 +1,5 @@
-/* side.h -- the nodes on which the command line tool plays a case: real servers, or virtual nodes behind
- * the ports of `slotscope serve`. */
+/* side.h -- A Side is the set of nodes on which redis-cli or valkey-cli plays a case (operators.h): real servers, or
+ * virtual nodes behind the ports of `slotscope serve`. */
 #ifndef REAL_OPERATORS_SIDE_H
 #define REAL_OPERATORS_SIDE_H
 
@@ -8,7 +8,7 @@
 
 typedef struct SideOptions {
     const char *profile;
-    const char *program; /* slotscope */
+    const char *program; /* the path of the slotscope program */
     uint16_t port;       /* of the first virtual node */
 } SideOptions;
 
@@ -19,7 +19,7 @@ typedef struct Side {
     char folder[64]; /* for scratch files */
 } Side;
 
-/* Each starts empty nodes. False with a sentence on stderr; side_close is needed in either case. */
+/* These start empty nodes. On failure, they print an error and return false; call side_close in either case. */
 bool side_open_real(Side *side, uint32_t nodes);
 bool side_open_virtual(Side *side, uint32_t nodes, const SideOptions *options);
 void side_close(Side *side);
