@@ -162,7 +162,7 @@ static uint64_t last_election(const Checker *checker)
     return records_take_last(&started, &record) ? record.u.ELECTION_STARTED.epoch : 0;
 }
 
-/* Returns whether a process has exited since an election was won after record `granted`. The figure then shows that. */
+/* Returns whether the figure has a new subject: a process has exited since an election won after record `granted`. */
 static bool has_new_subject(const Checker *checker, uint64_t granted)
 {
     const RecordLists *lists = &checker->index->records;

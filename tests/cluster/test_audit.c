@@ -31,7 +31,7 @@ static bool is_caused_by(const Annotation *cause, const char *text)
 
 typedef struct Row {
     const char *before, *cut_off,
-        *after; /* requests before the cut, to the cut-off primary, and to its successor */
+        *after; /* requests: replicated before the cut, to the cut-off primary, to its successor */
     uint64_t acked, lost, superseded;
 } Row;
 

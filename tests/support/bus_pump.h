@@ -83,7 +83,7 @@ void pump_cut(Pump *pump, HostId a, HostId b, bool cut); /* both ways */
  * --- */
 
 /* Makes the node of `host` know every other node as a primary without slots, with a connected link and a fresh pong.
- * Then runs its first cron tick, and discards the effects. */
+ * No ping is outstanding. Then runs the node's first cron tick, and discards the effects. */
 Node *pump_acquaint(Pump *pump, HostId host);
 LinkId pump_out_link(NodeId node); /* the ID that pump_acquaint gives the link to `node` */
 LinkId pump_in_link(NodeId node);  /* an ID that tests can use for a link from `node` */

@@ -53,8 +53,8 @@ bool fact_is_primary(const Facts *facts, HostId host); /* as it believes itself 
 bool fact_takes_writes(const Facts *facts, HostId host, uint32_t slot);
 uint32_t fact_contested(const Facts *facts); /* counts the slots with several writers */
 
-/* Returns when the process will next report cluster_state:fail. Returns SIM_TIME_NEVER if a fault, a repair or a change
- * of role intervenes by `due`, or if the trace ends first. */
+/* Returns when the process will next report cluster_state:fail; the search stops at the first record beyond `due` + 2 s
+ * and returns its time. SIM_TIME_NEVER: a fault, repair or role change intervenes by `due`, or the trace ends first. */
 SimTime fact_stops_at(const Facts *facts, HostId host, SimTime due);
 
 /* Counts the other running processes that flag this host's node FAIL (FLAG_FAIL), or PFAIL but not FAIL
@@ -63,8 +63,8 @@ uint32_t fact_doubts(const Facts *facts, HostId host, uint16_t flag);
 bool fact_is_known(const Facts *facts, HostId host);          /* to another running process */
 uint32_t fact_states(const Facts *facts, ClusterState state); /* counts running nodes in `state` */
 
-/* Writes the name of a group of connected nodes: its zones if it has whole ones, else "n1's side"; without zones,
- * "Island 1". */
+/* Writes the name of a group of connected nodes: its zones if it consists of whole ones, else "n1's side";
+ * without zones, "Island 1". */
 void fact_group_name(const Facts *facts, uint16_t group, char out[FACT_NAME_SIZE]);
 /* Returns the group of connected nodes that has this name, or that contains the zone of this name; else -1. */
 int fact_group(const Facts *facts, const char *name);
@@ -74,7 +74,7 @@ typedef struct QuorumFacts {
     uint32_t voters, size;
 } QuorumFacts;
 QuorumFacts fact_quorum(const Facts *facts, HostId observer);
-/* Returns whether some running node of the group sees a majority in it (if not `wanted`: whether one does not). */
+/* Returns whether a running node of the group sees a majority in it; if not `wanted`: one does not, or none runs. */
 bool fact_counts_majority(const Facts *facts, uint16_t group, bool wanted);
 
 /* Returns whether the host is a running replica that asked for votes in this epoch, and has kept its role since. */

@@ -36,7 +36,7 @@ static const char busy[] =
     "predict { 'Who?', choices = { 'n4', 'nobody' }, answer = 1 }\n"
     "wait '2s' c.n1:restart() say 'Back.' c:add_node(node {}) wait '1s'\n";
 
-/* A lesson with the figures, a question, and each kind of task for the learner. */
+/* A lesson with many kinds of figure, a question, two knobs, a challenge and an exercise with cards. */
 static const char lesson[] =
     "title 'Beats'\n"
     "local c = cluster { primaries = 3, replicas = 1, node_timeout = '1s', formed = true }\n"

@@ -466,7 +466,7 @@ static void compare(const Expected *expected, Named named, Text *out)
     }
 }
 
-/* If several sides of a partition are equally large, the diagnosis may take any of them for the majority side. */
+/* If sides of a partition tie in primaries with slots and in nodes, the diagnosis may take any for the majority. */
 void expected_compare(const Broken *broken, const Diagnosis *diagnosis, Text *mismatches)
 {
     Expected expected = {.broken = broken};

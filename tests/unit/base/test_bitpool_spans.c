@@ -10,7 +10,7 @@
 #define BITS  1024u
 #define WORDS BITSET_WORDS(BITS)
 
-/* Returns a random word of a set: mostly part of a long run of bits, sometimes noise that forces a bitmap. */
+/* Returns a random word of a set: mostly ranges that end at or near a word's border, sometimes noise for a bitmap. */
 static uint64_t draw_word(Rng *rng)
 {
     uint32_t kind = rng_below(rng, 40);
