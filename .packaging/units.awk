@@ -111,6 +111,8 @@ function declare_macros(file, is_header,    count, list, i) {
     }
 }
 
+# Adds the source to the first unit of its group into which it fits. The hot files of a folder of the simulator include
+# those of its subfolders, so that the compiler can inline between them.
 function place(source,    folder, group, i, unit) {
     folder = source
     sub(/\/[^\/]*$/, "", folder)
@@ -136,6 +138,7 @@ function checksum(text,    sum, i) {
 }
 
 BEGIN {
+    # System headers are not scanned, so a file that declares one of these names is compiled alone.
     POSIX_NAMES = "^(accept|access|bind|close|connect|link|listen|open|pause|read|recv|send|sleep|wait|write)$"
     LINES_MAX = 8000 # limits the time that one edit costs
     while ((getline line < hot) > 0) is_hot[line] = 1

@@ -58,7 +58,8 @@ ifeq ($(BUILD_KIND),hot)
 # These folders handle commands and input, and their speed does not matter.
 UNOPTIMISED_FOLDERS := sim/twin sim/analysis/report lua/classroom lua/codegen lua/shrink viz/app viz/cli viz/os
 HOT_LEVEL = $(if $(filter sim/%,$*),$(NO_STRING_INSTRUCTIONS) $(MORE_INLINING))
-COLD_LEVEL = $(if $(filter $(addsuffix /%,$(UNOPTIMISED_FOLDERS)),$*),-O0,-Og)
+# A level in the user's CFLAGS applies to all files.
+COLD_LEVEL = $(if $(filter -O%,$(CFLAGS)),,$(if $(filter $(addsuffix /%,$(UNOPTIMISED_FOLDERS)),$*),-O0,-Og))
 LEVEL = $(if $(filter $(or $(FILES_$*),$*.c),$(HOT_SRC)),$(HOT_LEVEL),$(COLD_LEVEL)) $(NO_OPTIMISER_WARNINGS)
 LEVEL_INPUT := $(HOT_LIST)
 else ifeq ($(BUILD_KIND),full)

@@ -399,7 +399,7 @@ $(OUT)/gen/targets.inc: $(addprefix tests/fuzz/,$(addsuffix .c,$(FUZZ)))
 $(call obj,$(call under,tests/fuzz tests/unit)): | $(OUT)/gen/targets.inc
 $(OUT)/fuzz-corpus: $(call obj,$(call find,tests/fuzz)) $(FUZZ_LINKED)
 	$(call link,$(CJSON_PKG))
-$(addprefix build/fuzz/,$(FUZZ)): build/fuzz/%: build/fuzz/obj/tests/fuzz/%.o $(FUZZ_LINKED)
+$(addprefix build/fuzz/,$(FUZZ)): build/fuzz/%: $(OBJ)/tests/fuzz/%.o $(FUZZ_LINKED)
 	$(CC) $(LDFLAGS_ALL) -fsanitize=fuzzer -o $@ $^ $(SOURCE_LIBS) $(call libs,$(CJSON_PKG) $(ZSTD_PKG) $(UTF8_PKG)) \
 	  $(ICONV_LIBS) -lm $(LDLIBS)
 FUZZ_CHOSEN := $(if $(ONLY),$(addprefix fuzz_,$(ONLY)),$(FUZZ))

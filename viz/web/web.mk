@@ -16,7 +16,7 @@ WEB_COMMON = -std=gnu17 -Os -DNDEBUG -ffp-contract=off $(POSIX) -w
 WEB_FLAGS = $(WEB_TARGET) $(WEB_COMMON) -I. -I$(WEB)/gen -Ibuild/gen $(WEB_LUA_FLAGS) \
   $(call source_includes,$(filter-out lua,$(WEB_LIBRARIES))) -MMD -MP
 WEB_COMPILE_LIBRARY = $(WEB_CC) $(WEB_TARGET) $(WEB_COMMON) -O2
-# SMALLEST=1 runs wasm-opt and zopfli, which take two minutes on one core and save up to a tenth of the download.
+# SMALLEST=1 runs wasm-opt and zopfli, which take two minutes on one core and save 7% of the download.
 SMALLEST ?= $(IS_FULL)
 SIZE_STAMP := $(WEB)/size-$(if $(SMALLEST),smallest,default).stamp
 # What the player calls of the runtime; our own functions are exported where they stand.
