@@ -57,7 +57,8 @@ asan: packages
 	@ASAN_OPTIONS=detect_leaks=1 tests/run.py build/asan
 
 # For .ci/run. All files are instrumented, but not optimised, which compiles much faster.
-SANITIZED_SUITES = $(sort test_monkey $(filter test_facts%,$(SUITES)) $(filter-out $(shell cat tests/slow.txt),$(SUITES)))
+SANITIZED_SLOW = test_monkey test_figure_reshard test_episodes test_walkthrough $(filter test_facts%,$(SUITES))
+SANITIZED_SUITES = $(sort $(SANITIZED_SLOW) $(filter-out $(shell cat tests/slow.txt),$(SUITES)))
 .PHONY: asan-quick asan-share
 asan-share: asan-quick # its older name
 asan-quick: unit-packages
