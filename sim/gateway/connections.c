@@ -105,7 +105,7 @@ static void on_orphan_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *bu
     uv_close((uv_handle_t *)stream, on_closed);
 }
 
-/* Keeps the socket of a dead node's client half open until the client notices the death. The report on real clients
+/* After a node has crashed, keeps its client's socket half open until the client detects it. The report on real clients
  * needs that moment, because the client's attempts to reconnect to a closed port cannot be seen. */
 static void keep_orphan(Client *client)
 {

@@ -145,7 +145,7 @@ local function form(nodes, replicas, keys)
 end
 
 -- Chooses the zone of node `index`, so that the nodes that redis-cli puts into one shard (sim/plan/plan_create.c) are in different zones. With more
--- zones than nodes per shard, the replicas are shifted by one more zone, so that a scenario that makes n4 a replica of n1 by hand also spans two zones.
+-- zones than nodes per shard, the replicas are shifted by one more zone, so that a scenario that makes n4 a replica of n1 manually also spans two zones.
 local function zone_place(index, primaries, replicas, zones)
   if index < primaries then return index end
   local turn = (index - primaries - 1) % (primaries * replicas)

@@ -18,7 +18,7 @@ typedef struct QuestionGrade {
     Text sentence;       /* a summary of the result, such as "3 of 5 are correct" */
     Text why;            /* explains what is wrong, or "" */
     uint32_t points, most;
-    /* The teacher must still grade this answer by hand, so its points mean nothing yet. This is not serialised. */
+    /* The teacher must still grade this answer manually, so its points mean nothing yet. This is not serialised. */
     bool is_open;
     /* The answer in the wording of the choices, so that all spellings of it give one text; "" if it was not graded. */
     Text readable;
@@ -47,7 +47,7 @@ void grade_report_add_error(GradeReport *paper, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 uint32_t grade_report_points(const GradeReport *paper);
 uint32_t grade_report_most(const GradeReport *paper);
-/* Returns whether the teacher must still grade any answer by hand. The report has no total until then. */
+/* Returns whether the teacher must still grade any answer manually. The report has no total until then. */
 bool grade_report_is_open(const GradeReport *paper);
 
 /* Whether a report shows its scores. A student who is allowed to resubmit could derive correct answers from them. */
