@@ -37,6 +37,40 @@ static bool may_be_ok(const Node *self, const NodeEnv *env)
     return clock_since(env->now_ms, self->minority_ms) >= clusterstate_rejoin_delay_ms(&self->cfg);
 }
 
+static bool is_failed_owner(const Node *self, NodeId node)
+{
+    return node != NODE_NONE && peer_known(self, node) && peer_flags(self, node) & FLAG_FAIL &&
+           self->peers[node].slot_count > 0;
+}
+
+/* Returns an owner of slots that is marked FAIL, or NODE_NONE. It keeps to the one that it has last recorded. */
+static NodeId find_failed_owner(const Node *self)
+{
+    Reason last = self->reasons[DECISION_STATE];
+    if (last.id == REASON_FAILED_OWNER && is_failed_owner(self, last.peer)) return last.peer;
+    for (uint32_t i = 0; i < self->known.count && self->derived.census.failed_owners > 0; i++) {
+        PeerRef ref = self->known.items[i];
+        if (!(ref & PEER_HANDSHAKE) && is_failed_owner(self, ref)) return ref;
+    }
+    return NODE_NONE;
+}
+
+/* Records why the state is fail, or that it is not. */
+static void note_reason(Node *self, DownReason down, NodeEnv *env)
+{
+    Reason reason = {.peer = down == DOWN_UNCOVERED ? find_failed_owner(self) : NODE_NONE};
+    NodeMs until_ms = 0;
+    if (down == DOWN_MINORITY) {
+        reason.id = REASON_MINORITY;
+    } else if (down == DOWN_UNCOVERED) {
+        reason.id = reason.peer == NODE_NONE ? REASON_UNCOVERED : REASON_FAILED_OWNER;
+    } else if (self->state == STATE_FAIL) {
+        reason.id = REASON_REJOIN_DELAY;
+        until_ms = self->minority_ms + clusterstate_rejoin_delay_ms(&self->cfg);
+    }
+    self_set_reason(self, DECISION_STATE, reason, until_ms, env);
+}
+
 void clusterstate_update(Node *self, NodeEnv *env)
 {
     self->before_sleep &= ~(uint32_t)SLEEP_STATE;
@@ -47,7 +81,12 @@ void clusterstate_update(Node *self, NodeEnv *env)
     bool delayed = node_is_primary(self) && self->state == STATE_FAIL &&
                    clock_since(env->now_ms, self->first_update_ms) < WRITABLE_DELAY_MS;
     self->may_vote = !delayed || !rule_on(env->rules, RULE_WRITABLE_DELAY);
-    if (!self->may_vote) return;
+    if (!self->may_vote) {
+        Reason reason = {.id = REASON_STARTING, .peer = NODE_NONE};
+        self_set_reason(self, DECISION_STATE, reason, self->first_update_ms + WRITABLE_DELAY_MS,
+                        env);
+        return;
+    }
 
     /* 2. to 4. Each slot must have an owner, and no owner may be marked FAIL. */
     Census census = self->derived.census;
@@ -65,4 +104,5 @@ void clusterstate_update(Node *self, NodeEnv *env)
     if (state != self->state && state == STATE_OK && !may_be_ok(self, env)) state = self->state;
     decisionlog_state(self, state, reason, env);
     self_set_state(self, state, census.size, env);
+    note_reason(self, reason, env);
 }

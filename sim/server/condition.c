@@ -46,6 +46,14 @@ uint16_t server_condition_flags(const Server *server, SimTime now)
     return flags;
 }
 
+ReasonId server_block_reason(const Server *server, uint32_t *connection)
+{
+    *connection = server->migrate.socket;
+    if (migrate_is_running(server)) return REASON_MIGRATE;
+    if (server_is_in_script(server)) return REASON_SCRIPT;
+    return server->persist.waited >= BLOCKED_MIN / 2 ? REASON_DISK_WAIT : REASON_LONG_COMMAND;
+}
+
 ServerCondition server_condition(const Server *server, SimTime now)
 {
     uint64_t now_ms = server_unix_ms(server->parts.unix_base_ms, now), left_ms = 0;

@@ -7,6 +7,7 @@
 #include "sim/base/time.h"
 #include "sim/config/rules.h"
 #include "sim/server/pause.h"
+#include "sim/trace/enums.h"
 
 typedef struct ServerCondition {
     uint64_t used_memory;
@@ -25,6 +26,9 @@ typedef struct ServerCondition {
 ServerCondition server_condition(const Server *server, SimTime now);
 /* Returns CONDITION_* flags for the server's current states that affect clients, such as paused, loading or OOM. */
 uint16_t server_condition_flags(const Server *server, SimTime now);
+/* Returns what blocks a server that has CONDITION_BLOCKED or CONDITION_BUSY. For REASON_MIGRATE, *connection is the
+ * OutboundId of the connection to the target. */
+ReasonId server_block_reason(const Server *server, uint32_t *connection);
 uint64_t password_hash(Slice password); /* returns 0 for an empty password */
 /* Is maxmemory so low that even a server without keys exceeds it? */
 bool maxmemory_is_below_startup(uint64_t maxmemory, Profile version);

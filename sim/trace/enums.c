@@ -32,4 +32,6 @@ WORDS(atomic_word,  AtomicStep,   ATOMIC_VALUES, ATOMIC_COUNT)
 WORDS(picture_word, PictureKind, PICTURE_VALUES, PICTURE_COUNT)
 WORDS(figure_word, FigureKind, FIGURE_VALUES, FIGURE_COUNT)
 WORDS(key_change_word, KeyChange, KEY_CHANGE_VALUES, KEY_CHANGE_COUNT)
+WORDS(decision_word, Decision, DECISION_VALUES, DECISION_COUNT)
+WORDS(reason_word, ReasonId, REASON_VALUES, REASON_COUNT)
 /* clang-format on */

@@ -180,6 +180,48 @@ typedef enum FigureKind { FIGURE_VALUES(ENUM_NAME) FIGURE_COUNT } FigureKind;
     V(KEY_CRASHED, "crashed")
 typedef enum KeyChange { KEY_CHANGE_VALUES(ENUM_NAME) KEY_CHANGE_COUNT } KeyChange;
 
+/* The decisions for which a process has a current Reason (observed.h). */
+#define DECISION_VALUES(V) \
+    V(DECISION_STATE, "state") \
+    V(DECISION_ELECTION, "election") \
+    V(DECISION_VOTE, "vote") \
+    V(DECISION_BLOCK, "block")
+typedef enum Decision { DECISION_VALUES(ENUM_NAME) DECISION_COUNT } Decision;
+
+/* The recorded reasons. Their texts are identifiers that never change; docs/reference/trace.md defines each. The
+ * reasons for a refused vote are in the order of VoteVerdict. */
+#define REASON_VALUES(V) \
+    V(REASON_NONE, "none") \
+    V(REASON_STARTING, "starting") \
+    V(REASON_UNCOVERED, "uncovered-slots") \
+    V(REASON_FAILED_OWNER, "failed-owner") \
+    V(REASON_MINORITY, "minority") \
+    V(REASON_REJOIN_DELAY, "rejoin-delay") \
+    V(REASON_NO_FAILOVER, "no-failover") \
+    V(REASON_NEVER_SYNCED, "never-synced") \
+    V(REASON_STALE_DATA, "stale-data") \
+    V(REASON_ELECTION_DELAY, "election-delay") \
+    V(REASON_AWAITING_VOTES, "awaiting-votes") \
+    V(REASON_ELECTION_LOST, "election-lost") \
+    V(REASON_ELECTION_MISSED, "election-missed") \
+    V(REASON_EPOCH_TOO_OLD, "epoch-too-old") \
+    V(REASON_ALREADY_VOTED, "already-voted") \
+    V(REASON_IS_PRIMARY, "candidate-is-primary") \
+    V(REASON_PRIMARY_UNKNOWN, "primary-unknown") \
+    V(REASON_PRIMARY_UP, "primary-not-failed") \
+    V(REASON_VOTED_RECENTLY, "voted-recently") \
+    V(REASON_NEWER_OWNER, "newer-owner") \
+    V(REASON_VOTER_STARTING, "voter-starting") \
+    V(REASON_MIGRATE, "migrate") \
+    V(REASON_SCRIPT, "script") \
+    V(REASON_LONG_COMMAND, "long-command") \
+    V(REASON_DISK_WAIT, "disk-wait") \
+    V(REASON_FULL_SYNC, "full-sync") \
+    V(REASON_PROCESS_EXIT, "process-exit") \
+    V(REASON_FILE_LOST, "file-lost") \
+    V(REASON_KEYS_DROPPED, "keys-dropped")
+typedef enum ReasonId { REASON_VALUES(ENUM_NAME) REASON_COUNT } ReasonId;
+
 /* clang-format on */
 
 /* These return the text for a value of an enumeration, or "?" if the value is out of range. */
@@ -200,5 +242,7 @@ const char *picture_word(PictureKind value);
 const char *atomic_word(AtomicStep value);
 const char *figure_word(FigureKind value);
 const char *key_change_word(KeyChange value);
+const char *decision_word(Decision value);
+const char *reason_word(ReasonId value);
 
 #endif

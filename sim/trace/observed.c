@@ -2,6 +2,7 @@
 #include "sim/trace/observed.h"
 
 #include "sim/base/text/text.h"
+#include "sim/trace/record.h"
 #include "sim/trace/state/state.h"
 
 RequestResult observed_admission(const HostState *host, Access access)
@@ -54,4 +55,14 @@ void observed_append_condition(uint16_t condition, Text *out)
         separator = ", ";
     }
     if (condition == 0) text_append(out, "normal");
+}
+
+void reason_write(Decision decision, Reason reason, TraceRecord *record)
+{
+    record->u.REASON_CHANGED =
+        (TraceREASON_CHANGED){.decision = decision,
+                              .reason_id = (ReasonId)reason.id,
+                              .peer = reason.id == REASON_NONE ? NODE_NONE : reason.peer,
+                              .number = reason.number,
+                              .at = reason.at};
 }

@@ -1,14 +1,17 @@
 /* observed.h -- This module defines what the simulator records about a host in addition to its beliefs, such as a pause
  * or a full memory, and derives from that the result of a request.
  *
- * Observations never influence a run. Traces have them from format 3 and level 1 on (docs/reference/trace.md). */
+ * Observations never influence a run. Traces have them from format 3 and level 1 on, and reasons and lost keys from
+ * format 4 on (docs/reference/trace.md). */
 #ifndef TRACE_OBSERVED_H
 #define TRACE_OBSERVED_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "sim/base/ids.h"
 #include "sim/base/time.h"
+#include "sim/trace/enums.h"
 
 /* Bit flags for the condition of a server. Trace files store these values. */
 enum {
@@ -30,10 +33,29 @@ enum {
 #define BLOCKED_MIN (100 * SIM_MS)
 #define WAITING_MIN (250 * SIM_MS) /* an unanswered request is "waiting" after this long */
 
+/* Why a process has made one decision as it did. The protocol sets it where it decides. docs/reference/trace.md says
+ * what the other fields mean for each `id`. Without a reason, all fields are zero. */
+typedef struct Reason {
+    SimTime at; /* when the wait ends; for a refused vote, when it was refused; else 0 */
+    uint32_t number;
+    NodeId peer;
+    uint8_t id; /* a ReasonId */
+} Reason;
+
+static inline bool reason_equal(Reason a, Reason b)
+{
+    return a.id == b.id && a.peer == b.peer && a.number == b.number && a.at == b.at;
+}
+
 typedef struct Observed {
     uint64_t discarded; /* writes that this host acknowledged and no copy of the data has */
     uint64_t at_risk;   /* acknowledged writes held only by a copy that may be overwritten */
-    uint32_t waiting;   /* on a client host: its requests that are unanswered after WAITING_MIN */
+    uint64_t lost_keys; /* keys of which this host had the last copy, and that exist nowhere now */
+    /* Keys that clients do not see, and of which this host has the only copy. `stranded_keys` counts those of them that
+     * a primary stores in slots that it does not own. */
+    uint64_t keys_at_risk, stranded_keys;
+    Reason reasons[DECISION_COUNT]; /* by Decision; a process starts without any */
+    uint32_t waiting; /* on a client host: its requests that are unanswered after WAITING_MIN */
     uint16_t condition;
 } Observed;
 
@@ -72,6 +94,10 @@ RequestResult observed_admission(const struct HostState *host, Access access);
 
 /* Returns whether the server answers a read or a write (`access`) for a slot that it owns with an error reply. */
 bool observed_rejects(const struct HostState *host, Access access);
+
+struct TraceRecord;
+/* Fills in a record of the type REASON_CHANGED. */
+void reason_write(Decision decision, Reason reason, struct TraceRecord *record);
 
 struct Text;
 void observed_append_condition(uint16_t condition, struct Text *out); /* as "writes paused, OOM" */

@@ -15,37 +15,39 @@ typedef enum TraceType {
 } TraceType;
 
 /* The C type for each kind of field that a row of trace_events.def can name in F(kind, name). */
-#define TRACE_KIND_ADDR         AddrId
-#define TRACE_KIND_HOST         HostId
-#define TRACE_KIND_NODE         NodeId
-#define TRACE_KIND_SLOTS        SlotsId
-#define TRACE_KIND_BOOL         bool
-#define TRACE_KIND_U8           uint8_t
-#define TRACE_KIND_U16          uint16_t
-#define TRACE_KIND_U32          uint32_t
-#define TRACE_KIND_U64          uint64_t
-#define TRACE_KIND_EPOCH        uint64_t
-#define TRACE_KIND_FLAGS        uint16_t /* node flags, as in protocol.md §2.2 */
-#define TRACE_KIND_TIME         SimTime
-#define TRACE_KIND_SPAN         SimSpan
-#define TRACE_KIND_TEXT         TraceText
-#define TRACE_KIND_ENUM_EXIT    ExitReason
-#define TRACE_KIND_ENUM_MSG     MsgKind
-#define TRACE_KIND_ENUM_LOST    LostReason
-#define TRACE_KIND_ENUM_STATE   ClusterState
-#define TRACE_KIND_ENUM_REPL    ReplState
-#define TRACE_KIND_ENUM_LINK    PeerLink
-#define TRACE_KIND_ENUM_CLEAR   ClearReason
-#define TRACE_KIND_ENUM_ELECT   ElectRefusal
-#define TRACE_KIND_ENUM_VOTE    VoteVerdict
-#define TRACE_KIND_ENUM_ROLE    RoleReason
-#define TRACE_KIND_ENUM_HANGUP  HangupReason
-#define TRACE_KIND_ENUM_WRITE   WriteEnd
-#define TRACE_KIND_ENUM_PICTURE PictureKind
-#define TRACE_KIND_ENUM_ATOMIC  AtomicStep
-#define TRACE_KIND_ENUM_FIGURE  FigureKind
-#define TRACE_KIND_ENUM_KEY     KeyChange
-#define TRACE_KIND_ENUM_READ    ReadEnd
+#define TRACE_KIND_ADDR          AddrId
+#define TRACE_KIND_HOST          HostId
+#define TRACE_KIND_NODE          NodeId
+#define TRACE_KIND_SLOTS         SlotsId
+#define TRACE_KIND_BOOL          bool
+#define TRACE_KIND_U8            uint8_t
+#define TRACE_KIND_U16           uint16_t
+#define TRACE_KIND_U32           uint32_t
+#define TRACE_KIND_U64           uint64_t
+#define TRACE_KIND_EPOCH         uint64_t
+#define TRACE_KIND_FLAGS         uint16_t /* node flags, as in protocol.md §2.2 */
+#define TRACE_KIND_TIME          SimTime
+#define TRACE_KIND_SPAN          SimSpan
+#define TRACE_KIND_TEXT          TraceText
+#define TRACE_KIND_ENUM_EXIT     ExitReason
+#define TRACE_KIND_ENUM_MSG      MsgKind
+#define TRACE_KIND_ENUM_LOST     LostReason
+#define TRACE_KIND_ENUM_STATE    ClusterState
+#define TRACE_KIND_ENUM_REPL     ReplState
+#define TRACE_KIND_ENUM_LINK     PeerLink
+#define TRACE_KIND_ENUM_CLEAR    ClearReason
+#define TRACE_KIND_ENUM_ELECT    ElectRefusal
+#define TRACE_KIND_ENUM_VOTE     VoteVerdict
+#define TRACE_KIND_ENUM_ROLE     RoleReason
+#define TRACE_KIND_ENUM_HANGUP   HangupReason
+#define TRACE_KIND_ENUM_WRITE    WriteEnd
+#define TRACE_KIND_ENUM_PICTURE  PictureKind
+#define TRACE_KIND_ENUM_ATOMIC   AtomicStep
+#define TRACE_KIND_ENUM_FIGURE   FigureKind
+#define TRACE_KIND_ENUM_KEY      KeyChange
+#define TRACE_KIND_ENUM_DECISION Decision
+#define TRACE_KIND_ENUM_REASON   ReasonId
+#define TRACE_KIND_ENUM_READ     ReadEnd
 
 /* One struct for the fields of each record type, such as TraceHOST_ADDED. The dummy member keeps a struct without
  * fields valid C. */
@@ -73,7 +75,8 @@ struct TraceRecord {
 
 static inline bool trace_type_is_observation(uint32_t type)
 {
-    return type >= TRACE_SERVER_CONDITION && type <= TRACE_RESTARTED_EMPTY;
+    return (type >= TRACE_SERVER_CONDITION && type <= TRACE_RESTARTED_EMPTY) ||
+           (type >= TRACE_REASON_CHANGED && type <= TRACE_KEYS_LOST);
 }
 
 /* Returns the default trace level of a record type, from trace_events.def. */

@@ -115,6 +115,9 @@ static const char *const phrases[TRACE_TYPE_COUNT] = {
     [TRACE_WRITES_DISCARDED] = "has acknowledged {count} writes that are discarded now",
     [TRACE_MANUAL_FAILOVER] = "starts a manual failover{force? with FORCE:}{takeover? with TAKEOVER:}",
     [TRACE_RESTARTED_EMPTY] = "has restarted with its slots, but without its {keys} keys",
+    [TRACE_REASON_CHANGED] = "has a new reason for its {decision}: {reason_id}",
+    [TRACE_KEYS_AT_RISK] = "has the only copy of {count} keys that clients do not see",
+    [TRACE_KEYS_LOST] = "had the last copy of {count} keys that are lost now ({reason_id})",
     [TRACE_SETTINGS] = "settings: {rows}",
     [TRACE_TERMINAL] = "terminal {kind}: {text}",
     [TRACE_LAB] = "lab {kind}: {rows}",
@@ -290,6 +293,8 @@ void trace_flags_text(uint16_t flags, Text *out)
 #define SHOW_ENUM_ATOMIC(v) text_append(out, "%s", atomic_word(v))
 #define SHOW_ENUM_FIGURE(v) text_append(out, "%s", figure_word(v))
 #define SHOW_ENUM_KEY(v) text_append(out, "%s", key_change_word(v))
+#define SHOW_ENUM_DECISION(v) text_append(out, "%s", decision_word(v))
+#define SHOW_ENUM_REASON(v) text_append(out, "%s", reason_word(v))
 /* clang-format on */
 
 /* The field that a phrase names. */

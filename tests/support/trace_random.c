@@ -111,6 +111,8 @@ static TraceText ranges(TraceRandom *random, uint32_t i, uint32_t bits, char sep
 #define MAKE_ENUM_ATOMIC (AtomicStep)below(random, ATOMIC_COUNT)
 #define MAKE_ENUM_FIGURE (FigureKind)below(random, FIGURE_COUNT)
 #define MAKE_ENUM_KEY (KeyChange)below(random, KEY_CHANGE_COUNT)
+#define MAKE_ENUM_DECISION (Decision)below(random, DECISION_COUNT)
+#define MAKE_ENUM_REASON (ReasonId)below(random, REASON_COUNT)
 /* clang-format on */
 
 static void fill(TraceRandom *random, TraceRecord *record)

@@ -129,6 +129,9 @@ static void tell_delayed(Narrator *narrator, const TraceRecord *record)
 
 static bool tell_election(Narrator *narrator, const TraceRecord *record)
 {
+    if (record->type == TRACE_ELECTION_DELAYED || record->type == TRACE_ELECTION_STARTED)
+        narrator->state.hosts.items[record->host].auth_sent =
+            record->type == TRACE_ELECTION_STARTED;
     if (record->type == TRACE_ELECTION_DELAYED) {
         tell_delayed(narrator, record);
     } else if (record->type == TRACE_ELECTION_STARTED) {
@@ -138,7 +141,8 @@ static bool tell_election(Narrator *narrator, const TraceRecord *record)
     } else if (record->type == TRACE_ELECTION_REFUSED) {
         tell_refused(narrator, record);
     } else if (record->type == TRACE_ELECTION_EXPIRED) {
-        narrator_add_number(narrator, record, LINE_EXPIRED, NODE_NONE,
+        bool has_asked = narrator->state.hosts.items[record->host].auth_sent;
+        narrator_add_number(narrator, record, has_asked ? LINE_EXPIRED : LINE_MISSED, NODE_NONE,
                             record->u.ELECTION_EXPIRED.epoch);
     } else if (record->type == TRACE_ELECTION_WON) {
         tell_won(narrator, record);

@@ -239,6 +239,8 @@ static void names_deinit(Names *names)
 #define JSON_ENUM_ATOMIC(v) put_word(out, atomic_word(v))
 #define JSON_ENUM_FIGURE(v) put_word(out, figure_word(v))
 #define JSON_ENUM_KEY(v) put_word(out, key_change_word(v))
+#define JSON_ENUM_DECISION(v) put_word(out, decision_word(v))
+#define JSON_ENUM_REASON(v) put_word(out, reason_word(v))
 /* clang-format on */
 
 /* The fields of PEER_ADDED and the like; none of the table's fields is called as one of the head.

@@ -130,7 +130,7 @@ VoterCount sides_count_voters(const TraceState *state, const uint16_t *side_of, 
         HostId host = state->nodes.items[node].host;
         const HostState *process = &state->hosts.items[host];
         count.all++;
-        if (process->status == PROCESS_RUNNING && process->node == node &&
+        if (sides_is_responsive(process) && process->node == node &&
             side_of[host] == side_of[observer])
             count.present++;
     }
@@ -172,13 +172,13 @@ void sides_find_majority(const TraceState *state, uint64_t *majority)
     uint64_t voters[BITSET_WORDS_HOSTS] = {0};
     memset(majority, 0, sizeof(voters));
     for (uint32_t i = 0; i < state->hosts.count; i++)
-        if (state_runs_node(&state->hosts.items[i]) &&
+        if (sides_is_responsive(&state->hosts.items[i]) &&
             service_claim(state, (HostId)i) != SLOTS_EMPTY)
             bitset_add(voters, i);
     for (uint32_t i = 0; i < state->hosts.count; i++) {
         const HostState *host = &state->hosts.items[i];
         uint32_t needed = sides_quorum(host->size) + !bitset_has(voters, i);
-        if (state_runs_node(host) && sides_reaches_quorum(state, (HostId)i, voters, needed))
+        if (sides_is_responsive(host) && sides_reaches_quorum(state, (HostId)i, voters, needed))
             bitset_add(majority, i);
     }
 }

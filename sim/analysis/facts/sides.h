@@ -26,9 +26,16 @@ static inline uint32_t sides_quorum(uint32_t voters)
     return voters / 2 + 1;
 }
 
+/* Returns whether the host runs a node that answers pings and votes. One that a command or a script blocks does not. */
+static inline bool sides_is_responsive(const HostState *host)
+{
+    return state_runs_node(host) &&
+           !(host->observed.condition & (CONDITION_BLOCKED | CONDITION_BUSY));
+}
+
 typedef struct VoterCount {
     uint16_t all;     /* the primaries with slots in the observing node's table */
-    uint16_t present; /* how many of the voters run on the observing node's side */
+    uint16_t present; /* how many of them are responsive on the observing node's side */
     bool has_quorum;
 } VoterCount;
 
@@ -40,7 +47,7 @@ uint32_t sides_count_reached(const TraceState *state, HostId host, const uint64_
  * even within one side. */
 bool sides_reaches_quorum(const TraceState *state, HostId host, const uint64_t *voters,
                           uint32_t needed);
-/* Fills the bit set `majority` with the hosts whose running node reaches a quorum of the voters. */
+/* Fills the bit set `majority` with the responsive nodes that reach a quorum of responsive voters. */
 void sides_find_majority(const TraceState *state, uint64_t *majority);
 
 #endif

@@ -122,5 +122,8 @@ void self_set_epochs(Node *self, uint64_t current, uint64_t last_vote, NodeEnv *
 void self_set_state(Node *self, ClusterState state, uint16_t size, NodeEnv *env);
 /* Records the state of this node's election (Node.election) in the trace. Call it after each change of that state. */
 void self_note_election(Node *self, NodeEnv *env);
+/* Stores why this node has decided as it did, and records a change in the trace. `at_ms` is the time of Reason.at on
+ * the node's clock, or 0. */
+void self_set_reason(Node *self, Decision decision, Reason reason, NodeMs at_ms, NodeEnv *env);
 
 #endif

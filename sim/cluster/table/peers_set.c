@@ -442,6 +442,15 @@ void self_set_state(Node *self, ClusterState state, uint16_t size, NodeEnv *env)
     record->u.SELF_STATE.size = size;
 }
 
+void self_set_reason(Node *self, Decision decision, Reason reason, NodeMs at_ms, NodeEnv *env)
+{
+    if (at_ms != 0) reason.at = clock_since(env->now / SIM_MS + at_ms, env->now_ms) * SIM_MS;
+    if (reason.id == REASON_NONE) reason = (Reason){0};
+    if (reason_equal(self->reasons[decision], reason)) return;
+    self->reasons[decision] = reason;
+    reason_write(decision, reason, effect_note(env, TRACE_REASON_CHANGED));
+}
+
 void self_note_election(Node *self, NodeEnv *env)
 {
     const Election *election = &self->election;

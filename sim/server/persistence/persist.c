@@ -309,6 +309,7 @@ SimSpan persist_before_sleep(Server *server, NodeEnv *env)
         restart_aof(server, env);
     SimSpan waits = server->persist.waits + flush(server, env);
     server->persist.waits = 0;
+    server->persist.waited = waits;
     if (rule_on(env->rules, RULE_FSYNC_ACKS)) report_fsynced(server);
     return waits;
 }

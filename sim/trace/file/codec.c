@@ -128,6 +128,8 @@ static SimTime time_of(uint64_t stored, SimTime now)
 #define PUT_ENUM_ATOMIC(v) put_enum(at, (uint32_t)(v), ATOMIC_COUNT)
 #define PUT_ENUM_FIGURE(v) put_enum(at, (uint32_t)(v), FIGURE_COUNT)
 #define PUT_ENUM_KEY(v) put_enum(at, (uint32_t)(v), KEY_CHANGE_COUNT)
+#define PUT_ENUM_DECISION(v) put_enum(at, (uint32_t)(v), DECISION_COUNT)
+#define PUT_ENUM_REASON(v) put_enum(at, (uint32_t)(v), REASON_COUNT)
 
 /* Each decoder defines GET, GET_U64 and GET_TEXT. */
 #define GET_ID(count, what) (uint16_t)(GET(uint32_t, count, what) - 1)
@@ -161,6 +163,8 @@ static SimTime time_of(uint64_t stored, SimTime now)
 #define GET_ENUM_ATOMIC GET_ENUM(AtomicStep, ATOMIC_COUNT)
 #define GET_ENUM_FIGURE GET_ENUM(FigureKind, FIGURE_COUNT)
 #define GET_ENUM_KEY GET_ENUM(KeyChange, KEY_CHANGE_COUNT)
+#define GET_ENUM_DECISION GET_ENUM(Decision, DECISION_COUNT)
+#define GET_ENUM_REASON GET_ENUM(ReasonId, REASON_COUNT)
 /* clang-format on */
 
 /* --- records --- */

@@ -137,6 +137,7 @@ static Trace *start(const uint8_t *bytes, size_t size, FileCheckDepth depth, Err
     uint32_t version = 0;
     if (!file_read_start(&reader, &version)) return NULL;
     header.lacks_observations = version <= FILE_VERSION_UNOBSERVED;
+    header.lacks_reasons = version == FILE_VERSION_NO_REASONS;
     if (!file_read_header(&reader, &header)) return NULL;
     Trace *trace = trace_create(NULL, &header);
     if (version > 1) {

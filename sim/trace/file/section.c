@@ -27,10 +27,16 @@ _Static_assert(ARRAY_LENGTH(sections) == SECTION_COUNT, "one row for each sectio
 
 /* --- writing --- */
 
+static uint32_t version_of(const TraceHeader *header)
+{
+    if (header->lacks_observations) return FILE_VERSION_UNOBSERVED;
+    return header->lacks_reasons ? FILE_VERSION_NO_REASONS : FILE_VERSION;
+}
+
 void file_put_start(ByteWriter *out, const TraceHeader *header)
 {
     bytes_put_raw(out, magic, sizeof(magic));
-    bytes_put_u32(out, header->lacks_observations ? FILE_VERSION_UNOBSERVED : FILE_VERSION);
+    bytes_put_u32(out, version_of(header));
 }
 
 void section_begin(ByteWriter *out, SectionKind kind)
@@ -62,7 +68,8 @@ void header_encode(const TraceHeader *header, ByteWriter *out)
     put_chars(out, header->program);
     put_chars(out, header->scenario);
     if (!header->lacks_observations)
-        bytes_put_varint(out, FILE_VERSION); /* repeated in the header, which has a checksum */
+        bytes_put_varint(out,
+                         version_of(header)); /* repeated in the header, which has a checksum */
 }
 
 /* --- reading sections --- */
@@ -178,7 +185,7 @@ bool file_read_header(FileReader *file, TraceHeader *header)
     read_chars(&reader, header->profile, sizeof(header->profile));
     read_chars(&reader, header->program, sizeof(header->program));
     read_chars(&reader, header->scenario, sizeof(header->scenario));
-    if (!header->lacks_observations && bytes_get_varint(&reader) != FILE_VERSION)
+    if (!header->lacks_observations && bytes_get_varint(&reader) != version_of(header))
         reader.failed = true;
     if (level > 2) {
         return file_refuse(file, SECTION_HEADER, reader.at, "level %" PRIu64 " is not 0, 1 or 2",

@@ -9,7 +9,8 @@
 
 #include "sim/trace/trace.h"
 
-#define FILE_VERSION            3
+#define FILE_VERSION            4
+#define FILE_VERSION_NO_REASONS 3  /* format 4 without the records of reasons and lost keys */
 #define FILE_VERSION_UNOBSERVED 2  /* format 3 without the records of pauses etc. (observed.h) */
 #define FILE_START_SIZE         12 /* the bytes of the magic string and the format version */
 #define FILE_KEYFRAMES_MAX      ((uint32_t)1 << 16)
@@ -54,7 +55,7 @@ bool file_refuse(const FileReader *file, SectionKind kind, size_t offset, const 
     __attribute__((format(printf, 4, 5)));
 /* Reads the magic string and the format version. Returns false if this is not a trace file of a known version. */
 bool file_read_start(FileReader *file, uint32_t *version);
-/* Reads the file's header section. The caller has already set header->lacks_observations from the format version. */
+/* Reads the file's header section. The caller has already set the header's `lacks_` fields from the format version. */
 bool file_read_header(FileReader *file, TraceHeader *header);
 /* Reads the final section, whose tag is "END.". Returns false if it is not empty or if more bytes follow. */
 bool file_read_end(FileReader *file);

@@ -182,6 +182,15 @@ static bool same_client_map(Compare *compare, const HostState *host_a, const Hos
     return true;
 }
 
+static bool same_reasons(Compare *compare, const HostState *a, const HostState *b)
+{
+    for (uint32_t i = 0; i < DECISION_COUNT; i++)
+        if (!SAME(observed.reasons[i].id) || !SAME(observed.reasons[i].peer) ||
+            !SAME(observed.reasons[i].number) || !SAME(observed.reasons[i].at))
+            return false;
+    return true;
+}
+
 static bool same_host(Compare *compare, const HostState *a, const HostState *b)
 {
     return SAME_BYTES(name) && SAME_BYTES(zone) && SAME(addr) && SAME(node_timeout_ms) &&
@@ -189,11 +198,13 @@ static bool same_host(Compare *compare, const HostState *a, const HostState *b)
            SAME(disk_factor) &&
            same(compare, "clock_ms", (uint32_t)a->clock_ms, (uint32_t)b->clock_ms) && SAME(since) &&
            SAME(observed.condition) && SAME(observed.waiting) && SAME(observed.at_risk) &&
-           SAME(observed.discarded) && SAME(state) && SAME(size) && SAME(current_epoch) &&
-           SAME(last_vote_epoch) && SAME(auth_ms) && SAME(auth_epoch) && SAME(votes) &&
-           SAME(rank) && SAME(auth_sent) && SAME(repl) && SAME(repl_primary) && SAME(repl_offset) &&
-           same_reports(compare, a, b) && same_handshakes(compare, a, b) &&
-           same_open_slots(compare, a, b) && same_client_map(compare, a, b);
+           SAME(observed.discarded) && SAME(observed.lost_keys) && SAME(observed.keys_at_risk) &&
+           SAME(observed.stranded_keys) && same_reasons(compare, a, b) && SAME(state) &&
+           SAME(size) && SAME(current_epoch) && SAME(last_vote_epoch) && SAME(auth_ms) &&
+           SAME(auth_epoch) && SAME(votes) && SAME(rank) && SAME(auth_sent) && SAME(repl) &&
+           SAME(repl_primary) && SAME(repl_offset) && same_reports(compare, a, b) &&
+           same_handshakes(compare, a, b) && same_open_slots(compare, a, b) &&
+           same_client_map(compare, a, b);
 }
 
 static bool same_belief(Compare *compare, const Belief *a, const Belief *b)

@@ -67,6 +67,8 @@ static bool defined(Error *err, const TraceRecord *record, const char *field, ui
 #define CHECK_ENUM_ATOMIC(v, name) true
 #define CHECK_ENUM_FIGURE(v, name) true
 #define CHECK_ENUM_KEY(v, name) true
+#define CHECK_ENUM_DECISION(v, name) true
+#define CHECK_ENUM_REASON(v, name) true
 /* clang-format on */
 
 bool fold_fields_defined(const TraceState *state, const TraceRecord *record, Error *err)
@@ -104,6 +106,7 @@ void fold_clear_process(TraceState *state, HostId host)
     row->state = STATE_FAIL;
     row->size = 0;
     row->observed.condition = 0;
+    for (uint32_t i = 0; i < DECISION_COUNT; i++) row->observed.reasons[i] = (Reason){0};
     row->current_epoch = row->last_vote_epoch = 0;
     row->auth_ms = row->auth_epoch = 0;
     row->votes = row->rank = 0;
@@ -219,6 +222,12 @@ static bool fold_of_process(TraceState *state, const TraceRecord *record, Error 
     return false;
 }
 
+static Reason reason_of(const TraceREASON_CHANGED *change)
+{
+    if (change->reason_id == REASON_NONE) return (Reason){0};
+    return (Reason){change->at, change->number, change->peer, (uint8_t)change->reason_id};
+}
+
 static bool fold_observation(TraceState *state, const TraceRecord *record)
 {
     Observed *observed = &state->hosts.items[record->host].observed;
@@ -228,7 +237,15 @@ static bool fold_observation(TraceState *state, const TraceRecord *record)
         observed->waiting = record->u.REQUESTS_WAITING.count;
     else if (record->type == TRACE_WRITES_AT_RISK)
         observed->at_risk = record->u.WRITES_AT_RISK.count;
-    else observed->discarded += record->u.WRITES_DISCARDED.count;
+    else if (record->type == TRACE_WRITES_DISCARDED)
+        observed->discarded += record->u.WRITES_DISCARDED.count;
+    else if (record->type == TRACE_REASON_CHANGED)
+        observed->reasons[record->u.REASON_CHANGED.decision] = reason_of(&record->u.REASON_CHANGED);
+    else if (record->type == TRACE_KEYS_LOST) observed->lost_keys += record->u.KEYS_LOST.count;
+    else {
+        observed->keys_at_risk = record->u.KEYS_AT_RISK.count;
+        observed->stranded_keys = record->u.KEYS_AT_RISK.stranded;
+    }
     return true;
 }
 
@@ -318,6 +335,7 @@ static bool fold_row(TraceState *state, const TraceRecord *record, Error *err)
         return fold_open_slot(state, record, err);
     case TRACE_CLIENT_MAP: return fold_client_map(state, record, err);
     case TRACE_SERVER_CONDITION: case TRACE_REQUESTS_WAITING: case TRACE_WRITES_AT_RISK: case TRACE_WRITES_DISCARDED:
+    case TRACE_REASON_CHANGED: case TRACE_KEYS_AT_RISK: case TRACE_KEYS_LOST:
         return fold_observation(state, record);
     /* these explain and change nothing */
     case TRACE_REPORT: case TRACE_COMMAND: case TRACE_CALL_SENT: case TRACE_CALL_REPLIED:

@@ -172,7 +172,8 @@ static void get_handshakes(ByteReader *reader, TraceState *state, HostState *hos
 #define WITH_FULL_DISK  32u  /* ... its disk is full, ... */
 #define WITH_REPORTS    64u  /* ... its failure reports are sets, not a list, ... */
 #define WITH_SLOW_DISK  128u /* ... its disk is slow, ... */
-#define WITH_OBSERVED   256u /* ... its observations are not all zero */
+#define WITH_OBSERVED   256u /* ... its observations of format 3 are not all zero, ... */
+#define WITH_REASONS    512u /* ... it has a reason, or keys that are lost or at risk */
 
 static void put_open_slots(const HostState *host, ByteWriter *out)
 {
@@ -252,6 +253,44 @@ static Observed get_observed(ByteReader *reader)
     return observed;
 }
 
+static bool has_reasons(const Observed *observed)
+{
+    for (uint32_t i = 0; i < DECISION_COUNT; i++)
+        if (observed->reasons[i].id != REASON_NONE) return true;
+    return (observed->lost_keys | observed->keys_at_risk | observed->stranded_keys) != 0;
+}
+
+static void put_reasons(const Observed *observed, ByteWriter *out)
+{
+    bytes_put_varint(out, observed->lost_keys);
+    bytes_put_varint(out, observed->keys_at_risk);
+    bytes_put_varint(out, observed->stranded_keys);
+    for (const Reason *reason = observed->reasons; reason < observed->reasons + DECISION_COUNT;
+         reason++) {
+        bytes_put_varint(out, reason->id);
+        if (reason->id == REASON_NONE) continue;
+        put_id(out, reason->peer);
+        bytes_put_varint(out, reason->number);
+        bytes_put_varint(out, reason->at);
+    }
+}
+
+static void get_reasons(ByteReader *reader, const TraceState *state, Observed *observed)
+{
+    observed->lost_keys = bytes_get_varint(reader);
+    observed->keys_at_risk = bytes_get_varint(reader);
+    observed->stranded_keys = bytes_get_varint(reader);
+    for (Reason *reason = observed->reasons; reason < observed->reasons + DECISION_COUNT;
+         reason++) {
+        reason->id = (uint8_t)get_bounded(reader, REASON_COUNT - 1);
+        if (reason->id == REASON_NONE) continue;
+        reason->peer = get_id(reader);
+        if (reason->peer != NODE_NONE && reason->peer >= state->nodes.count) reader->failed = true;
+        reason->number = (uint32_t)get_bounded(reader, UINT32_MAX);
+        reason->at = bytes_get_varint(reader);
+    }
+}
+
 static void put_host(const HostState *host, const ReportMatrix *reports, ByteWriter *out)
 {
     put_name(out, host->name);
@@ -262,6 +301,7 @@ static void put_host(const HostState *host, const ReportMatrix *reports, ByteWri
                               (host->disk_full ? WITH_FULL_DISK : 0) +
                               (host->disk_factor > 0 ? WITH_SLOW_DISK : 0) +
                               (has_observations(&host->observed) ? WITH_OBSERVED : 0) +
+                              (has_reasons(&host->observed) ? WITH_REASONS : 0) +
                               (reports->count > 0 ? WITH_REPORTS : 0));
     put_id(out, host->node);
     bytes_put_varint(out, host->slow_permille);
@@ -286,6 +326,7 @@ static void put_host(const HostState *host, const ReportMatrix *reports, ByteWri
     if (host->clock_ms != 0) bytes_put_u32(out, (uint32_t)host->clock_ms);
     if (host->disk_factor > 0) bytes_put_u32(out, host->disk_factor);
     if (has_observations(&host->observed)) put_observed(&host->observed, out);
+    if (has_reasons(&host->observed)) put_reasons(&host->observed, out);
 }
 
 static void get_host(ByteReader *reader, TraceState *state, HostState *host)
@@ -294,8 +335,9 @@ static void get_host(ByteReader *reader, TraceState *state, HostState *host)
     get_name(reader, host->zone, sizeof(host->zone));
     host->addr = (AddrId)get_bounded(reader, UINT32_MAX);
     host->node_timeout_ms = (uint32_t)get_bounded(reader, UINT32_MAX);
-    uint64_t code = get_bounded(reader, WITH_CLIENT_MAP + WITH_CLOCK + WITH_FULL_DISK +
-                                            WITH_REPORTS + WITH_SLOW_DISK + WITH_OBSERVED),
+    uint64_t code =
+                 get_bounded(reader, WITH_CLIENT_MAP + WITH_CLOCK + WITH_FULL_DISK + WITH_REPORTS +
+                                         WITH_SLOW_DISK + WITH_OBSERVED + WITH_REASONS),
              status = code % WITH_CLOCK;
     host->status = (ProcessStatus)(status % WITH_OPEN_SLOTS);
     if (status >= CLIENT_STATUS) host->status = PROCESS_NEVER;
@@ -327,6 +369,7 @@ static void get_host(ByteReader *reader, TraceState *state, HostState *host)
     host->clock_ms = code & WITH_CLOCK ? (int32_t)bytes_get_u32(reader) : 0;
     host->disk_factor = code & WITH_SLOW_DISK ? bytes_get_u32(reader) : 0;
     host->observed = code & WITH_OBSERVED ? get_observed(reader) : (Observed){0};
+    if (code & WITH_REASONS) get_reasons(reader, state, &host->observed);
 }
 
 static void get_hosts(ByteReader *reader, TraceState *state, uint32_t count)

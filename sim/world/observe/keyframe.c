@@ -84,7 +84,9 @@ void keyframe_tell_host(const Host *host, HostState *to)
     to->since = host->since;
     to->observed = host->observed;
     to->repl_primary = NODE_NONE;
-    if (host_has_process(host)) tell_process(host, to);
+    if (!host_has_process(host)) return;
+    memcpy(to->observed.reasons, host->node->reasons, sizeof(host->node->reasons));
+    tell_process(host, to);
 }
 
 Belief keyframe_belief(const Node *node, NodeId other)

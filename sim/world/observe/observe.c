@@ -48,10 +48,30 @@ static uint16_t condition_of(Sim *sim, Host *host)
     return is_blocked(sim, host, condition) ? condition | CONDITION_BLOCKED : condition;
 }
 
+static void observe_block(Sim *sim, HostId number, uint16_t condition)
+{
+    Host *host = world_host(sim, number);
+    Reason reason = {0};
+    if (condition & (CONDITION_BLOCKED | CONDITION_BUSY)) {
+        uint32_t connection;
+        reason.id = (uint8_t)server_block_reason(host->server, &connection);
+        HostId target =
+            reason.id == REASON_MIGRATE ? conns_target(sim, number, connection) : HOST_NONE;
+        reason.peer = target == HOST_NONE ? NODE_NONE : world_host(sim, target)->identity;
+    }
+    if (reason_equal(reason, host->observed.reasons[DECISION_BLOCK])) return;
+    host->observed.reasons[DECISION_BLOCK] = reason;
+    TraceRecord record = {.type = TRACE_REASON_CHANGED};
+    reason_write(DECISION_BLOCK, reason, &record);
+    world_note(sim, number, &record);
+}
+
 void observe_condition(Sim *sim, HostId number)
 {
     Host *host = world_host(sim, number);
     uint16_t condition = condition_of(sim, host);
+    if ((condition | host->observed.condition) == 0) return;
+    observe_block(sim, number, condition);
     if (condition == host->observed.condition) return;
     host->observed.condition = condition;
     TraceRecord record = {.type = TRACE_SERVER_CONDITION, .u.SERVER_CONDITION.flags = condition};

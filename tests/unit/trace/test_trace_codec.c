@@ -80,6 +80,8 @@ static TraceText pick_text(uint32_t i)
 #define PICK_ENUM_ATOMIC(i) (AtomicStep)((i) % ATOMIC_COUNT)
 #define PICK_ENUM_FIGURE(i) (FigureKind)((i) % FIGURE_COUNT)
 #define PICK_ENUM_KEY(i) (KeyChange)((i) % KEY_CHANGE_COUNT)
+#define PICK_ENUM_DECISION(i) (Decision)((i) % DECISION_COUNT)
+#define PICK_ENUM_REASON(i) (ReasonId)((i) % REASON_COUNT)
 /* clang-format on */
 
 /* Field number k of record number `round` takes value round + k. */

@@ -40,7 +40,7 @@ static void check_both_formats(void (*check)(ByteWriter bytes), uint64_t seed, T
     ByteWriter files[] = {load("tests/fuzz/corpus/trace/valid-some"), {0}};
     trace_write_as(trace, packing, &files[1]);
     for (size_t i = 0; i < ARRAY_LENGTH(files); i++) {
-        CU_ASSERT_EQUAL(files[i].bytes[8], i == 0 ? 1 : 3);
+        CU_ASSERT_EQUAL(files[i].bytes[8], i == 0 ? 1 : 4);
         check(files[i]);
         bytes_deinit(&files[i]);
     }
@@ -201,7 +201,7 @@ static void file_errors_name_what_is_wrong(void)
         const char *want;
     } rows[] = {
         {"no trace at all", 0, 'X', false, "section \"magic\", byte 0: this is not a trace file"},
-        {"a later version", 8, 4, false, "section \"version\", byte 8: version 4 is unknown"},
+        {"a later version", 8, 5, false, "section \"version\", byte 8: version 5 is unknown"},
         {"another section first", 12, 'X', false,
          "section \"header\", byte 12: the tag \"HEAD\" is missing"},
         {"a damaged byte", 25, 0x7F, false, "section \"header\", byte 12: its checksum is wrong"},
