@@ -68,8 +68,6 @@ void explanation_init(Explanation *explanation, Sim *sim, const Trace *recorded,
     for (uint32_t i = 0; i < explanation->clusters.count; i++) {
         ExplainedCluster *cluster = &explanation->clusters.items[i];
         diagnose(explanation, sim, trace, cluster);
-        /* Add the causes that only the run's history shows. Do so last, since the tests of repairs cannot see them. */
-        episodes_add_causes(&cluster->diagnosis, trace, state->seq, cluster->hosts);
         for (uint32_t k = 0; k < explanation->defects.count; k++) {
             const DefectEvent *event = &explanation->defects.items[k];
             if (bitset_has(cluster->hosts, event->host))

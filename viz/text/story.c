@@ -1,6 +1,7 @@
 /* story.c -- see story.h. */
 #include "viz/text/story.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "sim/analysis/episodes/episodes.h"
@@ -16,7 +17,9 @@ struct StoryPrinter {
     ARRAY_OF(uint64_t) narrated; /* the records to pass to the narrator when printing */
     TraceState state;            /* the cluster's state at the episode that was described last */
     Caption caption;
-    Text effect, reason; /* the previous episode's sentences, kept to avoid repeating them */
+    char indent[24];      /* as many spaces as the margin with the episode's time has characters */
+    SimTime printed_time; /* the last time that the episode's lines have named */
+    Text effect, reason;  /* the previous episode's sentences, kept to avoid repeating them */
 };
 
 StoryPrinter *story_create(Narrator *narrator, Metrics *metrics)
@@ -58,23 +61,6 @@ void story_read_next(StoryPrinter *self, TraceRecord *record)
     if (is_narrated(record)) array_push(NULL, &self->narrated, record->seq);
 }
 
-/* Advances the cluster's state to record `seq`; never backwards, since the trace may have no keyframes. It skips ahead
- * by keyframes, except at trace level 0 (the least detailed), where they hold details that the records omit. */
-static void advance(StoryPrinter *self, uint64_t seq)
-{
-    const Trace *trace = self->narrator->trace;
-    uint32_t count;
-    array_search(count, 0, trace_keyframe_count(trace), trace_keyframe_seq(trace, count) <= seq);
-    if (count > 0 && trace_keyframe_seq(trace, count - 1) > self->state.seq &&
-        trace_header(trace)->level > 0)
-        trace_get_keyframe(trace, count - 1, &self->state);
-    while (self->state.seq < seq) {
-        TraceRecord record;
-        trace_get(trace, self->state.seq + 1, &record);
-        trace_fold(trace, &self->state, &record);
-    }
-}
-
 /* Returns the first record after `seq` that the narrator needs, or UINT64_MAX. */
 static uint64_t next_narrated(const StoryPrinter *self, uint64_t seq)
 {
@@ -111,50 +97,54 @@ static double rounded_seconds(SimTime time)
     return (double)tenths / 10;
 }
 
-/* Appends "(As of 12.3 s.)" to a line whose counts are from a later moment than the time printed in its margin. */
-static void append_count_time(Text *line, SimTime time)
+/* Prints a line below an episode's first one, unless it is empty or equals *previous. If `moment` is not NULL, the line
+ * holds only at the time that it points to. It then gets that time, unless the margin or the line before has it. */
+static void print_detail(StoryPrinter *self, Slice line, const Moment *moment, Text *previous,
+                         Style style)
 {
-    text_append(line, " (As of %.1f s.)", rounded_seconds(time));
+    Text text = {0};
+    bool is_new = line.size > 0 && !(previous && slice_equal(line, slice_of(text_chars(previous))));
+    if (is_new && moment && rounded_seconds(moment->time) > rounded_seconds(self->printed_time)) {
+        text_append(&text, "At %.1f s: ", rounded_seconds(moment->time));
+        self->printed_time = moment->time;
+    }
+    text_append_bytes(&text, line.chars, line.size);
+    if (is_new) print_line(self->narrator, self->indent, &text, style);
+    if (previous) text_clear(previous);
+    if (previous) text_append_bytes(previous, line.chars, line.size);
+    text_deinit(&text);
 }
 
-/* Returns whether `line` is not empty and differs from *previous. Then stores `line` in *previous in any case. */
-static bool is_new_line(Text *previous, const Text *line)
+/* The summary has the costs of the whole run, so the last episode has no second line. */
+static void print_effect(StoryPrinter *self, const Episode *episode)
 {
-    bool is_new = line->size > 0 && strcmp(text_chars(line), text_chars(previous)) != 0;
-    text_clear(previous);
-    text_append(previous, "%s", text_chars(line));
-    return is_new;
+    const Caption *caption = &self->caption;
+    const char *effect = text_chars(&caption->effect), *rest = effect + caption->measured_size;
+    Style style = caption->is_harmful ? STYLE_BAD : STYLE_PLAIN;
+    if (episode->kind == EPISODE_END || (episode->kind == EPISODE_START && !caption->is_harmful))
+        return;
+    print_detail(self, (Slice){effect, caption->measured_size}, NULL, NULL, style);
+    print_detail(self, slice_of(rest + (*rest == ' ')), &episode->shown, &self->effect, style);
 }
 
 static void print_episode(StoryPrinter *self, uint32_t index, const Episode *episode)
 {
-    Text margin = {0};
+    char margin[sizeof(self->indent)];
     Caption *caption = &self->caption;
-    SimTime shown = episode->shown.time;
     narrate_until(self, episode->begin.seq);
     if (episode->kind == EPISODE_SAY || episode->kind == EPISODE_QUESTION) return;
-    advance(self, episode->shown.seq);
+    trace_state_advance(self->narrator->trace, episode->shown.seq, &self->state);
     if (index == 0) narrate_until(self, self->state.title_seq);
-    episodes_caption_of(self->episodes, index, &self->state, caption);
-    text_append(&margin, "%5.1f s  ", rounded_seconds(episode->begin.time));
-    print_line(self->narrator, text_chars(&margin), &caption->event, STYLE_PLAIN);
-    if (episode->kind == EPISODE_MIGRATION && !caption->is_harmful) { /* report its final counts */
-        advance(self, episode->end.seq);
-        shown = episode->end.time;
-        episodes_caption_at(self->episodes, &self->state, shown, caption);
-    }
-    bool has_effect = is_new_line(&self->effect, &caption->effect) &&
-                      (index > 0 || caption->is_harmful) && episode->kind != EPISODE_END;
-    bool has_reason = is_new_line(&self->reason, &caption->reason) && index > 0;
-    bool changes = caption->is_harmful && episode->last_event > episode->begin.time + 100 * SIM_MS;
-    if (caption->effect_counts_writes || changes) append_count_time(&caption->effect, shown);
-    if (caption->reason_has_count) append_count_time(&caption->reason, shown);
-    memset(margin.chars, ' ', margin.size);
-    if (has_effect)
-        print_line(self->narrator, text_chars(&margin), &caption->effect,
-                   caption->is_harmful ? STYLE_BAD : STYLE_PLAIN);
-    if (has_reason) print_line(self->narrator, text_chars(&margin), &caption->reason, STYLE_FAINT);
-    text_deinit(&margin);
+    episodes_caption_of(self->episodes, index, &self->state, episode->shown.time, true, caption);
+    int width = snprintf(margin, sizeof(margin), "%5.1f s  ", rounded_seconds(episode->begin.time));
+    snprintf(self->indent, sizeof(self->indent), "%*s", width, "");
+    print_line(self->narrator, margin, &caption->event, STYLE_PLAIN);
+    self->printed_time = episode->begin.time;
+    print_effect(self, episode);
+    if (index > 0)
+        print_detail(self, slice_of(text_chars(&caption->reason)),
+                     caption->is_reason_momentary ? &episode->shown : NULL, &self->reason,
+                     STYLE_FAINT);
 }
 
 static void append_counted(Text *out, uint64_t count, const char *noun)

@@ -54,11 +54,11 @@ static void repair_deinit(Repair *repair)
 
 void diagnosis_deinit(Diagnosis *diagnosis)
 {
-    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
-        array_deinit(NULL, &diagnosis->causes.items[i].hosts);
-        text_deinit(&diagnosis->causes.items[i].text);
-        text_deinit(&diagnosis->causes.items[i].defect_text);
-    }
+    for (uint32_t i = 0; i < diagnosis->causes.count; i++)
+        cause_deinit(&diagnosis->causes.items[i]);
+    for (uint32_t i = 0; i < diagnosis->reasons.count; i++)
+        cause_deinit(&diagnosis->reasons.items[i]);
+    array_deinit(NULL, &diagnosis->reasons);
     for (uint32_t i = 0; i < diagnosis->repairs.count; i++)
         repair_deinit(&diagnosis->repairs.items[i]);
     array_deinit(NULL, &diagnosis->causes);
@@ -103,6 +103,7 @@ void findings_collect(Diagnosis *out, const Survey *survey, const uint64_t *host
         if (survey->input->lists) find_unexplained_disagreement(&findings);
         find_defects(&findings);
         shard_copies_warn(&findings);
+        find_recorded(&findings);
         summarize(&findings);
     }
     findings_sort(&findings);

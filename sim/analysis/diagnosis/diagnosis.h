@@ -5,6 +5,7 @@
 #ifndef DIAGNOSIS_DIAGNOSIS_H
 #define DIAGNOSIS_DIAGNOSIS_H
 
+#include "sim/analysis/diagnosis/recorded/recorded.h"
 #include "sim/base/array.h"
 #include "sim/base/text/text.h"
 #include "sim/world/sim.h"
@@ -28,8 +29,11 @@ typedef ARRAY_OF(HostId) Hosts;
 
 typedef struct Cause {
     CauseKind kind;
-    Hosts hosts;      /* the hosts involved, first the one that the cause is about (causes.def) */
-    Text text;        /* one or two short sentences */
+    Hosts hosts; /* the hosts involved, first the one that the cause is about (causes.def) */
+    Text text;   /* the long form: one or two sentences */
+    Text brief;  /* the short form: the sentence of `recorded`, or else the first one of `text` */
+    RecordedCause
+        recorded;     /* the cause's data; its form is RECORDED_NONE if only the model knows it */
     bool is_decisive; /* the cause makes requests fail, or prevents or delays a recovery */
     bool lasts;       /* the cause does not end without intervention */
     /* The number of similar causes that were omitted for brevity. Their hosts are the last entries of `hosts`. */
@@ -94,6 +98,8 @@ typedef struct Diagnosis {
     Impact impact;
     Text clients;           /* what clients experience, such as "Every request fails." */
     ARRAY_OF(Cause) causes; /* the most important first; none if the cluster is healthy */
+    /* What else the nodes have recorded about the causes. Only `recorded`, the texts and the hosts are set. */
+    ARRAY_OF(Cause) reasons;
     Quorum quorum;
     Outlook outlook;
     SimSpan recovers_in; /* the estimated time until every slot is served, for OUTLOOK_RECOVERS */

@@ -5,59 +5,62 @@
 
 #include "sim/base/text/emphasis.h"
 
-static void use(Clause *clause, Sentence sentence)
+static void use(EventClause *clause, Sentence sentence)
 {
     clause->full = clause->brief = template_text(sentence);
 }
 
-/* Adds the event's two hosts to clause->pairs, sorted by the first. Events with only one host stay in their order. */
-static void insert_pair(Clause *clause, const RunEvent *event)
+/* Adds the event's two hosts to clause->values.pairs, sorted by the first. Events with only one host stay in their order. */
+static void insert_pair(EventClause *clause, const RunEvent *event)
 {
-    uint64_t at = clause->n;
-    for (; at > 0 && event->other != HOST_NONE && clause->pairs[0][at - 1] > event->host; at--) {
-        clause->pairs[0][at] = clause->pairs[0][at - 1];
-        clause->pairs[1][at] = clause->pairs[1][at - 1];
+    uint64_t at = clause->values.n;
+    for (; at > 0 && event->other != HOST_NONE && clause->values.pairs[0][at - 1] > event->host;
+         at--) {
+        clause->values.pairs[0][at] = clause->values.pairs[0][at - 1];
+        clause->values.pairs[1][at] = clause->values.pairs[1][at - 1];
     }
-    clause->pairs[0][at] = event->host;
-    clause->pairs[1][at] = event->other;
+    clause->values.pairs[0][at] = event->host;
+    clause->values.pairs[1][at] = event->other;
 }
 
-/* Gathers the values for one sentence about all events of the kind `verb`: their hosts, their count (clause->n), and
+/* Gathers the values for one sentence about all events of the kind `verb`: their hosts, their count (clause->values.n), and
  * the sum (m) and maximum (t) of their RunEvent.number. Returns the last of these events. */
-static const RunEvent *collect(const Episodes *self, Verb verb, IndexRange events, Clause *clause)
+static const RunEvent *collect(const Episodes *self, Verb verb, IndexRange events,
+                               EventClause *clause)
 {
     const RunEvent *last = &self->events.items[events.first];
     for (uint32_t i = events.first; i < events.end; i++) {
         const RunEvent *event = &self->events.items[i];
         if (event->verb != verb && (verb != VERB_RESTART || event->verb != VERB_RELOAD)) continue;
-        if (clause->n == 0) clause->seq = event->at.seq - 1;
-        if (clause->n < NAMES_MAX) insert_pair(clause, event);
-        if (event->host != HOST_NONE) bitset_add(clause->who.words, event->host);
-        if (event->other != HOST_NONE) bitset_add(clause->other.words, event->other);
-        clause->n++;
-        clause->m += event->number;
-        if (event->number > clause->t) clause->t = event->number;
+        if (clause->values.n == 0) clause->seq = event->at.seq - 1;
+        if (clause->values.n < CLAUSE_NAMES_MAX) insert_pair(clause, event);
+        if (event->host != HOST_NONE) bitset_add(clause->values.who.words, event->host);
+        if (event->other != HOST_NONE) bitset_add(clause->values.other.words, event->other);
+        clause->values.n++;
+        clause->values.m += event->number;
+        if (event->number > clause->values.t) clause->values.t = event->number;
         last = event;
     }
-    clause->is_paired = hosts_count(&clause->who) == clause->n &&
-                        (hosts_count(&clause->other) == clause->n || verb == VERB_ROLL);
+    clause->values.is_paired =
+        hosts_count(&clause->values.who) == clause->values.n &&
+        (hosts_count(&clause->values.other) == clause->values.n || verb == VERB_ROLL);
     return last;
 }
 
 static void describe_migrations(const Episodes *self, Verb verb, IndexRange events, Moment at,
-                                Clause *clause)
+                                EventClause *clause)
 {
     MigrationProgress progress = {0};
-    uint64_t count = clause->n, planned = 0, moved = 0, keys = 0;
-    clause->t = 0;
+    uint64_t count = clause->values.n, planned = 0, moved = 0, keys = 0;
+    clause->values.t = 0;
     for (uint32_t i = events.first; i < events.end; i++) {
         const RunEvent *event = &self->events.items[i];
         if (event->verb != verb) continue;
         const SlotMigration *migration = &self->facts->migrations.list.items[event->number];
         migration_progress(migration, at, &progress);
         for (uint32_t k = 0; k < progress.pairs.count; k++) {
-            bitset_add(clause->who.words, progress.pairs.items[k].from);
-            bitset_add(clause->other.words, progress.pairs.items[k].to);
+            bitset_add(clause->values.who.words, progress.pairs.items[k].from);
+            bitset_add(clause->values.other.words, progress.pairs.items[k].to);
         }
         planned += progress.status == MIGRATION_FINISHED ? progress.moved : progress.planned;
         moved += progress.moved;
@@ -73,10 +76,10 @@ static void describe_migrations(const Episodes *self, Verb verb, IndexRange even
             clause->label = template_text(SENTENCE_MIGRATE_LABEL);
         keys += progress.keys;
         if (verb == VERB_MIGRATED)
-            clause->t += clock_since(migration->end.time, migration->begin.time);
+            clause->values.t += clock_since(migration->end.time, migration->begin.time);
     }
-    clause->n = verb == VERB_MIGRATE ? planned : moved;
-    clause->m = verb == VERB_MIGRATE ? count : verb == VERB_MIGRATED ? keys : planned;
+    clause->values.n = verb == VERB_MIGRATE ? planned : moved;
+    clause->values.m = verb == VERB_MIGRATE ? count : verb == VERB_MIGRATED ? keys : planned;
     if (verb == VERB_INTERRUPT && planned == 0) use(clause, SENTENCE_INTERRUPT_UNPLANNED);
     if (verb == VERB_MIGRATE && count > 1) use(clause, SENTENCE_MIGRATE_SEVERAL);
     if (verb == VERB_MIGRATE && planned == 0) {
@@ -86,52 +89,27 @@ static void describe_migrations(const Episodes *self, Verb verb, IndexRange even
     migration_progress_deinit(&progress);
 }
 
-/* Describes the end of an outage, and credits it to the last failover or repair during the outage. */
-static void describe_recovery(const Episodes *self, IndexRange events, const RunEvent *last,
-                              Clause *clause)
+/* Describes the end of outages. A client notices that only with its next request, so the time can differ from that of
+ * the episode. */
+static void describe_recovery(const Episodes *self, IndexRange events, EventClause *clause)
 {
     SimSpan totals[HOSTS_MAX] = {0};
-    if (last->at.time > self->events.items[events.first].at.time + SHOWN_LEAD)
-        template_fill(self, template_text(SENTENCE_SERVED_LATER), &(Clause){.t = last->at.time},
-                      &clause->buffer);
-    clause->state = text_chars(&clause->buffer);
+    Clause *values = &clause->values;
+    SimTime begin = self->events.items[events.first].at.time;
     for (uint32_t i = events.first; i < events.end; i++) {
         const RunEvent *event = &self->events.items[i];
         if (event->verb != VERB_SERVED) continue;
         totals[event->host] += event->number;
-        if (totals[event->host] > clause->t) clause->t = totals[event->host];
+        if (totals[event->host] > values->t) values->t = totals[event->host];
+        if (event->until > values->u) values->u = event->until;
     }
-    if (clause->n > UINT64_C(2) * hosts_count(&clause->who)) {
-        use(clause, SENTENCE_SERVED_OFTEN);
-        return;
-    }
-    HostBits replaced = {{0}}; /* hosts that a later failover has demoted */
-    uint32_t group = 0;        /* which group of events has the last failover; 0 if none is found */
-    for (const RunEvent *event = last;
-         event > self->events.items && event->at.time + clause->t >= last->at.time; event--) {
-        if (event->verb == VERB_HEAL && hosts_count(&clause->other) == 0)
-            clause->full = template_text(SENTENCE_SERVED_HEALED);
-        EpisodeKind kind = template_verb(event->verb)->kind;
-        if (kind == EPISODE_HEALING && event->verb != VERB_DEMOTE &&
-            hosts_count(&clause->other) == 0)
-            return;
-        if (kind != EPISODE_FAILOVER) continue;
-        /* The cluster stayed down after this election, so something else has ended the outage. */
-        if (group == 0 && event->verb == VERB_PROMOTE &&
-            samples_at(&self->resumptions, last->at.seq).value > event->at.time + SIM_SEC)
-            return;
-        if (group > 0 && groups_find(self, event->at) != group) return;
-        group = groups_find(self, event->at);
-        bitset_add(replaced.words, event->other);
-        if (bitset_has(replaced.words, event->host)) continue;
-        bitset_add(clause->other.words, event->host);
-        clause->seq = event->at.seq - 1;
-        clause->full = template_text(SENTENCE_SERVED_FAILOVER);
-    }
+    if (values->u > begin + SHOWN_LEAD || values->u + SHOWN_LEAD < begin)
+        clause->full = template_text(SENTENCE_SERVED_SINCE);
+    if (values->n > hosts_count(&values->who)) use(clause, SENTENCE_SERVED_OFTEN);
 }
 
 /* Words a fault, or a real client's outage, from its trace record. Several faults share one generic sentence. */
-static void describe_record(const Episodes *self, const RunEvent *event, Clause *clause)
+static void describe_record(const Episodes *self, const RunEvent *event, EventClause *clause)
 {
     TraceRecord record;
     Text *text = &clause->buffer;
@@ -141,18 +119,18 @@ static void describe_record(const Episodes *self, const RunEvent *event, Clause 
         TraceText program = record.u.REAL_OUTAGE.program;
         emphasis_escape((Slice){program.chars, program.size}, text);
         text_append(text, "*");
-        clause->t = event->number;
-    } else if (clause->n > 1) {
+        clause->values.t = event->number;
+    } else if (clause->values.n > 1) {
         clause->full = clause->brief;
     } else if (!fault_host_sentence(&record, 1, text)) {
         fault_network_sentence(&record, &self->facts->outline, text);
     }
-    clause->text = text_chars(text);
+    clause->values.text = text_chars(text);
 }
 
-/* Sets clause->text to the start of the error with which an administrative operation, such as a reshard, has ended.
+/* Sets clause->values.text to the start of the error with which an administrative operation, such as a reshard, has ended.
  * Returns false if there is no error, or if it is too long. */
-static bool read_error(const Episodes *self, const RunEvent *event, Clause *clause)
+static bool read_error(const Episodes *self, const RunEvent *event, EventClause *clause)
 {
     TraceRecord record;
     trace_get(self->trace, event->at.seq, &record);
@@ -169,11 +147,11 @@ static bool read_error(const Episodes *self, const RunEvent *event, Clause *clau
         quotes += why.size > LINE_LENGTH && why.chars[size] == '"';
     if (size > 0 && why.chars[size - 1] == '.') size--;
     emphasis_escape((Slice){why.chars, size}, &clause->buffer);
-    clause->text = text_chars(&clause->buffer);
+    clause->values.text = text_chars(&clause->buffer);
     return size > 0 && size <= LINE_LENGTH;
 }
 
-static void describe_error(const Episodes *self, const RunEvent *event, Clause *clause)
+static void describe_error(const Episodes *self, const RunEvent *event, EventClause *clause)
 {
     TraceRecord begun = {0};
     if (!read_error(self, event, clause)) clause->full = clause->brief;
@@ -182,7 +160,7 @@ static void describe_error(const Episodes *self, const RunEvent *event, Clause *
     TraceText name =
         begun.type == TRACE_OPERATION_BEGUN ? begun.u.OPERATION_BEGUN.name : trace_text("?");
     snprintf(clause->name, sizeof(clause->name), "%.*s", (int)name.size, name.chars);
-    clause->state = clause->name;
+    clause->values.state = clause->name;
 }
 
 static bool all_have_other(const Episodes *self, Verb verb, IndexRange events)
@@ -193,68 +171,43 @@ static bool all_have_other(const Episodes *self, Verb verb, IndexRange events)
     return true;
 }
 
-static void describe_loss(const Episodes *self, IndexRange events, Clause *clause)
+static void describe_loss(const Episodes *self, IndexRange events, EventClause *clause)
 {
-    clause->n = clause->m;
+    clause->values.n = clause->values.m;
     for (uint32_t i = 0; i < events.first; i++)
         if (self->events.items[i].verb == VERB_DISCARD)
             clause->total += self->events.items[i].number;
-    if (clause->total > 0) clause->total += clause->n;
+    if (clause->total > 0) clause->total += clause->values.n;
+    clause->values.noun =
+        "primaries"; /* whatever they are now, they were that when they acknowledged */
     if (!all_have_other(self, VERB_DISCARD, events)) return;
     clause->full = template_text(SENTENCE_DISCARD_SYNC);
     clause->brief = template_text(SENTENCE_DISCARD_BRIEF);
-    clause->noun = template_text(SENTENCE_FORMER);
-}
-
-/* Puts the sentence on nodes that refuse requests into the past tense if all of them serve again by the moment `at`. */
-static void describe_refusal(const Episodes *self, const RunEvent *last, Moment at, Clause *clause)
-{
-    HostBits refusing = clause->who;
-    const Samples *resumptions = &self->resumptions;
-    for (uint32_t i = array_until(resumptions, clause->seq);
-         i < resumptions->count && resumptions->items[i].seq <= at.seq; i++) {
-        const Sample *resumed = &resumptions->items[i];
-        if (resumed->host == last->host && resumed->seq < last->at.seq) continue;
-        bitset_remove(refusing.words, resumed->host);
-        if (hosts_count(&refusing) > 0) continue;
-        clause->t = resumed->value;
-        bool is_brief = clause->n == 1 && resumed->value - last->at.time < 100 * SIM_MS;
-        use(clause, is_brief ? SENTENCE_DOWN_BRIEFLY : SENTENCE_DOWN_UNTIL);
-        return;
-    }
-}
-
-/* Was one of the hosts down or frozen at this record? */
-static bool has_stopped_host(const Episodes *self, const HostBits *hosts, uint64_t seq)
-{
-    for (uint32_t i = 0; i < self->facts->faults.all.count; i++) {
-        const Fault *fault = &self->facts->faults.all.items[i];
-        if ((fault->kind == FAULT_EXIT || fault->kind == FAULT_FREEZE) &&
-            fault_is_active(fault, seq) && bitset_has(hosts->words, fault->host))
-            return true;
-    }
-    return false;
+    clause->values.noun = template_text(SENTENCE_FORMER);
 }
 
 static void describe_suspicion(const Episodes *self, IndexRange events, const RunEvent *last,
-                               Clause *clause)
+                               EventClause *clause)
 {
-    clause->t = clause->m / (clause->n > 0 ? clause->n : 1);
+    for (uint32_t i = events.first; i < events.end; i++)
+        if (self->events.items[i].verb == last->verb &&
+            self->events.items[i].number < clause->values.t)
+            clause->values.t = self->events.items[i].number;
     /* One fault causes PFAILs within half a node timeout. If the last came later, the sentence states its time. */
     if (last->verb == VERB_SUSPECT &&
-        last->at.time > self->events.items[events.first].at.time + clause->t / 2) {
-        clause->t = last->at.time;
+        last->at.time > self->events.items[events.first].at.time + clause->values.t / 2) {
+        clause->values.t = last->at.time;
         use(clause, SENTENCE_SUSPECT_LATER);
         return;
     }
-    if (!all_have_other(self, last->verb, events)) return;
+    if (last->verb != VERB_SUSPECT || !all_have_other(self, last->verb, events)) return;
     Sentence sentence = SENTENCE_SUSPECT_LINK;
-    if (clause->n == 2 && hosts_equal(&clause->who, &clause->other)) {
+    if (clause->values.n == 2 && hosts_equal(&clause->values.who, &clause->values.other)) {
         sentence = SENTENCE_SUSPECT_BOTH;
-        clause->names_zones = false;
+        clause->values.names_zones = false;
     }
-    if (has_stopped_host(self, &clause->who, last->at.seq)) sentence = SENTENCE_SUSPECT_EARLY;
-    clause->full = template_text(sentence);
+    if (sentence == SENTENCE_SUSPECT_BOTH || clause->values.n == 1)
+        clause->full = template_text(sentence);
 }
 
 static Profile version_at(const Episodes *self, HostId host, uint64_t seq)
@@ -270,12 +223,13 @@ static Profile version_at(const Episodes *self, HostId host, uint64_t seq)
 }
 
 /* Describes a rolling restart, and names the version if all completed restarts changed to the same one. */
-static void describe_restarts(const Episodes *self, IndexRange events, Moment at, Clause *clause)
+static void describe_restarts(const Episodes *self, IndexRange events, Moment at,
+                              EventClause *clause)
 {
     Profile target = PROFILE_COUNT;
     uint32_t group = groups_find(self, self->events.items[events.first].at);
     bool is_rest = group > 0 && groups_opener(self, group - 1)->verb == VERB_ROLL &&
-                   clause->n > NAMES_MAX && clause->is_paired &&
+                   clause->values.n > CLAUSE_NAMES_MAX && clause->values.is_paired &&
                    groups_find(self, self->events.items[events.end - 1].at) > group;
     if (is_rest) use(clause, SENTENCE_ROLL_REST);
     for (const RunEvent *event = self->events.items + events.first;
@@ -290,32 +244,33 @@ static void describe_restarts(const Episodes *self, IndexRange events, Moment at
         target = version;
     }
     if (target == PROFILE_COUNT) return;
-    clause->state = profile_name(target);
+    clause->values.state = profile_name(target);
     use(clause, is_rest ? SENTENCE_ROLL_REST_VERSION : SENTENCE_ROLL_VERSION);
 }
 
 /* Describes a planned failover (CLUSTER FAILOVER). Until the replica is promoted, it is worded as a request. */
 static void describe_handover(const Episodes *self, IndexRange events, const RunEvent *last,
-                              Moment at, Clause *clause)
+                              Moment at, EventClause *clause)
 {
-    const Promotion *done =
-        failovers_last(&self->facts->failovers, at.seq, clause->n == 1 ? last->host : HOST_NONE);
+    const Promotion *done = failovers_last(&self->facts->failovers, at.seq,
+                                           clause->values.n == 1 ? last->host : HOST_NONE);
     if (!done || done->seq <= clause->seq) use(clause, SENTENCE_HANDOVER_ASKED);
     else if (self->events.items[events.first].verb == VERB_ROLL)
         clause->brief = template_text(SENTENCE_HANDOVER_FIRST);
-    if (clause->n > hosts_count(&clause->who)) clause->times = (uint32_t)clause->n;
+    if (clause->values.n > hosts_count(&clause->values.who))
+        clause->times = (uint32_t)clause->values.n;
 }
 
-void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Clause *clause)
+void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, EventClause *clause)
 {
     const VerbRow *row = template_verb(verb);
     const RunEvent *last = collect(self, verb, events, clause);
     clause->label = row->label;
     clause->full = row->full;
     clause->brief = row->brief ? row->brief : row->full;
-    clause->names_zones = row->kind == EPISODE_FAULT ||
-                          (row->kind == EPISODE_HEALING && verb != VERB_DEMOTE) ||
-                          verb == VERB_SUSPECT || verb == VERB_MARK;
+    clause->values.names_zones = row->kind == EPISODE_FAULT ||
+                                 (row->kind == EPISODE_HEALING && verb != VERB_DEMOTE) ||
+                                 verb == VERB_SUSPECT || verb == VERB_MARK;
     switch ((unsigned)verb) {
     case VERB_CUT:
     case VERB_ONE_WAY:
@@ -336,9 +291,12 @@ void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Cl
         describe_migrations(self, verb, events, at, clause);
         break;
     case VERB_ERROR: describe_error(self, last, clause); break;
-    case VERB_SERVED: describe_recovery(self, events, last, clause); break;
+    case VERB_SERVED: describe_recovery(self, events, clause); break;
     case VERB_DISCARD: describe_loss(self, events, clause); break;
-    case VERB_CAUSE: clause->text = text_chars(&self->explanations.items[last->number].text); break;
+    case VERB_CAUSE:
+        recorded_append(&self->causes.items[last->number], &self->facts->outline, &clause->buffer);
+        clause->values.text = text_chars(&clause->buffer);
+        break;
     case VERB_SUSPECT:
     case VERB_MUTUAL: describe_suspicion(self, events, last, clause); break;
     case VERB_HANDOVER: describe_handover(self, events, last, at, clause); break;
@@ -346,16 +304,17 @@ void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Cl
         if (last + 1 < self->events.items + events.end && event_is_superseded(self, last))
             use(clause, SENTENCE_HEAL_SUPERSEDED);
         break;
+    case VERB_ABANDON:
+        if (last->rule == SENTENCE_RULE_FORCE) use(clause, SENTENCE_ABANDON_FORCE);
+        break;
+    case VERB_ERASE:
     case VERB_FORGET: break;
     default:
         if (verb == VERB_ROLL) describe_restarts(self, events, at, clause);
-        if (verb == VERB_FOLLOW && clause->is_paired && clause->n > NAMES_MAX)
+        if (verb == VERB_FOLLOW && clause->values.is_paired && clause->values.n > CLAUSE_NAMES_MAX)
             use(clause, SENTENCE_FOLLOW_EACH);
-        if (verb == VERB_MINORITY && all_have_other(self, verb, events))
-            clause->full = template_text(SENTENCE_MINORITY_LATE);
-        if (verb == VERB_DOWN || verb == VERB_MINORITY) describe_refusal(self, last, at, clause);
-        if (last->host != HOST_NONE && clause->n > hosts_count(&clause->who))
-            clause->times = (uint32_t)clause->n;
+        if (last->host != HOST_NONE && clause->values.n > hosts_count(&clause->values.who))
+            clause->times = (uint32_t)clause->values.n;
         break;
     }
 }

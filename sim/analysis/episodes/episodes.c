@@ -1,10 +1,7 @@
 /* episodes.c -- This file reads a trace record by record, and builds its list of episodes and their captions. */
-#include "sim/analysis/episodes/internal.h"
+#include "sim/analysis/episodes/caption.h"
 
-#include "sim/analysis/diagnosis/diagnosis.h"
 #include "sim/analysis/metrics/metrics_peers.h"
-
-#define BRIEF_OUTAGE (100 * SIM_MS)
 
 Episodes *episodes_create_with(const Trace *trace, Metrics *metrics)
 {
@@ -12,6 +9,7 @@ Episodes *episodes_create_with(const Trace *trace, Metrics *metrics)
     self->trace = trace;
     self->metrics = metrics;
     self->facts = metrics_facts(self->metrics);
+    state_init(&self->state, NULL);
     for (uint32_t i = 0; i < TIMER_COUNT; i++) self->timers[i] = SIM_TIME_NEVER;
     groups_add(self, VERB_START, HOST_NONE, HOST_NONE, 0);
     episodes_update(self, self->now, false);
@@ -28,27 +26,22 @@ Episodes *episodes_create(const Trace *trace)
 void episodes_destroy(Episodes *self)
 {
     if (!self) return;
-    for (uint32_t i = 0; i < self->hosts.count; i++) array_deinit(NULL, &self->hosts.items[i].map);
-    for (uint32_t i = 0; i < self->explanations.count; i++)
-        text_deinit(&self->explanations.items[i].text);
+    for (uint32_t i = 0; i < self->hosts.count; i++) {
+        array_deinit(NULL, &self->hosts.items[i].map);
+        array_deinit(NULL, &self->hosts.items[i].requests);
+    }
+    state_deinit(&self->state);
     if (self->owns_metrics) metrics_destroy(self->metrics);
     array_deinit(NULL, &self->hosts);
     array_deinit(NULL, &self->roles);
-    array_deinit(NULL, &self->candidacies);
     array_deinit(NULL, &self->rule_changes);
     array_deinit(NULL, &self->events);
     array_deinit(NULL, &self->groups);
     array_deinit(NULL, &self->parts);
     array_deinit(NULL, &self->list);
-    array_deinit(NULL, &self->explanations);
+    array_deinit(NULL, &self->causes);
     array_deinit(NULL, &self->migrating);
-    array_deinit(NULL, &self->failures);
-    array_deinit(NULL, &self->redirects);
-    array_deinit(NULL, &self->resumptions);
     array_deinit(NULL, &self->steps);
-    array_deinit(NULL, &self->thaws);
-    array_deinit(NULL, &self->unsynced);
-    array_deinit(NULL, &self->latencies);
     mem_free(NULL, self, sizeof(*self));
 }
 
@@ -85,7 +78,6 @@ void episodes_read_next(Episodes *self, TraceRecord *record)
     while (self->hosts.count < self->facts->outline.hosts.count) {
         HostTrack track = {.shard = (HostId)self->hosts.count,
                            .primary = HOST_NONE,
-                           .data_shard = HOST_NONE,
                            .handover_at = SIM_TIME_NEVER};
         array_push(NULL, &self->hosts, track);
     }
@@ -140,10 +132,7 @@ static Moment late_moment(const Episodes *self, IndexRange groups, const Episode
         events.end--;
     const RunEvent *last = &self->events.items[events.end - 1];
     if (last->verb == VERB_QUESTION) return last->at;
-    /* Draw an outage when its cause is diagnosed; but if it outlasts a failover, later, once clients have adapted. */
-    if (last->verb == VERB_CAUSE && !(self->explanations.items[last->number].needs_repair &&
-                                      groups_kind(self, groups.end - 2) == EPISODE_FAILOVER))
-        return last->at;
+    if (last->verb == VERB_CAUSE) return last->at; /* the cause is known only for that moment */
     if (groups.end == self->groups.count) return episode->end;
     SimSpan lead = (episode->end.time - last->at.time) / 2;
     bool recovers = groups_kind(self, groups.end) == EPISODE_RECOVERY;
@@ -180,8 +169,6 @@ static Episode episode_of(const Episodes *self, IndexRange groups)
     if (episode.kind == EPISODE_HANDOVER && groups_opener(self, middle)->verb == VERB_ROLL &&
         groups_opener(self, middle - 1)->verb == VERB_ROLL)
         episode.shown = end_of(self, (IndexRange){middle, middle + 1});
-    episode.last_event =
-        self->events.items[groups_events(self, groups, episode.shown).end - 1].at.time;
     event_text_label(self, groups, &episode);
     return episode;
 }
@@ -201,9 +188,8 @@ void episodes_update(Episodes *self, Moment until, bool has_ended)
         array_push(NULL, &self->list, episode);
     }
     if (has_ended)
-        array_push(
-            NULL, &self->list,
-            ((Episode){EPISODE_END, self->now, self->now, self->now, 0, "End", self->now.time}));
+        array_push(NULL, &self->list,
+                   ((Episode){EPISODE_END, self->now, self->now, self->now, 0, "End"}));
 }
 
 const Episode *episodes_list(const Episodes *self, uint32_t *count)
@@ -219,60 +205,76 @@ Moment episodes_begin_at(const Episodes *self, Moment moment)
 
 /* --- captions --- */
 
-static void caption_clear(Caption *caption)
+void captioning_init(Captioning *self, const Episodes *episodes, IndexRange groups,
+                     const TraceState *state, SimTime time)
 {
-    text_clear(&caption->event);
-    text_clear(&caption->effect);
-    text_clear(&caption->reason);
-    caption->is_harmful = caption->effect_counts_writes = caption->reason_has_count = false;
+    Caption *out = self->out;
+    text_clear(&out->event);
+    text_clear(&out->effect);
+    text_clear(&out->reason);
+    *out = (Caption){.event = out->event, .effect = out->effect, .reason = out->reason};
+    self->episodes = episodes;
+    self->state = state;
+    self->time = time;
+    self->groups = groups;
+    self->events = groups_events(episodes, groups, (Moment){state->seq, time});
+    self->statement_count = 0;
+    self->query = recorded_query(state, episodes->facts);
+    roles_at(episodes, state->seq, self->roles);
+}
+
+const RunEvent *captioning_event(const Captioning *self, Verb verb)
+{
+    for (uint32_t i = self->events.end; i-- > self->events.first;)
+        if (self->episodes->events.items[i].verb == verb) return &self->episodes->events.items[i];
+    return NULL;
+}
+
+/* Until a cluster has formed, a caption has only its first line. */
+static void write_caption(Captioning *self, Moment until, bool is_whole)
+{
+    const Episodes *episodes = self->episodes;
+    event_text(self, until);
+    if (groups_kind(episodes, self->groups.first) == EPISODE_QUESTION || episodes->formed == 0 ||
+        self->state->seq < episodes->formed)
+        return;
+    const RunEvent *diagnosed = captioning_event(self, VERB_CAUSE);
+    if (diagnosed) {
+        const Clause *data = &episodes->causes.items[diagnosed->number].data;
+        hosts_add_all(&self->out->named, data->who.words);
+        hosts_add_all(&self->out->named, data->other.words);
+    }
+    effect_text(self, is_whole);
+    reason_text(self);
+    if (diagnosed && self->out->cause.form == RECORDED_NONE)
+        self->out->cause = episodes->causes.items[diagnosed->number];
 }
 
 void episodes_caption_at(Episodes *self, const TraceState *state, SimTime time, Caption *out)
 {
     Moment at = {state->seq, time};
     uint32_t group = groups_find(self, at);
-    caption_clear(out);
-    if (group == 0) state_text_start(self, state, &out->event);
-    else event_text(self, groups_events(self, (IndexRange){group, group + 1}, at), at, &out->event);
-    if (groups_kind(self, group) != EPISODE_QUESTION) effect_text(self, state, time, false, out);
+    Captioning captioning = {.out = out};
+    captioning_init(&captioning, self, (IndexRange){group, group + 1}, state, time);
+    write_caption(&captioning, at, false);
 }
 
-/* Adds the duration to the caption of an outage of milliseconds, which would otherwise look as long as any other. */
-static void note_brief_outage(const Episodes *self, uint32_t index, Caption *out)
+void episodes_caption_of(Episodes *self, uint32_t index, const TraceState *state, SimTime time,
+                         bool is_whole, Caption *out)
 {
     const Episode *episode = &self->list.items[index];
-    SimSpan span = episode->end.time - episode->begin.time;
-    if (episode->kind == EPISODE_OUTAGE && out->is_harmful && span < BRIEF_OUTAGE &&
-        index + 1 < self->list.count && episode[1].kind == EPISODE_FAILOVER)
-        template_say(self, SENTENCE_BRIEF_OUTAGE, &(Clause){.n = span / SIM_MS + 1}, &out->effect);
-}
-
-void episodes_caption_of(Episodes *self, uint32_t index, const TraceState *state, Caption *out)
-{
-    const Episode *episode = &self->list.items[index];
-    caption_clear(out);
-    if (episode->kind == EPISODE_END) {
-        state_text_end(self, state, out);
+    bool is_end = episode->kind == EPISODE_END;
+    IndexRange groups = self->parts.items[is_end ? index - 1 : index];
+    Captioning captioning = {.out = out};
+    captioning_init(&captioning, self, groups, state, time);
+    if (is_end) {
+        RunResult result = episodes_result(self);
+        state_text_end(&captioning, &result);
         return;
     }
-    IndexRange groups = self->parts.items[index];
-    episodes_caption_at(self, state, episode->shown.time, out);
-    note_brief_outage(self, index, out);
-    bool is_merged = groups.end > groups.first + 1;
-    if (is_merged || self->groups.items[groups.first].verbs & VERB_BIT(VERB_ROLL)) {
-        text_clear(&out->event);
-        event_text(self, groups_events(self, groups, episode->end), episode->end, &out->event);
-    }
-    if (is_merged && episode->kind != groups_kind(self, groups_find(self, episode->shown)) &&
-        !out->is_harmful)
-        text_clear(&out->reason);
-    uint64_t failed =
-        groups.end < self->groups.count ? self->groups.items[groups.end].failed : self->failed;
-    Clause clause = {.n = failed - self->groups.items[groups.first].failed};
-    if (!is_merged || clause.n == 0 || out->is_harmful) return;
-    text_clear(&out->effect);
-    template_say(self, SENTENCE_MEANWHILE, &clause, &out->effect);
-    out->is_harmful = true;
+    bool is_series = groups.end > groups.first + 1 ||
+                     self->groups.items[groups.first].verbs & VERB_BIT(VERB_ROLL);
+    write_caption(&captioning, is_series ? episode->end : (Moment){state->seq, time}, is_whole);
 }
 
 void caption_deinit(Caption *caption)
@@ -298,13 +300,9 @@ RunResult episodes_result(Episodes *self)
 {
     RunResult result = {.impact = impact_so_far(self),
                         .knows_owners = trace_header(self->trace)->level > 0,
-                        .emptied_shards = roles_emptied_shards(self),
                         .failovers = self->facts->failovers.promotions.count};
     for (uint32_t i = 0; i < result.failovers; i++)
         result.handovers += self->facts->failovers.promotions.items[i].kind == FAILOVER_MANUAL;
-    for (uint32_t i = 0; i < self->hosts.count; i++)
-        result.emptied_slots +=
-            bitpool_members(self->facts->outline.slots, self->hosts.items[i].emptied_slots);
     MigrationProgress progress = {0};
     size_t size = sizeof(HostId) * 2 * SLOT_COUNT;
     HostId *owners = mem_alloc(NULL, size);
@@ -322,34 +320,6 @@ RunResult episodes_result(Episodes *self)
     }
     migration_progress_deinit(&progress);
     return result;
-}
-
-static void add_stranded_keys(const Episodes *self, HostId host, Diagnosis *out)
-{
-    const TraceState *outline = &self->facts->outline;
-    const HostTrack *track = &self->hosts.items[host];
-    uint32_t count = 0;
-    for (uint32_t slot = 0; slot < SLOT_COUNT && track->emptied_slots != SLOTS_EMPTY; slot++)
-        count += bitpool_has(outline->slots, track->emptied_slots, slot) &&
-                 !bitpool_has(outline->slots, self->hosts.items[track->replacement].claim, slot);
-    if (count == 0) return;
-    Cause cause = {.kind = CAUSE_STRANDED_KEYS, .lasts = true};
-    Clause clause = {.who = hosts_one(host), .other = hosts_one(track->replacement), .n = count};
-    array_push(NULL, &cause.hosts, host);
-    array_push(NULL, &cause.hosts, track->replacement);
-    template_say(self, SENTENCE_STRANDED_KEYS, &clause, &cause.text);
-    array_push(NULL, &out->causes, cause);
-    summarize_lasting_cause(out);
-}
-
-void episodes_add_causes(Diagnosis *out, const Trace *trace, uint64_t seq, const uint64_t *hosts)
-{
-    Episodes *self = episodes_create(trace);
-    self->explained_records = UINT64_MAX; /* turns off the costly diagnosis of outages */
-    episodes_update(self, (Moment){seq, out->time}, false);
-    for (uint32_t i = 0; i < self->hosts.count; i++)
-        if (!hosts || bitset_has(hosts, i)) add_stranded_keys(self, (HostId)i, out);
-    episodes_destroy(self);
 }
 
 void result_append_failovers(const RunResult *result, Text *out)

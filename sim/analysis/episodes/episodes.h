@@ -4,6 +4,7 @@
 #ifndef ANALYSIS_EPISODES_EPISODES_H
 #define ANALYSIS_EPISODES_EPISODES_H
 
+#include "sim/analysis/diagnosis/recorded/recorded.h"
 #include "sim/analysis/metrics/impact.h"
 #include "sim/trace/moment.h"
 #include "sim/trace/state/state.h"
@@ -36,17 +37,20 @@ typedef struct Episode {
     /* The number of the record with the episode's narration or question, or with the start of its migration; else 0. */
     uint64_t record;
     char label[EPISODE_LABEL_SIZE]; /* a short title without markup, such as "8 failovers" */
-    SimTime last_event;
 } Episode;
 
 /* The three lines that describe a moment or an episode. A zero-initialized Caption is empty. */
 typedef struct Caption {
     Text event;      /* the first line: what happens in the cluster */
     Text effect;     /* the second line: what clients get; may be empty */
-    Text reason;     /* the protocol rule that explains the other two lines; may be empty */
+    Text reason;     /* the third line: a cause or rule that belongs to the first; may be empty */
     bool is_harmful; /* the emphasized part of `effect` describes harm */
-    /* Whether the caption's second line (`effect`) and third line (`reason`) have a count that changes with time. */
-    bool effect_counts_writes, reason_has_count;
+    /* The first `measured_size` bytes of `effect` are about a period. The rest holds only at the caption's moment, and
+     * so does `reason` if is_reason_momentary. */
+    uint32_t measured_size;
+    bool is_reason_momentary;
+    HostBits named;      /* the hosts that the first line is about */
+    RecordedCause cause; /* the cause in the third line, if it has one, or else in the first */
 } Caption;
 
 /* A summary of the run so far. `new_owner_slots` counts the slots whose owner is not the first that served them. */
@@ -89,20 +93,16 @@ Moment episodes_begin_at(const Episodes *episodes, Moment moment);
 /* Replaces *out with the caption for `state` at `time`, which must be before the next record. The result depends on no
  * later record. This is fast enough to call for each frame. */
 void episodes_caption_at(Episodes *self, const TraceState *state, SimTime time, Caption *out);
-/* Replaces *out with the caption of a whole episode; `state` must be the state at Episode.shown. It differs from the
- * caption of that moment only for the end, a rolling restart, an outage of milliseconds, and merged episodes. */
-void episodes_caption_of(Episodes *self, uint32_t index, const TraceState *state, Caption *out);
+/* Replaces *out with the caption of episode `index`; `state` must be the state at `time`, a moment of that episode. With
+ * `is_whole`, it counts the requests of the whole episode. Otherwise it differs from the caption of that moment only
+ * for the end, a rolling restart and merged episodes. */
+void episodes_caption_of(Episodes *self, uint32_t index, const TraceState *state, SimTime time,
+                         bool is_whole, Caption *out);
 void caption_deinit(Caption *caption);
 
 RunResult episodes_result(Episodes *self);
 void result_append_failovers(const RunResult *result, Text *out); /* "1 failover, 12 handovers" */
 /* The first and the present owner of each slot, or HOST_NONE; each array has SLOT_COUNT entries. */
 void episodes_owners(const Episodes *self, HostId *before, HostId *after);
-
-/* Adds to a diagnosis the causes that only the history up to record `seq` shows: keys that a partial failover has left
- * on a node that does not own their slots (protocol.md §9.8). `hosts` selects the hosts to check; NULL means all. */
-struct Diagnosis;
-void episodes_add_causes(struct Diagnosis *out, const Trace *trace, uint64_t seq,
-                         const uint64_t *hosts);
 
 #endif

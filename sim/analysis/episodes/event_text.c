@@ -1,12 +1,11 @@
 /* event_text.c -- what happens in an episode: its label, and the first line of its caption. */
-#include "sim/analysis/episodes/internal.h"
+#include "sim/analysis/episodes/caption.h"
 
 #include <string.h>
 
 #include "sim/base/text/utf8.h"
 
 #define SUBJECT   "{who}"
-#define VERBS_MAX 4U
 #define ESSENTIAL 7U /* events of at least this weight are named even if the line gets too long */
 
 typedef struct VerbList {
@@ -34,7 +33,8 @@ static VerbList verbs_of(const Episodes *self, IndexRange events)
         {VERB_JOIN, VERB_NEW},       {VERB_MEET, VERB_NEW},       {VERB_LEAVE, VERB_FORGET},
         {VERB_HEAL, VERB_RELINK},    {VERB_HANDOVER, VERB_SWAP},  {VERB_COVERAGE, VERB_MARK},
         {VERB_SHUTDOWN, VERB_PAUSE}, {VERB_MUTUAL, VERB_SUSPECT}, {VERB_MIGRATE, VERB_MIGRATED},
-        {VERB_ERROR, VERB_FIX},      {VERB_RESTART, VERB_RELOAD}};
+        {VERB_ERROR, VERB_FIX},      {VERB_RESTART, VERB_RELOAD}, {VERB_PROMOTE, VERB_ACCEPT},
+        {VERB_FORCE, VERB_ACCEPT},   {VERB_TAKEOVER, VERB_ACCEPT}};
     VerbList list = {.count = 0};
     uint64_t verbs = 0;
     uint32_t handovers = 0;
@@ -86,12 +86,12 @@ Verb event_text_verb(const Episodes *self, IndexRange groups)
 
 void event_text_label(const Episodes *self, IndexRange groups, Episode *episode)
 {
-    Clause clause = {.names_max = 1};
+    EventClause clause = {.values.names_max = 1};
     Text text = {0};
     uint32_t size = 0;
     clause_of(self, event_text_verb(self, groups), groups_events(self, groups, episode->end),
               episode->end, &clause);
-    template_sentence(self, clause.label, &clause, &text);
+    template_sentence(self, clause.seq, clause.label, &clause.values, &text);
     for (uint32_t i = 0; i < text.size; i++) {
         if (text.chars[i] == '*') continue;
         if (text.chars[i] == '\\') i++;
@@ -108,33 +108,59 @@ static void append_count(const Episodes *self, Sentence sentence, uint64_t count
 {
     if (count == 0) return;
     text_cut(out, out->size - 1);
-    template_fill(self, template_text(sentence), &(Clause){.n = count}, out);
+    template_fill(self, 0, template_text(sentence), &(Clause){.n = count}, out);
 }
 
-/* Appends a sentence for each kind of event in the list, joining those with the same subject by ", then". */
-static void append_verbs(const Episodes *self, const VerbList *list, IndexRange events, Moment at,
-                         uint32_t names_max, Text *out)
+/* Notes which hosts a sentence is about. Of a partition, those are the hosts that are cut off, and not all others. A
+ * sentence that names no node, such as that on a healed network, is about all hosts. */
+static void add_statement(Captioning *self, Verb verb, const Clause *values)
 {
+    Statement *statement = &self->statements[self->statement_count++];
+    uint32_t others = hosts_count(&values->other);
+    bool has_node = false;
+    *statement = (Statement){verb, values->who};
+    if (others <= 2 || others <= hosts_count(&values->who))
+        hosts_add_all(&statement->subjects, values->other.words);
+    hosts_add_all(&self->out->named, statement->subjects.words);
+    for (uint32_t i = 0; i < self->state->hosts.count; i++)
+        has_node |= hosts_has(&statement->subjects, i) && self->roles[i] < HOST_IDLE;
+    for (uint32_t i = 0; i < self->state->hosts.count && !has_node; i++)
+        if (self->roles[i] < HOST_IDLE) bitset_add(statement->subjects.words, i);
+}
+
+/* Replaces the first line by a sentence for each kind of event in the list. Those with the same subject are joined by
+ * ", then". */
+static void write_verbs(Captioning *self, const VerbList *list, IndexRange events, Moment at,
+                        uint32_t names_max)
+{
+    const Episodes *episodes = self->episodes;
+    Text *out = &self->out->event;
     HostBits previous = {{0}};
+    text_clear(out);
+    self->statement_count = 0;
+    self->out->named = previous;
     for (uint32_t i = 0; i < list->count; i++) {
-        Clause clause = {.names_max = names_max};
-        clause_of(self, list->items[i], events, at, &clause);
+        EventClause clause = {.values.names_max = names_max};
+        const Clause *values = &clause.values;
+        clause_of(episodes, list->items[i], events, at, &clause);
+        add_statement(self, list->items[i], values);
         const char *text = list->count == 1 ? clause.full : clause.brief;
         bool has_subject = strncmp(text, SUBJECT, strlen(SUBJECT)) == 0;
-        if (has_subject && hosts_count(&previous) > 0 && hosts_equal(&previous, &clause.who)) {
+        if (has_subject && hosts_count(&previous) > 0 && hosts_equal(&previous, &values->who)) {
             text_cut(out, out->size - 1);
             text_append(out, ", then");
-            template_fill(self, text + strlen(SUBJECT), &clause, out);
+            template_fill(episodes, clause.seq, text + strlen(SUBJECT), values, out);
         } else {
-            template_sentence(self, text, &clause, out);
+            template_sentence(episodes, clause.seq, text, values, out);
         }
         bool can_continue =
             (has_subject || list->items[i] == VERB_SUSPECT) && clause.more_links == 0;
-        previous = can_continue ? clause.who : (HostBits){{0}};
-        append_count(self, SENTENCE_REPEATED, clause.times, out);
-        append_count(self, SENTENCE_IN_ALL, clause.total, out);
+        previous = can_continue ? values->who : (HostBits){{0}};
+        append_count(episodes, SENTENCE_REPEATED, clause.times, out);
+        append_count(episodes, SENTENCE_IN_ALL, clause.total, out);
         if (clause.more_links > 0)
-            template_say(self, SENTENCE_CUT_MORE, &(Clause){.n = clause.more_links}, out);
+            template_sentence(episodes, 0, template_text(SENTENCE_CUT_MORE),
+                              &(Clause){.n = clause.more_links}, out);
         text_deinit(&clause.buffer);
     }
 }
@@ -147,26 +173,31 @@ static void append_narration(const Episodes *self, uint64_t seq, Text *out)
     text_append_bytes(out, text.chars, text.size);
 }
 
-/* Writes a caption's first line. If it is too long, lists of more than two names become counts, and then the least
- * important kinds of event are left out. */
-void event_text(const Episodes *self, IndexRange events, Moment at, Text *out)
+/* If the line is too long, lists of more than two names become counts, and then the least important kinds of event are
+ * left out. */
+void event_text(Captioning *self, Moment until)
 {
-    const RunEvent *first = &self->events.items[events.first];
-    if (template_verb(first->verb)->kind >= EPISODE_SAY) {
-        append_narration(self, first->at.seq, out);
+    const Episodes *episodes = self->episodes;
+    IndexRange events = groups_events(episodes, self->groups, until);
+    const RunEvent *first = &episodes->events.items[events.first];
+    Text *out = &self->out->event;
+    if (first->verb == VERB_START) {
+        state_text_start(episodes, self->state, out);
+        add_statement(self, VERB_START, &(Clause){0});
         return;
     }
-    VerbList list = verbs_of(self, events);
+    if (template_verb(first->verb)->kind >= EPISODE_SAY) {
+        append_narration(episodes, first->at.seq, out);
+        return;
+    }
+    VerbList list = verbs_of(episodes, events);
     bool is_over = events.end == events.first + 2 && first->verb == VERB_MIGRATE &&
                    (first[1].verb == VERB_MIGRATED || first[1].verb == VERB_INTERRUPT) &&
                    first[1].number == first->number;
     if (is_over) list = (VerbList){{first[1].verb}, 1};
-    while (list.count > VERBS_MAX) drop_lightest(&list, UINT32_MAX);
-    append_verbs(self, &list, events, at, NAMES_MAX, out);
+    while (list.count > CAPTION_VERBS_MAX) drop_lightest(&list, UINT32_MAX);
+    write_verbs(self, &list, events, until, CLAUSE_NAMES_MAX);
     if (template_length(out) <= LINE_LENGTH) return;
-    do {
-        text_clear(out);
-        append_verbs(self, &list, events, at, 2, out);
-    } while (template_length(out) > LINE_LENGTH && list.count > 2 &&
-             drop_lightest(&list, ESSENTIAL));
+    do write_verbs(self, &list, events, until, 2);
+    while (template_length(out) > LINE_LENGTH && list.count > 2 && drop_lightest(&list, ESSENTIAL));
 }

@@ -168,7 +168,8 @@ static void take_operation(Episodes *self, const TraceRecord *record)
         TraceText name = record->u.OPERATION_BEGUN.name;
         take_purpose(self, record);
         if (trace_text_equal(name, trace_text("fix")))
-            groups_add(self, VERB_FIX, HOST_NONE, HOST_NONE, needs_fix(&self->facts->outline));
+            groups_add(self, VERB_FIX, HOST_NONE, HOST_NONE, 0)->rule =
+                needs_fix(&self->facts->outline) ? SENTENCE_NONE : SENTENCE_NONE_OPEN;
         if (trace_text_equal(name, trace_text("create")) && self->groups.count == 1)
             self->creation = record->seq;
     } else if (record->type == TRACE_OPERATION_STEPS) {

@@ -46,11 +46,11 @@ static void begin_fault(Episodes *self, const TraceRecord *record)
 {
     const FaultList *faults = &self->facts->faults;
     const Fault *fault = &faults->all.items[faults->all.count - 1];
-    self->explained_causes = 0;
     if (fault->kind == FAULT_EXIT) {
         HostTrack *track = &self->hosts.items[fault->host];
         track->conditions = 0;
-        track->is_ok = track->syncs = track->is_too_old = false;
+        track->is_down |= track->is_ok;
+        track->is_ok = track->syncs = false;
         if (track->has_left || fault->planned == PLANNED_REMOVAL)
             roles_set(self, fault->host, HOST_ABSENT);
         if (track->has_left) return;
@@ -77,12 +77,11 @@ static void end_fault(Episodes *self, const TraceRecord *record)
     if (fault->rule) verb = self->facts->outline.rules.count > 0 ? VERB_RELINK : VERB_HEAL;
     if (fault->kind == FAULT_EXIT)
         verb = fault->is_final ? VERB_WIPE : verb_of_restart(self, fault->host);
-    if (verb == VERB_THAW)
-        array_push(
-            NULL, &self->thaws,
-            ((Sample){record->seq, self->facts->outline.hosts.items[fault->host].observed.at_risk,
-                      fault->host}));
-    groups_add(self, verb, fault->host, HOST_NONE, index - 1);
+    const Promotion *last = failovers_last(&self->facts->failovers, record->seq, HOST_NONE);
+    bool is_harmless =
+        (verb == VERB_HEAL || verb == VERB_THAW) && (!last || last->seq < fault->seq);
+    groups_add(self, verb, fault->host, HOST_NONE, index - 1)->rule =
+        is_harmless ? SENTENCE_NO_FAILOVER : SENTENCE_NONE;
 }
 
 /* --- detection --- */
@@ -112,7 +111,6 @@ static void take_suspicion(Episodes *self, const TraceRecord *record)
     const Failovers *failovers = &self->facts->failovers;
     NodeId node = record->u.SUSPECTED.peer;
     HostId host = state_host_of(outline, node);
-    self->hosts.items[record->host].suspected_at = record->time;
     if (host == HOST_NONE || self->hosts.items[host].is_suspected ||
         outline->hosts.items[host].node != node)
         return;
@@ -157,15 +155,12 @@ static void take_clearing(Episodes *self, NodeId node)
 
 /* --- outages --- */
 
-static bool add_marked_owners(Episodes *self)
+static void add_marked_owners(Episodes *self, HostId named)
 {
-    bool has_any = false;
-    for (uint32_t i = 0; i < self->hosts.count; i++) {
-        if (!self->hosts.items[i].is_marked || self->hosts.items[i].role != HOST_OWNER) continue;
-        add(self, VERB_COVERAGE, (HostId)i);
-        has_any = true;
-    }
-    return has_any;
+    for (uint32_t i = 0; i < self->hosts.count; i++)
+        if (i == named ||
+            (self->hosts.items[i].is_marked && self->hosts.items[i].role == HOST_OWNER))
+            add(self, VERB_COVERAGE, (HostId)i);
 }
 
 /* Returns whether a client with a workload reaches the host. In a run without workloads, it always returns true. */
@@ -181,39 +176,66 @@ static bool has_client(const Episodes *self, HostId host)
 }
 
 /* Adds an outage event when a primary changes to cluster_state:fail. Primaries that do so for the same reason after one
- * fault, such as a lost majority, share one episode. */
-static void take_state(Episodes *self, const TraceRecord *record)
+ * fault share one episode. `peer` is the host that the reason names. */
+static void take_refusal(Episodes *self, HostId host, HostId peer)
 {
-    HostTrack *track = &self->hosts.items[record->host];
-    bool was_ok = track->is_ok;
-    track->is_ok = record->u.SELF_STATE.state == STATE_OK;
-    if (track->is_ok && !was_ok && track->role == HOST_OWNER)
-        array_push(NULL, &self->resumptions, ((Sample){record->seq, record->time, record->host}));
-    if (track->is_ok || !was_ok) return;
-    Verb verb = VERB_DOWN;
-    if (track->suspected_at > 0 && record->time < track->suspected_at + STATE_DELAY)
-        verb = VERB_MINORITY;
-    if (track->heard_at > 0 && record->time < track->heard_at + STATE_DELAY) verb = VERB_COVERAGE;
+    const HostTrack *track = &self->hosts.items[host];
+    Verb verb = track->reason == REASON_MINORITY ? VERB_MINORITY : VERB_DOWN;
+    if (track->reason == REASON_FAILED_OWNER && peer != HOST_NONE) verb = VERB_COVERAGE;
     /* An old primary that stops serving after a failover gets an event too, because that ends a split-brain. */
     bool ends_split = track->role == HOST_REPLACED && verb == VERB_MINORITY &&
-                      self->facts->outline.hosts.items[record->host].observed.at_risk > 0;
+                      self->facts->outline.hosts.items[host].observed.at_risk > 0;
     if (track->role != HOST_OWNER && !ends_split) return;
-    /* Ignore the brief CLUSTERDOWN when `--cluster fix` deletes a slot at a node just before naming its new owner. */
-    const RunEvent *opener = groups_opener(self, self->groups.count - 1);
-    if (verb == VERB_DOWN && opener->verb == VERB_FIX && record->time < opener->at.time + SIM_SEC)
-        return;
     bool is_new = !(self->outage_verbs & VERB_BIT(verb));
     if (verb == VERB_COVERAGE) {
-        if (is_new && !add_marked_owners(self)) return;
-    } else if (is_new && hosts_count(majority_of(self)) > 0 && !has_client(self, record->host)) {
+        if (is_new) add_marked_owners(self, peer);
+    } else if (is_new && hosts_count(majority_of(self)) > 0 && !has_client(self, host)) {
         return;
     } else if (is_new || groups_last(self)->verbs & VERB_BIT(verb)) {
-        /* A node can go down although it reaches the majority: its pings can time out just after a partition heals. */
-        bool is_connected = bitset_has(majority_of(self)->words, record->host);
-        groups_add(self, verb, record->host, is_connected ? record->host : HOST_NONE,
-                   hosts_count(majority_of(self)));
+        add(self, verb, host);
     }
     self->outage_verbs |= VERB_BIT(verb);
+}
+
+static void take_acceptance(Episodes *self, HostId host)
+{
+    static const Sentence rules[REASON_COUNT] = {[REASON_STARTING] = SENTENCE_STARTED,
+                                                 [REASON_REJOIN_DELAY] = SENTENCE_REJOINED,
+                                                 [REASON_UNCOVERED] = SENTENCE_COVERED,
+                                                 [REASON_FAILED_OWNER] = SENTENCE_COVERED};
+    const HostTrack *track = &self->hosts.items[host];
+    if (track->role != HOST_OWNER || !has_client(self, host)) return;
+    groups_add(self, VERB_ACCEPT, host, HOST_NONE, 0)->rule = rules[track->reason];
+    self->outage_verbs = 0;
+}
+
+/* Follows a node's cluster_state. `id` is the reason for `fail`, or REASON_NONE if the trace records none. */
+static void take_state(Episodes *self, HostId host, bool is_ok, ReasonId id, NodeId peer)
+{
+    HostTrack *track = &self->hosts.items[host];
+    /* Ignore the brief CLUSTERDOWN when `--cluster fix` deletes a slot at a node just before naming its new owner. */
+    const RunEvent *opener = groups_opener(self, self->groups.count - 1);
+    bool is_fixing = id != REASON_MINORITY && id != REASON_FAILED_OWNER &&
+                     opener->verb == VERB_FIX && self->now.time < opener->at.time + SIM_SEC;
+    if (is_ok && track->is_down) take_acceptance(self, host);
+    track->reason = (uint8_t)id;
+    track->is_down = !is_ok && (track->is_down || (track->is_ok && !is_fixing));
+    if (track->is_down && track->is_ok)
+        take_refusal(self, host, state_host_of(&self->facts->outline, peer));
+    track->is_ok = is_ok;
+}
+
+/* A node records its reason right after its state, so a change to `fail` is taken from that record if there is one. */
+static void take_state_record(Episodes *self, const TraceRecord *record)
+{
+    const TraceREASON_CHANGED *change = &record->u.REASON_CHANGED;
+    if (record->type == TRACE_SELF_STATE) {
+        bool is_ok = record->u.SELF_STATE.state == STATE_OK;
+        if (is_ok || !trace_has_reasons(self->trace))
+            take_state(self, record->host, is_ok, REASON_NONE, NODE_NONE);
+    } else if (change->decision == DECISION_STATE && change->reason_id != REASON_NONE) {
+        take_state(self, record->host, false, change->reason_id, change->peer);
+    }
 }
 
 /* Adds events when a server begins or ceases to refuse or delay writes (OOM, MISCONF, NOREPLICAS, busy, paused). A
@@ -231,8 +253,8 @@ static void read_condition(Episodes *self, HostId host)
     const HostState *process = &self->facts->outline.hosts.items[host];
     HostTrack *track = &self->hosts.items[host];
     bool serves = track->role == HOST_OWNER || !state_in_cluster(process);
-    bool is_planned = track->handover_at != SIM_TIME_NEVER || self->migrating.count > 0 ||
-                      self->facts->faults.operations.count > 0;
+    bool is_planned = (track->handover_at != SIM_TIME_NEVER && !track->is_forced) ||
+                      self->migrating.count > 0 || self->facts->faults.operations.count > 0;
     uint16_t before = track->conditions;
     track->conditions = 0;
     for (size_t i = 0; i < ARRAY_LENGTH(rows) && serves; i++) {
@@ -259,21 +281,22 @@ void node_events_read_conditions(Episodes *self)
 
 /* --- failovers --- */
 
-static void begin_handover(Episodes *self, HostId replica)
+static void begin_handover(Episodes *self, HostId replica, bool is_forced)
 {
     HostId primary = self->hosts.items[replica].primary;
     if (primary == HOST_NONE) return;
     HostTrack *track = &self->hosts.items[primary];
     track->handover_at = self->now.time;
     track->successor = replica;
+    track->is_forced = is_forced;
     set_timer(self, TIMER_HANDOVER, self->now.time + FAILOVER_MANUAL_TIMEOUT);
+    if (is_forced) return;
     groups_add(self, VERB_HANDOVER, replica, primary,
                bitpool_members(self->facts->outline.slots, track->claim));
 }
 
 void node_events_expire_handovers(Episodes *self)
 {
-
     for (uint32_t i = 0; i < self->hosts.count; i++) {
         HostTrack *track = &self->hosts.items[i];
         if (track->handover_at == SIM_TIME_NEVER) continue;
@@ -283,52 +306,27 @@ void node_events_expire_handovers(Episodes *self)
             continue;
         }
         track->handover_at = SIM_TIME_NEVER;
-        if (track->role == HOST_OWNER)
+        if (track->role != HOST_OWNER) continue;
+        RunEvent *event =
             groups_add(self, VERB_ABANDON, track->successor, (HostId)i, FAILOVER_MANUAL_TIMEOUT);
+        event->since = due - FAILOVER_MANUAL_TIMEOUT;
+        event->rule = track->is_forced ? SENTENCE_RULE_FORCE : SENTENCE_NONE;
     }
-}
-
-/* Tracks a replica's link, to explain a late election: connecting or closing it resets the age of its data (§6.2). */
-static void take_link(HostTrack *track, ReplState link)
-{
-    if (link == REPL_CONNECTED) track->eligible = SENTENCE_LATE_SYNC;
-    else if (track->syncs && link < REPL_SYNC) track->eligible = SENTENCE_LATE_CLOSE;
-    track->syncs = link >= REPL_SYNC;
-}
-
-static void take_refusal(HostTrack *track, const TraceRecord *record)
-{
-    track->is_too_old = record->u.ELECTION_REFUSED.reason == ELECT_DATA_AGE;
-    track->eligible = SENTENCE_LATE_ELECTION;
-}
-
-static void take_candidacy(Episodes *self, HostId host)
-{
-    HostTrack *track = &self->hosts.items[host];
-    Candidacy candidacy = {self->now.time, host, track->primary,
-                           track->is_too_old ? track->eligible : SENTENCE_LATE_ELECTION};
-    array_push(NULL, &self->candidacies, candidacy);
-    track->is_too_old = false;
 }
 
 static void take_promotion(Episodes *self, const Promotion *promotion)
 {
     HostId old = promotion->replaced;
     if (old == HOST_NONE) return;
-    if (self->hosts.items[promotion->host].data_shard != self->hosts.items[old].shard) {
-        array_push(NULL, &self->unsynced, ((Sample){promotion->seq, old, promotion->host}));
-        bitset_add(self->emptied_shards.words, self->hosts.items[old].shard);
-        self->hosts.items[promotion->host].lacks_keys = true;
-    }
-    if (self->hosts.items[old].emptied_slots == SLOTS_EMPTY)
-        self->hosts.items[old].replacement = promotion->host;
+    if (self->hosts.items[old].is_forced) self->hosts.items[old].handover_at = SIM_TIME_NEVER;
     if (promotion->kind == FAILOVER_MANUAL && groups_last(self)->verbs & VERB_BIT(VERB_HANDOVER)) {
         if (groups_last(self)->handover.seq == 0) groups_last(self)->handover = self->now;
     } else {
         Verb verb = promotion->kind == FAILOVER_FORCE ? VERB_FORCE : VERB_PROMOTE;
-        groups_add(self, promotion->kind == FAILOVER_TAKEOVER ? VERB_TAKEOVER : verb,
-                   promotion->host, old,
-                   promotion->kind == FAILOVER_TAKEOVER ? hosts_count(majority_of(self)) : 0);
+        RunEvent *event =
+            groups_add(self, promotion->kind == FAILOVER_TAKEOVER ? VERB_TAKEOVER : verb,
+                       promotion->host, old, 0);
+        if (promotion->began != SIM_TIME_NEVER) event->since = promotion->began;
     }
     if (self->hosts.items[old].role == HOST_OWNER) roles_set(self, old, HOST_REPLACED);
 }
@@ -373,18 +371,29 @@ static void take_discard(Episodes *self, const TraceRecord *record)
         track->role == HOST_REPLICA && track->syncs &&
         holders_source(&self->facts->sources, record->host, self->instant) == record->host &&
         state_runs_node(&self->facts->outline.hosts.items[record->host]);
-    RunEvent *event =
-        groups_add(self, VERB_DISCARD, record->host, has_synced ? track->primary : HOST_NONE,
-                   record->u.WRITES_DISCARDED.count);
-    event->awaited_fsync = awaited_fsync(self, record->host);
+    const RunEvent *last = &self->events.items[self->events.count - 1];
+    Sentence rule = has_synced ? SENTENCE_NO_MERGE : SENTENCE_NO_COPY;
+    if (!has_synced && last->at.time == record->time &&
+        (last->verb == VERB_CRASH || last->verb == VERB_POWER))
+        rule = SENTENCE_ONLY_MEMORY;
+    if (awaited_fsync(self, record->host)) rule = SENTENCE_EVERYSEC;
+    groups_add(self, VERB_DISCARD, record->host, has_synced ? track->primary : HOST_NONE,
+               record->u.WRITES_DISCARDED.count)
+        ->rule = rule;
 }
 
-static void take_sync(Episodes *self, const TraceRecord *record)
+/* If the same process has just lost writes to `appendfsync everysec`, that rule explains its lost keys too. */
+static void take_lost_keys(Episodes *self, const TraceRecord *record)
 {
-    const EmptyRestarts *all = &self->facts->empty_restarts;
-    for (uint32_t i = 0; i < all->count; i++)
-        if (all->items[i].end_seq == record->seq)
-            groups_add(self, VERB_ERASE, record->host, all->items[i].host, all->items[i].keys);
+    static const Sentence rules[REASON_COUNT] = {[REASON_FULL_SYNC] = SENTENCE_OVERWRITTEN,
+                                                 [REASON_PROCESS_EXIT] = SENTENCE_ONLY_MEMORY,
+                                                 [REASON_FILE_LOST] = SENTENCE_ONLY_FILE,
+                                                 [REASON_KEYS_DROPPED] = SENTENCE_DROPPED};
+    const TraceKEYS_LOST *lost = &record->u.KEYS_LOST;
+    Sentence rule = rules[lost->reason_id];
+    if (rule == SENTENCE_OVERWRITTEN && lost->peer == HOST_NONE) rule = SENTENCE_NO_MERGE;
+    if (rule != SENTENCE_OVERWRITTEN && awaited_fsync(self, record->host)) rule = SENTENCE_EVERYSEC;
+    groups_add(self, VERB_ERASE, record->host, lost->peer, lost->count)->rule = rule;
 }
 
 void node_events_take(Episodes *self, const TraceRecord *record)
@@ -398,19 +407,16 @@ void node_events_take(Episodes *self, const TraceRecord *record)
     }
     if (record->host >= self->hosts.count) return;
     HostTrack *track = &self->hosts.items[record->host];
-    if (failovers_read_request(self->trace, record, &request) && request.kind == FAILOVER_MANUAL &&
-        request.host < self->hosts.count)
-        begin_handover(self, request.host);
-    if (record->type == TRACE_FAILED || record->type == TRACE_FAIL_HEARD)
-        track->heard_at = record->time;
+    if (failovers_read_request(self->trace, record, &request) &&
+        request.kind != FAILOVER_TAKEOVER && request.host < self->hosts.count)
+        begin_handover(self, request.host, request.kind == FAILOVER_FORCE);
     switch ((unsigned)record->type) {
     case TRACE_SUSPECTED: take_suspicion(self, record); break;
     case TRACE_FAILED: take_mark(self, record->u.FAILED.peer); break;
     case TRACE_CLEARED: take_clearing(self, record->u.CLEARED.peer); break;
-    case TRACE_SELF_STATE: take_state(self, record); break;
-    case TRACE_SELF_REPL: take_link(track, (ReplState)record->u.SELF_REPL.link); break;
-    case TRACE_ELECTION_REFUSED: take_refusal(track, record); break;
-    case TRACE_ELECTION_DELAYED: take_candidacy(self, record->host); break;
+    case TRACE_SELF_STATE:
+    case TRACE_REASON_CHANGED: take_state_record(self, record); break;
+    case TRACE_SELF_REPL: track->syncs = record->u.SELF_REPL.link >= REPL_SYNC; break;
     case TRACE_SERVER_CONDITION:
         track->has_saved = record->u.SERVER_CONDITION.flags & CONDITION_DATA_ON_DISK;
         set_timer(self, TIMER_CONDITIONS, record->time + CONDITION_DELAY);
@@ -418,7 +424,7 @@ void node_events_take(Episodes *self, const TraceRecord *record)
     case TRACE_RESTARTED_EMPTY:
         groups_add(self, VERB_EMPTY, record->host, HOST_NONE, record->u.RESTARTED_EMPTY.keys);
         break;
-    case TRACE_REPL_SYNCED: take_sync(self, record); break;
+    case TRACE_KEYS_LOST: take_lost_keys(self, record); break;
     case TRACE_ROLE_CHANGED: take_role(self, record); break;
     case TRACE_WRITES_DISCARDED: take_discard(self, record); break;
     default: break;

@@ -2,7 +2,6 @@
 #include "sim/analysis/episodes/internal.h"
 
 #define MERGE_TIME    SIM_SEC
-#define FLAP_TIME     (3 * SIM_SEC) /* an outage that recurs within this time stays one episode */
 #define EXPLAIN_DELAY (2 * SIM_SEC)
 
 EpisodeKind groups_kind(const Episodes *self, uint32_t group)
@@ -51,6 +50,8 @@ static bool joins_last_group(const Episodes *self, const RunEvent *event)
     if (event->verb == VERB_ROLL) return continues_roll(self, opener, event);
     if (verbs & VERB_BIT(VERB_ROLL) && (event->verb == VERB_HANDOVER || event->verb == VERB_SWAP))
         return continues_roll(self, opener, event);
+    if (event->verb == VERB_ACCEPT && last == EPISODE_FAILOVER) return gap <= 2 * STATE_DELAY;
+    if (event->verb == VERB_ACCEPT) return repeats ? gap <= MERGE_TIME : age <= 2 * STATE_DELAY;
     if (event->verb == VERB_DEMOTE)
         return last == EPISODE_HEALING || last == EPISODE_FAILOVER || is_soon;
     if ((event->verb == VERB_MUTUAL || event->verb == VERB_MINORITY) && last == EPISODE_DETECTION)
@@ -66,7 +67,7 @@ static bool joins_last_group(const Episodes *self, const RunEvent *event)
     case EPISODE_DETECTION: return last == EPISODE_DETECTION || repeats || event->verb == VERB_MARK;
     case EPISODE_OUTAGE:
         return repeats && event->verb != VERB_CAUSE &&
-               (gap <= FLAP_TIME || !(verbs & VERB_BIT(VERB_RESUME)));
+               (gap <= FLAP_TIME || !(verbs & (VERB_BIT(VERB_RESUME) | VERB_BIT(VERB_ACCEPT))));
     case EPISODE_FAILOVER:
         return (repeats || last == EPISODE_FAILOVER) && gap <= node_timeout(self);
     case EPISODE_HANDOVER: return repeats && is_soon;
@@ -106,11 +107,14 @@ static void plan_explanation(Episodes *self, Verb verb)
 
 RunEvent *groups_add(Episodes *self, Verb verb, HostId host, HostId other, uint64_t number)
 {
-    RunEvent event = {
-        .at = self->now, .verb = verb, .host = host, .other = other, .number = number};
+    RunEvent event = {.at = self->now,
+                      .verb = verb,
+                      .host = host,
+                      .other = other,
+                      .number = number,
+                      .since = self->now.time};
     if (self->groups.count == 0 || !joins_last_group(self, &event)) {
-        EventGroup group = {
-            .first = self->events.count, .instant = self->instant, .failed = self->failed};
+        EventGroup group = {.first = self->events.count, .instant = self->instant};
         EpisodeKind kind = template_verb(verb)->kind;
         if (kind == EPISODE_JOIN || kind == EPISODE_HANDOVER || kind == EPISODE_MIGRATION) {
             group.purpose = self->purpose;

@@ -52,7 +52,7 @@ static bool is_within_a_side(const Network *net, const NetRuleState *rule)
 }
 
 /* Makes the smaller side the subject of the sentence. A client that reaches both sides is not named. */
-static void describe_two_sides(const Network *net, Clause *clause)
+static void describe_two_sides(const Network *net, EventClause *clause)
 {
     uint32_t small = net->weights[1] < net->weights[0];
     for (uint32_t i = 0; i < net->rules.count; i++)
@@ -61,9 +61,9 @@ static void describe_two_sides(const Network *net, Clause *clause)
         if (net->roles[i] == HOST_ABSENT) continue;
         bool is_client = net->roles[i] >= HOST_IDLE;
         if (is_client ? is_cut_from_side(net, (HostId)i, !small) : net->side_of[i] == small)
-            bitset_add(clause->who.words, i);
+            bitset_add(clause->values.who.words, i);
         else if (!is_client || is_cut_from_side(net, (HostId)i, small))
-            bitset_add(clause->other.words, i);
+            bitset_add(clause->values.other.words, i);
     }
 }
 
@@ -91,7 +91,7 @@ static uint32_t unite(const Network *net, NetRuleState *first)
     return others;
 }
 
-static void describe_rule(const Network *net, Verb verb, Clause *clause)
+static void describe_rule(const Network *net, Verb verb, EventClause *clause)
 {
     NetRuleState rule = net->rules.items[0];
     uint32_t nodes[2] = {0, 0};
@@ -101,44 +101,45 @@ static void describe_rule(const Network *net, Verb verb, Clause *clause)
     for (uint32_t i = 0; i < net->host_count; i++) {
         for (uint32_t k = 0; k < 2 && net->roles[i] != HOST_ABSENT; k++) {
             if (!bitset_has(ends[k], i)) continue;
-            bitset_add(k == 0 ? clause->who.words : clause->other.words, i);
+            bitset_add(k == 0 ? clause->values.who.words : clause->values.other.words, i);
             nodes[k] += net->roles[i] < HOST_IDLE;
         }
     }
     /* A sentence on a healed link names the clients at one of its ends only if that end has no nodes. */
     for (uint32_t i = 0; i < net->host_count && verb == VERB_RELINK; i++) {
-        if (net->roles[i] >= HOST_IDLE && nodes[0] > 0) bitset_remove(clause->who.words, i);
-        if (net->roles[i] >= HOST_IDLE && nodes[1] > 0) bitset_remove(clause->other.words, i);
+        if (net->roles[i] >= HOST_IDLE && nodes[0] > 0) bitset_remove(clause->values.who.words, i);
+        if (net->roles[i] >= HOST_IDLE && nodes[1] > 0)
+            bitset_remove(clause->values.other.words, i);
     }
     if (verb == VERB_CUT) {
         clause->brief = template_text(SENTENCE_CUT_LINK);
 
     } else if (verb == VERB_FIREWALL) {
-        clause->text = rule.port == PORT_BUS ? "bus" : "client";
+        clause->values.text = rule.port == PORT_BUS ? "bus" : "client";
         if (!rule_is_for_all(&rule))
             clause->full = clause->brief = template_text(SENTENCE_FIREWALL_FOR);
         if (rule.only_new) clause->full = clause->brief = template_text(SENTENCE_FIREWALL_NEW);
     } else if (verb == VERB_DEGRADE) {
         fault_link_quality(&rule, NAMES_SENTENCE, &clause->buffer);
-        clause->text = text_chars(&clause->buffer);
+        clause->values.text = text_chars(&clause->buffer);
     }
 }
 
-/* For a sentence on a healed cut, removes from clause->other the hosts that another cut still separates from `who`. */
-static void omit_still_cut(const FaultList *faults, uint64_t seq, Clause *clause)
+/* For a sentence on a healed cut, removes from clause->values.other the hosts that another cut still separates from `who`. */
+static void omit_still_cut(const FaultList *faults, uint64_t seq, EventClause *clause)
 {
-    uint32_t first = bitset_next(clause->who.words, HOSTS_MAX, 0);
+    uint32_t first = bitset_next(clause->values.who.words, HOSTS_MAX, 0);
     for (uint32_t i = 0; i < faults->all.count && first < HOSTS_MAX; i++) {
         const Fault *fault = &faults->all.items[i];
         for (uint32_t host = 0; host < HOSTS_MAX && fault->rule && fault_is_active(fault, seq);
              host++)
             if (rule_cuts_path(fault->rule, (HostId)first, (HostId)host))
-                bitset_remove(clause->other.words, host);
+                bitset_remove(clause->values.other.words, host);
     }
-    if (hosts_count(&clause->other) == 0) clause->full = clause->brief;
+    if (hosts_count(&clause->values.other) == 0) clause->full = clause->brief;
 }
 
-void clause_of_network(const Episodes *self, Verb verb, IndexRange events, Clause *clause)
+void clause_of_network(const Episodes *self, Verb verb, IndexRange events, EventClause *clause)
 {
     Network *net = mem_alloc(NULL, sizeof(*net));
     uint64_t first_end = UINT64_MAX;
@@ -158,7 +159,7 @@ void clause_of_network(const Episodes *self, Verb verb, IndexRange events, Claus
     if (later > 0 && verb != VERB_RELINK) {
         clause->full = clause->brief = template_text(SENTENCE_CUT_SERIES);
     } else if (sides > 2) {
-        clause->n = sides;
+        clause->values.n = sides;
         clause->full = clause->brief = template_text(SENTENCE_CUT_SIDES);
     } else if (sides == 2) {
         describe_two_sides(net, clause);

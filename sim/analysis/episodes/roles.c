@@ -44,35 +44,13 @@ static void read_own_entry(Episodes *self, HostId host, NodeId peer)
     track->primary = state_host_of(outline, own->primary);
     if (!track->has_served) track->first_claim = track->claim;
     if (track->primary != HOST_NONE) {
-        track->is_emptied = false;
         track->shard = self->hosts.items[track->primary].shard;
         roles_set(self, host, HOST_REPLICA);
     } else if (track->role != HOST_REPLACED) {
         roles_set(self, host, track->claim != SLOTS_EMPTY ? HOST_OWNER : HOST_EMPTY);
     } else if (is_uncontested(self, track->claim)) {
         roles_set(self, host, HOST_OWNER);
-        if (track->is_emptied) track->emptied_slots = track->claim;
     }
-    if (track->role == HOST_OWNER) track->data_shard = track->shard;
-}
-
-static void read_link(const Episodes *self, HostTrack *track, const TraceSELF_REPL *repl)
-{
-    HostId primary = state_host_of(&self->facts->outline, repl->primary);
-    if (repl->link != REPL_CONNECTED || primary == HOST_NONE) return;
-    track->data_shard = self->hosts.items[primary].shard;
-    track->lacks_keys = self->hosts.items[primary].lacks_keys;
-}
-
-uint32_t roles_emptied_shards(const Episodes *self)
-{
-    HostBits shards = self->emptied_shards;
-    for (uint32_t i = 0; i < self->hosts.count; i++) {
-        const HostTrack *track = &self->hosts.items[i];
-        if (track->role == HOST_OWNER && !track->lacks_keys)
-            bitset_remove(shards.words, track->shard);
-    }
-    return hosts_count(&shards);
 }
 
 void roles_take(Episodes *self, const TraceRecord *record)
@@ -90,13 +68,9 @@ void roles_take(Episodes *self, const TraceRecord *record)
     case TRACE_CLIENT_ADDED: roles_set(self, host, HOST_IDLE); break;
     case TRACE_PROCESS_EXITED: track->has_served |= track->membership.has_joined; break;
     case TRACE_PROCESS_STARTED:
-        if (!track->has_saved && trace_has_observations(self->trace)) track->data_shard = HOST_NONE;
         track->has_run = true;
-        track->is_emptied = track->role == HOST_REPLACED && !track->has_saved &&
-                            trace_has_observations(self->trace);
         if (record->u.PROCESS_STARTED.fresh) roles_set(self, host, HOST_EMPTY);
         break;
-    case TRACE_SELF_REPL: read_link(self, track, &record->u.SELF_REPL); break;
     case TRACE_PEER_ADDED: read_own_entry(self, host, record->u.PEER_ADDED.peer); break;
     case TRACE_PEER_FLAGS: read_own_entry(self, host, record->u.PEER_FLAGS.peer); break;
     case TRACE_PEER_EPOCH: read_own_entry(self, host, record->u.PEER_EPOCH.peer); break;

@@ -1,5 +1,5 @@
 /* state_text.c -- the state of the cluster at the start and at the end of a run, and the faults that remain. */
-#include "sim/analysis/episodes/internal.h"
+#include "sim/analysis/episodes/caption.h"
 
 #include <string.h>
 
@@ -26,23 +26,34 @@ void state_text_start(const Episodes *self, const TraceState *state, Text *out)
         sentence = trace_header(self->trace)->level == 0 ? SENTENCE_NO_BELIEFS : SENTENCE_NO_SLOTS;
         if (nodes == 0) sentence = servers > 0 ? SENTENCE_STANDALONE : SENTENCE_NO_NODES;
     }
-    template_say(self, sentence, &clause, out);
+    template_sentence(self, state->seq, template_text(sentence), &clause, out);
 }
 
-static bool append_if_any(const Episodes *self, Sentence sentence, const Clause *clause, Text *out)
+static void say(const Captioning *self, Sentence sentence, const Clause *clause, Text *out)
 {
-    if (hosts_count(&clause->who) == 0) return false;
-    template_fill(self, template_text(sentence), clause, out);
+    clause_append(clause, template_text(sentence), self->state, self->roles, out);
+}
+
+/* Appends a clause to a list of clauses. */
+static bool append_item(const Captioning *self, Sentence sentence, const Clause *clause, Text *out)
+{
+    if (out->size > 0) text_append(out, ", and ");
+    clause_fill(clause, template_text(sentence), self->state, self->roles, out);
     return true;
 }
 
-bool state_text_exposed(const Episodes *self, const TraceState *state, Text *out)
+static bool append_if_any(const Captioning *self, Sentence sentence, const Clause *clause,
+                          Text *out)
 {
-    Clause clause = {.seq = state->seq};
-    uint8_t roles[HOSTS_MAX];
-    roles_at(self, state->seq, roles);
+    return hosts_count(&clause->who) > 0 && append_item(self, sentence, clause, out);
+}
+
+bool state_text_exposed(const Captioning *self, Text *out)
+{
+    const TraceState *state = self->state;
+    Clause clause = {0};
     for (uint32_t i = 0; i < state->hosts.count; i++)
-        if (roles[i] == HOST_OWNER && service_claim(state, (HostId)i) != SLOTS_EMPTY)
+        if (self->roles[i] == HOST_OWNER && service_claim(state, (HostId)i) != SLOTS_EMPTY)
             bitset_add(clause.who.words, i);
     uint32_t owners = hosts_count(&clause.who);
     for (uint32_t i = 0; i < state->hosts.count; i++) {
@@ -58,12 +69,12 @@ bool state_text_exposed(const Episodes *self, const TraceState *state, Text *out
 }
 
 /* Finds the nodes that a partition separates from the majority side. If no side has a majority, it finds none. */
-static void find_cut_off(const TraceState *state, const uint8_t *roles, HostBits *out)
+static void find_cut_off(const TraceState *state, const uint8_t *roles, const HostBits *majority,
+                         HostBits *out)
 {
-    HostBits majority, outside = {{0}};
-    sides_find_majority(state, majority.words);
+    HostBits outside = {{0}};
     uint16_t side_of[HOSTS_MAX];
-    uint32_t count = state->hosts.count, main = bitset_next(majority.words, count, 0);
+    uint32_t count = state->hosts.count, main = bitset_next(majority->words, count, 0);
     for (uint32_t i = 0; i < count; i++)
         if (roles[i] == HOST_ABSENT || roles[i] >= HOST_IDLE) bitset_add(outside.words, i);
     sides_find((RuleList){state->rules.items, state->rules.count}, outside.words, count, side_of);
@@ -71,22 +82,17 @@ static void find_cut_off(const TraceState *state, const uint8_t *roles, HostBits
         if (!bitset_has(outside.words, i) && side_of[i] != side_of[main]) bitset_add(out->words, i);
 }
 
-static bool append_open_slot(const Episodes *self, const TraceState *state, Text *out)
+static bool append_open_slot(const Captioning *self, Text *out)
 {
-    const SlotMigration *last = migrations_last(&self->facts->migrations, state->seq);
-    if (last && last->planned > 0 && (last->end.seq == 0 || last->end.seq > state->seq)) {
-        text_append(out, "%s", template_text(SENTENCE_STILL_MOVING));
-        return true;
-    }
+    const TraceState *state = self->state;
+    const SlotMigration *last = migrations_last(&self->episodes->facts->migrations, state->seq);
+    if (last && last->planned > 0 && (last->end.seq == 0 || last->end.seq > state->seq))
+        return append_item(self, SENTENCE_STILL_MOVING, &(Clause){0}, out);
     for (uint32_t i = 0; i < state->hosts.count; i++) {
         const OpenSlotStates *open = &state->hosts.items[i].open_slots;
-        if (open->count == 0) continue;
-        Text slot = {0};
-        text_append(&slot, "%d", open->items[0].slot);
-        template_fill(self, template_text(SENTENCE_STILL_OPEN),
-                      &(Clause){.text = text_chars(&slot)}, out);
-        text_deinit(&slot);
-        return true;
+        if (open->count > 0)
+            return append_item(self, SENTENCE_STILL_OPEN, &(Clause){.slot = open->items[0].slot},
+                               out);
     }
     return false;
 }
@@ -99,67 +105,76 @@ static bool has_present_host(const TraceState *state, const uint8_t *roles, cons
     return false;
 }
 
-bool state_text_fault(const Episodes *self, const TraceState *state, Text *out)
+static bool append_without(const Captioning *self, Sentence sentence, HostBits hosts,
+                           const HostBits *omitted, Text *out)
+{
+    for (uint32_t i = 0; i < BITSET_WORDS_HOSTS; i++) hosts.words[i] &= ~omitted->words[i];
+    return append_if_any(self, sentence, &(Clause){.who = hosts, .names_zones = true}, out);
+}
+
+bool state_text_faults(const Captioning *self, const HostBits *omitted, Text *out)
 {
     static const Sentence sentences[FAULT_NETWORK] = {
         [FAULT_EXIT] = SENTENCE_STILL_DOWN,      [FAULT_FREEZE] = SENTENCE_STILL_FROZEN,
         [FAULT_SLOW] = SENTENCE_STILL_SLOW,      [FAULT_DISK_FULL] = SENTENCE_STILL_FULL,
         [FAULT_DISK_SLOW] = SENTENCE_STILL_DISK, [FAULT_CLOCK] = SENTENCE_STILL_CLOCK};
-    Clause clause = {.seq = state->seq, .names_zones = true};
+    const TraceState *state = self->state;
+    const FaultList *faults = &self->episodes->facts->faults;
+    HostBits hosts[FAULT_NETWORK] = {{{0}}}, cut_off = {{0}};
     uint8_t roles[HOSTS_MAX];
-    roles_at(self, state->seq, roles);
+    memcpy(roles, self->roles, sizeof(roles));
     for (uint32_t i = 0; i < state->hosts.count; i++)
-        if (faults_is_forgotten(&self->facts->faults, state, (HostId)i)) roles[i] = HOST_ABSENT;
-    find_cut_off(state, roles, &clause.who);
-    if (append_if_any(self, SENTENCE_STILL_CUT, &clause, out)) return true;
-    for (uint32_t kind = FAULT_EXIT; kind < FAULT_NETWORK; kind++) {
-        for (uint32_t i = 0; i < self->facts->faults.all.count; i++) {
-            const Fault *fault = &self->facts->faults.all.items[i];
-            if ((uint32_t)fault->kind == kind && fault_is_active(fault, state->seq) &&
-                fault->planned == PLANNED_NONE && roles[fault->host] != HOST_ABSENT)
-                bitset_add(clause.who.words, fault->host);
-        }
-        if (append_if_any(self, sentences[kind], &clause, out)) return true;
-    }
+        if (faults_is_forgotten(faults, state, (HostId)i)) roles[i] = HOST_ABSENT;
+    for (const Fault *fault = faults->all.items; fault < faults->all.items + faults->all.count;
+         fault++)
+        if (fault->kind < FAULT_NETWORK && fault_is_active(fault, state->seq) &&
+            fault->planned == PLANNED_NONE && roles[fault->host] != HOST_ABSENT)
+            bitset_add(hosts[fault->kind].words, fault->host);
+    find_cut_off(state, roles, &self->query.majority, &cut_off);
+    bool has_any = append_without(self, SENTENCE_STILL_CUT, cut_off, omitted, out);
+    for (uint32_t kind = FAULT_EXIT; kind < FAULT_NETWORK; kind++)
+        has_any |= append_without(self, sentences[kind], hosts[kind], omitted, out);
+    if (has_any || hosts_count(&cut_off) > 0 || hosts_count(omitted) > 0) return has_any;
+    Clause links = {0};
     for (uint32_t i = 0; i < state->rules.count; i++)
-        clause.n += has_present_host(state, roles, state->rules.items[i].from) &&
-                    has_present_host(state, roles, state->rules.items[i].to);
-    if (clause.n == 0) return append_open_slot(self, state, out);
-    template_fill(self, template_text(SENTENCE_STILL_LINK), &clause, out);
-    return true;
+        links.n += has_present_host(state, roles, state->rules.items[i].from) &&
+                   has_present_host(state, roles, state->rules.items[i].to);
+    return links.n > 0 ? append_item(self, SENTENCE_STILL_LINK, &links, out)
+                       : append_open_slot(self, out);
 }
 
-/* Appends what the final picture does not show: a shard that lost its keys, or a migration that was not completed.
- * Returns false if there is neither. */
-static bool append_aftermath(const Episodes *self, Text *out)
+/* Returns a clause with the number of keys that the run has lost. */
+static Clause count_lost_keys(const TraceState *state)
 {
-    Clause clause = {.seq = self->now.seq};
-    const SlotMigration *last = migrations_last(&self->facts->migrations, self->now.seq);
-    const EmptyRestarts *restarts = &self->facts->empty_restarts;
-    clause.n = empty_restarts_lost_keys(restarts, self->now.seq);
-    for (uint32_t i = 0; i < restarts->count; i++)
-        if (!restarts->items[i].is_recovered) bitset_add(clause.who.words, restarts->items[i].host);
-    if (append_if_any(self, SENTENCE_EMPTIED, &clause, out)) return true;
-    for (uint32_t i = 0; i < self->hosts.count; i++) {
-        clause.m += bitpool_members(self->facts->outline.slots, self->hosts.items[i].emptied_slots);
-        if (self->hosts.items[i].emptied_slots != SLOTS_EMPTY) bitset_add(clause.who.words, i);
+    Clause lost = {0};
+    for (uint32_t i = 0; i < state->hosts.count; i++)
+        lost.n += state->hosts.items[i].observed.lost_keys;
+    return lost;
+}
+
+/* Appends what the final picture does not show: keys that are lost or unseen, or a migration that was not completed. */
+static void append_aftermath(const Captioning *self, Text *out)
+{
+    const Migrations *migrations = &self->episodes->facts->migrations;
+    const SlotMigration *last = migrations_last(migrations, self->state->seq);
+    Clause lost = count_lost_keys(self->state), unseen = {0};
+    for (uint32_t i = 0; i < self->state->hosts.count; i++) {
+        uint64_t keys = self->state->hosts.items[i].observed.keys_at_risk;
+        if (keys > 0) bitset_add(unseen.who.words, i);
+        unseen.n += keys;
     }
-    if (append_if_any(self, SENTENCE_KEPT_EMPTY, &clause, out)) return true;
-    for (uint32_t i = 0; i < self->unsynced.count && roles_emptied_shards(self) > 0; i++)
-        bitset_add(clause.who.words, self->unsynced.items[i].host);
-    if (append_if_any(self, SENTENCE_TOOK_EMPTY, &clause, out)) return true;
+    if (lost.n > 0) append_item(self, SENTENCE_KEYS_LOST, &lost, out);
+    append_if_any(self, SENTENCE_KEYS_UNSEEN, &unseen, out);
     while (last && strcmp(last->name, "fix") == 0)
-        last = migrations_last(&self->facts->migrations, last->begin.seq - 1);
-    if (!last || last->status != MIGRATION_STOPPED || last->moves.count >= last->planned)
-        return false;
-    clause.n = last->moves.count;
-    clause.m = last->planned;
-    template_fill(self, template_text(SENTENCE_UNFINISHED), &clause, out);
-    return true;
+        last = migrations_last(migrations, last->begin.seq - 1);
+    if (last && last->status == MIGRATION_STOPPED && last->moves.count < last->planned)
+        append_item(self, SENTENCE_UNFINISHED,
+                    &(Clause){.n = last->moves.count, .m = last->planned}, out);
 }
 
-static void append_cost(const Episodes *self, const RunResult *result, Caption *out)
+static void append_cost(const Captioning *self, const RunResult *result)
 {
+    Caption *out = self->out;
     const ClientImpact *impact = &result->impact;
     Clause clause = {.t = impact->outage, .n = impact->failed}, lost = {.n = impact->discarded};
     Sentence requests = impact->has_requests ? SENTENCE_COST_NONE : SENTENCE_COST_IDLE;
@@ -167,17 +182,17 @@ static void append_cost(const Episodes *self, const RunResult *result, Caption *
     if (impact->outage > 0) requests = SENTENCE_COST_OUTAGE;
     if (impact->is_open) requests = SENTENCE_COST_OPEN;
     out->is_harmful = impact->failed > 0 || impact->outage > 0 || impact->is_open || lost.n > 0;
-    if (trace_header(self->trace)->level > 0) template_say(self, requests, &clause, &out->effect);
-    if (!impact->knows_writes) template_say(self, SENTENCE_COST_UNKNOWN, &lost, &out->effect);
-    else if (lost.n > 0) template_say(self, SENTENCE_COST_WRITES, &lost, &out->effect);
-    else if (impact->has_requests && impact->at_risk == 0 && result->emptied_slots == 0 &&
-             result->emptied_shards == 0)
-        template_say(self, SENTENCE_COST_NO_LOSS, &lost, &out->effect);
+    if (result->knows_owners) say(self, requests, &clause, &out->effect);
+    if (!impact->knows_writes) say(self, SENTENCE_COST_UNKNOWN, &lost, &out->effect);
+    else if (lost.n > 0) say(self, SENTENCE_COST_WRITES, &lost, &out->effect);
+    else if (impact->has_requests && impact->at_risk == 0)
+        say(self, SENTENCE_COST_NO_LOSS, &lost, &out->effect);
 }
 
 /* Names a zone without which the other voters have no majority, if there is one (protocol.md §5.9). */
-static void say_critical_zone(const Episodes *self, const TraceState *state, Text *out)
+static void say_critical_zone(const Captioning *self, Text *out)
 {
+    const TraceState *state = self->state;
     const HostState *hosts = state->hosts.items;
     HostBits counted = {{0}};
     Clause first = {0};
@@ -185,7 +200,7 @@ static void say_critical_zone(const Episodes *self, const TraceState *state, Tex
         if (bitset_has(counted.words, i) || !hosts[i].zone[0] ||
             service_claim(state, (HostId)i) == SLOTS_EMPTY)
             continue;
-        Clause clause = {.m = hosts[i].size, .seq = state->seq, .names_zones = true};
+        Clause clause = {.m = hosts[i].size, .names_zones = true};
         bool has_other_zone = false;
         for (uint32_t k = 0; k < state->hosts.count; k++) {
             if (!state_in_cluster(&hosts[k]) || hosts[k].status == PROCESS_NEVER) continue;
@@ -195,7 +210,7 @@ static void say_critical_zone(const Episodes *self, const TraceState *state, Tex
             }
             bitset_add(counted.words, k);
             bitset_add(clause.who.words, k);
-            clause.n += self->hosts.items[k].role == HOST_OWNER;
+            clause.n += self->roles[k] == HOST_OWNER;
         }
         if (!has_other_zone || clause.n > clause.m ||
             clause.m - clause.n >= sides_quorum(hosts[i].size))
@@ -204,11 +219,11 @@ static void say_critical_zone(const Episodes *self, const TraceState *state, Tex
             first = clause;
         } else if (first.n == clause.n) {
             hosts_add_all(&first.who, clause.who.words);
-            template_say(self, SENTENCE_CRITICAL_ZONES, &first, out);
+            say(self, SENTENCE_CRITICAL_ZONES, &first, out);
             return;
         }
     }
-    if (first.n > 0) template_say(self, SENTENCE_CRITICAL_ZONE, &first, out);
+    if (first.n > 0) say(self, SENTENCE_CRITICAL_ZONE, &first, out);
 }
 
 /* Says when the last administrative operation completed, if it has succeeded and an episode describes it. */
@@ -227,38 +242,59 @@ static void say_completion(const Episodes *self, Text *out)
     Text name = {0};
     text_append_bytes(&name, record.u.OPERATION_BEGUN.name.chars,
                       record.u.OPERATION_BEGUN.name.size);
-    template_say(self, SENTENCE_COMPLETED, &(Clause){.text = text_chars(&name), .t = end.value},
-                 out);
+    template_sentence(self, 0, template_text(SENTENCE_COMPLETED),
+                      &(Clause){.text = text_chars(&name), .t = end.value}, out);
     text_deinit(&name);
 }
 
-void state_text_end(Episodes *self, const TraceState *state, Caption *out)
+static void say_list(const Captioning *self, const Text *list, Text *out)
 {
-    Caption now = {0};
+    if (list->size > 0)
+        clause_append(&(Clause){.text = text_chars(list)}, "{text}.", self->state, self->roles,
+                      out);
+}
+
+/* Appends the first line for a run that ends in an outage, and returns true if it does. */
+static bool say_outage(const Captioning *self, Text *out)
+{
+    Clause waiting = {.text = ""};
+    if (effect_text_slots(self, out)) return true;
+    for (uint32_t i = 0; i < self->state->hosts.count; i++)
+        waiting.n += self->state->hosts.items[i].observed.waiting;
+    if (waiting.n > 0) say(self, SENTENCE_WAITING, &waiting, out);
+    return waiting.n > 0;
+}
+
+void state_text_end(Captioning *self, const RunResult *result)
+{
+    const Episodes *episodes = self->episodes;
+    Caption *out = self->out;
     Text rest = {0};
-    RunResult result = episodes_result(self);
-    if (state->expect_failed > 0)
-        template_say(self, SENTENCE_END_FAILED, &(Clause){.n = state->expect_failed}, &out->event);
-    if (effect_text(self, state, self->now.time, true, &now)) {
-        bool has_fault = append_aftermath(self, &rest) || state_text_fault(self, state, &rest);
-        bool has_rest = has_fault || state_text_exposed(self, state, &rest);
-        template_say(self, has_rest ? SENTENCE_END_FAULTY : SENTENCE_END_HEALTHY,
-                     &(Clause){.text = text_chars(&rest)}, &out->event);
-        text_clear(&rest);
-        say_critical_zone(self, state, &out->reason);
-        if (out->reason.size == 0 && has_fault && state_text_exposed(self, state, &rest))
-            template_sentence(self, "{text}.", &(Clause){.text = text_chars(&rest)}, &out->reason);
-        say_completion(self, &out->reason);
-    } else if (now.effect.size > 0) {
-        text_append(&out->reason, "%s", text_chars(&now.reason));
-        template_sentence(self, "{text}", &(Clause){.text = text_chars(&now.effect)}, &out->event);
-        if (state_text_fault(self, state, &rest) &&
-            template_length(&out->event) + rest.size < LINE_LENGTH)
-            template_sentence(self, "{text}.", &(Clause){.text = text_chars(&rest)}, &out->event);
-    } else {
-        state_text_start(self, state, &out->event);
+    if (self->state->expect_failed > 0)
+        say(self, SENTENCE_END_FAILED, &(Clause){.n = self->state->expect_failed}, &out->event);
+    append_cost(self, result);
+    if (episodes->formed == 0) {
+        state_text_start(episodes, self->state, &out->event);
+        return;
     }
-    append_cost(self, &result, out);
-    caption_deinit(&now);
+    append_aftermath(self, &rest);
+    bool has_fault = state_text_faults(self, &(HostBits){{0}}, &rest) || rest.size > 0;
+    if (say_outage(self, &out->event)) {
+        say_list(self, &rest, &out->event);
+        if (!reason_text_cause(self, WHY_NO_FAILOVER) && !reason_text_cause(self, WHY_REFUSING))
+            reason_text_cause(self, WHY_STALE_MAP);
+    } else if (!trace_has_observations(episodes->trace)) {
+        say(self, SENTENCE_UNOBSERVED, &(Clause){0}, &out->event);
+        say_list(self, &rest, &out->event);
+    } else {
+        bool has_rest = has_fault || state_text_exposed(self, &rest);
+        say(self, has_rest ? SENTENCE_END_FAULTY : SENTENCE_END_HEALTHY,
+            &(Clause){.text = text_chars(&rest)}, &out->event);
+        text_clear(&rest);
+        say_critical_zone(self, &out->reason);
+        if (out->reason.size == 0 && has_fault) state_text_exposed(self, &rest);
+        say_list(self, &rest, &out->reason);
+        say_completion(episodes, &out->reason);
+    }
     text_deinit(&rest);
 }

@@ -115,12 +115,10 @@ static void check_state(const State *state, Profile profile)
     const Trace *trace = sim_trace(sim);
     Diagnosis diagnosis = {0};
     diagnose_trace(&diagnosis, trace, trace_count(trace), sim_now(sim), NULL);
-    episodes_add_causes(&diagnosis, trace, trace_count(trace), NULL);
     check(state, profile, "trace", &diagnosis, sim);
     uint64_t hash = trace_hash(trace);
     diagnose_sim(&diagnosis, sim, NULL);
     CU_ASSERT_EQUAL(trace_hash(trace), hash);
-    episodes_add_causes(&diagnosis, trace, trace_count(trace), NULL);
     check(state, profile, "simulator", &diagnosis, sim);
 
     if (getenv("DIAGNOSIS_SHOW")) printf("%s: %s\n", profile_name(profile), state->lua);

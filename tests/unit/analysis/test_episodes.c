@@ -34,7 +34,7 @@ static void append_story(const Trace *trace, Episodes *episodes, Text *out)
     state_init(&state, NULL);
     for (uint32_t i = 0; i < count; i++) {
         trace_state_at(trace, list[i].shown.seq, &state);
-        episodes_caption_of(episodes, i, &state, &caption);
+        episodes_caption_of(episodes, i, &state, list[i].shown.time, true, &caption);
         CU_ASSERT_TRUE(caption.event.size > 0 && list[i].label[0] != '\0');
         text_append(&caption.event, " %s\n%s%s", text_chars(&caption.effect),
                     text_chars(&caption.reason), caption.reason.size > 0 ? "\n" : "");

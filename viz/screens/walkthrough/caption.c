@@ -47,7 +47,7 @@ void walk_caption_read(WalkScreen *screen)
     else if ((screen->is_slide || episode->kind == EPISODE_END) &&
              model->state.seq == episode->shown.seq && model->time == episode->shown.time)
         episodes_caption_of(screen->episodes, screen->steps.items[screen->step].episode,
-                            &model->state, caption);
+                            &model->state, model->time, false, caption);
     else episodes_caption_at(screen->episodes, &model->state, model->time, caption);
     if (screen->ui->question_open) text_clear(&caption->effect);
     text_clear(&screen->note);

@@ -55,9 +55,26 @@ unsigned findings_weight(const Findings *findings, const Nodes *nodes)
     return 0;
 }
 
+void cause_deinit(Cause *cause)
+{
+    array_deinit(NULL, &cause->hosts);
+    text_deinit(&cause->text);
+    text_deinit(&cause->brief);
+    text_deinit(&cause->defect_text);
+}
+
+static void complete_brief(Cause *cause)
+{
+    const char *text = text_chars(&cause->text), *stop = strstr(text, ". ");
+    if (cause->brief.size == 0)
+        text_append_bytes(&cause->brief, text,
+                          stop ? (uint32_t)(stop + 1 - text) : cause->text.size);
+}
+
 void findings_sort(Findings *findings)
 {
     Diagnosis *out = findings->out;
+    for (uint32_t i = 0; i < out->causes.count; i++) complete_brief(&out->causes.items[i]);
     Cause *sorted = mem_alloc(NULL, out->causes.capacity * sizeof(*sorted));
     uint32_t count = 0;
     for (uint32_t rank = 0; rank < 2 * CAUSE_KIND_COUNT; rank++) {
@@ -99,9 +116,7 @@ void diagnosis_shorten(Diagnosis *diagnosis)
         if (end > shown) text_append(&last->text, " (And %u more.)", end - shown);
         for (uint32_t i = shown; i < end; i++) {
             if (causes[i].hosts.count > 0) add_subject(last, causes[i].hosts.items[0]);
-            array_deinit(NULL, &causes[i].hosts);
-            text_deinit(&causes[i].text);
-            text_deinit(&causes[i].defect_text);
+            cause_deinit(&causes[i]);
         }
     }
     diagnosis->causes.count = kept;

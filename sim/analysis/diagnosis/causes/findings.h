@@ -32,7 +32,9 @@ Cause *findings_add(Findings *findings, CauseKind kind, unsigned weight, const N
 bool findings_have(const Findings *findings, CauseKind kind);
 /* Returns the cause flag DECISIVE if a fault of one of `nodes` prevents a failover or a write, and otherwise 0. */
 unsigned findings_weight(const Findings *findings, const Nodes *nodes);
+/* Puts the causes into their order, and gives a short form to each that has none. */
 void findings_sort(Findings *findings);
+void cause_deinit(Cause *cause);
 
 /* Replaces *out with the diagnosis of the surveyed cluster: all causes, their impact on clients, and the outlook. */
 void findings_collect(Diagnosis *out, const Survey *survey, const uint64_t *hosts);
@@ -62,6 +64,8 @@ void find_standalone(Findings *findings, const uint64_t *hosts);
 /* Adds the causes that only delay a recovery. Call it late, because it depends on the causes found so far. */
 void find_delays(Findings *findings);
 void find_defects(Findings *findings); /* attributes the causes found to known server defects */
+/* Gives the causes found their recorded data and sentences, and lists what else the nodes have recorded. */
+void find_recorded(Findings *findings);
 void summarize(Findings *findings);
 /* Diagnoses a run in which none of the chosen hosts is a cluster node. */
 void diagnose_standalone(Findings *findings, const uint64_t *hosts);

@@ -1,13 +1,7 @@
-/* template.c -- fills in the texts of sentences.def.
- *
- * {who} and {other} are hosts: whole zones, up to four names, or else a count. {who+} also says which are primaries,
- * {who-} has no markup, and {other&} repeats "from" before its clients. {n}, {m}, {t}, {text} and {state} are the other
- * values of a Clause. {a/b} is `a` if {who} is singular, and else `b`; {a|b}, {a#b} and {a%b} choose by {other}, {n}
- * and {m}. */
-#include "sim/analysis/episodes/internal.h"
+/* clause.c -- see clause.h. */
+#include "sim/analysis/diagnosis/recorded/clause.h"
 
-#include <string.h>
-
+#include "sim/analysis/metrics/impact.h"
 #include "sim/base/text/count.h"
 #include "sim/base/text/duration.h"
 #include "sim/base/text/emphasis.h"
@@ -15,36 +9,10 @@
 
 #define ZONES_MAX 3U
 
-const VerbRow *template_verb(Verb verb)
-{
-    static const VerbRow rows[] = {
-#define VERB(NAME, kind, weight, label, full, brief) {EPISODE_##kind, weight, label, full, brief},
-#include "sim/analysis/episodes/sentences.def"
-    };
-    return &rows[verb];
-}
-
-const char *template_text(Sentence sentence)
-{
-    static const char *const texts[] = {
-#define SENTENCE(NAME, text) text,
-#include "sim/analysis/episodes/sentences.def"
-    };
-    return texts[sentence];
-}
-
-uint32_t template_length(const Text *text)
-{
-    uint32_t length = 0;
-    for (uint32_t i = 0; i < text->size; i++)
-        length += text->chars[i] != '*' && text->chars[i] != '`';
-    return length;
-}
-
 /* --- hosts --- */
 
 typedef struct Subject {
-    HostId nodes[NAMES_MAX], clients[NAMES_MAX];
+    HostId nodes[CLAUSE_NAMES_MAX], clients[CLAUSE_NAMES_MAX];
     const char *zones[ZONES_MAX]; /* zones to name instead of the nodes, if those are whole zones */
     uint32_t node_count, client_count, zone_count;
     uint32_t roles[HOST_CLIENT + 1];
@@ -57,20 +25,29 @@ static bool is_node(uint8_t role)
     return role != HOST_ABSENT && role < HOST_IDLE;
 }
 
+static uint32_t index_of_zone(const char *const *zones, uint32_t count, const char *zone)
+{
+    uint32_t at = 0;
+    while (at < count && strcmp(zones[at], zone) != 0) at++;
+    return at;
+}
+
+/* Lists the zones of `hosts` and returns their number, if the hosts are exactly the nodes of a few zones; else 0. */
 static uint32_t find_zones(const TraceState *state, const uint8_t *roles, const HostBits *hosts,
                            const char **zones)
 {
     uint32_t count = 0;
-    for (uint32_t turn = 0; turn < 2; turn++) {
-        for (uint32_t i = 0; i < state->hosts.count; i++) {
-            if (!is_node(roles[i]) || bitset_has(hosts->words, i) != (turn == 0)) continue;
-            const char *zone = state->hosts.items[i].zone;
-            uint32_t at = 0;
-            while (at < count && strcmp(zones[at], zone) != 0) at++;
-            if (turn == 0 ? *zone == '\0' || at == ZONES_MAX : at < count) return 0;
-            if (turn == 0 && at == count) zones[count++] = zone;
-        }
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        const char *zone = state->hosts.items[i].zone;
+        if (!is_node(roles[i]) || !hosts_has(hosts, i) || index_of_zone(zones, count, zone) < count)
+            continue;
+        if (*zone == '\0' || count == ZONES_MAX) return 0;
+        zones[count++] = zone;
     }
+    for (uint32_t i = 0; i < state->hosts.count; i++)
+        if (is_node(roles[i]) && !hosts_has(hosts, i) &&
+            index_of_zone(zones, count, state->hosts.items[i].zone) < count)
+            return 0;
     return count;
 }
 
@@ -86,7 +63,7 @@ static Subject subject_of(const TraceState *state, const uint8_t *roles, const C
         }
         bool is_client = state->hosts.items[i].status == PROCESS_NEVER;
         uint32_t at = is_client ? subject.client_count++ : subject.node_count++;
-        if (at < NAMES_MAX) (is_client ? subject.clients : subject.nodes)[at] = (HostId)i;
+        if (at < CLAUSE_NAMES_MAX) (is_client ? subject.clients : subject.nodes)[at] = (HostId)i;
         subject.roles[roles[i]]++;
     }
     if (clause->is_paired) memcpy(subject.nodes, clause->pairs[side], sizeof(subject.nodes));
@@ -154,7 +131,10 @@ static void append_subject(const TraceState *state, const Subject *subject, uint
             text_append(out, "%s ", noun);
         list_names(&list, subject->nodes, items);
     } else if (subject->zone_count == 0) {
-        text_append(out, "%s%s %s", subject->rest == 0 ? "all " : "",
+        text_append(out, "%s%s %s",
+                    subject->rest == 0 ? "all "
+                    : form == '^'      ? "these "
+                                       : "",
                     count_text(subject->node_count).chars, noun ? noun : "nodes");
         end_item(&list);
     }
@@ -193,15 +173,20 @@ static bool append_choice(Slice braces, const Subject subjects[2], const Clause 
 static void append_value(const TraceState *state, Slice braces, const Subject subjects[2],
                          const Clause *clause, Text *out)
 {
-    uint32_t most = clause->names_max > 0 ? clause->names_max : NAMES_MAX;
-    if (slice_is(braces, "n") || slice_is(braces, "m")) {
-        text_append(out, "%s", count_text(braces.chars[0] == 'n' ? clause->n : clause->m).chars);
-    } else if (slice_is(braces, "t")) {
-        if (clause->t < 100 * SIM_MS)
-            text_append(out, "%s", duration_text(clause->t, DURATION_MEASURED).chars);
-        else text_append(out, "%s s", impact_seconds(clause->t).chars);
+    uint32_t most = clause->names_max > 0 ? clause->names_max : CLAUSE_NAMES_MAX;
+    char name = braces.chars[0];
+    if (braces.size == 1 && strchr("nmk", name)) {
+        uint64_t count = name == 'n' ? clause->n : name == 'm' ? clause->m : clause->k;
+        text_append(out, "%s", count_text(count).chars);
+    } else if (braces.size == 1) {
+        SimSpan time = name == 't' ? clause->t : name == 'u' ? clause->u : clause->v;
+        if (time < 100 * SIM_MS)
+            text_append(out, "%s", duration_text(time, DURATION_MEASURED).chars);
+        else text_append(out, "%s s", impact_seconds(time).chars);
+    } else if (slice_is(braces, "slot")) {
+        text_append(out, "%d", clause->slot);
     } else if (slice_is(braces, "text") || slice_is(braces, "state")) {
-        text_append(out, "%s", braces.chars[0] == 't' ? clause->text : clause->state);
+        text_append(out, "%s", name == 't' ? clause->text : clause->state);
     } else if (slice_is(braces, "other") || slice_is(braces, "other&")) {
         const Subject *other = &subjects[1];
         if (clause->names_zones && other->zone_count == 0 && other->node_count > most &&
@@ -213,11 +198,9 @@ static void append_value(const TraceState *state, Slice braces, const Subject su
     }
 }
 
-void template_fill(const Episodes *self, const char *text, const Clause *clause, Text *out)
+void clause_fill(const Clause *clause, const char *text, const TraceState *state,
+                 const uint8_t *roles, Text *out)
 {
-    const TraceState *state = &self->facts->outline;
-    uint8_t roles[HOSTS_MAX];
-    roles_at(self, clause->seq, roles);
     Subject subjects[2] = {subject_of(state, roles, clause, 0),
                            subject_of(state, roles, clause, 1)};
     for (const char *at = text; *at != '\0'; at++) {
@@ -232,17 +215,13 @@ void template_fill(const Episodes *self, const char *text, const Clause *clause,
     }
 }
 
-void template_sentence(const Episodes *self, const char *text, const Clause *clause, Text *out)
+void clause_append(const Clause *clause, const char *text, const TraceState *state,
+                   const uint8_t *roles, Text *out)
 {
     if (out->size > 0) text_append(out, " ");
     uint32_t at = out->size;
-    template_fill(self, text, clause, out);
+    clause_fill(clause, text, state, roles, out);
     if (strncmp(text_chars(out) + at, "**", 2) == 0) at += 2;
     if (at < out->size && out->chars[at] >= 'a' && out->chars[at] <= 'z')
         out->chars[at] = (char)(out->chars[at] - 'a' + 'A');
-}
-
-void template_say(const Episodes *self, Sentence sentence, const Clause *clause, Text *out)
-{
-    template_sentence(self, template_text(sentence), clause, out);
 }

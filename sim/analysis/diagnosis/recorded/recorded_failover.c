@@ -1,0 +1,342 @@
+/* recorded_failover.c -- This file reports how far the detection of a failure and the failover have come, and what
+ * holds them up (recorded.h). */
+#include "sim/analysis/diagnosis/recorded/recorded_internal.h"
+
+#include "sim/analysis/facts/run_facts.h"
+
+#define FEW_SUBJECTS 8U /* reading all tables for more subjects than this is too slow for a frame */
+
+static HostId host_of(const CauseQuery *query, uint32_t node)
+{
+    return state_host_of(query->state, (NodeId)node);
+}
+
+static bool is_responsive(const CauseQuery *query, uint32_t node)
+{
+    const HostState *host = query_host(query, host_of(query, node));
+    return host->node == node && sides_is_responsive(host);
+}
+
+static bool is_with_majority(const CauseQuery *query, uint32_t node)
+{
+    return is_responsive(query, node) && hosts_has(&query->majority, host_of(query, node));
+}
+
+static bool is_subject(const CauseQuery *query, uint32_t node)
+{
+    return hosts_has(&query->subjects, host_of(query, node)) &&
+           query_belief(query, (NodeId)node)->known;
+}
+
+/* Returns the number of primaries with slots as `m`, and their quorum as `k`. */
+static Clause quorum_of(const CauseQuery *query)
+{
+    Clause data = {0};
+    for (uint32_t node = 0; node < query->state->nodes.count; node++)
+        data.m += sides_is_voter(query_belief(query, (NodeId)node));
+    data.k = sides_quorum((uint32_t)data.m);
+    return data;
+}
+
+/* --- detection --- */
+
+typedef struct Suspect {
+    NodeId node;
+    uint32_t reports; /* the running primaries that have flagged it PFAIL */
+    bool is_marked;   /* one of them has marked it FAIL */
+} Suspect;
+
+typedef struct Detection {
+    ARRAY_OF(Suspect) suspects;
+    SimSpan shortest, longest; /* of the node timeouts of the running primaries */
+    HostBits slowest;          /* the primaries with the longest one */
+} Detection;
+
+/* Lists the subjects that own slots or, if none does, all subjects. */
+static void list_suspects(const CauseQuery *query, Detection *out)
+{
+    for (int needs_slots = 1; needs_slots >= 0 && out->suspects.count == 0; needs_slots--)
+        for (uint32_t node = 0; node < query->state->nodes.count; node++)
+            if (is_subject(query, node) &&
+                (!needs_slots || sides_is_voter(query_belief(query, (NodeId)node))))
+                array_push(NULL, &out->suspects, (Suspect){.node = (NodeId)node});
+}
+
+static void read_voter(const CauseQuery *query, HostId voter, Detection *out)
+{
+    SimSpan timeout = query_host(query, voter)->node_timeout_ms * SIM_MS;
+    if (timeout > out->longest) out->slowest = (HostBits){{0}};
+    if (timeout >= out->longest) bitset_add(out->slowest.words, voter);
+    if (timeout > out->longest) out->longest = timeout;
+    if (timeout < out->shortest) out->shortest = timeout;
+    for (Suspect *suspect = out->suspects.items;
+         suspect < out->suspects.items + out->suspects.count; suspect++) {
+        uint16_t flags = state_belief(query->state, voter, suspect->node)->flags;
+        suspect->reports += (flags & FLAG_PFAIL) != 0;
+        suspect->is_marked |= (flags & FLAG_FAIL) != 0;
+    }
+}
+
+static HostBits suspecting_replicas(const TraceState *state, NodeId node)
+{
+    HostBits hosts = {{0}};
+    for (uint32_t i = 0; i < state->hosts.count; i++)
+        if (state_runs_node(&state->hosts.items[i]) &&
+            state_own_entry(state, (HostId)i)->flags & FLAG_REPLICA &&
+            state_belief(state, (HostId)i, node)->flags & FLAG_PFAIL)
+            bitset_add(hosts.words, i);
+    return hosts;
+}
+
+static CauseForm form_of_suspect(const CauseQuery *query, const Detection *detection,
+                                 const Suspect *suspect, Clause *data)
+{
+    const Belief *belief = query_belief(query, suspect->node);
+    if (suspect->reports > 0) {
+        if (detection->longest == detection->shortest) return RECORDED_SUSPECTED;
+        data->other = detection->slowest;
+        data->t = detection->longest;
+        return RECORDED_LONGER_TIMEOUT;
+    }
+    if (!is_with_majority(query, suspect->node) && sides_is_voter(belief))
+        return RECORDED_UNSUSPECTED;
+    if (detection->suspects.count <= FEW_SUBJECTS)
+        data->other = suspecting_replicas(query->state, suspect->node);
+    if (hosts_count(&data->other) > 0) return RECORDED_REPLICA_SUSPECTS;
+    if (sides_is_voter(belief)) return RECORDED_CONNECTED;
+    bool is_primary =
+        state_own_entry(query->state, host_of(query, suspect->node))->flags & FLAG_PRIMARY;
+    return belief->flags & FLAG_REPLICA && !is_primary ? RECORDED_REPLICA : RECORDED_NONE;
+}
+
+void recorded_detection(const CauseQuery *query, RecordedCause *best)
+{
+    Detection detection = {.shortest = SIM_TIME_NEVER};
+    Clause quorum = quorum_of(query);
+    list_suspects(query, &detection);
+    for (uint32_t node = 0; node < query->state->nodes.count && detection.suspects.count > 0;
+         node++) {
+        const HostState *host = query_host(query, host_of(query, node));
+        if (host->node == node && state_runs_node(host) &&
+            sides_is_voter(query_belief(query, (NodeId)node)))
+            read_voter(query, host_of(query, node), &detection);
+    }
+    for (uint32_t i = 0; i < detection.suspects.count && detection.longest > 0; i++) {
+        const Suspect *suspect = &detection.suspects.items[i];
+        if (suspect->is_marked || query_belief(query, suspect->node)->flags & FLAG_FAIL) continue;
+        Clause data = quorum;
+        data.who = hosts_one(host_of(query, suspect->node));
+        data.noun = "nodes";
+        data.n = suspect->reports;
+        data.t = detection.shortest;
+        CauseForm form = form_of_suspect(query, &detection, suspect, &data);
+        if (form != RECORDED_NONE) recorded_offer(best, form, &data);
+    }
+    array_deinit(NULL, &detection.suspects);
+}
+
+/* --- votes --- */
+
+static bool is_same_refusal(const CauseQuery *query, HostId voter, Reason refusal)
+{
+    Reason own = query_host(query, voter)->observed.reasons[DECISION_VOTE];
+    return own.id == refusal.id && own.peer == refusal.peer && own.number == refusal.number &&
+           own.at / (100 * SIM_MS) == refusal.at / (100 * SIM_MS);
+}
+
+static void offer_refusal(const CauseQuery *query, Reason refusal, RecordedCause *best)
+{
+    static const char *const texts[REASON_COUNT] = {
+        [REASON_EPOCH_TOO_OLD] = "the request had an old epoch",
+        [REASON_ALREADY_VOTED] = "a primary votes only once in each epoch",
+        [REASON_IS_PRIMARY] = "the candidate was listed as a primary there",
+        [REASON_PRIMARY_UNKNOWN] = "the candidate's primary was unknown there",
+        [REASON_PRIMARY_UP] = "the candidate's primary was not marked FAIL there",
+        [REASON_VOTED_RECENTLY] = "a primary votes for a shard only once in two node timeouts",
+        [REASON_NEWER_OWNER] = "one of the slots had an owner with a newer epoch",
+        [REASON_VOTER_STARTING] = "a primary does not vote for 2 s after its start"};
+    Clause data = {
+        .who = hosts_one(host_of(query, refusal.peer)), .t = refusal.at, .text = texts[refusal.id]};
+    for (uint32_t i = 0; i < query->state->hosts.count; i++)
+        if (is_same_refusal(query, (HostId)i, refusal)) bitset_add(data.other.words, i);
+    if (data.text) recorded_offer(best, RECORDED_VOTE_REFUSED, &data);
+}
+
+/* A refusal in the election that its candidate has won explains nothing, so it is skipped. So is that of a rival, if
+ * the subjects are many shards. */
+void recorded_refused_vote(const CauseQuery *query, RecordedCause *best)
+{
+    const TraceState *state = query->state;
+    bool has_rivals = hosts_count(&query->subjects) <= FEW_SUBJECTS;
+    for (uint32_t i = 0; i < state->hosts.count && best->form == RECORDED_NONE; i++) {
+        Reason refusal = query_host(query, (HostId)i)->observed.reasons[DECISION_VOTE];
+        HostId candidate = host_of(query, refusal.peer);
+        if (refusal.id == REASON_NONE || refusal.at < query->since || candidate == HOST_NONE)
+            continue;
+        const Belief *own = state_own_entry(state, candidate);
+        bool has_won = own->flags & FLAG_PRIMARY && own->epoch == refusal.number;
+        if (!has_won && (hosts_has(&query->subjects, candidate) ||
+                         (has_rivals && hosts_has(&query->subjects, host_of(query, own->primary)))))
+            offer_refusal(query, refusal, best);
+    }
+}
+
+/* --- elections --- */
+
+/* Returns the reason for which a replica on the majority side has not replaced its primary, if that is a subject. */
+static Reason election_reason(const CauseQuery *query, uint32_t replica)
+{
+    Reason reason = query_host(query, (HostId)replica)->observed.reasons[DECISION_ELECTION];
+    bool counts = hosts_has(&query->majority, replica) &&
+                  hosts_has(&query->subjects, host_of(query, reason.peer));
+    return counts ? reason : (Reason){0};
+}
+
+static void offer_candidate(const CauseQuery *query, HostId replica, Reason reason,
+                            RecordedCause *best)
+{
+    static const CauseForm forms[REASON_COUNT] = {[REASON_NO_FAILOVER] = RECORDED_NO_FAILOVER,
+                                                  [REASON_NEVER_SYNCED] = RECORDED_NEVER_SYNCED,
+                                                  [REASON_STALE_DATA] = RECORDED_STALE_DATA,
+                                                  [REASON_ELECTION_DELAY] = RECORDED_ELECTION_DELAY,
+                                                  [REASON_AWAITING_VOTES] = RECORDED_AWAITING_VOTES,
+                                                  [REASON_ELECTION_LOST] = RECORDED_ELECTION_LOST,
+                                                  [REASON_ELECTION_MISSED] =
+                                                      RECORDED_ELECTION_MISSED};
+    const HostState *host = query_host(query, replica);
+    Clause data = {.who = hosts_one(replica),
+                   .other = hosts_one(host_of(query, reason.peer)),
+                   .k = sides_quorum(host->size),
+                   .t = reason.at};
+    if (reason.id == REASON_AWAITING_VOTES || reason.id == REASON_ELECTION_LOST)
+        data.n = host->votes;
+    if (forms[reason.id] != RECORDED_NONE && data.n < data.k)
+        recorded_offer(best, forms[reason.id], &data);
+}
+
+void recorded_election(const CauseQuery *query, RecordedCause *best)
+{
+    for (uint32_t i = 0; i < query->state->hosts.count; i++) {
+        Reason reason = election_reason(query, i);
+        if (reason.id == REASON_ELECTION_DELAY || reason.id == REASON_AWAITING_VOTES)
+            offer_candidate(query, (HostId)i, reason, best);
+    }
+}
+
+/* Offers a refusal of a vote in the replica's last election, if there was one. */
+static void offer_own_refusal(const CauseQuery *query, HostId replica, RecordedCause *best)
+{
+    const HostState *candidate = query_host(query, replica);
+    for (uint32_t i = 0; i < query->state->hosts.count && best->form != RECORDED_VOTE_REFUSED;
+         i++) {
+        Reason refusal = query_host(query, (HostId)i)->observed.reasons[DECISION_VOTE];
+        if (refusal.id != REASON_NONE && refusal.peer == candidate->node &&
+            refusal.number == candidate->auth_epoch)
+            offer_refusal(query, refusal, best);
+    }
+}
+
+/* Offers what holds up the replicas of the subjects. A shard in which one is about to ask for votes is skipped. */
+static void offer_candidates(const CauseQuery *query, RecordedCause *best)
+{
+    HostBits electing = {{0}};
+    for (uint32_t i = 0; i < query->state->hosts.count; i++) {
+        Reason reason = election_reason(query, i);
+        if (reason.id == REASON_ELECTION_DELAY)
+            bitset_add(electing.words, host_of(query, reason.peer));
+    }
+    for (uint32_t i = 0; i < query->state->hosts.count; i++) {
+        Reason reason = election_reason(query, i);
+        if (reason.id == REASON_NONE || hosts_has(&electing, host_of(query, reason.peer))) continue;
+        if (reason.id == REASON_AWAITING_VOTES || reason.id == REASON_ELECTION_LOST)
+            offer_own_refusal(query, (HostId)i, best);
+        if (reason.id != REASON_AWAITING_VOTES) offer_candidate(query, (HostId)i, reason, best);
+    }
+}
+
+/* Adds a node that is not with the majority to `hosts`, and makes *text describe all of them. */
+static void add_absent(const CauseQuery *query, uint32_t node, HostBits *hosts, const char **text)
+{
+    const HostState *host = query_host(query, host_of(query, node));
+    const char *state = "down";
+    if (host->node == node && host->status == PROCESS_IS_FROZEN) state = "frozen";
+    if (host->node == node && host->status == PROCESS_RUNNING)
+        state = sides_is_responsive(host) ? "cut off from the majority" : "blocked";
+    *text = *text && strcmp(*text, state) != 0 ? "unavailable" : state;
+    bitset_add(hosts->words, host_of(query, node));
+}
+
+/* Returns a node's primary by its own table or, if it has no process, by that of the witness. */
+static NodeId primary_of(const CauseQuery *query, uint32_t node)
+{
+    const Belief *own = state_belief(query->state, host_of(query, node), (NodeId)node);
+    return own->flags & FLAG_MYSELF ? own->primary : query_belief(query, (NodeId)node)->primary;
+}
+
+static void offer_missing_replicas(const CauseQuery *query, const uint64_t *failed,
+                                   RecordedCause *best)
+{
+    uint32_t count = query->state->nodes.count;
+    uint64_t followed[BITSET_WORDS(NODES_MAX)] = {0}, replaceable[BITSET_WORDS(NODES_MAX)] = {0};
+    for (uint32_t node = 0; node < count; node++) {
+        NodeId primary = primary_of(query, node);
+        if (primary >= count) continue;
+        bitset_add(followed, primary);
+        if (is_with_majority(query, node)) bitset_add(replaceable, primary);
+    }
+    for (uint32_t node = 0; node < count; node++) {
+        if (!bitset_has(failed, node) || bitset_has(replaceable, node)) continue;
+        Clause data = {.who = hosts_one(host_of(query, node)), .noun = "primaries"};
+        if (!bitset_has(followed, node)) recorded_offer(best, RECORDED_NO_REPLICA, &data);
+        for (uint32_t replica = 0; replica < count && best->form == RECORDED_NONE; replica++)
+            if (primary_of(query, replica) == node)
+                add_absent(query, replica, &data.other, &data.text);
+        if (data.text) recorded_offer(best, RECORDED_REPLICA_AWAY, &data);
+    }
+}
+
+static void offer_missing_voters(const CauseQuery *query, RecordedCause *best)
+{
+    Clause data = quorum_of(query);
+    for (uint32_t node = 0; node < query->state->nodes.count; node++)
+        if (sides_is_voter(query_belief(query, (NodeId)node)) && !is_responsive(query, node))
+            add_absent(query, node, &data.who, &data.text);
+    bool are_stopped = data.m - hosts_count(&data.who) < data.k;
+    if (!are_stopped) data.who = (HostBits){{0}};
+    recorded_offer(best, are_stopped ? RECORDED_VOTERS_STOPPED : RECORDED_NO_MAJORITY, &data);
+}
+
+void recorded_obstacle(const CauseQuery *query, RecordedCause *best)
+{
+    uint64_t failed[BITSET_WORDS(NODES_MAX)] = {0};
+    bool has_failed = false;
+    for (uint32_t node = 0; node < query->state->nodes.count; node++) {
+        if (!is_subject(query, node) || !sides_is_voter(query_belief(query, (NodeId)node)) ||
+            is_with_majority(query, node))
+            continue;
+        bitset_add(failed, node);
+        has_failed = true;
+    }
+    if (!hosts_has(&query->majority, query->witness)) {
+        if (has_failed) offer_missing_voters(query, best);
+        return;
+    }
+    if (has_failed) offer_missing_replicas(query, failed, best);
+    offer_candidates(query, best);
+}
+
+void recorded_failover_times(const CauseQuery *query, RecordedCause *best)
+{
+    for (uint32_t i = 0; query->facts && i < query->facts->failovers.failures.count; i++) {
+        const NodeFailure *failure = &query->facts->failovers.failures.items[i];
+        if (failure->failed == 0 || failure->replaced < failure->failed ||
+            failure->replaced < query->since || failure->replaced >= query->state->time ||
+            failure->replaced <= best->data.v)
+            continue;
+        *best = (RecordedCause){RECORDED_FAILOVER_TIMES,
+                                {.who = hosts_one(failure->host),
+                                 .t = failure->suspect,
+                                 .u = failure->failed,
+                                 .v = failure->replaced}};
+    }
+}

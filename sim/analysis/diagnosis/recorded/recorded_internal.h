@@ -1,0 +1,51 @@
+/* recorded_internal.h -- This header declares what the files of this folder share (recorded.h). */
+#ifndef DIAGNOSIS_RECORDED_INTERNAL_H
+#define DIAGNOSIS_RECORDED_INTERNAL_H
+
+#include "sim/analysis/diagnosis/diagnosis.h"
+#include "sim/analysis/diagnosis/recorded/recorded.h"
+#include "sim/analysis/facts/sides.h"
+#include "sim/analysis/facts/slot_request.h"
+
+typedef enum FormUse { USE_SINGLE, USE_SHARED, USE_DIAGNOSED } FormUse;
+
+typedef struct FormRow {
+    const char *id;
+    CauseKind kind;
+    FormUse use;
+    const char *brief, *addition;
+} FormRow;
+
+const FormRow *recorded_row(CauseForm form);
+
+/* Makes this cause the answer if its form precedes that of *best. If both say the same of different hosts, adds its
+ * hosts to *best. */
+void recorded_offer(RecordedCause *best, CauseForm form, const Clause *data);
+
+static inline const HostState *query_host(const CauseQuery *query, HostId host)
+{
+    return &query->state->hosts.items[host];
+}
+
+/* Returns the witness's entry for a node. */
+static inline const Belief *query_belief(const CauseQuery *query, NodeId node)
+{
+    return state_belief(query->state, query->witness, node);
+}
+
+/* Each of these answers one question of CauseQuestion. The query must have a witness. */
+void recorded_block(const CauseQuery *query, RecordedCause *best);
+void recorded_refusal(const CauseQuery *query, RecordedCause *best);
+void recorded_majority_refusal(const CauseQuery *query, RecordedCause *best);
+void recorded_detection(const CauseQuery *query, RecordedCause *best);
+void recorded_obstacle(const CauseQuery *query, RecordedCause *best);
+void recorded_election(const CauseQuery *query, RecordedCause *best);
+void recorded_refused_vote(const CauseQuery *query, RecordedCause *best);
+void recorded_failover_times(const CauseQuery *query, RecordedCause *best);
+void recorded_split_brain(const CauseQuery *query, RecordedCause *best);
+void recorded_unreplicated(const CauseQuery *query, RecordedCause *best);
+void recorded_missing_data(const CauseQuery *query, RecordedCause *best);
+void recorded_open_slot(const CauseQuery *query, RecordedCause *best);
+void recorded_stale_map(const CauseQuery *query, RecordedCause *best);
+
+#endif

@@ -1,0 +1,58 @@
+/* caption.h -- This header declares what the files that write the three lines of a caption share. */
+#ifndef ANALYSIS_EPISODES_CAPTION_H
+#define ANALYSIS_EPISODES_CAPTION_H
+
+#include "sim/analysis/episodes/internal.h"
+
+#define CAPTION_VERBS_MAX 4U /* a first line names at most this many kinds of event */
+
+/* One kind of event that the first line names, and the hosts that it is about. */
+typedef struct Statement {
+    Verb verb;
+    HostBits subjects;
+} Statement;
+
+/* The input for one caption, and what its first line has said. */
+typedef struct Captioning {
+    const Episodes *episodes;
+    const TraceState *state;
+    SimTime time;
+    IndexRange groups, events; /* the episode, and its events up to `state` */
+    Statement statements[CAPTION_VERBS_MAX];
+    uint32_t statement_count;
+    uint8_t roles[HOSTS_MAX]; /* the HostRole of each host at `state` */
+    CauseQuery query;
+    Caption *out;
+} Captioning;
+
+void captioning_init(Captioning *self, const Episodes *episodes, IndexRange groups,
+                     const TraceState *state, SimTime time);
+
+/* Returns the last event of this kind in the episode so far, or NULL. */
+const RunEvent *captioning_event(const Captioning *self, Verb verb);
+
+/* Writes the first line for the events up to `until`, and fills `statements`. */
+void event_text(Captioning *self, Moment until);
+
+/* Writes the second line. With `is_whole`, the requests are counted to the end of the episode, and otherwise up to the
+ * last tenth of a second before `time`. */
+void effect_text(const Captioning *self, bool is_whole);
+/* Appends a sentence and returns true if a client could not write to some slots now. */
+bool effect_text_slots(const Captioning *self, Text *out);
+
+/* Writes the third line. It selects a cause or a rule that belongs to one of the `statements`. */
+void reason_text(Captioning *self);
+/* Writes the third line if the question has an answer for the subjects of self->query. */
+bool reason_text_cause(Captioning *self, CauseQuestion question);
+/* Writes the third line if the operator's tool has something to add to an event of this kind. */
+bool reason_text_operation(const Captioning *self, Verb verb);
+
+/* Appends a sentence on the cluster's initial layout: its numbers of primaries and replicas, and its slots. */
+void state_text_start(const Episodes *self, const TraceState *state, Text *out);
+void state_text_end(Captioning *self, const RunResult *result);
+/* Appends a list of the faults that remain, without the hosts in `omitted`, such as "n1 is still down". Returns false
+ * if there is none. state_text_exposed does the same for the primaries without a working replica. */
+bool state_text_faults(const Captioning *self, const HostBits *omitted, Text *out);
+bool state_text_exposed(const Captioning *self, Text *out);
+
+#endif
