@@ -765,6 +765,21 @@ function Node:epoch() end
 ---@return integer?
 function Node:current_epoch() end
 
+---@class Reason
+---@field id string an identifier that never changes, such as "rejoin-delay"
+---@field peer? Node
+---@field time? Duration when the wait ends, or when the vote was refused
+
+---@class Reasons
+---@field state? Reason why cluster_state is fail
+---@field election? Reason why this replica has not replaced its primary
+---@field vote? Reason why this primary last refused a vote
+---@field block? Reason what blocks the server
+
+---The node's present reason for each decision that has one.
+---@return Reasons
+function Node:reasons() end
+
 ---The state of the link to the primary.
 ---@return "none"|"connect"|"connecting"|"sync"|"connected"|nil
 function Node:replication() end

@@ -21,8 +21,8 @@ static const char *const functions[PARAMETERS_MAX + 1] = {
 static const char *const methods[PARAMETERS_MAX + 1] = {
     [0] = " again close conf converged cost current_epoch delete_data disagreement epoch "
           "free_disk go guarantees heal id ledger links log messages ms nodes offset operation "
-          "pause power_off primaries primary replicas replication reveal role running seconds "
-          "slots state states status stop stop_after_step terminate thaw version wipe ",
+          "pause power_off primaries primary reasons replicas replication reveal role running "
+          "seconds slots state states status stop stop_after_step terminate thaw version wipe ",
     [1] = " check cli client connect create explain failover feed fix forget get info kill "
           "machine measures meet owner rebalance receive replicas_of replicate reshard restart "
           "restart_all rolling_restart scale sees set_clock set_config_epoch set_masterauth "

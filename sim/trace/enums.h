@@ -1,12 +1,14 @@
 /* enums.h -- This header defines the small enumerations that trace records contain, and the text for each value.
  *
  * Each enum, its texts and its JSON are generated from one list. Only append to a list: trace files store the
- * numbers. */
+ * numbers. In the lists for the field `reason` of a record, each text is followed by an identifier that never
+ * changes (record_reason_id). */
 #ifndef TRACE_ENUMS_H
 #define TRACE_ENUMS_H
 
-#define ENUM_NAME(name, word) name,
-#define ENUM_WORD(name, word) word,
+#define ENUM_NAME(name, ...) name,
+#define ENUM_WORD(name, ...) ENUM_NAME(__VA_ARGS__, )
+#define ENUM_ID(name, word, id) id,
 
 /* clang-format off */
 /* The kinds of message: the eleven of the cluster bus (protocol.md §3.3), then replication and client traffic. */
@@ -35,18 +37,18 @@ typedef enum ClusterState { STATE_VALUES(ENUM_NAME) STATE_COUNT } ClusterState;
 
 /* why a process ended */
 #define EXIT_VALUES(V) \
-    V(EXIT_KILLED, "killed") \
-    V(EXIT_POWER, "power lost") \
-    V(EXIT_SHUTDOWN, "shut down") \
-    V(EXIT_REFUSED, "refuses to start") \
-    V(EXIT_FAILED, "ends with an error")
+    V(EXIT_KILLED, "killed", "killed") \
+    V(EXIT_POWER, "power lost", "power-lost") \
+    V(EXIT_SHUTDOWN, "shut down", "shutdown") \
+    V(EXIT_REFUSED, "refuses to start", "start-refused") \
+    V(EXIT_FAILED, "ends with an error", "fatal-error")
 typedef enum ExitReason { EXIT_VALUES(ENUM_NAME) EXIT_COUNT } ExitReason;
 
 /* why a sent message never arrived */
 #define LOST_VALUES(V) \
-    V(LOST_RESET, "connection reset") \
-    V(LOST_DEAD, "receiver dead") \
-    V(LOST_CLOSED, "connection closed")
+    V(LOST_RESET, "connection reset", "connection-reset") \
+    V(LOST_DEAD, "receiver dead", "receiver-dead") \
+    V(LOST_CLOSED, "connection closed", "connection-closed")
 typedef enum LostReason { LOST_VALUES(ENUM_NAME) LOST_COUNT } LostReason;
 
 /* The states of a replica's replication link to its primary (§10). */
@@ -79,52 +81,52 @@ typedef enum AtomicStep { ATOMIC_VALUES(ENUM_NAME) ATOMIC_COUNT } AtomicStep;
 
 /* why a failure flag was cleared, §5.5 */
 #define CLEAR_VALUES(V) \
-    V(CLEAR_PFAIL, "reachable again") \
-    V(CLEAR_REPLICA, "replica is reachable again") \
-    V(CLEAR_NO_SLOTS, "primary without slots is reachable again") \
-    V(CLEAR_NOBODY_SERVES, "reachable again and nobody is serving its slots")
+    V(CLEAR_PFAIL, "reachable again", "pfail-reachable") \
+    V(CLEAR_REPLICA, "replica is reachable again", "replica-reachable") \
+    V(CLEAR_NO_SLOTS, "primary without slots is reachable again", "no-slots") \
+    V(CLEAR_NOBODY_SERVES, "reachable again and nobody is serving its slots", "not-replaced")
 typedef enum ClearReason { CLEAR_VALUES(ENUM_NAME) CLEAR_COUNT } ClearReason;
 
 /* The answers to a request for a failover vote, in the order in which a primary checks them (§6.6). */
 #define VOTE_VALUES(V) \
-    V(VOTE_GRANTED, "granted") \
-    V(VOTE_NOT_A_VOTER, "not a voter") \
-    V(VOTE_EPOCH_TOO_OLD, "its epoch is older than mine") \
-    V(VOTE_ALREADY_CAST, "already voted in this epoch") \
-    V(VOTE_IS_PRIMARY, "it is a primary") \
-    V(VOTE_PRIMARY_UNKNOWN, "its primary is unknown") \
-    V(VOTE_PRIMARY_UP, "its primary is up") \
-    V(VOTE_TOO_SOON, "voted about this primary less than 2T ago") \
-    V(VOTE_SLOT_EPOCH, "a slot has a newer owner") \
-    V(VOTE_JUST_STARTED, "started less than 2 s ago")
+    V(VOTE_GRANTED, "granted", "granted") \
+    V(VOTE_NOT_A_VOTER, "not a voter", "not-a-voter") \
+    V(VOTE_EPOCH_TOO_OLD, "its epoch is older than mine", "epoch-too-old") \
+    V(VOTE_ALREADY_CAST, "already voted in this epoch", "already-voted") \
+    V(VOTE_IS_PRIMARY, "it is a primary", "candidate-is-primary") \
+    V(VOTE_PRIMARY_UNKNOWN, "its primary is unknown", "primary-unknown") \
+    V(VOTE_PRIMARY_UP, "its primary is up", "primary-not-failed") \
+    V(VOTE_TOO_SOON, "voted about this primary less than 2T ago", "voted-recently") \
+    V(VOTE_SLOT_EPOCH, "a slot has a newer owner", "newer-owner") \
+    V(VOTE_JUST_STARTED, "started less than 2 s ago", "voter-starting")
 typedef enum VoteVerdict { VOTE_VALUES(ENUM_NAME) VOTE_COUNT } VoteVerdict;
 
 /* why a replica does not fail over now, §6.1-6.3 */
 #define ELECT_VALUES(V) \
-    V(ELECT_NONE, "none") \
-    V(ELECT_DATA_AGE, "its data is too old") \
-    V(ELECT_WAITING_DELAY, "waiting for the delay") \
-    V(ELECT_EXPIRED, "the attempt expired") \
-    V(ELECT_WAITING_VOTES, "waiting for votes") \
-    V(ELECT_NO_FAILOVER, "failover is switched off")
+    V(ELECT_NONE, "none", "none") \
+    V(ELECT_DATA_AGE, "its data is too old", "data-too-old") \
+    V(ELECT_WAITING_DELAY, "waiting for the delay", "election-delay") \
+    V(ELECT_EXPIRED, "the attempt expired", "election-expired") \
+    V(ELECT_WAITING_VOTES, "waiting for votes", "awaiting-votes") \
+    V(ELECT_NO_FAILOVER, "failover is switched off", "no-failover")
 typedef enum ElectRefusal { ELECT_VALUES(ENUM_NAME) ELECT_COUNT } ElectRefusal;
 
 /* why a node changed its own role or primary */
 #define ROLE_VALUES(V) \
-    V(ROLE_PROMOTED, "promoted") \
-    V(ROLE_LOST_SLOTS, "lost its last slot") \
-    V(ROLE_COMMAND, "told by command") \
-    V(ROLE_CHAIN, "its primary is a replica") \
-    V(ROLE_RESET, "reset") \
-    V(ROLE_MIGRATION, "it helps a primary without replicas")
+    V(ROLE_PROMOTED, "promoted", "promoted") \
+    V(ROLE_LOST_SLOTS, "lost its last slot", "lost-slots") \
+    V(ROLE_COMMAND, "told by command", "command") \
+    V(ROLE_CHAIN, "its primary is a replica", "primary-is-replica") \
+    V(ROLE_RESET, "reset", "reset") \
+    V(ROLE_MIGRATION, "it helps a primary without replicas", "replica-migration")
 typedef enum RoleReason { ROLE_VALUES(ENUM_NAME) ROLE_COUNT } RoleReason;
 
 /* how a connection of a client ended */
 #define HANGUP_VALUES(V) \
-    V(HANGUP_CLIENT, "closed by the client") \
-    V(HANGUP_SERVER, "closed by the server") \
-    V(HANGUP_REFUSED, "refused") \
-    V(HANGUP_TIMED_OUT, "no answer")
+    V(HANGUP_CLIENT, "closed by the client", "closed-by-client") \
+    V(HANGUP_SERVER, "closed by the server", "closed-by-server") \
+    V(HANGUP_REFUSED, "refused", "refused") \
+    V(HANGUP_TIMED_OUT, "no answer", "timed-out")
 typedef enum HangupReason { HANGUP_VALUES(ENUM_NAME) HANGUP_COUNT } HangupReason;
 
 /* the outcome of a workload's write, as its client sees it */

@@ -82,5 +82,7 @@ static inline bool trace_type_is_observation(uint32_t type)
 /* Returns the default trace level of a record type, from trace_events.def. */
 int trace_type_level(TraceType type);
 const char *trace_type_name(TraceType type); /* such as "HOST_ADDED" */
+/* Returns the stable identifier for the record's field `reason`, or NULL if it has no such field. */
+const char *record_reason_id(const TraceRecord *record);
 
 #endif

@@ -1,4 +1,4 @@
-/* types.c -- what the table says of each type of record: level and name. */
+/* types.c -- what the table says of each type of record: level and name; and the identifiers of reasons. */
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
 #include "sim/trace/record.h"
@@ -28,6 +28,27 @@ int trace_type_level(TraceType type)
 const char *trace_type_name(TraceType type)
 {
     return (size_t)type < ARRAY_LENGTH(rows) ? rows[type].name : "?";
+}
+
+const char *record_reason_id(const TraceRecord *record)
+{
+#define REASON_ID(TYPE, VALUES)                                                                    \
+    case TRACE_##TYPE: {                                                                           \
+        static const char *const ids[] = {VALUES(ENUM_ID)};                                        \
+        size_t reason = record->u.TYPE.reason;                                                     \
+        return reason < ARRAY_LENGTH(ids) ? ids[reason] : "?";                                     \
+    }
+    switch (record->type) {
+        REASON_ID(PROCESS_EXITED, EXIT_VALUES)
+        REASON_ID(MSG_LOST, LOST_VALUES)
+        REASON_ID(CLEARED, CLEAR_VALUES)
+        REASON_ID(ELECTION_REFUSED, ELECT_VALUES)
+        REASON_ID(VOTE_REFUSED, VOTE_VALUES)
+        REASON_ID(ROLE_CHANGED, ROLE_VALUES)
+        REASON_ID(CONN_ENDED, HANGUP_VALUES)
+    default: return NULL;
+    }
+#undef REASON_ID
 }
 
 bool trace_text_equal(TraceText a, TraceText b)

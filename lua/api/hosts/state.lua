@@ -1,6 +1,6 @@
 -- Methods that read a node's state and its view of the cluster. They take no virtual time.
 local core = require "core"
-local check, object = require "base.check", require "base.object"
+local check, duration, object = require "base.check", require "base.duration", require "base.object"
 local registry = require "hosts.registry"
 local node_methods, node_hosts, self_host = registry.Node.methods, registry.node_hosts, registry.self_host
 local Info = object.strict_class("info()", { "^cluster_stats_messages_" })
@@ -48,6 +48,17 @@ end
 ---@param self Node
 ---@return "ok"|"fail"|nil
 function node_methods.state(self) return core.state(node_hosts[self] or self_host(self, "state")) end
+
+---@param self Node
+---@return Reasons
+function node_methods.reasons(self)
+  local reasons = core.reasons(self_host(self, "reasons"))
+  for _, reason in next, reasons do
+    reason.peer, reason.time = registry.by_host[reason.peer], reason.time and duration.from_ns(reason.time)
+    object.strict(reason, "a reason", { peer = true, time = true })
+  end
+  return object.strict(reasons, "the result of reasons", { state = true, election = true, vote = true, block = true })
+end
 
 ---@param self Node
 ---@return integer?

@@ -224,6 +224,8 @@ static int l_record(lua_State *L)
     }
     lua_createtable(L, 0, 8);
     set_fields(L, &record);
+    const char *reason_id = record_reason_id(&record);
+    if (reason_id) host_set_text(L, "reason_id", reason_id);
     set_in(L, "spans", "time", record.time);
     host_set_text(L, "type", trace_type_name((TraceType)record.type));
     if (record.host != HOST_NONE) host_set_integer(L, "host", record.host);

@@ -36,6 +36,24 @@ static int l_state(lua_State *L)
     return self ? push_word(L, state_word(self->state)) : push_nil(L);
 }
 
+/* core.reasons(host) -> {state = {id, peer = host, time = ns}, ...}, for each decision that has a reason */
+static int l_reasons(lua_State *L)
+{
+    const HostState *self = check_self(L);
+    lua_newtable(L);
+    for (int decision = 0; self && decision < DECISION_COUNT; decision++) {
+        Reason reason = self->observed.reasons[decision];
+        if (reason.id == REASON_NONE) continue;
+        lua_newtable(L);
+        host_set_text(L, "id", reason_word((ReasonId)reason.id));
+        if (reason.peer != NODE_NONE)
+            host_set_integer(L, "peer", sim_node_host(host_of(L)->sim, reason.peer));
+        if (reason.at > 0) host_set_integer(L, "time", reason.at);
+        lua_setfield(L, -2, decision_word((Decision)decision));
+    }
+    return 1;
+}
+
 /* core.current_epoch(host) -> the node's currentEpoch; nil if the host has no process */
 static int l_current_epoch(lua_State *L)
 {
@@ -217,6 +235,7 @@ static int l_disagreement(lua_State *L)
 }
 
 const luaL_Reg core_state_functions[] = {{"state", l_state},
+{"reasons", l_reasons},
                                          {"current_epoch", l_current_epoch},
                                          {"offset", l_offset},
                                          {"replication", l_replication},

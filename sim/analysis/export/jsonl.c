@@ -270,6 +270,8 @@ static void put_record(Writer *writer, const TraceRecord *record)
     put(out, ",\"type\":");
     put_word(out, trace_type_name((TraceType)record->type));
     put_fields(writer, record);
+    const char *reason_id = record_reason_id(record);
+    if (reason_id) text_append(out, ",\"reason_id\":\"%s\"", reason_id);
     put(out, "}\n");
 }
 
