@@ -13,11 +13,6 @@ uint64_t password_hash(Slice password)
     return password.size == 0 ? 0 : crc64_of(password.chars, password.size) | 1;
 }
 
-bool maxmemory_is_below_startup(uint64_t maxmemory, Profile version)
-{
-    return maxmemory > 0 && maxmemory < memory_startup(version);
-}
-
 static bool is_out_of_memory(const Server *server)
 {
     const NodeConfig *cfg = &server->parts.node->cfg;

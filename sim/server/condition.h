@@ -30,7 +30,5 @@ uint16_t server_condition_flags(const Server *server, SimTime now);
  * OutboundId of the connection to the target. */
 ReasonId server_block_reason(const Server *server, uint32_t *connection);
 uint64_t password_hash(Slice password); /* returns 0 for an empty password */
-/* Is maxmemory so low that even a server without keys exceeds it? */
-bool maxmemory_is_below_startup(uint64_t maxmemory, Profile version);
 
 #endif

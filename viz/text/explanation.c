@@ -58,6 +58,10 @@ void explanation_init(Explanation *explanation, Sim *sim, const Trace *recorded,
     const Trace *trace = sim ? sim_trace(sim) : recorded;
     TraceState *state = &explanation->state;
     *explanation = (Explanation){.time = time, .is_stored = !sim};
+    if (!trace_has_observations(trace))
+        explanation->omitted = "The trace does not record pauses, full memory, disk errors, rejoin delays or lost keys.";
+    else if (!trace_has_reasons(trace))
+        explanation->omitted = "The trace does not record rejoin delays or lost keys.";
     state_init(state, NULL);
     trace_state_at(trace, trace_last_at(trace, time), state);
     for (uint32_t i = 0; i < state->hosts.count; i++)
@@ -204,6 +208,7 @@ void explanation_print(const Explanation *explanation, Printer *printer)
                  "This version does not reproduce the run. The diagnosis comes from the stored "
                  "records, and repairs cannot be tested.",
                  STYLE_DOUBT);
+    if (explanation->omitted) printer_wrap(printer, "", STYLE_PLAIN, explanation->omitted, STYLE_DOUBT);
 }
 
 /* --- JSON --- */

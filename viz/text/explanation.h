@@ -17,6 +17,7 @@ typedef struct ExplainedCluster {
 typedef struct Explanation {
     SimTime time;
     bool is_stored; /* the diagnosis uses only a trace file, which this version cannot replay */
+    const char *omitted; /* a sentence about what the trace does not record, or NULL */
     TraceState state;
     ClientImpact impact;          /* what the clients have suffered up to `time` */
     DefectEvents defects;         /* the known server defects that occurred up to `time` */

@@ -3,6 +3,7 @@
 #include "sim/analysis/diagnosis/diagnosis.h"
 
 #include "sim/analysis/diagnosis/repair/shard_copies.h"
+#include "sim/analysis/facts/run_facts.h"
 
 static const struct {
     const char *id, *rule;
@@ -135,6 +136,15 @@ void diagnose_trace(Diagnosis *out, const Trace *trace, uint64_t seq, SimTime ti
 {
     DiagnosisInput input;
     input_of_trace(&input, trace, seq, time);
+    diagnose_input(out, &input, hosts);
+    diagnosis_shorten(out);
+}
+
+void diagnose_facts(Diagnosis *out, const Trace *trace, RunFacts *facts, const TraceState *state,
+                    SimTime time, const uint64_t *hosts)
+{
+    DiagnosisInput input;
+    input_of_histories(&input, trace, &facts->histories, state, time);
     diagnose_input(out, &input, hosts);
     diagnosis_shorten(out);
 }

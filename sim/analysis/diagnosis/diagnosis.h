@@ -111,6 +111,11 @@ typedef struct Diagnosis {
 void diagnose_sim(Diagnosis *out, Sim *sim, const uint64_t *hosts);
 void diagnose_trace(Diagnosis *out, const Trace *trace, uint64_t seq, SimTime time,
                     const uint64_t *hosts);
+/* Does as diagnose_trace for `state`, up to which `facts` has read, in a time that does not depend on the length of the
+ * trace. It does not search the past for the known defect behind a cause. */
+struct RunFacts;
+void diagnose_facts(Diagnosis *out, const Trace *trace, struct RunFacts *facts,
+                    const TraceState *state, SimTime time, const uint64_t *hosts);
 /* Diagnoses the simulator's state and lists every cause, whereas diagnose_sim keeps at most three of each kind. */
 void diagnose_sim_in_full(Diagnosis *out, Sim *sim, const uint64_t *hosts);
 

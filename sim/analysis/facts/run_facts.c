@@ -16,6 +16,7 @@ void run_facts_deinit(RunFacts *facts)
     failovers_deinit(&facts->failovers);
     outages_deinit(&facts->outages);
     migrations_deinit(&facts->migrations);
+    histories_deinit(&facts->histories);
     array_deinit(NULL, &facts->discards);
     array_deinit(NULL, &facts->sources);
     array_deinit(NULL, &facts->empty_restarts);
@@ -46,4 +47,5 @@ void run_facts_take(RunFacts *facts, const Trace *trace, const TraceRecord *reco
     if (facts->discards.count > discards && facts->discards.items[discards].count > 0)
         locate_last_discard(facts);
     migrations_take(&facts->migrations, &facts->outline, record);
+    histories_take(&facts->histories, &facts->outline, record);
 }

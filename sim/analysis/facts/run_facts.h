@@ -7,6 +7,7 @@
 #include "sim/analysis/facts/discards.h"
 #include "sim/analysis/facts/empty_restarts.h"
 #include "sim/analysis/facts/failovers.h"
+#include "sim/analysis/facts/histories.h"
 #include "sim/analysis/facts/holders.h"
 #include "sim/analysis/facts/migrations.h"
 #include "sim/analysis/facts/outages.h"
@@ -20,6 +21,7 @@ typedef struct RunFacts {
     DataSources sources;
     EmptyRestarts empty_restarts;
     Migrations migrations;
+    Histories histories;
 } RunFacts;
 
 void run_facts_init(RunFacts *facts);

@@ -2,6 +2,8 @@
  * simulator and from its trace (sim/analysis/diagnosis). DIAGNOSIS_SHOW=1 prints the sentences. */
 #include "sim/analysis/diagnosis/diagnosis.h"
 #include "sim/analysis/episodes/episodes.h"
+#include "sim/analysis/facts/run_facts.h"
+#include "sim/trace/record.h"
 #include "sim/world/query/service.h"
 #include "tests/support/script_run.h"
 
@@ -209,6 +211,54 @@ static void a_trace_is_read_only_up_to_the_moment(void)
     script_run_close(&run);
 }
 
+/* One RunFacts answers at each second of a run, without the PEER_ADDED records. The simulator gives the right answers. */
+static void the_facts_give_the_diagnosis_of_each_moment(void)
+{
+    static const State state = {
+        .options = "",
+        .lua = "local f = isolate { n1, n5 } wait '6.5s' f:heal() wait '8s' "
+               "n6:call 'CONFIG SET cluster-replica-no-failover yes' n2:kill() wait '5s' "
+               "n6:restart { ip = '10.9.0.6' } n2:restart() wait '12s' "
+               "n3:call 'CLIENT PAUSE 2000 WRITE' wait '3s'"};
+    ScriptRun run = reach(&state, PROFILE_REDIS_7_0);
+    const Trace *trace = sim_trace(script_sim(run.script));
+    SimConfig config = sim_config_of(trace);
+    Sim *sim = sim_create(&config, NULL);
+    Diagnosis got = {0}, want = {0};
+    RunFacts facts;
+    TraceState now;
+    uint32_t next = 0, named[CAUSE_KIND_COUNT] = {0};
+    run_facts_init(&facts);
+    state_init(&now, NULL);
+    for (SimTime time = 3333 * SIM_MS; time < trace_end(trace); time += SIM_SEC) {
+        while (now.seq < trace_last_at(trace, time)) {
+            TraceRecord record;
+            trace_get(trace, now.seq + 1, &record);
+            CU_ASSERT_FATAL(state_apply(&now, &record, NULL));
+            if (record.type != TRACE_PEER_ADDED) run_facts_take(&facts, trace, &record);
+        }
+        CU_ASSERT_FATAL(sim_replay_commands(sim, trace, &next, time, NULL));
+        sim_run_until(sim, time);
+
+        diagnose_facts(&got, trace, &facts, &now, time, NULL);
+
+        Text causes = {0};
+        diagnose_sim(&want, sim, NULL);
+        list_causes(&want, sim, &causes);
+        State right = {0, "", state.lua, text_chars(&causes), want.impact, want.outlook};
+        check(&right, PROFILE_REDIS_7_0, "facts", &got, sim);
+        for (uint32_t i = 0; i < got.causes.count; i++) named[got.causes.items[i].kind]++;
+        text_deinit(&causes);
+    }
+    CU_ASSERT(named[CAUSE_REJOIN_DELAY] && named[CAUSE_NO_FAILOVER] && named[CAUSE_WRITES_PAUSED]);
+    diagnosis_deinit(&got);
+    diagnosis_deinit(&want);
+    state_deinit(&now);
+    run_facts_deinit(&facts);
+    sim_destroy(sim);
+    script_run_close(&run);
+}
+
 static void the_quorum_lists_who_can_vote(void)
 {
     static const State state = {.options = "", .lua = "n1:kill() n2:kill() wait '5s'"};
@@ -279,6 +329,7 @@ void test_diagnosis_suite(void)
     CU_ADD_TEST(suite, each_cause_has_a_state);
     CU_ADD_TEST(suite, a_trace_without_beliefs_is_unknown);
     CU_ADD_TEST(suite, a_trace_is_read_only_up_to_the_moment);
+    CU_ADD_TEST(suite, the_facts_give_the_diagnosis_of_each_moment);
     CU_ADD_TEST(suite, the_quorum_lists_who_can_vote);
     CU_ADD_TEST(suite, one_cluster_of_two_is_chosen_by_its_hosts);
     CU_ADD_TEST(suite, the_manual_lists_the_causes);

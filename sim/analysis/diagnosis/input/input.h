@@ -6,21 +6,14 @@
 #ifndef DIAGNOSIS_INPUT_H
 #define DIAGNOSIS_INPUT_H
 
+#include "sim/analysis/facts/histories.h"
 #include "sim/world/query/details.h"
 #include "sim/world/published.h"
-
-/* The past of a host according to a trace, from which the diagnosis estimates when its peers last heard from it. */
-typedef struct HostHistory {
-    SimTime cut_at;       /* when the last network fault that involves the host began */
-    SimTime clock_set_at; /* when the host's clock last jumped */
-    int32_t old_clock_ms; /* the offset of the host's clock before its last jump */
-    SimTime failed_at; /* when a node last marked the host FAIL from failure reports; 0 if never */
-    SimTime limit_set_at; /* when the host's maxmemory or maxmemory-policy last changed */
-} HostHistory;
 
 typedef struct DiagnosisInput {
     SimTime now;
     TraceState state; /* read slot sets with input_slots, not from state.slots */
+    bool borrows_state;
     const BitPool *slots;
     HostDetails *details;         /* by HostId */
     OpenSlotStates *copied_marks; /* by HostId: open slots that a replica has from its primary */
@@ -34,10 +27,11 @@ typedef struct DiagnosisInput {
     bool has_beliefs;    /* `state` has the node tables; false for a trace of level 0 */
 
     const Trace *trace; /* the run's trace; NULL if the input is from pasted node lists */
-    uint64_t seq;       /* the last record that this input includes */
+    uint64_t seq;       /* known defects are sought in the records up to this one */
 
     const Sim *sim;       /* NULL unless the input is from a simulator */
-    HostHistory *history; /* by HostId; NULL if the input is from a simulator */
+    const HostHistory *history; /* by HostId; NULL if the input is from a simulator */
+    Histories own_histories; /* holds `history`, unless that is borrowed */
     bool has_acl_users;   /* the run has ACL users, so its trace hides the replication passwords */
 
     const struct Lists *lists; /* NULL unless the input is from node lists */
@@ -47,6 +41,10 @@ typedef struct DiagnosisInput {
 
 /* Fills *input from a simulator. It borrows from the simulator, and is valid until that advances or is restored. */
 void input_of_sim(DiagnosisInput *input, const Sim *sim);
+/* Fills *input from a state of a trace, and the histories up to its record. It borrows both. */
+void input_of_histories(DiagnosisInput *input, const Trace *trace, Histories *histories,
+                        const TraceState *state, SimTime time);
+/* Does the same after reading the trace from its start up to record `seq`. */
 void input_of_trace(DiagnosisInput *input, const Trace *trace, uint64_t seq, SimTime time);
 void input_deinit(DiagnosisInput *input);
 
@@ -66,11 +64,12 @@ static inline bool input_has_process(const DiagnosisInput *input, HostId host)
     return status == PROCESS_RUNNING || status == PROCESS_IS_FROZEN;
 }
 
+NodeMs input_clock_at(SimTime time, int32_t offset_ms); /* what a clock with this offset shows */
 /* Returns what the clock of a host will show once the time `later` has passed. */
 NodeMs input_clock(const DiagnosisInput *input, HostId host, SimSpan later);
 PeerTimes input_peer_times(const DiagnosisInput *input, HostId observer, NodeId node);
 
-/* Returns whether the server serves, refuses or holds a request for its slot. Unrecorded conditions are inferred. */
+/* Returns whether the server serves, refuses or holds a request for its slot. */
 RequestResult input_result(const DiagnosisInput *input, HostId host, Access access);
 
 /* Returns the configuration that one host of `state` had at an earlier time. */
@@ -82,16 +81,8 @@ NodeConfig input_config_at(const Trace *trace, const TraceState *state, HostId h
 void input_apply_condition(HostDetails *details, uint16_t condition);
 /* Sets input->failing_clients from the records up to `seq`. */
 void input_read_failures(DiagnosisInput *input, const Trace *trace, uint64_t seq);
-
-/* input_each_command calls this with each command of a trace up to the time `until` whose kind is in `kinds`. */
-typedef void CommandTaker(void *context, const Command *command);
-void input_each_command(const Trace *trace, SimTime until, uint64_t kinds, CommandTaker *take,
-                        void *context);
-#define COMMAND_BIT(kind) (UINT64_C(1) << CMD_##kind)
-/* Reads the port mappings, the TLS hosts, the clients that read from replicas, and the unfinished runs of redis-cli
- * --cluster from the trace's commands up to `until`. */
-void input_read_commands(DiagnosisInput *input, const Trace *trace, SimTime until);
-/* Reads the configuration of each host from the commands up to `until`. */
-void input_read_config(DiagnosisInput *input, const Trace *trace, SimTime until);
+/* Reads the commands up to `until` that histories->commands has not read yet, and gives the input what follows from all:
+ * port mappings, TLS hosts, clients that read from replicas, unfinished operations and, for a trace, the settings. */
+void input_read_commands(DiagnosisInput *input, Histories *histories, SimTime until);
 
 #endif

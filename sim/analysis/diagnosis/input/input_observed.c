@@ -8,7 +8,7 @@
 void input_apply_condition(HostDetails *details, uint16_t condition)
 {
     ServerCondition *server = &details->server;
-    if (server->pause == PAUSE_OFF) /* guess that a pause lasts as long as in a failover */
+    if (server->pause_ends_in == 0) /* guess that a pause lasts as long as in a failover */
         server->pause_ends_in = 2 * SIM_MS * details->config.manual_failover_ms;
     server->pause = condition & CONDITION_ALL_PAUSED      ? PAUSE_ALL
                     : condition & CONDITION_WRITES_PAUSED ? PAUSE_WRITES
@@ -19,7 +19,7 @@ void input_apply_condition(HostDetails *details, uint16_t condition)
     server->is_in_script = condition & CONDITION_BUSY;
 }
 
-/* Derives a host's CONDITION_* flags (paused, OOM, loading) from its details, for an input that lacks the flags. */
+/* Derives a host's CONDITION_* flags (paused, OOM, loading) from its details, for node lists, which lack the flags. */
 static uint16_t implied_condition(const HostDetails *details)
 {
     uint16_t condition = 0;

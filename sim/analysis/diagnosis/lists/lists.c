@@ -221,7 +221,9 @@ static void add_hosts(Lists *lists)
     input->slots = input->state.slots;
     input->details = mem_alloc(NULL, count * sizeof(*input->details));
     input->copied_marks = mem_alloc(NULL, count * sizeof(*input->copied_marks));
-    input->history = mem_alloc(NULL, count * sizeof(*input->history));
+    for (NodeId i = 0; i < count; i++)
+        array_push(NULL, &input->own_histories.hosts, (HostHistory){0});
+    input->history = input->own_histories.hosts.items;
     for (NodeId i = 0; i < count; i++) {
         NodeState *node = state_need_node(&input->state, i);
         memcpy(node->id, lists->twin->nodes.items[i].id, NODE_ID_SIZE);
