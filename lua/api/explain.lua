@@ -33,7 +33,7 @@ function registry.Cluster.methods.explain(self, options)
     end
     object.strict(repair, "a repair", { takes = true, loss = true, warning = true })
   end
-  object.strict(diagnosis, "the result of explain", { recovers_in = true, quorum = true })
+  object.strict(diagnosis, "the result of explain", { recovers_in = true, quorum = true, lost_keys = true, keys_at_risk = true })
   core.meta(diagnosis).__tostring = function() return text end
   return diagnosis
 end

@@ -939,7 +939,10 @@ function Cluster:disagreement() end
 ---@field causes Cause[] the most important first
 ---@field quorum? Quorum if the number of voters matters
 ---@field outlook "healthy"|"recovers"|"stays"|"unknown"
----@field recovers_in? Duration an estimate
+---@field outlook_source "branch"|"model"|"state" a branch that ran on, an estimate, or a healthy state in which nothing is pending
+---@field recovers_in? Duration
+---@field lost_keys? integer keys that no memory or disk has any more; nil if the run does not record them
+---@field keys_at_risk? integer keys that clients do not see, and that only one node has
 ---@field needs_repair boolean a cause will remain, whether or not clients notice it
 ---@field forecast string
 ---@field repairs Repair[] alternatives, the least harmful first

@@ -45,6 +45,7 @@ static void repairs_are_untested_while_real_clients_are_served(void)
     static const char source[] =
         OUTAGE "local d = c:explain()\n"
                "expect(d.causes[1].id == 'too-few-voters' and tostring(d):find 'Untested')\n"
+               "expect(d.outlook_source == 'model' and d.forecast:find \"a model's estimate\")\n"
                "expect(d.repairs[1].tested == false and d.repairs[1].takes == nil)\n";
     ScriptOptions options = {.seed = 1, .real_ip = 0x7F000001, .real_port = 7000};
     ScriptRun run = {0};

@@ -71,6 +71,8 @@ void live_hosts(App *app, uint64_t *hosts);
 const Diagram *live_still(const App *app); /* the figure of the live screen or of the lesson */
 
 void live_scope(App *app, uint64_t *hosts); /* fills in the hosts that the diagnosis covers */
+/* Returns the events that a branch for the outlook may simulate between two frames; 0 if the run allows none. */
+uint64_t live_branch_budget(const App *app);
 void live_diagnose(App *app);
 bool live_needs_repairs(const LiveScreen *screen);
 void live_update_diagnosis(App *app, uint32_t wall_ms, bool is_in_transition);

@@ -2,6 +2,7 @@
 #include "viz/app/app.h"
 
 #include "sim/base/hash/hash.h"
+#include "viz/scene/panel.h"
 
 #define DIAGNOSIS_MS 200u
 #define STABLE_MS    400u /* repairs are tested only after the diagnosis has been stable this long */
@@ -37,13 +38,19 @@ static uint64_t hash_findings(const Diagnosis *diagnosis, uint32_t changes)
     return hash;
 }
 
+uint64_t live_branch_budget(const App *app)
+{
+    return panel_has_few_nodes(&app->model) && !app->ui.is_served ? BRANCH_BUDGET_QUICK : 0;
+}
+
 void live_diagnose(App *app)
 {
     LivePlayer *player = &app->live;
     LiveScreen *screen = &player->screen;
     uint64_t hosts[BITSET_WORDS_HOSTS];
     live_scope(app, hosts);
-    diagnose_sim(&screen->diagnosis, script_sim(app->source.script), hosts);
+    diagnose_ahead(&screen->diagnosis, script_sim(app->source.script), hosts,
+                   live_branch_budget(app));
     player->diagnosed_ms = 0;
     uint64_t findings = hash_findings(&screen->diagnosis, app->source.by_hand.count);
     if (findings == player->findings) return;
@@ -63,7 +70,7 @@ static void test_repairs(App *app)
     Sim *sim = script_sim(app->source.script);
     uint64_t hosts[BITSET_WORDS_HOSTS];
     live_scope(app, hosts);
-    diagnose_sim(&screen->tested, sim, hosts);
+    diagnose_ahead(&screen->tested, sim, hosts, live_branch_budget(app));
     diagnosis_test_repairs(&screen->tested, sim, hosts);
     screen->has_repairs = true;
 }

@@ -86,7 +86,7 @@ static void diagnose(App *app)
     why->subject = subject_of(app);
     why->actions = app->source.by_hand.count;
     const uint64_t *scope = scope_of(app, hosts);
-    if (sim) diagnose_sim(diagnosis, sim, scope);
+    if (sim) diagnose_ahead(diagnosis, sim, scope, live_branch_budget(app));
     else diagnose_trace(diagnosis, app->source.trace, why->moment.seq, app->time, scope);
     tabs->ui.why.diagnosis = diagnosis;
     if (!diagnosis_wants_repair(diagnosis)) {
@@ -106,7 +106,7 @@ static void test_repairs(App *app)
     const uint64_t *scope = scope_of(app, hosts);
     Sim *sim = present_sim(app);
     Sim *replayed = sim ? NULL : replay_until(app->source.trace, app->time, app->source.guard);
-    if (replayed) diagnose_sim(&why->diagnosis, sim = replayed, scope);
+    if (replayed) diagnose_ahead(&why->diagnosis, sim = replayed, scope, live_branch_budget(app));
     if (sim) diagnosis_test_repairs(&why->diagnosis, sim, scope);
     else diagnosis_suggest_repairs(&why->diagnosis, app->source.trace, why->moment.seq, scope);
     sim_destroy(replayed);

@@ -46,7 +46,7 @@ static void diagnose(const Explanation *explanation, Sim *sim, const Trace *trac
     uint64_t seq = explanation->state.seq;
     /* Add the hosts that this cluster's nodes still list, such as one that has lost its node ID. */
     if (sim) sim_add_acquainted(sim, cluster->hosts);
-    if (sim) diagnose_sim(out, sim, hosts);
+    if (sim) diagnose_ahead(out, sim, hosts, BRANCH_BUDGET);
     else diagnose_trace(out, trace, seq, explanation->time, hosts);
     if (diagnosis_is_healthy(out)) return;
     if (sim) diagnosis_test_repairs(out, sim, hosts);
@@ -59,7 +59,8 @@ void explanation_init(Explanation *explanation, Sim *sim, const Trace *recorded,
     TraceState *state = &explanation->state;
     *explanation = (Explanation){.time = time, .is_stored = !sim};
     if (!trace_has_observations(trace))
-        explanation->omitted = "The trace does not record pauses, full memory, disk errors, rejoin delays or lost keys.";
+        explanation->omitted = "The trace does not record pauses, full memory, disk errors, rejoin "
+                               "delays or lost keys.";
     else if (!trace_has_reasons(trace))
         explanation->omitted = "The trace does not record rejoin delays or lost keys.";
     state_init(state, NULL);
@@ -107,7 +108,9 @@ const char *explanation_condition(const Diagnosis *diagnosis)
     static const char *const verdicts[] = {[IMPACT_NONE] = "serves all slots, but is not healthy",
                                            [IMPACT_DEGRADED] = "is degraded",
                                            [IMPACT_DOWN] = "is down"};
-    return diagnosis_is_healthy(diagnosis) ? "is healthy" : verdicts[diagnosis->impact];
+    if (!diagnosis_is_healthy(diagnosis)) return verdicts[diagnosis->impact];
+    if (diagnosis->lost_keys > 0) return "serves all slots, but has lost keys";
+    return diagnosis->keys_at_risk > 0 ? "serves all slots, but has keys at risk" : "is healthy";
 }
 
 void explanation_verdict(const Explanation *explanation, const ExplainedCluster *cluster, Text *out)
@@ -126,8 +129,10 @@ static void print_verdict(const Explanation *explanation, const ExplainedCluster
 {
     Text text = {0};
     explanation_verdict(explanation, cluster, &text);
-    printer_wrap(printer, "", STYLE_PLAIN, text_chars(&text),
-                 diagnosis_is_healthy(&cluster->diagnosis) ? STYLE_GOOD : STYLE_BAD);
+    const Diagnosis *diagnosis = &cluster->diagnosis;
+    bool is_good =
+        diagnosis_is_healthy(diagnosis) && diagnosis->lost_keys + diagnosis->keys_at_risk == 0;
+    printer_wrap(printer, "", STYLE_PLAIN, text_chars(&text), is_good ? STYLE_GOOD : STYLE_BAD);
     text_deinit(&text);
 }
 
@@ -208,7 +213,8 @@ void explanation_print(const Explanation *explanation, Printer *printer)
                  "This version does not reproduce the run. The diagnosis comes from the stored "
                  "records, and repairs cannot be tested.",
                  STYLE_DOUBT);
-    if (explanation->omitted) printer_wrap(printer, "", STYLE_PLAIN, explanation->omitted, STYLE_DOUBT);
+    if (explanation->omitted)
+        printer_wrap(printer, "", STYLE_PLAIN, explanation->omitted, STYLE_DOUBT);
 }
 
 /* --- JSON --- */
@@ -292,6 +298,11 @@ void explanation_add_diagnosis(cJSON *object, const Diagnosis *diagnosis, const 
     cJSON_AddStringToObject(object, "outlook", outlook_id(diagnosis->outlook));
     if (diagnosis->outlook == OUTLOOK_RECOVERS)
         add_seconds(object, "recovers_in_s", diagnosis->recovers_in);
+    cJSON_AddStringToObject(object, "outlook_source", outlook_source_id(diagnosis->source));
+    if (diagnosis->knows_keys) {
+        cJSON_AddNumberToObject(object, "lost_keys", (double)diagnosis->lost_keys);
+        cJSON_AddNumberToObject(object, "keys_at_risk", (double)diagnosis->keys_at_risk);
+    }
     cJSON_AddBoolToObject(object, "needs_repair", diagnosis->needs_repair);
     explanation_add_prose(object, "forecast", &diagnosis->forecast);
     cJSON *repairs = cJSON_AddArrayToObject(object, "repairs");

@@ -6,6 +6,7 @@
 
 /* The Lua instructions that one diagnosis counts as, so that a loop without a wait soon reaches the script's limit. */
 #define DIAGNOSIS_STEPS 20000
+#define BRANCH_STEPS    80000
 #define REPAIR_STEPS    400000
 
 static void set_boolean(lua_State *L, const char *name, bool value)
@@ -87,6 +88,11 @@ static void push_diagnosis(lua_State *L, const Diagnosis *diagnosis)
     host_set_text(L, "outlook", outlook_id(diagnosis->outlook));
     if (diagnosis->outlook == OUTLOOK_RECOVERS)
         host_set_integer(L, "recovers_in", diagnosis->recovers_in);
+    host_set_text(L, "outlook_source", outlook_source_id(diagnosis->source));
+    if (diagnosis->knows_keys) {
+        host_set_integer(L, "lost_keys", diagnosis->lost_keys);
+        host_set_integer(L, "keys_at_risk", diagnosis->keys_at_risk);
+    }
     set_boolean(L, "needs_repair", diagnosis->needs_repair);
     host_set_text(L, "forecast", text_chars(&diagnosis->forecast));
     lua_newtable(L);
@@ -131,7 +137,10 @@ static int l_explain(lua_State *L)
     const uint64_t *hosts = host_check_cluster(L, 1, members) ? members : NULL;
     bool wants_repairs = lua_toboolean(L, 2);
     host_charge(L, DIAGNOSIS_STEPS);
-    diagnose_sim(&script->diagnosis, script->sim, hosts);
+    /* A run with real clients cannot be branched. */
+    diagnose_ahead(&script->diagnosis, script->sim, hosts,
+                   script->options.real_ip == 0 ? BRANCH_BUDGET : 0);
+    if (script->diagnosis.source == SOURCE_BRANCH) host_charge(L, BRANCH_STEPS);
     if (wants_repairs && !diagnosis_is_healthy(&script->diagnosis)) {
         host_charge(L, REPAIR_STEPS);
         add_repairs(script, hosts);

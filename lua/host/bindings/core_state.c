@@ -235,7 +235,7 @@ static int l_disagreement(lua_State *L)
 }
 
 const luaL_Reg core_state_functions[] = {{"state", l_state},
-{"reasons", l_reasons},
+                                         {"reasons", l_reasons},
                                          {"current_epoch", l_current_epoch},
                                          {"offset", l_offset},
                                          {"replication", l_replication},

@@ -4,6 +4,7 @@
 
 #include "sim/analysis/diagnosis/repair/shard_copies.h"
 #include "sim/analysis/facts/run_facts.h"
+#include "sim/world/query/rest.h"
 
 static const struct {
     const char *id, *rule;
@@ -68,6 +69,7 @@ void diagnosis_deinit(Diagnosis *diagnosis)
     array_deinit(NULL, &diagnosis->quorum.unable);
     text_deinit(&diagnosis->clients);
     text_deinit(&diagnosis->forecast);
+    future_destroy(diagnosis->future);
     *diagnosis = (Diagnosis){0};
 }
 
@@ -83,11 +85,25 @@ static void diagnose_without_beliefs(Findings *findings)
     text_append(&out->forecast, "The trace does not tell whether this cluster is healthy.");
 }
 
+static void sum_missing_keys(Diagnosis *out, const Survey *survey, const uint64_t *hosts)
+{
+    const DiagnosisInput *input = survey->input;
+    out->knows_keys = input->trace && trace_has_reasons(input->trace);
+    for (HostId i = 0; out->knows_keys && i < input->state.hosts.count; i++) {
+        const HostState *host = input_host(input, i);
+        bool is_member = host->node < survey->node_count && survey->nodes[host->node].is_member;
+        if (hosts && !bitset_has(hosts, i) && !is_member) continue;
+        out->lost_keys += host->observed.lost_keys;
+        out->keys_at_risk += host->observed.keys_at_risk;
+    }
+}
+
 void findings_collect(Diagnosis *out, const Survey *survey, const uint64_t *hosts)
 {
     Findings findings = {.survey = survey, .out = out};
     diagnosis_deinit(out);
     out->time = survey->input->now;
+    sum_missing_keys(out, survey, hosts);
     if (survey->members.count == 0) {
         diagnose_standalone(&findings, hosts);
     } else if (!survey->input->has_beliefs) {
@@ -106,10 +122,11 @@ void findings_collect(Diagnosis *out, const Survey *survey, const uint64_t *host
         shard_copies_warn(&findings);
         summarize(&findings);
     }
+    summarize_qualifications(out);
     findings_sort(&findings);
 }
 
-static void diagnose_input(Diagnosis *out, DiagnosisInput *input, const uint64_t *hosts)
+static void diagnose_in_full(Diagnosis *out, DiagnosisInput *input, const uint64_t *hosts)
 {
     Survey survey;
     survey_init(&survey, input, hosts);
@@ -118,11 +135,17 @@ static void diagnose_input(Diagnosis *out, DiagnosisInput *input, const uint64_t
     input_deinit(input);
 }
 
+void diagnose_input(Diagnosis *out, DiagnosisInput *input, const uint64_t *hosts)
+{
+    diagnose_in_full(out, input, hosts);
+    diagnosis_shorten(out);
+}
+
 void diagnose_sim_in_full(Diagnosis *out, Sim *sim, const uint64_t *hosts)
 {
     DiagnosisInput input;
     input_of_sim(&input, sim);
-    diagnose_input(out, &input, hosts);
+    diagnose_in_full(out, &input, hosts);
 }
 
 void diagnose_sim(Diagnosis *out, Sim *sim, const uint64_t *hosts)
@@ -137,7 +160,6 @@ void diagnose_trace(Diagnosis *out, const Trace *trace, uint64_t seq, SimTime ti
     DiagnosisInput input;
     input_of_trace(&input, trace, seq, time);
     diagnose_input(out, &input, hosts);
-    diagnosis_shorten(out);
 }
 
 void diagnose_facts(Diagnosis *out, const Trace *trace, RunFacts *facts, const TraceState *state,
@@ -146,5 +168,22 @@ void diagnose_facts(Diagnosis *out, const Trace *trace, RunFacts *facts, const T
     DiagnosisInput input;
     input_of_histories(&input, trace, &facts->histories, state, time);
     diagnose_input(out, &input, hosts);
-    diagnosis_shorten(out);
+}
+
+void diagnose_ahead(Diagnosis *out, Sim *sim, const uint64_t *hosts, uint64_t budget)
+{
+    Future *future = out->future;
+    out->future = NULL;
+    diagnose_sim(out, sim, hosts);
+    if (diagnosis_is_healthy(out) && sim_is_at_rest(sim, hosts)) {
+        out->source = SOURCE_STATE;
+    } else if ((future = future_find(future, sim, hosts, budget))->is_known) {
+        DiagnosisInput input;
+        input_of_sim(&input, sim);
+        input.future = future;
+        future->was_foreseen = out->outlook == OUTLOOK_STAYS;
+        if (future->fails_operation) input.operations = 0;
+        diagnose_input(out, &input, hosts);
+    }
+    out->future = future;
 }

@@ -32,6 +32,7 @@ typedef struct Cause {
     Text text;        /* one or two short sentences */
     bool is_decisive; /* the cause makes requests fail, or prevents or delays a recovery */
     bool lasts;       /* the cause does not end without intervention */
+    bool is_later;    /* the cause does not exist yet, but has arisen on a branch of the run */
     /* The number of similar causes that were omitted for brevity. Their hosts are the last entries of `hosts`. */
     uint32_t more;
     uint16_t slot; /* the open slot, for CAUSE_OPEN_SLOT and CAUSE_IMPORT_BLOCKED */
@@ -59,6 +60,9 @@ typedef enum Outlook {
     OUTLOOK_STAYS,    /* some slot will not be served, even if it still is now */
     OUTLOOK_UNKNOWN
 } Outlook;
+
+/* Where an outlook comes from. SOURCE_STATE: the cluster is healthy and nothing is pending, so it needs no branch. */
+typedef enum OutlookSource { SOURCE_MODEL, SOURCE_BRANCH, SOURCE_STATE } OutlookSource;
 
 /* The primaries with slots, divided by whether they can vote. Set only if a cause depends on their number. */
 typedef struct Quorum {
@@ -96,13 +100,17 @@ typedef struct Diagnosis {
     ARRAY_OF(Cause) causes; /* the most important first; none if the cluster is healthy */
     Quorum quorum;
     Outlook outlook;
-    SimSpan recovers_in; /* the estimated time until every slot is served, for OUTLOOK_RECOVERS */
+    OutlookSource source;
+    SimSpan recovers_in; /* the time until every slot is served, for OUTLOOK_RECOVERS */
     bool needs_repair;   /* some fault will not end by itself, whether or not clients notice it */
     bool is_at_risk;     /* a serving primary will be flagged PFAIL at some random time */
     /* Some serving primary reports its own old address, so a new client that asks it cannot reach its slots. */
     bool has_misleading_owner;
     Text forecast;            /* the outlook as a sentence, such as "The cluster is healthy." */
     ARRAY_OF(Repair) repairs; /* alternatives, the least harmful first; each is enough by itself */
+    bool knows_keys;          /* the run records lost keys; otherwise the next two are 0 */
+    uint64_t lost_keys, keys_at_risk; /* the sums over the cluster's hosts (observed.h) */
+    struct Future *future;            /* the last branch of diagnose_ahead, which it may reuse */
 } Diagnosis;
 
 /* Diagnoses the simulator's present state without advancing it, and leaves `repairs` empty. *out must be zeroed or hold
@@ -118,6 +126,13 @@ void diagnose_facts(Diagnosis *out, const Trace *trace, struct RunFacts *facts,
                     const TraceState *state, SimTime time, const uint64_t *hosts);
 /* Diagnoses the simulator's state and lists every cause, whereas diagnose_sim keeps at most three of each kind. */
 void diagnose_sim_in_full(Diagnosis *out, Sim *sim, const uint64_t *hosts);
+
+/* Budgets of simulated events for branches: about 1 s of CPU time, and what can run between two frames of a window. */
+#define BRANCH_BUDGET       1500000
+#define BRANCH_BUDGET_QUICK 150000
+/* Does as diagnose_sim, but takes the outlook from a branch that runs on, unless that exceeds `budget` (0: always). The
+ * branch has no script, so an unfinished operation sends no further command. Afterwards restores the simulator. */
+void diagnose_ahead(Diagnosis *out, Sim *sim, const uint64_t *hosts, uint64_t budget);
 
 /* Tries repairs on branches of the run, and adds those that work. Afterwards restores the simulator and its trace. */
 void diagnosis_test_repairs(Diagnosis *diagnosis, Sim *sim, const uint64_t *hosts);

@@ -27,6 +27,11 @@ const char *outlook_id(Outlook outlook)
     return ids[outlook];
 }
 
+const char *outlook_source_id(OutlookSource source)
+{
+    return source == SOURCE_MODEL ? "model" : source == SOURCE_BRANCH ? "branch" : "state";
+}
+
 /* Appends a line to the layout. Returns its text for the caller to extend, valid until the next line is added. */
 static Text *add_line(DiagnosisText *layout, DiagnosisLineKind kind, const char *margin,
                       const char *text)
@@ -130,6 +135,8 @@ void diagnosis_text_write_state(DiagnosisText *layout, const Diagnosis *diagnosi
 {
     add_line(layout, DIAGNOSIS_HEADING, "", "What clients experience");
     add_line(layout, DIAGNOSIS_PROSE, MARGIN, text_chars(&diagnosis->clients));
+    if (diagnosis_is_healthy(diagnosis) && diagnosis->lost_keys + diagnosis->keys_at_risk > 0)
+        add_line(layout, DIAGNOSIS_PROSE, MARGIN, text_chars(&diagnosis->forecast));
     if (diagnosis_is_healthy(diagnosis)) return;
 
     add_line(layout, DIAGNOSIS_HEADING, "", "Why");

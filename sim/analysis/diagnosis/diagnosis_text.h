@@ -41,5 +41,6 @@ void diagnosis_text_deinit(DiagnosisText *layout);
 /* Returns the name of the impact in Lua and JSON: "none", "degraded" or "down". */
 const char *impact_id(Impact impact);
 const char *outlook_id(Outlook outlook);
+const char *outlook_source_id(OutlookSource source);
 
 #endif

@@ -19,9 +19,9 @@ typedef struct ProcessHistory {
 } ProcessHistory;
 
 typedef struct HostHistory {
-    SimTime cut_at;       /* when the last network fault that involves the host began */
-    SimTime failed_at;    /* when a node last marked the host FAIL from failure reports */
-    SimTime clock_set_at; /* when the host's clock last jumped */
+    SimTime cut_at;                 /* when the last network fault that involves the host began */
+    SimTime failed_at;              /* when a node last marked the host FAIL from failure reports */
+    SimTime clock_set_at;           /* when the host's clock last jumped */
     int32_t clock_ms, old_clock_ms; /* the offset of its clock, now and before that jump */
     AddrId addr, old_addr;          /* its address, now and before its last move */
     ProcessHistory process;
@@ -29,7 +29,7 @@ typedef struct HostHistory {
 
 typedef struct Histories {
     ARRAY_OF(HostHistory) hosts; /* by HostId */
-    /* This layer cannot decode the commands of a trace. The diagnosis keeps its reader for them here, once it has one. */
+    /* This layer cannot decode the commands of a trace. The diagnosis keeps its reader for them here; else NULL. */
     struct CommandReader *commands;
     void (*destroy_commands)(struct CommandReader *commands);
 } Histories;

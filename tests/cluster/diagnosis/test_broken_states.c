@@ -5,6 +5,7 @@
  *   BROKEN_FIRST=17 BROKEN_STATES=1 ...                   one state, with its scenario and diagnosis */
 #include "tests/cluster/diagnosis/broken.h"
 
+#include "sim/analysis/diagnosis/forecast/future.h"
 #include "sim/base/assert.h"
 #include "sim/base/bitset.h"
 #include "tests/support/depth.h"
@@ -24,12 +25,15 @@ typedef struct Figures {
     uint32_t repairs, lossy, with_keys;
     uint32_t estimates, close_estimates; /* close: within a node timeout and a second */
     ARRAY_OF(SimSpan) errors;            /* of the estimates */
+    uint32_t branches, close_branches;   /* the same for the outlooks from a branch */
+    uint32_t unbranched;
     uint32_t named[CAUSE_KIND_COUNT];
 } Figures;
 
 typedef struct Check {
     Broken broken;
-    Diagnosis diagnosis;
+    Diagnosis diagnosis; /* by the model, on which pasted node lists depend */
+    Diagnosis ahead;     /* with the outlook of a branch, and the repairs */
     Text mismatches;
     uint32_t held_keys; /* the keys that any node or disk held before the repairs */
     Figures *figures;
@@ -57,25 +61,58 @@ static void compare_estimate(Check *check, SimSpan took)
     if (check->is_verbose) printf("it recovers after %" PRIu64 " ms\n", took / SIM_MS);
 }
 
+static void compare_outlook(Check *check, const char *source, Outlook outlook, bool recovers)
+{
+    if (outlook != OUTLOOK_UNKNOWN && recovers == (outlook == OUTLOOK_STAYS))
+        text_append(&check->mismatches, "      outlook of the %s: it %s\n", source,
+                    recovers ? "recovers" : "does not recover");
+}
+
+static void compare_branch(Check *check, bool recovers, SimSpan took)
+{
+    SimSpan said = check->ahead.recovers_in;
+    check->figures->unbranched += check->ahead.source == SOURCE_MODEL;
+    compare_outlook(check, "branch", check->ahead.outlook, recovers);
+    /* The time of a late ping depends on chance. */
+    if (!recovers || (said == 0 && took == 0) || check->diagnosis.is_at_risk) return;
+    check->figures->branches++;
+    bool is_close = (said > took ? said - took : took - said) <= SIM_SEC;
+    check->figures->close_branches += is_close;
+    if (!is_close)
+        printf("\n    state %" PRIu64 " recovers after %" PRIu64 " ms, its branch after %" PRIu64
+               " ms",
+               trace_header(sim_trace(check->broken.sim))->seed, took / SIM_MS, said / SIM_MS);
+}
+
+static uint32_t count_exits(const Sim *sim)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < sim_host_count(sim); i++)
+        count += sim_host_ended_badly(sim, (HostId)i);
+    return count;
+}
+
 static void check_outlook(Check *check)
 {
+    uint32_t exits = count_exits(check->broken.sim);
     Outlook outlook = check->diagnosis.outlook;
     SimTime now = sim_now(check->broken.sim), end = now + RUN_ON;
     SimTime since = requests_served_since(&check->broken, end, true);
     bool recovers = since <= end - 2 * check->broken.timeout;
     check->figures->recovering += recovers;
     check->figures->staying += !recovers;
-    check->figures->without_repair += !recovers && check->diagnosis.repairs.count == 0;
-    if (!recovers && check->diagnosis.repairs.count == 0)
+    check->figures->without_repair += !recovers && check->ahead.repairs.count == 0;
+    if (!recovers && check->ahead.repairs.count == 0)
         printf("\n    state %" PRIu64 " has no repair",
                trace_header(sim_trace(check->broken.sim))->seed);
+    /* Where chance decides, the requests of this test can lead to another outcome than the branch had. */
+    if (outlook != OUTLOOK_UNKNOWN || check->ahead.future->has_settled)
+        compare_branch(check, recovers, since - now);
     if (outlook == OUTLOOK_UNKNOWN) return;
-    if (recovers && outlook == OUTLOOK_STAYS)
-        text_append(&check->mismatches, "      outlook: it recovers after %" PRIu64 " ms\n",
-                    (since - now) / SIM_MS);
-    else if (!recovers && outlook != OUTLOOK_STAYS)
-        text_append(&check->mismatches, "      outlook: it does not recover\n");
-    else if (recovers) compare_estimate(check, since - now);
+    /* Only a branch foresees that a primary exits because it cannot save nodes.conf. Node lists show no full disk. */
+    if (recovers && outlook == OUTLOOK_STAYS && count_exits(check->broken.sim) > exits) return;
+    compare_outlook(check, "model", outlook, recovers);
+    if (recovers && outlook != OUTLOOK_STAYS) compare_estimate(check, since - now);
 }
 
 /* --- repairs --- */
@@ -161,10 +198,12 @@ static void check_state(uint64_t number, Figures *figures, bool is_verbose)
     Sim *sim = check.broken.sim;
     uint64_t hash = trace_hash(sim_trace(sim));
     diagnose_sim(diagnosis, sim, NULL);
-    diagnosis_test_repairs(diagnosis, sim, NULL);
+    diagnose_ahead(&check.ahead, sim, NULL, BRANCH_BUDGET);
+    diagnosis_test_repairs(&check.ahead, sim, NULL);
     if (is_verbose) {
         printf("\n-- with --seed %" PRIu64 "\n%s\n", number, text_chars(&check.broken.scenario));
         print_diagnosis(diagnosis);
+        print_diagnosis(&check.ahead);
     }
     if (trace_hash(sim_trace(sim)) != hash)
         text_append(&check.mismatches, "      the trace has changed\n");
@@ -172,8 +211,8 @@ static void check_state(uint64_t number, Figures *figures, bool is_verbose)
     check.held_keys = requests_held_keys(&check.broken);
     figures->with_keys += check.held_keys != 0;
     check_outlook(&check);
-    for (uint32_t i = 0; i < diagnosis->repairs.count; i++)
-        check_repair(&check, &diagnosis->repairs.items[i]);
+    for (uint32_t i = 0; i < check.ahead.repairs.count; i++)
+        check_repair(&check, &check.ahead.repairs.items[i]);
 
     figures->states++;
     figures->unknown += is_unknown(diagnosis);
@@ -187,6 +226,7 @@ static void check_state(uint64_t number, Figures *figures, bool is_verbose)
     fflush(stdout);
     text_deinit(&check.mismatches);
     diagnosis_deinit(diagnosis);
+    diagnosis_deinit(&check.ahead);
     broken_close(&check.broken);
 }
 
@@ -215,6 +255,8 @@ static void print_figures(Figures *figures)
                errors[figures->estimates / 2] / SIM_MS,
                errors[figures->estimates * 9 / 10] / SIM_MS);
     }
+    printf("    %u times came from a branch, %u within a second; %u states had no branch\n",
+           figures->branches, figures->close_branches, figures->unbranched);
     printf("    causes:");
     for (int kind = 0; kind < CAUSE_KIND_COUNT; kind++) {
         if (figures->named[kind] > 0)
@@ -249,6 +291,8 @@ static void the_diagnosis_agrees_with_the_simulator(void)
         CU_ASSERT(figures.unknown * 50 < figures.states);
         CU_ASSERT(figures.without_repair * 50 <= figures.staying);
         CU_ASSERT(figures.close_estimates * 10 >= figures.estimates * 9);
+        CU_ASSERT(figures.close_branches * 10 >= figures.branches * 9);
+        CU_ASSERT(figures.unbranched * 10 < figures.states);
         for (size_t i = 0; i < ARRAY_LENGTH(covered); i++) CU_ASSERT(figures.named[covered[i]] > 0);
     }
     array_deinit(NULL, &figures.errors);

@@ -339,7 +339,7 @@ static void the_lines_of_lua_give_the_same_run_as_the_tested_steps(void)
     Trial trial;
     CU_ASSERT(sim_submit(by_lua, &cut, NULL, &err) && sim_submit(tested, &cut, NULL, &err));
     input_of_sim(&input, by_lua);
-    CU_ASSERT_FATAL(trial_open(&trial, tested, hosts));
+    CU_ASSERT_FATAL(trial_open(&trial, tested, hosts, BRANCH_BUDGET));
     for (size_t i = 0; i < ARRAY_LENGTH(actions); i++) {
         RepairStep step = action_step(&actions[i], &input);
         CU_ASSERT(script_do(runs[0].script, text_chars(&step.lua), &err));

@@ -144,7 +144,7 @@ expect_same("Node", fields_of "Node", registry.fields[c.n1])
 for field in pairs(fields_of "Client") do expect(pcall(function() return shop[field] end), "a client has %s", field) end
 for field in pairs(fields_of "Operation") do expect(pcall(function() return handles.Operation[field] end), "an operation has %s", field) end
 local measures = c:measures()
-for name, result in pairs { Belief = c.n1:sees(c.n4), Machine = c.n1:machine(), Cost = c:cost(), Ledger = c:ledger(), ClusterMeasures = measures,
+for name, result in pairs { Belief = c.n1:sees(c.n4), Reasons = c.n1:reasons(), Machine = c.n1:machine(), Cost = c:cost(), Ledger = c:ledger(), ClusterMeasures = measures,
   Measures = measures.clients[1] } do
   expect_result(name, result)
 end

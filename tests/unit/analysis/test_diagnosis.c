@@ -130,6 +130,13 @@ static void check_state(const State *state, Profile profile)
     for (uint32_t i = 0; i < diagnosis.causes.count; i++)
         check_sentence(&diagnosis.causes.items[i].text);
     check_sentence(&diagnosis.forecast);
+    Diagnosis ahead = {0};
+    diagnose_ahead(&ahead, sim, NULL, BRANCH_BUDGET);
+    CU_ASSERT_EQUAL(trace_hash(trace), hash);
+    episodes_add_causes(&ahead, trace, trace_count(trace), NULL);
+    if (state->outlook != OUTLOOK_UNKNOWN) check(state, profile, "branch", &ahead, sim);
+    check_sentence(&ahead.forecast);
+    diagnosis_deinit(&ahead);
     if (diagnosis.recovers_in > 0) check_recovery(state, sim, diagnosis.recovers_in);
     diagnosis_deinit(&diagnosis);
     script_run_close(&run);
@@ -211,7 +218,18 @@ static void a_trace_is_read_only_up_to_the_moment(void)
     script_run_close(&run);
 }
 
-/* One RunFacts answers at each second of a run, without the PEER_ADDED records. The simulator gives the right answers. */
+/* Leaves PEER_ADDED out of the facts, as the episodes do. */
+static void read_until(const Trace *trace, SimTime time, RunFacts *facts, TraceState *state)
+{
+    while (state->seq < trace_last_at(trace, time)) {
+        TraceRecord record;
+        trace_get(trace, state->seq + 1, &record);
+        CU_ASSERT_FATAL(state_apply(state, &record, NULL));
+        if (record.type != TRACE_PEER_ADDED) run_facts_take(facts, trace, &record);
+    }
+}
+
+/* One RunFacts answers at each second of a run. The simulator gives the right answers. */
 static void the_facts_give_the_diagnosis_of_each_moment(void)
 {
     static const State state = {
@@ -231,12 +249,7 @@ static void the_facts_give_the_diagnosis_of_each_moment(void)
     run_facts_init(&facts);
     state_init(&now, NULL);
     for (SimTime time = 3333 * SIM_MS; time < trace_end(trace); time += SIM_SEC) {
-        while (now.seq < trace_last_at(trace, time)) {
-            TraceRecord record;
-            trace_get(trace, now.seq + 1, &record);
-            CU_ASSERT_FATAL(state_apply(&now, &record, NULL));
-            if (record.type != TRACE_PEER_ADDED) run_facts_take(&facts, trace, &record);
-        }
+        read_until(trace, time, &facts, &now);
         CU_ASSERT_FATAL(sim_replay_commands(sim, trace, &next, time, NULL));
         sim_run_until(sim, time);
 
@@ -256,6 +269,36 @@ static void the_facts_give_the_diagnosis_of_each_moment(void)
     state_deinit(&now);
     run_facts_deinit(&facts);
     sim_destroy(sim);
+    script_run_close(&run);
+}
+
+/* The state is given the counts, so that this tests only how a diagnosis reports them. */
+static void lost_keys_are_reported_without_changing_the_outlook(void)
+{
+    static const State state = {
+        .options = "", .lua = "cluster { primaries = 3, prefix = 'm', formed = true } wait '1s'"};
+    const uint64_t first[BITSET_WORDS_HOSTS] = {077};
+    ScriptRun run = reach(&state, PROFILE_REDIS_7_0);
+    const Trace *trace = sim_trace(script_sim(run.script));
+    Diagnosis diagnosis = {0};
+    RunFacts facts;
+    TraceState now;
+    run_facts_init(&facts);
+    state_init(&now, NULL);
+    read_until(trace, trace_end(trace), &facts, &now);
+    now.hosts.items[0].observed.lost_keys = 9000;
+    now.hosts.items[4].observed.lost_keys = 999;
+    now.hosts.items[5].observed.keys_at_risk = 1;
+    now.hosts.items[6].observed.lost_keys = 5; /* in the other cluster */
+
+    diagnose_facts(&diagnosis, trace, &facts, &now, trace_end(trace), first);
+
+    CU_ASSERT(diagnosis_is_healthy(&diagnosis) && diagnosis.knows_keys);
+    CU_ASSERT_STRING_EQUAL(text_chars(&diagnosis.forecast),
+                           "No fault remains. 9,999 keys are lost. 1 key is at risk.");
+    diagnosis_deinit(&diagnosis);
+    state_deinit(&now);
+    run_facts_deinit(&facts);
     script_run_close(&run);
 }
 
@@ -330,6 +373,7 @@ void test_diagnosis_suite(void)
     CU_ADD_TEST(suite, a_trace_without_beliefs_is_unknown);
     CU_ADD_TEST(suite, a_trace_is_read_only_up_to_the_moment);
     CU_ADD_TEST(suite, the_facts_give_the_diagnosis_of_each_moment);
+    CU_ADD_TEST(suite, lost_keys_are_reported_without_changing_the_outlook);
     CU_ADD_TEST(suite, the_quorum_lists_who_can_vote);
     CU_ADD_TEST(suite, one_cluster_of_two_is_chosen_by_its_hosts);
     CU_ADD_TEST(suite, the_manual_lists_the_causes);

@@ -167,7 +167,7 @@ static void names_stand_for_numbers(void)
         {{.type = TRACE_VOTE_REFUSED,
           .u.VOTE_REFUSED = {.candidate = 0, .epoch = 6, .reason = VOTE_TOO_SOON}},
          "\"candidate\":\"n1\",\"epoch\":\"6\",\"reason\":\"voted about this primary less than 2T "
-         "ago\"}"},
+         "ago\",\"reason_id\":\"voted-recently\"}"},
         {{.type = TRACE_PEER_UP, .u.PEER_UP = {.peer = 1, .up = true}},
          "\"peer\":\"n2\",\"up\":true}"},
         {{.type = TRACE_MSG_SENT,

@@ -60,11 +60,11 @@ void findings_sort(Findings *findings)
     Diagnosis *out = findings->out;
     Cause *sorted = mem_alloc(NULL, out->causes.capacity * sizeof(*sorted));
     uint32_t count = 0;
-    for (uint32_t rank = 0; rank < 2 * CAUSE_KIND_COUNT; rank++) {
+    for (uint32_t rank = 0; rank < 3 * CAUSE_KIND_COUNT; rank++) {
         for (uint32_t i = 0; i < out->causes.count; i++) {
             const Cause *cause = &out->causes.items[i];
-            if (cause->kind + (cause->is_decisive ? 0u : CAUSE_KIND_COUNT) == rank)
-                sorted[count++] = *cause;
+            uint32_t group = cause->is_decisive ? cause->is_later : 2;
+            if (cause->kind + group * CAUSE_KIND_COUNT == rank) sorted[count++] = *cause;
         }
     }
     mem_free(NULL, out->causes.items, out->causes.capacity * sizeof(*sorted));

@@ -36,6 +36,8 @@ void findings_sort(Findings *findings);
 
 /* Replaces *out with the diagnosis of the surveyed cluster: all causes, their impact on clients, and the outlook. */
 void findings_collect(Diagnosis *out, const Survey *survey, const uint64_t *hosts);
+/* Surveys the input, does the same and shortens the result. Then it frees the input. */
+void diagnose_input(Diagnosis *out, DiagnosisInput *input, const uint64_t *hosts);
 void find_failover_causes(Findings *findings);
 void find_slot_causes(Findings *findings);
 /* Does a running node list no owner for some slot? It then replies CLUSTERDOWN instead of MOVED. */
@@ -63,6 +65,14 @@ void find_standalone(Findings *findings, const uint64_t *hosts);
 void find_delays(Findings *findings);
 void find_defects(Findings *findings); /* attributes the causes found to known server defects */
 void summarize(Findings *findings);
+/* These are the parts of summarize for an input with a Future. `is_explained`: a present cause is decisive. */
+void correct_by_branch(Findings *findings, bool is_explained);
+void summarize_branch(Findings *findings);
+/* Appends to the forecast that it is only an estimate, if so, and the keys that are lost or at risk. */
+void summarize_qualifications(Diagnosis *out);
+const Cause *diagnosis_find_decisive(const Diagnosis *diagnosis, CauseKind kind); /* or NULL */
+#define FAULT_REMAINS        "Every slot is served, but the fault remains until it is repaired."
+#define CLIENT_STAYS_CUT_OFF "The %s, but the client stays cut off until the network is repaired."
 /* Diagnoses a run in which none of the chosen hosts is a cluster node. */
 void diagnose_standalone(Findings *findings, const uint64_t *hosts);
 

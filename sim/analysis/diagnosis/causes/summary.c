@@ -1,8 +1,7 @@
 /* summary.c -- This file describes what clients experience, and whether the cluster will recover (findings.h). */
 #include "sim/analysis/diagnosis/causes/findings.h"
 #include "sim/analysis/facts/slot_request.h"
-
-#define FAULT_REMAINS "Every slot is served, but the fault remains until it is repaired."
+#include "sim/base/text/count.h"
 
 /* Resolution of the times in a gossip entry (protocol.md §3.9). */
 #define GOSSIP_RESOLUTION SIM_SEC
@@ -12,7 +11,7 @@ static bool is_complete(const uint64_t *slots)
     return bitset_count(slots, SLOT_WORDS) == SLOT_COUNT;
 }
 
-static const Cause *find_decisive(const Diagnosis *diagnosis, CauseKind kind)
+const Cause *diagnosis_find_decisive(const Diagnosis *diagnosis, CauseKind kind)
 {
     for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
         const Cause *cause = &diagnosis->causes.items[i];
@@ -183,7 +182,8 @@ static void describe_failing_writes(const Findings *findings, Text *out)
     }
     text_append(out, "Writes to ");
     append_missing(survey, accepted, out);
-    text_append(out, " %s", find_decisive(findings->out, CAUSE_WRITES_PAUSED) ? "wait" : "fail");
+    text_append(out, " %s",
+                diagnosis_find_decisive(findings->out, CAUSE_WRITES_PAUSED) ? "wait" : "fail");
     append_errors(survey, out);
     text_append(out, has_open ? ". Some requests for open slots fail, too." : ". Reads succeed.");
 }
@@ -193,8 +193,8 @@ static void describe_clients(Findings *findings)
     const Survey *survey = findings->survey;
     const SlotService *present = &survey->present;
     Diagnosis *out = findings->out;
-    const Cause *cut = find_decisive(out, CAUSE_CLIENT_CUT_OFF),
-                *owners = find_decisive(out, CAUSE_TWO_OWNERS);
+    const Cause *cut = diagnosis_find_decisive(out, CAUSE_CLIENT_CUT_OFF),
+                *owners = diagnosis_find_decisive(out, CAUSE_TWO_OWNERS);
     out->impact = IMPACT_DEGRADED;
     if (bitset_count(present->by_any, SLOT_WORDS) == 0) {
         out->impact = IMPACT_DOWN;
@@ -292,6 +292,25 @@ static void forecast_recovery(const Findings *findings)
     }
 }
 
+static void append_keys(Text *out, uint64_t count, const char *state)
+{
+    if (count == 0) return;
+    text_append(out, " %s key%s %s.", count_text(count).chars, count == 1 ? " is" : "s are", state);
+}
+
+void summarize_qualifications(Diagnosis *out)
+{
+    bool is_healthy = diagnosis_is_healthy(out);
+    if (is_healthy && out->lost_keys + out->keys_at_risk > 0) {
+        text_clear(&out->forecast);
+        text_append(&out->forecast, "No fault remains.");
+    }
+    if (out->source == SOURCE_MODEL && !is_healthy && out->outlook != OUTLOOK_UNKNOWN)
+        text_append(&out->forecast, " That is a model's estimate.");
+    append_keys(&out->forecast, out->lost_keys, "lost");
+    append_keys(&out->forecast, out->keys_at_risk, "at risk");
+}
+
 void summarize_lasting_cause(Diagnosis *out)
 {
     bool passes = out->outlook == OUTLOOK_RECOVERS && out->impact == IMPACT_NONE &&
@@ -301,6 +320,7 @@ void summarize_lasting_cause(Diagnosis *out)
     out->outlook = OUTLOOK_RECOVERS;
     text_clear(&out->forecast);
     text_append(&out->forecast, FAULT_REMAINS);
+    summarize_qualifications(out);
 }
 
 /* Returns whether a primary that announces a wrong address may be failed over by chance. No node has a link to it, so
@@ -340,18 +360,10 @@ static void forecast_outage(const Findings *findings)
     Diagnosis *out = findings->out;
     out->outlook = OUTLOOK_STAYS;
     out->needs_repair = true;
-    NodeId exiting =
-        findings->misses_replica ? NODE_NONE : survey_find_ending_exit(survey, &out->recovers_in);
-    if (exiting != NODE_NONE) {
-        out->outlook = OUTLOOK_RECOVERS;
-        text_append(&out->forecast,
-                    "This cluster will recover by itself in about %s: %s exits when it cannot save "
-                    "nodes.conf, and a replica takes over.",
-                    words_about(out->recovers_in).chars, NAME(survey, exiting));
-    } else if (survey->majority_serves && find_decisive(out, CAUSE_CLIENT_CUT_OFF)) {
-        text_append(
-            &out->forecast, "The %s, but the client stays cut off until the network is repaired.",
-            expects_failover(survey) ? "majority side will recover" : "cluster itself works");
+    if (survey->majority_serves && diagnosis_find_decisive(out, CAUSE_CLIENT_CUT_OFF)) {
+        text_append(&out->forecast, CLIENT_STAYS_CUT_OFF,
+                    expects_failover(survey) ? "majority side will recover"
+                                             : "cluster itself works");
     } else if (may_recover_by_chance(findings)) {
         if (has_late_pings(survey)) out->outlook = OUTLOOK_UNKNOWN;
         text_append(&out->forecast, "This cluster will not recover by itself, unless late "
@@ -374,18 +386,22 @@ void summarize(Findings *findings)
     describe_clients(findings);
     if (out->impact != IMPACT_NONE && findings_have(findings, CAUSE_CONTRADICTION))
         text_append(&out->clients, " That holds only if `cluster_state:fail` is current.");
+    const Future *future = survey->input->future;
     if ((!is_explained && out->impact != IMPACT_NONE) ||
-        (!will_serve && !findings->has_obstacle && survey->witness != NODE_NONE))
+        (!future && !will_serve && !findings->has_obstacle && survey->witness != NODE_NONE))
         add_unknown(findings);
     if (findings->misses_replica) will_serve = false;
     /* If no node runs but some are starting, there is no node table yet from which to predict the outcome. */
     if (survey->witness == NODE_NONE && findings_have(findings, CAUSE_STARTING))
         findings->is_uncertain = true;
 
+    if (future) correct_by_branch(findings, is_explained);
     if (out->causes.count == 0) {
         bool is_known = survey->input->has_conditions || survey->input->lists;
         text_append(&out->forecast,
                     is_known ? "The cluster is healthy." : "The trace shows no fault.");
+    } else if (future) {
+        summarize_branch(findings);
     } else if (findings->is_uncertain) {
         out->outlook = OUTLOOK_UNKNOWN;
         text_append(&out->forecast, "The state does not tell whether this cluster will %s.",

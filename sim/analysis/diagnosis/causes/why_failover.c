@@ -290,8 +290,7 @@ void find_failover_causes(Findings *findings)
         const Member *member = &survey->nodes[primary];
         if (member->successor != NODE_NONE) {
             find_wait(findings, primary);
-            findings->is_uncertain |=
-                !survey->input->sim && survey_may_adopt(survey, member->successor);
+            findings->is_uncertain |= survey_may_adopt(survey, member->successor);
             if (member->failed_in > 2 * survey_timeout(survey, survey->witness) + SIM_SEC)
                 find_undetected(findings, primary);
         }

@@ -107,12 +107,6 @@ static SimSpan find_reporters(const Survey *survey, NodeId node, uint64_t *repor
     return span;
 }
 
-SimSpan survey_quorum_suspects_in(const Survey *survey, NodeId node)
-{
-    uint64_t reporters[BITSET_WORDS(NODES_MAX)] = {0};
-    return find_reporters(survey, node, reporters);
-}
-
 static bool counts_quorum(const Survey *survey, NodeId observer, const uint64_t *reporters)
 {
     const uint64_t *heard = matrix_row(&survey->hears, observer);
@@ -279,6 +273,12 @@ static bool predict_election(Survey *survey, NodeId primary)
     return member->successor != NODE_NONE;
 }
 
+bool survey_may_adopt(const Survey *survey, NodeId node)
+{
+    return survey->assigned < SLOT_COUNT &&
+           rule_on(&survey_details(survey, node)->rules, RULE_PROMOTION_VERIFIES);
+}
+
 static bool is_lost(const Survey *survey, NodeId primary)
 {
     if (!survey_is_on_main_side(survey, primary)) return true;
@@ -289,6 +289,22 @@ static bool is_lost(const Survey *survey, NodeId primary)
                    !matrix_has(&survey->links, voter, primary);
     }
     return marking > 0;
+}
+
+/* Replaces the predicted successor of a failing primary by the replica that has taken over on the branch, if any. */
+static void take_successor(Survey *survey, NodeId primary)
+{
+    const Future *future = survey->input->future;
+    Member *member = &survey->nodes[primary];
+    member->successor = NODE_NONE;
+    for (uint32_t i = 0; i < future->takeovers.count && member->successor == NODE_NONE; i++) {
+        const Takeover *takeover = &future->takeovers.items[i];
+        for (EACH_REPLICA(replica, survey, primary)) {
+            if (replica != takeover->replica || takeover->primary != primary) continue;
+            member->successor = replica;
+            member->replaced_in = takeover->time - survey->input->now;
+        }
+    }
 }
 
 void survey_predict_failovers(Survey *survey)
@@ -307,5 +323,10 @@ void survey_predict_failovers(Survey *survey)
             if (is_failing && member->successor == NODE_NONE)
                 has_changed |= predict_election(survey, node);
         }
+    }
+    for (EACH_NODE(node, &survey->voters)) {
+        const Member *member = &survey->nodes[node];
+        if (survey->input->future && (member->is_lost || member->failed_in != SPAN_NEVER))
+            take_successor(survey, node);
     }
 }

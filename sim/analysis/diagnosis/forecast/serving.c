@@ -75,9 +75,7 @@ static void add_future(const Survey *survey, NodeId node, SlotService *service)
 {
     const Member *member = &survey->nodes[node];
     if (!member->will_serve) return;
-    uint64_t slots[SLOT_WORDS] = {0};
-    slots_add(slots, input_slots(survey->input, survey_future_slots(survey, node)));
-    survey_add_adopted(survey, node, slots);
+    const uint64_t *slots = input_slots(survey->input, survey_future_slots(survey, node));
     slots_add(service->readable, slots);
     if (member->will_refuse != 0) return;
     slots_add(service->writable, slots);

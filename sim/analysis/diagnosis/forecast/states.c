@@ -78,11 +78,7 @@ static void read_table(const Survey *survey, NodeId node, View *view)
 static bool will_cover(const Survey *survey, NodeId node, View *view)
 {
     if (view->listed == SLOT_COUNT) return true;
-    for (EACH_NODE(other, &survey->members)) {
-        if (other == node || matrix_has(&survey->hears, node, other))
-            survey_add_adopted(survey, other, view->covered);
-    }
-    if (survey->assigned + bitset_count(view->covered, SLOT_WORDS) < SLOT_COUNT) return false;
+    if (survey->assigned < SLOT_COUNT) return false;
     for (EACH_NODE(other, &survey->members)) {
         SlotsId listed = survey_belief(survey, table_of(survey, node), other)->slots;
         SlotsId claimed = survey->nodes[other].slots;

@@ -7,6 +7,7 @@
 #ifndef DIAGNOSIS_SURVEY_H
 #define DIAGNOSIS_SURVEY_H
 
+#include "sim/analysis/diagnosis/forecast/future.h"
 #include "sim/analysis/diagnosis/input/input.h"
 #include "sim/base/bitset.h"
 
@@ -143,23 +144,14 @@ bool survey_is_on_main_side(const Survey *survey, NodeId node);
 /* These return whether the observer will flag the node PFAIL or FAIL for good, and how soon (else SPAN_NEVER). */
 bool survey_will_suspect(const Survey *survey, NodeId observer, NodeId node);
 SimSpan survey_suspects_in(const Survey *survey, NodeId observer, NodeId node);
-/* Returns the time until a quorum of primaries suspects the node, or SPAN_NEVER. */
-SimSpan survey_quorum_suspects_in(const Survey *survey, NodeId node);
 /* Returns whether the node serves, or will, but so many voters lack a link to it that its late ping will end that. */
 bool survey_is_at_risk(const Survey *survey, NodeId node);
 /* Returns whether the replica's data will be too old for a promotion once the time `later` has passed (§6.2). */
 bool survey_is_stale(const Survey *survey, NodeId replica, SimSpan later);
 /* Returns the time until the observer clears the FAIL flag of a primary that has returned (§5.5). */
 SimSpan survey_clears_in(const Survey *survey, NodeId observer, NodeId node);
-
-/* --- side_effects.c --- */
-
-/* Returns whether the node will be promoted and will then claim each unowned slot in which it has keys. */
+/* Returns whether the node, once promoted, claims each unowned slot in which it has keys (§13.8). */
 bool survey_may_adopt(const Survey *survey, NodeId node);
-/* Adds to `slots` the unowned ones that the node will claim on promotion, as it has keys there. Needs a simulator. */
-void survey_add_adopted(const Survey *survey, NodeId node, uint64_t *slots);
-/* Returns a primary that will exit because of its full disk, and whose failover will end the outage; or NODE_NONE. */
-NodeId survey_find_ending_exit(const Survey *survey, SimSpan *served_in);
 
 /* --- states.c, writes.c and serving.c --- */
 

@@ -29,12 +29,13 @@ typedef struct DiagnosisInput {
     const Trace *trace; /* the run's trace; NULL if the input is from pasted node lists */
     uint64_t seq;       /* known defects are sought in the records up to this one */
 
-    const Sim *sim;       /* NULL unless the input is from a simulator */
+    const Sim *sim;             /* NULL unless the input is from a simulator */
     const HostHistory *history; /* by HostId; NULL if the input is from a simulator */
-    Histories own_histories; /* holds `history`, unless that is borrowed */
-    bool has_acl_users;   /* the run has ACL users, so its trace hides the replication passwords */
+    Histories own_histories;    /* holds `history`, unless that is borrowed */
+    bool has_acl_users; /* the run has ACL users, so its trace hides the replication passwords */
 
-    const struct Lists *lists; /* NULL unless the input is from node lists */
+    const struct Future *future; /* what a branch of the simulator has done; NULL without one */
+    const struct Lists *lists;   /* NULL unless the input is from node lists */
     /* For pasted node lists: the primaries that are marked FAIL, and that a replica should have replaced by now. */
     uint64_t overdue[BITSET_WORDS_HOSTS];
 } DiagnosisInput;
@@ -81,7 +82,7 @@ NodeConfig input_config_at(const Trace *trace, const TraceState *state, HostId h
 void input_apply_condition(HostDetails *details, uint16_t condition);
 /* Sets input->failing_clients from the records up to `seq`. */
 void input_read_failures(DiagnosisInput *input, const Trace *trace, uint64_t seq);
-/* Reads the commands up to `until` that histories->commands has not read yet, and gives the input what follows from all:
+/* Reads the commands up to `until` that histories->commands has not read yet. The input gets what all imply:
  * port mappings, TLS hosts, clients that read from replicas, unfinished operations and, for a trace, the settings. */
 void input_read_commands(DiagnosisInput *input, Histories *histories, SimTime until);
 

@@ -29,13 +29,14 @@ typedef struct HostSettings {
     Settings live, file;
     Rules rules;
     bool is_stopped, has_no_power, is_tls, reads_replicas;
-    SimTime started_at; /* when the host was last told to start; SIM_TIME_NEVER if it was killed since */
-    SimTime pause_end;  /* when its CLIENT PAUSE ends */
+    SimTime
+        started_at; /* when the host was last told to start; SIM_TIME_NEVER if it was killed since */
+    SimTime pause_end; /* when its CLIENT PAUSE ends */
 } HostSettings;
 
 typedef struct CommandReader {
-    uint32_t next; /* the index of the first unread command */
-    SimTime time;  /* the time of the last command that was read */
+    uint32_t next;       /* the index of the first unread command */
+    SimTime time;        /* the time of the last command that was read */
     bool reads_settings; /* false for a simulator, which has the settings itself */
     ARRAY_OF(HostSettings) hosts;
     Rules rules; /* the version-specific behaviour that hosts added from now on get */

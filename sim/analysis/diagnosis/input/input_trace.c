@@ -77,7 +77,7 @@ void input_of_histories(DiagnosisInput *input, const Trace *trace, Histories *hi
                               .trace = trace,
                               .history = histories->hosts.items};
 
-    /* Commands cannot be ordered among records of the same time, so omit those at `now` unless the state is its last. */
+    /* Commands cannot be ordered among records of the same time, so omit those at `now` until its last record. */
     bool is_mid_instant = state->seq < trace_last_at(trace, input->now) && input->now > 0;
     input_read_commands(input, histories, is_mid_instant ? input->now - 1 : input->now);
     input_read_failures(input, trace, state->seq);

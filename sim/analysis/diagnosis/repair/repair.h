@@ -89,6 +89,12 @@ static inline bool diagnosis_has(const Diagnosis *diagnosis, CauseKind kind)
     return false;
 }
 
+static inline bool diagnosis_is_served(const Diagnosis *diagnosis)
+{
+    return diagnosis->outlook == OUTLOOK_HEALTHY ||
+           (diagnosis->outlook == OUTLOOK_RECOVERS && diagnosis->recovers_in == 0);
+}
+
 static inline bool is_lasting_outage(const Diagnosis *diagnosis)
 {
     return diagnosis->outlook == OUTLOOK_STAYS ||
@@ -123,8 +129,8 @@ typedef struct Trial {
     uint32_t overwritten;
 } Trial;
 
-/* Snapshots the simulator to test repairs. Returns false, with nothing to close, if the run is too large for that. */
-bool trial_open(Trial *trial, Sim *sim, const uint64_t *hosts);
+/* Snapshots the simulator for branches. Returns false, with nothing to close, if the run is too large for `budget`. */
+bool trial_open(Trial *trial, Sim *sim, const uint64_t *hosts, uint64_t budget);
 void trial_close(Trial *trial); /* restores the simulator to its state before the repairs */
 void trial_rewind(Trial *trial, TrialClients clients);
 /* Returns whether the workload uses the cluster that is being repaired. */
@@ -255,6 +261,8 @@ typedef struct Search {
      * lasting outage, which counts as repaired once requests succeed and no cause will stop them later. */
     bool must_be_healthy;
     bool has_fenced; /* the plan being tested powers a node off, which then has to stay down */
+    bool
+        fails_operation; /* an unfinished operation cannot go on, so a repair must close its slots */
     Holdings holdings;
     Diagnosis now; /* the latest diagnosis of the branch */
 } Search;

@@ -284,7 +284,13 @@ static void list_for(Planner *planner, const Cause *cause, HostId subject)
     case CAUSE_WRITES_PAUSED:
         call_on(planner, subject, "end the pause of", "CLIENT UNPAUSE");
         break;
-    case CAUSE_BUSY: call_on(planner, subject, "stop the script on", "SCRIPT KILL"); break;
+    case CAUSE_BUSY:
+        if (subject != HOST_NONE &&
+            input_host(planner->input, subject)->observed.reasons[DECISION_BLOCK].id ==
+                REASON_MIGRATE)
+            promote_replicas_of(planner, subject);
+        else call_on(planner, subject, "stop the script on", "SCRIPT KILL");
+        break;
     case CAUSE_MEMORY_FULL: raise_memory(planner, subject); break;
     case CAUSE_DISK_FULL: free_disk(planner, subject); break;
     case CAUSE_WRONG_ADDRESS: remedies_announce(planner, subject); break;
@@ -364,6 +370,7 @@ static void list_for(Planner *planner, const Cause *cause, HostId subject)
 static void list_for_cause(Planner *planner, const Cause *cause)
 {
     const Hosts *hosts = &cause->hosts;
+    if (cause->is_later) return;
     list_for(planner, cause, hosts->count > 0 ? hosts->items[0] : HOST_NONE);
     for (uint32_t i = 1; i <= cause->more && i < hosts->count; i++)
         list_for(planner, cause, hosts->items[hosts->count - i]);

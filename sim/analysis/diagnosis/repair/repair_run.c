@@ -4,6 +4,7 @@
  * applied. The clients of the run are stopped meanwhile, so that no new write hides a loss. */
 #include "sim/analysis/diagnosis/repair/repair.h"
 
+#include "sim/analysis/diagnosis/causes/findings.h"
 #include "sim/world/query/service.h"
 
 #define RELAPSES_MOST 3
@@ -69,17 +70,15 @@ static bool apply(Search *search, Remedy *remedy)
     return true;
 }
 
-static bool is_served(const Diagnosis *diagnosis)
-{
-    return diagnosis->outlook == OUTLOOK_HEALTHY ||
-           (diagnosis->outlook == OUTLOOK_RECOVERS && diagnosis->recovers_in == 0);
-}
-
 static bool looks_repaired(Search *search)
 {
-    diagnose_sim(&search->now, search->trial.sim, search->trial.hosts);
+    DiagnosisInput input;
+    input_of_sim(&input, search->trial.sim);
+    if (search->fails_operation) input.operations = 0;
+    diagnose_input(&search->now, &input, search->trial.hosts);
     if (search->must_be_healthy && !search->has_fenced) return diagnosis_is_healthy(&search->now);
-    return is_served(&search->now) && !search->now.is_at_risk && !search->now.has_misleading_owner;
+    return diagnosis_is_served(&search->now) && !search->now.is_at_risk &&
+           !search->now.has_misleading_owner;
 }
 
 /* Returns whether requests succeed now, and still do four node timeouts later, when old failure reports are gone. */
@@ -117,8 +116,15 @@ static Progress run_on(Search *search, SimSpan *takes)
             if (++relapses == RELAPSES_MOST) break;
             continue;
         }
+        /* A primary that waits in MIGRATE takes no command and gives no vote, until that times out. */
+        const Cause *busy = diagnosis_find_decisive(&search->now, CAUSE_BUSY);
+        const HostState *host = busy ? sim_self(trial->sim, busy->hosts.items[0]) : NULL;
+        if (host && host->observed.reasons[DECISION_BLOCK].id == REASON_MIGRATE) {
+            end = next_step_time(trial) + timeout;
+            continue;
+        }
         if (needs_next_remedy(&search->now)) break;
-        if (is_served(&search->now) && search->now.needs_repair) break;
+        if (diagnosis_is_served(&search->now) && search->now.needs_repair) break;
         pause = search->now.outlook == OUTLOOK_RECOVERS ? search->now.recovers_in / 2
                                                         : timeout / LOOKS_MOST;
         pause = pause < LOOK_EVERY ? LOOK_EVERY : pause / STEP_GAP * STEP_GAP;
@@ -209,7 +215,7 @@ bool plan_complete(Search *search, Plan *plan)
         if (progress != PROGRESS_STUCK) return progress == PROGRESS_REPAIRED;
         if (plan->remedies.count == REMEDIES_MOST || !push_next(search, plan)) return false;
         const Remedy *next = &plan->remedies.items[plan->remedies.count - 1];
-        if (is_served(&search->now) && remedy_starts_node(next))
+        if (diagnosis_is_served(&search->now) && remedy_starts_node(next))
             trial_run_until(trial, sim_now(trial->sim) + FAILOVER_MARGIN);
         if (next->harm == HARM_FORCE) trial_await_voters(trial, next->actions.items[0].host);
     }

@@ -5,34 +5,37 @@
 #include "sim/base/keyslot.h"
 #include "sim/cluster/effect.h"
 #include "sim/world/query/service.h"
+#include "sim/world/slices.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #define NODES_MOST      128
-#define MEMORY_MOST     ((size_t)256 << 20)
-#define BUDGET_EVENTS   1500000 /* for all trials: about 1 s of CPU; six nodes need a twentieth */
-#define BYTES_PER_EVENT 2048    /* copying this much of the simulator counts as one event */
-#define CLIENT_EVENTS   20000   /* a trial stops the run's own clients after this many events */
+#define MEMORY_MOST     ((uint64_t)256 << 20) /* for BRANCH_BUDGET; less for a smaller one */
+#define BYTES_PER_EVENT 2048  /* copying this much of the simulator counts as one event */
+#define CLIENT_EVENTS   20000 /* a trial stops the run's own clients after this many events */
 #define CONNECT_LIMIT   (140 * SIM_SEC) /* the kernel has given up a TCP connect by then */
 #define WATCH_EVERY     (200 * SIM_MS)
 #define PROBES_MOST     4
 #define PROBE_LIMIT     (10 * SIM_SEC)
 #define PROBE_IP        0x0AFFFFFEu
 
-bool trial_open(Trial *trial, Sim *sim, const uint64_t *hosts)
+bool trial_open(Trial *trial, Sim *sim, const uint64_t *hosts, uint64_t budget)
 {
     uint32_t nodes = 0;
     *trial = (Trial){.sim = sim, .hosts = hosts, .start = sim_now(sim)};
     trial->workloads = sim_workload_count(sim);
     for (uint32_t i = 0; i < sim_host_count(sim); i++) {
-        nodes += !sim_host_is_client(sim, (HostId)i);
-        if (!bitset_has(trial->hosts, i)) continue;
+        if (sim_host_is_client(sim, (HostId)i)) continue;
+        nodes++;
+        if (hosts && !bitset_has(hosts, i)) continue;
         SimSpan timeout = sim_host_config(sim, (HostId)i)->node_timeout_ms * SIM_MS;
         if (timeout > trial->node_timeout) trial->node_timeout = timeout;
     }
-    if (nodes > NODES_MOST || sim_memory(sim) > MEMORY_MOST) return false;
-    trial->budget = BUDGET_EVENTS;
+    if (nodes > NODES_MOST || sim_memory(sim) > MEMORY_MOST * budget / BRANCH_BUDGET ||
+        sim_is_forming(sim) || sim_has_incomplete_turn(sim) || sim_has_incomplete_keyframe(sim))
+        return false;
+    trial->budget = budget;
     trial->image = sim_save(sim);
     return true;
 }

@@ -158,7 +158,9 @@ void diagnosis_suggest_repairs(Diagnosis *diagnosis, const Trace *trace, uint64_
  * valid during the trials: only its copied state and the slot sets, which never change, are read. */
 void diagnosis_test_repairs(Diagnosis *diagnosis, Sim *sim, const uint64_t *hosts)
 {
-    Search search = {.must_be_healthy = !is_lasting_outage(diagnosis)};
+    Search search = {.must_be_healthy = !is_lasting_outage(diagnosis),
+                     .fails_operation =
+                         diagnosis->source == SOURCE_BRANCH && diagnosis->future->fails_operation};
     uint64_t members[BITSET_WORDS_HOSTS] = {0};
     Remedies offered = {0};
     Plans plans = {0};
@@ -169,7 +171,7 @@ void diagnosis_test_repairs(Diagnosis *diagnosis, Sim *sim, const uint64_t *host
     survey_init(&survey, &input, hosts);
     list_members(&survey, members);
     remedies_list(&offered, diagnosis, &input, members);
-    if (offered.count > 0 && trial_open(&search.trial, sim, members)) {
+    if (offered.count > 0 && trial_open(&search.trial, sim, members, BRANCH_BUDGET)) {
         offer_waiting(&offered, diagnosis);
         holdings_read(&search.holdings, &survey);
         find_plans(&search, diagnosis, &offered, &plans);
