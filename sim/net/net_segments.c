@@ -62,3 +62,17 @@ void net_free_segment(Net *net, uint32_t index)
     segment->next = net->free_segment;
     net->free_segment = index;
 }
+
+bool net_next_in_flight(const Net *net, uint32_t *cursor, NetHappening *arrival)
+{
+    while (*cursor < net->segments.count) {
+        const Segment *segment = &net->segments.items[(*cursor)++];
+        if (segment->is_free || segment->is_fin || !net_is_open(net, segment->link ^ 1)) continue;
+        *arrival = (NetHappening){.kind = NET_ARRIVED,
+                                  .host = net_peer(net, segment->link),
+                                  .link = segment->link ^ 1,
+                                  .payload = segment->payload};
+        return true;
+    }
+    return false;
+}

@@ -4,6 +4,7 @@
 #include "sim/base/bitset.h"
 #include "sim/base/assert.h"
 #include "sim/base/hash/hash.h"
+#include "sim/base/keyslot.h"
 #include "sim/store/types/dict.h"
 #include "sim/store/types/list.h"
 #include "sim/store/types/xstream.h"
@@ -220,6 +221,24 @@ static bool load_key(Keyspace *keys, ByteReader *in, Mem *mem)
     keyspace_set_expiry(keys, key, expire_ms);
     keyspace_touch(keys, key);
     return true;
+}
+
+void image_list_keys(Keyspace *names, Slice bytes, const uint64_t *slots)
+{
+    ByteReader in = {.bytes = (const uint8_t *)bytes.chars, .size = bytes.size};
+    for (uint64_t count = bytes.size > 0 ? bytes_get_varint(&in) : 0; count > 0; count--) {
+        Value value;
+        names = get_database(names, &in);
+        Slice name = get_slice(&in);
+        uint64_t expire_ms = bytes_get_varint(&in);
+        get_value(&in, &value, NULL);
+        value_free(NULL, &value);
+        SIM_ASSERT(!in.failed);
+        if (!bitset_has(slots, keyslot_of(name.size > 0 ? name.chars : "", name.size))) continue;
+        Key *key = keyspace_find(names, name);
+        if (key) keyspace_set_expiry(names, key, 0); /* the expiries of two copies can differ */
+        else keyspace_set_expiry(names, keyspace_add(names, name), expire_ms);
+    }
 }
 
 static bool load_libraries(Keyspace *keys, ByteReader *in)

@@ -12,5 +12,7 @@ void image_save(const Keyspace *keys, ByteWriter *out);
 uint64_t image_count(Slice bytes); /* the number of keys in a serialized keyspace */
 /* Replaces the contents of `keys` with what image_save wrote. On invalid bytes, returns false and empties `keys`. */
 bool image_load(Keyspace *keys, Slice bytes, Mem *mem);
+/* Adds to `names` the keys of these slots that image_save wrote, with their expiries but without their values. */
+void image_list_keys(Keyspace *names, Slice bytes, const uint64_t *slots);
 
 #endif

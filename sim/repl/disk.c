@@ -19,6 +19,7 @@ void disk_drop_aof(DataDisk *disk, Mem *mem)
     blob_free(mem, &disk->aof.base);
     text_deinit(&disk->aof.tail);
     disk->aof = (DiskAof){0};
+    disk->changes++;
 }
 
 void disk_deinit(DataDisk *disk, Mem *mem)
@@ -34,6 +35,7 @@ void disk_lose_power(DataDisk *disk)
     text_cut(&disk->aof.tail, disk->aof.safe);
     disk->aof.data = disk->aof.safe_data;
     disk->aof.lineage = disk->aof.safe_lineage;
+    disk->changes++;
 }
 
 void disk_put_rdb(DataDisk *disk, DiskRdb rdb, Mem *mem)
@@ -41,12 +43,14 @@ void disk_put_rdb(DataDisk *disk, DiskRdb rdb, Mem *mem)
     SIM_ASSERT(rdb.exists);
     blob_free(mem, &disk->rdb.image);
     disk->rdb = rdb;
+    disk->changes++;
 }
 
 void disk_drop_rdb(DataDisk *disk, Mem *mem)
 {
     blob_free(mem, &disk->rdb.image);
     disk->rdb = (DiskRdb){0};
+    disk->changes++;
 }
 
 void disk_put_base(DataDisk *disk, DiskRdb base, uint32_t from, Mem *mem)
@@ -57,6 +61,7 @@ void disk_put_base(DataDisk *disk, DiskRdb base, uint32_t from, Mem *mem)
     aof->base = base.image;
     aof->version = base.version;
     aof->exists = true;
+    disk->changes++;
     uint32_t left = aof->tail.size - from;
     if (left > 0) memmove(aof->tail.chars, aof->tail.chars + from, left);
     text_cut(&aof->tail, left);

@@ -42,6 +42,7 @@ typedef struct DiskAof {
 struct DataDisk {
     DiskRdb rdb;
     DiskAof aof;
+    uint32_t changes; /* how often a file was replaced, deleted or truncated */
     bool is_full;
     uint32_t nodes_room;  /* while the disk is full: the maximum size of nodes.conf */
     uint32_t slow_factor; /* multiplies the time of disk operations; 0 for a healthy disk */

@@ -92,6 +92,12 @@ const ReplMsg *replmsg_at(const ReplPool *pool, ReplMsgId id);
 void replmsg_free(ReplPool *pool, ReplMsgId id);
 /* For finding lost writes: appends to `copies` (C heap) an ID of the writes that each message in flight contains. */
 void replpool_list_copies(const ReplPool *pool, Lineages *copies);
+/* For finding lost keys: the snapshots (sim/rdb/image.h) and the commands that replication carries. The lists are on
+ * the C heap, and their items are borrowed. */
+typedef struct ReplContents {
+    ARRAY_OF(Slice) images, commands;
+} ReplContents;
+void replmsg_list_contents(const ReplMsg *msg, ReplContents *contents);
 
 /* Replication counters for INFO, such as sync_full, sync_partial_ok and sync_partial_err. */
 typedef struct ReplStats {
@@ -259,6 +265,8 @@ uint64_t repl_offset(const Repl *repl);     /* this server's replication offset,
 uint64_t repl_data_size(const Repl *repl);
 /* For finding lost writes: appends to `copies` (C heap) an ID of the writes in all data yet to be sent or applied. */
 void repl_list_copies(const Repl *repl, Lineages *copies);
+/* For finding lost keys: appends what a replica has received, but has not loaded or executed yet. */
+void repl_list_received(const Repl *repl, ReplContents *contents);
 uint64_t repl_backlog_used(const Repl *repl); /* bytes in the backlog */
 
 /* The functions below serve external replicas: real programs that send SYNC or PSYNC, and are not simulated nodes.

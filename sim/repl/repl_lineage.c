@@ -25,3 +25,13 @@ void repl_list_copies(const Repl *repl, Lineages *copies)
     for (uint32_t i = 0; i < repl->wishes.count; i++)
         array_push(NULL, copies, repl->wishes.items[i].msg.lineage);
 }
+
+void repl_list_received(const Repl *repl, ReplContents *contents)
+{
+    array_push(NULL, &contents->images, blob_slice(repl->copy));
+    array_push(NULL, &contents->commands, ((Slice){text_chars(&repl->apply), repl->apply.size}));
+    for (uint32_t i = 0; i < repl->paused_stream.count; i++)
+        stream_list_commands(repl->paused_stream.items[i].content, contents);
+    for (uint32_t i = 0; i < repl->channel.buffer.count; i++)
+        stream_list_commands(repl->channel.buffer.items[i].content, contents);
+}

@@ -54,6 +54,12 @@ void replpool_list_copies(const ReplPool *pool, Lineages *copies)
     }
 }
 
+void replmsg_list_contents(const ReplMsg *msg, ReplContents *contents)
+{
+    if (msg->kind == REPLMSG_STREAM) stream_list_commands(msg->content, contents);
+    if (msg->kind == REPLMSG_RDB) array_push(NULL, &contents->images, blob_slice(msg->content));
+}
+
 /* Without the digits of an offset; 0: depends on the content. */
 static const uint32_t WIRE_BYTES[REPLMSG_KIND_COUNT] = {
     [REPLMSG_PING] = 14,        [REPLMSG_PONG] = 7,

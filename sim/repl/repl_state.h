@@ -278,6 +278,8 @@ Blob stream_pack(const Repl *repl, uint64_t from, NodeEnv *env);
 bool stream_has_commands(Blob content); /* does this message have commands to execute? */
 /* Adds a stream message from the primary to this replica's backlog, and queues its commands for execution. */
 void stream_unpack(Repl *repl, Blob content, NodeEnv *env);
+/* Appends the commands of a stream message to contents->commands. */
+void stream_list_commands(Blob content, ReplContents *contents);
 
 /* The replica's side of replication (repl_replica.c). This function frees an RDB that was received but not loaded. */
 void follow_drop_copy(Repl *repl, Mem *mem);

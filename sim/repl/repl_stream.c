@@ -138,6 +138,15 @@ void stream_unpack(Repl *repl, Blob content, NodeEnv *env)
     }
 }
 
+void stream_list_commands(Blob content, ReplContents *contents)
+{
+    ByteReader in = {.bytes = (const uint8_t *)content.chars, .size = content.size};
+    while (in.at < in.size) {
+        Slice commands = read_piece(&in).commands;
+        array_push(NULL, &contents->commands, commands);
+    }
+}
+
 bool repl_next_apply(Repl *repl, Slice *commands)
 {
     Text taken = repl->apply;

@@ -12,6 +12,7 @@
 #include "sim/store/types/dict.h"
 #include "sim/store/footprint.h"
 #include "sim/store/journal.h"
+#include "sim/store/provenance/key_tracker.h"
 #include "sim/store/provenance/provenance.h"
 #include "sim/store/types/list.h"
 
@@ -496,6 +497,7 @@ Key *keyspace_add(Keyspace *keyspace, Slice name)
     if (key->slot_prev) key->slot_prev->slot_next = key;
     else keyspace->slots->first[key->slot] = key;
     keyspace->shared->used_slots += !key->slot_prev;
+    if (!key->slot_prev && origin->tracker) bitset_add(origin->tracker->used_slots, key->slot);
     keyspace->slots->last[key->slot] = key;
     keyspace->slots->counts[key->slot]++;
     if (keyspace->number != 0) keyspace->shared->first->slots->counts[key->slot]++;
@@ -531,6 +533,31 @@ static void unlink_key(Keyspace *keyspace, Key *key)
     keyspace_set_expiry(keyspace, key, 0);
 }
 
+void keyspace_track(Keyspace *keyspace, Key *key, KeyTracking tracking)
+{
+    KeyTracker *tracker = keyspace->shared->origin.tracker;
+    if (key->tracking >= tracking || !tracker) return;
+    key->tracking = (uint8_t)tracking;
+    tracker->has_tracked = true;
+    bitset_add(tracker->tracked_slots, key->slot);
+}
+
+/* Lists a tracked key that is about to be removed, unless a client's command deletes it. */
+static void note_removal(Keyspace *keyspace, const Key *key, bool was_migrated)
+{
+    const DataOrigin *origin = &keyspace->shared->origin;
+    if (key->tracking == TRACKING_NONE || (origin->is_client_write && !was_migrated)) return;
+    array_push(keyspace->mem, &origin->tracker->removed,
+               ((RemovedKey){.name = blob_copy(keyspace->mem, name_of(key)),
+                             .id = keyspace_key_id(keyspace, key),
+                             .expire_ms = key->expire_ms,
+                             .last_write = origin->provenance->write_count,
+                             .database = keyspace->number,
+                             .slot = key->slot,
+                             .tracking = key->tracking,
+                             .was_migrated = was_migrated}));
+}
+
 static void remove_key(Keyspace *keyspace, Key *key, bool leaves_tombstone)
 {
     Tombstones *tombstones = keyspace->shared->origin.tombstones;
@@ -545,6 +572,7 @@ static void remove_key(Keyspace *keyspace, Key *key, bool leaves_tombstone)
 
 void keyspace_remove(Keyspace *keyspace, Key *key)
 {
+    note_removal(keyspace, key, false);
     remove_key(keyspace, key, keyspace->shared->origin.is_client_write);
 }
 
@@ -553,6 +581,7 @@ void keyspace_remove_as(Keyspace *keyspace, Key *key, KeyChange change)
     JournalEntry *entry = journal_open(&keyspace->journal, key);
     DataOrigin *origin = &keyspace->shared->origin;
     bool was_recording = origin->is_recording;
+    if (change != KEY_EXPIRED) note_removal(keyspace, key, change == KEY_MIGRATED);
     if (origin->provenance && !(change == KEY_DROPPED && origin->drops_on_request)) {
         provenance_remove(keyspace, key, change);
         origin->is_recording = false;
@@ -596,7 +625,10 @@ void keyspace_touch(Keyspace *keyspace, Key *key)
     else untrack_fields(keyspace, key);
     touch_name(keyspace, name_of(key));
     note_change(keyspace, key);
-    if (keyspace->shared->origin.is_recording) provenance_open(keyspace, key, OPEN_CHANGED);
+    const DataOrigin *origin = &keyspace->shared->origin;
+    if (origin->is_recording) provenance_open(keyspace, key, OPEN_CHANGED);
+    if (origin->is_client_write) keyspace_track(keyspace, key, TRACKING_WRITTEN);
+    else if (origin->is_preloading) keyspace_track(keyspace, key, TRACKING_PRELOADED);
 }
 
 void keyspace_set_expiry(Keyspace *keyspace, Key *key, uint64_t expire_ms)
@@ -650,6 +682,7 @@ void keyspace_clear(Keyspace *keyspace)
 
 void keyspace_clear_all(Keyspace *keyspace)
 {
+    if (keyspace->shared->origin.tracker) keyspace->shared->origin.tracker->was_cleared = true;
     for (Keyspace *db = keyspace->shared->first; db; db = db->next) keyspace_clear(db);
 }
 

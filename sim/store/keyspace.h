@@ -19,6 +19,13 @@
 #include "sim/store/work.h"
 #include "sim/trace/enums.h"
 
+/* Whether the count of lost keys follows this copy of a key (provenance/key_tracker.h), and where the key came from. */
+typedef enum KeyTracking {
+    TRACKING_NONE,
+    TRACKING_WRITTEN,  /* a client has written the key */
+    TRACKING_PRELOADED /* it is an initial or imported key, or one of DEBUG POPULATE */
+} KeyTracking;
+
 /* A key and its name share one allocation. The fields that a look-up compares come last, next to the name. */
 typedef struct Key {
     Value value;
@@ -34,6 +41,7 @@ typedef struct Key {
     uint32_t size;                     /* the length of `name` */
     uint16_t slot;
     uint8_t frequency;
+    uint8_t tracking; /* a KeyTracking */
     char name[];
 } Key;
 
@@ -83,6 +91,7 @@ Journal *keyspace_journal(Keyspace *keyspace);
 typedef uint64_t Lineage;
 typedef ARRAY_OF(Lineage) Lineages;
 typedef struct Provenance Provenance;
+typedef struct KeyTracker KeyTracker;
 /* Which writes the server's data contains, and which command is changing it now; for tracing lost writes. */
 typedef struct DataOrigin {
     Lineage lineage;
@@ -100,8 +109,12 @@ typedef struct DataOrigin {
     bool is_client_write;
     /* The running command is a RESTORE, so the key that it adds counts as moved here, not as newly created. */
     bool is_restore;
+    bool is_preloading;  /* the running commands import the keys of a file */
+    KeyTracker *tracker; /* NULL if lost keys are not counted */
 } DataOrigin;
 DataOrigin *keyspace_origin(Keyspace *keyspace);
+/* Makes this copy of the key a tracked one, if lost keys are counted. keyspace_touch does so for a client's write. */
+void keyspace_track(Keyspace *keyspace, Key *key, KeyTracking tracking);
 /* Call after changing a key's value or expiry: makes a WATCH on the key fail, and updates the memory count. */
 void keyspace_touch(Keyspace *keyspace, Key *key);
 /* Sets the encoding limits for all values that change from now on. */

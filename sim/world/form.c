@@ -254,11 +254,12 @@ static void free_followers(Followers *list)
     mem_free(NULL, list->next, list->count * sizeof(uint32_t));
 }
 
-static void put_key(Sim *sim, Host *host, Slice name, Slice value)
+static void put_key(Sim *sim, Host *host, Slice name, Slice value, KeyTracking tracking)
 {
     Key *key = keyspace_add(host->keys, name);
     key->value = (Value){.type = VALUE_STRING, .u.string = blob_copy(sim->mem, value)};
     keyspace_touch(host->keys, key);
+    keyspace_track(host->keys, key, tracking);
     host->quiet = false;
 }
 
@@ -269,9 +270,9 @@ static void add_key(Sim *sim, const FormPlan *plan, const Followers *followers, 
     char text[24];
     Slice words = {text_chars(name), name->size};
     Slice value = {text, (uint32_t)format_into(text, sizeof(text), "value:%" PRIu32, number)};
-    put_key(sim, world_host(sim, plan->nodes.items[index].host), words, value);
+    put_key(sim, world_host(sim, plan->nodes.items[index].host), words, value, TRACKING_PRELOADED);
     for (uint32_t i = followers->first[index]; i < followers->count; i = followers->next[i])
-        put_key(sim, world_host(sim, plan->nodes.items[i].host), words, value);
+        put_key(sim, world_host(sim, plan->nodes.items[i].host), words, value, TRACKING_NONE);
 }
 
 static void prefetch_key(Sim *sim, const FormPlan *plan, const Followers *followers, uint32_t index,

@@ -5,6 +5,7 @@
 #include "sim/world/workload/light.h"
 #include "sim/world/fast/refusals.h"
 #include "sim/world/observe/watch.h"
+#include "sim/world/observe/lost_keys.h"
 
 #include <string.h>
 
@@ -103,9 +104,11 @@ static void finish_command(Sim *sim, const Command *command)
     if (command->kind == CMD_WIPE || command->kind == CMD_DELETE_DATA ||
         command->kind == CMD_KILL) {
         observe_condition(sim, command->host);
+        lost_keys_check(sim, command->host);
         sim->observer.copies_changed = true;
     }
     if (sim->observer.copies_changed) observe_losses(sim);
+    if (sim->observer.keys.has_changed) keys_at_risk_update(sim);
 }
 
 bool sim_submit(Sim *sim, const Command *command, uint32_t *number, Error *err)

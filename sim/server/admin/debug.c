@@ -276,6 +276,7 @@ static void add_numbered(Request *request, Slice prefix, uint64_t number, uint64
         Slice bytes = {text_chars(&value), size > 0 ? (uint32_t)size : value.size};
         key->value = (Value){.type = VALUE_STRING, .u.string = blob_copy(mem, bytes)};
         keyspace_touch(keys, key);
+        keyspace_track(keys, key, TRACKING_PRELOADED);
     }
     text_deinit(&name);
     text_deinit(&value);

@@ -67,6 +67,23 @@ void persist_list_copies(const Server *server, Lineages *copies)
     if (persist->first.size > 0) array_push(NULL, copies, persist->first_lineage);
 }
 
+Slice persist_unwritten(const Server *server)
+{
+    const Persist *persist = &server->persist;
+    return (Slice){text_chars(&persist->buffer), persist->aof == AOF_ON ? persist->buffer.size : 0};
+}
+
+uint32_t persist_next_durable(const Server *server, uint32_t size)
+{
+    const Persist *persist = &server->persist;
+    uint32_t next = server->parts.disk->aof.tail.size;
+    if (persist->fsync_done > 0 && persist->fsync_target > size && persist->fsync_target < next)
+        next = persist->fsync_target;
+    if (persist->write_back_size > size && persist->write_back_size < next)
+        next = persist->write_back_size;
+    return next;
+}
+
 /* --- what happens meanwhile --- */
 
 void persist_settle(Server *server, SimTime now)

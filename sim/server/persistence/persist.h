@@ -93,6 +93,11 @@ void persist_take_initial_keys(Server *server, NodeEnv *env);
 
 /* For finding lost writes: appends to `copies` (C heap) an ID of the writes in all data still on its way to disk. */
 void persist_list_copies(const Server *server, Lineages *copies);
+/* Returns the commands that the server will append to its existing append-only file next. */
+Slice persist_unwritten(const Server *server);
+/* Returns the next size above `size` up to which a running fsync or the kernel's next flush makes the commands of the
+ * append-only file durable; or the size of all commands. */
+uint32_t persist_next_durable(const Server *server, uint32_t size);
 /* Appends propagated commands to the buffer of the append-only file. */
 void persist_feed(Server *server, Slice commands);
 /* Returns the time until which the cron tick has no persistence work, barring input; 0 if it may have work now. */

@@ -75,16 +75,28 @@ static HostId server_of(Keyspace *keys)
     return origin->is_alone ? origin->host : HOST_NONE;
 }
 
-static KeyHistory *find(Keyspace *keys, Slice name, uint32_t hash)
+static inline KeyHistory *find_in(const Provenance *provenance, HostId server, uint32_t database,
+                                  Slice name, uint32_t hash)
 {
-    KeyHistory *history = *place_of(keyspace_origin(keys)->provenance, hash);
+    KeyHistory *history = *place_of(provenance, hash);
     for (; history; history = history->next) {
-        if (history->hash == hash && history->server == server_of(keys) &&
-            history->database == keyspace_number(keys) &&
+        if (history->hash == hash && history->server == server && history->database == database &&
             slice_equal((Slice){history->name, history->size}, name))
             break;
     }
     return history;
+}
+
+const KeyHistory *provenance_find_name(const Provenance *provenance, HostId server,
+                                       uint32_t database, Slice name)
+{
+    return find_in(provenance, server, database, name, hash_of(name));
+}
+
+static KeyHistory *find(Keyspace *keys, Slice name, uint32_t hash)
+{
+    return find_in(keyspace_origin(keys)->provenance, server_of(keys), keyspace_number(keys), name,
+                   hash);
 }
 
 static KeyHistory *find_key(Keyspace *keys, const Key *key)

@@ -145,6 +145,9 @@ void provenance_flush(Keyspace *keys, const uint64_t *slots, bool all_databases)
 
 /* Returns the recorded writes of the key that `ref` wrote, or NULL if they were forgotten because none can be lost. */
 const KeyHistory *provenance_find_key(const Provenance *provenance, WriteRef ref);
+/* The same for a key by its name. `server` is as in KeyHistory. */
+const KeyHistory *provenance_find_name(const Provenance *provenance, HostId server,
+                                       uint32_t database, Slice name);
 /* Returns the series of writes that contains this write, or NULL if the write can no longer be lost. */
 WriteRun *provenance_find(const Provenance *provenance, WriteRef ref);
 /* Finds the latest entry for writes to this key that the data `copy` contains and that the client `program` has not had

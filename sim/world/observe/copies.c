@@ -8,22 +8,20 @@
 
 /* --- which primaries are replaced --- */
 
-/* Returns the host's slots according to its process or, if it has none, its nodes.conf. */
-static SlotsId own_slots(const Host *host)
+SlotsId copies_own_slots(const Host *host)
 {
     if (host->node) return host->node->peers[host->node->self].slots;
     const NodeDisk *disk = &host->disk;
     return disk->self < disk->peers.count ? disk->peers.items[disk->self].slots : SLOTS_EMPTY;
 }
 
-static uint64_t own_epoch(const Host *host)
+uint64_t copies_own_epoch(const Host *host)
 {
     return host->node ? host->node->peers[host->node->self].epoch
                       : host->disk.peers.items[host->disk.self].epoch;
 }
 
-/* Returns the host's primary, or NULL if the host is not a replica. */
-static const Host *primary_of(const Sim *sim, const Host *host)
+const Host *copies_primary_of(const Sim *sim, const Host *host)
 {
     NodeId primary = NODE_NONE;
     if (host->node) primary = host->node->peers[host->node->self].primary;
@@ -33,18 +31,51 @@ static const Host *primary_of(const Sim *sim, const Host *host)
     return number == HOST_NONE ? NULL : &sim->hosts.items[number];
 }
 
+typedef ARRAY_OF(NodeId) Identities;
+
+/* Returns true if the table of `host` has one of these nodes. */
+static bool knows_any(const Host *host, const Identities *nodes)
+{
+    for (uint32_t i = 0; i < nodes->count; i++) {
+        NodeId node = nodes->items[i];
+        if (host->node ? peer_known(host->node, node)
+                       : node < host->disk.peers.count && host->disk.peers.items[node].known)
+            return true;
+    }
+    return false;
+}
+
+bool copies_are_related(const Sim *sim, HostId first, HostId second)
+{
+    if (first == second) return true;
+    Identities of_first = {0}, of_second = {0};
+    bool are_related = false;
+    for (uint32_t node = 0; node < sim->directory.nodes.count; node++) {
+        HostId host = sim->directory.nodes.items[node].host;
+        if (host == first) array_push(NULL, &of_first, (NodeId)node);
+        if (host == second) array_push(NULL, &of_second, (NodeId)node);
+    }
+    for (uint32_t i = 0; i < sim->hosts.count && !are_related; i++)
+        are_related = knows_any(&sim->hosts.items[i], &of_first) &&
+                      knows_any(&sim->hosts.items[i], &of_second);
+    array_deinit(NULL, &of_first);
+    array_deinit(NULL, &of_second);
+    return are_related;
+}
+
 /* Marks a primary as replaced once `observer` assigns its slots to a node with a higher epoch, or has forgotten it. */
 static void note_slots(Sim *sim, const Host *observer, const TracePEER_SLOTS *change)
 {
     HostId number = sim_node_host(sim, change->peer);
     if (change->slots != SLOTS_EMPTY || number == HOST_NONE) return;
     Host *host = world_host(sim, number);
-    SlotsId slots = own_slots(host);
+    SlotsId slots = copies_own_slots(host);
     if (host->is_replaced || host->identity != change->peer || slots == SLOTS_EMPTY) return;
     uint32_t slot = bitset_next(bitpool_words(sim->slots, slots), SLOT_COUNT, 0);
     NodeId owner = observer->node->owner[slot];
-    bool is_forgotten = !host_has_process(host) && own_slots(observer) != SLOTS_EMPTY;
-    if (owner == NODE_NONE ? !is_forgotten : observer->node->peers[owner].epoch <= own_epoch(host))
+    bool is_forgotten = !host_has_process(host) && copies_own_slots(observer) != SLOTS_EMPTY;
+    if (owner == NODE_NONE ? !is_forgotten
+                           : observer->node->peers[owner].epoch <= copies_own_epoch(host))
         return;
     host->is_replaced = sim->observer.copies_changed = true;
 }
@@ -53,14 +84,14 @@ static void note_slots(Sim *sim, const Host *observer, const TracePEER_SLOTS *ch
  * a rival, a primary that was failed over is the owner again, because the promotion may never have become known. */
 static bool has_rival(const Sim *sim, const Host *host)
 {
-    SlotsId slots = own_slots(host);
+    SlotsId slots = copies_own_slots(host);
     if (slots == SLOTS_EMPTY) return false;
     if (!host->node) return true;
     uint32_t slot = bitset_next(bitpool_words(sim->slots, slots), SLOT_COUNT, 0);
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
         const Node *other = sim->hosts.items[i].node;
         if (other && other != host->node && other->owner[slot] == other->self &&
-            other->peers[other->self].epoch >= own_epoch(host))
+            other->peers[other->self].epoch >= copies_own_epoch(host))
             return true;
     }
     return false;
@@ -108,7 +139,7 @@ void copies_note_record(Sim *sim, const TraceRecord *record)
 
 /* --- the copies --- */
 
-static bool has_data_in_memory(const Host *host)
+bool copies_has_memory(const Host *host)
 {
     return host_has_process(host) && !host->loading;
 }
@@ -122,8 +153,8 @@ void copies_find_detached(Sim *sim)
     uint64_t followed[BITSET_WORDS_HOSTS] = {0}, connected[BITSET_WORDS_HOSTS] = {0};
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
         NetProfile path;
-        const Host *primary = primary_of(sim, &sim->hosts.items[i]);
-        if (!primary || !has_data_in_memory(&sim->hosts.items[i])) continue;
+        const Host *primary = copies_primary_of(sim, &sim->hosts.items[i]);
+        if (!primary || !copies_has_memory(&sim->hosts.items[i])) continue;
         HostId number = (HostId)(primary - sim->hosts.items);
         if (!sim->hosts.items[i].has_old_history || primary->status != PROCESS_RUNNING)
             bitset_add(followed, number);
@@ -143,13 +174,14 @@ bool copies_is_outdated_primary(Sim *sim, HostId host)
 
 static bool is_current(const Sim *sim, const Host *host)
 {
-    const Host *primary = primary_of(sim, host);
+    const Host *primary = copies_primary_of(sim, host);
     if (!primary) return !host->is_detached && !(host->is_replaced && has_rival(sim, host));
     /* The primary is also gone if its host has restarted as a new node, without slots. */
-    bool is_gone =
-        primary->is_detached || !has_data_in_memory(primary) || own_slots(primary) == SLOTS_EMPTY;
-    if (!is_gone || primary_of(sim, primary)) return false;
-    return !primary->is_replaced || (own_slots(primary) != SLOTS_EMPTY && !has_rival(sim, primary));
+    bool is_gone = primary->is_detached || !copies_has_memory(primary) ||
+                   copies_own_slots(primary) == SLOTS_EMPTY;
+    if (!is_gone || copies_primary_of(sim, primary)) return false;
+    return !primary->is_replaced ||
+           (copies_own_slots(primary) != SLOTS_EMPTY && !has_rival(sim, primary));
 }
 
 static void list_files(const Host *host, Lineages *copies)
@@ -189,7 +221,8 @@ static void list_messages(const Sim *sim, const uint64_t *awaited, Lineages *cop
 /* A node that was reset and stopped is no longer part of a cluster, whatever data its disk still has. */
 static bool is_removed(const Host *host)
 {
-    if (host->node || !host->config.cluster_enabled || own_slots(host) != SLOTS_EMPTY) return false;
+    if (host->node || !host->config.cluster_enabled || copies_own_slots(host) != SLOTS_EMPTY)
+        return false;
     for (uint32_t i = 0; i < host->disk.peers.count; i++)
         if (i != host->disk.self && host->disk.peers.items[i].known) return false;
     return true;
@@ -200,10 +233,10 @@ void copies_classify(const Sim *sim, DataCopies *copies)
 {
     uint64_t awaited[BITSET_WORDS_HOSTS] = {0};
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
-        const Host *host = &sim->hosts.items[i], *primary = primary_of(sim, host);
+        const Host *host = &sim->hosts.items[i], *primary = copies_primary_of(sim, host);
         bool counts = is_current(sim, host);
         Lineages *list = counts ? &copies->current : &copies->outdated;
-        if (!has_data_in_memory(host)) {
+        if (!copies_has_memory(host)) {
             if (!is_removed(host)) list_files(host, list);
             continue;
         }
@@ -231,11 +264,11 @@ void copies_note_loaded(Sim *sim, HostId host)
     TraceRESTARTED_EMPTY empty = {.keys = primary->last_key_count, .replica = HOST_NONE};
     primary->last_key_count = 0;
     if (empty.keys == 0 || keyspace_total_count(primary->keys) > 0 || primary->is_replaced ||
-        own_slots(primary) == SLOTS_EMPTY)
+        copies_own_slots(primary) == SLOTS_EMPTY)
         return;
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
         const Host *replica = &sim->hosts.items[i];
-        if (!has_data_in_memory(replica) || primary_of(sim, replica) != primary ||
+        if (!copies_has_memory(replica) || copies_primary_of(sim, replica) != primary ||
             keyspace_total_count(replica->keys) <= empty.replica_keys)
             continue;
         empty.replica = (HostId)i;

@@ -10,6 +10,17 @@
 #include "sim/store/provenance/provenance_losses.h"
 #include "sim/world/sim.h"
 
+struct Host;
+/* These return the host's slots, config epoch and primary, according to its process or else its nodes.conf. The epoch
+ * needs a host with slots. The primary is NULL if the host is not a replica. */
+SlotsId copies_own_slots(const struct Host *host);
+uint64_t copies_own_epoch(const struct Host *host);
+const struct Host *copies_primary_of(const Sim *sim, const struct Host *host);
+/* Returns true if the host has a process that has loaded its data. */
+bool copies_has_memory(const struct Host *host);
+/* Returns true if some node knows both hosts, so that their keys of the same name are copies of one key. */
+bool copies_are_related(const Sim *sim, HostId first, HostId second);
+
 /* Sets Observer.copies_changed if the record can change which copies of the data exist, or serve clients. */
 void copies_note_record(Sim *sim, const TraceRecord *record);
 /* Call this when a process has loaded its data. It writes a record if a primary has restarted without its keys. */

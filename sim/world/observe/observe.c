@@ -4,6 +4,7 @@
 #include "sim/client/pending.h"
 #include "sim/server/condition.h"
 #include "sim/trace/record.h"
+#include "sim/world/observe/lost_keys.h"
 #include "sim/world/world.h"
 
 #define SAMPLE_PERIOD (100 * SIM_MS)
@@ -101,6 +102,7 @@ void observe_sample(Sim *sim)
         if (host_has_process(host) && host->held_since != SIM_TIME_NEVER)
             observe_condition(sim, (HostId)i);
     }
+    keys_at_risk_sample(sim);
     if (!sim->observer.has_risk && !sim->observer.has_late_ack) return;
     if (sim->now < sim->observer.next_count) observe_want_sample(sim);
     else observe_losses(sim);

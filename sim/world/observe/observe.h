@@ -1,13 +1,30 @@
 /* observe.h -- The observer records what no node reports itself (sim/trace/observed.h): the condition of servers, the
- * requests that clients wait for, and acknowledged writes that are at risk or discarded. It posts no event and never
- * changes the run. */
+ * requests that clients wait for, acknowledged writes that are at risk or discarded, and keys that are at risk or lost
+ * (lost_keys.h). It posts no event and never changes the run. */
 #ifndef WORLD_OBSERVE_H
 #define WORLD_OBSERVE_H
 
 #include "sim/store/provenance/provenance.h"
 #include "sim/world/sim.h"
 
+/* Counting lost writes or keys at risk visits keys. To bound its cost, periodic counts are at least this long apart for
+ * each key. */
+#define PAUSE_PER_KEY (10 * SIM_US)
+
+/* Decides when the keys at risk are counted again (keys_at_risk.c). */
+typedef struct KeyObserver {
+    SimTime paid_until;   /* the end of the pause that the counts so far have caused */
+    SimSpan last_pause;   /* the last count's share of that pause */
+    uint64_t write_count; /* the number of writes in the run at the last count */
+    bool has_changed;     /* this event may have changed which keys are at risk */
+    bool is_urgent;       /* keys that were at risk are lost, so the count must not be postponed */
+    bool is_postponed;
+    bool is_volatile; /* any write may change the count */
+    bool is_timed;    /* it may change even without a write, by an expiry or a late reply */
+} KeyObserver;
+
 typedef struct Observer {
+    KeyObserver keys;
     Provenance *provenance; /* tracks which copy of the data has which writes; NULL at first */
     SimTime sample_due;     /* when to record waiting requests and lost writes; or SIM_TIME_NEVER */
     Blob reply_writes;      /* the writes acknowledged by the reply that a workload is reading */

@@ -10,10 +10,6 @@
 #include "sim/world/observe/copies.h"
 #include "sim/world/world.h"
 
-/* Counting lost writes visits every key. To bound its cost, periodic counts are at least this long apart for each
- * stored key. */
-#define PAUSE_PER_KEY (10 * SIM_US)
-
 /* --- the record of writes --- */
 
 void observe_attach(Sim *sim, HostId host)
@@ -58,7 +54,7 @@ void observe_ack(Sim *sim, WriteRun *run, uint32_t weight)
     run->acked += weight;
     run->unacked--;
     if (!run->is_missing && !has_outdated_writer(sim, run)) return;
-    sim->observer.has_late_ack = true;
+    sim->observer.has_late_ack = sim->observer.keys.is_timed = true;
     observe_want_sample(sim);
 }
 

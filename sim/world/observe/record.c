@@ -2,6 +2,7 @@
 #include "sim/trace/record.h"
 #include "sim/world/observe/copies.h"
 #include "sim/world/observe/logs.h"
+#include "sim/world/observe/lost_keys.h"
 #include "sim/world/world.h"
 
 #include <string.h>
@@ -93,6 +94,7 @@ uint64_t world_record(Sim *sim, TraceRecord *record, int level)
         sim->notice_count++; /* at every trace level: whoever waits for a notice gets it */
         revision_note_record(sim, record);
         copies_note_record(sim, record);
+        keys_at_risk_note_record(sim, record);
     }
     if (!world_wants(sim, level)) return 0;
     if (slots_named(record) >= sim->slots_defined) define_slots(sim);
