@@ -263,7 +263,7 @@ static void the_end_card_gives_extent_and_results(void)
         {"local c = cluster { primaries = 3, replicas = 1, keys = 20000, formed = true } wait '1s' "
          "c.n2:kill() c.n2:restart { delete_data = true } wait '10s'",
          "Lost writes",
-         {"6,667 keys", "all data of n2"}},
+         {"6,667 keys", "last copy on n"}},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(cases); i++) {
         open_run(cases[i].script);

@@ -245,7 +245,7 @@ static int finish(Run *run, RunStatus end, Error *err)
         narrator_finish(run->narrator);
     }
     bool has_summary = !run->quiet && wants_summary(run, summary);
-    if (has_summary) summary_print(summary, run->metrics, &run->printer);
+    if (has_summary) summary_print(summary, run->metrics, sim_trace(sim), &run->printer);
     write_text(run);
     int status = summary->failed > 0 ? EXIT_NOT_HELD : EXIT_FINE;
     if (interrupt_signal) status = 128 + interrupt_signal;
@@ -333,7 +333,7 @@ static void print_trace(Run *run, const Trace *trace, const Metrics *measure)
         summary_failures(&summary, &run->printer);
     } else {
         narrate_trace(run, trace, &summary);
-        summary_print(&summary, measure, &run->printer);
+        summary_print(&summary, measure, trace, &run->printer);
     }
     summary_deinit(&summary);
     write_text(run);
@@ -359,7 +359,7 @@ static int read_trace(Run *run, const CommandLine *line, Error *err)
     }
     if (!run->json.stream && !run->measures.stream) print_trace(run, trace, measure);
     else if (run->measures.stream && !run->quiet) {
-        metrics_print_impact(measure, &run->printer);
+        metrics_print_impact(measure, trace, &run->printer);
         metrics_print(measure, &run->printer);
     }
     write_text(run);

@@ -1,7 +1,6 @@
 /* explanation.c -- see explanation.h. */
 #include "viz/text/explanation.h"
 
-#include "sim/analysis/episodes/episodes.h"
 #include "sim/analysis/export/json.h"
 #include "sim/base/bitset.h"
 #include "sim/trace/clusters.h"
@@ -64,12 +63,12 @@ void explanation_init(Explanation *explanation, Sim *sim, const Trace *recorded,
         array_push(NULL, &explanation->names, state->hosts.items[i].name);
     find_clusters(trace, state, explanation);
     explanation->impact = impact_of_trace(trace, time);
+    impact_read_unserved(&explanation->impact, trace, time);
     explanation->defects = defect_events_find(trace, state->seq);
     for (uint32_t i = 0; i < explanation->clusters.count; i++) {
         ExplainedCluster *cluster = &explanation->clusters.items[i];
         diagnose(explanation, sim, trace, cluster);
         /* Add the causes that only the run's history shows. Do so last, since the tests of repairs cannot see them. */
-        episodes_add_causes(&cluster->diagnosis, trace, state->seq, cluster->hosts);
         for (uint32_t k = 0; k < explanation->defects.count; k++) {
             const DefectEvent *event = &explanation->defects.items[k];
             if (bitset_has(cluster->hosts, event->host))

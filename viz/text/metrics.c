@@ -35,10 +35,11 @@ static void append_kinds(const MetricsRow *all, Text *out)
     }
 }
 
-bool metrics_print_impact(const Metrics *measure, Printer *printer)
+bool metrics_print_impact(const Metrics *measure, const Trace *trace, Printer *printer)
 {
     Text text = {0};
     ClientImpact impact = impact_of(measure, SIM_TIME_NEVER);
+    impact_read_unserved(&impact, trace, SIM_TIME_NEVER);
     if (!impact_exists(&impact)) return false;
     impact_append(&impact, &text);
     say(printer, "  impact  ", &text);

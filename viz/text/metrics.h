@@ -10,9 +10,9 @@
 
 /* Prints the clients' metrics, or nothing if no workload has run. */
 void metrics_print(const Metrics *measure, Printer *printer);
-/* Prints the outage, the failed requests and the discarded writes. Prints nothing and returns false for a run without
- * requests and losses. */
-bool metrics_print_impact(const Metrics *measure, Printer *printer);
+/* Prints the outage, the failed requests and the losses, or for a run without requests how long slots were unserved.
+ * Prints nothing and returns false if there is none of these. */
+bool metrics_print_impact(const Metrics *measure, const Trace *trace, Printer *printer);
 /* Writes all metrics as one JSON document. Returns false and sets *err if it cannot be written. */
 bool metrics_write(const Metrics *measure, const Trace *trace, FILE *stream, Error *err);
 

@@ -106,15 +106,19 @@ static void append_grouped(Text *out, uint64_t number)
     }
 }
 
-void summary_print(const Summary *summary, const Metrics *metrics, Printer *printer)
+void summary_print(const Summary *summary, const Metrics *metrics, const Trace *trace,
+                   Printer *printer)
 {
     Text text = {0};
+    SimTime first, last;
     uint32_t all = summary->held + summary->failed;
     text_append(&printer->out, "\n");
     printer_rule(printer, summary->interrupted ? "stopped" : "summary");
-    if (metrics_print_impact(metrics, printer) && summary->is_lesson && !summary->is_lab)
+    if (metrics_print_impact(metrics, trace, printer) && summary->is_lesson && !summary->is_lab)
         printer_wrap(printer, "          ", STYLE_PLAIN,
-                     "for all scenes, hidden ones too, but only while their clients run",
+                     metrics_active(metrics, &first, &last)
+                         ? "for all scenes, hidden ones too, but only while their clients run"
+                         : "for all scenes, hidden ones too",
                      STYLE_FAINT);
     text_append(&text, "%" PRIu32 " of %" PRIu32 " expectations passed", summary->held, all);
     if (all == 0) {

@@ -97,6 +97,7 @@ void findings_collect(Diagnosis *out, const Survey *survey, const uint64_t *host
         find_slot_causes(&findings);
         find_network_causes(&findings);
         find_node_causes(&findings);
+        find_stranded_keys(&findings);
         find_standalone(&findings, hosts);
         if (survey->input->lists) find_list_causes(&findings);
         find_delays(&findings);

@@ -324,34 +324,6 @@ RunResult episodes_result(Episodes *self)
     return result;
 }
 
-static void add_stranded_keys(const Episodes *self, HostId host, Diagnosis *out)
-{
-    const TraceState *outline = &self->facts->outline;
-    const HostTrack *track = &self->hosts.items[host];
-    uint32_t count = 0;
-    for (uint32_t slot = 0; slot < SLOT_COUNT && track->emptied_slots != SLOTS_EMPTY; slot++)
-        count += bitpool_has(outline->slots, track->emptied_slots, slot) &&
-                 !bitpool_has(outline->slots, self->hosts.items[track->replacement].claim, slot);
-    if (count == 0) return;
-    Cause cause = {.kind = CAUSE_STRANDED_KEYS, .lasts = true};
-    Clause clause = {.who = hosts_one(host), .other = hosts_one(track->replacement), .n = count};
-    array_push(NULL, &cause.hosts, host);
-    array_push(NULL, &cause.hosts, track->replacement);
-    template_say(self, SENTENCE_STRANDED_KEYS, &clause, &cause.text);
-    array_push(NULL, &out->causes, cause);
-    summarize_lasting_cause(out);
-}
-
-void episodes_add_causes(Diagnosis *out, const Trace *trace, uint64_t seq, const uint64_t *hosts)
-{
-    Episodes *self = episodes_create(trace);
-    self->explained_records = UINT64_MAX; /* turns off the costly diagnosis of outages */
-    episodes_update(self, (Moment){seq, out->time}, false);
-    for (uint32_t i = 0; i < self->hosts.count; i++)
-        if (!hosts || bitset_has(hosts, i)) add_stranded_keys(self, (HostId)i, out);
-    episodes_destroy(self);
-}
-
 void result_append_failovers(const RunResult *result, Text *out)
 {
     uint32_t unplanned = result->failovers - result->handovers;

@@ -99,10 +99,4 @@ void result_append_failovers(const RunResult *result, Text *out); /* "1 failover
 /* The first and the present owner of each slot, or HOST_NONE; each array has SLOT_COUNT entries. */
 void episodes_owners(const Episodes *self, HostId *before, HostId *after);
 
-/* Adds to a diagnosis the causes that only the history up to record `seq` shows: keys that a partial failover has left
- * on a node that does not own their slots (protocol.md §9.8). `hosts` selects the hosts to check; NULL means all. */
-struct Diagnosis;
-void episodes_add_causes(struct Diagnosis *out, const Trace *trace, uint64_t seq,
-                         const uint64_t *hosts);
-
 #endif

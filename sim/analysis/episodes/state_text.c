@@ -136,8 +136,9 @@ static bool append_aftermath(const Episodes *self, Text *out)
     Clause clause = {.seq = self->now.seq};
     const SlotMigration *last = migrations_last(&self->facts->migrations, self->now.seq);
     const EmptyRestarts *restarts = &self->facts->empty_restarts;
-    clause.n = empty_restarts_lost_keys(restarts, self->now.seq);
-    for (uint32_t i = 0; i < restarts->count; i++)
+    clause.n =
+        discards_within(&self->facts->lost_keys, HOST_NONE, (Stretch){0, self->now.time + 1});
+    for (uint32_t i = 0; i < restarts->count && clause.n > 0; i++)
         if (!restarts->items[i].is_recovered) bitset_add(clause.who.words, restarts->items[i].host);
     if (append_if_any(self, SENTENCE_EMPTIED, &clause, out)) return true;
     for (uint32_t i = 0; i < self->hosts.count; i++) {

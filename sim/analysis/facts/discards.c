@@ -3,19 +3,25 @@
 
 #include "sim/trace/record.h"
 
-void discards_take(Discards *discards, const TraceState *outline, const TraceRecord *record)
+static void add(Discards *discards, const TraceRecord *record, uint64_t count, uint64_t risk_change)
 {
-    if (record->type != TRACE_WRITES_DISCARDED && record->type != TRACE_WRITES_AT_RISK) return;
-    Discard discard = {.seq = record->seq,
-                       .time = record->time,
-                       .host = record->host,
-                       .holder = record->host,
-                       .at_risk = discards_at_risk(discards, SIM_TIME_NEVER)};
-    if (record->type == TRACE_WRITES_DISCARDED) discard.count = record->u.WRITES_DISCARDED.count;
-    else
-        discard.at_risk +=
-            record->u.WRITES_AT_RISK.count - outline->hosts.items[record->host].observed.at_risk;
-    array_push(NULL, discards, discard);
+    uint64_t at_risk = discards_at_risk(discards, SIM_TIME_NEVER) + risk_change;
+    array_push(NULL, discards,
+               ((Discard){record->seq, record->time, count, at_risk, record->host, record->host}));
+}
+
+void discards_take(Discards *writes, Discards *keys, const TraceState *outline,
+                   const TraceRecord *record)
+{
+    if (!trace_type_is_observation(record->type) || record->host >= outline->hosts.count) return;
+    const Observed *before = &outline->hosts.items[record->host].observed;
+    if (record->type == TRACE_WRITES_DISCARDED)
+        add(writes, record, record->u.WRITES_DISCARDED.count, 0);
+    if (record->type == TRACE_WRITES_AT_RISK)
+        add(writes, record, 0, record->u.WRITES_AT_RISK.count - before->at_risk);
+    if (record->type == TRACE_KEYS_LOST) add(keys, record, record->u.KEYS_LOST.count, 0);
+    if (record->type == TRACE_KEYS_AT_RISK)
+        add(keys, record, 0, record->u.KEYS_AT_RISK.count - before->keys_at_risk);
 }
 
 uint64_t discards_within(const Discards *discards, HostId host, Stretch window)

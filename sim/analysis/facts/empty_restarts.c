@@ -3,24 +3,6 @@
 
 #include "sim/trace/record.h"
 
-static bool has_running_replica(const TraceState *outline, HostId primary)
-{
-    for (uint32_t i = 0; i < outline->hosts.count; i++)
-        if (state_host_of(outline, state_own_entry(outline, (HostId)i)->primary) == primary)
-            return true;
-    return false;
-}
-
-static bool loses_last_copy(const EmptyRestart *restart, const TraceState *outline,
-                            const TraceRecord *record)
-{
-    if (record->type == TRACE_PROCESS_EXITED) return !has_running_replica(outline, restart->host);
-    return record->type == TRACE_REPL_SYNCED && record->u.REPL_SYNCED.full &&
-           state_host_of(outline, record->u.REPL_SYNCED.primary) == restart->host &&
-           (record->host == restart->replica ||
-            outline->hosts.items[restart->replica].status == PROCESS_DEAD);
-}
-
 void empty_restarts_take(EmptyRestarts *all, const TraceState *outline, const TraceRecord *record)
 {
     if (record->type == TRACE_RESTARTED_EMPTY && record->host < outline->hosts.count) {
@@ -44,8 +26,8 @@ void empty_restarts_take(EmptyRestarts *all, const TraceState *outline, const Tr
             record->type == TRACE_ROLE_CHANGED &&
             record->host ==
                 (record->u.ROLE_CHANGED.primary == NODE_NONE ? restart->replica : restart->host);
-        if (restart->is_recovered || loses_last_copy(restart, outline, record))
-            restart->end_seq = record->seq;
+        bool is_erased = record->host == restart->replica && record->type != TRACE_ROLE_CHANGED;
+        if (restart->is_recovered || is_erased) restart->end_seq = record->seq;
     }
 }
 
@@ -58,12 +40,4 @@ const EmptyRestart *empty_restarts_last(const EmptyRestarts *all, HostId host, u
             return restart;
     }
     return NULL;
-}
-
-uint64_t empty_restarts_lost_keys(const EmptyRestarts *all, uint64_t seq)
-{
-    uint64_t keys = 0;
-    for (uint32_t i = 0; i < all->count; i++)
-        if (all->items[i].end_seq <= seq && !all->items[i].is_recovered) keys += all->items[i].keys;
-    return keys;
 }

@@ -1,6 +1,6 @@
 /* empty_restarts.h -- This module finds primaries that restart with their slots but without their keys (protocol.md
- * §10.5). Their running replicas then have the last copy of the data, until they synchronize. The list stays empty for
- * a trace without observation records. */
+ * §10.5). Whether the keys are lost is a separate fact (RunFacts.lost_keys). The list stays empty for a trace without
+ * observation records. */
 #ifndef ANALYSIS_FACTS_EMPTY_RESTARTS_H
 #define ANALYSIS_FACTS_EMPTY_RESTARTS_H
 
@@ -8,7 +8,7 @@
 
 typedef struct EmptyRestart {
     uint64_t seq;
-    /* The record at which the last replica with the keys lost them or was promoted; UINT64_MAX until then. */
+    /* The record at which `replica` synchronized, exited or was promoted; UINT64_MAX until then. */
     uint64_t end_seq;
     uint32_t keys, replica_keys; /* key counts of the primary and of `replica` before the restart */
     HostId host;
@@ -24,6 +24,5 @@ void empty_restarts_take(EmptyRestarts *all, const TraceState *outline, const Tr
 /* Returns the last empty restart of `host` (HOST_NONE: of any host) up to record `seq`, skipping those whose data was
  * recovered by then. Returns NULL if there is none. */
 const EmptyRestart *empty_restarts_last(const EmptyRestarts *all, HostId host, uint64_t seq);
-uint64_t empty_restarts_lost_keys(const EmptyRestarts *all, uint64_t seq);
 
 #endif

@@ -17,6 +17,7 @@ void run_facts_deinit(RunFacts *facts)
     outages_deinit(&facts->outages);
     migrations_deinit(&facts->migrations);
     array_deinit(NULL, &facts->discards);
+    array_deinit(NULL, &facts->lost_keys);
     array_deinit(NULL, &facts->sources);
     array_deinit(NULL, &facts->empty_restarts);
 }
@@ -36,7 +37,7 @@ static void locate_last_discard(RunFacts *facts)
 void run_facts_take(RunFacts *facts, const Trace *trace, const TraceRecord *record)
 {
     uint32_t discards = facts->discards.count;
-    discards_take(&facts->discards, &facts->outline, record);
+    discards_take(&facts->discards, &facts->lost_keys, &facts->outline, record);
     bool has_changed = state_apply_outline(&facts->outline, record);
     faults_read(&facts->faults, record);
     empty_restarts_take(&facts->empty_restarts, &facts->outline, record);

@@ -1,6 +1,6 @@
 /* run_facts.h -- A RunFacts collects the facts that follow from the records of a run: faults, failovers, outages,
- * discarded writes and migrations. Every reader of a trace asks this folder for them instead of interpreting the
- * records itself, so that all readers agree. */
+ * discarded writes, lost keys and migrations. Every reader of a trace asks this folder for them instead of
+ * interpreting the records itself, so that all readers agree. */
 #ifndef ANALYSIS_FACTS_RUN_FACTS_H
 #define ANALYSIS_FACTS_RUN_FACTS_H
 
@@ -16,7 +16,7 @@ typedef struct RunFacts {
     FaultList faults;
     Failovers failovers;
     Outages outages; /* the caller must feed it each client operation (outages_take_operation) */
-    Discards discards;
+    Discards discards, lost_keys;
     DataSources sources;
     EmptyRestarts empty_restarts;
     Migrations migrations;

@@ -128,10 +128,11 @@ void unserved_deinit(UnservedSlots *unserved)
     array_deinit(NULL, &unserved->list);
 }
 
-SimSpan unserved_total(const UnservedSlots *unserved)
+SimSpan unserved_total(const UnservedSlots *unserved, SimTime until)
 {
     SimSpan sum = 0;
-    for (uint32_t i = 0; i < unserved->list.count; i++)
-        sum += unserved->list.items[i].to - unserved->list.items[i].from;
+    const UnservedPeriod *periods = unserved->list.items;
+    for (uint32_t i = 0; i < unserved->list.count && periods[i].from < until; i++)
+        sum += (periods[i].to < until ? periods[i].to : until) - periods[i].from;
     return sum;
 }

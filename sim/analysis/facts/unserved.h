@@ -24,6 +24,6 @@ typedef struct UnservedSlots {
 void unserved_read(UnservedSlots *unserved, const Trace *trace);
 void unserved_deinit(UnservedSlots *unserved);
 
-SimSpan unserved_total(const UnservedSlots *unserved);
+SimSpan unserved_total(const UnservedSlots *unserved, SimTime until);
 
 #endif

@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "sim/analysis/export/json.h"
+#include "sim/analysis/facts/unserved.h"
 #include "sim/analysis/metrics/metrics_internal.h"
 
 static bool is_open_at(const Metrics *metrics, SimTime time)
@@ -40,9 +41,13 @@ ClientImpact impact_of(const Metrics *metrics, SimTime until)
                           .requests = all.operations + all.failed,
                           .discarded = discards_within(&metrics->facts.discards, HOST_NONE, so_far),
                           .at_risk = discards_at_risk(&metrics->facts.discards, until),
+                          .lost_keys =
+                              discards_within(&metrics->facts.lost_keys, HOST_NONE, so_far),
+                          .keys_at_risk = discards_at_risk(&metrics->facts.lost_keys, until),
                           .has_requests = metrics_active(metrics, &first, &last) && first <= until,
                           .is_open = is_open_at(metrics, until),
-                          .knows_writes = metrics_has_discards(metrics)};
+                          .knows_writes = metrics_has_discards(metrics),
+                          .knows_keys = metrics->has_lost_keys};
 }
 
 ClientImpact impact_since(const Metrics *metrics, SimTime since, uint64_t failed_before)
@@ -50,10 +55,11 @@ ClientImpact impact_since(const Metrics *metrics, SimTime since, uint64_t failed
     Stretches outages = {0};
     ClientImpact impact = impact_of(metrics, SIM_TIME_NEVER);
     metrics_gaps(metrics, METRIC_ALL, 0, &outages);
+    Stretch window = {since, SIM_TIME_NEVER};
     impact.outage = stretches_within(&outages, since, SIM_TIME_NEVER);
     impact.failed -= failed_before;
-    impact.discarded =
-        discards_within(&metrics->facts.discards, HOST_NONE, (Stretch){since, SIM_TIME_NEVER});
+    impact.discarded = discards_within(&metrics->facts.discards, HOST_NONE, window);
+    impact.lost_keys = discards_within(&metrics->facts.lost_keys, HOST_NONE, window);
     array_deinit(NULL, &outages);
     return impact;
 }
@@ -68,9 +74,18 @@ ClientImpact impact_of_trace(const Trace *trace, SimTime until)
     return impact;
 }
 
+void impact_read_unserved(ClientImpact *impact, const Trace *trace, SimTime until)
+{
+    UnservedSlots unserved = {0};
+    if (!impact->has_requests) unserved_read(&unserved, trace);
+    impact->unserved = unserved_total(&unserved, until);
+    unserved_deinit(&unserved);
+}
+
 bool impact_exists(const ClientImpact *impact)
 {
-    return impact->has_requests || impact->discarded > 0 || impact->at_risk > 0;
+    return impact->has_requests || impact->unserved > 0 || impact->discarded > 0 ||
+           impact->at_risk > 0 || impact->lost_keys > 0 || impact->keys_at_risk > 0;
 }
 
 OutageText impact_seconds(SimSpan outage)
@@ -95,9 +110,16 @@ static void append_requests(const ClientImpact *impact, Text *out)
     text_append(out, "; ");
 }
 
+static void append_keys(uint64_t count, const char *state, Text *out)
+{
+    if (count > 0) text_append(out, "; %" PRIu64 " key%s %s", count, count == 1 ? "" : "s", state);
+}
+
 void impact_append(const ClientImpact *impact, Text *out)
 {
     if (impact->has_requests) append_requests(impact, out);
+    if (impact->unserved > 0)
+        text_append(out, "slots unserved for %s s; ", impact_seconds(impact->unserved).chars);
     if (!impact->knows_writes) {
         text_append(out, "discarded writes unknown (not in this trace)");
         return;
@@ -105,6 +127,8 @@ void impact_append(const ClientImpact *impact, Text *out)
     text_append(out, "%" PRIu64 " write%s discarded", impact->discarded,
                 impact->discarded == 1 ? "" : "s");
     if (impact->at_risk > 0) text_append(out, ", %" PRIu64 " at risk", impact->at_risk);
+    append_keys(impact->lost_keys, "lost", out);
+    append_keys(impact->keys_at_risk, "at risk", out);
 }
 
 void impact_add_json(const ClientImpact *impact, cJSON *object)
@@ -115,7 +139,12 @@ void impact_add_json(const ClientImpact *impact, cJSON *object)
         cJSON_AddBoolToObject(object, "outage_open", impact->is_open);
         cJSON_AddNumberToObject(object, "operations_failed", (double)impact->failed);
     }
+    if (impact->unserved > 0)
+        cJSON_AddNumberToObject(object, "unserved_s", (double)(impact->unserved / SIM_US) / 1e6);
     if (!impact->knows_writes) return;
     cJSON_AddNumberToObject(object, "discarded", (double)impact->discarded);
     cJSON_AddNumberToObject(object, "at_risk", (double)impact->at_risk);
+    if (!impact->knows_keys) return;
+    cJSON_AddNumberToObject(object, "lost_keys", (double)impact->lost_keys);
+    cJSON_AddNumberToObject(object, "keys_at_risk", (double)impact->keys_at_risk);
 }

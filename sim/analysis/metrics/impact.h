@@ -9,10 +9,12 @@ typedef struct ClientImpact {
     SimSpan outage;
     uint64_t failed, requests;
     uint64_t pending; /* requests counted as failed that still wait, and could yet succeed */
-    uint64_t discarded, at_risk;
+    uint64_t discarded, at_risk, lost_keys, keys_at_risk;
+    SimSpan unserved;  /* set only by impact_read_unserved */
     bool has_requests; /* a workload or a real client has sent requests */
     bool is_open;      /* the outage has not ended */
     bool knows_writes; /* the trace records which acknowledged writes are lost or may be */
+    bool knows_keys;   /* it records the same for keys */
 } ClientImpact;
 
 /* Returns the impact on all clients up to `until`, which must be SIM_TIME_NEVER if `metrics` keeps only totals. */
@@ -22,13 +24,15 @@ ClientImpact impact_of(const Metrics *metrics, SimTime until);
  * because a Metrics that keeps only totals does not know it. */
 ClientImpact impact_since(const Metrics *metrics, SimTime since, uint64_t failed_before);
 ClientImpact impact_of_trace(const Trace *trace, SimTime until);
+/* For a run without requests, reads the trace for the time up to `until` in which slots had no working primary. */
+void impact_read_unserved(ClientImpact *impact, const Trace *trace, SimTime until);
 
-/* Returns whether there is anything to report: clients have sent requests, or writes are lost or may be. */
+/* Returns whether there is anything to report: requests, unserved slots, or writes or keys that are lost or may be. */
 bool impact_exists(const ClientImpact *impact);
 
 /* Appends a line such as "outage 7.1 s; 270 of 10000 requests failed; 12 writes discarded". */
 void impact_append(const ClientImpact *impact, Text *out);
-/* Adds the outage, failed requests and lost writes, if the trace has them, to a JSON object, as a sweep names them. */
+/* Adds the outage, failed requests and losses, if the trace has them, to a JSON object, as a sweep names them. */
 struct cJSON;
 void impact_add_json(const ClientImpact *impact, struct cJSON *object);
 

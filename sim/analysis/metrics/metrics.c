@@ -429,6 +429,7 @@ void metrics_settle(Metrics *measure, const Trace *trace)
     bool has_grown = measure->seq > measure->pending_seq || end != measure->end;
     measure->level = trace_header(trace)->level;
     measure->has_discards = trace_has_observations(trace);
+    measure->has_lost_keys = trace_has_reasons(trace);
     measure->end = end;
     measure->pending_seq = measure->seq;
     if (has_grown) pending_read(measure, trace);

@@ -94,7 +94,7 @@ struct Metrics {
     uint64_t *totals;
     SimTime end;
     uint8_t level;
-    bool has_clients, has_discards, has_reads, expects_reads;
+    bool has_clients, has_discards, has_lost_keys, has_reads, expects_reads;
     bool lists_pending; /* the trace lists the workloads' unanswered requests; old ones do not */
     bool is_limited;
     uint64_t only[BITSET_WORDS_HOSTS]; /* if is_limited, the hosts whose records count */

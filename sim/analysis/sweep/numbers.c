@@ -128,7 +128,8 @@ static void add_impact(RunNumbers *numbers, const Metrics *measure, const Trace 
     UnservedSlots unserved = {0};
     ClientImpact impact = impact_of(measure, SIM_TIME_NEVER);
     unserved_read(&unserved, trace);
-    add_measure(numbers, "unserved_s", (double)(unserved_total(&unserved) / SIM_US) / 1e6);
+    add_measure(numbers, "unserved_s",
+                (double)(unserved_total(&unserved, SIM_TIME_NEVER) / SIM_US) / 1e6);
     unserved_deinit(&unserved);
     if (impact.has_requests) {
         add_measure(numbers, "outage_s", (double)impact.outage / 1e9);
@@ -137,6 +138,9 @@ static void add_impact(RunNumbers *numbers, const Metrics *measure, const Trace 
     if (!impact.knows_writes) return;
     add_measure(numbers, "discarded", (double)impact.discarded);
     add_measure(numbers, "at_risk", (double)impact.at_risk);
+    if (!impact.knows_keys) return;
+    add_measure(numbers, "lost_keys", (double)impact.lost_keys);
+    add_measure(numbers, "keys_at_risk", (double)impact.keys_at_risk);
 }
 
 Outcome numbers_read(RunNumbers *numbers, const Trace *trace, const RunEnd *end)
@@ -173,30 +177,12 @@ void numbers_deinit(RunNumbers *numbers)
 
 bool numbers_is_measure(const char *name)
 {
-    static const char *const names[] = {"failover",
-                                        "failovers",
-                                        "down",
-                                        "simulated",
-                                        "events",
-                                        "bus_bytes",
-                                        "held",
-                                        "failed",
-                                        "broken",
-                                        "operations",
-                                        "operations_failed",
-                                        "operations_pending",
-                                        "p50_ms",
-                                        "p99_ms",
-                                        "without_service_s",
-                                        "lag_ms",
-                                        "moved",
-                                        "asked",
-                                        "lost",
-                                        "unserved_s",
-                                        "outage_s",
-                                        "outage_open",
-                                        "discarded",
-                                        "at_risk"};
+    /* clang-format off */
+    static const char *const names[] = {
+        "failover", "failovers", "down", "simulated", "events", "bus_bytes", "held", "failed", "broken", "operations",
+        "operations_failed", "operations_pending", "p50_ms", "p99_ms", "without_service_s", "lag_ms", "moved", "asked",
+        "lost", "unserved_s", "outage_s", "outage_open", "discarded", "at_risk", "lost_keys", "keys_at_risk"};
+    /* clang-format on */
     for (size_t i = 0; i < ARRAY_LENGTH(names); i++)
         if (strcmp(names[i], name) == 0) return true;
     return false;

@@ -134,5 +134,5 @@ wants 0 run "$work/partial.lua" --story
 prints "n3 restarted empty and kept" "$work/out"
 wants 1 explain "$work/partial.lua"
 prints "is not healthy" "$work/out"
-prints "Cause: stranded-keys (n3, n4)" "$work/out"
+prints "Cause: stranded-keys (n4)" "$work/out"
 wants 0 explain "$work/partial.lua" --at 500ms

@@ -1,7 +1,6 @@
 /* test_diagnosis.c -- the causes, impact and outlook of the states in diagnosis_states.def, from the
  * simulator and from its trace (sim/analysis/diagnosis). DIAGNOSIS_SHOW=1 prints the sentences. */
 #include "sim/analysis/diagnosis/diagnosis.h"
-#include "sim/analysis/episodes/episodes.h"
 #include "sim/world/query/service.h"
 #include "tests/support/script_run.h"
 
@@ -115,12 +114,10 @@ static void check_state(const State *state, Profile profile)
     const Trace *trace = sim_trace(sim);
     Diagnosis diagnosis = {0};
     diagnose_trace(&diagnosis, trace, trace_count(trace), sim_now(sim), NULL);
-    episodes_add_causes(&diagnosis, trace, trace_count(trace), NULL);
     check(state, profile, "trace", &diagnosis, sim);
     uint64_t hash = trace_hash(trace);
     diagnose_sim(&diagnosis, sim, NULL);
     CU_ASSERT_EQUAL(trace_hash(trace), hash);
-    episodes_add_causes(&diagnosis, trace, trace_count(trace), NULL);
     check(state, profile, "simulator", &diagnosis, sim);
 
     if (getenv("DIAGNOSIS_SHOW")) printf("%s: %s\n", profile_name(profile), state->lua);

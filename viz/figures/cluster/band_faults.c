@@ -123,7 +123,7 @@ static void add_conditions(Bands *self)
         if (self->sides.items[0].without_quorum == 1 && self->shards.count > BAND_FEW)
             add_condition(self, member->look.host, BADGE_LINK, bands_reach_text(self, member));
         add_condition(self, member->look.host,
-                      bands_has_lost_keys(self, member) ? BADGE_LOSS : BADGE_NONE,
+                      bands_has_lost_keys(member) ? BADGE_LOSS : BADGE_NONE,
                       bands_keys_text(self, member));
         if (member->lost > 0) add_condition(self, member->look.host, BADGE_LOSS, loss);
     }

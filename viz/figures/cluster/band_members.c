@@ -272,6 +272,22 @@ static void place_writes(Bands *self, Member *writer)
     holder->at_risk += at_risk;
 }
 
+/* Finds the replicas that have the keys of a primary that restarted empty, or have lost them during this beat. */
+static void read_last_copies(Bands *self, const Member *primary)
+{
+    Stretch beat = {self->input->begin.time, self->model->time + 1};
+    for (uint32_t i = 0; i < self->members.count; i++) {
+        Member *replica = &self->members.items[i];
+        HostId host = replica->look.host;
+        if (replica == primary || replica->shard != primary->shard || replica->look.is_down)
+            continue;
+        if (self->model->state.hosts.items[host].observed.lost_keys > 0)
+            replica->lost_keys = discards_within(&self->input->index->facts->lost_keys, host, beat);
+        if (replica->lost_keys + self->model->state.hosts.items[host].observed.keys_at_risk > 0)
+            replica->emptied = primary->emptied;
+    }
+}
+
 static void read_data(Bands *self)
 {
     const RunFacts *facts = self->input->index->facts;
@@ -281,11 +297,8 @@ static void read_data(Bands *self)
         if (facts && !self->model->is_belief && !self->input->is_question &&
             member->look.role == NODE_OWNS_SLOTS && !member->is_replaced)
             member->emptied = empty_restarts_last(&facts->empty_restarts, member->look.host, seq);
-        const EmptyRestart *restart = member->emptied;
-        Member *replica = restart ? bands_member(self, restart->replica) : NULL;
-        if (replica && replica->shard == member->shard && !replica->look.is_down &&
-            restart->end_seq >= self->input->begin.seq)
-            replica->emptied = restart;
+        if (member->emptied && member->emptied->host == member->look.host)
+            read_last_copies(self, member);
         place_writes(self, member);
     }
 }
@@ -348,7 +361,7 @@ static Badge badge_of(const Bands *self, const Member *member, RequestResult res
     if (member->predecessor != HOST_NONE) return BADGE_PROMOTED;
     if (member->is_singled_out) return BADGE_LINK;
     if (result == RESULT_CLUSTERDOWN) return BADGE_REFUSING;
-    if (member->lost > 0 || bands_has_lost_keys(self, member)) return BADGE_LOSS;
+    if (member->lost > 0 || bands_has_lost_keys(member)) return BADGE_LOSS;
     return member->flag && self->model->is_belief ? BADGE_SUSPECTED : BADGE_NONE;
 }
 

@@ -66,15 +66,16 @@ FigureText bands_keys_text(const Bands *self, const Member *member)
 {
     const EmptyRestart *restart = member->emptied;
     if (!restart) return (FigureText){""};
-    bool is_primary = restart->host == member->look.host,
-         is_over = restart->end_seq <= self->model->state.seq;
-    uint32_t count = is_primary || is_over ? restart->keys : restart->replica_keys;
-    FigureText keys = bands_text("%s key%s", count_text(count).chars, plural_s(count));
-    return bands_text("%s %s",
-                      is_over      ? "lost"
-                      : is_primary ? "kept 0 of"
-                                   : "last copy:",
-                      keys.chars);
+    uint64_t count = self->model->state.hosts.items[member->look.host].observed.keys_at_risk;
+    const char *label = "last copy:";
+    if (restart->host == member->look.host) {
+        count = restart->keys;
+        label = "kept 0 of";
+    } else if (member->lost_keys > 0) {
+        count = member->lost_keys;
+        label = "lost";
+    }
+    return bands_text("%s %s key%s", label, count_text(count).chars, plural_s(count));
 }
 
 /* --- what to say --- */
@@ -126,8 +127,7 @@ static void add_harm(const Bands *self, const Member *member, Remarks *remarks)
     uint64_t at_risk = member->at_risk;
     CountText lost = count_text(member->lost), risked = count_text(at_risk);
     if (member->look.is_down) add(remarks, exit_remark(self, member));
-    add(remarks,
-        (Remark){bands_keys_text(self, member), .is_harm = bands_has_lost_keys(self, member)});
+    add(remarks, (Remark){bands_keys_text(self, member), .is_harm = bands_has_lost_keys(member)});
     if (member->lost > 0)
         add(remarks, (Remark){bands_text("%s write%s lost", lost.chars, plural_s(member->lost)),
                               bands_text("%s lost", lost.chars), .is_harm = true});

@@ -32,10 +32,11 @@ typedef struct Member {
     const NetRuleState *slow_link;
     /* The restart without data of this node, or of its primary if this node had the last copy of the data; or NULL. */
     const EmptyRestart *emptied;
-    uint64_t at_risk; /* acknowledged writes of which this node has the last copy */
-    uint32_t reached; /* how many voters the node reaches, if lacks_quorum */
-    uint16_t flag;    /* FLAG_FAIL, FLAG_PFAIL or 0 */
-    uint64_t lost;    /* acknowledged writes that the node has lost */
+    uint64_t lost_keys; /* the keys whose last copy such a replica has lost during this beat */
+    uint64_t at_risk;   /* acknowledged writes of which this node has the last copy */
+    uint32_t reached;   /* how many voters the node reaches, if lacks_quorum */
+    uint16_t flag;      /* FLAG_FAIL, FLAG_PFAIL or 0 */
+    uint64_t lost;      /* acknowledged writes that the node has lost */
     bool is_affected, is_replaced, is_demoted, is_restarted;
     bool is_refusing;    /* the node refuses requests, even if its badge shows something else */
     bool lacks_quorum;   /* link cuts keep this voter from a quorum, although its side has one */
@@ -185,10 +186,9 @@ static inline Member *bands_member(const Bands *self, uint32_t host)
                : NULL;
 }
 
-static inline bool bands_has_lost_keys(const Bands *self, const Member *member)
+static inline bool bands_has_lost_keys(const Member *member)
 {
-    return member->emptied && (member->emptied->host == member->look.host ||
-                               member->emptied->end_seq <= self->model->state.seq);
+    return member->emptied && (member->emptied->host == member->look.host || member->lost_keys > 0);
 }
 
 /* Whether a fault or change affects the primary of some other shard, but not that of this one. */

@@ -38,6 +38,8 @@ static bool is_seconds(const SweepScreen *cloud)
                                          "outage_open",
                                          "discarded",
                                          "at_risk",
+                                         "lost_keys",
+                                         "keys_at_risk",
                                          "operations_pending"};
     const Series *measure = measure_of(cloud);
     for (size_t i = 0; i < ARRAY_LENGTH(others); i++) {

@@ -1,4 +1,4 @@
-/* end_card.c -- the result of a run: its outage, its lost writes, and the slots with a new owner. */
+/* end_card.c -- the result of a run: its outage, its lost writes and keys, and the slots with a new owner. */
 #include "viz/screens/walkthrough/parts.h"
 
 #include "sim/analysis/facts/availability.h"
@@ -87,27 +87,12 @@ static ResultCard outage_card(const ClientImpact *impact, const MotionSource *so
     return card;
 }
 
-static ResultCard loss_card(const RunResult *result)
+static ResultCard loss_card(const ClientImpact *impact)
 {
-    const ClientImpact *impact = &result->impact;
     ResultCard card = {
         "Lost writes",         "unknown",      {""}, "this trace does not record them",
         impact->discarded > 0, end_draw_losses};
     if (!impact->knows_writes) return card;
-    if (result->emptied_shards > 0) {
-        card.title = "Lost data";
-        PRINT(card.value, "%u shard%s", result->emptied_shards,
-              result->emptied_shards == 1 ? "" : "s");
-        PRINT(card.detail, "taken over without the keys");
-        card.is_harm = true;
-        return card;
-    }
-    if (result->emptied_slots > 0 && !card.is_harm) {
-        card = (ResultCard){.title = "Lost data", .value = "unknown", .is_harm = true};
-        PRINT(card.detail, "%s slot%s restarted empty", count_text(result->emptied_slots).chars,
-              result->emptied_slots == 1 ? "" : "s");
-        return card;
-    }
     PRINT(card.value, "%s",
           card.is_harm          ? count_text(impact->discarded).chars
           : impact->at_risk > 0 ? "none yet"
@@ -122,25 +107,34 @@ static ResultCard loss_card(const RunResult *result)
     return card;
 }
 
-/* Adds to the result card about lost writes the keys that were lost when nodes restarted empty. If there are any, they
- * become the card's main number, and the lost writes move to its second line. */
+/* Adds the keys to the result card about lost writes. If any are lost, they become the card's main number, and the lost
+ * writes move to its second line. */
 static void add_lost_keys(ResultCard *card, const ClientImpact *impact, const MotionSource *source)
 {
-    const EmptyRestarts *restarts = &source->index->facts->empty_restarts;
-    const EmptyRestart *last = empty_restarts_last(restarts, HOST_NONE, source->model->state.seq);
-    uint64_t keys = empty_restarts_lost_keys(restarts, source->model->state.seq);
+    uint64_t keys = impact->lost_keys;
     if (keys > 0) {
         card->title = "Lost data";
         card->is_harm = true;
         PRINT(card->value, "%s key%s", count_text(keys).chars, keys == 1 ? "" : "s");
         PRINT(card->detail, "and %s acknowledged write%s of this run",
               count_text(impact->discarded).chars, impact->discarded == 1 ? "" : "s");
-        if (impact->discarded == 0) PRINT(card->detail, "in a restart without data");
-    } else if (last && last->replica_keys > 0) {
-        if (!card->is_harm) PRINT(card->value, "none yet");
-        PRINT(card->aside[0], "%s", count_text(last->replica_keys).chars);
-        PRINT(card->aside[1], "keys at risk");
+        if (impact->discarded == 0)
+            PRINT(card->detail, "no copy of %s is left", keys == 1 ? "it" : "them");
     }
+    if (impact->keys_at_risk > 0) {
+        if (!card->is_harm) PRINT(card->value, "none yet");
+        PRINT(card->aside[0], "%s", count_text(impact->keys_at_risk).chars);
+        PRINT(card->aside[1], "key%s at risk", impact->keys_at_risk == 1 ? "" : "s");
+    }
+    if (impact->knows_keys || !impact->knows_writes) return;
+    const TraceState *state = &source->model->state;
+    const EmptyRestart *restart =
+        empty_restarts_last(&source->index->facts->empty_restarts, HOST_NONE, state->seq);
+    PRINT(card->aside[0], "unknown");
+    PRINT(card->aside[1], "lost keys");
+    if (!restart) return;
+    PRINT(card->detail, "%s restarted without its keys", state->hosts.items[restart->host].name);
+    card->is_harm = true;
 }
 
 static ResultCard owner_card(const RunResult *result)
@@ -173,7 +167,7 @@ static void read_cards(const WalkScreen *screen, ResultCard cards[CARD_COUNT])
 {
     RunResult result = episodes_result(screen->episodes);
     cards[0] = outage_card(&result.impact, &screen->lesson->source);
-    cards[1] = loss_card(&result);
+    cards[1] = loss_card(&result.impact);
     add_lost_keys(&cards[1], &result.impact, &screen->lesson->source);
     cards[2] = owner_card(&result);
 }

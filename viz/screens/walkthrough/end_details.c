@@ -98,18 +98,6 @@ static void draw_loss(Diagram *diagram, DetailRow row, uint64_t lost, uint64_t u
     }
 }
 
-static uint64_t keys_lost_by(const MotionSource *source, HostId host)
-{
-    const EmptyRestarts *all = &source->index->facts->empty_restarts;
-    uint64_t keys = 0;
-    for (uint32_t i = 0; i < all->count; i++) {
-        EmptyRestarts one = {.items = &all->items[i], .count = 1};
-        if (one.items->host == host)
-            keys += empty_restarts_lost_keys(&one, source->model->state.seq);
-    }
-    return keys;
-}
-
 static uint64_t writes_lost_by(const Discards *discards, HostId host)
 {
     uint64_t count = 0;
@@ -118,21 +106,21 @@ static uint64_t writes_lost_by(const Discards *discards, HostId host)
     return count;
 }
 
-/* Draws a chart with one row for the node that has lost most data, and one for all other nodes. It counts keys if a
- * whole dataset was lost, and otherwise writes. */
+/* Draws a chart with one row for the node that has lost most data, and one for all other nodes. It counts keys if any
+ * were lost, and otherwise writes. */
 void end_draw_losses(Diagram *diagram, const WalkScreen *screen, Rect room)
 {
     const MotionSource *source = &screen->lesson->source;
     const Discards *discards = &source->index->facts->discards;
-    const EmptyRestarts *restarts = &source->index->facts->empty_restarts;
-    bool are_keys = empty_restarts_lost_keys(restarts, source->model->state.seq) > 0;
+    const Discards *keys = &source->index->facts->lost_keys;
+    bool are_keys = discards_within(keys, HOST_NONE, (Stretch){0, source->model->time + 1}) > 0;
     const char *noun = are_keys ? "key" : "write";
     uint64_t losses[2] = {0};
     HostId hosts[2] = {0};
     uint32_t nodes = 0;
     for (uint32_t host = 0; host < source->model->hosts.count; host++) {
-        uint64_t lost =
-            are_keys ? keys_lost_by(source, (HostId)host) : writes_lost_by(discards, (HostId)host);
+        uint64_t lost = are_keys ? source->model->state.hosts.items[host].observed.lost_keys
+                                 : writes_lost_by(discards, (HostId)host);
         if (lost == 0) continue;
         nodes++;
         hosts[1] = lost > losses[0] ? hosts[0] : (HostId)host;
@@ -142,8 +130,8 @@ void end_draw_losses(Diagram *diagram, const WalkScreen *screen, Rect room)
         losses[0] = lost;
     }
     if (nodes == 0) {
-        if (metrics_has_discards(source->index->measure) &&
-            !empty_restarts_last(restarts, HOST_NONE, source->model->state.seq) &&
+        if (trace_has_reasons(source->model->trace) &&
+            discards_at_risk(keys, source->model->time) == 0 &&
             discards_at_risk(discards, source->model->time) == 0)
             symbol_tick(diagram, rect_center(room), 44, diagram->colors.text3, 10);
         return;
@@ -160,7 +148,7 @@ void end_draw_losses(Diagram *diagram, const WalkScreen *screen, Rect room)
         if (i == 1 && nodes > 2)
             diagram_label(diagram, row.left, style, "on %u other nodes", nodes - 1);
         else
-            diagram_label(diagram, row.left, style, are_keys ? "all data of %s" : "on %s",
+            diagram_label(diagram, row.left, style, are_keys ? "last copy on %s" : "on %s",
                           source->model->state.hosts.items[hosts[i]].name);
         draw_loss(diagram, row, losses[i], unit, noun);
     }

@@ -42,6 +42,7 @@ void find_slot_causes(Findings *findings);
 bool some_table_has_gap(const Survey *survey);
 void find_network_causes(Findings *findings);
 void find_node_causes(Findings *findings);
+void find_stranded_keys(Findings *findings);
 /* Adds causes for the hosts that do not run. The bit set `needed` has the hosts whose absence clients notice. */
 void find_downtimes(Findings *findings, const uint64_t *hosts, const uint64_t *needed);
 /* Adds causes for the nodes that pasted node lists show as not answering. `needed` has those that clients need. */

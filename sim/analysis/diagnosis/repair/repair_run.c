@@ -78,6 +78,9 @@ static bool is_served(const Diagnosis *diagnosis)
 static bool looks_repaired(Search *search)
 {
     diagnose_sim(&search->now, search->trial.sim, search->trial.hosts);
+    /* Stranded keys have no remedy, so they must not make the repair of another cause fail. */
+    if (search->now.causes.count == 1 && diagnosis_has(&search->now, CAUSE_STRANDED_KEYS))
+        return is_served(&search->now);
     if (search->must_be_healthy && !search->has_fenced) return diagnosis_is_healthy(&search->now);
     return is_served(&search->now) && !search->now.is_at_risk && !search->now.has_misleading_owner;
 }
