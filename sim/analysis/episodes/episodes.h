@@ -59,9 +59,7 @@ typedef struct RunResult {
     uint32_t new_owner_slots, failovers, migrated_slots;
     uint64_t migrated_keys;
     SimSpan migration_time;
-    uint32_t emptied_slots;  /* slots kept by a replaced primary that restarted without keys */
     uint32_t handovers;      /* how many of the failovers were planned */
-    uint32_t emptied_shards; /* shards taken over by a replica that lacked their keys */
     bool knows_owners; /* false for a trace of level 0, which records no failovers or owners */
 } RunResult;
 

@@ -1,7 +1,6 @@
 /* test_diagnosis.c -- the causes, impact and outlook of the states in diagnosis_states.def, from the
  * simulator and from its trace (sim/analysis/diagnosis). DIAGNOSIS_SHOW=1 prints the sentences. */
 #include "sim/analysis/diagnosis/diagnosis.h"
-#include "sim/analysis/episodes/episodes.h"
 #include "sim/analysis/facts/run_facts.h"
 #include "sim/trace/record.h"
 #include "sim/world/query/service.h"

@@ -53,6 +53,7 @@ static RecordedCause find_same(CauseQuery *query, const Cause *cause)
         found = recorded_find(query, WHY_NO_FAILOVER);
         if (found.form == RECORDED_VOTERS_STOPPED) return found;
     }
+    if (cause->kind == CAUSE_REJOIN_DELAY) return recorded_find(query, WHY_REFUSING);
     for (uint32_t question = 0; question < WHY_COUNT; question++) {
         found = recorded_find(query, (CauseQuestion)question);
         if (found.form != RECORDED_NONE && recorded_row(found.form)->kind == cause->kind)
@@ -67,7 +68,8 @@ static void attach(CauseQuery *query, Cause *cause)
     if (cause->recorded.form == RECORDED_NONE) return;
     CauseKind kind = recorded_row(cause->recorded.form)->kind;
     set_texts(cause, query->state, kind != cause->kind);
-    if (kind != cause->kind) set_hosts(cause, query->state->hosts.count);
+    if (cause->recorded.form != RECORDED_VOTERS_STOPPED || kind == cause->kind) return;
+    set_hosts(cause, query->state->hosts.count);
     cause->kind = kind;
 }
 

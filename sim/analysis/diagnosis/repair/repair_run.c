@@ -76,6 +76,9 @@ static bool looks_repaired(Search *search)
     input_of_sim(&input, search->trial.sim);
     if (search->fails_operation) input.operations = 0;
     diagnose_input(&search->now, &input, search->trial.hosts);
+    /* Stranded keys have no remedy, so they must not make the repair of another cause fail. */
+    if (search->now.causes.count == 1 && diagnosis_has(&search->now, CAUSE_STRANDED_KEYS))
+        return diagnosis_is_served(&search->now);
     if (search->must_be_healthy && !search->has_fenced) return diagnosis_is_healthy(&search->now);
     return diagnosis_is_served(&search->now) && !search->now.is_at_risk &&
            !search->now.has_misleading_owner;
