@@ -18,7 +18,11 @@ function registry.Cluster.methods.explain(self, options)
   diagnosis.time, diagnosis.recovers_in = span(diagnosis.time), span(diagnosis.recovers_in)
   for _, cause in ipairs(diagnosis.causes) do
     cause.nodes = tables.map(cause.nodes, host)
-    object.strict(cause, "a cause", { defect = true, defect_text = true })
+    object.strict(cause, "a cause", { reason_id = true, defect = true, defect_text = true })
+  end
+  for _, reason in ipairs(diagnosis.reasons) do
+    reason.nodes = tables.map(reason.nodes, host)
+    object.strict(reason, "a reason")
   end
   local quorum = diagnosis.quorum
   if quorum then

@@ -908,8 +908,16 @@ function Cluster:disagreement() end
 ---@field nodes (Node|Client)[] the subject first
 ---@field decisive boolean requests fail because of it, or it prevents or delays a recovery
 ---@field text string
+---@field short string one sentence
+---@field reason_id? string the recorded reason from which `short` comes
 ---@field defect? string a known defect that has led to it or endangers its repair, such as "lost-slot"
 ---@field defect_text? string the evidence for that defect
+
+---@class RecordedReason
+---@field reason_id string such as "failed-owner"
+---@field nodes (Node|Client)[] the subjects first
+---@field short string the sentence that a caption shows
+---@field text string
 
 ---@class Quorum
 ---@field needed integer
@@ -937,6 +945,7 @@ function Cluster:disagreement() end
 ---@field impact "none"|"degraded"|"down"
 ---@field clients string what clients experience
 ---@field causes Cause[] the most important first
+---@field reasons RecordedReason[] what else the nodes report
 ---@field quorum? Quorum if the number of voters matters
 ---@field outlook "healthy"|"recovers"|"stays"|"unknown"
 ---@field outlook_source "branch"|"model"|"state" a branch that ran on, an estimate, or a healthy state in which nothing is pending

@@ -246,13 +246,22 @@ static void add_hosts(cJSON *object, const char *name, const Hosts *hosts, const
         cJSON_AddItemToArray(array, cJSON_CreateString(names[hosts->items[i]]));
 }
 
+/* Adds the fields that a cause and a recorded reason have in common. */
+static void add_reason(cJSON *object, const Cause *cause, const char *const *names)
+{
+    if (cause->recorded.form != RECORDED_NONE)
+        cJSON_AddStringToObject(object, "reason_id", recorded_id(cause->recorded.form));
+    add_hosts(object, "nodes", &cause->hosts, names);
+    explanation_add_prose(object, "short", &cause->brief);
+    explanation_add_prose(object, "text", &cause->text);
+}
+
 static void add_cause(cJSON *object, const Cause *cause, const char *const *names)
 {
     cJSON_AddStringToObject(object, "id", cause_id(cause->kind));
     cJSON_AddStringToObject(object, "rule", cause_rule(cause->kind));
-    add_hosts(object, "nodes", &cause->hosts, names);
     cJSON_AddBoolToObject(object, "decisive", cause->is_decisive);
-    explanation_add_prose(object, "text", &cause->text);
+    add_reason(object, cause, names);
     if (cause->defect == DEFECT_NONE) return;
     cJSON_AddStringToObject(object, "defect", defect_id(cause->defect));
     explanation_add_prose(object, "defect_text", &cause->defect_text);
@@ -292,6 +301,9 @@ void explanation_add_diagnosis(cJSON *object, const Diagnosis *diagnosis, const 
     cJSON *causes = cJSON_AddArrayToObject(object, "causes");
     for (uint32_t i = 0; i < diagnosis->causes.count; i++)
         add_cause(add_element(causes), &diagnosis->causes.items[i], names);
+    cJSON *reasons = cJSON_AddArrayToObject(object, "reasons");
+    for (uint32_t i = 0; i < diagnosis->reasons.count; i++)
+        add_reason(add_element(reasons), &diagnosis->reasons.items[i], names);
     if (diagnosis->quorum.needed > 0)
         add_quorum(cJSON_AddObjectToObject(object, "quorum"), &diagnosis->quorum, names);
     cJSON_AddStringToObject(object, "outlook", outlook_id(diagnosis->outlook));

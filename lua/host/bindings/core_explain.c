@@ -25,17 +25,26 @@ static void set_hosts(lua_State *L, const char *name, const Hosts *hosts)
     lua_setfield(L, -2, name);
 }
 
+/* Pushes a table with the fields that a cause and a recorded reason have in common. */
+static void push_recorded(lua_State *L, const Cause *cause)
+{
+    lua_newtable(L);
+    if (cause->recorded.form != RECORDED_NONE)
+        host_set_text(L, "reason_id", recorded_id(cause->recorded.form));
+    host_set_text(L, "short", text_chars(&cause->brief));
+    host_set_text(L, "text", text_chars(&cause->text));
+    set_hosts(L, "nodes", &cause->hosts);
+}
+
 static void set_causes(lua_State *L, const Diagnosis *diagnosis)
 {
     lua_newtable(L);
     for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
         const Cause *cause = &diagnosis->causes.items[i];
-        lua_newtable(L);
+        push_recorded(L, cause);
         host_set_text(L, "id", cause_id(cause->kind));
         host_set_text(L, "rule", cause_rule(cause->kind));
-        host_set_text(L, "text", text_chars(&cause->text));
         set_boolean(L, "decisive", cause->is_decisive);
-        set_hosts(L, "nodes", &cause->hosts);
         if (cause->defect != DEFECT_NONE) {
             host_set_text(L, "defect", defect_id(cause->defect));
             host_set_text(L, "defect_text", text_chars(&cause->defect_text));
@@ -43,6 +52,12 @@ static void set_causes(lua_State *L, const Diagnosis *diagnosis)
         lua_rawseti(L, -2, i + 1);
     }
     lua_setfield(L, -2, "causes");
+    lua_newtable(L);
+    for (uint32_t i = 0; i < diagnosis->reasons.count; i++) {
+        push_recorded(L, &diagnosis->reasons.items[i]);
+        lua_rawseti(L, -2, i + 1);
+    }
+    lua_setfield(L, -2, "reasons");
 }
 
 static void set_quorum(lua_State *L, const Quorum *quorum)

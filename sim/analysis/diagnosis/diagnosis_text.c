@@ -142,6 +142,10 @@ void diagnosis_text_write_state(DiagnosisText *layout, const Diagnosis *diagnosi
     add_line(layout, DIAGNOSIS_HEADING, "", "Why");
     for (uint32_t i = 0; i < diagnosis->causes.count; i++)
         add_cause(layout, i, &diagnosis->causes.items[i], names);
+    if (diagnosis->reasons.count > 0)
+        add_line(layout, DIAGNOSIS_HEADING, "", "What the nodes report");
+    for (uint32_t i = 0; i < diagnosis->reasons.count; i++)
+        add_item(layout, i, &diagnosis->reasons.items[i].text);
 
     add_line(layout, DIAGNOSIS_HEADING, "", "Whether it recovers");
     add_line(layout, DIAGNOSIS_PROSE, MARGIN, text_chars(&diagnosis->forecast));

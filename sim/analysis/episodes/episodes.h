@@ -59,8 +59,8 @@ typedef struct RunResult {
     uint32_t new_owner_slots, failovers, migrated_slots;
     uint64_t migrated_keys;
     SimSpan migration_time;
-    uint32_t handovers;      /* how many of the failovers were planned */
-    bool knows_owners; /* false for a trace of level 0, which records no failovers or owners */
+    uint32_t handovers; /* how many of the failovers were planned */
+    bool knows_owners;  /* false for a trace of level 0, which records no failovers or owners */
 } RunResult;
 
 static inline bool moment_is_after(Moment a, Moment b)

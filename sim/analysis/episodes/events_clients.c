@@ -148,7 +148,8 @@ static RecordedCause select_cause(Episodes *self)
 {
     Diagnosis diagnosis = {0};
     RecordedCause found = {.form = RECORDED_NONE};
-    RunFacts *facts = (RunFacts *)(uintptr_t)self->facts; /* the diagnosis advances its reader of commands */
+    RunFacts *facts =
+        (RunFacts *)(uintptr_t)self->facts; /* the diagnosis advances its reader of commands */
     diagnose_facts(&diagnosis, self->trace, facts, &self->state, self->now.time, NULL);
     for (uint32_t i = 0; i < diagnosis.causes.count && found.form == RECORDED_NONE; i++) {
         const Cause *cause = &diagnosis.causes.items[i];

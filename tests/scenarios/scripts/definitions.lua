@@ -162,7 +162,8 @@ c:reconcile(function(view) expect_result("ReconcileView", view) end)
 for _, primary in ipairs(c:primaries()) do primary:kill() end
 wait "30s"
 local diagnosis = c:explain()
-for name, result in pairs { Diagnosis = diagnosis, Cause = diagnosis.causes[1], Quorum = diagnosis.quorum, Repair = diagnosis.repairs[1],
+for name, result in pairs { Diagnosis = diagnosis, Cause = diagnosis.causes[1], RecordedReason = diagnosis.reasons[1],
+  Quorum = diagnosis.quorum, Repair = diagnosis.repairs[1],
   RepairStep = diagnosis.repairs[1].steps[1] } do
   expect_result(name, result)
 end

@@ -359,6 +359,13 @@ static void the_manual_lists_the_causes(void)
         free(protocol);
     }
     CU_ASSERT(at && !strstr(at + 1, "\n| `"));
+    const char *reasons = manual ? strstr(manual, "\n## Recorded reasons\n") : NULL;
+    for (int form = RECORDED_NONE + 1; form < RECORDED_COUNT; form++) {
+        char id[48];
+        snprintf(id, sizeof(id), " `%s`", recorded_id((CauseForm)form));
+        at = reasons ? strstr(reasons, id) : NULL;
+        CU_ASSERT(at && at < strstr(reasons, "\n## Causes\n"));
+    }
     free(manual);
 }
 

@@ -44,3 +44,12 @@ expect(c[1]:reasons().block.id == "migrate" and c[1]:reasons().block.peer == c[3
 expect(blocked.outlook == "stays" and blocked.outlook_source == "branch", "%s", blocked.forecast)
 expect(tostring(blocked):find("Later: %*" .. c[3].name .. "%* is marked FAIL and has no replica"), "the cause that arises later is named")
 expect(not wait_until(function() return serves(c) end, "100s"), "the cluster stays down")
+
+-- A diagnosis has the sentences of the captions: as the short form of a cause, or among the reasons.
+local r = new_cluster("r", { primaries = 3, node_timeout = "2s" })
+r:replicas_of(r[1])[1]:freeze()
+r[1]:kill()
+wait "6s"
+local stuck = r:explain { repairs = false }
+expect(stuck.causes[1].id == "no-replica" and stuck.causes[1].reason_id == "replica-unavailable", "%s", stuck.causes[1].short)
+expect(stuck.reasons[1].reason_id == "failed-owner" and stuck.reasons[1].nodes[1]:state() == "fail", "%s", stuck.reasons[1].short)
