@@ -130,7 +130,6 @@ static void check_state(const State *state, Profile profile)
     Diagnosis ahead = {0};
     diagnose_ahead(&ahead, sim, NULL, BRANCH_BUDGET);
     CU_ASSERT_EQUAL(trace_hash(trace), hash);
-    episodes_add_causes(&ahead, trace, trace_count(trace), NULL);
     if (state->outlook != OUTLOOK_UNKNOWN) check(state, profile, "branch", &ahead, sim);
     check_sentence(&ahead.forecast);
     diagnosis_deinit(&ahead);
