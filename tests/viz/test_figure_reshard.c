@@ -160,11 +160,15 @@ static void each_member_of_a_group_gets_its_own_arrow(void)
     play_close(&play);
 }
 
+/* Counts the slots whose import has ended, which it does when the target takes the slot. */
 static uint32_t recorded_moves(const Play *play, uint64_t until)
 {
-    return records_between(&play->index.records, TRACE_OPERATION_MOVED, play->slides.plan.seq,
-                           until)
-        .count;
+    Records closed =
+        records_between(&play->index.records, TRACE_SLOT_CLOSED, play->slides.plan.seq, until);
+    TraceRecord record;
+    uint32_t count = 0;
+    while (records_take_first(&closed, &record)) count += record.u.SLOT_CLOSED.importing;
+    return count;
 }
 
 static void check_objects(const Play *play, Rect frame)

@@ -246,8 +246,7 @@ static void lanes_replace_the_cluster_while_slots_move(void)
         " .. '--cluster-from all --cluster-to ' .. c.n3:id(), { background = true }) "
         "wait '20ms' mark() wait '5s' mark()");
     const Diagram *still = next(&play);
-    uint32_t moved =
-        records_between(&play.index.records, TRACE_OPERATION_MOVED, 0, play.model.state.seq).count;
+    uint32_t moved = play.model.hosts.items[2].slot_count - 5461U;
     snprintf(text, sizeof(text), "%u of 200 slots moved", moved);
     CU_ASSERT(moved > 0 && moved < 200);
     CU_ASSERT(has_label(still, HOST_NONE, text));

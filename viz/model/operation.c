@@ -124,13 +124,13 @@ static void add_move(Model *model, const MovedSlot *move)
     OperationPart *part = need_part(operation, move->from, move->to);
     part->moved++;
     operation->moved++;
-    operation->keys += move->keys;
+    operation->keys += moved_slot_keys(move, model->state.seq);
     operation->last_moved = move->time;
     bitset_add(operation->moved_slots, move->slot);
     if (move->time + SIM_SEC <= model->time) return;
     bitset_add(operation->recent_slots, move->slot);
     operation->recent++;
-    operation->recent_keys += move->keys;
+    operation->recent_keys += moved_slot_keys(move, model->state.seq);
 }
 
 /* Are slots open that it was about to move? Then its traces are still there. */

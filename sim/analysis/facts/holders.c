@@ -100,6 +100,7 @@ static void add_copies(WriteHolders *holders, const RunFacts *facts, const Trace
  * since each successor was promoted later than the one before it. */
 WriteHolders holders_find(const RunFacts *facts, const TraceState *state, HostId writer)
 {
+    writer = migrations_endangered_host(&facts->migrations, state, writer);
     WriteHolders holders = {.primary = writer, .first = HOST_NONE};
     for (;;) {
         HostId successor = successor_of(&facts->failovers, holders.primary, state->seq);

@@ -1,6 +1,7 @@
 /* migration_progress.c -- the progress of a migration at a moment (migrations.h). */
 #include "sim/analysis/facts/migrations.h"
 
+#include "sim/analysis/facts/slot_request.h"
 #include "sim/base/bitset.h"
 
 MigrationStatus migration_status(const SlotMigration *migration, Moment at)
@@ -48,7 +49,7 @@ static void balance_pairs(MigrationProgress *progress, bool keeps_target)
 
 /* Fills in the planned and moved slots of each source-target pair, counting a slot for the pair that really moved it.
  * Each source keeps its planned total; if a slot outside the plan has moved, each target keeps its total instead. */
-static void add_moves(const SlotMigration *migration, MigrationProgress *progress)
+static void add_moves(const SlotMigration *migration, uint64_t seq, MigrationProgress *progress)
 {
     uint16_t planned_pair[SLOT_COUNT] = {0}; /* by slot: 1 + its index in progress->pairs, or 0 */
     uint32_t cursor = 0, kept = 0;
@@ -66,8 +67,8 @@ static void add_moves(const SlotMigration *migration, MigrationProgress *progres
         const MovedSlot *move = &migration->moves.items[i];
         PairProgress *pair = need_pair(progress, &cursor, move->from, move->to);
         pair->moved++;
-        pair->keys += move->keys;
-        progress->keys += move->keys;
+        pair->keys += moved_slot_keys(move, seq);
+        progress->keys += moved_slot_keys(move, seq);
         if (planned_pair[move->slot] == 0) continue;
         PairProgress *planned = &progress->pairs.items[planned_pair[move->slot] - 1];
         if (has_unplanned && planned->to != move->to) continue;
@@ -124,7 +125,7 @@ void migration_progress(const SlotMigration *migration, Moment at, MigrationProg
                                .moved = array_until(&migration->moves, at.seq),
                                .open_slot = SLOT_COUNT,
                                .pairs = out->pairs};
-    add_moves(migration, out);
+    add_moves(migration, at.seq, out);
     add_activity(migration, at.seq, out);
     count_hosts(out);
 }
@@ -132,4 +133,38 @@ void migration_progress(const SlotMigration *migration, Moment at, MigrationProg
 void migration_progress_deinit(MigrationProgress *progress)
 {
     array_deinit(NULL, &progress->pairs);
+}
+
+/* Returns whether the host is a primary that has run since `time`, and from which all live replicas get its writes. */
+static bool has_safe_data(const TraceState *state, HostId host, SimTime time)
+{
+    const HostState *primary = &state->hosts.items[host];
+    if (!state_runs_node(primary) || primary->since > time ||
+        service_claim(state, host) == SLOTS_EMPTY)
+        return false;
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        const HostState *replica = &state->hosts.items[i];
+        if (state_own_entry(state, (HostId)i)->primary == primary->node &&
+            (!state_runs_node(replica) || replica->repl != REPL_CONNECTED ||
+             !service_connects(state, (HostId)i, host)))
+            return false;
+    }
+    return true;
+}
+
+HostId migrations_endangered_host(const Migrations *migrations, const TraceState *state,
+                                  HostId writer)
+{
+    uint64_t seen[BITSET_WORDS_HOSTS] = {0};
+    for (uint32_t i = migrations->list.count; i-- > 0;) {
+        const SlotMigration *migration = &migrations->list.items[i];
+        for (uint32_t k = array_until(&migration->moves, state->seq); k-- > 0;) {
+            const MovedSlot *move = &migration->moves.items[k];
+            if (move->from != writer || bitset_has(seen, move->to)) continue;
+            bitset_add(seen, move->to);
+            if (!has_safe_data(state, move->to, move->time))
+                return has_safe_data(state, writer, move->time) ? move->to : writer;
+        }
+    }
+    return writer;
 }

@@ -117,8 +117,18 @@ static void take_plan(Migrations *migrations, uint32_t hosts, const TraceRecord 
     mem_free(NULL, words, (size_t)text.size + 1);
 }
 
-/* Counts a slot that an operation such as a reshard reports as moved. Atomic migrations and `--cluster fix` count when
- * the target takes the slot instead; `fix` also reports a move when it only returns keys to their owner. */
+/* Returns the last move of a slot if its operation has yet to report it, or else NULL. */
+static MovedSlot *find_unreported(const SlotMigration *migration, uint16_t slot)
+{
+    for (uint32_t i = migration->transfers.count > 0 ? migration->moves.count : 0; i-- > 0;) {
+        MovedSlot *move = &migration->moves.items[i];
+        if (move->slot == slot) return move->reported == UINT64_MAX ? move : NULL;
+    }
+    return NULL;
+}
+
+/* Reads the report of an operation, such as a reshard, on a moved slot. Only in a trace without open slots is that move
+ * new. `--cluster fix` has no plan and is ignored: it also reports a move when it only returns keys to their owner. */
 static void take_moved(Migrations *migrations, uint32_t hosts, const TraceRecord *record)
 {
     const TraceOPERATION_MOVED *moved = &record->u.OPERATION_MOVED;
@@ -126,8 +136,15 @@ static void take_moved(Migrations *migrations, uint32_t hosts, const TraceRecord
     if (!migration || migration->status != MIGRATION_RUNNING) return;
     if (migration->planned == 0 || migration->atomic.count > 0) return;
     if (moved->slot >= SLOT_COUNT || moved->from >= hosts || moved->to >= hosts) return;
-    MovedSlot move = {record->seq, record->time, moved->slot, moved->from, moved->to, moved->keys};
-    array_push(NULL, &migration->moves, move);
+    MovedSlot *move = find_unreported(migration, moved->slot);
+    if (!move) {
+        array_push(
+            NULL, &migration->moves,
+            ((MovedSlot){record->seq, record->time, moved->slot, moved->from, .to = moved->to}));
+        move = &migration->moves.items[migration->moves.count - 1];
+    }
+    move->keys = moved->keys;
+    move->reported = record->seq;
     if (migration->moves.count == migration->planned) end(migration, true, record);
 }
 
@@ -244,31 +261,6 @@ static bool claims(const TraceState *outline, HostId host, uint16_t slot)
            bitpool_has(outline->slots, state_belief(outline, host, node)->slots, slot);
 }
 
-/* Counts a slot as moved when the target takes it, unless an operation such as a reshard reports the move itself. */
-static void take_assigned(Migrations *migrations, const SlotTransfer *transfer,
-                          const TraceRecord *record)
-{
-    SlotMigration *migration = of_open_slot(migrations, transfer->slot);
-    if (migration->status != MIGRATION_RUNNING) migration = need_unplanned(migrations, record);
-    if (migration->planned > 0) return;
-    MovedSlot move = {record->seq,    record->time, transfer->slot,
-                      transfer->from, record->host, transfer->keys};
-    array_push(NULL, &migration->moves, move);
-    if (migration->open == 0 && is_series(migration)) end(migration, true, record);
-}
-
-static void take_closed(Migrations *migrations, const TraceState *outline,
-                        const TraceRecord *record)
-{
-    uint16_t slot = record->u.SLOT_CLOSED.slot;
-    SlotTransfer *transfer = open_transfer(migrations, slot);
-    if (!transfer) return;
-    if (record->u.SLOT_CLOSED.importing && claims(outline, record->host, slot))
-        take_assigned(migrations, transfer, record);
-    if (!has_mark(outline, transfer->from, slot) && !has_mark(outline, transfer->to, slot))
-        close_transfer(migrations, transfer, record);
-}
-
 static bool has_moved(const SlotMigration *migration, const SlotTransfer *transfer)
 {
     for (uint32_t i = migration ? migration->moves.count : 0;
@@ -279,9 +271,37 @@ static bool has_moved(const SlotMigration *migration, const SlotTransfer *transf
 
 static void add_transfer(SlotMigration *migration, SlotTransfer transfer, const TraceRecord *record)
 {
-    MovedSlot move = {record->seq,   record->time, transfer.slot,
-                      transfer.from, transfer.to,  transfer.keys};
+    MovedSlot move = {record->seq,
+                      record->time,
+                      transfer.slot,
+                      transfer.from,
+                      transfer.to,
+                      transfer.keys,
+                      .reported = migration->planned > 0 ? UINT64_MAX : 0};
     array_push(NULL, &migration->moves, move);
+}
+
+/* Counts a slot as moved when the target takes it. */
+static void take_assigned(Migrations *migrations, SlotTransfer transfer, const TraceRecord *record)
+{
+    SlotMigration *migration = of_open_slot(migrations, transfer.slot);
+    if (migration->planned > 0 && has_moved(migration, &transfer)) return;
+    if (migration->status != MIGRATION_RUNNING) migration = need_unplanned(migrations, record);
+    transfer.to = record->host;
+    add_transfer(migration, transfer, record);
+    if (migration->open == 0 && is_series(migration)) end(migration, true, record);
+}
+
+static void take_closed(Migrations *migrations, const TraceState *outline,
+                        const TraceRecord *record)
+{
+    uint16_t slot = record->u.SLOT_CLOSED.slot;
+    SlotTransfer *transfer = open_transfer(migrations, slot);
+    if (!transfer) return;
+    if (record->u.SLOT_CLOSED.importing && claims(outline, record->host, slot))
+        take_assigned(migrations, *transfer, record);
+    if (!has_mark(outline, transfer->from, slot) && !has_mark(outline, transfer->to, slot))
+        close_transfer(migrations, transfer, record);
 }
 
 /* Returns the primary that `host` replicates, as after a failover, or else `host` itself. */
@@ -311,16 +331,13 @@ static void take_fixed(Migrations *migrations, const TraceState *outline, const 
     }
 }
 
-/* Counts the last slot of a failed operation if the target has taken it. The operation can fail after that, while it
- * informs the other nodes. */
-static void take_last_slot(SlotMigration *migration, const TraceState *outline,
-                           const TraceRecord *record)
+/* Counts the keys of a slot that a failed operation has moved but not reported. It can fail while it informs the other
+ * nodes. */
+static void take_last_slot(const SlotMigration *migration, const TraceRecord *record)
 {
-    if (migration->status != MIGRATION_RUNNING || migration->transfers.count == 0) return;
-    SlotTransfer last = migration->transfers.items[migration->transfers.count - 1];
-    if (state_runs_node(&outline->hosts.items[last.to]) && claims(outline, last.to, last.slot) &&
-        !has_moved(migration, &last))
-        add_transfer(migration, last, record);
+    MovedSlot *last =
+        migration->moves.count > 0 ? &migration->moves.items[migration->moves.count - 1] : NULL;
+    if (last && last->reported == UINT64_MAX) last->reported = record->seq;
 }
 
 static void take_ended(Migrations *migrations, const TraceState *outline, const TraceRecord *record)
@@ -330,7 +347,7 @@ static void take_ended(Migrations *migrations, const TraceState *outline, const 
     if (!operation) return;
     if (operation == running_fix(migrations)) take_fixed(migrations, outline, record);
     SlotMigration *migration = migrations_of_operation(migrations, operation->seq);
-    if (migration && !record->u.OPERATION_ENDED.done) take_last_slot(migration, outline, record);
+    if (migration) take_last_slot(migration, record);
     if (migration) end(migration, record->u.OPERATION_ENDED.done, record);
     array_remove(&migrations->operations, (uint32_t)(operation - migrations->operations.items));
 }
@@ -366,7 +383,8 @@ static void plan_atomic(SlotMigration *migration, const AtomicEvent *event, cons
 
 static void move_atomic(SlotMigration *migration, const AtomicEvent *event, const uint64_t *slots)
 {
-    MovedSlot move = {event->seq, event->time, 0, event->source, event->target, event->keys};
+    MovedSlot move = {event->seq,    event->time,   0,
+                      event->source, event->target, .keys = event->keys};
     for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
          slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
         move.slot = (uint16_t)slot;

@@ -22,13 +22,21 @@ typedef struct PlannedRange {
     HostId from, to;
 } PlannedRange;
 
+/* A slot has moved as soon as its target has taken it. */
 typedef struct MovedSlot {
     uint64_t seq;
     SimTime time;
     uint16_t slot;
     HostId from, to;
     uint32_t keys; /* if several slots move atomically, the first entry counts the keys of all */
+    /* If an operation reports the keys after the move, the seq of that report, or UINT64_MAX until then; else 0. */
+    uint64_t reported;
 } MovedSlot;
+
+static inline uint32_t moved_slot_keys(const MovedSlot *move, uint64_t seq)
+{
+    return move->reported <= seq ? move->keys : 0;
+}
 
 /* The period from the first IMPORTING or MIGRATING mark on a slot until both marks are removed. */
 typedef struct SlotTransfer {
@@ -111,5 +119,10 @@ MigrationStatus migration_status(const SlotMigration *migration, Moment at);
 /* Replaces *out with the progress of the migration at the moment `at`. */
 void migration_progress(const SlotMigration *migration, Moment at, MigrationProgress *out);
 void migration_progress_deinit(MigrationProgress *progress);
+
+/* Returns the host whose fault endangers writes that `writer` has acknowledged. That is `writer`, unless its own data
+ * is safe and it has moved slots to a target whose data is not. */
+HostId migrations_endangered_host(const Migrations *migrations, const TraceState *state,
+                                  HostId writer);
 
 #endif

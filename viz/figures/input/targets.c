@@ -4,7 +4,7 @@
 /* Returns the highest number of a shard that has slots once all planned slot migrations are complete. */
 static uint16_t last_remaining_shard(const Model *model, const MigrationProgress *progress)
 {
-    uint32_t outgoing[HOSTS_MAX] = {0};
+    uint32_t outgoing[HOSTS_MAX] = {0}, owned[HOSTS_MAX] = {0};
     uint16_t last = 0;
     for (uint32_t i = 0; i < progress->pairs.count; i++) {
         const PairProgress *pair = &progress->pairs.items[i];
@@ -12,9 +12,12 @@ static uint16_t last_remaining_shard(const Model *model, const MigrationProgress
         if (pair->planned > pair->moved) outgoing[pair->from] += pair->planned - pair->moved;
         if (shard > last) last = shard;
     }
+    /* A source still claims a moved slot until it is informed, so its own count would be too high. */
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++)
+        if (model->holder_host[slot] != HOST_NONE) owned[model->holder_host[slot]]++;
     for (uint32_t host = 0; host < model->hosts.count; host++) {
         uint16_t shard = model_shard_of(model, host);
-        if (model->hosts.items[host].slot_count > outgoing[host] && shard > last) last = shard;
+        if (owned[host] > outgoing[host] && shard > last) last = shard;
     }
     return last;
 }
