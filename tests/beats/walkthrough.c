@@ -19,7 +19,7 @@ static void check_slide(Checker *checker, uint32_t step)
             app_resize(app, (int)windows[i].w, (int)windows[i].h, 1);
             walkthrough_go_to(app, step, true);
             app_frame(app, checker->metrics);
-            /* The cluster figure has its own checks. */
+            /* The cluster figure has its own checks, in bands.c and labels.c. */
             check_texts(checker, &app->lesson.screen.page.list, windows[i], TEXT_SIZE_DENSE);
             if (walk_screen_episode(&app->walk.screen)->kind == EPISODE_END ||
                 walk_screen_slot(&app->walk.screen))
@@ -71,8 +71,8 @@ static void check_requests(Checker *checker, const App *truncated)
     if (totals.served + totals.waiting + totals.failed != sent || drawn != sent)
         report(checker, "%s requests were sent, but the totals or the strip (%s) differ",
                count_text(sent).chars, count_text(drawn).chars);
-    if (totals.hanging > 0 &&
-        strstr(text_chars(&app->walk.screen.caption.effect), "Every request is served"))
+    const char *effect = text_chars(&app->walk.screen.caption.effect);
+    if (totals.hanging > 0 && strstr(effect, "none failed") && !strstr(effect, "waiting"))
         report(checker, "the caption denies that requests hang");
 }
 

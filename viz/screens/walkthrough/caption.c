@@ -3,10 +3,8 @@
 
 #include "viz/scene/markup.h"
 
-#define WIDE_ROOM   600.0F
-#define CHOICE_GAP  8.0F
-#define REASON_SIZE 19.0F
-#define REASON_LINE 26.0F
+#define WIDE_ROOM  600.0F
+#define CHOICE_GAP 8.0F
 
 /* --- reading --- */
 
@@ -36,7 +34,7 @@ void walk_caption_read(WalkScreen *screen)
     const Episode *episode = walk_screen_episode(screen);
     const SlotWalk *slot = walk_screen_slot(screen);
     Caption *caption = &screen->caption;
-    caption->is_harmful = false;
+    *caption = (Caption){caption->event, caption->effect, .reason = caption->reason};
     text_clear(&caption->reason);
     if (screen->is_loading) {
         text_clear(&caption->event);
@@ -95,65 +93,65 @@ static float height_of(WalkScreen *screen, Prose prose, const Text *text)
                           : 0;
 }
 
-static Prose reason_prose(const WalkScreen *screen, Rect room)
+/* The fonts of a caption's three lines, and the height of all its text. A note has the font of the second line. */
+typedef struct CaptionFit {
+    Prose event, effect, reason;
+    float height;
+} CaptionFit;
+
+static Prose prose_of(float size, Rect room, Color color)
 {
-    return (Prose){REASON_SIZE, REASON_LINE, room.w, FONT_SANS_MEDIUM,
-                   screen->lesson->page.colors.text2};
+    return (Prose){size, roundf(size * 1.28F), room.w, FONT_SANS_MEDIUM, color};
 }
 
-/* Returns the height of the caption's line that says why an event happened. It is 0 on a phone, where the figure needs
- * the room, and the web page shows that line as HTML. */
-static float reason_height(WalkScreen *screen, Rect room)
+/* Returns the largest fonts in which the caption fits `room`, or else the largest with which it has the fewest lines. A
+ * phone has no third line, because the figure needs the room; the web page shows that line as HTML. */
+static CaptionFit fit(WalkScreen *screen, Rect room)
 {
-    return room.w > WIDE_ROOM
-               ? height_of(screen, reason_prose(screen, room), &screen->caption.reason)
-               : 0;
-}
-
-/* Returns the largest font in which the caption fits `room`, but keeps code in it at 16 px or more. Sets *height. */
-static Prose fit(WalkScreen *screen, Rect room, float *height)
-{
+    /* From 22 px, names are drawn as nodes. From 17.1 px, code has at least 16 px. */
+    static const float wide[][3] = {
+        {25, 25, 19}, {23, 23, 19}, {22, 22, 19}, {22, 20, 18}, {22, 19, 17.1F}};
+    static const float narrow[][3] = {{18.1F, 18.1F, 0}, {17.1F, 17.1F, 0}};
+    const Theme *colors = &screen->lesson->page.colors;
+    const Caption *caption = &screen->caption;
     bool is_wide = room.w > WIDE_ROOM;
-    Prose prose = {is_wide ? 26 : 19.1F, 0, room.w, FONT_SANS_MEDIUM,
-                   screen->lesson->page.colors.text};
-    do {
-        prose.size--;
-        prose.line = roundf(prose.size * 1.28F);
-        *height = height_of(screen, prose, &screen->caption.event) +
-                  height_of(screen, prose, &screen->caption.effect) +
-                  height_of(screen, prose, &screen->note) + reason_height(screen, room);
-    } while (*height > room.h && prose.size > (is_wide ? 22.0F : 18.0F));
-    float reason = reason_height(screen, room);
-    if (reason > 0 && *height > room.h + REASON_LINE) { /* no room for the line that says why */
-        text_clear(&screen->caption.reason);
-        *height -= reason;
+    CaptionFit best = {.height = INFINITY};
+    for (size_t i = 0;
+         i < (is_wide ? ARRAY_LENGTH(wide) : ARRAY_LENGTH(narrow)) && best.height > room.h; i++) {
+        const float *sizes = is_wide ? wide[i] : narrow[i];
+        CaptionFit next = {prose_of(sizes[0], room, colors->text),
+                           prose_of(sizes[1], room, colors->text),
+                           .reason = prose_of(sizes[2], room, colors->text2)};
+        next.height = height_of(screen, next.event, &caption->event) +
+                      height_of(screen, next.effect, &caption->effect) +
+                      height_of(screen, next.effect, &screen->note) +
+                      (is_wide ? height_of(screen, next.reason, &caption->reason) : 0);
+        if (next.height <= room.h || !is_wide || next.height < best.height - next.reason.line / 2)
+            best = next;
     }
-    return prose;
+    return best;
 }
 
 float walk_caption_height(WalkScreen *screen, Rect room)
 {
-    float height;
-    fit(screen, room, &height);
-    return fmaxf(height, room.h);
+    return fmaxf(fit(screen, room).height, room.h);
 }
 
 void walk_caption_draw(WalkScreen *screen, Rect room)
 {
     const Caption *caption = &screen->caption;
     const Theme *colors = &screen->lesson->page.colors;
-    float height;
-    Prose prose = fit(screen, room, &height);
-    Point at = {room.x, fmaxf(fminf(room.y, rect_bottom(room) - height), FIGURE_AREA.y)};
-    prose_draw(screen->lesson, prose, at, live_text(&caption->event));
-    at.y += height_of(screen, prose, &caption->event);
-    prose_draw_emphasized(screen->lesson, prose, at, live_text(&caption->effect),
+    CaptionFit fonts = fit(screen, room);
+    Point at = {room.x, fmaxf(fminf(room.y, rect_bottom(room) - fonts.height), FIGURE_AREA.y)};
+    prose_draw(screen->lesson, fonts.event, at, live_text(&caption->event));
+    at.y += height_of(screen, fonts.event, &caption->event);
+    prose_draw_emphasized(screen->lesson, fonts.effect, at, live_text(&caption->effect),
                           caption->is_harmful ? colors->danger_text : colors->text);
-    at.y += height_of(screen, prose, &caption->effect);
-    if (reason_height(screen, room) > 0)
-        prose_draw(screen->lesson, reason_prose(screen, room), at, live_text(&caption->reason));
-    prose.color = colors->text2;
-    prose_draw(screen->lesson, prose, at, live_text(&screen->note));
+    at.y += height_of(screen, fonts.effect, &caption->effect);
+    if (fonts.reason.size > 0)
+        prose_draw(screen->lesson, fonts.reason, at, live_text(&caption->reason));
+    fonts.effect.color = colors->text2;
+    prose_draw(screen->lesson, fonts.effect, at, live_text(&screen->note));
 }
 
 void walk_choices_draw(WalkScreen *screen, Rect room)

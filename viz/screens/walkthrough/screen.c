@@ -6,6 +6,7 @@
 
 #define PHONE             ((Rect){0, 0, 390, 664})
 #define FIGURE_HEIGHT_MIN 420.0F /* with less height, the figure is scaled down */
+#define END_HEIGHT_MIN    360.0F /* the same for the end card, whose caption has less width */
 #define PLAY_LABEL        "Play with this cluster"
 
 typedef struct WalkLayout {
@@ -222,8 +223,9 @@ static void draw_parts(WalkScreen *screen, const WalkLayout *layout)
     LessonScreen *lesson = screen->lesson;
     Rect room = layout->figure;
     room.h = fmaxf(room.h + layout->caption.h - walk_caption_height(screen, layout->caption), 0);
-    Rect area =
-        walk_figure_draw(screen, (Rect){room.x, room.y, room.w, fmaxf(room.h, FIGURE_HEIGHT_MIN)});
+    Rect area = walk_figure_draw(
+        screen, (Rect){room.x, room.y, room.w,
+                       fmaxf(room.h, is_end(screen) ? END_HEIGHT_MIN : FIGURE_HEIGHT_MIN)});
     lesson->to_room = transform_fit(figure_frame(area), figure_frame(room));
     if (screen->live->has_terminal)
         screen->live->terminal_area =
