@@ -156,6 +156,21 @@ static ServiceState state_of(const Survey *self, HostId from, SlotResult found, 
     return is_degraded(self->state, from, found.host) ? SERVICE_DEGRADED : SERVICE_SERVED;
 }
 
+/* Returns whether the source of an open slot still has keys in it, and serves those to `from`. */
+static bool serves_remaining_keys(const TraceState *state, HostId from, HostId source,
+                                  uint16_t slot)
+{
+    const HostState *process = &state->hosts.items[source];
+    for (uint32_t i = 0; i < process->open_slots.count; i++) {
+        const OpenSlotState *open = &process->open_slots.items[i];
+        if (open->slot == slot && !open->importing)
+            return open->keys > 0 && observed_result(process, ACCESS_WRITE) == RESULT_SERVED &&
+                   bitpool_has(state->slots, service_claim(state, source), slot) &&
+                   service_connects(state, from, source);
+    }
+    return false;
+}
+
 static ServiceRange range_at(Survey *self, HostId from, uint16_t slot)
 {
     const TraceState *state = self->state;
@@ -167,9 +182,15 @@ static ServiceRange range_at(Survey *self, HostId from, uint16_t slot)
     SlotResult found = service_through(state, (SlotRequest){from, slot, ACCESS_WRITE}, entry);
     uint32_t end = slot + 1U;
     while (end < SLOT_COUNT && self->entry[end] == entry && !bitset_has(self->starts, end)) end++;
-    ServiceRange range = {slot,       (uint16_t)(end - 1), entry,
-                          found.host, found.result,        state_of(self, from, found, slot),
-                          false};
+    ServiceRange range = {slot,
+                          (uint16_t)(end - 1),
+                          entry,
+                          found.host,
+                          found.result,
+                          state_of(self, from, found, slot),
+                          .replaced = false};
+    range.is_partial = range.state >= SERVICE_WAITING && end == slot + 1U && entry != HOST_NONE &&
+                       serves_remaining_keys(state, from, entry, slot);
     range.replaced = range.state == SERVICE_AT_RISK && is_replaced(self, found.host, slot);
     return range;
 }
@@ -178,8 +199,9 @@ static void add_range(Availability *out, ServiceRange range)
 {
     ServiceRange *last = out->ranges.count ? &out->ranges.items[out->ranges.count - 1] : NULL;
     out->slots[range.state] += range.last + 1U - range.first;
-    if (last && last->entry == range.entry && last->host == range.host &&
-        last->result == range.result && last->state == range.state)
+    out->partial[range.state] += range.is_partial;
+    if (last && last->is_partial == range.is_partial && last->entry == range.entry &&
+        last->host == range.host && last->result == range.result && last->state == range.state)
         last->last = range.last;
     else array_push(NULL, &out->ranges, range);
 }

@@ -24,12 +24,16 @@ typedef struct ServiceRange {
     RequestResult result;
     ServiceState state;
     bool replaced; /* with SERVICE_AT_RISK: another primary has the slots already */
+    /* The slots are open and the write fails at their target, but the source still serves the keys that it has. */
+    bool is_partial;
 } ServiceRange;
 
 /* A zero-initialized Availability is empty. */
 typedef struct Availability {
     ARRAY_OF(ServiceRange) ranges; /* sorted by slot; together they cover all slots */
     uint32_t slots[SERVICE_STATE_COUNT];
+    uint32_t
+        partial[SERVICE_STATE_COUNT]; /* how many of those slots are in ranges with is_partial */
 } Availability;
 
 /* Replaces *out with the results of writes sent by `from`, which is a client, or a node that represents its side of a

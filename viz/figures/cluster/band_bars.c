@@ -49,7 +49,8 @@ static Segments find_segments(const Bands *self, const Vantage *vantage)
         next.range.last = (uint16_t)(end - 1);
         Segment *last = segments.count > 0 ? &segments.items[segments.count - 1] : NULL;
         if (last && self->holder[slot - 1] == self->holder[slot] &&
-            last->range.state == range->state && last->range.host == next.range.host) {
+            last->range.is_partial == range->is_partial && last->range.state == range->state &&
+            last->range.host == next.range.host) {
             last->range.last = next.range.last;
             last->slots += next.slots;
         } else {
@@ -71,7 +72,7 @@ static void gather(const Bands *self, Segments *segments, Rect bar)
         if (sum->slots == 0) *sum = *segment;
         else sum->slots += segment->slots;
         if (sum->range.host != segment->range.host) sum->range.host = HOST_NONE;
-
+        sum->range.is_partial &= segment->range.is_partial;
         sum->range.last = segment->range.last;
         total += segment->slots;
     }
@@ -243,6 +244,11 @@ static void draw_segment(const Bands *self, const Segment *segment, bool is_dim)
     }
     Color hue = bands_column_hue(self, segment->column);
     TextStyle style = symbol_availability(diagram, segment->rect, range_state_of(range.state), hue);
+    if (range.is_partial) { /* the lower half stands for the keys that the owner still serves */
+        Rect rect = segment->rect;
+        symbol_availability(diagram, rect_take_bottom(&rect, rect.h / 2), RANGE_SERVED, hue);
+        return;
+    }
     if (!style.color)
         style.color = diagram_ink(diagram, shard ? shard->members->look.shard : SHARD_NONE);
     draw_label(self, segment, style);

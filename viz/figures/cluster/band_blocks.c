@@ -40,26 +40,37 @@ static void draw_mark(Diagram *diagram, const Member *member, Rect rect)
                   stroke_solid(color, line));
 }
 
-/* Draws a named node, in a warning ring if it lacks a quorum, or owns slots after a restart without data. */
+/* A node that has lost its slots or never had them is ringed even if the caption has another cause, unless the layout
+ * has room for a note. */
+bool bands_rings_writes(const Bands *self, const Member *member)
+{
+    bool is_outdated = member->look.role == NODE_REPLICATES || member->is_replaced;
+    return member->at_risk > 0 && self->input->caption && !self->handover.from &&
+           (member->is_cause ||
+            (is_outdated && self->detail != DETAIL_FULL && self->detail != DETAIL_GROUPED));
+}
+
+/* Draws a named node, in a warning ring if the caption blames it, if it lacks a quorum, or if data is in danger. */
 static void draw_named(const Bands *self, const Member *member, Rect rect)
 {
     Diagram *diagram = self->diagram;
     NodeLook look = member->look;
     rect = rect_inset(rect, (rect.w - diagram_node_width(diagram, look, rect.h)) / 2, 0);
-    if (member->lacks_quorum ||
+    if (member->is_cause || member->lacks_quorum || bands_rings_writes(self, member) ||
         (member->emptied && look.role == NODE_OWNS_SLOTS && !look.is_down)) {
         diagram_object(diagram, OBJECT_SHAPE, look.host, "ring");
-        draw_rect(&diagram->list, rect_inset(rect, -4, -4), rect.h * 0.17F + 4, diagram->background,
+        draw_rect(&diagram->list, rect_inset(rect, -4, -4),
+                  rect.h * (look.role == NODE_REPLICATES ? 0.5F : 0.17F) + 4, diagram->background,
                   stroke_solid(diagram->colors.danger_text, 3));
     }
     diagram_node(diagram, look, rect_center(rect), rect.h);
-    if (member->is_refusing && look.badge != BADGE_REFUSING && self->detail != DETAIL_GROUPED &&
-        rect.h > 50)
+    if (member->is_refusing && look.badge != BADGE_REFUSING && rect.h > 50)
         symbol_badge(diagram, BADGE_REFUSING, (Point){rect.x + 3, rect_bottom(rect) - 4},
                      rect.h / 5);
-    if (member->shows_flag && !self->is_overview && rect.h >= BAND_NODE_LEAST)
+    if (member->shows_flag && !self->is_overview)
         bands_draw_flag(diagram, member->flag,
-                        (Point){rect_right(rect) - 5, rect_bottom(rect) - 3});
+                        (Point){rect_right(rect) - 5,
+                                rect_bottom(rect) - (rect.h >= BAND_NODE_LEAST ? 3.0F : 0.0F)});
 }
 
 void bands_draw_member(const Bands *self, const Member *member, Rect rect, bool is_named)
@@ -270,8 +281,11 @@ static Point named_pitch(const Bands *self, const Block *block, float size)
                     ((block->items[i]->look.badge || self->rows == ROWS_ZONES) && size > NODE_TIGHT)
                 ? 7
                 : 2;
+        /* The flag of a small node hangs below it, where the next row would cover it. */
+        float below =
+            size < BAND_NODE_LEAST && block->items[i]->shows_flag && block->count > 1 ? 9 : gap;
         pitch = (Point){fmaxf(pitch.x, bands_node_width(self, block->items[i], size) + gap),
-                        fmaxf(pitch.y, size + gap)};
+                        fmaxf(pitch.y, size + below)};
     }
     return pitch;
 }
@@ -343,7 +357,7 @@ void bands_draw_block(const Bands *self, const Block *block, Rect rect, const ch
 {
     if (block->count == 0) return;
     Rect below = rect, caption = rect_take_top(&below, rect.h >= CAPTION + 16 ? CAPTION : 0);
-    bool has_names = draw_names(self, block, below, 50) ||
+    bool has_names = (self->featured == 0 && draw_names(self, block, below, 50)) ||
                      draw_names(self, block, below, BAND_NODE_LEAST) ||
                      draw_names(self, block, below, NODE_TIGHT);
     if (!has_names && block->count <= 8 && draw_names(self, block, rect, NODE_TIGHT)) return;

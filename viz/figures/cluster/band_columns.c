@@ -19,11 +19,16 @@
 #define NOTED_SHARDS       3U     /* most shards that get extra room for notes on their nodes */
 #define NOTED_IN_ZONES     9U     /* with zones, most columns to reserve room for node texts */
 #define NOTE_WIDTH         140.0F
+#define WIDE_NOTE          176.0F
 #define ROW_NODES_MAX      8U /* limits the nodes to this many times the most columns */
+
+/* Which shards get room for notes: all with a fault or change, only the featured ones, or none. */
+typedef enum NoteRoom { NOTES_ALL, NOTES_FEATURED, NOTES_NONE } NoteRoom;
 
 typedef struct Attempt {
     float size, mark;
-    bool has_gaps, has_notes;
+    bool has_gaps;
+    NoteRoom notes;
     float cells[BAND_COLUMNS_MAX][LANES]; /* width of the nodes in each column and row */
     float heights[LANES];
 } Attempt;
@@ -79,8 +84,9 @@ static bool add_places(Bands *self, Attempt *attempt, uint16_t column, uint16_t 
     return true;
 }
 
-static bool needs_note(const BandShard *shard)
+static bool needs_note(const BandShard *shard, NoteRoom notes)
 {
+    if (notes != NOTES_ALL || shard->has_notes) return notes != NOTES_NONE && shard->has_notes;
     if (shard->phase == SHARD_RESTARTED || shard->slots == 0) return false;
     for (uint32_t i = 0; i < shard->count; i++) {
         if (shard->members[i].is_demoted || shard->members[i].is_silent) return true;
@@ -91,7 +97,11 @@ static bool needs_note(const BandShard *shard)
 /* Returns the width to reserve to the right of a shard's column for notes on its nodes. */
 static float note_room(const Bands *self, const Attempt *attempt, uint32_t column)
 {
-    return attempt->has_notes && needs_note(self->columns[column].shard) ? NOTE_WIDTH : 0;
+    const BandShard *shard = self->columns[column].shard;
+    if (!needs_note(shard, attempt->notes)) return 0;
+    return shard->has_notes && self->featured == 1 && self->column_count <= NOTED_IN_ZONES
+               ? WIDE_NOTE
+               : NOTE_WIDTH;
 }
 
 /* Returns how far right to move a shard's column from packed[column], its x without gaps, to space columns evenly. */
@@ -136,8 +146,8 @@ static bool place_columns(Bands *self, const Attempt *attempt)
     for (uint32_t i = 0; i < self->column_count; i++) {
         BandColumn *column = &self->columns[i];
         float middle = (float)i + 0.5F;
-        float offset = attempt->has_notes ? offset_near_slots(self, packed, i, room - end)
-                                          : middle * (room - end) / count;
+        float offset = attempt->notes != NOTES_NONE ? offset_near_slots(self, packed, i, room - end)
+                                                    : middle * (room - end) / count;
         column->x = self->left + (widest <= equal ? middle * equal - shift : packed[i] + offset);
         column->width = equal;
     }
@@ -179,10 +189,10 @@ static bool place_rows(Bands *self, const Attempt *attempt)
     return true;
 }
 
-static bool try_size(Bands *self, float size, bool has_gaps, bool has_notes)
+static bool try_size(Bands *self, float size, bool has_gaps, NoteRoom notes)
 {
     float equal = (self->right - self->left) / (float)self->column_count;
-    Attempt attempt = {size, size, .has_gaps = has_gaps, .has_notes = has_notes};
+    Attempt attempt = {size, size, .has_gaps = has_gaps, .notes = notes};
     if (self->detail == DETAIL_MIXED) {
         attempt.mark =
             size > 44 ? fmaxf(fminf(floorf(equal * size / 100), 28), MARK_LEAST + 2) : MARK_LEAST;
@@ -215,15 +225,18 @@ static bool try_size(Bands *self, float size, bool has_gaps, bool has_notes)
 static bool try_sizes(Bands *self, bool has_gaps)
 {
     static const float sizes[] = {NODE_SIZE, 60, 50, 44, BAND_NODE_LEAST};
-    uint32_t noted = 0;
-    for (uint32_t i = 0; i < self->column_count; i++) noted += needs_note(self->columns[i].shard);
-    bool wants_notes = !self->is_overview && !self->is_narrow && !self->is_zoomed &&
-                       self->column_count >= NOTED_COLUMNS &&
-                       (self->rows != ROWS_ZONES || self->column_count <= NOTED_IN_ZONES) &&
-                       noted > 0 && noted <= (self->detail == DETAIL_MIXED ? 1 : NOTED_SHARDS);
-    for (uint32_t turn = wants_notes ? 0 : 1; turn < 2; turn++) {
+    for (NoteRoom notes = NOTES_ALL; notes <= NOTES_NONE; notes++) {
+        uint32_t noted = 0;
+        for (uint32_t i = 0; i < self->column_count; i++)
+            noted += needs_note(self->columns[i].shard, notes);
+        bool wants_notes = !self->is_overview && !self->is_narrow && !self->is_zoomed &&
+                           self->column_count >= NOTED_COLUMNS &&
+                           (self->rows != ROWS_ZONES || self->column_count <= NOTED_IN_ZONES ||
+                            notes == NOTES_FEATURED) &&
+                           noted > 0 && noted <= (self->detail == DETAIL_MIXED ? 1 : NOTED_SHARDS);
+        if (!wants_notes && notes != NOTES_NONE) continue;
         for (size_t k = self->is_overview ? 2 : 0; k < ARRAY_LENGTH(sizes); k++) {
-            if (try_size(self, sizes[k], has_gaps, turn == 0)) return true;
+            if (try_size(self, sizes[k], has_gaps, notes)) return true;
         }
     }
     return false;

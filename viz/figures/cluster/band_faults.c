@@ -112,14 +112,18 @@ static void add_condition(Bands *self, HostId host, Badge badge, FigureText text
 static void add_conditions(Bands *self)
 {
     uint64_t lost = 0;
-    if (self->input->is_question || (self->shards.count <= 3 && self->members.count <= 6 &&
-                                     !figure_is_narrow(self->input) && !self->is_narrow))
+    bool is_small = self->input->caption ? self->shards.count <= 4 && self->members.count <= 12
+                                         : self->shards.count <= 3 && self->members.count <= 6;
+    if (self->input->is_question ||
+        (is_small && !figure_is_narrow(self->input) && !self->is_narrow))
         return;
     for (uint32_t i = 0; i < self->members.count; i++) lost += self->members.items[i].lost;
     FigureText loss = bands_text("%s write%s lost", count_text(lost).chars, plural_s(lost));
     for (uint32_t i = 0; i < self->members.count; i++) {
         const Member *member = &self->members.items[i];
-        add_condition(self, member->look.host, member->look.badge, bands_condition(self, member));
+        if (!self->shards.items[member->shard].is_featured)
+            add_condition(self, member->look.host, member->look.badge,
+                          bands_condition(self, member));
         if (self->sides.items[0].without_quorum == 1 && self->shards.count > BAND_FEW)
             add_condition(self, member->look.host, BADGE_LINK, bands_reach_text(self, member));
         add_condition(self, member->look.host,

@@ -56,7 +56,8 @@ static float bar_height(const Bands *self, const Band *band)
     bool has_clients = false;
     for (uint32_t i = 0; i < self->band_count; i++)
         has_clients |= band_has_client(&self->bands[i]) && self->bands[i].side_count > 0;
-    if (!self->has_bar || (band != self->bands && band->vantages.count == 0)) return 0;
+    if (!self->has_bar || band->is_folded || (band != self->bands && band->vantages.count == 0))
+        return 0;
     if (self->crowding == CROWDING_MOST) return 10;
     if (!band_has_client(band) && (has_clients || band != self->bands)) return 14;
     return self->crowding == CROWDING_SOME ? 24 : self->band_count > 1 ? 30.0F : 38.0F;
@@ -73,7 +74,7 @@ static float place_head(const Bands *self, Band *band, float top)
     uint32_t bars = band->vantages.count < VANTAGES_MAX ? band->vantages.count : VANTAGES_MAX;
     float header = self->band_count > 1 || self->is_narrow ? 42 : 54;
     if (!is_roomy) header = is_least && !band_has_client(band) ? 30 : 36;
-    band->header = rect_take_top(&room, header);
+    band->header = rect_take_top(&room, band->is_folded ? BAND_FOLDED : header);
     band->second_line =
         rect_take_top(&room, self->is_narrow && band_has_client(band) && !is_least ? 36 : 0);
     room.x = self->left;
@@ -122,6 +123,7 @@ bool bands_place(Bands *self)
         band->body =
             (Rect){self->left, room.y + head, self->right - self->left, floorf(fmaxf(body, 4))};
         band->rect = (Rect){room.x, room.y, room.w, head + band->body.h + steps};
+        if (band->is_folded) band->body = rect_take_right(&band->header, band->header.w / 2);
         room.y += band->rect.h + gap;
     }
     self->steps = (Rect){self->bands[0].header.x, rect_bottom(self->bands[0].body),
@@ -165,29 +167,79 @@ static void find_titles(const Bands *self, const Band *band, FigureText titles[3
     }
 }
 
-/* If a partition side has many running primaries and all refuse requests, draws "all refuse" instead of a badge on
- * each. Returns the width used. */
-static float draw_refusal(Bands *self, uint32_t side, Rect room)
+/* Draws the first of two texts that fits at the left of *room, and takes its width. Sets *symbol to the centre for a
+ * symbol in front of it. Returns false if neither fits. */
+static bool put_summary(const Bands *self, Rect *room, const FigureText texts[2], Point *symbol)
 {
-    Member *members = self->members.items;
     TextStyle style = {18, WEIGHT_BOLD, .color = self->diagram->colors.danger_text};
-    const char *text = "all refuse";
-    float width = 34 + diagram_text_width(self->diagram, style, text), y = rect_center(room).y;
-    if (self->sides.items[side].owners <= BAND_FEW || self->detail == DETAIL_GROUPED ||
-        width > room.w)
-        return 0;
-    for (uint32_t i = 0; i < self->members.count; i++) {
-        if (members[i].side == side && bands_is_voter(self, &members[i]) && !members[i].is_refusing)
-            return 0;
+    const char *text = bands_fitting(self, style, room->w - 34, texts, 2);
+    if (text[0] == '\0') return false;
+    *symbol = (Point){room->x + 11, rect_center(*room).y};
+    diagram_label(self->diagram, (Point){room->x + 26, symbol->y}, style, "%s", text);
+    rect_take_left(room, 40 + diagram_text_width(self->diagram, style, text));
+    return true;
+}
+
+/* Counts the voters of a partition side that refuse requests. *common is the recorded reason that they share, with the
+ * latest time among them, or no reason. */
+static uint32_t count_refusals(const Bands *self, uint32_t side, Reason *common)
+{
+    uint32_t count = 0;
+    for (const Member *member = self->members.items;
+         member < self->members.items + self->members.count; member++) {
+        if (member->side != side || !member->is_refusing || !bands_is_voter(self, member)) continue;
+        Reason own = bands_reason(self, member, DECISION_STATE);
+        if (own.id == REASON_STARTING) own.id = REASON_REJOIN_DELAY; /* both have the same text */
+        if (count++ == 0) *common = own;
+        if (own.id != common->id) common->id = REASON_NONE;
+        if (own.peer != common->peer) common->peer = NODE_NONE;
+        if (own.at > common->at) common->at = own.at;
     }
-    for (Member *member = members; member < members + self->members.count; member++) {
+    return count;
+}
+
+/* Says why the voters of a partition side refuse requests, since small nodes have no room for that. If there are many
+ * and all refuse, this replaces the badge on each. */
+static void draw_refusal(Bands *self, uint32_t side, Rect *room)
+{
+    Reason common = {0};
+    Point symbol;
+    uint32_t count = count_refusals(self, side, &common);
+    bool are_all = count > BAND_FEW && count == self->sides.items[side].owners;
+    FigureText why = bands_refusal_text(self, common),
+               texts[2] = {{""}, bands_text("%s", are_all ? "all refuse" : "")};
+    if (common.id == REASON_REJOIN_DELAY) why = bands_text("the last %s", why.chars);
+    bool is_said =
+        common.id == REASON_MINORITY &&
+        bands_voters(self, &self->sides.items[side]).has_quorum; /* by the voters' label */
+    if (count > 1 && why.chars[0] && !is_said)
+        texts[0] =
+            bands_text("%s refuse: %s", are_all ? "all" : count_text(count).chars, why.chars);
+    if (!put_summary(self, room, texts, &symbol)) return;
+    symbol_badge(self->diagram, BADGE_REFUSING, symbol, 9);
+    for (uint32_t i = 0; i < self->members.count && are_all && self->detail != DETAIL_GROUPED;
+         i++) {
+        Member *member = &self->members.items[i];
         if (member->side != side) continue;
         member->is_refusing = false;
         member->look.hides_badge = member->look.badge == BADGE_REFUSING;
     }
-    diagram_label(self->diagram, (Point){room.x + 26, y}, style, "%s", text);
-    symbol_badge(self->diagram, BADGE_REFUSING, (Point){room.x + 11, y}, 9);
-    return width;
+}
+
+/* Says how many writes are at risk on the ringed nodes of a partition side. */
+static void draw_ringed_writes(const Bands *self, uint32_t side, Rect *room)
+{
+    uint64_t count = 0;
+    Point symbol;
+    for (const Member *member = self->members.items;
+         member < self->members.items + self->members.count; member++)
+        if (member->side == side && bands_rings_writes(self, member)) count += member->at_risk;
+    FigureText texts[] = {
+        bands_text("%s write%s at risk", count_text(count).chars, plural_s(count)),
+        bands_text("%s at risk", count_text(count).chars)};
+    if (count > 0 && put_summary(self, room, texts, &symbol))
+        draw_disc(&self->diagram->list, symbol, 8, COLOR_NONE,
+                  stroke_solid(self->diagram->colors.danger_text, 3));
 }
 
 static void draw_header(Bands *self, const Band *band)
@@ -196,7 +248,7 @@ static void draw_header(Bands *self, const Band *band)
     FigureText titles[3];
     TextStyle style = {self->is_narrow ? 18 : 24, WEIGHT_BOLD, .align = ALIGN_LEFT};
     bool shares_line = band->vantages.count > 0 && band->second_line.h <= 0 && !self->is_overview &&
-                       (!self->is_narrow || band_has_client(band));
+                       !band->is_folded && (!self->is_narrow || band_has_client(band));
     float width = room.w * (shares_line ? 0.34F : band->side_count == 1 ? 0.6F : 1);
     find_titles(self, band, titles);
     const char *title = bands_fitting(self, style, width, titles, 2);
@@ -206,9 +258,11 @@ static void draw_header(Bands *self, const Band *band)
     Rect ballot = room;
     if (shares_line) ballot.w -= 330;
     if (band->side_count == 1) {
-        float voters = bands_draw_voters(self, &self->sides.items[band->first_side], ballot) + 10;
-        rect_take_left(&ballot, voters);
-        rect_take_left(&room, voters + draw_refusal(self, band->first_side, ballot));
+        rect_take_left(&ballot,
+                       bands_draw_voters(self, &self->sides.items[band->first_side], ballot) + 10);
+        if (self->detail != DETAIL_FULL) draw_refusal(self, band->first_side, &ballot);
+        if (self->detail == DETAIL_NAMED) draw_ringed_writes(self, band->first_side, &ballot);
+        rect_take_left(&room, ballot.x - room.x);
     }
     if (!shares_line && band->second_line.h <= 0) return;
     uint32_t shown = (uint32_t)(band->other_bars.h / BAND_OTHER_BAR), others = 0;

@@ -4,19 +4,21 @@
 #include <math.h>
 #include <string.h>
 
-#define GROUPS_MAX  5U
-#define GROUP_WIDTH 170.0F /* least width of the column of a group of shards */
-#define GROUP_GAP   8.0F
-#define BLOCK_LEAST 46.0F /* least height of a set of nodes with its caption */
-#define TITLED_BODY 230.0F
-#define SMALL_SIDE  0.7F /* a partition side's least relative share of spare height */
-#define TITLE_LINE  28.0F
+#define GROUPS_MAX     5U
+#define GROUP_WIDTH    170.0F /* least width of the column of a group of shards */
+#define GROUP_GAP      8.0F
+#define BLOCK_LEAST    46.0F /* least height of a set of nodes with its caption */
+#define TITLED_BODY    230.0F
+#define SMALL_SIDE     0.7F /* a partition side's least relative share of spare height */
+#define TITLE_LINE     28.0F
+#define FEATURED_WIDTH 400.0F /* greatest width of the column of a featured shard */
+#define FEATURED_ROW   56.0F  /* preferred least height for each node of a featured shard */
 
 /* The criteria by which shards are grouped, from the finest to the coarsest. */
 typedef enum Grouping { BY_ZONE, BY_SIDE, BY_STATE, BY_KIND, BY_AFFECTED } Grouping;
 
-/* Returns the key of a shard's group. The group in the worst condition has the lowest key. */
-static uint32_t key_of(const Bands *self, const BandShard *shard, Grouping grouping)
+/* Returns the key of a shard's condition, which is lowest for the worst. */
+static uint32_t condition_key(const Bands *self, const BandShard *shard, Grouping grouping)
 {
     uint32_t is_spare = shard->phase == SHARD_SPARE, is_calm = shard->phase >= SHARD_WEAKENED;
     uint32_t state = SERVICE_REFUSED - shard->state;
@@ -32,6 +34,13 @@ static uint32_t key_of(const Bands *self, const BandShard *shard, Grouping group
                     shard->phase != SHARD_FAILED_OVER && shard->phase != SHARD_RESTARTED &&
                     !bands_is_bystander(self, shard);
     return key * BAND_ROWS_MAX + (has_zone ? shard->members->zone : 0U);
+}
+
+/* Returns the key of a shard's group. Each featured shard is a group of its own, and comes first. */
+static uint32_t key_of(const Bands *self, const BandShard *shard, Grouping grouping)
+{
+    return shard->is_featured ? (uint32_t)(shard - self->shards.items)
+                              : HOSTS_MAX + condition_key(self, shard, grouping);
 }
 
 static bool try_grouping(Bands *self, Grouping grouping, uint32_t most)
@@ -79,13 +88,20 @@ static float weight_of(const Bands *self, const BandColumn *column)
 static void place_groups(Bands *self)
 {
     float x = self->rows == ROWS_ZONES ? self->left : self->bands[0].header.x, weights = 0;
-    float count = (float)self->column_count, room = self->right - x + GROUP_GAP;
-    float least = fminf(room / count, GROUP_WIDTH + 40);
-    for (uint32_t i = 0; i < self->column_count; i++) weights += weight_of(self, &self->columns[i]);
+    float count = (float)(self->column_count - self->featured), room = self->right - x + GROUP_GAP;
+    float featured = floorf(
+        fminf((room - count * GROUP_WIDTH) / fmaxf((float)self->featured, 1), FEATURED_WIDTH));
+    room -= featured * (float)self->featured;
+    float least = fminf(room / fmaxf(count, 1), GROUP_WIDTH + 40);
+    for (uint32_t i = self->featured; i < self->column_count; i++)
+        weights += weight_of(self, &self->columns[i]);
     for (BandColumn *column = self->columns; column < self->columns + self->column_count;
          column++) {
         column->width =
-            floorf(least + (room - count * least) * weight_of(self, column) / weights) - GROUP_GAP;
+            column->shard->is_featured
+                ? featured
+                : floorf(least + (room - count * least) * weight_of(self, column) / weights);
+        column->width -= GROUP_GAP;
         column->x = x + column->width / 2;
         x += column->width + GROUP_GAP;
     }
@@ -98,7 +114,9 @@ static float funnel_height(const Band *band)
 
 static float title_height(const Bands *self, const Band *band)
 {
-    if (band != self->bands || band->body.h < fmaxf(TITLED_BODY, band->body_need + 50)) return 0;
+    if (band != self->bands) return 0;
+    if (self->featured > 0) return TITLE_LINE;
+    if (band->body.h < fmaxf(TITLED_BODY, band->body_need + 50)) return 0;
     return band->body.h >= band->body_need + 170 ? 2 * TITLE_LINE : TITLE_LINE;
 }
 
@@ -121,6 +139,27 @@ static float spacious_height(const Bands *self, uint32_t side)
     return lines > 2 ? 30 + (26 + lines * BAND_MARK_PITCH) * rows : 0;
 }
 
+/* Returns the most nodes that one featured shard has in a band. */
+static uint32_t count_featured(const Bands *self, uint32_t band)
+{
+    uint32_t most = 0;
+    for (uint32_t i = 0; i < self->featured; i++) {
+        const BandShard *shard = self->columns[i].shard;
+        uint32_t count = 0;
+        for (uint32_t k = 0; k < shard->count; k++) count += shard->members[k].band == band;
+        if (count > most) most = count;
+    }
+    return most;
+}
+
+/* Whether a side is folded into one row: it is a minority without clients, and the caption is about other nodes. */
+static bool folds(const Bands *self, uint32_t index)
+{
+    const Band *band = &self->bands[index];
+    return index > 0 && self->featured > 0 && band->side_count == 1 && !band_has_client(band) &&
+           !self->has_no_majority && !self->has_two_majorities && count_featured(self, index) == 0;
+}
+
 static bool try_rows(Bands *self, bool is_spacious)
 {
     bool has_zones = self->rows == ROWS_ZONES;
@@ -128,17 +167,24 @@ static bool try_rows(Bands *self, bool is_spacious)
     for (uint32_t i = 0; i < self->band_count; i++) {
         Band *band = &self->bands[i];
         memset(band->rows, 0, sizeof(band->rows));
-        if (band->side_count != 1) continue;
+        band->is_folded = folds(self, i);
+        band->weight = band->body_need = 0;
+        if (band->side_count != 1 || band->is_folded) continue;
         float share = (float)self->sides.items[i].nodes / (float)self->members.count;
         band->weight = has_zones ? (float)count_zones(self, i) : fmaxf(sqrtf(share), SMALL_SIDE);
         band->body_need = 12 + (BLOCK_LEAST + 6) * (has_zones ? band->weight : 1.25F);
         if (is_spacious) band->body_need = fmaxf(band->body_need, spacious_height(self, i));
+        if (!has_zones)
+            band->body_need =
+                fmaxf(band->body_need, 20 + FEATURED_ROW * (float)count_featured(self, i));
+        if (i == 0 && self->featured > 0) band->body_need += TITLE_LINE;
     }
     bool fits = bands_place(self);
     place_groups(self);
     for (uint32_t i = 0; i < self->band_count && self->bands[i].side_count == 1; i++) {
         Band *band = &self->bands[i];
         Rect room = band->body;
+        if (band->is_folded) continue;
         rect_take_top(&room, funnel_height(band) + title_height(self, band));
         rect_take_bottom(&room, fminf(6, room.h / 8));
         if (!has_zones) band->rows[0] = room;
@@ -222,6 +268,8 @@ static void draw_title(const Bands *self, const BandColumn *column, Rect rect)
                            bands_text("%s shard%s", count.chars, plural_s(column->shards))};
     if (!words[0] && bands_is_bystander(self, column->shard))
         titles[0] = bands_text("%s other shard%s", count.chars, plural_s(column->shards));
+    if (column->shard->is_featured)
+        titles[0] = bands_text("Shard of %s", column->shard->members->look.name);
     if (column->phases & 1U << SHARD_SPARE) {
         if (phase != SHARD_SPARE || self->owning_shards == 0) return;
         titles[0] = bands_text("%s", bands_spare_word(self));
@@ -290,7 +338,53 @@ static void draw_absence(const Bands *self, const Block *blocks, Rect lane)
                   bands_fitting(self, style, lane.w - 12, texts, ARRAY_LENGTH(texts)));
 }
 
-static void draw_group(const Bands *self, const Band *band, uint32_t index)
+/* Gives each node an equal share of `room`, as its place with a note. They stand below each other if they fit, and
+ * otherwise side by side. Returns false if neither fits. */
+static bool add_places(Bands *self, const Block *block, Rect room, uint32_t row)
+{
+    float count = (float)block->count;
+    bool is_stacked = room.h >= (BAND_NODE_LEAST + 4) * count;
+    Rect cell = {room.x, room.y, is_stacked ? room.w : room.w / count,
+                 is_stacked ? room.h / count : room.h};
+    float size = cell.h >= NODE_SIZE + 16 && cell.w >= 330 ? NODE_SIZE
+                 : cell.h >= 68                            ? 60.0F
+                 : cell.h >= 54                            ? 50.0F
+                 : cell.h >= 48                            ? 44.0F
+                                                           : BAND_NODE_LEAST;
+    float width = 0;
+    for (uint32_t i = 0; i < block->count; i++)
+        width = fmaxf(width, diagram_node_width(self->diagram, block->items[i]->look, size));
+    if (cell.h < size + 4 || cell.w < width + 16) return false;
+    for (uint32_t i = 0; i < block->count; i++) {
+        Member *member = block->items[i];
+        Rect rect = {roundf(cell.x) + 12, roundf(rect_center(cell).y - size / 2), width, size};
+        uint32_t own_row = is_stacked && self->rows != ROWS_ZONES ? i : row;
+        array_push(NULL, &self->places,
+                   ((NodePlace){member, self->shards.items[member->shard].column, member->band,
+                                (uint16_t)own_row, .is_named = true, .rect = rect,
+                                .room = rect_inset(is_stacked ? cell : room, -6, -2)}));
+        if (is_stacked) cell.y += cell.h;
+        else cell.x += cell.w;
+    }
+    return true;
+}
+
+/* Draws the nodes of a group in one row. Those of a featured shard only get their places here. */
+static void draw_row(Bands *self, const BandColumn *column, Block *blocks, uint32_t row, Rect rect)
+{
+    bool has_zones = self->rows == ROWS_ZONES;
+    if (!has_zones && row > 0) return;
+    if (column->shard->is_featured) {
+        for (uint32_t i = 0; !has_zones && i < blocks[1].count; i++)
+            array_push(NULL, &blocks[0], blocks[1].items[i]);
+        if (!has_zones) array_clear(&blocks[1]);
+        if (blocks[row].count == 0 || add_places(self, &blocks[row], rect, row)) return;
+    }
+    if (has_zones) bands_draw_block(self, &blocks[row], rect, NULL);
+    else draw_roles(self, blocks, rect);
+}
+
+static void draw_group(Bands *self, const Band *band, uint32_t index)
 {
     Diagram *diagram = self->diagram;
     const BandColumn *column = &self->columns[index];
@@ -299,8 +393,8 @@ static void draw_group(const Bands *self, const Band *band, uint32_t index)
     float bottom = fill_blocks(self, band, index, blocks);
     Rect lane = {column->x - column->width / 2, band->body.y + funnel_height(band), column->width,
                  0};
-    for (uint32_t row = 0;
-         row < BAND_ROWS_MAX && band == self->bands && (bottom <= 0 || self->rows != ROWS_ZONES);
+    for (uint32_t row = 0; row < BAND_ROWS_MAX && band == self->bands &&
+                           (bottom <= 0 || self->rows != ROWS_ZONES || column->shard->is_featured);
          row++)
         lane.h = fmaxf(lane.h, rect_bottom(band->rows[row]) - lane.y);
     lane.h = fmaxf(lane.h, bottom - lane.y);
@@ -313,7 +407,8 @@ static void draw_group(const Bands *self, const Band *band, uint32_t index)
         object->bounds = lane;
         symbol_funnel(diagram, band->ranges[index], lane, color_alpha(hue, 0.16F));
         ShardPhase framed = self->rows == ROWS_ZONES ? SHARD_STRANDED : SHARD_LEADERLESS;
-        if (index == 0 && column->phases < 2U << framed && !self->is_narrow && band == self->bands)
+        if ((self->featured > 0 ? column->shard->is_featured : index == 0) &&
+            column->phases < 2U << framed && !self->is_narrow && band == self->bands)
             draw_rect(&diagram->list, lane, 6, COLOR_NONE,
                       stroke_solid(diagram->colors.danger_text, 2));
     }
@@ -325,14 +420,25 @@ static void draw_group(const Bands *self, const Band *band, uint32_t index)
     for (uint32_t row = 0; row < BAND_ROWS_MAX; row++) {
         Rect rect = {lane.x, band->rows[row].y + 1, lane.w, band->rows[row].h - 4};
         if (self->rows == ROWS_ZONES && rect.h > 90) rect_take_top(&rect, 4);
-        if (self->rows == ROWS_ZONES) bands_draw_block(self, &blocks[row], rect, NULL);
-        else if (row == 0) draw_roles(self, blocks, rect);
+        draw_row(self, column, blocks, row, rect);
         array_deinit(NULL, &blocks[row]);
     }
     diagram->background = background;
 }
 
-void bands_draw_groups(const Bands *self, const Band *band)
+static void draw_folded(Bands *self, const Band *band)
 {
-    for (uint32_t i = 0; i < self->column_count; i++) draw_group(self, band, i);
+    Block block = {0};
+    for (uint32_t i = 0; i < self->members.count; i++)
+        if (&self->bands[self->members.items[i].band] == band)
+            array_push(NULL, &block, &self->members.items[i]);
+    if (block.count > 2 || !add_places(self, &block, rect_inset(band->body, 0, 3), 0))
+        bands_draw_block(self, &block, rect_inset(band->body, 0, 1), NULL);
+    array_deinit(NULL, &block);
+}
+
+void bands_draw_groups(Bands *self, const Band *band)
+{
+    if (band->is_folded) draw_folded(self, band);
+    for (uint32_t i = 0; i < self->column_count && !band->is_folded; i++) draw_group(self, band, i);
 }

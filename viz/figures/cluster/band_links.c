@@ -128,7 +128,7 @@ static void draw_in_bands(Bands *self, const FaultEntry *entry, uint32_t *count)
                    (Point[]){{self->right + 2, a}, {x, a}, {x, b}, {self->right + 2, b}}, 0.5F);
         return;
     }
-    if (draw_fan(self, entry) ||
+    if (self->detail == DETAIL_GROUPED || draw_fan(self, entry) ||
         *count + fault_end_size(entry, 0) * fault_end_size(entry, 1) > ARROWS_MAX)
         return;
     const NodePlace *places = self->places.items;

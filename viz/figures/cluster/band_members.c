@@ -8,8 +8,9 @@
 #include <string.h>
 
 /* The low bits of the sort key Member.order hold a node's rank in its shard; the rest hold the shard's position. */
-#define RANK_BITS   2
-#define SINGLES_MAX 3U /* up to this many nodes without a shard get a column each */
+#define RANK_BITS    2
+#define SINGLES_MAX  3U   /* up to this many nodes without a shard get a column each */
+#define SEARCHED_MAX 400U /* with more nodes, searching all tables for each named one is too slow */
 
 /* --- shards --- */
 
@@ -302,16 +303,19 @@ static void read_migration(Bands *self)
 }
 
 /* Returns the PFAIL and FAIL flags that any peer on the main side of the partition has set for `member`, whose ID is
- * `node`. Peers with a link fault of their own are ignored, unless `member` has one too. */
+ * `node`. Peers that count no majority are ignored, and so are those with a link fault, unless `member` has one too
+ * or the caption names it. */
 static uint16_t flags_among_peers(const Bands *self, const Member *member, NodeId node)
 {
-    uint16_t flags = 0;
-    for (uint32_t i = 0; i < self->members.count && !flags; i++) {
+    uint16_t flags = 0, worst = self->model->hosts.items[member->look.host].worst_flag;
+    for (uint32_t i = 0; i < self->members.count && !(flags & worst); i++) {
         const Member *peer = &self->members.items[i];
-        if (peer->side == 0 && !peer->is_replaced && state_runs_node(bands_process(self, peer)) &&
-            (member->is_singled_out || !peer->is_singled_out))
-            flags = state_belief(&self->model->state, peer->look.host, node)->flags &
-                    (FLAG_FAIL | FLAG_PFAIL);
+        if (peer->side == 0 && state_runs_node(bands_process(self, peer)) &&
+            (member->is_singled_out ||
+             ((member->is_named || !peer->is_singled_out) &&
+              bands_reason(self, peer, DECISION_STATE).id != REASON_MINORITY)))
+            flags |= state_belief(&self->model->state, peer->look.host, node)->flags &
+                     (FLAG_FAIL | FLAG_PFAIL);
     }
     return flags;
 }
@@ -325,7 +329,7 @@ static uint16_t flag_of(const Bands *self, const Member *member)
     NodeId node = bands_process(self, member)->node;
     if (figure_lists(self->input, "hide", "flags")) return 0;
     if (self->model->is_belief || self->has_no_majority || member->is_silent || member->side > 0 ||
-        member->lacks_quorum || member->fault)
+        member->lacks_quorum || member->fault || !sides_is_responsive(bands_process(self, member)))
         return self->model->hosts.items[member->look.host].worst_flag;
     if (observer == HOST_NONE || node >= state->nodes.count) return 0;
     /* Show FAIL if most nodes say so, even if the one node table that is otherwise consulted lacks the flag. */
@@ -333,7 +337,8 @@ static uint16_t flag_of(const Bands *self, const Member *member)
         2U * self->model->hosts.items[member->look.host].failed_by > self->members.count)
         return FLAG_FAIL;
     uint16_t flags = state_belief(state, observer, node)->flags;
-    if (self->faults.count > 0) flags = (flags & FLAG_FAIL) | flags_among_peers(self, member, node);
+    if (self->faults.count > 0 || (member->is_named && self->members.count <= SEARCHED_MAX))
+        flags = (flags & FLAG_FAIL) | flags_among_peers(self, member, node);
     return flags & FLAG_FAIL ? FLAG_FAIL : flags & FLAG_PFAIL;
 }
 
@@ -395,17 +400,18 @@ static ShardPhase phase_of(const BandShard *shard)
                                                                    : SHARD_CHANGING;
 }
 
-/* Decides which nodes show their PFAIL or FAIL flag: all if few have one, else only slot owners not yet replaced. */
+/* Decides which nodes show their PFAIL or FAIL flag: all if few have one, else only the slot owners that are not
+ * replaced yet, and the nodes that the caption names. */
 static void choose_flags(Bands *self)
 {
     uint32_t flagged = 0;
     for (uint32_t i = 0; i < self->members.count; i++) flagged += self->members.items[i].flag != 0;
     for (uint32_t i = 0; i < self->members.count; i++) {
         Member *member = &self->members.items[i];
-        member->shows_flag =
-            member->flag && member->look.badge != BADGE_STOPPED &&
-            member->look.badge != BADGE_SUSPECTED &&
-            ((member->look.role == NODE_OWNS_SLOTS && !member->is_replaced) || flagged <= BAND_FEW);
+        member->shows_flag = member->flag && member->look.badge != BADGE_STOPPED &&
+                             member->look.badge != BADGE_SUSPECTED &&
+                             ((member->look.role == NODE_OWNS_SLOTS && !member->is_replaced) ||
+                              member->is_named || flagged <= BAND_FEW);
     }
 }
 

@@ -65,8 +65,8 @@ static void draw_link(Bands *self, const NodePlace *upper, const NodePlace *lowe
     if (self->rows == ROWS_ZONES && leader && !is_broken && self->detail != DETAIL_FULL) return;
     array_push(NULL, &self->taken,
                (Rect){fminf(from.x, to.x) - 8, from.y, fabsf(to.x - from.x) + 16, to.y - from.y});
-    if (is_broken ||
-        (self->rows == ROWS_ROLES && lower->is_named && to.y - from.y >= ARROW_LEAST)) {
+    if (is_broken || (self->rows == ROWS_ROLES && lower->row == 1 && lower->is_named &&
+                      to.y - from.y >= ARROW_LEAST)) {
         diagram_link(diagram, look.host, look.shard, from, to, is_broken);
     } else {
         diagram_object(diagram, OBJECT_LINK, look.host, "");
@@ -99,9 +99,10 @@ static void draw_connections(Bands *self, const NodePlace *first, const NodePlac
         if (place->member->look.role != NODE_OWNS_SLOTS) continue;
         if (!leader || (self->rows == ROWS_ZONES && !place->member->is_replaced)) leader = place;
     }
-    if (leader) draw_funnel(self, leader);
+    if (leader && self->detail != DETAIL_GROUPED) draw_funnel(self, leader);
     for (const NodePlace *place = first + 1; place < end; place++) {
-        const NodePlace *upper = self->rows == ROWS_ROLES ? first : place - 1;
+        const NodePlace *upper =
+            self->rows == ROWS_ROLES && self->detail != DETAIL_GROUPED ? first : place - 1;
         if (upper->row < place->row) draw_link(self, upper, place, leader);
     }
 }
@@ -143,6 +144,7 @@ void bands_draw_columns(Bands *self)
             end++;
         draw_connections(self, &places[first], &places[end]);
     }
+    self->link_count = self->taken.count;
     for (uint32_t i = 0; i < self->places.count; i++) {
         if (places[i].is_gap) draw_gap(self, &places[i]);
         else bands_draw_member(self, places[i].member, places[i].rect, places[i].is_named);

@@ -19,9 +19,9 @@ typedef struct Remark {
 
 /* The most important things to say about a node. */
 typedef struct Remarks {
-    Remark items[2];
+    Remark items[3]; /* at most two remarks, of which the first can take two lines */
     uint32_t count;
-    bool is_wrapped; /* the two items are the two lines of one wrapped remark */
+    bool is_wrapped; /* the first two items are the lines of one wrapped remark */
 } Remarks;
 
 static const char *name_of(const Bands *self, HostId host)
@@ -41,6 +41,10 @@ FigureText bands_condition(const Bands *self, const Member *member)
     if (member->look.badge != BADGE_IMPAIRED && member->look.badge != BADGE_REFUSING)
         return (FigureText){""};
     const char *result = results[observed_result(process, ACCESS_WRITE)];
+    if (bands_reason(self, member, DECISION_BLOCK).id == REASON_MIGRATE)
+        result = "blocked in MIGRATE";
+    if (bands_reason(self, member, DECISION_BLOCK).id == REASON_DISK_WAIT)
+        result = "blocked by its disk";
     if (process->disk_full) return bands_text("disk full");
     if (result) return bands_text("%s", result);
     if (process->slow_permille != 1000)
@@ -77,7 +81,33 @@ FigureText bands_keys_text(const Bands *self, const Member *member)
                       keys.chars);
 }
 
+/* Returns the seconds until `time`, rounded up to a tenth. A node notices the end of a wait only at its next tick. */
+static double seconds_until(const Bands *self, SimTime time)
+{
+    return time > self->model->time ? ceil((double)(time - self->model->time) / 1e8) / 10 : 0.1;
+}
+
+FigureText bands_refusal_text(const Bands *self, Reason reason)
+{
+    HostId peer = figure_host_of(self->model, reason.peer);
+    if (reason.id == REASON_NONE) return (FigureText){""};
+    if (reason.id == REASON_MINORITY) return bands_text("no majority");
+    if (reason.id == REASON_UNCOVERED) return bands_text("unassigned slots");
+    if (reason.id != REASON_FAILED_OWNER)
+        return bands_text("waits %.1f s", seconds_until(self, reason.at));
+    if (peer == HOST_NONE) return bands_text("a primary is FAIL");
+    return bands_text("%s%s is FAIL",
+                      self->model->state.hosts.items[peer].node == reason.peer ? "" : "old ",
+                      name_of(self, peer));
+}
+
 /* --- what to say --- */
+
+static bool is_detailed(const Bands *self, const Member *member)
+{
+    return self->detail == DETAIL_FULL || self->detail == DETAIL_GROUPED ||
+           self->shards.items[member->shard].is_featured;
+}
 
 static bool has_room_for_all(const Bands *self)
 {
@@ -87,8 +117,7 @@ static bool has_room_for_all(const Bands *self)
 
 static void add(Remarks *remarks, Remark remark)
 {
-    if (remarks->count < ARRAY_LENGTH(remarks->items) && remark.text.chars[0])
-        remarks->items[remarks->count++] = remark;
+    if (remarks->count < 2 && remark.text.chars[0]) remarks->items[remarks->count++] = remark;
 }
 
 static Remark exit_remark(const Bands *self, const Member *member)
@@ -121,6 +150,46 @@ static Remark link_remark(const NetRuleState *rule)
     return remark;
 }
 
+static Remark refusal_remark(const Bands *self, const Member *member)
+{
+    FigureText why = bands_refusal_text(self, bands_reason(self, member, DECISION_STATE));
+    bool reads = !observed_rejects(bands_process(self, member), ACCESS_READ);
+    if (why.chars[0])
+        return (Remark){bands_text("refuses%s: %s", reads ? " writes" : "", why.chars), why,
+                        .is_harm = true};
+    return (Remark){
+        bands_text("refuses %s", reads ? "writes" : "requests"), {"refuses"}, .is_harm = true};
+}
+
+/* Returns the recorded reason for which a replica has not replaced its primary. */
+static Remark election_remark(const Bands *self, const Member *member)
+{
+    const HostState *process = bands_process(self, member);
+    Reason reason = bands_reason(self, member, DECISION_ELECTION);
+    double seconds = seconds_until(self, reason.at);
+    if (!sides_is_responsive(process) || member->look.role != NODE_REPLICATES) return (Remark){0};
+    switch (reason.id) {
+    case REASON_NO_FAILOVER:
+        return (Remark){{"failover is disabled"}, {"no failover"}, .is_harm = true};
+    case REASON_NEVER_SYNCED:
+        return (Remark){{"never synchronized"}, {"never synced"}, .is_harm = true};
+    case REASON_STALE_DATA:
+        return (Remark){{"its data is too old"}, {"data too old"}, .is_harm = true};
+    case REASON_ELECTION_DELAY:
+        return (Remark){bands_text("asks for votes in %.1f s", seconds),
+                        .brief = bands_text("asks in %.1f s", seconds)};
+    case REASON_AWAITING_VOTES:
+        return (Remark){
+            bands_text("has %u of %u votes needed", process->votes, sides_quorum(process->size)),
+            .brief = {"candidate"}};
+    case REASON_ELECTION_LOST:
+    case REASON_ELECTION_MISSED:
+        return (Remark){bands_text("next election in %.1f s", seconds),
+                        bands_text("retry in %.1f s", seconds), .is_harm = true};
+    default: return (Remark){0};
+    }
+}
+
 static void add_harm(const Bands *self, const Member *member, Remarks *remarks)
 {
     uint64_t at_risk = member->at_risk;
@@ -132,6 +201,9 @@ static void add_harm(const Bands *self, const Member *member, Remarks *remarks)
         add(remarks, (Remark){bands_text("%s write%s lost", lost.chars, plural_s(member->lost)),
                               bands_text("%s lost", lost.chars), .is_harm = true});
     add(remarks, (Remark){bands_condition(self, member), .is_harm = true});
+    if (member->is_refusing &&
+        (is_detailed(self, member) || self->columns[0].width >= NOTED_COLUMN))
+        add(remarks, refusal_remark(self, member));
     if (member->lacks_quorum)
         add(remarks, (Remark){bands_reach_text(self, member),
                               bands_text("reaches %u of %u", member->reached,
@@ -154,13 +226,6 @@ static void add_harm(const Bands *self, const Member *member, Remarks *remarks)
         add(remarks, (Remark){bands_text("%s write%s at risk", risked.chars, plural_s(at_risk)),
                               bands_text("%s at risk", risked.chars), .is_harm = true});
     if (member->slow_link) add(remarks, link_remark(member->slow_link));
-    if (member->look.badge == BADGE_REFUSING && self->detail == DETAIL_FULL)
-        add(remarks, (Remark){bands_text("refuses %s",
-                                         observed_rejects(bands_process(self, member), ACCESS_READ)
-                                             ? "requests"
-                                             : "writes"),
-                              {"refuses"},
-                              .is_harm = true});
 }
 
 static void add_details(const Bands *self, const Member *member, Remarks *remarks)
@@ -180,11 +245,6 @@ static void add_details(const Bands *self, const Member *member, Remarks *remark
                                          name_of(self, figure_host_of(model, open->peer))),
                               brief, .is_minor = true});
     }
-    if (model->election.active && model->election.candidate == member->look.host &&
-        !model->is_belief)
-        add(remarks, (Remark){bands_text("has %u of %u votes needed", model->election.votes,
-                                         model->election.needed),
-                              .brief = {"candidate"}});
     if (member->is_rival)
         add(remarks,
             (Remark){bands_text("claims the slots of %s", primary->look.name), .is_minor = true});
@@ -195,19 +255,22 @@ static void add_details(const Bands *self, const Member *member, Remarks *remark
         add(remarks, (Remark){bands_text("replaced by %s", primary->look.name),
                               {"replaced"},
                               .is_minor = true});
-    if (member->flag)
-        add(remarks,
-            (Remark){bands_text("%s", member->flag == FLAG_FAIL ? "marked FAIL" : "suspected"),
-                     .is_minor = true});
+    if (member->shows_flag && member->flag == FLAG_FAIL)
+        add(remarks, (Remark){{"marked FAIL"}, .is_minor = true});
+    /* Without any majority, all running nodes suspect each other, and their marks say enough. */
+    else if (member->shows_flag && (!self->has_no_majority || member->is_silent))
+        add(remarks, (Remark){bands_suspicion_text(self, member), {"suspected"}, .is_minor = true});
     bool follows_successor =
         primary->predecessor != HOST_NONE && primary->predecessor != member->look.host;
-    if (member->is_demoted && (!follows_successor || self->detail == DETAIL_FULL))
+    if (member->is_demoted && (!follows_successor || is_detailed(self, member)))
         add(remarks, (Remark){bands_text("now replicates %s",
                                          name_of(self, figure_host_of(model, host_model->primary))),
                               .is_minor = primary->predecessor != HOST_NONE});
     if (member->predecessor != HOST_NONE && !self->input->beats)
         add(remarks, (Remark){bands_text("has epoch %s", count_text(host_model->epoch).chars),
                               .is_minor = true});
+    if (self->detail == DETAIL_GROUPED && member->side == 0 && primary->side > 0)
+        add(remarks, (Remark){{"its primary is cut off"}, {"primary cut off"}, .is_minor = true});
     if (process->repl == REPL_SYNC)
         add(remarks, (Remark){{"copies the data"}, {"syncs"}, .is_minor = true});
 }
@@ -216,6 +279,9 @@ static Remarks remarks_of(const Bands *self, const Member *member)
 {
     Remarks remarks = {0};
     add_harm(self, member, &remarks);
+    if (is_detailed(self, member)) add(&remarks, (Remark){.text = bands_cause_text(self, member)});
+    if (is_detailed(self, member) || self->affected_shards <= BAND_FEATURED)
+        add(&remarks, election_remark(self, member));
     if (member->look.badge == BADGE_PAUSED) {
         bool reads = observed_result(bands_process(self, member), ACCESS_READ) == RESULT_SERVED;
         add(&remarks, (Remark){bands_text("pauses %s", reads ? "writes" : "all requests"),
@@ -241,10 +307,14 @@ static Remarks remarks_of(const Bands *self, const Member *member)
     if (shard->phase == SHARD_RESTARTED && !member->flag) return remarks;
     if (member->is_restarted && !member->look.is_down)
         add(&remarks, (Remark){.text = {"restarted"}});
-    if (self->detail == DETAIL_FULL || remarks.count > 0 || member->shows_flag ||
-        member->is_demoted)
+    if (is_detailed(self, member) || remarks.count > 0 || member->shows_flag || member->is_demoted)
         add_details(self, member, &remarks);
     return remarks;
+}
+
+bool bands_has_note(const Bands *self, const Member *member)
+{
+    return remarks_of(self, member).count > 0;
 }
 
 /* --- where to say it --- */
@@ -253,6 +323,7 @@ static bool is_free(const Bands *self, const NodePlace *place, Rect rect)
 {
     const Band *band = &self->bands[place->band];
     Rect room = self->rows == ROWS_ZONES ? band->rows[place->row] : band->body;
+    if (place->room.w > 0) room = place->room;
     if (rect.x < room.x || rect_right(rect) > rect_right(room) || rect.y < room.y ||
         rect_bottom(rect) > rect_bottom(room))
         return false;
@@ -276,9 +347,11 @@ static bool find_room(const Bands *self, const NodePlace *place, Rect *rect, Tex
 {
     Rect node = place->rect;
     float y = rect_center(node).y - rect->h / 2;
+    float below =
+        place->member->shows_flag || place->member->is_refusing ? 5 : 2; /* clear of the marks */
     const Rect rooms[] = {[ALIGN_LEFT] = {rect_right(node) + 10, y, rect->w + 16, rect->h},
                           [ALIGN_CENTER] = {rect_center(node).x - rect->w / 2 - 4,
-                                            rect_bottom(node) + 2, rect->w + 8, rect->h},
+                                            rect_bottom(node) + below, rect->w + 8, rect->h},
                           [ALIGN_RIGHT] = {node.x - rect->w - 44, y, rect->w + 30, rect->h}};
     if (node.h <= 0) { /* the text goes below a whole column, not at one node */
         *align = ALIGN_CENTER;
@@ -299,20 +372,22 @@ static bool try_note(Bands *self, const NodePlace *place, const Remarks *remarks
                      uint32_t brief_from)
 {
     Diagram *diagram = self->diagram;
-    TextStyle styles[2];
-    const char *texts[2];
+    TextStyle styles[ARRAY_LENGTH(remarks->items)];
+    const char *texts[ARRAY_LENGTH(remarks->items)];
     Rect rect = {.h = (float)lines * LINE_HEIGHT};
     TextAlign align;
+    bool is_large = self->detail == DETAIL_FULL ||
+                    (self->detail == DETAIL_GROUPED && place->rect.h > BAND_NODE_LEAST);
     /* Choose text colours that are readable on the worst background, the yellow link from a slot range to its owner. */
     Color behind = color_mix(diagram_tinted(diagram), diagram->colors.text, 0.08F);
     for (uint32_t i = 0; i < lines; i++) {
         const Remark *remark = &remarks->items[i];
-        bool leads = (i == 0 || remarks->is_wrapped) && !remark->is_minor;
+        bool leads = (i == 0 || (i == 1 && remarks->is_wrapped)) && !remark->is_minor;
         texts[i] =
             i >= brief_from && remark->brief.chars[0] ? remark->brief.chars : remark->text.chars;
-        styles[i] = (TextStyle){self->detail != DETAIL_FULL ? TEXT_SIZE_DENSE
-                                : leads                     ? 20
-                                                            : 18,
+        styles[i] = (TextStyle){!is_large ? TEXT_SIZE_DENSE
+                                : leads   ? 20
+                                          : 18,
                                 leads ? WEIGHT_BOLD : WEIGHT_MEDIUM,
                                 .color = remark->is_harm ? diagram->colors.danger_text
                                          : leads         ? COLOR_NONE
@@ -333,7 +408,7 @@ static bool try_note(Bands *self, const NodePlace *place, const Remarks *remarks
     return true;
 }
 
-/* Splits a remark into two lines, at the space that is nearest to its middle. */
+/* Splits a remark into two lines, after its colon, or else at the space that is nearest to its middle. */
 static Remarks wrapped(Remark remark)
 {
     const char *text = remark.text.chars;
@@ -342,6 +417,7 @@ static Remarks wrapped(Remark remark)
     for (int i = 0; i < size; i++) {
         if (text[i] == ' ' && abs(2 * i - size) < abs(2 * best - size)) best = i;
     }
+    if (strstr(text, ": ")) best = (int)(strstr(text, ": ") - text) + 1;
     if (best == 0) return (Remarks){{remark}, 1, false};
     lines.items[0].text.chars[best] = '\0';
     lines.items[1].text = bands_text("%s", text + best + 1);
@@ -376,6 +452,11 @@ static void draw_note(Bands *self, const NodePlace *place)
         (try_note(self, place, &remarks, 2, 2) || try_note(self, place, &remarks, 2, 1) ||
          (!remarks.items[1].is_minor && try_note(self, place, &remarks, 2, 0))))
         return;
+    first.items[2] = remarks.items[1];
+    if (remarks.count == 2 && first.is_wrapped && !remarks.items[1].is_minor &&
+        place->rect.h >= 3 * LINE_HEIGHT &&
+        (try_note(self, place, &first, 3, 3) || try_note(self, place, &first, 3, 2)))
+        return;
     if (try_note(self, place, &remarks, 1, 1) || try_note(self, place, &first, first.count, 2))
         return;
     if (!try_note(self, place, &remarks, 1, 0) &&
@@ -404,13 +485,22 @@ static void find_votes(const Bands *self)
 }
 
 /* The importance of a note beside a node. If there are too many notes, the less important ones are left out. */
-typedef enum NoteRank { NOTE_HARM, NOTE_MAJOR, NOTE_MINOR, NOTE_NONE, NOTE_RANKS } NoteRank;
+typedef enum NoteRank {
+    NOTE_FEATURED,
+    NOTE_HARM,
+    NOTE_MAJOR,
+    NOTE_MINOR,
+    NOTE_NONE,
+    NOTE_RANKS
+} NoteRank;
 
 static NoteRank rank_of(const Bands *self, const NodePlace *place)
 {
     if (!place->is_named || place->is_gap) return NOTE_NONE;
     Remarks remarks = remarks_of(self, place->member);
     if (remarks.count == 0) return NOTE_NONE;
+    if (self->shards.items[place->member->shard].is_featured && !remarks.items[0].is_minor)
+        return NOTE_FEATURED;
     return remarks.items[0].is_harm    ? NOTE_HARM
            : remarks.items[0].is_minor ? NOTE_MINOR
                                        : NOTE_MAJOR;
@@ -424,10 +514,12 @@ void bands_draw_notes(Bands *self)
     uint32_t counts[NOTE_RANKS] = {0}, shown = 0;
     for (uint32_t i = 0; i < self->places.count; i++)
         counts[rank_of(self, &self->places.items[i])]++;
-    for (NoteRank rank = NOTE_HARM; rank < NOTE_NONE; rank++) {
+    for (NoteRank rank = NOTE_FEATURED; rank < NOTE_NONE; rank++) {
         shown += counts[rank];
-        for (uint32_t i = 0;
-             i < self->places.count && (has_room_for_all(self) || shown <= BAND_FEW); i++) {
+        bool fits = rank == NOTE_FEATURED || has_room_for_all(self) ||
+                    self->detail == DETAIL_GROUPED || self->columns[0].width >= NOTED_COLUMN ||
+                    shown <= BAND_FEW;
+        for (uint32_t i = 0; i < self->places.count && fits && counts[rank] > 0; i++) {
             if (rank_of(self, &self->places.items[i]) == rank)
                 draw_note(self, &self->places.items[i]);
         }

@@ -4,7 +4,7 @@
 bool bands_is_voter(const Bands *self, const Member *member)
 {
     return member->look.role == NODE_OWNS_SLOTS && !member->is_replaced &&
-           state_runs_node(bands_process(self, member));
+           sides_is_responsive(bands_process(self, member));
 }
 
 /* Counts the voters on a partition side as one of its nodes sees them, plus promoted nodes unknown to that node. */
@@ -31,7 +31,7 @@ void bands_find_reach(Bands *self)
         if (member ? bands_is_voter(self, member)
                    : !figure_has_actor(self->input, (HostId)host) &&
                          figure_is_voter(model, (HostId)host) &&
-                         state_runs_node(&model->state.hosts.items[host]))
+                         sides_is_responsive(&model->state.hosts.items[host]))
             bitset_add(running, host);
     }
     for (uint32_t i = 0; i < self->members.count && voters.has_quorum; i++) {
@@ -70,6 +70,42 @@ static void find_texts(const BandSide *side, VoterCount voters, FigureText texts
     }
 }
 
+/* Counts the primaries of a side, even replaced ones, that refuse requests for this recorded reason. Those that lack a
+ * quorum because of link faults are counted elsewhere. */
+static uint32_t count_refusing(const Bands *self, const BandSide *side, ReasonId reason)
+{
+    uint32_t count = 0;
+    for (const Member *member = self->members.items;
+         member < self->members.items + self->members.count; member++)
+        count += &self->sides.items[member->side] == side && !member->lacks_quorum &&
+                 bands_reason(self, member, DECISION_STATE).id == reason &&
+                 member->look.role == NODE_OWNS_SLOTS &&
+                 sides_is_responsive(bands_process(self, member));
+    return count;
+}
+
+/* When a link or a node returns, the voters need some time to notice. The texts must not deny what they count until
+ * then. Returns whether the side is drawn as having a majority. */
+static bool apply_own_counts(const Bands *self, const BandSide *side, VoterCount voters,
+                             FigureText texts[3])
+{
+    uint32_t count = count_refusing(self, side, REASON_MINORITY);
+    if (count > 0) {
+        texts[2] =
+            bands_text("%s count%s no majority", count_text(count).chars, count == 1 ? "s" : "");
+        texts[1] = bands_text("%s %s no majority", count_text(count).chars,
+                              count == 1 ? "primary counts" : "primaries count");
+        texts[0] =
+            bands_text("%s voters answer; %s",
+                       count_text(voters.present + side->without_quorum).chars, texts[1].chars);
+    } else if (side->without_quorum == 0 && count_refusing(self, side, REASON_REJOIN_DELAY) > 0) {
+        texts[1] = texts[2] = bands_text("majority regained");
+        texts[0] = bands_text("%s of %s voters: %s", count_text(voters.present).chars,
+                              count_text(voters.all).chars, texts[1].chars);
+    }
+    return count == 0;
+}
+
 float bands_draw_voters(const Bands *self, const BandSide *side, Rect room)
 {
     Diagram *diagram = self->diagram;
@@ -83,6 +119,8 @@ float bands_draw_voters(const Bands *self, const BandSide *side, Rect room)
     find_texts(side, voters, texts);
     if (self->has_two_majorities && voters.has_quorum)
         texts[0] = bands_text("a majority by its own table");
+    if (voters.has_quorum && !self->input->is_question)
+        voters.has_quorum = apply_own_counts(self, side, voters, texts);
     TextStyle style = {self->is_narrow ? TEXT_SIZE_DENSE : 18, WEIGHT_SEMIBOLD,
                        .align = ALIGN_CENTER};
     const char *text = bands_fitting(self, style, room.w - 18, texts, ARRAY_LENGTH(texts));

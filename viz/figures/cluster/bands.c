@@ -149,8 +149,9 @@ static void fit_all(Bands *self)
             clear_columns(self);
             for (uint32_t i = 0; i < self->shards.count; i++)
                 add_column(self, &self->shards.items[i]);
-            bool prefers_groups = most == CROWDING_SOME && self->band_count > 1 &&
-                                  self->affected_shards > MIXED_SHARDS;
+            bool prefers_groups = most == CROWDING_SOME &&
+                                  (self->featured > 0 ||
+                                   (self->band_count > 1 && self->affected_shards > MIXED_SHARDS));
             if (bands_fit_columns(self, DETAIL_NAMED, CROWDING_SOME) ||
                 (!prefers_groups && bands_fit_columns(self, DETAIL_MIXED, most)))
                 return;
@@ -180,7 +181,9 @@ static void survey(Bands *self)
     bands_find_link_faults(self);
     bands_find_reach(self);
     bands_find_handover(self);
+    bands_read_caption(self);
     bands_find_affected(self);
+    bands_find_featured(self);
     bands_list_faults(self);
     if (self->is_shown_cluster && !self->is_overview && !self->model->is_belief) read_strip(self);
 }
@@ -214,6 +217,7 @@ static void draw_cluster(Bands *self)
     bands_draw_faults(self);
     if (self->steps.h > 0) bands_draw_handover(self);
     bands_draw_notes(self);
+    bands_draw_cause(self);
     bands_draw_key(self);
 }
 

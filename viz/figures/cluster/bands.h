@@ -2,7 +2,8 @@
  * fit, or with show = "service" (docs/internals/figures.md). The band_*.c files share these types.
  *
  * Columns are shards or groups of shards, and the horizontal *bands* are the sides of a partition. Each cluster has its
- * own bands. A node that is too small for its name is drawn as a *mark*. A *handover* is a manual failover. */
+ * own bands. A node that is too small for its name is drawn as a *mark*. A *handover* is a manual failover. In
+ * a walkthrough, the few shards that the caption is about are *featured*: they get room for large nodes and notes. */
 #ifndef CLUSTER_BANDS_H
 #define CLUSTER_BANDS_H
 
@@ -15,9 +16,11 @@
 #define BAND_NODE_LEAST  40.0F /* least size of a node that is drawn with its name */
 #define BAND_MARK_PITCH  10.0F /* spacing of unnamed nodes 6 px wide on the smallest dashboard */
 #define BAND_KEY_HEIGHT  28.0F
-#define BAND_FEW         8U  /* at most this many nodes get the same note or badge */
-#define BAND_NAMED_MAX   24U /* a larger group of nodes is drawn without names */
-#define BAND_STEPS       4U  /* steps of a manual failover */
+#define BAND_FEW         8U    /* at most this many nodes get the same note or badge */
+#define BAND_NAMED_MAX   24U   /* a larger group of nodes is drawn without names */
+#define BAND_FEATURED    3U    /* the most shards that are featured */
+#define BAND_FOLDED      52.0F /* height of a partition side that is folded into one row */
+#define BAND_STEPS       4U    /* steps of a manual failover */
 #define INDEX_NONE       0xFFFF
 
 typedef struct Member {
@@ -42,6 +45,8 @@ typedef struct Member {
     bool is_singled_out; /* a link fault affects this node in particular */
     bool is_removed;     /* down, and no member of the cluster any more */
     bool shows_flag;
+    bool is_named;         /* the first line of the caption is about this node */
+    bool is_cause;         /* the caption's cause blames this node */
     bool skipped_election; /* the node became a primary by FAILOVER TAKEOVER */
     bool shares_writes;    /* another node may also hold the writes counted in `at_risk` */
     bool is_rolled;        /* a rolling restart or upgrade has restarted the node */
@@ -73,6 +78,8 @@ typedef struct BandShard {
     ServiceState state; /* the worst result of the shown client's requests to this shard */
     /* A former owner to which the shown client still sends requests, which wait or are refused; else HOST_NONE. */
     HostId stale_entry;
+    bool is_featured;
+    bool has_notes; /* the shard is featured, and one of its nodes has a note */
 } BandShard;
 
 typedef struct BandSide {
@@ -86,6 +93,7 @@ typedef struct BandSide {
 typedef struct Band {
     uint32_t first_side, side_count; /* partition sides shown; 0 for clients that reach no node */
     Vantages vantages;
+    bool is_folded;          /* the nodes stand beside the header, and there is no slot bar */
     float body_need, weight; /* least height for the nodes; relative share of the spare height */
     Rect rect, header, second_line, other_bars, strip, line, axis, bar, body;
     Rect rows[BAND_ROWS_MAX];      /* the area of each row of nodes; 0 px high if unused */
@@ -106,6 +114,7 @@ typedef struct NodePlace {
     uint16_t column, band, row;
     bool is_gap, is_named;
     Rect rect;
+    Rect room; /* among grouped shards, the area for the node and its note; else empty */
 } NodePlace;
 
 typedef enum Detail { DETAIL_FULL, DETAIL_NAMED, DETAIL_MIXED, DETAIL_GROUPED } Detail;
@@ -152,6 +161,7 @@ typedef struct Bands {
     const Member *target;
     uint32_t affected;        /* number of nodes that a fault or change affects */
     uint32_t affected_shards; /* number of shards whose primary a fault or change affects */
+    uint32_t featured;        /* number of featured shards */
     bool has_no_majority;     /* no side of the partition has a majority */
     bool has_two_majorities;  /* two sides each count a majority, after a TAKEOVER */
     /* Draw the main partition side below the second one: it was the minority, and drawn there, until a TAKEOVER. */
@@ -166,6 +176,7 @@ typedef struct Bands {
     uint32_t column_count;
     ARRAY_OF(NodePlace) places; /* where each node is drawn; sorted by column, band and row */
     ARRAY_OF(Rect) taken;       /* occupied areas, which the texts beside nodes must avoid */
+    uint32_t link_count;        /* how many of the first of those areas are replication links */
     float left, right;          /* outer edges of all columns */
     float list_height, strip_height;
     Rect steps, key;
@@ -183,6 +194,12 @@ static inline Member *bands_member(const Bands *self, uint32_t host)
     return host < HOSTS_MAX && self->member_of[host] != INDEX_NONE
                ? &self->members.items[self->member_of[host]]
                : NULL;
+}
+
+static inline Reason bands_reason(const Bands *self, const Member *member, Decision decision)
+{
+    if (self->model->is_belief) return (Reason){0};
+    return bands_process(self, member)->observed.reasons[decision];
 }
 
 static inline bool bands_has_lost_keys(const Bands *self, const Member *member)
@@ -248,6 +265,18 @@ float bands_node_width(const Bands *self, Member *member, float size);
 /* Returns the heading for the nodes without slots: "new nodes", "removed", "standalone" or "no slots". */
 const char *bands_spare_word(const Bands *self);
 
+/* --- band_cause.c --- */
+
+/* Finds the nodes that the caption names or blames. Call before bands_find_affected. */
+void bands_read_caption(Bands *self);
+void bands_find_featured(Bands *self);
+/* Returns "suspected", with the number of primaries that suspect the node if the caption's cause has it. */
+FigureText bands_suspicion_text(const Bands *self, const Member *member);
+/* Returns the node's part in the caption's cause, such as "cannot vote", or else "". */
+FigureText bands_cause_text(const Bands *self, const Member *member);
+/* Draws the arrows of the caption's cause, where the nodes and their notes have left room. */
+void bands_draw_cause(Bands *self);
+
 /* --- band_sides.c --- */
 
 void bands_find_sides(Bands *self);
@@ -256,7 +285,7 @@ FigureText bands_side_name(const Bands *self, const BandSide *side);
 
 /* --- band_voters.c --- */
 
-/* Whether the node is a running primary with slots that no failover has replaced. */
+/* Whether the node is a responsive primary with slots that no failover has replaced. */
 bool bands_is_voter(const Bands *self, const Member *member);
 VoterCount bands_voters(const Bands *self, const BandSide *side);
 /* Counts the voters that each voter reaches. Call after bands_find_link_faults. */
@@ -285,10 +314,12 @@ bool bands_fit_columns(Bands *self, Detail least, Crowding most);
 
 void bands_find_groups(Bands *self);
 bool bands_fit_groups(Bands *self, Crowding most);
-void bands_draw_groups(const Bands *self, const Band *band);
+void bands_draw_groups(Bands *self, const Band *band);
 
 /* --- band_blocks.c --- */
 
+/* Whether the node has a warning ring because of writes that it may lose. */
+bool bands_rings_writes(const Bands *self, const Member *member);
 void bands_draw_member(const Bands *self, const Member *member, Rect rect, bool is_named);
 /* Returns the preferred height of a set of nodes with its caption, at this width. */
 float bands_block_height(const Bands *self, const Block *block, float width);
@@ -325,6 +356,9 @@ FigureText bands_condition(const Bands *self, const Member *member);
 FigureText bands_version(const Bands *self, const Member *member);
 /* Returns a text such as "last copy: 6,667 keys" after a restart without data, else "". */
 FigureText bands_keys_text(const Bands *self, const Member *member);
+/* Returns a short text for a recorded reason of cluster_state:fail, such as "n2 is FAIL", or "" if there is none. */
+FigureText bands_refusal_text(const Bands *self, Reason reason);
+bool bands_has_note(const Bands *self, const Member *member);
 void bands_draw_notes(Bands *self);
 
 /* --- band_handover.c --- */

@@ -160,9 +160,12 @@ static void put_share(Pen *pen, const Vantage *vantage, ServiceState state, Form
                        .color = range_is_harm(range) ? colors->danger_text : colors->text};
     if (vantage->client_count == 0)
         style = (TextStyle){form.size > 18 ? 18 : form.size, .color = colors->text2};
-    char text[32];
+    char text[48];
     uint32_t slots = vantage->availability.slots[state];
-    if (200 * slots < SLOT_COUNT) /* the percentage would round to 0% */
+    if (slots == vantage->availability.partial[state])
+        snprintf(text, sizeof(text), "%u slot%s: new keys %s", slots, slots == 1 ? "" : "s",
+                 range_word(range));
+    else if (200 * slots < SLOT_COUNT) /* the percentage would round to 0% */
         snprintf(text, sizeof(text), "%u slot%s %s", slots, slots == 1 ? "" : "s",
                  range_word(range));
     else

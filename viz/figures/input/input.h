@@ -38,6 +38,7 @@ typedef struct FigureInput {
     /* The learner has yet to answer a question: `end` equals `begin`, and nothing may hint at the answer. */
     bool is_question;
     const FigureTerminal *terminal; /* NULL unless the figure is beside the terminal */
+    const struct Caption *caption;  /* the text below the figure of a walkthrough; else NULL */
 
     /* The set of hosts that the figure draws. figure_input_prepare sets this field and the following ones. */
     uint64_t actors[BITSET_WORDS_HOSTS];

@@ -45,6 +45,7 @@ static void choose_cluster(FigureInput *input, const WalkScreen *screen)
     input->begin =
         screen->is_slide ? episode->begin : episodes_begin_at(screen->episodes, input->end);
     input->messages = input->end.seq;
+    if (!input->is_question) input->caption = &screen->caption;
 }
 
 static void draw_end_card(WalkScreen *screen, const FigureInput *input)
