@@ -200,6 +200,17 @@ static void check_episode(BandCheck *self, Model *model, const Episode *episode)
     }
 }
 
+Sim *create_replay(const App *app)
+{
+    SimConfig config = sim_config_of(app->source.trace);
+    config.scripts = redis_script_engine();
+    Sim *replay = sim_create(&config, NULL);
+    /* Commands refer to records by number, so the replay must write the same records as the original run. */
+    if (records_between(&app->index.records, TRACE_REPLICA_BEHIND, 0, UINT64_MAX).count > 0)
+        sim_tell_lag(replay);
+    return replay;
+}
+
 void check_bands(Checker *checker, bool is_planned)
 {
     App *app = checker->app;
@@ -212,14 +223,7 @@ void check_bands(Checker *checker, bool is_planned)
     checker->state = self.state;
     if (app->source.status == SCRIPT_FAILED) report(checker, "%s", app->source.failure.text);
     run_index_update(&app->index, trace);
-    SimConfig config = sim_config_of(trace);
-    config.scripts = redis_script_engine();
-    if (app->index.facts->outline.hosts.count <= PROBED_NODES)
-        self.replay = sim_create(&config, NULL);
-    /* Commands refer to records by number, so the replay must write the same records as the original run. */
-    if (self.replay &&
-        records_between(&app->index.records, TRACE_REPLICA_BEHIND, 0, UINT64_MAX).count > 0)
-        sim_tell_lag(self.replay);
+    if (app->index.facts->outline.hosts.count <= PROBED_NODES) self.replay = create_replay(app);
 
     Episodes *episodes = episodes_create(trace);
     uint32_t count;

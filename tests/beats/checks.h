@@ -16,7 +16,7 @@ typedef struct Checker {
     uint32_t first_area, area_count,
         area; /* indexes of the layout areas in main.c: the range to check, and the current area */
     const char *state; /* the phase of the beat, such as ", in motion", for failure messages */
-    uint32_t frames, probes, failures;
+    uint32_t frames, probes, labels, failures;
     ARRAY_OF(uint64_t) reported; /* hashes of printed failures; each is printed once per beat */
 } Checker;
 
@@ -48,6 +48,13 @@ void check_facts(Checker *checker, const Diagram *still, FigureKind kind);
 void check_bands(Checker *checker, bool is_planned);
 const DiagramObject *band_around(const Diagram *still,
                                  const DiagramObject *object); /* NULL if it is in no band */
+
+/* Returns a simulator into which the commands of the opened run can be replayed. The caller destroys it. */
+Sim *create_replay(const App *app);
+
+/* Compares the chips and node labels of a walkthrough's cluster figure with a replay of the run, at each slide and at
+ * many moments between them. */
+void check_labels(Checker *checker);
 
 /* Sends a write to each slot range of the still (in a large cluster, to one for each bar and state), and checks that
  * the result is as drawn. `sim` must be at the moment of the still. */

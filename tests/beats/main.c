@@ -9,6 +9,7 @@
  *                                           write the last frame of each beat. Also with --faults and --strip.
  *   build/beats FILE --area all             the lesson screen and both of these areas, from one run
  *   build/beats FILE --bands any|planned    the bands of the cluster figure at each episode instead
+ *   build/beats FILE --labels FIRST         the chips and node labels of a walkthrough instead, from seed FIRST on
  *   build/beats FILE --times                measures the lesson for the teaching plan instead
  *   build/beats FILE --strip BEAT PREFIX    writes PREFIX-1.png to PREFIX-9.png: the motion of a beat,
  *                                           after its open question; of a turn, the scenes of its solution.
@@ -327,11 +328,11 @@ int main(int argc, char **argv)
     static App app;
     static const char usage[] = "usage: beats FILE [--seeds N] [--set NAME=VALUE]... [--faults N "
                                 "[--share K] [--pictures PREFIX]] "
-                                "[--bands any|planned] "
+                                "[--bands any|planned] [--labels FIRST] "
                                 "[--area portrait|narrow|all] [--times] [--strip BEAT PREFIX]";
     AppOptions options = {0};
     Error err = {{0}};
-    uint32_t seeds = 1, strip = 0;
+    uint32_t seeds = 1, strip = 0, labels = 0;
     FaultOptions faults = {0};
     const char *prefix = NULL, *bands = NULL;
     bool measures = false;
@@ -345,6 +346,8 @@ int main(int argc, char **argv)
             faults.one_in = (uint32_t)strtoul(value, NULL, 10);
         } else if (value && strcmp(argv[i], "--bands") == 0) {
             bands = value;
+        } else if (value && strcmp(argv[i], "--labels") == 0) {
+            labels = (uint32_t)strtoul(value, NULL, 10);
         } else if (value && strcmp(argv[i], "--share") == 0) {
             faults.share = (uint32_t)strtoul(value, NULL, 10);
         } else if (value && strcmp(argv[i], "--pictures") == 0) {
@@ -378,7 +381,7 @@ int main(int argc, char **argv)
                        .file = argv[1],
                        .first_area = area,
                        .area_count = area_count};
-    for (checker.seed = 1; checker.seed <= seeds; checker.seed++) {
+    for (checker.seed = labels > 0 ? labels : 1; checker.seed <= seeds; checker.seed++) {
         options.source.seed = checker.seed;
         if (!app_open(&app, argv[1], &options, &err)) return refuse(err.text);
         if (bands) {
@@ -388,7 +391,8 @@ int main(int argc, char **argv)
         }
         use_area(&checker, 0);
         if (walkthrough_open(&app)) {
-            check_walkthrough(&checker, &options);
+            if (labels > 0) check_labels(&checker);
+            else check_walkthrough(&checker, &options);
             app_close(&app);
             continue;
         }
@@ -403,6 +407,7 @@ int main(int argc, char **argv)
         else if (!prefix) check_lesson(&checker);
         app_close(&app);
     }
+    if (labels > 0) printf("%u labels\n", checker.labels);
     if (bands) printf("%u probes\n", checker.probes);
     if (!prefix && !measures)
         printf("%s: %u frames, %u failures\n", text_file_name(argv[1]), checker.frames,

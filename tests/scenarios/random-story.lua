@@ -5,6 +5,7 @@ local function pick(list) return list[math.random(#list)] end
 local function sometimes(value) if math.random(8) == 1 then return value end end
 
 local primaries, replicas = pick { 3, 3, 3, 4, 5, 7, 12, 24 }, pick { 0, 1, 1, 1, 1, 2 }
+primaries = setting("primaries", primaries)
 local zones = math.random(3) == 1 and pick { { "a", "b", "c" }, { "eu-west-1a", "eu-west-1b", "eu-west-1c" } } or nil
 local c = cluster {
   primaries = primaries, replicas = replicas, zones = zones, formed = true, keys = 300,
