@@ -3,20 +3,12 @@
 
 #include "sim/analysis/export/json.h"
 
-#include <cjson/cJSON.h>
-
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define MOMENTS_MAX 100000
-
-static const char *text_of(const cJSON *item, const char *name)
-{
-    const cJSON *field = cJSON_GetObjectItemCaseSensitive(item, name);
-    return cJSON_IsString(field) ? field->valuestring : "";
-}
 
 /* A number from 0 to `most`. */
 static bool number_of(const cJSON *item, const char *name, double most, double *out)
@@ -83,15 +75,15 @@ bool odds_file_read(OddsFile *file, const char *json, Error *err)
     double runs, version;
     cJSON *root = json_parse(json);
     *file = (OddsFile){0};
-    bool fits = strcmp(text_of(root, "format"), "slotscope-odds") == 0 &&
+    bool fits = strcmp(json_text(root, "format"), "slotscope-odds") == 0 &&
                 number_of(root, "version", 1, &version) && number_of(root, "runs", 1e9, &runs) &&
                 runs >= 1;
     if (fits) {
         file->odds.runs = (uint32_t)runs;
-        file->seed = strtoull(text_of(root, "seed"), NULL, 10);
+        file->seed = strtoull(json_text(root, "seed"), NULL, 10);
         file->holds = cJSON_IsTrue(cJSON_GetObjectItemCaseSensitive(root, "holds"));
-        snprintf(file->scenario, sizeof(file->scenario), "%s", text_of(root, "scenario"));
-        snprintf(file->when, sizeof(file->when), "%s", text_of(root, "when"));
+        snprintf(file->scenario, sizeof(file->scenario), "%s", json_text(root, "scenario"));
+        snprintf(file->when, sizeof(file->when), "%s", json_text(root, "when"));
         fits = read_moments(file, cJSON_GetObjectItemCaseSensitive(root, "moments")) &&
                read_steps(file, cJSON_GetObjectItemCaseSensitive(root, "steps"));
     }

@@ -1,8 +1,7 @@
 /* check.c -- the invariants of votes, winners, epochs and owners. */
 #include "sim/analysis/check/check.h"
 
-#include "sim/base/assert.h"
-#include "sim/base/bitset.h"
+#include "sim/analysis/facts/sides.h"
 #include "sim/trace/acquainted.h"
 #include "sim/trace/record.h"
 
@@ -61,7 +60,6 @@ struct Check {
 Check *check_create(Mem *mem)
 {
     Check *check = mem_alloc(mem, sizeof(*check));
-    memset(check, 0, sizeof(*check));
     check->mem = mem;
     check->next = 1;
     check->text.mem = mem;
@@ -260,12 +258,8 @@ static bool share_slots(const BitPool *slots, SlotsId a, SlotsId b)
 /* The belief of a running process about itself when it is a primary with slots, else NULL. */
 static const Belief *own_claim(const Check *check, HostId host)
 {
-    const HostState *state = &check->state.hosts.items[host];
-    if (state->status != PROCESS_RUNNING && state->status != PROCESS_IS_FROZEN) return NULL;
-    if (state->node == NODE_NONE || state->node >= check->state.node_stride) return NULL;
-    const Belief *self = state_belief(&check->state, host, state->node);
-    bool claims = self->known && (self->flags & FLAG_PRIMARY) && self->slots != SLOTS_EMPTY;
-    return claims ? self : NULL;
+    const Belief *self = state_own_entry(&check->state, host);
+    return sides_is_voter(self) ? self : NULL;
 }
 
 /* What somebody takes without votes, behind a cut, another one may win meanwhile. The collision rule parts them when
@@ -322,8 +316,7 @@ static uint32_t count_voters(const Check *check, HostId host, uint32_t *reachabl
     *reachable = 0;
     for (uint32_t i = 0; i < state->nodes.count && i < state->node_stride; i++) {
         const Belief *belief = state_belief(state, host, (NodeId)i);
-        if (!belief->known || !(belief->flags & FLAG_PRIMARY)) continue;
-        if (belief->slots == SLOTS_EMPTY) continue;
+        if (!sides_is_voter(belief)) continue;
         voters++;
         *reachable += !(belief->flags & (FLAG_PFAIL | FLAG_FAIL));
     }

@@ -7,6 +7,7 @@
  * epoch. When the owner becomes one who is no holder, the write went that way. */
 #include "sim/analysis/check/ledger_internal.h"
 #include "sim/analysis/facts/failovers.h"
+#include "sim/analysis/facts/slot_request.h"
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
 #include "sim/base/bitset.h"
@@ -62,20 +63,11 @@ static bool lives(const Judge *judge, HostId host)
     return status == PROCESS_RUNNING || status == PROCESS_IS_FROZEN;
 }
 
-static const Belief *self_of(const Judge *judge, HostId host)
-{
-    NodeId node = judge->state.hosts.items[host].node;
-    if (!lives(judge, host) || node == NODE_NONE || node >= judge->state.node_stride) return NULL;
-    const Belief *self = state_belief(&judge->state, host, node);
-    return self->known ? self : NULL;
-}
-
 /* Does this process hold itself for the primary of the slot? */
 static bool claims(const Judge *judge, HostId host, uint16_t slot)
 {
-    const Belief *self = self_of(judge, host);
-    if (!self || !(self->flags & FLAG_PRIMARY) || self->slots == SLOTS_EMPTY) return false;
-    return bitset_has(bitpool_words(judge->state.slots, self->slots), slot);
+    return lives(judge, host) &&
+           bitpool_has(judge->state.slots, service_claim(&judge->state, host), slot);
 }
 
 static bool rule_is_between(const NetRuleState *rule, HostId a, HostId b)
@@ -163,11 +155,6 @@ static void spread(const Judge *judge, Trail *trail, SimTime now)
 
 /* --- windows --- */
 
-static SimTime earlier(SimTime time, SimSpan span)
-{
-    return time > span ? time - span : 0;
-}
-
 /* Another replica of the same primary that holds it for certain and lives. */
 static bool better_replica(const Judge *judge, const Trail *trail, HostId promoted)
 {
@@ -206,7 +193,7 @@ static SimTime oldest_belief(const Judge *judge, SimTime since)
 /* Was there a reason to replace it, which may have been over already? */
 static bool had_trouble(const Judge *judge, HostId host, SimTime since)
 {
-    SimTime time = earlier(oldest_belief(judge, earlier(since, TROUBLE)), TROUBLE);
+    SimTime time = clock_since(oldest_belief(judge, clock_since(since, TROUBLE)), TROUBLE);
     return was_cut_off(judge, host, time) || was_stopped(judge, host, time) ||
            judge->pasts.items[host].started_at > time;
 }
@@ -215,7 +202,7 @@ static bool had_trouble(const Judge *judge, HostId host, SimTime since)
 static LossWindow window_of_promotion(const Judge *judge, const Trail *trail, HostId to,
                                       SimTime now)
 {
-    SimTime since = earlier(trail->lost->write.acked, judge->ledger->margin);
+    SimTime since = clock_since(trail->lost->write.acked, judge->ledger->margin);
     HostId from = trail->owner;
     bool is_same = judge->state.hosts.items[from].node == trail->owner_node;
     if (trail->migrated) return LOSS_MIGRATION;
@@ -266,7 +253,7 @@ static void begin_trail(Judge *judge, Lost *lost)
     uint64_t epoch = 0;
     for (uint32_t i = 0; i < judge->state.hosts.count; i++) {
         if (!claims(judge, (HostId)i, slot)) continue;
-        uint64_t own = self_of(judge, (HostId)i)->epoch;
+        uint64_t own = state_own_entry(&judge->state, (HostId)i)->epoch;
         if (best != HOST_NONE && own <= epoch) continue;
         best = (HostId)i;
         epoch = own;
@@ -291,7 +278,7 @@ static void follow_claim(const Judge *judge, Trail *trail, HostId host)
     SimTime now = judge->state.time;
     if (!claims(judge, host, slot)) return;
     if (!state_same_cluster(&judge->state, host, trail->owner)) return;
-    uint64_t epoch = self_of(judge, host)->epoch;
+    uint64_t epoch = state_own_entry(&judge->state, host)->epoch;
     NodeId node = judge->state.hosts.items[host].node;
     if (host == trail->owner && node == trail->owner_node) {
         if (epoch > trail->owner_epoch) trail->owner_epoch = epoch;

@@ -3,8 +3,6 @@
 
 #include "sim/analysis/export/json.h"
 
-#include <cjson/cJSON.h>
-
 #include <stdio.h>
 #include <string.h>
 
@@ -81,12 +79,6 @@ static double number_in(const cJSON *reports, const char *name)
     return cJSON_IsNumber(item) ? item->valuedouble : 0;
 }
 
-static const char *text_in(const cJSON *object, const char *name)
-{
-    const char *text = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(object, name));
-    return text ? text : "";
-}
-
 /* The example of a weak place is the failure that does the least else: the one with the lowest rank. */
 static uint32_t example_rank(const DrillFault *fault)
 {
@@ -130,11 +122,11 @@ static void add_cause(Drill *drill, uint32_t number, const char *cause, size_t s
 static void add_causes(Drill *drill, uint32_t number, const cJSON *root, bool has_failed)
 {
     const cJSON *reports = cJSON_GetObjectItemCaseSensitive(root, "reports");
-    const char *at = text_in(reports, "causes");
+    const char *at = json_text(reports, "causes");
     if (has_failed && *at == '\0') {
         Text cause = {0};
-        if (strcmp(text_in(reports, "back"), "yes") == 0)
-            text_append(&cause, "expect %s", text_in(root, "why"));
+        if (strcmp(json_text(reports, "back"), "yes") == 0)
+            text_append(&cause, "expect %s", json_text(root, "why"));
         else text_append(&cause, "other Some slots are unavailable for more than 60 s");
         add_cause(drill, number, text_chars(&cause), cause.size, reports);
         text_deinit(&cause);
@@ -200,7 +192,7 @@ static void add_result(Drill *drill, const SweepLine *line, const cJSON *root, b
                       number_in(measures, "operations_failed"), number_in(measures, "discarded"),
                       is_known,
                       cJSON_IsTrue(cJSON_GetObjectItemCaseSensitive(measures, "outage_open"))});
-    fault->is_back = fault->is_back && strcmp(text_in(reports, "back"), "yes") == 0;
+    fault->is_back = fault->is_back && strcmp(json_text(reports, "back"), "yes") == 0;
     fault->slots = larger(fault->slots, number_in(reports, "slots lost"));
     drill->last_writes += !fault->is_inferred && number_in(reports, "last writes lost") > 0;
     add_causes(drill, line->group, root, has_failed);
@@ -211,12 +203,12 @@ void drill_add_run(Drill *drill, const SweepLine *line)
     DrillFault *fault = &drill->faults.items[line->group];
     cJSON *root = json_parse(line->chars);
     const cJSON *reports = cJSON_GetObjectItemCaseSensitive(root, "reports");
-    const char *end = text_in(root, "end"), *why = text_in(root, "why");
+    const char *end = json_text(root, "end"), *why = json_text(root, "why");
     bool has_failed = strcmp(end, "failed") == 0;
     fault->is_inferred = cJSON_IsTrue(cJSON_GetObjectItemCaseSensitive(root, "inferred"));
-    snprintf(fault->model, sizeof(fault->model), "%s", text_in(reports, "inferred from"));
+    snprintf(fault->model, sizeof(fault->model), "%s", json_text(reports, "inferred from"));
     drill->runs += !fault->is_inferred;
-    if ((has_failed || strcmp(end, "held") == 0) && text_in(reports, "back")[0] != '\0') {
+    if ((has_failed || strcmp(end, "held") == 0) && json_text(reports, "back")[0] != '\0') {
         add_result(drill, line, root, has_failed);
     } else {
         fault->broken++;

@@ -4,8 +4,6 @@
 #include "sim/analysis/export/json.h"
 #include "sim/base/text/utf8.h"
 
-#include <cjson/cJSON.h>
-
 #include <stdio.h>
 #include <string.h>
 

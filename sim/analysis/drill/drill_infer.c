@@ -12,12 +12,6 @@ static cJSON *field(const cJSON *object, const char *name)
     return cJSON_GetObjectItemCaseSensitive(object, name);
 }
 
-static const char *text_in(const cJSON *object, const char *name)
-{
-    const char *text = cJSON_GetStringValue(field(object, name));
-    return text ? text : "";
-}
-
 static void set_text(cJSON *object, const char *name, const char *text)
 {
     if (field(object, name))
@@ -28,7 +22,7 @@ static void set_text(cJSON *object, const char *name, const char *text)
 /* Ranks the result of a run: 2 if the cluster did not survive, 1 if the run gave no result, 0 if it survived. */
 static int severity(const cJSON *run)
 {
-    const char *end = text_in(run, "end");
+    const char *end = json_text(run, "end");
     return strcmp(end, "failed") == 0 ? 2 : strcmp(end, "held") != 0;
 }
 
@@ -60,9 +54,9 @@ static void merge_reports(cJSON *into, const cJSON *from)
         if (cJSON_IsNumber(item) && cJSON_IsNumber(other) && other->valuedouble > item->valuedouble)
             cJSON_SetNumberHelper(item, other->valuedouble);
     }
-    if (strcmp(text_in(from, "back"), "no") == 0) set_text(into, "back", "no");
-    merge_causes(&causes, text_in(into, "causes"));
-    merge_causes(&causes, text_in(from, "causes"));
+    if (strcmp(json_text(from, "back"), "no") == 0) set_text(into, "back", "no");
+    merge_causes(&causes, json_text(into, "causes"));
+    merge_causes(&causes, json_text(from, "causes"));
     if (causes.size > 0) set_text(into, "causes", text_chars(&causes));
     text_deinit(&causes);
 }
@@ -174,7 +168,7 @@ static void translate_losses(const Translation *translation, cJSON *reports)
     double slots = 0, keys = 0;
     if (!cJSON_IsNumber(lost) || lost->valuedouble <= 0) return;
     for (uint32_t i = 0; i < translation->from.members.count; i++) {
-        if (!is_vacant(translation, i, text_in(reports, "causes"))) continue;
+        if (!is_vacant(translation, i, json_text(reports, "causes"))) continue;
         const DrillNode *from = &nodes[translation->from.members.items[i].node];
         const DrillNode *to = &nodes[translation->to.members.items[i].node];
         slots += (double)to->slots - (double)from->slots;
@@ -193,7 +187,7 @@ static void translate_run(const Translation *translation, const cJSON *worst, Te
     if (!reports) reports = cJSON_AddObjectToObject(root, "reports");
     set_text(field(root, "set"), "fault", drill_fault_value(translation->group));
     translate_losses(translation, reports);
-    translate_causes(translation, text_in(reports, "causes"), &text);
+    translate_causes(translation, json_text(reports, "causes"), &text);
     if (text.size > 0) set_text(reports, "causes", text_chars(&text));
     text_clear(&text);
     if (field(reports, "causes")) { /* else the copied `why` is the only explanation, so it stays */
@@ -209,32 +203,28 @@ static void translate_run(const Translation *translation, const cJSON *worst, Te
     cJSON_Delete(root);
 }
 
-typedef struct WorstRun {
-    cJSON *json; /* NULL if the failure was not played, or has no run yet */
-} WorstRun;
-
 void drill_infer(const DrillCluster *cluster, const SweepPlan *plan, const DrillModels *models,
                  SweepResults *results)
 {
     const SweepGroup *groups = plan->groups.items;
     Translation translation = {.cluster = cluster};
-    ARRAY_OF(WorstRun) worst = {0}; /* indexed by failure */
+    ARRAY_OF(cJSON *) worst = {0}; /* by failure; NULL if it was not played, or has no run yet */
     Text line = {0};
     for (uint32_t i = 0; i < models->count; i++)
-        array_push(NULL, &worst, (WorstRun){models->items[i] == i ? worst_run(results, i) : NULL});
+        array_push(NULL, &worst, models->items[i] == i ? worst_run(results, i) : NULL);
     for (uint32_t i = 0; i < worst.count; i++) {
         uint32_t model = models->items[i];
-        if (model == i || !worst.items[model].json) continue;
+        if (model == i || !worst.items[model]) continue;
         translation.model = &groups[model];
         translation.group = &groups[i];
         drill_pattern_read(&translation.from, cluster, translation.model);
         drill_pattern_read(&translation.to, cluster, translation.group);
         text_clear(&line);
-        translate_run(&translation, worst.items[model].json, &line);
+        translate_run(&translation, worst.items[model], &line);
         results_add(results, text_chars(&line), groups, plan->groups.count);
     }
     results_sort(results);
-    for (uint32_t i = 0; i < worst.count; i++) cJSON_Delete(worst.items[i].json);
+    for (uint32_t i = 0; i < worst.count; i++) cJSON_Delete(worst.items[i]);
     array_deinit(NULL, &worst);
     array_deinit(NULL, &translation.from.members);
     array_deinit(NULL, &translation.to.members);

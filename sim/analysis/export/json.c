@@ -123,3 +123,9 @@ cJSON *json_parse(const char *text)
     text_deinit(&copy);
     return root;
 }
+
+const char *json_text(const cJSON *object, const char *name)
+{
+    const char *text = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(object, name));
+    return text ? text : "";
+}

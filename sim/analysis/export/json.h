@@ -23,5 +23,6 @@ void json_print(const cJSON *root, JsonLayout layout, Text *out);
 
 /* Returns the document, to be freed with cJSON_Delete, or NULL if the text is not JSON. \u0000 becomes U+EF00. */
 cJSON *json_parse(const char *text);
+const char *json_text(const cJSON *object, const char *name); /* "" unless the member is a string */
 
 #endif

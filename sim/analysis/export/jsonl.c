@@ -5,43 +5,23 @@
 #include "sim/analysis/export/jsonl.h"
 
 #include "sim/analysis/export/line_numbers.h"
-#include "sim/base/array.h"
-#include "sim/base/assert.h"
+#include "sim/analysis/facts/outline.h"
 #include "sim/base/text/quote.h"
 #include "sim/trace/record.h"
 #include "sim/trace/report_change.h"
 #include "sim/trace/state/state.h"
 
-#include <inttypes.h>
 #include <string.h>
 
 #define PIECE_SIZE 65536
 
-/* A node is called as trace_node_name says: its host, and "#2" for the second one born there. */
-typedef struct NodeName {
-    HostId host;
-    uint32_t number; /* 1: the first; 0: it is absent, and called by the start of its ID */
-    char id[8];
-} NodeName;
-
-/* Texts are copied, because a trace with a spill does not keep them. */
-typedef struct NameText {
-    uint32_t start, size; /* in Names.chars */
-} NameText;
-
-typedef struct Names {
-    ARRAY_OF(NameText) hosts;
-    ARRAY_OF(uint32_t) births; /* by host: nodes so far */
-    ARRAY_OF(NodeName) nodes;
-    ARRAY_OF(AddrState) addrs;
-    ARRAY_OF(NameText) slots;
-    Text chars;
-} Names;
-
 typedef struct Writer {
     Text out;
-    Names names;
-    LineNumbers numbers;
+    TraceState names;          /* has only the definitions */
+    ARRAY_OF(uint32_t) births; /* by host: its nodes so far */
+    ARRAY_OF(uint32_t)
+    numbers; /* by node: 2 for the second one of its host, which is called "n1#2" */
+    LineNumbers lines;
 } Writer;
 
 /* --- JSON --- */
@@ -69,11 +49,6 @@ static void put_quoted_number(Text *out, uint64_t number)
     put(out, "\"");
 }
 
-static void put_chars(Text *out, TraceText text)
-{
-    quote_json_contents(out, (Slice){text.chars, text.size});
-}
-
 static void put_text(Text *out, TraceText text)
 {
     quote_json(out, (Slice){text.chars, text.size});
@@ -88,22 +63,10 @@ static void put_word(Text *out, const char *word)
 
 /* --- names --- */
 
-static NameText keep_text(Names *names, TraceText text)
-{
-    NameText kept = {names->chars.size, text.size};
-    text_append_bytes(&names->chars, text.chars, text.size);
-    return kept;
-}
-
-static TraceText text_of(const Writer *writer, NameText kept)
-{
-    return (TraceText){text_chars(&writer->names.chars) + kept.start, kept.size};
-}
-
 static void put_host(Writer *writer, HostId host)
 {
     if (host < writer->names.hosts.count)
-        put_text(&writer->out, text_of(writer, writer->names.hosts.items[host]));
+        put_text(&writer->out, trace_text(writer->names.hosts.items[host].name));
     else put(&writer->out, "null");
 }
 
@@ -113,17 +76,15 @@ static void put_node(Writer *writer, NodeId node)
         put(&writer->out, "null");
         return;
     }
-    NodeName name = writer->names.nodes.items[node];
-    if (name.number == 0) {
-        text_append(&writer->out, "\"node %.8s\"", name.id);
+    const NodeState *row = &writer->names.nodes.items[node];
+    if (row->origin == NODE_ABSENT) {
+        text_append(&writer->out, "\"node %.8s\"", row->id);
         return;
     }
     put(&writer->out, "\"");
-    put_chars(&writer->out, text_of(writer, writer->names.hosts.items[name.host]));
-    if (name.number > 1) {
-        put(&writer->out, "#");
-        put_number(&writer->out, name.number);
-    }
+    quote_json_contents(&writer->out, slice_of(writer->names.hosts.items[row->host].name));
+    if (writer->numbers.items[node] > 1)
+        text_append(&writer->out, "#%u", writer->numbers.items[node]);
     put(&writer->out, "\"");
 }
 
@@ -139,9 +100,13 @@ static void put_addr(Writer *writer, AddrId addr)
 
 static void put_slots(Writer *writer, SlotsId slots)
 {
-    if (slots < writer->names.slots.count)
-        put_text(&writer->out, text_of(writer, writer->names.slots.items[slots]));
-    else put(&writer->out, "null");
+    if (slots >= bitpool_count(writer->names.slots)) {
+        put(&writer->out, "null");
+        return;
+    }
+    put(&writer->out, "\"");
+    text_append_ranges(&writer->out, bitpool_words(writer->names.slots, slots), SLOT_COUNT, ' ');
+    put(&writer->out, "\"");
 }
 
 static void put_flags(Text *out, uint16_t flags)
@@ -151,58 +116,20 @@ static void put_flags(Text *out, uint16_t flags)
     put(out, "\"");
 }
 
-static void learn_node(Names *names, const TraceRecord *record)
-{
-    SIM_ASSERT(record->host < names->births.count);
-    NodeName name = {.host = record->host, .number = ++names->births.items[record->host]};
-    TraceText id = record->u.NODE_DEFINED.id;
-    memcpy(name.id, id.chars, id.size < sizeof(name.id) ? id.size : sizeof(name.id));
-    array_push(NULL, &names->nodes, name);
-}
-
 /* Remembers what the record defines. */
-static void learn(Names *names, const TraceRecord *record)
+static void learn(Writer *writer, const TraceRecord *record)
 {
-    if (record->type == TRACE_ADDR_DEFINED || record->type == TRACE_ADDR_EXTENDED) {
-        AddrState addr;
-        addr_of_record(record, &addr);
-        array_push(NULL, &names->addrs, addr);
-    } else if (record->type == TRACE_NODE_ABSENT) {
-        NodeName *name = &names->nodes.items[record->u.NODE_ABSENT.node];
-        if (name->number == names->births.items[name->host]) names->births.items[name->host]--;
-        name->number = 0;
-    } else if (record->type == TRACE_NODE_ADOPTED) {
-        NodeName *name = &names->nodes.items[record->u.NODE_ADOPTED.node];
-        name->host = record->host;
-        name->number = ++names->births.items[record->host];
-    } else if (record->type == TRACE_HOST_ADDED) {
-        array_push(NULL, &names->hosts, keep_text(names, record->u.HOST_ADDED.name));
-        array_push(NULL, &names->births, 0);
-    } else if (record->type == TRACE_CLIENT_ADDED) {
-        array_push(NULL, &names->hosts, keep_text(names, record->u.CLIENT_ADDED.name));
-        array_push(NULL, &names->births, 0);
-    } else if (record->type == TRACE_NODE_DEFINED) {
-        learn_node(names, record);
-    } else if (record->type == TRACE_SLOTS_DEFINED) {
-        array_push(NULL, &names->slots, keep_text(names, record->u.SLOTS_DEFINED.ranges));
-    }
-}
-
-static void names_init(Names *names)
-{
-    *names = (Names){.hosts = {0}};
-    array_push(NULL, &names->addrs, (AddrState){0});
-    array_push(NULL, &names->slots, (NameText){0});
-}
-
-static void names_deinit(Names *names)
-{
-    array_deinit(NULL, &names->hosts);
-    array_deinit(NULL, &names->births);
-    array_deinit(NULL, &names->nodes);
-    array_deinit(NULL, &names->addrs);
-    array_deinit(NULL, &names->slots);
-    text_deinit(&names->chars);
+    if (!record_is_definition(record)) return;
+    state_apply_outline(&writer->names, record);
+    if (writer->births.count < writer->names.hosts.count) array_push(NULL, &writer->births, 0);
+    if (record->host >= writer->births.count) return;
+    uint32_t *births = &writer->births.items[record->host];
+    if (record->type == TRACE_NODE_DEFINED) array_push(NULL, &writer->numbers, ++*births);
+    if (record->type == TRACE_NODE_ADOPTED)
+        writer->numbers.items[record->u.NODE_ADOPTED.node] = ++*births;
+    if (record->type == TRACE_NODE_ABSENT &&
+        writer->numbers.items[record->u.NODE_ABSENT.node] == *births)
+        --*births;
 }
 
 /* --- records, generated from the table --- */
@@ -258,7 +185,7 @@ static void put_fields(Writer *writer, const TraceRecord *record)
 static void put_record(Writer *writer, const TraceRecord *record)
 {
     Text *out = &writer->out;
-    learn(&writer->names, record); /* first, so that a definition can show what it defines */
+    learn(writer, record); /* first, so that a definition can show what it defines */
     put(out, "{\"seq\":");
     put_number(out, record->seq);
     put(out, ",\"time\":");
@@ -279,7 +206,7 @@ static void put_record(Writer *writer, const TraceRecord *record)
 static void put_lines(Writer *writer, TraceRecord *record)
 {
     ReportChange change;
-    line_numbers_apply(&writer->numbers, record);
+    line_numbers_apply(&writer->lines, record);
     if (record->type != TRACE_REPORTS_CHANGED || !report_change_read(record, NODES_MAX, &change)) {
         put_record(writer, record);
         return;
@@ -314,7 +241,7 @@ static void put_header(Writer *writer, const Trace *trace)
     put(out, ",\"end\":");
     put_number(out, trace_end(trace));
     put(out, ",\"records\":");
-    put_number(out, line_numbers_first(&writer->numbers, trace_count(trace) + 1) - 1);
+    put_number(out, line_numbers_first(&writer->lines, trace_count(trace) + 1) - 1);
     put(out, "}\n");
 }
 
@@ -329,8 +256,8 @@ bool export_jsonl(const Trace *trace, ExportSink *sink, Error *err)
 {
     Writer writer = {.out = {0}};
     bool ok = true;
-    names_init(&writer.names);
-    line_numbers_read(&writer.numbers, trace);
+    state_init(&writer.names, NULL);
+    line_numbers_read(&writer.lines, trace);
     put_header(&writer, trace);
     for (uint64_t seq = 1; seq <= trace_count(trace) && ok; seq++) {
         TraceRecord record;
@@ -339,8 +266,10 @@ bool export_jsonl(const Trace *trace, ExportSink *sink, Error *err)
         if (writer.out.size >= PIECE_SIZE) ok = flush(&writer, sink, err);
     }
     if (ok && writer.out.size > 0) ok = flush(&writer, sink, err);
-    names_deinit(&writer.names);
+    state_deinit(&writer.names);
+    array_deinit(NULL, &writer.births);
     array_deinit(NULL, &writer.numbers);
+    array_deinit(NULL, &writer.lines);
     text_deinit(&writer.out);
     return ok;
 }

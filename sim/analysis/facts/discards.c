@@ -41,18 +41,3 @@ uint64_t discards_at_risk(const Discards *discards, SimTime time)
     array_search(at, 0, discards->count, discards->items[at].time <= time);
     return at > 0 ? discards->items[at - 1].at_risk : 0;
 }
-
-void discards_find_survivors(const Discards *discards, Stretch window, uint64_t *hosts)
-{
-    uint64_t lost[BITSET_WORDS_HOSTS] = {0};
-    int64_t change[HOSTS_MAX] = {0};
-    uint32_t at;
-    array_search(at, 0, discards->count, discards->items[at].time < window.from);
-    for (; at < discards->count && discards->items[at].time < window.to; at++) {
-        const Discard *entry = &discards->items[at];
-        change[entry->host] += (int64_t)entry->at_risk - (at > 0 ? (int64_t)entry[-1].at_risk : 0);
-        if (entry->count > 0) bitset_add(lost, entry->host);
-    }
-    for (uint32_t i = 0; i < HOSTS_MAX; i++)
-        if (change[i] < 0 && !bitset_has(lost, i)) bitset_add(hosts, i);
-}

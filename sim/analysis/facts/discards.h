@@ -26,7 +26,5 @@ void discards_take(Discards *writes, Discards *keys, const TraceState *outline,
 /* Counts the writes of `host` (HOST_NONE: of all hosts) that were discarded in [window.from, window.to). */
 uint64_t discards_within(const Discards *discards, HostId host, Stretch window);
 uint64_t discards_at_risk(const Discards *discards, SimTime time);
-/* Adds to the bit set `hosts` each host whose count of endangered writes fell during `window` without any loss. */
-void discards_find_survivors(const Discards *discards, Stretch window, uint64_t *hosts);
 
 #endif

@@ -115,17 +115,11 @@ static const Fault *cause_of(const NodeFailure *failure, const FaultList *faults
     return fault || faults->all.count == 0 ? fault : &faults->all.items[faults->all.count - 1];
 }
 
-static NodeId primary_of(const TraceState *outline, HostId host)
-{
-    NodeId self = host < outline->hosts.count ? outline->hosts.items[host].node : NODE_NONE;
-    return self < outline->nodes.count ? state_belief(outline, host, self)->primary : NODE_NONE;
-}
-
 /* Returns the failure of the replica's primary that has led to its election, or NULL. After CLUSTER FAILOVER, a failure
  * does not count if the primary has answered since. */
 static NodeFailure *failure_behind(Failovers *failovers, const TraceState *outline, HostId replica)
 {
-    NodeFailure *failure = failure_of(failovers, primary_of(outline, replica));
+    NodeFailure *failure = failure_of(failovers, state_own_entry(outline, replica)->primary);
     bool is_requested = request_of(failovers, replica)->kind != FAILOVER_AUTOMATIC;
     return failure && !(is_requested && failure->is_cleared) ? failure : NULL;
 }
@@ -147,15 +141,14 @@ static void take_election(Failovers *failovers, const TraceState *outline,
 static void take_promotion(Failovers *failovers, const TraceState *outline, const FaultList *faults,
                            const TraceRecord *record)
 {
-    NodeId old = primary_of(outline, record->host);
+    NodeId old = state_own_entry(outline, record->host)->primary;
     const NodeFailure *failure = failure_behind(failovers, outline, record->host);
     const FailoverRequest *request = request_of(failovers, record->host);
     Promotion promotion = {.seq = record->seq,
                            .time = record->time,
                            .began = SIM_TIME_NEVER,
                            .host = record->host,
-                           .replaced =
-                               old == NODE_NONE ? HOST_NONE : outline->nodes.items[old].host};
+                           .replaced = state_host_of(outline, old)};
     /* A promotion long after CLUSTER FAILOVER is manual too if nothing has failed: Valkey's timeout is configurable. */
     if (failovers_is_pending(request, record->time) ||
         (request->kind != FAILOVER_AUTOMATIC && !failure)) {

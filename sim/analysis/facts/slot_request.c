@@ -9,11 +9,6 @@ SlotsId service_claim(const TraceState *state, HostId host)
     return self->flags & FLAG_PRIMARY ? self->slots : SLOTS_EMPTY;
 }
 
-static bool has_slot(const TraceState *state, SlotsId slots, uint16_t slot)
-{
-    return slots != SLOTS_EMPTY && bitpool_has(state->slots, slots, slot);
-}
-
 /* TCP needs both directions, so a one-way cut is enough to prevent a connection. */
 bool service_connects(const TraceState *state, HostId from, HostId to)
 {
@@ -26,22 +21,22 @@ bool service_connects(const TraceState *state, HostId from, HostId to)
 
 static NodeId listed_owner(const TraceState *state, HostId host, uint16_t slot)
 {
-    if (has_slot(state, state_own_entry(state, host)->slots, slot))
+    if (bitpool_has(state->slots, state_own_entry(state, host)->slots, slot))
         return state->hosts.items[host].node;
     for (uint32_t node = 0; node < state->nodes.count; node++)
-        if (has_slot(state, state_belief(state, host, (NodeId)node)->slots, slot))
+        if (bitpool_has(state->slots, state_belief(state, host, (NodeId)node)->slots, slot))
             return (NodeId)node;
     return NODE_NONE;
 }
 
-static NodeId marked_peer(const HostState *host, uint16_t slot, bool importing)
+const OpenSlotState *service_open_slot(const HostState *host, uint16_t slot, bool importing)
 {
     const OpenSlotStates *open = &host->open_slots;
     uint32_t at;
     array_search(at, 0, open->count, open->items[at].slot < slot);
     for (; at < open->count && open->items[at].slot == slot; at++)
-        if (open->items[at].importing == importing) return open->items[at].peer;
-    return NODE_NONE;
+        if (open->items[at].importing == importing) return &open->items[at];
+    return NULL;
 }
 
 SlotResult service_through(const TraceState *state, SlotRequest request, HostId entry)
@@ -58,15 +53,15 @@ SlotResult service_through(const TraceState *state, SlotRequest request, HostId 
         /* A server that is busy or loading rejects ASKING. */
         bool imports = is_asking &&
                        !(host->observed.condition & (CONDITION_BUSY | CONDITION_LOADING)) &&
-                       marked_peer(host, request.slot, true) != NODE_NONE;
+                       service_open_slot(host, request.slot, true);
         NodeId next =
             imports || !state_in_cluster(host) ? host->node : listed_owner(state, at, request.slot);
         if (next == NODE_NONE) break;
         if (admission != RESULT_SERVED) return (SlotResult){admission, at};
 
-        NodeId target = marked_peer(host, request.slot, false);
-        is_asking = !imports && next == host->node && target != NODE_NONE;
-        if (is_asking) next = target;
+        const OpenSlotState *leaving = service_open_slot(host, request.slot, false);
+        is_asking = !imports && next == host->node && leaving;
+        if (is_asking) next = leaving->peer;
         if (next == host->node) return (SlotResult){observed_result(host, request.access), at};
         at = state->nodes.items[next].host;
     }
@@ -79,7 +74,7 @@ SlotResult service_of_slot(const TraceState *state, SlotRequest request)
     uint64_t best_epoch = 0;
     for (uint32_t i = 0; i < state->hosts.count; i++) {
         HostId host = (HostId)i;
-        if (!has_slot(state, service_claim(state, host), request.slot)) continue;
+        if (!bitpool_has(state->slots, service_claim(state, host), request.slot)) continue;
         SlotResult found = service_through(state, request, host);
         if (found.result == RESULT_SERVED) return found;
         if (best.host != HOST_NONE && state_own_entry(state, host)->epoch <= best_epoch) continue;

@@ -22,6 +22,8 @@ typedef struct SlotResult {
 
 /* Returns the slots that the process on `host` claims as a primary. */
 SlotsId service_claim(const TraceState *state, HostId host);
+/* Returns the host's IMPORTING or MIGRATING state of the slot, or NULL. */
+const OpenSlotState *service_open_slot(const HostState *host, uint16_t slot, bool importing);
 
 /* Do the network rules let `from` use the client port of `to`? */
 bool service_connects(const TraceState *state, HostId from, HostId to);

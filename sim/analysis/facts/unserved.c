@@ -60,7 +60,7 @@ static void count_claims(Reader *reader, HostId host)
 
 static bool is_working_primary(const TraceState *outline, NodeId node)
 {
-    HostId host = node < outline->nodes.count ? outline->nodes.items[node].host : HOST_NONE;
+    HostId host = state_host_of(outline, node);
     return host != HOST_NONE && outline->hosts.items[host].node == node && works(outline, host) &&
            state_belief(outline, host, node)->flags & FLAG_PRIMARY;
 }

@@ -124,22 +124,13 @@ static What what_of(const ClientOperation *operation)
     return operation->is_read || !operation->is_workload ? WHAT_unanswered : WHAT_unknown;
 }
 
-/* Was it waited for in vain, and since when? */
-static bool is_vain(const TraceRecord *record, const ClientOperation *operation, SimTime *since)
-{
-    SimSpan took = operation->took < record->time ? operation->took : record->time;
-    *since = record->time - took;
-    return operation_is_affected(operation);
-}
-
 static void note_slot(Metrics *measure, const TraceRecord *record, uint32_t slot,
                       const ClientOperation *operation, uint32_t weight)
 {
-    SimTime since;
     count_slot(measure, record->time, slot, what_of(operation), weight);
-    if (measure->totals || !is_vain(record, operation, &since)) return;
+    if (measure->totals || !operation_is_affected(operation)) return;
     if (!measure->slots) measure->slots = mem_alloc(NULL, SLOT_COUNT * sizeof(*measure->slots));
-    stretches_add(&measure->slots[slot], since, record->time);
+    stretches_add(&measure->slots[slot], clock_since(record->time, operation->took), record->time);
 }
 
 /* Several keys in one slot are one request for it. */
@@ -188,7 +179,6 @@ static SimTime recovered_at(const Metrics *measure, HostId host)
 static void take_operation(Metrics *measure, const TraceRecord *record)
 {
     ClientOperation operation;
-    SimTime since;
     bool is_whole = client_operation_ended(&measure->parts, record, &operation);
     if (record->type == TRACE_REQUEST_ENDED) operation.took = pending_end_call(measure, record);
     bool is_part = record->type == TRACE_WRITES_ENDED;
@@ -206,7 +196,7 @@ static void take_operation(Metrics *measure, const TraceRecord *record)
     if (!is_whole) return;
     count_machine(measure, record->time, record->host, what_of(&operation), weight);
     outages_take_operation(&measure->facts.outages, &measure->facts.outline, record, &operation);
-    bool was_vain = is_vain(record, &operation, &since);
+    SimTime since = clock_since(record->time, operation.took);
     request_log_add(measure->requests, record->host, (Stretch){since, record->time},
                     what_of(&operation), weight, recovered_at(measure, operation.to));
     if (operation.is_workload) {
@@ -214,7 +204,7 @@ static void take_operation(Metrics *measure, const TraceRecord *record)
         pending_follow_workload(rhythm, since, record->time);
         rhythm->has_written = rhythm->has_written || !operation.is_read;
     }
-    if (!was_vain) return;
+    if (!operation_is_affected(&operation)) return;
     if (!measure->totals && operation.is_workload && operation.took > OVERDUE)
         array_push(NULL, &measure->slow, ((SlowOperation){since + OVERDUE, record->time, weight}));
     stretches_add(&machine_at(measure, record->host)->vain, since, record->time);
@@ -380,7 +370,7 @@ static void take(Metrics *measure, const Trace *trace, const TraceRecord *record
         break;
     case TRACE_NODE_DEFINED:
     case TRACE_NODE_ADOPTED:
-    case TRACE_SELF_REPL: lags_take(measure->lags, record); break;
+    case TRACE_SELF_REPL:
     case TRACE_SELF_OFFSET: lags_take(measure->lags, record); break;
     case TRACE_REPLICA_BEHIND: take_lag(measure, record); break;
     default: break; /* a number of a row, not an enum: the others are about something else */

@@ -7,31 +7,25 @@
 #include "sim/analysis/metrics/metrics_internal.h"
 
 #include "sim/base/bitset.h"
+#include "sim/base/text/scan.h"
 #include "sim/trace/pending.h"
 #include "sim/trace/record.h"
 
-#include <ctype.h>
 #include <stdlib.h>
 
 /* --- single commands: sent, and not ended --- */
 
-static bool has_word_at(TraceText line, uint32_t at, const char *word)
-{
-    for (; *word; word++, at++)
-        if (at >= line.size || toupper((unsigned char)line.chars[at]) != *word) return false;
-    return at == line.size || line.chars[at] == ' ';
-}
-
 /* A command that is meant to wait, such as BLPOP on an empty list, is no outage. */
-static bool is_blocking(TraceText line)
+static bool is_blocking(Slice line)
 {
-    static const char *const names[] = {"BLPOP",    "BRPOP",    "BRPOPLPUSH", "BLMOVE", "BLMPOP",
-                                        "BZPOPMIN", "BZPOPMAX", "BZMPOP",     "WAIT",   "WAITAOF"};
-    for (size_t i = 0; i < ARRAY_LENGTH(names); i++)
-        if (has_word_at(line, 0, names[i])) return true;
-    if (!has_word_at(line, 0, "XREAD") && !has_word_at(line, 0, "XREADGROUP")) return false;
-    for (uint32_t at = 1; at < line.size; at++)
-        if (line.chars[at - 1] == ' ' && has_word_at(line, at, "BLOCK")) return true;
+    Slice name = {line.chars, scan_until(line, 0, " ")};
+    if (!scan_is_one_of(name, "xread xreadgroup"))
+        return scan_is_one_of(
+            name, "blpop brpop brpoplpush blmove blmpop bzpopmin bzpopmax bzmpop wait waitaof");
+    for (uint32_t at = name.size + 1, end; at < line.size; at = end + 1) {
+        end = scan_until(line, at, " ");
+        if (slice_is((Slice){line.chars + at, end - at}, "block")) return true;
+    }
     return false;
 }
 
@@ -41,7 +35,8 @@ void pending_begin_call(Metrics *measure, const TraceRecord *record)
     CallUnderWay call = {.call = sent->call,
                          .sent = record->time,
                          .client = record->host,
-                         .is_blocking = is_blocking(sent->command)};
+                         .is_blocking =
+                             is_blocking((Slice){sent->command.chars, sent->command.size})};
     array_push(NULL, &measure->calls, call);
 }
 

@@ -1,8 +1,6 @@
 /* tally.c -- see tally.h. */
 #include "sim/analysis/metrics/tally.h"
 
-#include <string.h>
-
 #define FRESH_MAX  (1u << 16) /* sorted and joined at the latest when there are so many */
 #define DIGIT_BITS 7u
 #define DIGITS     (1u << DIGIT_BITS)

@@ -138,21 +138,15 @@ void line_add_unread(Text *line, const char *setting)
     finish(root, line);
 }
 
-static bool is_string(const cJSON *item, const char *text)
-{
-    const char *value = cJSON_GetStringValue(item);
-    return value && strcmp(value, text) == 0;
-}
-
 bool line_has_unread(const char *line, const char *setting)
 {
     if (!strstr(line, "\"unread\"")) return false; /* saves parsing most lines */
     cJSON *root = json_parse(line);
     /* Older results have only "unread". */
-    bool has = is_string(cJSON_GetObjectItemCaseSensitive(root, "unread"), setting);
+    bool has = strcmp(json_text(root, "unread"), setting) == 0;
     const cJSON *all = cJSON_GetObjectItemCaseSensitive(root, "all_unread");
     for (const cJSON *item = all ? all->child : NULL; item && !has; item = item->next)
-        has = is_string(item, setting);
+        has = cJSON_IsString(item) && strcmp(item->valuestring, setting) == 0;
     cJSON_Delete(root);
     return has;
 }

@@ -20,14 +20,9 @@ static char *copy_chars(const char *chars)
     return memcpy(mem_alloc(NULL, size), chars, size);
 }
 
-static void free_chars(char *chars)
-{
-    if (chars) mem_free(NULL, chars, strlen(chars) + 1);
-}
-
 static void free_number(const RunNumber *number)
 {
-    free_chars(number->name);
+    mem_free(NULL, number->name, strlen(number->name) + 1);
     if (number->text) mem_free(NULL, number->text, number->text_size + 1);
 }
 
@@ -59,8 +54,9 @@ static void add(RunNumbers *numbers, const char *name, double value, const Text 
 
 /* "1.62 s" is 1.62, "7" is 7, anything else stays a text. So does an integer that a JSON number
  * cannot hold. */
-static void add_report(RunNumbers *numbers, const TraceREPORT *report)
+void numbers_add_report(RunNumbers *numbers, const TraceRecord *record)
 {
+    const TraceREPORT *report = &record->u.REPORT;
     Text name = {0}, value = {0};
     Error err = {{0}};
     SimSpan span;
@@ -105,11 +101,6 @@ static void add_clients(RunNumbers *numbers, const Metrics *measure, const RunEn
     if (end->has_lost) add_measure(numbers, "lost", (double)end->lost);
 }
 
-void numbers_add_report(RunNumbers *numbers, const TraceRecord *record)
-{
-    add_report(numbers, &record->u.REPORT);
-}
-
 /* Both measures count elections, so a TAKEOVER is in neither. */
 static void add_failovers(RunNumbers *numbers, const Failovers *failovers)
 {
@@ -152,7 +143,7 @@ Outcome numbers_read(RunNumbers *numbers, const Trace *trace, const RunEnd *end)
         trace_get(trace, seq, &record);
         outcome_take(&outcome, &record);
         metrics_take(measure, trace, &record);
-        if (record.type == TRACE_REPORT) add_report(numbers, &record.u.REPORT);
+        if (record.type == TRACE_REPORT) numbers_add_report(numbers, &record);
     }
     metrics_read(measure, trace);
     add_failovers(numbers, &metrics_facts(measure)->failovers);

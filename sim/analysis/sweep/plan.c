@@ -81,11 +81,9 @@ void plan_vary(SweepPlan *plan, const char *name, const char *values)
             if (*at == '\0') break;
         }
     }
-    for (uint32_t i = 0; i < plan->groups.count; i++) free_group(&plan->groups.items[i]);
+    plan_clear_groups(plan);
     array_deinit(NULL, &plan->groups);
-    plan->groups.items = varied.groups.items;
-    plan->groups.count = varied.groups.count;
-    plan->groups.capacity = varied.groups.capacity;
+    plan->groups = varied.groups;
 }
 
 /* --- as JSON --- */

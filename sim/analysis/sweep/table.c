@@ -26,13 +26,10 @@ static void put_value(Text *out, const cJSON *value)
     else if (cJSON_IsString(value)) put_cell(out, value->valuestring);
 }
 
-typedef struct Columns { /* names of reports and measures as they first appear */
-    ARRAY_OF(char *) names[2];
-} Columns;
-
 static const char *const fields[2] = {"reports", "measures"};
 
-static void find_columns(Columns *columns, const SweepResults *sorted)
+/* Adds to each object in `columns` a member for each report or measure, in the order in which they first appear. */
+static void find_columns(cJSON *const *columns, const SweepResults *sorted)
 {
     for (uint32_t i = 0; i < sorted->lines.count; i++) {
         cJSON *root = json_parse(sorted->lines.items[i].chars);
@@ -40,45 +37,27 @@ static void find_columns(Columns *columns, const SweepResults *sorted)
             const cJSON *value;
             cJSON_ArrayForEach(value, cJSON_GetObjectItemCaseSensitive(root, fields[kind]))
             {
-                uint32_t k = 0;
-                while (k < columns->names[kind].count &&
-                       strcmp(columns->names[kind].items[k], value->string) != 0)
-                    k++;
-                if (k < columns->names[kind].count) continue;
-                size_t size = strlen(value->string) + 1;
-                char *name = mem_alloc(NULL, size);
-                memcpy(name, value->string, size);
-                array_push(NULL, &columns->names[kind], name);
+                if (!cJSON_GetObjectItemCaseSensitive(columns[kind], value->string))
+                    cJSON_AddNullToObject(columns[kind], value->string);
             }
         }
         cJSON_Delete(root);
     }
 }
 
-static void free_columns(Columns *columns)
-{
-    for (int kind = 0; kind < 2; kind++) {
-        for (uint32_t i = 0; i < columns->names[kind].count; i++) {
-            char *name = columns->names[kind].items[i];
-            mem_free(NULL, name, strlen(name) + 1);
-        }
-        array_deinit(NULL, &columns->names[kind]);
-    }
-}
-
 void results_csv(const SweepResults *sorted, const SweepGroup *groups, Text *out)
 {
-    Columns columns = {0};
-    find_columns(&columns, sorted);
+    cJSON *columns[2] = {cJSON_CreateObject(), cJSON_CreateObject()};
+    find_columns(columns, sorted);
     for (uint32_t i = 0; i < groups[0].count; i++) {
         put_cell(out, groups[0].items[i].name);
         text_append(out, ",");
     }
     text_append(out, "seed,end,why");
     for (int kind = 0; kind < 2; kind++) {
-        for (uint32_t i = 0; i < columns.names[kind].count; i++) {
+        for (const cJSON *column = columns[kind]->child; column; column = column->next) {
             text_append(out, ",");
-            put_cell(out, columns.names[kind].items[i]);
+            put_cell(out, column->string);
         }
     }
     text_append(out, "\n");
@@ -96,16 +75,15 @@ void results_csv(const SweepResults *sorted, const SweepGroup *groups, Text *out
         put_value(out, cJSON_GetObjectItemCaseSensitive(root, "why"));
         for (int kind = 0; kind < 2; kind++) {
             const cJSON *values = cJSON_GetObjectItemCaseSensitive(root, fields[kind]);
-            for (uint32_t k = 0; k < columns.names[kind].count; k++) {
+            for (const cJSON *column = columns[kind]->child; column; column = column->next) {
                 text_append(out, ",");
-                put_value(out,
-                          cJSON_GetObjectItemCaseSensitive(values, columns.names[kind].items[k]));
+                put_value(out, cJSON_GetObjectItemCaseSensitive(values, column->string));
             }
         }
         text_append(out, "\n");
         cJSON_Delete(root);
     }
-    free_columns(&columns);
+    for (int kind = 0; kind < 2; kind++) cJSON_Delete(columns[kind]);
 }
 
 /* --- for people --- */

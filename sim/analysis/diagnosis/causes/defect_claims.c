@@ -56,10 +56,8 @@ static void add_newer_slots(const TraceState *state, HostId host, uint64_t epoch
  * refuses such a request, unless it has noted that this owner no longer claims the slot (§6.6). */
 static void examine_votes(const DefectScan *scan, HostId winner, WonElection *won)
 {
-    TraceState state;
     Error err;
-    state_init(&state, NULL);
-    trace_state_at(scan->trace, won->first_seq, &state);
+    TraceState state = defect_state_at(scan, won->first_seq);
     Belief request = *state_belief(&state, winner, won->replaced);
     const uint64_t *requested = bitpool_words(scan->last.slots, request.slots);
     for (uint64_t seq = won->first_seq + 1; seq < won->last_seq; seq++) {
@@ -110,11 +108,9 @@ static void examine_handover(DefectScan *scan, const TraceRecord *record)
 {
     DefectHost *host = &scan->hosts[record->host];
     TraceRecord claim;
-    TraceState state;
     uint64_t outdated[SLOT_WORDS] = {0};
     if (!find_claim(scan->trace, host->claim_seq, record->host, host->changed_peer, &claim)) return;
-    state_init(&state, NULL);
-    trace_state_at(scan->trace, claim.seq, &state);
+    TraceState state = defect_state_at(scan, claim.seq);
     add_newer_slots(&state, record->host, claim.u.SLOTS_MOVED.epoch, outdated);
     state_deinit(&state);
     const uint64_t *had = bitpool_words(scan->last.slots, host->former_slots),
@@ -170,9 +166,7 @@ void defect_take_import(DefectScan *scan, const TraceRecord *record)
     for (uint32_t number = 0; number < scan->last.hosts.count; number++) {
         DefectHost *successor = &scan->hosts[number];
         if (successor->promotion_seq == 0 || successor->former_primary != task->peer) continue;
-        TraceState state;
-        state_init(&state, NULL);
-        trace_state_at(scan->trace, trace_last_at(scan->trace, record->time - 1), &state);
+        TraceState state = defect_state_at(scan, trace_last_at(scan->trace, record->time - 1));
         const uint64_t *known = bitpool_words(
             scan->last.slots, state_belief(&state, record->host, successor->node)->slots);
         for (uint32_t i = 0; i < SLOT_WORDS; i++) successor->overtaken[i] |= imported[i] & known[i];

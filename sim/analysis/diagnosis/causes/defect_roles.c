@@ -6,7 +6,7 @@
 
 void defect_check_stale_role(DefectScan *scan, const TraceRecord *record)
 {
-    HostId left = host_of_node(scan, scan->hosts[record->host].primary);
+    HostId left = state_host_of(&scan->last, scan->hosts[record->host].primary);
     if (record->u.ROLE_CHANGED.reason != ROLE_CHAIN || left == HOST_NONE) return;
     const DefectHost *promoted = &scan->hosts[left];
     if (promoted->is_replica || promoted->promotion_seq == 0 ||
@@ -33,9 +33,7 @@ void defect_take_own_flags(DefectScan *scan, const TraceRecord *record)
     if (!was_replica || host->is_replica ||
         (host->promotion_seq > 0 && record->cause == host->promotion_seq))
         return;
-    TraceState state;
-    state_init(&state, NULL);
-    trace_state_at(scan->trace, trace_last_at(scan->trace, record->time), &state);
+    TraceState state = defect_state_at(scan, trace_last_at(scan->trace, record->time));
     if (state.hosts.items[record->host].repl_primary != NODE_NONE)
         text_append(defect_add_event(scan, DEFECT_UNELECTED_PRIMARY, record, SLOT_COUNT),
                     " marked itself as a primary without an election, because a heartbeat of a "
@@ -78,7 +76,7 @@ static DefectEvent *judge_demotion(DefectScan *scan, const TraceRecord *demotion
     if (!is_lasting) return NULL;
     Text *text = defect_add_event(scan, DEFECT_SLOT_ON_REPLICA, demotion, SLOT_COUNT);
     text_append(text, " marked *%s* as a replica, but left %s assigned to it.",
-                name_of(scan, host_of_node(scan, replica)), words_slots(slots).chars);
+                name_of(scan, state_host_of(&scan->last, replica)), words_slots(slots).chars);
 
     DefectEvent *events = scan->events.items, added = events[scan->events.count - 1];
     uint32_t at = scan->events.count - 1;
@@ -100,7 +98,7 @@ static uint32_t find_demotion(const DefectScan *scan, HostId observer, NodeId pe
 void defect_take_peer_primary(DefectScan *scan, const TraceRecord *record)
 {
     NodeId peer = record->u.PEER_PRIMARY.peer;
-    if (host_of_node(scan, peer) == HOST_NONE ||
+    if (state_host_of(&scan->last, peer) == HOST_NONE ||
         !bitset_has(scan->hosts[record->host].owners, peer))
         return;
     uint32_t index = find_demotion(scan, record->host, peer);
@@ -114,7 +112,7 @@ void defect_take_peer_slots(DefectScan *scan, const TraceRecord *record)
 {
     DefectHost *host = &scan->hosts[record->host];
     NodeId peer = host->changed_peer = record->u.PEER_SLOTS.peer;
-    if (host_of_node(scan, peer) == HOST_NONE) return;
+    if (state_host_of(&scan->last, peer) == HOST_NONE) return;
     if (record->u.PEER_SLOTS.slots != SLOTS_EMPTY) {
         bitset_add(host->owners, peer);
         return;

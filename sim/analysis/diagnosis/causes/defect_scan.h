@@ -58,6 +58,7 @@ typedef struct DefectScan {
     ARRAY_OF(TraceRecord) demotions;
 } DefectScan;
 
+TraceState defect_state_at(const DefectScan *scan, uint64_t seq); /* the caller frees it */
 /* Adds an occurrence of a defect. Returns its description, begun with the host's name, for the caller to complete. */
 Text *defect_add_event(DefectScan *scan, DefectKind defect, const TraceRecord *record,
                        uint32_t slot);
@@ -73,11 +74,6 @@ void defect_take_own_flags(DefectScan *scan, const TraceRecord *record);
 void defect_take_peer_primary(DefectScan *scan, const TraceRecord *record);
 void defect_take_peer_slots(DefectScan *scan, const TraceRecord *record);
 void defect_finish_demotions(DefectScan *scan);
-
-static inline HostId host_of_node(const DefectScan *scan, NodeId node)
-{
-    return node < scan->last.nodes.count ? scan->last.nodes.items[node].host : HOST_NONE;
-}
 
 static inline HostId claimant_of(const DefectScan *scan, HostId host)
 {

@@ -2,6 +2,7 @@
 #include "sim/analysis/diagnosis/causes/defects.h"
 
 #include "sim/analysis/diagnosis/causes/defect_scan.h"
+#include "sim/analysis/facts/slot_request.h"
 #include "sim/config/rule.h"
 
 #include <inttypes.h>
@@ -23,6 +24,14 @@ const char *defect_id(DefectKind defect)
 void defect_append_name(DefectKind defect, Text *out)
 {
     text_append(out, "the known defect `%s` of %s", defect_id(defect), defects[defect].affected);
+}
+
+TraceState defect_state_at(const DefectScan *scan, uint64_t seq)
+{
+    TraceState state;
+    state_init(&state, NULL);
+    trace_state_at(scan->trace, seq, &state);
+    return state;
 }
 
 /* --- events --- */
@@ -88,26 +97,15 @@ static void take_primary(DefectScan *scan, const TraceRecord *record)
     }
 }
 
-static bool has_mark(const HostState *host, uint16_t slot, bool importing)
-{
-    for (uint32_t i = 0; i < host->open_slots.count; i++) {
-        if (host->open_slots.items[i].slot == slot &&
-            host->open_slots.items[i].importing == importing)
-            return true;
-    }
-    return false;
-}
-
 /* Returns whether, since record `seq`, any primary had the slot IMPORTING or MIGRATING as the record `opened` says. */
 static bool was_open_since(const DefectScan *scan, uint64_t seq, const TraceRecord *opened)
 {
     const TraceSLOT_OPENED *mark = &opened->u.SLOT_OPENED;
-    TraceState state;
     bool was_open = false;
-    state_init(&state, NULL);
-    trace_state_at(scan->trace, seq, &state);
+    TraceState state = defect_state_at(scan, seq);
     for (uint32_t host = 0; host < state.hosts.count; host++)
-        was_open |= has_mark(&state.hosts.items[host], mark->slot, mark->importing);
+        was_open |=
+            service_open_slot(&state.hosts.items[host], mark->slot, mark->importing) != NULL;
     state_deinit(&state);
     for (; seq < opened->seq && !was_open; seq++) {
         TraceRecord record;
@@ -149,10 +147,8 @@ static void check_dropped_import(DefectScan *scan, const TraceRecord *record)
     if (!is_at_start && (host->promotion_seq == 0 || record->cause != host->promotion_seq)) return;
     NodeId target = is_at_start ? host->won.replaced : host->former_primary;
     uint64_t slots[SLOT_WORDS] = {0};
-    TraceState state, before_exit;
-    state_init(&state, NULL);
+    TraceState state = defect_state_at(scan, trace_last_at(scan->trace, record->time)), before_exit;
     state_init(&before_exit, NULL);
-    trace_state_at(scan->trace, trace_last_at(scan->trace, record->time), &state);
     for (uint32_t source = 0; source < state.hosts.count; source++) {
         const OpenSlotStates *marks = &state.hosts.items[source].open_slots;
         if (source < scan->last.hosts.count && scan->hosts[source].exit_seq > 0) {
@@ -162,7 +158,7 @@ static void check_dropped_import(DefectScan *scan, const TraceRecord *record)
         for (uint32_t i = 0; i < marks->count; i++) {
             const OpenSlotState *mark = &marks->items[i];
             if (!mark->importing && mark->peer == target &&
-                !has_mark(&state.hosts.items[record->host], mark->slot, true))
+                !service_open_slot(&state.hosts.items[record->host], mark->slot, true))
                 bitset_add(slots, mark->slot);
         }
     }
@@ -201,7 +197,7 @@ static void take_slot_keys(DefectScan *scan, const TraceRecord *record)
 static void check_trimmed_import(DefectScan *scan, const TraceRecord *record)
 {
     const DefectHost *host = &scan->hosts[record->host];
-    HostId primary = host_of_node(scan, host->primary);
+    HostId primary = state_host_of(&scan->last, host->primary);
     if (record->u.ROLE_CHANGED.reason != ROLE_PROMOTED || primary == HOST_NONE) return;
     const LastExport *exported = &scan->hosts[primary].exported;
     if (exported->seq <= host->role_seq || bitset_count(exported->returned, SLOT_WORDS) == 0)
@@ -352,8 +348,7 @@ static void take_operation(DefectScan *scan, const TraceRecord *record)
 DefectEvents defect_events_find(const Trace *trace, uint64_t seq)
 {
     DefectScan scan = {.trace = trace};
-    state_init(&scan.last, NULL);
-    trace_state_at(trace, seq, &scan.last);
+    scan.last = defect_state_at(&scan, seq);
     uint32_t count = scan.last.hosts.count;
     scan.hosts = mem_alloc(NULL, count * sizeof(*scan.hosts));
     for (uint64_t i = 1; i <= seq; i++) {

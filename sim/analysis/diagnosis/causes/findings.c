@@ -1,8 +1,6 @@
 /* findings.c -- This file keeps the causes of a diagnosis, and formats the names and numbers in their sentences. */
 #include "sim/analysis/diagnosis/causes/findings.h"
 
-#include "sim/base/text/duration.h"
-
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -39,10 +37,10 @@ Cause *findings_add(Findings *findings, CauseKind kind, unsigned weight, const N
     return cause;
 }
 
-bool findings_have(const Findings *findings, CauseKind kind)
+bool diagnosis_has(const Diagnosis *diagnosis, CauseKind kind)
 {
-    for (uint32_t i = 0; i < findings->out->causes.count; i++) {
-        if (findings->out->causes.items[i].kind == kind) return true;
+    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
+        if (diagnosis->causes.items[i].kind == kind) return true;
     }
     return false;
 }
@@ -203,19 +201,5 @@ Words words_slots(const uint64_t *slots)
     else if (count > 0 && bitset_next_clear(slots, SLOT_COUNT, first) == first + count)
         append(&words, "slots %u-%u", first, first + count - 1);
     else append(&words, "%u slots", count);
-    return words;
-}
-
-Words words_address(const AddrState *addr)
-{
-    Words words = {{0}};
-    append(&words, "%s", addr_text(addr).chars);
-    return words;
-}
-
-Words words_about(SimSpan span)
-{
-    Words words = {{0}};
-    append(&words, "%s", duration_text(span, DURATION_ESTIMATE).chars);
     return words;
 }

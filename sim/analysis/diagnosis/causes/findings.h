@@ -29,7 +29,6 @@ enum { PASSES = 0, LASTS = 1, DECISIVE = 2 };
 /* Adds a cause with a formatted sentence; `nodes` may be NULL. The returned pointer is valid until the next call. */
 Cause *findings_add(Findings *findings, CauseKind kind, unsigned weight, const Nodes *nodes,
                     const char *format, ...) __attribute__((format(printf, 5, 6)));
-bool findings_have(const Findings *findings, CauseKind kind);
 /* Returns the cause flag DECISIVE if a fault of one of `nodes` prevents a failover or a write, and otherwise 0. */
 unsigned findings_weight(const Findings *findings, const Nodes *nodes);
 /* Puts the causes into their order, and gives a short form to each that has none. */
@@ -59,6 +58,7 @@ void find_reported_pause(Findings *findings, NodeId node);
  * If it is a primary that refuses writes only because its replicas lag, marks the forecast as uncertain instead. */
 void find_missing_replicas(Findings *findings, NodeId node);
 void findings_add_sub_replica(Findings *findings, NodeId replica);
+void findings_add_outsiders(Findings *findings);
 void find_unmet_nodes(Findings *findings);
 void find_list_causes(Findings *findings);
 /* Reports node lists that disagree, if the diagnosis has no other cause. Call it after all other causes are found. */
@@ -75,6 +75,7 @@ void correct_by_branch(Findings *findings, bool is_explained);
 void summarize_branch(Findings *findings);
 /* Appends to the forecast that it is only an estimate, if so, and the keys that are lost or at risk. */
 void summarize_qualifications(Diagnosis *out);
+bool diagnosis_has(const Diagnosis *diagnosis, CauseKind kind);
 const Cause *diagnosis_find_decisive(const Diagnosis *diagnosis, CauseKind kind); /* or NULL */
 #define FAULT_REMAINS        "Every slot is served, but the fault remains until it is repaired."
 #define CLIENT_STAYS_CUT_OFF "The %s, but the client stays cut off until the network is repaired."
@@ -98,8 +99,6 @@ Words words_nodes(const Survey *survey, const Nodes *nodes);
 Words words_number(uint32_t number); /* a word below ten ("two"), else digits ("13") */
 Words words_capital(Words words);
 Words words_slots(const uint64_t *slots); /* as "slot 5", "slots 0-999" or "1200 slots" */
-Words words_address(const AddrState *addr);
-Words words_about(SimSpan span); /* a rounded duration, such as "6 s" */
 
 #define NAME(survey, node) (words_node((survey), (node)).chars)
 #define LIST(survey, list) (words_nodes((survey), (list)).chars)

@@ -2,6 +2,7 @@
 #include "sim/analysis/diagnosis/causes/findings.h"
 #include "sim/analysis/facts/slot_request.h"
 #include "sim/base/text/count.h"
+#include "sim/base/text/duration.h"
 
 /* Resolution of the times in a gossip entry (protocol.md §3.9). */
 #define GOSSIP_RESOLUTION SIM_SEC
@@ -273,7 +274,7 @@ static void forecast_recovery(const Findings *findings)
     if (!is_complete(survey->present.writable) || expects_failover(survey)) {
         out->recovers_in = survey->served_in;
         text_append(&out->forecast, "This cluster will recover by itself in about %s.",
-                    words_about(out->recovers_in).chars);
+                    duration_text(out->recovers_in, DURATION_ESTIMATE).chars);
         if (out->is_at_risk)
             text_append(&out->forecast, " Then it can fail again: primaries cannot ping %s.",
                         NAME(survey, at_risk));
@@ -384,7 +385,7 @@ void summarize(Findings *findings)
     for (uint32_t i = 0; i < out->causes.count; i++)
         is_explained |= out->causes.items[i].is_decisive;
     describe_clients(findings);
-    if (out->impact != IMPACT_NONE && findings_have(findings, CAUSE_CONTRADICTION))
+    if (out->impact != IMPACT_NONE && diagnosis_has(findings->out, CAUSE_CONTRADICTION))
         text_append(&out->clients, " That holds only if `cluster_state:fail` is current.");
     const Future *future = survey->input->future;
     if ((!is_explained && out->impact != IMPACT_NONE) ||
@@ -392,7 +393,7 @@ void summarize(Findings *findings)
         add_unknown(findings);
     if (findings->misses_replica) will_serve = false;
     /* If no node runs but some are starting, there is no node table yet from which to predict the outcome. */
-    if (survey->witness == NODE_NONE && findings_have(findings, CAUSE_STARTING))
+    if (survey->witness == NODE_NONE && diagnosis_has(findings->out, CAUSE_STARTING))
         findings->is_uncertain = true;
 
     if (future) correct_by_branch(findings, is_explained);

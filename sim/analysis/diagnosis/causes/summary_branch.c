@@ -50,7 +50,7 @@ void correct_by_branch(Findings *findings, bool is_explained)
         findings_add(findings, CAUSE_ELECTION, PASSES, NODES(first->replica, first->primary),
                      "%s takes over from %s in about %s.", NAME(survey, first->replica),
                      NAME(survey, first->primary),
-                     words_about(first->time - survey->input->now).chars);
+                     duration_text(first->time - survey->input->now, DURATION_ESTIMATE).chars);
     for (uint32_t i = 0; !is_explained && i < outage->causes.count; i++) {
         const Cause *cause = &outage->causes.items[i];
         if (!cause->is_decisive || has_similar(findings->out, cause)) continue;
@@ -73,7 +73,7 @@ static void forecast_service(Diagnosis *out, const Future *future, const char *s
         text_append(text, "%s will recover by itself in about %s.",
                     out->impact == IMPACT_NONE ? "Requests will fail for a while, but this cluster"
                                                : "This cluster",
-                    words_about(out->recovers_in).chars);
+                    duration_text(out->recovers_in, DURATION_ESTIMATE).chars);
     else if (!out->needs_repair)
         text_append(text, future->last[true].causes.count > 0 ? "Every slot stays served."
                                                               : "This will pass by itself.");

@@ -84,8 +84,7 @@ static bool list_released(const Survey *survey, NodeId node, uint64_t *slots)
         if (listed != survey->nodes[node].slots)
             slots_add(slots, input_slots(survey->input, listed));
     }
-    for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
-         slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
+    for (EACH_SLOT(slot, slots)) {
         if (survey->owner[slot] != NODE_NONE) bitset_remove(slots, slot);
     }
     return bitset_count(slots, SLOT_WORDS) > 0;

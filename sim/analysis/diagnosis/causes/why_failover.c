@@ -214,7 +214,7 @@ static void find_retry(Findings *findings, NodeId replica, NodeId primary)
 {
     const Survey *survey = findings->survey;
     NodeId rival = find_rival(survey, replica);
-    Words wait = words_about(survey->nodes[primary].replaced_in);
+    DurationText wait = duration_text(survey->nodes[primary].replaced_in, DURATION_ESTIMATE);
     const HostState *state = survey_state(survey, replica);
     if (!state->auth_sent || state->votes >= survey->quorum) {
         findings_add(findings, CAUSE_ELECTION_RETRY, DECISIVE, NODES(replica, primary),
@@ -369,7 +369,7 @@ void find_delays(Findings *findings)
             "%s %s briefly before serving, as a primary does after a start or a partition.",
             LIST(survey, &waiting), VERB(&waiting, "waits", "wait"));
     }
-    bool is_explained = findings_have(findings, CAUSE_WRONG_OWNER);
+    bool is_explained = diagnosis_has(findings->out, CAUSE_WRONG_OWNER);
     for (uint32_t i = 0; i < findings->out->causes.count; i++)
         is_explained |= findings->out->causes.items[i].is_decisive;
     for (EACH_NODE(node, &survey->members)) {

@@ -84,22 +84,6 @@ static void add_separate_clusters(Findings *findings, NodeId outsider, NodeId ri
                 are_alike ? "" : " with two claims");
 }
 
-static void find_other_groups(Findings *findings)
-{
-    const Survey *survey = findings->survey;
-    const Nodes *outside = &survey->outsiders;
-    NodeId outsider = NODE_NONE, rival;
-    if (outside->count == 0) return;
-    if (find_rivals(survey, &outsider, &rival)) {
-        add_separate_clusters(findings, outsider, rival);
-        return;
-    }
-    findings_add(findings, CAUSE_NOT_MET, LASTS | (survey->assigned < SLOT_COUNT ? DECISIVE : 0),
-                 outside, "%s %s not met %s. Nodes form a cluster only after `CLUSTER MEET`.",
-                 LIST(survey, outside), VERB(outside, "has", "have"),
-                 NAME(survey, survey->witness));
-}
-
 /* Detects a node that knows no other node, as after CLUSTER RESET. It answers the pings of the others, but ignores
  * their gossip (protocol.md §4.4). */
 static void find_reset(Findings *findings, NodeId node)
@@ -139,7 +123,9 @@ static void find_old_table(Findings *findings, NodeId node)
 void find_unmet_nodes(Findings *findings)
 {
     const Survey *survey = findings->survey;
-    find_other_groups(findings);
+    NodeId outsider = NODE_NONE, rival;
+    if (find_rivals(survey, &outsider, &rival)) add_separate_clusters(findings, outsider, rival);
+    else findings_add_outsiders(findings);
     find_lone_node(findings);
     for (EACH_NODE(node, &survey->members)) {
         if (!survey->nodes[node].runs || !survey->input->lists->nodes[node].own) continue;

@@ -35,7 +35,7 @@ void find_reported_pause(Findings *findings, NodeId node)
     if (is_exiting || server->pause_ends_in == 0) findings->is_uncertain = true;
     else
         text_append(&cause->text, " The pause ends within %s%s.",
-                    words_about(server->pause_ends_in).chars,
+                    duration_text(server->pause_ends_in, DURATION_ESTIMATE).chars,
                     is_by_client ? ", or with `CLIENT UNPAUSE`" : "");
 }
 

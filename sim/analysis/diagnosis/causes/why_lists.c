@@ -132,8 +132,7 @@ static bool list_wrong_owners(const Survey *survey, NodeId node, uint64_t *slots
         const Belief *belief = survey_belief(survey, node, listed);
         if (listed == node || belief->slots == survey->nodes[listed].slots) continue;
         const uint64_t *attributed = input_slots(survey->input, belief->slots);
-        for (uint32_t slot = bitset_next(attributed, SLOT_COUNT, 0); slot < SLOT_COUNT;
-             slot = bitset_next(attributed, SLOT_COUNT, slot + 1)) {
+        for (EACH_SLOT(slot, attributed)) {
             NodeId owner = survey->newest[slot];
             if (owner == NODE_NONE || owner == listed || survey->nodes[owner].epoch > belief->epoch)
                 continue;
@@ -200,7 +199,7 @@ static void find_uncertainty(Findings *findings)
     findings->is_uncertain |= is_open && !is_stuck && !has_gap;
     /* The outlook is uncertain if the uncovered slots may belong to nodes whose handshakes have not finished. */
     findings->is_uncertain |= has_gap && !is_stuck &&
-                              findings_have(findings, CAUSE_STUCK_HANDSHAKE) &&
+                              diagnosis_has(findings->out, CAUSE_STUCK_HANDSHAKE) &&
                               !lists_are_complete(survey);
 }
 

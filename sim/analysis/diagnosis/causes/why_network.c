@@ -256,7 +256,7 @@ static void find_addresses(Findings *findings)
         if (announces_wrongly(survey, node, PORT_CLIENTS)) {
             findings_add(findings, CAUSE_WRONG_ADDRESS, weight, NODES(node),
                          "%s announces the address %s, at which clients cannot reach it.",
-                         NAME(survey, node), words_address(announced).chars);
+                         NAME(survey, node), addr_text(announced).chars);
         } else if (announces_wrongly(survey, node, PORT_BUS)) {
             findings_add(findings, CAUSE_WRONG_ADDRESS, weight, NODES(node),
                          "%s announces the bus port %u, at which the other nodes cannot reach it.",

@@ -258,13 +258,12 @@ static void find_handshakes(Findings *findings, NodeId node)
         const HandshakeState *handshake = &state->handshakes.items[i];
         if (survey_handshake_partner(survey, node, handshake) != NODE_NONE) continue;
         HostId host = survey_route(survey, survey->nodes[node].host, handshake->addr, PORT_BUS);
-        Words whom = host == HOST_NONE
-                         ? words_address(&survey->input->state.addrs.items[handshake->addr])
-                         : words_host(survey, host);
+        const AddrState *addr = &survey->input->state.addrs.items[handshake->addr];
         Cause *cause = findings_add(
             findings, CAUSE_STUCK_HANDSHAKE, PASSES, NODES(node),
             "%s %s its handshake with %s. It gives up after the node timeout.", NAME(survey, node),
-            survey->input->lists ? "has not completed" : "gets no answer to", whom.chars);
+            survey->input->lists ? "has not completed" : "gets no answer to",
+            host == HOST_NONE ? addr_text(addr).chars : words_host(survey, host).chars);
         if (host != HOST_NONE) array_push(NULL, &cause->hosts, host);
     }
 }
@@ -295,14 +294,13 @@ static void find_forgotten(Findings *findings, NodeId node)
     array_deinit(NULL, &others);
 }
 
-static void find_outsiders(Findings *findings)
+void findings_add_outsiders(Findings *findings)
 {
     const Survey *survey = findings->survey;
     const Nodes *outside = &survey->outsiders;
-    if (survey->assigned == SLOT_COUNT || outside->count == 0 || survey->witness == NODE_NONE)
-        return;
-    findings_add(findings, CAUSE_NOT_MET, LASTS | DECISIVE, outside,
-                 "%s %s not met %s. Nodes form a cluster only after `CLUSTER MEET`.",
+    if (outside->count == 0 || survey->witness == NODE_NONE) return;
+    findings_add(findings, CAUSE_NOT_MET, LASTS | (survey->assigned < SLOT_COUNT ? DECISIVE : 0),
+                 outside, "%s %s not met %s. Nodes form a cluster only after `CLUSTER MEET`.",
                  LIST(survey, outside), VERB(outside, "has", "have"),
                  NAME(survey, survey->witness));
 }
@@ -323,7 +321,7 @@ void find_node_causes(Findings *findings)
 {
     const Survey *survey = findings->survey;
     find_processes(findings);
-    if (!survey->input->lists) find_outsiders(findings);
+    if (!survey->input->lists && survey->assigned < SLOT_COUNT) findings_add_outsiders(findings);
     for (EACH_NODE(node, &survey->members)) {
         const Member *member = &survey->nodes[node];
         if (survey->input->state.nodes.items[node].origin == NODE_ABSENT) {

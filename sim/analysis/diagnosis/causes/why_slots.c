@@ -2,6 +2,7 @@
 #include "sim/analysis/diagnosis/causes/defects.h"
 #include "sim/analysis/diagnosis/causes/findings.h"
 #include "sim/base/runs.h"
+#include "sim/base/text/duration.h"
 
 bool some_table_has_gap(const Survey *survey)
 {
@@ -259,7 +260,7 @@ static void find_refusals(Findings *findings, NodeId node)
                      "%s has paused %s, as it does during a handover. The pause ends within %s.",
                      NAME(survey, node),
                      details->server.pause == PAUSE_ALL ? "all requests" : "all writes",
-                     words_about(details->server.pause_ends_in).chars);
+                     duration_text(details->server.pause_ends_in, DURATION_ESTIMATE).chars);
     }
     if (member->runs && survey_is_busy(survey, node)) {
         findings->is_uncertain |= has_slots && details->server.is_in_script;

@@ -1,6 +1,8 @@
 /* serving.c -- This file finds the slots that clients can use, now and in the future (survey.h). */
 #include "sim/analysis/diagnosis/forecast/survey.h"
 
+#include "sim/analysis/facts/slot_request.h"
+
 #include <string.h>
 
 /* --- open slots --- */
@@ -8,14 +10,8 @@
 const OpenSlotState *survey_open_slot(const Survey *survey, NodeId node, uint16_t slot,
                                       bool importing)
 {
-    const OpenSlotStates *open = &survey_state(survey, node)->open_slots;
-    uint32_t at;
-    array_search(at, 0, open->count, open->items[at].slot < slot);
-    for (; survey->nodes[node].has_process && at < open->count && open->items[at].slot == slot;
-         at++) {
-        if (open->items[at].importing == importing) return &open->items[at];
-    }
-    return NULL;
+    if (!survey->nodes[node].has_process) return NULL;
+    return service_open_slot(survey_state(survey, node), slot, importing);
 }
 
 /* During a migration, source and target both reply TRYAGAIN if they lack one of the keys of a request (§9.4). */
@@ -38,7 +34,8 @@ static void remove_split_slots(const Survey *survey, NodeId node, uint64_t *slot
 
 /* --- what clients get --- */
 
-bool survey_client_reaches(const Survey *survey, HostId client, NodeId node)
+/* HOST_NONE stands for a client on the majority side of the network. */
+static bool client_reaches(const Survey *survey, HostId client, NodeId node)
 {
     HostId host = survey->nodes[node].host;
     if (client == HOST_NONE) {
@@ -96,7 +93,7 @@ static void serve_client(const Survey *survey, HostId client, SlotService *prese
 {
     *present = *future = (SlotService){.readable = {0}};
     for (EACH_NODE(node, &survey->members)) {
-        if (!survey->nodes[node].runs || !survey_client_reaches(survey, client, node)) continue;
+        if (!survey->nodes[node].runs || !client_reaches(survey, client, node)) continue;
         add_present(survey, node, present);
         add_future(survey, node, future);
     }

@@ -8,7 +8,7 @@ Matrix matrix_create(uint32_t size)
     return matrix;
 }
 
-void matrix_deinit(Matrix *matrix)
+static void matrix_deinit(Matrix *matrix)
 {
     mem_free(NULL, matrix->bits, (size_t)matrix->rows * matrix->words * sizeof(uint64_t));
 }

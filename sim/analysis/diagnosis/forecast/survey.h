@@ -168,8 +168,6 @@ bool survey_learns_of(const Survey *survey, NodeId node, NodeId future_owner, bo
 /* Returns the time until a primary has waited out the delays after a start or a partition (§5.7). */
 SimSpan survey_rejoins_in(const Survey *survey, NodeId node);
 bool survey_accepts_writes(const Survey *survey, NodeId node); /* now, not as predicted */
-/* Returns whether the client reaches the node. HOST_NONE stands for a client on the majority side of the network. */
-bool survey_client_reaches(const Survey *survey, HostId client, NodeId node);
 const OpenSlotState *survey_open_slot(const Survey *survey, NodeId node, uint16_t slot,
                                       bool importing);
 /* Returns whether some requests fail for a slot that `source` is migrating. */
@@ -178,7 +176,6 @@ bool survey_is_slot_split(const Survey *survey, NodeId source, const OpenSlotSta
 /* --- small questions --- */
 
 Matrix matrix_create(uint32_t size);
-void matrix_deinit(Matrix *matrix);
 
 static inline uint64_t *matrix_row(const Matrix *matrix, uint32_t row)
 {

@@ -41,7 +41,7 @@ static void add_listed_nodes(Endpoints *endpoints, const Lists *lists)
     for (NodeId node = 0; node < lists->node_count; node++) {
         AddrId addr = input_host(&lists->input, node)->addr;
         if (lists_has_ip(lists, addr))
-            add_endpoint(endpoints, words_address(lists_addr(lists, addr)).chars);
+            add_endpoint(endpoints, addr_text(lists_addr(lists, addr)).chars);
     }
 }
 

@@ -29,7 +29,7 @@ static void name_nodes(const Lists *lists)
                            .answers = listed->source != NULL};
         memcpy(named.id, lists->twin->nodes.items[node].id, sizeof(named.id));
         if (lists_has_ip(lists, addr) && !shares_address(lists, node))
-            text_append(&named.name, "%s", words_address(lists_addr(lists, addr)).chars);
+            text_append(&named.name, "%s", addr_text(lists_addr(lists, addr)).chars);
         else text_append(&named.name, "node %.8s", named.id);
         array_push(NULL, &lists->out->nodes, named);
     }
@@ -60,6 +60,7 @@ static void insert_all_names(ListDiagnosis *out)
     insert_names(out, &diagnosis->forecast);
     for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
         insert_names(out, &diagnosis->causes.items[i].text);
+        insert_names(out, &diagnosis->causes.items[i].brief);
         insert_names(out, &diagnosis->causes.items[i].defect_text);
     }
     for (uint32_t i = 0; i < diagnosis->repairs.count; i++) {

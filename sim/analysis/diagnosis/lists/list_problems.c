@@ -1,7 +1,6 @@
 /* list_problems.c -- This file reports the errors in pasted text that its node lists do not explain. */
 #include "sim/analysis/diagnosis/lists/list_problems.h"
 
-#include "sim/analysis/diagnosis/repair/repair.h"
 #include "sim/twin/address.h"
 
 #include <string.h>
@@ -55,8 +54,7 @@ static CauseKind cause_of(TwinProblemKind kind)
     return CAUSE_REPORTED_ERROR;
 }
 
-/* Returns whether the diagnosis has a cause of this kind about the node, or about any node for NODE_NONE. */
-static bool has_cause(const Diagnosis *diagnosis, CauseKind kind, NodeId node)
+bool lists_have_cause(const Diagnosis *diagnosis, CauseKind kind, NodeId node)
 {
     for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
         const Cause *cause = &diagnosis->causes.items[i];
@@ -157,7 +155,7 @@ static bool is_explained(const Lists *lists, const TwinProblem *problem)
                diagnosis_has(diagnosis, CAUSE_OLD_OWN_ADDRESS);
     /* This error names the replica, but its cause is about the primary, so accept a cause about any node. */
     if (kind == PROBLEM_UNKNOWN_PRIMARY) node = NODE_NONE;
-    return has_cause(diagnosis, cause_of(kind), node);
+    return lists_have_cause(diagnosis, cause_of(kind), node);
 }
 
 /* --- causes and remarks --- */

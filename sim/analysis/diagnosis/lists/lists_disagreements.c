@@ -131,7 +131,7 @@ static uint64_t ask_address(const Lists *lists, const ListEntry *entry)
 static void write_address(const Survey *survey, uint64_t answer, Text *out)
 {
     const AddrState *addr = lists_addr(survey->input->lists, (AddrId)answer);
-    text_append(out, "at `%s@%u`", words_address(addr).chars, addr->bus_port);
+    text_append(out, "at `%s@%u`", addr_text(addr).chars, addr->bus_port);
 }
 
 static const struct {
@@ -176,9 +176,7 @@ static NodeId *read_owners(const Lists *lists)
         for (NodeId node = 0; node < lists->node_count; node++) {
             const uint64_t *slots =
                 input_slots(&lists->input, lists->items.items[i].entries[node].belief.slots);
-            for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
-                 slot = bitset_next(slots, SLOT_COUNT, slot + 1))
-                owners[(size_t)slot * count + i] = node;
+            for (EACH_SLOT(slot, slots)) owners[(size_t)slot * count + i] = node;
         }
     }
     return owners;

@@ -1,6 +1,5 @@
 /* lists_remarks.c -- This file says what a diagnosis of pasted node lists assumes, and what they cannot show. */
 #include "sim/analysis/diagnosis/lists/lists.h"
-#include "sim/analysis/diagnosis/repair/repair.h"
 #include "sim/base/text/duration.h"
 
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 /* lists_risks.c -- This file finds doubtful addresses, and single failures that a working cluster would not survive. */
-#include "sim/analysis/diagnosis/lists/lists.h"
+#include "sim/analysis/diagnosis/lists/list_problems.h"
 
 typedef enum Exposure {
     EXPOSURE_NO_REPLICA,
@@ -28,17 +28,6 @@ static Exposure exposure_of(const Survey *survey, NodeId primary)
     return least;
 }
 
-/* Returns whether the diagnosis already has the cause that this primary has lost its replica, so it is no new risk. */
-static bool has_lost_replica(const Survey *survey, NodeId primary)
-{
-    const Diagnosis *diagnosis = &survey->input->lists->out->diagnosis;
-    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
-        const Cause *cause = &diagnosis->causes.items[i];
-        if (cause->kind == CAUSE_LOST_REPLICA && cause->hosts.items[0] == primary) return true;
-    }
-    return false;
-}
-
 static void find_exposed(const Survey *survey, Remarks *risks, Exposure exposure)
 {
     static const struct {
@@ -47,10 +36,13 @@ static void find_exposed(const Survey *survey, Remarks *risks, Exposure exposure
         [EXPOSURE_NO_REPLICA] = {"no-replica", "no replica"},
         [EXPOSURE_NO_FAILOVER] = {"no-failover", "only replicas with `nofailover`"},
         [EXPOSURE_ONE_MACHINE] = {"one-machine", "no eligible replica on another machine"}};
+    const Diagnosis *diagnosis = &survey->input->lists->out->diagnosis;
     Nodes nodes = {0};
     for (EACH_NODE(primary, &survey->voters)) {
+        /* A lost replica that the diagnosis already has as a cause is no new risk. */
         if (exposure_of(survey, primary) == exposure &&
-            !(exposure == EXPOSURE_NO_REPLICA && has_lost_replica(survey, primary)))
+            !(exposure == EXPOSURE_NO_REPLICA &&
+              lists_have_cause(diagnosis, CAUSE_LOST_REPLICA, primary)))
             array_push(NULL, &nodes, primary);
     }
     if (nodes.count > 0) {
@@ -104,7 +96,7 @@ static void find_doubtful_addresses(const Survey *survey, Remarks *risks, Addres
         if (doubt == DOUBT_RANGE) text_append(text, "reaches all its peers in another network.");
         else
             text_append(text, "its list was read at %s.",
-                        words_address(lists_addr(lists, lists->nodes[first].prompt)).chars);
+                        addr_text(lists_addr(lists, lists->nodes[first].prompt)).chars);
         if (nodes.count > 1) text_append(text, " The same holds for %u more.", nodes.count - 1);
         text_append(text, " Clients are sent to the address that a node reports. If they cannot "
                           "reach it, set `cluster-announce-ip`.");

@@ -1,5 +1,4 @@
 /* future.c -- This file lets a branch run on without a repair, and notes what the cluster does (future.h). */
-#include "sim/analysis/diagnosis/causes/findings.h"
 #include "sim/analysis/diagnosis/repair/repair.h"
 #include "sim/analysis/facts/slot_request.h"
 #include "sim/base/hash/hash.h"

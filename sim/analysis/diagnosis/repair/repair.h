@@ -6,8 +6,7 @@
 #ifndef DIAGNOSIS_REPAIR_H
 #define DIAGNOSIS_REPAIR_H
 
-#include "sim/analysis/diagnosis/diagnosis.h"
-#include "sim/analysis/diagnosis/forecast/survey.h"
+#include "sim/analysis/diagnosis/causes/findings.h"
 #include "sim/world/branch.h"
 
 #define REPAIRS_MOST  3
@@ -81,14 +80,6 @@ static inline bool remedy_starts_node(const Remedy *remedy)
     return remedy->actions.items[0].kind == ACTION_START;
 }
 
-static inline bool diagnosis_has(const Diagnosis *diagnosis, CauseKind kind)
-{
-    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
-        if (diagnosis->causes.items[i].kind == kind) return true;
-    }
-    return false;
-}
-
 static inline bool diagnosis_is_served(const Diagnosis *diagnosis)
 {
     return diagnosis->outlook == OUTLOOK_HEALTHY ||
@@ -155,13 +146,7 @@ RepairStep action_step(const Action *action, const DiagnosisInput *input);
 /* Appends the action as one Lua statement, for a scenario that waits for each step. */
 void action_append_lua(Text *out, const Action *action, const TraceState *state);
 
-/* The "IP:PORT" of a host, for the commands of a repair that an operator types. */
-typedef struct Endpoint {
-    char chars[IP_TEXT_SIZE + 8];
-} Endpoint;
-
-Endpoint action_endpoint(const TraceState *state, HostId host); /* "IP:PORT", without brackets */
-const char *action_program(const DiagnosisInput *input);        /* "redis-cli" or "valkey-cli" */
+const char *action_program(const DiagnosisInput *input); /* "redis-cli" or "valkey-cli" */
 bool action_calls_redis(const Action *action);
 bool action_brings_back(const Action *action); /* true if it starts or resumes a server */
 /* Returns whether the action's command line begins with `command`, such as "CLUSTER MEET". */

@@ -206,7 +206,7 @@ void checks_write_overwrites(RepairScript *script, const Action *action)
 
 /* --- roles and membership --- */
 
-static void confirm_shard_down(RepairScript *script, HostId host, NodeId primary)
+void checks_confirm_shard_down(RepairScript *script, HostId host, NodeId primary)
 {
     checks_confirm_down(script, primary, host);
     for (EACH_REPLICA(other, script->survey, primary)) checks_confirm_down(script, other, host);
@@ -219,7 +219,7 @@ static void write_failover(RepairScript *script, const Action *action)
     NodeId primary = script->survey->nodes[checks_node_at(script, action->host)].primary;
     bool may_be_elected = script->has_promoted && primary != NODE_NONE;
     script->has_promoted = script->has_changed_owners = true;
-    if (primary != NODE_NONE) confirm_shard_down(script, action->host, primary);
+    if (primary != NODE_NONE) checks_confirm_shard_down(script, action->host, primary);
     checks_write_overwrites(script, action);
     if (!may_be_elected) {
         checks_write_command(script, action);

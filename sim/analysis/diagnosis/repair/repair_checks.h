@@ -4,9 +4,10 @@
 #define DIAGNOSIS_REPAIR_CHECKS_H
 
 #include "sim/analysis/diagnosis/repair/repair_script.h"
+#include "sim/trace/host_address.h"
 
 /* HOST gives the "IP:PORT" of a host, and AT that of a node, for the commands in a repair's shell script. */
-#define HOST(script, host) (action_endpoint(&(script)->survey->input->state, (host)).chars)
+#define HOST(script, host) (addr_text(host_address(&(script)->survey->input->state, (host))).chars)
 #define AT(script, node)   HOST((script), (script)->survey->nodes[node].host)
 
 /* --- repair_checks.c --- */
@@ -21,6 +22,7 @@ void checks_write_command(RepairScript *script, const Action *action);
 void checks_identify(RepairScript *script, HostId host);
 /* Writes a check that the node is really down, since it may only be cut off from the nodes that reported it. */
 void checks_confirm_down(RepairScript *script, NodeId node, HostId observer);
+void checks_confirm_shard_down(RepairScript *script, HostId host, NodeId primary);
 /* Writes a command that aborts the script if it fails, unless the node has meanwhile taken `role` by itself. */
 void checks_write_command_unless(RepairScript *script, const Action *action, const char *role);
 /* Writes, for each node whose data the action would erase, a check that another node has that data too. */

@@ -9,24 +9,10 @@
 
 #define NAMES_SHOWN 4
 
-static void append_ip(Text *out, const AddrState *addr)
-{
-    text_append(out, "%s", addr_ip(addr).chars);
-}
-
 static void append_slot(Text *out, const Action *action)
 {
     if (action->number == SLOT_OF_LOOP) text_append(out, "$slot");
     else text_append(out, "%u", action->number);
-}
-
-Endpoint action_endpoint(const TraceState *state, HostId host)
-{
-    Endpoint endpoint;
-    const AddrState *address = host_address(state, host);
-    snprintf(endpoint.chars, sizeof(endpoint.chars), "%s:%u", addr_ip(address).chars,
-             address->port);
-    return endpoint;
 }
 
 const char *action_program(const DiagnosisInput *input)
@@ -61,9 +47,7 @@ bool action_needs_tls(const Action *action, const DiagnosisInput *input)
 
 static void append_ssh(Text *out, const TraceState *state, HostId host, const char *command)
 {
-    text_append(out, "ssh ");
-    append_ip(out, host_address(state, host));
-    text_append(out, " %s", command);
+    text_append(out, "ssh %s %s", addr_ip(host_address(state, host)).chars, command);
 }
 
 /* A server on another port than 6379 is assumed to be a systemd instance that is named by its port. */
@@ -108,7 +92,7 @@ static void append_closed_ports(Text *out, const TraceState *state, const NetRul
         if (!bitset_has(rule->to, host)) continue;
         AddrState bus = *host_address(state, (HostId)host);
         bus.port = bus.bus_port;
-        text_append(out, "%s %s", joint, words_address(&bus).chars);
+        text_append(out, "%s %s", joint, addr_text(&bus).chars);
         joint = ",";
     }
 }
@@ -166,12 +150,12 @@ void action_append_command(Text *out, const Action *action, const DiagnosisInput
         text_append(out, " %s", action->line);
         break;
     case ACTION_FIX_COVERAGE:
-        text_append(out, "%s --cluster fix %s", cli, action_endpoint(state, host).chars);
+        text_append(out, "%s --cluster fix %s", cli, addr_text(host_address(state, host)).chars);
         break;
     case ACTION_ADD_REPLICA:
         text_append(out, "%s --cluster add-node %s %s --cluster-slave --cluster-master-id %.40s",
-                    cli, action_endpoint(state, host).chars,
-                    action_endpoint(state, action->other).chars,
+                    cli, addr_text(host_address(state, host)).chars,
+                    addr_text(host_address(state, action->other)).chars,
                     state->nodes.items[state->hosts.items[action->other].node].id);
         break;
     case ACTION_FIND_ADDRESS:
@@ -184,9 +168,9 @@ void action_append_command(Text *out, const Action *action, const DiagnosisInput
         append_slot(out, action);
         text_append(out, " 1000000 | tr '\\n' '\\0' | xargs -0 -n 100 ");
         host_append_cli(out, state, host, cli);
-        text_append(out, " MIGRATE ");
-        append_ip(out, host_address(state, action->other));
-        text_append(out, " %u '' 0 60000 KEYS", host_address(state, action->other)->port);
+        text_append(out, " MIGRATE %s %u '' 0 60000 KEYS",
+                    addr_ip(host_address(state, action->other)).chars,
+                    host_address(state, action->other)->port);
         break;
     case ACTION_SET_MASTERAUTH:
         host_append_cli(out, state, host, cli);

@@ -4,7 +4,6 @@
 #include "sim/analysis/diagnosis/lists/list_problems.h"
 #include "sim/analysis/diagnosis/repair/repair_overwrites.h"
 
-#include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>

@@ -77,14 +77,14 @@ static inline bool runs(const Planner *planner, HostId host)
 /* Returns the table entry that a running node has for itself. */
 static inline const Belief *self_of(const Planner *planner, HostId host)
 {
-    return state_belief(planner->state, host, host_of(planner, host)->node);
+    return state_own_entry(planner->state, host);
 }
 
 /* Returns the primary of a running replica, and HOST_NONE for any other host. */
 static inline HostId primary_of(const Planner *planner, HostId host)
 {
     NodeId primary = runs(planner, host) ? self_of(planner, host)->primary : NODE_NONE;
-    return primary == NODE_NONE ? HOST_NONE : planner->state->nodes.items[primary].host;
+    return state_host_of(planner->state, primary);
 }
 
 static inline bool is_primary(const Planner *planner, HostId host)

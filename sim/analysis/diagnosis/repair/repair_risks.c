@@ -2,7 +2,6 @@
  *
  * A count of lost keys says nothing about a shard without keys, about older values, or about a repair
  * that no branch has tested. These rules need only the owner of each slot before and after. */
-#include "sim/analysis/diagnosis/causes/findings.h"
 #include "sim/analysis/diagnosis/repair/repair.h"
 
 static bool restarts_without_aof(const Survey *survey, HostId host)

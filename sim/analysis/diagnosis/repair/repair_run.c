@@ -4,7 +4,6 @@
  * applied. The clients of the run are stopped meanwhile, so that no new write hides a loss. */
 #include "sim/analysis/diagnosis/repair/repair.h"
 
-#include "sim/analysis/diagnosis/causes/findings.h"
 #include "sim/world/query/service.h"
 
 #define RELAPSES_MOST 3

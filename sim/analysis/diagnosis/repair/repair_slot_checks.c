@@ -72,15 +72,12 @@ static void check_owners_down(RepairScript *script, const Action *action, const 
 {
     const Survey *survey = script->survey;
     uint64_t seen[BITSET_WORDS(NODES_MAX)] = {0};
-    for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
-         slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
+    for (EACH_SLOT(slot, slots)) {
         NodeId owner = survey->owner[slot];
         if (owner == NODE_NONE || checks_answers(script, owner) || bitset_has(seen, owner))
             continue;
         bitset_add(seen, owner);
-        checks_confirm_down(script, owner, action->host);
-        for (EACH_REPLICA(replica, survey, owner))
-            checks_confirm_down(script, replica, action->host);
+        checks_confirm_shard_down(script, action->host, owner);
         text_append(shell_call(&script->shell, SHELL_ASK_OPERATOR),
                     "'Node %.8s will lose all its keys, also those on its disk. If it may run at "
                     "another address, try CLUSTER MEET first'",

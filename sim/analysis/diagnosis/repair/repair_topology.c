@@ -2,22 +2,17 @@
 #include "sim/analysis/diagnosis/causes/defects.h"
 #include "sim/analysis/diagnosis/repair/repair_remedies.h"
 #include "sim/config/rule.h"
+#include "sim/trace/host_address.h"
 
 #include <stdio.h>
-#include <string.h>
 
 #define RANGES_BYTES 80 /* a longer list of slot ranges is split, to fit in Action.line */
-
-static AddrState address_of(const Planner *planner, HostId host)
-{
-    return planner->state->addrs.items[host_of(planner, host)->addr];
-}
 
 /* --- membership --- */
 
 static void meet(Planner *planner, HostId from, HostId to)
 {
-    AddrState address = address_of(planner, to);
+    AddrState address = *host_address(planner->state, to);
     char bus_port[8] = "";
     if (address.bus_port != address.port + 10000)
         snprintf(bus_port, sizeof(bus_port), " %u", address.bus_port);
@@ -64,7 +59,7 @@ void remedies_meet(Planner *planner, const Hosts *lost)
 void remedies_announce(Planner *planner, HostId host)
 {
     const PublishedHosts *published = &planner->input->published;
-    AddrState address = address_of(planner, host);
+    AddrState address = *host_address(planner->state, host);
     for (uint32_t i = 0; i < published->count; i++) {
         if (published->items[i].host == host) address = published->items[i].addr;
     }
