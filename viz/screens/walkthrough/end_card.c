@@ -107,12 +107,16 @@ static ResultCard loss_card(const ClientImpact *impact)
     return card;
 }
 
-/* Adds the keys to the result card about lost writes. If any are lost, they become the card's main number, and the lost
- * writes move to its second line. */
+/* Adds the keys to the result card about lost writes. If more keys than writes are lost, they become the card's main
+ * number, and the writes move to its second line. */
 static void add_lost_keys(ResultCard *card, const ClientImpact *impact, const MotionSource *source)
 {
     uint64_t keys = impact->lost_keys;
-    if (keys > 0) {
+    bool is_aside = keys > 0 && keys <= impact->discarded;
+    if (is_aside) {
+        PRINT(card->aside[0], "%s", count_text(keys).chars);
+        PRINT(card->aside[1], "key%s lost", keys == 1 ? "" : "s");
+    } else if (keys > 0) {
         card->title = "Lost data";
         card->is_harm = true;
         PRINT(card->value, "%s key%s", count_text(keys).chars, keys == 1 ? "" : "s");
@@ -121,7 +125,7 @@ static void add_lost_keys(ResultCard *card, const ClientImpact *impact, const Mo
         if (impact->discarded == 0)
             PRINT(card->detail, "no copy of %s is left", keys == 1 ? "it" : "them");
     }
-    if (impact->keys_at_risk > 0) {
+    if (impact->keys_at_risk > 0 && !is_aside) {
         if (!card->is_harm) PRINT(card->value, "none yet");
         PRINT(card->aside[0], "%s", count_text(impact->keys_at_risk).chars);
         PRINT(card->aside[1], "key%s at risk", impact->keys_at_risk == 1 ? "" : "s");

@@ -106,14 +106,16 @@ static uint64_t writes_lost_by(const Discards *discards, HostId host)
     return count;
 }
 
-/* Draws a chart with one row for the node that has lost most data, and one for all other nodes. It counts keys if any
- * were lost, and otherwise writes. */
+/* Draws a chart with one row for the node that has lost most data, and one for all other nodes. It counts keys if more
+ * keys than writes were lost, and otherwise writes. */
 void end_draw_losses(Diagram *diagram, const WalkScreen *screen, Rect room)
 {
     const MotionSource *source = &screen->lesson->source;
     const Discards *discards = &source->index->facts->discards;
     const Discards *keys = &source->index->facts->lost_keys;
-    bool are_keys = discards_within(keys, HOST_NONE, (Stretch){0, source->model->time + 1}) > 0;
+    Stretch so_far = {0, source->model->time + 1};
+    bool are_keys =
+        discards_within(keys, HOST_NONE, so_far) > discards_within(discards, HOST_NONE, so_far);
     const char *noun = are_keys ? "key" : "write";
     uint64_t losses[2] = {0};
     HostId hosts[2] = {0};

@@ -78,7 +78,7 @@ void summarize_qualifications(Diagnosis *out);
 bool diagnosis_has(const Diagnosis *diagnosis, CauseKind kind);
 const Cause *diagnosis_find_decisive(const Diagnosis *diagnosis, CauseKind kind); /* or NULL */
 #define FAULT_REMAINS        "Every slot is served, but the fault remains until it is repaired."
-#define CLIENT_STAYS_CUT_OFF "The %s, but the client stays cut off until the network is repaired."
+#define CLIENT_STAYS_CUT_OFF "The %s, but the client stays cut off."
 /* Diagnoses a run in which none of the chosen hosts is a cluster node. */
 void diagnose_standalone(Findings *findings, const uint64_t *hosts);
 

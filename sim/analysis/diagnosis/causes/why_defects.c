@@ -243,9 +243,9 @@ void defect_add_hidden_cause(Diagnosis *out, const DefectEvent *event, const Tra
     Cause cause = {.kind = CAUSE_REPLICA_DISCONNECTED};
     array_push(NULL, &cause.hosts, event->host);
     array_push(NULL, &cause.hosts, state->nodes.items[host->repl_primary].host);
-    text_append(&cause.text,
-                "*%s* lacks keys of its shard. Force a full synchronization before any failover.",
-                host->name);
+    text_append(&cause.brief, "*%s* lacks keys of its shard.", host->name);
+    text_append(&cause.text, "%s Force a full synchronization before any failover.",
+                text_chars(&cause.brief));
     text_append(name_defect(&cause, "This is", event->defect), "%s", text_chars(&event->text));
     array_push(NULL, &out->causes, cause);
     summarize_lasting_cause(out);
