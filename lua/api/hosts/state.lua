@@ -52,7 +52,7 @@ function node_methods.state(self) return core.state(node_hosts[self] or self_hos
 ---@param self Node
 ---@return Reasons
 function node_methods.reasons(self)
-  local reasons = core.reasons(self_host(self, "reasons"))
+  local reasons = core.node_reasons(self_host(self, "reasons"))
   for _, reason in next, reasons do
     reason.peer, reason.time = registry.by_host[reason.peer], reason.time and duration.from_ns(reason.time)
     object.strict(reason, "a reason", { peer = true, time = true })

@@ -36,8 +36,8 @@ static int l_state(lua_State *L)
     return self ? push_word(L, state_word(self->state)) : push_nil(L);
 }
 
-/* core.reasons(host) -> {state = {id, peer = host, time = ns}, ...}, for each decision that has a reason */
-static int l_reasons(lua_State *L)
+/* core.node_reasons(host) -> {state = {id, peer = host, time = ns}, ...}, for each decision that has a reason */
+static int l_node_reasons(lua_State *L)
 {
     const HostState *self = check_self(L);
     lua_newtable(L);
@@ -235,7 +235,7 @@ static int l_disagreement(lua_State *L)
 }
 
 const luaL_Reg core_state_functions[] = {{"state", l_state},
-                                         {"reasons", l_reasons},
+                                         {"node_reasons", l_node_reasons},
                                          {"current_epoch", l_current_epoch},
                                          {"offset", l_offset},
                                          {"replication", l_replication},

@@ -2,10 +2,11 @@
  *
  * For each kind of cause and each node, the diagnosis must name it, may name it, or must not. "May" is for
  * true statements that add nothing, and for states that change within the next moments. Besides the record
- * of faults, this reads only what an operator sees: INFO, CLUSTER NODES, and the log of elections. */
+ * of faults, this reads only what an operator sees: INFO, CLUSTER NODES, keys by slot, and the log of elections. */
 #include "tests/cluster/diagnosis/broken.h"
 
 #include "sim/trace/record.h"
+#include "sim/world/world.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -227,12 +228,24 @@ static void expect_node(Expected *expected, HostId host)
     }
 }
 
+/* Is the host a primary with a key in a slot that it does not own? */
+static bool has_foreign_keys(const Broken *broken, HostId number)
+{
+    const Host *host = world_host(broken->sim, number);
+    for (uint32_t slot = 0; host->node && node_is_primary(host->node) && slot < SLOT_COUNT; slot++)
+        if (keyspace_slot_counts(host->keys)[slot] > 0 &&
+            host->node->owner[slot] != host->node->self)
+            return true;
+    return false;
+}
+
 /* Allows the causes that pass by themselves, or that only say that redundancy is missing. */
 static void expect_consequences(Expected *expected, HostId host)
 {
     const Broken *broken = expected->broken;
     const BrokenNode *node = &broken->nodes[host];
     uint32_t of;
+    if (has_foreign_keys(broken, host)) expect(expected, CAUSE_STRANDED_KEYS, host, NEED_MAY);
     if (!broken_runs(broken, host)) return;
     if (node->started_at > 0 && sim_now(broken->sim) < node->started_at + 200 * SIM_MS)
         expect(expected, CAUSE_STARTING, host, NEED_MAY);
