@@ -36,7 +36,8 @@ static void sample(LabelCheck *self)
         Belief own;
         bool is_down = sim_host_status(truth->sim, host) == PROCESS_DEAD;
         past->was_down |= is_down;
-        past->has_crashed = is_down && (past->has_crashed || !truth->details[host].has_no_power);
+        if (!past->is_down) past->has_crashed = is_down && !truth->details[host].has_no_power;
+        past->is_down = is_down;
         if (truth->details[host].keys > past->most_keys)
             past->most_keys = truth->details[host].keys;
         NodeId node = sim_host_node(truth->sim, host);

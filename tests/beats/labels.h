@@ -13,6 +13,7 @@ typedef struct HostPast {
     uint32_t most_keys;    /* the most keys that it has stored */
     bool has_owned;        /* it has claimed slots */
     bool was_down;         /* it has been without a process after its first start */
+    bool is_down;
     bool has_crashed;      /* its last process has exited while the host had power */
     NodeId known_as;       /* 1 + the last of its nodes that another host has known */
     SimTime refuses_until; /* a label has said that it refuses requests until this time */

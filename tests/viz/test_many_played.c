@@ -47,7 +47,8 @@ static void pause_shows_the_slot_that_is_open(void)
 {
     Bench bench;
     bench_open_at(&bench, reshard, 6 * SIM_SEC);
-    while (bench.app.model.operation.moved < 30 || bench.app.model.open_slots.count == 0) {
+    while (bench.app.model.operation.moved < 30 || bench.app.model.open_slots.count == 0 ||
+           !bench.app.model.open_slots.items[0].importing) {
         play_advance(&bench.app, 1);
         frame(&bench);
     }

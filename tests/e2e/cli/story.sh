@@ -28,8 +28,8 @@ prints "none: every slot is back with its first owner, after 2 handovers" "$work
 echo 'local c = cluster { replicas = 1, formed = true } c:client {} wait "1s" cut(c.n1, c.n5) wait "3s" c.n1:kill() wait "2s"' >"$work/counts.lua"
 wants 0 run "$work/counts.lua" --story
 tr -s '\n ' ' ' <"$work/out" >"$work/joined"
-prints "that no replica has. (As of 3.9 s.)" "$work/joined"
-prints "are at risk. (As of 6.0 s.)" "$work/joined"
+prints "At 3.9 s: n1 has no working replica. Replication is asynchronous: n1 acknowledged 94 writes" "$work/joined"
+grep -qE "At 6.0 s: [0-9]+ acknowledged writes are at risk" "$work/joined" || fail "the writes at risk have no time"
 refused "cannot be combined" run "$story" --story --log
 if available script "output on a terminal"; then
     on_a_terminal run "$story"
@@ -119,7 +119,7 @@ wait "5s" isolate "east" wait "15s" heal() wait "20s"
 LUA
 wants 0 run "$work/late.lua" --story
 tr -s '\n ' ' ' <"$work/out" >"$work/joined"
-prints "acknowledged writes. Every slot has a working primary, but some requests are waiting" "$work/joined"
+grep -qE "discards [0-9]+ acknowledged writes[^:]*: [0-9]+ requests of till are waiting" "$work/joined" || fail "the loss comes after the outage"
 grep -qE "1 acknowledged write is lost \([0-9]+ in all\). till is served again" "$work/joined" || fail "the late write has no sentence"
 
 group "explain and the story agree about a partial failover"
@@ -131,7 +131,7 @@ wait "150ms" cut(c.n3, c.n4) wait "1s" c.n3:power_off() heal()
 wait "8s" c.n3:restart() wait "8s"
 LUA
 wants 0 run "$work/partial.lua" --story
-prints "n3 restarted empty and kept" "$work/out"
+prints "but clients do not see 99 keys" "$work/out"
 wants 1 explain "$work/partial.lua"
 prints "is not healthy" "$work/out"
 prints "Cause: stranded-keys (n4)" "$work/out"

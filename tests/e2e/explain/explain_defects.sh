@@ -46,6 +46,14 @@ crash(c.n2)
 $2
 END
 }
+
+# has_lost COUNT ARGUMENT...: no fault remains, but explain names the lost keys.
+has_lost() {
+    count=$1
+    shift
+    wants 0 explain "$@"
+    says 'serves all slots, but has lost keys' "No fault remains. $count lost"
+}
 lost 1 'expect(c:explain().causes[1].defect == "lost-slot")'
 wants 0 run lost.lua --trace lost.trace
 diagnoses 'degraded uncovered-slots' lost.trace --json lost.json
@@ -64,7 +72,7 @@ lost 1 'successor:addslots(1191) wait "3s" crash(successor)'
 diagnoses 'degraded uncovered-slots' lost.lua
 says '7\.2\.3\. n2 gave up slot 1191'
 lost 1 'repair() crash(successor)'
-diagnoses healthy lost.lua
+has_lost '1 key is' lost.lua
 says 'Known defects in this run - At [0-9.]* s, n6 gave up'
 lost 2 'repair() local reader = spare:connect() reader:call "READONLY"
     successor:call("RESTORE", "cart:mia", 0, reader:call "DUMP cart:mia", "REPLACE") wait "1s"
@@ -112,7 +120,7 @@ for profile in redis-8.6 valkey-9.1; do
     diagnoses 'degraded open-slot' split.lua --profile $profile
     says 'Do not run .--cluster fix., because of the known defect .fix-deletes-keys.'
     split 3 'c:fix()'
-    diagnoses healthy split.lua --profile $profile
+    has_lost '2 keys are' split.lua --profile $profile
     says 'n1 gave up slot 5061 for a claim of n2, and deleted the keys' fix-deletes-keys
     split 1 ''
     diagnoses 'degraded open-slot' split.lua --profile $profile
@@ -122,7 +130,7 @@ for profile in redis-8.6 valkey-9.1; do
     lacks defect
 done
 split 3 'c.n2:setslot(5061, "node", c.n2) wait "1s" c:fix()'
-diagnoses healthy split.lua --profile redis-8.6
+has_lost '2 keys are' split.lua --profile redis-8.6
 lacks defect
 with_version open-slot redis_version:8.6.2
 says fix-deletes-keys
