@@ -25,9 +25,8 @@ typedef struct Captioning {
     Caption *out;
 } Captioning;
 
-void captioning_init(Captioning *self, const Episodes *episodes, IndexRange groups,
-                     const TraceState *state, SimTime time);
-
+/* Appends a sentence with the hosts' present roles, and returns true. */
+bool captioning_say(const Captioning *self, Sentence sentence, Clause clause, Text *out);
 /* Returns the last event of this kind in the episode so far, or NULL. */
 const RunEvent *captioning_event(const Captioning *self, Verb verb);
 
@@ -54,5 +53,6 @@ void state_text_end(Captioning *self, const RunResult *result);
  * if there is none. state_text_exposed does the same for the primaries without a working replica. */
 bool state_text_faults(const Captioning *self, const HostBits *omitted, Text *out);
 bool state_text_exposed(const Captioning *self, Text *out);
+void state_text_say_list(const Captioning *self, const Text *list, Text *out); /* as a sentence */
 
 #endif

@@ -10,7 +10,7 @@ static void use(EventClause *clause, Sentence sentence)
     clause->full = clause->brief = template_text(sentence);
 }
 
-/* Adds the event's two hosts to clause->values.pairs, sorted by the first. Events with only one host stay in their order. */
+/* Adds the event's two hosts to clause->values.pairs, sorted by the first. Events with one host keep their order. */
 static void insert_pair(EventClause *clause, const RunEvent *event)
 {
     uint64_t at = clause->values.n;
@@ -23,15 +23,24 @@ static void insert_pair(EventClause *clause, const RunEvent *event)
     clause->values.pairs[1][at] = event->other;
 }
 
-/* Gathers the values for one sentence about all events of the kind `verb`: their hosts, their count (clause->values.n), and
- * the sum (m) and maximum (t) of their RunEvent.number. Returns the last of these events. */
-static const RunEvent *collect(const Episodes *self, Verb verb, IndexRange events,
+static bool is_done(const RunEvent *event, Moment at)
+{
+    return event->done > 0 && event->done <= at.seq;
+}
+
+/* Gathers the hosts of all events of the kind `verb`, their count (n), and the sum (m) and maximum (t) of their
+ * numbers. Returns the last event. If any handover is done at `at`, the others are left out. */
+static const RunEvent *collect(const Episodes *self, Verb verb, IndexRange events, Moment at,
                                EventClause *clause)
 {
     const RunEvent *last = &self->events.items[events.first];
+    bool needs_done = false;
+    for (uint32_t i = events.first; i < events.end && verb == VERB_HANDOVER; i++)
+        needs_done |= is_done(&self->events.items[i], at);
     for (uint32_t i = events.first; i < events.end; i++) {
         const RunEvent *event = &self->events.items[i];
         if (event->verb != verb && (verb != VERB_RESTART || event->verb != VERB_RELOAD)) continue;
+        if (needs_done && !is_done(event, at)) continue;
         if (clause->values.n == 0) clause->seq = event->at.seq - 1;
         if (clause->values.n < CLAUSE_NAMES_MAX) insert_pair(clause, event);
         if (event->host != HOST_NONE) bitset_add(clause->values.who.words, event->host);
@@ -93,19 +102,27 @@ static void describe_migrations(const Episodes *self, Verb verb, IndexRange even
  * the episode. */
 static void describe_recovery(const Episodes *self, IndexRange events, EventClause *clause)
 {
-    SimSpan totals[HOSTS_MAX] = {0};
     Clause *values = &clause->values;
     SimTime begin = self->events.items[events.first].at.time;
-    for (uint32_t i = events.first; i < events.end; i++) {
-        const RunEvent *event = &self->events.items[i];
-        if (event->verb != VERB_SERVED) continue;
-        totals[event->host] += event->number;
-        if (totals[event->host] > values->t) values->t = totals[event->host];
-        if (event->until > values->u) values->u = event->until;
+    values->n = values->t = 0;
+    for (uint32_t client = 0; client < self->hosts.count; client++) {
+        SimTime later = SIM_TIME_NEVER;
+        SimSpan total = 0;
+        uint64_t count = 0;
+        for (uint32_t i = events.end; i-- > events.first && hosts_has(&values->who, client);) {
+            const RunEvent *event = &self->events.items[i];
+            if (event->verb != VERB_SERVED || event->host != client || event->since >= later)
+                continue;
+            later = event->since;
+            total += event->number;
+            if (++count > values->n) values->n = count;
+            if (total > values->t) values->t = total;
+            if (later + event->number > values->u) values->u = later + event->number;
+        }
     }
     if (values->u > begin + SHOWN_LEAD || values->u + SHOWN_LEAD < begin)
         clause->full = template_text(SENTENCE_SERVED_SINCE);
-    if (values->n > hosts_count(&values->who)) use(clause, SENTENCE_SERVED_OFTEN);
+    if (values->n > 1) use(clause, SENTENCE_SERVED_OFTEN);
 }
 
 /* Words a fault, or a real client's outage, from its trace record. Several faults share one generic sentence. */
@@ -128,8 +145,7 @@ static void describe_record(const Episodes *self, const RunEvent *event, EventCl
     clause->values.text = text_chars(text);
 }
 
-/* Sets clause->values.text to the start of the error with which an administrative operation, such as a reshard, has ended.
- * Returns false if there is no error, or if it is too long. */
+/* Sets clause->values.text to the start of an operation's error. Returns false if there is none, or it is too long. */
 static bool read_error(const Episodes *self, const RunEvent *event, EventClause *clause)
 {
     TraceRecord record;
@@ -178,12 +194,11 @@ static void describe_loss(const Episodes *self, IndexRange events, EventClause *
         if (self->events.items[i].verb == VERB_DISCARD)
             clause->total += self->events.items[i].number;
     if (clause->total > 0) clause->total += clause->values.n;
-    clause->values.noun =
-        "primaries"; /* whatever they are now, they were that when they acknowledged */
+    clause->values.noun = "primaries"; /* as they were when they acknowledged */
     if (!all_have_other(self, VERB_DISCARD, events)) return;
     clause->full = template_text(SENTENCE_DISCARD_SYNC);
     clause->brief = template_text(SENTENCE_DISCARD_BRIEF);
-    clause->values.noun = template_text(SENTENCE_FORMER);
+    clause->values.noun = "former primaries";
 }
 
 static void describe_suspicion(const Episodes *self, IndexRange events, const RunEvent *last,
@@ -252,11 +267,10 @@ static void describe_restarts(const Episodes *self, IndexRange events, Moment at
 static void describe_handover(const Episodes *self, IndexRange events, const RunEvent *last,
                               Moment at, EventClause *clause)
 {
-    const Promotion *done = failovers_last(&self->facts->failovers, at.seq,
-                                           clause->values.n == 1 ? last->host : HOST_NONE);
-    if (!done || done->seq <= clause->seq) use(clause, SENTENCE_HANDOVER_ASKED);
-    else if (self->events.items[events.first].verb == VERB_ROLL)
-        clause->brief = template_text(SENTENCE_HANDOVER_FIRST);
+    for (const RunEvent *event = last; event < self->events.items + events.end; event++)
+        if (event->verb == VERB_ROLL && event->host == last->other && clause->values.n == 1)
+            clause->brief = template_text(SENTENCE_HANDOVER_FIRST);
+    if (!is_done(last, at)) use(clause, SENTENCE_HANDOVER_ASKED);
     if (clause->values.n > hosts_count(&clause->values.who))
         clause->times = (uint32_t)clause->values.n;
 }
@@ -264,7 +278,7 @@ static void describe_handover(const Episodes *self, IndexRange events, const Run
 void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, EventClause *clause)
 {
     const VerbRow *row = template_verb(verb);
-    const RunEvent *last = collect(self, verb, events, clause);
+    const RunEvent *last = collect(self, verb, events, at, clause);
     clause->label = row->label;
     clause->full = row->full;
     clause->brief = row->brief ? row->brief : row->full;

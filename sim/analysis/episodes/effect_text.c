@@ -5,13 +5,13 @@
 #include "sim/analysis/facts/availability.h"
 #include "sim/analysis/facts/sides.h"
 
-#define SLOW_REQUEST                                                                               \
-    (5 * SIM_MS) /* after a fault, the slowest request is named from this latency on */
+#define SLOW_REQUEST (5 * SIM_MS) /* after a fault, a latency from this on is named */
 
-static void say(const Captioning *self, Sentence sentence, Clause clause, Text *out)
+/* Rounds a share that is not 0. Only the whole is 100%. */
+static uint64_t percent_of(uint64_t part, uint64_t whole)
 {
-    clause.names_max = 2;
-    clause_append(&clause, template_text(sentence), self->state, self->roles, out);
+    uint64_t percent = (100 * part + whole / 2) / whole;
+    return percent == 0 ? 1 : percent - (percent == 100 && part < whole);
 }
 
 /* --- the requests --- */
@@ -54,10 +54,8 @@ static void say_affected(const Captioning *self, const ClientGroup *group, Claus
     if (counts->failed == clause.m && clause.m != 2) sentence = SENTENCE_ALL_FAILED;
     if (clause.n == 0) sentence = SENTENCE_SERVED_SOME;
     if (clause.m == 0) sentence = SENTENCE_SERVED_NONE;
-    if (clause.n > 0) clause.k = (200 * clause.n + clause.m) / (2 * clause.m);
-    if (clause.k == 0) clause.k = 1;
-    if (clause.k == 100 && clause.n < clause.m) clause.k = 99;
-    say(self, sentence, clause, &self->out->effect);
+    if (clause.m > 0) clause.k = percent_of(clause.n, clause.m);
+    captioning_say(self, sentence, clause, &self->out->effect);
 }
 
 static void say_unaffected(const Captioning *self, const RequestCounts *counts, SimSpan span)
@@ -69,7 +67,8 @@ static void say_unaffected(const Captioning *self, const RequestCounts *counts, 
         counts->slowest >= (is_fault ? SLOW_REQUEST : WAITING_MIN))
         sentence = SENTENCE_NONE_FAILED_SLOW;
     if (opener->verb == VERB_MIGRATE && counts->redirects > 0) sentence = SENTENCE_REDIRECTED;
-    say(self, sentence,
+    captioning_say(
+        self, sentence,
         (Clause){.m = counts->served, .n = counts->redirects, .t = span, .u = counts->slowest},
         &self->out->effect);
 }
@@ -95,13 +94,16 @@ static bool say_requests(const Captioning *self, bool is_whole)
         clause_fill(&(Clause){.who = affected.clients, .names_max = 2},
                     template_text(SENTENCE_OF_CLIENTS), self->state, self->roles, &whose);
     Clause clause = {.t = span, .text = text_chars(&whose)};
-    if (is_affected && span > 0) say_affected(self, &affected, clause);
+    bool has_ended = affected.counts.served + affected.counts.late + affected.counts.failed > 0;
+    if (is_affected && (has_ended || span >= REQUESTS_PERIOD))
+        say_affected(self, &affected, clause);
     if (is_affected && has_others)
-        say(self, SENTENCE_OTHERS_SERVED, (Clause){.who = others.clients}, &self->out->effect);
+        captioning_say(self, SENTENCE_OTHERS_SERVED,
+                       (Clause){.who = others.clients, .names_max = 2}, &self->out->effect);
     if (!is_affected && has_others) say_unaffected(self, &others.counts, span);
     self->out->measured_size = self->out->effect.size;
     clause.n = affected.waiting;
-    if (clause.n > 0) say(self, SENTENCE_WAITING, clause, &self->out->effect);
+    if (clause.n > 0) captioning_say(self, SENTENCE_WAITING, clause, &self->out->effect);
     text_deinit(&whose);
     return is_affected;
 }
@@ -120,10 +122,19 @@ static HostId majority_place(const Captioning *self)
     return query->witness;
 }
 
-static uint32_t count_unserved(const Availability *availability)
+/* Counts the slots that `from` cannot write to. A node stands for a client that knows every owner. */
+static uint32_t count_unserved(const TraceState *state, const Availability *slots, HostId from)
 {
-    return availability->slots[SERVICE_WAITING] + availability->slots[SERVICE_REFUSED] +
-           availability->slots[SERVICE_PAUSED];
+    uint32_t count = 0;
+    bool is_node = from != HOST_NONE && state->hosts.items[from].status != PROCESS_NEVER;
+    for (uint32_t i = 0; i < slots->ranges.count; i++) {
+        const ServiceRange *range = &slots->ranges.items[i];
+        SlotRequest request = {from, range->last, ACCESS_WRITE};
+        if (range->state >= SERVICE_PAUSED &&
+            !(is_node && service_of_slot(state, request).result == RESULT_SERVED))
+            count += range->last + 1U - range->first;
+    }
+    return count;
 }
 
 bool effect_text_slots(const Captioning *self, Text *out)
@@ -131,25 +142,28 @@ bool effect_text_slots(const Captioning *self, Text *out)
     Availability slots = {0};
     Clause worst = {0};
     bool has_client = false, is_paused = false;
+    /* The winner of the last election knows its slots before the others do. */
+    const Promotion *last =
+        failovers_last(&self->episodes->facts->failovers, self->state->seq, HOST_NONE);
+    HostId observer =
+        last && hosts_has(&self->query.majority, last->host) ? last->host : self->query.witness;
     for (uint32_t i = 0; i <= self->state->hosts.count; i++) {
         bool is_last = i == self->state->hosts.count;
         if (is_last ? has_client : self->roles[i] != HOST_CLIENT) continue;
         has_client = !is_last;
-        availability_from(&slots, self->state, is_last ? majority_place(self) : (HostId)i,
-                          self->query.witness);
-        if (count_unserved(&slots) > worst.n) {
-            is_paused = count_unserved(&slots) == slots.slots[SERVICE_PAUSED];
-            worst = (Clause){.n = count_unserved(&slots),
-                             .k = availability_percent(&slots, SERVICE_WAITING) +
-                                  availability_percent(&slots, SERVICE_REFUSED) +
-                                  availability_percent(&slots, SERVICE_PAUSED)};
+        HostId from = is_last ? majority_place(self) : (HostId)i;
+        availability_from(&slots, self->state, from, observer);
+        uint32_t count = count_unserved(self->state, &slots, from);
+        if (count > worst.n) {
+            is_paused = count == slots.slots[SERVICE_PAUSED];
+            worst = (Clause){.n = count, .k = percent_of(count, SLOT_COUNT), .names_max = 2};
         }
-        if (has_client && count_unserved(&slots) == worst.n) bitset_add(worst.who.words, i);
+        if (has_client && count == worst.n) bitset_add(worst.who.words, i);
     }
     availability_deinit(&slots);
     Sentence sentence = has_client ? SENTENCE_UNSERVED_FOR : SENTENCE_UNSERVED;
     if (worst.n <= SLOT_COUNT / 200) sentence = SENTENCE_UNSERVED_FEW;
-    if (worst.n > 0) say(self, is_paused ? SENTENCE_PAUSED : sentence, worst, out);
+    if (worst.n > 0) captioning_say(self, is_paused ? SENTENCE_PAUSED : sentence, worst, out);
     return worst.n > 0;
 }
 
@@ -175,11 +189,11 @@ static bool say_at_risk(const Captioning *self)
         is_replaced &=
             self->roles[primary] == HOST_REPLACED || self->roles[primary] == HOST_REPLICA;
     }
-    Sentence sentence = has_others ? SENTENCE_AT_RISK_ON : SENTENCE_AT_RISK;
     if (writes.n > 0)
-        say(self, is_replaced ? SENTENCE_LACKING : sentence, writes, &self->out->effect);
+        captioning_say(self, is_replaced ? SENTENCE_LACKING : SENTENCE_AT_RISK, writes,
+                       &self->out->effect);
     bool has_keys = keys.n > writes.n && !has_others;
-    if (has_keys) say(self, SENTENCE_KEYS_AT_RISK, keys, &self->out->effect);
+    if (has_keys) captioning_say(self, SENTENCE_KEYS_AT_RISK, keys, &self->out->effect);
     return writes.n > 0 || has_keys;
 }
 
@@ -194,9 +208,8 @@ static void say_remaining(const Captioning *self)
     Text rest = {0};
     if (is_fault && !out->is_harmful) state_text_exposed(self, &rest);
     else if (out->is_harmful || !is_planned) state_text_faults(self, &out->named, &rest);
-    if (rest.size > 0 && template_length(&out->effect) + template_length(&rest) < LINE_LENGTH)
-        clause_append(&(Clause){.text = text_chars(&rest)}, "{text}.", self->state, self->roles,
-                      &out->effect);
+    if (template_length(&out->effect) + template_length(&rest) < LINE_LENGTH)
+        state_text_say_list(self, &rest, &out->effect);
     text_deinit(&rest);
 }
 
@@ -207,11 +220,9 @@ void effect_text(const Captioning *self, bool is_whole)
     /* Slots that are not served yet are no harm while the cluster is being created. */
     if (!out->is_harmful)
         out->is_harmful = effect_text_slots(self, &out->effect) && self->groups.first > 0;
-    if (out->effect.size == 0)
-        say(self,
-            trace_has_observations(self->episodes->trace) ? SENTENCE_SLOTS_SERVED
-                                                          : SENTENCE_UNOBSERVED,
-            (Clause){0}, &out->effect);
+    bool is_observed = trace_has_observations(self->episodes->trace);
+    Sentence served = is_observed ? SENTENCE_SLOTS_SERVED : SENTENCE_UNOBSERVED;
+    if (out->effect.size == 0) captioning_say(self, served, (Clause){0}, &out->effect);
     out->is_harmful |= say_at_risk(self);
     say_remaining(self);
 }

@@ -41,7 +41,6 @@ void episodes_destroy(Episodes *self)
     array_deinit(NULL, &self->list);
     array_deinit(NULL, &self->causes);
     array_deinit(NULL, &self->migrating);
-    array_deinit(NULL, &self->steps);
     mem_free(NULL, self, sizeof(*self));
 }
 
@@ -108,10 +107,10 @@ static Moment end_of(const Episodes *self, IndexRange groups)
     if (groups.end == self->groups.count) return self->now;
     Moment next = groups_opener(self, groups.end)->at,
            last = groups_opener(self, groups.end - 1)->at;
-    /* If this episode has a fault at the same time at which the next episode begins, end this one after the fault. */
+    /* An event at the time at which the next episode begins stays in this one, unless it is a detection. */
     for (const RunEvent *event = groups_opener(self, groups.end) - 1;
          event->at.time == next.time && next.time > last.time; event--)
-        if (template_verb(event->verb)->kind == EPISODE_FAULT) last = event->at;
+        if (template_verb(event->verb)->kind != EPISODE_DETECTION) last = event->at;
     if (next.time > last.time)
         return (Moment){self->groups.items[groups.end].instant, next.time - 1};
     return next.seq > last.seq ? (Moment){next.seq - 1, next.time} : last;
@@ -205,8 +204,8 @@ Moment episodes_begin_at(const Episodes *self, Moment moment)
 
 /* --- captions --- */
 
-void captioning_init(Captioning *self, const Episodes *episodes, IndexRange groups,
-                     const TraceState *state, SimTime time)
+static void captioning_init(Captioning *self, const Episodes *episodes, IndexRange groups,
+                            const TraceState *state, SimTime time)
 {
     Caption *out = self->out;
     text_clear(&out->event);
@@ -221,6 +220,12 @@ void captioning_init(Captioning *self, const Episodes *episodes, IndexRange grou
     self->statement_count = 0;
     self->query = recorded_query(state, episodes->facts);
     roles_at(episodes, state->seq, self->roles);
+}
+
+bool captioning_say(const Captioning *self, Sentence sentence, Clause clause, Text *out)
+{
+    clause_append(&clause, template_text(sentence), self->state, self->roles, out);
+    return true;
 }
 
 const RunEvent *captioning_event(const Captioning *self, Verb verb)

@@ -2,9 +2,6 @@
 #include "sim/analysis/episodes/internal.h"
 
 #include "sim/base/resp/resp.h"
-#include "sim/trace/narration/steps.h"
-
-#define REPLACE_STEPS 16U /* an upper bound on the steps of the operation that replaces a node */
 
 /* --- membership --- */
 
@@ -137,33 +134,14 @@ static void take_purpose(Episodes *self, const TraceRecord *record)
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         if (!trace_text_equal(record->u.OPERATION_BEGUN.name, trace_text(rows[i].name))) continue;
         self->operation = record->seq;
-        self->purpose = (Purpose){template_text(rows[i].purpose), HOST_NONE,
-                                  rows[i].purpose == SENTENCE_FOR_REPLACE ? UINT64_MAX : 0};
-    }
-}
-
-/* Reads from the list of steps of the operation `replace` which node it will remove, so that a caption can name it. The
- * node is stored in the last group of events, which began when the operation started the replacement node. */
-static void take_steps(Episodes *self, const TraceRecord *record)
-{
-    Purpose *purpose = &groups_last(self)->purpose;
-    OperationStep step;
-    if (record->u.OPERATION_STEPS.operation != self->operation || self->purpose.text ||
-        purpose->removed != HOST_NONE)
-        return;
-    for (uint32_t i = 1; i <= REPLACE_STEPS && steps_at(record->u.OPERATION_STEPS.steps, i, &step);
-         i++) {
-        if (step.kind != STEP_REMOVE || step.host >= self->hosts.count) continue;
-        purpose->removed = step.host;
-        purpose->known_from = record->seq;
+        self->purpose = rows[i].purpose;
     }
 }
 
 /* Adds the events for an operation's record. A cluster creation that no event precedes is part of the first episode. */
 static void take_operation(Episodes *self, const TraceRecord *record)
 {
-    if (record->type == TRACE_OPERATION_STEP || record->type == TRACE_OPERATION_ENDED)
-        array_push(NULL, &self->steps, ((Sample){record->seq, record->time, HOST_NONE}));
+    if (record->type == TRACE_OPERATION_STEP) self->operation_end = (Moment){0};
     if (record->type == TRACE_OPERATION_BEGUN) {
         TraceText name = record->u.OPERATION_BEGUN.name;
         take_purpose(self, record);
@@ -172,12 +150,11 @@ static void take_operation(Episodes *self, const TraceRecord *record)
                 needs_fix(&self->facts->outline) ? SENTENCE_NONE : SENTENCE_NONE_OPEN;
         if (trace_text_equal(name, trace_text("create")) && self->groups.count == 1)
             self->creation = record->seq;
-    } else if (record->type == TRACE_OPERATION_STEPS) {
-        take_steps(self, record);
     } else if (record->type == TRACE_OPERATION_ENDED) {
+        self->operation_end = self->now;
         const RunEvent *last = &self->events.items[self->events.count - 1];
         if (record->u.OPERATION_ENDED.operation == self->creation) self->creation = 0;
-        if (record->u.OPERATION_ENDED.operation == self->operation) self->purpose.text = NULL;
+        if (record->u.OPERATION_ENDED.operation == self->operation) self->purpose = SENTENCE_NONE;
         if (!record->u.OPERATION_ENDED.done &&
             (last->verb != VERB_INTERRUPT || last->at.time != record->time))
             groups_add(self, VERB_ERROR, HOST_NONE, HOST_NONE, record->u.OPERATION_ENDED.operation);

@@ -39,11 +39,13 @@ static void look_for_recovery(Episodes *self, HostId client)
         is_outage_open(self, client) ||
         (now < track->affected_at + QUIET_TIME && !map_works(self, client)))
         return;
+    /* Each outage gets an event. One that was reported gets another if later failures have extended it. */
     const Stretches *outages = outages_of_client(&self->facts->outages, client, now, &since);
-    SimSpan span = stretches_within(outages, track->recovered_at, now);
-    RunEvent *event = groups_add(self, VERB_SERVED, client, HOST_NONE, span);
-    if (outages->count > 0) event->until = outages->items[outages->count - 1].to;
-    event->since = clock_since(event->until, span);
+    uint32_t first;
+    array_search(first, 0, outages->count, outages->items[first].to <= track->recovered_at);
+    for (const Stretch *outage = outages->items + first; first < outages->count; first++, outage++)
+        groups_add(self, VERB_SERVED, client, HOST_NONE, outage->to - outage->from)->since =
+            outage->from;
     track->is_affected = false;
     track->recovered_at = now;
 }
@@ -51,12 +53,10 @@ static void look_for_recovery(Episodes *self, HostId client)
 static void take_map(Episodes *self, const TraceRecord *record)
 {
     ClientMap *map = &self->hosts.items[record->host].map, changed = {0};
-    if (clientmap_change(NULL, map, record->u.CLIENT_MAP.slots, self->hosts.count, &changed)) {
-        array_deinit(NULL, map);
-        *map = changed;
-    } else {
-        array_deinit(NULL, &changed);
-    }
+    bool fits =
+        clientmap_change(NULL, map, record->u.CLIENT_MAP.slots, self->hosts.count, &changed);
+    array_deinit(NULL, fits ? map : &changed);
+    if (fits) *map = changed;
 }
 
 /* --- counts --- */

@@ -51,11 +51,16 @@ static void begin_fault(Episodes *self, const TraceRecord *record)
         track->conditions = 0;
         track->is_down |= track->is_ok;
         track->is_ok = track->syncs = false;
+        HostTrack *primary =
+            track->primary == HOST_NONE ? track : &self->hosts.items[track->primary];
+        if (primary->successor == fault->host) primary->handover_at = SIM_TIME_NEVER;
         if (track->has_left || fault->planned == PLANNED_REMOVAL)
             roles_set(self, fault->host, HOST_ABSENT);
         if (track->has_left) return;
     }
-    groups_add(self, verb_of_fault(fault, record), fault->host, HOST_NONE, faults->all.count - 1);
+    groups_add(self, verb_of_fault(fault, record), fault->host,
+               fault->kind == FAULT_MESSAGE ? record->u.MSG_FAULT.to : HOST_NONE,
+               faults->all.count - 1);
 }
 
 /* Returns the kind of event for a restart: VERB_RELOAD if the host still owns slots and loads keys from its disk. */
@@ -77,11 +82,8 @@ static void end_fault(Episodes *self, const TraceRecord *record)
     if (fault->rule) verb = self->facts->outline.rules.count > 0 ? VERB_RELINK : VERB_HEAL;
     if (fault->kind == FAULT_EXIT)
         verb = fault->is_final ? VERB_WIPE : verb_of_restart(self, fault->host);
-    const Promotion *last = failovers_last(&self->facts->failovers, record->seq, HOST_NONE);
-    bool is_harmless =
-        (verb == VERB_HEAL || verb == VERB_THAW) && (!last || last->seq < fault->seq);
     groups_add(self, verb, fault->host, HOST_NONE, index - 1)->rule =
-        is_harmless ? SENTENCE_NO_FAILOVER : SENTENCE_NONE;
+        verb == VERB_HEAL || verb == VERB_THAW ? SENTENCE_NO_FAILOVER : SENTENCE_NONE;
 }
 
 /* --- detection --- */
@@ -281,6 +283,12 @@ void node_events_read_conditions(Episodes *self)
 
 /* --- failovers --- */
 
+static RunEvent *add_handover(Episodes *self, HostId replica, HostId primary)
+{
+    uint32_t slots = bitpool_members(self->facts->outline.slots, self->hosts.items[primary].claim);
+    return groups_add(self, VERB_HANDOVER, replica, primary, slots);
+}
+
 static void begin_handover(Episodes *self, HostId replica, bool is_forced)
 {
     HostId primary = self->hosts.items[replica].primary;
@@ -290,26 +298,29 @@ static void begin_handover(Episodes *self, HostId replica, bool is_forced)
     track->successor = replica;
     track->is_forced = is_forced;
     set_timer(self, TIMER_HANDOVER, self->now.time + FAILOVER_MANUAL_TIMEOUT);
-    if (is_forced) return;
-    groups_add(self, VERB_HANDOVER, replica, primary,
-               bitpool_members(self->facts->outline.slots, track->claim));
+    if (!is_forced) add_handover(self, replica, primary);
 }
 
 void node_events_expire_handovers(Episodes *self)
 {
+    const TraceState *outline = &self->facts->outline;
     for (uint32_t i = 0; i < self->hosts.count; i++) {
         HostTrack *track = &self->hosts.items[i];
         if (track->handover_at == SIM_TIME_NEVER) continue;
-        SimTime due = track->handover_at + FAILOVER_MANUAL_TIMEOUT;
+        SimTime asked = track->handover_at, due = asked + FAILOVER_MANUAL_TIMEOUT;
+        if (due <= self->now.time) /* Valkey can be configured to wait longer */
+            due =
+                asked +
+                SIM_MS *
+                    input_config_at(self->trace, outline, track->successor, due).manual_failover_ms;
         if (due > self->now.time) {
             set_timer(self, TIMER_HANDOVER, due);
             continue;
         }
         track->handover_at = SIM_TIME_NEVER;
-        if (track->role != HOST_OWNER) continue;
-        RunEvent *event =
-            groups_add(self, VERB_ABANDON, track->successor, (HostId)i, FAILOVER_MANUAL_TIMEOUT);
-        event->since = due - FAILOVER_MANUAL_TIMEOUT;
+        if (self->hosts.items[track->successor].primary != i) continue;
+        RunEvent *event = groups_add(self, VERB_ABANDON, track->successor, (HostId)i, due - asked);
+        event->since = asked;
         event->rule = track->is_forced ? SENTENCE_RULE_FORCE : SENTENCE_NONE;
     }
 }
@@ -318,14 +329,19 @@ static void take_promotion(Episodes *self, const Promotion *promotion)
 {
     HostId old = promotion->replaced;
     if (old == HOST_NONE) return;
-    if (self->hosts.items[old].is_forced) self->hosts.items[old].handover_at = SIM_TIME_NEVER;
-    if (promotion->kind == FAILOVER_MANUAL && groups_last(self)->verbs & VERB_BIT(VERB_HANDOVER)) {
+    bool is_requested = self->hosts.items[old].handover_at != SIM_TIME_NEVER;
+    if (promotion->kind == FAILOVER_MANUAL && is_requested && !self->hosts.items[old].is_marked) {
+        RunEvent *event = NULL, *all = self->events.items;
+        for (uint32_t i = groups_last(self)->first; i < self->events.count; i++)
+            if (all[i].verb == VERB_HANDOVER && all[i].host == promotion->host) event = &all[i];
+        if (!event) event = add_handover(self, promotion->host, old);
+        event->done = promotion->seq;
         if (groups_last(self)->handover.seq == 0) groups_last(self)->handover = self->now;
     } else {
-        Verb verb = promotion->kind == FAILOVER_FORCE ? VERB_FORCE : VERB_PROMOTE;
-        RunEvent *event =
-            groups_add(self, promotion->kind == FAILOVER_TAKEOVER ? VERB_TAKEOVER : verb,
-                       promotion->host, old, 0);
+        self->hosts.items[old].handover_at = SIM_TIME_NEVER;
+        Verb verb = promotion->kind == FAILOVER_FORCE && is_requested ? VERB_FORCE : VERB_PROMOTE;
+        if (promotion->kind == FAILOVER_TAKEOVER) verb = VERB_TAKEOVER;
+        RunEvent *event = groups_add(self, verb, promotion->host, old, 0);
         if (promotion->began != SIM_TIME_NEVER) event->since = promotion->began;
     }
     if (self->hosts.items[old].role == HOST_OWNER) roles_set(self, old, HOST_REPLACED);
@@ -345,10 +361,9 @@ static void take_role(Episodes *self, const TraceRecord *record)
 }
 
 /* Returns whether `writer` lost its writes because the power failed before the fsync of `appendfsync everysec`, and has
- * kept its disk and its slots since. */
+ * kept its disk since. */
 static bool awaited_fsync(const Episodes *self, HostId writer)
 {
-    if (self->hosts.items[writer].role != HOST_OWNER) return false;
     for (const RunEvent *event = self->events.items + self->events.count - 1;
          event > self->events.items; event--) {
         EpisodeKind kind = template_verb(event->verb)->kind;
@@ -376,13 +391,12 @@ static void take_discard(Episodes *self, const TraceRecord *record)
     if (!has_synced && last->at.time == record->time &&
         (last->verb == VERB_CRASH || last->verb == VERB_POWER))
         rule = SENTENCE_ONLY_MEMORY;
-    if (awaited_fsync(self, record->host)) rule = SENTENCE_EVERYSEC;
+    if (track->role == HOST_OWNER && awaited_fsync(self, record->host)) rule = SENTENCE_EVERYSEC;
     groups_add(self, VERB_DISCARD, record->host, has_synced ? track->primary : HOST_NONE,
                record->u.WRITES_DISCARDED.count)
         ->rule = rule;
 }
 
-/* If the same process has just lost writes to `appendfsync everysec`, that rule explains its lost keys too. */
 static void take_lost_keys(Episodes *self, const TraceRecord *record)
 {
     static const Sentence rules[REASON_COUNT] = {[REASON_FULL_SYNC] = SENTENCE_OVERWRITTEN,

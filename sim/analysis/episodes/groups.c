@@ -118,7 +118,7 @@ RunEvent *groups_add(Episodes *self, Verb verb, HostId host, HostId other, uint6
         EpisodeKind kind = template_verb(verb)->kind;
         if (kind == EPISODE_JOIN || kind == EPISODE_HANDOVER || kind == EPISODE_MIGRATION) {
             group.purpose = self->purpose;
-            self->purpose.text = NULL;
+            self->purpose = SENTENCE_NONE;
         }
         array_push(NULL, &self->groups, group);
     }

@@ -44,22 +44,17 @@ typedef struct RunEvent {
     uint64_t number; /* a count, a duration, or the index of a fault, migration or explanation */
     bool drains;     /* for VERB_MIGRATE: the sources give away all their slots */
     Sentence rule;   /* the third line that follows from the event's record, if any */
-    /* When the failure, the request or the outage began that the event ends; and when that outage ended. */
-    SimTime since, until;
+    uint64_t
+        done; /* for VERB_HANDOVER: the record of the promotion, if that is in the same group; else 0 */
+    SimTime since; /* when the failure, the request or the outage began that the event ends */
 } RunEvent;
-
-typedef struct Purpose {
-    const char *text;    /* the template of a sentence on an operation's goal, or NULL */
-    HostId removed;      /* the node that the operation replaces, or HOST_NONE */
-    uint64_t known_from; /* the first record from which a caption is allowed to state the goal */
-} Purpose;
 
 typedef struct EventGroup {
     uint32_t first;   /* the index of the group's first event in Episodes.events */
     uint64_t verbs;   /* a bit for each kind of event (Verb) in the group */
     uint64_t instant; /* the last record with an earlier time than the group's first event */
     Moment handover;  /* the group's first promotion by CLUSTER FAILOVER; seq is 0 if none */
-    Purpose purpose;  /* the goal of the administrative operation that begins with this group */
+    Sentence purpose; /* the goal of the administrative operation that begins with this group */
 } EventGroup;
 
 typedef struct IndexRange {
@@ -158,17 +153,11 @@ struct Episodes {
     ARRAY_OF(uint32_t) migrating;
 
     uint64_t operation; /* the first record of the operation that `purpose` describes, or 0 */
-    Purpose purpose;    /* the running operation's goal, until it is stored with its first events */
-    Samples steps;      /* when administrative operations took a step or ended */
+    Sentence purpose;   /* the running operation's goal, until it is stored with its first events */
+    Moment operation_end; /* of the last operation; seq is 0 if another has taken a step since */
 
     ClientParts client_parts;
 };
-
-static inline Sample samples_at(const Samples *samples, uint64_t seq)
-{
-    uint32_t count = array_until(samples, seq);
-    return count > 0 ? samples->items[count - 1] : (Sample){0};
-}
 
 static inline EventGroup *groups_last(const Episodes *self)
 {

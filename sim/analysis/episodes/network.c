@@ -113,7 +113,6 @@ static void describe_rule(const Network *net, Verb verb, EventClause *clause)
     }
     if (verb == VERB_CUT) {
         clause->brief = template_text(SENTENCE_CUT_LINK);
-
     } else if (verb == VERB_FIREWALL) {
         clause->values.text = rule.port == PORT_BUS ? "bus" : "client";
         if (!rule_is_for_all(&rule))
@@ -125,16 +124,17 @@ static void describe_rule(const Network *net, Verb verb, EventClause *clause)
     }
 }
 
-/* For a sentence on a healed cut, removes from clause->values.other the hosts that another cut still separates from `who`. */
+/* For a healed cut, removes from clause->values.other the hosts that another cut still separates from `who`. */
 static void omit_still_cut(const FaultList *faults, uint64_t seq, EventClause *clause)
 {
-    uint32_t first = bitset_next(clause->values.who.words, HOSTS_MAX, 0);
-    for (uint32_t i = 0; i < faults->all.count && first < HOSTS_MAX; i++) {
-        const Fault *fault = &faults->all.items[i];
-        for (uint32_t host = 0; host < HOSTS_MAX && fault->rule && fault_is_active(fault, seq);
-             host++)
-            if (rule_cuts_path(fault->rule, (HostId)first, (HostId)host))
-                bitset_remove(clause->values.other.words, host);
+    for (uint32_t i = 0; i < faults->all.count; i++) {
+        const NetRuleState *rule = faults->all.items[i].rule;
+        if (!rule || !rule_cuts(rule) || !fault_is_active(&faults->all.items[i], seq)) continue;
+        for (uint32_t host = 0; host < HOSTS_MAX; host++) {
+            if (!hosts_has(&clause->values.who, host)) continue;
+            if (bitset_has(rule->from, host)) hosts_remove_all(&clause->values.other, rule->to);
+            if (bitset_has(rule->to, host)) hosts_remove_all(&clause->values.other, rule->from);
+        }
     }
     if (hosts_count(&clause->values.other) == 0) clause->full = clause->brief;
 }

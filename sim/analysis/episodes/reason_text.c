@@ -30,11 +30,22 @@ static bool is_disabled(const Captioning *self, Rule rule)
            !rule_on(&initial, rule);
 }
 
+/* Returns whether a replica has been promoted since the start of a fault that was active in the episode. */
+static bool has_failover(const Captioning *self)
+{
+    const RunFacts *facts = self->episodes->facts;
+    const Promotion *last = failovers_last(&facts->failovers, self->state->seq, HOST_NONE);
+    uint64_t begin = groups_opener(self->episodes, self->groups.first)->at.seq;
+    for (uint32_t i = 0; last && i < array_until(&facts->faults.all, last->seq); i++)
+        if (facts->faults.all.items[i].end_seq >= begin) return true;
+    return false;
+}
+
 /* Writes a rule of the protocol. It can name the event's hosts, the quorum as {n}, the number of voters as {m}, and the
  * node timeout as {t}. */
 static bool say_rule(const Captioning *self, Sentence rule, const RunEvent *event)
 {
-    if (rule == SENTENCE_NONE ||
+    if (rule == SENTENCE_NONE || (rule == SENTENCE_NO_FAILOVER && has_failover(self)) ||
         (rule == SENTENCE_RULE_PROMOTE && is_disabled(self, RULE_WINNER_EPOCH)) ||
         (rule == SENTENCE_RULE_JOIN && is_disabled(self, RULE_GOSSIP_SECTION)))
         return false;
@@ -46,8 +57,7 @@ static bool say_rule(const Captioning *self, Sentence rule, const RunEvent *even
         clause.t = witness->node_timeout_ms * SIM_MS;
     }
     if (clause.m < 2 && strstr(template_text(rule), "{m}")) return false;
-    clause_append(&clause, template_text(rule), self->state, self->roles, &self->out->reason);
-    return true;
+    return captioning_say(self, rule, clause, &self->out->reason);
 }
 
 bool reason_text_cause(Captioning *self, CauseQuestion question)
@@ -61,24 +71,29 @@ bool reason_text_cause(Captioning *self, CauseQuestion question)
     return true;
 }
 
+/* Returns the kind of event whose rows apply to `verb`. All lasting faults share those of a crash, and all returns of a
+ * process those of a restart. */
+static Verb family_of(Verb verb)
+{
+    if (verb >= VERB_CRASH && verb <= VERB_FIREWALL) return VERB_CRASH;
+    return verb == VERB_RELOAD || verb == VERB_EMPTY || verb == VERB_THAW ? VERB_RESTART : verb;
+}
+
+/* A question is about the hosts of all statements that share the row. */
 static bool say_row(Captioning *self, const ReasonRow *row, const Statement *statement)
 {
     const RunEvent *event = captioning_event(self, statement->verb);
     if (!event) return false;
-    if (!hosts_equal(&statement->subjects, &self->query.subjects))
-        recorded_set_subjects(&self->query, &statement->subjects);
+    HostBits subjects = {{0}};
+    for (uint32_t i = 0; i < self->statement_count; i++)
+        if (family_of(self->statements[i].verb) == row->verb)
+            hosts_add_all(&subjects, self->statements[i].subjects.words);
+    if (!hosts_equal(&subjects, &self->query.subjects))
+        recorded_set_subjects(&self->query, &subjects);
     self->query.since = event->since;
     if (row->source == SOURCE_CAUSE) return reason_text_cause(self, row->question);
     if (row->source == SOURCE_OPERATION) return reason_text_operation(self, row->verb);
     return say_rule(self, row->source == SOURCE_EVENT ? event->rule : row->rule, event);
-}
-
-/* Returns the kind of event whose rows apply to `verb`. All faults share those of a crash, and all returns of a
- * process those of a restart. */
-static Verb family_of(Verb verb)
-{
-    if (verb >= VERB_CRASH && verb <= VERB_MESSAGE) return VERB_CRASH;
-    return verb == VERB_RELOAD || verb == VERB_EMPTY || verb == VERB_THAW ? VERB_RESTART : verb;
 }
 
 void reason_text(Captioning *self)

@@ -29,9 +29,10 @@ void state_text_start(const Episodes *self, const TraceState *state, Text *out)
     template_sentence(self, state->seq, template_text(sentence), &clause, out);
 }
 
-static void say(const Captioning *self, Sentence sentence, const Clause *clause, Text *out)
+void state_text_say_list(const Captioning *self, const Text *list, Text *out)
 {
-    clause_append(clause, template_text(sentence), self->state, self->roles, out);
+    Clause clause = {.text = text_chars(list)};
+    if (list->size > 0) clause_append(&clause, "{text}.", self->state, self->roles, out);
 }
 
 /* Appends a clause to a list of clauses. */
@@ -99,16 +100,15 @@ static bool append_open_slot(const Captioning *self, Text *out)
 
 static bool has_present_host(const TraceState *state, const uint8_t *roles, const uint64_t *hosts)
 {
-    for (uint32_t i = bitset_next(hosts, HOSTS_MAX, 0); i < HOSTS_MAX;
-         i = bitset_next(hosts, HOSTS_MAX, i + 1))
-        if (i >= state->hosts.count || roles[i] != HOST_ABSENT) return true;
+    for (uint32_t i = 0; i < state->hosts.count; i++)
+        if (bitset_has(hosts, i) && roles[i] != HOST_ABSENT) return true;
     return false;
 }
 
 static bool append_without(const Captioning *self, Sentence sentence, HostBits hosts,
                            const HostBits *omitted, Text *out)
 {
-    for (uint32_t i = 0; i < BITSET_WORDS_HOSTS; i++) hosts.words[i] &= ~omitted->words[i];
+    hosts_remove_all(&hosts, omitted->words);
     return append_if_any(self, sentence, &(Clause){.who = hosts, .names_zones = true}, out);
 }
 
@@ -143,26 +143,14 @@ bool state_text_faults(const Captioning *self, const HostBits *omitted, Text *ou
                        : append_open_slot(self, out);
 }
 
-/* Returns a clause with the number of keys that the run has lost. */
-static Clause count_lost_keys(const TraceState *state)
-{
-    Clause lost = {0};
-    for (uint32_t i = 0; i < state->hosts.count; i++)
-        lost.n += state->hosts.items[i].observed.lost_keys;
-    return lost;
-}
-
 /* Appends what the final picture does not show: keys that are lost or unseen, or a migration that was not completed. */
 static void append_aftermath(const Captioning *self, Text *out)
 {
     const Migrations *migrations = &self->episodes->facts->migrations;
     const SlotMigration *last = migrations_last(migrations, self->state->seq);
-    Clause lost = count_lost_keys(self->state), unseen = {0};
-    for (uint32_t i = 0; i < self->state->hosts.count; i++) {
-        uint64_t keys = self->state->hosts.items[i].observed.keys_at_risk;
-        if (keys > 0) bitset_add(unseen.who.words, i);
-        unseen.n += keys;
-    }
+    Clause lost = {0}, unseen = recorded_unseen_keys(self->state);
+    for (uint32_t i = 0; i < self->state->hosts.count; i++)
+        lost.n += self->state->hosts.items[i].observed.lost_keys;
     if (lost.n > 0) append_item(self, SENTENCE_KEYS_LOST, &lost, out);
     append_if_any(self, SENTENCE_KEYS_UNSEEN, &unseen, out);
     while (last && strcmp(last->name, "fix") == 0)
@@ -176,17 +164,16 @@ static void append_cost(const Captioning *self, const RunResult *result)
 {
     Caption *out = self->out;
     const ClientImpact *impact = &result->impact;
-    Clause clause = {.t = impact->outage, .n = impact->failed}, lost = {.n = impact->discarded};
+    Clause clause = {.t = impact->outage}, lost = {.n = impact->discarded};
     Sentence requests = impact->has_requests ? SENTENCE_COST_NONE : SENTENCE_COST_IDLE;
-    if (impact->failed > 0) requests = SENTENCE_COST_FAILED;
-    if (impact->outage > 0) requests = SENTENCE_COST_OUTAGE;
+    if (impact->outage > 0 || impact->failed > 0) requests = SENTENCE_COST_OUTAGE;
     if (impact->is_open) requests = SENTENCE_COST_OPEN;
     out->is_harmful = impact->failed > 0 || impact->outage > 0 || impact->is_open || lost.n > 0;
-    if (result->knows_owners) say(self, requests, &clause, &out->effect);
-    if (!impact->knows_writes) say(self, SENTENCE_COST_UNKNOWN, &lost, &out->effect);
-    else if (lost.n > 0) say(self, SENTENCE_COST_WRITES, &lost, &out->effect);
+    if (result->knows_owners) captioning_say(self, requests, clause, &out->effect);
+    if (!impact->knows_writes) captioning_say(self, SENTENCE_COST_UNKNOWN, lost, &out->effect);
+    else if (lost.n > 0) captioning_say(self, SENTENCE_COST_WRITES, lost, &out->effect);
     else if (impact->has_requests && impact->at_risk == 0)
-        say(self, SENTENCE_COST_NO_LOSS, &lost, &out->effect);
+        captioning_say(self, SENTENCE_COST_NO_LOSS, lost, &out->effect);
 }
 
 /* Names a zone without which the other voters have no majority, if there is one (protocol.md §5.9). */
@@ -195,47 +182,35 @@ static void say_critical_zone(const Captioning *self, Text *out)
     const TraceState *state = self->state;
     const HostState *hosts = state->hosts.items;
     HostBits counted = {{0}};
-    Clause first = {0};
-    for (uint32_t i = 0; i < state->hosts.count; i++) {
-        if (bitset_has(counted.words, i) || !hosts[i].zone[0] ||
-            service_claim(state, (HostId)i) == SLOTS_EMPTY)
-            continue;
-        Clause clause = {.m = hosts[i].size, .names_zones = true};
+    for (uint32_t i = 0; i < state->hosts.count && self->query.witness != HOST_NONE; i++) {
+        Clause zone = {.names_zones = true};
+        if (hosts_has(&counted, i) || !hosts[i].zone[0] || self->roles[i] != HOST_OWNER) continue;
         bool has_other_zone = false;
         for (uint32_t k = 0; k < state->hosts.count; k++) {
-            if (!state_in_cluster(&hosts[k]) || hosts[k].status == PROCESS_NEVER) continue;
-            if (strcmp(hosts[k].zone, hosts[i].zone) != 0) {
-                has_other_zone |= state_runs_node(&hosts[k]);
-                continue;
-            }
-            bitset_add(counted.words, k);
-            bitset_add(clause.who.words, k);
-            clause.n += self->roles[k] == HOST_OWNER;
+            if (!state_in_cluster(&hosts[k]) || hosts[k].node == NODE_NONE) continue;
+            bool is_inside = strcmp(hosts[k].zone, hosts[i].zone) == 0;
+            bool votes = sides_is_voter(state_belief(state, self->query.witness, hosts[k].node));
+            if (is_inside) bitset_add(zone.who.words, k);
+            has_other_zone |= !is_inside && state_runs_node(&hosts[k]);
+            zone.n += votes && is_inside;
+            zone.m += votes;
         }
-        if (!has_other_zone || clause.n > clause.m ||
-            clause.m - clause.n >= sides_quorum(hosts[i].size))
-            continue;
-        if (first.n == 0) {
-            first = clause;
-        } else if (first.n == clause.n) {
-            hosts_add_all(&first.who, clause.who.words);
-            say(self, SENTENCE_CRITICAL_ZONES, &first, out);
-            return;
-        }
+        hosts_add_all(&counted, zone.who.words);
+        if (has_other_zone && zone.m - zone.n < sides_quorum((uint32_t)zone.m) && out->size == 0)
+            captioning_say(self, SENTENCE_CRITICAL_ZONE, zone, out);
     }
-    if (first.n > 0) say(self, SENTENCE_CRITICAL_ZONE, &first, out);
 }
 
 /* Says when the last administrative operation completed, if it has succeeded and an episode describes it. */
 static void say_completion(const Episodes *self, Text *out)
 {
     TraceRecord record;
-    Sample end = samples_at(&self->steps, self->now.seq);
+    Moment end = self->operation_end;
     if (end.seq == 0 || template_length(out) > LINE_LENGTH) return;
     trace_get(self->trace, end.seq, &record);
-    if (record.type != TRACE_OPERATION_ENDED || !record.u.OPERATION_ENDED.done) return;
+    if (!record.u.OPERATION_ENDED.done) return;
     uint64_t begun = record.u.OPERATION_ENDED.operation;
-    const RunEvent *last = groups_opener(self, groups_find(self, (Moment){end.seq, end.value}));
+    const RunEvent *last = groups_opener(self, groups_find(self, end));
     if (begun == 0 || last->at.seq <= begun) return;
     trace_get(self->trace, begun, &record);
     if (record.type != TRACE_OPERATION_BEGUN) return;
@@ -243,15 +218,8 @@ static void say_completion(const Episodes *self, Text *out)
     text_append_bytes(&name, record.u.OPERATION_BEGUN.name.chars,
                       record.u.OPERATION_BEGUN.name.size);
     template_sentence(self, 0, template_text(SENTENCE_COMPLETED),
-                      &(Clause){.text = text_chars(&name), .t = end.value}, out);
+                      &(Clause){.text = text_chars(&name), .t = end.time}, out);
     text_deinit(&name);
-}
-
-static void say_list(const Captioning *self, const Text *list, Text *out)
-{
-    if (list->size > 0)
-        clause_append(&(Clause){.text = text_chars(list)}, "{text}.", self->state, self->roles,
-                      out);
 }
 
 /* Appends the first line for a run that ends in an outage, and returns true if it does. */
@@ -261,7 +229,7 @@ static bool say_outage(const Captioning *self, Text *out)
     if (effect_text_slots(self, out)) return true;
     for (uint32_t i = 0; i < self->state->hosts.count; i++)
         waiting.n += self->state->hosts.items[i].observed.waiting;
-    if (waiting.n > 0) say(self, SENTENCE_WAITING, &waiting, out);
+    if (waiting.n > 0) captioning_say(self, SENTENCE_WAITING, waiting, out);
     return waiting.n > 0;
 }
 
@@ -271,7 +239,8 @@ void state_text_end(Captioning *self, const RunResult *result)
     Caption *out = self->out;
     Text rest = {0};
     if (self->state->expect_failed > 0)
-        say(self, SENTENCE_END_FAILED, &(Clause){.n = self->state->expect_failed}, &out->event);
+        captioning_say(self, SENTENCE_END_FAILED, (Clause){.n = self->state->expect_failed},
+                       &out->event);
     append_cost(self, result);
     if (episodes->formed == 0) {
         state_text_start(episodes, self->state, &out->event);
@@ -280,20 +249,20 @@ void state_text_end(Captioning *self, const RunResult *result)
     append_aftermath(self, &rest);
     bool has_fault = state_text_faults(self, &(HostBits){{0}}, &rest) || rest.size > 0;
     if (say_outage(self, &out->event)) {
-        say_list(self, &rest, &out->event);
+        state_text_say_list(self, &rest, &out->event);
         if (!reason_text_cause(self, WHY_NO_FAILOVER) && !reason_text_cause(self, WHY_REFUSING))
             reason_text_cause(self, WHY_STALE_MAP);
     } else if (!trace_has_observations(episodes->trace)) {
-        say(self, SENTENCE_UNOBSERVED, &(Clause){0}, &out->event);
-        say_list(self, &rest, &out->event);
+        captioning_say(self, SENTENCE_UNOBSERVED, (Clause){0}, &out->event);
+        state_text_say_list(self, &rest, &out->event);
     } else {
         bool has_rest = has_fault || state_text_exposed(self, &rest);
-        say(self, has_rest ? SENTENCE_END_FAULTY : SENTENCE_END_HEALTHY,
-            &(Clause){.text = text_chars(&rest)}, &out->event);
+        captioning_say(self, has_rest ? SENTENCE_END_FAULTY : SENTENCE_END_HEALTHY,
+                       (Clause){.text = text_chars(&rest)}, &out->event);
         text_clear(&rest);
         say_critical_zone(self, &out->reason);
         if (out->reason.size == 0 && has_fault) state_text_exposed(self, &rest);
-        say_list(self, &rest, &out->reason);
+        state_text_say_list(self, &rest, &out->reason);
         say_completion(episodes, &out->reason);
     }
     text_deinit(&rest);

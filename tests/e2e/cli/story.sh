@@ -29,7 +29,7 @@ echo 'local c = cluster { replicas = 1, formed = true } c:client {} wait "1s" cu
 wants 0 run "$work/counts.lua" --story
 tr -s '\n ' ' ' <"$work/out" >"$work/joined"
 prints "At 3.9 s: n1 has no working replica. Replication is asynchronous: n1 acknowledged 94 writes" "$work/joined"
-grep -qE "At 6.0 s: [0-9]+ acknowledged writes are at risk" "$work/joined" || fail "the writes at risk have no time"
+grep -qE "At 6.0 s: [0-9]+ requests are waiting for a reply. [0-9]+ acknowledged writes are at risk" "$work/joined" || fail "the writes at risk have no time"
 refused "cannot be combined" run "$story" --story --log
 if available script "output on a terminal"; then
     on_a_terminal run "$story"

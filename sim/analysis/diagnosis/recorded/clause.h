@@ -2,9 +2,9 @@
  * Causes and episodes both use it, so that they name hosts, counts and times alike.
  *
  * In a template, {who} and {other} are hosts: whole zones, up to four names, or else a count. {who+} also says which
- * are primaries, {who-} has no markup, {who^} puts "these" before a count, and {other&} repeats "from" before its clients. {n}, {m} and {k} are counts,
- * {t}, {u} and {v} are times, and {slot}, {text} and {state} are the fields of those names. {a/b} is `a` if {who} is
- * singular, and else `b`; {a|b}, {a#b} and {a%b} choose by {other}, {n} and {m}. */
+ * are primaries, {who-} has no markup, {who^} puts "these" before a count, and {other&} repeats "from" before clients.
+ * {n}, {m} and {k} are counts, {t}, {u} and {v} times, and {slot}, {text} and {state} the fields of those names. {a/b}
+ * is `a` if {who} is singular, and else `b`; {a|b}, {a#b} and {a%b} choose by {other}, {n} and {m}. */
 #ifndef DIAGNOSIS_CLAUSE_H
 #define DIAGNOSIS_CLAUSE_H
 
@@ -69,6 +69,11 @@ static inline bool hosts_equal(const HostBits *a, const HostBits *b)
 static inline void hosts_add_all(HostBits *hosts, const uint64_t *others)
 {
     for (uint32_t i = 0; i < BITSET_WORDS_HOSTS; i++) hosts->words[i] |= others[i];
+}
+
+static inline void hosts_remove_all(HostBits *hosts, const uint64_t *others)
+{
+    for (uint32_t i = 0; i < BITSET_WORDS_HOSTS; i++) hosts->words[i] &= ~others[i];
 }
 
 /* Returns the set of this host; it is empty for HOST_NONE. */

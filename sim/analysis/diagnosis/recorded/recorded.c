@@ -68,8 +68,6 @@ RecordedCause recorded_find(const CauseQuery *query, CauseQuestion question)
 {
     static void (*const finders[WHY_COUNT])(const CauseQuery *, RecordedCause *) = {
         [WHY_BLOCKED] = recorded_block,
-        [WHY_REFUSING] = recorded_refusal,
-        [WHY_MAJORITY_REFUSING] = recorded_majority_refusal,
         [WHY_NOT_FAILED] = recorded_detection,
         [WHY_NO_FAILOVER] = recorded_obstacle,
         [WHY_ELECTING] = recorded_election,
@@ -81,7 +79,10 @@ RecordedCause recorded_find(const CauseQuery *query, CauseQuestion question)
         [WHY_SLOT_OPEN] = recorded_open_slot,
         [WHY_STALE_MAP] = recorded_stale_map};
     RecordedCause cause = {.form = RECORDED_NONE};
-    if (query->witness != HOST_NONE || question == WHY_BLOCKED) finders[question](query, &cause);
+    const HostBits *among = question == WHY_MAJORITY_REFUSING ? &query->majority : &query->subjects;
+    if (query->witness == HOST_NONE && question != WHY_BLOCKED) return cause;
+    if (finders[question]) finders[question](query, &cause);
+    else recorded_refusal(query, question == WHY_REFUSING ? NULL : among, &cause);
     return cause;
 }
 

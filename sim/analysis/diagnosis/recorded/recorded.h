@@ -24,6 +24,7 @@ typedef enum CauseQuestion {
     WHY_BLOCKED,  /* what blocks a subject? */
     WHY_REFUSING, /* why does a subject reply CLUSTERDOWN, or another node because of a subject? */
     WHY_MAJORITY_REFUSING, /* the same, but only for nodes that reach a majority */
+    WHY_SUBJECT_REFUSING,  /* the same, but only for the subjects themselves */
     WHY_NOT_FAILED,        /* why is a subject not marked FAIL? */
     WHY_NO_FAILOVER,       /* what prevents the failover of a subject? */
     WHY_ELECTING,          /* what does the election for a subject's slots wait for? */
@@ -55,6 +56,9 @@ CauseQuery recorded_query(const TraceState *state, const struct RunFacts *facts)
 void recorded_set_subjects(CauseQuery *query, const HostBits *subjects);
 /* Returns the cause that answers the question; its form is RECORDED_NONE if there is none. */
 RecordedCause recorded_find(const CauseQuery *query, CauseQuestion question);
+
+/* Returns the hosts that store keys which clients do not see, and the number of those. Keys in transit are left out. */
+Clause recorded_unseen_keys(const TraceState *state);
 
 const char *recorded_id(CauseForm form);
 /* Appends the short sentence of a cause. */

@@ -5,6 +5,7 @@
 #include "sim/analysis/facts/run_facts.h"
 
 #define FEW_SUBJECTS 8U /* reading all tables for more subjects than this is too slow for a frame */
+#define TICK         (100 * SIM_MS) /* a node notices the end of a delay within this time */
 
 static HostId host_of(const CauseQuery *query, uint32_t node)
 {
@@ -49,7 +50,7 @@ typedef struct Suspect {
 typedef struct Detection {
     ARRAY_OF(Suspect) suspects;
     SimSpan shortest, longest; /* of the node timeouts of the running primaries */
-    HostBits slowest;          /* the primaries with the longest one */
+    HostBits voters, slowest;  /* those primaries, and the ones with the longest timeout */
 } Detection;
 
 /* Lists the subjects that own slots or, if none does, all subjects. */
@@ -65,6 +66,7 @@ static void list_suspects(const CauseQuery *query, Detection *out)
 static void read_voter(const CauseQuery *query, HostId voter, Detection *out)
 {
     SimSpan timeout = query_host(query, voter)->node_timeout_ms * SIM_MS;
+    bitset_add(out->voters.words, voter);
     if (timeout > out->longest) out->slowest = (HostBits){{0}};
     if (timeout >= out->longest) bitset_add(out->slowest.words, voter);
     if (timeout > out->longest) out->longest = timeout;
@@ -98,12 +100,14 @@ static CauseForm form_of_suspect(const CauseQuery *query, const Detection *detec
         data->t = detection->longest;
         return RECORDED_LONGER_TIMEOUT;
     }
-    if (!is_with_majority(query, suspect->node) && sides_is_voter(belief))
-        return RECORDED_UNSUSPECTED;
     if (detection->suspects.count <= FEW_SUBJECTS)
         data->other = suspecting_replicas(query->state, suspect->node);
     if (hosts_count(&data->other) > 0) return RECORDED_REPLICA_SUSPECTS;
-    if (sides_is_voter(belief)) return RECORDED_CONNECTED;
+    /* CauseQuery.majority also counts a primary that has been replaced and does not know it. */
+    bool is_connected = is_with_majority(query, suspect->node) &&
+                        sides_reaches_quorum(query->state, host_of(query, suspect->node),
+                                             detection->voters.words, (uint32_t)data->k);
+    if (sides_is_voter(belief)) return is_connected ? RECORDED_CONNECTED : RECORDED_UNSUSPECTED;
     bool is_primary =
         state_own_entry(query->state, host_of(query, suspect->node))->flags & FLAG_PRIMARY;
     return belief->flags & FLAG_REPLICA && !is_primary ? RECORDED_REPLICA : RECORDED_NONE;
@@ -183,12 +187,13 @@ void recorded_refused_vote(const CauseQuery *query, RecordedCause *best)
 
 /* --- elections --- */
 
-/* Returns the reason for which a replica on the majority side has not replaced its primary, if that is a subject. */
+/* Returns the reason for which a replica on the majority side has not replaced its primary, if one is a subject. */
 static Reason election_reason(const CauseQuery *query, uint32_t replica)
 {
     Reason reason = query_host(query, (HostId)replica)->observed.reasons[DECISION_ELECTION];
     bool counts = hosts_has(&query->majority, replica) &&
-                  hosts_has(&query->subjects, host_of(query, reason.peer));
+                  (hosts_has(&query->subjects, replica) ||
+                   hosts_has(&query->subjects, host_of(query, reason.peer)));
     return counts ? reason : (Reason){0};
 }
 
@@ -210,7 +215,8 @@ static void offer_candidate(const CauseQuery *query, HostId replica, Reason reas
                    .t = reason.at};
     if (reason.id == REASON_AWAITING_VOTES || reason.id == REASON_ELECTION_LOST)
         data.n = host->votes;
-    if (forms[reason.id] != RECORDED_NONE && data.n < data.k)
+    bool is_over = reason.id == REASON_ELECTION_DELAY && reason.at + TICK < query->state->time;
+    if (forms[reason.id] != RECORDED_NONE && data.n < data.k && !is_over)
         recorded_offer(best, forms[reason.id], &data);
 }
 
@@ -327,11 +333,13 @@ void recorded_obstacle(const CauseQuery *query, RecordedCause *best)
 
 void recorded_failover_times(const CauseQuery *query, RecordedCause *best)
 {
-    for (uint32_t i = 0; query->facts && i < query->facts->failovers.failures.count; i++) {
-        const NodeFailure *failure = &query->facts->failovers.failures.items[i];
-        if (failure->failed == 0 || failure->replaced < failure->failed ||
-            failure->replaced < query->since || failure->replaced >= query->state->time ||
-            failure->replaced <= best->data.v)
+    const Failovers *failovers = query->facts ? &query->facts->failovers : NULL;
+    const Promotion *last =
+        failovers ? failovers_last(failovers, query->state->seq, HOST_NONE) : NULL;
+    for (uint32_t i = 0; last && last->time >= query->since && i < failovers->failures.count; i++) {
+        const NodeFailure *failure = &failovers->failures.items[i];
+        if (failure->host != last->replaced || failure->replaced != last->time ||
+            failure->failed == 0 || failure->failed > last->time)
             continue;
         *best = (RecordedCause){RECORDED_FAILOVER_TIMES,
                                 {.who = hosts_one(failure->host),

@@ -33,10 +33,10 @@ static inline const Belief *query_belief(const CauseQuery *query, NodeId node)
     return state_belief(query->state, query->witness, node);
 }
 
+/* Answers the questions on CLUSTERDOWN for the nodes in `among`, or for all if that is NULL. */
+void recorded_refusal(const CauseQuery *query, const HostBits *among, RecordedCause *best);
 /* Each of these answers one question of CauseQuestion. The query must have a witness. */
 void recorded_block(const CauseQuery *query, RecordedCause *best);
-void recorded_refusal(const CauseQuery *query, RecordedCause *best);
-void recorded_majority_refusal(const CauseQuery *query, RecordedCause *best);
 void recorded_detection(const CauseQuery *query, RecordedCause *best);
 void recorded_obstacle(const CauseQuery *query, RecordedCause *best);
 void recorded_election(const CauseQuery *query, RecordedCause *best);

@@ -1,4 +1,4 @@
-/* recorded_service.c -- This file finds the recorded causes that make requests fail or put data at risk (recorded.h). */
+/* recorded_service.c -- This file finds the recorded causes of failed requests and of data at risk (recorded.h). */
 #include "sim/analysis/diagnosis/recorded/recorded_internal.h"
 
 #include "sim/analysis/facts/run_facts.h"
@@ -52,7 +52,7 @@ static void offer_failed_owner(const CauseQuery *query, HostId host, NodeId node
     recorded_offer(best, is_back ? RECORDED_STILL_MARKED : RECORDED_FAILED_OWNER, &data);
 }
 
-static void offer_refusing(const CauseQuery *query, bool needs_majority, RecordedCause *best)
+void recorded_refusal(const CauseQuery *query, const HostBits *among, RecordedCause *best)
 {
     const TraceState *state = query->state;
     uint32_t tables = 0;
@@ -61,8 +61,7 @@ static void offer_refusing(const CauseQuery *query, bool needs_majority, Recorde
         HostId host = (HostId)i;
         Reason reason = query_host(query, host)->observed.reasons[DECISION_STATE];
         if (reason.id == REASON_NONE || !sides_is_responsive(query_host(query, host)) ||
-            service_claim(state, host) == SLOTS_EMPTY ||
-            (needs_majority && !hosts_has(&query->majority, host)) ||
+            service_claim(state, host) == SLOTS_EMPTY || (among && !hosts_has(among, host)) ||
             !(hosts_has(&query->subjects, host) ||
               hosts_has(&query->subjects, state_host_of(state, reason.peer))))
             continue;
@@ -83,22 +82,15 @@ static void offer_refusing(const CauseQuery *query, bool needs_majority, Recorde
     }
 }
 
-void recorded_refusal(const CauseQuery *query, RecordedCause *best)
-{
-    offer_refusing(query, false, best);
-}
-
-void recorded_majority_refusal(const CauseQuery *query, RecordedCause *best)
-{
-    offer_refusing(query, true, best);
-}
-
 /* --- data --- */
 
+/* The witness may not have heard of a promotion that has just happened. */
 static bool is_owner(const CauseQuery *query, HostId host)
 {
     NodeId node = query_host(query, host)->node;
-    return node < query->state->nodes.count && sides_is_voter(query_belief(query, node));
+    if (node >= query->state->nodes.count) return false;
+    const Belief *own = state_own_entry(query->state, host), *listed = query_belief(query, node);
+    return sides_is_voter(own->epoch > listed->epoch ? own : listed);
 }
 
 void recorded_split_brain(const CauseQuery *query, RecordedCause *best)
@@ -121,12 +113,24 @@ void recorded_split_brain(const CauseQuery *query, RecordedCause *best)
     }
 }
 
+/* The writes of a primary that reaches a replica are at risk only if the primary itself has lost them. */
+static bool reaches_replica(const TraceState *state, HostId host)
+{
+    for (uint32_t i = 0; i < state->hosts.count && state_runs_node(&state->hosts.items[host]); i++)
+        if (state_own_entry(state, (HostId)i)->primary == state->hosts.items[host].node &&
+            !rules_cut_path(state->rules.items, state->rules.count, host, (HostId)i))
+            return true;
+    return false;
+}
+
 void recorded_unreplicated(const CauseQuery *query, RecordedCause *best)
 {
     Clause data = {.noun = "primaries"};
     for (uint32_t i = 0; i < query->state->hosts.count; i++) {
         uint64_t writes = query_host(query, (HostId)i)->observed.at_risk;
-        if (writes == 0 || !hosts_has(&query->subjects, i) || !is_owner(query, (HostId)i)) continue;
+        if (writes == 0 || !hosts_has(&query->subjects, i) || !is_owner(query, (HostId)i) ||
+            reaches_replica(query->state, (HostId)i))
+            continue;
         bitset_add(data.who.words, i);
         data.n += writes;
     }
@@ -146,23 +150,37 @@ static bool is_related(const CauseQuery *query, const HostBits *hosts)
     return false;
 }
 
+Clause recorded_unseen_keys(const TraceState *state)
+{
+    Clause keys = {.noun = "nodes"};
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        const HostState *host = &state->hosts.items[i];
+        if (host->observed.keys_at_risk == 0 ||
+            (host->status == PROCESS_DEAD && !(host->observed.condition & CONDITION_DATA_ON_DISK)))
+            continue;
+        bitset_add(keys.who.words, i);
+        keys.n += host->observed.keys_at_risk;
+    }
+    return keys;
+}
+
+/* A replica of the replaced primary may lack the writes too, so it is named only if it has keys at risk. */
 void recorded_missing_data(const CauseQuery *query, RecordedCause *best)
 {
-    Clause writes = {.noun = "nodes"}, keys = writes;
+    Clause writes = {.noun = "nodes"}, keys = recorded_unseen_keys(query->state);
     HostBits replaced = {{0}};
-    for (uint32_t i = 0; i < query->state->hosts.count; i++) {
-        const Observed *observed = &query_host(query, (HostId)i)->observed;
-        if (observed->keys_at_risk > 0) bitset_add(keys.who.words, i);
-        keys.n += observed->keys_at_risk;
-        if (observed->at_risk == 0 || !query->facts) continue;
+    for (uint32_t i = 0; query->facts && i < query->state->hosts.count; i++) {
+        if (query_host(query, (HostId)i)->observed.at_risk == 0) continue;
         WriteHolders holders = holders_find(query->facts, query->state, (HostId)i);
         if (is_owner(query, holders.primary)) continue;
+        for (uint32_t k = 0; k < query->state->hosts.count; k++)
+            if (bitset_has(holders.hosts, k) && (k == holders.primary || hosts_has(&keys.who, k)))
+                bitset_add(writes.who.words, k);
         bitset_add(replaced.words, holders.primary);
-        hosts_add_all(&writes.who, holders.hosts);
-        writes.n += observed->at_risk;
+        writes.n += query_host(query, (HostId)i)->observed.at_risk;
     }
     hosts_add_all(&replaced, writes.who.words);
-    if (writes.n > 0 && writes.n >= keys.n && is_related(query, &replaced))
+    if (hosts_count(&writes.who) > 0 && writes.n >= keys.n && is_related(query, &replaced))
         recorded_offer(best, RECORDED_MISSING_WRITES, &writes);
     else if (keys.n > 0 && is_related(query, &keys.who))
         recorded_offer(best, RECORDED_UNSEEN_KEYS, &keys);
