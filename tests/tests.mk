@@ -18,7 +18,7 @@ $(LIBSUPPORT): $(call obj,$(filter-out tests/support/runner.c,$(call under,tests
 	@rm -f $@
 	@$(AR) qcs $@ $(filter %.o,$^)
 
-UNIT_SRC := $(call under,tests/unit tests/cluster tests/scenarios tests/viz) \
+UNIT_SRC := $(call under,tests/unit tests/cluster tests/scenarios tests/sentences tests/viz) \
   $(call find,$(addprefix tests/real/,replay histories operators clients)) \
   $(addprefix tests/real/,replies/ours.c replies/replies.c calibrate/load.c calibrate/simulated.c)
 
@@ -57,7 +57,7 @@ asan: packages
 	@ASAN_OPTIONS=detect_leaks=1 tests/run.py build/asan
 
 # For .ci/run. All files are instrumented, but not optimised, which compiles much faster.
-SANITIZED_SLOW = test_monkey test_figure_reshard test_episodes test_walkthrough $(filter test_facts%,$(SUITES))
+SANITIZED_SLOW = test_monkey test_figure_reshard test_episodes test_sentences test_walkthrough $(filter test_facts%,$(SUITES))
 SANITIZED_SUITES = $(sort $(SANITIZED_SLOW) $(filter-out $(shell cat tests/slow.txt),$(SUITES)))
 .PHONY: asan-quick asan-share
 asan-share: asan-quick # its older name

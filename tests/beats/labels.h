@@ -9,10 +9,10 @@
 
 /* What the test has seen of one host while it advanced the simulator in small steps. */
 typedef struct HostPast {
-    HostBits followed;     /* the primaries that it has replicated */
-    uint32_t most_keys;    /* the most keys that it has stored */
-    bool has_owned;        /* it has claimed slots */
-    bool was_down;         /* it has been without a process after its first start */
+    HostBits followed;  /* the primaries that it has replicated */
+    uint32_t most_keys; /* the most keys that it has stored */
+    bool has_owned;     /* it has claimed slots */
+    bool was_down;      /* it has been without a process after its first start */
     bool is_down;
     bool has_crashed;      /* its last process has exited while the host had power */
     NodeId known_as;       /* 1 + the last of its nodes that another host has known */

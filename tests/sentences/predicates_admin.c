@@ -1,0 +1,614 @@
+/* predicates_admin.c -- This file has the predicates of the sentences on membership, migrations and the operator's tool
+ * (claim.h). The name, plan and error of an operation are inputs of the run. Its effect is read from the nodes. */
+#include "tests/sentences/claim.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "sim/config/rule.h"
+
+#define EACH_INPUT(input, claim)                                                                   \
+    const LoggedInput *input = (claim)->log->inputs.items;                                         \
+    (input) && (input) < (claim)->log->inputs.items + (claim)->log->inputs.count;                  \
+    (input)++
+
+/* --- membership --- */
+
+static bool is_first_start(const HostSample *before, const HostSample *after)
+{
+    return change_is_start(before, after) && before->status == PROCESS_ABSENT;
+}
+
+VERB_HOLDS(NEW)
+{
+    HostMask hosts = claim_find(claim, is_first_start).hosts;
+    return who_is(claim, hosts) && count_is(claim->text.n, mask_count(hosts));
+}
+
+static bool has_met(const HostSample *before, const HostSample *after)
+{
+    return sample_has_process(before) && mask_count(before->table.known) == 1 &&
+           mask_count(after->table.known) > 1;
+}
+
+static bool has_joined(const HostSample *before, const HostSample *after)
+{
+    return has_met(before, after) && after->slot_count == 0;
+}
+
+/* clang-format off */
+VERB_HOLDS(MEET) { return who_is_among(claim, claim_find(claim, has_met).hosts); }
+VERB_HOLDS(JOIN) { return who_is_among(claim, claim_find(claim, has_joined).hosts); }
+/* clang-format on */
+
+SENTENCE_HOLDS(RULE_JOIN)
+{
+    Changes changes = claim_find(claim, has_joined);
+    return changes.hosts && rule_on(&changes.samples.items[0]->rules, RULE_GOSSIP_SECTION);
+}
+
+static bool has_new_primary(const HostSample *before, const HostSample *after)
+{
+    return after->primary != HOST_NONE && after->primary != before->primary;
+}
+
+static bool has_adopted(const HostSample *before, const HostSample *after)
+{
+    if (!has_new_primary(before, after) || before->is_primary) return false;
+    for (EACH_HOST(host, before->table.known & ~before->table.suspected))
+        if (before->table.primaries[host] == after->primary) return false;
+    return true;
+}
+
+/* clang-format off */
+VERB_HOLDS(FOLLOW)         { return claim_has_followed(claim, has_new_primary); }
+VERB_HOLDS(ADOPT)          { return claim_has_followed(claim, has_adopted); }
+SENTENCE_HOLDS(RULE_ADOPT) { return claim_has_followed(claim, has_adopted); }
+/* clang-format on */
+
+SENTENCE_HOLDS(FOLLOW_EACH)
+{
+    Changes changes = claim_find(claim, has_new_primary);
+    HostMask primaries = 0;
+    for (uint32_t i = 0; i < changes.samples.count; i++)
+        primaries |= mask_of(changes.samples.items[i]->primary);
+    return count_is(claim->text.n, changes.samples.count) &&
+           count_is(claim->text.n, mask_count(primaries));
+}
+
+/* No new replica has become connected to its primary without a full copy. */
+SENTENCE_HOLDS(RULE_FOLLOW)
+{
+    Changes changes = claim_find(claim, has_new_primary);
+    for (uint32_t i = 0; i < changes.samples.count; i++) {
+        const HostSample *followed = changes.samples.items[i],
+                         *now = claim->now.hosts[followed->host];
+        if (now->link != REPL_CONNECTED || now->full_syncs > followed->full_syncs) return true;
+    }
+    return false;
+}
+
+VERB_HOLDS(FORGET)
+{
+    HostMask forgotten = 0, forgetting = 0;
+    claim->last_event = claim->end.time;
+    for (uint32_t i = 0; i < claim->now.next; i++) {
+        const HostSample *after = claim->log->samples.items[i], *before = after->before;
+        /* Only the next event shows that the node was not reset. */
+        if (!before || after->at.last.time + SAMPLE_SPACING < claim->begin.time) continue;
+        HostMask removed = (before->table.known & ~after->table.known) |
+                           (before->table.old_ids & ~after->table.old_ids);
+        if (!claim_select(&claim->text.who, removed) || mask_count(after->table.known) == 1)
+            continue;
+        forgotten |= removed;
+        forgetting |= mask_of(after->host);
+    }
+    claim->roles[NOUN_PRIMARY] |= cluster_select(&claim->first, sample_is_voter);
+    return who_is_among(claim, forgotten) && other_is_among(claim, forgetting);
+}
+
+static bool has_left(const HostSample *before, const HostSample *after)
+{
+    bool is_reset = sample_has_process(before) && mask_count(before->table.known) > 1 &&
+                    mask_count(after->table.known) == 1;
+    return is_reset || (change_is_exit(before, after) && !after->has_power);
+}
+
+/* A node leaves by a reset, or is switched off by an operation that removes it. */
+VERB_HOLDS(LEAVE)
+{
+    Changes changes = claim_find(claim, has_left);
+    HostMask hosts = 0;
+    for (uint32_t i = 0; i < changes.samples.count; i++)
+        if (changes.samples.items[i]->has_power || claim_has_steps(claim))
+            hosts |= mask_of(changes.samples.items[i]->host);
+    claim->least = 1;
+    return who_is_among(claim, hosts);
+}
+
+/* --- rolling restarts --- */
+
+static bool is_planned_stop(const HostSample *before, const HostSample *after)
+{
+    return change_is_exit(before, after) && !after->is_commanded && !after->has_failed;
+}
+
+/* An operation has shut the subjects down, each after the one before had started again. With a version, those that have
+ * started have changed to it. */
+VERB_HOLDS(ROLL)
+{
+    Changes changes = claim_find(claim, is_planned_stop);
+    uint32_t upgraded = 0;
+    for (uint32_t i = 0; i < changes.samples.count; i++) {
+        const HostSample *stop = changes.samples.items[i];
+        SimTime until = i + 1 < changes.samples.count ? changes.samples.items[i + 1]->at.last.time
+                                                      : claim->end.time;
+        const HostSample *start = claim_find_last(claim, stop->host, until, change_is_start);
+        if (!start || start->at.last.time < stop->at.last.time) {
+            if (i + 1 < changes.samples.count) return false;
+            continue;
+        }
+        if (!text_is(claim->text.state, "%s", profile_name(rules_version(&start->rules))))
+            return false;
+        upgraded += rules_version(&start->rules) != rules_version(&stop->before->rules);
+    }
+    return claim_has_steps(claim) && who_is(claim, changes.hosts) &&
+           count_is(claim->text.n, changes.samples.count) &&
+           (!claim->text.state.chars || upgraded > 0);
+}
+
+/* clang-format off */
+SENTENCE_HOLDS(ROLL_VERSION)      { return verb_holds_ROLL(claim); }
+SENTENCE_HOLDS(ROLL_REST)         { return verb_holds_ROLL(claim); }
+SENTENCE_HOLDS(ROLL_REST_VERSION) { return verb_holds_ROLL(claim); }
+/* clang-format on */
+
+/* --- operations --- */
+
+static bool is_news(const LoggedInput *input, OperationNews kind)
+{
+    return input->command.kind == CMD_OPERATION && input->command.u.operation.news == kind;
+}
+
+static const LoggedInput *related(const Claim *claim, const LoggedInput *input, OperationNews kind)
+{
+    return claim_operation(claim, input->command.u.operation.number, kind, claim->end);
+}
+
+/* Returns the last operation with this name that has run during the period, or NULL. */
+static const LoggedInput *find_running(const Claim *claim, const char *name)
+{
+    const LoggedInput *found = NULL;
+    for (EACH_INPUT(input, claim)) {
+        if (!is_news(input, OPERATION_BEGINS) || moment_is_after(input->at.first, claim->end) ||
+            strcmp(input->text, name) != 0)
+            continue;
+        const LoggedInput *end = related(claim, input, OPERATION_ENDS);
+        if (!end || !moment_is_after(claim->begin, end->at.last)) found = input;
+    }
+    return found;
+}
+
+static bool contains(const char *text, Slice part)
+{
+    char plain[512];
+    snprintf(plain, sizeof(plain), "%.*s", (int)part.size, part.chars ? part.chars : "");
+    return !part.chars || (part.size > 0 && strstr(text, plain));
+}
+
+static bool is_failure(const Claim *claim, const LoggedInput *input)
+{
+    return is_news(input, OPERATION_ENDS) && !input->command.u.operation.done &&
+           claim_covers(claim, input->at);
+}
+
+VERB_HOLDS(ERROR)
+{
+    for (EACH_INPUT(input, claim))
+        if (is_failure(claim, input) && contains(input->text, claim->text.text) &&
+            text_is(claim->text.state, "%s", related(claim, input, OPERATION_BEGINS)->text))
+            return true;
+    return false;
+}
+
+SENTENCE_HOLDS(COMPLETED)
+{
+    for (EACH_INPUT(input, claim))
+        if (is_news(input, OPERATION_ENDS) && input->command.u.operation.done &&
+            time_is(claim->text.t, input->at.last.time, 0) &&
+            text_is(claim->text.text, "%s", related(claim, input, OPERATION_BEGINS)->text))
+            return true;
+    return false;
+}
+
+/* clang-format off */
+SENTENCE_HOLDS(FOR_REPLACE) { return find_running(claim, "replace"); }
+SENTENCE_HOLDS(FOR_ZONES) { return find_running(claim, "spread_zones"); }
+SENTENCE_HOLDS(FOR_LOAD)  { return find_running(claim, "rebalance_by_operations"); }
+SENTENCE_HOLDS(FOR_DATA)  { return find_running(claim, "rebalance_by_keys") ||
+                                   find_running(claim, "rebalance_by_bytes"); }
+SENTENCE_HOLDS(RULE_FIX)  { return find_running(claim, "fix"); }
+/* clang-format on */
+
+VERB_HOLDS(FIX)
+{
+    for (EACH_INPUT(input, claim))
+        claim->most += is_news(input, OPERATION_BEGINS) && claim_covers(claim, input->at) &&
+                       strcmp(input->text, "fix") == 0;
+    return claim->most > 0;
+}
+
+static bool has_open_slot(const HostSample *host)
+{
+    return sample_has_process(host) && host->open_count > 0;
+}
+
+SENTENCE_HOLDS(NONE_OPEN)
+{
+    const LoggedInput *begun = find_running(claim, "fix");
+    if (!begun) return false;
+    ClusterSample then = cluster_at(claim->log, begun->at.last, true);
+    return cluster_select(&then, has_open_slot) == 0;
+}
+
+SENTENCE_HOLDS(STILL_OPEN)
+{
+    uint16_t slot = (uint16_t)claim->text.slot.value;
+    for (EACH_HOST(host, cluster_select(&claim->now, has_open_slot)))
+        if (sample_open_peer(claim->now.hosts[host], slot, true) != HOST_NONE ||
+            sample_open_peer(claim->now.hosts[host], slot, false) != HOST_NONE)
+            return true;
+    return false;
+}
+
+/* --- migrations --- */
+
+/* The sum of some plans, and of the slots that their targets have taken. */
+typedef struct Progress {
+    uint32_t plans, planned, moved;
+    uint32_t finished; /* like `planned`, but with the moved slots of a plan that has succeeded */
+    HostMask sources, targets;
+    uint64_t most_keys,
+        written; /* the keys in the moved slots, and the writes of clients to those meanwhile */
+    SimSpan least_span, most_span;
+    bool drains, is_atomic, has_stopped, is_running;
+    SimTime last_move;
+} Progress;
+
+static uint64_t count_writes(const Claim *claim, const uint64_t *slots, SimTime from, SimTime to)
+{
+    uint64_t count = 0;
+    for (uint32_t i = 0; i < claim->log->requests.count; i++) {
+        const LoggedRequest *request = &claim->log->requests.items[i];
+        count += !request->is_read && request->begun <= to && request->ended.last.time >= from &&
+                 bitset_has(slots, request->slot);
+    }
+    return count;
+}
+
+/* Reads a plan such as "0-99=0>3 5462=1>3". */
+static Progress read_plan(const char *text, uint64_t *slots)
+{
+    Progress plan = {.plans = 1};
+    for (char *rest; *text; text = rest + (*rest == ' ')) {
+        uint32_t first = (uint32_t)strtoul(text, &rest, 10);
+        uint32_t last = *rest == '-' ? (uint32_t)strtoul(rest + 1, &rest, 10) : first;
+        plan.sources |= mask_of((uint32_t)strtoul(rest + 1, &rest, 10));
+        plan.targets |= mask_of((uint32_t)strtoul(rest + 1, &rest, 10));
+        plan.planned += last - first + 1;
+        bitset_add_range(slots, first, last + 1);
+    }
+    return plan;
+}
+
+/* Counts the moves until the operation ends or plans again. One with steps may move other slots than it has planned. */
+static Progress progress_of(const Claim *claim, const LoggedInput *input)
+{
+    uint64_t planned[LOGGED_WORDS] = {0}, moved[LOGGED_WORDS] = {0};
+    Progress plan = read_plan(input->text, planned);
+    const LoggedInput *end = related(claim, input, OPERATION_ENDS),
+                      *next = related(claim, input, OPERATION_PLANS);
+    SimTime from = input->at.last.time, to = next != input ? next->at.last.time
+                                             : end         ? end->at.last.time
+                                                           : claim->end.time;
+    bool has_steps = related(claim, input, OPERATION_LISTS) != NULL;
+    for (uint32_t i = 0; i < claim->log->moves.count; i++) {
+        const LoggedMove *move = &claim->log->moves.items[i];
+        if (move->at.last.time < from || move->at.last.time > to ||
+            !(plan.targets & mask_of(move->to)) ||
+            !(has_steps || bitset_has(planned, move->slot)) || bitset_has(moved, move->slot))
+            continue;
+        bitset_add(moved, move->slot);
+        plan.moved++;
+        plan.most_keys += move->keys;
+        plan.sources |= has_steps ? mask_of(move->from) : 0;
+        plan.last_move = move->at.last.time;
+    }
+    ClusterSample then = cluster_at(claim->log, input->at.last, true);
+    uint32_t owned = 0;
+    for (EACH_HOST(host, plan.sources)) owned += then.hosts[host]->slot_count;
+    for (uint32_t i = 0; i < claim->log->atomic_calls.count; i++) {
+        const AtomicCall *call = &claim->log->atomic_calls.items[i];
+        plan.is_atomic |= call->time >= from && call->time <= to && bitset_has(planned, call->slot);
+    }
+    plan.drains = owned == plan.planned;
+    plan.written = count_writes(claim, moved, from, to);
+    plan.least_span = clock_since(plan.last_move, from);
+    plan.most_span = to - from;
+    plan.has_stopped = end && !end->command.u.operation.done;
+    plan.is_running = !end && next == input;
+    plan.finished = end && !plan.has_stopped ? plan.moved : plan.planned;
+    return plan;
+}
+
+typedef enum PlanEvent { PLAN_BEGINS, PLAN_RUNS, PLAN_FINISHES, PLAN_STOPS } PlanEvent;
+
+static bool has_event(const Claim *claim, const LoggedInput *input, const Progress *plan,
+                      PlanEvent event)
+{
+    const LoggedInput *end = related(claim, input, OPERATION_ENDS);
+    bool is_current = !end || !moment_is_after(claim->begin, end->at.last);
+    if (event == PLAN_BEGINS) return claim_covers(claim, input->at);
+    if (event == PLAN_STOPS) return plan->has_stopped && is_current;
+    if (event == PLAN_FINISHES)
+        return is_current && plan->moved > 0 &&
+               (plan->moved == plan->planned || (end && !plan->has_stopped));
+    return is_current || plan->last_move >= claim->begin.time;
+}
+
+static Progress sum_plans(Claim *claim, PlanEvent event)
+{
+    Progress sum = {.drains = true};
+    for (EACH_INPUT(input, claim)) {
+        if (!is_news(input, OPERATION_PLANS) || moment_is_after(input->at.first, claim->end) ||
+            !*input->text)
+            continue;
+        Progress plan = progress_of(claim, input);
+        if (!has_event(claim, input, &plan, event)) continue;
+        sum.plans++;
+        sum.planned += plan.planned;
+        sum.moved += plan.moved;
+        sum.finished += plan.finished;
+        sum.sources |= plan.sources;
+        sum.targets |= plan.targets;
+        sum.most_keys += plan.most_keys;
+        sum.written += plan.written;
+        sum.least_span += plan.least_span;
+        sum.most_span += plan.most_span;
+        sum.drains &= plan.drains;
+        sum.is_atomic |= plan.is_atomic;
+        sum.is_running |= plan.is_running;
+    }
+    claim->roles[NOUN_PRIMARY] |= sum.sources | sum.targets;
+    claim->last_event = claim->end.time;
+    return sum;
+}
+
+/* Sums the slots that nodes have taken since the last plan or operation ended, or else since `fix` began. */
+static Progress sum_unplanned(const Claim *claim, const LoggedInput *fix)
+{
+    const LoggedInput *last = fix ? fix : claim_operation(claim, 0, OPERATION_ENDS, claim->begin);
+    Progress sum = {0};
+    for (uint32_t i = 0; i < claim->log->moves.count; i++) {
+        const LoggedMove *move = &claim->log->moves.items[i];
+        if (moment_is_after(move->at.first, claim->end) ||
+            (last && moment_is_after(last->at.last, move->at.last)) ||
+            (!fix && move->from == HOST_NONE) ||
+            !claim_select(&claim->text.other, mask_of(move->to)))
+            continue;
+        sum.moved++;
+        sum.targets |= mask_of(move->to);
+        sum.most_keys += move->keys;
+    }
+    sum.written = sum.most_keys;
+    sum.most_span = claim->end.time - (last ? last->at.last.time : 0);
+    return sum;
+}
+
+/* An atomic migration is told by itself if its slots are also in a plan that has stopped. */
+static bool is_atomic_call(const Claim *claim)
+{
+    for (uint32_t i = 0; i < claim->log->atomic_calls.count; i++) {
+        const AtomicCall *call = &claim->log->atomic_calls.items[i];
+        if (call->time > claim->end.time || !count_is(claim->text.n, call->count)) continue;
+        ClusterSample then = cluster_at(claim->log, (Moment){UINT64_MAX, call->time}, true);
+        HostId owners[SLOT_COUNT];
+        cluster_owners(&then, owners);
+        if (who_is_among(claim, mask_of(owners[call->slot]))) return true;
+    }
+    return false;
+}
+
+VERB_HOLDS(MIGRATE)
+{
+    Progress sum = sum_plans(claim, PLAN_BEGINS);
+    if (sum.plans == 0)
+        return is_atomic_call(claim) ||
+               (count_is_within(claim->text.n, 1, sum_unplanned(claim, NULL).moved) &&
+                sentence_holds_MIGRATE_UNPLANNED(claim));
+    return (count_is(claim->text.n, sum.planned) || count_is(claim->text.n, sum.finished)) &&
+           count_is(claim->text.m, sum.plans) && who_is_among(claim, sum.sources) &&
+           other_is_among(claim, sum.targets);
+}
+
+/* clang-format off */
+SENTENCE_HOLDS(MIGRATE_SEVERAL) { return verb_holds_MIGRATE(claim); }
+SENTENCE_HOLDS(MIGRATE_BALANCE) { return find_running(claim, "rebalance") && verb_holds_MIGRATE(claim); }
+SENTENCE_HOLDS(MIGRATE_ATOMIC)  { return sum_plans(claim, PLAN_RUNS).is_atomic && verb_holds_MIGRATE(claim); }
+SENTENCE_HOLDS(DRAIN)           { return sum_plans(claim, PLAN_BEGINS).drains && verb_holds_MIGRATE(claim); }
+SENTENCE_HOLDS(DRAIN_ATOMIC)    { return sentence_holds_DRAIN(claim) && sentence_holds_MIGRATE_ATOMIC(claim); }
+SENTENCE_HOLDS(MIGRATE_LABEL)   { return verb_holds_MIGRATE(claim) || sentence_holds_MIGRATE_UNPLANNED(claim); }
+SENTENCE_HOLDS(BY_SNAPSHOT)     { return sum_plans(claim, PLAN_RUNS).is_atomic; }
+SENTENCE_HOLDS(STILL_MOVING)    { return sum_plans(claim, PLAN_RUNS).is_running; }
+/* clang-format on */
+
+SENTENCE_HOLDS(MIGRATE_UNPLANNED)
+{
+    HostMask sources = 0, targets = 0;
+    for (uint32_t i = claim->first.next; i < claim->now.next; i++) {
+        const HostSample *host = claim->log->samples.items[i];
+        for (uint32_t k = 0; k < host->open_count; k++) {
+            sources |= mask_of(host->open[k].is_importing ? host->open[k].peer : host->host);
+            targets |= mask_of(host->open[k].is_importing ? host->host : host->open[k].peer);
+        }
+    }
+    for (uint32_t i = 0; i < claim->log->moves.count; i++) {
+        const LoggedMove *move = &claim->log->moves.items[i];
+        sources |= claim_covers(claim, move->at) ? mask_of(move->from) : 0;
+        targets |= claim_covers(claim, move->at) ? mask_of(move->to) : 0;
+    }
+    claim->last_event = claim->end.time;
+    return who_is_among(claim, sources) && other_is_among(claim, targets);
+}
+
+SENTENCE_HOLDS(FIX_ASSIGNS)
+{
+    const LoggedInput *fix = find_running(claim, "fix");
+    Progress sum = sum_unplanned(claim, fix);
+    return fix && count_is_within(claim->text.n, 1, sum.moved) &&
+           other_is_among(claim, sum.targets);
+}
+
+/* Keys that clients write meanwhile can reach the target without a migration. */
+static bool has_received(const Claim *claim, Progress sum, uint32_t least)
+{
+    PrintedTime span = claim->text.t;
+    return other_is_among(claim, sum.targets) && count_is_within(claim->text.n, least, sum.moved) &&
+           count_is_within(claim->text.m, clock_since(sum.most_keys, sum.written), sum.most_keys) &&
+           (!span.is_given || (span.most >= sum.least_span && span.least <= sum.most_span));
+}
+
+/* Without a plan, some of the slots may belong to one that runs at the same time. */
+VERB_HOLDS(MIGRATED)
+{
+    Progress planned = sum_plans(claim, PLAN_FINISHES),
+             other = sum_unplanned(claim, find_running(claim, "fix"));
+    if (planned.plans > 0 && has_received(claim, planned, planned.moved)) return true;
+    bool has_plan = sum_plans(claim, PLAN_RUNS).plans > 0;
+    return (planned.plans == 0 || claim->text.n.value == 1 || is_atomic_call(claim)) &&
+           has_received(claim, other, has_plan ? 1 : other.moved);
+}
+
+VERB_HOLDS(INTERRUPT)
+{
+    Progress sum = sum_plans(claim, PLAN_STOPS);
+    if (!claim->text.n.is_given && sentence_holds_INTERRUPT_UNPLANNED(claim))
+        return true; /* the label */
+    return sum.plans > 0 && count_is(claim->text.n, sum.moved) &&
+           count_is(claim->text.m, sum.planned);
+}
+
+SENTENCE_HOLDS(INTERRUPT_REASON)
+{
+    return verb_holds_INTERRUPT(claim) && verb_holds_ERROR(claim);
+}
+
+static bool abandons_open_slot(const HostSample *before, const HostSample *after)
+{
+    return before->open_count > 0 &&
+           (change_is_exit(before, after) || after->open_count < before->open_count);
+}
+
+SENTENCE_HOLDS(INTERRUPT_UNPLANNED)
+{
+    bool has_ended =
+        claim_find(claim, abandons_open_slot).hosts || claim_find(claim, change_is_exit).hosts;
+    return has_ended && count_is(claim->text.n, sum_unplanned(claim, NULL).moved);
+}
+
+SENTENCE_HOLDS(UNFINISHED)
+{
+    for (EACH_INPUT(input, claim)) {
+        if (!is_news(input, OPERATION_PLANS)) continue;
+        Progress plan = progress_of(claim, input);
+        if (plan.has_stopped && count_is(claim->text.n, plan.moved) &&
+            count_is(claim->text.m, plan.planned))
+            return true;
+    }
+    return false;
+}
+
+/* --- rules of migrations --- */
+
+SENTENCE_HOLDS(KEY_BY_KEY)
+{
+    Claim whole = *claim;
+    whole.first = (ClusterSample){.log = claim->log};
+    Progress sum = sum_plans(claim, PLAN_RUNS);
+    return !sum.is_atomic && sentence_holds_MIGRATE_UNPLANNED(&whole);
+}
+
+/* A source has become a replica of a node that has taken slots from it. */
+SENTENCE_HOLDS(DRAINED)
+{
+    HostMask hosts = 0;
+    for (uint32_t i = 0; i < claim->log->moves.count; i++) {
+        const LoggedMove *move = &claim->log->moves.items[i];
+        if (move->from != HOST_NONE && !moment_is_after(move->at.first, claim->end) &&
+            claim->now.hosts[move->from]->primary == move->to)
+            hosts |= mask_of(move->from);
+    }
+    return who_is_among(claim, hosts);
+}
+
+/* A source may have slots open for another plan. */
+SENTENCE_HOLDS(NONE_LEFT_OPEN)
+{
+    Progress sum = sum_plans(claim, PLAN_STOPS);
+    uint64_t planned[LOGGED_WORDS] = {0};
+    for (EACH_INPUT(input, claim)) {
+        const LoggedInput *end =
+            is_news(input, OPERATION_PLANS) ? related(claim, input, OPERATION_ENDS) : input;
+        if (end != input &&
+            (!end || !claim_covers(claim, end->at) || !progress_of(claim, input).is_atomic))
+            read_plan(input->text, planned);
+    }
+    for (EACH_HOST(number, cluster_select(&claim->now, has_open_slot) & sum.sources))
+        for (uint32_t i = 0; i < claim->now.hosts[number]->open_count; i++)
+            if (!bitset_has(planned, claim->now.hosts[number]->open[i].slot)) return false;
+    return sum.is_atomic;
+}
+
+/* No source has got a slot back by itself, and the tool has exited. */
+SENTENCE_HOLDS(RULE_INTERRUPT)
+{
+    Progress sum = sum_plans(claim, PLAN_STOPS);
+    for (uint32_t i = 0; i < claim->log->moves.count; i++) {
+        const LoggedMove *move = &claim->log->moves.items[i];
+        if (claim_covers(claim, move->at) && move->from != HOST_NONE &&
+            sum.sources & ~sum.targets & mask_of(move->to) && sum.targets & mask_of(move->from))
+            return false;
+    }
+    return sum.plans > 0 || sentence_holds_INTERRUPT_UNPLANNED(claim);
+}
+
+/* Returns the state when the last migration of the period stopped with this text in its error, or one without hosts. */
+static ClusterSample at_failure(const Claim *claim, const char *part)
+{
+    ClusterSample then = {.log = claim->log};
+    for (EACH_INPUT(input, claim))
+        if (is_failure(claim, input) && strstr(input->text, part))
+            then = cluster_at(claim->log, input->at.last, true);
+    return then;
+}
+
+SENTENCE_HOLDS(INFORMS_ALL)
+{
+    ClusterSample then = at_failure(claim, "SETSLOT");
+    for (EACH_HOST(host, then.nodes)) {
+        const HostSample *exit = claim_find_last(claim, host, then.time, change_is_exit);
+        if (exit || !(cluster_responsive(&then) & mask_of(host)) || then.hosts[host]->condition)
+            return true;
+    }
+    return false;
+}
+
+SENTENCE_HOLDS(SETSLOT_WAITS)
+{
+    ClusterSample then = at_failure(claim, "NOREPLICAS");
+    for (EACH_HOST(host, cluster_select(&then, sample_is_voter)))
+        if (rule_on(&then.hosts[host]->rules, RULE_SETSLOT_REPLICATED) &&
+            cluster_replicas_of(&then, host))
+            return true;
+    return false;
+}
