@@ -145,6 +145,26 @@ static void describe_record(const Episodes *self, const RunEvent *event, EventCl
     clause->values.text = text_chars(text);
 }
 
+/* Appends a text of the operator's tool, with each node ID, even a shortened one, replaced by the name of its host. */
+static void append_with_names(const TraceState *outline, Slice text, Text *out)
+{
+    enum { ID_PREFIX = 16 };
+    uint32_t done = 0;
+    for (uint32_t at = 0; at + ID_PREFIX <= text.size; at++) {
+        for (uint32_t i = 0; i < outline->nodes.count && at >= done; i++) {
+            const NodeState *node = &outline->nodes.items[i];
+            if (node->host >= outline->hosts.count ||
+                memcmp(text.chars + at, node->id, ID_PREFIX) != 0)
+                continue;
+            emphasis_escape((Slice){text.chars + done, at - done}, out);
+            text_append(out, "%s", outline->hosts.items[node->host].name);
+            for (done = at; done < text.size && strchr("0123456789abcdef.", text.chars[done]);)
+                done++;
+        }
+    }
+    emphasis_escape((Slice){text.chars + done, text.size - done}, out);
+}
+
 /* Sets clause->values.text to the start of an operation's error. Returns false if there is none, or it is too long. */
 static bool read_error(const Episodes *self, const RunEvent *event, EventClause *clause)
 {
@@ -162,7 +182,7 @@ static bool read_error(const Episodes *self, const RunEvent *event, EventClause 
          size++)
         quotes += why.size > LINE_LENGTH && why.chars[size] == '"';
     if (size > 0 && why.chars[size - 1] == '.') size--;
-    emphasis_escape((Slice){why.chars, size}, &clause->buffer);
+    append_with_names(&self->facts->outline, (Slice){why.chars, size}, &clause->buffer);
     clause->values.text = text_chars(&clause->buffer);
     return size > 0 && size <= LINE_LENGTH;
 }

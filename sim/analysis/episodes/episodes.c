@@ -127,7 +127,9 @@ static Moment end_of_instant(const Episodes *self, SimTime time, const Episode *
 static Moment late_moment(const Episodes *self, IndexRange groups, const Episode *episode)
 {
     IndexRange events = groups_events(self, groups, episode->end);
-    while (events.end > events.first + 1 && self->events.items[events.end - 1].verb == VERB_MARK)
+    /* The caption of merged episodes names all their events, so its picture must come after them. */
+    while (groups.end == groups.first + 1 && events.end > events.first + 1 &&
+           self->events.items[events.end - 1].verb == VERB_MARK)
         events.end--;
     const RunEvent *last = &self->events.items[events.end - 1];
     if (last->verb == VERB_QUESTION) return last->at;
@@ -320,8 +322,10 @@ RunResult episodes_result(Episodes *self)
         migration_progress(migration, self->now, &progress);
         result.migrated_slots += progress.moved;
         result.migrated_keys += progress.keys;
-        result.migration_time +=
-            (migration->end.seq ? migration->end.time : self->now.time) - migration->begin.time;
+        if (progress.moved == 0) continue;
+        SimTime end = migration->moves.items[progress.moved - 1].time;
+        if (progress.status == MIGRATION_FINISHED) end = migration->end.time;
+        result.migration_time += end - migration->begin.time;
     }
     migration_progress_deinit(&progress);
     return result;

@@ -11,8 +11,8 @@ static void set_texts(Cause *cause, const TraceState *state, bool replaces)
     recorded_append(&cause->recorded, state, &cause->brief);
     if (!addition && !replaces) return;
     text_clear(&cause->text);
-    text_append(&cause->text, "%s%s%s", text_chars(&cause->brief), addition ? " " : "",
-                addition ? addition : "");
+    text_append(&cause->text, "%s", text_chars(&cause->brief));
+    if (addition && *addition) text_append(&cause->text, " %s", addition);
 }
 
 static void set_hosts(Cause *cause, uint32_t host_count)

@@ -265,6 +265,7 @@ static void add_absent(const CauseQuery *query, uint32_t node, HostBits *hosts, 
 {
     const HostState *host = query_host(query, host_of(query, node));
     const char *state = "down";
+    if (host->node != node && state_runs_node(host)) state = "running under a new node ID";
     if (host->node == node && host->status == PROCESS_IS_FROZEN) state = "frozen";
     if (host->node == node && host->status == PROCESS_RUNNING)
         state = sides_is_responsive(host) ? "cut off from the majority" : "blocked";
