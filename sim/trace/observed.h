@@ -52,8 +52,8 @@ typedef struct Observed {
     uint64_t at_risk;   /* acknowledged writes held only by a copy that may be overwritten */
     uint64_t lost_keys; /* keys of which this host had the last copy, and that exist nowhere now */
     /* Keys that clients do not see, and of which this host has the only copy. `stranded_keys` counts those of them that
-     * a primary stores in slots that it does not own. */
-    uint64_t keys_at_risk, stranded_keys;
+     * a primary stores in slots that it does not own, and `keys_in_transit` those that exist only in its messages. */
+    uint64_t keys_at_risk, stranded_keys, keys_in_transit;
     Reason reasons[DECISION_COUNT]; /* by Decision; a process starts without any */
     uint32_t waiting; /* on a client host: its requests that are unanswered after WAITING_MIN */
     uint16_t condition;

@@ -53,6 +53,8 @@ static VerbList verbs_of(const Episodes *self, IndexRange events)
         verbs &= ~VERB_BIT(VERB_HANDOVER);
     for (uint32_t i = events.first; i < events.end; i++) {
         Verb verb = self->events.items[i].verb;
+        if (verb == VERB_RESTART && hosts_has(&emptied, self->events.items[i].host))
+            verb = VERB_EMPTY; /* it is recorded later, once the data is loaded */
         if (verbs & VERB_BIT(verb)) list.items[list.count++] = verb;
         verbs &= ~VERB_BIT(verb);
     }

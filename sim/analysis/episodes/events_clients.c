@@ -36,7 +36,7 @@ static void look_for_recovery(Episodes *self, HostId client)
     HostTrack *track = &self->hosts.items[client];
     SimTime now = self->now.time, since;
     if (!track->is_affected || self->facts->outline.hosts.items[client].observed.waiting > 0 ||
-        is_outage_open(self, client) ||
+        now < track->settled_at || is_outage_open(self, client) ||
         (now < track->affected_at + QUIET_TIME && !map_works(self, client)))
         return;
     /* Each outage gets an event. One that was reported gets another if later failures have extended it. */
@@ -101,6 +101,7 @@ void client_events_take(Episodes *self, const TraceRecord *record)
     case TRACE_CLIENT_MAP: take_map(self, record); break;
     case TRACE_REDIRECTED: requests_current(self, record->host)->redirects++; break;
     case TRACE_REQUESTS_WAITING:
+        track->settled_at = record->time + WAITING_MIN + REQUESTS_PERIOD;
         if (record->u.REQUESTS_WAITING.count > 0 && !track->rests)
             roles_set(self, record->host, HOST_CLIENT);
         break;

@@ -105,6 +105,7 @@ typedef struct HostTrack {
     /* is_affected: a request failed or was overdue, and no recovery has followed. rests: the workload is idle. */
     bool is_affected, rests;
     SimTime affected_at, recovered_at;
+    SimTime settled_at; /* by then, requests sent before the last wait ended count as waiting */
     RequestSamples requests;
 } HostTrack;
 

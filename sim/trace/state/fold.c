@@ -245,6 +245,7 @@ static bool fold_observation(TraceState *state, const TraceRecord *record)
     else {
         observed->keys_at_risk = record->u.KEYS_AT_RISK.count;
         observed->stranded_keys = record->u.KEYS_AT_RISK.stranded;
+        observed->keys_in_transit = record->u.KEYS_AT_RISK.in_transit;
     }
     return true;
 }

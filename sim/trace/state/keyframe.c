@@ -265,6 +265,7 @@ static void put_reasons(const Observed *observed, ByteWriter *out)
     bytes_put_varint(out, observed->lost_keys);
     bytes_put_varint(out, observed->keys_at_risk);
     bytes_put_varint(out, observed->stranded_keys);
+    bytes_put_varint(out, observed->keys_in_transit);
     for (const Reason *reason = observed->reasons; reason < observed->reasons + DECISION_COUNT;
          reason++) {
         bytes_put_varint(out, reason->id);
@@ -280,6 +281,7 @@ static void get_reasons(ByteReader *reader, const TraceState *state, Observed *o
     observed->lost_keys = bytes_get_varint(reader);
     observed->keys_at_risk = bytes_get_varint(reader);
     observed->stranded_keys = bytes_get_varint(reader);
+    observed->keys_in_transit = bytes_get_varint(reader);
     for (Reason *reason = observed->reasons; reason < observed->reasons + DECISION_COUNT;
          reason++) {
         reason->id = (uint8_t)get_bounded(reader, REASON_COUNT - 1);

@@ -265,13 +265,17 @@ static void count_host(RiskCount *count, HostId number)
     if (tracker->has_tracked) count_memory(count, host);
     count_list(count, &tracker->saved,
                copies_has_memory(host) ? NULL : count->claims[number].served);
+    uint64_t stored = count->risk.count;
     if (tracker->has_transit) count_list(count, &tracker->pending, NULL);
+    count->risk.in_transit = count->risk.count - stored;
     count->sim->observer.keys.is_timed |= tracker->has_transit;
     if (count->risk.count == host->observed.keys_at_risk &&
-        count->risk.stranded == host->observed.stranded_keys)
+        count->risk.stranded == host->observed.stranded_keys &&
+        count->risk.in_transit == host->observed.keys_in_transit)
         return;
     host->observed.keys_at_risk = count->risk.count;
     host->observed.stranded_keys = count->risk.stranded;
+    host->observed.keys_in_transit = count->risk.in_transit;
     world_note(count->sim, number,
                &(TraceRecord){.type = TRACE_KEYS_AT_RISK, .u.KEYS_AT_RISK = count->risk});
 }

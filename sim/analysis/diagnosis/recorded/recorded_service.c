@@ -154,12 +154,10 @@ Clause recorded_unseen_keys(const TraceState *state)
 {
     Clause keys = {.noun = "nodes"};
     for (uint32_t i = 0; i < state->hosts.count; i++) {
-        const HostState *host = &state->hosts.items[i];
-        if (host->observed.keys_at_risk == 0 ||
-            (host->status == PROCESS_DEAD && !(host->observed.condition & CONDITION_DATA_ON_DISK)))
-            continue;
+        const Observed *observed = &state->hosts.items[i].observed;
+        if (observed->keys_at_risk <= observed->keys_in_transit) continue;
         bitset_add(keys.who.words, i);
-        keys.n += host->observed.keys_at_risk;
+        keys.n += observed->keys_at_risk - observed->keys_in_transit;
     }
     return keys;
 }
