@@ -249,7 +249,7 @@ static HostMask without_majority(const Claim *claim)
     return hosts;
 }
 
-/* Returns the hosts that are as the text says. A node whose host has restarted with another ID is down. */
+/* Returns the hosts that are as the text says. */
 static HostMask in_printed_state(const Claim *claim)
 {
     const ClusterSample *now = &claim->now;
@@ -257,7 +257,8 @@ static HostMask in_printed_state(const Claim *claim)
              frozen = cluster_select(now, sample_has_process) & ~running, renamed = 0;
     for (EACH_HOST(host, running)) renamed |= now->hosts[host]->table.old_ids;
     Slice text = claim->text.text;
-    if (text_is(text, "down")) return (now->nodes & ~running & ~frozen) | renamed;
+    if (text_is(text, "down")) return now->nodes & ~running & ~frozen;
+    if (text_is(text, "running under a new node ID")) return renamed;
     if (text_is(text, "frozen")) return frozen;
     if (text_is(text, "blocked")) return cluster_blocked(now);
     if (text_is(text, "cut off from the majority"))

@@ -139,8 +139,8 @@ void impact_add_json(const ClientImpact *impact, cJSON *object)
         cJSON_AddBoolToObject(object, "outage_open", impact->is_open);
         cJSON_AddNumberToObject(object, "operations_failed", (double)impact->failed);
     }
-    if (impact->unserved > 0)
-        cJSON_AddNumberToObject(object, "unserved_s", (double)(impact->unserved / SIM_US) / 1e6);
+    uint64_t unserved_us = impact->unserved / SIM_US;
+    if (unserved_us > 0) cJSON_AddNumberToObject(object, "unserved_s", (double)unserved_us / 1e6);
     if (!impact->knows_writes) return;
     cJSON_AddNumberToObject(object, "discarded", (double)impact->discarded);
     cJSON_AddNumberToObject(object, "at_risk", (double)impact->at_risk);

@@ -141,7 +141,7 @@ static FigureText names_text(const Block *block, uint32_t most)
     FigureText text = {""};
     uint32_t listed = 0;
     for (uint32_t i = 0; i < 2 * block->count && listed < most; i++) {
-        const Member *member = block->items[i % block->count];
+        const Member *member = block->items[i < block->count ? i : i - block->count];
         if (member->is_affected == (i < block->count))
             text = bands_text("%s%s%s", text.chars, listed++ > 0 ? ", " : "", member->look.name);
     }

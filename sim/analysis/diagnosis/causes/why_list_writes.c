@@ -1,5 +1,6 @@
 /* why_list_writes.c -- This file finds in INFO and the configuration why a real primary refuses or pauses writes. */
 #include "sim/analysis/diagnosis/lists/lists.h"
+#include "sim/base/text/duration.h"
 
 void find_failed_persistence(Findings *findings, NodeId node)
 {
