@@ -347,8 +347,8 @@ SENTENCE_HOLDS(NO_BELIEFS)   { return is_at_level_0(claim) &&
                                       count_is(claim->text.n, count_running(claim, NOUN_NODE)); }
 SENTENCE_HOLDS(NO_SLOTS)     { return count_owned_slots(claim) == 0 &&
                                       count_is(claim->text.n, count_running(claim, NOUN_NODE)); }
-SENTENCE_HOLDS(ALL_SLOTS)    { return count_owned_slots(claim) == SLOT_COUNT && sentence_holds_ROLES(claim); }
-SENTENCE_HOLDS(ALL_UNCOPIED) { return count_running(claim, NOUN_REPLICA) == 0 && sentence_holds_ALL_SLOTS(claim); }
+SENTENCE_HOLDS(ALL_OWNED)    { return count_owned_slots(claim) == SLOT_COUNT && sentence_holds_ROLES(claim); }
+SENTENCE_HOLDS(ALL_UNCOPIED) { return count_running(claim, NOUN_REPLICA) == 0 && sentence_holds_ALL_OWNED(claim); }
 SENTENCE_HOLDS(END_FAILED)   { return count_is(claim->text.n, sim_failed_expects(claim->log->sim)); }
 SENTENCE_HOLDS(COST_UNKNOWN) { return is_at_level_0(claim) || claim->log->sim->config.skips_observations; }
 /* clang-format on */

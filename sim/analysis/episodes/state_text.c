@@ -19,7 +19,7 @@ void state_text_start(const Episodes *self, const TraceState *state, Text *out)
         clause.n += owned > 0;
         clause.m += (state_belief(state, (HostId)i, host->node)->flags & FLAG_REPLICA) != 0;
     }
-    Sentence sentence = clause.m > 0 ? SENTENCE_ALL_SLOTS : SENTENCE_ALL_UNCOPIED;
+    Sentence sentence = clause.m > 0 ? SENTENCE_ALL_OWNED : SENTENCE_ALL_UNCOPIED;
     if (slots != SLOT_COUNT) sentence = SENTENCE_ROLES;
     if (slots == 0) {
         clause.n = nodes > 0 ? nodes : servers;
