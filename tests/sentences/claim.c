@@ -20,6 +20,7 @@ static bool is_counted_rightly(HostMask must, HostMask may, uint32_t count)
 bool claim_names(const Claim *claim, const PrintedHosts *hosts, HostMask must, HostMask may)
 {
     if (!hosts->is_given) return may != 0;
+    if (may == 0 || (hosts->zones && !(hosts->zones & may))) return false;
     HostMask clients = claim->now.clients, listed = hosts->named | hosts->zones;
     HostMask fitting = may & claim->roles[hosts->noun];
     bool needs_all = hosts->zones || hosts->is_all || hosts->is_rest;

@@ -1,5 +1,6 @@
 /* claim.h -- A Claim is one printed sentence: its values, and the period of the run that it is about. Each text of
- * sentences.def and forms.def has a predicate that compares a Claim with the RunLog.
+ * sentences.def and forms.def has a predicate that compares a Claim with the RunLog. The additions of forms, which no
+ * caption shows, have none.
  *
  * The full sentence, the short sentence and the label of a verb share one predicate. So the comparisons below accept a
  * value that the text does not have. */

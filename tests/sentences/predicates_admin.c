@@ -83,9 +83,9 @@ SENTENCE_HOLDS(RULE_FOLLOW)
     for (uint32_t i = 0; i < changes.samples.count; i++) {
         const HostSample *followed = changes.samples.items[i],
                          *now = claim->now.hosts[followed->host];
-        if (now->link != REPL_CONNECTED || now->full_syncs > followed->full_syncs) return true;
+        if (now->link == REPL_CONNECTED && now->full_syncs <= followed->full_syncs) return false;
     }
-    return false;
+    return changes.samples.count > 0;
 }
 
 VERB_HOLDS(FORGET)
@@ -427,8 +427,8 @@ VERB_HOLDS(MIGRATE)
                (count_is_within(claim->text.n, 1, sum_unplanned(claim, NULL).moved) &&
                 sentence_holds_MIGRATE_UNPLANNED(claim));
     return (count_is(claim->text.n, sum.planned) || count_is(claim->text.n, sum.finished)) &&
-           count_is(claim->text.m, sum.plans) && who_is_among(claim, sum.sources) &&
-           other_is_among(claim, sum.targets);
+           count_is(claim->text.m, sum.plans) && who_is(claim, sum.sources) &&
+           claim_names(claim, &claim->text.other, sum.targets, sum.targets);
 }
 
 /* clang-format off */
@@ -485,6 +485,7 @@ VERB_HOLDS(MIGRATED)
              other = sum_unplanned(claim, find_running(claim, "fix"));
     if (planned.plans > 0 && has_received(claim, planned, planned.moved)) return true;
     bool has_plan = sum_plans(claim, PLAN_RUNS).plans > 0;
+    if (!claim->text.n.is_given && planned.plans == 0 && has_plan) return false;
     return (planned.plans == 0 || claim->text.n.value == 1 || is_atomic_call(claim)) &&
            has_received(claim, other, has_plan ? 1 : other.moved);
 }

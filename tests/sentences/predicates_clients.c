@@ -230,7 +230,7 @@ FORM_HOLDS(STALE_MAP)
         [RESULT_LOADING] = "is loading its data",
         [RESULT_BUSY] = "is busy with a script"};
     HostId client = claim->text.who.order[0], owners[SLOT_COUNT];
-    if (claim->text.who.named != (claim->text.who.named & working_clients(claim))) return false;
+    if (mask_count(claim->text.who.named & working_clients(claim)) != 1) return false;
     const SampledMap *map = claim->now.hosts[client]->map;
     cluster_owners(&claim->now, owners);
     for (uint32_t slot = 0; slot < SLOT_COUNT;

@@ -2,7 +2,8 @@
  * (claim.h).
  *
  * Whether data in transit can still arrive only the simulator's counters know, which tests/cluster/facts compares with
- * what clients miss. So a number must equal those counters, and the memories and files must lack that many keys. */
+ * what clients miss. So a number of losses must equal those counters, one of writes at risk must not exceed them, and
+ * the memories and files must lack that many keys. */
 #include "tests/sentences/claim.h"
 
 #include <stddef.h>
@@ -60,7 +61,7 @@ VERB_HOLDS(DISCARD)
            claim_count_keys(claim, is_lost_write) >= claim->text.n.value;
 }
 
-/* Each subject was loading a full copy, or had just done so, when its writes were lost. */
+/* Each subject was loading a full copy, or had loaded one, when its writes were lost. */
 SENTENCE_HOLDS(DISCARD_SYNC)
 {
     Changes changes = claim_find(claim, has_discarded);
@@ -115,7 +116,7 @@ static bool is_missing_write(const Claim *claim, const CountedKey *key)
 
 static bool counts_writes_at_risk(const Claim *claim, KeyTest *test)
 {
-    return claim->text.n.value <= total_of(claim, COUNTER(at_risk)) &&
+    return claim->text.n.value > 0 && claim->text.n.value <= total_of(claim, COUNTER(at_risk)) &&
            claim->text.n.value <= claim_count_keys(claim, test);
 }
 

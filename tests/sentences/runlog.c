@@ -282,7 +282,7 @@ static void look(Replay *self, bool has_records, HostMask affected)
         if (may_have_changed(self, (HostId)i, has_records) || affected & mask_of(i))
             sample_host(self, (HostId)i);
     for (LoggedFault *fault = log->faults.items;
-         has_records && fault < log->faults.items + log->faults.count; fault++)
+         has_records && fault && fault < log->faults.items + log->faults.count; fault++)
         if (fault->removed.last.time == SIM_TIME_NEVER && !is_in_force(sim, fault))
             fault->removed = self->stamp;
     bool is_near = self->next_moment < self->moments->count &&

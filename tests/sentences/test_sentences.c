@@ -1,8 +1,8 @@
 /* test_sentences.c -- This suite checks every caption of many runs against the simulator's own state.
  *
  * Each line must consist of texts of sentences.def and forms.def whose predicates hold (claim.h). The fixed part must
- * print every text. SENTENCES_FIRST and SENTENCES_RUNS select random runs instead, and SENTENCES_STORY the stories
- * with that text in their actions. With SENTENCES_SHOW, the captions are printed. */
+ * print every text except labels. SENTENCES_FIRST and SENTENCES_RUNS select random runs instead, and SENTENCES_STORY
+ * the stories with that text in their actions. With SENTENCES_SHOW, the captions are printed. */
 #include <CUnit/CUnit.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -279,7 +279,7 @@ static void a_real_client_gets_true_sentences(void)
     fixture_close(&fixture);
 }
 
-/* The second replay is like a trace of release 1.0. */
+/* The first replay has level 0, and the second has no observations. */
 static void traces_without_details_get_true_sentences(void)
 {
     ScriptRun run = stories_play(&(StoryCase){NULL, "cluster { formed = true }", "", false}, "");
