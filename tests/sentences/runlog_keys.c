@@ -2,6 +2,8 @@
  * workloads of the test seldom write a key twice, so it keeps only the last acknowledged write of each. */
 #include "tests/sentences/runlog.h"
 
+#include <stdlib.h>
+
 #include "sim/base/hash/crc64.h"
 #include "sim/base/resp/resp.h"
 #include "sim/rdb/image.h"
