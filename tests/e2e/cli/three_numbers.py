@@ -13,7 +13,7 @@ from pathlib import Path
 
 PROGRAM = Path(sys.argv[1]).resolve() / "slotscope"
 SENTENCE = re.compile(r"(?:no outage|outage ([\d.]+) s)(?:, still open)?; (\d+) of \d+ requests failed; (\d+) writes? discarded")
-END_CARD = re.compile(r"[Oo]utage.{0,50}? (?:none|([\d.]+) s) (\d+) of \d+ requests failed.*Lost writes (\d+)")
+END_CARD = re.compile(r"[Oo]utage.{0,50}? (?:none|([\d.]+) s) (\d+) of \d+ requests failed.*Lost writes (?:\d+ keys? lost )?(\d+)")
 ALARM = re.compile(r"split-brain|both writable|election has failed|at risk|writes? lost|keys? lost|refuses|seen by \d", re.IGNORECASE)
 PLANNED = ("manual-failover", "rolling-restart", "scale")
 # The acknowledgements of the replaced primaries since they were cut off.
