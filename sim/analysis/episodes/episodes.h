@@ -91,7 +91,7 @@ Moment episodes_begin_at(const Episodes *episodes, Moment moment);
 /* Replaces *out with the caption for `state` at `time`, which must be before the next record. The result depends on no
  * later record. This is fast enough to call for each frame. */
 void episodes_caption_at(Episodes *self, const TraceState *state, SimTime time, Caption *out);
-/* Replaces *out with the caption of episode `index`; `state` must be the state at `time`, a moment of that episode. With
+/* Replaces *out with the caption of episode `index`; `state` must be that at `time`, a moment of that episode. With
  * `is_whole`, it counts the requests of the whole episode. Otherwise it differs from the caption of that moment only
  * for the end, a rolling restart and merged episodes. */
 void episodes_caption_of(Episodes *self, uint32_t index, const TraceState *state, SimTime time,

@@ -35,7 +35,7 @@ bool trace_try_keyframe(const Trace *trace, uint32_t index, TraceState *state, E
 /* Applies a record to a cluster state from the same trace. If they contradict each other, a trace that was opened from
  * a file is reported as damaged; in any other trace, that is a bug. */
 void trace_fold(const Trace *trace, TraceState *state, const TraceRecord *record);
-/* Advances an earlier state of the trace to record `seq`, for a reader that never goes back. It works without keyframes,
+/* Advances an earlier state of the trace to record `seq`, for a reader that never goes back. It needs no keyframes,
  * but skips ahead by them, except at trace level 0, where they hold details that the records omit. */
 void trace_state_advance(const Trace *trace, uint64_t seq, TraceState *state);
 

@@ -1,4 +1,4 @@
-/* why_recorded.c -- This file gives the causes of a diagnosis their short sentences and their data, and adds what else the
+/* why_recorded.c -- This file gives the causes of a diagnosis their short sentences and data, and adds what else the
  * nodes have recorded (findings.h). Where a record says what a cause is, its sentence replaces that of the model. */
 #include "sim/analysis/diagnosis/causes/findings.h"
 #include "sim/analysis/diagnosis/recorded/recorded_internal.h"
