@@ -54,7 +54,8 @@ function node_methods.state(self) return core.state(node_hosts[self] or self_hos
 function node_methods.reasons(self)
   local reasons = core.node_reasons(self_host(self, "reasons"))
   for _, reason in next, reasons do
-    reason.peer, reason.time = registry.by_host[reason.peer], reason.time and duration.from_ns(reason.time)
+    local ns = reason.time --[[@as integer?]]
+    reason.peer, reason.time = registry.by_host[reason.peer], ns and duration.from_ns(ns)
     object.strict(reason, "a reason", { peer = true, time = true })
   end
   return object.strict(reasons, "the result of reasons", { state = true, election = true, vote = true, block = true })
