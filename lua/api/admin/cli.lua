@@ -75,6 +75,7 @@ function admin.ask(state, member, line, timeout)
   if state.over then error({ failure = state.err }, 0) end
   if state.unseen ~= "" then operation.flush(state) end
   if not member.conn then return nil, resp.failures.refused, true end
+  if member.has_timed_out then return nil, resp.failures.timeout, true end -- a timeout closes the connection
   state.sent = state.sent + 1
   local status, reply = member.login and log_in(state, member, timeout or REPLY_TIMEOUT), ""
   if not status and not state.over then status, reply = core.call(timeout or REPLY_TIMEOUT, line, nil, member.conn) end
@@ -85,7 +86,8 @@ function admin.ask(state, member, line, timeout)
     operation.stop(format("%s replied \"%s\"", member.node.name, reply))
   end
   if status == "error" then return nil, reply end
-  return nil, resp.failures[status], true
+  member.has_timed_out = status == "late"
+  return nil, member.has_timed_out and resp.failures.timeout or resp.failures[status], true
 end
 
 ---Sends a command to a node and returns the reply. If the command fails, it prints the error and ends the operation.

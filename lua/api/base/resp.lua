@@ -6,7 +6,7 @@ local fail, shown, format = errors.fail, errors.shown, string.format
 local resp = {}
 resp.TIMEOUT = 60 * duration.SECOND -- for the reply to a scenario's command; the real redis-cli would wait forever
 
-resp.failures = { refused = "connection refused", lost = "connection closed", late = "no answer within 60 s" }
+resp.failures = { refused = "connection refused", lost = "connection closed", late = "no answer within 60 s", timeout = "timeout" }
 
 ---Describes an error reply, or the lack of a reply.
 ---@param name string of the node
