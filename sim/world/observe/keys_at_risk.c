@@ -58,7 +58,7 @@ void keys_at_risk_note_record(Sim *sim, const TraceRecord *record)
 
 /* --- who serves a slot --- */
 
-/* A primary claims its own slots. A replica claims those of its primary, if that is down or has become another node. */
+/* A primary claims its own slots. A replica claims those of its primary, if that is down. */
 static void read_claim(const Sim *sim, const Host *host, Claim *claim)
 {
     const Host *primary = copies_primary_of(sim, host);
@@ -70,7 +70,7 @@ static void read_claim(const Sim *sim, const Host *host, Claim *claim)
         claim->is_running = copies_has_memory(host);
     } else if (copies_has_memory(host)) {
         NodeId node = host->node->peers[host->node->self].primary;
-        if (!copies_has_memory(primary) || primary->identity != node) {
+        if (!copies_has_memory(primary)) {
             slots = host->node->peers[node].slots;
             claim->epoch = host->node->peers[node].epoch;
             claim->primary = (HostId)(primary - sim->hosts.items);
