@@ -161,14 +161,10 @@ static bool serves_remaining_keys(const TraceState *state, HostId from, HostId s
                                   uint16_t slot)
 {
     const HostState *process = &state->hosts.items[source];
-    for (uint32_t i = 0; i < process->open_slots.count; i++) {
-        const OpenSlotState *open = &process->open_slots.items[i];
-        if (open->slot == slot && !open->importing)
-            return open->keys > 0 && observed_result(process, ACCESS_WRITE) == RESULT_SERVED &&
-                   bitpool_has(state->slots, service_claim(state, source), slot) &&
-                   service_connects(state, from, source);
-    }
-    return false;
+    const OpenSlotState *open = service_open_slot(process, slot, false);
+    return open && open->keys > 0 && observed_result(process, ACCESS_WRITE) == RESULT_SERVED &&
+           bitpool_has(state->slots, service_claim(state, source), slot) &&
+           service_connects(state, from, source);
 }
 
 static ServiceRange range_at(Survey *self, HostId from, uint16_t slot)

@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define SAVE_TIME (5 * SIM_MS) /* a node tries to save nodes.conf within this time of a change */
+
 typedef struct RunningOperation {
     uint64_t seq;
     char name[MIGRATION_NAME_SIZE];
@@ -358,9 +360,24 @@ static void take_keys(Migrations *migrations, const TraceRecord *record)
     if (transfer && transfer->to == record->host) transfer->keys = record->u.SLOT_KEYS.keys;
 }
 
+/* A target that exits because it cannot save nodes.conf has not taken its last slots: no node or file knows of that. */
+static void drop_unsaved_moves(SlotMigration *migration, const TraceRecord *exit)
+{
+    const MovedSlot *moves = migration->moves.items;
+    uint32_t count = migration->moves.count;
+    if (count == 0 || exit->u.PROCESS_EXITED.reason != EXIT_FAILED) return;
+    MovedSlot last = moves[count - 1];
+    bool is_confirmed = last.reported > 0 && last.reported < UINT64_MAX;
+    if (is_confirmed || last.to != exit->host || last.time + SAVE_TIME < exit->time) return;
+    while (count > 0 && moves[count - 1].seq == last.seq) count--;
+    migration->moves.count = count;
+}
+
 /* Ends a series of unplanned moves as stopped when the source or target of one of its open slots exits. */
 static void take_exit(Migrations *migrations, const TraceRecord *record)
 {
+    for (uint32_t i = 0; i < migrations->list.count; i++)
+        drop_unsaved_moves(&migrations->list.items[i], record);
     for (uint32_t slot = 0; migrations->open && slot < SLOT_COUNT; slot++) {
         const SlotTransfer *transfer = open_transfer(migrations, slot);
         if (!transfer || (transfer->from != record->host && transfer->to != record->host)) continue;
