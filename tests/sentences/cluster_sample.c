@@ -134,12 +134,15 @@ HostMask cluster_replaced(const ClusterSample *cluster)
     HostMask voters = cluster_select(cluster, sample_is_voter), replaced = 0;
     for (EACH_HOST(host, voters)) {
         const HostSample *own = cluster->hosts[host];
-        uint16_t slot = (uint16_t)bitset_next(bitpool_words(cluster->log->sim->slots, own->slots),
-                                              SLOT_COUNT, 0);
-        for (EACH_HOST(rival, voters))
-            if (cluster->hosts[rival]->epoch > own->epoch &&
-                has_slot(cluster, cluster->hosts[rival]->slots, slot))
-                replaced |= mask_of(host);
+        const uint64_t *words = bitpool_words(cluster->log->sim->slots, own->slots);
+        for (EACH_HOST(rival, voters)) {
+            if (cluster->hosts[rival]->epoch <= own->epoch) continue;
+            const uint64_t *other =
+                bitpool_words(cluster->log->sim->slots, cluster->hosts[rival]->slots);
+            uint32_t shared = 0;
+            for (uint32_t i = 0; i < LOGGED_WORDS; i++) shared += mask_count(words[i] & other[i]);
+            if (2 * shared > own->slot_count) replaced |= mask_of(host);
+        }
     }
     return replaced;
 }

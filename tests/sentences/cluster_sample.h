@@ -44,7 +44,7 @@ HostMask cluster_responsive(const ClusterSample *cluster); /* running, and not b
 /* Returns the nodes that have not been removed: those with a process, and those that another node knows. */
 HostMask cluster_members(const ClusterSample *cluster);
 HostMask cluster_replicas_of(const ClusterSample *cluster, HostId primary);
-/* Returns the primaries whose first slot another primary claims with a higher epoch. */
+/* Returns the primaries most of whose slots another primary claims with a higher epoch. */
 HostMask cluster_replaced(const ClusterSample *cluster);
 /* Finds for each slot the primary, running or not, that claims it with the highest epoch. */
 void cluster_owners(const ClusterSample *cluster, HostId owners[SLOT_COUNT]);

@@ -189,11 +189,20 @@ static const LoggedInput *find_running(const Claim *claim, const char *name)
     return found;
 }
 
-static bool contains(const char *text, Slice part)
+/* A caption has the name of a host where the tool prints a node ID. */
+static bool contains(const Claim *claim, const char *text, Slice part)
 {
     char plain[512];
     snprintf(plain, sizeof(plain), "%.*s", (int)part.size, part.chars ? part.chars : "");
-    return !part.chars || (part.size > 0 && strstr(text, plain));
+    if (!part.chars || (part.size > 0 && strstr(text, plain))) return true;
+    char *last = strrchr(plain, ' ');
+    for (EACH_HOST(host, last ? claim->now.nodes : 0)) {
+        if (strcmp(last + 1, sim_host_name(claim->log->sim, host)) != 0) continue;
+        snprintf(last + 1, sizeof(plain) - (size_t)(last + 1 - plain), "%.16s",
+                 sim_node_id(claim->log->sim, claim->first.hosts[host]->identity));
+        return strstr(text, plain) != NULL;
+    }
+    return false;
 }
 
 static bool is_failure(const Claim *claim, const LoggedInput *input)
@@ -205,7 +214,7 @@ static bool is_failure(const Claim *claim, const LoggedInput *input)
 VERB_HOLDS(ERROR)
 {
     for (EACH_INPUT(input, claim))
-        if (is_failure(claim, input) && contains(input->text, claim->text.text) &&
+        if (is_failure(claim, input) && contains(claim, input->text, claim->text.text) &&
             text_is(claim->text.state, "%s", related(claim, input, OPERATION_BEGINS)->text))
             return true;
     return false;
@@ -302,6 +311,17 @@ static Progress read_plan(const char *text, uint64_t *slots)
 }
 
 /* Counts the moves until the operation ends or plans again. One with steps may move other slots than it has planned. */
+/* Two operations can plan the same move. It belongs to the one that reports it. */
+static bool is_reported_by_other(const Claim *claim, const LoggedInput *plan,
+                                 const LoggedMove *move)
+{
+    for (EACH_INPUT(input, claim))
+        if (is_news(input, OPERATION_MOVES) && input->command.u.operation.slot == move->slot &&
+            input->command.u.operation.to == move->to && input->at.last.time >= move->at.last.time)
+            return input->command.u.operation.number != plan->command.u.operation.number;
+    return false;
+}
+
 static Progress progress_of(const Claim *claim, const LoggedInput *input)
 {
     uint64_t planned[LOGGED_WORDS] = {0}, moved[LOGGED_WORDS] = {0};
@@ -316,7 +336,8 @@ static Progress progress_of(const Claim *claim, const LoggedInput *input)
         const LoggedMove *move = &claim->log->moves.items[i];
         if (move->at.last.time < from || move->at.last.time > to ||
             !(plan.targets & mask_of(move->to)) ||
-            !(has_steps || bitset_has(planned, move->slot)) || bitset_has(moved, move->slot))
+            !(has_steps || bitset_has(planned, move->slot)) || bitset_has(moved, move->slot) ||
+            is_reported_by_other(claim, input, move))
             continue;
         bitset_add(moved, move->slot);
         plan.moved++;

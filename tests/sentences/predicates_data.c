@@ -162,8 +162,9 @@ static bool is_lost_key(const Claim *claim, const CountedKey *key)
 /* If the text names no host, the key may also be in transit. */
 static bool is_unseen_key(const Claim *claim, const CountedKey *key)
 {
+    const HostSample *owner = key->owner == HOST_NONE ? NULL : claim->now.hosts[key->owner];
     bool is_seen = key->holders & key->servers &&
-                   (key->owner == HOST_NONE || sample_has_process(claim->now.hosts[key->owner]));
+                   (!owner || (sample_has_process(owner) && !owner->is_loading));
     return !is_seen &&
            (!claim->text.who.is_given || (key->holders | key->savers) & subjects_of(claim));
 }

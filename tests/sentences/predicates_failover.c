@@ -230,7 +230,21 @@ static bool is_connected(Claim *claim, HostMask voters)
     return has_reports(claim, voters) && who_is_among(claim, hosts);
 }
 
+/* The side consists of the primaries with a majority, and those that one node with a majority reaches. */
+static bool has_majority_reports(Claim *claim, HostMask voters)
+{
+    HostMask majority = 0;
+    for (EACH_HOST(host, claim->now.nodes))
+        majority |= cluster_has_majority(&claim->now, host) ? mask_of(host) : 0;
+    for (EACH_HOST(host, with_node_timeout(claim) & voters ? majority : 0))
+        if (has_reports(claim, voters & (majority | cluster_linked(&claim->now, host))))
+            return true;
+    return false;
+}
+
 /* clang-format off */
+FORM_HOLDS(MAJORITY_SUSPECTS) { return by_some_table(claim, has_majority_reports); }
+FORM_HOLDS(MINORITY_SUSPECTS) { return by_some_table(claim, has_majority_reports); }
 FORM_HOLDS(SUSPECTED)        { return by_some_table(claim, has_reports); }
 FORM_HOLDS(LONGER_TIMEOUT)   { return by_some_table(claim, has_reports_and_timeout); }
 FORM_HOLDS(UNSUSPECTED)      { return by_some_table(claim, has_reports_and_timeout); }
@@ -651,6 +665,21 @@ SENTENCE_HOLDS(RULE_PROMOTE)
             return true;
     }
     return false;
+}
+
+SENTENCE_HOLDS(TWO_WINNERS)
+{
+    Claim any = *claim;
+    any.text.who = (PrintedHosts){0};
+    Changes changes = claim_find(&any, is_elected);
+    uint64_t own = 0, rival = 0;
+    for (uint32_t i = 0; i < changes.samples.count; i++) {
+        const HostSample *after = changes.samples.items[i];
+        uint64_t *epoch = mask_of(after->host) == claim->text.who.named ? &own : &rival;
+        if (mask_of(after->before->primary) == claim->text.other.named && after->epoch > *epoch)
+            *epoch = after->epoch;
+    }
+    return rival > 0 && own > rival;
 }
 
 /* If the handover has happened, the primary had paused its writes. */

@@ -182,6 +182,11 @@ VERB_HOLDS(EMPTY)
     uint64_t keys = 0;
     for (uint32_t i = 0; i < changes.samples.count; i++)
         keys += count_keys_at_exit(changes.samples.items[i]);
+    /* In the order of ", then", the event is the restart, and not the end of the loading. */
+    if (changes.samples.count > 0)
+        claim->first_event = claim_find_last(claim, changes.samples.items[0]->host,
+                                             claim->first_event, change_is_start)
+                                 ->at.last.time;
     bool names_all =
         claim->text.who.nodes == 0 || claim->text.who.nodes == mask_count(changes.hosts);
     return who_is_among(claim, changes.hosts) &&
@@ -300,6 +305,11 @@ VERB_HOLDS(CUT)          { return count_added(claim, KIND_CUT) > 0 && claim_at_s
 SENTENCE_HOLDS(CUT_LINK) { return verb_holds_CUT(claim); }
 VERB_HOLDS(ONE_WAY)      { return count_added(claim, KIND_ONE_WAY) > 0 && claim_at_some_time(claim, is_cut_one_way); }
 /* clang-format on */
+
+SENTENCE_HOLDS(CUT_LATER)
+{
+    return verb_holds_CUT(claim) && time_is(claim->text.t, claim->last_event, 0);
+}
 
 static bool has_sides(Claim *claim)
 {
@@ -510,13 +520,17 @@ SENTENCE_HOLDS(STILL_DISK)   { return who_is_among(claim, cluster_select(&claim-
 SENTENCE_HOLDS(STILL_CLOCK)  { return who_is_among(claim, cluster_select(&claim->now, has_wrong_clock)); }
 /* clang-format on */
 
-/* The network separates each of the hosts from a node that has a majority. */
+/* The network separates each of the hosts from a node that reaches a majority of the primaries in its table. */
 SENTENCE_HOLDS(STILL_CUT)
 {
-    for (EACH_HOST(host, claim->now.nodes))
-        if (cluster_has_majority(&claim->now, host) &&
-            who_is_among(claim, claim->now.nodes & ~cluster_peers(&claim->now, host)))
+    for (EACH_HOST(host, cluster_responsive(&claim->now))) {
+        HostMask peers = cluster_peers(&claim->now, host),
+                 voters = claim->now.hosts[host]->table.voters;
+        if (mask_count(peers & voters & cluster_responsive(&claim->now)) >=
+                quorum_of_voters(voters) &&
+            who_is_among(claim, claim->now.nodes & ~peers))
             return true;
+    }
     return false;
 }
 

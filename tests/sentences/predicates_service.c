@@ -211,12 +211,11 @@ FORM_HOLDS(REJOIN_DELAY) { return are_delayed(claim, end_of_rejoin_delay, true);
 FORM_HOLDS(STARTING)     { return are_delayed(claim, end_of_start_delay, false); }
 /* clang-format on */
 
-/* The node was in state fail when the delay ended, and has accepted requests at its next opportunity. */
+/* The node was in state fail when the delay ended, and has accepted requests at one of its next ticks. */
 static bool ends_with(const HostSample *before, const HostSample *after, SimTime end)
 {
     return change_is_acceptance(before, after) && end > 0 && end <= after->at.last.time + SIM_MS &&
-           (before->at.last.time <= end + SIM_MS || before->status == PROCESS_IS_FROZEN ||
-            after->at.last.time <= end + TICK_PERIOD);
+           after->at.last.time <= end + 2 * TICK_PERIOD;
 }
 
 static bool has_rejoined(const HostSample *before, const HostSample *after)

@@ -180,7 +180,7 @@ typedef struct CountedKey {
     bool is_repeated; /* the write may have been executed twice */
     HostId owner;     /* of its slot: the primary that claims it with the highest epoch */
     HostMask holders; /* the hosts that have it in memory or, without data in memory, in a file */
-    HostMask savers;  /* the running hosts that have it in an RDB file */
+    HostMask savers;  /* the running hosts that have it in a file */
     HostMask last_holders; /* the holders and savers when there last were any */
     HostMask appliers;     /* the holders that have the value of that write */
     HostMask servers;      /* the owner, and the primaries that import its slot */

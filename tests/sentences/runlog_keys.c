@@ -61,7 +61,7 @@ static void read_keyspace(RunLog *log, const Keyspace *keys, HostId host, bool i
     }
 }
 
-static void read_commands(RunLog *log, Slice bytes, HostId host)
+static void read_commands(RunLog *log, Slice bytes, HostId host, bool is_saver)
 {
     Slices words = {0};
     Text scratch = {0};
@@ -70,12 +70,17 @@ static void read_commands(RunLog *log, Slice bytes, HostId host)
            resp_take_request(bytes, &words, &scratch, &used, NULL, NULL) == RESP_DONE) {
         bytes = (Slice){bytes.chars + used, bytes.size - used};
         Slice name = words.items[0];
-        if (slice_is(name, "set") || slice_is(name, "restore") || slice_is(name, "restore-asking"))
+        bool writes =
+            slice_is(name, "set") || slice_is(name, "restore") || slice_is(name, "restore-asking");
+        if (writes && is_saver) need_key(log, words.items[1])->savers |= mask_of(host);
+        else if (writes)
             add_holder(need_key(log, words.items[1]), host,
                        slice_is(name, "set") ? words.items[2] : (Slice){0});
         for (uint32_t i = 1; i < words.count && (slice_is(name, "del") || slice_is(name, "unlink"));
-             i++)
-            need_key(log, words.items[i])->holders &= ~mask_of(host);
+             i++) {
+            CountedKey *key = need_key(log, words.items[i]);
+            *(is_saver ? &key->savers : &key->holders) &= ~mask_of(host);
+        }
     }
     array_deinit(NULL, &words);
     text_deinit(&scratch);
@@ -92,8 +97,22 @@ static void read_file(RunLog *log, const Host *host, HostId number, bool is_save
     if (image_load(keys, blob_slice(uses_aof ? disk->aof.base : disk->rdb.image), mem))
         read_keyspace(log, keys, number, is_saver);
     if (uses_aof)
-        read_commands(log, (Slice){text_chars(&disk->aof.tail), disk->aof.tail.size}, number);
+        read_commands(log, (Slice){text_chars(&disk->aof.tail), disk->aof.tail.size}, number,
+                      is_saver);
     mem_destroy(mem);
+}
+
+/* Returns the nodes that have been in a cluster, and that no other node knows any more. */
+static HostMask find_removed(const ClusterSample *cluster)
+{
+    HostMask known = 0, joined = 0;
+    for (EACH_HOST(host, cluster->nodes)) {
+        const HostSample *past = cluster->hosts[host];
+        known |= past->table.known & ~mask_of(host);
+        while (past && mask_count(past->table.known) <= 1) past = past->before;
+        joined |= past ? mask_of(host) : 0;
+    }
+    return joined & ~known;
 }
 
 void runlog_count_keys(RunLog *log, const ClusterSample *cluster, bool is_kept)
@@ -105,11 +124,13 @@ void runlog_count_keys(RunLog *log, const ClusterSample *cluster, bool is_kept)
         CountedKey *key = &census->keys.items[i];
         key->holders = key->savers = key->appliers = 0;
     }
-    for (EACH_HOST(number, cluster->nodes)) {
+    for (EACH_HOST(number, cluster->nodes & ~find_removed(cluster))) {
         const Host *host = world_host(log->sim, number);
         bool has_memory = host_has_process(host) && !host->loading;
         if (has_memory) read_keyspace(log, host->keys, number, false);
-        if (!has_memory || !host->config.appendonly) read_file(log, host, number, has_memory);
+        /* An append-only file has further keys only if its node has dropped its data, as CLUSTER RESET does. */
+        if (!has_memory || !host->config.appendonly || keyspace_count(host->keys) == 0)
+            read_file(log, host, number, has_memory);
     }
     if (is_kept) cluster_owners(cluster, owners);
     for (uint32_t i = 0; i < census->keys.count; i++) {

@@ -36,8 +36,8 @@ void event_text(Captioning *self, Moment until);
 /* Writes the second line. With `is_whole`, the requests are counted to the end of the episode, and otherwise up to the
  * last tenth of a second before `time`. */
 void effect_text(const Captioning *self, bool is_whole);
-/* Appends a sentence and returns true if a client could not write to some slots now. */
-bool effect_text_slots(const Captioning *self, Text *out);
+/* Returns the number of slots to which a client could not write now. If there are any, it appends a sentence. */
+uint32_t effect_text_slots(const Captioning *self, Text *out);
 
 /* Writes the third line. It selects a cause or a rule that belongs to one of the `statements`. */
 void reason_text(Captioning *self);
@@ -50,9 +50,10 @@ bool reason_text_operation(const Captioning *self, Verb verb);
 void state_text_start(const Episodes *self, const TraceState *state, Text *out);
 void state_text_end(Captioning *self, const RunResult *result);
 /* Appends a list of the faults that remain, without the hosts in `omitted`, such as "n1 is still down". Returns false
- * if there is none. state_text_exposed does the same for the primaries without a working replica. */
+ * if there is none. The next two do the same for the primaries without a working replica, and for an open slot. */
 bool state_text_faults(const Captioning *self, const HostBits *omitted, Text *out);
 bool state_text_exposed(const Captioning *self, Text *out);
+bool state_text_open_slot(const Captioning *self, Text *out);
 void state_text_say_list(const Captioning *self, const Text *list, Text *out); /* as a sentence */
 
 #endif

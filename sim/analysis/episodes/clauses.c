@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "sim/base/text/emphasis.h"
+#include "sim/base/text/scan.h"
 
 static void use(EventClause *clause, Sentence sentence)
 {
@@ -182,6 +183,11 @@ static bool read_error(const Episodes *self, const RunEvent *event, EventClause 
          size++)
         quotes += why.size > LINE_LENGTH && why.chars[size] == '"';
     if (size > 0 && why.chars[size - 1] == '.') size--;
+    /* The simulated tool reports "(connection closed)" even if the machine has lost power, so a caption omits it. */
+    const char *detail = memchr(why.chars, '(', size);
+    if (detail &&
+        scan_has((Slice){why.chars, (uint32_t)(detail - why.chars)}, " did not reply to "))
+        size = (uint32_t)(detail - why.chars) - 1;
     append_with_names(&self->facts->outline, (Slice){why.chars, size}, &clause->buffer);
     clause->values.text = text_chars(&clause->buffer);
     return size > 0 && size <= LINE_LENGTH;

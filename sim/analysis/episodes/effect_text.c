@@ -5,7 +5,8 @@
 #include "sim/analysis/facts/availability.h"
 #include "sim/analysis/facts/sides.h"
 
-#define SLOW_REQUEST (5 * SIM_MS) /* after a fault, a latency from this on is named */
+#define FEW_SLOTS    (SLOT_COUNT / 200U) /* these would round to 0%, so they are counted */
+#define SLOW_REQUEST (5 * SIM_MS)        /* after a fault, a latency from this on is named */
 
 /* Rounds a share that is not 0. Only the whole is 100%. */
 static uint64_t percent_of(uint64_t part, uint64_t whole)
@@ -126,18 +127,20 @@ static HostId majority_place(const Captioning *self)
 static uint32_t count_unserved(const TraceState *state, const Availability *slots, HostId from)
 {
     uint32_t count = 0;
-    bool is_node = from != HOST_NONE && state->hosts.items[from].status != PROCESS_NEVER;
+    uint64_t served[BITSET_WORDS(SLOT_COUNT)] = {0};
+    if (from != HOST_NONE && state->hosts.items[from].status != PROCESS_NEVER &&
+        slots->slots[SERVICE_SERVED] < SLOT_COUNT)
+        service_served_slots(state, from, served);
     for (uint32_t i = 0; i < slots->ranges.count; i++) {
         const ServiceRange *range = &slots->ranges.items[i];
-        SlotRequest request = {from, range->last, ACCESS_WRITE};
-        if (range->state >= SERVICE_PAUSED &&
-            !(is_node && service_of_slot(state, request).result == RESULT_SERVED))
-            count += range->last + 1U - range->first;
+        for (uint32_t slot = range->first; slot <= range->last && range->state >= SERVICE_PAUSED;
+             slot++)
+            count += !bitset_has(served, slot);
     }
     return count;
 }
 
-bool effect_text_slots(const Captioning *self, Text *out)
+uint32_t effect_text_slots(const Captioning *self, Text *out)
 {
     Availability slots = {0};
     Clause worst = {0};
@@ -162,9 +165,9 @@ bool effect_text_slots(const Captioning *self, Text *out)
     }
     availability_deinit(&slots);
     Sentence sentence = has_client ? SENTENCE_UNSERVED_FOR : SENTENCE_UNSERVED;
-    if (worst.n <= SLOT_COUNT / 200) sentence = SENTENCE_UNSERVED_FEW;
+    if (worst.n <= FEW_SLOTS) sentence = SENTENCE_UNSERVED_FEW;
     if (worst.n > 0) captioning_say(self, is_paused ? SENTENCE_PAUSED : sentence, worst, out);
-    return worst.n > 0;
+    return (uint32_t)worst.n;
 }
 
 /* --- the data --- */
@@ -197,8 +200,9 @@ static bool say_at_risk(const Captioning *self)
     return writes.n > 0 || has_keys;
 }
 
-/* Names an earlier fault that remains or, after a fault that clients do not notice, the primaries without a replica. */
-static void say_remaining(const Captioning *self)
+/* Names an earlier fault that remains or, after a fault that clients do not notice, the primaries without a replica.
+ * With `is_slot_named`, it names the open slot instead. */
+static void say_remaining(const Captioning *self, bool is_slot_named)
 {
     EpisodeKind kind = groups_kind(self->episodes, self->groups.first);
     Caption *out = self->out;
@@ -206,9 +210,10 @@ static void say_remaining(const Captioning *self)
     bool is_planned = kind == EPISODE_START || kind == EPISODE_HANDOVER || kind == EPISODE_JOIN ||
                       kind == EPISODE_MIGRATION;
     Text rest = {0};
-    if (is_fault && !out->is_harmful) state_text_exposed(self, &rest);
+    if (is_slot_named) state_text_open_slot(self, &rest);
+    else if (is_fault && !out->is_harmful) state_text_exposed(self, &rest);
     else if (out->is_harmful || !is_planned) state_text_faults(self, &out->named, &rest);
-    if (template_length(&out->effect) + template_length(&rest) < LINE_LENGTH)
+    if (is_slot_named || template_length(&out->effect) + template_length(&rest) < LINE_LENGTH)
         state_text_say_list(self, &rest, &out->effect);
     text_deinit(&rest);
 }
@@ -218,11 +223,11 @@ void effect_text(const Captioning *self, bool is_whole)
     Caption *out = self->out;
     out->is_harmful = say_requests(self, is_whole);
     /* Slots that are not served yet are no harm while the cluster is being created. */
-    if (!out->is_harmful)
-        out->is_harmful = effect_text_slots(self, &out->effect) && self->groups.first > 0;
+    uint32_t unserved = out->is_harmful ? 0 : effect_text_slots(self, &out->effect);
+    out->is_harmful |= unserved > 0 && self->groups.first > 0;
     bool is_observed = trace_has_observations(self->episodes->trace);
     Sentence served = is_observed ? SENTENCE_SLOTS_SERVED : SENTENCE_UNOBSERVED;
     if (out->effect.size == 0) captioning_say(self, served, (Clause){0}, &out->effect);
     out->is_harmful |= say_at_risk(self);
-    say_remaining(self);
+    say_remaining(self, unserved > 0 && unserved <= FEW_SLOTS);
 }

@@ -116,7 +116,7 @@ void client_events_take(Episodes *self, const TraceRecord *record)
 
 /* --- an outage that lasts --- */
 
-static bool has_outage(const Episodes *self)
+bool client_events_has_outage(const Episodes *self)
 {
     for (uint32_t i = 0; i < self->hosts.count; i++) {
         const HostTrack *track = &self->hosts.items[i];
@@ -167,7 +167,7 @@ static RecordedCause select_cause(Episodes *self)
 
 void client_events_explain(Episodes *self)
 {
-    if (self->formed == 0 || !has_outage(self)) return;
+    if (self->formed == 0 || !client_events_has_outage(self)) return;
     trace_state_advance(self->trace, self->now.seq, &self->state);
     RecordedCause cause = select_cause(self);
     if (cause.form == RECORDED_NONE || is_known(self, &cause)) return;

@@ -42,6 +42,24 @@ static Verb verb_of_fault(const Fault *fault, const TraceRecord *record)
     return fault->kind == FAULT_EXIT ? exits[record->u.PROCESS_EXITED.reason] : others[fault->kind];
 }
 
+/* Returns whether the record only repeats a fault that its host had already, such as the same slowdown. */
+static bool repeats_fault(const Episodes *self, const TraceRecord *record)
+{
+    const FaultList *faults = &self->facts->faults;
+    Text before = {0}, after = {0};
+    TraceRecord earlier;
+    for (uint32_t i = 0; i < faults->all.count; i++) {
+        if (faults->all.items[i].end_seq != record->seq) continue;
+        trace_get(self->trace, faults->all.items[i].seq, &earlier);
+        fault_host_sentence(&earlier, 1, &before);
+        fault_host_sentence(record, 1, &after);
+    }
+    bool is_same = before.size > 0 && strcmp(text_chars(&before), text_chars(&after)) == 0;
+    text_deinit(&before);
+    text_deinit(&after);
+    return is_same;
+}
+
 static void begin_fault(Episodes *self, const TraceRecord *record)
 {
     const FaultList *faults = &self->facts->faults;
@@ -57,6 +75,8 @@ static void begin_fault(Episodes *self, const TraceRecord *record)
         if (track->has_left || fault->planned == PLANNED_REMOVAL)
             roles_set(self, fault->host, HOST_ABSENT);
         if (track->has_left) return;
+    } else if (fault->kind < FAULT_NETWORK && repeats_fault(self, record)) {
+        return;
     }
     groups_add(self, verb_of_fault(fault, record), fault->host,
                fault->kind == FAULT_MESSAGE ? record->u.MSG_FAULT.to : HOST_NONE,
@@ -105,6 +125,19 @@ static bool was_on_smaller_side(const Fault *cause, const TraceRecord *suspicion
     return bitset_has(cause->rule->from, suspicion->host) ? from < to : to < from;
 }
 
+/* Returns whether a fault that affects an owner of slots began within a second of this time. */
+static bool is_fault_of_owner(const Episodes *self, SimTime time)
+{
+    const FaultList *faults = &self->facts->faults;
+    for (uint32_t i = 0; i < faults->active.count; i++) {
+        const Fault *fault = &faults->all.items[faults->active.items[i]];
+        if (fault->from + SIM_SEC >= time && fault->from <= time + SIM_SEC &&
+            (fault->rule || self->hosts.items[fault->host].role == HOST_OWNER))
+            return true;
+    }
+    return false;
+}
+
 /* Adds an event for the first suspicion of a node. Nodes in a minority suspect all others, so their suspicions count
  * only if no side has a majority. */
 static void take_suspicion(Episodes *self, const TraceRecord *record)
@@ -126,6 +159,10 @@ static void take_suspicion(Episodes *self, const TraceRecord *record)
     self->hosts.items[host].is_suspected = true;
     SimTime down = failovers->failures.items[failovers->failure_of.items[node] - 1].down;
     if (down < self->detected_until && !(groups_last(self)->verbs & VERB_BIT(verb))) return;
+    /* During an outage, the suspicion of a node without slots must not head failed requests that it does not cause. */
+    if (down >= self->detected_until && self->hosts.items[host].role != HOST_OWNER &&
+        client_events_has_outage(self) && !is_fault_of_owner(self, down))
+        return;
     if (down >= self->detected_until) self->detected_until = down + SIM_SEC;
     bool is_partial = bitset_has(self->majority.words, host) &&
                       !state_reachable_both_ways(outline, record->host, host);
@@ -182,8 +219,8 @@ static bool has_client(const Episodes *self, HostId host)
 static void take_refusal(Episodes *self, HostId host, HostId peer)
 {
     const HostTrack *track = &self->hosts.items[host];
-    Verb verb = track->reason == REASON_MINORITY ? VERB_MINORITY : VERB_DOWN;
-    if (track->reason == REASON_FAILED_OWNER && peer != HOST_NONE) verb = VERB_COVERAGE;
+    Verb verb = track->reason.id == REASON_MINORITY ? VERB_MINORITY : VERB_DOWN;
+    if (track->reason.id == REASON_FAILED_OWNER && peer != HOST_NONE) verb = VERB_COVERAGE;
     /* An old primary that stops serving after a failover gets an event too, because that ends a split-brain. */
     bool ends_split = track->role == HOST_REPLACED && verb == VERB_MINORITY &&
                       self->facts->outline.hosts.items[host].observed.at_risk > 0;
@@ -207,23 +244,27 @@ static void take_acceptance(Episodes *self, HostId host)
                                                  [REASON_FAILED_OWNER] = SENTENCE_COVERED};
     const HostTrack *track = &self->hosts.items[host];
     if (track->role != HOST_OWNER || !has_client(self, host)) return;
-    groups_add(self, VERB_ACCEPT, host, HOST_NONE, 0)->rule = rules[track->reason];
+    /* A delay that has ended while the node was frozen or blocked does not explain why it accepts requests only now. */
+    bool is_late = rules[track->reason.id] != SENTENCE_COVERED &&
+                   self->now.time > track->reason.at + STATE_DELAY;
+    groups_add(self, VERB_ACCEPT, host, HOST_NONE, 0)->rule =
+        is_late ? SENTENCE_NONE : rules[track->reason.id];
     self->outage_verbs = 0;
 }
 
-/* Follows a node's cluster_state. `id` is the reason for `fail`, or REASON_NONE if the trace records none. */
-static void take_state(Episodes *self, HostId host, bool is_ok, ReasonId id, NodeId peer)
+/* Follows a node's cluster_state. The reason for `fail` is REASON_NONE if the trace records none. */
+static void take_state(Episodes *self, HostId host, bool is_ok, Reason reason)
 {
     HostTrack *track = &self->hosts.items[host];
     /* Ignore the brief CLUSTERDOWN when `--cluster fix` deletes a slot at a node just before naming its new owner. */
     const RunEvent *opener = groups_opener(self, self->groups.count - 1);
-    bool is_fixing = id != REASON_MINORITY && id != REASON_FAILED_OWNER &&
+    bool is_fixing = reason.id != REASON_MINORITY && reason.id != REASON_FAILED_OWNER &&
                      opener->verb == VERB_FIX && self->now.time < opener->at.time + SIM_SEC;
     if (is_ok && track->is_down) take_acceptance(self, host);
-    track->reason = (uint8_t)id;
+    track->reason = reason;
     track->is_down = !is_ok && (track->is_down || (track->is_ok && !is_fixing));
     if (track->is_down && track->is_ok)
-        take_refusal(self, host, state_host_of(&self->facts->outline, peer));
+        take_refusal(self, host, state_host_of(&self->facts->outline, reason.peer));
     track->is_ok = is_ok;
 }
 
@@ -234,9 +275,10 @@ static void take_state_record(Episodes *self, const TraceRecord *record)
     if (record->type == TRACE_SELF_STATE) {
         bool is_ok = record->u.SELF_STATE.state == STATE_OK;
         if (is_ok || !trace_has_reasons(self->trace))
-            take_state(self, record->host, is_ok, REASON_NONE, NODE_NONE);
+            take_state(self, record->host, is_ok, (Reason){.peer = NODE_NONE});
     } else if (change->decision == DECISION_STATE && change->reason_id != REASON_NONE) {
-        take_state(self, record->host, false, change->reason_id, change->peer);
+        take_state(self, record->host, false,
+                   self->facts->outline.hosts.items[record->host].observed.reasons[DECISION_STATE]);
     }
 }
 
@@ -318,7 +360,11 @@ void node_events_expire_handovers(Episodes *self)
             continue;
         }
         track->handover_at = SIM_TIME_NEVER;
-        if (self->hosts.items[track->successor].primary != i) continue;
+        /* The replica may have taken over, and have lost the slots again. */
+        const Promotion *won =
+            failovers_last(&self->facts->failovers, self->now.seq, track->successor);
+        if (self->hosts.items[track->successor].primary != i || (won && won->time >= asked))
+            continue;
         RunEvent *event = groups_add(self, VERB_ABANDON, track->successor, (HostId)i, due - asked);
         event->since = asked;
         event->rule = track->is_forced ? SENTENCE_RULE_FORCE : SENTENCE_NONE;
@@ -343,6 +389,11 @@ static void take_promotion(Episodes *self, const Promotion *promotion)
         if (promotion->kind == FAILOVER_TAKEOVER) verb = VERB_TAKEOVER;
         RunEvent *event = groups_add(self, verb, promotion->host, old, 0);
         if (promotion->began != SIM_TIME_NEVER) event->since = promotion->began;
+        for (RunEvent *rival = self->events.items + groups_last(self)->first; rival < event;
+             rival++)
+            if (rival->verb == VERB_PROMOTE && rival->other == old && rival->host != event->host &&
+                self->hosts.items[rival->host].epoch < self->hosts.items[event->host].epoch)
+                event->rule = SENTENCE_TWO_WINNERS;
     }
     if (self->hosts.items[old].role == HOST_OWNER) roles_set(self, old, HOST_REPLACED);
 }

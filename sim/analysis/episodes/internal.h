@@ -88,7 +88,7 @@ typedef struct HostTrack {
     bool has_run, has_served, is_suspected, is_marked, is_forgotten, has_left;
     bool is_down;   /* the node has had cluster_state:ok, or has restarted, and now has `fail` */
     bool is_ok;     /* the node has cluster_state:ok */
-    uint8_t reason; /* the ReasonId for its last cluster_state:fail */
+    Reason reason;  /* for its last cluster_state:fail */
     bool syncs;     /* the node is loading, or has, the data of its primary */
     bool has_saved; /* while the host is down: its disk has data */
     HostId shard, primary;
@@ -180,6 +180,8 @@ void node_events_read_conditions(Episodes *self);
 void node_events_expire_handovers(Episodes *self);
 void admin_events_take(Episodes *self, const TraceRecord *record);
 void client_events_take(Episodes *self, const TraceRecord *record);
+/* Returns whether an owner of slots does not serve writes, or the outage of a client has not ended. */
+bool client_events_has_outage(const Episodes *self);
 /* Diagnoses an outage that lasts, and adds an event with its cause. */
 void client_events_explain(Episodes *self);
 

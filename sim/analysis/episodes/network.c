@@ -152,6 +152,7 @@ void clause_of_network(const Episodes *self, Verb verb, IndexRange events, Event
         /* Describe only network faults that overlap in time; one that begins after another has ended is counted. */
         if (fault->seq > first_end) later++;
         else array_push(NULL, &net->rules, *fault->rule);
+        clause->values.t = fault->from;
         if (fault->end_seq < first_end) first_end = fault->end_seq;
     }
     SIM_ASSERT(net->rules.count > 0);
@@ -163,6 +164,8 @@ void clause_of_network(const Episodes *self, Verb verb, IndexRange events, Event
         clause->full = clause->brief = template_text(SENTENCE_CUT_SIDES);
     } else if (sides == 2) {
         describe_two_sides(net, clause);
+        if (clause->values.t > self->events.items[events.first].at.time + SHOWN_LEAD / 2)
+            clause->full = template_text(SENTENCE_CUT_LATER);
     } else {
         describe_rule(net, verb, clause);
         if (verb == VERB_RELINK)

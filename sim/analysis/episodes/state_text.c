@@ -83,7 +83,7 @@ static void find_cut_off(const TraceState *state, const uint8_t *roles, const Ho
         if (!bitset_has(outside.words, i) && side_of[i] != side_of[main]) bitset_add(out->words, i);
 }
 
-static bool append_open_slot(const Captioning *self, Text *out)
+bool state_text_open_slot(const Captioning *self, Text *out)
 {
     const TraceState *state = self->state;
     const SlotMigration *last = migrations_last(&self->episodes->facts->migrations, state->seq);
@@ -140,7 +140,7 @@ bool state_text_faults(const Captioning *self, const HostBits *omitted, Text *ou
         links.n += has_present_host(state, roles, state->rules.items[i].from) &&
                    has_present_host(state, roles, state->rules.items[i].to);
     return links.n > 0 ? append_item(self, SENTENCE_STILL_LINK, &links, out)
-                       : append_open_slot(self, out);
+                       : state_text_open_slot(self, out);
 }
 
 /* Appends what the final picture does not show: keys that are lost or unseen, or a migration that was not completed. */
@@ -226,7 +226,7 @@ static void say_completion(const Episodes *self, Text *out)
 static bool say_outage(const Captioning *self, Text *out)
 {
     Clause waiting = {.text = ""};
-    if (effect_text_slots(self, out)) return true;
+    if (effect_text_slots(self, out) > 0) return true;
     for (uint32_t i = 0; i < self->state->hosts.count; i++)
         waiting.n += self->state->hosts.items[i].observed.waiting;
     if (waiting.n > 0) captioning_say(self, SENTENCE_WAITING, waiting, out);

@@ -41,6 +41,11 @@ void recorded_set_subjects(CauseQuery *query, const HostBits *subjects)
     for (uint32_t i = 0; i < state->hosts.count; i++) {
         const HostState *host = &state->hosts.items[i];
         if (!state_runs_node(host) || host->size == 0) continue;
+        /* Until its first tick, a node with an empty disk counts one primary, although it knows no owner of a slot. */
+        const Belief *own = state_own_entry(state, (HostId)i);
+        if (host->size == 1 && host->state != STATE_OK && own->slots == SLOTS_EMPTY &&
+            own->primary == NODE_NONE)
+            continue;
         bool knows = node < state->nodes.count && state_belief(state, (HostId)i, node)->known;
         uint64_t score = (uint64_t)knows << 63 | (uint64_t)hosts_has(&query->majority, i) << 62 |
                          (host->current_epoch & UINT32_MAX) << 3 |

@@ -43,8 +43,9 @@ static Clause quorum_of(const CauseQuery *query)
 
 typedef struct Suspect {
     NodeId node;
-    uint32_t reports; /* the running primaries that have flagged it PFAIL */
-    bool is_marked;   /* one of them has marked it FAIL */
+    uint32_t reports;  /* the running primaries that have flagged it PFAIL */
+    uint32_t isolated; /* how many of those are cut off from a majority that exists */
+    bool is_marked;    /* one of them has marked it FAIL */
 } Suspect;
 
 typedef struct Detection {
@@ -66,6 +67,9 @@ static void list_suspects(const CauseQuery *query, Detection *out)
 static void read_voter(const CauseQuery *query, HostId voter, Detection *out)
 {
     SimSpan timeout = query_host(query, voter)->node_timeout_ms * SIM_MS;
+    bool is_isolated = hosts_has(&query->majority, query->witness) &&
+                       !hosts_has(&query->majority, voter) &&
+                       !state_reachable_both_ways(query->state, query->witness, voter);
     bitset_add(out->voters.words, voter);
     if (timeout > out->longest) out->slowest = (HostBits){{0}};
     if (timeout >= out->longest) bitset_add(out->slowest.words, voter);
@@ -75,6 +79,7 @@ static void read_voter(const CauseQuery *query, HostId voter, Detection *out)
          suspect < out->suspects.items + out->suspects.count; suspect++) {
         uint16_t flags = state_belief(query->state, voter, suspect->node)->flags;
         suspect->reports += (flags & FLAG_PFAIL) != 0;
+        suspect->isolated += flags & FLAG_PFAIL && is_isolated;
         suspect->is_marked |= (flags & FLAG_FAIL) != 0;
     }
 }
@@ -94,6 +99,15 @@ static CauseForm form_of_suspect(const CauseQuery *query, const Detection *detec
                                  const Suspect *suspect, Clause *data)
 {
     const Belief *belief = query_belief(query, suspect->node);
+    bool is_primary =
+        state_own_entry(query->state, host_of(query, suspect->node))->flags & FLAG_PRIMARY;
+    if (!sides_is_voter(belief) && belief->flags & FLAG_REPLICA && !is_primary)
+        return RECORDED_REPLICA;
+    if (suspect->isolated > 0) {
+        data->n -= suspect->isolated;
+        if (data->n > 0) return RECORDED_MAJORITY_SUSPECTS;
+        return is_with_majority(query, suspect->node) ? RECORDED_NONE : RECORDED_MINORITY_SUSPECTS;
+    }
     if (suspect->reports > 0) {
         if (detection->longest == detection->shortest) return RECORDED_SUSPECTED;
         data->other = detection->slowest;
@@ -107,10 +121,8 @@ static CauseForm form_of_suspect(const CauseQuery *query, const Detection *detec
     bool is_connected = is_with_majority(query, suspect->node) &&
                         sides_reaches_quorum(query->state, host_of(query, suspect->node),
                                              detection->voters.words, (uint32_t)data->k);
-    if (sides_is_voter(belief)) return is_connected ? RECORDED_CONNECTED : RECORDED_UNSUSPECTED;
-    bool is_primary =
-        state_own_entry(query->state, host_of(query, suspect->node))->flags & FLAG_PRIMARY;
-    return belief->flags & FLAG_REPLICA && !is_primary ? RECORDED_REPLICA : RECORDED_NONE;
+    if (!sides_is_voter(belief)) return RECORDED_NONE;
+    return is_connected ? RECORDED_CONNECTED : RECORDED_UNSUSPECTED;
 }
 
 void recorded_detection(const CauseQuery *query, RecordedCause *best)
@@ -145,7 +157,8 @@ static bool is_same_refusal(const CauseQuery *query, HostId voter, Reason refusa
 {
     Reason own = query_host(query, voter)->observed.reasons[DECISION_VOTE];
     return own.id == refusal.id && own.peer == refusal.peer && own.number == refusal.number &&
-           own.at / (100 * SIM_MS) == refusal.at / (100 * SIM_MS);
+           (own.at + TICK / 2) / TICK ==
+               (refusal.at + TICK / 2) / TICK; /* as the times are printed */
 }
 
 static void offer_refusal(const CauseQuery *query, Reason refusal, RecordedCause *best)

@@ -52,7 +52,7 @@ static void offer_failed_owner(const CauseQuery *query, HostId host, NodeId node
     recorded_offer(best, is_back ? RECORDED_STILL_MARKED : RECORDED_FAILED_OWNER, &data);
 }
 
-void recorded_refusal(const CauseQuery *query, const HostBits *among, RecordedCause *best)
+static void offer_refusals(const CauseQuery *query, const HostBits *among, RecordedCause *best)
 {
     const TraceState *state = query->state;
     uint32_t tables = 0;
@@ -80,6 +80,16 @@ void recorded_refusal(const CauseQuery *query, const HostBits *among, RecordedCa
                 recorded_offer(best, data.n > 0 ? RECORDED_UNCOVERED : RECORDED_MINORITY, &data);
         }
     }
+}
+
+/* If a subject refuses requests because of a failed owner, the answer names the other nodes that do so too. */
+void recorded_refusal(const CauseQuery *query, const HostBits *among, RecordedCause *best)
+{
+    offer_refusals(query, among, best);
+    if (best->form != RECORDED_FAILED_OWNER) return;
+    CauseQuery wider = *query;
+    wider.subjects = best->data.other;
+    offer_refusals(&wider, among, best);
 }
 
 /* --- data --- */
