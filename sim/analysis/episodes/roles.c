@@ -69,6 +69,8 @@ void roles_take(Episodes *self, const TraceRecord *record)
     case TRACE_PROCESS_EXITED: track->has_served |= track->membership.has_joined; break;
     case TRACE_PROCESS_STARTED:
         track->has_run = true;
+        if (record->u.PROCESS_STARTED.fresh && track->role == HOST_OWNER)
+            track->wiped_claim = track->claim;
         if (record->u.PROCESS_STARTED.fresh) roles_set(self, host, HOST_EMPTY);
         break;
     case TRACE_PEER_ADDED: read_own_entry(self, host, record->u.PEER_ADDED.peer); break;
@@ -91,14 +93,14 @@ void episodes_owners(const Episodes *self, HostId *before, HostId *after)
             before[slot] = after[slot] = (HostId)host;
     }
     for (uint32_t host = 0; host < self->hosts.count; host++) {
-        bool is_replaced = hosts[host].role == HOST_REPLACED;
-        if ((hosts[host].role != HOST_OWNER && !is_replaced) ||
-            hosts[host].claim == hosts[host].first_claim)
-            continue;
+        bool is_owner = hosts[host].role == HOST_OWNER;
+        SlotsId claim = is_owner || hosts[host].role == HOST_REPLACED ? hosts[host].claim
+                                                                      : hosts[host].wiped_claim;
+        if (claim == SLOTS_EMPTY || claim == hosts[host].first_claim) continue;
         for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
-            slot = bitset_next(bitpool_words(pool, hosts[host].claim), SLOT_COUNT, slot);
+            slot = bitset_next(bitpool_words(pool, claim), SLOT_COUNT, slot);
             if (slot == SLOT_COUNT || bitpool_has(pool, hosts[host].first_claim, slot)) continue;
-            if (is_replaced && before[slot] != HOST_NONE &&
+            if (!is_owner && before[slot] != HOST_NONE &&
                 bitpool_has(pool, hosts[before[slot]].claim, slot))
                 continue;
             if (after[slot] == before[slot] || hosts[after[slot]].epoch < hosts[host].epoch)
