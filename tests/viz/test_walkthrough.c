@@ -244,7 +244,7 @@ static void the_end_card_gives_extent_and_results(void)
          "wait '1s' c.n1:freeze() wait '5s' c.n1:thaw() wait '2s'",
          "not ended",
          {"Partial outage", "for 2"}},
-        {CLUSTER "c.n1:power_off() wait '200ms'", "write pause", {"not yet", "still waiting"}},
+        {CLUSTER "c.n1:power_off() wait '200ms'", "write pause", {"not yet", "unanswered"}},
         {CLUSTER "c:rolling_restart { profile = 'valkey-9.1' } wait '1s'",
          "failover",
          {"6 nodes restarted", "all 6 running nodes on valkey-9.1", "longest write pause"}},
@@ -256,6 +256,11 @@ static void the_end_card_gives_extent_and_results(void)
                  "wait '100ms' c.n3:kill() wait '5s'",
          "finished",
          {"reshard stopped at", "of 2,000 slots moved"}},
+        {CLUSTER "c:scale { primaries = 4, background = true } wait_until(function() return "
+                 "c.n1:slots() < 5400 end, '25s') "
+                 "local p = isolate { c.n1, c.n7 } wait '5s' c.n3:kill() c.n4:kill() wait '5s'",
+         "finished",
+         {"scale stopped", "requests by time sent", "before"}},
         {CLUSTER "c.n1:call('CLUSTER', 'SETSLOT', '7', 'MIGRATING', c.n2:call('CLUSTER', 'MYID')) "
                  "wait '1s'",
          "finished",
@@ -276,6 +281,38 @@ static void the_end_card_gives_extent_and_results(void)
                                     cases[i].texts[k], __FILE__, "", CU_FALSE);
         bench_close(&bench);
     }
+}
+
+static void a_first_owner_keeps_its_colour_on_the_end_card(void)
+{
+    open_run(CLUSTER
+             "c.n5:failover() wait '2s' c.n1:call('CLUSTER', 'REPLICATE', c.n2:id()) wait '9s'");
+    work();
+    press(&bench, KEY_END);
+    frame(&bench);
+    const Diagram *still = live_still(app);
+    const DiagramObject *before = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "owners");
+    uint32_t count = 0;
+    CU_ASSERT_NOT_EQUAL(model_shard_of(&app->model, 0), 0);
+    for (uint32_t i = 0; before && i < before->count; i++)
+        count += still->list.items.items[before->first + i].fill == diagram_fill(still, 0);
+    CU_ASSERT_EQUAL(count, 1);
+    bench_close(&bench);
+}
+
+static void the_legend_and_the_caption_count_the_same_waiting_requests(void)
+{
+    char text[48];
+    open_run(crash);
+    work();
+    walkthrough_seek(app, 2950 * SIM_MS);
+    frame(&bench);
+    const char *effect = text_chars(&screen->caption.effect),
+               *end = strstr(effect, " requests are waiting"), *number = end;
+    while (number && number[-1] >= '0' && number[-1] <= '9') number--;
+    snprintf(text, sizeof(text), "\"%.*s waiting\"", (int)(end - number), number ? number : "");
+    CU_ASSERT(has_text(time_bar_draw_alone(screen, 1200), text));
+    bench_close(&bench);
 }
 
 static void the_strip_has_no_served_request_while_the_cluster_is_down(void)
@@ -663,6 +700,8 @@ void test_walkthrough_suite(void)
     CU_ADD_TEST(suite, a_turn_works_for_its_spare_time);
     CU_ADD_TEST(suite, a_long_start_is_loaded_past_its_peer_tables);
     CU_ADD_TEST(suite, the_end_card_gives_extent_and_results);
+    CU_ADD_TEST(suite, a_first_owner_keeps_its_colour_on_the_end_card);
+    CU_ADD_TEST(suite, the_legend_and_the_caption_count_the_same_waiting_requests);
     CU_ADD_TEST(suite, the_strip_has_no_served_request_while_the_cluster_is_down);
     CU_ADD_TEST(suite, the_names_of_the_strip_are_beside_it);
     CU_ADD_TEST(suite, the_present_chapter_of_a_crowded_bar_has_its_label);

@@ -3,8 +3,10 @@
 
 #include "sim/analysis/facts/availability.h"
 
-#define CARD_COUNT 3U
-#define WIDE_FRAME 1000.0F
+#define CARD_COUNT       3U
+#define WIDE_FRAME       1000.0F
+#define SUMMARY_HEIGHT   150.0F /* full height of a card's title, value and detail */
+#define CHART_HEIGHT_MIN 136.0F /* two rows of a chart, and its axis */
 
 typedef struct ResultCard {
     const char *title;
@@ -58,7 +60,7 @@ static void describe_delays(ResultCard *card, const MotionSource *source)
         PRINT(card->value, "not yet");
         PRINT(card->aside[0], "%s",
               count_text(requests_totals(metrics, ALL_CLIENTS, now).waiting).chars);
-        PRINT(card->aside[1], "still waiting");
+        PRINT(card->aside[1], "unanswered");
     } else if (all.counts[REQUESTS_DELAYED] > 0 && pause < WAITING_MIN) {
         PRINT(card->aside[0], "%s", count_text(all.counts[REQUESTS_DELAYED]).chars);
         PRINT(card->aside[1], "served late");
@@ -201,7 +203,9 @@ static void draw_card(Diagram *diagram, const WalkScreen *screen, const ResultCa
 {
     const Theme *colors = &diagram->colors;
     Rect room = is_wide ? rect_inset(rect, 24, 14) : rect_inset(rect, 12, 6);
-    float scale = fminf(room.h / 150, 1);
+    float scale = fminf(room.h / SUMMARY_HEIGHT, 1);
+    bool has_chart = is_wide && room.h >= 0.7F * SUMMARY_HEIGHT + CHART_HEIGHT_MIN;
+    if (has_chart) scale = fminf((room.h - CHART_HEIGHT_MIN) / SUMMARY_HEIGHT, 1);
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, card->title);
     draw_rect(&diagram->list, rect, 12, colors->panel, STROKE_NONE);
     Color color = card->is_harm ? colors->danger_text : colors->text;
@@ -218,7 +222,7 @@ static void draw_card(Diagram *diagram, const WalkScreen *screen, const ResultCa
                  card->value);
     draw_line_of(diagram, rect_take_top(&room, 32 * scale), (TextStyle){.size = 19}, card->detail);
     rect_take_top(&room, room.h > 250 ? 20 : 0);
-    if (is_wide && room.h > 190 && card->draw_details) card->draw_details(diagram, screen, room);
+    if (has_chart && card->draw_details) card->draw_details(diagram, screen, room);
 }
 
 void walk_end_draw(Diagram *diagram, const WalkScreen *screen, Rect frame)

@@ -19,10 +19,10 @@ static const TextStyle value_style = {
 static DetailRow row_of(Rect room, uint32_t index, uint32_t count)
 {
     float height = (room.h - AXIS_HEIGHT) / (float)count;
-    float top = room.y + (float)index * height;
-    return (DetailRow){{room.x, top + 29},
-                       {rect_right(room), top + 29},
-                       {room.x, top + HEADING_HEIGHT, room.w, height - HEADING_HEIGHT}};
+    float top = room.y + (float)index * height, heading = fminf(HEADING_HEIGHT, height * 0.55F);
+    return (DetailRow){{room.x, top + heading * 0.54F},
+                       {rect_right(room), top + heading * 0.54F},
+                       {room.x, top + heading, room.w, height - heading}};
 }
 
 static void draw_axis(Diagram *diagram, Rect room, const char *first, const char *last)
@@ -161,12 +161,21 @@ void end_draw_losses(Diagram *diagram, const WalkScreen *screen, Rect room)
 
 /* --- owners --- */
 
-static void draw_owner(Diagram *diagram, const Model *model, HostId owner, Color highlight,
-                       Rect rect)
+/* Returns the shard that a host has founded, although it may have joined another one since; else its present shard. */
+static uint16_t first_shard_of(const Model *model, HostId host)
+{
+    for (uint32_t i = 0; i < model->shards.count; i++)
+        if (figure_host_of(model, model->shards.items[i].founder) == host) return (uint16_t)i;
+    return model_shard_of(model, host);
+}
+
+static void draw_owner(Diagram *diagram, const Model *model, HostId owner, bool is_first,
+                       Color highlight, Rect rect)
 {
     bool is_new = highlight != COLOR_NONE;
     const Theme *colors = &diagram->colors;
-    Color fill = diagram_fill(diagram, model_shard_of(model, owner));
+    Color fill = diagram_fill(diagram, is_first ? first_shard_of(model, owner)
+                                                : model_shard_of(model, owner));
     if (is_new && diagram->palette.by_position) fill = highlight;
     TextStyle style = {.size = 18,
                        .weight = is_new ? WEIGHT_BOLD : WEIGHT_MEDIUM,
@@ -183,7 +192,7 @@ static void draw_owner(Diagram *diagram, const Model *model, HostId owner, Color
 /* Draws slot ranges with their `owners` in a bar. Given a `highlight` colour, it draws only the slots that have another
  * owner in `others` (the owners at another time); given COLOR_NONE, only the slots that have the same owner. */
 static void draw_ranges(Diagram *diagram, const Model *model, const HostId *owners,
-                        const HostId *others, Color highlight, Rect bar)
+                        const HostId *others, bool is_first, Color highlight, Rect bar)
 {
     float unit = bar.w / SLOT_COUNT;
     for (uint32_t first = 0, end = 0; first < SLOT_COUNT; first = end) {
@@ -193,7 +202,7 @@ static void draw_ranges(Diagram *diagram, const Model *model, const HostId *owne
             end++;
         if (is_new == (highlight != COLOR_NONE) && owners[first] < model->hosts.count)
             draw_owner(
-                diagram, model, owners[first], highlight,
+                diagram, model, owners[first], is_first, highlight,
                 (Rect){bar.x + (float)first * unit, bar.y, (float)(end - first) * unit, bar.h});
     }
 }
@@ -232,9 +241,9 @@ void end_draw_owners(Diagram *diagram, const WalkScreen *screen, Rect room)
         diagram_label(diagram, row.left, heading_style, i == 0 ? "before" : "after");
         name_owners(diagram, screen->lesson->source.model, owners[i], owners[1 - i], row);
         diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "owners");
-        draw_ranges(diagram, screen->lesson->source.model, owners[i], owners[1 - i], COLOR_NONE,
-                    row.body);
-        draw_ranges(diagram, screen->lesson->source.model, owners[i], owners[1 - i],
+        draw_ranges(diagram, screen->lesson->source.model, owners[i], owners[1 - i], i == 0,
+                    COLOR_NONE, row.body);
+        draw_ranges(diagram, screen->lesson->source.model, owners[i], owners[1 - i], i == 0,
                     diagram->colors.shard[i == 0 ? HUE_AFFECTED : HUE_NEW_OWNER], row.body);
     }
     draw_axis(diagram, room, "slot 0", "16383");

@@ -276,7 +276,8 @@ static void draw_requests(WalkScreen *screen, Rect rect)
     hit_add(&screen->lesson->hits, rect_inset(rect, -6, -3), WALK_SCRUB, 0);
 }
 
-/* Returns the totals of requests, including the waiting requests of real clients, which have no records yet. */
+/* Returns the totals of requests. `hanging` is the recorded count that the caption also gives as waiting, or that of
+ * real clients, whose waiting requests have no records yet. */
 static RequestTotals totals_of(const WalkScreen *screen)
 {
     const MotionSource *source = &screen->lesson->source;
@@ -288,7 +289,10 @@ static RequestTotals totals_of(const WalkScreen *screen)
         if (real_now(source->model, screen->ui, i, &now) && now.waits >= WAITING_MIN)
             real += now.waiting;
     }
-    if (real > totals.waiting) totals.waiting = totals.hanging = real;
+    totals.hanging = 0;
+    for (uint32_t i = 0; i < source->model->state.hosts.count; i++)
+        totals.hanging += source->model->state.hosts.items[i].observed.waiting;
+    if (real > totals.hanging) totals.hanging = real;
     return totals;
 }
 
@@ -302,11 +306,10 @@ static void draw_totals(WalkScreen *screen, Rect rect)
         RangeState state;
         bool is_harm;
     } rows[] = {{"served", totals.served, RANGE_SERVED, false},
-                {totals.waiting > 0 && totals.hanging == 0 ? "in flight" : "waiting",
-                 totals.waiting, RANGE_WAITING, totals.hanging > 0},
+                {"waiting", totals.hanging, RANGE_WAITING, totals.hanging > 0},
                 {"failed", totals.failed, RANGE_REFUSED, totals.failed > 0}};
     TextStyle style = {.size = TEXT_SIZE_DENSE, .color = page->colors.text3};
-    diagram_label(page, (Point){rect.x, rect.y + 8}, style, "Requests sent");
+    diagram_label(page, (Point){rect.x, rect.y + 8}, style, "All requests");
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         float y = rect.y + 31 + 22 * (float)i;
         style.weight = rows[i].is_harm ? WEIGHT_BOLD : WEIGHT_MEDIUM;
@@ -330,7 +333,7 @@ void time_bar_content(const WalkScreen *screen, Content *content)
     if (!has_requests(screen)) return;
     text_append(&content_add(content, CONTENT_ALTERNATIVE, trace_text(""))->text,
                 "Requests: %s served, %s waiting, %s failed.", count_text(totals.served).chars,
-                count_text(totals.waiting).chars, count_text(totals.failed).chars);
+                count_text(totals.hanging).chars, count_text(totals.failed).chars);
 }
 
 /* --- the bar --- */
