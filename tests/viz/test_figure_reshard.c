@@ -344,6 +344,31 @@ static void a_target_shows_the_keys_that_it_has_received(void)
     play_close(&play);
 }
 
+static void an_atomic_migration_shows_its_copy_and_its_slow_link(void)
+{
+    for (int has_link = 0; has_link < 2; has_link++) {
+        Play play;
+        char script[400], text[64];
+        snprintf(script, sizeof(script),
+                 VALKEY "local c = cluster { keys = 30000 } %s wait '1s' "
+                        "c:reshard { slots = 4000, from = c.n1, to = c.n2, atomic = true }",
+                 has_link ? "link(c.n1, c.n2, { bandwidth = '200KB' })" : "c.n2:slow(100)");
+        play_open(&play, script_run_whole(script, 1));
+        const AtomicEvent *event = play.migration->atomic.items,
+                          *last = event + play.migration->atomic.count - 1;
+        while (event < last &&
+               !(event->is_target && event->step == ATOMIC_COPIES && event->keys > 0))
+            event++;
+        draw(&play, FIGURE_CLUSTER, (Moment){event->seq, event->time}, FIGURE_AREA, THEME_DARK);
+        snprintf(text, sizeof(text), "%s of ", count_text(event->keys).chars);
+        CU_ASSERT(still_has_text(&play.still, text) && still_has_text(&play.still, "keys copied"));
+        CU_ASSERT_EQUAL(still_has_text(&play.still, "at most"), has_link);
+        draw(&play, FIGURE_CLUSTER, play.slides.result, FIGURE_AREA, THEME_DARK);
+        CU_ASSERT_FALSE(still_has_text(&play.still, "keys copied"));
+        play_close(&play);
+    }
+}
+
 static void a_drained_source_is_planned_to_keep_nothing(void)
 {
     Play play;
@@ -431,6 +456,7 @@ void test_figure_reshard_suite(void)
     CU_ADD_TEST(suite, moves_without_a_plan_are_drawn_and_can_be_clicked);
     CU_ADD_TEST(suite, concurrent_migrations_are_drawn_together);
     CU_ADD_TEST(suite, a_drained_source_is_planned_to_keep_nothing);
+    CU_ADD_TEST(suite, an_atomic_migration_shows_its_copy_and_its_slow_link);
     CU_ADD_TEST(suite, a_fault_brings_back_all_nodes);
     CU_ADD_TEST(suite, a_target_shows_the_keys_that_it_has_received);
     CU_ADD_TEST(suite, the_middle_slide_gives_shares_and_explains_its_colours);

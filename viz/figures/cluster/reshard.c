@@ -75,6 +75,10 @@ static void put_progress(const Reshard *self, Rect *row, float meter_width)
     TextStyle style = {.size = figure_is_narrow(self->input) ? TEXT_SIZE_DENSE : 20};
     if (self->has_plan) {
         keys = reshard_format("%u%%, %s", progress->moved * 100 / progress->planned, keys.chars);
+        if (progress->moved == 0 && self->copy.text.chars[0]) {
+            put_text(diagram, row, style, self->copy.text.chars);
+            return;
+        }
         float width =
             fminf(meter_width, row->w - diagram_text_width(diagram, style, keys.chars) - 18);
         reshard_meter(diagram, rect_inset(rect_take_left(row, width), 0, row->h / 2 - 7),
@@ -174,8 +178,19 @@ static void draw_all(Reshard *self)
     diagram->background = background;
 }
 
-/* Whether an unplanned fault is active. A fault from before the migration counts only if it cuts a link or stops a
- * primary with slots. */
+static bool uses_link(const SlotMigration *migration, const NetRuleState *rule)
+{
+    for (uint32_t i = 0; i < migration->plan.count; i++) {
+        HostId from = migration->plan.items[i].from, to = migration->plan.items[i].to;
+        if ((bitset_has(rule->from, from) && bitset_has(rule->to, to)) ||
+            (bitset_has(rule->from, to) && bitset_has(rule->to, from)))
+            return true;
+    }
+    return false;
+}
+
+/* Whether an unplanned fault is active. A fault from before the migration counts only if it cuts a link, degrades one
+ * that the migration uses, or stops a primary with slots. */
 static bool has_fault(const FigureInput *input, const SlotMigration *migration)
 {
     const FaultList *faults = &input->index->facts->faults;
@@ -183,6 +198,7 @@ static bool has_fault(const FigureInput *input, const SlotMigration *migration)
         const Fault *fault = &faults->all.items[i];
         if (fault->planned || !fault_is_active(fault, input->model->state.seq)) continue;
         if (fault->seq > migration->begin.seq || fault_is_cut(fault)) return true;
+        if (fault->rule && uses_link(migration, fault->rule)) return true;
         if (figure_is_voter(input->model, fault->host) &&
             !state_runs_node(&input->model->state.hosts.items[fault->host]))
             return true;

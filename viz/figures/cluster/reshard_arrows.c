@@ -180,6 +180,10 @@ static void draw_arrow(const Reshard *self, const Flow *flow, Rect room)
     if (sum->moved == 0 || sum->moved < sum->planned)
         draw_shape(&diagram->list, flow, room, 1, color_alpha(hue, 0.12F),
                    stroke_dashed(hue, 1.5F, 5, 4));
+    if (sum->moved == 0 && sum->from == self->copy.source && sum->to == self->copy.target &&
+        self->copy.part > 0)
+        draw_shape(&diagram->list, flow, room, self->copy.part, color_alpha(hue, 0.5F),
+                   STROKE_NONE);
     if (sum->moved > 0)
         draw_shape(&diagram->list, flow, room, (float)sum->moved / (float)slots_of(sum),
                    is_active(flow) ? hue : color_alpha(hue, 0.75F), STROKE_NONE);

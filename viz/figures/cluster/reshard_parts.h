@@ -33,12 +33,21 @@ typedef struct ReshardRow {
     float pitch; /* x distance of grouped nodes if they are named and in one line; else 0 */
 } ReshardRow;
 
+/* The keys that a running atomic migration has copied to its target, which does not own their slots yet. */
+typedef struct ReshardCopy {
+    HostId source, target; /* HOST_NONE if no copy is running */
+    SlotsId slots;
+    float part;
+    FigureText text; /* "1,200 of 7,318 keys copied", or "" */
+} ReshardCopy;
+
 typedef struct Reshard {
     Diagram *diagram;
     const FigureInput *input;
     const SlotMigration *first, *last; /* all migrations in this range are shown as one */
     MigrationProgress progress; /* the sum of the shown migrations; a pair of nodes may repeat */
     bool has_plan;
+    ReshardCopy copy;
     HostId owners[BAR_COUNT][SLOT_COUNT];
     uint16_t shares[BAR_COUNT][HOSTS_MAX]; /* each host's slot count: before, now and as planned */
     uint64_t moving[BITSET_WORDS(SLOT_COUNT)];
@@ -49,6 +58,7 @@ typedef struct Reshard {
 /* Reads slot owners, sources and targets, and sets the palette. `diagram`, `input`, `first` and `last` must be set. */
 void reshard_read(Reshard *self);
 void reshard_order(Reshard *self); /* sorts sources and targets; their column counts must be set */
+ReshardCopy reshard_copy(const Model *model, const SlotMigration *migration);
 void reshard_add(PairProgress *sum, const PairProgress *pair);
 NodeLook reshard_look(const Reshard *self, HostId host);
 /* Has this source lost its last slot, and become a replica? */

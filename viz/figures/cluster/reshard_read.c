@@ -13,6 +13,20 @@ void reshard_add(PairProgress *sum, const PairProgress *pair)
     sum->is_active = sum->is_active || pair->is_active;
 }
 
+ReshardCopy reshard_copy(const Model *model, const SlotMigration *migration)
+{
+    AtomicModel move = model_atomic_move(model, migration, SLOT_COUNT);
+    if (!move.is_there || move.keys == 0 || move.taken != SIM_TIME_NEVER ||
+        move.released != SIM_TIME_NEVER ||
+        migration_status(migration, (Moment){model->state.seq, model->time}) != MIGRATION_RUNNING)
+        return (ReshardCopy){HOST_NONE, .target = HOST_NONE};
+    uint32_t keys =
+        move.came > move.keys ? move.came : move.keys; /* clients add keys during the copy */
+    return (ReshardCopy){move.source, move.target, move.set, (float)move.came / (float)keys,
+                         reshard_format("%s of %s copied", count_text(move.came).chars,
+                                        reshard_count(keys, "key").chars)};
+}
+
 static void add_host(ReshardRow *row, HostId host, const PairProgress *pair)
 {
     uint32_t at = row->host_count;
@@ -181,6 +195,7 @@ void reshard_order(Reshard *self)
 
 void reshard_read(Reshard *self)
 {
+    self->copy = reshard_copy(self->input->model, self->last);
     read_progress(self);
     read_owners(self);
     read_shares(self);

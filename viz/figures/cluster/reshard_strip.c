@@ -47,7 +47,7 @@ static FigureText name_of(const Model *model, uint32_t count, HostId first)
 }
 
 static void draw_sentence(Diagram *diagram, const FigureInput *input,
-                          const MigrationProgress *progress, Rect row)
+                          const MigrationProgress *progress, const ReshardCopy *copy, Rect row)
 {
     static const char *const states[] = {[MIGRATION_RUNNING] = "",
                                          [MIGRATION_FINISHED] = " finished",
@@ -60,12 +60,16 @@ static void draw_sentence(Diagram *diagram, const FigureInput *input,
         reshard_count(progress->planned > 0 ? progress->planned : progress->moved, "slot");
     if (progress->planned > 0)
         slots = reshard_format("%s of %s", count_text(progress->moved).chars, slots.chars);
-    FigureText forms[][2] = {
-        {reshard_format("Migration from %s%s:", way.chars, state),
-         reshard_format("%s and %s moved", slots.chars,
-                        reshard_count(progress->keys, "key").chars)},
-        {reshard_format("%s%s:", way.chars, state), reshard_format("%s moved", slots.chars)},
-        {reshard_format("Migration%s:", state), slots}};
+    FigureText full = reshard_format("%s and %s moved", slots.chars,
+                                     reshard_count(progress->keys, "key").chars),
+               brief = reshard_format("%s moved", slots.chars);
+    if (copy->text.chars[0]) {
+        full = reshard_format("%s, %s", copy->text.chars, brief.chars);
+        brief = copy->text;
+    }
+    FigureText forms[][2] = {{reshard_format("Migration from %s%s:", way.chars, state), full},
+                             {reshard_format("%s%s:", way.chars, state), brief},
+                             {reshard_format("Migration%s:", state), slots}};
     TextStyle plain = {.size = figure_is_narrow(input) ? TEXT_SIZE_DENSE : 20}, bold = plain;
     bold.weight = WEIGHT_BOLD;
     for (size_t i = 0; i < ARRAY_LENGTH(forms); i++) {
@@ -103,14 +107,22 @@ static Rect draw_range(Diagram *diagram, const FigureInput *input, Rect row, Pla
 
 /* Draws planned and moved slots above their places in the slot bar, and returns the right edge of all that it drew. */
 static float draw_ranges(Diagram *diagram, const FigureInput *input, const SlotMigration *migration,
-                         Rect row)
+                         const ReshardCopy *copy, Rect row)
 {
     const MovedSlot *moves = migration->moves.items;
     uint32_t count = array_until(&migration->moves, input->model->state.seq);
     float right = row.x;
-    for (uint32_t i = 0; i < migration->plan.count; i++)
-        right = fmaxf(right,
-                      rect_right(draw_range(diagram, input, row, migration->plan.items[i], false)));
+    for (uint32_t i = 0; i < migration->plan.count; i++) {
+        PlannedRange range = migration->plan.items[i];
+        Rect rect = draw_range(diagram, input, row, range, false);
+        right = fmaxf(right, rect_right(rect));
+        if (copy->part > 0 && bitpool_has(input->model->state.slots, copy->slots, range.first))
+            draw_rect(
+                &diagram->list, rect_take_left(&rect, rect.w * copy->part), 0,
+                color_alpha(diagram_stroke(diagram, figure_node_look(input->model, range.to).shard),
+                            0.5F),
+                STROKE_NONE);
+    }
     for (uint32_t i = 0; i < count;) {
         PlannedRange range = {moves[i].slot, moves[i].slot, moves[i].from, moves[i].to};
         for (i++; i < count && moves[i].to == range.to; i++) {
@@ -170,10 +182,11 @@ Rect reshard_strip_draw(Diagram *diagram, const FigureInput *input, Rect room, f
     Rect line = rect_take_top(&room, LINE_HEIGHT),
          row = rect_inset(rect_take_top(&room, STRIP_HEIGHT), 0, 1);
     if (!figure_is_narrow(input)) rect_take_right(&line, 190);
-    draw_sentence(diagram, input, &progress, line);
+    ReshardCopy copy = reshard_copy(model, migration);
+    draw_sentence(diagram, input, &progress, &copy, line);
     float right = row.x;
     if (bar_height > 0) {
-        right = draw_ranges(diagram, input, migration, row);
+        right = draw_ranges(diagram, input, migration, &copy, row);
     } else if (progress.planned > 0) {
         right += row.w / 3;
         reshard_meter(diagram, (Rect){row.x, row.y + 5, row.w / 3, 14}, progress.moved,
