@@ -42,6 +42,7 @@ static void sample(LabelCheck *self)
             past->most_keys = truth->details[host].keys;
         NodeId node = sim_host_node(truth->sim, host);
         if (node == NODE_NONE) continue;
+        if (past->first_node == 0) past->first_node = (NodeId)(node + 1);
         for (uint32_t other = 0; other < sim_host_count(truth->sim) && past->known_as != node + 1;
              other++)
             if (other != i && sim_belief(truth->sim, (HostId)other, node, &own))

@@ -1,5 +1,5 @@
 /* labels.h -- A Label is one text of the cluster figure with the nodes that it is about. labels.c finds the labels of a
- * still, and label_predicates.c compares each with the simulator. */
+ * still, and label_patterns.c finds the predicate that compares each with the simulator. */
 #ifndef BEATS_LABELS_H
 #define BEATS_LABELS_H
 
@@ -15,6 +15,7 @@ typedef struct HostPast {
     bool was_down;      /* it has been without a process after its first start */
     bool is_down;
     bool has_crashed;      /* its last process has exited while the host had power */
+    NodeId first_node;     /* 1 + its first node */
     NodeId known_as;       /* 1 + the last of its nodes that another host has known */
     SimTime refuses_until; /* a label has said that it refuses requests until this time */
 } HostPast;

@@ -180,6 +180,14 @@ static void later_stages_of_a_fault_have_their_words(void)
          "5 nodes; 1 removed"},
         {CLUSTER("primaries = 12") "c.n1:kill()", "all refuse"},
         {SIX "isolate { c.n1, shop }", "only here"},
+        {SIX "c.n4:restart { wipe = true }", "a new ID"},
+        {SIX "c.n4:restart { wipe = true }", "no slots"},
+        {SIX "wait '5s' c.n4:restart { delete_data = true } wait '2s'", "not in sync"},
+        {CLUSTER(
+             "primaries = 3, replicas = 1, keys = 30000") "link(c.n2, nil, { bandwidth = '20KB' }) "
+                                                          "c:replicas_of(c.n2)[1]:restart { "
+                                                          "delete_data = true } wait '8s'",
+         "synchronizing"},
         {SIX "isolate(c.n5) wait '5s' c.n5:failover { takeover = true }", "claims the slots of n1"},
         {CLUSTER("primaries = 3, replicas = 2") SHOP "isolate { c.n1, c.n5, shop }",
          "writes at risk"},
@@ -271,6 +279,66 @@ static void notes_leave_each_primary_below_its_slots(void)
         Rect node = node_rect(still, bench.app.model.state.hosts.items[host].name);
         CU_ASSERT(node.x >= range.x && rect_right(node) <= rect_right(range));
     }
+    bench_close(&bench);
+}
+
+#define THREE_SIDES                                                                                \
+    CLUSTER("primaries = 9, replicas = 1")                                                         \
+    SHOP "isolate { c.n1, c.n2, c:client { name = 'jobs', rate = 50 } } isolate { c.n5, c.n15 } "
+
+static void three_sides_keep_their_order_their_columns_and_the_legend(void)
+{
+    Bench bench;
+    bench_open(&bench, THREE_SIDES "wait '9s'");
+    for (SimTime time = SIM_SEC; time <= 9 * SIM_SEC; time += SIM_SEC) {
+        still_at(&bench, FIGURE_CLUSTER, time);
+        const Diagram *still = draw(&bench, "show\tservice\n");
+        CU_ASSERT(node_rect(still, "n3").y < node_rect(still, "n1").y &&
+                  node_rect(still, "n1").y < node_rect(still, "n5").y);
+        CU_ASSERT(diagram_find(still, OBJECT_SHAPE, HOST_NONE, "key") &&
+                  still_has_text(still, "waits for n5"));
+        for (HostId host = 2; host < 9; host++) {
+            Rect range = diagram_find(still, OBJECT_RANGE, host, "slots")->bounds;
+            Rect node = node_rect(still, bench.app.model.state.hosts.items[host].name);
+            CU_ASSERT(node.x >= range.x && rect_right(node) <= rect_right(range));
+        }
+    }
+    bench_close(&bench);
+}
+
+static void a_frozen_primary_does_not_reorder_the_sides(void)
+{
+    Bench bench;
+    const Diagram *still = open_at(
+        &bench, CLUSTER("primaries = 4, replicas = 1") SHOP "isolate { c.n3, c.n4 } c.n1:freeze()",
+        SIM_SEC);
+    CU_ASSERT(node_rect(still, "n1").y < node_rect(still, "n3").y);
+    bench_close(&bench);
+}
+
+static void the_legend_shares_a_line_with_the_faults(void)
+{
+    Bench bench;
+    const Diagram *still = open_at(&bench, THREE_SIDES "c.n3:freeze()", SIM_SEC);
+    const DiagramObject *key = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "key"),
+                        *fault = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "fault");
+    CU_ASSERT(key && fault && key->bounds.x > rect_right(fault->bounds));
+    bench_close(&bench);
+}
+
+static void two_winners_compare_their_epochs(void)
+{
+    Bench bench;
+    const Diagram *still = open_at(
+        &bench,
+        CLUSTER(
+            "primaries = 3, replicas = 2") "isolate(c.n6) c.n2:call 'CLUSTER BUMPEPOCH' wait '1s' "
+                                           "c.n1:kill() wait '7s' c.n6:failover { takeover = true "
+                                           "} wait '2s'",
+        9 * SIM_SEC);
+    CU_ASSERT(still_has_text(still, "epoch 11 beats 10"));
+    CU_ASSERT(still_has_text(still, "epoch 10 loses to 11"));
+    CU_ASSERT_FALSE(still_has_text(still, "primary replaced"));
     bench_close(&bench);
 }
 
@@ -395,6 +463,10 @@ void test_figure_bands_suite(void)
     CU_ADD_TEST(suite, the_header_counts_restarted_and_removed_nodes);
     CU_ADD_TEST(suite, a_single_version_is_not_shown);
     CU_ADD_TEST(suite, notes_leave_each_primary_below_its_slots);
+    CU_ADD_TEST(suite, three_sides_keep_their_order_their_columns_and_the_legend);
+    CU_ADD_TEST(suite, a_frozen_primary_does_not_reorder_the_sides);
+    CU_ADD_TEST(suite, the_legend_shares_a_line_with_the_faults);
+    CU_ADD_TEST(suite, two_winners_compare_their_epochs);
     CU_ADD_TEST(suite, a_handover_has_an_arrow_past_another_zone);
     CU_ADD_TEST(suite, a_loss_stays_with_the_last_holder);
     CU_ADD_TEST(suite, a_closed_client_port_stops_replication);

@@ -5,7 +5,8 @@
 
 #include <math.h>
 
-#define LABELLED_BAR 22.0F /* least height of a slot bar that has labels */
+#define LABELLED_BAR 22.0F  /* least height of a slot bar that has labels */
+#define BRIEF_RANGE  160.0F /* a narrower range has shorter labels */
 #define LINE_HEIGHT  11.0F
 #define DASH         "\xE2\x80\x93"
 
@@ -145,7 +146,12 @@ static void find_labels(const Bands *self, const Segment *segment, FigureText la
     } else if (range.state != SERVICE_SERVED) {
         labels[1] = bands_text("%s %s", phrases[range.state], name);
         if (range.result == RESULT_REFUSED) labels[1] = bands_text("%s is down", name);
-        if (!is_main(self, segment) && range.host == self->holder[range.first])
+        else if (range.state >= SERVICE_WAITING && segment->rect.w < BRIEF_RANGE)
+            labels[1] = range.state == SERVICE_WAITING ? bands_text("waits for %s", name)
+                                                       : bands_text("%s refuses", name);
+        /* The header explains each hatching, so the owner's name says more than the state. */
+        if (range.host == self->holder[range.first] &&
+            (!is_main(self, segment) || range.state >= SERVICE_WAITING))
             labels[2] = bands_text("%s", name);
         if (self->detail == DETAIL_FULL)
             labels[0] = bands_text("%s: %s", numbers.chars, labels[1].chars);
@@ -195,7 +201,7 @@ static void draw_label(const Bands *self, const Segment *segment, TextStyle styl
     float texture = is_main(self, segment) ? 26 : 16;
     if (rect.h < LABELLED_BAR || rect.w < 30) return;
     find_labels(self, segment, labels);
-    style.size = self->is_narrow || self->column_count > 10   ? TEXT_SIZE_DENSE
+    style.size = self->is_narrow || self->column_count > 8    ? TEXT_SIZE_DENSE
                  : self->detail == DETAIL_FULL && rect.h > 30 ? 20
                                                               : 18;
     style.weight = WEIGHT_SEMIBOLD;

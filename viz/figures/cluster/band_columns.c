@@ -117,11 +117,30 @@ static float offset_near_slots(const Bands *self, const float *packed, uint32_t 
     return (most + least) / 2 + ((float)column + 0.5F) * kept / count;
 }
 
+/* In a partition, the funnels are too flat to follow. A column with notes therefore moves left only within its equal
+ * share of the width, and stays below its slots. Returns false if a column is wider than that share. */
+static bool place_below_slots(Bands *self, const Attempt *attempt)
+{
+    float equal = (self->right - self->left) / (float)self->column_count;
+    for (uint32_t i = 0; i < self->column_count; i++) {
+        float spare = equal;
+        for (uint32_t lane = 0; lane < LANES; lane++)
+            spare = fminf(spare, equal - attempt->cells[i][lane]);
+        if (spare < 0) return false;
+        self->columns[i].width = equal;
+        self->columns[i].x = self->left + ((float)i + 0.5F) * equal -
+                             fminf(fmaxf(note_room(self, attempt, i) - spare, 0), spare / 2);
+    }
+    return true;
+}
+
 /* Gives all columns the same width if that fits. Otherwise packs them tightly, and shares out the remaining width. */
 static bool place_columns(Bands *self, const Attempt *attempt)
 {
     float edges[LANES] = {0}, x = 0, end = 0, widest = 0, count = (float)self->column_count;
     float packed[BAND_COLUMNS_MAX] = {0};
+    if (self->band_count > 1 && self->detail != DETAIL_MIXED && attempt->notes != NOTES_NONE)
+        return place_below_slots(self, attempt);
     for (uint32_t i = 0; i < self->column_count; i++) {
         const float *cells = attempt->cells[i];
         x += i > 0 ? attempt->mark + NODE_GAP : 0;

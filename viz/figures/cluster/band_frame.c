@@ -60,7 +60,8 @@ static float bar_height(const Bands *self, const Band *band)
         return 0;
     if (self->crowding == CROWDING_MOST) return 10;
     if (!band_has_client(band) && (has_clients || band != self->bands)) return 14;
-    return self->crowding == CROWDING_SOME ? 24 : self->band_count > 1 ? 30.0F : 38.0F;
+    if (self->crowding == CROWDING_SOME || self->band_count == BANDS_MAX) return 24;
+    return self->band_count > 1 ? 30.0F : 38.0F;
 }
 
 /* Places the header and the slot bars above the nodes of one partition side, and returns their height. */
@@ -73,7 +74,8 @@ static float place_head(const Bands *self, Band *band, float top)
     bool is_least = self->crowding == CROWDING_MOST, is_gathered = bands_is_gathered(self);
     uint32_t bars = band->vantages.count < VANTAGES_MAX ? band->vantages.count : VANTAGES_MAX;
     float header = self->band_count > 1 || self->is_narrow ? 42 : 54;
-    if (!is_roomy) header = is_least && !band_has_client(band) ? 30 : 36;
+    if (!is_roomy || self->band_count == BANDS_MAX)
+        header = is_least && !band_has_client(band) ? 30 : 36;
     band->header = rect_take_top(&room, band->is_folded ? BAND_FOLDED : header);
     band->second_line =
         rect_take_top(&room, self->is_narrow && band_has_client(band) && !is_least ? 36 : 0);
@@ -109,9 +111,13 @@ bool bands_place(Bands *self)
         needs += band->body_need;
         weights += band->weight;
     }
-    /* Reserve a row for the legend only in a partition; otherwise it uses the room left below the nodes. */
-    bool has_key = self->band_count > 1 && self->detail != DETAIL_GROUPED && !self->is_overview &&
-                   !self->is_narrow && spare >= BAND_KEY_HEIGHT;
+    /* Reserve a row for the legend only in a partition; otherwise it uses the room left below the nodes. Until the
+     * headers have to shrink, the nodes of three sides shrink for it. */
+    bool has_key =
+        self->band_count > 1 && self->detail != DETAIL_GROUPED && !self->is_overview &&
+        !self->is_narrow &&
+        (spare >= BAND_KEY_HEIGHT || (self->band_count == BANDS_MAX &&
+                                      self->crowding == CROWDING_NONE && self->list_height <= 0));
     self->key =
         rect_inset(rect_take_bottom(&room, has_key ? BAND_KEY_HEIGHT : 0), margin_of(self), 0);
     spare -= self->key.h;

@@ -24,6 +24,16 @@ static bool has_room(const Bands *self, Rect line)
     return !bands_is_taken(self, line);
 }
 
+/* Sets *line to the room beside the last line of the list of faults. Returns false if there is none. */
+static bool find_room_in_list(const Bands *self, Rect *line)
+{
+    if (self->list_height <= 0 || self->is_narrow || self->detail == DETAIL_GROUPED) return false;
+    Rect last = self->faults.items[self->faults.count - 1].rect;
+    *line = (Rect){self->frame.x, rect_bottom(self->frame) - last.h, self->frame.w, last.h};
+    rect_take_left(line, rect_right(last) + 16);
+    return last.w > 0;
+}
+
 /* Draws the words of a legend entry, and sets *symbol to the centre for its symbol. Returns false if `line` is full. */
 static bool add_entry(Diagram *diagram, Rect *line, const char *text, Point *symbol)
 {
@@ -72,7 +82,7 @@ void bands_draw_key(const Bands *self)
     bool has_gaps = false;
     Point at;
     if (self->key.h > 0) line = self->key;
-    else if (!has_room(self, line)) return;
+    else if (!has_room(self, line) && !find_room_in_list(self, &line)) return;
     for (uint32_t i = 0; i < self->places.count; i++) {
         const NodePlace *place = &self->places.items[i];
         if (place->is_named && !place->member->look.hides_badge)

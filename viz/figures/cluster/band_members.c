@@ -168,6 +168,8 @@ static void read_faults(Bands *self)
         /* In a rolling restart, count a node as restarted as soon as it stops, not once the cluster has recovered. */
         member->is_rolled |=
             fault->planned == PLANNED_RESTART && procedure->seq > 0 && fault->seq > procedure->seq;
+        member->has_new_id |= fault->is_final && !fault_is_active(fault, seq) &&
+                              member->look.role == NODE_WITHOUT_SLOTS && !member->look.is_down;
         if (fault_is_active(fault, seq)) {
             if (!member->fault || member->fault->kind != FAULT_EXIT) member->fault = fault;
         } else if (fault->to >= self->input->begin.time) {
@@ -196,7 +198,7 @@ void bands_find_members(Bands *self)
     for (uint32_t i = 0; i < self->model->hosts.count; i++) {
         if (!bitset_has(self->hosts, i) || figure_is_client(self->input, (HostId)i)) continue;
         Member member = {figure_node_look(self->model, (HostId)i), .predecessor = HOST_NONE,
-                         .voted_for = HOST_NONE};
+                         .voted_for = HOST_NONE, .contender = HOST_NONE};
         array_push(NULL, &self->members, member);
         self->has_bar |= state_in_cluster(bands_process(self, &member));
         self->is_shown_cluster |= self->model->hosts.items[i].cluster == self->model->cluster;
@@ -212,6 +214,26 @@ void bands_find_members(Bands *self)
 
 /* --- what is affected --- */
 
+/* Finds a replica that was promoted before `last` in place of the same primary. The two stay paired from the beat of
+ * `last` to the one in which the loser becomes a replica. */
+static void find_contender(Bands *self, const Promotion *first, const Promotion *last)
+{
+    Member *member = bands_member(self, last->host);
+    for (const Promotion *at = last; member && at > first && at[-1].host != last->replaced; at--) {
+        Member *other = bands_member(self, at[-1].host);
+        if (at[-1].replaced != last->replaced || !other || other->shard != member->shard ||
+            other == member)
+            continue;
+        if (member->look.is_down || other->look.is_down) return;
+        if (last->time < self->input->begin.time && !other->is_replaced && !member->is_replaced &&
+            !other->is_demoted && !member->is_demoted)
+            return;
+        member->contender = other->look.host;
+        other->contender = member->look.host;
+        return;
+    }
+}
+
 static void read_promotions(Bands *self, const Failovers *failovers)
 {
     uint32_t count = array_until(&failovers->promotions, self->model->state.seq);
@@ -219,6 +241,7 @@ static void read_promotions(Bands *self, const Failovers *failovers)
         const Promotion *promotion = &failovers->promotions.items[i];
         Member *member = bands_member(self, promotion->host);
         const Member *old = bands_member(self, promotion->replaced);
+        if (old) find_contender(self, failovers->promotions.items, promotion);
         if (!member || !old || member->is_replaced || member->look.role != NODE_OWNS_SLOTS)
             continue;
         bool matters =
@@ -445,6 +468,12 @@ void bands_find_affected(Bands *self)
             self->shards.items[member->shard].slots == 0 && self->owning_shards > 0;
         judge_member(self, member);
         self->affected += member->is_affected;
+        BandSide *side = &self->sides.items[member->side];
+        if (member->look.role != NODE_OWNS_SLOTS || !member->is_replaced || member->is_rival ||
+            !state_runs_node(bands_process(self, member)))
+            continue;
+        if (bands_has_lost_contest(self, member)) side->has_contest_loser = true;
+        else side->replaced++;
     }
     choose_flags(self);
     for (uint32_t i = 0; i < self->shards.count; i++) {
@@ -479,7 +508,8 @@ const char *bands_spare_word(const Bands *self)
         const HostState *process = bands_process(self, member);
         are_servers &= !state_in_cluster(process);
         are_removed &= member->is_removed;
-        are_new &= !member->look.is_down && !member->is_restarted && process->since > 0 &&
+        are_new &= !member->look.is_down && !member->is_restarted && !member->has_new_id &&
+                   process->since > 0 &&
                    model_shard_of(self->model, member->look.host) == SHARD_NONE;
     }
     return are_servers   ? "standalone"

@@ -117,8 +117,11 @@ static void draw_dividers(const Bands *self)
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "dividers");
     for (const Band *band = self->bands; band < self->bands + self->band_count; band++) {
         for (uint32_t i = 1; i < self->column_count && band->side_count == 1; i++) {
-            Rect line = {roundf((self->columns[i - 1].x + self->columns[i].x) / 2), band->body.y, 1,
-                         band->body.h - 4};
+            float left = self->columns[i - 1].x, right = self->columns[i].x,
+                  x = self->left + (float)i * self->columns[i].width;
+            if (x < left + BAND_NODE_LEAST / 2 || x > right - BAND_NODE_LEAST / 2)
+                x = (left + right) / 2;
+            Rect line = {roundf(x), band->body.y, 1, band->body.h - 4};
             draw_rect(&diagram->list, line, 0, color_alpha(diagram->colors.text, 0.2F),
                       STROKE_NONE);
         }

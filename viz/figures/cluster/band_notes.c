@@ -180,9 +180,7 @@ static Remark election_remark(const Bands *self, const Member *member)
         return (Remark){bands_text("asks for votes in %.1f s", seconds),
                         .brief = bands_text("asks in %.1f s", seconds)};
     case REASON_AWAITING_VOTES:
-        return (Remark){
-            bands_text("has %u of %u votes needed", process->votes, sides_quorum(process->size)),
-            .brief = {"candidate"}};
+        return (Remark){bands_candidate_text(self, member), .brief = {"candidate"}};
     case REASON_ELECTION_LOST:
     case REASON_ELECTION_MISSED:
         return (Remark){bands_text("next election in %.1f s", seconds),
@@ -225,7 +223,19 @@ static void add_harm(const Bands *self, const Member *member, Remarks *remarks)
     else if (at_risk > 0 && member != self->handover.from)
         add(remarks, (Remark){bands_text("%s write%s at risk", risked.chars, plural_s(at_risk)),
                               bands_text("%s at risk", risked.chars), .is_harm = true});
-    if (member->slow_link) add(remarks, link_remark(member->slow_link));
+}
+
+/* Compares the epochs of two replicas that were both promoted in place of the same primary. */
+static Remark contest_remark(const Bands *self, const Member *member)
+{
+    if (member->contender == HOST_NONE) return (Remark){0};
+    uint64_t own = state_own_entry(&self->model->state, member->look.host)->epoch,
+             other = state_own_entry(&self->model->state, member->contender)->epoch;
+    CountText left = count_text(own), right = count_text(other);
+    if (own == other) return (Remark){0};
+    return (Remark){
+        bands_text("epoch %s %s %s", left.chars, own > other ? "beats" : "loses to", right.chars),
+        .brief = bands_text("epoch %s %c %s", left.chars, own > other ? '>' : '<', right.chars)};
 }
 
 static void add_details(const Bands *self, const Member *member, Remarks *remarks)
@@ -245,13 +255,14 @@ static void add_details(const Bands *self, const Member *member, Remarks *remark
                                          name_of(self, figure_host_of(model, open->peer))),
                               brief, .is_minor = true});
     }
+    bool is_replaced = member->is_replaced && !bands_has_lost_contest(self, member);
     if (member->is_rival)
         add(remarks,
             (Remark){bands_text("claims the slots of %s", primary->look.name), .is_minor = true});
-    else if (member->is_replaced && primary->predecessor != HOST_NONE &&
+    else if (is_replaced && primary->predecessor != HOST_NONE &&
              primary->predecessor != member->look.host)
         add(remarks, (Remark){{"replaced earlier"}, {"replaced"}, .is_minor = true});
-    else if (member->is_replaced)
+    else if (is_replaced)
         add(remarks, (Remark){bands_text("replaced by %s", primary->look.name),
                               {"replaced"},
                               .is_minor = true});
@@ -271,14 +282,16 @@ static void add_details(const Bands *self, const Member *member, Remarks *remark
                               .is_minor = true});
     if (self->detail == DETAIL_GROUPED && member->side == 0 && primary->side > 0)
         add(remarks, (Remark){{"its primary is cut off"}, {"primary cut off"}, .is_minor = true});
-    if (process->repl == REPL_SYNC)
-        add(remarks, (Remark){{"copies the data"}, {"syncs"}, .is_minor = true});
 }
 
 static Remarks remarks_of(const Bands *self, const Member *member)
 {
     Remarks remarks = {0};
+    if (member->predecessor == HOST_NONE) add(&remarks, contest_remark(self, member));
     add_harm(self, member, &remarks);
+    if (bands_process(self, member)->repl == REPL_SYNC && !member->is_silent)
+        add(&remarks, (Remark){{"synchronizing"}, .brief = {"syncing"}});
+    if (member->slow_link) add(&remarks, link_remark(member->slow_link));
     if (is_detailed(self, member)) add(&remarks, (Remark){.text = bands_cause_text(self, member)});
     if (is_detailed(self, member) || self->affected_shards <= BAND_FEATURED)
         add(&remarks, election_remark(self, member));
@@ -291,6 +304,7 @@ static Remarks remarks_of(const Bands *self, const Member *member)
     if (member->predecessor != HOST_NONE)
         add(&remarks,
             (Remark){.text = bands_text("replaced %s", name_of(self, member->predecessor))});
+    if (member->predecessor != HOST_NONE) add(&remarks, contest_remark(self, member));
     if (member->predecessor != HOST_NONE && member->skipped_election)
         add(&remarks, (Remark){{"without a vote"}, .brief = {"no vote"}});
     const BandShard *shard = &self->shards.items[member->shard];
@@ -305,10 +319,15 @@ static Remarks remarks_of(const Bands *self, const Member *member)
     if (has_room_for_all(self))
         add(&remarks, (Remark){bands_version(self, member), .is_minor = !member->is_rolled});
     if (shard->phase == SHARD_RESTARTED && !member->flag) return remarks;
-    if (member->is_restarted && !member->look.is_down)
+    if (member->has_new_id)
+        add(&remarks, (Remark){{"restarted with a new ID"}, .brief = {"new ID"}});
+    else if (member->is_restarted && !member->look.is_down)
         add(&remarks, (Remark){.text = {"restarted"}});
     if (is_detailed(self, member) || remarks.count > 0 || member->shows_flag || member->is_demoted)
         add_details(self, member, &remarks);
+    if (bands_process(self, member)->repl == REPL_CONNECTING && !member->is_silent &&
+        !shard->members->is_silent && member->side == shard->members->side)
+        add(&remarks, (Remark){{"not in sync"}, .is_minor = true});
     return remarks;
 }
 
@@ -342,6 +361,18 @@ static bool is_below_others(const Bands *self, const NodePlace *place, Rect rect
     return false;
 }
 
+/* Whether a note at `rect`, left of its node, would take the room that the node further left needs for a warning. */
+static bool displaces_warning(const Bands *self, const NodePlace *place, Rect rect)
+{
+    Rect left = {rect.x - NOTED_COLUMN / 2, rect.y, NOTED_COLUMN / 2, rect.h};
+    for (const NodePlace *other = self->places.items;
+         other < self->places.items + self->places.count; other++)
+        if (other->column != place->column && other->is_named && !other->is_gap &&
+            rect_meets(other->rect, left) && remarks_of(self, other->member).items[0].is_harm)
+            return true;
+    return false;
+}
+
 /* Finds free room for a text of the size of *rect: right of the node, else below it, else left of it. */
 static bool find_room(const Bands *self, const NodePlace *place, Rect *rect, TextAlign *align)
 {
@@ -362,6 +393,7 @@ static bool find_room(const Bands *self, const NodePlace *place, Rect *rect, Tex
     for (*align = ALIGN_LEFT; *align <= ALIGN_RIGHT; ++*align) {
         *rect = rooms[*align];
         if (*align == ALIGN_CENTER && is_below_others(self, place, *rect)) continue;
+        if (*align == ALIGN_RIGHT && displaces_warning(self, place, *rect)) continue;
         if (is_free(self, place, *rect)) return true;
     }
     return false;

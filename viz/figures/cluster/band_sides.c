@@ -21,34 +21,44 @@ static bool observes_better(const Bands *self, HostId host, HostId than)
 
 static void count_member(const Bands *self, BandSide *side, const Member *member)
 {
+    const BandShard *shard = &self->shards.items[member->shard];
     side->nodes++;
+    side->shards += member == shard->members && shard->slots > 0;
     side->removed += member->is_removed;
     side->rolled += member->is_rolled;
     side->in_zone[member->zone]++;
     side->down += member->look.is_down && member->is_silent && !member->is_removed;
     if (!state_runs_node(bands_process(self, member))) return;
     side->owners += bands_is_voter(self, member);
-    side->replaced +=
-        member->look.role == NODE_OWNS_SLOTS && member->is_replaced && !member->is_rival;
     if (observes_better(self, member->look.host, side->observer))
         side->observer = member->look.host;
 }
 
-static int by_weight(const void *a, const void *b)
+static int by_size(const BandSide *one, const BandSide *other)
 {
-    const BandSide *one = a, *other = b;
-    if (one->owners != other->owners) return (int)other->owners - (int)one->owners;
     if (one->nodes != other->nodes) return (int)other->nodes - (int)one->nodes;
     if (one->clients != other->clients) return (int)other->clients - (int)one->clients;
     return one->island - other->island;
 }
 
-/* Sorts partition sides with more clients first, so that they are still drawn separately when there are many sides. */
+/* Sorts the main side of a partition first. Owners that do not answer count too, so that a further fault does not
+ * reorder the sides. */
+static int by_weight(const void *a, const void *b)
+{
+    const BandSide *one = a, *other = b;
+    if ((one->observer == HOST_NONE) != (other->observer == HOST_NONE))
+        return one->observer == HOST_NONE ? 1 : -1;
+    return one->shards != other->shards ? (int)other->shards - (int)one->shards
+                                        : by_size(one, other);
+}
+
+/* Sorts the other sides by what no failover changes. Those with clients come first, so that they are still drawn
+ * separately when there are many sides. */
 static int by_clients(const void *a, const void *b)
 {
     const BandSide *one = a, *other = b;
     return one->clients != other->clients ? (int)other->clients - (int)one->clients
-                                          : by_weight(a, b);
+                                          : by_size(one, other);
 }
 
 static void list_sides(Bands *self)
@@ -73,8 +83,7 @@ static void list_sides(Bands *self)
             self->sides.items[side].clients += figure_is_client(self->input, (HostId)host);
     }
     qsort(self->sides.items, self->sides.count, sizeof(BandSide), by_weight);
-    if (self->sides.count > BANDS_MAX)
-        qsort(self->sides.items + 1, self->sides.count - 1, sizeof(BandSide), by_clients);
+    qsort(self->sides.items + 1, self->sides.count - 1, sizeof(BandSide), by_clients);
     for (uint32_t i = 0; i < self->sides.count; i++)
         of_island[self->sides.items[i].island] = (uint16_t)i;
     for (uint32_t host = 0; host < model->hosts.count; host++)

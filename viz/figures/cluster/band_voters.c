@@ -67,6 +67,8 @@ static void find_texts(const BandSide *side, VoterCount voters, FigureText texts
         texts[1] =
             bands_text("%u primar%s replaced", side->replaced, side->replaced == 1 ? "y" : "ies");
         texts[0] = bands_text("%s; %s", verdict, texts[1].chars);
+    } else if (side->has_contest_loser && !voters.has_quorum) { /* it wrongly counts itself */
+        texts[0] = texts[1] = texts[2];
     }
 }
 

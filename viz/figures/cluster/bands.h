@@ -31,6 +31,7 @@ typedef struct Member {
     /* The primary that this node replaced in a failover, while that failover is still shown; else HOST_NONE. */
     HostId predecessor;
     HostId voted_for;
+    HostId contender; /* another replica that was promoted in place of the same primary */
     /* A network rule that slows or degrades the links of this node in particular, or NULL. */
     const NetRuleState *slow_link;
     /* The restart without data of this node, or of its primary if this node had the last copy of the data; or NULL. */
@@ -44,6 +45,7 @@ typedef struct Member {
     bool is_refusing;    /* the node refuses requests, even if its badge shows something else */
     bool lacks_quorum;   /* link cuts keep this voter from a quorum, although its side has one */
     bool is_singled_out; /* a link fault affects this node in particular */
+    bool has_new_id;     /* it has restarted as a different node, and has no role yet */
     bool is_removed;     /* down, and no member of the cluster any more */
     bool shows_flag;
     bool is_named;         /* the first line of the caption is about this node */
@@ -87,7 +89,9 @@ typedef struct BandSide {
     uint16_t island;
     HostId first, observer; /* `observer`: running node whose table is used, or HOST_NONE */
     uint32_t nodes, down, removed, rolled, owners, replaced, clients;
+    uint32_t shards; /* shards whose slot owner is on this partition side, even if it is down */
     uint32_t without_quorum; /* slot owners on this partition side that reach no quorum */
+    bool has_contest_loser;  /* a node still claims slots that belong to its contender */
     uint32_t in_zone[BAND_ROWS_MAX];
 } BandSide;
 
@@ -230,6 +234,12 @@ static inline bool bands_keeps_writes(const Bands *self, const Member *member)
            !member->lacks_quorum && !member->flag;
 }
 
+/* Whether the node's slots belong to its contender, which has replaced their common primary and not this node. */
+static inline bool bands_has_lost_contest(const Bands *self, const Member *member)
+{
+    return member->contender == self->shards.items[member->shard].members->look.host;
+}
+
 static inline bool band_has_client(const Band *band)
 {
     return band->vantages.count > 0 && band->vantages.items[0].client_count > 0;
@@ -272,6 +282,8 @@ void bands_read_caption(Bands *self);
 void bands_find_featured(Bands *self);
 /* Returns "suspected", with the number of primaries that suspect the node if the caption's cause has it. */
 FigureText bands_suspicion_text(const Bands *self, const Member *member);
+/* Returns "has 1 of 2 votes needed" if the caption's cause has these numbers, else "candidate". */
+FigureText bands_candidate_text(const Bands *self, const Member *member);
 /* Returns the node's part in the caption's cause, such as "cannot vote", or else "". */
 FigureText bands_cause_text(const Bands *self, const Member *member);
 /* Draws the arrows of the caption's cause, where the nodes and their notes have left room. */

@@ -1,0 +1,52 @@
+/* label_predicates.h -- These predicates compare a label with the simulator. label_patterns.c says which text has
+ * which predicate. */
+#ifndef BEATS_LABEL_PREDICATES_H
+#define BEATS_LABEL_PREDICATES_H
+
+#include "tests/beats/labels.h"
+
+/* A label that matches a pattern, with the values in its text. */
+typedef struct Claim {
+    SimTruth *truth;
+    const TraceState *state;
+    const Label *label;
+    double numbers[3];
+    uint32_t number_count;
+    HostId named[3];
+    uint32_t named_count;
+    char words[OBJECT_TEXT_SIZE];
+    uint32_t argument; /* from the table of patterns */
+} Claim;
+
+typedef bool HostPredicate(const Claim *claim, HostId host);
+typedef bool LabelPredicate(const Claim *claim);
+
+typedef enum LinkFault {
+    LINK_CUT,
+    LINK_ONE_WAY,
+    LINK_BUS_PORT,
+    LINK_CLIENT_PORT,
+    LINK_LOSS,
+    LINK_LATENCY
+} LinkFault;
+
+/* Counts the nodes of the label for which the predicate holds. */
+uint32_t count_hosts(const Claim *claim, HostPredicate *holds);
+/* Whether number `index` of the label's text equals `count`. */
+bool is_number(const Claim *claim, uint32_t index, uint64_t count);
+
+HostPredicate is_down, is_frozen, has_condition, is_silent, has_exited, has_restarted,
+    has_full_disk, is_slowed, is_replaced, has_replaced, is_replaced_by, is_rival, replicates,
+    is_voter, has_epoch, compares_epochs, has_link_state, has_new_id, has_primary_down,
+    has_primary_cut_off, has_no_replica, is_removed, is_flagged, is_unsuspected, is_suspected_by,
+    suspects_peer, refuses, refuses_reads, serves_reads, accepts_writes, fails_because, waits,
+    is_candidate, waits_for_election, has_voted, has_decided, was_refused, is_blocked_by, reaches,
+    cannot_replace, has_writes_at_risk, has_lost_writes, stores_keys, had_keys, has_open_slot,
+    is_bypassed, has_link_fault, is_in_zone, is_any, is_failed, is_down_and_flagged, is_member,
+    is_refusing_voter, is_replaced_claimant, is_replica, is_primary, is_promoted, is_demoted,
+    reaches_majority, counts_no_majority;
+
+LabelPredicate counts_voters, has_regained_majority, all_refuse, are_cut_off, matches_bar,
+    has_waiting_requests, reaches_two_sides, has_isolated_client, has_zones, lists_members;
+
+#endif
