@@ -102,7 +102,7 @@ static Ledger *settle(Fixture *fixture, uint64_t seed, uint32_t workload)
     fixture_run(fixture, 2 * SIM_SEC);
     Ledger *ledger = fixture_ledger(fixture);
     tell_lost(seed, ledger);
-    CU_ASSERT_EQUAL(ledger_count(ledger, LOSS_FINDING), 0);
+    CU_ASSERT_EQUAL(fixture_losses(ledger, LOSS_FINDING), 0);
     return ledger;
 }
 
@@ -137,9 +137,10 @@ static void a_minority_primary_stops_in_time(void)
         Ledger *ledger = settle(&fixture, seed, workload);
         uint64_t lost = ledger_lost_count(ledger), expected = served * RATE / SIM_SEC;
         expect_between(seed, "lost writes", lost, expected - 2, expected + 3);
-        uint32_t known = ledger_count(ledger, LOSS_MINORITY) + ledger_count(ledger, LOSS_OVERLAP);
+        uint32_t known =
+            fixture_losses(ledger, LOSS_MINORITY) + fixture_losses(ledger, LOSS_OVERLAP);
         CU_ASSERT_EQUAL(known, lost);
-        overlaps += ledger_count(ledger, LOSS_OVERLAP);
+        overlaps += fixture_losses(ledger, LOSS_OVERLAP);
         ledger_destroy(ledger);
         fixture_close(&fixture);
     }
@@ -183,7 +184,7 @@ static void min_replicas_cuts_the_loss(void)
         fixture_heal(&fixture, wall);
         Ledger *ledger = settle(&fixture, seed, workload);
         CU_ASSERT_TRUE(ledger_lost_count(ledger) <= (last - cut) * RATE / SIM_SEC + 3);
-        CU_ASSERT_EQUAL(ledger_count(ledger, LOSS_MINORITY), ledger_lost_count(ledger));
+        CU_ASSERT_EQUAL(fixture_losses(ledger, LOSS_MINORITY), ledger_lost_count(ledger));
         ledger_destroy(ledger);
         fixture_close(&fixture);
     }
@@ -292,12 +293,12 @@ static void each_window_loses_what_it_says(void)
             Ledger *ledger = settle(&fixture, seed, workload);
             uint32_t lost = ledger_lost_count(ledger);
             expect_between(seed, story->name, lost, story->least, story->most);
-            if (ledger_count(ledger, story->window) != lost) {
+            if (fixture_losses(ledger, story->window) != lost) {
                 fprintf(stderr, "\n%s, seed %llu: %u of %u lost writes are of another window\n",
                         story->name, (unsigned long long)seed,
-                        lost - ledger_count(ledger, story->window), lost);
+                        lost - fixture_losses(ledger, story->window), lost);
             }
-            CU_ASSERT_EQUAL(ledger_count(ledger, story->window), lost);
+            CU_ASSERT_EQUAL(fixture_losses(ledger, story->window), lost);
             ledger_destroy(ledger);
             fixture_close(&fixture);
         }
@@ -322,7 +323,7 @@ static void a_loss_without_a_cause_is_a_finding(void)
     ledger_set_final(ledger, last, 0, false, 0);
     ledger_judge(ledger, sim_trace(fixture.sim));
     CU_ASSERT_EQUAL(ledger_lost_count(ledger), 2);
-    CU_ASSERT_EQUAL(ledger_count(ledger, LOSS_FINDING), 2);
+    CU_ASSERT_EQUAL(fixture_losses(ledger, LOSS_FINDING), 2);
     ledger_destroy(ledger);
     fixture_close(&fixture);
 }

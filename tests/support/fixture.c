@@ -302,6 +302,14 @@ void fixture_stop(Fixture *fixture, uint32_t workload)
         fixture_run(fixture, 10 * SIM_MS);
 }
 
+uint32_t fixture_losses(const Ledger *ledger, LossWindow window)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < ledger_lost_count(ledger); i++)
+        count += ledger_lost(ledger, i)->window == window;
+    return count;
+}
+
 Ledger *fixture_ledger(Fixture *fixture)
 {
     Ledger *ledger = ledger_create(NULL, 50 * SIM_MS);

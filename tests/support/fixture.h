@@ -69,5 +69,7 @@ uint32_t fixture_workload(Fixture *fixture, HostId client, const char *keys, Wor
 void fixture_stop(Fixture *fixture, uint32_t workload); /* waits for requests in flight */
 /* Returns a ledger that compares all writes so far with what the slot owners hold now. The caller destroys it. */
 Ledger *fixture_ledger(Fixture *fixture);
+uint32_t fixture_losses(const Ledger *ledger,
+                        LossWindow window); /* counts the writes lost that way */
 
 #endif

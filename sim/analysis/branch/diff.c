@@ -5,16 +5,6 @@
 
 #include <string.h>
 
-static const RunNumber *find_equal(const RunNumbers *numbers, const RunNumber *number)
-{
-    for (uint32_t i = 0; i < numbers->items.count; i++) {
-        const RunNumber *other = &numbers->items.items[i];
-        if (other->is_report == number->is_report && strcmp(other->name, number->name) == 0)
-            return other;
-    }
-    return NULL;
-}
-
 static bool is_same(const RunNumber *a, const RunNumber *b)
 {
     if (!a || !b || (a->text == NULL) != (b->text == NULL)) return false;
@@ -25,13 +15,16 @@ static void add_rows(BranchDiff *parting, bool are_reports)
 {
     const RunNumbers *first = &parting->first, *second = &parting->second;
     for (uint32_t i = 0; i < first->items.count; i++) {
-        const RunNumber *number = &first->items.items[i], *other = find_equal(second, number);
+        const RunNumber *number = &first->items.items[i];
+        const RunNumber *other = numbers_find_exact(second, number->name, are_reports);
         BranchDiffRow row = {number->name, number, other, !is_same(number, other)};
         if (number->is_report == are_reports) array_push(NULL, &parting->rows, row);
     }
     for (uint32_t i = 0; i < second->items.count; i++) {
         const RunNumber *number = &second->items.items[i];
-        if (number->is_report != are_reports || find_equal(first, number)) continue;
+        if (number->is_report != are_reports ||
+            numbers_find_exact(first, number->name, are_reports))
+            continue;
         array_push(NULL, &parting->rows, ((BranchDiffRow){number->name, NULL, number, true}));
     }
 }

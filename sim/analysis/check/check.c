@@ -2,11 +2,11 @@
 #include "sim/analysis/check/check.h"
 
 #include "sim/analysis/facts/sides.h"
+#include "sim/base/text/format.h"
 #include "sim/trace/acquainted.h"
 #include "sim/trace/record.h"
 
 #include <inttypes.h>
-#include <string.h>
 
 #define TEXT_MAX 20000 /* bytes of violations kept, but for the first of each rule */
 
@@ -87,17 +87,23 @@ static const char *name_of(const Check *check, NodeId node)
     return check->state.hosts.items[check->state.nodes.items[node].host].name;
 }
 
-/* Starts the line of a violation; NULL when enough have been told. `earlier`: the record that it contradicts, or 0. */
-static Text *broken(Check *check, const TraceRecord *record, CheckRule rule, uint64_t earlier)
+/* Counts a violation, and adds its line unless there are too many. `earlier`: the record that it contradicts, or 0. */
+__attribute__((format(printf, 5, 6))) static void broken(Check *check, const TraceRecord *record,
+                                                         CheckRule rule, uint64_t earlier,
+                                                         const char *format, ...)
 {
     Finding *finding = &check->findings[rule];
-    bool is_first = finding->seq == 0;
+    char line[256];
     check->count++;
-    if (!is_first && check->text.size > TEXT_MAX) return NULL;
+    if (finding->seq != 0 && check->text.size > TEXT_MAX) return;
+    va_list args;
+    va_start(args, format);
+    uint32_t size = (uint32_t)format_into_v(line, sizeof(line), format, args);
+    va_end(args);
     text_append_time(&check->text, record->time);
-    text_append(&check->text, " record %" PRIu64 ": ", record->seq);
-    if (is_first) *finding = (Finding){record->seq, earlier, check->text.size, 0};
-    return &check->text;
+    text_append(&check->text, " record %" PRIu64 ": %s\n", record->seq, line);
+    if (finding->seq == 0)
+        *finding = (Finding){record->seq, earlier, check->text.size - size - 1, size};
 }
 
 static Seen *seen_of(Check *check, NodeId node)
@@ -111,24 +117,28 @@ static NodeId node_of(const Check *check, HostId host)
     return check->state.hosts.items[host].node;
 }
 
+static const Vote *find_vote(const Check *check, NodeId voter, uint64_t epoch)
+{
+    for (uint32_t i = 0; i < check->votes.count; i++) {
+        const Vote *vote = &check->votes.items[i];
+        if (vote->voter == voter && vote->epoch == epoch) return vote;
+    }
+    return NULL;
+}
+
 static void check_vote(Check *check, const TraceRecord *record)
 {
     Vote vote = {.voter = node_of(check, record->host),
                  .candidate = record->u.VOTE_GRANTED.candidate,
                  .epoch = record->u.VOTE_GRANTED.epoch,
                  .seq = record->seq};
-    for (uint32_t i = 0; i < check->votes.count; i++) {
-        const Vote *old = &check->votes.items[i];
-        if (old->voter != vote.voter || old->epoch != vote.epoch) continue;
-        Text *text = broken(check, record, CHECK_VOTE, old->seq);
-        if (text) {
-            text_append(text, "%s votes for %s in epoch %" PRIu64 " after it voted for %s\n",
-                        name_of(check, vote.voter), name_of(check, vote.candidate), vote.epoch,
-                        name_of(check, old->candidate));
-        }
-        return;
-    }
-    array_push(check->mem, &check->votes, vote);
+    const Vote *old = find_vote(check, vote.voter, vote.epoch);
+    if (!old) array_push(check->mem, &check->votes, vote);
+    else
+        broken(check, record, CHECK_VOTE, old->seq,
+               "%s votes for %s in epoch %" PRIu64 " after it voted for %s",
+               name_of(check, vote.voter), name_of(check, vote.candidate), vote.epoch,
+               name_of(check, old->candidate));
 }
 
 static uint16_t size_of(const Check *check, HostId host)
@@ -136,21 +146,12 @@ static uint16_t size_of(const Check *check, HostId host)
     return check->state.hosts.items[host].size;
 }
 
-static bool has_voted(const Check *check, NodeId voter, uint64_t epoch)
-{
-    for (uint32_t i = 0; i < check->votes.count; i++) {
-        const Vote *vote = &check->votes.items[i];
-        if (vote->voter == voter && vote->epoch == epoch) return true;
-    }
-    return false;
-}
-
 /* Did a primary vote that does not know yet that it is none any more, and its heir, too? */
 static bool has_shard_voted_twice(const Check *check, uint64_t epoch)
 {
     for (uint32_t i = 0; i < check->wins.count; i++) {
         const Win *win = &check->wins.items[i];
-        if (has_voted(check, win->winner, epoch) && has_voted(check, win->before, epoch))
+        if (find_vote(check, win->winner, epoch) && find_vote(check, win->before, epoch))
             return true;
     }
     return false;
@@ -173,11 +174,9 @@ static void check_win(Check *check, const TraceRecord *record)
         if (old->has_shrunk || win.has_shrunk || has_shard_voted_twice(check, win.epoch)) continue;
         HostId other = check->state.nodes.items[old->winner].host;
         if (!state_same_cluster(&check->state, record->host, other)) continue;
-        Text *text = broken(check, record, CHECK_WINNER, old->seq);
-        if (text) {
-            text_append(text, "%s wins epoch %" PRIu64 ", which %s has already won\n",
-                        name_of(check, win.winner), win.epoch, name_of(check, old->winner));
-        }
+        broken(check, record, CHECK_WINNER, old->seq,
+               "%s wins epoch %" PRIu64 ", which %s has already won", name_of(check, win.winner),
+               win.epoch, name_of(check, old->winner));
         return;
     }
     array_push(check->mem, &check->wins, win);
@@ -186,10 +185,8 @@ static void check_win(Check *check, const TraceRecord *record)
 static void fell(Check *check, const TraceRecord *record, const char *what, uint64_t from,
                  uint64_t to)
 {
-    Text *text = broken(check, record, CHECK_EPOCHS, 0);
-    if (!text) return;
-    text_append(text, "%s of %s falls from %" PRIu64 " to %" PRIu64 "\n", what,
-                name_of(check, node_of(check, record->host)), from, to);
+    broken(check, record, CHECK_EPOCHS, 0, "%s of %s falls from %" PRIu64 " to %" PRIu64, what,
+           name_of(check, node_of(check, record->host)), from, to);
 }
 
 static void check_epochs(Check *check, const TraceRecord *record)
@@ -281,12 +278,10 @@ static void check_owners(Check *check, const TraceRecord *record)
         if (!state_same_cluster(&check->state, record->host, (HostId)i)) continue;
         if (is_without_votes(check, record->host, mine->epoch)) continue;
         if (is_without_votes(check, (HostId)i, mine->epoch)) continue;
-        Text *text = broken(check, record, CHECK_OWNER, 0);
-        if (text) {
-            text_append(text, "%s and %s own a slot with the same configEpoch %" PRIu64 "\n",
-                        check->state.hosts.items[record->host].name,
-                        check->state.hosts.items[i].name, mine->epoch);
-        }
+        broken(check, record, CHECK_OWNER, 0,
+               "%s and %s own a slot with the same configEpoch %" PRIu64,
+               check->state.hosts.items[record->host].name, check->state.hosts.items[i].name,
+               mine->epoch);
     }
 }
 
@@ -300,11 +295,9 @@ static void check_table(Check *check, const TraceRecord *record)
         const Belief *other = state_belief(state, record->host, (NodeId)i);
         if (i == peer || !other->known) continue;
         if (!share_slots(state->slots, changed->slots, other->slots)) continue;
-        Text *text = broken(check, record, CHECK_TABLE, 0);
-        if (!text) return;
-        text_append(text, "%s records both %s and %s as the owner of a slot\n",
-                    state->hosts.items[record->host].name, name_of(check, peer),
-                    name_of(check, (NodeId)i));
+        broken(check, record, CHECK_TABLE, 0, "%s records both %s and %s as the owner of a slot",
+               state->hosts.items[record->host].name, name_of(check, peer),
+               name_of(check, (NodeId)i));
     }
 }
 
@@ -328,12 +321,10 @@ static void check_state(Check *check, const TraceRecord *record)
 {
     if (record->u.SELF_STATE.state != STATE_OK) return;
     uint32_t reachable, voters = count_voters(check, record->host, &reachable);
-    if (reachable >= voters / 2 + 1) return;
-    Text *text = broken(check, record, CHECK_MAJORITY, 0);
-    if (!text) return;
-    text_append(
-        text, "%s reports cluster_state:ok but reaches only %" PRIu32 " of %" PRIu32 " primaries\n",
-        check->state.hosts.items[record->host].name, reachable, voters);
+    if (reachable >= sides_quorum(voters)) return;
+    broken(check, record, CHECK_MAJORITY, 0,
+           "%s reports cluster_state:ok but reaches only %" PRIu32 " of %" PRIu32 " primaries",
+           check->state.hosts.items[record->host].name, reachable, voters);
 }
 
 /* Nobody marks a node as failing without suspecting it and without enough reports, its own word
@@ -355,10 +346,9 @@ static void check_failed(Check *check, const TraceRecord *record)
     } else if (words >= record->u.FAILED.quorum && words == record->u.FAILED.reports) {
         return;
     }
-    Text *text = broken(check, record, CHECK_REPORTS, 0);
-    if (!text) return;
-    text_append(text, "%s marks %s as failing with %" PRIu32 " reports of the required %u\n",
-                host->name, name_of(check, peer), words, record->u.FAILED.quorum);
+    broken(check, record, CHECK_REPORTS, 0,
+           "%s marks %s as failing with %" PRIu32 " reports of the required %u", host->name,
+           name_of(check, peer), words, record->u.FAILED.quorum);
 }
 
 /* --- who marks a node as failing tells everybody (§5.4) --- */
@@ -411,10 +401,9 @@ static void check_told(Check *check, SimTime now)
             i++;
             continue;
         }
-        Text *text = broken(check, &marked->record, CHECK_TOLD, 0);
-        if (text)
-            text_append(text, "%s marks %s as failing and does not broadcast FAIL\n",
-                        check->state.hosts.items[marked->host].name, name_of(check, marked->peer));
+        broken(check, &marked->record, CHECK_TOLD, 0,
+               "%s marks %s as failing and does not broadcast FAIL",
+               check->state.hosts.items[marked->host].name, name_of(check, marked->peer));
         array_remove(&check->marked, i);
     }
 }
@@ -427,27 +416,9 @@ static void check_promotion(Check *check, const TraceRecord *record)
     uint64_t won = seen->won, epoch = state_belief(&check->state, record->host, node)->epoch;
     seen->won = 0;
     if (record->u.ROLE_CHANGED.reason != ROLE_PROMOTED || epoch >= won) return;
-    Text *text = broken(check, record, CHECK_CLAIM, seen->won_seq);
-    if (!text) return;
-    text_append(text, "%s has won epoch %" PRIu64 " and claims its slots with epoch %" PRIu64 "\n",
-                name_of(check, node), won, epoch);
-}
-
-/* A restart from disk may forget a currentEpoch that no save took along (§2.6); a new identity is
- * new. */
-static void check_start(Check *check, const TraceRecord *record)
-{
-    seen_of(check, record->u.PROCESS_STARTED.node)->current = 0;
-}
-
-/* The line of each rule's first violation is whole now. */
-static void finish_findings(Check *check)
-{
-    for (int rule = 0; rule < CHECK_RULE_COUNT; rule++) {
-        Finding *finding = &check->findings[rule];
-        if (finding->seq == 0 || finding->size > 0) continue;
-        finding->size = (uint32_t)strcspn(text_chars(&check->text) + finding->at, "\n");
-    }
+    broken(check, record, CHECK_CLAIM, seen->won_seq,
+           "%s has won epoch %" PRIu64 " and claims its slots with epoch %" PRIu64,
+           name_of(check, node), won, epoch);
 }
 
 static bool is_about_self(const Check *check, const TraceRecord *record, NodeId peer)
@@ -469,7 +440,8 @@ bool check_record(Check *check, const TraceRecord *record)
     }
     if (check->marked.count > 0) check_told(check, record->time);
     switch (record->type) {
-    case TRACE_PROCESS_STARTED: check_start(check, record); break;
+    /* A restart from disk may forget a currentEpoch that no save took along (§2.6); a new identity is new. */
+    case TRACE_PROCESS_STARTED: seen_of(check, record->u.PROCESS_STARTED.node)->current = 0; break;
     case TRACE_PROCESS_EXITED: take_exit(check, record, node_of(check, record->host)); break;
     case TRACE_IDENTIFIED: seen_of(check, record->u.IDENTIFIED.node)->current = 0; break;
     case TRACE_VOTE_GRANTED: check_vote(check, record); break;
@@ -506,9 +478,7 @@ bool check_record(Check *check, const TraceRecord *record)
         break;
     default: break; /* nothing to check */
     }
-    if (check->count == before) return true;
-    finish_findings(check);
-    return false;
+    return check->count == before;
 }
 
 uint32_t check_trace(Check *check, const Trace *trace)
@@ -519,7 +489,6 @@ uint32_t check_trace(Check *check, const Trace *trace)
         check_record(check, &record);
     }
     check_cleared(check, NULL);
-    finish_findings(check);
     return check->count;
 }
 
@@ -531,9 +500,9 @@ CheckFinding check_finding(const Check *check, CheckRule rule)
 }
 
 static const struct {
-    const char *name, *section, *what;
+    const char *name, *what;
 } ROWS[] = {
-#define CHECK_RULE(NAME, name, section, what) {name, section, what},
+#define CHECK_RULE(NAME, name, section, what) {name, what},
 #include "sim/analysis/check/check_rules.def"
 #undef CHECK_RULE
 };
@@ -544,19 +513,9 @@ const char *check_rule_name(CheckRule rule)
     return ROWS[rule].name;
 }
 
-const char *check_rule_section(CheckRule rule)
-{
-    return ROWS[rule].section;
-}
-
 const char *check_rule_what(CheckRule rule)
 {
     return ROWS[rule].what;
-}
-
-uint32_t check_count(const Check *check)
-{
-    return check->count;
 }
 
 const char *check_text(const Check *check)

@@ -28,7 +28,6 @@ typedef enum CheckRule {
 
 const char *check_rule_name(CheckRule rule);
 const char *check_rule_what(CheckRule rule);
-const char *check_rule_section(CheckRule rule); /* a section of docs/protocol.md */
 
 /* The first violation of a rule. */
 typedef struct CheckFinding {
@@ -46,7 +45,6 @@ bool check_record(Check *check, const TraceRecord *record);
 /* Checks the records of `trace` that have not been checked yet, and returns the total number of violations. */
 uint32_t check_trace(Check *check, const Trace *trace);
 
-uint32_t check_count(const Check *check);   /* violations so far */
 const char *check_text(const Check *check); /* one line for each violation; "" if none */
 CheckFinding check_finding(const Check *check, CheckRule rule);
 

@@ -255,11 +255,3 @@ const LostWrite *ledger_lost(const Ledger *ledger, uint32_t index)
     SIM_ASSERT(index < ledger->lost.count);
     return &ledger->lost.items[index].write;
 }
-
-uint32_t ledger_count(const Ledger *ledger, LossWindow window)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < ledger->lost.count; i++)
-        count += ledger->lost.items[i].write.window == window;
-    return count;
-}

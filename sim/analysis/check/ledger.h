@@ -67,7 +67,6 @@ void ledger_judge(Ledger *ledger, const Trace *trace);
 uint64_t ledger_acked(const Ledger *ledger);
 uint32_t ledger_lost_count(const Ledger *ledger);
 const LostWrite *ledger_lost(const Ledger *ledger, uint32_t index); /* sorted by acknowledgement */
-uint32_t ledger_count(const Ledger *ledger, LossWindow window);
 
 /* Finds out why each of `writes`, which are known to be lost, was lost. It is for real clients, whose values are not
  * unique. `writes` must be sorted by `acked`, with `by`, `sent` and `acked` set, and with the slot in `key`. */

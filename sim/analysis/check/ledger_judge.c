@@ -166,16 +166,9 @@ static bool better_replica(const Judge *judge, const Trail *trail, HostId promot
     return false;
 }
 
-static bool is_forced(const Judge *judge, HostId host, SimTime now)
+static bool is_recent(SimTime request_at, SimTime now)
 {
-    SimTime at = judge->pasts.items[host].forced_at;
-    return at > 0 && now - at < 10 * SIM_SEC;
-}
-
-static bool is_by_hand(const Judge *judge, HostId host, SimTime now)
-{
-    SimTime at = judge->pasts.items[host].asked_at;
-    return at > 0 && now - at < 10 * SIM_SEC;
+    return request_at > 0 && now - request_at < 10 * SIM_SEC;
 }
 
 /* A process that was dead or frozen comes back with what it believed before, and reports it. */
@@ -208,7 +201,7 @@ static LossWindow window_of_promotion(const Judge *judge, const Trail *trail, Ho
     if (trail->migrated) return LOSS_MIGRATION;
     if (judge->pasts.items[to].lacks_copy) return LOSS_UNREADABLE; /* whatever the old owner had */
     if (trail->emptied) return LOSS_EMPTY_START;
-    if (is_forced(judge, to, now)) return LOSS_FORCED;
+    if (is_recent(judge->pasts.items[to].forced_at, now)) return LOSS_FORCED;
     if (better_replica(judge, trail, to)) return LOSS_RANK;
     if (!lives(judge, from) || !is_same) return LOSS_ASYNC;
     if (judge->state.hosts.items[from].status == PROCESS_IS_FROZEN) return LOSS_ASYNC;
@@ -220,11 +213,12 @@ static LossWindow window_of_promotion(const Judge *judge, const Trail *trail, Ho
 /* It was acknowledged when the slot had another owner already. */
 static LossWindow window_of_stale(const Judge *judge, HostId by, HostId owner, SimTime now)
 {
-    SimTime promoted = judge->pasts.items[owner].promoted_at;
-    if (is_forced(judge, owner, now)) return LOSS_FORCED;
+    const Past *past = &judge->pasts.items[owner];
+    SimTime promoted = past->promoted_at;
+    if (is_recent(past->forced_at, now)) return LOSS_FORCED;
     if (promoted == 0) return LOSS_TWO_OWNERS;
     if (was_stopped(judge, by, promoted)) return LOSS_RESUMED;
-    if (is_by_hand(judge, owner, promoted + 1) && !was_cut_off(judge, by, promoted))
+    if (is_recent(past->asked_at, promoted + 1) && !was_cut_off(judge, by, promoted))
         return LOSS_FINDING;
     if (fault_between(judge, by, owner)) return LOSS_OVERLAP;
     return had_trouble(judge, by, promoted) ? LOSS_RETURN : LOSS_FINDING;
@@ -272,9 +266,8 @@ static void begin_trail(Judge *judge, Lost *lost)
 }
 
 /* A process claims the slot. */
-static void follow_claim(const Judge *judge, Trail *trail, HostId host)
+static void follow_claim(const Judge *judge, Trail *trail, HostId host, uint16_t slot)
 {
-    uint16_t slot = judge->ledger->keys.items[trail->lost->write.key].slot;
     SimTime now = judge->state.time;
     if (!claims(judge, host, slot)) return;
     if (!state_same_cluster(&judge->state, host, trail->owner)) return;
@@ -325,6 +318,7 @@ static void note_emptied(Trail *trail, SimTime now)
 static void follow(const Judge *judge, Trail *trail, const TraceRecord *record)
 {
     HostId host = record->host;
+    uint16_t slot = judge->ledger->keys.items[trail->lost->write.key].slot;
     switch (record->type) {
     case TRACE_PROCESS_EXITED: drop_holder(trail, host); break;
     case TRACE_PROCESS_STARTED:
@@ -340,24 +334,19 @@ static void follow(const Judge *judge, Trail *trail, const TraceRecord *record)
     case TRACE_COPY_REFUSED:
         if (record->u.COPY_REFUSED.emptied) drop_holder(trail, host);
         break;
-    case TRACE_DATA_DROPPED: {
-        uint16_t slot = judge->ledger->keys.items[trail->lost->write.key].slot;
+    case TRACE_DATA_DROPPED:
         if (!claims(judge, host, slot)) drop_holder(trail, host);
         break;
-    }
-    case TRACE_ATOMIC_MIGRATION: {
-        SlotsId slots = record->u.ATOMIC_MIGRATION.slots;
-        uint16_t slot = judge->ledger->keys.items[trail->lost->write.key].slot;
-        if (record->u.ATOMIC_MIGRATION.importing && slots != SLOTS_EMPTY &&
-            bitset_has(bitpool_words(judge->state.slots, slots), slot))
+    case TRACE_ATOMIC_MIGRATION:
+        if (record->u.ATOMIC_MIGRATION.importing &&
+            bitpool_has(judge->state.slots, record->u.ATOMIC_MIGRATION.slots, slot))
             trail->importer = host;
         break;
-    }
     case TRACE_PEER_SLOTS:
     case TRACE_PEER_EPOCH:
     case TRACE_PEER_FLAGS:
     case TRACE_PEER_ADDED:
-    case TRACE_ROLE_CHANGED: follow_claim(judge, trail, host); break;
+    case TRACE_ROLE_CHANGED: follow_claim(judge, trail, host, slot); break;
     default: break;
     }
 }
@@ -526,24 +515,16 @@ static void take(Judge *judge, const TraceRecord *record)
     }
 }
 
-static uint32_t count_hosts(const Trace *trace)
-{
-    uint32_t hosts = 0;
-    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
-        TraceRecord record;
-        trace_get(trace, seq, &record);
-        hosts += record.type == TRACE_HOST_ADDED || record.type == TRACE_CLIENT_ADDED;
-    }
-    return hosts;
-}
-
 void ledger_classify(Ledger *ledger, const Trace *trace)
 {
-    Judge judge = {.ledger = ledger, .trace = trace, .hosts = count_hosts(trace)};
+    Judge judge = {.ledger = ledger, .trace = trace};
+    state_init(&judge.state, ledger->mem);
+    trace_state_at(trace, trace_count(trace), &judge.state);
+    judge.hosts = judge.state.hosts.count;
+    state_reset(&judge.state);
     size_t pairs = (size_t)judge.hosts * judge.hosts * sizeof(SimTime);
     uint32_t next = 0;
     judge.apart_until = mem_alloc(ledger->mem, pairs);
-    state_init(&judge.state, ledger->mem);
     for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
         TraceRecord record;
         trace_get(trace, seq, &record);

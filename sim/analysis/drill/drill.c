@@ -17,14 +17,6 @@ const char *place_kind_word(PlaceKind kind)
 
 /* --- the places --- */
 
-static uint32_t voters_of(const DrillCluster *cluster)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < cluster->nodes.count; i++)
-        count += cluster->nodes.items[i].is_primary && cluster->nodes.items[i].slots > 0;
-    return count;
-}
-
 /* The cause "alone n6 n36" as a place. */
 static WeakPlace read_cause(const Drill *drill, const DrillFault *fault, const char *cause,
                             size_t size)
@@ -40,7 +32,7 @@ static WeakPlace read_cause(const Drill *drill, const DrillFault *fault, const c
                  cause + word + 1);
     /* Any two of three primaries are a majority: that says nothing about these two. */
     if (place.kind == PLACE_MAJORITY && fault->kind == DRILL_PAIRS &&
-        voters_of(drill->cluster) <= 4) {
+        drill_count_voters(drill->cluster, NULL) <= 4) {
         place.kind = PLACE_HALF;
         place.words[0] = '\0';
     }

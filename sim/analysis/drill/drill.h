@@ -127,6 +127,8 @@ const char *drill_fault_value(const SweepGroup *group);
 DrillFault drill_fault_of(const DrillCluster *cluster, const char *value);
 /* Returns whether the failure crashes this node. Failures of the whole cluster return false. */
 bool drill_fault_hits(const DrillCluster *cluster, const DrillFault *fault, uint32_t node);
+/* Counts the primaries with slots that the failure crashes, or all of them if `fault` is NULL. */
+uint32_t drill_count_voters(const DrillCluster *cluster, const DrillFault *fault);
 
 static inline bool fault_is_survived(const DrillFault *fault)
 {

@@ -157,6 +157,15 @@ bool drill_fault_hits(const DrillCluster *cluster, const DrillFault *fault, uint
                   domain_of(cluster, fault->kind, fault->nodes[0])) == 0;
 }
 
+uint32_t drill_count_voters(const DrillCluster *cluster, const DrillFault *fault)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < cluster->nodes.count; i++)
+        count += cluster->nodes.items[i].is_primary && cluster->nodes.items[i].slots > 0 &&
+                 (!fault || drill_fault_hits(cluster, fault, i));
+    return count;
+}
+
 /* --- all failures --- */
 
 static void add_fault(SweepPlan *plan, const char *first, const char *second)

@@ -75,20 +75,6 @@ static void append_fault(const Drill *drill, const WeakPlace *place, Text *out)
                     name_of(drill, fault->nodes[1]));
 }
 
-/* How many primaries with slots the lost nodes are, and how many there are. */
-static uint32_t count_primaries(const Drill *drill, const DrillFault *fault, uint32_t *all)
-{
-    uint32_t lost = 0;
-    *all = 0;
-    for (uint32_t i = 0; i < drill->cluster->nodes.count; i++) {
-        const DrillNode *node = &drill->cluster->nodes.items[i];
-        if (!node->is_primary || node->slots == 0) continue;
-        ++*all;
-        lost += drill_fault_hits(drill->cluster, fault, i);
-    }
-    return lost;
-}
-
 static void append_slot(const WeakPlace *place, Text *out)
 {
     text_append_bytes(out, place->words, (uint32_t)strcspn(place->words, " "));
@@ -97,7 +83,6 @@ static void append_slot(const WeakPlace *place, Text *out)
 void place_title(const Drill *drill, const WeakPlace *place, Text *out)
 {
     const char *first = name_of(drill, place->nodes[0]), *second = name_of(drill, place->nodes[1]);
-    uint32_t all;
     switch (place->kind) {
     case PLACE_DOWN:
         text_append(out, "%s down before any failure",
@@ -111,8 +96,9 @@ void place_title(const Drill *drill, const WeakPlace *place, Text *out)
                     machine_of(drill, place->nodes[0]));
         break;
     case PLACE_MAJORITY:
-        text_append(out, "%u", count_primaries(drill, &drill->faults.items[place->fault], &all));
-        text_append(out, " of %u primaries are %s ", all,
+        text_append(out, "%u of %u primaries are %s ",
+                    drill_count_voters(drill->cluster, &drill->faults.items[place->fault]),
+                    drill_count_voters(drill->cluster, NULL),
                     is_of_machine(drill, place) ? "on" : "in");
         append_fault(drill, place, out);
         break;

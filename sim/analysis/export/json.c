@@ -6,6 +6,7 @@
 
 #include <inttypes.h>
 #include <math.h>
+#include <stdio.h>
 #include <string.h>
 
 /* --- writing --- */
@@ -24,36 +25,27 @@ static void begin_line(JsonLayout layout, uint32_t depth, Text *out)
     for (uint32_t i = 0; i < depth; i++) text_append(out, "\t");
 }
 
-static void print_object(const cJSON *object, JsonLayout layout, uint32_t depth, Text *out)
+static void print_members(const cJSON *parent, JsonLayout layout, uint32_t depth, Text *out)
 {
-    text_append(out, "{");
-    for (const cJSON *member = object->child; member; member = member->next) {
-        begin_line(layout, depth + 1, out);
-        quote_json(out, slice_of(member->string));
-        text_append(out, layout == JSON_INDENTED ? ":\t" : ":");
+    bool is_object = cJSON_IsObject(parent);
+    text_append(out, is_object ? "{" : "[");
+    for (const cJSON *member = parent->child; member; member = member->next) {
+        if (is_object) {
+            begin_line(layout, depth + 1, out);
+            quote_json(out, slice_of(member->string));
+            text_append(out, layout == JSON_INDENTED ? ":\t" : ":");
+        }
         print_value(member, layout, depth + 1, out);
-        if (member->next) text_append(out, ",");
+        if (member->next) text_append(out, layout == JSON_INDENTED && !is_object ? ", " : ",");
     }
-    begin_line(layout, depth, out);
-    text_append(out, "}");
-}
-
-static void print_array(const cJSON *array, JsonLayout layout, uint32_t depth, Text *out)
-{
-    text_append(out, "[");
-    for (const cJSON *item = array->child; item; item = item->next) {
-        print_value(item, layout, depth + 1, out);
-        if (item->next) text_append(out, layout == JSON_INDENTED ? ", " : ",");
-    }
-    text_append(out, "]");
+    if (is_object) begin_line(layout, depth, out);
+    text_append(out, is_object ? "}" : "]");
 }
 
 static void print_value(const cJSON *value, JsonLayout layout, uint32_t depth, Text *out)
 {
-    if (cJSON_IsObject(value)) {
-        print_object(value, layout, depth, out);
-    } else if (cJSON_IsArray(value)) {
-        print_array(value, layout, depth, out);
+    if (cJSON_IsObject(value) || cJSON_IsArray(value)) {
+        print_members(value, layout, depth, out);
     } else if (cJSON_IsString(value)) {
         quote_json(out, slice_of(value->valuestring));
     } else if (cJSON_IsNumber(value) && json_is_exact_integer(value->valuedouble)) {
@@ -72,6 +64,13 @@ void json_add_bytes(cJSON *object, const char *name, Slice bytes)
     quote_json(&quoted, bytes);
     cJSON_AddRawToObject(object, name, text_chars(&quoted));
     text_deinit(&quoted);
+}
+
+void json_add_digits(cJSON *object, const char *name, uint64_t number)
+{
+    char digits[24];
+    snprintf(digits, sizeof(digits), "%" PRIu64, number);
+    cJSON_AddStringToObject(object, name, digits);
 }
 
 void json_print(const cJSON *root, JsonLayout layout, Text *out)

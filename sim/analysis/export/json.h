@@ -14,6 +14,7 @@ typedef enum JsonLayout { JSON_ONE_LINE, JSON_INDENTED } JsonLayout;
 /* Readers keep JSON numbers as doubles. A larger integer must be written as a string. */
 #define JSON_INTEGER_MAX ((INT64_C(1) << 53) - 1)
 bool json_is_exact_integer(double number);
+void json_add_digits(cJSON *object, const char *name, uint64_t number);
 
 /* Adds a member whose string may contain any bytes, even NUL, to an object that json_print will print. */
 void json_add_bytes(cJSON *object, const char *name, Slice bytes);

@@ -13,7 +13,7 @@
 
 /* --- life --- */
 
-static void init(Metrics *measure)
+static void init(Metrics *measure, bool has_only_totals)
 {
     *measure =
         (Metrics){.lags = lags_create(NULL), .first = SIM_TIME_NEVER, .down_since = SIM_TIME_NEVER};
@@ -24,6 +24,7 @@ static void init(Metrics *measure)
     tally_init(&measure->by_slot, TALLY_SUM);
     tally_init(&measure->slot_times, TALLY_SUM);
     tally_init(&measure->lag, TALLY_PEAK);
+    if (has_only_totals) measure->totals = mem_alloc(NULL, WHAT_END * sizeof(*measure->totals));
 }
 
 static void deinit(Metrics *measure)
@@ -56,19 +57,14 @@ static void deinit(Metrics *measure)
 Metrics *metrics_create(void)
 {
     Metrics *measure = mem_alloc(NULL, sizeof(*measure));
-    init(measure);
+    init(measure, false);
     return measure;
-}
-
-static void keep_only_totals(Metrics *measure)
-{
-    measure->totals = mem_alloc(NULL, WHAT_END * sizeof(*measure->totals));
 }
 
 Metrics *metrics_create_totals(void)
 {
-    Metrics *measure = metrics_create();
-    keep_only_totals(measure);
+    Metrics *measure = mem_alloc(NULL, sizeof(*measure));
+    init(measure, true);
     return measure;
 }
 
@@ -83,8 +79,7 @@ void metrics_clear(Metrics *measure)
 {
     bool has_only_totals = measure->totals != NULL;
     deinit(measure);
-    init(measure);
-    if (has_only_totals) keep_only_totals(measure);
+    init(measure, has_only_totals);
 }
 
 /* --- counting --- */
@@ -223,17 +218,16 @@ static void take_rest(Metrics *measure, const TraceRecord *record)
 
 /* --- nodes --- */
 
-/* The state of the cluster as a whole: its running nodes agree that it is ok, or do not. */
-static void look_at_cluster(Metrics *measure, SimTime time)
+/* Ends or begins a period without service, whose start is *since. None begins before the first service. */
+static void track_service(Stretches *gaps, SimTime *since, bool *has_served, bool serves,
+                          SimTime time)
 {
-    bool is_whole = measure->running > 0 && measure->running_ok == measure->running;
-    measure->was_whole = measure->was_whole || is_whole;
-    if (is_whole && measure->down_since != SIM_TIME_NEVER) {
-        stretches_add(&measure->down, measure->down_since, time);
-        measure->down_since = SIM_TIME_NEVER;
+    *has_served = *has_served || serves;
+    if (serves && *since != SIM_TIME_NEVER) {
+        stretches_add(gaps, *since, time);
+        *since = SIM_TIME_NEVER;
     }
-    if (!is_whole && measure->was_whole && measure->down_since == SIM_TIME_NEVER)
-        measure->down_since = time;
+    if (!serves && *has_served && *since == SIM_TIME_NEVER) *since = time;
 }
 
 static void take_process(Metrics *measure, const TraceRecord *record)
@@ -249,14 +243,11 @@ static void take_process(Metrics *measure, const TraceRecord *record)
                  (host->status == PROCESS_RUNNING || host->status == PROCESS_IS_FROZEN);
     measure->running += node->runs;
     measure->running_ok += node->runs && node->is_ok;
-    look_at_cluster(measure, record->time);
+    bool is_whole = measure->running > 0 && measure->running_ok == measure->running;
+    track_service(&measure->down, &measure->down_since, &measure->was_whole, is_whole,
+                  record->time);
     bool serves = host->status == PROCESS_RUNNING && node->is_ok;
-    node->was_ok = node->was_ok || serves;
-    if (serves && node->since != SIM_TIME_NEVER) {
-        stretches_add(&node->vain, node->since, record->time);
-        node->since = SIM_TIME_NEVER;
-    }
-    if (!serves && node->was_ok && node->since == SIM_TIME_NEVER) node->since = record->time;
+    track_service(&node->vain, &node->since, &node->was_ok, serves, record->time);
 }
 
 static void take_message(Metrics *measure, const TraceRecord *record)

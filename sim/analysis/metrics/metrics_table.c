@@ -96,17 +96,23 @@ static void take_all(const Metrics *measure, Window window, TallyCounts *out)
     for (uint32_t i = 0; i < out->count; i++) out->items[i].key &= WHAT_MASK;
 }
 
-static void take_kind(const Metrics *measure, MetricKind kind, Window window, TallyCounts *out)
+/* Takes the counts of the numbers in [first, end), and for slots also their latencies, which are kept apart. */
+static void take_kind(const Metrics *measure, MetricKind kind, uint32_t first, uint32_t end,
+                      Window window, TallyCounts *counts, TallyCounts *times)
 {
-    switch (kind) {
-    case METRIC_ALL: take_all(measure, window, out); break;
-    case METRIC_CLIENT:
-        take_whose(&measure->by_machine, window, OF_CLIENT, 2 * OF_CLIENT, out);
-        for (uint32_t i = 0; i < out->count; i++) out->items[i].key -= OF_CLIENT << WHAT_BITS;
-        break;
-    case METRIC_NODE: take_whose(&measure->by_machine, window, 0, OF_CLIENT, out); break;
-    case METRIC_SLOT: take_whose(&measure->by_slot, window, 0, SLOT_COUNT, out); break;
-    }
+    TallyCounts spare = {0};
+    uint32_t offset = kind == METRIC_CLIENT ? OF_CLIENT : 0;
+    if (measure->totals) take_totals(measure, counts);
+    else if (kind == METRIC_ALL) take_all(measure, window, counts);
+    else
+        take_whose(kind == METRIC_SLOT ? &measure->by_slot : &measure->by_machine, window,
+                   offset + first, offset + end, counts);
+    for (uint32_t i = 0; i < counts->count; i++) counts->items[i].key -= offset << WHAT_BITS;
+    pending_take(measure, kind, first, end, window, counts);
+    if (kind == METRIC_SLOT) take_whose(&measure->slot_times, window, first, end, times);
+    tally_join(counts, TALLY_SUM, &spare);
+    tally_join(times, TALLY_SUM, &spare);
+    array_deinit(NULL, &spare);
 }
 
 /* --- what is no count --- */
@@ -193,25 +199,11 @@ static SimSpan longest(const TallyCounts *lags)
 MetricsRow metrics_row(const Metrics *measure, MetricKind kind, uint32_t number, SimTime from,
                        SimTime to)
 {
-    TallyCounts counts = {0}, times = {0}, spare = {0};
+    TallyCounts counts = {0}, times = {0};
     Window window = window_of(measure, from, to);
-    uint32_t whose = kind == METRIC_CLIENT ? number | OF_CLIENT : number;
     SIM_ASSERT(number < (kind == METRIC_SLOT ? SLOT_COUNT : HOSTS_MAX));
-    if (measure->totals) {
-        SIM_ASSERT(kind == METRIC_ALL && from == 0 && to == SIM_TIME_NEVER);
-        take_totals(measure, &counts);
-    } else if (kind == METRIC_ALL) {
-        take_all(measure, window, &counts);
-    } else if (kind == METRIC_SLOT) {
-        take_whose(&measure->by_slot, window, whose, whose + 1, &counts);
-        take_whose(&measure->slot_times, window, whose, whose + 1, &times);
-        tally_join(&times, TALLY_SUM, &spare);
-    } else {
-        take_whose(&measure->by_machine, window, whose, whose + 1, &counts);
-    }
-    pending_take(measure, kind, number, number + 1, window, &counts);
-    for (uint32_t i = 0; i < counts.count; i++) counts.items[i].key &= WHAT_MASK;
-    tally_join(&counts, TALLY_SUM, &spare);
+    if (measure->totals) SIM_ASSERT(kind == METRIC_ALL && from == 0 && to == SIM_TIME_NEVER);
+    take_kind(measure, kind, number, number + 1, window, &counts, &times);
     const TallyCounts *bins = kind == METRIC_SLOT ? &times : &counts;
     MetricsRow row =
         row_of(number, (Part){counts.items, counts.count}, (Part){bins->items, bins->count});
@@ -223,7 +215,6 @@ MetricsRow metrics_row(const Metrics *measure, MetricKind kind, uint32_t number,
     row.lag = longest(&counts);
     array_deinit(NULL, &counts);
     array_deinit(NULL, &times);
-    array_deinit(NULL, &spare);
     return row;
 }
 
@@ -249,17 +240,14 @@ static Part part_of(const TallyCounts *counts, uint32_t number, uint32_t *at)
 void metrics_table(const Metrics *measure, MetricKind kind, SimTime from, SimTime to,
                    MetricsRows *rows)
 {
-    TallyCounts counts = {0}, times = {0}, lags = {0}, spare = {0};
+    TallyCounts counts = {0}, times = {0}, lags = {0};
     Window window = window_of(measure, from, to);
     uint32_t at = 0, at_times = 0, lag = 0;
     SIM_ASSERT(kind != METRIC_ALL);
     SIM_ASSERT(!measure->totals);
     array_clear(rows);
-    take_kind(measure, kind, window, &counts);
-    pending_take(measure, kind, 0, SLOT_COUNT, window, &counts);
-    tally_join(&counts, TALLY_SUM, &spare);
-    if (kind == METRIC_SLOT) take_whose(&measure->slot_times, window, 0, SLOT_COUNT, &times);
-    tally_join(&times, TALLY_SUM, &spare);
+    take_kind(measure, kind, 0, kind == METRIC_SLOT ? SLOT_COUNT : OF_CLIENT, window, &counts,
+              &times);
     if (kind == METRIC_NODE) take_lags(measure, window, 0, HOSTS_MAX, &lags);
     for (uint32_t number = 0;; number++) {
         uint32_t counted = at < counts.count ? counts.items[at].key >> WHAT_BITS : UINT32_MAX;
@@ -277,7 +265,6 @@ void metrics_table(const Metrics *measure, MetricKind kind, SimTime from, SimTim
     array_deinit(NULL, &counts);
     array_deinit(NULL, &times);
     array_deinit(NULL, &lags);
-    array_deinit(NULL, &spare);
 }
 
 void metrics_series(const Metrics *measure, MetricKind kind, uint32_t number, SimTime from,

@@ -10,10 +10,7 @@ typedef struct TallyCount {
     uint32_t key;
     uint64_t count;
 } TallyCount;
-typedef struct TallyCounts {
-    TallyCount *items;
-    uint32_t count, capacity;
-} TallyCounts;
+typedef ARRAY_OF(TallyCount) TallyCounts;
 
 typedef struct TallyPage { /* file offsets of the keys and counts of one spilled page */
     uint64_t keys, counts;

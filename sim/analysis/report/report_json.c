@@ -3,8 +3,6 @@
 
 #include "sim/analysis/export/json.h"
 
-#include <inttypes.h>
-
 #define FORMAT      1
 #define KEYS_LISTED 100000u /* the most keys that are listed for one group of lost writes */
 
@@ -174,11 +172,9 @@ static void fill_client(const ClientReport *report, cJSON *object, const Reporte
 static void add_outcome(const ClientReport *report, cJSON *root)
 {
     const RunOutcome *outcome = &report->outcome;
-    Text seed = {0};
-    text_append(&seed, "%" PRIu64, trace_header(sim_trace(report->sim))->seed);
     add_count(root, "format", FORMAT);
     cJSON_AddStringToObject(root, "reproduce", outcome->reproduce);
-    add_text(root, "seed", &seed);
+    json_add_digits(root, "seed", trace_header(sim_trace(report->sim))->seed);
     add_seconds(root, "duration", sim_now(report->sim));
     cJSON_AddNumberToObject(root, "status", outcome->status);
     if (outcome->has_command)
@@ -187,7 +183,6 @@ static void add_outcome(const ClientReport *report, cJSON *root)
     if (outcome->problem[0] != '\0') cJSON_AddStringToObject(root, "problem", outcome->problem);
     else cJSON_AddNullToObject(root, "problem");
     impact_add_json(&report->impact, root);
-    text_deinit(&seed);
 }
 
 static void add_findings(const ClientReport *report, cJSON *root)

@@ -2,12 +2,9 @@
 #include "sim/analysis/sweep/line.h"
 
 #include "sim/analysis/metrics/impact.h"
-#include "sim/analysis/sweep/outcome.h"
 #include "sim/trace/record.h"
 
-#include <inttypes.h>
 #include <math.h>
-#include <stdio.h>
 #include <string.h>
 
 #define FAILURES_MAX 20U /* in the line of one run */
@@ -16,12 +13,10 @@
 
 static cJSON *begin(const SweepGroup *group, uint64_t seed, const char *end, const char *why)
 {
-    char digits[24];
     cJSON *root = cJSON_CreateObject(), *set = cJSON_AddObjectToObject(root, "set");
     for (uint32_t i = 0; i < group->count; i++)
         cJSON_AddStringToObject(set, group->items[i].name, group->items[i].value);
-    snprintf(digits, sizeof(digits), "%" PRIu64, seed); /* JSON's numbers end at 2^53 */
-    cJSON_AddStringToObject(root, "seed", digits);
+    json_add_digits(root, "seed", seed);
     cJSON_AddStringToObject(root, "end", end);
     cJSON_AddStringToObject(root, "why", why);
     return root;
@@ -80,9 +75,10 @@ void line_write(const SweepGroup *group, uint64_t seed, const Trace *trace, cons
                 const char *why, Text *out)
 {
     RunNumbers numbers = {0};
-    Outcome outcome = numbers_read(&numbers, trace, end);
-    cJSON *root = begin_run(group, seed, trace, why, outcome.failed > 0);
-    cJSON_AddNumberToObject(root, "at", round((double)outcome.moment / 1e3) / 1e6);
+    SimTime moment = numbers_read(&numbers, trace, end);
+    cJSON *root = begin_run(group, seed, trace, why,
+                            numbers_find_exact(&numbers, "failed", false)->value > 0);
+    cJSON_AddNumberToObject(root, "at", round((double)moment / 1e3) / 1e6);
     add_numbers(cJSON_AddObjectToObject(root, "reports"), &numbers, true);
     add_numbers(cJSON_AddObjectToObject(root, "measures"), &numbers, false);
     numbers_deinit(&numbers);

@@ -6,7 +6,7 @@
 #include "sim/analysis/facts/unserved.h"
 #include "sim/analysis/metrics/impact.h"
 #include "sim/analysis/metrics/metrics.h"
-#include "sim/analysis/sweep/outcome.h"
+#include "sim/analysis/sweep/results.h"
 #include "sim/base/mem.h"
 #include "sim/trace/record.h"
 
@@ -14,41 +14,28 @@
 #include <stdlib.h>
 #include <string.h>
 
-static char *copy_chars(const char *chars)
-{
-    size_t size = strlen(chars) + 1;
-    return memcpy(mem_alloc(NULL, size), chars, size);
-}
-
 static void free_number(const RunNumber *number)
 {
     mem_free(NULL, number->name, strlen(number->name) + 1);
     if (number->text) mem_free(NULL, number->text, number->text_size + 1);
 }
 
-/* What is told twice counts the last time, and stands where that was told. */
-static void forget(RunNumbers *numbers, const char *name, bool is_report)
-{
-    for (uint32_t i = 0; i < numbers->items.count; i++) {
-        const RunNumber *number = &numbers->items.items[i];
-        if (number->is_report != is_report || strcmp(number->name, name) != 0) continue;
-        free_number(number);
-        array_remove(&numbers->items, i);
-        return;
-    }
-}
-
 static void add(RunNumbers *numbers, const char *name, double value, const Text *text,
                 bool is_report)
 {
-    RunNumber number = {.name = copy_chars(name),
+    RunNumber number = {.name = sweep_copy_text(name, strlen(name)),
                         .value = fabs(value) < 1e9 ? round(value * 1e6) / 1e6 : value,
                         .is_report = is_report};
     if (text) {
-        number.text = memcpy(mem_alloc(NULL, text->size + 1), text_chars(text), text->size + 1);
+        number.text = sweep_copy_text(text_chars(text), text->size);
         number.text_size = text->size;
     }
-    forget(numbers, name, is_report);
+    /* What is told twice counts the last time, and stands where that was told. */
+    const RunNumber *old = numbers_find_exact(numbers, name, is_report);
+    if (old) {
+        free_number(old);
+        array_remove(&numbers->items, (uint32_t)(old - numbers->items.items));
+    }
     array_push(NULL, &numbers->items, number);
 }
 
@@ -134,14 +121,28 @@ static void add_impact(RunNumbers *numbers, const Metrics *measure, const Trace 
     add_measure(numbers, "keys_at_risk", (double)impact.keys_at_risk);
 }
 
-Outcome numbers_read(RunNumbers *numbers, const Trace *trace, const RunEnd *end)
+/* How much a record is worth a look; 0: not more than any other. */
+static int interest_of(const TraceRecord *record)
 {
-    Outcome outcome = {.moment = trace_end(trace)};
+    if (record->type == TRACE_EXPECT && !record->u.EXPECT.held) return 3;
+    if (record->type == TRACE_VOTE_REFUSED || record->type == TRACE_ELECTION_EXPIRED) return 2;
+    return record->type == TRACE_ELECTION_WON;
+}
+
+SimTime numbers_read(RunNumbers *numbers, const Trace *trace, const RunEnd *end)
+{
+    SimTime moment = trace_end(trace);
+    int interest = 0;
+    uint32_t expectations[2] = {0}; /* indexed by whether they held */
     Metrics *measure = metrics_create_totals();
     for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
         TraceRecord record;
         trace_get(trace, seq, &record);
-        outcome_take(&outcome, &record);
+        if (interest_of(&record) > interest) {
+            interest = interest_of(&record);
+            moment = record.time;
+        }
+        if (record.type == TRACE_EXPECT) expectations[record.u.EXPECT.held]++;
         metrics_take(measure, trace, &record);
         if (record.type == TRACE_REPORT) numbers_add_report(numbers, &record);
     }
@@ -151,13 +152,13 @@ Outcome numbers_read(RunNumbers *numbers, const Trace *trace, const RunEnd *end)
     add_measure(numbers, "simulated", (double)trace_end(trace) / 1e9);
     add_measure(numbers, "events", (double)end->events);
     add_measure(numbers, "bus_bytes", (double)end->bus_bytes);
-    add_measure(numbers, "held", outcome.held);
-    add_measure(numbers, "failed", outcome.failed);
+    add_measure(numbers, "held", expectations[true]);
+    add_measure(numbers, "failed", expectations[false]);
     add_measure(numbers, "broken", end->broken);
     add_clients(numbers, measure, end);
     add_impact(numbers, measure, trace);
     metrics_destroy(measure);
-    return outcome;
+    return moment;
 }
 
 void numbers_deinit(RunNumbers *numbers)
@@ -200,9 +201,17 @@ void number_append(double value, Text *out)
                 value);
 }
 
+const RunNumber *numbers_find_exact(const RunNumbers *numbers, const char *name, bool is_report)
+{
+    for (uint32_t i = 0; i < numbers->items.count; i++) {
+        const RunNumber *number = &numbers->items.items[i];
+        if (number->is_report == is_report && strcmp(number->name, name) == 0) return number;
+    }
+    return NULL;
+}
+
 const RunNumber *numbers_find(const RunNumbers *numbers, const char *name)
 {
-    for (uint32_t i = 0; i < numbers->items.count; i++)
-        if (strcmp(numbers->items.items[i].name, name) == 0) return &numbers->items.items[i];
-    return NULL;
+    const RunNumber *report = numbers_find_exact(numbers, name, true);
+    return report ? report : numbers_find_exact(numbers, name, false);
 }

@@ -4,7 +4,6 @@
 #ifndef ANALYSIS_SWEEP_NUMBERS_H
 #define ANALYSIS_SWEEP_NUMBERS_H
 
-#include "sim/analysis/sweep/outcome.h"
 #include "sim/base/array.h"
 #include "sim/base/text/text.h"
 #include "sim/trace/trace.h"
@@ -32,11 +31,13 @@ typedef struct RunEnd {
 
 /* Adds the value of a REPORT record, which a script wrote. *numbers must be zero-initialized at first. */
 void numbers_add_report(RunNumbers *numbers, const TraceRecord *record);
-/* Adds the values that the script reported and those measured for every run. Returns the tally of expectations. */
-Outcome numbers_read(RunNumbers *numbers, const Trace *trace, const RunEnd *end);
+/* Adds the values that the script reported and those measured for every run. Returns the moment to view: the first
+ * failed expectation, or else the first refused vote or expired election, the first won election, or the end. */
+SimTime numbers_read(RunNumbers *numbers, const Trace *trace, const RunEnd *end);
 void numbers_deinit(RunNumbers *numbers);
 /* Returns the result with this name, or NULL. If the script reported one of that name, it wins over a built-in one. */
 const RunNumber *numbers_find(const RunNumbers *numbers, const char *name);
+const RunNumber *numbers_find_exact(const RunNumbers *numbers, const char *name, bool is_report);
 
 /* Returns whether `name` is a built-in result of runs, such as "p99_ms", even if a particular run lacks it. */
 bool numbers_is_measure(const char *name);

@@ -4,19 +4,10 @@
 #include "sim/analysis/export/json.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define FORMAT "slotscope-sweep"
-
-static char *copy_text(const char *chars, size_t size)
-{
-    char *copy = mem_alloc(NULL, size + 1);
-    memcpy(copy, chars, size);
-    copy[size] = '\0';
-    return copy;
-}
 
 static void free_text(const char *chars)
 {
@@ -35,17 +26,16 @@ static void free_group(SweepGroup *group)
 
 void plan_set(SweepGroup *group, const char *name, const char *value, size_t value_size)
 {
-    RunSetting *items = mem_alloc(NULL, (group->count + 1) * sizeof(*items));
-    if (group->count > 0) memcpy(items, group->items, group->count * sizeof(*items));
-    mem_free(NULL, group->items, group->count * sizeof(*items));
-    items[group->count++] =
-        (RunSetting){copy_text(name, strlen(name)), copy_text(value, value_size)};
-    group->items = items;
+    size_t size = group->count * sizeof(RunSetting);
+    group->items = mem_resize(NULL, group->items, size, size + sizeof(RunSetting));
+    group->items[group->count++] =
+        (RunSetting){sweep_copy_text(name, strlen(name)), sweep_copy_text(value, value_size)};
 }
 
 void plan_init(SweepPlan *plan, const char *scenario)
 {
-    *plan = (SweepPlan){.scenario = copy_text(scenario, strlen(scenario)), .until = PLAN_LONGEST};
+    *plan =
+        (SweepPlan){.scenario = sweep_copy_text(scenario, strlen(scenario)), .until = PLAN_LONGEST};
     array_push(NULL, &plan->groups, (SweepGroup){0});
 }
 
@@ -88,14 +78,6 @@ void plan_vary(SweepPlan *plan, const char *name, const char *values)
 
 /* --- as JSON --- */
 
-/* JSON's numbers end at 2^53: these are texts. */
-static void add_number(cJSON *to, const char *name, uint64_t value)
-{
-    char digits[24];
-    snprintf(digits, sizeof(digits), "%" PRIu64, value);
-    cJSON_AddStringToObject(to, name, digits);
-}
-
 static cJSON *settings_of(const SweepGroup *group)
 {
     cJSON *object = cJSON_CreateObject();
@@ -132,10 +114,10 @@ void plan_write(const SweepPlan *plan, Text *out)
     cJSON_AddStringToObject(root, "format", FORMAT);
     cJSON_AddNumberToObject(root, "version", 1);
     cJSON_AddStringToObject(root, "scenario", plan->scenario);
-    add_number(root, "hash", plan->hash);
-    add_number(root, "first", plan->first);
-    add_number(root, "last", plan->last);
-    add_number(root, "until_ns", plan->until);
+    json_add_digits(root, "hash", plan->hash);
+    json_add_digits(root, "first", plan->first);
+    json_add_digits(root, "last", plan->last);
+    json_add_digits(root, "until_ns", plan->until);
     cJSON_AddItemToObject(root, "set", settings_of(&plan->fixed));
     cJSON *groups = cJSON_AddArrayToObject(root, "groups");
     for (uint32_t i = 0; i < plan->groups.count; i++)
@@ -173,7 +155,7 @@ bool plan_read(SweepPlan *plan, const char *text, Error *err)
     const cJSON *groups = cJSON_GetObjectItemCaseSensitive(root, "groups"), *each;
     *plan = (SweepPlan){0};
     bool fine = format && strcmp(format, FORMAT) == 0 && scenario && cJSON_GetArraySize(groups) > 0;
-    if (fine) plan->scenario = copy_text(scenario, strlen(scenario));
+    if (fine) plan->scenario = sweep_copy_text(scenario, strlen(scenario));
     fine = fine && read_number(root, "hash", &plan->hash) &&
            read_number(root, "first", &plan->first) && read_number(root, "last", &plan->last) &&
            read_number(root, "until_ns", &plan->until) &&

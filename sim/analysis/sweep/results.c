@@ -6,6 +6,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+char *sweep_copy_text(const char *chars, size_t size)
+{
+    return memcpy(mem_alloc(NULL, size + 1), chars, size);
+}
+
 void sweep_group_text(const SweepGroup *group, Text *out)
 {
     for (uint32_t i = 0; i < group->count; i++)
@@ -39,10 +44,8 @@ bool results_add(SweepResults *results, const char *line, const SweepGroup *grou
     uint32_t group = root ? group_of(root, groups, count, last) : count;
     bool fits = cJSON_IsString(seed) && group < count;
     if (fits) {
-        size_t size = strlen(line) + 1;
         SweepLine entry = {.group = group, .seed = strtoull(seed->valuestring, NULL, 10)};
-        entry.chars = mem_alloc(NULL, size);
-        memcpy(entry.chars, line, size);
+        entry.chars = sweep_copy_text(line, strlen(line));
         array_push(NULL, &results->lines, entry);
     }
     cJSON_Delete(root);

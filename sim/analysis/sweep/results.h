@@ -27,6 +27,8 @@ typedef struct SweepResults {
     ARRAY_OF(SweepLine) lines;
 } SweepResults;
 
+char *sweep_copy_text(const char *chars,
+                      size_t size); /* the copy has size + 1 bytes, with its NUL */
 /* Appends the settings of a group, as in "T=1s rate=5", or nothing if it has none. */
 void sweep_group_text(const SweepGroup *group, Text *out);
 

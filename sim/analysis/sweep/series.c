@@ -13,10 +13,8 @@ static Series *find(SeriesList *list, const char *name, bool is_report, uint32_t
         Series *series = &list->items.items[i];
         if (series->is_report == is_report && strcmp(series->name, name) == 0) return series;
     }
-    size_t size = strlen(name) + 1;
     Series series = {.is_report = is_report, .groups = groups};
-    series.name = mem_alloc(NULL, size);
-    memcpy(series.name, name, size);
+    series.name = sweep_copy_text(name, strlen(name));
     series.ends = mem_alloc(NULL, groups * sizeof(*series.ends));
     array_push(NULL, &list->items, series);
     return &list->items.items[list->items.count - 1];

@@ -314,9 +314,9 @@ static void start_clients(Sweep *sweep)
 static void count_lost(const Sweep *sweep, const Ledger *ledger)
 {
     sweep->counts[COUNT_WRITES] += ledger_acked(ledger);
-    sweep->counts[COUNT_ASYNC] += ledger_count(ledger, LOSS_ASYNC);
-    sweep->counts[COUNT_MINORITY] += ledger_count(ledger, LOSS_MINORITY);
-    sweep->counts[COUNT_EMPTY] += ledger_count(ledger, LOSS_EMPTY_START);
+    sweep->counts[COUNT_ASYNC] += fixture_losses(ledger, LOSS_ASYNC);
+    sweep->counts[COUNT_MINORITY] += fixture_losses(ledger, LOSS_MINORITY);
+    sweep->counts[COUNT_EMPTY] += fixture_losses(ledger, LOSS_EMPTY_START);
 }
 
 /* Every lost write must have gone through a window. */
@@ -326,7 +326,7 @@ static bool close_book(Sweep *sweep)
     fixture_run(&sweep->fixture, 2 * SIM_SEC);
     Ledger *ledger = fixture_ledger(&sweep->fixture);
     count_lost(sweep, ledger);
-    uint32_t findings = ledger_count(ledger, LOSS_FINDING);
+    uint32_t findings = fixture_losses(ledger, LOSS_FINDING);
     for (uint32_t i = 0; findings > 0 && i < ledger_lost_count(ledger); i++) {
         const LostWrite *lost = ledger_lost(ledger, i);
         if (lost->window != LOSS_FINDING) continue;

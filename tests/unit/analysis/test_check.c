@@ -28,15 +28,22 @@ typedef struct Judge {
     bool time_stands; /* the next records are of the same moment */
 } Judge;
 
+static uint32_t count_violations(const Check *check)
+{
+    uint32_t lines = 0;
+    for (const char *at = check_text(check); *at != '\0'; at++) lines += *at == '\n';
+    return lines;
+}
+
 /* Returns how many rules the record broke. */
 static uint32_t take(Judge *judge, TraceRecord record)
 {
-    uint32_t before = check_count(judge->check);
+    uint32_t before = count_violations(judge->check);
     record.seq = ++judge->seq;
     judge->ms += !judge->time_stands;
     record.time = judge->ms * SIM_MS;
     check_record(judge->check, &record);
-    return check_count(judge->check) - before;
+    return count_violations(judge->check) - before;
 }
 
 /* Three running processes that know each other; slot set 1 is 0-99, set 2 is 50-60, set 3 is

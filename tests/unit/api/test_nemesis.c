@@ -172,13 +172,18 @@ static void drawn_faults_make_the_same_run(void)
 
 static void the_page_has_every_rule(void)
 {
+    static const char *const sections[] = {
+#define CHECK_RULE(NAME, name, section, what) section,
+#include "sim/analysis/check/check_rules.def"
+#undef CHECK_RULE
+    };
     size_t size;
     char *page = script_read_file("docs/reference/lua.md", &size);
     CU_ASSERT_PTR_NOT_NULL_FATAL(page);
     for (int rule = 0; rule < CHECK_RULE_COUNT; rule++) {
         Text row = {0};
         text_append(&row, "| `%s` | %s | %s |", check_rule_name((CheckRule)rule),
-                    check_rule_what((CheckRule)rule), check_rule_section((CheckRule)rule));
+                    check_rule_what((CheckRule)rule), sections[rule]);
         bool is_there = strstr(page, text_chars(&row)) != NULL;
         if (!is_there) fprintf(stderr, "\ndocs/reference/lua.md lacks %s\n", text_chars(&row));
         CU_ASSERT_TRUE(is_there);

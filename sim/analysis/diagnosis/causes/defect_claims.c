@@ -24,6 +24,16 @@ static Text *add_release(DefectScan *scan, DefectKind defect, HostId number, con
     return text;
 }
 
+/* Does as add_release, and completes the sentence with what the claimant had done. */
+static void blame_claimant(DefectScan *scan, DefectKind defect, HostId number,
+                           const uint64_t *among, const char *deed)
+{
+    Text *text = add_release(scan, defect, number, among);
+    if (!text) return;
+    text_append(text, ", and deleted any keys that it had there. *%s* had %s.",
+                name_of(scan, claimant_of(scan, number)), deed);
+}
+
 /* Detects the defect lost-slot: a node gives up a slot for a claim with a lower epoch, through owner_not_claiming_slot
  * (§6.10). Versions that clear that bit are excluded: they set it on an own slot only in an atomic migration. */
 static void check_lost_slot(DefectScan *scan, const TraceRecord *record)
@@ -81,12 +91,8 @@ static void check_stale_vote(DefectScan *scan, HostId number)
     WonElection *won = &scan->hosts[winner].won;
     if (won->epoch <= host->epoch || won->replaced == host->node) return;
     if (!won->is_examined) examine_votes(scan, winner, won);
-    Text *text = add_release(scan, DEFECT_STALE_VOTE, number, won->stale_slots);
-    if (!text) return;
-    text_append(text,
-                ", and deleted any keys that it had there. *%s* had been elected with an outdated "
-                "slot map, although a voter knew the newer owner.",
-                name_of(scan, winner));
+    blame_claimant(scan, DEFECT_STALE_VOTE, number, won->stale_slots,
+                   "been elected with an outdated slot map, although a voter knew the newer owner");
 }
 
 /* Finds the last slot claim by `peer` that the host accepted before record `seq`. Returns false if there is none. */
@@ -116,17 +122,6 @@ static void examine_handover(DefectScan *scan, const TraceRecord *record)
     const uint64_t *had = bitpool_words(scan->last.slots, host->former_slots),
                    *has = bitpool_words(scan->last.slots, host->slots);
     for (uint32_t i = 0; i < SLOT_WORDS; i++) host->inherited[i] |= outdated[i] & has[i] & ~had[i];
-}
-
-static void check_stale_claim(DefectScan *scan, HostId number)
-{
-    HostId successor = claimant_of(scan, number);
-    Text *text = add_release(scan, DEFECT_STALE_CLAIM, number, scan->hosts[successor].inherited);
-    if (!text) return;
-    text_append(text,
-                ", and deleted any keys that it had there. *%s* had accepted an outdated claim of "
-                "its former primary, and inherited it.",
-                name_of(scan, successor));
 }
 
 static bool has_lost_slot(const DefectScan *scan, HostId host)
@@ -174,16 +169,6 @@ void defect_take_import(DefectScan *scan, const TraceRecord *record)
     }
 }
 
-static void check_late_takeover(DefectScan *scan, HostId number)
-{
-    Text *text = add_release(scan, DEFECT_LATE_TAKEOVER, number, scan->hosts[number].overtaken);
-    if (!text) return;
-    text_append(text,
-                ", and deleted any keys that it had there. *%s* had completed an atomic migration "
-                "from the former primary, although it knew of the failover.",
-                name_of(scan, claimant_of(scan, number)));
-}
-
 void defect_take_own_slots(DefectScan *scan, const TraceRecord *record)
 {
     DefectHost *host = &scan->hosts[record->host];
@@ -207,9 +192,13 @@ void defect_take_own_slots(DefectScan *scan, const TraceRecord *record)
     host->release_seq = record->seq;
     check_lost_slot(scan, record);
     check_stale_vote(scan, record->host);
-    check_stale_claim(scan, record->host);
+    blame_claimant(scan, DEFECT_STALE_CLAIM, record->host,
+                   scan->hosts[claimant_of(scan, record->host)].inherited,
+                   "accepted an outdated claim of its former primary, and inherited it");
     check_abandoned_slot(scan, record->host);
-    check_late_takeover(scan, record->host);
+    blame_claimant(
+        scan, DEFECT_LATE_TAKEOVER, record->host, host->overtaken,
+        "completed an atomic migration from the former primary, although it knew of the failover");
 }
 
 /* Detects keys that are deleted because `--cluster fix` reassigns their slot before it moves them (§9.14). */

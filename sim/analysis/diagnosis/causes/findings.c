@@ -45,6 +45,18 @@ bool diagnosis_has(const Diagnosis *diagnosis, CauseKind kind)
     return false;
 }
 
+Cause *diagnosis_find_about(const Diagnosis *diagnosis, CauseKind kind, HostId host)
+{
+    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
+        Cause *cause = &diagnosis->causes.items[i];
+        if (cause->kind != kind && kind != CAUSE_KIND_COUNT) continue;
+        for (uint32_t k = 0; k < cause->hosts.count; k++) {
+            if (host == HOST_NONE || cause->hosts.items[k] == host) return cause;
+        }
+    }
+    return NULL;
+}
+
 unsigned findings_weight(const Findings *findings, const Nodes *nodes)
 {
     for (EACH_NODE(node, nodes)) {
@@ -122,69 +134,57 @@ void diagnosis_shorten(Diagnosis *diagnosis)
 
 /* --- parts of sentences --- */
 
-static void append(Words *words, const char *format, ...) __attribute__((format(printf, 2, 3)));
-static void append(Words *words, const char *format, ...)
+Words words_format(const char *format, ...)
 {
-    size_t size = strlen(words->chars);
+    Words words;
     va_list args;
     va_start(args, format);
-    vsnprintf(words->chars + size, sizeof(words->chars) - size, format, args);
+    vsnprintf(words.chars, sizeof(words.chars), format, args);
     va_end(args);
+    return words;
 }
 
 Words words_host(const Survey *survey, HostId host)
 {
-    Words words = {{0}};
     const HostState *state = input_host(survey->input, host);
-    append(&words, "*%.*s*", (int)sizeof(state->name), state->name);
-    return words;
+    return words_format("*%.*s*", (int)sizeof(state->name), state->name);
 }
 
 Words words_node(const Survey *survey, NodeId node)
 {
-    Words words = {{0}};
     const NodeState *state = &survey->input->state.nodes.items[node];
     if (state->origin != NODE_ABSENT) return words_host(survey, survey->nodes[node].host);
-    append(&words, "node %.8s", state->id);
-    return words;
+    return words_format("node %.8s", state->id);
 }
 
-static Words join_names(const Words *first, uint32_t count)
+static Words join_names(const Survey *survey, const uint16_t *ids, uint32_t count,
+                        Words (*name_of_id)(const Survey *, uint16_t))
 {
     Words words = {{0}};
     uint32_t named = count <= NAMES_MAX ? count : NAMES_MAX - 1;
     for (uint32_t i = 0; i < named; i++) {
-        const char *separator = i + 1 == count ? " and " : ", ";
-        append(&words, "%s%s", i == 0 ? "" : separator, first[i].chars);
+        const char *separator = i == 0 ? "" : i + 1 == count ? " and " : ", ";
+        words = words_format("%s%s%s", words.chars, separator, name_of_id(survey, ids[i]).chars);
     }
-    if (named < count) append(&words, " and %u more", count - named);
-    return words;
+    return named < count ? words_format("%s and %u more", words.chars, count - named) : words;
 }
 
 Words words_hosts(const Survey *survey, const Hosts *hosts)
 {
-    Words first[NAMES_MAX] = {{{0}}};
-    for (uint32_t i = 0; i < hosts->count && i < NAMES_MAX; i++)
-        first[i] = words_host(survey, hosts->items[i]);
-    return join_names(first, hosts->count);
+    return join_names(survey, hosts->items, hosts->count, words_host);
 }
 
 Words words_nodes(const Survey *survey, const Nodes *nodes)
 {
-    Words first[NAMES_MAX] = {{{0}}};
-    for (uint32_t i = 0; i < nodes->count && i < NAMES_MAX; i++)
-        first[i] = words_node(survey, nodes->items[i]);
-    return join_names(first, nodes->count);
+    return join_names(survey, nodes->items, nodes->count, words_node);
 }
 
 Words words_number(uint32_t number)
 {
     static const char *const small[] = {"none", "one", "two",   "three", "four",
                                         "five", "six", "seven", "eight", "nine"};
-    Words words = {{0}};
-    if (number < ARRAY_LENGTH(small)) append(&words, "%s", small[number]);
-    else append(&words, "%u", number);
-    return words;
+    if (number < ARRAY_LENGTH(small)) return words_format("%s", small[number]);
+    return words_format("%u", number);
 }
 
 Words words_capital(Words words)
@@ -195,11 +195,9 @@ Words words_capital(Words words)
 
 Words words_slots(const uint64_t *slots)
 {
-    Words words = {{0}};
     uint32_t count = bitset_count(slots, SLOT_WORDS), first = bitset_next(slots, SLOT_COUNT, 0);
-    if (count == 1) append(&words, "slot %u", first);
-    else if (count > 0 && bitset_next_clear(slots, SLOT_COUNT, first) == first + count)
-        append(&words, "slots %u-%u", first, first + count - 1);
-    else append(&words, "%u slots", count);
-    return words;
+    if (count == 1) return words_format("slot %u", first);
+    if (count > 0 && bitset_next_clear(slots, SLOT_COUNT, first) == first + count)
+        return words_format("slots %u-%u", first, first + count - 1);
+    return words_format("%u slots", count);
 }

@@ -76,7 +76,9 @@ void summarize_branch(Findings *findings);
 /* Appends to the forecast that it is only an estimate, if so, and the keys that are lost or at risk. */
 void summarize_qualifications(Diagnosis *out);
 bool diagnosis_has(const Diagnosis *diagnosis, CauseKind kind);
-const Cause *diagnosis_find_decisive(const Diagnosis *diagnosis, CauseKind kind); /* or NULL */
+/* These two return the first such cause, or NULL. CAUSE_KIND_COUNT stands for any kind, and HOST_NONE for any host. */
+const Cause *diagnosis_find_decisive(const Diagnosis *diagnosis, CauseKind kind);
+Cause *diagnosis_find_about(const Diagnosis *diagnosis, CauseKind kind, HostId host);
 #define FAULT_REMAINS        "Every slot is served, but the fault remains until it is repaired."
 #define CLIENT_STAYS_CUT_OFF "The %s, but the client stays cut off."
 /* Diagnoses a run in which none of the chosen hosts is a cluster node. */
@@ -91,6 +93,7 @@ typedef struct Words {
     char chars[128];
 } Words;
 
+Words words_format(const char *format, ...) __attribute__((format(printf, 1, 2)));
 Words words_host(const Survey *survey, HostId host); /* the name in markup, as "*n1*" */
 /* Names the node by its host, or as "node 500d81aa" if no host of the run has that node. */
 Words words_node(const Survey *survey, NodeId node);

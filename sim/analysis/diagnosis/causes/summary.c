@@ -16,7 +16,7 @@ const Cause *diagnosis_find_decisive(const Diagnosis *diagnosis, CauseKind kind)
 {
     for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
         const Cause *cause = &diagnosis->causes.items[i];
-        if (cause->kind == kind && cause->is_decisive) return cause;
+        if ((cause->kind == kind || kind == CAUSE_KIND_COUNT) && cause->is_decisive) return cause;
     }
     return NULL;
 }
@@ -381,9 +381,8 @@ void summarize(Findings *findings)
 {
     const Survey *survey = findings->survey;
     Diagnosis *out = findings->out;
-    bool will_serve = is_complete(survey->future.writable), is_explained = false;
-    for (uint32_t i = 0; i < out->causes.count; i++)
-        is_explained |= out->causes.items[i].is_decisive;
+    bool will_serve = is_complete(survey->future.writable);
+    bool is_explained = diagnosis_find_decisive(out, CAUSE_KIND_COUNT) != NULL;
     describe_clients(findings);
     if (out->impact != IMPACT_NONE && diagnosis_has(findings->out, CAUSE_CONTRADICTION))
         text_append(&out->clients, " That holds only if `cluster_state:fail` is current.");

@@ -7,15 +7,8 @@
 /* Returns whether the diagnosis has a cause of this kind that names the subject of `cause`. */
 static bool has_similar(const Diagnosis *diagnosis, const Cause *cause)
 {
-    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
-        const Cause *other = &diagnosis->causes.items[i];
-        if (other->kind != cause->kind) continue;
-        if (cause->hosts.count == 0) return true;
-        for (uint32_t k = 0; k < other->hosts.count; k++) {
-            if (other->hosts.items[k] == cause->hosts.items[0]) return true;
-        }
-    }
-    return false;
+    if (cause->hosts.count == 0) return diagnosis_has(diagnosis, cause->kind);
+    return diagnosis_find_about(diagnosis, cause->kind, cause->hosts.items[0]) != NULL;
 }
 
 /* Sets which causes last. One that was expected to end keeps only its first sentence, which describes the present. */

@@ -84,9 +84,7 @@ static bool list_released(const Survey *survey, NodeId node, uint64_t *slots)
         if (listed != survey->nodes[node].slots)
             slots_add(slots, input_slots(survey->input, listed));
     }
-    for (EACH_SLOT(slot, slots)) {
-        if (survey->owner[slot] != NODE_NONE) bitset_remove(slots, slot);
-    }
+    for (uint32_t i = 0; i < SLOT_WORDS; i++) slots[i] &= survey->unowned[i];
     return bitset_count(slots, SLOT_WORDS) > 0;
 }
 

@@ -34,18 +34,15 @@ static void add_too_few(Findings *findings, const Nodes *able, const Nodes *unab
         findings_add(findings, CAUSE_TOO_FEW_VOTERS, LASTS | DECISIVE, unable,
                      "Only primaries vote in a failover, and %s was the only one.",
                      LIST(survey, unable));
-    } else if (able->count == 0) {
-        findings_add(findings, CAUSE_TOO_FEW_VOTERS, LASTS | DECISIVE, unable,
-                     "%s of the %s primaries must %s. None is left.", needed.chars, all.chars,
-                     task);
-    } else if (some_run) {
-        findings_add(findings, CAUSE_TOO_FEW_VOTERS, LASTS | DECISIVE, unable,
-                     "%s of the %s primaries must %s. %s cannot reach %s.", needed.chars, all.chars,
-                     task, LIST(survey, able), LIST(survey, unable));
     } else {
-        findings_add(findings, CAUSE_TOO_FEW_VOTERS, LASTS | DECISIVE, unable,
-                     "%s of the %s primaries must %s. Only %s %s left.", needed.chars, all.chars,
-                     task, LIST(survey, able), VERB(able, "is", "are"));
+        Cause *cause =
+            findings_add(findings, CAUSE_TOO_FEW_VOTERS, LASTS | DECISIVE, unable,
+                         "%s of the %s primaries must %s. ", needed.chars, all.chars, task);
+        Text *text = &cause->text;
+        if (able->count == 0) text_append(text, "None is left.");
+        else if (some_run)
+            text_append(text, "%s cannot reach %s.", LIST(survey, able), LIST(survey, unable));
+        else text_append(text, "Only %s %s left.", LIST(survey, able), VERB(able, "is", "are"));
     }
     set_quorum(findings, able, unable);
 }
@@ -369,9 +366,8 @@ void find_delays(Findings *findings)
             "%s %s briefly before serving, as a primary does after a start or a partition.",
             LIST(survey, &waiting), VERB(&waiting, "waits", "wait"));
     }
-    bool is_explained = diagnosis_has(findings->out, CAUSE_WRONG_OWNER);
-    for (uint32_t i = 0; i < findings->out->causes.count; i++)
-        is_explained |= findings->out->causes.items[i].is_decisive;
+    bool is_explained = diagnosis_has(findings->out, CAUSE_WRONG_OWNER) ||
+                        diagnosis_find_decisive(findings->out, CAUSE_KIND_COUNT);
     for (EACH_NODE(node, &survey->members)) {
         const Member *member = &survey->nodes[node];
         if (!is_explained && member->runs && member->has_process &&

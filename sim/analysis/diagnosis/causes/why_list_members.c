@@ -34,8 +34,8 @@ static bool lists_same_slots(const Survey *survey, NodeId node)
     uint64_t listed[SLOT_WORDS] = {0};
     for (NodeId other = 0; other < survey->node_count; other++)
         slots_add(listed, input_slots(survey->input, survey_belief(survey, node, other)->slots));
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
-        if (bitset_has(listed, slot) != (survey->owner[slot] != NODE_NONE)) return false;
+    for (uint32_t i = 0; i < SLOT_WORDS; i++) {
+        if (listed[i] != ~survey->unowned[i]) return false;
     }
     return true;
 }

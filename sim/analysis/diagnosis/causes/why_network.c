@@ -186,16 +186,12 @@ static void find_firewall(Findings *findings, const NetRuleState *rule)
                      "The bus port of %s is unreachable%s, but connections in the other direction "
                      "work. A firewall blocks the port, or the announced address is wrong.",
                      LIST(survey, &nodes), text_chars(&whom));
-    } else if (nodes.count > 0 && rule->port == PORT_BUS) {
-        findings_add(
-            findings, CAUSE_BUS_PORT_CLOSED, weight, &nodes,
-            "A firewall blocks %sthe bus port of %s%s. Pings and votes arrive through that port.",
-            what, LIST(survey, &nodes), text_chars(&whom));
     } else if (nodes.count > 0) {
-        findings_add(
-            findings, CAUSE_CLIENT_PORT_CLOSED, weight, &nodes,
-            "A firewall blocks %sthe client port of %s%s. Clients and replicas use that port.",
-            what, LIST(survey, &nodes), text_chars(&whom));
+        bool is_bus = rule->port == PORT_BUS;
+        findings_add(findings, is_bus ? CAUSE_BUS_PORT_CLOSED : CAUSE_CLIENT_PORT_CLOSED, weight,
+                     &nodes, "A firewall blocks %sthe %s port of %s%s. %s that port.", what,
+                     is_bus ? "bus" : "client", LIST(survey, &nodes), text_chars(&whom),
+                     is_bus ? "Pings and votes arrive through" : "Clients and replicas use");
     }
     array_deinit(NULL, &nodes);
     array_deinit(NULL, &from);

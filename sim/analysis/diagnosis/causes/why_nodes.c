@@ -271,27 +271,21 @@ static void find_handshakes(Findings *findings, NodeId node)
 static void find_forgotten(Findings *findings, NodeId node)
 {
     const Survey *survey = findings->survey;
-    Nodes listing = {0}, others = {0};
+    bool is_forgotten = false;
     for (EACH_NODE(other, &survey->members)) {
         if (other == node || !survey->nodes[other].runs || !survey->nodes[other].has_process)
             continue;
-        const Belief *belief = survey_belief(survey, other, node),
-                     *own = survey_belief(survey, node, other);
-        if (belief->known) array_push(NULL, &listing, other);
-        else if (own->known && !matrix_has(&survey->links, other, node) &&
-                 matrix_has(&survey->links, node, other))
-            array_push(NULL, &others, other);
+        if (survey_belief(survey, other, node)->known) return;
+        is_forgotten |= survey_belief(survey, node, other)->known &&
+                        !matrix_has(&survey->links, other, node) &&
+                        matrix_has(&survey->links, node, other);
     }
-    if (others.count > 0 && listing.count == 0) {
-        findings_add(
-            findings, CAUSE_FORGOTTEN,
-            LASTS |
-                (survey->nodes[node].owned > 0 ? DECISIVE : findings_weight(findings, NODES(node))),
-            NODES(node), "The other nodes have forgotten %s, but it still runs and lists them.",
-            NAME(survey, node));
-    }
-    array_deinit(NULL, &listing);
-    array_deinit(NULL, &others);
+    if (!is_forgotten) return;
+    unsigned weight =
+        survey->nodes[node].owned > 0 ? DECISIVE : findings_weight(findings, NODES(node));
+    findings_add(findings, CAUSE_FORGOTTEN, LASTS | weight, NODES(node),
+                 "The other nodes have forgotten %s, but it still runs and lists them.",
+                 NAME(survey, node));
 }
 
 void findings_add_outsiders(Findings *findings)

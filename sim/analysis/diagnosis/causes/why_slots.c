@@ -21,11 +21,8 @@ bool some_table_has_gap(const Survey *survey)
 static void find_uncovered(Findings *findings)
 {
     const Survey *survey = findings->survey;
-    uint64_t slots[SLOT_WORDS] = {0};
+    const uint64_t *slots = survey->unowned;
     if (survey->assigned == SLOT_COUNT || survey->witness == NODE_NONE) return;
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
-        if (survey->owner[slot] == NODE_NONE) bitset_add(slots, slot);
-    }
     if (survey->input->lists && find_unreached_owners(findings, slots)) return;
     Nodes former = {0};
     uint32_t first = bitset_next(slots, SLOT_COUNT, 0);
@@ -42,14 +39,11 @@ static void find_uncovered(Findings *findings)
     if (survey->assigned == 0) {
         findings_add(findings, CAUSE_UNCOVERED_SLOTS, LASTS | DECISIVE, &former,
                      "No slot has an owner. A cluster serves only when all 16384 are assigned.");
-    } else if (!some_table_has_gap(survey)) {
-        findings_add(findings, CAUSE_UNCOVERED_SLOTS, LASTS | DECISIVE, &former,
-                     "No node owns %s. Each node redirects such requests to another.",
-                     words_slots(slots).chars);
     } else {
+        const char *result = needs_all ? " A node that sees such a gap refuses all requests." : "";
+        if (!some_table_has_gap(survey)) result = " Each node redirects such requests to another.";
         findings_add(findings, CAUSE_UNCOVERED_SLOTS, LASTS | DECISIVE, &former,
-                     "No node owns %s.%s", words_slots(slots).chars,
-                     needs_all ? " A node that sees such a gap refuses all requests." : "");
+                     "No node owns %s.%s", words_slots(slots).chars, result);
     }
     array_deinit(NULL, &former);
 }

@@ -91,24 +91,10 @@ static void add_handshakes(Survey *survey, NodeId node)
     }
 }
 
-static void mark_side(Survey *survey, NodeId first, Nodes *queue)
-{
-    array_clear(queue);
-    array_push(NULL, queue, first);
-    survey->nodes[first].side = first;
-    for (EACH_NODE(node, queue)) {
-        for (EACH_NODE(other, &survey->members)) {
-            if (survey->nodes[other].side != NODE_NONE || !matrix_has(&survey->hears, node, other))
-                continue;
-            survey->nodes[other].side = first;
-            array_push(NULL, queue, other);
-        }
-    }
-}
-
 void survey_find_links(Survey *survey)
 {
-    Nodes running = {0}, queue = {0};
+    Nodes running = {0};
+    NodeId side_of[NODES_MAX];
     for (EACH_NODE(node, &survey->members)) {
         if (survey->nodes[node].runs) array_push(NULL, &running, node);
     }
@@ -119,11 +105,9 @@ void survey_find_links(Survey *survey)
         add_handshakes(survey, from);
     }
     for (uint32_t round = 0; round < LEARNING_ROUNDS && learn_addresses(survey, &running);) round++;
-    for (EACH_NODE(node, &running)) {
-        if (survey->nodes[node].side == NODE_NONE) mark_side(survey, node, &queue);
-    }
+    matrix_find_groups(&survey->hears, side_of);
+    for (EACH_NODE(node, &running)) survey->nodes[node].side = side_of[node];
     array_deinit(NULL, &running);
-    array_deinit(NULL, &queue);
 }
 
 /* Chooses Survey.witness, the node that represents the majority side: the side of a partition with the most primaries

@@ -48,35 +48,21 @@ static void init_nodes(Survey *survey)
 
 /* --- groups of nodes that know each other --- */
 
-static NodeId find_group(NodeId *parent, NodeId node)
-{
-    while (parent[node] != node) node = parent[node] = parent[parent[node]];
-    return node;
-}
-
-static void join(NodeId *parent, NodeId a, NodeId b)
-{
-    a = find_group(parent, a);
-    b = find_group(parent, b);
-    if (a < b) parent[b] = a;
-    else parent[a] = b;
-}
-
-static void join_acquainted(const Survey *survey, NodeId *parent, NodeId node)
+static void add_acquainted(const Survey *survey, NodeId node, uint64_t *known)
 {
     const HostState *state = survey_state(survey, node);
     for (uint32_t other = 0; other < survey->node_count; other++) {
-        if (survey_belief(survey, node, (NodeId)other)->known) join(parent, node, (NodeId)other);
+        if (survey_belief(survey, node, (NodeId)other)->known) bitset_add(known, other);
     }
     for (uint32_t i = 0; i < state->handshakes.count; i++) {
         NodeId other = survey_handshake_partner(survey, node, &state->handshakes.items[i]);
-        if (other != NODE_NONE) join(parent, node, other);
+        if (other != NODE_NONE) bitset_add(known, other);
     }
 }
 
 /* Chooses which cluster to diagnose if the nodes form several: that of the node in `hosts` whose table lists the most
- * slots, and then the most nodes. Returns the node that represents that cluster in the union-find array `parent`. */
-static NodeId choose_group(const Survey *survey, NodeId *parent, const uint64_t *hosts)
+ * slots, and then the most nodes. Returns the number that this cluster has in `group_of`, or NODE_NONE. */
+static NodeId choose_group(const Survey *survey, const NodeId *group_of, const uint64_t *hosts)
 {
     NodeId best = NODE_NONE;
     uint64_t best_score = 0;
@@ -91,16 +77,16 @@ static NodeId choose_group(const Survey *survey, NodeId *parent, const uint64_t 
                 score += (uint64_t)bitpool_members(survey->input->slots, belief->slots) * NODES_MAX;
         }
         if (score <= best_score) continue;
-        best = find_group(parent, (NodeId)i);
+        best = group_of[i];
         best_score = score;
     }
     return best;
 }
 
-static bool has_slots(const Survey *survey, NodeId *parent, NodeId group)
+static bool has_slots(const Survey *survey, const NodeId *group_of, NodeId group)
 {
     for (uint32_t i = 0; group != NODE_NONE && i < survey->node_count; i++) {
-        if (find_group(parent, (NodeId)i) != group) continue;
+        if (group_of[i] != group) continue;
         for (uint32_t other = 0; survey->nodes[i].has_process && other < survey->node_count;
              other++) {
             if (survey_belief(survey, (NodeId)i, (NodeId)other)->slots != SLOTS_EMPTY) return true;
@@ -113,25 +99,26 @@ static bool has_slots(const Survey *survey, NodeId *parent, NodeId group)
  * any slots, membership cannot be inferred, and all nodes that are down count. */
 void survey_find_members(Survey *survey, const uint64_t *hosts)
 {
-    NodeId *parent = mem_alloc(NULL, survey->node_count * sizeof(*parent));
+    NodeId group_of[NODES_MAX];
+    Matrix known = matrix_create(survey->node_count);
     init_nodes(survey);
-    for (uint32_t i = 0; i < survey->node_count; i++) parent[i] = (NodeId)i;
     for (uint32_t i = 0; i < survey->node_count; i++) {
-        if (survey->nodes[i].has_process) join_acquainted(survey, parent, (NodeId)i);
+        if (survey->nodes[i].has_process) add_acquainted(survey, (NodeId)i, matrix_row(&known, i));
     }
-    NodeId group = choose_group(survey, parent, hosts);
-    bool is_blank = !has_slots(survey, parent, group);
+    matrix_find_groups(&known, group_of);
+    NodeId group = choose_group(survey, group_of, hosts);
+    bool is_blank = !has_slots(survey, group_of, group);
     for (uint32_t i = 0; i < survey->node_count; i++) {
         Member *member = &survey->nodes[i];
         bool is_candidate = is_chosen(hosts, member->host) && !member->is_replaced &&
                             state_in_cluster(survey_state(survey, (NodeId)i));
-        member->is_member = find_group(parent, (NodeId)i) == group ||
-                            (is_blank && is_candidate && !member->has_process);
+        member->is_member =
+            group_of[i] == group || (is_blank && is_candidate && !member->has_process);
         if (member->is_member) array_push(NULL, &survey->members, (NodeId)i);
         else if (is_candidate && member->has_process)
             array_push(NULL, &survey->outsiders, (NodeId)i);
     }
-    mem_free(NULL, parent, survey->node_count * sizeof(*parent));
+    matrix_deinit(&known);
 }
 
 /* --- roles and slots --- */
@@ -204,10 +191,10 @@ void survey_find_owners(Survey *survey)
     fill_tables(survey);
     for (uint32_t slot = 0, end; slot < SLOT_COUNT; slot = end) {
         end = runs_end(survey->owner, SLOT_COUNT, slot);
-        if (survey->owner[slot] == NODE_NONE) continue;
-        survey->nodes[survey->owner[slot]].owned += end - slot;
-        survey->assigned += end - slot;
+        if (survey->owner[slot] == NODE_NONE) bitset_add_range(survey->unowned, slot, end);
+        else survey->nodes[survey->owner[slot]].owned += end - slot;
     }
+    survey->assigned = SLOT_COUNT - bitset_count(survey->unowned, SLOT_WORDS);
     for (uint32_t i = survey->members.count; i-- > 0;) {
         NodeId node = survey->members.items[i], primary = survey->nodes[node].primary;
         if (primary == NODE_NONE || primary == node) continue;

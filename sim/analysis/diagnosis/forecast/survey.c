@@ -1,6 +1,8 @@
 /* survey.c -- This file creates and frees a Survey (survey.h). */
 #include "sim/analysis/diagnosis/forecast/survey.h"
 
+#include "sim/trace/clusters.h"
+
 Matrix matrix_create(uint32_t size)
 {
     Matrix matrix = {.rows = size, .words = BITSET_WORDS(size)};
@@ -8,9 +10,17 @@ Matrix matrix_create(uint32_t size)
     return matrix;
 }
 
-static void matrix_deinit(Matrix *matrix)
+void matrix_deinit(Matrix *matrix)
 {
     mem_free(NULL, matrix->bits, (size_t)matrix->rows * matrix->words * sizeof(uint64_t));
+}
+
+void matrix_find_groups(const Matrix *matrix, uint16_t *group_of)
+{
+    Acquaintance *nodes = mem_alloc(NULL, matrix->rows * sizeof(*nodes));
+    for (NodeId i = 0; i < matrix->rows; i++) nodes[i] = (Acquaintance){i, matrix_row(matrix, i)};
+    clusters_find(nodes, matrix->rows, matrix->rows, group_of);
+    mem_free(NULL, nodes, matrix->rows * sizeof(*nodes));
 }
 
 void survey_init(Survey *survey, const DiagnosisInput *input, const uint64_t *hosts)

@@ -58,7 +58,7 @@ typedef struct Member {
     SlotsId listed; /* the node's slots as the majority side of the network knows them */
     uint32_t owned; /* how many slots the node owns, without those that a newer claim has taken */
     NodeId first_replica, sibling; /* a linked list of the node's replicas; see EACH_REPLICA */
-    NodeId side; /* for a running node, its side of a partition, named by the side's first node */
+    NodeId side; /* for a running node, the number of its side of a partition; else NODE_NONE */
 
     /* The fields from is_lost to replaced_in apply only to a primary with slots. */
     bool is_lost;      /* this primary is down, cut off from the majority, or stays marked FAIL */
@@ -89,12 +89,13 @@ typedef struct Survey {
     uint32_t node_count;
     Member *nodes;
     Nodes members;
-    Nodes outsiders;   /* running nodes that were to be diagnosed, but have not met the cluster */
-    Nodes voters;      /* the cluster's primaries that own slots */
-    NodeId witness;    /* a well connected node on the majority side; NODE_NONE if none runs */
-    NodeId *owner;     /* by slot: its owner as the majority side knows it, or NODE_NONE */
-    NodeId *newest;    /* by slot: the node that claims it with the highest epoch, on any side */
-    uint32_t assigned; /* the number of slots that have an owner */
+    Nodes outsiders; /* running nodes that were to be diagnosed, but have not met the cluster */
+    Nodes voters;    /* the cluster's primaries that own slots */
+    NodeId witness;  /* a well connected node on the majority side; NODE_NONE if none runs */
+    NodeId *owner;   /* by slot: its owner as the majority side knows it, or NODE_NONE */
+    NodeId *newest;  /* by slot: the node that claims it with the highest epoch, on any side */
+    uint64_t unowned[SLOT_WORDS]; /* the slots whose `owner` is NODE_NONE */
+    uint32_t assigned;            /* the number of slots that have an owner */
     uint32_t quorum;
 
     HostId *listener[PORT_COUNT]; /* by kind of port and AddrId: the host that listens there */
@@ -176,6 +177,9 @@ bool survey_is_slot_split(const Survey *survey, NodeId source, const OpenSlotSta
 /* --- small questions --- */
 
 Matrix matrix_create(uint32_t size);
+void matrix_deinit(Matrix *matrix);
+/* Sets group_of[] for each node, so that nodes which a matrix of nodes connects, even through others, share a number. */
+void matrix_find_groups(const Matrix *matrix, uint16_t *group_of);
 
 static inline uint64_t *matrix_row(const Matrix *matrix, uint32_t row)
 {

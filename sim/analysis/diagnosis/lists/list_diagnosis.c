@@ -10,16 +10,6 @@
 
 /* --- names --- */
 
-static bool shares_address(const Lists *lists, NodeId node)
-{
-    const AddrState *own = lists_addr(lists, input_host(&lists->input, node)->addr);
-    for (NodeId other = 0; other < lists->node_count; other++) {
-        const AddrState *at = lists_addr(lists, input_host(&lists->input, other)->addr);
-        if (other != node && at->ip == own->ip && at->port == own->port) return true;
-    }
-    return false;
-}
-
 static void name_nodes(const Lists *lists)
 {
     for (NodeId node = 0; node < lists->node_count; node++) {
@@ -28,7 +18,7 @@ static void name_nodes(const Lists *lists)
         NamedNode named = {.has_list = listed->own && !listed->own->is_anonymous,
                            .answers = listed->source != NULL};
         memcpy(named.id, lists->twin->nodes.items[node].id, sizeof(named.id));
-        if (lists_has_ip(lists, addr) && !shares_address(lists, node))
+        if (lists_has_ip(lists, addr) && !lists_is_taken(lists, addr, node, false))
             text_append(&named.name, "%s", addr_text(lists_addr(lists, addr)).chars);
         else text_append(&named.name, "node %.8s", named.id);
         array_push(NULL, &lists->out->nodes, named);

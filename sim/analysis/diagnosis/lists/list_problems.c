@@ -54,17 +54,6 @@ static CauseKind cause_of(TwinProblemKind kind)
     return CAUSE_REPORTED_ERROR;
 }
 
-bool lists_have_cause(const Diagnosis *diagnosis, CauseKind kind, NodeId node)
-{
-    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
-        const Cause *cause = &diagnosis->causes.items[i];
-        for (uint32_t k = 0; cause->kind == kind && k < cause->hosts.count; k++) {
-            if (node == NODE_NONE || cause->hosts.items[k] == node) return true;
-        }
-    }
-    return false;
-}
-
 static bool has_node_in_state_fail(const Lists *lists)
 {
     for (NodeId node = 0; node < lists->node_count; node++) {
@@ -155,7 +144,7 @@ static bool is_explained(const Lists *lists, const TwinProblem *problem)
                diagnosis_has(diagnosis, CAUSE_OLD_OWN_ADDRESS);
     /* This error names the replica, but its cause is about the primary, so accept a cause about any node. */
     if (kind == PROBLEM_UNKNOWN_PRIMARY) node = NODE_NONE;
-    return lists_have_cause(diagnosis, cause_of(kind), node);
+    return diagnosis_find_about(diagnosis, cause_of(kind), node) != NULL;
 }
 
 /* --- causes and remarks --- */

@@ -19,7 +19,5 @@ NodeId list_problems_node(const Lists *lists, const TwinProblem *problem);
     const TwinProblem *problem = (twin)->problems.items;                                           \
     (problem) && (problem) < (twin)->problems.items + (twin)->problems.count;                      \
     (problem)++
-/* Returns whether the diagnosis has a cause of this kind about the node, or about any node for NODE_NONE. */
-bool lists_have_cause(const Diagnosis *diagnosis, CauseKind kind, NodeId node);
 
 #endif

@@ -91,6 +91,8 @@ typedef enum AddressDoubt {
 } AddressDoubt;
 AddressDoubt lists_doubt_own_address(const Lists *lists, NodeId node);
 bool lists_has_ip(const Lists *lists, AddrId addr);
+/* Returns whether a node other than `except` has the IP and the client port of the address. */
+bool lists_is_taken(const Lists *lists, AddrId addr, NodeId except, bool must_run);
 /* The stages that infer the state of the cluster from the pasted node lists; call them in this order. */
 void lists_infer_state(Lists *lists);
 void lists_infer_open_slots(Lists *lists);

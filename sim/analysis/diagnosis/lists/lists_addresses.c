@@ -155,13 +155,13 @@ static void place_running(Lists *lists, NodeId node, int32_t bus_offset)
     lists->input.details[node].announced = *lists_addr(lists, announced);
 }
 
-static bool is_taken(const Lists *lists, AddrId addr)
+bool lists_is_taken(const Lists *lists, AddrId addr, NodeId except, bool must_run)
 {
     const AddrState *wanted = lists_addr(lists, addr);
     for (NodeId node = 0; node < lists->node_count; node++) {
         const AddrState *at = lists_addr(lists, input_host(&lists->input, node)->addr);
-        if (lists->nodes[node].source && at->ip == wanted->ip && at->port == wanted->port)
-            return true;
+        bool counts = node != except && (!must_run || lists_runs(lists, node));
+        if (counts && at->ip == wanted->ip && at->port == wanted->port) return true;
     }
     return false;
 }
@@ -171,7 +171,8 @@ static void place_silent(Lists *lists, NodeId node)
     AddrId addr = listed_by_others(lists, node, false);
     /* `noaddr` means that another node has taken the address. In a pieced-together list it can mean "unknown". */
     bool has_lost_it = lists_flags(lists, node) & FLAG_NOADDR && lists->merged.rows.count == 0;
-    lists->nodes[node].is_replaced = has_lost_it || (addr != ADDR_NONE && is_taken(lists, addr));
+    lists->nodes[node].is_replaced =
+        has_lost_it || (addr != ADDR_NONE && lists_is_taken(lists, addr, node, true));
     if (lists->nodes[node].is_replaced) return;
     lists->input.state.hosts.items[node].addr = addr;
     lists->input.details[node].announced = *lists_addr(lists, addr);

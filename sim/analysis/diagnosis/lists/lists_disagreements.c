@@ -14,7 +14,42 @@ typedef struct Comparison {
     uint64_t *answers; /* the answer of each node list, or NO_OPINION */
 } Comparison;
 
-typedef void AnswerWriter(const Survey *survey, uint64_t answer, Text *out);
+typedef enum Subject {
+    SUBJECT_ROLE,
+    SUBJECT_EPOCH,
+    SUBJECT_ADDRESS,
+    SUBJECT_MEMBERSHIP,
+    SUBJECT_FLAGS,
+    SUBJECT_OWNER
+} Subject;
+
+enum { REACHABLE, UNANSWERED, SUSPECTED, FAILED, WITHOUT_ADDRESS };
+
+static void append_answer(const Survey *survey, Subject subject, uint64_t answer, Text *out)
+{
+    static const char *const labels[] = {[REACHABLE] = "working",
+                                         [UNANSWERED] = "unreachable",
+                                         [SUSPECTED] = "`fail?`",
+                                         [FAILED] = "`fail`",
+                                         [WITHOUT_ADDRESS] = "`noaddr`"};
+    switch (subject) {
+    case SUBJECT_ROLE:
+        if (answer == NODE_NONE) text_append(out, "a primary");
+        else text_append(out, "a replica of %s", NAME(survey, (NodeId)answer));
+        break;
+    case SUBJECT_EPOCH: text_append(out, "at epoch %" PRIu64, answer); break;
+    case SUBJECT_ADDRESS: {
+        const AddrState *addr = lists_addr(survey->input->lists, (AddrId)answer);
+        text_append(out, "at `%s@%u`", addr_text(addr).chars, addr->bus_port);
+        break;
+    }
+    case SUBJECT_MEMBERSHIP: text_append(out, "%s", answer ? "a member" : "unknown"); break;
+    case SUBJECT_FLAGS: text_append(out, "%s", labels[answer]); break;
+    case SUBJECT_OWNER:
+        text_append(out, "%s", answer == NODE_NONE ? "missing" : NAME(survey, (NodeId)answer));
+        break;
+    }
+}
 
 static bool is_disputed(const Comparison *comparison)
 {
@@ -45,13 +80,13 @@ static void take_sources(const Comparison *comparison, uint64_t answer, Text *ou
 }
 
 /* Appends what each node list says, as in " `fail` according to *n2* and *n3*; working according to *n4*." */
-static void append_answers(const Comparison *comparison, AnswerWriter *write, Text *out)
+static void append_answers(const Comparison *comparison, Subject subject, Text *out)
 {
     const char *joint = " ";
     for (uint32_t i = 0; i < comparison->lists->items.count; i++) {
         if (comparison->answers[i] == NO_OPINION) continue;
         text_append(out, "%s", joint);
-        write(comparison->survey, comparison->answers[i], out);
+        append_answer(comparison->survey, subject, comparison->answers[i], out);
         text_append(out, " according to ");
         take_sources(comparison, comparison->answers[i], out);
         joint = "; ";
@@ -61,110 +96,44 @@ static void append_answers(const Comparison *comparison, AnswerWriter *write, Te
 
 /* --- about a node --- */
 
-static uint64_t ask_membership(const Lists *lists, const ListEntry *entry)
+/* Returns what an entry of a node list says about its node. The role is its primary, or NODE_NONE if it is one. Not
+ * compared are the role of a replica whose primary is "-", and an epoch without slots, which has no effect. */
+static uint64_t read_answer(const Lists *lists, Subject subject, const ListEntry *entry)
 {
-    (void)lists;
-    return entry->row != NULL;
-}
-
-static void write_membership(const Survey *survey, uint64_t answer, Text *out)
-{
-    (void)survey;
-    text_append(out, "%s", answer ? "a member" : "unknown");
-}
-
-enum { REACHABLE, UNANSWERED, SUSPECTED, FAILED, WITHOUT_ADDRESS };
-
-static uint64_t ask_flags(const Lists *lists, const ListEntry *entry)
-{
-    (void)lists;
+    const Belief *belief = &entry->belief;
+    if (subject == SUBJECT_MEMBERSHIP) return entry->row != NULL;
     if (!entry->row) return NO_OPINION;
-    if (entry->belief.flags & FLAG_NOADDR) return WITHOUT_ADDRESS;
-    if (entry->belief.flags & FLAG_FAIL) return FAILED;
-    if (entry->belief.flags & FLAG_PFAIL) return SUSPECTED;
+    if (subject == SUBJECT_EPOCH) return belief->slots == SLOTS_EMPTY ? NO_OPINION : belief->epoch;
+    if (subject == SUBJECT_ADDRESS)
+        return lists_has_ip(lists, belief->addr) ? belief->addr : NO_OPINION;
+    if (subject == SUBJECT_ROLE) {
+        if (belief->flags & FLAG_PRIMARY) return NODE_NONE;
+        return belief->primary == NODE_NONE ? NO_OPINION : belief->primary;
+    }
+    if (belief->flags & FLAG_NOADDR) return WITHOUT_ADDRESS;
+    if (belief->flags & FLAG_FAIL) return FAILED;
+    if (belief->flags & FLAG_PFAIL) return SUSPECTED;
     return entry->contact == CONTACT_ANSWERS ? REACHABLE : UNANSWERED;
 }
 
-static void write_flags(const Survey *survey, uint64_t answer, Text *out)
+static void compare_nodes(const Comparison *comparison, Subject subject)
 {
-    static const char *const labels[] = {[REACHABLE] = "working",
-                                         [UNANSWERED] = "unreachable",
-                                         [SUSPECTED] = "`fail?`",
-                                         [FAILED] = "`fail`",
-                                         [WITHOUT_ADDRESS] = "`noaddr`"};
-    (void)survey;
-    text_append(out, "%s", labels[answer]);
-}
-
-/* Returns the listed node's primary; NODE_NONE if it is a primary, and NO_OPINION if a replica's primary is "-". */
-static uint64_t ask_role(const Lists *lists, const ListEntry *entry)
-{
-    (void)lists;
-    if (entry->belief.flags & FLAG_PRIMARY) return NODE_NONE;
-    return entry->belief.primary == NODE_NONE ? NO_OPINION : entry->belief.primary;
-}
-
-static void write_role(const Survey *survey, uint64_t answer, Text *out)
-{
-    if (answer == NODE_NONE) text_append(out, "a primary");
-    else text_append(out, "a replica of %s", NAME(survey, (NodeId)answer));
-}
-
-/* Returns the epoch in a node list's entry, or NO_OPINION (not compared) if it has no slots, and so no effect. */
-static uint64_t ask_epoch(const Lists *lists, const ListEntry *entry)
-{
-    (void)lists;
-    return entry->belief.slots == SLOTS_EMPTY ? NO_OPINION : entry->belief.epoch;
-}
-
-static void write_epoch(const Survey *survey, uint64_t answer, Text *out)
-{
-    (void)survey;
-    text_append(out, "at epoch %" PRIu64, answer);
-}
-
-static uint64_t ask_address(const Lists *lists, const ListEntry *entry)
-{
-    return lists_has_ip(lists, entry->belief.addr) ? entry->belief.addr : NO_OPINION;
-}
-
-static void write_address(const Survey *survey, uint64_t answer, Text *out)
-{
-    const AddrState *addr = lists_addr(survey->input->lists, (AddrId)answer);
-    text_append(out, "at `%s@%u`", addr_text(addr).chars, addr->bus_port);
-}
-
-static const struct {
-    const char *id;
-    uint64_t (*ask)(const Lists *lists, const ListEntry *entry);
-    AnswerWriter *write;
-} questions[] = {{"role", ask_role, write_role},
-                 {"epoch", ask_epoch, write_epoch},
-                 {"address", ask_address, write_address},
-                 {"membership", ask_membership, write_membership},
-                 {"flags", ask_flags, write_flags}};
-
-static void compare_nodes(const Comparison *comparison, size_t question)
-{
+    static const char *const ids[SUBJECT_OWNER] = {"role", "epoch", "address", "membership",
+                                                   "flags"};
     const Lists *lists = comparison->lists;
     for (NodeId node = 0; node < lists->node_count; node++) {
         for (uint32_t i = 0; i < lists->items.count; i++)
             comparison->answers[i] =
-                questions[question].ask(lists, &lists->items.items[i].entries[node]);
+                read_answer(lists, subject, &lists->items.items[i].entries[node]);
         if (!is_disputed(comparison)) continue;
-        Text *text = remarks_add(&lists->out->disagreements, questions[question].id, "%s is",
+        Text *text = remarks_add(&lists->out->disagreements, ids[subject], "%s is",
                                  NAME(comparison->survey, node));
-        append_answers(comparison, questions[question].write, text);
-        if (questions[question].ask == ask_epoch) lists_append_lowered_epoch(lists, node, text);
+        append_answers(comparison, subject, text);
+        if (subject == SUBJECT_EPOCH) lists_append_lowered_epoch(lists, node, text);
     }
 }
 
 /* --- about slots --- */
-
-static void write_owner(const Survey *survey, uint64_t answer, Text *out)
-{
-    text_append(out, "%s", answer == NODE_NONE ? "missing" : NAME(survey, (NodeId)answer));
-}
 
 /* Returns each slot's owner according to each node list, at [slot * number of lists + list]. The caller frees it. */
 static NodeId *read_owners(const Lists *lists)
@@ -197,7 +166,7 @@ static void compare_owners(const Comparison *comparison)
         Text *text = end - first == 1
                          ? remarks_add(out, "owner", "The owner of slot %u is", first)
                          : remarks_add(out, "owner", "The owner of slots %u-%u is", first, end - 1);
-        append_answers(comparison, write_owner, text);
+        append_answers(comparison, SUBJECT_OWNER, text);
     }
     mem_free(NULL, owners, SLOT_COUNT * count * sizeof(*owners));
 }
@@ -254,7 +223,8 @@ void lists_find_disagreements(const Survey *survey)
     size_t size = lists->items.count * sizeof(uint64_t);
     Comparison comparison = {.survey = survey, .lists = lists, .answers = mem_alloc(NULL, size)};
     compare_owners(&comparison);
-    for (size_t i = 0; i < ARRAY_LENGTH(questions); i++) compare_nodes(&comparison, i);
+    for (Subject subject = 0; subject < SUBJECT_OWNER; subject++)
+        compare_nodes(&comparison, subject);
     for (uint32_t i = 0; i < lists->twin->views.count; i++) {
         const TwinView *view = &lists->twin->views.items[i];
         if (lists_use(lists, view)) continue;

@@ -42,7 +42,7 @@ static void find_exposed(const Survey *survey, Remarks *risks, Exposure exposure
         /* A lost replica that the diagnosis already has as a cause is no new risk. */
         if (exposure_of(survey, primary) == exposure &&
             !(exposure == EXPOSURE_NO_REPLICA &&
-              lists_have_cause(diagnosis, CAUSE_LOST_REPLICA, primary)))
+              diagnosis_find_about(diagnosis, CAUSE_LOST_REPLICA, primary)))
             array_push(NULL, &nodes, primary);
     }
     if (nodes.count > 0) {

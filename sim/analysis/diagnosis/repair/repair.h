@@ -231,6 +231,8 @@ bool plans_cover(const Plans *plans, const Plan *plan);
 bool plan_starts_node(const Plan *plan);
 bool plan_has_harm(const Plan *plan, Harm harm);
 void plan_append_title(const Plan *plan, Text *out);
+/* Times an untested plan, with a pause after each action, and another after each remedy of at least `least_harm`. */
+void plan_set_times(Plan *plan, SimSpan action_gap, SimSpan remedy_gap, Harm least_harm);
 /* Takes ownership of the plan, and inserts it unless it is redundant. The list stays sorted, the best first. */
 void plans_keep(Plans *plans, Plan *plan);
 /* Adds the best plans to the diagnosis as repairs, and frees all plans. */

@@ -115,7 +115,7 @@ void checks_identify(RepairScript *script, HostId host)
     text_append(out, "%s %s PING", shell_use(&script->shell, SHELL_QUERY_NODE), HOST(script, host));
 }
 
-void checks_confirm_down(RepairScript *script, NodeId node, HostId observer)
+static void confirm_down(RepairScript *script, NodeId node, HostId observer)
 {
     const Survey *survey = script->survey;
     const Belief *belief = state_belief(&survey->input->state, observer, node);
@@ -208,8 +208,8 @@ void checks_write_overwrites(RepairScript *script, const Action *action)
 
 void checks_confirm_shard_down(RepairScript *script, HostId host, NodeId primary)
 {
-    checks_confirm_down(script, primary, host);
-    for (EACH_REPLICA(other, script->survey, primary)) checks_confirm_down(script, other, host);
+    confirm_down(script, primary, host);
+    for (EACH_REPLICA(other, script->survey, primary)) confirm_down(script, other, host);
 }
 
 /* Writes the script's lines for CLUSTER FAILOVER. An earlier promotion can restore the majority, which may then elect a
@@ -264,7 +264,7 @@ static void check_forget(RepairScript *script, const Remedy *remedy, const Actio
     NodeId node = overwrites_operand(script->survey, action);
     if (node == NODE_NONE || node == script->forgotten) return;
     script->forgotten = node;
-    checks_confirm_down(script, node, action->host);
+    confirm_down(script, node, action->host);
     /* Do not wait for the node to lose its slots before FORGET if an outdated table would list them forever. */
     bool is_outdated =
         script->survey->nodes[node].owned == 0 &&

@@ -20,8 +20,7 @@ bool checks_answers(const RepairScript *script, NodeId node);
 void checks_write_command(RepairScript *script, const Action *action);
 /* Writes a wait until the host, which an earlier step has made reachable, answers with its expected node ID. */
 void checks_identify(RepairScript *script, HostId host);
-/* Writes a check that the node is really down, since it may only be cut off from the nodes that reported it. */
-void checks_confirm_down(RepairScript *script, NodeId node, HostId observer);
+/* Writes checks that the shard is really down, since it may only be cut off from the nodes that reported it. */
 void checks_confirm_shard_down(RepairScript *script, HostId host, NodeId primary);
 /* Writes a command that aborts the script if it fails, unless the node has meanwhile taken `role` by itself. */
 void checks_write_command_unless(RepairScript *script, const Action *action, const char *role);
@@ -32,6 +31,8 @@ void checks_append_sentence(Text *out, const char *sentence);
 
 /* --- repair_slot_checks.c --- */
 
+/* Appends slots as shell words: the ends of each range ("0 99 200 200"), or expanded ("$(seq 0 99) 200"). */
+void slot_checks_append_slots(Shell *shell, const uint64_t *slots, bool is_expanded);
 /* Writes the safety checks for all slots that the remedy assigns to a node, before its first action at that node. */
 void slot_checks_write_assignment(RepairScript *script, const Remedy *remedy, const Action *action);
 /* Writes a search for keys in slots that their node does not own, on each answering node that may be a primary. */

@@ -29,19 +29,6 @@ static void cover_causes(const Diagnosis *diagnosis, Plan *plan, const Remedies 
     }
 }
 
-/* Sets the start time of each action, leaving a second after each remedy for it to take effect. */
-static void guess_times(Plan *plan)
-{
-    SimSpan after = 0;
-    for (uint32_t i = 0; i < plan->remedies.count; i++, after += SIM_SEC - STEP_GAP) {
-        for (uint32_t k = 0; k < plan->remedies.items[i].actions.count; k++) {
-            Action *action = &plan->remedies.items[i].actions.items[k];
-            action->after = after;
-            after += action->kind == ACTION_WAIT ? action->number * SIM_MS : STEP_GAP;
-        }
-    }
-}
-
 /* Returns the host to which a remedy gives the slots of `owner`, or HOST_NONE. */
 static HostId successor_by(const Diagnosis *diagnosis, const Survey *survey, const Remedy *remedy,
                            NodeId owner)
@@ -109,7 +96,7 @@ void repairs_guess(Diagnosis *diagnosis, const Survey *survey, const uint64_t *h
         Plan plan = {0};
         remedies_push_copy(&plan.remedies, first);
         cover_causes(diagnosis, &plan, &offered);
-        guess_times(&plan);
+        plan_set_times(&plan, STEP_GAP, SIM_SEC - STEP_GAP, HARM_NONE);
         guess_risks(diagnosis, survey, &plan);
         plans_keep(&plans, &plan);
     }

@@ -71,8 +71,8 @@ static bool has_former_owner(const Survey *survey, const Cause *cause)
     uint64_t listed[SLOT_WORDS] = {0};
     for (EACH_NODE(node, &survey->members))
         slots_add(listed, input_slots(survey->input, survey_belief(survey, node, former)->slots));
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
-        if (survey->owner[slot] == NODE_NONE && !bitset_has(listed, slot)) return false;
+    for (uint32_t i = 0; i < SLOT_WORDS; i++) {
+        if (survey->unowned[i] & ~listed[i]) return false;
     }
     return survey->nodes[former].runs && survey->nodes[former].is_primary;
 }

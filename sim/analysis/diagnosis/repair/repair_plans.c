@@ -89,6 +89,20 @@ bool plan_starts_node(const Plan *plan)
     return false;
 }
 
+void plan_set_times(Plan *plan, SimSpan action_gap, SimSpan remedy_gap, Harm least_harm)
+{
+    SimSpan after = 0;
+    for (uint32_t i = 0; i < plan->remedies.count; i++) {
+        Remedy *remedy = &plan->remedies.items[i];
+        for (uint32_t k = 0; k < remedy->actions.count; k++) {
+            Action *action = &remedy->actions.items[k];
+            action->after = after;
+            after += action->kind == ACTION_WAIT ? action->number * SIM_MS : action_gap;
+        }
+        if (remedy->harm >= least_harm) after += remedy_gap;
+    }
+}
+
 /* --- as repairs --- */
 
 /* If the title of the remedy at `index` and that of the next differ only in their node names, returns the length of the

@@ -20,6 +20,7 @@ typedef struct Risk {
     Overwrites overwrites;
     uint32_t reason_count;
     Text reasons;
+    bool changes_keys, closes_slots, assigns_slots; /* whether some action of the plan does */
 } Risk;
 
 static void add_reason(Risk *risk, uint64_t keys, const char *format, ...)
@@ -140,6 +141,19 @@ static void weigh_coverage(Risk *risk, const Action *action)
     text_deinit(&unsearched);
 }
 
+/* Returns whether the action certainly deletes, moves and hides no key. Only listed commands count as safe. */
+static bool keeps_all_keys(const Action *action)
+{
+    static const char *const commands[] = {"CONFIG SET maxmemory ",
+                                           "CONFIG SET min-replicas-to-write ", "CLIENT UNPAUSE",
+                                           "BGSAVE", "CLUSTER FORGET"};
+    for (size_t i = 0; i < ARRAY_LENGTH(commands); i++) {
+        if (action_sends(action, commands[i])) return true;
+    }
+    return action->kind == ACTION_WAIT || action->kind == ACTION_FREE_DISK ||
+           action->kind == ACTION_ADD_REPLICA;
+}
+
 static void weigh_action(Risk *risk, const Remedy *remedy, const Action *action)
 {
     bool abandons = remedy->harm == HARM_ABANDON_DATA;
@@ -154,9 +168,11 @@ static void weigh_action(Risk *risk, const Remedy *remedy, const Action *action)
     if (!is_compared &&
         (action_sends(action, "CLUSTER RESET") || action_sends(action, "CLUSTER REPLICATE")))
         weigh_departure(risk, action->host);
-    if (action->kind == ACTION_FIX_COVERAGE ||
-        (!abandons && action_sends(action, "CLUSTER ADDSLOTS")))
-        weigh_coverage(risk, action);
+    bool assigns = action->kind == ACTION_FIX_COVERAGE || action_sends(action, "CLUSTER ADDSLOTS");
+    if (assigns && !abandons) weigh_coverage(risk, action);
+    risk->assigns_slots |= assigns;
+    risk->closes_slots |= action->slot_step != SLOT_STEP_NONE;
+    risk->changes_keys |= !keeps_all_keys(action);
 }
 
 /* Collects all the ways in which the plan can lose keys. Certain losses come first, since only a few are shown. */
@@ -201,47 +217,17 @@ static bool has_action(const Plan *plan, ActionKind kind, const char *command)
     return false;
 }
 
-/* Returns whether the action certainly deletes, moves and hides no key. Only listed commands count as safe. */
-static bool keeps_all_keys(const Action *action)
+static bool reconnects_nodes(const Plan *plan)
 {
-    static const char *const commands[] = {"CONFIG SET maxmemory ",
-                                           "CONFIG SET min-replicas-to-write ", "CLIENT UNPAUSE",
-                                           "BGSAVE", "CLUSTER FORGET"};
-    for (size_t i = 0; i < ARRAY_LENGTH(commands); i++) {
-        if (action_sends(action, commands[i])) return true;
-    }
-    return action->kind == ACTION_WAIT || action->kind == ACTION_FREE_DISK ||
-           action->kind == ACTION_ADD_REPLICA;
-}
-
-typedef struct PlanEffects {
-    bool changes_keys, closes_slots, assigns_slots, reconnects;
-} PlanEffects;
-
-static PlanEffects find_effects(const Plan *plan)
-{
-    PlanEffects effects = {0};
-    for (uint32_t i = 0; i < plan->remedies.count; i++) {
-        for (uint32_t k = 0; k < plan->remedies.items[i].actions.count; k++) {
-            const Action *action = &plan->remedies.items[i].actions.items[k];
-            effects.changes_keys |= !keeps_all_keys(action);
-            effects.closes_slots |= action->slot_step != SLOT_STEP_NONE;
-            effects.assigns_slots |=
-                action->kind == ACTION_FIX_COVERAGE || action_sends(action, "CLUSTER ADDSLOTS");
-            effects.reconnects |= action->kind == ACTION_HEAL ||
-                                  action_sends(action, "CLUSTER MEET") ||
-                                  action_sends(action, "CLUSTER REPLICATE") ||
-                                  action_sends(action, "CONFIG SET cluster-announce-ip");
-        }
-    }
-    return effects;
+    return has_action(plan, ACTION_HEAL, "") || has_action(plan, ACTION_CALL, "CLUSTER MEET") ||
+           has_action(plan, ACTION_CALL, "CLUSTER REPLICATE") ||
+           has_action(plan, ACTION_CALL, "CONFIG SET cluster-announce-ip");
 }
 
 /* Writes into repair->loss which keys the plan can lose, or else which check of the repair script protects them. */
 static void describe_loss(const Risk *risk, Repair *repair)
 {
     const Plan *plan = &risk->proposal->plan;
-    PlanEffects effects = find_effects(plan);
     Text *loss = &repair->loss;
     if (risk->reason_count > 0) text_append(loss, "This can lose keys.%s", risk->reasons.chars);
     if (risk->reason_count > REASONS_SHOWN)
@@ -250,17 +236,17 @@ static void describe_loss(const Risk *risk, Repair *repair)
                  "Writes that a promoted replica has not received are lost.");
     add_sentence(loss, loss->size == 0 && has_action(plan, ACTION_START, ""),
                  "A replica that returns replaces its keys with those of its primary.");
-    add_sentence(loss, loss->size == 0 && effects.reconnects,
+    add_sentence(loss, loss->size == 0 && reconnects_nodes(plan),
                  risk->overwrites.count > 0
                      ? "The input shows no key at risk, and the script compares the copies again."
                      : "The input shows no node that would discard keys.");
-    add_sentence(loss, effects.closes_slots,
+    add_sentence(loss, risk->closes_slots,
                  "The script looks for the keys on every primary, and asks before it overwrites a "
                  "differing value or leaves a key behind.");
-    add_sentence(loss, effects.assigns_slots && risk->reason_count == 0,
+    add_sentence(loss, risk->assigns_slots && risk->reason_count == 0,
                  "The script looks for keys of these slots on every primary, and stops before it "
                  "leaves one behind.");
-    add_sentence(loss, !effects.changes_keys, "These commands change no key.");
+    add_sentence(loss, !risk->changes_keys, "These commands change no key.");
     add_sentence(loss, loss->size == 0, "It may lose data.");
 }
 
@@ -373,20 +359,6 @@ static void describe_warnings(const Proposal *proposal, Text *warning)
                  "`CONFIG SET` lasts only until a restart.");
 }
 
-static void set_times(Plan *plan)
-{
-    SimSpan after = 0;
-    for (uint32_t i = 0; i < plan->remedies.count; i++) {
-        Remedy *remedy = &plan->remedies.items[i];
-        for (uint32_t k = 0; k < remedy->actions.count; k++) {
-            Action *action = &remedy->actions.items[k];
-            action->after = after;
-            if (action->kind == ACTION_WAIT) after += action->number * SIM_MS;
-        }
-        if (remedy->harm >= HARM_FORCE) after += PROMOTION_GAP;
-    }
-}
-
 Repair proposal_describe(Proposal *proposal, uint64_t *keys_at_risk)
 {
     Repair repair = {0};
@@ -394,7 +366,7 @@ Repair proposal_describe(Proposal *proposal, uint64_t *keys_at_risk)
                  .survey = proposal->survey,
                  .typical = find_typical(proposal->survey),
                  .overwrites = overwrites_of_plan(&proposal->plan, proposal->survey)};
-    set_times(&proposal->plan);
+    plan_set_times(&proposal->plan, 0, PROMOTION_GAP, HARM_FORCE);
     plan_append_title(&proposal->plan, &repair.title);
     plan_write_steps(&proposal->plan, proposal->survey, &repair);
     weigh_plan(&risk);

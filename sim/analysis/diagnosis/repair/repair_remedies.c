@@ -139,13 +139,9 @@ static void call_on(Planner *planner, HostId host, const char *title, const char
 static void raise_memory(Planner *planner, HostId host)
 {
     uint64_t used = planner->input->details[host].server.used_memory;
-    if (used == 0) {
-        call_on(planner, host, "lift `maxmemory` on", "CONFIG SET maxmemory 0");
-        return;
-    }
-    uint64_t megabytes = 2 * ((used >> 20) + 1);
-    remedy_begin(planner, HARM_SETTING, "raise `maxmemory` on *%s*", name_of(planner, host));
-    remedy_call(planner, host, "CONFIG SET maxmemory %" PRIu64 "mb", megabytes);
+    Words raise = words_format("CONFIG SET maxmemory %" PRIu64 "mb", 2 * ((used >> 20) + 1));
+    if (used == 0) call_on(planner, host, "lift `maxmemory` on", "CONFIG SET maxmemory 0");
+    else call_on(planner, host, "raise `maxmemory` on", raise.chars);
 }
 
 /* --- the network --- */
@@ -210,15 +206,9 @@ static void heal(Planner *planner, const Cause *cause, HostId subject)
  * partition healed, its claim would delete what the other owner has written since. */
 static void fence(Planner *planner, HostId winner)
 {
-    const Diagnosis *diagnosis = planner->diagnosis;
-    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
-        const Cause *cause = &diagnosis->causes.items[i];
-        for (uint32_t k = 0; cause->kind == CAUSE_MINORITY_SIDE && k < cause->hosts.count; k++) {
-            if (cause->hosts.items[k] != winner) continue;
-            remedy_begin(planner, HARM_SETTING, "power off *%s*", name_of(planner, winner));
-            remedy_add(planner, (Action){.kind = ACTION_POWER_OFF, .host = winner});
-        }
-    }
+    if (!diagnosis_find_about(planner->diagnosis, CAUSE_MINORITY_SIDE, winner)) return;
+    remedy_begin(planner, HARM_SETTING, "power off *%s*", name_of(planner, winner));
+    remedy_add(planner, (Action){.kind = ACTION_POWER_OFF, .host = winner});
 }
 
 /* --- failovers --- */

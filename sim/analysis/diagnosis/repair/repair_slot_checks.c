@@ -26,11 +26,12 @@ void slot_checks_find_strays(RepairScript *script)
     }
 }
 
-static void append_ranges(Shell *shell, const uint64_t *slots)
+void slot_checks_append_slots(Shell *shell, const uint64_t *slots, bool is_expanded)
 {
     for (uint32_t first = bitset_next(slots, SLOT_COUNT, 0); first < SLOT_COUNT;) {
         uint32_t end = bitset_next_clear(slots, SLOT_COUNT, first);
-        text_append(shell_word(shell), "%u %u", first, end - 1);
+        if (is_expanded && end - first == 1) text_append(shell_word(shell), "%u", first);
+        else text_append(shell_word(shell), is_expanded ? "$(seq %u %u)" : "%u %u", first, end - 1);
         first = bitset_next(slots, SLOT_COUNT, end);
     }
 }
@@ -39,7 +40,7 @@ void slot_checks_write_stranded(RepairScript *script, const uint64_t *slots, Hos
 {
     text_append(shell_call(&script->shell, SHELL_CHECK_STRANDED), "%s ",
                 keeper == HOST_NONE ? "none" : HOST(script, keeper));
-    append_ranges(&script->shell, slots);
+    slot_checks_append_slots(&script->shell, slots, false);
 }
 
 /* Writes the shell script's checks before slots are assigned. For each replica that has keys and whose primary is gone,
@@ -117,18 +118,14 @@ void slot_checks_write_assignment(RepairScript *script, const Remedy *remedy, co
 static void check_uncovered_keys(RepairScript *script)
 {
     const Survey *survey = script->survey;
-    uint64_t slots[SLOT_WORDS] = {0};
     bool may_hide = false;
     Slice version;
     for (EACH_NODE(node, &survey->voters))
         may_hide |= !lists_field(survey->input->lists, node, "redis_version", &version) ||
                     rules_version(&survey_details(survey, node)->rules) == PROFILE_REDIS_8_6;
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
-        if (survey->owner[slot] == NODE_NONE) bitset_add(slots, slot);
-    }
     begin_assignment(script);
     shell_call(&script->shell, SHELL_CHECK_HOLDERS);
-    append_ranges(&script->shell, slots);
+    slot_checks_append_slots(&script->shell, survey->unowned, false);
     if (may_hide)
         text_append(shell_line(&script->shell), "%s", shell_use(&script->shell, SHELL_CLAIM_SLOTS));
 }

@@ -69,17 +69,6 @@ static void loops_deinit(Loops *loops)
     array_deinit(NULL, loops);
 }
 
-/* Appends the slots as the word list of a loop, such as "$(seq 0 99) 200". */
-static void append_slots(Shell *shell, const uint64_t *slots)
-{
-    for (uint32_t first = bitset_next(slots, SLOT_COUNT, 0); first < SLOT_COUNT;) {
-        uint32_t end = bitset_next_clear(slots, SLOT_COUNT, first);
-        if (end - first == 1) text_append(shell_word(shell), "%u", first);
-        else text_append(shell_word(shell), "$(seq %u %u)", first, end - 1);
-        first = bitset_next(slots, SLOT_COUNT, end);
-    }
-}
-
 /* --- bare commands --- */
 
 static void append_loop(const Loop *loop, const DiagnosisInput *input, Text *out)
@@ -92,7 +81,7 @@ static void append_loop(const Loop *loop, const DiagnosisInput *input, Text *out
         }
         return;
     }
-    append_slots(&header, loop->slots);
+    slot_checks_append_slots(&header, loop->slots, true);
     text_append(out, "for slot in %s; do%s\ndone", text_chars(&header.body),
                 text_chars(&loop->body));
     text_deinit(&header.body);
@@ -241,7 +230,7 @@ static void check_losses(RepairScript *script, const Remedy *remedy)
     for (uint32_t i = 0; i < lost.count; i++) {
         text_append(shell_call(&script->shell, SHELL_CHECK_MOVED), "%s ",
                     text_chars(&lost.items[i].body));
-        append_slots(&script->shell, lost.items[i].slots);
+        slot_checks_append_slots(&script->shell, lost.items[i].slots, true);
     }
     if (bitset_count(abandoned, SLOT_WORDS) > 0)
         slot_checks_write_stranded(script, abandoned, HOST_NONE);
@@ -271,7 +260,7 @@ void slot_loops_write_script(RepairScript *script, const Remedy *remedy)
 
     for (uint32_t i = 0; i < loops.count; i++) {
         text_append(shell_line(shell), "for slot in ");
-        append_slots(shell, loops.items[i].slots);
+        slot_checks_append_slots(shell, loops.items[i].slots, true);
         text_append(&shell->body, "; do%s", text_chars(&loops.items[i].body));
         text_append(shell_line(shell), "done");
     }

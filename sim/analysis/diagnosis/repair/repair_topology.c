@@ -99,23 +99,16 @@ void remedies_forget(Planner *planner, HostId host)
     remedy_call(planner, host, "CLUSTER RESET");
 }
 
-static uint32_t replica_count(const Planner *planner, HostId primary)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < planner->members.count; i++)
-        count += primary_of(planner, planner->members.items[i]) == primary;
-    return count;
-}
-
-/* Returns the primary with slots that has the fewest replicas, or HOST_NONE. */
-static HostId find_orphan(const Planner *planner)
+/* Returns the running primary other than `except` for which `measure` is least, unless that is UINT32_MAX for all. */
+static HostId find_least(const Planner *planner, HostId except,
+                         uint32_t (*measure)(const Planner *, HostId))
 {
     HostId best = HOST_NONE;
     uint32_t fewest = UINT32_MAX;
     for (uint32_t i = 0; i < planner->members.count; i++) {
         HostId host = planner->members.items[i];
-        if (!is_primary(planner, host) || self_of(planner, host)->slots == SLOTS_EMPTY) continue;
-        uint32_t count = replica_count(planner, host);
+        uint32_t count =
+            host != except && is_primary(planner, host) ? measure(planner, host) : UINT32_MAX;
         if (count >= fewest) continue;
         best = host;
         fewest = count;
@@ -123,11 +116,26 @@ static HostId find_orphan(const Planner *planner)
     return best;
 }
 
+static uint32_t replica_count(const Planner *planner, HostId primary)
+{
+    uint32_t count = 0;
+    if (self_of(planner, primary)->slots == SLOTS_EMPTY) return UINT32_MAX; /* it needs none */
+    for (uint32_t i = 0; i < planner->members.count; i++)
+        count += primary_of(planner, planner->members.items[i]) == primary;
+    return count;
+}
+
+static uint32_t slot_count(const Planner *planner, HostId primary)
+{
+    uint32_t count = bitpool_members(planner->input->slots, self_of(planner, primary)->slots);
+    return count > 0 ? count : SLOT_COUNT; /* rank an empty node last: it might not be a member */
+}
+
 /* Adds a remedy for a host that came back with a new node ID: forget the old ID, if slotless, and join as a replica. */
 void remedies_replace_identity(Planner *planner, HostId host)
 {
     const TraceState *state = planner->state;
-    HostId orphan = find_orphan(planner);
+    HostId orphan = find_least(planner, HOST_NONE, replica_count);
     if (orphan == HOST_NONE || !runs(planner, host)) return;
     remedy_begin(planner, HARM_SETTING, "add *%s* again", name_of(planner, host));
     for (uint32_t node = 0; node < state->nodes.count; node++) {
@@ -169,23 +177,6 @@ static void assign(Planner *planner, HostId host, const uint64_t *slots)
     add_ranges(planner, host, "DELSLOTSRANGE", bound);
     add_ranges(planner, host, "ADDSLOTSRANGE", slots);
     if (bitset_count(bound, SLOT_WORDS) > 0) remedy_call(planner, host, "CLUSTER BUMPEPOCH");
-}
-
-/* Returns the running primary with the fewest slots, other than `except`; or HOST_NONE. */
-static HostId find_receiver(const Planner *planner, HostId except)
-{
-    HostId best = HOST_NONE;
-    uint32_t fewest = UINT32_MAX;
-    for (uint32_t i = 0; i < planner->members.count; i++) {
-        HostId host = planner->members.items[i];
-        if (host == except || !is_primary(planner, host)) continue;
-        uint32_t count = bitpool_members(planner->input->slots, self_of(planner, host)->slots);
-        if (count == 0) count = SLOT_COUNT; /* rank an empty node last: it might not be a member */
-        if (count >= fewest) continue;
-        best = host;
-        fewest = count;
-    }
-    return best;
 }
 
 /* Finds the slots that no running primary claims, and that no table attributes to a node that does not run. */
@@ -283,7 +274,7 @@ void remedies_cover(Planner *planner, const Hosts *former_owners)
         is_primary(planner, former_owners->items[0]))
         receiver = former_owners->items[0];
     if (receiver == HOST_NONE && first > 0) receiver = claimant_of(planner, first - 1);
-    if (receiver == HOST_NONE) receiver = find_receiver(planner, HOST_NONE);
+    if (receiver == HOST_NONE) receiver = find_least(planner, HOST_NONE, slot_count);
     if (receiver == HOST_NONE) return;
     remedy_begin(planner, HARM_SETTING, "assign the uncovered slot%s to *%s*", count > 1 ? "s" : "",
                  name_of(planner, receiver));
@@ -294,7 +285,7 @@ void remedies_cover(Planner *planner, const Hosts *former_owners)
 void remedies_abandon(Planner *planner, HostId primary)
 {
     uint64_t slots[SLOT_WORDS] = {0};
-    HostId receiver = find_receiver(planner, primary);
+    HostId receiver = find_least(planner, primary, slot_count);
     for (uint32_t node = 0; receiver != HOST_NONE && node < planner->state->nodes.count; node++) {
         if (planner->state->nodes.items[node].host != primary) continue;
         slots_add(slots, slots_of(planner, state_belief(planner->state, receiver, (NodeId)node)));

@@ -2,16 +2,12 @@
 #include "sim/analysis/diagnosis/repair/shard_copies.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 
 Words shard_copy_words_keys(const Survey *survey, NodeId node)
 {
-    Words words = {"its keys"};
     uint64_t keys;
-    if (shard_copy_keys(survey, node, &keys))
-        snprintf(words.chars, sizeof(words.chars), "its %" PRIu64 " key%s", keys,
-                 keys == 1 ? "" : "s");
-    return words;
+    if (!shard_copy_keys(survey, node, &keys)) return words_format("its keys");
+    return words_format("its %" PRIu64 " key%s", keys, keys == 1 ? "" : "s");
 }
 
 /* Appends the template `at`. %K is the node whose data is kept, and %k its key count; %E is the node whose data is
@@ -62,25 +58,15 @@ static const char *template_of_evidence(CopyVerdict verdict)
     return "it is ahead of its primary %K, as after a failover or a restart from a snapshot";
 }
 
-static Cause *find_cause_about(const Findings *findings, HostId host)
-{
-    for (uint32_t i = 0; i < findings->out->causes.count; i++) {
-        Cause *cause = &findings->out->causes.items[i];
-        for (uint32_t k = 0; k < cause->hosts.count; k++) {
-            if (cause->hosts.items[k] == host) return cause;
-        }
-    }
-    return NULL;
-}
-
 /* Warns only of replicas that are disconnected; why_nodes.c warns of a simulated one that is about to synchronize. */
 void shard_copies_warn(Findings *findings)
 {
     const Survey *survey = findings->survey;
     for (EACH_NODE(node, &survey->members)) {
-        Cause *cause = shard_copy_is_isolated(survey, node)
-                           ? find_cause_about(findings, survey->nodes[node].host)
-                           : NULL;
+        Cause *cause =
+            shard_copy_is_isolated(survey, node)
+                ? diagnosis_find_about(findings->out, CAUSE_KIND_COUNT, survey->nodes[node].host)
+                : NULL;
         if (!cause) continue;
         CopyComparison pair = shard_copy_compare(survey, survey->nodes[node].primary, node);
         Text text = {0};
