@@ -206,6 +206,18 @@ static bool are_delayed(const Claim *claim, SimTime (*end_of)(const HostSample *
     return who_is_among(claim, hosts) && claim_select(&claim->text.who, last);
 }
 
+/* Each subject was promoted after it had last counted a minority. */
+FORM_HOLDS(PROMOTED_DELAY)
+{
+    HostMask hosts = 0;
+    for (EACH_HOST(host, cluster_running(&claim->now))) {
+        const HostSample *won = claim_find_last(claim, host, claim->end.time, change_is_promotion);
+        if (won && won->minority_ms > 0 && won->minority_ms == claim->now.hosts[host]->minority_ms)
+            hosts |= mask_of(host);
+    }
+    return who_is_among(claim, hosts) && are_delayed(claim, end_of_rejoin_delay, false);
+}
+
 /* clang-format off */
 FORM_HOLDS(REJOIN_DELAY) { return are_delayed(claim, end_of_rejoin_delay, true); }
 FORM_HOLDS(STARTING)     { return are_delayed(claim, end_of_start_delay, false); }

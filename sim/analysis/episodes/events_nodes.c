@@ -404,7 +404,13 @@ static void take_role(Episodes *self, const TraceRecord *record)
     HostId primary = state_host_of(&self->facts->outline, record->u.ROLE_CHANGED.primary);
     const Promotion *promotion = failovers_last(&self->facts->failovers, record->seq, HOST_NONE);
     if (promotion && promotion->seq == record->seq) take_promotion(self, promotion);
-    if (primary == HOST_NONE || track->role != HOST_REPLACED) return;
+    if (primary == HOST_NONE) return;
+    /* The winner of a failover can lose its slots again, to another replica of the old primary or to that itself. */
+    const Promotion *own = failovers_last(&self->facts->failovers, record->seq, record->host),
+                    *rival = failovers_last(&self->facts->failovers, record->seq, primary);
+    bool has_lost = track->role == HOST_OWNER && own &&
+                    (own->replaced == primary || (rival && rival->replaced == own->replaced));
+    if (track->role != HOST_REPLACED && !has_lost) return;
     if (track->handover_at == SIM_TIME_NEVER)
         groups_add(self, VERB_DEMOTE, record->host, primary, 0);
     else groups_add(self, VERB_SWAP, record->host, primary, record->time - track->handover_at);

@@ -22,7 +22,7 @@ static const char *const short_labels[] = {
     [EPISODE_START] = "Start",       [EPISODE_FAULT] = "Fault",
     [EPISODE_DETECTION] = "Detect",  [EPISODE_OUTAGE] = "Outage",
     [EPISODE_FAILOVER] = "Failover", [EPISODE_HANDOVER] = "Planned",
-    [EPISODE_RECOVERY] = "Served",   [EPISODE_JOIN] = "Change",
+    [EPISODE_RECOVERY] = "Served",   [EPISODE_JOIN] = "Nodes",
     [EPISODE_MIGRATION] = "Slots",   [EPISODE_HEALING] = "Return",
     [EPISODE_LOSS] = "Loss",         [EPISODE_SAY] = "Note",
     [EPISODE_QUESTION] = "Quiz",     [EPISODE_END] = "End"};

@@ -44,7 +44,7 @@ static Clause quorum_of(const CauseQuery *query)
 typedef struct Suspect {
     NodeId node;
     uint32_t reports;  /* the running primaries that have flagged it PFAIL */
-    uint32_t isolated; /* how many of those are cut off from a majority that exists */
+    uint32_t isolated; /* how many of those are cut off from the witness and from a majority */
     bool is_marked;    /* one of them has marked it FAIL */
 } Suspect;
 
@@ -67,8 +67,7 @@ static void list_suspects(const CauseQuery *query, Detection *out)
 static void read_voter(const CauseQuery *query, HostId voter, Detection *out)
 {
     SimSpan timeout = query_host(query, voter)->node_timeout_ms * SIM_MS;
-    bool is_isolated = hosts_has(&query->majority, query->witness) &&
-                       !hosts_has(&query->majority, voter) &&
+    bool is_isolated = !hosts_has(&query->majority, voter) &&
                        !state_reachable_both_ways(query->state, query->witness, voter);
     bitset_add(out->voters.words, voter);
     if (timeout > out->longest) out->slowest = (HostBits){{0}};
@@ -104,6 +103,7 @@ static CauseForm form_of_suspect(const CauseQuery *query, const Detection *detec
     if (!sides_is_voter(belief) && belief->flags & FLAG_REPLICA && !is_primary)
         return RECORDED_REPLICA;
     if (suspect->isolated > 0) {
+        if (!hosts_has(&query->majority, query->witness)) return RECORDED_NONE;
         data->n -= suspect->isolated;
         if (data->n > 0) return RECORDED_MAJORITY_SUSPECTS;
         return is_with_majority(query, suspect->node) ? RECORDED_NONE : RECORDED_MINORITY_SUSPECTS;

@@ -52,6 +52,16 @@ static void offer_failed_owner(const CauseQuery *query, HostId host, NodeId node
     recorded_offer(best, is_back ? RECORDED_STILL_MARKED : RECORDED_FAILED_OWNER, &data);
 }
 
+/* The delay after a minority lasts for a node timeout, but at most 5 s, and also applies to a replica promoted in it. */
+static CauseForm form_of_rejoin(const CauseQuery *query, HostId host, SimTime end)
+{
+    const Promotion *won =
+        query->facts ? failovers_last(&query->facts->failovers, query->state->seq, host) : NULL;
+    SimSpan left = won ? clock_since(end, won->time) : SIM_TIME_NEVER;
+    bool is_recent = left < 5 * SIM_SEC && left < query_host(query, host)->node_timeout_ms * SIM_MS;
+    return is_recent ? RECORDED_PROMOTED_DELAY : RECORDED_REJOIN_DELAY;
+}
+
 static void offer_refusals(const CauseQuery *query, const HostBits *among, RecordedCause *best)
 {
     const TraceState *state = query->state;
@@ -68,9 +78,9 @@ static void offer_refusals(const CauseQuery *query, const HostBits *among, Recor
         if (reason.id == REASON_FAILED_OWNER) {
             if (reason.peer != NODE_NONE) offer_failed_owner(query, host, reason.peer, best);
         } else if (reason.id == REASON_STARTING || reason.id == REASON_REJOIN_DELAY) {
-            recorded_offer(best,
-                           reason.id == REASON_STARTING ? RECORDED_STARTING : RECORDED_REJOIN_DELAY,
-                           &(Clause){.who = hosts_one(host), .t = reason.at});
+            CauseForm form = reason.id == REASON_STARTING ? RECORDED_STARTING
+                                                          : form_of_rejoin(query, host, reason.at);
+            recorded_offer(best, form, &(Clause){.who = hosts_one(host), .t = reason.at});
         } else if (may_compare || tables++ == 0) {
             Clause table = read_table(state, host);
             Clause data = {.who = hosts_one(host), .n = table.n};
