@@ -40,6 +40,20 @@ json_holds out "c['impact'] == 'none' and c['needs_repair']"
 wants 1 explain repaired.lua --json -
 json_holds out "c['impact'] == 'none' and c['needs_repair']"
 
+# A primary that is down migrates nothing. The open slot is that of its Valkey replica.
+cat >inherited.lua <<'END'
+profile "valkey-9.1"
+local c = cluster { primaries = 3, replicas = 1, node_timeout = "5s", formed = true }
+c.n2:setslot(0, "importing", c.n1)
+if setting("down", 1) == 1 then c.n1:setslot(0, "migrating", c.n2) end
+c[setting("down", 1)]:kill()
+wait "1s"
+END
+wants 1 explain inherited.lua --json -
+json_holds out "any('n5, a replica of n1, has inherited its migration to n2.' in x['text'] for x in c['causes'])"
+wants 1 explain inherited.lua --set down=2 --json -
+json_holds out "any('n6, a replica of n2, has inherited its import from n1, which' in x['text'] for x in c['causes'])"
+
 # A migration would overwrite a newer value, which a count of keys does not show.
 cat >snapshot.lua <<'END'
 local c = cluster { primaries = 3, replicas = 0, node_timeout = "5s", formed = true }

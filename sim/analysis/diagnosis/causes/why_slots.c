@@ -103,6 +103,15 @@ static NodeId marked_by(const Survey *survey, NodeId node)
     return survey->nodes[node].primary == NODE_NONE ? node : survey->nodes[node].primary;
 }
 
+/* Says who has the mark. A replica has only a copy of it, and is named when its primary has no process. */
+static Words words_mark(const Survey *survey, NodeId node, bool importing)
+{
+    if (marked_by(survey, node) == node)
+        return words_format("%s %s it", NAME(survey, node), importing ? "imports" : "migrates");
+    return words_format("%s, a replica of %s, has inherited its %s", NAME(survey, node),
+                        NAME(survey, marked_by(survey, node)), importing ? "import" : "migration");
+}
+
 /* Adds to an open slot's cause the nodes besides `target` that import it, as after a second attempt to migrate it. The
  * source redirects no request to them. */
 static void add_other_importers(const Survey *survey, NodeId source, NodeId target, Cause *cause)
@@ -137,8 +146,8 @@ static void find_migrating(Findings *findings, NodeId source, const OpenSlotStat
     else if (is_split) result = "Requests that it redirects there fail.";
     Cause *cause = findings_add(
         findings, CAUSE_OPEN_SLOT, lasts | (is_split && lasts ? DECISIVE : 0),
-        NODES(marked_by(survey, source), open->peer), "Slot %u is open: %s migrates it to %s. %s",
-        open->slot, NAME(survey, marked_by(survey, source)), NAME(survey, open->peer), result);
+        NODES(marked_by(survey, source), open->peer), "Slot %u is open: %s to %s. %s", open->slot,
+        words_mark(survey, source, false).chars, NAME(survey, open->peer), result);
     cause->slot = open->slot;
     add_other_importers(survey, marked_by(survey, source), open->peer, cause);
     const Member *target = &survey->nodes[open->peer];
@@ -175,8 +184,8 @@ static void find_open_slots(Findings *findings, NodeId node)
         } else if (!is_migrating(survey, open->peer, open->slot)) {
             Cause *cause = findings_add(
                 findings, CAUSE_OPEN_SLOT, lasts, NODES(open->peer, marked_by(survey, node)),
-                "Slot %u is open: %s imports it from %s, which is not migrating it.", open->slot,
-                NAME(survey, marked_by(survey, node)), NAME(survey, open->peer));
+                "Slot %u is open: %s from %s, which is not migrating it.", open->slot,
+                words_mark(survey, node, true).chars, NAME(survey, open->peer));
             cause->slot = open->slot;
         }
     }
