@@ -178,7 +178,7 @@ bool survey_is_slot_split(const Survey *survey, NodeId source, const OpenSlotSta
 
 Matrix matrix_create(uint32_t size);
 void matrix_deinit(Matrix *matrix);
-/* Sets group_of[] for each node, so that nodes which a matrix of nodes connects, even through others, share a number. */
+/* Sets group_of[] for each node, so that nodes that the matrix connects, even through others, share a number. */
 void matrix_find_groups(const Matrix *matrix, uint16_t *group_of);
 
 static inline uint64_t *matrix_row(const Matrix *matrix, uint32_t row)
