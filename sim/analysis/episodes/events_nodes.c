@@ -408,7 +408,7 @@ static void take_role(Episodes *self, const TraceRecord *record)
     /* The winner of a failover can lose its slots again, to another replica of the old primary or to that itself. */
     const Promotion *own = failovers_last(&self->facts->failovers, record->seq, record->host),
                     *rival = failovers_last(&self->facts->failovers, record->seq, primary);
-    bool has_lost = track->role == HOST_OWNER && own &&
+    bool has_lost = track->role != HOST_REPLICA && own &&
                     (own->replaced == primary || (rival && rival->replaced == own->replaced));
     if (track->role != HOST_REPLACED && !has_lost) return;
     if (track->handover_at == SIM_TIME_NEVER)

@@ -50,9 +50,9 @@ c[setting("down", 1)]:kill()
 wait "1s"
 END
 wants 1 explain inherited.lua --json -
-json_holds out "any('n4, a replica of n1, has inherited its migration to n2.' in x['text'] for x in c['causes'])"
+json_holds out "any('n5, a replica of n1, has inherited its migration to n2.' in x['text'] for x in c['causes'])"
 wants 1 explain inherited.lua --set down=2 --json -
-json_holds out "any('n5, a replica of n2, has inherited its import from n1, which' in x['text'] for x in c['causes'])"
+json_holds out "any('n6, a replica of n2, has inherited its import from n1, which' in x['text'] for x in c['causes'])"
 
 # A migration would overwrite a newer value, which a count of keys does not show.
 cat >snapshot.lua <<'END'
