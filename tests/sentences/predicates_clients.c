@@ -100,13 +100,19 @@ static bool has_share(const Claim *claim, HostMask clients, bool counts_failed, 
     const Printed *text = &claim->text;
     PrintedCount all = text->m.is_given ? text->m : text->n;
     if (all.value == 0) return false;
-    uint64_t percent = (200 * text->n.value + all.value) / (2 * all.value);
-    if (text->n.value < all.value) percent = percent < 1 ? 1 : percent > 99 ? 99 : percent;
     return count_is_within(text->n, counts_failed * least->failed + counts_late * least->late,
                            counts_failed * most->failed + counts_late * most->late) &&
            count_is_within(all, least->served + least->late + least->failed,
-                           most->served + most->late + most->failed) &&
-           count_is(text->k, percent);
+                           most->served + most->late + most->failed);
+}
+
+SENTENCE_HOLDS(SHARE)
+{
+    const Printed *counts = claim->previous ? &claim->previous->text : NULL;
+    return counts && counts->m.value > 0 &&
+           count_is(claim->text.n,
+                    (200 * counts->n.value + counts->m.value) / (2 * counts->m.value)) &&
+           (claim->text.n.value < 100 || counts->n.value == counts->m.value);
 }
 
 static bool none_served(const Claim *claim, HostMask clients)

@@ -55,8 +55,12 @@ static void say_affected(const Captioning *self, const ClientGroup *group, Claus
     if (counts->failed == clause.m && clause.m != 2) sentence = SENTENCE_ALL_FAILED;
     if (clause.n == 0) sentence = SENTENCE_SERVED_SOME;
     if (clause.m == 0) sentence = SENTENCE_SERVED_NONE;
-    if (clause.m > 0) clause.k = percent_of(clause.n, clause.m);
     captioning_say(self, sentence, clause, &self->out->effect);
+    /* A share that would round to 0% or 100% is left out. */
+    if (sentence != SENTENCE_ALL_FAILED && 200 * clause.n >= clause.m && clause.n > 0 &&
+        (clause.n == clause.m || 200 * clause.n < 199 * clause.m))
+        template_suffix(self->episodes, SENTENCE_SHARE, percent_of(clause.n, clause.m),
+                        &self->out->effect);
 }
 
 static void say_unaffected(const Captioning *self, const RequestCounts *counts, SimSpan span)

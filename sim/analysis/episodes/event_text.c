@@ -105,14 +105,6 @@ void event_text_label(const Episodes *self, IndexRange groups, Episode *episode)
     text_deinit(&clause.buffer);
 }
 
-/* Replaces the last full stop with a suffix such as " (3 times).", unless the count is 0. */
-static void append_count(const Episodes *self, Sentence sentence, uint64_t count, Text *out)
-{
-    if (count == 0) return;
-    text_cut(out, out->size - 1);
-    template_fill(self, 0, template_text(sentence), &(Clause){.n = count}, out);
-}
-
 /* Notes which hosts a sentence is about. Of a partition, those are the hosts that are cut off, and not all others. A
  * sentence that names no node, such as that on a healed network, is about all hosts. */
 static void add_statement(Captioning *self, Verb verb, const Clause *values)
@@ -158,8 +150,8 @@ static void write_verbs(Captioning *self, const VerbList *list, IndexRange event
         bool can_continue =
             (has_subject || list->items[i] == VERB_SUSPECT) && clause.more_links == 0;
         previous = can_continue ? values->who : (HostBits){{0}};
-        append_count(episodes, SENTENCE_REPEATED, clause.times, out);
-        append_count(episodes, SENTENCE_IN_ALL, clause.total, out);
+        template_suffix(episodes, SENTENCE_REPEATED, clause.times, out);
+        template_suffix(episodes, SENTENCE_IN_ALL, clause.total, out);
         if (clause.more_links > 0)
             template_sentence(episodes, 0, template_text(SENTENCE_CUT_MORE),
                               &(Clause){.n = clause.more_links}, out);

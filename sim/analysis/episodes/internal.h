@@ -224,6 +224,8 @@ void template_fill(const Episodes *self, uint64_t seq, const char *text, const C
                    Text *out);
 void template_sentence(const Episodes *self, uint64_t seq, const char *text, const Clause *clause,
                        Text *out);
+/* Replaces the last full stop with a suffix such as " (3 times).", unless the count is 0. */
+void template_suffix(const Episodes *self, Sentence sentence, uint64_t count, Text *out);
 uint32_t template_length(const Text *text); /* its length without the markup characters */
 #define LINE_LENGTH 90U /* a caption line beyond this length omits optional text */
 

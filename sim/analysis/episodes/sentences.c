@@ -43,3 +43,10 @@ void template_sentence(const Episodes *self, uint64_t seq, const char *text, con
     roles_at(self, seq, roles);
     clause_append(clause, text, &self->facts->outline, roles, out);
 }
+
+void template_suffix(const Episodes *self, Sentence sentence, uint64_t count, Text *out)
+{
+    if (count == 0) return;
+    text_cut(out, out->size - 1);
+    template_fill(self, 0, template_text(sentence), &(Clause){.n = count}, out);
+}

@@ -1,6 +1,7 @@
 /* migrations.c -- see migrations.h. */
 #include "sim/analysis/facts/migrations.h"
 
+#include "sim/analysis/facts/slot_request.h"
 #include "sim/base/bitset.h"
 #include "sim/trace/record.h"
 
@@ -248,19 +249,14 @@ static void take_opened(Migrations *migrations, const TraceState *outline,
     migration->open++;
 }
 
-static bool has_mark(const TraceState *outline, HostId host, uint16_t slot)
+static bool has_mark(const HostState *host, uint16_t slot)
 {
-    const OpenSlotStates *marks = &outline->hosts.items[host].open_slots;
-    uint32_t at;
-    array_search(at, 0, marks->count, marks->items[at].slot < slot);
-    return at < marks->count && marks->items[at].slot == slot;
+    return service_open_slot(host, slot, false) || service_open_slot(host, slot, true);
 }
 
 static bool claims(const TraceState *outline, HostId host, uint16_t slot)
 {
-    NodeId node = outline->hosts.items[host].node;
-    return node != NODE_NONE &&
-           bitpool_has(outline->slots, state_belief(outline, host, node)->slots, slot);
+    return bitpool_has(outline->slots, state_own_entry(outline, host)->slots, slot);
 }
 
 static bool has_moved(const SlotMigration *migration, const SlotTransfer *transfer)
@@ -302,14 +298,14 @@ static void take_closed(Migrations *migrations, const TraceState *outline,
     if (!transfer) return;
     if (record->u.SLOT_CLOSED.importing && claims(outline, record->host, slot))
         take_assigned(migrations, *transfer, record);
-    if (!has_mark(outline, transfer->from, slot) && !has_mark(outline, transfer->to, slot))
+    if (!has_mark(&outline->hosts.items[transfer->from], slot) &&
+        !has_mark(&outline->hosts.items[transfer->to], slot))
         close_transfer(migrations, transfer, record);
 }
 
 /* Returns the primary that `host` replicates, as after a failover, or else `host` itself. */
 static HostId primary_or_self(const TraceState *outline, HostId host)
 {
-    if (outline->hosts.items[host].node == NODE_NONE) return host;
     HostId primary = state_host_of(outline, state_own_entry(outline, host)->primary);
     return primary == HOST_NONE ? host : primary;
 }
