@@ -233,5 +233,5 @@ void effect_text(const Captioning *self, bool is_whole)
     Sentence served = is_observed ? SENTENCE_SLOTS_SERVED : SENTENCE_UNOBSERVED;
     if (out->effect.size == 0) captioning_say(self, served, (Clause){0}, &out->effect);
     out->is_harmful |= say_at_risk(self);
-    say_remaining(self, unserved > 0 && unserved <= FEW_SLOTS);
+    say_remaining(self, unserved > 0 && unserved <= FEW_SLOTS && !captioning_event(self, VERB_CAUSE));
 }
