@@ -130,18 +130,13 @@ static HostId majority_place(const Captioning *self)
 /* Counts the slots that `from` cannot write to. A node stands for a client that knows every owner. */
 static uint32_t count_unserved(const TraceState *state, const Availability *slots, HostId from)
 {
-    uint32_t count = 0;
     uint64_t served[BITSET_WORDS(SLOT_COUNT)] = {0};
-    if (from != HOST_NONE && state->hosts.items[from].status != PROCESS_NEVER &&
-        slots->slots[SERVICE_SERVED] < SLOT_COUNT)
-        service_served_slots(state, from, served);
-    for (uint32_t i = 0; i < slots->ranges.count; i++) {
-        const ServiceRange *range = &slots->ranges.items[i];
-        for (uint32_t slot = range->first; slot <= range->last && range->state >= SERVICE_PAUSED;
-             slot++)
-            count += !bitset_has(served, slot);
-    }
-    return count;
+    uint32_t count = slots->slots[SERVICE_PAUSED] + slots->slots[SERVICE_WAITING] +
+                     slots->slots[SERVICE_REFUSED];
+    if (count == 0 || from == HOST_NONE || state->hosts.items[from].status == PROCESS_NEVER)
+        return count;
+    service_served_slots(state, from, served);
+    return SLOT_COUNT - bitset_count(served, BITSET_WORDS(SLOT_COUNT));
 }
 
 uint32_t effect_text_slots(const Captioning *self, Text *out)
@@ -233,5 +228,6 @@ void effect_text(const Captioning *self, bool is_whole)
     Sentence served = is_observed ? SENTENCE_SLOTS_SERVED : SENTENCE_UNOBSERVED;
     if (out->effect.size == 0) captioning_say(self, served, (Clause){0}, &out->effect);
     out->is_harmful |= say_at_risk(self);
-    say_remaining(self, unserved > 0 && unserved <= FEW_SLOTS && !captioning_event(self, VERB_CAUSE));
+    say_remaining(self,
+                  unserved > 0 && unserved <= FEW_SLOTS && !captioning_event(self, VERB_CAUSE));
 }

@@ -238,7 +238,9 @@ static void take_opened(Migrations *migrations, const TraceState *outline,
     if (earlier) close_transfer(migrations, earlier, record);
     /* A starting node opens the slots of its nodes.conf, and those in which it has loaded keys without owning them. */
     const HostState *host = &outline->hosts.items[record->host];
-    if (!migration && record->time > 0 && (host->since == record->time || host->observed.condition & CONDITION_LOADING)) return;
+    if (!migration && record->time > 0 &&
+        (host->since == record->time || host->observed.condition & CONDITION_LOADING))
+        return;
     /* `--cluster fix` sets IMPORTING only to move a node's keys to the slot's owner, which is no migration. */
     const RunningOperation *fix = running_fix(migrations);
     if (!migration && fix && strcmp(fix->name, "fix") == 0) return;

@@ -20,11 +20,6 @@ static void add(Outages *outages, OutageTrack *outage, SimTime from, SimTime to)
     stretches_add(&outages->over, from, to);
 }
 
-static bool is_served(const TraceState *outline, SlotRequest request)
-{
-    return service_of_slot(outline, request).result == RESULT_SERVED;
-}
-
 /* Reads the slot and access of a request that has ended. Returns false for other records, and for a read of several
  * keys, which may fail for a reason of its own, such as CROSSSLOT. */
 static bool read_request(const TraceRecord *record, SlotRequest *request)
@@ -54,7 +49,7 @@ static void take_failure(Outages *outages, OutageTrack *outage, const TraceState
     outage->failed_at = record->time;
     outage->has_succeeded = outage->fails_by_itself = false;
     if (!has_slot || bitset_has(outage->is_listed[request.access], request.slot)) return;
-    if (is_served(outline, request)) {
+    if (service_of_slot(outline, request).result == RESULT_SERVED) {
         outage->fails_by_itself = sent > outage->resumed_at;
         return;
     }
@@ -85,7 +80,7 @@ static void look_for_service(Outages *outages, OutageTrack *outage, const TraceS
     if (outage->failed.count == 0) return;
     for (; outage->failed.count > 0; outage->failed.count--) {
         SlotRequest last = outage->failed.items[outage->failed.count - 1];
-        if (!is_served(outline, last)) return;
+        if (service_of_slot(outline, last).result != RESULT_SERVED) return;
         bitset_remove(outage->is_listed[last.access], last.slot);
     }
     add(outages, outage, outage->failed_at, now);

@@ -1,6 +1,5 @@
-/* list_collection.c -- This file writes the shell commands that collect the state of a real cluster. */
-#include "sim/analysis/diagnosis/lists/list_collection.h"
-
+/* list_collection.c -- This file writes the shell commands that collect the state of a real cluster.
+ * They only read (docs/howto/explain.md). */
 #include "sim/analysis/diagnosis/lists/list_problems.h"
 #include "sim/base/text/quote.h"
 

@@ -1,7 +1,6 @@
 /* list_diagnosis.c -- This file diagnoses a real cluster from its pasted node lists (list_diagnosis.h). */
 #include "sim/analysis/diagnosis/lists/list_diagnosis.h"
 
-#include "sim/analysis/diagnosis/lists/list_collection.h"
 #include "sim/analysis/diagnosis/lists/list_problems.h"
 #include "sim/twin/logs.h"
 

@@ -129,6 +129,9 @@ static inline bool lists_runs(const Lists *lists, NodeId node)
     return lists->nodes[node].source != NULL;
 }
 
+/* Writes into *out how an operator can collect the missing state. `survey` is NULL if there is no usable node list. */
+void list_collection_write(Collection *out, const Twin *twin, const Survey *survey);
+
 static inline HostState *lists_host(Lists *lists, NodeId node)
 {
     return &lists->input.state.hosts.items[node];
