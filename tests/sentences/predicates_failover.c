@@ -68,18 +68,6 @@ SENTENCE_HOLDS(SUSPECT_LATER)
     return who_is_among(claim, find_flagged(claim, false, is_in_time));
 }
 
-static bool has_timed_out_running(const Claim *claim, const ClusterSample *cluster,
-                                  Flagging flagging)
-{
-    return cluster->hosts[flagging.peer]->status == PROCESS_RUNNING &&
-           has_timed_out(claim, cluster, flagging);
-}
-
-VERB_HOLDS(MUTUAL)
-{
-    return find_flagged(claim, false, has_timed_out_running) != 0;
-}
-
 /* A network fault has lain between the two nodes while the ping waited. */
 static bool has_faulty_link(const Claim *claim, const ClusterSample *cluster, Flagging flagging)
 {
@@ -415,6 +403,29 @@ static bool is_delayed(const Claim *claim, const HostSample *host)
     SimTime end = runlog_time_of(host, host->election.auth_ms);
     return !host->election.sent && time_is(claim->text.t, end, SIM_MS) &&
            end + SAMPLE_SPACING + SIM_MS >= claim->end.time;
+}
+
+/* An election of each subject has ended in the period, without the votes that it needed. */
+VERB_HOLDS(DEFEAT)
+{
+    HostMask hosts = 0, primaries = 0;
+    for (EACH_HOST(number, claim->now.nodes)) {
+        for (const HostSample *host = claim->now.hosts[number], *later = NULL; host;
+             later = host, host = host->before) {
+            SimTime end = runlog_time_of(host, host->election.auth_ms) + election_span(host);
+            if (!host->election.sent || host->is_primary || end > claim->end.time + SIM_MS ||
+                (later && later->at.last.time < end) ||
+                end + 2 * election_span(host) < claim->begin.time ||
+                host->election.votes >= quorum_of_voters(host->table.voters))
+                continue;
+            hosts |= mask_of(number);
+            primaries |= mask_of(host->primary);
+            claim->most++;
+        }
+    }
+    claim->least = 1;
+    claim->last_event = claim->end.time;
+    return who_is_among(claim, hosts) && other_is_among(claim, primaries);
 }
 
 static bool has_stale_data(const Claim *claim, const HostSample *host)

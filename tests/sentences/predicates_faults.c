@@ -473,6 +473,16 @@ VERB_HOLDS(RELINK)
     return claim_at_some_time(claim, is_relinked);
 }
 
+SENTENCE_HOLDS(FIREWALL_GONE)
+{
+    HostMask hosts = 0;
+    for (EACH_FAULT(fault, claim))
+        if (is_removed(claim, fault) && kind_of(fault) == KIND_FIREWALL &&
+            text_is(claim->text.text, fault->rule.port == PORT_BUS ? "bus" : "client"))
+            hosts |= fault->rule.to[0];
+    return who_is_among(claim, hosts);
+}
+
 SENTENCE_HOLDS(STILL_LINK)
 {
     uint32_t count = count_in_force(claim, claim->end);

@@ -400,6 +400,17 @@ SENTENCE_HOLDS(EXPOSED)
     return who_is_among(claim, find_exposed(claim, &owners));
 }
 
+static bool is_unsynced(const Claim *claim, const HostSample *host)
+{
+    (void)claim;
+    return !host->is_primary && host->link != REPL_CONNECTED;
+}
+
+SENTENCE_HOLDS(UNSYNCED)
+{
+    return who_is_among(claim, select_running(claim, is_unsynced));
+}
+
 SENTENCE_HOLDS(ALL_EXPOSED)
 {
     HostMask owners, exposed = find_exposed(claim, &owners);

@@ -10,7 +10,7 @@
 #include "sim/world/sim.h"
 
 #define LOGGED_HOSTS 64U /* the most hosts in a run, so that a set of hosts is one word */
-#define LOGGED_SLOTS 8U  /* the most open slots of a node */
+#define LOGGED_SLOTS 64U /* the most open slots of a node */
 #define LOGGED_WORDS BITSET_WORDS(SLOT_COUNT) /* the size of a set of slots */
 
 #define HOST_NOWHERE ((HostId)(HOST_NONE - 1)) /* in a slot map: an address at which no host is */

@@ -104,7 +104,8 @@ static void describe_migrations(const Episodes *self, Verb verb, IndexRange even
 static void describe_recovery(const Episodes *self, IndexRange events, EventClause *clause)
 {
     Clause *values = &clause->values;
-    SimTime begin = self->events.items[events.first].at.time;
+    const RunEvent *all = self->events.items;
+    SimTime begin = all[events.first].at.time;
     values->n = values->t = 0;
     for (uint32_t client = 0; client < self->hosts.count; client++) {
         SimTime later = SIM_TIME_NEVER;
@@ -124,6 +125,12 @@ static void describe_recovery(const Episodes *self, IndexRange events, EventClau
     if (values->u > begin + SHOWN_LEAD || values->u + SHOWN_LEAD < begin)
         clause->full = template_text(SENTENCE_SERVED_SINCE);
     if (values->n > 1) use(clause, SENTENCE_SERVED_OFTEN);
+    /* An outage that was reported as ended, and that later failures have extended, gets no second length. */
+    for (uint32_t i = 0; i < events.first; i++)
+        for (uint32_t k = events.first; k < events.end && all[i].verb == VERB_SERVED; k++)
+            if (all[k].verb == VERB_SERVED && all[k].host == all[i].host &&
+                all[k].since == all[i].since)
+                clause->full = clause->brief = template_verb(VERB_SERVED)->brief;
 }
 
 /* Words a fault, or a real client's outage, from its trace record. Several faults share one generic sentence. */
@@ -235,13 +242,12 @@ static void describe_suspicion(const Episodes *self, IndexRange events, const Ru
             self->events.items[i].number < clause->values.t)
             clause->values.t = self->events.items[i].number;
     /* One fault causes PFAILs within half a node timeout. If the last came later, the sentence states its time. */
-    if (last->verb == VERB_SUSPECT &&
-        last->at.time > self->events.items[events.first].at.time + clause->values.t / 2) {
+    if (last->at.time > self->events.items[events.first].at.time + clause->values.t / 2) {
         clause->values.t = last->at.time;
         use(clause, SENTENCE_SUSPECT_LATER);
         return;
     }
-    if (last->verb != VERB_SUSPECT || !all_have_other(self, last->verb, events)) return;
+    if (!all_have_other(self, last->verb, events)) return;
     Sentence sentence = SENTENCE_SUSPECT_LINK;
     if (clause->values.n == 2 && hosts_equal(&clause->values.who, &clause->values.other)) {
         sentence = SENTENCE_SUSPECT_BOTH;
@@ -337,8 +343,7 @@ void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Ev
         recorded_append(&self->causes.items[last->number], &self->facts->outline, &clause->buffer);
         clause->values.text = text_chars(&clause->buffer);
         break;
-    case VERB_SUSPECT:
-    case VERB_MUTUAL: describe_suspicion(self, events, last, clause); break;
+    case VERB_SUSPECT: describe_suspicion(self, events, last, clause); break;
     case VERB_HANDOVER: describe_handover(self, events, last, at, clause); break;
     case VERB_HEAL:
         if (last + 1 < self->events.items + events.end && event_is_superseded(self, last))

@@ -132,8 +132,9 @@ static Moment late_moment(const Episodes *self, IndexRange groups, const Episode
            self->events.items[events.end - 1].verb == VERB_MARK)
         events.end--;
     const RunEvent *last = &self->events.items[events.end - 1];
-    if (last->verb == VERB_QUESTION) return last->at;
-    if (last->verb == VERB_CAUSE) return last->at; /* the cause is known only for that moment */
+    /* A cause is known only for its moment, and a replica that has lost an election soon schedules the next. */
+    if (last->verb == VERB_QUESTION || last->verb == VERB_CAUSE || last->verb == VERB_DEFEAT)
+        return last->at;
     if (groups.end == self->groups.count) return episode->end;
     SimSpan lead = (episode->end.time - last->at.time) / 2;
     bool recovers = groups_kind(self, groups.end) == EPISODE_RECOVERY;

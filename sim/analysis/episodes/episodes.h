@@ -9,7 +9,7 @@
 #include "sim/trace/moment.h"
 #include "sim/trace/state/state.h"
 
-#define EPISODES_MAX       15U /* the most in a run, besides the scenario's narration and questions */
+#define EPISODES_MAX       22U /* the most in a run, besides the scenario's narration and questions */
 #define EPISODE_LABEL_SIZE 48
 
 typedef enum EpisodeKind {

@@ -30,11 +30,11 @@ static VerbList verbs_of(const Episodes *self, IndexRange events)
 {
     /* In each row, the first kind of event implies the second, so a caption that names the first omits the second. */
     static const Verb implied[][2] = {
-        {VERB_JOIN, VERB_NEW},       {VERB_MEET, VERB_NEW},       {VERB_LEAVE, VERB_FORGET},
-        {VERB_HEAL, VERB_RELINK},    {VERB_HANDOVER, VERB_SWAP},  {VERB_COVERAGE, VERB_MARK},
-        {VERB_SHUTDOWN, VERB_PAUSE}, {VERB_MUTUAL, VERB_SUSPECT}, {VERB_MIGRATE, VERB_MIGRATED},
-        {VERB_ERROR, VERB_FIX},      {VERB_RESTART, VERB_RELOAD}, {VERB_PROMOTE, VERB_ACCEPT},
-        {VERB_FORCE, VERB_ACCEPT},   {VERB_TAKEOVER, VERB_ACCEPT}};
+        {VERB_JOIN, VERB_NEW},       {VERB_MEET, VERB_NEW},         {VERB_LEAVE, VERB_FORGET},
+        {VERB_HEAL, VERB_RELINK},    {VERB_HANDOVER, VERB_SWAP},    {VERB_COVERAGE, VERB_MARK},
+        {VERB_SHUTDOWN, VERB_PAUSE}, {VERB_MIGRATE, VERB_MIGRATED}, {VERB_ERROR, VERB_FIX},
+        {VERB_RESTART, VERB_RELOAD}, {VERB_PROMOTE, VERB_ACCEPT},   {VERB_FORCE, VERB_ACCEPT},
+        {VERB_TAKEOVER, VERB_ACCEPT}};
     VerbList list = {.count = 0};
     uint64_t verbs = 0;
     uint32_t handovers = 0;
@@ -82,8 +82,14 @@ Verb event_text_verb(const Episodes *self, IndexRange groups)
         event_is_superseded(self, &self->events.items[events.first]))
         events.first++;
     VerbList list = verbs_of(self, events);
-    while (groups.end > groups.first + 1 && list.count > 1) drop_lightest(&list, UINT32_MAX);
-    return list.items[0];
+    Verb best = list.items[0];
+    bool is_fault = template_verb(best)->kind == EPISODE_FAULT;
+    for (uint32_t i = 1; i < list.count; i++) {
+        const VerbRow *row = template_verb(list.items[i]);
+        bool competes = groups.end > groups.first + 1 || (is_fault && row->kind == EPISODE_FAULT);
+        if (competes && row->weight > template_verb(best)->weight) best = list.items[i];
+    }
+    return best;
 }
 
 void event_text_label(const Episodes *self, IndexRange groups, Episode *episode)

@@ -102,8 +102,10 @@ static void end_fault(Episodes *self, const TraceRecord *record)
     if (fault->rule) verb = self->facts->outline.rules.count > 0 ? VERB_RELINK : VERB_HEAL;
     if (fault->kind == FAULT_EXIT)
         verb = fault->is_final ? VERB_WIPE : verb_of_restart(self, fault->host);
+    bool was_at_stake = verb == VERB_HEAL ||
+                        (verb == VERB_THAW && self->hosts.items[fault->host].role == HOST_OWNER);
     groups_add(self, verb, fault->host, HOST_NONE, index - 1)->rule =
-        verb == VERB_HEAL || verb == VERB_THAW ? SENTENCE_NO_FAILOVER : SENTENCE_NONE;
+        was_at_stake ? SENTENCE_NO_FAILOVER : SENTENCE_NONE;
 }
 
 /* --- detection --- */
@@ -149,16 +151,12 @@ static void take_suspicion(Episodes *self, const TraceRecord *record)
     if (host == HOST_NONE || self->hosts.items[host].is_suspected ||
         outline->hosts.items[host].node != node)
         return;
-    Verb verb = VERB_SUSPECT;
-    if (!bitset_has(majority_of(self)->words, record->host)) {
-        if (hosts_count(&self->majority) > 0) return;
-        if (state_runs_node(&outline->hosts.items[host])) verb = VERB_MUTUAL;
-    }
+    if (!hosts_has(majority_of(self), record->host) && hosts_count(&self->majority) > 0) return;
     const Fault *cause = faults_behind(&self->facts->faults, record);
     if (bitset_has(self->majority.words, host) && was_on_smaller_side(cause, record)) return;
     self->hosts.items[host].is_suspected = true;
     SimTime down = failovers->failures.items[failovers->failure_of.items[node] - 1].down;
-    if (down < self->detected_until && !(groups_last(self)->verbs & VERB_BIT(verb))) return;
+    if (down < self->detected_until && !(groups_last(self)->verbs & VERB_BIT(VERB_SUSPECT))) return;
     /* During an outage, the suspicion of a node without slots must not head failed requests that it does not cause. */
     if (down >= self->detected_until && self->hosts.items[host].role != HOST_OWNER &&
         client_events_has_outage(self) && !is_fault_of_owner(self, down))
@@ -169,7 +167,7 @@ static void take_suspicion(Episodes *self, const TraceRecord *record)
     const HostState *process = &outline->hosts.items[host];
     bool was_cut_first = !state_runs_node(process) && cause && cause->kind == FAULT_NETWORK &&
                          cause->from < process->since;
-    groups_add(self, verb, host, is_partial || was_cut_first ? record->host : HOST_NONE,
+    groups_add(self, VERB_SUSPECT, host, is_partial || was_cut_first ? record->host : HOST_NONE,
                record->u.SUSPECTED.silence);
 }
 
@@ -279,6 +277,11 @@ static void take_state_record(Episodes *self, const TraceRecord *record)
     } else if (change->decision == DECISION_STATE && change->reason_id != REASON_NONE) {
         take_state(self, record->host, false,
                    self->facts->outline.hosts.items[record->host].observed.reasons[DECISION_STATE]);
+    } else if (change->reason_id == REASON_ELECTION_LOST &&
+               hosts_has(majority_of(self), record->host)) {
+        HostId primary = state_host_of(&self->facts->outline, change->peer);
+        if (self->hosts.items[primary].role == HOST_OWNER)
+            groups_add(self, VERB_DEFEAT, record->host, primary, 0);
     }
 }
 

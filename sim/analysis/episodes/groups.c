@@ -40,22 +40,22 @@ static bool joins_last_group(const Episodes *self, const RunEvent *event)
     SimSpan age = event->at.time - opener->at.time;
     SimSpan gap = event->at.time - self->events.items[self->events.count - 1].at.time;
     uint64_t verbs = groups_last(self)->verbs;
-    bool repeats = verbs & VERB_BIT(event->verb), is_soon = age <= MERGE_TIME;
+    bool repeats = verbs & VERB_BIT(event->verb), is_soon = age < MERGE_TIME;
     bool restarts =
         event->verb == VERB_RESTART || event->verb == VERB_RELOAD || event->verb == VERB_EMPTY;
     if (last == EPISODE_START || last >= EPISODE_SAY || kind >= EPISODE_SAY) return false;
     if (age == 0 && kind != EPISODE_MIGRATION) return true;
     /* Keep "restarted empty" in the same group as the restart itself. */
     if (event->verb == VERB_EMPTY && gap <= STATE_DELAY) return true;
-    if (event->verb == VERB_ROLL) return continues_roll(self, opener, event);
+    if (event->verb == VERB_ROLL)
+        return (last == EPISODE_FAULT && is_soon) || continues_roll(self, opener, event);
     if (verbs & VERB_BIT(VERB_ROLL) && (event->verb == VERB_HANDOVER || event->verb == VERB_SWAP))
         return continues_roll(self, opener, event);
     if (event->verb == VERB_ACCEPT && last == EPISODE_FAILOVER) return gap <= 2 * STATE_DELAY;
     if (event->verb == VERB_ACCEPT) return repeats ? gap <= MERGE_TIME : age <= 2 * STATE_DELAY;
     if (event->verb == VERB_DEMOTE)
         return last == EPISODE_HEALING || last == EPISODE_FAILOVER || is_soon;
-    if ((event->verb == VERB_MUTUAL || event->verb == VERB_MINORITY) && last == EPISODE_DETECTION)
-        return is_soon || repeats;
+    if (event->verb == VERB_MINORITY && last == EPISODE_DETECTION) return is_soon || repeats;
     if (kind == EPISODE_DETECTION && opener->verb == VERB_MINORITY && is_soon) return true;
     if (event->verb == VERB_NOREPLICAS && last == EPISODE_FAILOVER && is_soon) return true;
     if (event->verb == VERB_NOREPLICAS && last == EPISODE_FAULT && age <= STATE_DELAY) return true;
@@ -101,7 +101,7 @@ static void plan_explanation(Episodes *self, Verb verb)
     bool is_progress = kind == EPISODE_DETECTION || kind == EPISODE_FAILOVER ||
                        verb == VERB_COVERAGE || verb == VERB_MINORITY;
     if (kind == EPISODE_FAULT) due += 2 * node_timeout(self);
-    if (verb == VERB_SUSPECT || verb == VERB_MUTUAL) due += node_timeout(self);
+    if (verb == VERB_SUSPECT) due += node_timeout(self);
     if (is_progress || *timer == SIM_TIME_NEVER || due > *timer) *timer = due;
 }
 

@@ -113,11 +113,13 @@ static void describe_rule(const Network *net, Verb verb, EventClause *clause)
     }
     if (verb == VERB_CUT) {
         clause->brief = template_text(SENTENCE_CUT_LINK);
-    } else if (verb == VERB_FIREWALL) {
+    } else if (rule.port != PORT_ANY) {
         clause->values.text = rule.port == PORT_BUS ? "bus" : "client";
         if (!rule_is_for_all(&rule))
             clause->full = clause->brief = template_text(SENTENCE_FIREWALL_FOR);
         if (rule.only_new) clause->full = clause->brief = template_text(SENTENCE_FIREWALL_NEW);
+        if (verb == VERB_RELINK)
+            clause->full = clause->brief = template_text(SENTENCE_FIREWALL_GONE);
     } else if (verb == VERB_DEGRADE) {
         fault_link_quality(&rule, NAMES_SENTENCE, &clause->buffer);
         clause->values.text = text_chars(&clause->buffer);

@@ -52,7 +52,7 @@ static bool append_if_any(const Captioning *self, Sentence sentence, const Claus
 bool state_text_exposed(const Captioning *self, Text *out)
 {
     const TraceState *state = self->state;
-    Clause clause = {0};
+    Clause clause = {0}, unsynced = {0};
     for (uint32_t i = 0; i < state->hosts.count; i++)
         if (self->roles[i] == HOST_OWNER && service_claim(state, (HostId)i) != SLOTS_EMPTY)
             bitset_add(clause.who.words, i);
@@ -64,9 +64,18 @@ bool state_text_exposed(const Captioning *self, Text *out)
             state_reachable_both_ways(state, (HostId)i, primary))
             bitset_remove(clause.who.words, primary);
     }
-    return append_if_any(
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        HostId primary = state_host_of(state, state->hosts.items[i].repl_primary);
+        if (hosts_has(&clause.who, primary) && state_runs_node(&state->hosts.items[i]) &&
+            state_runs_node(&state->hosts.items[primary]) &&
+            state_reachable_both_ways(state, (HostId)i, primary))
+            bitset_add(unsynced.who.words, i);
+    }
+    bool has_any = append_if_any(
         self, hosts_count(&clause.who) == owners ? SENTENCE_ALL_EXPOSED : SENTENCE_EXPOSED, &clause,
         out);
+    append_if_any(self, SENTENCE_UNSYNCED, &unsynced, out);
+    return has_any;
 }
 
 /* Finds the nodes that a partition separates from the majority side. If no side has a majority, it finds none. */

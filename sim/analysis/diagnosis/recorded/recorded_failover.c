@@ -103,7 +103,6 @@ static CauseForm form_of_suspect(const CauseQuery *query, const Detection *detec
     if (!sides_is_voter(belief) && belief->flags & FLAG_REPLICA && !is_primary)
         return RECORDED_REPLICA;
     if (suspect->isolated > 0) {
-        if (!hosts_has(&query->majority, query->witness)) return RECORDED_NONE;
         data->n -= suspect->isolated;
         if (data->n > 0) return RECORDED_MAJORITY_SUSPECTS;
         return is_with_majority(query, suspect->node) ? RECORDED_NONE : RECORDED_MINORITY_SUSPECTS;
@@ -129,6 +128,7 @@ void recorded_detection(const CauseQuery *query, RecordedCause *best)
 {
     Detection detection = {.shortest = SIM_TIME_NEVER};
     Clause quorum = quorum_of(query);
+    if (!hosts_has(&query->majority, query->witness)) return; /* no count can reach the quorum */
     list_suspects(query, &detection);
     for (uint32_t node = 0; node < query->state->nodes.count && detection.suspects.count > 0;
          node++) {
@@ -279,7 +279,7 @@ static void add_absent(const CauseQuery *query, uint32_t node, HostBits *hosts, 
     const HostState *host = query_host(query, host_of(query, node));
     const char *state = "down";
     if (host->node != node && state_runs_node(host)) state = "running under a new node ID";
-    if (host->node == node && host->status == PROCESS_IS_FROZEN) state = "frozen";
+    if (host->status == PROCESS_IS_FROZEN) state = "frozen";
     if (host->node == node && host->status == PROCESS_RUNNING)
         state = sides_is_responsive(host) ? "cut off from the majority" : "blocked";
     *text = *text && strcmp(*text, state) != 0 ? "unavailable" : state;
