@@ -178,23 +178,15 @@ static void add_fault(SweepPlan *plan, const char *first, const char *second)
     text_deinit(&value);
 }
 
-static void add_zones(const DrillCluster *cluster, SweepPlan *plan)
+/* Plans the loss of each zone or machine that has at least `least` running nodes. */
+static void add_domains(const DrillCluster *cluster, DrillKind kind, uint32_t least,
+                        SweepPlan *plan)
 {
-    for (uint32_t i = 0; i < cluster->nodes.count; i++)
-        if (is_first_of_domain(cluster, DRILL_ZONES, i))
-            add_fault(plan, "zone", cluster->nodes.items[i].zone);
-}
-
-/* The loss of a machine with one node is the crash of that node, and is not planned twice. */
-static void add_machines(const DrillCluster *cluster, uint32_t kinds, SweepPlan *plan)
-{
-    uint32_t least = kinds >> DRILL_NODES & 1 ? 2 : 1;
-    if (count_domains(cluster, DRILL_MACHINES) < 2) return;
     for (uint32_t i = 0; i < cluster->nodes.count; i++) {
-        const char *machine = cluster->nodes.items[i].machine;
-        if (is_first_of_domain(cluster, DRILL_MACHINES, i) &&
-            count_running_in(cluster, DRILL_MACHINES, machine) >= least)
-            add_fault(plan, "machine", machine);
+        const char *domain = domain_of(cluster, kind, i);
+        if (is_first_of_domain(cluster, kind, i) &&
+            count_running_in(cluster, kind, domain) >= least)
+            add_fault(plan, kind == DRILL_ZONES ? "zone" : "machine", domain);
     }
 }
 
@@ -214,9 +206,11 @@ void drill_plan(const DrillCluster *cluster, uint32_t kinds, SweepPlan *plan)
 {
     plan_clear_groups(plan);
     for (uint32_t kind = 0; kind < DRILL_KINDS; kind++) {
-        if (!(kinds >> kind & 1)) continue;
-        if (kind == DRILL_ZONES) add_zones(cluster, plan);
-        else if (kind == DRILL_MACHINES) add_machines(cluster, kinds, plan);
+        if (!(kinds >> kind & 1) || (kind == DRILL_MACHINES && count_domains(cluster, kind) < 2))
+            continue;
+        /* The loss of a machine with one node is the crash of that node, and is not planned twice. */
+        uint32_t least = kind == DRILL_MACHINES && kinds >> DRILL_NODES & 1 ? 2 : 1;
+        if (kind == DRILL_ZONES || kind == DRILL_MACHINES) add_domains(cluster, kind, least, plan);
         else if (kind == DRILL_NODES || kind == DRILL_PAIRS)
             add_nodes(cluster, kind == DRILL_PAIRS, plan);
         else add_fault(plan, all_kinds[kind].word, "");

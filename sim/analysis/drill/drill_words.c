@@ -75,11 +75,6 @@ static void append_fault(const Drill *drill, const WeakPlace *place, Text *out)
                     name_of(drill, fault->nodes[1]));
 }
 
-static void append_slot(const WeakPlace *place, Text *out)
-{
-    text_append_bytes(out, place->words, (uint32_t)strcspn(place->words, " "));
-}
-
 void place_title(const Drill *drill, const WeakPlace *place, Text *out)
 {
     const char *first = name_of(drill, place->nodes[0]), *second = name_of(drill, place->nodes[1]);
@@ -108,9 +103,8 @@ void place_title(const Drill *drill, const WeakPlace *place, Text *out)
         break;
     case PLACE_ALONE: text_append(out, "%s has no working replica", first); break;
     case PLACE_OPEN:
-        text_append(out, "Slot ");
-        append_slot(place, out);
-        text_append(out, " is partly migrated");
+        text_append(out, "Slot %.*s is partly migrated", (int)strcspn(place->words, " "),
+                    place->words);
         break;
     case PLACE_STUCK: text_append(out, "%s does not take over from %s", second, first); break;
     case PLACE_KEYS: text_append(out, "The replica of %s is missing keys", first); break;
@@ -251,35 +245,19 @@ void place_help(const Drill *drill, const WeakPlace *place, Text *out)
 
 void place_command(const Drill *drill, const WeakPlace *place, Text *out)
 {
-    switch (place->kind) {
-    case PLACE_MAJORITY:
-        text_append(out, "%s",
-                    is_of_machine(drill, place) ? "CLUSTER FAILOVER" : "c:spread_zones()");
-        break;
-    case PLACE_MACHINE:
+    static const char *const usual[PLACE_KINDS] = {[PLACE_MAJORITY] = "c:spread_zones()",
+                                                   [PLACE_ZONE] = "c:spread_zones()",
+                                                   [PLACE_ALONE] = "redis-cli --cluster add-node",
+                                                   [PLACE_OPEN] = "slotscope explain",
+                                                   [PLACE_WRITES] = "WAIT 1 100",
+                                                   [PLACE_ADDRESSES] = "CLUSTER MEET <ip> <port>",
+                                                   [PLACE_ELECTION] = "cluster-node-timeout",
+                                                   [PLACE_UNSAVED] = "CONFIG SET appendonly yes"};
+    if (place->kind == PLACE_MAJORITY && is_of_machine(drill, place))
+        text_append(out, "CLUSTER FAILOVER");
+    else if (place->kind == PLACE_MACHINE)
         text_append(out, "CLUSTER REPLICATE <%s>", name_of(drill, place->nodes[0]));
-        break;
-    case PLACE_ZONE: text_append(out, "c:spread_zones()"); break;
-    case PLACE_ALONE:
-        if (place->nodes[1] != DRILL_NONE)
-            text_append(out, "CLUSTER FORGET <%s>", name_of(drill, place->nodes[1]));
-        else text_append(out, "redis-cli --cluster add-node");
-        break;
-    case PLACE_OPEN: text_append(out, "slotscope explain"); break;
-    case PLACE_WRITES: text_append(out, "WAIT 1 100"); break;
-    case PLACE_ADDRESSES: text_append(out, "CLUSTER MEET <ip> <port>"); break;
-    case PLACE_ELECTION: text_append(out, "cluster-node-timeout"); break;
-    case PLACE_UNSAVED: text_append(out, "CONFIG SET appendonly yes"); break;
-    case PLACE_DOWN:
-    case PLACE_DEGRADED:
-    case PLACE_REFUSES:
-    case PLACE_EXPECT:
-    case PLACE_STUCK:
-    case PLACE_OTHER:
-    case PLACE_KEYS:
-    case PLACE_OPERATOR:
-    case PLACE_SHARD:
-    case PLACE_HALF:
-    case PLACE_KINDS: break;
-    }
+    else if (place->kind == PLACE_ALONE && place->nodes[1] != DRILL_NONE)
+        text_append(out, "CLUSTER FORGET <%s>", name_of(drill, place->nodes[1]));
+    else if (usual[place->kind]) text_append(out, "%s", usual[place->kind]);
 }

@@ -42,10 +42,11 @@ NodeMs input_clock(const DiagnosisInput *input, HostId host, SimSpan later)
     return input_clock_at(input->now + later, input_host(input, host)->clock_ms);
 }
 
-/* Estimates when the observer last heard from the node and marked it FAIL, as a trace does not record every packet. The
- * last packet is assumed to have arrived when the node stopped or a network fault began. */
-static PeerTimes estimate_times(const DiagnosisInput *input, HostId observer, NodeId node)
+/* A trace does not record every packet, so there the times at which the observer last heard from the node and marked it
+ * FAIL are estimates. The last packet is assumed to have arrived when the node stopped or a network fault began. */
+PeerTimes input_peer_times(const DiagnosisInput *input, HostId observer, NodeId node)
 {
+    if (input->sim) return sim_peer_times(input->sim, observer, node);
     HostId host = input->state.nodes.items[node].host;
     const HostHistory *own = &input->history[observer], *other = &input->history[host];
     const Belief *belief = state_belief(&input->state, observer, node);
@@ -61,10 +62,4 @@ static PeerTimes estimate_times(const DiagnosisInput *input, HostId observer, No
         .data_ms = data_ms,
         .fail_ms = input_clock_at(other->failed_at > 0 ? other->failed_at : input->now, offset_ms),
     };
-}
-
-PeerTimes input_peer_times(const DiagnosisInput *input, HostId observer, NodeId node)
-{
-    if (input->sim) return sim_peer_times(input->sim, observer, node);
-    return estimate_times(input, observer, node);
 }

@@ -237,21 +237,18 @@ static void write_failover(RepairScript *script, const Action *action)
     wait_until_slotless(script, action->host, primary);
 }
 
-static void await_primary(RepairScript *script, const Action *action)
-{
-    NodeId primary = overwrites_operand(script->survey, action);
-    if (primary != NODE_NONE)
-        text_append(wait_for_line(script, action->host), "'^%.8s.* master'",
-                    checks_id_of(script, primary));
-}
-
-/* Makes the script ask before REPLICATE or RESET erases a replica's keys, if no primary answers to compare with. */
+/* Makes the script wait until the node knows the primary that REPLICATE names. It then asks before REPLICATE or RESET
+ * erases a replica's keys, if no primary answers to compare with. */
 static void check_departure(RepairScript *script, const Action *action)
 {
     NodeId node = checks_node_at(script, action->host),
            primary = script->survey->nodes[node].primary;
-    if (action_sends(action, "CLUSTER REPLICATE"))
+    if (action_sends(action, "CLUSTER REPLICATE")) {
         primary = overwrites_operand(script->survey, action);
+        if (primary != NODE_NONE)
+            text_append(wait_for_line(script, action->host), "'^%.8s.* master'",
+                        checks_id_of(script, primary));
+    }
     if (script->survey->nodes[node].is_primary ||
         (primary != NODE_NONE && checks_answers(script, primary)))
         return;
@@ -343,7 +340,6 @@ void checks_write_action(RepairScript *script, const Remedy *remedy, const Actio
         return;
     }
     if (action_calls_redis(action)) slot_checks_write_assignment(script, remedy, action);
-    if (action_sends(action, "CLUSTER REPLICATE")) await_primary(script, action);
     if (action_sends(action, "CLUSTER REPLICATE") || action_sends(action, "CLUSTER RESET"))
         check_departure(script, action);
     if (action_sends(action, "CLUSTER FORGET")) check_forget(script, remedy, action);
