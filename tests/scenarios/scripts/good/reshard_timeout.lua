@@ -7,3 +7,10 @@ wait "100ms"
 c.n2:freeze()
 local result, err = operation:wait()
 expect(result == nil and err:find "did not reply to .* %(timeout%)$", "%s", err)
+expect(now() >= duration "600s" and now() < duration "601s", "the tool waits once, for ten minutes: %s", now())
+expect(operation.text:find "replied with error", "its output has the error: %s", operation.text:sub(-200))
+expect(c.n1:slots() < 5461 + 600, "some slots have not moved")
+c.n1:thaw()
+c.n2:thaw()
+wait "1s"
+expect(c:fix(), "another operation can use the nodes")
