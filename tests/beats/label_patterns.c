@@ -99,7 +99,8 @@ static const LabelPattern patterns[] = {
     NODE("reaches # of #|reaches # of # voters", reaches, 0),
     NODE("candidate|has # of # votes needed", is_candidate, 0),
     NODE("asks in # s|asks for votes in # s", waits_for_election, REASON_ELECTION_DELAY),
-    NODE("retry in # s|next election in # s", waits_for_election, REASON_ELECTION_LOST),
+    NODE("retry in # s|next election in # s", waits_for_election, REASON_ELECTION_MISSED),
+    NODE("election lost|lost the election, next in # s", waits_for_election, REASON_ELECTION_LOST),
     NODE("data too old|its data is too old", waits_for_election, REASON_STALE_DATA),
     NODE("never synced|never synchronized", waits_for_election, REASON_NEVER_SYNCED),
     NODE("no failover|failover is disabled", waits_for_election, REASON_NO_FAILOVER),
@@ -129,11 +130,13 @@ static const LabelPattern patterns[] = {
            counts_voters, true),
     HEADER("no majority|# of # voters: no majority|# of #: no majority", counts_voters, false),
     HEADER("majority regained|# of # voters: majority regained", has_regained_majority, true),
-    SET("# of # voters reach a majority|# of # voters reaches a majority", EXACTLY,
-        reaches_majority, 0),
-    SET("# voter|# voters|# voters answer", EXACTLY, is_voter, 0),
-    SET("# count no majority|# counts no majority|# primary counts no majority|# primaries count "
-        "no majority",
+    HEADER("# of # voters up", counts_voters, true),
+    SET("# reach no majority|# reaches no majority|but # reach no majority|but # reaches no "
+        "majority",
+        EXACTLY, reaches_no_majority, 0),
+    HEADER("no progress for # s", has_stalled, 0),
+    SET("# voter|# voters", EXACTLY, is_voter, 0),
+    SET("# see no majority|# sees no majority|but # see no majority|but # sees no majority",
         AT_LEAST, counts_no_majority, 0),
     SET("# refuse", EXACTLY, is_refusing_voter, 0),
     HEADER("all refuse", all_refuse, 0),
@@ -171,8 +174,7 @@ static const LabelPattern patterns[] = {
     {"@|@ and # more", PLACE_BLOCK, WHOLE, NULL, 0, lists_members}};
 
 /* In a header, these words introduce the shares of the slots, and claim nothing themselves. */
-static const char connectives[] =
-    "slots:|in *, slots:|From here:|A client here would get:|worst of #:|+#";
+static const char connectives[] = "in *:|From here:|A client here would get:|worst of #:|+#";
 
 /* --- matching --- */
 

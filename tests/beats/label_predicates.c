@@ -369,8 +369,7 @@ bool is_candidate(const Claim *claim, HostId host)
 bool waits_for_election(const Claim *claim, HostId host)
 {
     Reason reason = process_of(claim, host)->observed.reasons[DECISION_ELECTION];
-    bool is_retry = claim->argument == REASON_ELECTION_LOST && reason.id == REASON_ELECTION_MISSED;
-    return (reason.id == claim->argument || is_retry) && primary_of(claim, host) != HOST_NONE &&
+    return reason.id == claim->argument && primary_of(claim, host) != HOST_NONE &&
            (claim->number_count == 0 ||
             fabs(seconds_left(claim, reason.at) - claim->numbers[0]) < TICK);
 }
@@ -592,9 +591,9 @@ bool counts_voters(const Claim *claim)
     return false;
 }
 
-bool reaches_majority(const Claim *claim, HostId host)
+bool reaches_no_majority(const Claim *claim, HostId host)
 {
-    return is_voter(claim, host) && 2 * count_reached(claim, host) > claim->numbers[1];
+    return is_voter(claim, host) && 2 * count_reached(claim, host) <= process_of(claim, host)->size;
 }
 
 bool counts_no_majority(const Claim *claim, HostId host)
@@ -683,6 +682,13 @@ bool has_zones(const Claim *claim)
         count += is_new;
     }
     return is_number(claim, 0, count);
+}
+
+/* No node has begun to import a slot within that time. */
+bool has_stalled(const Claim *claim)
+{
+    return claim->truth->imported_after + (SimSpan)claim->numbers[0] * SIM_SEC <=
+           sim_now(claim->truth->sim);
 }
 
 bool lists_members(const Claim *claim)

@@ -44,9 +44,10 @@ HostPredicate is_down, is_frozen, has_condition, is_silent, has_exited, has_rest
     cannot_replace, has_writes_at_risk, has_lost_writes, stores_keys, had_keys, has_open_slot,
     is_bypassed, has_link_fault, is_in_zone, is_any, is_failed, is_down_and_flagged, is_member,
     is_refusing_voter, is_replaced_claimant, is_replica, is_primary, is_promoted, is_demoted,
-    reaches_majority, counts_no_majority;
+    reaches_no_majority, counts_no_majority;
 
 LabelPredicate counts_voters, has_regained_majority, all_refuse, are_cut_off, matches_bar,
-    has_waiting_requests, reaches_two_sides, has_isolated_client, has_zones, lists_members;
+    has_waiting_requests, reaches_two_sides, has_isolated_client, has_zones, has_stalled,
+    lists_members;
 
 #endif

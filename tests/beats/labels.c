@@ -59,6 +59,20 @@ static void sample(LabelCheck *self)
     }
 }
 
+static void note_imports(SimTruth *truth)
+{
+    for (uint32_t host = 0; host < truth->state.hosts.count; host++) {
+        const OpenSlotStates *open = &truth->state.hosts.items[host].open_slots;
+        for (uint32_t i = 0; i < open->count; i++) {
+            if (!open->items[i].importing || bitset_has(truth->imported, open->items[i].slot))
+                continue;
+            bitset_add(truth->imported, open->items[i].slot);
+            truth->imported_after = truth->last_frame;
+        }
+    }
+    truth->last_frame = sim_now(truth->sim);
+}
+
 static void advance(LabelCheck *self, SimTime until)
 {
     Sim *sim = self->truth.sim;
@@ -152,6 +166,19 @@ static void check_fault(LabelCheck *self, const DiagramObject *entry)
     judge(self, &label, lines[count - 1]);
 }
 
+/* The sentence of a migration can call its source and its target replaced. */
+static void check_replaced(LabelCheck *self, const char *text)
+{
+    for (const char *end = strstr(text, " (replaced)"); end; end = strstr(end + 1, " (replaced)")) {
+        const char *start = end;
+        char name[OBJECT_TEXT_SIZE];
+        while (start > text && start[-1] != ' ') start--;
+        snprintf(name, sizeof(name), "%.*s", (int)(end - start), start);
+        judge(self, &(Label){PLACE_NODE, .hosts = hosts_one(sim_find_host(self->truth.sim, name))},
+              "replaced");
+    }
+}
+
 static HostId node_near(const Diagram *still, Point at)
 {
     for (const DiagramObject *node = still->objects.items;
@@ -231,7 +258,10 @@ static void check_still(LabelCheck *self)
         if (object->kind != OBJECT_LABEL || fabsf(rect_center(box).y - caption_y) > 3)
             block.hosts = (HostBits){{0}};
         run = object + 1;
+        if (count > 0) check_replaced(self, lines[0]);
         if (hosts_count(&block.hosts) > 0 && count > 0) judge(self, &block, lines[0]);
+        else if (count > 0 && strstr(lines[0], "no progress"))
+            judge(self, &(Label){.place = PLACE_HEADER}, lines[0]);
         else if (is_shape(object, "note")) check_note(self, object);
         else if (is_shape(object, "fault")) check_fault(self, object);
         else if (object->kind == OBJECT_PILL) check_pill(self, object);
@@ -309,6 +339,7 @@ static void check_frame_at(LabelCheck *self, bool is_slide)
         return;
     state_reset(&self->truth.state);
     sim_truth(self->truth.sim, &self->truth.state);
+    note_imports(&self->truth);
     self->checker->frames++;
     check_still(self);
     check_caption(self, is_slide);

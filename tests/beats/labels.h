@@ -27,6 +27,9 @@ typedef struct SimTruth {
     HostDetails details[HOSTS_MAX];
     HostPast past[HOSTS_MAX];
     SimTime last_request; /* when a request of a workload was last seen without its reply */
+    uint64_t imported[BITSET_WORDS(SLOT_COUNT)]; /* the slots that a node was seen to import */
+    SimTime imported_after,
+        last_frame; /* the frame before the last new one of them; the last frame */
 } SimTruth;
 
 typedef enum LabelPlace {

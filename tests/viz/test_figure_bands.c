@@ -42,8 +42,9 @@ static void each_state_has_its_words(void)
         const char *script, *texts[3];
     } rows[] = {
         {MANY "isolate(c.n1)", {"1 node, cut off", "6 of 7 voters: a majority", "14% waiting"}},
-        {MANY "isolate(shop)", {"Cut off from every node", "100% waiting", "100% served"}},
-        {MANY "one_way(c.n2, c.n3)", {"14 nodes", "cut one way", "100% served"}},
+        {MANY "isolate(shop)",
+         {"Cut off from every node", "100% of slots waiting", "100% of slots served"}},
+        {MANY "one_way(c.n2, c.n3)", {"14 nodes", "cut one way", "100% of slots served"}},
         {MANY "link(c.n2, nil, { latency = '9ms' })", {"all others", "latency +9 ms"}},
         {SIX "c.n1:freeze() c.n5:failover()", {"n1 is asked to pause"}},
         {CLUSTER("primaries = 70") "wait '500ms' c.n1:kill()",
@@ -52,9 +53,9 @@ static void each_state_has_its_words(void)
           "69 shards, 16,150 slots"}},
         {SIX "c.n2:kill() c.n2:restart { delete_data = true }", {"kept 0 of", "last copy:"}},
         {MANY "one_way(c.n2, { c.n1, c.n3, c.n4, c.n5 })",
-         {"6 of 7 voters reach a majority", "reaches 3"}},
+         {"7 of 7 voters up, but 1 reaches no majority", "reaches 3"}},
         {MANY "link(shop, c.n2, { latency = '300ms' })", {"14% slow", "latency +300 ms"}},
-        {MANY "c.n2:freeze() c.n3:slow(4)", {"frozen", "slowed", "14% waiting"}},
+        {MANY "c.n2:freeze() c.n3:slow(4)", {"slowed", "14% slow", "14% waiting"}},
         {MANY "for i = 1, 4 do isolate(c[i]) end", {"4 more sides", "3 of 7 voters: no majority"}},
         {SIX "c:del_node(c.n6)", {"5 nodes", "removed"}},
         {MANY "node {}:meet(c.n1)", {"15 nodes", "new nodes"}},
@@ -62,10 +63,10 @@ static void each_state_has_its_words(void)
         {SIX "one_way(c.n1, { c.n2, c.n3, c.n4, c.n5, c.n6 })",
          {"only downwards", "shop reaches both sides", "33% at risk"}},
         {SIX "cut(c:client { name = 'mail', rate = 9 }, c.n2)",
-         {"mail", "100% served", "33% waiting"}},
+         {"mail", "100% of slots served", "33% waiting"}},
         {SIX "c.n5:failover()", {"replaced n1", "voted for n5", "n1 learns and redirects"}},
         {SIX "for i = 1, 6 do c[i]:call 'CLUSTER DELSLOTSRANGE 0 2999' end",
-         {"no owner", "100% refused"}},
+         {"no owner", "100% of slots refused"}},
         {SIX "cluster { name = 'm', primaries = 4, formed = true }",
          {"Cluster 1: 6 nodes", "4 of 4 voters"}},
         {SIX "for m in ('abcd'):gmatch '.' do c = cluster { name = m, formed = true } end "
@@ -257,7 +258,7 @@ static void served_slots_do_not_hide_waiting_requests(void)
     Bench bench;
     const Diagram *still =
         open_at(&bench, SIX "isolate(shop) wait '2s' heal() wait '9s'", 2510 * SIM_MS);
-    CU_ASSERT(still_has_text(still, "100% served") &&
+    CU_ASSERT(still_has_text(still, "100% of slots served") &&
               still_has_text(still, "earlier requests still wait"));
     still_at(&bench, FIGURE_CLUSTER, 10 * SIM_SEC);
     CU_ASSERT_FALSE(still_has_text(draw(&bench, "show\tservice\n"), "earlier requests still wait"));

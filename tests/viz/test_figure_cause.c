@@ -86,6 +86,8 @@ static void a_blocked_migrate_is_an_arrow_and_its_source_is_no_voter(void)
     const Diagram *still = slide_with(RECORDED_MIGRATE);
     CU_ASSERT(has_arrow(still, "MIGRATE", 0, 2) &&
               still_has_text(still, "2 of 4 voters: no majority"));
+    CU_ASSERT(!still_has_text(shown_at(2500 * SIM_MS), "no progress"));
+    CU_ASSERT(still_has_text(shown_at(6500 * SIM_MS), "no progress for 5 s"));
 
     still = slide_with(RECORDED_MINORITY);
     CU_ASSERT(still_has_text(still, "no majority") && !still_has_text(still, ": a majority"));
@@ -113,6 +115,9 @@ static void a_refusing_node_has_its_recorded_reason(void)
         {CLUSTER("primaries = 3") "c.n2:kill() wait '6s'", "n2 is FAIL"},
         {CLUSTER("primaries = 12") "c.n2:kill() wait '6s'", "all refuse: n2 is FAIL"},
         {CLUSTER("primaries = 3") "isolate(c.n2) wait '6s'", "refuses: no majority"},
+        {"local c = cluster { formed = true, node_timeout = '1s', primaries = 5, replicas = 1 } "
+         "firewall(c.n2, { port = 'bus' }) wait '1s' c.n1:kill() c.n4:kill() wait '6s'",
+         "lost the election"},
         {CLUSTER("primaries = 3") "wait '5s' c.n2:restart() wait '1s'", "waits 1."},
         {CLUSTER("primaries = 3, replicas = 1, cluster_replica_no_failover = true") "c.n2:kill() "
                                                                                     "wait '6s'",

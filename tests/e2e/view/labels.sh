@@ -18,6 +18,7 @@ passes() {
 
 passes "$root/tests/beats/blocked-reshard.lua"
 passes "$root/tests/beats/two-winners.lua"
+passes "$root/tests/beats/lost-elections.lua"
 passes "$root/tests/scenarios/random-story.lua" --seeds "$stories"
 passes "$root/tests/scenarios/random-story.lua" --seeds "$large" --set primaries=30
 verdict "labels"

@@ -40,11 +40,12 @@ static void draw_mark(Diagram *diagram, const Member *member, Rect rect)
                   stroke_solid(color, line));
 }
 
-/* A node that has lost its slots or never had them is ringed even if the caption has another cause, unless the layout
+/* A node that is cut off or owns no slots is ringed even if the caption has another cause, unless the layout
  * has room for a note. */
 bool bands_rings_writes(const Bands *self, const Member *member)
 {
-    bool is_outdated = member->look.role == NODE_REPLICATES || member->is_replaced;
+    bool is_outdated =
+        member->look.role == NODE_REPLICATES || member->is_replaced || member->side > 0;
     return member->at_risk > 0 && self->input->caption && !self->handover.from &&
            (member->is_cause ||
             (is_outdated && self->detail != DETAIL_FULL && self->detail != DETAIL_GROUPED));

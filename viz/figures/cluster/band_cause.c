@@ -134,16 +134,6 @@ FigureText bands_suspicion_text(const Bands *self, const Member *member)
                       count_text(cause->data.m).chars);
 }
 
-FigureText bands_candidate_text(const Bands *self, const Member *member)
-{
-    const RecordedCause *cause = self->input->caption ? &self->input->caption->cause : NULL;
-    if (!cause || cause->form != RECORDED_AWAITING_VOTES ||
-        !hosts_has(&cause->data.who, member->look.host))
-        return bands_text("candidate");
-    return bands_text("has %s of %s votes needed", count_text(cause->data.n).chars,
-                      count_text(cause->data.k).chars);
-}
-
 FigureText bands_cause_text(const Bands *self, const Member *member)
 {
     if (!self->input->caption) return (FigureText){""};

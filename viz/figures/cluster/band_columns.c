@@ -159,9 +159,12 @@ static bool place_columns(Bands *self, const Attempt *attempt)
         for (uint32_t lane = 0; lane < LANES; lane++) edges[lane] = end;
     }
     float room = self->right - self->left, equal = room / count;
-    float shift = (self->detail == DETAIL_FULL || self->shows_versions) && widest < equal / 2
-                      ? fminf(70, (equal - widest) / 3)
-                      : 0;
+    bool has_few =
+        self->column_count < NOTED_COLUMNS && equal > NOTE_WIDTH + NODE_SIZE && !self->is_overview;
+    float shift =
+        (self->detail == DETAIL_FULL || self->shows_versions || has_few) && widest < equal / 2
+            ? fminf(70, (equal - widest) / 3)
+            : 0;
     for (uint32_t i = 0; i < self->column_count; i++) {
         BandColumn *column = &self->columns[i];
         float middle = (float)i + 0.5F;

@@ -232,18 +232,22 @@ static void draw_refusal(Bands *self, uint32_t side, Rect *room)
     }
 }
 
-/* Says how many writes are at risk on the ringed nodes of a partition side. */
+/* Says how many writes are at risk on all nodes of a partition side, if one of them is ringed. */
 static void draw_ringed_writes(const Bands *self, uint32_t side, Rect *room)
 {
     uint64_t count = 0;
+    bool has_ring = false;
     Point symbol;
     for (const Member *member = self->members.items;
-         member < self->members.items + self->members.count; member++)
-        if (member->side == side && bands_rings_writes(self, member)) count += member->at_risk;
+         member < self->members.items + self->members.count; member++) {
+        if (member->side != side) continue;
+        has_ring |= bands_rings_writes(self, member);
+        count += member->at_risk;
+    }
     FigureText texts[] = {
         bands_text("%s write%s at risk", count_text(count).chars, plural_s(count)),
         bands_text("%s at risk", count_text(count).chars)};
-    if (count > 0 && put_summary(self, room, texts, &symbol))
+    if (has_ring && put_summary(self, room, texts, &symbol))
         draw_disc(&self->diagram->list, symbol, 8, COLOR_NONE,
                   stroke_solid(self->diagram->colors.danger_text, 3));
 }

@@ -100,7 +100,7 @@ static bool draw_fan(Bands *self, const FaultEntry *entry)
     Rect body = self->bands[0].body;
     if (!hub || hub->rect.y - body.y < FAN_HEIGHT) return false;
     float x = rect_center(hub->rect).x, y = fmaxf(body.y + 10, hub->rect.y - 32);
-    Rect lane = {body.x, y - 14, body.w, 16};
+    Rect lane = {body.x, y - 14, body.w, 26};
     if (bands_is_taken(self, lane)) return false;
     array_push(NULL, &self->taken, lane);
     for (uint32_t i = 0; i < self->places.count; i++) {

@@ -437,14 +437,16 @@ static ShardPhase phase_of(const BandShard *shard)
 }
 
 /* Decides which nodes show their PFAIL or FAIL flag: all if few have one, else only the slot owners that are not
- * replaced yet, and the nodes that the caption names. */
+ * replaced yet, and the nodes that the caption names. Without any majority, the partition alone explains PFAIL. */
 static void choose_flags(Bands *self)
 {
     uint32_t flagged = 0;
     for (uint32_t i = 0; i < self->members.count; i++) flagged += self->members.items[i].flag != 0;
     for (uint32_t i = 0; i < self->members.count; i++) {
         Member *member = &self->members.items[i];
-        member->shows_flag = member->flag && member->look.badge != BADGE_STOPPED &&
+        bool is_explained = self->has_no_majority && member->flag == FLAG_PFAIL &&
+                            !member->is_named && sides_is_responsive(bands_process(self, member));
+        member->shows_flag = member->flag && !is_explained && member->look.badge != BADGE_STOPPED &&
                              member->look.badge != BADGE_SUSPECTED &&
                              ((member->look.role == NODE_OWNS_SLOTS && !member->is_replaced) ||
                               member->is_named || flagged <= BAND_FEW);

@@ -180,13 +180,23 @@ static Remark election_remark(const Bands *self, const Member *member)
         return (Remark){bands_text("asks for votes in %.1f s", seconds),
                         .brief = bands_text("asks in %.1f s", seconds)};
     case REASON_AWAITING_VOTES:
-        return (Remark){bands_candidate_text(self, member), .brief = {"candidate"}};
+        return (Remark){
+            bands_text("has %u of %u votes needed", process->votes, sides_quorum(process->size)),
+            .brief = {"candidate"}};
     case REASON_ELECTION_LOST:
+        return (Remark){bands_text("lost the election, next in %.1f s", seconds),
+                        {"election lost"},
+                        .is_harm = true};
     case REASON_ELECTION_MISSED:
         return (Remark){bands_text("next election in %.1f s", seconds),
                         bands_text("retry in %.1f s", seconds), .is_harm = true};
     default: return (Remark){0};
     }
+}
+
+static bool has_lost_election(const Bands *self, const Member *member)
+{
+    return bands_reason(self, member, DECISION_ELECTION).id == REASON_ELECTION_LOST;
 }
 
 static void add_harm(const Bands *self, const Member *member, Remarks *remarks)
@@ -288,12 +298,21 @@ static Remarks remarks_of(const Bands *self, const Member *member)
 {
     Remarks remarks = {0};
     if (member->predecessor == HOST_NONE) add(&remarks, contest_remark(self, member));
+    if (has_lost_election(self, member)) add(&remarks, election_remark(self, member));
     add_harm(self, member, &remarks);
     if (bands_process(self, member)->repl == REPL_SYNC && !member->is_silent)
         add(&remarks, (Remark){{"synchronizing"}, .brief = {"syncing"}});
     if (member->slow_link) add(&remarks, link_remark(member->slow_link));
+    for (uint32_t i = 0; i < self->faults.count; i++) {
+        const FaultEntry *entry = &self->faults.items[i];
+        if (entry->rule && entry->rule->port == PORT_BUS && fault_end_size(entry, 1) == 1 &&
+            bitset_has(entry->ends[1], member->look.host))
+            add(&remarks, (Remark){entry->text, .is_harm = true});
+    }
     if (is_detailed(self, member)) add(&remarks, (Remark){.text = bands_cause_text(self, member)});
-    if (is_detailed(self, member) || self->affected_shards <= BAND_FEATURED)
+    if (!has_lost_election(self, member) &&
+        (is_detailed(self, member) || self->affected_shards <= BAND_FEATURED ||
+         self->columns[0].width >= NOTED_COLUMN))
         add(&remarks, election_remark(self, member));
     if (member->look.badge == BADGE_PAUSED) {
         bool reads = observed_result(bands_process(self, member), ACCESS_READ) == RESULT_SERVED;
@@ -518,6 +537,7 @@ static void find_votes(const Bands *self)
 
 /* The importance of a note beside a node. If there are too many notes, the less important ones are left out. */
 typedef enum NoteRank {
+    NOTE_ELECTION,
     NOTE_FEATURED,
     NOTE_HARM,
     NOTE_MAJOR,
@@ -531,6 +551,7 @@ static NoteRank rank_of(const Bands *self, const NodePlace *place)
     if (!place->is_named || place->is_gap) return NOTE_NONE;
     Remarks remarks = remarks_of(self, place->member);
     if (remarks.count == 0) return NOTE_NONE;
+    if (has_lost_election(self, place->member)) return NOTE_ELECTION;
     if (self->shards.items[place->member->shard].is_featured && !remarks.items[0].is_minor)
         return NOTE_FEATURED;
     return remarks.items[0].is_harm    ? NOTE_HARM
@@ -546,9 +567,9 @@ void bands_draw_notes(Bands *self)
     uint32_t counts[NOTE_RANKS] = {0}, shown = 0;
     for (uint32_t i = 0; i < self->places.count; i++)
         counts[rank_of(self, &self->places.items[i])]++;
-    for (NoteRank rank = NOTE_FEATURED; rank < NOTE_NONE; rank++) {
+    for (NoteRank rank = NOTE_ELECTION; rank < NOTE_NONE; rank++) {
         shown += counts[rank];
-        bool fits = rank == NOTE_FEATURED || has_room_for_all(self) ||
+        bool fits = rank <= NOTE_FEATURED || has_room_for_all(self) ||
                     self->detail == DETAIL_GROUPED || self->columns[0].width >= NOTED_COLUMN ||
                     shown <= BAND_FEW;
         for (uint32_t i = 0; i < self->places.count && fits && counts[rank] > 0; i++) {

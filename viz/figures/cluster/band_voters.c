@@ -51,6 +51,14 @@ FigureText bands_reach_text(const Bands *self, const Member *member)
                       bands_voters(self, self->sides.items).all);
 }
 
+/* Returns a text such as "3 of 5 voters up, but 2 reach no majority". */
+static FigureText despite_voters(const BandSide *side, VoterCount voters, FigureText problem)
+{
+    return bands_text("%s of %s voters up, but %s",
+                      count_text(voters.present + side->without_quorum).chars,
+                      count_text(voters.all).chars, problem.chars);
+}
+
 /* Writes three wordings of the count of voters, from the longest to the shortest. */
 static void find_texts(const BandSide *side, VoterCount voters, FigureText texts[3])
 {
@@ -61,8 +69,9 @@ static void find_texts(const BandSide *side, VoterCount voters, FigureText texts
     texts[1] = bands_text("%s: %s", tally.chars, verdict);
     texts[2] = bands_text("%s", verdict);
     if (side->without_quorum > 0) {
-        texts[0] = bands_text("%s voters reach%s a majority", tally.chars,
-                              voters.present == 1 ? "es" : "");
+        texts[1] = texts[2] = bands_text("%u reach%s no majority", side->without_quorum,
+                                         side->without_quorum == 1 ? "es" : "");
+        texts[0] = despite_voters(side, voters, texts[1]);
     } else if (side->replaced > 0 && !voters.has_quorum) { /* after failovers on another side */
         texts[1] =
             bands_text("%u primar%s replaced", side->replaced, side->replaced == 1 ? "y" : "ies");
@@ -93,13 +102,9 @@ static bool apply_own_counts(const Bands *self, const BandSide *side, VoterCount
 {
     uint32_t count = count_refusing(self, side, REASON_MINORITY);
     if (count > 0) {
-        texts[2] =
-            bands_text("%s count%s no majority", count_text(count).chars, count == 1 ? "s" : "");
-        texts[1] = bands_text("%s %s no majority", count_text(count).chars,
-                              count == 1 ? "primary counts" : "primaries count");
-        texts[0] =
-            bands_text("%s voters answer; %s",
-                       count_text(voters.present + side->without_quorum).chars, texts[1].chars);
+        texts[1] = texts[2] =
+            bands_text("%s see%s no majority", count_text(count).chars, count == 1 ? "s" : "");
+        texts[0] = despite_voters(side, voters, texts[1]);
     } else if (side->without_quorum == 0 && count_refusing(self, side, REASON_REJOIN_DELAY) > 0) {
         texts[1] = texts[2] = bands_text("majority regained");
         texts[0] = bands_text("%s of %s voters: %s", count_text(voters.present).chars,

@@ -188,6 +188,25 @@ static void survey(Bands *self)
     if (self->is_shown_cluster && !self->is_overview && !self->model->is_belief) read_strip(self);
 }
 
+/* If the headers have left no room for the strip of a migration, draws its sentence in the widest free row. */
+static void draw_migration_line(Bands *self)
+{
+    Rect best = {0};
+    if (self->strip_height <= 0 || self->bands[0].strip.h > 0 || self->detail == DETAIL_GROUPED)
+        return;
+    for (const Band *band = self->bands; band < self->bands + self->band_count; band++) {
+        Rect body = band->body, row = rect_take_bottom(&body, BAND_KEY_HEIGHT);
+        while (row.w > 16 && bands_is_taken(self, row)) rect_take_left(&row, 16);
+        if (band->side_count == 1 && row.w > best.w) best = row;
+    }
+    if (best.w < CLUSTER_WIDTH) return;
+    array_push(NULL, &self->taken, best);
+    diagram_object(self->diagram, OBJECT_SHAPE, HOST_NONE, "migration");
+    draw_rect(&self->diagram->list, rect_inset(best, 8, 1), 6, COLOR_NONE,
+              stroke_solid(self->diagram->colors.line2, 1));
+    reshard_strip_draw(self->diagram, self->input, rect_inset(best, 18, 1), 0);
+}
+
 static void draw_cluster(Bands *self)
 {
     Diagram *diagram = self->diagram;
@@ -218,6 +237,7 @@ static void draw_cluster(Bands *self)
     if (self->steps.h > 0) bands_draw_handover(self);
     bands_draw_notes(self);
     bands_draw_cause(self);
+    draw_migration_line(self);
     bands_draw_key(self);
 }
 

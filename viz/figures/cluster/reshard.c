@@ -104,8 +104,11 @@ static void put_status(const Reshard *self, Rect *row)
     bool has_stopped = progress->status == MIGRATION_STOPPED;
     if (has_stopped && progress->open_slot < SLOT_COUNT)
         text = reshard_format("Stopped; slot %u is open", progress->open_slot);
+    FigureText stall = reshard_stall(self->input, self->last);
+    if (stall.chars[0]) text = reshard_format("%s: %s", way, stall.chars);
     put_text(self->diagram, row,
-             (TextStyle){18, .color = has_stopped ? colors->danger_text : colors->text2},
+             (TextStyle){18, .color = has_stopped || stall.chars[0] ? colors->danger_text
+                                                                    : colors->text2},
              text.chars);
 }
 

@@ -59,6 +59,8 @@ typedef struct Reshard {
 void reshard_read(Reshard *self);
 void reshard_order(Reshard *self); /* sorts sources and targets; their column counts must be set */
 ReshardCopy reshard_copy(const Model *model, const SlotMigration *migration);
+/* Returns "no progress for 5 s" if the trace shows none for a running migration for some time, else "". */
+FigureText reshard_stall(const FigureInput *input, const SlotMigration *migration);
 void reshard_add(PairProgress *sum, const PairProgress *pair);
 NodeLook reshard_look(const Reshard *self, HostId host);
 /* Has this source lost its last slot, and become a replica? */

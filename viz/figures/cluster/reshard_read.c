@@ -1,9 +1,12 @@
 /* reshard_read.c -- reads a migration's sources and targets, and the slots' owners; see reshard_parts.h. */
 #include "viz/figures/cluster/reshard_parts.h"
 
+#include "sim/trace/record.h"
 #include "viz/figures/input/targets.h"
 
 #include <string.h>
+
+#define STALL_LEAST (2 * SIM_SEC)
 
 void reshard_add(PairProgress *sum, const PairProgress *pair)
 {
@@ -25,6 +28,22 @@ ReshardCopy reshard_copy(const Model *model, const SlotMigration *migration)
     return (ReshardCopy){move.source, move.target, move.set, (float)move.came / (float)keys,
                          reshard_format("%s of %s copied", count_text(move.came).chars,
                                         reshard_count(keys, "key").chars)};
+}
+
+FigureText reshard_stall(const FigureInput *input, const SlotMigration *migration)
+{
+    static const TraceType types[] = {TRACE_SLOT_OPENED, TRACE_SLOT_KEYS, TRACE_ATOMIC_MIGRATION};
+    Moment now = {input->model->state.seq, input->model->time};
+    uint32_t moves = array_until(&migration->moves, now.seq);
+    SimTime last = moves > 0 ? migration->moves.items[moves - 1].time : migration->begin.time;
+    TraceRecord record;
+    for (size_t i = 0; i < ARRAY_LENGTH(types); i++) {
+        Records records = figure_records(input, types[i], migration->begin.seq);
+        if (records_take_last(&records, &record) && record.time > last) last = record.time;
+    }
+    if (migration_status(migration, now) != MIGRATION_RUNNING || now.time < last + STALL_LEAST)
+        return (FigureText){""};
+    return reshard_format("no progress for %u s", (unsigned)((now.time - last) / SIM_SEC));
 }
 
 static void add_host(ReshardRow *row, HostId host, const PairProgress *pair)

@@ -40,22 +40,35 @@ HostId reshard_strip_target(const FigureInput *input)
     return migration->plan.items[0].to;
 }
 
-static FigureText name_of(const Model *model, uint32_t count, HostId first)
+/* Names the sources or targets. A single one is called replaced if a failover has done so since the migration began. */
+static FigureText name_of(const FigureInput *input, const SlotMigration *migration, uint32_t count,
+                          HostId first)
 {
+    const Failovers *failovers = &input->index->facts->failovers;
+    bool is_replaced = false;
     if (count > 1) return reshard_count(count, "node");
-    return reshard_format("%s", model->state.hosts.items[first].name);
+    for (uint32_t i = array_until(&failovers->promotions, migration->begin.seq),
+                  end = array_until(&failovers->promotions, input->model->state.seq);
+         i < end; i++) {
+        const Promotion *promotion = &failovers->promotions.items[i];
+        is_replaced = promotion->replaced == first || (is_replaced && promotion->host != first);
+    }
+    return reshard_format("%s%s", input->model->state.hosts.items[first].name,
+                          is_replaced ? " (replaced)" : "");
 }
 
 static void draw_sentence(Diagram *diagram, const FigureInput *input,
-                          const MigrationProgress *progress, const ReshardCopy *copy, Rect row)
+                          const SlotMigration *migration, const MigrationProgress *progress,
+                          const ReshardCopy *copy, Rect row)
 {
     static const char *const states[] = {[MIGRATION_RUNNING] = "",
                                          [MIGRATION_FINISHED] = " finished",
                                          [MIGRATION_STOPPED] = " stopped"};
     const char *state = states[progress->status];
     FigureText way = reshard_format(
-        "%s to %s", name_of(input->model, progress->sources, progress->pairs.items[0].from).chars,
-        name_of(input->model, progress->targets, progress->pairs.items[0].to).chars);
+        "%s to %s",
+        name_of(input, migration, progress->sources, progress->pairs.items[0].from).chars,
+        name_of(input, migration, progress->targets, progress->pairs.items[0].to).chars);
     FigureText slots =
         reshard_count(progress->planned > 0 ? progress->planned : progress->moved, "slot");
     if (progress->planned > 0)
@@ -68,16 +81,24 @@ static void draw_sentence(Diagram *diagram, const FigureInput *input,
         brief = copy->text;
     }
     FigureText forms[][2] = {{reshard_format("Migration from %s%s:", way.chars, state), full},
+                             {reshard_format("Migration from %s%s:", way.chars, state), brief},
                              {reshard_format("%s%s:", way.chars, state), brief},
                              {reshard_format("Migration%s:", state), slots}};
-    TextStyle plain = {.size = figure_is_narrow(input) ? TEXT_SIZE_DENSE : 20}, bold = plain;
+    TextStyle plain = {.size = figure_is_narrow(input) || row.w < 800 ? TEXT_SIZE_DENSE : 20},
+              bold = plain;
     bold.weight = WEIGHT_BOLD;
+    TextStyle warning = {plain.size, WEIGHT_BOLD, .color = diagram->colors.danger_text};
+    FigureText stall = reshard_stall(input, migration);
+    if (stall.chars[0]) row.w -= diagram_text_width(diagram, warning, stall.chars) + 14;
     for (size_t i = 0; i < ARRAY_LENGTH(forms); i++) {
         float lead = diagram_text_width(diagram, bold, forms[i][0].chars) + 6,
               y = rect_center(row).y - 1;
-        if (lead + diagram_text_width(diagram, plain, forms[i][1].chars) > row.w) continue;
+        float width = lead + diagram_text_width(diagram, plain, forms[i][1].chars);
+        if (width > row.w) continue;
         diagram_label(diagram, (Point){row.x, y}, bold, "%s", forms[i][0].chars);
         diagram_label(diagram, (Point){row.x + lead, y}, plain, "%s", forms[i][1].chars);
+        if (stall.chars[0])
+            diagram_label(diagram, (Point){row.x + width + 14, y}, warning, "%s", stall.chars);
         return;
     }
 }
@@ -179,11 +200,16 @@ Rect reshard_strip_draw(Diagram *diagram, const FigureInput *input, Rect room, f
     MigrationProgress progress = {0};
     if (!migration) return room;
     migration_progress(migration, (Moment){model->state.seq, model->time}, &progress);
+    bool is_one_line = room.h < LINE_HEIGHT + STRIP_HEIGHT;
     Rect line = rect_take_top(&room, LINE_HEIGHT),
          row = rect_inset(rect_take_top(&room, STRIP_HEIGHT), 0, 1);
-    if (!figure_is_narrow(input)) rect_take_right(&line, 190);
+    if (!figure_is_narrow(input) && !is_one_line) rect_take_right(&line, 190);
     ReshardCopy copy = reshard_copy(model, migration);
-    draw_sentence(diagram, input, &progress, &copy, line);
+    draw_sentence(diagram, input, migration, &progress, &copy, line);
+    if (is_one_line) {
+        migration_progress_deinit(&progress);
+        return line;
+    }
     float right = row.x;
     if (bar_height > 0) {
         right = draw_ranges(diagram, input, migration, &copy, row);
@@ -222,7 +248,8 @@ void reshard_strip_draw_arrow(Diagram *diagram, const FigureInput *input, Rect t
                     {x, rect_bottom(taken) + 4}};
     ArrowStyle style = {diagram_stroke(diagram, figure_node_look(model, target).shard),
                         .is_dashed =
+                            reshard_stall(input, migration).chars[0] ||
                             migration_status(migration, (Moment){model->state.seq, model->time}) ==
-                            MIGRATION_STOPPED};
+                                MIGRATION_STOPPED};
     diagram_arrow(diagram, 0, path, ARRAY_LENGTH(path), style);
 }

@@ -63,6 +63,20 @@ static bool has_same_states(const Availability *a, const Availability *b)
     return true;
 }
 
+/* Marks the slots that a slowed process serves like those behind a slow link. */
+static void mark_slowed(Availability *availability, const TraceState *state)
+{
+    for (uint32_t i = 0; i < availability->ranges.count; i++) {
+        ServiceRange *range = &availability->ranges.items[i];
+        if (range->state != SERVICE_SERVED || range->host >= state->hosts.count ||
+            state->hosts.items[range->host].slow_permille <= 1000)
+            continue;
+        range->state = SERVICE_DEGRADED;
+        availability->slots[SERVICE_SERVED] -= range->last + 1U - range->first;
+        availability->slots[SERVICE_DEGRADED] += range->last + 1U - range->first;
+    }
+}
+
 static Vantage *need_vantage(Vantages *all, const TraceState *state, HostId from, HostId observer)
 {
     Vantage added = {.signature = signature_of(state, from)};
@@ -70,6 +84,7 @@ static Vantage *need_vantage(Vantages *all, const TraceState *state, HostId from
         if (all->items[i].signature == added.signature) return &all->items[i];
     }
     availability_from(&added.availability, state, from == HOST_NONE ? NEW_HOST : from, observer);
+    mark_slowed(&added.availability, state);
     for (uint32_t i = 0; i < all->count; i++) {
         if (!has_same_states(&all->items[i].availability, &added.availability)) continue;
         availability_deinit(&added.availability);
@@ -161,6 +176,9 @@ static void put_share(Pen *pen, const Vantage *vantage, ServiceState state, Form
     if (vantage->client_count == 0)
         style = (TextStyle){form.size > 18 ? 18 : form.size, .color = colors->text2};
     char text[48];
+    bool names_unit = form.states > 1; /* only the leftmost share says what it counts */
+    for (uint32_t better = 0; better < state; better++)
+        names_unit &= vantage->availability.slots[better] == 0;
     uint32_t slots = vantage->availability.slots[state];
     if (slots == vantage->availability.partial[state])
         snprintf(text, sizeof(text), "%u slot%s: new keys %s", slots, slots == 1 ? "" : "s",
@@ -169,7 +187,8 @@ static void put_share(Pen *pen, const Vantage *vantage, ServiceState state, Form
         snprintf(text, sizeof(text), "%u slot%s %s", slots, slots == 1 ? "" : "s",
                  range_word(range));
     else
-        snprintf(text, sizeof(text), "%u%% %s", availability_percent(&vantage->availability, state),
+        snprintf(text, sizeof(text), "%u%% %s%s",
+                 availability_percent(&vantage->availability, state), names_unit ? "of slots " : "",
                  range_word(range));
     put_text(pen, style, text);
     if (!form.has_symbols) return;
@@ -196,7 +215,7 @@ static void put_line(Pen *pen, const Vantage *vantage, uint32_t others, const ch
         if (vantage->availability.slots[state] > 0 && shown++ < form.states)
             put_share(pen, vantage, (ServiceState)state, form);
     }
-    if (form.has_words) put_text(pen, plain, words);
+    if (form.has_words && words[0]) put_text(pen, plain, words);
     else if (vantage->client_count == 0 && form.names > 0) put_text(pen, plain, "From here:");
     snprintf(text, sizeof(text), "+%u", vantage->client_count - names);
     if (names > 0 && names < vantage->client_count) put_text(pen, plain, text);
@@ -222,8 +241,8 @@ float vantage_draw(Diagram *diagram, const FigureInput *input, const Vantage *va
                                  {16, 1, 2, false, false},
                                  {16, 1, 1, false, false},
                                  {16, 0, 1, false, false}};
-    const char *words = !model_has_observations(input->model) ? "slots, at best:"
-                        : vantage->client_count > 0           ? "slots:"
+    const char *words = !model_has_observations(input->model) ? "at best:"
+                        : vantage->client_count > 0           ? ""
                                                               : "A client here would get:";
     const TraceState *state = &input->model->state;
     HostId client = vantage->clients[0].host;
@@ -232,7 +251,8 @@ float vantage_draw(Diagram *diagram, const FigureInput *input, const Vantage *va
     if (vantage->client_count == 1 && client < state->hosts.count &&
         state->hosts.items[client].zone[0] && state->rules.count > 0 &&
         input->model->islands.count <= 1) {
-        snprintf(located, sizeof(located), "in %.32s, %s", state->hosts.items[client].zone, words);
+        snprintf(located, sizeof(located), "in %.32s%s%s", state->hosts.items[client].zone,
+                 words[0] ? ", " : ":", words);
         words = located;
     }
     Point end = {rect_right(row), rect_center(row).y};

@@ -1,5 +1,5 @@
 /* vantage.h -- This module summarises what the requests of clients would get, in a line above a slot bar: "shop slots:
- * 84% served 16% waiting".
+ * 84% of slots served 16% waiting".
  *
  * In a partition the answer depends on the client. Clients that get the same for every slot share a *vantage*. */
 #ifndef CLUSTER_VANTAGE_H

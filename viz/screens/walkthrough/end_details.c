@@ -2,6 +2,8 @@
  * lost data, and which slots changed their owner. */
 #include "viz/screens/walkthrough/parts.h"
 
+#include <ctype.h>
+
 #define HEADING_HEIGHT 54.0F
 #define HUE_NEW_OWNER  2 /* index of green in Theme.shard */
 #define AXIS_HEIGHT    30.0F
@@ -185,6 +187,10 @@ static void draw_owner(Diagram *diagram, const Model *model, HostId owner, bool 
     const char *name = model->state.hosts.items[owner].name;
     rect.w = rect.w > 5 ? rect.w - 1.5F : fmaxf(rect.w, 1);
     draw_rect(&diagram->list, rect, 0, style.on, STROKE_NONE);
+    /* A cell that is too narrow for "n14" shows "14". */
+    if (diagram_text_width(diagram, style, name) + 4 >= rect.w && name[0] == 'n' &&
+        isdigit((unsigned char)name[1]))
+        name++;
     if (diagram_text_width(diagram, style, name) + 4 < rect.w)
         diagram_text(diagram, rect_center(rect), style, name);
 }
