@@ -153,7 +153,9 @@ static ServiceState state_of(const Survey *self, HostId from, SlotResult found, 
     if (!bitset_has(self->voters, found.host)) return SERVICE_SERVED;
     if (bitset_has(self->replaceable, found.host) || is_replaced(self, found.host, slot))
         return SERVICE_AT_RISK;
-    return is_degraded(self->state, from, found.host) ? SERVICE_DEGRADED : SERVICE_SERVED;
+    bool is_slow = self->state->hosts.items[found.host].slow_permille > 1000;
+    return is_slow || is_degraded(self->state, from, found.host) ? SERVICE_DEGRADED
+                                                                 : SERVICE_SERVED;
 }
 
 /* Returns whether the source of an open slot still has keys in it, and serves those to `from`. */

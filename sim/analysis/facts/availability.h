@@ -10,7 +10,7 @@ typedef enum ServiceState {
     SERVICE_SERVED,
     /* The write is acknowledged, but by a primary that a failover has replaced, or can replace without the write. */
     SERVICE_AT_RISK,
-    SERVICE_DEGRADED, /* served, but the client's link loses or delays packets */
+    SERVICE_DEGRADED, /* served, but by a slowed process, or over a link that loses or delays packets */
     SERVICE_PAUSED,
     SERVICE_WAITING, /* the write gets no reply */
     SERVICE_REFUSED, /* an error reply, or a refused connection */

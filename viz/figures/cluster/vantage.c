@@ -63,20 +63,6 @@ static bool has_same_states(const Availability *a, const Availability *b)
     return true;
 }
 
-/* Marks the slots that a slowed process serves like those behind a slow link. */
-static void mark_slowed(Availability *availability, const TraceState *state)
-{
-    for (uint32_t i = 0; i < availability->ranges.count; i++) {
-        ServiceRange *range = &availability->ranges.items[i];
-        if (range->state != SERVICE_SERVED || range->host >= state->hosts.count ||
-            state->hosts.items[range->host].slow_permille <= 1000)
-            continue;
-        range->state = SERVICE_DEGRADED;
-        availability->slots[SERVICE_SERVED] -= range->last + 1U - range->first;
-        availability->slots[SERVICE_DEGRADED] += range->last + 1U - range->first;
-    }
-}
-
 static Vantage *need_vantage(Vantages *all, const TraceState *state, HostId from, HostId observer)
 {
     Vantage added = {.signature = signature_of(state, from)};
@@ -84,7 +70,6 @@ static Vantage *need_vantage(Vantages *all, const TraceState *state, HostId from
         if (all->items[i].signature == added.signature) return &all->items[i];
     }
     availability_from(&added.availability, state, from == HOST_NONE ? NEW_HOST : from, observer);
-    mark_slowed(&added.availability, state);
     for (uint32_t i = 0; i < all->count; i++) {
         if (!has_same_states(&all->items[i].availability, &added.availability)) continue;
         availability_deinit(&added.availability);

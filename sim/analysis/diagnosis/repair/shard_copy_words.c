@@ -62,11 +62,6 @@ static const char *template_of_evidence(CopyVerdict verdict)
 void shard_copies_warn(Findings *findings)
 {
     const Survey *survey = findings->survey;
-    uint64_t at_risk = findings->out->keys_at_risk;
-    for (HostId i = 0; i < survey->input->state.hosts.count; i++)
-        at_risk += input_host(survey->input, i)->observed.at_risk;
-    if (findings->out->knows_keys && at_risk == 0)
-        return; /* the run has counted, so no offset has to be compared */
     for (EACH_NODE(node, &survey->members)) {
         Cause *cause =
             shard_copy_is_isolated(survey, node)
