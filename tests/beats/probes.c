@@ -64,8 +64,10 @@ static bool has_slow_link(const TraceState *state, HostId host)
     return false;
 }
 
-static bool shows(const DiagramObject *range, RequestResult result)
+static bool shows(const TraceState *state, const DiagramObject *range, RequestResult result)
 {
+    if (result == RESULT_SERVED && range->state == RANGE_DEGRADED)
+        return state->hosts.items[range->host].slow_permille > 1000;
     if (result == RESULT_SERVED)
         return range->state == RANGE_SERVED || range->state == RANGE_AT_RISK;
     return result_is_wait(result) ? range->state == RANGE_WAITING || range->state == RANGE_PAUSED
@@ -83,8 +85,8 @@ static void probe_range(Checker *checker, const Diagram *still, Sim *sim, const 
         sent.from = add_client_beside(checker, sim, request.from);
     SlotResult real = probe_send(sim, state, sent, entry);
     checker->probes++;
-    if (shows(range, real.result)) return;
-    if (shows(range, service_through(state, request, entry).result) &&
+    if (shows(state, range, real.result)) return;
+    if (shows(state, range, service_through(state, request, entry).result) &&
         probe_becomes_true(sim, state, request, entry, real))
         return;
     report(checker, "slot %u is drawn as %s, but for %s its node %s", request.slot,
