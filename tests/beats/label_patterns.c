@@ -119,6 +119,7 @@ static const LabelPattern patterns[] = {
     NODE("client port closed", has_link_fault, LINK_CLIENT_PORT),
     NODE("loss #%", has_link_fault, LINK_LOSS),
     NODE("latency +# ms", has_link_fault, LINK_LATENCY),
+    NODE("at most # B/s", has_link_fault, LINK_BANDWIDTH),
     {"#* at risk|#* only here|#* not replicated|lacks # of its writes", ~0U, SOME,
      has_writes_at_risk, 0, NULL},
     {"# lost|#* write lost|#* writes lost", ~0U, SOME, has_lost_writes, 0, NULL},

@@ -27,7 +27,8 @@ typedef enum LinkFault {
     LINK_BUS_PORT,
     LINK_CLIENT_PORT,
     LINK_LOSS,
-    LINK_LATENCY
+    LINK_LATENCY,
+    LINK_BANDWIDTH
 } LinkFault;
 
 /* Counts the nodes of the label for which the predicate holds. */
