@@ -52,7 +52,7 @@ static void offer_failed_owner(const CauseQuery *query, HostId host, NodeId node
     recorded_offer(best, is_back ? RECORDED_STILL_MARKED : RECORDED_FAILED_OWNER, &data);
 }
 
-/* The delay after a minority lasts for a node timeout, but at most 5 s, and also applies to a replica promoted in it. */
+/* The delay after a minority lasts one node timeout, but at most 5 s. It also applies to a replica promoted in it. */
 static CauseForm form_of_rejoin(const CauseQuery *query, HostId host, SimTime end)
 {
     const Promotion *won =
