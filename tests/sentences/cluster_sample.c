@@ -121,6 +121,18 @@ HostMask cluster_members(const ClusterSample *cluster)
     return members;
 }
 
+HostMask cluster_removed(const ClusterSample *cluster)
+{
+    HostMask known = 0, joined = 0;
+    for (EACH_HOST(host, cluster->nodes)) {
+        const HostSample *past = cluster->hosts[host];
+        known |= past->table.known & ~mask_of(host);
+        while (past && mask_count(past->table.known) <= 1) past = past->before;
+        joined |= past ? mask_of(host) : 0;
+    }
+    return joined & ~known;
+}
+
 HostMask cluster_replicas_of(const ClusterSample *cluster, HostId primary)
 {
     HostMask replicas = 0;

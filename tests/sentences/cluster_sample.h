@@ -43,6 +43,8 @@ HostMask cluster_blocked(const ClusterSample *cluster);
 HostMask cluster_responsive(const ClusterSample *cluster); /* running, and not blocked */
 /* Returns the nodes that have not been removed: those with a process, and those that another node knows. */
 HostMask cluster_members(const ClusterSample *cluster);
+/* Returns the nodes that have been in a cluster, and that no other node knows any more. */
+HostMask cluster_removed(const ClusterSample *cluster);
 HostMask cluster_replicas_of(const ClusterSample *cluster, HostId primary);
 /* Returns the primaries most of whose slots another primary claims with a higher epoch. */
 HostMask cluster_replaced(const ClusterSample *cluster);

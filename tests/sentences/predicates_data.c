@@ -156,7 +156,8 @@ FORM_HOLDS(MISSING_WRITES)
 
 static bool is_lost_key(const Claim *claim, const CountedKey *key)
 {
-    return (key->holders | key->savers) == 0 && key->last_holders & subjects_of(claim);
+    return ((key->holders | key->savers) & ~cluster_removed(&claim->now)) == 0 &&
+           key->last_holders & subjects_of(claim);
 }
 
 /* If the text names no host, the key may also be in transit. */

@@ -298,6 +298,24 @@ static HostMask listed_voters(const Claim *claim)
     return voters;
 }
 
+FORM_HOLDS(LEFT_BEHIND)
+{
+    HostId old = claim->text.who.order[0], successor = claim->text.other.order[0];
+    const HostSample *won = claim_find_last(claim, successor, claim->end.time, change_is_promotion);
+    if (!won || won->before->primary != old) return false;
+    const uint64_t *taken = bitpool_words(claim->log->sim->slots, won->slots);
+    for (EACH_HOST(host, cluster_running(&claim->now))) {
+        SlotsId listed = claim->now.hosts[host]->table.slots[old];
+        const uint64_t *words = bitpool_words(claim->log->sim->slots, listed);
+        uint64_t shared = 0;
+        for (uint32_t i = 0; i < LOGGED_WORDS; i++) shared |= words[i] & taken[i];
+        if (!shared && listed != SLOTS_EMPTY &&
+            count_is(claim->text.n, sim_slot_count(claim->log->sim, listed)))
+            return true;
+    }
+    return false;
+}
+
 /* A replica that is down cannot take over. */
 FORM_HOLDS(NO_REPLICA)
 {

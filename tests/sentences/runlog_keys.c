@@ -102,29 +102,17 @@ static void read_file(RunLog *log, const Host *host, HostId number, bool is_save
     mem_destroy(mem);
 }
 
-/* Returns the nodes that have been in a cluster, and that no other node knows any more. */
-static HostMask find_removed(const ClusterSample *cluster)
-{
-    HostMask known = 0, joined = 0;
-    for (EACH_HOST(host, cluster->nodes)) {
-        const HostSample *past = cluster->hosts[host];
-        known |= past->table.known & ~mask_of(host);
-        while (past && mask_count(past->table.known) <= 1) past = past->before;
-        joined |= past ? mask_of(host) : 0;
-    }
-    return joined & ~known;
-}
-
 void runlog_count_keys(RunLog *log, const ClusterSample *cluster, bool is_kept)
 {
     KeyCensus *census = &log->keys,
               copy = {{trace_count(sim_trace(log->sim)), sim_now(log->sim)}, {0}};
     HostId owners[SLOT_COUNT];
+    HostMask members = ~cluster_removed(cluster);
     for (uint32_t i = 0; i < census->keys.count; i++) {
         CountedKey *key = &census->keys.items[i];
         key->holders = key->savers = key->appliers = 0;
     }
-    for (EACH_HOST(number, cluster->nodes & ~find_removed(cluster))) {
+    for (EACH_HOST(number, cluster->nodes)) {
         const Host *host = world_host(log->sim, number);
         bool has_memory = host_has_process(host) && !host->loading;
         if (has_memory) read_keyspace(log, host->keys, number, false);
@@ -135,10 +123,11 @@ void runlog_count_keys(RunLog *log, const ClusterSample *cluster, bool is_kept)
     if (is_kept) cluster_owners(cluster, owners);
     for (uint32_t i = 0; i < census->keys.count; i++) {
         CountedKey *key = &census->keys.items[i];
-        if (key->holders | key->savers) key->last_holders = key->holders | key->savers;
+        if ((key->holders | key->savers) & members)
+            key->last_holders = (key->holders | key->savers) & members;
         if (!is_kept) continue;
         key->owner = owners[key->slot];
-        key->appliers &= key->holders;
+        key->appliers &= key->holders & members;
         key->servers = mask_of(key->owner);
         for (EACH_HOST(host, key->holders & ~key->servers))
             if (cluster->hosts[host]->is_primary &&

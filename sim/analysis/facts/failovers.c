@@ -212,3 +212,13 @@ const Promotion *failovers_last(const Failovers *failovers, uint64_t seq, HostId
     }
     return NULL;
 }
+
+HostId failovers_successor(const Failovers *failovers, HostId host, uint64_t seq)
+{
+    for (uint32_t i = array_until(&failovers->promotions, seq); i-- > 0;) {
+        const Promotion *promotion = &failovers->promotions.items[i];
+        if (promotion->host == host) break;
+        if (promotion->replaced == host) return promotion->host;
+    }
+    return HOST_NONE;
+}

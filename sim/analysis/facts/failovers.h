@@ -64,6 +64,8 @@ void failovers_deinit(Failovers *failovers);
 
 /* Returns the last promotion of `host` (HOST_NONE: of any host) up to record `seq`, or NULL. */
 const Promotion *failovers_last(const Failovers *failovers, uint64_t seq, HostId host);
+/* Returns the host that has replaced `host` since `host` was last promoted, up to record `seq`; or HOST_NONE. */
+HostId failovers_successor(const Failovers *failovers, HostId host, uint64_t seq);
 
 /* Returns true and fills *request if the record starts a manual failover. A trace without observation records shows
  * only the CLUSTER FAILOVER commands that the scenario sent, including those that were rejected. */

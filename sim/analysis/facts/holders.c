@@ -45,24 +45,13 @@ HostId holders_source(const DataSources *sources, HostId host, uint64_t seq)
     return entry.is_lost ? HOST_NONE : entry.source;
 }
 
-/* Returns the host that has replaced `host` since `host` was last promoted, or HOST_NONE. */
-static HostId successor_of(const Failovers *failovers, HostId host, uint64_t seq)
-{
-    for (uint32_t i = array_until(&failovers->promotions, seq); i-- > 0;) {
-        const Promotion *promotion = &failovers->promotions.items[i];
-        if (promotion->host == host) break;
-        if (promotion->replaced == host) return promotion->host;
-    }
-    return HOST_NONE;
-}
-
 /* Returns whether `host` is a replica whose primary is not running and has not been replaced. A failover would keep the
  * data of this replica, so that data is not at risk. */
 static bool may_take_over(const RunFacts *facts, const TraceState *state, HostId host)
 {
     HostId primary = state_host_of(state, state_own_entry(state, host)->primary);
     return primary != HOST_NONE && !state_runs_node(&state->hosts.items[primary]) &&
-           successor_of(&facts->failovers, primary, state->seq) == HOST_NONE;
+           failovers_successor(&facts->failovers, primary, state->seq) == HOST_NONE;
 }
 
 /* Returns whether the host is a running primary without slots, as a replica is after CLUSTER RESET has emptied it. */
@@ -103,7 +92,7 @@ WriteHolders holders_find(const RunFacts *facts, const TraceState *state, HostId
     writer = migrations_endangered_host(&facts->migrations, state, writer);
     WriteHolders holders = {.primary = writer, .first = HOST_NONE};
     for (;;) {
-        HostId successor = successor_of(&facts->failovers, holders.primary, state->seq);
+        HostId successor = failovers_successor(&facts->failovers, holders.primary, state->seq);
         if (successor == HOST_NONE) break;
         add_copies(&holders, facts, state);
         if (holders.first != HOST_NONE) return holders;

@@ -81,7 +81,7 @@ if setting("restarts", true) then c.n1:kill() c.n1:restart() end
 wait "4s"
 END
 wants 1 explain ahead.lua --json -
-json_holds out "any(x['text'].startswith('n5 may have the only copy of some data: it is ahead') for x in c['causes'])"
+json_holds out "any(x['text'].startswith('n5 may have the only copy of some data: its history differs') for x in c['causes'])"
 json_holds out "all('n5 will copy n1, and lose any writes' in r['warning'] for r in c['repairs']) and c['repairs']"
 wants 1 explain ahead.lua --set restarts=false --json -
 json_holds out "'only copy' not in str(c) and 'will copy n1' not in str([r.get('warning') for r in c['repairs']])"

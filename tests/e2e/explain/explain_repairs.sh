@@ -44,7 +44,7 @@ for primary in '500 a 950 0 -1' '490 a 950 0 -1' '500 b 950 a 901' '500 b 950 0 
 done
 copies 500 b 950 a 801 >state.txt
 diagnoses 'none replica-disconnected' state.txt
-says '1\. 10.7.0.4:6379 may have the only copy of some data: it is ahead of its primary 10.7.0.1:6379'
+says '1\. 10.7.0.4:6379 may have the only copy of some data: its history differs from that of its primary 10.7.0.1:6379'
 says '1\. Force a failover to 10.7.0.4:6379 Untested. This can lose keys. 10.7.0.1:6379 will copy 10.7.0.4:6379'
 copies 0 b 0 0 -1 >state.txt
 diagnoses 'none replica-disconnected' state.txt

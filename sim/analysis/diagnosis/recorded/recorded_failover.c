@@ -296,7 +296,8 @@ static NodeId primary_of(const CauseQuery *query, uint32_t node)
 static void offer_missing_replicas(const CauseQuery *query, const uint64_t *failed,
                                    RecordedCause *best)
 {
-    uint32_t count = query->state->nodes.count;
+    const TraceState *state = query->state;
+    uint32_t count = state->nodes.count;
     uint64_t followed[BITSET_WORDS(NODES_MAX)] = {0}, replaceable[BITSET_WORDS(NODES_MAX)] = {0};
     for (uint32_t node = 0; node < count; node++) {
         NodeId primary = primary_of(query, node);
@@ -306,7 +307,16 @@ static void offer_missing_replicas(const CauseQuery *query, const uint64_t *fail
     }
     for (uint32_t node = 0; node < count; node++) {
         if (!bitset_has(failed, node) || bitset_has(replaceable, node)) continue;
-        Clause data = {.who = hosts_one(host_of(query, node)), .noun = "primaries"};
+        HostId host = host_of(query, node), next = HOST_NONE;
+        Clause data = {.who = hosts_one(host), .noun = "primaries"};
+        if (query->facts) next = failovers_successor(&query->facts->failovers, host, state->seq);
+        SlotsId listed = query_belief(query, (NodeId)node)->slots,
+                taken = next == HOST_NONE ? SLOTS_EMPTY : service_claim(state, next);
+        uint32_t slot = bitset_next(bitpool_words(state->slots, listed), SLOT_COUNT, 0);
+        Clause left = {data.who, hosts_one(next), .n = bitpool_members(state->slots, listed)};
+        if (taken != SLOTS_EMPTY && !bitpool_has(state->slots, taken, slot))
+            recorded_offer(best, RECORDED_LEFT_BEHIND, &left);
+        if (next != HOST_NONE) continue;
         if (!bitset_has(followed, node)) recorded_offer(best, RECORDED_NO_REPLICA, &data);
         for (uint32_t replica = 0; replica < count && best->form == RECORDED_NONE; replica++)
             if (primary_of(query, replica) == node)

@@ -35,10 +35,9 @@ static void sort_keys(KeyMarks *keys)
 static bool has_outdated_claim(const Survey *survey, NodeId node)
 {
     const uint64_t *slots = input_slots(survey->input, survey->nodes[node].slots);
-    uint32_t slot = bitset_next(slots, SLOT_COUNT, 0);
-    while (slot < SLOT_COUNT && survey->newest[slot] == node)
-        slot = bitset_next(slots, SLOT_COUNT, slot + 1);
-    return slot < SLOT_COUNT;
+    for (EACH_SLOT(slot, slots))
+        if (survey->newest[slot] != node) return true;
+    return false;
 }
 
 static bool is_migration_target(const Survey *survey, NodeId target)

@@ -227,8 +227,7 @@ static void promote(Planner *planner, HostId replica)
 static void promote_replicas_of(Planner *planner, HostId primary)
 {
     for (uint32_t i = 0; i < planner->state->hosts.count; i++) {
-        if (runs(planner, (HostId)i) && primary_of(planner, (HostId)i) == primary)
-            promote(planner, (HostId)i);
+        if (primary_of(planner, (HostId)i) == primary) promote(planner, (HostId)i);
     }
 }
 

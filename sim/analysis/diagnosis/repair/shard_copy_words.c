@@ -55,7 +55,7 @@ static const char *template_of_evidence(CopyVerdict verdict)
     if (verdict == COPY_RESTARTED) return "its primary %K has restarted since it last answered";
     if (verdict == COPY_EMPTY) return "its primary %K is empty";
     if (verdict == COPY_SMALLER) return "it would replace %e with the %k of its primary %K";
-    return "it is ahead of its primary %K, as after a failover or a restart from a snapshot";
+    return "its history differs from that of its primary %K, as after a failover or a restart";
 }
 
 /* Warns only of replicas that are disconnected; why_nodes.c warns of a simulated one that is about to synchronize. */
