@@ -280,7 +280,7 @@ static void take_state_record(Episodes *self, const TraceRecord *record)
     } else if (change->reason_id == REASON_ELECTION_LOST &&
                hosts_has(majority_of(self), record->host)) {
         HostId primary = state_host_of(&self->facts->outline, change->peer);
-        if (self->hosts.items[primary].role == HOST_OWNER)
+        if (primary != HOST_NONE && self->hosts.items[primary].role == HOST_OWNER)
             groups_add(self, VERB_DEFEAT, record->host, primary, 0);
     }
 }

@@ -93,8 +93,7 @@ typedef struct HostTrack {
     bool has_saved; /* while the host is down: its disk has data */
     HostId shard, primary;
     SlotsId first_claim, claim;
-    SlotsId
-        wiped_claim; /* the slots that it owned when its disk was wiped; other nodes still list them */
+    SlotsId wiped_claim; /* its slots before its disk was wiped; other nodes still list them */
     uint64_t epoch;
     uint16_t conditions; /* CONDITION_* flags, such as OOM, that already have an event */
     /* When a CLUSTER FAILOVER of this primary began, or SIM_TIME_NEVER; and the replica that it was sent to. */

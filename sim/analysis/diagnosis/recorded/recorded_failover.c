@@ -153,12 +153,12 @@ void recorded_detection(const CauseQuery *query, RecordedCause *best)
 
 /* --- votes --- */
 
+/* The times must be equal as they are printed, in tenths of a second. */
 static bool is_same_refusal(const CauseQuery *query, HostId voter, Reason refusal)
 {
     Reason own = query_host(query, voter)->observed.reasons[DECISION_VOTE];
     return own.id == refusal.id && own.peer == refusal.peer && own.number == refusal.number &&
-           (own.at + TICK / 2) / TICK ==
-               (refusal.at + TICK / 2) / TICK; /* as the times are printed */
+           (own.at + TICK / 2) / TICK == (refusal.at + TICK / 2) / TICK;
 }
 
 static void offer_refusal(const CauseQuery *query, Reason refusal, RecordedCause *best)
