@@ -39,6 +39,7 @@ static const CauseLook cause_looks[RECORDED_COUNT] = {
     [RECORDED_REPLICA_SUSPECTS] = {.sender = PARTY_OTHER, .message = "suspects"},
     [RECORDED_UNSUSPECTED] = {.noted = PARTY_WHO, .note = "not suspected yet"},
     [RECORDED_VOTERS_STOPPED] = {PARTY_WHO, PARTY_WHO, .note = "cannot vote"},
+    [RECORDED_LEFT_BEHIND] = {.blamed = PARTY_WHO},
     [RECORDED_NO_REPLICA] = {PARTY_WHO, PARTY_WHO, .note = "has no replica"},
     [RECORDED_REPLICA_AWAY] = {PARTY_OTHER, PARTY_OTHER, .note = "cannot replace "},
     [RECORDED_VOTE_REFUSED] = {PARTY_WHO, PARTY_OTHER, "no vote for ", PARTY_OTHER, PILL_ERROR,
