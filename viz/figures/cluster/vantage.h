@@ -1,4 +1,4 @@
-/* vantage.h -- This module summarises what the requests of clients would get, in a line above a slot bar: "shop slots:
+/* vantage.h -- This module summarises what the requests of clients would get, in a line above a slot bar: "shop
  * 84% of slots served 16% waiting".
  *
  * In a partition the answer depends on the client. Clients that get the same for every slot share a *vantage*. */

@@ -78,6 +78,7 @@ static void offer_refusals(const CauseQuery *query, const HostBits *among, Recor
         if (reason.id == REASON_FAILED_OWNER) {
             if (reason.peer != NODE_NONE) offer_failed_owner(query, host, reason.peer, best);
         } else if (reason.id == REASON_STARTING || reason.id == REASON_REJOIN_DELAY) {
+            if (reason.at + 100 * SIM_MS < state->time) continue; /* it has just resumed */
             CauseForm form = reason.id == REASON_STARTING ? RECORDED_STARTING
                                                           : form_of_rejoin(query, host, reason.at);
             recorded_offer(best, form, &(Clause){.who = hosts_one(host), .t = reason.at});
