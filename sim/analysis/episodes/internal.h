@@ -44,9 +44,8 @@ typedef struct RunEvent {
     uint64_t number; /* a count, a duration, or the index of a fault, migration or explanation */
     bool drains;     /* for VERB_MIGRATE: the sources give away all their slots */
     Sentence rule;   /* the third line that follows from the event's record, if any */
-    uint64_t
-        done; /* for VERB_HANDOVER: the record of the promotion, if that is in the same group; else 0 */
-    SimTime since; /* when the failure, the request or the outage began that the event ends */
+    uint64_t done;   /* for VERB_HANDOVER: the record of its promotion in the same group, or 0 */
+    SimTime since;   /* when the failure, the request or the outage began that the event ends */
 } RunEvent;
 
 typedef struct EventGroup {

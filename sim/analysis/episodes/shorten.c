@@ -7,6 +7,7 @@
 #include <string.h>
 
 #define CYCLE_MAX    10U /* the longest sequence of episodes that is recognized as repeating */
+#define LIMIT_LEAST  15U /* migrations lower the limit to this, as one figure shows their sum */
 #define RESTARTS_MAX 3U  /* up to this many shards of a rolling restart get an episode each */
 
 static EpisodeKind kind_of(const Episodes *self, uint32_t part)
@@ -107,6 +108,7 @@ void shorten_groups(Episodes *self)
     for (uint32_t i = 0; i < self->groups.count; i++) {
         array_push(NULL, &self->parts, ((IndexRange){i, i + 1}));
         limit += groups_kind(self, i) >= EPISODE_SAY;
+        limit -= groups_kind(self, i) == EPISODE_MIGRATION && limit >= LIMIT_LEAST;
     }
     merge_restarts(self);
     while (self->parts.count > limit && merge_cycles(self)) continue;

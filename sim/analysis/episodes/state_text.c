@@ -1,8 +1,6 @@
 /* state_text.c -- the state of the cluster at the start and at the end of a run, and the faults that remain. */
 #include "sim/analysis/episodes/caption.h"
 
-#include <string.h>
-
 #include "sim/analysis/facts/sides.h"
 
 void state_text_start(const Episodes *self, const TraceState *state, Text *out)

@@ -220,6 +220,7 @@ float vantage_draw(Diagram *diagram, const FigureInput *input, const Vantage *va
 {
     static const Form forms[] = {{22, VANTAGE_NAMES, 5, true, true},
                                  {18, VANTAGE_NAMES, 5, true, true},
+                                 {16, VANTAGE_NAMES, 5, true, true},
                                  {18, 2, 5, false, true},
                                  {18, 2, 5, false, false},
                                  {16, 1, 5, false, false},
