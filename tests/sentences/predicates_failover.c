@@ -413,7 +413,8 @@ static bool has_lost(const Claim *claim, const HostSample *host)
 
 static bool has_missed(const Claim *claim, const HostSample *host)
 {
-    return !host->election.sent && waits_for_retry(claim, host);
+    bool has_won = host->election.votes >= quorum_of_voters(host->table.voters);
+    return (!host->election.sent || has_won) && waits_for_retry(claim, host);
 }
 
 static bool is_delayed(const Claim *claim, const HostSample *host)

@@ -320,6 +320,19 @@ static void random_runs_print_only_true_sentences(void)
                count, checked_captions, failed);
 }
 
+/* These random runs have rare states: removed nodes, exits during a migration, and winners that lose their slots. */
+static void rare_runs_print_only_true_sentences(void)
+{
+    static const uint64_t seeds[] = {289,  343,  392,  1341, 2585, 2648, 3042,
+                                     3066, 3384, 3733, 4125, 4491, 4506, 4775};
+    for (size_t i = 0; i < ARRAY_LENGTH(seeds); i++) {
+        ScriptRun run = stories_play_random(seeds[i]);
+        if (!check_run(script_sim(run.script), false))
+            printf("\nin the run %" PRIu64 "\n", seeds[i]);
+        script_run_close(&run);
+    }
+}
+
 static void every_sentence_is_printed(void)
 {
     CU_ASSERT_EQUAL(sentences_report_unused(), 0);
@@ -333,6 +346,7 @@ void test_sentences_suite(void)
     if (!getenv("SENTENCES_RUNS")) {
         CU_ADD_TEST(suite, a_real_client_gets_true_sentences);
         CU_ADD_TEST(suite, traces_without_details_get_true_sentences);
+        CU_ADD_TEST(suite, rare_runs_print_only_true_sentences);
         CU_ADD_TEST(suite, every_sentence_is_printed);
     }
     CU_ADD_TEST(suite, random_runs_print_only_true_sentences);
