@@ -3,6 +3,7 @@
 #include "tests/sentences/claim.h"
 
 #include "sim/config/rule.h"
+#include "sim/world/world.h"
 
 /* --- detection --- */
 
