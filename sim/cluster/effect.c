@@ -30,7 +30,9 @@ TraceRecord *effect_note(NodeEnv *env, uint32_t type)
 {
     EffectList *out = env->out;
     array_reserve(out->mem, &out->records, out->records.count + 1);
+    /* The world follows roles and synchronizations at every level, to know which replica has the only copy. */
     bool is_wanted = trace_type_level((TraceType)type) <= env->level ||
+                     type == TRACE_ROLE_CHANGED || type == TRACE_REPL_SYNCED ||
                      (env->tells_offset && type == TRACE_SELF_OFFSET);
     if (!is_wanted) return &out->records.items[out->records.count]; /* the next call reuses it */
     add_effect(out, EFFECT_RECORD)->u.index = out->records.count;

@@ -274,14 +274,13 @@ SENTENCE_HOLDS(STILL_OPEN)
 
 /* The sum of some plans, and of the slots that their targets have taken. */
 typedef struct Progress {
-    uint32_t plans, planned, moved;
+    uint32_t plans, planned, moved, reported;
     uint32_t finished; /* like `planned`, but with the moved slots of a plan that has succeeded */
     HostMask sources, targets;
     uint64_t most_keys,
         written; /* the keys in the moved slots, and the writes of clients to those meanwhile */
-    SimSpan least_span, most_span;
     bool drains, is_atomic, has_stopped, is_running;
-    SimTime last_move;
+    SimTime begin, last_move, end;
 } Progress;
 
 static uint64_t count_writes(const Claim *claim, const uint64_t *slots, SimTime from, SimTime to)
@@ -310,18 +309,13 @@ static Progress read_plan(const char *text, uint64_t *slots)
     return plan;
 }
 
-/* Counts the moves until the operation ends or plans again. One with steps may move other slots than it has planned. */
-/* Two operations can plan the same move. It belongs to the one that reports it. */
-static bool is_reported_by_other(const Claim *claim, const LoggedInput *plan,
-                                 const LoggedMove *move)
+static bool is_reported_by(const LoggedInput *plan, const LoggedMove *move)
 {
-    for (EACH_INPUT(input, claim))
-        if (is_news(input, OPERATION_MOVES) && input->command.u.operation.slot == move->slot &&
-            input->command.u.operation.to == move->to && input->at.last.time >= move->at.last.time)
-            return input->command.u.operation.number != plan->command.u.operation.number;
-    return false;
+    uint32_t number = plan->command.u.operation.number;
+    return move->reporters[0] == number || move->reporters[1] == number;
 }
 
+/* Counts the moves until the operation ends or plans again. One with steps may move other slots than it has planned. */
 static Progress progress_of(const Claim *claim, const LoggedInput *input)
 {
     uint64_t planned[LOGGED_WORDS] = {0}, moved[LOGGED_WORDS] = {0};
@@ -337,10 +331,11 @@ static Progress progress_of(const Claim *claim, const LoggedInput *input)
         if (move->at.last.time < from || move->at.last.time > to ||
             !(plan.targets & mask_of(move->to)) ||
             !(has_steps || bitset_has(planned, move->slot)) || bitset_has(moved, move->slot) ||
-            is_reported_by_other(claim, input, move))
+            (move->reporters[0] && !is_reported_by(input, move)))
             continue;
         bitset_add(moved, move->slot);
         plan.moved++;
+        plan.reported += is_reported_by(input, move) && move->reported_at <= to;
         plan.most_keys += move->keys;
         plan.sources |= has_steps ? mask_of(move->from) : 0;
         plan.last_move = move->at.last.time;
@@ -354,8 +349,8 @@ static Progress progress_of(const Claim *claim, const LoggedInput *input)
     }
     plan.drains = owned == plan.planned;
     plan.written = count_writes(claim, moved, from, to);
-    plan.least_span = clock_since(plan.last_move, from);
-    plan.most_span = to - from;
+    plan.begin = from;
+    plan.end = to;
     plan.has_stopped = end && !end->command.u.operation.done;
     plan.is_running = !end && next == input;
     plan.finished = end && !plan.has_stopped ? plan.moved : plan.planned;
@@ -371,9 +366,10 @@ static bool has_event(const Claim *claim, const LoggedInput *input, const Progre
     bool is_current = !end || !moment_is_after(claim->begin, end->at.last);
     if (event == PLAN_BEGINS) return claim_covers(claim, input->at);
     if (event == PLAN_STOPS) return plan->has_stopped && is_current;
+    bool is_reported = plan->reported == plan->planned || (end && !plan->has_stopped);
     if (event == PLAN_FINISHES)
         return is_current && plan->moved > 0 &&
-               (plan->moved == plan->planned || (end && !plan->has_stopped));
+               (is_reported || (plan->is_atomic && plan->moved == plan->planned));
     return is_current || plan->last_move >= claim->begin.time;
 }
 
@@ -394,8 +390,9 @@ static Progress sum_plans(Claim *claim, PlanEvent event)
         sum.targets |= plan.targets;
         sum.most_keys += plan.most_keys;
         sum.written += plan.written;
-        sum.least_span += plan.least_span;
-        sum.most_span += plan.most_span;
+        if (sum.plans == 1) sum.begin = plan.begin;
+        if (plan.last_move > sum.last_move) sum.last_move = plan.last_move;
+        if (plan.end > sum.end) sum.end = plan.end;
         sum.drains &= plan.drains;
         sum.is_atomic |= plan.is_atomic;
         sum.is_running |= plan.is_running;
@@ -422,7 +419,8 @@ static Progress sum_unplanned(const Claim *claim, const LoggedInput *fix)
         sum.most_keys += move->keys;
     }
     sum.written = sum.most_keys;
-    sum.most_span = claim->end.time - (last ? last->at.last.time : 0);
+    sum.begin = last ? last->at.last.time : 0;
+    sum.end = claim->end.time;
     return sum;
 }
 
@@ -496,7 +494,8 @@ static bool has_received(const Claim *claim, Progress sum, uint32_t least)
     PrintedTime span = claim->text.t;
     return other_is_among(claim, sum.targets) && count_is_within(claim->text.n, least, sum.moved) &&
            count_is_within(claim->text.m, clock_since(sum.most_keys, sum.written), sum.most_keys) &&
-           (!span.is_given || (span.most >= sum.least_span && span.least <= sum.most_span));
+           (!span.is_given || (span.most >= clock_since(sum.last_move, sum.begin) &&
+                               span.least <= sum.end - sum.begin));
 }
 
 /* Without a plan, some of the slots may belong to one that runs at the same time. */

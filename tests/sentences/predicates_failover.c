@@ -105,6 +105,7 @@ static bool is_refusal_for_coverage(const HostSample *before, const HostSample *
 }
 
 /* The hosts are marked FAIL, at least one with its slots, and a primary begins to refuse requests for such a mark. */
+/* The marks are new: a node updates its state within 200 ms of them. */
 VERB_HOLDS(COVERAGE)
 {
     Claim any = *claim;
@@ -112,10 +113,11 @@ VERB_HOLDS(COVERAGE)
     any.text.who = (PrintedHosts){0};
     for (EACH_HOST(number, claim->now.nodes)) {
         for (const HostSample *host = claim->now.hosts[number]; host; host = host->before) {
-            failed |= sample_has_process(host) ? host->table.failed : 0;
+            if (sample_has_process(host) && host->before)
+                failed |= host->table.failed & ~host->before->table.failed;
             for (EACH_HOST(peer, sample_has_process(host) ? host->table.failed : 0))
                 owners |= host->table.slots[peer] != SLOTS_EMPTY ? mask_of(peer) : 0;
-            if (!claim_covers(claim, host->at)) break;
+            if (host->at.last.time + 200 * SIM_MS < claim->begin.time) break;
         }
     }
     claim->roles[NOUN_PRIMARY] |= owners;

@@ -59,7 +59,7 @@ static void log_moves(Replay *self, const HostSample *before, const HostSample *
             HostId from = sample_open_peer(before, slot, true);
             if (from == HOST_NONE) from = sample_listed_owner(&self->cluster, before, slot);
             array_push(NULL, &self->log->moves,
-                       ((LoggedMove){self->stamp, slot, from, after->host, counts[slot]}));
+                       ((LoggedMove){self->stamp, slot, from, after->host, .keys = counts[slot]}));
         }
     }
 }
@@ -236,6 +236,18 @@ static void log_atomic_call(Replay *self, Slice command)
     text_deinit(&line);
 }
 
+static void log_report(Replay *self, const Command *command)
+{
+    for (uint32_t i = self->log->moves.count; i-- > 0;) {
+        LoggedMove *move = &self->log->moves.items[i];
+        if (move->slot != command->u.operation.slot || move->to != command->u.operation.to)
+            continue;
+        move->reporters[move->reporters[0] != 0] = command->u.operation.number;
+        move->reported_at = self->sim->now;
+        return;
+    }
+}
+
 static void log_command(Replay *self, const Command *command, uint32_t number)
 {
     RunLog *log = self->log;
@@ -249,6 +261,8 @@ static void log_command(Replay *self, const Command *command, uint32_t number)
     if (scan_has(command->text, "CLUSTER MIGRATESLOTS") ||
         scan_has(command->text, "CLUSTER MIGRATION IMPORT"))
         log_atomic_call(self, command->text);
+    if (command->kind == CMD_OPERATION && command->u.operation.news == OPERATION_MOVES)
+        log_report(self, command);
     if (command->kind == CMD_GATE_SEND)
         input.command.host = conns_at(self->sim, command->u.number)->to;
     else if (command->kind != CMD_OPERATION || command->u.operation.news == OPERATION_MOVES) return;

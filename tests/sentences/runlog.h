@@ -155,6 +155,9 @@ typedef struct LoggedMove {
     uint16_t slot;
     HostId from, to;
     uint32_t keys; /* the target's keys in the slot */
+    /* The operations that report the move, or 0. Two concurrent reshards can plan the same slot. */
+    uint32_t reporters[2];
+    SimTime reported_at;
 } LoggedMove;
 
 /* A command that asks a server for an atomic migration of `count` slots, among them `slot`. */

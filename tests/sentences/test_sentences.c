@@ -323,8 +323,8 @@ static void random_runs_print_only_true_sentences(void)
 /* These random runs have rare states: removed nodes, exits during a migration, and winners that lose their slots. */
 static void rare_runs_print_only_true_sentences(void)
 {
-    static const uint64_t seeds[] = {289,  343,  392,  1341, 2585, 2648, 3042,
-                                     3066, 3384, 3733, 4125, 4491, 4506, 4775};
+    static const uint64_t seeds[] = {289,  343,  392,  1341, 2585, 2648, 3042, 3066,
+                                     3384, 3733, 3855, 4125, 4491, 4506, 4775, 4967};
     for (size_t i = 0; i < ARRAY_LENGTH(seeds); i++) {
         ScriptRun run = stories_play_random(seeds[i]);
         if (!check_run(script_sim(run.script), false))

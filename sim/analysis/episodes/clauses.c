@@ -62,7 +62,7 @@ static void describe_migrations(const Episodes *self, Verb verb, IndexRange even
 {
     MigrationProgress progress = {0};
     uint64_t count = clause->values.n, planned = 0, moved = 0, keys = 0;
-    clause->values.t = 0;
+    SimTime begin = SIM_TIME_NEVER;
     for (uint32_t i = events.first; i < events.end; i++) {
         const RunEvent *event = &self->events.items[i];
         if (event->verb != verb) continue;
@@ -85,8 +85,8 @@ static void describe_migrations(const Episodes *self, Verb verb, IndexRange even
         if (verb == VERB_MIGRATE && migration->status == MIGRATION_STOPPED)
             clause->label = template_text(SENTENCE_MIGRATE_LABEL);
         keys += progress.keys;
-        if (verb == VERB_MIGRATED)
-            clause->values.t += clock_since(migration->end.time, migration->begin.time);
+        if (migration->begin.time < begin) begin = migration->begin.time;
+        clause->values.t = verb == VERB_MIGRATED ? clock_since(migration->end.time, begin) : 0;
     }
     clause->values.n = verb == VERB_MIGRATE ? planned : moved;
     clause->values.m = verb == VERB_MIGRATE ? count : verb == VERB_MIGRATED ? keys : planned;

@@ -171,10 +171,11 @@ static void take_suspicion(Episodes *self, const TraceRecord *record)
                record->u.SUSPECTED.silence);
 }
 
-static void take_mark(Episodes *self, NodeId node)
+static void take_mark(Episodes *self, NodeId node, bool is_decision)
 {
     HostId host = state_host_of(&self->facts->outline, node);
-    if (host == HOST_NONE || self->hosts.items[host].is_marked) return;
+    if (host != HOST_NONE) self->hosts.items[host].mark_new_until = self->now.time + STATE_DELAY;
+    if (host == HOST_NONE || !is_decision || self->hosts.items[host].is_marked) return;
     uint64_t verbs = groups_last(self)->verbs;
     self->hosts.items[host].is_marked = true;
     if (verbs & VERB_BIT(VERB_COVERAGE) && self->hosts.items[host].role == HOST_OWNER)
@@ -191,14 +192,6 @@ static void take_clearing(Episodes *self, NodeId node)
 }
 
 /* --- outages --- */
-
-static void add_marked_owners(Episodes *self, HostId named)
-{
-    for (uint32_t i = 0; i < self->hosts.count; i++)
-        if (i == named ||
-            (self->hosts.items[i].is_marked && self->hosts.items[i].role == HOST_OWNER))
-            add(self, VERB_COVERAGE, (HostId)i);
-}
 
 /* Returns whether a client with a workload reaches the host. In a run without workloads, it always returns true. */
 static bool has_client(const Episodes *self, HostId host)
@@ -218,14 +211,21 @@ static void take_refusal(Episodes *self, HostId host, HostId peer)
 {
     const HostTrack *track = &self->hosts.items[host];
     Verb verb = track->reason.id == REASON_MINORITY ? VERB_MINORITY : VERB_DOWN;
-    if (track->reason.id == REASON_FAILED_OWNER && peer != HOST_NONE) verb = VERB_COVERAGE;
+    const HostTrack *hosts = self->hosts.items;
+    if (track->reason.id == REASON_FAILED_OWNER && peer != HOST_NONE &&
+        (self->now.time < hosts[peer].mark_new_until ||
+         self->outage_verbs & VERB_BIT(VERB_COVERAGE)))
+        verb = VERB_COVERAGE;
     /* An old primary that stops serving after a failover gets an event too, because that ends a split-brain. */
     bool ends_split = track->role == HOST_REPLACED && verb == VERB_MINORITY &&
                       self->facts->outline.hosts.items[host].observed.at_risk > 0;
     if (track->role != HOST_OWNER && !ends_split) return;
     bool is_new = !(self->outage_verbs & VERB_BIT(verb));
     if (verb == VERB_COVERAGE) {
-        if (is_new) add_marked_owners(self, peer);
+        for (uint32_t i = 0; is_new && i < self->hosts.count; i++)
+            if (self->now.time < hosts[i].mark_new_until &&
+                (i == peer || hosts[i].role == HOST_OWNER))
+                add(self, VERB_COVERAGE, (HostId)i);
     } else if (is_new && hosts_count(majority_of(self)) > 0 && !has_client(self, host)) {
         return;
     } else if (is_new || groups_last(self)->verbs & VERB_BIT(verb)) {
@@ -308,7 +308,6 @@ static void read_condition(Episodes *self, HostId host)
         if (!(process->observed.condition & rows[i].flags) ||
             (rows[i].verb == VERB_PAUSE && is_planned))
             continue;
-
         /* Ignore NOREPLICAS at the start, when no replica has acknowledged anything yet. */
         if (rows[i].verb == VERB_NOREPLICAS && self->groups.count == 1 &&
             (self->creation > 0 || self->now.time < SIM_SEC))
@@ -486,7 +485,8 @@ void node_events_take(Episodes *self, const TraceRecord *record)
         begin_handover(self, request.host, request.kind == FAILOVER_FORCE);
     switch ((unsigned)record->type) {
     case TRACE_SUSPECTED: take_suspicion(self, record); break;
-    case TRACE_FAILED: take_mark(self, record->u.FAILED.peer); break;
+    case TRACE_FAILED: take_mark(self, record->u.FAILED.peer, true); break;
+    case TRACE_FAIL_HEARD: take_mark(self, record->u.FAIL_HEARD.peer, false); break;
     case TRACE_CLEARED: take_clearing(self, record->u.CLEARED.peer); break;
     case TRACE_SELF_STATE:
     case TRACE_REASON_CHANGED: take_state_record(self, record); break;

@@ -94,7 +94,8 @@ typedef struct HostTrack {
     SlotsId first_claim, claim;
     SlotsId wiped_claim; /* its slots before its disk was wiped; other nodes still list them */
     uint64_t epoch;
-    uint16_t conditions; /* CONDITION_* flags, such as OOM, that already have an event */
+    SimTime mark_new_until; /* until then, its last FAIL mark can be what makes a node refuse */
+    uint16_t conditions;    /* CONDITION_* flags, such as OOM, that already have an event */
     /* When a CLUSTER FAILOVER of this primary began, or SIM_TIME_NEVER; and the replica that it was sent to. */
     SimTime handover_at;
     HostId successor;

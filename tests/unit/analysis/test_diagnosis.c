@@ -192,6 +192,50 @@ static void a_trace_without_beliefs_is_unknown(void)
     script_destroy(script);
 }
 
+/* Returns whether the diagnosis at the end of the script has a cause with these words. */
+static bool is_said(const char *lua, uint8_t level, const char *words)
+{
+    Error err;
+    ScriptOptions options = {.seed = 1, .has_level = true, .level = level};
+    Script *script = script_create("test.lua", lua, strlen(lua), &options, &err);
+    CU_ASSERT_FATAL(script && script_run(script, SIM_TIME_MAX, &err) == SCRIPT_FINISHED);
+    Diagnosis diagnosis = {0};
+    bool is_found = false;
+    diagnose_sim(&diagnosis, script_sim(script), NULL);
+    for (uint32_t i = 0; i < diagnosis.causes.count; i++)
+        is_found |= strstr(text_chars(&diagnosis.causes.items[i].text), words) != NULL;
+    diagnosis_deinit(&diagnosis);
+    script_destroy(script);
+    return is_found;
+}
+
+/* After the replica has copied its empty primary, a later synchronization erases nothing. */
+static void an_empty_restart_ends_at_every_trace_level(void)
+{
+#define RESTART                                                                                    \
+    "local c = cluster { primaries = 3, replicas = 1, keys = 600, formed = true } wait '3s' "      \
+    "c.n1:restart() wait '2s' "
+#define RESYNC                                                                                     \
+    RESTART "wait '9s' c.n1:call 'DEBUG CHANGE-REPL-ID' c.n1:call 'CLIENT KILL TYPE replica' "     \
+            "wait '2s'"
+    for (uint8_t level = 0; level <= 1; level++) {
+        CU_ASSERT(is_said(RESTART, level, "restarted empty"));
+        CU_ASSERT(is_said(RESYNC, level, "is synchronizing"));
+        CU_ASSERT(!is_said(RESYNC, level, "restarted empty"));
+    }
+}
+
+static void a_wiped_node_is_not_called_a_replica(void)
+{
+#define CHAIN                                                                                      \
+    "profile 'redis-8.6' local c = cluster { primaries = 3, replicas = 2, node_timeout = '5s', "   \
+    "keys = 600, zones = { 'a', 'b', 'c' } } "                                                     \
+    "c:client { name = 'app', zone = 'a', rate = 50, keys = 'app:{1..100000}', in_order = true } " \
+    "wait '2s' c.n7:call 'CLUSTER FAILOVER' wait '8s' "
+    CU_ASSERT(is_said(CHAIN, 1, "a replica itself"));
+    CU_ASSERT(!is_said(CHAIN "c.n2:restart { wipe = true } wait '1s'", 1, "a replica itself"));
+}
+
 /* An earlier moment of a trace has the configuration and the state of that moment. */
 static void a_trace_is_read_only_up_to_the_moment(void)
 {
@@ -374,6 +418,8 @@ void test_diagnosis_suite(void)
     CU_ADD_TEST(suite, each_state_has_its_diagnosis);
     CU_ADD_TEST(suite, each_cause_has_a_state);
     CU_ADD_TEST(suite, a_trace_without_beliefs_is_unknown);
+    CU_ADD_TEST(suite, an_empty_restart_ends_at_every_trace_level);
+    CU_ADD_TEST(suite, a_wiped_node_is_not_called_a_replica);
     CU_ADD_TEST(suite, a_trace_is_read_only_up_to_the_moment);
     CU_ADD_TEST(suite, the_facts_give_the_diagnosis_of_each_moment);
     CU_ADD_TEST(suite, lost_keys_are_reported_without_changing_the_outlook);

@@ -159,9 +159,10 @@ static void find_bars(Findings *findings, NodeId replica, NodeId primary, bool i
                      NAME(survey, replica), NAME(survey, primary));
     }
     if (member->bars & BAR_NEVER_SYNCED) {
-        findings_add(findings, CAUSE_NEVER_SYNCED, LASTS | DECISIVE, pair,
-                     "%s has not synchronized with %s since its start, so it may not take over.",
-                     NAME(survey, replica), NAME(survey, primary));
+        findings_add(
+            findings, CAUSE_NEVER_SYNCED, LASTS | DECISIVE, pair,
+            "%s may not take over: it has not synchronized with %s since its start or demotion.",
+            NAME(survey, replica), NAME(survey, primary));
     }
     bool is_stale_now = survey_is_stale(survey, replica, 0);
     if (member->bars & BAR_STALE && (is_stale_now || (is_detected && member->bars == BAR_STALE))) {

@@ -129,7 +129,8 @@ void findings_add_sub_replica(Findings *findings, NodeId replica)
 static bool stays_sub_replica(const Survey *survey, NodeId replica)
 {
     NodeId middle = survey->nodes[replica].primary, top = survey->nodes[middle].primary;
-    if (top == NODE_NONE || survey_belief(survey, replica, middle)->primary != top) return false;
+    if (top == NODE_NONE || survey->nodes[middle].is_replaced) return false;
+    if (survey_belief(survey, replica, middle)->primary != top) return false;
     for (EACH_NODE(node, &survey->voters)) {
         if (survey_belief(survey, replica, node)->slots != survey->nodes[node].slots) return false;
     }
