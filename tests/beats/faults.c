@@ -6,7 +6,7 @@
 
 #include "sim/base/hash/hash.h"
 #include "sim/trace/record.h"
-#include "viz/app/keys.h"
+#include "viz/app/shell/bindings.h"
 #include "viz/os/child.h"
 #include "viz/ui/rect.h"
 
@@ -39,7 +39,7 @@ static void press(App *app, uint32_t key)
 static void settle(Checker *checker)
 {
     App *app = checker->app;
-    app->live.screen.is_stopped = true;
+    app->run.screen.is_stopped = true;
     live_diagnose(app);
     app_frame(app, checker->metrics);
     for (uint32_t i = 0; i < SETTLE_TURNS && lesson_is_busy(app); i++)
@@ -50,7 +50,7 @@ static void settle(Checker *checker)
 
 static void check_card(Checker *checker)
 {
-    const LiveScreen *screen = &checker->app->live.screen;
+    const RunScreen *screen = &checker->app->run.screen;
     const Diagnosis *diagnosis = &screen->diagnosis;
     bool is_healthy = diagnosis_is_healthy(diagnosis);
     if (!screen->has_card || diagnosis->clients.size == 0 || diagnosis->forecast.size == 0 ||
@@ -91,7 +91,7 @@ static void check_screen(const FaultCase *fault, const char *moment)
     Checker *checker = fault->checker;
     uint32_t failures = checker->failures;
     App *app = checker->app;
-    const LiveScreen *screen = &app->live.screen;
+    const RunScreen *screen = &app->run.screen;
     const Diagram *still = &screen->figure.still;
     settle(checker);
     check_card(checker);
@@ -116,7 +116,7 @@ static void run_on(App *app, HostId host)
     uint64_t limit = sim_event_count(sim) + LATER_EVENTS;
     while (source_end(source) < until && sim_event_count(sim) < limit)
         source_run(source, source_end(source) + 20 * SIM_MS);
-    app->live.screen.is_stopped = false;
+    app->run.screen.is_stopped = false;
     lesson_pass_time(app, 1);
 }
 
@@ -124,7 +124,7 @@ static void check_case(const FaultCase *fault)
 {
     Checker *checker = fault->checker;
     App *app = checker->app;
-    const NodeMenu *menu = &app->live.menu;
+    const NodeMenu *menu = &app->menu;
     uint64_t since = app->model.state.seq;
     Text frame = {0};
     for (uint32_t i = 0; i < HOSTS_MAX && !(menu->is_open && menu->host == fault->host); i++)
@@ -137,8 +137,8 @@ static void check_case(const FaultCase *fault)
         report(checker, "the lesson is not paused");
         return;
     }
-    if (strncmp(text_chars(&app->live.screen.event), "You ", 4) != 0)
-        report(checker, "the text says \"%s\"", text_chars(&app->live.screen.event));
+    if (strncmp(text_chars(&app->run.screen.event), "You ", 4) != 0)
+        report(checker, "the text says \"%s\"", text_chars(&app->run.screen.event));
     check_screen(fault, "first");
     run_on(app, fault->host);
     check_screen(fault, "later");

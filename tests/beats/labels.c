@@ -304,7 +304,7 @@ static void check_marks_of_caption(LabelCheck *self, const char *event)
 static void check_caption(LabelCheck *self, bool is_slide)
 {
     const App *app = self->checker->app;
-    const Caption *caption = &app->walk.screen.caption;
+    const Caption *caption = &app->run.screen.caption;
     const char *event = text_chars(&caption->event);
     check_marks_of_caption(self, event);
     bool lacks = strstr(event, "lack of a majority") || strstr(event, "no majority") ||
@@ -328,13 +328,13 @@ static void check_caption(LabelCheck *self, bool is_slide)
 static void check_frame_at(LabelCheck *self, bool is_slide)
 {
     App *app = self->checker->app;
-    const WalkScreen *screen = &app->walk.screen;
+    const RunScreen *screen = &app->run.screen;
     snprintf(self->state, sizeof(self->state), ", %.3f s", (double)app->time / SIM_SEC);
     app_frame(app, self->checker->metrics);
-    self->still = live_still(app);
+    self->still = app_still(app);
     /* The replay can stop only after all records of one time. The other figures have tests of their own. */
     if (app->model.state.seq != trace_count(sim_trace(self->truth.sim)) ||
-        walk_screen_slot(screen) || walk_screen_episode(screen)->kind == EPISODE_END ||
+        run_screen_slot(screen) || run_screen_episode(screen)->kind == EPISODE_END ||
         !diagram_find(self->still, OBJECT_LABEL, HOST_NONE, "voters"))
         return;
     state_reset(&self->truth.state);
@@ -350,21 +350,21 @@ void check_labels(Checker *checker)
     App *app = checker->app;
     LabelCheck *self = mem_alloc(NULL, sizeof(*self));
     SimTime next = FRAME_STEP - SIM_MS; /* off the whole times, at which scenarios act */
-    walkthrough_complete(app);
+    run_complete(app);
     self->checker = checker;
     self->truth.sim = create_replay(app);
     state_init(&self->truth.state, NULL);
     checker->state = self->state;
     app->lesson.is_still = true;
-    for (uint32_t step = 0; step < app->walk.screen.steps.count; step++) {
-        SimTime shown = app->walk.screen.steps.items[step].shown.time;
+    for (uint32_t step = 0; step < app->run.screen.steps.count; step++) {
+        SimTime shown = app->run.screen.steps.items[step].shown.time;
         for (; next < shown; next += FRAME_STEP) {
             advance(self, next);
-            walkthrough_seek(app, next);
+            run_seek(app, next);
             check_frame_at(self, false);
         }
         advance(self, shown);
-        walkthrough_go_to(app, step, true);
+        run_go_to(app, step, true);
         check_frame_at(self, true);
     }
     checker->state = "";

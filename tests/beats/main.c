@@ -69,7 +69,7 @@ void report(Checker *checker, const char *format, ...)
     va_start(arguments, format);
     vsnprintf(text, sizeof(text), format, arguments);
     va_end(arguments);
-    uint32_t beat = (checker->app->walk.is_open ? checker->app->walk.screen.step
+    uint32_t beat = (checker->app->run.is_open ? checker->app->run.screen.step
                                                 : checker->app->lesson.screen.beat) +
                     1;
     uint64_t hash = hash_u64(hash_bytes(HASH_START, text, strlen(text)),
@@ -390,7 +390,7 @@ int main(int argc, char **argv)
             continue;
         }
         use_area(&checker, 0);
-        if (walkthrough_open(&app)) {
+        if (run_open(&app)) {
             if (labels > 0) check_labels(&checker);
             else check_walkthrough(&checker, &options);
             app_close(&app);

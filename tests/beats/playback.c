@@ -1,7 +1,7 @@
 /* playback.c -- checks the keys of a presenter's remote control, the replay of a beat, and unanswered questions. */
 #include "tests/beats/checks.h"
 
-#include "viz/app/keys.h"
+#include "viz/app/shell/bindings.h"
 
 #include <string.h>
 

@@ -17,12 +17,12 @@ static void check_slide(Checker *checker, uint32_t step)
             checker->state = i == 0 ? ", on a phone" : "";
             app->ui.theme = theme;
             app_resize(app, (int)windows[i].w, (int)windows[i].h, 1);
-            walkthrough_go_to(app, step, true);
+            run_go_to(app, step, true);
             app_frame(app, checker->metrics);
             /* The cluster figure has its own checks, in bands.c and labels.c. */
             check_texts(checker, &app->lesson.screen.page.list, windows[i], TEXT_SIZE_DENSE);
-            if (walk_screen_episode(&app->walk.screen)->kind == EPISODE_END ||
-                walk_screen_slot(&app->walk.screen))
+            if (run_screen_episode(&app->run.screen)->kind == EPISODE_END ||
+                run_screen_slot(&app->run.screen))
                 check_texts(checker, &app->list, windows[i], TEXT_SIZE_DENSE);
             checker->frames++;
         }
@@ -33,8 +33,8 @@ static void describe(Checker *checker, App *app, Text *figure, Text *words)
 {
     app_frame(app, checker->metrics);
     RequestTotals totals = requests_totals(app->index.measure, ALL_CLIENTS, app->time);
-    const Caption *caption = &app->walk.screen.caption;
-    draw_dump(&live_still(app)->list, figure);
+    const Caption *caption = &app->run.screen.caption;
+    draw_dump(&app_still(app)->list, figure);
     text_append(words, "%s %s (%s, %s, %s)", text_chars(&caption->event),
                 text_chars(&caption->effect), count_text(totals.served).chars,
                 count_text(totals.waiting).chars, count_text(totals.failed).chars);
@@ -71,7 +71,7 @@ static void check_requests(Checker *checker, const App *truncated)
     if (totals.served + totals.waiting + totals.failed != sent || drawn != sent)
         report(checker, "%s requests were sent, but the totals or the strip (%s) differ",
                count_text(sent).chars, count_text(drawn).chars);
-    const char *effect = text_chars(&app->walk.screen.caption.effect);
+    const char *effect = text_chars(&app->run.screen.caption.effect);
     if (totals.hanging > 0 && strstr(effect, "none failed") && !strstr(effect, "waiting"))
         report(checker, "the caption denies that requests hang");
 }
@@ -81,17 +81,17 @@ static void check_moment(Checker *checker, App *truncated, uint32_t step)
     App *app = checker->app;
     Text figure = {0};
     Text words = {0};
-    walkthrough_play_step(app, step);
+    run_play_step(app, step);
     SimTime begin = app->time;
-    for (uint32_t i = 0; i < PLAYED_FRAMES; i++) walkthrough_pass_time(app, 100, NULL);
+    for (uint32_t i = 0; i < PLAYED_FRAMES; i++) run_pass_time(app, 100, NULL);
     SimTime time = app->time;
     if (time == begin || app->model.state.seq < trace_last_at(app->source.trace, time))
         return; /* seeking to a time cannot reach this moment */
     describe(checker, app, &figure, &words);
     checker->state = ", scrubbed";
-    walkthrough_go_to(app, step + 1, true);
+    run_go_to(app, step + 1, true);
     app_frame(app, checker->metrics);
-    walkthrough_seek(app, time);
+    run_seek(app, time);
     check_same(checker, app, &figure, &words);
     checker->state = ", truncated";
     source_run(&truncated->source, time);
@@ -108,8 +108,8 @@ static void check_end(Checker *checker)
     ClientImpact impact = impact_of_trace(app->source.trace, SIM_TIME_NEVER);
     RequestTotals totals = requests_totals(app->index.measure, ALL_CLIENTS, app->time);
     uint32_t episodes;
-    episodes_list(app->walk.screen.episodes, &episodes);
-    if (app->walk.screen.chapters.count != episodes)
+    episodes_list(app->run.screen.episodes, &episodes);
+    if (app->run.screen.chapters.count != episodes)
         report(checker, "the chapters are not the episodes");
     if (totals.served != impact.requests - impact.failed ||
         totals.failed != impact.failed - impact.pending || totals.hanging < impact.pending)
@@ -121,13 +121,13 @@ void check_walkthrough(Checker *checker, const AppOptions *options)
     static App truncated;
     App *app = checker->app;
     Error err = {{0}};
-    if (!app_open(&truncated, checker->file, options, &err) || !walkthrough_open(&truncated)) {
+    if (!app_open(&truncated, checker->file, options, &err) || !run_open(&truncated)) {
         report(checker, "it does not open again: %s", err.text);
         return;
     }
     app_resize(&truncated, 1280, 720, 1);
-    walkthrough_complete(app);
-    for (uint32_t step = 0; step < app->walk.screen.steps.count; step++) {
+    run_complete(app);
+    for (uint32_t step = 0; step < app->run.screen.steps.count; step++) {
         check_slide(checker, step);
         check_moment(checker, &truncated, step);
     }

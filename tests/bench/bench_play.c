@@ -15,7 +15,7 @@
  * With --keys it does not play the walkthrough, but presses the keys that cause the most work. */
 #include "tests/bench/measure.h"
 #include "viz/app/app.h"
-#include "viz/app/keys.h"
+#include "viz/app/shell/bindings.h"
 #include "viz/sdl/painter.h"
 
 #include <math.h>
@@ -117,7 +117,7 @@ static void play(Player *player)
     /* A scenario's actions at time 0 run only once some wall time has passed. */
     player->waited_ms += 1;
     double opening = cpu_ms(), slowest = frame(player, &wall, parts);
-    while (app->walk.screen.is_loading) /* the loading frames show no cluster yet */
+    while (app->run.screen.is_loading) /* the loading frames show no cluster yet */
         slowest = fmax(slowest, frame(player, &wall, parts));
     figure("seconds until the first picture", cpu_seconds(), 0);
     figure("ms until the first frame begins", opening, 0);
@@ -156,8 +156,8 @@ static void press(Player *player, const char *name, uint32_t key)
     app_input(app, &(Input){.kind = INPUT_KEY, .key = key});
     frame(player, &wall, parts);
     double slowest = cpu_ms() - start;
-    while (walkthrough_is_shown(app) && (app->walk.wanted > 0 || app->walk.target.is_set ||
-                                         app->walk.wants_dashboard || app->walk.screen.is_loading))
+    while (run_is_shown(app) && (app->run.wanted > 0 || app->run.target.is_set ||
+                                         app->run.wants_dashboard || app->run.screen.is_loading))
         slowest = fmax(slowest, frame(player, &wall, parts));
     printf("%-16s slowest frame %6.1f ms   shows %4.1f s after %5.0f ms\n", name, slowest,
            (double)app->time / 1e9, cpu_ms() - start);
@@ -169,7 +169,7 @@ static void press_keys(Player *player)
     press(player, "V while loading", 'v');
     press(player, "V", 'v');
     press(player, "End", KEY_END);
-    for (uint32_t i = player->app.walk.screen.step; i > 0; i--) press(player, "Left", KEY_LEFT);
+    for (uint32_t i = player->app.run.screen.step; i > 0; i--) press(player, "Left", KEY_LEFT);
     press(player, "End", KEY_END);
     press(player, "Left", KEY_LEFT);
     press(player, "Return", KEY_RETURN);
@@ -227,7 +227,7 @@ static bool open_player(Player *player, const Arguments *arguments, Error *err)
     app_start(app, &arguments->options);
     app_resize(app, width, height, scale);
     app->director = arguments->has_director;
-    return !arguments->is_walkthrough || walkthrough_open(app) ||
+    return !arguments->is_walkthrough || run_open(app) ||
            error_set(err, "a lesson has no walkthrough");
 }
 

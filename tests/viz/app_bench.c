@@ -1,7 +1,7 @@
 /* app_bench.c -- see app_bench.h. */
 #include "tests/viz/app_bench.h"
 
-#include "viz/app/keys.h"
+#include "viz/app/shell/bindings.h"
 
 #include <CUnit/CUnit.h>
 

@@ -21,14 +21,14 @@ void live_bench_open(Bench *bench, const char *path)
 
 static void take_turn(App *app)
 {
-    if (walkthrough_is_shown(app)) walkthrough_pass_time(app, 100, NULL);
+    if (run_is_shown(app)) run_pass_time(app, 100, NULL);
     else lesson_pass_time(app, 100);
 }
 
 void live_bench_pass(Bench *bench, uint32_t wall_ms)
 {
     App *app = &bench->app;
-    while (lab_is_preparing(app) || app->live.pending.action || app->walk.pending.action)
+    while (lab_is_preparing(app) || app->live.pending.action || app->run.pending.action)
         take_turn(app);
     for (uint32_t passed = 0; passed < wall_ms; passed += 100) take_turn(app);
     frame(bench);

@@ -23,11 +23,11 @@ static void run_on(App *app)
     live_show_present(app);
 }
 
-static void click_and_type(App *clicked, App *typed, LiveCommand command)
+static void click_and_type(App *clicked, App *typed, RunCommand command)
 {
     uint64_t seq = trace_count(clicked->source.trace);
     uint32_t printed = 0;
-    live_act(clicked, command);
+    run_act(clicked, command);
     while (++seq <= trace_count(clicked->source.trace)) {
         TraceRecord record;
         trace_get(clicked->source.trace, seq, &record);
@@ -50,7 +50,7 @@ static void assert_same_cluster(const Model *a, const Model *b)
     }
 }
 
-static void compare(const char *script, const LiveCommand *commands, size_t count,
+static void compare(const char *script, const RunCommand *commands, size_t count,
                     uint32_t slots_of_n7)
 {
     Bench clicked;
@@ -68,10 +68,10 @@ static void compare(const char *script, const LiveCommand *commands, size_t coun
 
 static void faults_and_failovers_on_one_ip_address(void)
 {
-    static const LiveCommand commands[] = {{LIVE_CRASH, N4, 0},      {LIVE_RESTART, N4, 0},
-                                           {LIVE_RESTART, N4, 0},    {LIVE_FREEZE, N6, 0},
-                                           {LIVE_FREEZE, N6, 0},     {LIVE_ADD_NODE, HOST_NONE, 0},
-                                           {LIVE_REPLICATE, N7, N1}, {LIVE_FAIL_OVER, N1, N7}};
+    static const RunCommand commands[] = {{RUN_CRASH, N4, 0},      {RUN_RESTART, N4, 0},
+                                           {RUN_RESTART, N4, 0},    {RUN_FREEZE, N6, 0},
+                                           {RUN_FREEZE, N6, 0},     {RUN_ADD_NODE, HOST_NONE, 0},
+                                           {RUN_REPLICATE, N7, N1}, {RUN_FAIL_OVER, N1, N7}};
     compare("local c = cluster { primaries = 3, replicas = 1, formed = true, ip = '127.0.0.1', "
             "port = 7000 }",
             commands, ARRAY_LENGTH(commands), 5461);
@@ -79,8 +79,8 @@ static void faults_and_failovers_on_one_ip_address(void)
 
 static void scaling_out_on_several_ip_addresses(void)
 {
-    static const LiveCommand commands[] = {
-        {LIVE_ADD_NODE, HOST_NONE, 0}, {LIVE_REBALANCE, HOST_NONE, 0}, {LIVE_CRASH, N4, 0}};
+    static const RunCommand commands[] = {
+        {RUN_ADD_NODE, HOST_NONE, 0}, {RUN_REBALANCE, HOST_NONE, 0}, {RUN_CRASH, N4, 0}};
     compare("local c = cluster { primaries = 3, replicas = 1, formed = true }", commands,
             ARRAY_LENGTH(commands), 4096);
 }
@@ -89,8 +89,8 @@ static void a_refused_action_prints_nothing_and_undo_takes_one_step(void)
 {
     Bench bench;
     open_cluster(&bench, "local c = cluster { primaries = 3, formed = true }");
-    live_act(&bench.app, (LiveCommand){LIVE_CRASH, N1, 0});
-    live_act(&bench.app, (LiveCommand){LIVE_CRASH, N1, 0});
+    run_act(&bench.app, (RunCommand){RUN_CRASH, N1, 0});
+    run_act(&bench.app, (RunCommand){RUN_CRASH, N1, 0});
 
     CU_ASSERT(live_undo(&bench.app));
 

@@ -11,18 +11,18 @@ static void released_keys_keep_their_meaning(void)
 {
     static const struct {
         uint32_t key;
-        UserAction dashboard, live;
-    } rows[] = {{'k', USER_CRASH, USER_CRASH},
-                {'r', USER_START, USER_RESTART},
-                {'c', USER_ISOLATE, USER_ISOLATE},
-                {'u', USER_HEAL, USER_HEAL},
-                {'e', USER_ADD_UNJOINED, USER_ADD_NODE},
-                {'g', USER_MOVE_SLOTS, USER_REBALANCE},
-                {'p', USER_FREEZE, USER_ACTION_COUNT},
-                {'l', USER_SLOW, USER_ACTION_COUNT},
-                {'d', USER_FILL_DISK, USER_ACTION_COUNT},
-                {'y', USER_ADD_NOTE, USER_ACTION_COUNT},
-                {'f', USER_BRANCH, USER_ACTION_COUNT},
+        ViewAction dashboard, live;
+    } rows[] = {{'k', RUN_CRASH, RUN_CRASH},
+                {'r', USER_START, RUN_RESTART},
+                {'c', RUN_ISOLATE, RUN_ISOLATE},
+                {'u', RUN_HEAL, RUN_HEAL},
+                {'e', RUN_ADD_UNJOINED, RUN_ADD_NODE},
+                {'g', RUN_MOVE_SLOTS, RUN_REBALANCE},
+                {'p', RUN_FREEZE, USER_ACTION_COUNT},
+                {'l', RUN_SLOW, USER_ACTION_COUNT},
+                {'d', RUN_FILL_DISK, USER_ACTION_COUNT},
+                {'y', RUN_ADD_NOTE, USER_ACTION_COUNT},
+                {'f', RUN_BRANCH, USER_ACTION_COUNT},
                 {0, USER_ACTION_COUNT, USER_ACTION_COUNT}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         CU_ASSERT_EQUAL(user_action_of_key(ON_DASHBOARD, rows[i].key), rows[i].dashboard);
@@ -38,7 +38,7 @@ static void each_listed_action_has_its_own_key_and_help(void)
     press(&bench, KEY_F1);
     frame(&bench);
 
-    for (UserAction action = 0; action < USER_ACTION_COUNT; action++) {
+    for (ViewAction action = 0; action < USER_ACTION_COUNT; action++) {
         HostId host = user_action_targets(action) & FOR_NODE ? 0 : HOST_NONE;
         uint32_t key = (uint32_t)user_action_key(action);
         if (key != 0 && user_action_is_listed(action, ON_LIVE, model, host))

@@ -3,7 +3,7 @@
 #include "tests/viz/app_bench.h"
 
 #include "sim/trace/record.h"
-#include "viz/app/keys.h"
+#include "viz/app/shell/bindings.h"
 #include "viz/panels/timeline/timeline.h"
 #include "viz/screens/run/screen.h"
 

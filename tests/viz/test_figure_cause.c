@@ -27,9 +27,9 @@ static App *const app = &bench.app;
 static void open_run(const char *script)
 {
     bench_open(&bench, script);
-    CU_ASSERT_TRUE_FATAL(walkthrough_open(app));
+    CU_ASSERT_TRUE_FATAL(run_open(app));
     app_resize(app, 1280, 720, 1);
-    walkthrough_complete(app);
+    run_complete(app);
 }
 
 static void open_cluster(const char *options, const char *actions)
@@ -41,21 +41,21 @@ static void open_cluster(const char *options, const char *actions)
 
 static const Diagram *shown_at(SimTime time)
 {
-    walkthrough_seek(app, time);
+    run_seek(app, time);
     frame(&bench);
-    return live_still(app);
+    return app_still(app);
 }
 
 /* Goes to the first slide whose caption has this cause. */
 static const Diagram *slide_with(CauseForm form)
 {
-    for (uint32_t step = 0; step < app->walk.screen.steps.count; step++) {
-        walkthrough_go_to(app, step, true);
+    for (uint32_t step = 0; step < app->run.screen.steps.count; step++) {
+        run_go_to(app, step, true);
         frame(&bench);
-        if (app->walk.screen.caption.cause.form == form) break;
+        if (app->run.screen.caption.cause.form == form) break;
     }
-    CU_ASSERT_EQUAL(app->walk.screen.caption.cause.form, form);
-    return live_still(app);
+    CU_ASSERT_EQUAL(app->run.screen.caption.cause.form, form);
+    return app_still(app);
 }
 
 static Rect node_rect(const Diagram *still, HostId host)
@@ -100,7 +100,7 @@ static void a_refused_vote_is_an_arrow_to_the_candidate(void)
                  SHOP "isolate 'a' wait '1s' c.n2:kill() wait '15s' heal() wait '9s'");
 
     const Diagram *still = slide_with(RECORDED_VOTE_REFUSED);
-    const Clause *cause = &app->walk.screen.caption.cause.data;
+    const Clause *cause = &app->run.screen.caption.cause.data;
 
     CU_ASSERT(has_arrow(still, "vote refused", first_of(&cause->other), first_of(&cause->who)));
     CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_SHAPE, first_of(&cause->who), "ring"));
@@ -158,7 +158,7 @@ static void the_holders_of_missing_writes_are_ringed(void)
 
     for (HostId host = 0; host < 40; host++)
         CU_ASSERT_EQUAL(diagram_find(still, OBJECT_SHAPE, host, "ring") != NULL,
-                        hosts_has(&app->walk.screen.caption.cause.data.who, host));
+                        hosts_has(&app->run.screen.caption.cause.data.who, host));
     bench_close(&bench);
 }
 
@@ -166,7 +166,7 @@ static void an_open_slot_still_serves_its_remaining_keys(void)
 {
     open_run(HALF_MOVED("c.n3:kill() wait '9s' expect(c.n1:call('CLUSTER COUNTKEYSINSLOT 0') > "
                         "100, 'keys remain')"));
-    SimTime end = app->walk.screen.steps.items[app->walk.screen.steps.count - 1].begin.time;
+    SimTime end = app->run.screen.steps.items[app->run.screen.steps.count - 1].begin.time;
 
     const Diagram *still = shown_at(end - SIM_MS);
 

@@ -6,7 +6,7 @@
 #include "viz/figures/diagram/describe.h"
 #include "viz/figures/input/areas.h"
 #include "viz/figures/input/terminal.h"
-#include "viz/screens/live/parts.h"
+#include "viz/screens/run/parts.h"
 #include "viz/terminal/terminal.h"
 #include "viz/ui/rect.h"
 
@@ -42,7 +42,7 @@ typedef struct Play {
     RunIndex index;
     TextMetrics metrics;
     TerminalModel *terminal;
-    LiveScreen live;
+    RunScreen live;
     Records marks;
 } Play;
 

@@ -1,7 +1,7 @@
 /* test_keyboard.c -- the same keys on the keyboards of different countries. */
 #include "tests/viz/app_bench.h"
 
-#include "viz/app/keys.h"
+#include "viz/app/shell/bindings.h"
 
 #include <CUnit/CUnit.h>
 

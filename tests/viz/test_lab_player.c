@@ -71,7 +71,7 @@ static void a_met_goal_stays_until_the_learner_continues(void)
 {
     open_goal(0);
     live_bench_pass(&bench, 3000);
-    CU_ASSERT_FALSE(live_bench_offers(&bench, LIVE_NEXT_GOAL));
+    CU_ASSERT_FALSE(live_bench_offers(&bench, LAB_ACTION_NEXT_GOAL));
     live_bench_enter(&bench, "redis-cli -c -p 7000 set first near");
     CU_ASSERT(draws("Almost."));
 
@@ -87,18 +87,18 @@ static void a_met_goal_stays_until_the_learner_continues(void)
 static void the_third_hint_puts_its_line_into_the_prompt(void)
 {
     open_goal(0);
-    choose(LIVE_HINT);
+    choose(LAB_ACTION_HINT);
     CU_ASSERT(draws("Idea.") && !draws("Command."));
-    choose(LIVE_HINT);
-    CU_ASSERT(draws("Command.") && !live_bench_offers(&bench, LIVE_USE_HINT));
-    choose(LIVE_HINT);
+    choose(LAB_ACTION_HINT);
+    CU_ASSERT(draws("Command.") && !live_bench_offers(&bench, LAB_ACTION_USE_HINT));
+    choose(LAB_ACTION_HINT);
 
-    choose(LIVE_USE_HINT);
+    choose(LAB_ACTION_USE_HINT);
 
     CU_ASSERT_FALSE(live_bench_has_output(&bench, "set first"));
     live_bench_enter(&bench, "");
-    choose(LIVE_NEXT_GOAL);
-    CU_ASSERT(draws("Store-second") && !live_bench_offers(&bench, LIVE_USE_HINT));
+    choose(LAB_ACTION_NEXT_GOAL);
+    CU_ASSERT(draws("Store-second") && !live_bench_offers(&bench, LAB_ACTION_USE_HINT));
     bench_close(&bench);
 }
 
@@ -106,12 +106,12 @@ static void a_restart_restores_cluster_and_transcript_at_once(void)
 {
     open_goal(0);
     live_bench_enter(&bench, "redis-cli -c -p 7001 set first 1");
-    choose(LIVE_NEXT_GOAL);
+    choose(LAB_ACTION_NEXT_GOAL);
     for (int i = 0; i < 2; i++) {
         live_bench_enter(&bench, "redis-cli -c -p 7000 set second fatal");
-        CU_ASSERT(draws("Ruined.") && !live_bench_offers(&bench, LIVE_HINT));
+        CU_ASSERT(draws("Ruined.") && !live_bench_offers(&bench, LAB_ACTION_HINT));
 
-        live_bench_click(&bench, LIVE_RESTART_GOAL, 0);
+        live_bench_click(&bench, LAB_ACTION_RESTART_GOAL, 0);
 
         CU_ASSERT(draws("Store-second") && !draws("Ruined."));
         CU_ASSERT(live_bench_has_output(&bench, "7001 set first 1"));
@@ -143,13 +143,13 @@ static void only_the_terminal_reveals_a_concealed_fault(void)
 {
     open_goal(2);
     press(&bench, KEY_ESCAPE);
-    live_bench_click(&bench, LIVE_SELECT, 1);
+    live_bench_click(&bench, RUN_SELECT, 1);
     press(&bench, KEY_ESCAPE);
     press(&bench, KEY_TAB);
     type(&bench, "wv");
 
-    CU_ASSERT(app->lesson.is_shown && !app->live.menu.is_open && !app->live.screen.has_card);
-    CU_ASSERT(app->live.screen.figure.revealed_since > 0);
+    CU_ASSERT(app->lesson.is_shown && !app->menu.is_open && !app->run.screen.has_card);
+    CU_ASSERT(app->run.screen.figure.revealed_since > 0);
     CU_ASSERT(draws("Redis 7.0") && !draws("no-failover") && !draws("Dashboard"));
     bench_close(&bench);
 }
@@ -158,16 +158,16 @@ static void a_line_is_evidence_and_the_end_card_follows(void)
 {
     open_goal(2);
     live_bench_enter(&bench, "redis-cli -p 7000 cluster nodes");
-    CU_ASSERT_FALSE(live_bench_offers(&bench, LIVE_EVIDENCE));
+    CU_ASSERT_FALSE(live_bench_offers(&bench, LAB_ACTION_EVIDENCE));
     click_on_text("@17002");
-    choose(LIVE_EVIDENCE);
+    choose(LAB_ACTION_EVIDENCE);
     CU_ASSERT_FALSE(draws("Proven."));
 
     click_on_text("@17001");
-    choose(LIVE_EVIDENCE);
+    choose(LAB_ACTION_EVIDENCE);
 
-    CU_ASSERT(draws("Proven.") && app->live.screen.figure.revealed_since == 0);
-    choose(LIVE_NEXT_GOAL);
+    CU_ASSERT(draws("Proven.") && app->run.screen.figure.revealed_since == 0);
+    choose(LAB_ACTION_NEXT_GOAL);
     CU_ASSERT(draws("End of the lab") && draws("Remember.") && app->lesson.has_reached_end);
     choose(LESSON_PLAY);
     live_bench_enter(&bench, "redis-cli -c -p 7000 incrby first 41");
@@ -217,7 +217,7 @@ static void an_undo_in_the_dashboard_reopens_the_goal(void)
 {
     open_goal(1);
     live_bench_enter(&bench, "redis-cli -c -p 7000 set second 1");
-    choose(LESSON_DASHBOARD);
+    choose(RUN_TOGGLE_DETAILS);
 
     press_with(&bench, 'z', MODIFIER_CTRL);
     type(&bench, "v");
@@ -246,12 +246,12 @@ static void the_goals_of_the_course_are_legible(void)
         live_bench_pass(&bench, 0);
         while (lab_is_shown(app)) {
             for (int hint = 0; hint < 3; hint++) {
-                choose(LIVE_HINT);
+                choose(LAB_ACTION_HINT);
                 CU_ASSERT(live_bench_is_legible(&bench));
             }
             lesson_finish_beat(app);
             CU_ASSERT(live_bench_is_legible(&bench));
-            choose(LIVE_NEXT_GOAL);
+            choose(LAB_ACTION_NEXT_GOAL);
         }
         CU_ASSERT(app->lesson.has_reached_end && live_bench_is_legible(&bench));
         bench_close(&bench);

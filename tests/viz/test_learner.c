@@ -368,7 +368,7 @@ static void a_lab_resumes_with_the_learners_commands(void)
     restart(lab, 0);
     meet_goal("a");
     live_bench_enter(&bench, "redis-cli -c -p 7000 set n 500");
-    live_bench_click(&bench, LIVE_RESTART_GOAL, 0);
+    live_bench_click(&bench, LAB_ACTION_RESTART_GOAL, 0);
     live_bench_pass(&bench, 0);
     live_bench_enter(&bench, "redis-cli -c -p 7000 incrby n 76");
 
@@ -441,17 +441,17 @@ static void free_play_resumes_in_turns_and_starts_again(void)
 {
     Text link = {0};
     restart_free_play(NULL);
-    live_command(app, (LiveCommand){LIVE_ISOLATE, 0, 0});
+    run_command(app, (RunCommand){RUN_ISOLATE, 0, 0});
     source_run(&app->source, 120 * SIM_SEC);
     live_bench_enter(&bench, "redis-cli -p 7001 echo kept");
-    live_command(app, (LiveCommand){LIVE_CRASH, 2, 0});
+    run_command(app, (RunCommand){RUN_CRASH, 2, 0});
     frame(&bench);
     press_with(&bench, 'z', MODIFIER_CTRL);
 
     CU_ASSERT(restart_free_play(NULL) > 3);
 
     CU_ASSERT(has_output("echo kept") && !has_output("pkill") && live_bench_is_legible(&bench));
-    live_command(app, (LiveCommand){LIVE_ISOLATE, 1, 0});
+    run_command(app, (RunCommand){RUN_ISOLATE, 1, 0});
     CU_ASSERT_EQUAL(app->model.islands.count, 3);
     learner_write_link(app, &link);
     live_bench_click(&bench, LIVE_START_AGAIN, 0);
@@ -493,7 +493,7 @@ static void free_play_in_the_dashboard_is_saved_and_restored(void)
 static void a_restored_action_is_undone_with_its_printed_command(void)
 {
     restart_free_play(NULL);
-    live_command(app, (LiveCommand){LIVE_CRASH, 2, 0});
+    run_command(app, (RunCommand){RUN_CRASH, 2, 0});
     frame(&bench);
     restart_free_play(NULL);
 

@@ -97,12 +97,12 @@ static void next_finishes_the_motion_before_it_goes_on(void)
     bench_close(&bench);
 }
 
-static void use_button(Bench *bench, LessonAction action)
+static void use_button(Bench *bench, ViewAction action)
 {
     const HitList *hits = &bench->app.lesson.screen.hits;
     uint32_t at = 0;
     frame(bench);
-    while (at < hits->items.count && (LessonAction)hits->items.items[at].action != action) at++;
+    while (at < hits->items.count && (ViewAction)hits->items.items[at].action != action) at++;
     CU_ASSERT_FATAL(at < hits->items.count);
     lesson_activate(&bench->app, hits->items.items[at]);
     frame(bench);

@@ -3,7 +3,7 @@
 
 #include "tests/support/content_plain.h"
 #include "tests/viz/figure_bench.h"
-#include "viz/app/keys.h"
+#include "viz/app/shell/bindings.h"
 #include "viz/screens/lesson/settings_strip.h"
 #include "viz/ui/rect.h"
 

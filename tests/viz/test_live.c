@@ -56,9 +56,9 @@ static void click_on(Bench *bench, uint32_t action, int64_t argument)
     finish_pausing(bench);
 }
 
-static void choose(Bench *bench, HostId host, LiveAction action, HostId argument)
+static void choose(Bench *bench, HostId host, ViewAction action, HostId argument)
 {
-    click_on(bench, LIVE_SELECT, host);
+    click_on(bench, RUN_SELECT, host);
     click_on(bench, action, argument);
 }
 
@@ -67,7 +67,7 @@ static bool says(Bench *bench, const char *words)
 {
     Text all = {0};
     Content content = {0};
-    live_screen_content(&bench->app.live.screen, &bench->app.lesson.screen, &content);
+    live_screen_content(&bench->app.run.screen, &bench->app.lesson.screen, &content);
     content_append_plain(&content, &all);
     content_deinit(&content);
     bool is_found = strstr(text_chars(&all), words) != NULL;
@@ -89,7 +89,7 @@ static bool draws(Bench *bench, const char *words)
 
 static const Diagnosis *diagnosis_of(const Bench *bench)
 {
-    return &bench->app.live.screen.diagnosis;
+    return &bench->app.run.screen.diagnosis;
 }
 
 static const HostModel *facts_of(const Bench *bench, HostId host)
@@ -134,8 +134,8 @@ static void two_crashes_are_explained_and_repaired(void)
     open_beat(&bench, 0);
     SimTime paused = bench.app.time;
 
-    choose(&bench, N1, LIVE_CRASH, HOST_NONE);
-    choose(&bench, N2, LIVE_CRASH, HOST_NONE);
+    choose(&bench, N1, RUN_CRASH, HOST_NONE);
+    choose(&bench, N2, RUN_CRASH, HOST_NONE);
     pass(&bench, 4000);
 
     CU_ASSERT_EQUAL(bench.app.time, paused + 4 * SIM_SEC);
@@ -147,7 +147,7 @@ static void two_crashes_are_explained_and_repaired(void)
     CU_ASSERT_PTR_NOT_NULL(diagram_find(&bench.app.lesson.screen.page, OBJECT_VOTER, N3, NULL));
     CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "c.n2:kill()"));
 
-    click_on(&bench, LIVE_REPAIR, 0);
+    click_on(&bench, RUN_REPAIR, 0);
     pass(&bench, 12000);
 
     CU_ASSERT_EQUAL(diagnosis_of(&bench)->impact, IMPACT_NONE);
@@ -158,18 +158,18 @@ static void the_pages_of_the_card_show_each_repair_once(void)
 {
     Bench bench;
     open_beat(&bench, 0);
-    choose(&bench, N1, LIVE_CRASH, HOST_NONE);
-    choose(&bench, N2, LIVE_CRASH, HOST_NONE);
+    choose(&bench, N1, RUN_CRASH, HOST_NONE);
+    choose(&bench, N2, RUN_CRASH, HOST_NONE);
     pass(&bench, 4000);
-    uint32_t count = bench.app.live.screen.tested.repairs.count, pages = 0;
+    uint32_t count = bench.app.run.screen.tested.repairs.count, pages = 0;
     float button_top = 0;
 
     for (uint32_t first = 0, next = 0; first < count; first = next, pages++) {
         char label[32] = "First page";
-        while (find(&bench, LIVE_REPAIR, next)) next++;
+        while (find(&bench, RUN_REPAIR, next)) next++;
         CU_ASSERT_FATAL(next > first);
         for (uint32_t i = 0; i < count; i++)
-            CU_ASSERT_EQUAL(find(&bench, LIVE_REPAIR, i) != NULL, i >= first && i < next);
+            CU_ASSERT_EQUAL(find(&bench, RUN_REPAIR, i) != NULL, i >= first && i < next);
         if (next < count) snprintf(label, sizeof(label), "%u more", count - next);
         CU_ASSERT(draws(&bench, label));
         const Hit *button = find(&bench, LIVE_NEXT_REPAIR, next % count);
@@ -180,7 +180,7 @@ static void the_pages_of_the_card_show_each_repair_once(void)
         click_on(&bench, LIVE_NEXT_REPAIR, next % count);
     }
 
-    CU_ASSERT(pages > 1 && find(&bench, LIVE_REPAIR, 0));
+    CU_ASSERT(pages > 1 && find(&bench, RUN_REPAIR, 0));
     bench_close(&bench);
 }
 
@@ -188,17 +188,17 @@ static void other_sections_give_way_to_long_warnings(void)
 {
     Bench bench;
     open_beat(&bench, 0);
-    choose(&bench, N1, LIVE_CRASH, HOST_NONE);
-    choose(&bench, N2, LIVE_CRASH, HOST_NONE);
+    choose(&bench, N1, RUN_CRASH, HOST_NONE);
+    choose(&bench, N2, RUN_CRASH, HOST_NONE);
     pass(&bench, 4000);
     CU_ASSERT_FATAL(draws(&bench, "What happens") && draws(&bench, "TAKEOVER"));
 
     for (int i = 0; i < 10; i++)
-        text_append(&bench.app.live.screen.tested.repairs.items[0].warning,
+        text_append(&bench.app.run.screen.tested.repairs.items[0].warning,
                     " Writes that only *n1* has are lost.");
 
     CU_ASSERT(!draws(&bench, "What happens") && !draws(&bench, "Why"));
-    CU_ASSERT(draws(&bench, "TAKEOVER") && find(&bench, LIVE_REPAIR, 0));
+    CU_ASSERT(draws(&bench, "TAKEOVER") && find(&bench, RUN_REPAIR, 0));
     bench_close(&bench);
 }
 
@@ -210,7 +210,7 @@ static void crash_n4_in(Bench *bench, const char *lesson, uint32_t beat)
     app_resize(&bench->app, 1280, 720, 1);
     CU_ASSERT_TRUE_FATAL(lesson_show(&bench->app, beat - 1));
     lesson_finish_beat(&bench->app);
-    choose(bench, sim_find_host(script_sim(bench->app.source.script), "n4"), LIVE_CRASH, HOST_NONE);
+    choose(bench, sim_find_host(script_sim(bench->app.source.script), "n4"), RUN_CRASH, HOST_NONE);
     pass(bench, 12000);
 }
 
@@ -224,7 +224,7 @@ static void the_card_warns_of_a_restart_that_empties_a_shard(void)
     CU_ASSERT(says(&bench, "n1 takes over, so any writes that it lacks are lost."));
     CU_ASSERT(draws(&bench, "lacks"));
 
-    click_on(&bench, LIVE_REPAIR, 0);
+    click_on(&bench, RUN_REPAIR, 0);
     pass(&bench, 30000);
 
     Text stock = {0};
@@ -256,7 +256,7 @@ static void going_back_restores_a_frame_in_motion(void)
     draw_dump(&bench.app.list, &before);
     SimTime time = bench.app.time;
 
-    choose(&bench, N1, LIVE_ISOLATE, HOST_NONE);
+    choose(&bench, N1, RUN_ISOLATE, HOST_NONE);
     CU_ASSERT(bench.app.time == time && bench.app.model.islands.count == 2);
     pass(&bench, 1000);
     click_on(&bench, LIVE_BACK, 0);
@@ -275,7 +275,7 @@ static void a_menu_alone_changes_nothing(void)
     open_beat(&bench, 0);
     draw_dump(&bench.app.list, &before);
 
-    click_on(&bench, LIVE_SELECT, N1);
+    click_on(&bench, RUN_SELECT, N1);
     pass(&bench, 300);
     CU_ASSERT_FALSE(lesson_is_busy(&bench.app));
     click(&bench, (Point){5, 500}, BUTTON_LEFT);
@@ -313,10 +313,10 @@ static void the_dashboard_shows_the_paused_run(void)
     Text before = {0};
     open_beat(&bench, 0);
     draw_dump(&bench.app.list, &before);
-    choose(&bench, N1, LIVE_CRASH, HOST_NONE);
+    choose(&bench, N1, RUN_CRASH, HOST_NONE);
     pass(&bench, 500);
 
-    click_on(&bench, LESSON_DASHBOARD, 0);
+    click_on(&bench, RUN_TOGGLE_DETAILS, 0);
     CU_ASSERT(!bench.app.lesson.is_shown && status(&bench, N1) == PROCESS_DEAD);
     press_with(&bench, 'z', MODIFIER_CTRL);
     type(&bench, "v");
@@ -334,15 +334,15 @@ static void play_on_and_the_end_card_lead_to_free_play(void)
 {
     Bench bench;
     open_beat(&bench, 0);
-    choose(&bench, N4, LIVE_CRASH, HOST_NONE);
-    CU_ASSERT_PTR_NULL(find(&bench, LIVE_ADD_NODE, 0));
+    choose(&bench, N4, RUN_CRASH, HOST_NONE);
+    CU_ASSERT_PTR_NULL(find(&bench, RUN_ADD_NODE, 0));
 
     click_on(&bench, LIVE_PLAY_ON, 0);
-    CU_ASSERT(!bench.app.live.screen.has_card && find(&bench, LIVE_ADD_NODE, 0));
+    CU_ASSERT(!bench.app.run.screen.has_card && find(&bench, RUN_ADD_NODE, 0));
     click_on(&bench, LESSON_GO_TO, 3);
     click_on(&bench, LESSON_PLAY, 0);
 
-    CU_ASSERT(bench.app.live.is_open && find(&bench, LIVE_ADD_NODE, 0));
+    CU_ASSERT(bench.app.live.is_open && find(&bench, RUN_ADD_NODE, 0));
     CU_ASSERT(status(&bench, N3) == PROCESS_DEAD && status(&bench, N4) == PROCESS_RUNNING);
     click_on(&bench, LIVE_BACK, 0);
     CU_ASSERT_PTR_NOT_NULL(find(&bench, LESSON_PLAY, 0));
@@ -363,8 +363,8 @@ static void the_end_card_does_not_play_with_the_cluster_of_an_exercise(void)
 
     click_on(&bench, LESSON_PLAY, 0);
 
-    CU_ASSERT(bench.app.live.is_open && find(&bench, LIVE_SELECT, N1));
-    CU_ASSERT_PTR_NULL(find(&bench, LIVE_SELECT, N4));
+    CU_ASSERT(bench.app.live.is_open && find(&bench, RUN_SELECT, N1));
+    CU_ASSERT_PTR_NULL(find(&bench, RUN_SELECT, N4));
     bench_close(&bench);
 }
 
@@ -380,7 +380,7 @@ static void a_trace_with_beats_is_replayed(void)
     CU_ASSERT_TRUE_FATAL(lesson_show(&stored.app, 0));
     lesson_finish_beat(&stored.app);
 
-    choose(&stored, N1, LIVE_CRASH, HOST_NONE);
+    choose(&stored, N1, RUN_CRASH, HOST_NONE);
     pass(&stored, 4000);
 
     CU_ASSERT(facts_of(&stored, N4)->is_primary && status(&stored, N3) == PROCESS_RUNNING);
@@ -423,10 +423,10 @@ static void free_play_starts_with_the_cluster_of_the_course(void)
     Bench bench;
     open_free_play(&bench);
 
-    click_on(&bench, LIVE_TOGGLE_TERMINAL, 0); /* makes room to draw the keys */
+    click_on(&bench, RUN_TOGGLE_TERMINAL, 0); /* makes room to draw the keys */
     pass(&bench, 500);
 
-    const Diagram *still = live_still(&bench.app);
+    const Diagram *still = app_still(&bench.app);
     CU_ASSERT(diagnosis_is_healthy(diagnosis_of(&bench)));
     CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_CLIENT, HOST_NONE, "shop"));
     CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_KEY, N1, "cart:mia"));
@@ -442,12 +442,12 @@ static void a_new_node_becomes_a_replica_and_takes_over(void)
     Bench bench;
     open_free_play(&bench);
 
-    click_on(&bench, LIVE_ADD_NODE, 0);
+    click_on(&bench, RUN_ADD_NODE, 0);
     pass(&bench, 4000);
     HostId added = app_find_host(&bench.app, "n7");
-    choose(&bench, added, LIVE_REPLICATE, N2);
+    choose(&bench, added, RUN_REPLICATE, N2);
     pass(&bench, 2000);
-    choose(&bench, added, LIVE_FAIL_OVER, added);
+    choose(&bench, added, RUN_FAIL_OVER, added);
     CU_ASSERT(says(&bench, "You started a manual failover to n7."));
     pass(&bench, 2000);
 
@@ -461,14 +461,14 @@ static void a_restart_that_loses_keys_is_reported(void)
     Bench bench;
     open_free_play(&bench);
 
-    choose(&bench, N4, LIVE_RESTART, HOST_NONE);
+    choose(&bench, N4, RUN_RESTART, HOST_NONE);
     pass(&bench, 2000);
     CU_ASSERT(says(&bench, "You restarted n4."));
-    choose(&bench, N2, LIVE_RESTART, HOST_NONE);
+    choose(&bench, N2, RUN_RESTART, HOST_NONE);
     pass(&bench, 3000);
     CU_ASSERT(says(&bench, "n2 restarted empty, and n5 copied it. Keys are lost."));
-    choose(&bench, N6, LIVE_CRASH, HOST_NONE);
-    choose(&bench, N3, LIVE_RESTART, HOST_NONE);
+    choose(&bench, N6, RUN_CRASH, HOST_NONE);
+    choose(&bench, N3, RUN_RESTART, HOST_NONE);
     pass(&bench, 1000);
     CU_ASSERT(says(&bench, "n3 restarted empty. Keys are lost."));
     app_close(&bench.app);
@@ -478,8 +478,8 @@ static void a_replica_migration_is_reported(void)
 {
     Bench bench;
     open_free_play(&bench);
-    choose(&bench, N4, LIVE_REPLICATE, N2);
-    choose(&bench, N6, LIVE_CRASH, HOST_NONE);
+    choose(&bench, N4, RUN_REPLICATE, N2);
+    choose(&bench, N6, RUN_CRASH, HOST_NONE);
 
     for (int i = 0; i < 160; i++) lesson_pass_time(&bench.app, 100);
 
@@ -491,12 +491,12 @@ static void rebalancing_gives_slots_to_a_new_node(void)
 {
     Bench bench;
     open_free_play(&bench);
-    click_on(&bench, LIVE_ADD_NODE, 0);
+    click_on(&bench, RUN_ADD_NODE, 0);
     pass(&bench, 4000);
 
-    click_on(&bench, LIVE_REBALANCE, 0);
+    click_on(&bench, RUN_REBALANCE, 0);
     pass(&bench, 200);
-    click_on(&bench, LIVE_ADD_NODE, 0);
+    click_on(&bench, RUN_ADD_NODE, 0);
     CU_ASSERT(says(&bench, "still running"));
     for (int i = 0; i < 2000 && bench.app.model.operation.ended == 0; i++)
         lesson_pass_time(&bench.app, 100);
@@ -511,16 +511,16 @@ static void a_partition_is_built_host_by_host(void)
     open_free_play(&bench);
     HostId shop = app_find_host(&bench.app, "shop");
 
-    choose(&bench, N1, LIVE_ISOLATE, HOST_NONE);
+    choose(&bench, N1, RUN_ISOLATE, HOST_NONE);
     pass(&bench, 700);
-    choose(&bench, shop, LIVE_JOIN_SIDE, N1);
+    choose(&bench, shop, RUN_JOIN_SIDE, N1);
 
     const TraceState *state = &bench.app.model.state;
     CU_ASSERT(state_reachable(state, shop, N1) && !state_reachable(state, shop, N2));
     CU_ASSERT(state_reachable(state, N2, N4) && !state_reachable(state, N1, N4));
-    click_on(&bench, LIVE_ADD_NODE, 0);
+    click_on(&bench, RUN_ADD_NODE, 0);
     CU_ASSERT(says(&bench, "Heal the network"));
-    click_on(&bench, LIVE_HEAL, 0);
+    click_on(&bench, RUN_HEAL, 0);
     CU_ASSERT_EQUAL(state->rules.count, 0);
     app_close(&bench.app);
 }
@@ -529,11 +529,11 @@ static void a_refused_command_is_reported(void)
 {
     Bench bench;
     open_free_play(&bench);
-    choose(&bench, N1, LIVE_CRASH, HOST_NONE);
+    choose(&bench, N1, RUN_CRASH, HOST_NONE);
     pass(&bench, 700);
 
     for (int attempt = 0; attempt < 2; attempt++) {
-        choose(&bench, N4, LIVE_FAIL_OVER, N4);
+        choose(&bench, N4, RUN_FAIL_OVER, N4);
         pass(&bench, 200);
 
         CU_ASSERT(says(&bench, "Failover of n4 failed: ERR Master is down"));

@@ -1,7 +1,7 @@
 /* test_live_terminal.c -- the terminal beside the figure of free play, a paused lesson and a walkthrough. */
 #include "tests/viz/live_bench.h"
 
-#include "viz/app/keys.h"
+#include "viz/app/shell/bindings.h"
 
 #include <CUnit/CUnit.h>
 
@@ -23,17 +23,17 @@ static void open_free_play(const char *path)
 static void open_walkthrough(const char *script, SimTime time)
 {
     bench_open(&bench, script);
-    CU_ASSERT_TRUE_FATAL(walkthrough_open(app));
-    walkthrough_complete(app);
-    walkthrough_seek(app, time);
+    CU_ASSERT_TRUE_FATAL(run_open(app));
+    run_complete(app);
+    run_seek(app, time);
     app->ui.paused = true;
     frame(&bench);
 }
 
 static void connect_to(HostId host)
 {
-    live_bench_click(&bench, LIVE_SELECT, host);
-    live_bench_click(&bench, LIVE_CONNECT, host);
+    live_bench_click(&bench, RUN_SELECT, host);
+    live_bench_click(&bench, RUN_CONNECT, host);
     live_bench_pass(&bench, 200);
 }
 
@@ -46,9 +46,9 @@ static void free_play_shows_terminal_and_card_together(void)
     live_bench_enter(&bench, "pkill -9 -f n2");
     live_bench_pass(&bench, 9000);
 
-    CU_ASSERT(live_bench_draws(&bench, "pkill -9 -f n2") && live_bench_offers(&bench, LIVE_REPAIR));
+    CU_ASSERT(live_bench_draws(&bench, "pkill -9 -f n2") && live_bench_offers(&bench, RUN_REPAIR));
     CU_ASSERT(live_bench_is_legible(&bench));
-    live_bench_click(&bench, LIVE_TOGGLE_TERMINAL, 0);
+    live_bench_click(&bench, RUN_TOGGLE_TERMINAL, 0);
     CU_ASSERT_FALSE(live_bench_draws(&bench, "pkill"));
     bench_close(&bench);
 }
@@ -119,8 +119,8 @@ static void a_line_acts_at_the_moment_of_the_walkthrough(void)
 
     CU_ASSERT(live_bench_draws(&bench, "PONG") && app->ui.paused && app->time < 3100 * SIM_MS);
     CU_ASSERT(live_bench_is_legible(&bench));
-    walkthrough_complete(app);
-    walkthrough_go_to(app, UINT32_MAX, true);
+    run_complete(app);
+    run_go_to(app, UINT32_MAX, true);
     CU_ASSERT(live_bench_is_legible(&bench));
     live_bench_enter(&bench, "redis-cli -p 7000 ping");
     CU_ASSERT(live_bench_has_output(&bench, "refused"));
@@ -145,7 +145,7 @@ static void a_paste_waits_while_the_lesson_is_being_paused(void)
         lesson_show(app, 0);
         lesson_finish_beat(app);
         frame(&bench);
-        live_command(app, (LiveCommand){connects ? LIVE_CONNECT : LIVE_TOGGLE_TERMINAL, 1, 0});
+        run_command(app, (RunCommand){connects ? RUN_CONNECT : RUN_TOGGLE_TERMINAL, 1, 0});
 
         app_paste(app, connects ? "ping\necho " : "redis-cli -p 7001\nping\necho ");
         app_paste(app, "pasted");

@@ -9,7 +9,7 @@
 #include "tests/viz/app_bench.h"
 #include "tests/viz/monkey.h"
 #include "viz/app/exam.h"
-#include "viz/app/keys.h"
+#include "viz/app/shell/bindings.h"
 #include "viz/app/navigation.h"
 #include "viz/app/overview.h"
 
@@ -195,7 +195,7 @@ static void play_live_screen(MonkeyTest *test)
     for (uint32_t round = 0; round < 4; round++) {
         CU_ASSERT_TRUE(lesson_show(&bench.app, (uint32_t)rng_below(&test->monkey.rng, 9)));
         frame(&bench);
-        live_command(&bench.app, (LiveCommand){round % 2 ? LIVE_CRASH : LIVE_ISOLATE, 0, 0});
+        run_command(&bench.app, (RunCommand){round % 2 ? RUN_CRASH : RUN_ISOLATE, 0, 0});
         while (bench.app.live.pending.action) lesson_pass_time(&bench.app, 16);
         CU_ASSERT_TRUE(bench.app.live.is_open);
         play_app(test, &bench.app, INPUTS / 6);
@@ -334,16 +334,16 @@ static void open_long_run(MonkeyTest *test, App *app)
                                                 script.size, &options.source, &err));
         app_start(app, &options);
     }
-    CU_ASSERT_TRUE_FATAL(walkthrough_open(app));
+    CU_ASSERT_TRUE_FATAL(run_open(app));
     text_deinit(&script);
 }
 
 static void plan_gesture(MonkeyTest *test, App *app)
 {
     Monkey *monkey = &test->monkey;
-    const Hit *bar = hit_find(&app->lesson.screen.hits, WALK_SCRUB, 0);
+    const Hit *bar = hit_find(&app->lesson.screen.hits, RUN_SCRUB, 0);
     uint32_t draw = rng_below(&monkey->rng, 10);
-    if (walkthrough_is_shown(app)) {
+    if (run_is_shown(app)) {
         if (draw < 4 && bar) monkey_plan_scrub(monkey, bar->rect);
         else if (draw == 4) monkey_plan_fault(monkey);
     } else if (draw < 3) {
@@ -365,9 +365,9 @@ static void play_long_run(MonkeyTest *test)
     open_long_run(test, &app);
     wall_start(&wall, &app);
     SimTime first_input = rng_below(rng, 5000) * SIM_MS;
-    while (app.walk.read.time < first_input && app.walk.read.seq < 2 * SOURCE_FIRST_RECORDS &&
-           walkthrough_has_work(&app))
-        walkthrough_work(&app, NULL);
+    while (app.run.read.time < first_input && app.run.read.seq < 2 * SOURCE_FIRST_RECORDS &&
+           run_has_work(&app))
+        run_work(&app, NULL);
     draw_app(test, &app);
     for (uint32_t i = 0; i < INPUTS; i++) {
         if (test->monkey.queue.count == 0) plan_gesture(test, &app);
@@ -375,7 +375,7 @@ static void play_long_run(MonkeyTest *test)
         if (test->seed % 3 > 0 && app.index.limit > app.index.seq && app.index.seq > 0)
             app.index.limit = app.index.seq;
         wall.spare_ms = rng_below(rng, 3) == 0 ? rng_below(rng, 300) : 0;
-        for (uint32_t turns = app.walk.pending.action ? 8 : 1; turns > 0; turns--)
+        for (uint32_t turns = app.run.pending.action ? 8 : 1; turns > 0; turns--)
             play_turn(&app, &wall);
         draw_app(test, &app);
         CU_ASSERT(app.index.seq >= app.model.state.seq);

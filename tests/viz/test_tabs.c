@@ -3,7 +3,7 @@
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/legible.h"
-#include "viz/app/keys.h"
+#include "viz/app/shell/bindings.h"
 #include "viz/panels/dock/dock.h"
 #include "viz/scene/message.h"
 

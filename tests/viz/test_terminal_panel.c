@@ -1,7 +1,7 @@
 /* test_terminal_panel.c -- the terminal beside the figure, in free play and in a walkthrough. */
 #include "tests/viz/terminal_bench.h"
 
-#include "viz/app/keys.h"
+#include "viz/app/shell/bindings.h"
 #include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>
@@ -20,7 +20,7 @@ static void open_free_play(void)
 {
     bench_open_at(&bench, CLUSTER, 3 * SIM_SEC);
     live_open_present(app);
-    app->lesson.is_shown = app->live.screen.is_stopped = true;
+    app->lesson.is_shown = app->run.screen.is_stopped = true;
     type(&bench, "t");
     enter_line(&bench, "redis-cli -c -h 10.0.0.1");
 }
@@ -40,7 +40,7 @@ static Point line_start(uint32_t index)
 
 static void click_node(HostId host, uint32_t button)
 {
-    const Hit *hit = hit_find(&app->lesson.screen.hits, LIVE_SELECT, host);
+    const Hit *hit = hit_find(&app->lesson.screen.hits, RUN_SELECT, host);
     CU_ASSERT_PTR_NOT_NULL(hit);
     if (hit) click(&bench, rect_center(hit->rect), button);
 }
@@ -63,9 +63,9 @@ static void the_line_has_history_completion_and_node_ids(void)
     press(&bench, KEY_TAB);
     CU_ASSERT_STRING_EQUAL(typed_line(&bench), "cluster forget ");
     click_node(4, BUTTON_LEFT);
-    CU_ASSERT_TRUE(strstr(typed_line(&bench), node_id_of(&bench, 4)) && !app->live.menu.is_open);
+    CU_ASSERT_TRUE(strstr(typed_line(&bench), node_id_of(&bench, 4)) && !app->menu.is_open);
     click_node(4, BUTTON_RIGHT);
-    CU_ASSERT_TRUE(app->live.menu.is_open);
+    CU_ASSERT_TRUE(app->menu.is_open);
     type(&bench, "k");
     CU_ASSERT_EQUAL(status(&bench, 4), PROCESS_DEAD);
 
@@ -76,7 +76,7 @@ static void the_line_has_history_completion_and_node_ids(void)
                    panel_count(&bench, "\"shards\"") == 1);
     press_control(&bench, 'c');
     click_node(3, BUTTON_LEFT);
-    CU_ASSERT_TRUE(app->live.menu.is_open);
+    CU_ASSERT_TRUE(app->menu.is_open);
     bench_close(&bench);
 }
 
@@ -209,16 +209,16 @@ static void typed_work_is_reproduced_by_its_scenario(void)
 
 static void finish_work(void)
 {
-    while (walkthrough_has_work(app)) walkthrough_pass_time(app, 0, NULL);
+    while (run_has_work(app)) run_pass_time(app, 0, NULL);
     frame(&bench);
 }
 
 static void a_walkthrough_echoes_before_its_replay(void)
 {
     bench_open(&bench, CLUSTER "wait '5s'");
-    CU_ASSERT_TRUE_FATAL(walkthrough_open(app));
+    CU_ASSERT_TRUE_FATAL(run_open(app));
     finish_work();
-    walkthrough_seek(app, 4 * SIM_SEC);
+    run_seek(app, 4 * SIM_SEC);
     app->ui.paused = true;
     type(&bench, "t");
     enter_line(&bench, "redis-cli -h n1");

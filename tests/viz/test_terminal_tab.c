@@ -2,7 +2,7 @@
 #include "tests/viz/terminal_bench.h"
 
 #include "tests/viz/draw_expect.h"
-#include "viz/app/keys.h"
+#include "viz/app/shell/bindings.h"
 #include "viz/panels/dock/dock.h"
 
 #include <CUnit/CUnit.h>

@@ -6,7 +6,7 @@
 #include "sim/analysis/metrics/requests.h"
 #include "sim/trace/state/peer_runs.h"
 #include "sim/trace/record.h"
-#include "viz/app/keys.h"
+#include "viz/app/shell/bindings.h"
 #include "viz/figures/cluster/reshard.h"
 #include "viz/ui/rect.h"
 
@@ -24,18 +24,18 @@ void test_walkthrough_suite(void);
 static const char crash[] = CLUSTER "c.n1:power_off() wait '20s'";
 static Bench bench;
 static App *const app = &bench.app;
-static WalkScreen *const screen = &bench.app.walk.screen;
+static RunScreen *const screen = &bench.app.run.screen;
 
 static void work(void)
 {
-    while (walkthrough_has_work(app) || app->walk.wanted > 0) walkthrough_pass_time(app, 0, NULL);
+    while (run_has_work(app) || app->run.wanted > 0) run_pass_time(app, 0, NULL);
     frame(&bench);
 }
 
 static void open_run(const char *script)
 {
     bench_open(&bench, script);
-    CU_ASSERT_TRUE_FATAL(walkthrough_open(app));
+    CU_ASSERT_TRUE_FATAL(run_open(app));
     app_resize(app, 1280, 720, 1);
     frame(&bench);
 }
@@ -55,7 +55,7 @@ static void click_on(uint32_t action, int64_t argument)
 
 static EpisodeKind kind(void)
 {
-    return walk_screen_episode(screen)->kind;
+    return run_screen_episode(screen)->kind;
 }
 
 static void each_episode_plays_for_four_to_eight_seconds(void)
@@ -66,10 +66,10 @@ static void each_episode_plays_for_four_to_eight_seconds(void)
     CU_ASSERT(screen->steps.count >= 5);
     for (uint32_t step = 0; step + 1 < screen->steps.count; step++) {
         uint32_t ms = 0;
-        for (; screen->step == step && ms < 9000; ms += 100) walkthrough_pass_time(app, 100, NULL);
+        for (; screen->step == step && ms < 9000; ms += 100) run_pass_time(app, 100, NULL);
         CU_ASSERT(ms >= 4000 && ms <= 8200);
     }
-    CU_ASSERT(kind() == EPISODE_END && app->ui.paused && !walkthrough_is_busy(app));
+    CU_ASSERT(kind() == EPISODE_END && app->ui.paused && !run_is_busy(app));
     bench_close(&bench);
 }
 
@@ -85,7 +85,7 @@ static void keys_step_and_dragging_scrubs(void)
     click_on(LESSON_BACK, 0);
     CU_ASSERT_EQUAL(kind(), EPISODE_START);
 
-    Point at = rect_center(rect_of(WALK_SCRUB, 0));
+    Point at = rect_center(rect_of(RUN_SCRUB, 0));
     app_input(app, &(Input){.kind = INPUT_MOUSE_DOWN, .button = BUTTON_LEFT, .at = at});
     at = (Point){rect_center(rect_of(LESSON_GO_TO, 0)).x, 0};
     app_input(app, &(Input){.kind = INPUT_MOUSE_MOVE, .buttons = BUTTON_LEFT, .at = at});
@@ -95,7 +95,7 @@ static void keys_step_and_dragging_scrubs(void)
     frame(&bench);
     CU_ASSERT(!app->lesson.is_shown && strstr(app->ui.caption, "3 primaries") != NULL);
     type(&bench, "v ");
-    CU_ASSERT(walkthrough_is_shown(app) && app->time == SIM_SEC && !app->ui.paused);
+    CU_ASSERT(run_is_shown(app) && app->time == SIM_SEC && !app->ui.paused);
     bench_close(&bench);
 }
 
@@ -104,9 +104,9 @@ static void a_crash_in_the_past_changes_the_run_and_is_undone(void)
     open_run(crash);
     work();
     uint64_t records = trace_count(app->source.trace);
-    walkthrough_seek(app, 15 * SIM_SEC);
-    click_on(LIVE_SELECT, 1);
-    click_on(LIVE_CRASH, HOST_NONE);
+    run_seek(app, 15 * SIM_SEC);
+    click_on(RUN_SELECT, 1);
+    click_on(RUN_CRASH, HOST_NONE);
     work();
     CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "15.000  c.n2:kill()"));
     CU_ASSERT(kind() == EPISODE_FAULT && app->time == 15 * SIM_SEC);
@@ -137,14 +137,14 @@ static void a_stored_trace_is_replayed_for_a_crash(void)
     CU_ASSERT_TRUE_FATAL(
         source_open_trace(&app->source, "crash.trace", (const char *)file.bytes, file.size, &err));
     app_start(app, &options);
-    CU_ASSERT_TRUE_FATAL(walkthrough_open(app));
+    CU_ASSERT_TRUE_FATAL(run_open(app));
     app_resize(app, 1280, 720, 1);
     work();
     CU_ASSERT_EQUAL(episodes_result(screen->episodes).failovers, 1);
 
-    walkthrough_seek(app, 15 * SIM_SEC);
-    click_on(LIVE_SELECT, 1);
-    click_on(LIVE_CRASH, HOST_NONE);
+    run_seek(app, 15 * SIM_SEC);
+    click_on(RUN_SELECT, 1);
+    click_on(RUN_CRASH, HOST_NONE);
     work();
 
     CU_ASSERT_EQUAL(episodes_result(screen->episodes).failovers, 2);
@@ -158,7 +158,7 @@ static void a_question_waits_and_hides_later_chapters(void)
                      "c.n1:kill() wait '5s'");
     work();
     CU_ASSERT_EQUAL(screen->chapters.count, 2);
-    for (int i = 0; i < 200; i++) walkthrough_pass_time(app, 100, NULL);
+    for (int i = 0; i < 200; i++) run_pass_time(app, 100, NULL);
     CU_ASSERT(kind() == EPISODE_QUESTION && status(&bench, 0) == PROCESS_RUNNING);
     click_on(LESSON_CHOOSE, 1);
     press(&bench, KEY_END);
@@ -174,19 +174,19 @@ static void a_migration_has_four_steps_and_a_click_follows_a_slot(void)
     work();
     for (uint32_t step = 1; step <= 4; step++) {
         press(&bench, KEY_RIGHT);
-        CU_ASSERT(kind() == EPISODE_MIGRATION && (walk_screen_slot(screen) != NULL) == (step == 2));
+        CU_ASSERT(kind() == EPISODE_MIGRATION && (run_screen_slot(screen) != NULL) == (step == 2));
     }
     press(&bench, KEY_LEFT);
     frame(&bench);
     SimTime middle = app->time;
-    const Diagram *still = live_still(app);
-    for (uint32_t i = 0; i < still->objects.count && !walk_screen_slot(screen); i++) {
+    const Diagram *still = app_still(app);
+    for (uint32_t i = 0; i < still->objects.count && !run_screen_slot(screen); i++) {
         if (strcmp(still->objects.items[i].name, RESHARD_MOVING) == 0)
             click(&bench, rect_center(still->objects.items[i].bounds), BUTTON_LEFT);
     }
     CU_ASSERT(screen->followed.count >= 4);
-    for (int i = 0; i < 300; i++) walkthrough_pass_time(app, 100, NULL);
-    CU_ASSERT(!walk_screen_slot(screen) && app->time == middle);
+    for (int i = 0; i < 300; i++) run_pass_time(app, 100, NULL);
+    CU_ASSERT(!run_screen_slot(screen) && app->time == middle);
     bench_close(&bench);
 }
 
@@ -196,8 +196,8 @@ static void a_large_cluster_zooms(void)
     type(&bench, "+");
     click_on(WALK_ZOOM_OUT, 0);
     CU_ASSERT_FALSE(screen->is_zoomed);
-    click_on(LIVE_SELECT, 30); /* the node is too small for a menu, so the click zooms */
-    CU_ASSERT(screen->is_zoomed && rect_of(LIVE_SELECT, 30).w >= 40);
+    click_on(RUN_SELECT, 30); /* the node is too small for a menu, so the click zooms */
+    CU_ASSERT(screen->is_zoomed && rect_of(RUN_SELECT, 30).w >= 40);
     type(&bench, "-");
     CU_ASSERT_FALSE(screen->is_zoomed);
     bench_close(&bench);
@@ -208,12 +208,12 @@ static void a_stored_trace_is_read_between_frames(void)
     char path[] = "/tmp/slotscope-walkthrough-XXXXXX";
     Error err = {{0}};
     open_run(CLUSTER "c:client { rate = 10000 } wait '4s' c.n1:kill() wait '4s'");
-    walkthrough_complete(app);
+    run_complete(app);
     uint32_t steps = screen->steps.count;
     bench_save(&bench, path);
     app_close(app);
     CU_ASSERT_TRUE_FATAL(app_open(app, path, &(AppOptions){.source.reads_lazily = true}, &err) &&
-                         walkthrough_open(app));
+                         run_open(app));
     app_resize(app, 1280, 720, 1);
     frame(&bench);
     CU_ASSERT(app->index.seq < trace_count(app->source.trace));
@@ -275,9 +275,9 @@ static void the_end_card_gives_extent_and_results(void)
         work();
         press(&bench, KEY_END);
         frame(&bench);
-        CU_ASSERT_FALSE(has_text(&live_still(app)->list, cases[i].absent));
+        CU_ASSERT_FALSE(has_text(&app_still(app)->list, cases[i].absent));
         for (size_t k = 0; k < 3 && cases[i].texts[k]; k++)
-            CU_assertImplementation(has_text(&live_still(app)->list, cases[i].texts[k]), __LINE__,
+            CU_assertImplementation(has_text(&app_still(app)->list, cases[i].texts[k]), __LINE__,
                                     cases[i].texts[k], __FILE__, "", CU_FALSE);
         bench_close(&bench);
     }
@@ -290,7 +290,7 @@ static void a_first_owner_keeps_its_colour_on_the_end_card(void)
     work();
     press(&bench, KEY_END);
     frame(&bench);
-    const Diagram *still = live_still(app);
+    const Diagram *still = app_still(app);
     const DiagramObject *before = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "owners");
     uint32_t count = 0;
     CU_ASSERT_NOT_EQUAL(model_shard_of(&app->model, 0), 0);
@@ -305,7 +305,7 @@ static void the_legend_and_the_caption_count_the_same_waiting_requests(void)
     char text[48];
     open_run(crash);
     work();
-    walkthrough_seek(app, 2950 * SIM_MS);
+    run_seek(app, 2950 * SIM_MS);
     frame(&bench);
     const char *effect = text_chars(&screen->caption.effect),
                *end = strstr(effect, " requests are waiting"), *number = end;
@@ -334,8 +334,8 @@ static void the_present_chapter_of_a_crowded_bar_has_its_label(void)
     work();
     CU_ASSERT(screen->chapters.count >= 10);
     for (uint32_t step = 0; step < screen->steps.count; step++) {
-        walkthrough_go_to(app, step, true);
-        CU_ASSERT(has_text(time_bar_draw_alone(screen, 700), walk_screen_episode(screen)->label));
+        run_go_to(app, step, true);
+        CU_ASSERT(has_text(time_bar_draw_alone(screen, 700), run_screen_episode(screen)->label));
     }
     bench_close(&bench);
 }
@@ -346,7 +346,7 @@ static void every_chapter_has_a_label_or_a_number(void)
                      "c.n2:thaw() wait '3s'");
     work();
     for (uint32_t step = 0; step < screen->steps.count; step++) {
-        walkthrough_go_to(app, step, true);
+        run_go_to(app, step, true);
         const DrawList *list = time_bar_draw_alone(screen, 1140);
         uint32_t labels = 0;
         for (uint32_t i = 0; i < list->items.count; i++)
@@ -372,9 +372,9 @@ static void drained_sources_stand_in_slot_order_and_are_explained(void)
 {
     open_run("cluster { primaries = 40, replicas = 0, formed = true }:scale { primaries = 38 }");
     work();
-    walkthrough_seek(app, app->index.facts->migrations.list.items[0].end.time);
-    CU_ASSERT(rect_of(LIVE_SELECT, 38).x < rect_of(LIVE_SELECT, 39).x);
-    CU_ASSERT(has_text(&live_still(app)->list, "has become a replica"));
+    run_seek(app, app->index.facts->migrations.list.items[0].end.time);
+    CU_ASSERT(rect_of(RUN_SELECT, 38).x < rect_of(RUN_SELECT, 39).x);
+    CU_ASSERT(has_text(&app_still(app)->list, "has become a replica"));
     bench_close(&bench);
 }
 
@@ -382,15 +382,15 @@ static void drained_sources_stand_in_slot_order_and_are_explained(void)
 static uint32_t count_suspensions(const char *script, bool in_keyframes)
 {
     open_run(script);
-    walkthrough_complete(app);
+    run_complete(app);
     uint64_t hash = trace_hash(app->source.trace);
     bench_close(&bench);
     open_run(script);
     uint32_t suspensions = 0;
-    while (walkthrough_has_work(app)) {
+    while (run_has_work(app)) {
         const Sim *sim = script_sim(app->source.script);
         uint32_t commands = trace_command_count(app->source.trace);
-        walkthrough_pass_time(app, 0, NULL);
+        run_pass_time(app, 0, NULL);
         bool is_wanted = in_keyframes
                              ? sim_has_incomplete_keyframe(sim)
                              : commands > 0 && trace_command_count(app->source.trace) > commands;
@@ -431,7 +431,7 @@ static void a_slice_ends_after_many_events(void)
         "local c = cluster { primaries = 5, replicas = 1, formed = true }\n"
         "c:client { rate = 2000 } wait_until(function() return now() > '10s' end)";
     open_run(script);
-    walkthrough_complete(app);
+    run_complete(app);
     uint64_t hash = trace_hash(app->source.trace);
     bench_close(&bench);
     open_run(script);
@@ -451,9 +451,9 @@ static void open_within_forming(void)
 {
     bench_open(&bench, forming);
     app->source.options.reads_lazily = true;
-    CU_ASSERT_TRUE_FATAL(walkthrough_open(app));
+    CU_ASSERT_TRUE_FATAL(run_open(app));
     while (trace_count(app->source.trace) < 10000) {
-        walkthrough_pass_time(app, 16, NULL);
+        run_pass_time(app, 16, NULL);
         frame(&bench);
     }
     CU_ASSERT(screen->is_loading && sim_is_forming(script_sim(app->source.script)));
@@ -469,11 +469,11 @@ static uint64_t close_with_hash(void)
 static void forming_is_sliced_without_changing_the_run(void)
 {
     open_run(forming);
-    walkthrough_complete(app);
+    run_complete(app);
     uint64_t hash = close_with_hash();
 
     open_within_forming();
-    walkthrough_play_step(app, 0);
+    run_play_step(app, 0);
     CU_ASSERT_EQUAL(app->model.state.seq, 0);
     work();
     CU_ASSERT(!screen->is_loading && app->model.states_ok == 200);
@@ -483,7 +483,7 @@ static void forming_is_sliced_without_changing_the_run(void)
     uint64_t records = trace_count(app->source.trace);
     walkthrough_toggle_dashboard(app);
     CU_ASSERT_EQUAL(trace_count(app->source.trace), records);
-    while (walkthrough_is_shown(app)) walkthrough_pass_time(app, 16, NULL);
+    while (run_is_shown(app)) run_pass_time(app, 16, NULL);
     CU_ASSERT_EQUAL(app->model.states_ok, 200);
     walkthrough_toggle_dashboard(app);
     work();
@@ -499,7 +499,7 @@ static void a_second_v_cancels_the_dashboard(void)
     walkthrough_toggle_dashboard(app);
     walkthrough_toggle_dashboard(app);
     work();
-    CU_ASSERT(walkthrough_is_shown(app));
+    CU_ASSERT(run_is_shown(app));
     bench_close(&bench);
 }
 
@@ -508,7 +508,7 @@ static void keys_are_added_in_slices(void)
     static const char script[] = "local c = cluster { primaries = 3, replicas = 1, keys = 30000 }\n"
                                  "for i = 1, 6 do report('keys ' .. i, c[i]:call('DBSIZE')) end";
     open_run(script);
-    walkthrough_complete(app);
+    run_complete(app);
     uint64_t hash = close_with_hash();
     bench_open(&bench, script);
     uint32_t slices = 0;
@@ -535,7 +535,7 @@ static void long_turns_are_sliced_without_changing_the_run(void)
                      "report('tests', tests)"};
     for (size_t i = 0; i < ARRAY_LENGTH(scripts); i++) {
         open_run(scripts[i]);
-        walkthrough_complete(app);
+        run_complete(app);
         uint64_t hash = close_with_hash(), suspensions = 0, most = 0;
         open_run(scripts[i]);
         const Sim *sim = script_sim(app->source.script);
@@ -557,16 +557,16 @@ static void a_far_step_is_reached_over_several_turns(void)
 {
     open_run("local c = cluster { primaries = 120, replicas = 1, formed = true }\n"
              "c.n1:kill() wait '10ms' c.n2:kill() wait '1s'");
-    walkthrough_complete(app);
+    run_complete(app);
     app->source.options.reads_lazily = true;
     uint32_t turns = 0;
     for (uint32_t step = screen->steps.count; step-- > 0;) {
-        walkthrough_go_to(app, step, false);
-        for (; app->walk.wanted > 0; turns++) {
+        run_go_to(app, step, false);
+        for (; app->run.wanted > 0; turns++) {
             uint64_t before = app->model.state.seq;
-            CU_ASSERT_EQUAL(walkthrough_step(app), step);
+            CU_ASSERT_EQUAL(run_step(app), step);
             frame(&bench);
-            walkthrough_pass_time(app, 16, NULL);
+            run_pass_time(app, 16, NULL);
             CU_ASSERT(app->model.state.seq <= before + WALK_SEEK_RECORDS);
         }
         CU_ASSERT(screen->step == step && screen->is_slide && !screen->is_loading);
@@ -574,12 +574,12 @@ static void a_far_step_is_reached_over_several_turns(void)
     }
     CU_ASSERT(turns >= 3);
 
-    walkthrough_seek(app, SIM_SEC);
-    walkthrough_play_step(app, 0);
-    for (turns = 0; app->walk.target.is_set; turns++) walkthrough_pass_time(app, 16, NULL);
+    run_seek(app, SIM_SEC);
+    run_play_step(app, 0);
+    for (turns = 0; app->run.target.is_set; turns++) run_pass_time(app, 16, NULL);
     CU_ASSERT(turns > 0 && app->time == 0 && !app->ui.paused && !screen->is_loading);
-    walkthrough_scrub(app, 500 * SIM_MS);
-    while (app->walk.target.is_set) walkthrough_pass_time(app, 16, NULL);
+    run_scrub(app, 500 * SIM_MS);
+    while (app->run.target.is_set) run_pass_time(app, 16, NULL);
     CU_ASSERT_EQUAL(app->time, 500 * SIM_MS);
     bench_close(&bench);
 }
@@ -595,8 +595,8 @@ static void later_clusters_are_formed_without_changing_the_run(void)
 
 static uint64_t hash_after_crash_at_start(void)
 {
-    walkthrough_command(app, (LiveCommand){LIVE_CRASH, 5, HOST_NONE});
-    while (app->walk.pending.action) walkthrough_pass_time(app, 0, NULL);
+    run_command(app, (RunCommand){RUN_CRASH, 5, HOST_NONE});
+    while (app->run.pending.action) run_pass_time(app, 0, NULL);
     CU_ASSERT_EQUAL(app->model.state.hosts.items[5].status, PROCESS_DEAD);
     source_run(&app->source, 20 * SIM_MS);
     return close_with_hash();
@@ -622,10 +622,10 @@ static void a_turn_works_for_its_spare_time(void)
 {
     uint64_t now = 0;
     open_run(crash);
-    walkthrough_work(app, &(Wall){.milliseconds = tick, .state = &now, .spare_ms = 12});
+    run_work(app, &(Wall){.milliseconds = tick, .state = &now, .spare_ms = 12});
     CU_ASSERT_EQUAL(now, 12);
     SimTime end = source_end(&app->source);
-    walkthrough_work(app, &(Wall){.milliseconds = tick, .state = &now}); /* no spare time is left */
+    run_work(app, &(Wall){.milliseconds = tick, .state = &now}); /* no spare time is left */
     CU_ASSERT(now == 13 && source_end(&app->source) > end);
     bench_close(&bench);
 }
@@ -636,7 +636,7 @@ static void a_long_start_is_loaded_past_its_peer_tables(void)
     TraceState folded;
     open_run("cluster { primaries = 120, replicas = 1, formed = true } wait '10ms'");
     state_init(&folded, NULL);
-    walkthrough_complete(app);
+    run_complete(app);
     for (uint64_t last = trace_last_at(app->source.trace, 0); folded.seq < last;) {
         TraceRecord record;
         trace_get(app->source.trace, folded.seq + 1, &record);
@@ -645,7 +645,7 @@ static void a_long_start_is_loaded_past_its_peer_tables(void)
     bench_save(&bench, path);
     app_close(app);
     CU_ASSERT_TRUE_FATAL(app_open(app, path, &(AppOptions){.source.reads_lazily = true}, NULL) &&
-                         walkthrough_open(app));
+                         run_open(app));
     app_resize(app, 1280, 720, 1);
     CU_ASSERT_TRUE(screen->is_loading);
     work();
@@ -672,7 +672,7 @@ static void a_click_with_ctrl_chooses_a_chapter(void)
                    .modifiers = MODIFIER_CTRL,
                    .at = rect_center(rect_of(LESSON_GO_TO, 1))};
     app_input(app, &input);
-    CU_ASSERT_EQUAL(walkthrough_step(app), 1);
+    CU_ASSERT_EQUAL(run_step(app), 1);
     CU_ASSERT_FALSE(app->lesson.screen.is_complete);
     bench_close(&bench);
 }

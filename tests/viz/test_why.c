@@ -2,7 +2,7 @@
 #include "sim/analysis/diagnosis/diagnosis.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
-#include "viz/app/keys.h"
+#include "viz/app/shell/bindings.h"
 
 #include <CUnit/CUnit.h>
 

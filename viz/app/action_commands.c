@@ -5,6 +5,7 @@
 #include "sim/base/text/quote.h"
 #include "viz/app/actions.h"
 #include "viz/app/app.h"
+#include "viz/scene/markup.h"
 
 #include <string.h>
 
@@ -21,70 +22,84 @@ static void append_start(const Model *model, HostId host, Text *out)
     text_append(out, "redis-server %s/redis.conf\n", model->state.hosts.items[host].name);
 }
 
-static void append_administration(const App *app, LiveCommand command, Text *out)
+static void append_administration(const App *app, RunCommand command, Text *out)
 {
     const Model *model = &app->model;
     Sim *sim = script_sim(app->source.script);
-    if (command.action == LIVE_FAIL_OVER) {
+    if (command.action == RUN_FAIL_OVER) {
         host_append_cli(out, &model->state, (HostId)command.argument, "redis-cli");
         text_append(out, " CLUSTER FAILOVER");
-    } else if (command.action == LIVE_REPLICATE) {
+    } else if (command.action == RUN_REPLICATE) {
         host_append_cli(out, &model->state, command.host, "redis-cli");
         text_append(out, " CLUSTER REPLICATE %s",
                     sim_node_id(sim, sim_host_node(sim, (HostId)command.argument)));
-    } else if (command.action == LIVE_ADD_NODE) {
+    } else if (command.action == RUN_ADD_NODE) {
         HostId added = (HostId)(model->hosts.count - 1);
         append_start(model, added, out);
         text_append(out, "redis-cli --cluster add-node %s %s",
                     addr_text(host_address(&model->state, added)).chars,
                     addr_text(host_address(&model->state, command.host)).chars);
-    } else if (command.action == LIVE_REBALANCE) {
+    } else if (command.action == RUN_REBALANCE) {
         text_append(out, "redis-cli --cluster rebalance %s --cluster-use-empty-masters",
                     addr_text(host_address(&model->state, command.host)).chars);
-    } else if (command.action == LIVE_REPAIR) {
-        text_append(out, "%s",
-                    text_chars(&app->live.screen.tested.repairs.items[command.argument].commands));
+    } else if (command.action == RUN_REPAIR) {
+        text_append(out, "%s", text_chars(&app->run.shell_lines));
     }
 }
 
+static void append_side(const App *app, Text *out)
+{
+    Text names = {0};
+    cut_append_names(&app->run.screen.cut, &app->model, &names);
+    markup_plain(live_text(&names), out);
+    text_deinit(&names);
+}
+
 /* Appends the shell commands for a user's action. A network or hardware fault has none, so it becomes a # comment. */
-static void append_commands(const App *app, LiveCommand command, bool was_down, Text *out)
+static void append_commands(const App *app, RunCommand command, bool was_down, Text *out)
 {
     const Model *model = &app->model;
     HostId host = command.host;
-    const char *name = live_needs_host(command.action) ? model->state.hosts.items[host].name : "";
+    const char *name =
+        user_action_needs_host(command.action) ? model->state.hosts.items[host].name : "";
     switch ((int)command.action) {
-    case LIVE_CRASH: append_signal(model, host, "9", out); break;
-    case LIVE_RESTART:
+    case RUN_CRASH: append_signal(model, host, "9", out); break;
+    case RUN_RESTART:
         if (!was_down) append_signal(model, host, "9", out);
         append_start(model, host, out);
         break;
-    case LIVE_FREEZE:
+    case RUN_FREEZE:
         append_signal(model, host,
-                      user_action_is_in_force(USER_FREEZE, model, host) ? "STOP" : "CONT", out);
+                      user_action_is_in_force(RUN_FREEZE, model, host) ? "STOP" : "CONT", out);
         break;
-    case LIVE_SLOW:
+    case RUN_SLOW:
         text_append(out, "# %s runs %s", name,
-                    user_action_is_in_force(USER_SLOW, model, host) ? "slowly"
-                                                                    : "at its normal speed");
+                    user_action_is_in_force(RUN_SLOW, model, host) ? "slowly"
+                                                                   : "at its normal speed");
         break;
-    case LIVE_FILL_DISK:
+    case RUN_FILL_DISK:
         text_append(out, "# the disk of %s %s", name,
-                    user_action_is_in_force(USER_FILL_DISK, model, host) ? "is full" : "has space");
+                    user_action_is_in_force(RUN_FILL_DISK, model, host) ? "is full" : "has space");
         break;
-    case LIVE_ISOLATE:
+    case RUN_ISOLATE:
         text_append(out, "# the network drops all packets between %s and the other hosts", name);
         break;
-    case LIVE_JOIN_SIDE:
+    case RUN_JOIN_SIDE:
         text_append(out, "# %s is on the side of %s in the partition", name,
                     model->state.hosts.items[command.argument].name);
         break;
-    case LIVE_HEAL: text_append(out, "# the network delivers all packets again"); break;
+    case RUN_CUT:
+        text_append(out, "# the network drops all packets %s ",
+                    app->run.screen.cut.is_one_way ? "from" : "between");
+        append_side(app, out);
+        text_append(out, " %s the other hosts", app->run.screen.cut.is_one_way ? "to" : "and");
+        break;
+    case RUN_HEAL: text_append(out, "# the network delivers all packets again"); break;
     default: append_administration(app, command, out); break;
     }
 }
 
-void action_commands_print(App *app, LiveCommand command, bool was_down)
+void action_commands_print(App *app, RunCommand command, bool was_down)
 {
     Text lines = {0};
     Text call = {0};
@@ -107,4 +122,9 @@ bool action_commands_is_printed(const HandCommand *entry)
     size_t suffix = strlen(ACTION_OPTION);
     return entry->is_line && size > suffix &&
            strcmp(entry->text + size - suffix, ACTION_OPTION) == 0;
+}
+
+bool action_commands_is_shell(const HandCommand *entry)
+{
+    return entry->is_line && strncmp(entry->text, "terminal(", strlen("terminal(")) == 0;
 }

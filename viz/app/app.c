@@ -2,12 +2,13 @@
 #include "viz/app/app.h"
 
 #include "sim/trace/record.h"
-#include "viz/app/keys.h"
+#include "viz/app/lab.h"
 #include "viz/app/learner.h"
 #include "viz/app/terminal.h"
 #include "viz/course/course.h"
-#include "viz/scene/panel.h"
-#include "viz/screens/run/screen.h"
+#include "viz/scene/markup.h"
+#include "viz/scene/real.h"
+#include "viz/ui/pasted.h"
 
 #include <math.h>
 #include <stdarg.h>
@@ -20,6 +21,7 @@
 #define USUAL_HEIGHT 1080
 #define SMALL_WIDTH  853 /* the small form is drawn for this many logical px */
 #define SMALL_HEIGHT 480
+#define HEAVY_HOSTS  120 /* with more, simulating needs most of the wall time */
 
 void app_message(App *app, const char *format, ...)
 {
@@ -27,6 +29,30 @@ void app_message(App *app, const char *format, ...)
     va_start(args, format);
     vsnprintf(app->ui.message, sizeof(app->ui.message), format, args);
     va_end(args);
+    Text escaped = {0};
+    markup_escape(app->ui.message, &escaped);
+    run_notify(app, "%s", text_chars(&escaped));
+    text_deinit(&escaped);
+}
+
+bool app_paste_line(App *app, EditLine *line, const char *text)
+{
+    Text plain = {0};
+    pasted_normalize(text, &plain);
+    bool has_lines = strchr(text_chars(&plain), '\n') != NULL,
+         fits = line->size + plain.size < EDIT_SIZE;
+    if (has_lines) app_message(app, "Nothing was pasted: paste one line at a time.");
+    else if (!fits) app_message(app, "Nothing was pasted: the line is too long.");
+    else edit_insert(line, text_chars(&plain));
+    text_deinit(&plain);
+    return fits && !has_lines;
+}
+
+void app_select(App *app, HostId host)
+{
+    if (host != app->ui.selected) app->ui.dock_first = 0;
+    app->ui.selected = host;
+    app->ui.chosen_message = 0;
     app->dirty = true;
 }
 
@@ -36,18 +62,6 @@ HostId app_find_host(const App *app, const char *name)
         if (strcmp(app->model.state.hosts.items[i].name, name) == 0) return (HostId)i;
     }
     return HOST_NONE;
-}
-
-/* Lines that begin with `step`: how many dots the card has before the lesson has come so far.
- * Simplified: a step inside a loop counts once; the dots grow when more come. */
-static uint32_t count_steps(const char *text)
-{
-    uint32_t steps = 0;
-    for (const char *line = text; line; line = strchr(line, '\n')) {
-        while (*line == '\n' || *line == ' ' || *line == '\t') line++;
-        if (strncmp(line, "step", 4) == 0 && line[4] != '\0' && strchr(" (\"'[", line[4])) steps++;
-    }
-    return steps;
 }
 
 float app_natural_scale(int width, int height)
@@ -61,55 +75,43 @@ float app_natural_scale(int width, int height)
     return scale < 1 ? 1 : scale;
 }
 
-float app_next_scale(int width, int height, float scale)
-{
-    static const float steps[] = {1.5f, 2, 3, 4};
-    float natural = app_natural_scale(width, height);
-    for (uint32_t i = 0; i < ARRAY_LENGTH(steps); i++) {
-        bool has_room =
-            (float)width / steps[i] >= SMALL_WIDTH - 1 && (float)height / steps[i] >= SMALL_HEIGHT;
-        if (steps[i] > scale + 0.01f && has_room) return steps[i];
-    }
-    return scale > natural + 0.01f || scale < natural - 0.01f ? natural : 1;
-}
-
 void app_resize(App *app, int width, int height, float scale)
 {
-    app->ui.width = fmaxf((float)width / scale, walkthrough_is_shown(app) ? 1 : LAYOUT_WIDTH_MIN);
-    app->ui.height = fmaxf((float)height / scale, LAYOUT_HEIGHT_MIN);
-    app->ui.scale = scale;
-    app->ui.projector = app->ui.width < FULL_WIDTH || app->ui.height < FULL_HEIGHT;
+    app->shell->window = (Rect){0, 0, (float)width / scale, (float)height / scale};
+    app->shell->scale = scale;
+    app->ui.width = app->shell->window.w;
+    app->ui.height = app->shell->window.h;
     app->dirty = true;
 }
 
 void app_start(App *app, const AppOptions *options)
 {
+    UiState *ui = &app->ui;
+    app->shell = options->shell ? options->shell : &app->own_shell;
+    app->own_shell.theme = options->theme;
+    app->own_shell.scale = 1;
     model_init(&app->model, app->source.trace);
     app_terminal_create(app);
     learner_create(app);
-    app->ui.selected = app->ui.hovered = app->ui.menu_host = HOST_NONE;
-    app->ui.hovered_slot = -1;
-    app->ui.mouse_gone = true;
-    app->ui.timeline_focus = true;
-    app->ui.theme = options->theme;
-    app->ui.dock = options->tab;
-    app->ui.dock_follows = !options->has_tab;
-    app->ui.lens = options->lens;
-    app->ui.live = app->source.script != NULL;
-    app->ui.view_to = 12 * SIM_SEC;
-    app->ui.source_text = app->source.text;
-    app->ui.source_name = app->source.name;
-    app->speed_permille = app->ui.speed_permille = 1000;
-    app->span_max = 200 * SIM_MS;
-    app->source_steps = app->source.text ? count_steps(app->source.text) : 0;
-    app->director = true;
+    ui->selected = ui->hovered = HOST_NONE;
+    ui->hovered_slot = -1;
+    ui->mouse_gone = true;
+    ui->theme = app->shell->theme;
+    ui->lens = options->lens;
+    ui->view_to = 12 * SIM_SEC;
+    ui->source_text = app->source.text;
+    ui->source_name = app->source.name;
+    ui->tabs = &app->tabs.ui;
+    app->run.screen.lesson = &app->lesson.screen;
+    app->run.screen.ui = ui;
+    if (options->has_tab || options->select || options->as)
+        run_show_panel(app, options->has_tab ? options->tab : DOCK_INSPECTOR);
     app->lesson.screen.course.number = course_number(trace_header(app->source.trace)->scenario);
     app->want_select = options->select;
     app->want_as = options->as;
-    app->want_dock = options->has_tab;
     app->metrics = draw_metrics_plain();
     if (app->source.file && options->source.reads_lazily) app->index.limit = SOURCE_FIRST_RECORDS;
-    if (!walkthrough_has_long_start(app)) play_jump(app, 0);
+    if (!run_has_long_start(app)) play_jump(app, 0);
     else run_index_update(&app->index, app->source.trace);
 }
 
@@ -127,16 +129,20 @@ bool app_open(App *app, const char *path, const AppOptions *options, Error *err)
 void app_close(App *app)
 {
     if (app->branches) branch_close(app);
+    menu_close(app);
     learner_finish(app);
-    live_close(app);
-    walk_screen_deinit(&app->walk.screen);
+    lesson_pause_end(app);
+    lab_close(app);
+    shell_remove(app->shell, app, NULL);
+    shell_deinit(&app->own_shell);
+    source_close(&app->pause.replay);
+    run_close(app);
+    menu_deinit(&app->menu);
     try_branches_close(&app->lesson.turn.branches);
     lesson_screen_deinit(&app->lesson.screen);
     model_deinit(&app->model);
     run_index_deinit(&app->index);
     draw_deinit(&app->list);
-    lanes_deinit(&app->lanes);
-    stage_plan_deinit(&app->plan);
     array_deinit(NULL, &app->answers);
     array_deinit(NULL, &app->tallies);
     app_terminal_destroy(app);
@@ -145,10 +151,113 @@ void app_close(App *app)
     source_close(&app->source);
 }
 
-Layout app_layout(const App *app)
+App *app_create(const char *path, const AppOptions *options, Error *err)
 {
-    return scene_layout(&app->ui, SCENE_LANES);
+    App *app = mem_alloc(NULL, sizeof(*app));
+    if (app_open(app, path, options, err)) return app;
+    mem_free(NULL, app, sizeof(*app));
+    return NULL;
 }
+
+void app_destroy(App **app)
+{
+    if (!*app) return;
+    app_close(*app);
+    mem_free(NULL, *app, sizeof(**app));
+    *app = NULL;
+}
+
+bool app_reopen(App *app, const SourceOptions *options)
+{
+    const Source *old = &app->source;
+    Source source = {0};
+    Error err = {{0}};
+    if (!source_open_script(&source, old->name, old->text, old->text_size, options, &err)) {
+        source_close(&source);
+        app_message(app, "%s", err.text);
+        return false;
+    }
+    AppOptions start = {*options, app->shell == &app->own_shell ? NULL : app->shell,
+                        .theme = app->shell->theme};
+    LearnerStore store = learner_store(app);
+    Shell shell = *app->shell;
+    FILE *log = app->log;
+    app_close(app);
+    memset(app, 0, sizeof(*app));
+    app->source = source;
+    app->log = log;
+    app_start(app, &start);
+    app->shell->window = shell.window;
+    app->shell->scale = shell.scale;
+    if (store.save) learner_attach(app, &store);
+    app_present(app, 0);
+    return true;
+}
+
+/* --- screens --- */
+
+void app_present(App *app, uint32_t beat)
+{
+    if (lesson_show(app, beat)) return;
+    run_open(app);
+    app->run.may_be_lesson = true;
+    free_play_open(app);
+}
+
+void app_show(App *app, const ScreenKind *kind)
+{
+    shell_remove(app->shell, app, NULL);
+    if (kind == &run_screen_kind && lesson_is_available(app))
+        shell_push(app->shell, &lesson_screen_kind, app, &app->dirty);
+    shell_push(app->shell, kind, app, &app->dirty);
+    app->run.screen.lab = kind == &lab_screen_kind ? &app->lab->screen : NULL;
+    app->run.gesture = GESTURE_NONE;
+    app->ui.hovered = HOST_NONE;
+}
+
+bool app_shows(const App *app, const ScreenKind *kind)
+{
+    Screen shown = shell_shown(app->shell);
+    return shown.self == app && shown.kind == kind;
+}
+
+bool app_is_covered(const App *app)
+{
+    const Shell *shell = app->shell;
+    return shell->is_blank || shell->shows_keys ||
+           (shell->stack.count > 0 && shell_top(shell).kind->is_overlay);
+}
+
+int app_work(void *self, Shell *shell)
+{
+    App *app = self;
+    /* An App can have several screens on the stack, and must advance only once. */
+    if (shell_shown(shell).self != app || app->worked == shell->pass) return SHELL_IDLE;
+    app->worked = shell->pass;
+    play_turn(app, &shell->wall);
+    app_terminal_take_copied(app, &shell->copied);
+    if (app->source.status == SCRIPT_FAILED && !app->has_reported)
+        shell->problem = app->source.failure;
+    app->has_reported |= app->source.status == SCRIPT_FAILED;
+    shell->is_heavy = run_is_shown(app) && app->model.hosts.count > HEAVY_HOSTS;
+    if (!play_is_busy(app)) return SHELL_IDLE;
+    return tabs_are_busy(app) || (run_is_shown(app) && !lab_is_shown(app) && run_has_work(app))
+               ? 0
+               : FRAME_MS;
+}
+
+const Diagram *app_still(const App *app)
+{
+    return run_is_shown(app) ? &app->run.screen.figure.still
+                             : lesson_screen_still(&app->lesson.screen);
+}
+
+void app_input(App *app, const Input *input)
+{
+    shell_input(app->shell, input);
+}
+
+/* --- frames --- */
 
 /* Nodes named on the command line are chosen as soon as they exist. */
 static void obey_names(App *app)
@@ -166,66 +275,65 @@ static void obey_names(App *app)
     }
 }
 
-/* The line of the script now executing; in the past nobody knows it. */
+/* The line of the script at the moment that is shown; 0 if there is none. */
 static uint32_t line_now(const App *app)
 {
-    if (!app->source.script || app->source.status != SCRIPT_RUNNING) return 0;
-    if (app->time < source_end(&app->source)) return 0;
-    int line = script_line(app->source.script);
+    const Model *model = &app->model;
+    bool is_shown = app->source.script && app->ui.has_panel && app->ui.dock == DOCK_SOURCE;
+    int line = is_shown ? script_line_at(app->source.script, model->state.seq, model->time) : 0;
     return line > 0 ? (uint32_t)line : 0;
 }
 
-/* The node of the terminal's pointed row is marked like one under the mouse, but has no tooltip. */
-static void draw_dashboard(App *app)
+static void request_title(App *app)
 {
-    UiState shown = app->ui;
-    if (shown.hovered == HOST_NONE && tabs_is_shown(app, DOCK_CONSOLE))
-        shown.hovered = app_terminal_pointed_host(app);
-    shown.mouse_gone |= shown.hovered != app->ui.hovered;
-    scene_frame(&app->list, &app->model, &shown, &app->plan, &app->lanes, &app->metrics);
+    TraceRecord record;
+    uint64_t seq = app->model.state.title_seq;
+    if (seq == app->title_seq || seq == 0) return;
+    app->title_seq = seq;
+    trace_get(app->source.trace, seq, &record);
+    text_clear(&app->shell->title);
+    text_append(&app->shell->title, "%.*s - Slotscope", (int)record.u.TITLE.text.size,
+                record.u.TITLE.text.chars);
+}
+
+/* Keeps the selection, and the view of the selected host, valid at the moment that is shown. */
+static void follow_selection(App *app)
+{
+    UiState *ui = &app->ui;
+    if (!run_is_shown(app) || app->run.pending.action || app->run.screen.is_loading) return;
+    obey_names(app);
+    if (ui->lens == LENS_NODE && ui->selected == HOST_NONE && !app->want_select &&
+        app->model.hosts.count > 0)
+        ui->selected = 0;
+    if (ui->selected >= app->model.hosts.count && !real_is_program(ui->selected))
+        ui->selected = HOST_NONE;
+    model_look_at(&app->model,
+                  ui->selected != HOST_NONE ? ui->selected : app->run.screen.figure.subject);
+}
+
+void app_begin_frame(App *app)
+{
+    UiState *ui = &app->ui;
+    const Shell *shell = app->shell;
+    LessonScreen *lesson = &app->lesson.screen;
+    if (app->metrics.state != shell->metrics.state || ui->theme != shell->theme)
+        lesson->is_planned = false;
+    app->metrics = shell->metrics;
+    ui->theme = lesson->source.theme = shell->theme;
+    ui->width = shell->window.w;
+    ui->height = shell->window.h;
+    ui->scale = shell->scale;
+    ui->index = &app->index;
+    ui->known_to = source_end(&app->source);
+    ui->source_line = line_now(app);
+    follow_selection(app);
+    learner_update(app);
+    request_title(app);
+    draw_clear(&app->list);
 }
 
 void app_frame(App *app, const TextMetrics *metrics)
 {
-    UiState *ui = &app->ui;
-    if (app->metrics.state != metrics->state) app->lesson.screen.is_planned = false;
-    app->metrics = *metrics;
-    learner_update(app);
-    if (app->lesson.is_shown) {
-        draw_clear(&app->list);
-        lesson_frame(app);
-        return;
-    }
-    if (app->branches) {
-        branch_frame(app, metrics);
-        return;
-    }
-    ui->ask = app->what_if.is_open ? &app->what_if.ask : NULL;
-    obey_names(app);
-    if (app->want_dock && app_layout(app).dock.w <= 0)
-        ui->dock_over = true; /* it has no other place */
-    model_look_at(&app->model, ui->selected);
-    mouse_look(app);
-    if (ui->lens == LENS_NODE && !panel_is_belief(&app->model, ui)) ui->lens = LENS_TRUTH;
-    run_index_update(&app->index, app->source.trace);
-    if (app->want_dock && ui->dock == DOCK_CONSOLE && app_terminal_is_empty(app))
-        ui->dock = DOCK_REQUESTS; /* the page of that tab that is not empty */
-    app->want_dock = false;
-    ui->index = &app->index;
-    ui->known_to = source_end(&app->source);
-    ui->seen_to = app->seen_to;
-    ui->other_view = app->lab                   ? "lab"
-                     : lesson_is_available(app) ? "lesson"
-                     : app->live.is_open        ? "free play"
-                                                : "walkthrough";
-    ui->caption = walkthrough_caption(app);
-    ui->source_line = line_now(app);
-    app_terminal_draw_tab(app);
-    tabs_frame(app);
-    /* Not every step that a script names is taken: at the end the run itself knows better. */
-    bool goes_on = app->source.script && app->source.status == SCRIPT_RUNNING;
-    ui->steps_total = goes_on ? app->source_steps : app->index.steps.count;
-    draw_clear(&app->list);
-    stage_plan_transition(&app->plan, &app->model, ui, app_layout(app).stage, metrics);
-    draw_dashboard(app);
+    app->shell->metrics = *metrics;
+    shell_frame(app->shell);
 }

@@ -1,20 +1,18 @@
-/* app.h -- An App is the state of slotscope-view for one run, which is either simulated live from a script or read from
- * a trace file. Each frame is drawn from the model at App.time, and a live run is simulated only as far as the screen
- * needs.
+/* app.h -- An App is one run in the view, which is either simulated live from a script or read from a trace file. Each
+ * frame is drawn from the model at App.time, and a live run is simulated only as far as the screen needs.
  *
- * Only loop*.c, render.c and plot.c use SDL. The rest takes Input events and wall-clock milliseconds, so that tests can
- * supply them too. */
+ * It puts its screens on a Shell: a lesson, the run screen, or two branches. Only loop.c, render*.c and plot.c use SDL.
+ * The rest takes Input events and wall-clock milliseconds, so that tests can supply them too. */
 #ifndef APP_APP_H
 #define APP_APP_H
 
 #include "viz/app/branch.h"
+#include "viz/app/free_play.h"
 #include "viz/app/lesson.h"
-#include "viz/app/live.h"
+#include "viz/app/lesson_pause.h"
+#include "viz/app/menu_input.h"
 #include "viz/app/question.h"
-#include "viz/app/source.h"
 #include "viz/app/tabs.h"
-#include "viz/app/walkthrough.h"
-#include "viz/panels/stage/plan.h"
 
 #include <stdio.h>
 
@@ -23,84 +21,88 @@ typedef struct LabPlayer LabPlayer;     /* the state of a lab that is being play
 typedef struct Learner Learner;         /* the learner's answers and saved work */
 
 typedef struct App {
+    Shell *shell; /* that of the window, or else own_shell */
+    Shell own_shell;
     Source source;
     Model model;
     UiState ui;
     RunIndex index;
-    SimTime time;    /* the virtual time that is shown */
-    SimTime seen_to; /* the latest time of this run that has been shown */
-    bool director;   /* playback slows down by itself for rare events; toggled by the key J */
-    int64_t speed_permille; /* the playback speed that the user chose; 1000 is real time */
-    int64_t slow_pace; /* the automatic slow motion, in virtual ns per wall ms; 0 if it is off */
-    /* The seq of the narration record whose sentence is on the screen; read_ms is how long it has been shown. */
-    uint64_t read_seq;
-    uint64_t read_ms;
-    /* The seq of the record that reveals the answer to the present question; told_ms is how long it has been shown. */
-    uint64_t told_seq;
-    uint64_t told_ms;
-    /* The first record of the step-by-step operation, such as a resharding, to which the timeline has zoomed. */
-    uint64_t window_of;
-    SimTime window_from, window_to; /* the timeline's range for a step-by-step operation */
-    SimSpan span_max; /* the most virtual time that one frame advances, to keep the frame rate */
+    SimTime time; /* the virtual time that is shown */
     ARRAY_OF(Answer) answers;
     ARRAY_OF(Tally) tallies;
-    bool ended;          /* the end of the script has been announced */
-    FILE *log;           /* receives the Lua lines of the user's actions; may be NULL */
-    uint32_t next_fault; /* numbers the network faults that the user creates */
-    /* The last record checked for a failure of the slot migration that the user started; 0 if none is running. */
-    uint64_t move_seq;
-    uint32_t source_steps;   /* the number of narration steps in the script's source text */
+    FILE *log;               /* receives the Lua lines of the user's actions; may be NULL */
+    uint32_t next_fault;     /* numbers the network faults that the user creates */
     const char *want_select; /* the node named by --select (want_as: by --as), until it exists */
-    bool want_dock;          /* --tab was given, and the first frame has yet to open that tab */
     const char *want_as;
+    uint64_t title_seq; /* the TITLE record whose text is in the window's title bar */
+    uint64_t worked;    /* the last pass of the shell in which it has advanced */
+    bool has_reported;  /* the script's error has been reported */
     AppTerminal *terminal;
     Tabs tabs;
-    TextMetrics metrics; /* the font metrics of the last frame, for hit testing */
+    TextMetrics metrics; /* the font metrics of the last frame */
     DrawList list;
-    Lanes lanes;
-    StagePlan plan;
-    bool wants_size;   /* F9 was pressed, so the window must switch to the next text size */
     SimTime served_to; /* while serving real clients: the latest virtual time shown */
-    EditLine remark;   /* the remark that the user is typing */
+    EditLine remark;   /* the note that the user is typing */
     /* The two branches that are being compared; NULL if a single run is shown. */
     Branches *branches;
     WhatIf what_if;
     LessonPlayer lesson;
-    LivePlayer live;
-    Walkthrough walk;
-    LabPlayer *lab; /* NULL unless the run is a lab */
+    LessonPause pause;
+    RunPlayer run;
+    Menu menu;
+    const char *setup[SETUP_ROWS]; /* the values that are chosen in free play's setup */
+    LabPlayer *lab;                /* NULL unless the run is a lab */
     Learner *learner;
-    /* If set, Esc with no overlay open returns to the screen that opened this run, such as a sweep. */
-    bool leads_back;
-    bool dirty, quit;
+    bool dirty;
 } App;
 
 typedef struct AppOptions { /* the command-line options that determine the first frame */
     SourceOptions source;
+    Shell *shell; /* if NULL, the App gets a shell of its own, with this theme */
     ThemeName theme;
     DockTab tab;
-    bool has_tab; /* if false, the dock chooses a tab that suits the run */
+    bool has_tab;
     Lens lens;
     const char *select, *as;
 } AppOptions;
 
-/* app_open opens a file, or returns false and sets *err. app_start takes over an app->source that is already open. */
+/* app_open opens a file, or returns false and sets *err. app_start takes over an app->source that is already open.
+ * Neither shows a screen: call app_present, lesson_show or run_open next. */
 bool app_open(App *app, const char *path, const AppOptions *options, Error *err);
 void app_start(App *app, const AppOptions *options);
 void app_close(App *app);
-/* The smallest layout, in logical pixels. A smaller window shows only a part of it. */
+/* app_create allocates an App and opens it, or returns NULL. app_destroy frees it, if there is one, and clears *app. */
+App *app_create(const char *path, const AppOptions *options, Error *err);
+void app_destroy(App **app);
+/* Opens the same scenario with other options, in place. Returns false and shows the reason if that fails. */
+bool app_reopen(App *app, const SourceOptions *options);
+
+/* Shows what suits the run: a lesson at this beat (from 0), free play, or the run screen. */
+void app_present(App *app, uint32_t beat);
+/* Makes this the App's screen. A lesson stays below its run screen. */
+void app_show(App *app, const ScreenKind *kind);
+bool app_shows(const App *app, const ScreenKind *kind);
+bool app_is_covered(const App *app);   /* by a menu, a dialog, the list of keys or a blank screen */
+int app_work(void *app, Shell *shell); /* the ScreenKind.work of the App's screens */
+
+/* The smallest layout of two branches, a sweep or a drill, in logical pixels. A smaller window shows only a part. */
 #define LAYOUT_WIDTH_MIN  420
 #define LAYOUT_HEIGHT_MIN 260
-/* Sets the size of the window or image, in device pixels. */
-void app_resize(App *app, int width, int height, float scale);
 /* Returns a window's default UI scale: 1 for 1920 x 1080, 2 for 3840 x 2160, 1.5 for 1280 x 720 (view tokens §5). */
 float app_natural_scale(int width, int height);
-/* Returns the UI scale that F9 switches to: the next larger one at which the layout still fits, or else the default. */
-float app_next_scale(int width, int height, float scale);
-/* Draws the current frame into app->list. */
-void app_frame(App *app, const TextMetrics *metrics);
-Layout app_layout(const App *app);
+/* These three drive the App's shell without a window: for exports, pages and tests. The size is in device pixels. */
+void app_resize(App *app, int width, int height, float scale);
+void app_frame(App *app, const TextMetrics *metrics); /* draws into app->list */
+void app_input(App *app, const Input *input);
+/* Each of the App's screens calls this first: it takes the size, theme and fonts from the shell. */
+void app_begin_frame(App *app);
+const Diagram *app_still(const App *app); /* the figure of the last frame */
+
 HostId app_find_host(const App *app, const char *name);
+void app_select(App *app, HostId host); /* HOST_NONE clears the selection */
+/* Shows plain text to the user, and keeps it in app->ui.message. */
 void app_message(App *app, const char *format, ...) __attribute__((format(printf, 2, 3)));
+/* Inserts pasted text into a field of one line. If it does not fit, returns false and shows the reason. */
+bool app_paste_line(App *app, EditLine *line, const char *text);
 
 #endif

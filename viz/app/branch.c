@@ -77,10 +77,9 @@ bool branch_open(App *app, const FutureChange *change, SimTime until, Error *err
     app->branches = branches;
     branch_screen_open(&branches->picture, branches->runs[0].source.trace,
                        branches->runs[1].source.trace, change->at);
-    branches->picture.ui.theme = app->ui.theme;
     branches->picture.ui.selected = app->ui.selected;
     branches->picture.ui.speed_permille = 1000;
-    branch_screen_resize(&branches->picture, app->ui.width, app->ui.height, app->ui.scale);
+    shell_push(app->shell, &branch_screen_kind, app, &app->dirty);
     name_sides(app);
     app->dirty = true;
     return true;
@@ -97,6 +96,8 @@ static void forget(App *app)
 {
     Branches *branches = app->branches;
     app->branches = NULL;
+    shell_remove(app->shell, app, &branch_screen_kind);
+    shell_remove(app->shell, app, &what_if_screen_kind);
     forget_numbers(branches);
     branch_screen_close(&branches->picture);
     close_run(&branches->runs[0]);
@@ -114,6 +115,7 @@ static void take_run(App *app, uint32_t side)
     forget(app);
     source_close(&app->source);
     app->source = kept;
+    run_forget_replaced(app);
     hand_take_run(app, time);
 }
 
@@ -121,7 +123,6 @@ void branch_close(App *app)
 {
     /* Who has begun with two futures has not played the run itself: the first of them is the same. */
     bool is_behind = app->source.script && source_end(&app->source) < app->branches->change.at;
-    app->ui.theme = app->branches->picture.ui.theme;
     app->ui.paused = true;
     if (is_behind) take_run(app, 0);
     else forget(app);
@@ -346,17 +347,6 @@ void branch_turn(App *app, uint64_t wall_ms, const Wall *wall)
 
 /* --- showing them --- */
 
-void branch_frame(App *app, const TextMetrics *metrics)
-{
-    BranchScreen *picture = &app->branches->picture;
-    if (picture->ui.width != app->ui.width || picture->ui.height != app->ui.height ||
-        picture->ui.scale != app->ui.scale)
-        branch_screen_resize(picture, app->ui.width, app->ui.height, app->ui.scale);
-    picture->ui.ask = app->what_if.is_open ? &app->what_if.ask : NULL;
-    draw_clear(&app->list);
-    branch_screen_frame(picture, &app->list, metrics);
-}
-
 /* Somebody else serves the slots, or nobody does: the first such moment, once the news has settled. */
 SimTime branch_telling_moment(const App *app)
 {
@@ -381,8 +371,7 @@ void branch_keep(App *app, uint32_t side)
         branch_screen_say(picture, "A branch can be kept once it is fully simulated.");
         return;
     }
-    app->ui.theme = picture->ui.theme;
     app->ui.paused = true;
     take_run(app, side);
-    app_message(app, "This branch is now the run. Ctrl Z undoes the last change.");
+    app_message(app, "This branch is now the run. Undo takes back the last change.");
 }

@@ -6,7 +6,7 @@
 #include "viz/app/play.h"
 #include "viz/app/source.h"
 #include "viz/screens/branch/screen.h"
-#include "viz/sdl/input.h"
+#include "viz/ui/ask.h"
 
 typedef struct FutureChange { /* the change that distinguishes the second branch */
     SimTime at;
@@ -40,19 +40,12 @@ typedef struct Branches {
     uint32_t variant;                       /* the index of the variant that is shown */
 } Branches;
 
-typedef enum WhatIfKind {
-    WHAT_IF_CHANGE,
-    WHAT_IF_RULES,
-    WHAT_IF_LINE,
-    WHAT_IF_KEY /* choosing this row of the dialog acts like pressing a key */
-} WhatIfKind;
+typedef enum WhatIfKind { WHAT_IF_CHANGE, WHAT_IF_RULES, WHAT_IF_LINE } WhatIfKind;
 typedef struct WhatIf { /* the "What if?" dialog, and the meaning of each of its answers */
-    bool is_open;
     Ask ask;
     SimTime at;
     WhatIfKind kinds[ASK_ROWS];
     FutureChange changes[ASK_ROWS];
-    uint32_t keys[ASK_ROWS];
 } WhatIf;
 
 /* Starts comparing the run with a branch, which branch_turn simulates. Returns false and sets *err if it cannot. */
@@ -65,20 +58,16 @@ bool branch_works(const App *app);                     /* is either branch still
 bool branch_work(App *app);
 /* Advances the playback of both branches by `wall_ms`, and simulates them further for a limited wall time. */
 void branch_turn(App *app, uint64_t wall_ms, const Wall *wall);
-void branch_frame(App *app, const TextMetrics *metrics);
 /* Returns the moment that best shows how the two branches differ. */
 SimTime branch_telling_moment(const App *app);
 
-/* Handles keys and the mouse while two branches are shown side by side. */
-void branch_input(App *app, const Input *input);
-void branch_press(App *app, uint32_t key);
+/* The two branches side by side (branch_keys.c), and the "What if?" dialog (what_if.c). */
+extern const ScreenKind branch_screen_kind, what_if_screen_kind;
 
 void what_if_ask(App *app, SimTime at); /* opens the "What if?" dialog (key F) */
-void what_if_list_keys(App *app);       /* opens the F1 help of the branch comparison */
 void what_if_answer(App *app, uint32_t row);
 /* Reopens the "What if?" dialog with a line of Lua that was rejected, and shows the reason. */
 void what_if_refuse(App *app, const FutureChange *change, const char *why);
-bool what_if_input(App *app, const Input *input); /* false if the dialog is not open */
 /* Fills `variants` with the change and similar ones: 1 s later, with a restart after 10 s, or with another seed. */
 void what_if_variants(const FutureChange *change, FutureChange variants[BRANCH_VARIANTS]);
 

@@ -1,7 +1,8 @@
 /* branch_keys.c -- keys and mouse while two futures are shown. */
 #include "viz/app/app.h"
 
-#include <string.h>
+#include <math.h>
+#include <stdlib.h>
 
 #define STRIDE ((SimSpan)100 * SIM_MS)
 
@@ -59,107 +60,114 @@ static void set_speed(BranchScreen *picture, int direction)
     if (direction < 0 && *speed > 1) *speed /= 10;
 }
 
-/* Keys of time; false: another one. */
-static bool time_key(BranchScreen *picture, uint32_t key, bool shift)
+enum {
+    DIFFERENCE = BRANCH_SCREEN_SIDE + 1,
+    NUDGE,
+    GO_TO,
+    FASTER,
+    FORK,
+    VIEW,
+    SELECT,
+    SCROLL,
+    KEEP,
+    NUMBER
+};
+
+static const Binding keys[] = {{{' '}, BRANCH_SCREEN_PAUSE, 0, "Pause or play"},
+                               {{KEY_RIGHT, KEY_PAGE_DOWN}, DIFFERENCE, 1, "Next difference"},
+                               {{KEY_LEFT, KEY_PAGE_UP}, DIFFERENCE, -1, "Previous difference"},
+                               {{KEY_SHIFT | KEY_RIGHT}, NUDGE, 1, "Forward by 100 ms"},
+                               {{KEY_SHIFT | KEY_LEFT}, NUDGE, -1, "Back by 100 ms"},
+                               {{KEY_HOME}, GO_TO, 0, "Go to the fork"},
+                               {{KEY_END}, GO_TO, 1, "Go to the end"},
+                               {{'+', '='}, FASTER, 1, "Faster"},
+                               {{'-'}, FASTER, -1, "Slower"},
+                               {{KEY_DIGITS}, NUMBER, 0, "Try a suggested branch"},
+                               {{'f'}, FORK, 0, "What if? Compare a branch"},
+                               {{KEY_TAB}, SELECT, 1, "Select the next node"},
+                               {{KEY_SHIFT | KEY_TAB}, SELECT, -1, "Select the previous node"},
+                               {{'i'}, VIEW, 0, "Its view"},
+                               {{KEY_DOWN}, SCROLL, 1, "Scroll the table down"},
+                               {{KEY_UP}, SCROLL, -1, "Scroll the table up"},
+                               {{KEY_RETURN}, KEEP, 0, "Keep only the highlighted branch"},
+                               {{0}, 0, 0, NULL}};
+
+static void act(void *self, Shell *shell, Hit hit)
 {
+    App *app = self;
+    BranchScreen *picture = &app->branches->picture;
     SimTime back = picture->time > STRIDE ? picture->time - STRIDE : 0;
-    switch (key) {
-    case ' ': picture->ui.paused = !picture->ui.paused; return true;
-    case 'd': next_difference(picture, shift ? -1 : 1); return true;
-    case KEY_LEFT: go_to(picture, back); return true;
-    case KEY_RIGHT: go_to(picture, picture->time + STRIDE); return true;
-    case KEY_HOME: go_to(picture, picture->fork); return true;
-    case KEY_END: go_to(picture, picture->end); return true;
-    case '+':
-    case '=': set_speed(picture, 1); return true;
-    case '-': set_speed(picture, -1); return true;
-    default: return false;
+    int by = (int)hit.argument;
+    (void)shell;
+    picture->ui.message[0] = '\0';
+    switch (hit.action) {
+    case BRANCH_SCREEN_OTHER: try_other(app, (uint32_t)by); break;
+    case BRANCH_SCREEN_PAUSE: picture->ui.paused = !picture->ui.paused; break;
+    case BRANCH_SCREEN_LENS: set_lens(picture, (Lens)by); break;
+    case BRANCH_SCREEN_SIDE:
+        picture->ui.selected = picture->ui.hovered;
+        picture->chosen = (uint32_t)by;
+        break;
+    case DIFFERENCE: next_difference(picture, by); break;
+    case NUDGE: go_to(picture, by > 0 ? picture->time + STRIDE : back); break;
+    case GO_TO: go_to(picture, by ? picture->end : picture->fork); break;
+    case FASTER: set_speed(picture, by); break;
+    case FORK: what_if_ask(app, picture->time); break;
+    case VIEW: set_lens(picture, picture->ui.lens == LENS_NODE ? LENS_TRUTH : LENS_NODE); break;
+    case SELECT: select_next(picture, by); break;
+    case SCROLL: scroll(picture, by); break;
+    case KEEP: branch_keep(app, picture->chosen); break;
+    default:
+        if (by <= (int)BRANCH_SCREEN_OTHERS) try_other(app, (uint32_t)by - 1);
+        break;
     }
 }
 
-static void press(App *app, uint32_t key, bool shift)
+static bool input(void *self, Shell *shell, const Input *event)
 {
-    BranchScreen *picture = &app->branches->picture;
-    picture->ui.message[0] = '\0';
-    if (time_key(picture, key, shift)) return;
-    switch (key) {
-    case '1':
-    case '2':
-    case '3': try_other(app, key - '1'); break;
-    case 'f': what_if_ask(app, picture->time); break;
-    case 't': set_lens(picture, picture->ui.lens == LENS_NODE ? LENS_TRUTH : LENS_NODE); break;
-    case KEY_TAB: select_next(picture, shift ? -1 : 1); break;
-    case KEY_UP:
-    case KEY_PAGE_UP: scroll(picture, -1); break;
-    case KEY_DOWN:
-    case KEY_PAGE_DOWN: scroll(picture, 1); break;
-    case KEY_RETURN: branch_keep(app, picture->chosen); break;
-    case KEY_F1: what_if_list_keys(app); break;
-    case KEY_F9: app->wants_size = true; break;
-    case KEY_F10: picture->ui.theme = (ThemeName)((picture->ui.theme + 1) % THEME_COUNT); break;
-    case KEY_ESCAPE: branch_close(app); break;
-    case 'q': app->quit = true; break;
-    default: break;
-    }
-}
-
-void branch_press(App *app, uint32_t key)
-{
-    press(app, key, false);
-    app->dirty = true;
-}
-
-/* What was typed is a key here; only letters know Shift. */
-static void press_typed(App *app, const Input *input)
-{
-    uint32_t typed = (unsigned char)input->text[0];
-    bool is_upper = typed >= 'A' && typed <= 'Z';
-    if (typed >= 0x80 || input->text[1] != '\0') return;
-    press(app, is_upper ? typed - 'A' + 'a' : typed, is_upper);
-}
-
-static void click(App *app, const Input *input)
-{
+    App *app = self;
     BranchScreen *picture = &app->branches->picture;
     SimTime time;
-    const Hit *hit = hit_at(&picture->hits, input->at);
-    picture->ui.message[0] = '\0';
-    if (input->button == BUTTON_RIGHT) what_if_list_keys(app);
-    else if (branch_screen_moment_at(picture, input->at, &time)) go_to(picture, time);
-    else if (!hit) return;
-    else if (hit->action == BRANCH_SCREEN_OTHER) try_other(app, (uint32_t)hit->argument);
-    else if (hit->action == BRANCH_SCREEN_PAUSE) picture->ui.paused = !picture->ui.paused;
-    else if (hit->action == BRANCH_SCREEN_LENS) set_lens(picture, (Lens)hit->argument);
-    else if (hit->action == BRANCH_SCREEN_SIDE) picture->ui.selected = picture->ui.hovered;
-}
-
-void branch_input(App *app, const Input *input)
-{
-    BranchScreen *picture = &app->branches->picture;
-    SimTime time;
+    (void)shell;
     app->dirty = true;
-    switch (input->kind) {
-    case INPUT_KEY: press(app, input->key, (input->modifiers & MODIFIER_SHIFT) != 0); return;
-    case INPUT_TEXT: press_typed(app, input); return;
-    case INPUT_MOUSE_DOWN: click(app, input); return;
-    case INPUT_MOUSE_MOVE:
-        branch_screen_point(picture, input->at);
-        if ((input->buttons & BUTTON_LEFT) &&
-            branch_screen_moment_at(picture, input->from, &time)) {
-            branch_screen_moment_at(picture, input->at, &time);
-            go_to(picture, time);
-        }
-        return;
-    case INPUT_WHEEL: scroll(picture, input->by.y > 0 ? -1 : 1); return;
-    case INPUT_LEAVE:
+    if (event->kind == INPUT_MOUSE_MOVE) branch_screen_point(picture, event->at);
+    if (event->kind == INPUT_LEAVE) {
         picture->ui.mouse_gone = true;
         picture->ui.hovered = HOST_NONE;
-        return;
-    case INPUT_MOUSE_UP:
-    case INPUT_NOTHING:
-    case INPUT_DROP:
-    case INPUT_QUIT:
-    case INPUT_RESIZE:
-    case INPUT_EXPOSE: return;
     }
+    for (int i = 0; i < abs(event->notches); i++) scroll(picture, -event->notches);
+    bool is_mouse = event->kind == INPUT_MOUSE_DOWN || event->kind == INPUT_MOUSE_MOVE;
+    Point from = event->kind == INPUT_MOUSE_DOWN ? event->at : event->from;
+    if (!is_mouse || !(event->buttons & BUTTON_LEFT) ||
+        !branch_screen_moment_at(picture, from, &time))
+        return false;
+    branch_screen_moment_at(picture, event->at, &time);
+    go_to(picture, time);
+    return true;
 }
+
+static void frame(void *self, Shell *shell)
+{
+    App *app = self;
+    BranchScreen *picture = &app->branches->picture;
+    app_begin_frame(app);
+    picture->ui.theme = shell->theme;
+    branch_screen_resize(picture, fmaxf(shell->window.w, LAYOUT_WIDTH_MIN),
+                         fmaxf(shell->window.h, LAYOUT_HEIGHT_MIN), shell->scale);
+    branch_screen_frame(picture, &app->list, &app->metrics);
+    shell->drawn = (ScreenFrame){&app->list, &picture->hits, HEADER_MARGIN};
+}
+
+static bool back(void *app)
+{
+    branch_close(app);
+    return true;
+}
+
+const ScreenKind branch_screen_kind = {.title = "Two branches",
+                                       .keys = {keys, quit_keys},
+                                       .frame = frame,
+                                       .input = input,
+                                       .act = act,
+                                       .back = back,
+                                       .work = app_work};

@@ -47,70 +47,50 @@ static void tell_smaller(Curve *curve, const char *folder)
     curve->dirty = true;
 }
 
-static OverviewWish without_fault(Curve *curve)
+enum { STEP = CURVE_STEP + 1, NUMBER, COPY };
+
+static const Binding keys[] = {{{KEY_RETURN}, CURVE_OPEN, 0, "Open the run at the selected step"},
+                               {{KEY_RIGHT}, STEP, 1, "Next step"},
+                               {{KEY_LEFT}, STEP, -1, "Previous step"},
+                               {{KEY_DIGITS}, NUMBER, 0, "Press the button with this number"},
+                               {{'c'}, COPY, 0, "Copy the command"},
+                               {{0}, 0, 0, NULL}};
+
+static void act(void *self, Shell *shell, Hit hit)
 {
+    Overview *overview = self;
+    Curve *curve = &overview->curve;
     const CurveStep *step = curve_chosen(curve);
-    if (step && step->is_fault) return WISH_WITHOUT;
-    snprintf(curve->message, sizeof(curve->message),
-             "This step is not an injected fault, so it cannot be removed.");
-    curve->dirty = true;
-    return WISH_NONE;
+    if (hit.action == NUMBER && hit.argument <= CURVE_SMALLER) hit.action = (uint32_t)hit.argument;
+    if (hit.action == CURVE_WITHOUT && !(step && step->is_fault))
+        snprintf(curve->message, sizeof(curve->message),
+                 "This step is not an injected fault, so it cannot be removed.");
+    else if (hit.action <= CURVE_WITHOUT && step)
+        overview_push_run(overview, hit.action == CURVE_WITHOUT);
+    else if (hit.action == CURVE_SMALLER) tell_smaller(curve, overview->folder);
+    else if (hit.action == CURVE_STEP) curve_choose(curve, (uint32_t)hit.argument);
+    else if (hit.action == STEP) curve_step(curve, (int)hit.argument);
+    else if (hit.action == COPY) curve_command(curve, &shell->copied);
 }
 
-static OverviewWish act(Curve *curve, const char *folder, uint32_t action, int64_t argument)
+static bool input(void *self, Shell *shell, const Input *event)
 {
-    switch (action) {
-    case CURVE_OPEN: return curve_chosen(curve) ? WISH_OPEN : WISH_NONE;
-    case CURVE_WITHOUT: return without_fault(curve);
-    case CURVE_SMALLER: tell_smaller(curve, folder); return WISH_NONE;
-    case CURVE_STEP: curve_choose(curve, (uint32_t)argument); return WISH_NONE;
-    default: return WISH_NONE;
-    }
+    Curve *curve = &((Overview *)self)->curve;
+    (void)shell;
+    if (event->kind == INPUT_MOUSE_MOVE) curve->mouse = event->at;
+    if (event->kind == INPUT_LEAVE) curve->mouse = (Point){-10000, -10000};
+    curve->dirty = true;
+    return false;
 }
 
-static OverviewWish press(Curve *curve, const char *folder, uint32_t key)
-{
-    curve->dirty = true;
-    switch (key) {
-    case '1':
-    case KEY_RETURN: return act(curve, folder, CURVE_OPEN, 0);
-    case '2': return act(curve, folder, CURVE_WITHOUT, 0);
-    case '3': return act(curve, folder, CURVE_SMALLER, 0);
-    case KEY_RIGHT: curve_step(curve, 1); return WISH_NONE;
-    case KEY_LEFT: curve_step(curve, -1); return WISH_NONE;
-    case 'c': return WISH_COPY;
-    case KEY_F10: curve->theme = (ThemeName)((curve->theme + 1) % THEME_COUNT); return WISH_NONE;
-    case KEY_ESCAPE:
-    case 'q': return WISH_CLOSE;
-    default: return WISH_NONE;
-    }
-}
-
-OverviewWish curve_input(Curve *curve, const char *folder, const Input *input)
-{
-    const Hit *hit;
-    switch (input->kind) {
-    case INPUT_QUIT: return WISH_CLOSE;
-    case INPUT_KEY:
-    case INPUT_TEXT: return press(curve, folder, input->key);
-    case INPUT_MOUSE_MOVE:
-        curve->mouse = input->at;
-        curve->dirty = true;
-        return WISH_NONE;
-    case INPUT_MOUSE_UP:
-        hit = hit_at(&curve->hits, input->at);
-        return hit ? act(curve, folder, hit->action, hit->argument) : WISH_NONE;
-    case INPUT_LEAVE: curve->mouse = (Point){-10000, -10000}; break;
-    case INPUT_RESIZE:
-    case INPUT_EXPOSE: break;
-    case INPUT_NOTHING:
-    case INPUT_DROP:
-    case INPUT_MOUSE_DOWN:
-    case INPUT_WHEEL: return WISH_NONE;
-    }
-    curve->dirty = true;
-    return WISH_NONE;
-}
+const ScreenKind odds_screen_kind = {.title = "An odds curve",
+                                     .keys = {keys, quit_keys},
+                                     .frame = overview_frame,
+                                     .input = input,
+                                     .act = act,
+                                     .work = overview_work,
+                                     .resume = overview_resume,
+                                     .close = overview_close_run};
 
 /* --- the run --- */
 
@@ -156,25 +136,23 @@ static bool find_fault(const Trace *trace, const CurveStep *step, FutureChange *
     return false;
 }
 
-bool curve_open_run(const Curve *curve, const char *folder, bool without, App *app, Error *err)
+App *curve_open_run(const Overview *overview, bool without, Error *err)
 {
-    const CurveStep *step = curve_chosen(curve);
+    const CurveStep *step = curve_chosen(&overview->curve);
     FutureChange change;
     Text path = {0};
-    if (!step) return error_set(err, "no step is selected");
-    AppOptions options = {.source.seed = curve->file.seed, .theme = curve->theme};
-    text_append(&path, "%s/run.trace", folder);
-    bool fine = app_open(app, text_chars(&path), &options, err);
+    AppOptions options = {.source.seed = overview->curve.file.seed, .shell = overview->shell};
+    text_append(&path, "%s/run.trace", overview->folder);
+    App *app = app_create(text_chars(&path), &options, err);
     text_deinit(&path);
-    if (!fine) return false;
+    if (!app) return NULL;
     play_jump(app, step->time > BEFORE ? step->time - BEFORE : 0);
-    app->ui.paused = true;
-    if (!without) return true;
-    if (find_fault(app->source.trace, step, &change) &&
-        branch_open(app, &change, trace_end(app->source.trace), err))
-        return true;
+    run_open(app);
+    if (!without || (find_fault(app->source.trace, step, &change) &&
+                     branch_open(app, &change, trace_end(app->source.trace), err)))
+        return app;
     if (err->text[0] == '\0')
         error_set(err, "no command injected this fault, so it cannot be removed");
-    app_close(app);
-    return false;
+    app_destroy(&app);
+    return NULL;
 }

@@ -67,45 +67,6 @@ void drill_reload(DrillScreen *board, const char *folder)
     drill_screen_replace(board, &fresh);
 }
 
-/* --- what a person does --- */
-
-static OverviewWish clicked(DrillScreen *board, const Input *input)
-{
-    const Hit *hit = hit_at(&board->hits, input->at);
-    if (!hit) return WISH_NONE;
-    drill_screen_point(board, input->at);
-    if (hit->action == DRILL_SCREEN_REPAIR) return WISH_REPAIR;
-    return drill_screen_chosen(board) == DRILL_NONE ? WISH_NONE : WISH_OPEN;
-}
-
-OverviewWish drill_input(DrillScreen *board, const Input *input)
-{
-    switch ((int)input->kind) {
-    case INPUT_QUIT: return WISH_CLOSE;
-    case INPUT_MOUSE_MOVE: drill_screen_point(board, input->at); return WISH_NONE;
-    case INPUT_MOUSE_UP: return clicked(board, input);
-    case INPUT_RESIZE:
-    case INPUT_EXPOSE: board->dirty = true; return WISH_NONE;
-    case INPUT_KEY:
-    case INPUT_TEXT: break;
-    default: return WISH_NONE;
-    }
-    switch (input->key) {
-    case KEY_RETURN:
-    case 'o': return drill_screen_chosen(board) == DRILL_NONE ? WISH_NONE : WISH_OPEN;
-    case KEY_ESCAPE:
-    case 'q': return WISH_CLOSE;
-    case KEY_RIGHT: drill_screen_step(board, 1); break;
-    case KEY_LEFT: drill_screen_step(board, -1); break;
-    case 'c': return WISH_COPY;
-    case 'r': return hit_find(&board->hits, DRILL_SCREEN_REPAIR, 0) ? WISH_REPAIR : WISH_NONE;
-    case KEY_F10: board->theme = (board->theme + 1) % THEME_COUNT; break;
-    default: return WISH_NONE;
-    }
-    board->dirty = true;
-    return WISH_NONE;
-}
-
 /* --- the repaired twin --- */
 
 typedef ARRAY_OF(Text) Arguments;
@@ -145,7 +106,7 @@ static void list_arguments(const DrillScreen *board, const char *folder, Argumen
                         planned >> kind > 1 ? "," : "");
 }
 
-bool drill_repair(DrillScreen *board, const char *folder, Error *err)
+static bool drill_repair(DrillScreen *board, const char *folder, Error *err)
 {
     Arguments arguments = {0};
     ARRAY_OF(char *) words = {0};
@@ -170,3 +131,43 @@ bool drill_repair(DrillScreen *board, const char *folder, Error *err)
     array_deinit(NULL, &words);
     return process > 0;
 }
+
+/* --- keys and clicks --- */
+
+enum { STEP = DRILL_SCREEN_REPAIR + 1, COPY };
+
+static const Binding keys[] = {
+    {{KEY_RETURN, 'o'}, DRILL_SCREEN_OPEN, 0, "Open the selected failure's run"},
+    {{KEY_RIGHT}, STEP, 1, "Next failure"},
+    {{KEY_LEFT}, STEP, -1, "Previous failure"},
+    {{'r'}, DRILL_SCREEN_REPAIR, 0, "Repair the twin, and repeat the drill"},
+    {{'c'}, COPY, 0, "Copy the run's command"},
+    {{0}, 0, 0, NULL}};
+
+static void act(void *self, Shell *shell, Hit hit)
+{
+    Overview *overview = self;
+    DrillScreen *board = &overview->board;
+    if (hit.action == STEP) drill_screen_step(board, (int)hit.argument);
+    else if (hit.action == COPY) drill_screen_command(board, &shell->copied);
+    else if (hit.action != DRILL_SCREEN_REPAIR) overview_push_run(overview, false);
+    else if (hit_find(&board->hits, DRILL_SCREEN_REPAIR, 0))
+        drill_repair(board, overview->folder, &shell->problem);
+}
+
+static bool input(void *self, Shell *shell, const Input *event)
+{
+    (void)shell;
+    if (event->kind == INPUT_MOUSE_MOVE || event->kind == INPUT_MOUSE_UP)
+        drill_screen_point(&((Overview *)self)->board, event->at);
+    return false;
+}
+
+const ScreenKind drill_screen_kind = {.title = "A drill",
+                                      .keys = {keys, quit_keys},
+                                      .frame = overview_frame,
+                                      .input = input,
+                                      .act = act,
+                                      .work = overview_work,
+                                      .resume = overview_resume,
+                                      .close = overview_close_run};

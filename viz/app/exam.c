@@ -97,18 +97,24 @@ bool exam_write_record(const ExamScreen *desk, const char *path, Error *err)
     return file_write(path, record, desk->record.size, err);
 }
 
-bool exam_open_replay(const ExamScreen *desk, App *app, Error *err)
+static void push_replay(ExamPlayer *player, Shell *shell)
 {
+    ExamScreen *desk = &player->desk;
     ByteWriter bytes = {0};
-    memset(app, 0, sizeof(*app));
+    App *app = mem_alloc(NULL, sizeof(*app));
+    desk->wants_replay = false;
     trace_write(exam_trace(desk->session.exam), &bytes);
-    bool ok = source_open_trace(&app->source, "3 a.m.", (const char *)bytes.bytes, bytes.size, err);
+    bool ok = source_open_trace(&app->source, "3 a.m.", (const char *)bytes.bytes, bytes.size,
+                                &desk->message);
     bytes_deinit(&bytes);
-    if (!ok) return false;
-    app_start(app, &(AppOptions){.theme = desk->theme});
-    app->leads_back = true;
+    if (!ok) {
+        mem_free(NULL, app, sizeof(*app));
+        return;
+    }
+    app_start(app, &(AppOptions){.shell = shell});
     play_jump(app, EXAM_REPLAY);
-    return true;
+    run_open(app);
+    player->replay = app;
 }
 
 /* --- keys and clicks --- */
@@ -128,6 +134,7 @@ static void type_key(ExamScreen *desk, const Input *input)
     case KEY_END: editor_do(editor, EDIT_END); break;
     case KEY_UP: editor_move(editor, -1); break;
     case KEY_DOWN: editor_move(editor, 1); break;
+    case KEY_PASTE: exam_screen_paste(desk, input->pasted); break;
     default: break;
     }
 }
@@ -147,63 +154,126 @@ static void type_name(ExamScreen *desk, const Input *input)
         finish_name(desk);
 }
 
+enum { CAUSE = 100, STEP, LOOK, EDIT };
+
+static const Binding keys[] = {
+    {{KEY_TAB, KEY_RIGHT}, STEP, 1, "Select the next node"},
+    {{KEY_SHIFT | KEY_TAB, KEY_LEFT}, STEP, -1, "Select the previous node"},
+    {{KEY_DIGITS}, LOOK, 0, "Inspect it: INFO, CLUSTER NODES, log"},
+    {{KEY_LETTERS}, CAUSE, 0, "Twice: submit that cause for the node"},
+    {{KEY_RETURN}, EDIT, 0, "Type in the editor"},
+    {{'n'}, EXAM_SCREEN_NAME, 0, "Type your name"},
+    {{'r'}, EXAM_SCREEN_REPLAY, 0, "Afterwards, replay the night"},
+    {{0}, 0, 0, NULL}};
+
 /* A diagnosis is final, so its key must be pressed twice. */
-static void press_letter(ExamScreen *desk, uint32_t key)
+static void press_letter(ExamScreen *desk, uint32_t cause, char pressed)
 {
     const Exam *exam = desk->session.exam;
-    char pressed = desk->letter;
-    desk->letter = 0;
-    if (key < 'a' || key >= 'a' + exam_cause_count(exam) || exam_is_over(exam) ||
-        exam_chosen(exam) < EXAM_CHOICES)
+    if (cause >= exam_cause_count(exam) || exam_is_over(exam) || exam_chosen(exam) < EXAM_CHOICES)
         return;
-    char letter = (char)(key - 'a' + 'A');
+    char letter = (char)(cause + 'A');
     uint32_t hosts = exam_hosts_per_cause(exam);
-    desk->draft = key - 'a';
+    desk->draft = cause;
     if (letter == pressed)
-        exam_screen_act(desk, EXAM_SCREEN_CAUSE, desk->draft * hosts + desk->host % hosts);
+        exam_screen_act(desk, EXAM_SCREEN_CAUSE, cause * hosts + desk->host % hosts);
     else desk->letter = letter;
 }
 
-static void press(ExamScreen *desk, uint32_t key)
+static void save(ExamPlayer *player, Shell *shell, uint32_t recorded)
 {
-    press_letter(desk, key);
-    if (key == 'n') exam_screen_act(desk, EXAM_SCREEN_NAME, 0);
-    if (key == 'r') exam_screen_act(desk, EXAM_SCREEN_REPLAY, 0);
-    if (key == KEY_TAB || key == KEY_RIGHT) exam_screen_choose(desk, (desk->host + 1) % EXAM_HOSTS);
-    if (key == KEY_LEFT) exam_screen_choose(desk, (desk->host + EXAM_HOSTS - 1) % EXAM_HOSTS);
-    if (key >= '1' && key < '1' + EXAM_LOOKS) exam_screen_look(desk, (ExamLook)(key - '1'));
-    if (key == KEY_RETURN) desk->types = true;
-    if (key == KEY_ESCAPE) desk->asks = false;
+    if (player->desk.record.size == recorded) return;
+    shell->reply_ms = EXAM_REPLY_MS;
+    if (player->record) exam_write_record(&player->desk, player->record, &shell->problem);
 }
 
-static void click(ExamScreen *desk, const Input *input)
+static void act(void *self, Shell *shell, Hit hit)
+{
+    ExamPlayer *player = self;
+    ExamScreen *desk = &player->desk;
+    uint32_t recorded = desk->record.size;
+    char pressed = desk->letter;
+    desk->letter = 0;
+    if (hit.action == CAUSE) press_letter(desk, (uint32_t)hit.argument, pressed);
+    else if (hit.action == STEP)
+        exam_screen_choose(desk, (desk->host + EXAM_HOSTS + (uint32_t)hit.argument) % EXAM_HOSTS);
+    else if (hit.action == EDIT) desk->types = true;
+    else if (hit.action != LOOK) exam_screen_act(desk, hit.action, hit.argument);
+    else if (hit.argument <= EXAM_LOOKS) exam_screen_look(desk, (ExamLook)(hit.argument - 1));
+    save(player, shell, recorded);
+    if (desk->wants_replay) push_replay(player, shell);
+}
+
+static void prepare_click(ExamScreen *desk, const Input *input)
 {
     const Hit *hit = hit_at(&desk->hits, input->at);
     desk->letter = 0;
     finish_name(desk);
-    if (!hit) {
-        desk->types = desk->asks = false;
-        return;
-    }
-    if (hit->action == EXAM_SCREEN_SCRIPT) exam_screen_place_cursor(desk, input->at);
-    exam_screen_act(desk, hit->action, hit->argument);
+    if (!hit) desk->types = desk->asks = false;
+    else if (hit->action == EXAM_SCREEN_SCRIPT) exam_screen_place_cursor(desk, input->at);
 }
 
-/* False: the window closes. Esc does not close it: an exam is not to be lost by a key. */
-bool exam_input(ExamScreen *desk, const Input *input)
+static bool input(void *self, Shell *shell, const Input *event)
 {
-    if (input->kind == INPUT_QUIT) {
-        finish_name(desk);
-        return false;
-    }
-    if (input->kind == INPUT_MOUSE_MOVE) desk->mouse = input->at;
-    if (input->kind == INPUT_MOUSE_UP) click(desk, input);
-    if (input->kind == INPUT_KEY && input->key == KEY_F10)
-        desk->theme = (desk->theme + 1) % THEME_COUNT;
-    else if (desk->types_name) type_name(desk, input);
-    else if (input->kind == INPUT_KEY && desk->types) type_key(desk, input);
-    else if (input->kind == INPUT_TEXT && desk->types) editor_insert(&desk->editor, input->text);
-    else if (input->kind == INPUT_KEY || input->kind == INPUT_TEXT) press(desk, input->key);
+    ExamScreen *desk = &((ExamPlayer *)self)->desk;
+    uint32_t recorded = desk->record.size, key = binding_key(event);
+    bool is_command =
+        key & KEY_CTRL ? event->key != KEY_PASTE : event->key >= KEY_F1 && event->key < KEY_PASTE;
+    bool is_typed = event->kind == INPUT_TEXT || (event->kind == INPUT_KEY && !is_command);
+    bool is_used = is_typed && (desk->types_name || desk->types || event->key == KEY_PASTE);
     desk->dirty = true;
-    return true;
+    if (event->kind == INPUT_MOUSE_MOVE) desk->mouse = event->at;
+    if (event->kind == INPUT_MOUSE_UP) prepare_click(desk, event);
+    if (is_used && desk->types_name && event->key != KEY_PASTE) type_name(desk, event);
+    else if (is_used && event->kind == INPUT_TEXT) editor_insert(&desk->editor, event->text);
+    else if (is_used) type_key(desk, event);
+    save(self, shell, recorded);
+    return is_used;
+}
+
+/* Leaving the exam loses nothing, because the screen below it keeps it open. */
+static bool back(void *self)
+{
+    ExamScreen *desk = &((ExamPlayer *)self)->desk;
+    bool is_open = desk->asks || desk->letter;
+    desk->asks = false;
+    desk->letter = 0;
+    return is_open;
+}
+
+static void frame(void *self, Shell *shell)
+{
+    ExamScreen *desk = &((ExamPlayer *)self)->desk;
+    desk->theme = shell->theme;
+    exam_screen_resize(desk, shell->window.w, shell->window.h);
+    exam_screen_frame(desk, &shell->metrics);
+    shell->drawn = (ScreenFrame){&desk->list, &desk->hits, HEADER_MARGIN};
+}
+
+static void close_replay(void *self)
+{
+    ExamPlayer *player = self;
+    finish_name(&player->desk);
+    app_destroy(&player->replay);
+}
+
+static void resume(void *self, Shell *shell)
+{
+    (void)shell;
+    close_replay(self);
+}
+
+const ScreenKind exam_screen_kind = {.title = "The exam",
+                                     .keys = {keys},
+                                     .desk_size = {EXAM_SCREEN_WIDTH_MIN, EXAM_SCREEN_HEIGHT_MIN},
+                                     .frame = frame,
+                                     .input = input,
+                                     .act = act,
+                                     .back = back,
+                                     .resume = resume,
+                                     .close = close_replay};
+
+void exam_push(ExamPlayer *player, Shell *shell)
+{
+    shell_push(shell, &exam_screen_kind, player, &player->desk.dirty);
 }

@@ -6,14 +6,19 @@
 #include "viz/app/options.h"
 #include "viz/screens/exam/screen.h"
 
+typedef struct ExamPlayer {
+    ExamScreen desk;
+    const char *record; /* the file that gets the session after each step, or NULL */
+    App *replay;        /* the night's run, while it is shown above the exam */
+} ExamPlayer;
+
+extern const ScreenKind exam_screen_kind;
+void exam_push(ExamPlayer *player, Shell *shell);
+
 /* Replays the lines of a saved exam session. Returns false and sets *err at the first line that fails. */
 bool exam_play_record(ExamScreen *desk, const char *text, Error *err);
 /* Opens the exam that the options name, and resumes the saved session if a file is given. */
 bool exam_open(ExamScreen *desk, const Options *options, Error *err);
-/* Opens the trace of a finished exam in the dashboard. */
-bool exam_open_replay(const ExamScreen *desk, App *app, Error *err);
-/* Handles one input event. Returns false if the window is closing. */
-bool exam_input(ExamScreen *desk, const Input *input);
 bool exam_write_record(const ExamScreen *desk, const char *path, Error *err);
 
 #endif

@@ -9,23 +9,14 @@
 
 #define LIMP 50000u /* permille: everything takes 50 times as long */
 
-static bool has_host(App *app, HostId host)
-{
-    if (host < app->model.state.hosts.count) return true;
-    app_message(app, "Select a node first: click it or press Tab.");
-    return false;
-}
-
 void fault_process(App *app, CommandKind kind, HostId host)
 {
-    if (!has_host(app, host) || !hand_stand_here(app)) return;
     hand_act(app, &(Command){.kind = kind, .host = host});
 }
 
 void fault_slow(App *app, HostId host)
 {
-    if (!has_host(app, host) || !hand_stand_here(app)) return;
-    bool is_slow = user_action_is_in_force(USER_SLOW, &app->model, host);
+    bool is_slow = user_action_is_in_force(RUN_SLOW, &app->model, host);
     Command command = {.kind = CMD_SLOW, .host = host};
     command.u.permille = is_slow ? 1000 : LIMP;
     hand_act(app, &command);
@@ -33,13 +24,12 @@ void fault_slow(App *app, HostId host)
 
 void fault_disk(App *app, HostId host)
 {
-    if (!has_host(app, host) || !hand_stand_here(app)) return;
     Command command = {.kind = CMD_DISK_FULL, .host = host};
-    command.u.number = !user_action_is_in_force(USER_FILL_DISK, &app->model, host);
+    command.u.number = !user_action_is_in_force(RUN_FILL_DISK, &app->model, host);
     hand_act(app, &command);
 }
 
-void fault_cut(App *app, Command *command)
+void fault_add_cut(App *app, Command *command)
 {
     command->kind = CMD_RULE_ADD;
     command->host = HOST_NONE;
@@ -48,40 +38,13 @@ void fault_cut(App *app, Command *command)
     hand_act(app, command);
 }
 
-void fault_isolate(App *app, HostId host)
-{
-    if (!has_host(app, host) || !hand_stand_here(app)) return;
-    Command command = {0};
-    for (uint32_t i = 0; i < app->model.state.hosts.count; i++) {
-        bitset_add(i == host ? command.u.rule.from : command.u.rule.to, i);
-    }
-    fault_cut(app, &command);
-}
-
-/* Which side of the line a-b a point lies on. */
-static float side(Point a, Point b, Point at)
-{
-    return (b.x - a.x) * (at.y - a.y) - (b.y - a.y) * (at.x - a.x);
-}
-
-void fault_wall(App *app, Point from, Point to, bool oneway)
+void fault_cut(App *app, const uint64_t *side, bool is_one_way)
 {
     Command command = {0};
-    uint32_t left = 0, right = 0;
-    for (uint32_t i = 0; i < app->plan.places.count && i < app->model.state.hosts.count; i++) {
-        if (app->plan.places.items[i].radius <= 0) continue;
-        bool is_left = side(from, to, app->plan.places.items[i].at) < 0;
-        bitset_add(is_left ? command.u.rule.from : command.u.rule.to, i);
-        if (is_left) left++;
-        else right++;
-    }
-    if (left == 0 || right == 0) {
-        app_message(app, "All nodes are on one side of that line; draw it between them.");
-        return;
-    }
-    if (!hand_stand_here(app)) return;
-    command.u.rule.oneway = oneway;
-    fault_cut(app, &command);
+    for (uint32_t i = 0; i < app->model.state.hosts.count; i++)
+        bitset_add(bitset_has(side, i) ? command.u.rule.from : command.u.rule.to, i);
+    command.u.rule.oneway = is_one_way;
+    fault_add_cut(app, &command);
 }
 
 /* How many messages like this one were sent before it at the same time. */
@@ -106,40 +69,30 @@ static bool follows_action(const Source *source, SimTime sent)
     return sent == 0;
 }
 
-void fault_message(App *app, SimSpan delay)
+bool fault_find_message(App *app, SimSpan delay, Command *command)
 {
     MessageView message;
     if (!message_view(&app->model, app->ui.chosen_message, &message)) {
-        app_message(app, "Select a message first: on the stage, or in the Sequence or Events tab.");
-        return;
+        app_message(app, "Select a message first, in the Messages or Events tab.");
+        return false;
     }
-    if (!hand_can_change(app, message.sent - (message.sent > 0))) return;
     if (follows_action(&app->source, message.sent)) {
         app_message(app, "This message was sent at time 0 or at the moment of an action by hand; "
                          "select a later one.");
-        return;
+        return false;
     }
-    Command command = {.kind = CMD_MESSAGE_FAULT, .host = message.from};
-    command.u.message = (MessageFault){message.to, message.kind, message.sent,
-                                       count_earlier(app->source.trace, &message), delay};
-    play_jump(app, message.sent - 1);
-    if (!hand_stand_here(app) || !hand_act(app, &command)) return;
-    source_run(&app->source, message.sent);
-    play_jump(app, message.sent);
-}
-
-void fault_add_node(App *app)
-{
-    if (hand_stand_here(app)) hand_do(app, "node {}");
+    *command = (Command){.kind = CMD_MESSAGE_FAULT, .host = message.from};
+    command->u.message = (MessageFault){message.to, message.kind, message.sent,
+                                        count_earlier(app->source.trace, &message), delay};
+    return true;
 }
 
 void fault_heal(App *app)
 {
     if (app->model.state.rules.count == 0) {
-        app_message(app, "There is no partition.");
+        app_message(app, "The network has no fault.");
         return;
     }
-    if (!hand_stand_here(app)) return;
     while (app->model.state.rules.count > 0) {
         Command command = {.kind = CMD_RULE_REMOVE, .host = HOST_NONE};
         command.u.rule.id = app->model.state.rules.items[0].rule;

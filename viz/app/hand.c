@@ -1,13 +1,10 @@
 /* hand.c -- what is done by hand: a Command goes in by the one door, and its Lua line is printed.
  *
- * A command at a moment that is past begins another future: the script is run again up to that
- * moment, with what was done by hand before it, and goes on from there. Taking the last one back
- * does the same without it. */
+ * It applies at the end of the run; run_changes.c first replays the run if an earlier moment is shown. */
 #include "viz/app/app.h"
 
 #include "lua/classroom/work/actions.h"
 #include "sim/base/text/quote.h"
-#include "viz/app/action_commands.h"
 #include "viz/app/actions.h"
 #include "viz/app/lab.h"
 #include "viz/app/learner.h"
@@ -37,8 +34,8 @@ void hand_take_run(App *app, SimTime time)
     uint64_t count = trace_count(app->source.trace);
     model_deinit(&app->model);
     model_init(&app->model, app->source.trace);
-    walkthrough_forget_run(app);
-    lanes_deinit(&app->lanes);
+    run_forget(app);
+    lanes_deinit(&app->run.screen.canvas.lanes);
     run_index_clear(&app->index);
     for (uint32_t i = app->answers.count; i-- > 0;) {
         if (app->answers.items[i].seq > count) array_remove(&app->answers, i);
@@ -46,31 +43,20 @@ void hand_take_run(App *app, SimTime time)
     for (uint32_t i = app->tallies.count; i-- > 0;) {
         if (app->tallies.items[i].seq > count) array_remove(&app->tallies, i);
     }
-    app->ended = false;
     app->lesson.is_stale = true;
-    source_close(&app->live.replay);
-    app->move_seq = 0;
+    source_close(&app->pause.replay);
     app_terminal_forget_run(app);
     tabs_forget_run(app);
     learner_take_run(app);
-    app->seen_to = 0;
-    app->ui.live = app->source.script != NULL;
+    app->ui.seen_to = app->ui.chosen_message = 0;
     app->ui.source_text = app->source.text;
     app->ui.source_name = app->source.name;
     play_jump(app, time);
 }
 
-/* The run was done again. */
-static void take_new_run(App *app)
-{
-    hand_take_run(app, source_end(&app->source));
-}
-
 bool hand_can_change(App *app, SimTime time)
 {
-    if (!app->source.script)
-        app_message(app, "A trace file cannot be changed; open the scenario instead.");
-    else if (app->ui.question_open) app_message(app, "Answer the question first: press a number.");
+    if (app->ui.question_open) app_message(app, "Answer the question first: press a number.");
     else if (app->ui.is_served && time < source_end(&app->source))
         app_message(app, "The past cannot be changed while real clients are served. End returns to "
                          "the present.");
@@ -78,32 +64,11 @@ bool hand_can_change(App *app, SimTime time)
     return false;
 }
 
-bool hand_stand_here(App *app)
-{
-    Error err = {{0}};
-    if (!hand_can_change(app, app->time)) return false;
-    if (app->time >= source_end(&app->source)) {
-        source_run(&app->source, app->time); /* at time 0 the script comes first, as in a replay */
-        return true;
-    }
-    uint32_t kept = 0;
-    while (kept < app->source.by_hand.count && app->source.by_hand.items[kept].time <= app->time)
-        kept++;
-    if (!source_again(&app->source, app->time, kept, &err)) {
-        app_message(app, "%s.", err.text);
-        return false;
-    }
-    hand_log(app, app->time, "-- rewound: a new branch starts here");
-    take_new_run(app);
-    return true;
-}
-
 /* The last thing done by hand: its line, and the moment that it has led to. */
 static void tell_done(App *app)
 {
     Text line = {0};
     tell_lua(app, &app->source.by_hand.items[app->source.by_hand.count - 1], &line);
-    app_message(app, "%s", text_chars(&line));
     hand_log(app, source_end(&app->source), text_chars(&line));
     text_deinit(&line);
     play_jump(app, source_end(&app->source));
@@ -149,33 +114,4 @@ bool hand_enter(App *app, Slice lines, HostId host)
     text_deinit(&typed);
     text_deinit(&lua);
     return is_done;
-}
-
-void hand_undo(App *app)
-{
-    Error err = {{0}};
-    Text line = {0};
-    uint32_t count = app->source.by_hand.count;
-    if (!app->source.script || count == 0) {
-        app_message(app, "There is nothing to undo.");
-        return;
-    }
-    if (app->ui.is_served) {
-        app_message(app, "Undo is not available while real clients are served.");
-        return;
-    }
-    uint32_t kept = count - 1;
-    if (kept > 0 && action_commands_is_printed(&app->source.by_hand.items[kept])) kept--;
-    const HandCommand *last = &app->source.by_hand.items[kept];
-    SimTime time = last->time;
-    tell_lua(app, last, &line);
-    if (source_again(&app->source, time, kept, &err)) {
-        take_new_run(app);
-        app->ui.paused = true;
-        app_message(app, "Undone: %s", text_chars(&line));
-        hand_log(app, time, "-- the last line was undone");
-    } else {
-        app_message(app, "%s.", err.text);
-    }
-    text_deinit(&line);
 }

@@ -2,7 +2,7 @@
 #include "viz/app/hand_in_form.h"
 
 #include "lua/classroom/work/hand_in.h"
-#include "viz/app/keys.h"
+#include "viz/app/shell/bindings.h"
 
 #include <string.h>
 
@@ -14,6 +14,10 @@ void hand_in_form_insert(HandInForm *form, const char *text)
 
 bool hand_in_form_edit(HandInForm *form, const Input *input)
 {
+    if (form->has_focus && input->kind == INPUT_KEY && input->key == KEY_PASTE) {
+        hand_in_form_insert(form, input->pasted);
+        return true;
+    }
     EditOp op;
     if (!form->has_focus) return false;
     if (input->kind == INPUT_TEXT) hand_in_form_insert(form, input->text);

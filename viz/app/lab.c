@@ -22,7 +22,7 @@ bool lab_is_available(const App *app)
 
 bool lab_is_shown(const App *app)
 {
-    return app->live.screen.lab != NULL;
+    return app->run.screen.lab != NULL;
 }
 
 bool lab_is_preparing(const App *app)
@@ -32,11 +32,8 @@ bool lab_is_preparing(const App *app)
 
 bool lab_conceals(const App *app)
 {
-    /* True if the user has replaced the run in the dashboard. */
-    bool is_replaced = app->lesson.is_stale && !app->lesson.is_shown;
     bool has_goal = lab_is_shown(app) || app->lesson.screen.work->is_early;
-    return lab_is_preparing(app) ||
-           (has_goal && !is_replaced && lab_state_is_concealed(&app->lab->screen.state));
+    return lab_is_preparing(app) || (has_goal && lab_state_is_concealed(&app->lab->screen.state));
 }
 
 static SimTime last_action_at(const Source *source)
@@ -100,8 +97,8 @@ static void show_end_card(App *app)
     lesson->failure = app->source.status == SCRIPT_FAILED ? app->source.failure.text
                       : lab->problem.text[0]              ? lab->problem.text
                                                           : NULL;
-    lab->screen.is_preparing = app->live.is_open = false;
-    app->live.screen.lab = NULL;
+    lab->screen.is_preparing = app->ui.has_panel = false;
+    app_show(app, &lesson_screen_kind);
     text_clear(&app->terminal->pending);
 }
 
@@ -109,7 +106,7 @@ static void show_goal(App *app)
 {
     app->lab->screen.pace = PACE_REAL;
     app->lab->screen.is_preparing = false;
-    live_open_present(app);
+    run_continue(app);
     aim_standby(app, app->lab->wanted);
     if (!app->lab->is_resumed)
         app_terminal_show_from(app, terminal_status(app_terminal_model(app)).row_count);
@@ -210,9 +207,10 @@ static void begin_preparing(App *app, uint32_t goal, bool rewinds)
     LabPlayer *lab = app->lab;
     uint32_t reached = lab->screen.state.goal;
     lab->wanted = goal;
-    lab->screen.is_preparing = app->live.is_open = true;
-    app->live.screen.lab = &lab->screen;
-    app->live.screen.has_card = app->live.menu.is_open = false;
+    lab->screen.is_preparing = true;
+    app_show(app, &lab_screen_kind);
+    app_select(app, HOST_NONE);
+    app->ui.lens = LENS_TRUTH;
     app_terminal_open(app);
     if (rewinds) {
         lab->is_rewinding = true;
@@ -247,19 +245,9 @@ void lab_restart_goal(App *app)
 void lab_suspend(App *app, bool is_suspended)
 {
     LessonScreen *lesson = &app->lesson.screen;
-    app->live.is_open = !is_suspended;
-    app->live.screen.lab = is_suspended ? NULL : &app->lab->screen;
+    app_show(app, is_suspended ? &lesson_screen_kind : &lab_screen_kind);
     lesson->beat = is_suspended ? lesson->beats.count : app->lab->wanted;
     app_terminal_focus(app, !is_suspended);
-}
-
-void lab_read_again(App *app)
-{
-    const LabState *state = &app->lab->screen.state;
-    if (!app->lesson.is_stale) return;
-    lab_standby_close(&app->lab->standby);
-    read_new_run(app);
-    begin_preparing(app, reached_goal(state), false);
 }
 
 void lab_finish_preparing(App *app)
@@ -290,7 +278,6 @@ bool lab_open(App *app)
 {
     LessonScreen *lesson = &app->lesson.screen;
     Error err = {{0}};
-    if (lab_is_shown(app) && !app->lesson.is_shown) live_toggle_dashboard(app);
     if (!app->lab) {
         app->source.options.has_learner = true;
         if (!source_again(&app->source, 0, 0, &err)) return false;
@@ -305,7 +292,7 @@ bool lab_open(App *app)
         read_new_run(app);
     }
     lesson_bind_screen(app);
-    lesson->is_lab = lesson->is_complete = app->lesson.is_shown = true;
+    lesson->is_lab = lesson->is_complete = true;
     return true;
 }
 
@@ -315,7 +302,7 @@ void lab_close(App *app)
     lab_standby_close(&app->lab->standby);
     mem_free(NULL, app->lab, sizeof(*app->lab));
     app->lab = NULL;
-    app->live.screen.lab = NULL;
+    app->run.screen.lab = NULL;
 }
 
 /* --- time and frames --- */
@@ -342,7 +329,7 @@ void lab_pass_time(App *app, uint32_t wall_ms)
     }
     bool is_active = !is_idle(app) && (terminal_status(app_terminal_model(app)).is_running ||
                                        waits_until > source_end(&app->source));
-    if (!is_idle(app)) lab->screen.pace = live_run_for(app, wall_ms, waits_until);
+    if (!is_idle(app)) lab->screen.pace = live_run_for(app, wall_ms, waits_until, NULL);
     read_records(app);
     if (is_active) lab->active_at = source_end(&app->source);
     else if (!lab_standby_is_ready(&lab->standby))
@@ -356,8 +343,9 @@ void lab_bind_screen(App *app)
     LabScreen *screen = &app->lab->screen;
     if (screen->is_preparing) return;
     read_records(app);
+    if (lab_conceals(app) && app->ui.dock != DOCK_CONSOLE) app_terminal_open(app);
     screen->has_line = app_terminal_pointed_row(app) != APP_TERMINAL_NO_ROW;
-    app->live.screen.figure.revealed_since =
+    app->run.screen.figure.revealed_since =
         lab_state_is_concealed(&screen->state) && screen->state.phase != LAB_FAILED
             ? screen->state.start
             : 0;

@@ -1,11 +1,11 @@
-/* lab.h -- This module plays a lab, a sequence of goals that the learner meets by typing commands, on the live screen
+/* lab.h -- This module plays a lab, a sequence of goals that the learner meets by typing commands, on the run screen
  * (docs/internals/view.md §26). Goals take the place of beats in lesson mode: lesson_show opens a lab, lesson_go_to
  * leads to a goal, and the end card of a lesson follows the last goal. */
 #ifndef APP_LAB_H
 #define APP_LAB_H
 
 #include "viz/app/lab_standby.h"
-#include "viz/screens/live/lab.h"
+#include "viz/screens/run/lab.h"
 
 struct LabPlayer {
     LabScreen screen;
@@ -27,11 +27,10 @@ void lab_close(App *app);
 void lab_go_to(App *app, uint32_t goal);
 void lab_restart_goal(App *app);
 void lab_suspend(App *app, bool is_suspended); /* shows or hides the final summary */
-void lab_read_again(App *app); /* rereads the goals if the dashboard has replaced the run */
 
 bool lab_is_shown(const App *app); /* true if a goal is shown, not the final summary */
 bool lab_is_preparing(const App *app);
-/* Does the learner have to find a hidden fault? The dashboard then stays closed. */
+/* Does the learner have to find a hidden fault? Details then stay closed. */
 bool lab_conceals(const App *app);
 void lab_bind_screen(App *app); /* updates the lab's screen; call before each frame */
 void lab_pass_time(App *app, uint32_t wall_ms);
@@ -41,9 +40,6 @@ bool lab_is_busy(const App *app);
 void lab_finish_preparing(App *app);
 void lab_solve(App *app);
 
-/* Handles a button of a lab, such as "Hint" or "Restart goal". */
-void lab_act(App *app, LiveAction action);
-void lab_press(App *app, uint32_t key);
 /* Handles Return on an empty line: continues after a goal that is met. Returns false if the goal is not met. */
 bool lab_enter(App *app);
 

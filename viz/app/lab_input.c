@@ -37,7 +37,7 @@ static void submit_evidence(App *app)
 
 bool lab_enter(App *app)
 {
-    if (!lab_is_shown(app) || !app->lesson.is_shown || lab_is_preparing(app)) return false;
+    if (!lab_is_shown(app) || lab_is_preparing(app)) return false;
     const LabState *state = &app->lab->screen.state;
     if (state->phase != LAB_MET) return false;
     if (state->goal + 1 == state->goal_count) app->lesson.has_reached_end = true;
@@ -57,23 +57,39 @@ static void show_next_hint(App *app)
             (WorkEntry){.kind = WORK_HINT, .number = screen->state.goal + 1, .part = screen->hint});
 }
 
-void lab_act(App *app, LiveAction action)
+static void act(void *self, Shell *shell, Hit hit)
 {
-    if (app->lab->screen.is_preparing) return;
-    switch ((int)action) {
-    case LIVE_HINT: show_next_hint(app); break;
-    case LIVE_USE_HINT: use_hint(app); break;
-    case LIVE_EVIDENCE: submit_evidence(app); break;
-    case LIVE_RESTART_GOAL: lab_restart_goal(app); break;
-    case LIVE_NEXT_GOAL: lab_enter(app); break;
-    default: break;
+    App *app = self;
+    (void)shell;
+    if (app->lab->screen.is_preparing && hit.action != LESSON_GO_TO) return;
+    switch (hit.action) {
+    case LAB_ACTION_HINT: show_next_hint(app); break;
+    case LAB_ACTION_USE_HINT: use_hint(app); break;
+    case LAB_ACTION_EVIDENCE: submit_evidence(app); break;
+    case LAB_ACTION_RESTART_GOAL: lab_restart_goal(app); break;
+    case LAB_ACTION_NEXT_GOAL: lab_enter(app); break;
+    case LESSON_GO_TO: lab_go_to(app, (uint32_t)hit.argument); break;
+    case LESSON_MORE_SETTINGS: app->lesson.screen.first_chip = (uint32_t)hit.argument; break;
+    case LESSON_WORK: learner_act(app, (uint32_t)hit.argument); break;
+    default: run_perform(app, hit); break;
     }
+    /* After a click, the learner goes on typing. A key was pressed outside the terminal, and leaves it so. */
+    if (hit.rect.w > 0 && lab_is_shown(app) && app_terminal_is_open(app))
+        app_terminal_focus(app, true);
 }
 
-void lab_press(App *app, uint32_t key)
-{
-    if (key == 'h') lab_act(app, LIVE_HINT);
-    if (key == 'w') learner_act(app, CARD_OPEN);
-    if (key == KEY_PAGE_DOWN || key == KEY_RIGHT) lab_enter(app);
-    if (key == 't' || (key == KEY_RETURN && !lab_enter(app))) app_terminal_focus(app, true);
-}
+static const Binding keys[] = {
+    {{KEY_RETURN, KEY_RIGHT, KEY_PAGE_DOWN}, LAB_ACTION_NEXT_GOAL, 0, "Continue after a met goal"},
+    {{'h'}, LAB_ACTION_HINT, 0, "Next hint"},
+    {{'w'}, LESSON_WORK, CARD_OPEN, "Show your work, to hand it in"},
+    {{0}, 0, 0, NULL}};
+
+/* A lab has no key Q, so that a stray letter cannot end it. */
+const ScreenKind lab_screen_kind = {.title = "A lab",
+                                    .keys = {keys, panel_keys, presenter_keys},
+                                    .unfocused = {RUN_SELECT, RUN_NOTHING},
+                                    .frame = run_screen_draw,
+                                    .input = run_screen_input,
+                                    .act = act,
+                                    .back = run_screen_back,
+                                    .work = app_work};

@@ -3,7 +3,6 @@
 
 #include "sim/trace/record.h"
 #include "viz/app/lab.h"
-#include "viz/panels/card/card.h"
 
 /* The answer to a skipped question counts as revealed once the animation after the question has run this long. */
 #define REVEAL_MS 1000U
@@ -55,8 +54,8 @@ static Records records_up_to(const App *app, TraceType type, uint64_t seq)
 
 static bool is_unchanged_lesson(const App *app)
 {
-    return lesson_is_available(app) && !app->learner->is_other_run && !app->live.is_open &&
-           app->source.by_hand.count == 0;
+    return lesson_is_available(app) && !app->learner->is_other_run &&
+           !(run_is_shown(app) && app->run.screen.is_endless) && app->source.by_hand.count == 0;
 }
 
 void learner_add(App *app, WorkEntry entry)
@@ -91,11 +90,10 @@ void learner_add_prediction(App *app, uint64_t question, int choice)
 static uint64_t revealed_question(App *app)
 {
     LessonScreen *screen = &app->lesson.screen;
-    if (!app->lesson.is_shown) {
-        CardQuestion card;
-        const IndexQuestion *question = run_index_question(&app->index, app->model.state.seq);
-        bool is_shown = question && card_question(&app->model, &app->ui, &card) && card.is_told;
-        return is_shown ? question->seq : 0;
+    if (run_is_shown(app)) {
+        const IndexQuestion *question =
+            app->run.screen.episodes ? run_caption_answered(&app->run.screen) : NULL;
+        return question ? question->seq : 0;
     }
     if (screen->beat >= screen->beats.count) return 0;
     const Beat *beat = &screen->beats.items[screen->beat];
@@ -169,8 +167,7 @@ static void summarize(App *app)
 static bool is_at_end_card(const App *app)
 {
     const LessonScreen *screen = &app->lesson.screen;
-    return app->lesson.is_shown && !app->live.is_open && !app->walk.is_open &&
-           screen->beat >= screen->beats.count;
+    return app_shows(app, &lesson_screen_kind) && screen->beat >= screen->beats.count;
 }
 
 /* Removes the message to the learner, such as "Your earlier answers are restored", once another beat is shown. */
@@ -189,7 +186,7 @@ static const char *again_label(const App *app)
     if (app->lab) return is_at_end_card(app) ? "Start again" : NULL;
     if (self->record.entries.count == 0) return NULL;
     if (self->records_actions) return "Start again";
-    if (app->live.is_open || app->walk.is_open) return NULL;
+    if (run_is_shown(app)) return NULL;
     return is_at_end_card(app) || !self->asks_again ? "Ask again" : NULL;
 }
 
@@ -216,8 +213,8 @@ void learner_finish(App *app)
 {
     const Learner *self = app->learner;
     if (!self || !self->store.save) return;
-    if (self->record.entries.count > 0 && is_unchanged_lesson(app) && app->lesson.is_shown &&
-        !app->walk.is_open)
+    if (self->record.entries.count > 0 && is_unchanged_lesson(app) &&
+        app_shows(app, &lesson_screen_kind))
         lesson_complete(app);
     learner_update(app);
 }

@@ -32,6 +32,9 @@ typedef struct LearnerStore {
  * a goal or free play is shown. A lab and free play then replay their saved actions over several frames. A lab opens at
  * the goal it had reached, unless a later one is requested. */
 void learner_attach(App *app, const LearnerStore *store);
+LearnerStore learner_store(const App *app); /* all zero before learner_attach */
+/* Sets the saved actions of free play aside, and starts its run again. */
+void learner_restart_free_play(App *app);
 /* Appends the actions of free play, to be shared in a link. Appends nothing outside free play, or without actions. */
 void learner_write_link(App *app, Text *out);
 /* Makes free play replay the actions of a link instead of the stored ones. Call it after learner_attach. */
@@ -50,9 +53,9 @@ void learner_create(App *app);
 void learner_update(App *app);
 void learner_finish(App *app); /* call before closing the run: saves the final score */
 void learner_destroy(App *app);
-/* The next two handle input and pasted text on a lesson's final summary. They return false for any other input. */
+/* These two handle typing and actions on a lesson's final summary. They return false for any other. */
 bool learner_input(App *app, const Input *input);
-bool learner_paste(App *app, const char *text);
+bool learner_takes_action(App *app, Hit hit);
 
 void learner_add(App *app, WorkEntry entry);
 /* Adds an answer or try to the learner's work, for the lesson's task that is on the screen. */

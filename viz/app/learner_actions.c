@@ -204,7 +204,9 @@ void learner_restart_free_play(App *app)
     learner_init_record(&app->source, &self->record);
     self->is_dirty = true;
     learner_notify(self, NULL);
+    run_forget_replaced(app);
     restart_run(app);
-    app->live.menu.is_open = false;
-    live_open_free_play(app, true);
+    app_select(app, HOST_NONE);
+    app->ui.lens = LENS_TRUTH;
+    app_present(app, 0);
 }

@@ -2,7 +2,7 @@
 #include "viz/app/learner_state.h"
 
 #include "viz/app/hand_in_form.h"
-#include "viz/app/keys.h"
+#include "viz/app/shell/bindings.h"
 #include "viz/app/lab.h"
 
 void learner_set_name(App *app, const char *name)
@@ -80,16 +80,12 @@ void learner_act(App *app, uint32_t command)
     }
 }
 
-static bool press(App *app, uint32_t key)
+bool learner_takes_action(App *app, Hit hit)
 {
-    WorkCard *card = &app->learner->card;
-    bool is_editing = card->form.has_focus;
-    if (is_editing && key == KEY_RETURN) learner_act(app, CARD_SUBMIT);
-    else if (is_editing && (key == KEY_ESCAPE || key == KEY_TAB)) card->form.has_focus = false;
-    else if (key == KEY_TAB && !lesson_screen_is_bare(&app->lesson.screen))
+    const WorkCard *card = learner_shown_card(app);
+    if (card && hit.action == RUN_SELECT_NEXT && !lesson_screen_is_bare(&app->lesson.screen))
         learner_act(app, CARD_FOCUS_NAME);
-    else if (key == 'f') learner_act(app, CARD_FINISH_ROW);
-    else if (card->is_early && key != 'l' && key != 'q' && key != KEY_NONE && key < KEY_F1)
+    else if (card && card->is_early && (hit.action <= LESSON_GO_TO || hit.action == LESSON_CONFIRM))
         learner_act(app, CARD_CLOSE);
     else return false;
     return true;
@@ -97,25 +93,15 @@ static bool press(App *app, uint32_t key)
 
 bool learner_input(App *app, const Input *input)
 {
-    const LessonScreen *screen = &app->lesson.screen;
     HandInForm *form = &app->learner->card.form;
     bool is_key = input->kind == INPUT_TEXT || (input->kind == INPUT_KEY && input->key != KEY_NONE);
-    if ((!is_key && input->kind != INPUT_MOUSE_DOWN) || screen->is_blank || screen->shows_keys ||
-        !learner_shown_card(app))
-        return false;
+    if ((!is_key && input->kind != INPUT_MOUSE_DOWN) || !learner_shown_card(app)) return false;
     app->dirty = true;
     hand_in_form_reset(form);
     form->has_focus &= is_key;
     if (hand_in_form_edit(form, input)) return true;
-    if (!is_key || (input->modifiers & MODIFIER_CTRL)) return false;
-    return press(app, input->kind == INPUT_TEXT ? keys_typed(input).key : input->key);
-}
-
-bool learner_paste(App *app, const char *text)
-{
-    HandInForm *form = &app->learner->card.form;
-    if (!form->has_focus) return false;
-    hand_in_form_insert(form, text);
-    app->dirty = true;
-    return true;
+    uint32_t key = form->has_focus ? binding_key(input) : KEY_NONE;
+    if (key == KEY_RETURN) learner_act(app, CARD_SUBMIT);
+    if (key == KEY_ESCAPE || key == KEY_TAB) form->has_focus = false;
+    return key == KEY_RETURN || key == KEY_ESCAPE || key == KEY_TAB;
 }

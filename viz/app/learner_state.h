@@ -40,7 +40,6 @@ void learner_ask_again(App *app);
 /* Adds the user's new actions in a lab or in free play to the saved work. */
 void learner_record_actions(App *app);
 void learner_match_actions(App *app); /* rewinds the saved actions to those that the run has */
-void learner_restart_free_play(App *app);
 
 /* Adopts the work that another window has saved in the meantime. Call this before changing the learner's work. */
 void learner_reload(App *app);

@@ -88,7 +88,8 @@ static bool fits_edition(const App *app, WorkRecord *found)
 {
     const WorkRecord *own = &app->learner->record;
     const Script *script = app->source.script;
-    if (work_same_edition(found, own) || live_is_free_play(text_chars(&own->scenario))) return true;
+    if (work_same_edition(found, own) || free_play_is_named(text_chars(&own->scenario)))
+        return true;
     if (script_is_lab(script))
         return has_same_questions(script, found) && meets_same_goals(script, found);
     return script_has_beats(script) && has_same_questions(script, found);
@@ -177,7 +178,7 @@ static bool save_displaced(const Learner *self)
     if (!save(self, &self->old_key, &self->stored)) return false;
     if (!work_parse(&old, text_chars(&self->stored), &err)) return true;
     append_old_key(self, old.summary.questions, &key);
-    bool ok = live_is_free_play(text_chars(&old.scenario)) || save(self, &key, &self->stored);
+    bool ok = free_play_is_named(text_chars(&old.scenario)) || save(self, &key, &self->stored);
     text_deinit(&key);
     work_deinit(&old);
     return ok;
@@ -188,7 +189,7 @@ void learner_save(Learner *self)
     Text text = {0};
     self->is_dirty = false;
     bool is_free_play =
-        self->records_actions && live_is_free_play(text_chars(&self->record.scenario));
+        self->records_actions && free_play_is_named(text_chars(&self->record.scenario));
     if (!self->store.save || (!is_free_play && !has_own_entry(&self->record))) return;
     work_write(&self->record, &text);
     bool is_saved =
@@ -241,6 +242,11 @@ static bool has_answer(const WorkRecord *record)
     return false;
 }
 
+LearnerStore learner_store(const App *app)
+{
+    return app->learner->store;
+}
+
 void learner_attach(App *app, const LearnerStore *store)
 {
     Learner *self = app->learner;
@@ -280,7 +286,7 @@ void learner_read_link(App *app, const char *text)
 {
     Learner *self = app->learner;
     uint64_t id;
-    if (self->records_actions || !live_is_free_play(text_chars(&self->record.scenario))) return;
+    if (self->records_actions || !free_play_is_named(text_chars(&self->record.scenario))) return;
     bool had_actions = self->record.entries.count > 0;
     Fit fit = adopt(app, text, &id);
     if (fit != FIT_EXACT) {

@@ -5,6 +5,7 @@
 #include "viz/app/actions.h"
 #include "viz/app/lab.h"
 #include "viz/app/learner.h"
+#include "viz/app/terminal.h"
 
 /* The virtual time simulated between two checks of the trace. */
 #define SLICE ((SimSpan)50 * SIM_MS)
@@ -121,7 +122,7 @@ static void attach(App *app)
         hand_take_run(app, 0);
         screen->is_complete = false;
     }
-    player->is_stale = app->walk.is_open = false;
+    player->is_stale = false;
     app->index.limit = 0;
     lesson_bind_screen(app);
     screen->beat_estimate = source->script ? script_beat_estimate(source->script) : 0;
@@ -145,7 +146,7 @@ void lesson_go_to(App *app, uint32_t beat)
     turn_open(app);
     screen->elapsed = screen->waited = screen->first_chip = 0;
     screen->is_paused = false;
-    if (player->is_still) lesson_screen_finish(screen);
+    if (app->shell->is_still) lesson_screen_finish(screen);
     screen->hands_at = 0;
     player->is_slow = false;
     app->dirty = true;
@@ -156,10 +157,23 @@ uint32_t lesson_position(const App *app)
     return app->lesson.screen.work->is_early ? app->lab->wanted : app->lesson.screen.beat;
 }
 
+static void show(App *app)
+{
+    app_show(app, &lesson_screen_kind);
+    app_terminal_focus(app, false);
+    app_select(app, HOST_NONE);
+    model_look_at(&app->model, HOST_NONE);
+    cut_clear(&app->run.screen.cut);
+    app->ui.lens = LENS_TRUTH;
+    app->ui.has_panel = app->ui.has_choice = app->lesson.screen.is_planned = false;
+    app->run.wants_time = app->run.target.is_set = false;
+    app->run.run_until = 0;
+}
+
 bool lesson_show(App *app, uint32_t beat)
 {
     LessonScreen *screen = &app->lesson.screen;
-    live_return(app);
+    lesson_pause_end(app);
     if (!lesson_is_available(app)) return false;
     if (lab_is_available(app)) {
         if (!lab_open(app)) return false;
@@ -174,7 +188,7 @@ bool lesson_show(App *app, uint32_t beat)
         app->lesson.lacks_beats = true;
         return false;
     }
-    app->lesson.is_shown = true;
+    show(app);
     lesson_go_to(app, beat);
     return true;
 }
@@ -189,50 +203,36 @@ void lesson_finish_beat(App *app)
     lesson_screen_finish(screen);
 }
 
-/* --- the dashboard --- */
+/* --- the run screen --- */
 
-static void open_dashboard(App *app)
+void lesson_open_run(App *app)
 {
-    LessonPlayer *player = &app->lesson;
-    const LessonScreen *screen = &player->screen;
-    player->is_shown = false;
+    const LessonScreen *screen = &app->lesson.screen;
+    learner_act(app, CARD_CLOSE);
+    if (lab_is_shown(app)) return;
     array_clear(&app->answers);
     for (uint32_t i = 0; i < screen->predictions.count; i++) {
         const Prediction *prediction = &screen->predictions.items[i];
         if (prediction->choice != 0)
             array_push(NULL, &app->answers, ((Answer){prediction->question, prediction->choice}));
     }
-    draw_clear(&app->list);
     lesson_frame(app); /* moves the model to the moment of this frame */
-    app->time = app->model.time;
-    app->seen_to = 0;
+    app->ui.seen_to = 0;
+    run_open(app);
     app->ui.paused = true;
-    play_settle(app);
-    app_message(app, "V returns to the lesson.");
 }
 
-void lesson_toggle_dashboard(App *app)
+void lesson_return(App *app)
 {
-    LessonPlayer *player = &app->lesson;
-    LessonScreen *screen = &player->screen;
-    learner_act(app, CARD_CLOSE);
-    if (app->live.is_open) {
-        live_toggle_dashboard(app);
-        return;
-    }
-    if (!lesson_is_available(app)) {
-        walkthrough_toggle_dashboard(app);
-        return;
-    }
-    if (player->is_shown) {
-        open_dashboard(app);
-        return;
-    }
+    LessonScreen *screen = &app->lesson.screen;
     Moment now = {app->model.state.seq, app->time};
     uint32_t beat = screen->beat, elapsed = screen->elapsed;
-    bool was_opened = screen->source.model != NULL;
-    if (!lesson_show(app, beat)) {
-        walkthrough_open(app);
+    bool was_opened = screen->beats.count > 0;
+    if (app->pause.lesson || app->lab) { /* the lesson's own run is unchanged */
+        lesson_pause_end(app);
+        show(app);
+    } else if (!lesson_show(app, beat)) {
+        run_open(app);
     } else if (was_opened) {
         screen->elapsed = elapsed;
         if (lesson_screen_has_turn(screen)) lesson_finish_beat(app);
@@ -249,28 +249,26 @@ void lesson_toggle_dashboard(App *app)
 void lesson_frame(App *app)
 {
     LessonScreen *screen = &app->lesson.screen;
-    if (screen->source.theme != app->ui.theme) screen->is_planned = false;
-    screen->source.theme = app->ui.theme;
-    live_bind_terminal(app);
-    if (walkthrough_is_shown(app) && !screen->is_blank) walkthrough_frame(app);
-    else if (!live_frame(app))
-        lesson_screen_frame(&app->list, screen, app->ui.width, app->ui.height);
-    live_add_terminal(app);
-    live_add_menu(app);
+    Transform to_window = transform_fit(LESSON_GRID, app->shell->window);
+    screen->is_preparing =
+        app->pause.pending.action == LESSON_PLAY || lesson_pause_opens_terminal(app);
+    lesson_screen_frame(&app->list, screen, app->ui.width, app->ui.height);
     app->time = app->model.time;
+    if (lesson_can_pause(app) && screen->beat < screen->beats.count &&
+        !lesson_screen_is_bare(screen))
+        live_figure_mark(&app->list, &screen->hits, lesson_screen_still(screen), &app->ui,
+                         transform_then(screen->to_room, to_window));
 }
 
 static bool is_moving(App *app)
 {
     LessonScreen *screen = &app->lesson.screen;
-    return !screen->is_blank && !screen->shows_keys && !screen->is_paused &&
-           !lesson_screen_has_ended(screen);
+    return !app_is_covered(app) && !screen->is_paused && !lesson_screen_has_ended(screen);
 }
 
 bool lesson_is_busy(App *app)
 {
-    if (walkthrough_is_shown(app)) return walkthrough_is_busy(app);
-    if (live_is_active(app)) return live_is_busy(app);
+    if (lesson_pause_is_near(app)) return lesson_pause_has_work(app);
     return is_moving(app) || turn_is_busy(app) || !app->lesson.screen.is_complete ||
            !model_is_prepared(&app->model);
 }
@@ -279,8 +277,8 @@ void lesson_pass_time(App *app, uint64_t wall_ms)
 {
     LessonPlayer *player = &app->lesson;
     uint32_t ms = wall_ms < FRAME_MS_MAX ? (uint32_t)wall_ms : FRAME_MS_MAX;
-    if (live_is_active(app)) {
-        live_pass_time(app, ms);
+    if (lesson_pause_is_near(app)) {
+        lesson_pause_work(app);
         return;
     }
     if (player->screen.turn.is_working || (!is_moving(app) && turn_is_busy(app))) {

@@ -1,8 +1,9 @@
 /* lesson_input.c -- keys, a presenter's remote and the mouse in lesson mode (docs/reference/keys.md). */
 #include "viz/app/app.h"
 
-#include "viz/app/keys.h"
+#include "viz/app/lab.h"
 #include "viz/app/learner.h"
+#include "viz/app/terminal.h"
 
 #define HANDS_MAX 999u
 
@@ -98,110 +99,129 @@ static void control_motion(App *app)
     if (control == MOTION_REPLAY) replay(app, false);
 }
 
-static void act(App *app, LessonAction action, int64_t argument)
+/* --- actions --- */
+
+static void act_on_cluster(App *app, Hit hit)
 {
-    if (app->lesson.screen.work->is_early && action <= LESSON_GO_TO) {
+    const LessonScreen *screen = &app->lesson.screen;
+    bool has_hosts = lesson_can_pause(app) && screen->beat < screen->beats.count;
+    bool only_looks =
+        hit.action == RUN_TOGGLE_DETAILS || hit.action == RUN_VIEW || hit.action == RUN_INSPECT;
+    if (hit.action == RUN_SELECT || hit.action == RUN_SELECT_NEXT) {
+        if (has_hosts)
+            menu_open_host(app, hit.action == RUN_SELECT ? (HostId)hit.argument
+                                                         : menu_next_host(app, (int)hit.argument));
+    } else if (app->lab && (only_looks || hit.action == LESSON_PLAY)) {
         learner_act(app, CARD_CLOSE);
-        return;
+        if (!lab_is_shown(app)) run_continue(app);
+        if (only_looks) run_perform(app, hit);
+    } else if (only_looks) {
+        lesson_open_run(app);
+        run_perform(app, hit);
+    } else {
+        lesson_pause_for(app, hit);
     }
-    switch (action) {
+}
+
+static void begin_hands(LessonScreen *screen)
+{
+    if (!has_open_question(screen)) return;
+    present_prediction(screen)->has_hands = true;
+    screen->hands_at = 1;
+}
+
+static void act(void *self, Shell *shell, Hit hit)
+{
+    App *app = self;
+    LessonScreen *screen = &app->lesson.screen;
+    bool is_end_card = screen->beat == screen->beats.count;
+    if (!menu_is_open(app) && hit.action != RUN_TOGGLE_TERMINAL) app->pause.pending.action = 0;
+    if (learner_takes_action(app, hit) || turn_takes_action(app, hit)) return;
+    switch (hit.action) {
     case LESSON_NEXT: go_forward(app); break;
     case LESSON_BACK: go_back(app); break;
-    case LESSON_GO_TO: lesson_go_to(app, (uint32_t)argument); break;
-    case LESSON_CHOOSE: lesson_answer(app, (int)argument); break;
-    case LESSON_DASHBOARD: lesson_toggle_dashboard(app); break;
-    case LESSON_PLAY: live_command(app, (LiveCommand){LIVE_OPEN, HOST_NONE, 0}); break;
-    case LESSON_ALL_LESSONS: app->lesson.request = REQUEST_ALL_LESSONS; break;
-    case LESSON_OTHER_BRANCH: lesson_screen_switch_branch(&app->lesson.screen); break;
-    case LESSON_MOTION: control_motion(app); break;
-    case LESSON_MORE_SETTINGS: app->lesson.screen.first_chip = (uint32_t)argument; break;
-    case LESSON_WORK: learner_act(app, (uint32_t)argument); break;
-    case LESSON_TURN:
-        turn_act(app, (TurnCommand)(argument & 0xFF), (uint32_t)(argument >> 8));
-        break;
-    }
-}
-
-/* --- input --- */
-
-static bool move_by_key(App *app, uint32_t key)
-{
-    bool is_end_card = app->lesson.screen.beat == app->lesson.screen.beats.count;
-    switch (key) {
-    case ' ':
-    case KEY_RIGHT:
-    case KEY_DOWN:
-    case KEY_PAGE_DOWN: go_forward(app); return true;
-    case KEY_LEFT:
-    case KEY_UP:
-    case KEY_PAGE_UP: go_back(app); return true;
-    case KEY_HOME: lesson_go_to(app, 0); return true;
-    case KEY_END: lesson_go_to(app, UINT32_MAX); return true;
-    case 'h': control_motion(app); return true;
-    case 's': replay(app, true); return true;
-    case KEY_RETURN:
+    case LESSON_GO_TO: lesson_go_to(app, (uint32_t)hit.argument); break;
+    case LESSON_CHOOSE: lesson_answer(app, (int)hit.argument); break;
+    case LESSON_CONFIRM:
         if (is_end_card) go_forward(app);
         else replay(app, false);
-        return true;
-    default: return false;
+        break;
+    case LESSON_SLOW_REPLAY: replay(app, true); break;
+    case LESSON_HANDS: begin_hands(screen); break;
+    case LESSON_STILL: shell->is_still = !shell->is_still; break;
+    case LESSON_ALL_LESSONS:
+        if (screen->course.has_list) app->lesson.request = REQUEST_ALL_LESSONS;
+        break;
+    case LESSON_OTHER_BRANCH: lesson_screen_switch_branch(screen); break;
+    case LESSON_MOTION: control_motion(app); break;
+    case LESSON_MORE_SETTINGS: screen->first_chip = (uint32_t)hit.argument; break;
+    case LESSON_WORK: learner_act(app, (uint32_t)hit.argument); break;
+    case LESSON_TURN:
+    case LESSON_ADJUST: break; /* they need a task */
+    default: act_on_cluster(app, hit); break;
     }
 }
 
-static void press(App *app, uint32_t key)
-{
-    LessonPlayer *player = &app->lesson;
-    LessonScreen *screen = &player->screen;
-    /* F5 and F11 are handled by the window's event loop. */
-    if (key == KEY_F5 || key == KEY_F11 || key == KEY_NONE) return;
-    if (screen->is_blank || screen->shows_keys) {
-        screen->is_blank = screen->shows_keys = false;
-        return;
-    }
-    if ((screen->hands_at > 0 && count_hands(screen, key)) || move_by_key(app, key)) return;
-    if (key >= '1' && key <= '5') lesson_answer(app, (int)(key - '0'));
-    if (key == 'a' && has_open_question(screen)) {
-        present_prediction(screen)->has_hands = true;
-        screen->hands_at = 1;
-    }
-    if (key == 'v') lesson_toggle_dashboard(app);
-    if (key == 'b' || key == '.') screen->is_blank = true;
-    if (key == 'm') player->is_still = !player->is_still;
-    if (key == 'l' && screen->course.has_list) act(app, LESSON_ALL_LESSONS, 0);
-    if (key == 'n' && !app->lab) learner_act(app, CARD_START_AGAIN);
-    if (key == 'q') app->quit = true;
-    if (key == KEY_F1 || key == '?') screen->shows_keys = true;
-    if (key == KEY_F10) app->ui.theme = (ThemeName)((app->ui.theme + 1) % THEME_COUNT);
-}
+/* --- the screen --- */
 
-static void click(App *app, Point at)
+static bool input(void *self, Shell *shell, const Input *event)
 {
+    App *app = self;
     LessonScreen *screen = &app->lesson.screen;
-    const Hit *hit = hit_at(&screen->hits, at);
-    if (screen->is_blank || screen->shows_keys) screen->is_blank = screen->shows_keys = false;
-    else if (hit) act(app, (LessonAction)hit->action, hit->argument);
+    const Hit *hit = event->kind == INPUT_MOUSE_MOVE ? hit_at(&screen->hits, event->at) : NULL;
+    HostId hovered = hit && hit->action == RUN_SELECT ? (HostId)hit->argument : HOST_NONE;
+    (void)shell;
+    app->dirty |= hovered != app->ui.hovered;
+    app->ui.hovered = hovered;
+    return app_terminal_type_ahead(app, event) || learner_input(app, event) ||
+           turn_input(app, event) ||
+           (screen->hands_at > 0 && count_hands(screen, binding_key(event)));
 }
 
-void lesson_activate(App *app, Hit hit)
+static bool back(void *self)
 {
-    app->dirty = true;
-    if (walkthrough_is_shown(app) && walkthrough_activate(app, hit)) return;
-    if ((app->live.is_open || live_can_pause(app)) && live_activate(app, hit)) return;
-    if (hit.action > 0 && hit.action < LIVE_SELECT)
-        act(app, (LessonAction)hit.action, hit.argument);
+    App *app = self;
+    bool is_open = app->pause.pending.action || app->lesson.screen.work->is_early;
+    app->pause.pending.action = 0;
+    learner_act(app, CARD_CLOSE);
+    return is_open;
 }
 
-void lesson_input(App *app, const Input *input)
+static void frame(void *self, Shell *shell)
 {
-    if (walkthrough_is_shown(app)
-            ? walkthrough_input(app, input)
-            : learner_input(app, input) || live_input(app, input) || turn_input(app, input))
-        return;
-    if (input->kind == INPUT_NOTHING || input->kind == INPUT_MOUSE_MOVE) return;
-    app->dirty = true;
-    bool has_ctrl = (input->modifiers & MODIFIER_CTRL) != 0;
-    if (input->kind == INPUT_QUIT || (has_ctrl && (input->key == 'q' || input->key == 'c')))
-        app->quit = true;
-    else if (input->kind == INPUT_KEY && !has_ctrl) press(app, input->key);
-    else if (input->kind == INPUT_TEXT) press(app, keys_typed(input).key);
-    else if (input->kind == INPUT_MOUSE_UP && input->button == BUTTON_LEFT) click(app, input->at);
+    App *app = self;
+    app_begin_frame(app);
+    lesson_frame(app);
+    shell->drawn =
+        (ScreenFrame){&app->list, &app->lesson.screen.hits,
+                      transform_rect(transform_fit(LESSON_GRID, shell->window), LESSON_MARGIN)};
 }
+
+static const Binding keys[] = {
+    {{KEY_RIGHT, KEY_DOWN, KEY_PAGE_DOWN, ' '}, LESSON_NEXT, 0, "Finish the motion, or next beat"},
+    {{KEY_LEFT, KEY_UP, KEY_PAGE_UP}, LESSON_BACK, 0, "Previous beat"},
+    {{KEY_HOME}, LESSON_GO_TO, 0, "First beat"},
+    {{KEY_END}, LESSON_GO_TO, -1, "End card"},
+    {{KEY_RETURN}, LESSON_CONFIRM, 0, "Replay; in your turn, run or check"},
+    {{'s'}, LESSON_SLOW_REPLAY, 0, "Replay at quarter speed"},
+    {{'h'}, LESSON_MOTION, 0, "Pause, resume or replay the motion"},
+    {{KEY_DIGITS}, LESSON_CHOOSE, 0, "Answer, or pick a move"},
+    {{'+', '='}, LESSON_ADJUST, 1, "Slider up; or pick move 12"},
+    {{'-'}, LESSON_ADJUST, -1, "Slider down; or pick move 11"},
+    {{'w'}, LESSON_TURN, TURN_SOLVE, "In your turn, show a solution"},
+    {{'j'}, LESSON_TURN, TURN_REPLAY, "Play a case that you have answered"},
+    {{'a'}, LESSON_HANDS, 0, "Enter a show of hands"},
+    {{'o'}, LESSON_WORK, CARD_FINISH_ROW, "On the end card: first open question"},
+    {{'n'}, LESSON_WORK, CARD_START_AGAIN, "Ask the questions again"},
+    {{'l'}, LESSON_ALL_LESSONS, 0, "All lessons"},
+    {{0}, 0, 0, NULL}};
+
+const ScreenKind lesson_screen_kind = {
+    .title = "A lesson",
+    .keys = {keys, select_keys, panel_keys, presenter_keys, quit_keys},
+    .unfocused = {RUN_SELECT},
+    .frame = frame,
+    .input = input,
+    .act = act,
+    .back = back,
+    .work = app_work};

@@ -1,4 +1,4 @@
-/* live_run.c -- decides how fast virtual time passes on the live screen and in labs; see live_run.h. */
+/* live_run.c -- decides how fast virtual time passes in free play and in labs; see live_run.h. */
 #include "viz/app/live_run.h"
 
 #include "viz/app/actions.h"
@@ -85,19 +85,24 @@ static bool is_failing_over(const App *app)
            app->model.hosts.items[last->host].slot_count > 0;
 }
 
-LivePace live_run_for(App *app, uint32_t wall_ms, SimTime waits_until)
+LivePace live_run_for(App *app, uint32_t wall_ms, SimTime waits_until, const Wall *wall)
 {
     TerminalStatus status = terminal_status(app_terminal_model(app));
     SimTime now = source_end(&app->source);
     if (status.sleeps_until > waits_until) waits_until = status.sleeps_until;
-    bool is_moving = status.hops->tool_is_running && moves_slots(&app->model.operation);
-    bool is_slow = app->live.screen.lab && waits_until <= now &&
+    bool is_moving =
+        (status.hops->tool_is_running || !app->lab) && moves_slots(&app->model.operation);
+    bool is_slow = app->run.screen.lab && waits_until <= now &&
                    (is_moving ? is_redirecting(app) : is_failing_over(app));
     SimTime until = now + (SimSpan)wall_ms * SIM_MS / (is_slow ? SLOW_FACTOR : 1);
-    if (is_moving && !is_slow) return follow_slots(app, wall_ms, until);
-    bool is_fast = waits_until > until;
+    bool is_auto = app->ui.speed_permille == 0;
+    if (!is_auto) until = now + (SimSpan)wall_ms * SIM_US * (SimSpan)app->ui.speed_permille;
+    if (is_auto && is_moving && !is_slow) return follow_slots(app, wall_ms, until);
+    bool is_fast = is_auto && waits_until > until;
     if (is_fast) until += (waits_until - until) / WAIT_DECAY_MS * wall_ms;
-    live_run_towards(&app->source, until);
+    do live_run_towards(&app->source, until);
+    while (wall && source_end(&app->source) < until && !app->source.limit.text[0] &&
+           wall->milliseconds(wall->state) < wall->last + wall->spare_ms / 2);
     live_show_present(app);
     return is_fast ? PACE_FAST : is_slow ? PACE_SLOW : PACE_REAL;
 }

@@ -1,12 +1,14 @@
 /* main.c -- slotscope-view: opens what the command line names, and shows it in a window
  * (viz/app/loop.h) or exports it (viz/app/render.h). */
-#include "viz/app/exam.h"
+#include "sim/world/query/recorded_credentials.h"
 #include "viz/app/loop.h"
 #include "viz/app/progress_file.h"
 #include "viz/app/render.h"
 #include "viz/app/serve.h"
+#include "viz/app/start.h"
 #include "viz/app/warnings.h"
 #include "viz/app/work_folder.h"
+#include "viz/os/files.h"
 #include "viz/os/program.h"
 #include "viz/os/report.h"
 
@@ -17,77 +19,63 @@
 
 #define STATUS_REFUSED 2
 
-static int view_start(const Options *options)
+static int show_window(Shell *shell, const Options *options)
 {
-    Loop loop;
-    if (!loop_open(&loop, options)) return STATUS_REFUSED;
-    loop_course(&loop, options, NULL);
-    loop_close(&loop);
-    return 0;
+    return loop_run(shell, options) ? 0 : STATUS_REFUSED;
 }
 
-static int view_overview(const Options *options)
+static int view_exam(Shell *shell, const Options *options)
 {
-    static Overview overview;
+    static ExamPlayer player;
     Error err = {{0}};
-    Loop loop;
-    if (!overview_open(&overview, options->file, options->app.theme, &err))
-        return loop_refuse(err.text);
-    bool has_window = loop_open(&loop, options);
-    if (has_window) {
-        loop_overview(&loop, &overview, NULL);
-        loop_close(&loop);
-    }
-    overview_close(&overview);
-    return has_window ? 0 : STATUS_REFUSED;
-}
-
-static int view_exam(const Options *options)
-{
-    static ExamScreen desk;
-    Error err = {{0}};
-    Loop loop;
-    if (!exam_open(&desk, options, &err)) return loop_refuse(err.text);
-    warnings_print_exam(options, exam_seed(desk.session.exam));
-    int status = loop_open(&loop, options) ? 0 : STATUS_REFUSED;
-    if (status == 0) {
-        loop_exam(&loop, &desk, options, NULL);
-        loop_close(&loop);
-    }
-    if (options->record && !exam_write_record(&desk, options->record, &err))
+    if (!exam_open(&player.desk, options, &err)) return loop_refuse(err.text);
+    warnings_print_exam(options, exam_seed(player.desk.session.exam));
+    player.record = options->record;
+    exam_push(&player, shell);
+    int status = show_window(shell, options);
+    shell_deinit(shell);
+    if (options->record && !exam_write_record(&player.desk, options->record, &err))
         status = loop_refuse(err.text);
-    exam_screen_close(&desk);
+    exam_screen_close(&player.desk);
+    return status;
+}
+
+static int view_served(App *app, const Options *options)
+{
+    Error err = {{0}};
+    Serving serving = {app, serve_open(app, options, &err), 0};
+    if (!serving.gateway) return loop_refuse(err.text);
+    shell_push(app->shell, &serve_screen_kind, &serving, NULL);
+    run_open(app);
+    int status = show_window(app->shell, options);
+    shell_remove(app->shell, &serving, NULL);
+    if (options->record && !file_write_trace(options->record, app->source.trace, &err))
+        status = loop_refuse(err.text);
+    else if (options->record && recorded_credentials_exist(app->source.trace))
+        report_credentials(options->record);
+    gateway_destroy(serving.gateway);
     return status;
 }
 
 static int view_run(App *app, const Options *options)
 {
     Error err = {{0}};
-    Loop loop;
-    int status = 0;
-    if (!loop_open(&loop, options)) return STATUS_REFUSED;
-    if (options->has_from) {
-        play_jump(app, source_reach(&app->source, options->from));
-        warnings_show_time(app, "--from", options->from);
-    }
-    if (options->port == 0 && !options->has_fork && !options->has_beat) {
-        live_open_free_play(app, !options->wants_dashboard);
-        if (!options->wants_dashboard && !lesson_show(app, 0)) walkthrough_open(app);
-    }
+    if (options->has_fork || (options->wants_moment && lesson_is_available(app))) run_open(app);
+    else if (!options->has_beat) app_present(app, 0);
+    if (options->has_from && app->source.file) warnings_show_time(app, "--from", options->from);
+    if (options->has_from) run_reach(app, options->from);
+    app->run.may_be_lesson &= !options->wants_moment;
     if (options->has_fork && !branch_open(app, &options->fork, options->until, &err))
-        status = loop_refuse(err.text);
-    else if (options->port > 0) status = loop_serve(&loop, app, options);
-    else loop_course(&loop, options, app);
-    loop_close(&loop);
-    return app->source.status == SCRIPT_FAILED ? STATUS_REFUSED : status;
+        return loop_refuse(err.text);
+    return show_window(app->shell, options);
 }
 
 static bool show_step(App *app, const Options *options, Error *err)
 {
-    walkthrough_complete(app);
-    uint32_t count = app->walk.screen.steps.count;
+    run_complete(app);
+    uint32_t count = app->run.screen.steps.count;
     if (options->beat == CLI_END_CARD || options->last_beat <= count) {
-        if (!options->render) walkthrough_go_to(app, options->beat - 1, true);
+        if (!options->render) run_go_to(app, options->beat - 1, true);
         return true;
     }
     if (render_check_script(app, SIM_TIME_MAX, err))
@@ -98,9 +86,10 @@ static bool show_step(App *app, const Options *options, Error *err)
 static bool show_beat(App *app, const Options *options, Error *err)
 {
     const LessonScreen *screen = &app->lesson.screen;
-    if (walkthrough_open(app)) return show_step(app, options, err);
-    if (!lesson_show(app, options->beat > 0 ? options->beat - 1 : 0))
-        return walkthrough_open(app) && show_step(app, options, err);
+    if (!lesson_show(app, options->beat > 0 ? options->beat - 1 : 0)) {
+        run_open(app);
+        return show_step(app, options, err);
+    }
     if (options->beat_time != SIM_TIME_NEVER)
         return error_set(err, "--beat: %s is a lesson; give the number of a beat, or use --at",
                          options->file);
@@ -116,12 +105,11 @@ static bool show_beat(App *app, const Options *options, Error *err)
     return true;
 }
 
-/* Without a choice of beats or times, a lesson is exported in lesson mode, and any other run as a walkthrough. */
+/* Without a choice of beats or times, a lesson is exported in lesson mode, and any other run step by step. */
 static int render_run(App *app, const Options *options)
 {
+    if (!options->has_beat && (options->wants_moment || !lesson_show(app, 0))) run_open(app);
     if (options->has_fork) return render_futures(app, options);
-    if (!options->has_beat && !options->wants_dashboard && !lesson_show(app, 0))
-        walkthrough_open(app);
     return options->pictures.format >= RENDER_MP4 ? render_film(app, options)
                                                   : render_slides(app, options);
 }
@@ -133,10 +121,57 @@ static void read_stored_state(Options *options)
         options->app.theme = progress_file_read_theme(text_chars(&options->progress_path));
 }
 
+/* Opens the run that the command line names. In a window, the start screen lies below it, unless clients are served. */
+static int open_run(Options *options, Start *start)
+{
+    Error err = {{0}};
+    if (options->port > 0) serve_options(options);
+    options->app.source.reads_lazily = !options->render && !options->has_beat;
+    App *app = app_create(options->file, &options->app, &err);
+    if (!app) return loop_refuse(err.text);
+    if (!options->render || options->has_fork) app->log = stdout;
+    LearnerStore store = work_folder_store(&options->progress_path);
+    if (start && !options->has_fork) learner_attach(app, &store);
+    if (start) start_adopt_run(start, app);
+    if (app->source.file) warnings_print_trace(options, options->file);
+    int status = options->has_beat && !show_beat(app, options, &err) ? loop_refuse(err.text)
+                 : options->render                                   ? render_run(app, options)
+                 : options->port > 0                                 ? view_served(app, options)
+                                                                     : view_run(app, options);
+    if (start && start->run != app) return status; /* the user has left this run */
+    if (!options->render && app->source.status == SCRIPT_FAILED) status = STATUS_REFUSED;
+    if (status == 0) warnings_print_app(options, app);
+    if (!start) app_destroy(&app);
+    return status;
+}
+
+static int view(Options *options)
+{
+    static Start start;
+    static Shell shell;
+    Error err = {{0}};
+    int status;
+    read_stored_state(options);
+    shell.theme = options->app.theme;
+    options->app.shell = &shell;
+    if (!options->exam && options->port == 0)
+        start_init(&start, &shell, options->app.source.seed, text_chars(&options->progress_path));
+    start.log = stdout;
+    if (options->exam) {
+        status = view_exam(&shell, options);
+    } else if (options->file && !overview_is_folder(options->file)) {
+        status = open_run(options, options->port == 0 ? &start : NULL);
+    } else {
+        if (options->file) text_append(&start.path, "%s", options->file);
+        bool is_open = !options->file || start_open_folder(&start, &err);
+        status = is_open ? show_window(&shell, options) : loop_refuse(err.text);
+    }
+    shell_deinit(&shell);
+    return status;
+}
+
 static int run(Options *options)
 {
-    static App app;
-    Error err = {{0}};
     if (options->pictures.is_misnamed)
         report_print(stderr,
                      "slotscope-view: -o %s: the ending is none of " RENDER_ENDINGS
@@ -144,25 +179,9 @@ static int run(Options *options)
                      options->pictures.output);
     warnings_print_options(options);
     if (options->plot) return plot_pictures(options);
-    if (!options->render) read_stored_state(options);
-    if (options->exam) return options->render ? render_exam(options) : view_exam(options);
-    if (!options->file) return view_start(options);
-    if (overview_is_folder(options->file))
-        return options->render ? render_overview(options) : view_overview(options);
-    if (options->port > 0) serve_options(options);
-    options->app.source.reads_lazily =
-        !options->render && !options->wants_dashboard && !options->has_beat;
-    if (!app_open(&app, options->file, &options->app, &err)) return loop_refuse(err.text);
-    if (!options->render || options->has_fork) app.log = stdout;
-    LearnerStore store = work_folder_store(&options->progress_path);
-    if (!options->render && !options->has_fork && options->port == 0) learner_attach(&app, &store);
-    if (app.source.file) warnings_print_trace(options, options->file);
-    int status = options->has_beat && !show_beat(&app, options, &err) ? loop_refuse(err.text)
-                 : options->render                                    ? render_run(&app, options)
-                                                                      : view_run(&app, options);
-    if (status == 0) warnings_print_app(options, &app);
-    app_close(&app);
-    return status;
+    if (!options->render) return view(options);
+    if (options->exam) return render_exam(options);
+    return overview_is_folder(options->file) ? render_overview(options) : open_run(options, NULL);
 }
 
 static int print_version(int argc)

@@ -168,19 +168,20 @@ static bool read_beat(const CommandLine *line, Options *o, Error *err)
     static const struct {
         OptionId id;
         const char *name;
-    } dashboard[] = {{OPTION_AT, "--at"},     {OPTION_FROM, "--from"},  {OPTION_SELECT, "--select"},
-                     {OPTION_AS, "--as"},     {OPTION_LENS, "--lens"},  {OPTION_TAB, "--tab"},
-                     {OPTION_FORK, "--fork"}, {OPTION_PORT, "--serve"}, {OPTION_UNTIL, "--until"}};
+    } moment[] = {{OPTION_AT, "--at"},     {OPTION_FROM, "--from"},  {OPTION_SELECT, "--select"},
+                  {OPTION_AS, "--as"},     {OPTION_LENS, "--lens"},  {OPTION_TAB, "--tab"},
+                  {OPTION_FORK, "--fork"}, {OPTION_PORT, "--serve"}, {OPTION_UNTIL, "--until"}};
     o->has_beat = line->values[OPTION_BEAT].given;
-    o->wants_dashboard = is_command(line, "fork");
+    o->wants_moment = is_command(line, "fork");
     o->beat_time = SIM_TIME_NEVER;
-    for (size_t i = 0; i < ARRAY_LENGTH(dashboard); i++) {
-        if (!line->values[dashboard[i].id].given) continue;
-        if (dashboard[i].id == OPTION_UNTIL && !o->render) continue;
-        o->wants_dashboard |= dashboard[i].id != OPTION_PORT;
+    for (size_t i = 0; i < ARRAY_LENGTH(moment); i++) {
+        if (!line->values[moment[i].id].given) continue;
+        if (moment[i].id == OPTION_UNTIL && !o->render) continue;
+        o->wants_moment |= moment[i].id != OPTION_PORT;
         if (o->has_beat)
-            return error_set(err, "--beat cannot be combined with %s, which shows the dashboard",
-                             dashboard[i].name);
+            return error_set(err,
+                             "--beat cannot be combined with %s, which shows a moment of the run",
+                             moment[i].name);
     }
     const char *text = line->values[OPTION_BEAT].text;
     if (o->has_beat && o->render && strstr(text, "..")) return read_beat_range(text, o, err);

@@ -9,6 +9,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#define RELOAD_MS 1000
+
 /* --- the folder --- */
 
 static bool is_there(const char *folder, const char *name, size_t *size)
@@ -57,9 +59,12 @@ bool overview_read(const char *folder, SweepPlan *plan, SweepResults *results, s
 
 /* --- the picture --- */
 
-bool overview_open(Overview *overview, const char *folder, ThemeName theme, Error *err)
+bool overview_open(Overview *overview, const char *folder, Shell *shell, Error *err)
 {
-    *overview = (Overview){.folder = folder};
+    static const ScreenKind *const kinds[] = {&sweep_screen_kind, &drill_screen_kind,
+                                              &odds_screen_kind};
+    bool *const flags[] = {&overview->cloud.dirty, &overview->board.dirty, &overview->curve.dirty};
+    *overview = (Overview){.folder = folder, .shell = shell};
     if (is_there(folder, "odds.json", NULL)) overview->kind = OVERVIEW_CURVE;
     else if (is_there(folder, "cluster.json", NULL)) overview->kind = OVERVIEW_DRILL;
     bool fine = false;
@@ -68,12 +73,25 @@ bool overview_open(Overview *overview, const char *folder, ThemeName theme, Erro
     case OVERVIEW_DRILL: fine = drill_open(&overview->board, folder, err); break;
     case OVERVIEW_CURVE: fine = curve_read(&overview->curve, folder, err); break;
     }
-    overview->cloud.theme = overview->board.theme = overview->curve.theme = theme;
+    if (fine) shell_push(shell, kinds[overview->kind], overview, flags[overview->kind]);
     return fine;
+}
+
+void overview_close_run(void *overview)
+{
+    app_destroy(&((Overview *)overview)->run);
+}
+
+void overview_resume(void *overview, Shell *shell)
+{
+    (void)shell;
+    overview_close_run(overview);
 }
 
 void overview_close(Overview *overview)
 {
+    overview_close_run(overview);
+    shell_remove(overview->shell, overview, NULL);
     switch (overview->kind) {
     case OVERVIEW_SWEEP: sweep_screen_close(&overview->cloud); break;
     case OVERVIEW_DRILL: drill_screen_close(&overview->board); break;
@@ -81,66 +99,52 @@ void overview_close(Overview *overview)
     }
 }
 
-const DrawList *overview_frame(Overview *overview, float width, float height,
-                               const TextMetrics *metrics)
+void overview_frame(void *self, Shell *shell)
 {
+    Overview *overview = self;
+    const TextMetrics *metrics = &shell->metrics;
+    float width = shell->window.w, height = shell->window.h;
     SweepScreen *cloud = &overview->cloud;
     DrillScreen *board = &overview->board;
     Curve *curve = &overview->curve;
     if (width < LAYOUT_WIDTH_MIN) width = LAYOUT_WIDTH_MIN;
     if (height < LAYOUT_HEIGHT_MIN) height = LAYOUT_HEIGHT_MIN;
+    cloud->theme = board->theme = curve->theme = shell->theme;
     bool projector = width < 1600 || height < 900;
     switch (overview->kind) {
     case OVERVIEW_SWEEP:
         if (width != cloud->width || height != cloud->height)
             sweep_screen_resize(cloud, width, height, projector);
         sweep_screen_frame(cloud, metrics);
-        return &cloud->list;
+        shell->drawn = (ScreenFrame){&cloud->list, &cloud->hits, HEADER_MARGIN};
+        return;
     case OVERVIEW_DRILL:
         if (width != board->width || height != board->height)
             drill_screen_resize(board, width, height, projector);
         drill_screen_frame(board, metrics);
-        return &board->list;
+        shell->drawn = (ScreenFrame){&board->list, &board->hits, HEADER_MARGIN};
+        return;
     case OVERVIEW_CURVE: break;
     }
     if (width != curve->width || height != curve->height)
         curve_resize(curve, width, height, projector);
     curve_frame(curve, metrics);
-    return &curve->list;
+    shell->drawn = (ScreenFrame){&curve->list, &curve->hits, HEADER_MARGIN};
 }
 
-ThemeName overview_theme(const Overview *overview)
+int overview_work(void *self, Shell *shell)
 {
-    return overview->kind == OVERVIEW_SWEEP   ? overview->cloud.theme
-           : overview->kind == OVERVIEW_DRILL ? overview->board.theme
-                                              : overview->curve.theme;
-}
-
-bool *overview_dirty(Overview *overview)
-{
-    return overview->kind == OVERVIEW_SWEEP   ? &overview->cloud.dirty
-           : overview->kind == OVERVIEW_DRILL ? &overview->board.dirty
-                                              : &overview->curve.dirty;
-}
-
-OverviewWish overview_input(Overview *overview, const Input *input)
-{
-    switch (overview->kind) {
-    case OVERVIEW_SWEEP: return sweep_input(&overview->cloud, input);
-    case OVERVIEW_DRILL: return drill_input(&overview->board, input);
-    case OVERVIEW_CURVE: break;
-    }
-    return curve_input(&overview->curve, overview->folder, input);
-}
-
-void overview_reload(Overview *overview)
-{
+    Overview *overview = self;
     size_t size;
+    uint64_t now = shell->wall.milliseconds(shell->wall.state);
+    if (overview->run || overview->kind == OVERVIEW_CURVE) return SHELL_IDLE;
+    if (now < overview->read_at + RELOAD_MS) return RELOAD_MS;
+    overview->read_at = now;
     if (overview->kind == OVERVIEW_DRILL) drill_reload(&overview->board, overview->folder);
-    if (overview->kind != OVERVIEW_SWEEP) return;
-    bool grew =
-        is_there(overview->folder, "results.jsonl", &size) && size != overview->cloud.read_size;
-    if (grew) sweep_reload(&overview->cloud, overview->folder);
+    else if (is_there(overview->folder, "results.jsonl", &size) &&
+             size != overview->cloud.read_size)
+        sweep_reload(&overview->cloud, overview->folder);
+    return RELOAD_MS;
 }
 
 /* --- one run --- */
@@ -175,22 +179,29 @@ static Chosen chosen_of(const Overview *overview)
     return (Chosen){&overview->cloud.plan, run->group, run->seed, run->at};
 }
 
-bool overview_open_run(const Overview *overview, OverviewWish wish, App *app, Error *err)
+static App *open_run(const Overview *overview, Error *err)
 {
-    if (overview->kind == OVERVIEW_CURVE)
-        return curve_open_run(&overview->curve, overview->folder, wish == WISH_WITHOUT, app, err);
     Chosen run = chosen_of(overview);
-    if (run.group >= run.plan->groups.count) return error_set(err, "there is no run to open");
-    AppOptions options = {.source.seed = run.seed, .theme = overview_theme(overview)};
+    if (run.group >= run.plan->groups.count) return NULL;
+    AppOptions options = {.source = {.seed = run.seed, .reads_lazily = true},
+                          .shell = overview->shell};
     options.source.setting_count =
         plan_settings(run.plan, &run.plan->groups.items[run.group], options.source.settings);
     Text path = {0};
     text_append(&path, "%s/scenario.lua", overview->folder);
-    bool fine = app_open(app, text_chars(&path), &options, err);
+    App *app = app_create(text_chars(&path), &options, err);
     text_deinit(&path);
-    if (!fine) return false;
+    if (!app) return NULL;
     SimTime at = (SimTime)(run.at * 1e9);
-    play_jump(app, source_reach(&app->source, at > SIM_SEC ? at - SIM_SEC : 0));
-    app->ui.paused = true;
-    return true;
+    run_open(app);
+    run_reach(app, at > SIM_SEC ? at - SIM_SEC : 0);
+    return app;
+}
+
+void overview_push_run(Overview *overview, bool without)
+{
+    Error *err = &overview->shell->problem;
+    overview->run = overview->kind == OVERVIEW_CURVE ? curve_open_run(overview, without, err)
+                                                     : open_run(overview, err);
+    if (overview->run) overview->run->ui.paused = true;
 }

@@ -1,11 +1,9 @@
 /* question.c -- predictions: who has answered what, how many hands went up, and whether the answer
- * still holds after a fault by hand. play.c stops time at a question, viz/panels/card/question.c shows
- * it. */
+ * still holds after a fault by hand. run.c stops time at a question, and the caption shows it. */
 #include "viz/app/app.h"
 
 #include "sim/trace/record.h"
 #include "viz/app/learner.h"
-#include "viz/panels/card/card.h"
 
 #define HANDS_MAX   999
 #define PASSED_OVER (-1) /* as the choice of an answer */
@@ -78,16 +76,13 @@ void question_settle(App *app)
     forget_passes(app);
     int answered = shown ? question_answered(app, shown->seq) : 0;
     ui->prediction = answered == PASSED_OVER ? 0 : answered;
-    ui->question_open = is_last && !told && answered == 0 &&
+    ui->question_open = !app->run.screen.is_endless && is_last && !told && answered == 0 &&
                         state->predicted_seq < state->predict_seq &&
                         state->say_seq < state->predict_seq;
     ui->question_void = shown && is_void(app, shown);
-    ui->at_end = app->time >= source_end(&app->source) &&
-                 (!app->source.script || app->source.status == SCRIPT_FINISHED);
     const Tally *tally = shown ? tally_of(app, shown->seq) : NULL;
     ui->hands = tally ? tally->hands : NULL;
     if (!tally) ui->hands_at = 0;
-    ui->card_more = scene_card_more(&app->model, ui);
 }
 
 void play_pass_over(App *app)
@@ -148,17 +143,16 @@ static void end_tally(App *app, const Tally *tally)
     else play_answer(app, best);
 }
 
-static bool begin_tally(App *app)
+void question_begin_tally(App *app)
 {
     const IndexQuestion *shown = run_index_question(&app->index, app->model.state.seq);
     if (!shown) {
         app_message(app, "A show of hands needs a question, and there is none now.");
-        return true;
+        return;
     }
     if (!tally_of(app, shown->seq)) array_push(NULL, &app->tallies, (Tally){.seq = shown->seq});
     app->ui.hands_at = 1;
     question_settle(app);
-    return true;
 }
 
 bool question_key(App *app, uint32_t key)
@@ -166,7 +160,7 @@ bool question_key(App *app, uint32_t key)
     const IndexQuestion *shown = run_index_question(&app->index, app->model.state.seq);
     Tally *tally = shown ? tally_of(app, shown->seq) : NULL;
     int at = app->ui.hands_at;
-    if (at == 0 || !tally) return key == 'a' && begin_tally(app);
+    if (at == 0 || !tally) return false;
     uint16_t *hands = &tally->hands[at - 1];
     if (key >= '0' && key <= '9') {
         uint32_t more = *hands * 10u + (key - '0');

@@ -39,25 +39,19 @@ bool render_check_script(const App *app, SimTime time, Error *err)
     return false;
 }
 
-/* An image that is too small for the smallest layout shows all of that layout, reduced. */
-static float fitting_scale(App *app, const Options *options)
-{
-    float scale = render_scale(options), width = (float)options->width,
-          height = (float)options->height;
-    app_resize(app, options->width, options->height, scale);
-    if (app->ui.width > width / scale) scale = width / app->ui.width;
-    return fminf(scale, height / LAYOUT_HEIGHT_MIN);
-}
-
 Painter *render_begin(App *app, const Options *options, Error *err)
 {
-    float scale = fitting_scale(app, options);
+    /* An image that is too small for two branches shows all of their smallest layout, reduced. */
+    float scale = fminf(render_scale(options),
+                        fminf((float)options->width / (options->has_fork ? LAYOUT_WIDTH_MIN : 1),
+                              (float)options->height / LAYOUT_HEIGHT_MIN));
     Painter *painter = painter_create(options->width, options->height, scale, err);
     if (!painter) return NULL;
     app_resize(app, options->width, options->height, scale);
     app->metrics = painter_metrics(painter);
     app->lesson.screen.is_planned = false;
-    if (app->lab) app->lesson.is_still = true;
+    if (app->lab || options->pictures.format < RENDER_MP4)
+        app->shell->is_still = run_is_shown(app) || app->lab;
     app->ui.is_export = app->lesson.screen.is_export = options->pictures.format != RENDER_PNG;
     return painter;
 }
@@ -65,11 +59,10 @@ Painter *render_begin(App *app, const Options *options, Error *err)
 void render_frame(App *app, Painter *painter)
 {
     TextMetrics metrics = painter_metrics(painter);
-    bool has_tabs = !app->lesson.is_shown;
     do {
-        if (has_tabs) tab_why_work(app);
         app_frame(app, &metrics);
-    } while (has_tabs && (tabs_are_busy(app) || tab_why_has_work(app)));
+        tab_why_work(app);
+    } while (tabs_are_busy(app) || tab_why_has_work(app) || app->dirty);
 }
 
 bool render_save(Painter *painter, const DrawList *list, Color background, const Options *options,
@@ -101,15 +94,16 @@ int render_overview(const Options *options)
     float scale = render_scale(options);
     Painter *painter = painter_create(options->width, options->height, scale, &err);
     if (!painter) return render_fail(&err);
-    bool ok = overview_open(&overview, options->file, options->app.theme, &err);
+    Shell shell = {.theme = options->app.theme,
+                   .metrics = painter_metrics(painter),
+                   .window = {0, 0, (float)options->width / scale, (float)options->height / scale}};
+    bool ok = overview_open(&overview, options->file, &shell, &err);
     if (ok) {
-        TextMetrics metrics = painter_metrics(painter);
-        const DrawList *list = overview_frame(&overview, (float)options->width / scale,
-                                              (float)options->height / scale, &metrics);
-        ok = render_save(painter, list, theme_get(overview_theme(&overview))->stage, options,
+        ok = render_save(painter, shell_frame(&shell), theme_get(shell.theme)->stage, options,
                          options->pictures.output, &err);
         overview_close(&overview);
     }
+    shell_deinit(&shell);
     if (ok) report_print(stdout, "%s\n", options->pictures.output);
     painter_destroy(painter);
     return ok ? 0 : render_fail(&err);

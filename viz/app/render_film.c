@@ -18,7 +18,6 @@
 #define LENGTH_MINUTES_MAX 30u
 #define LENGTH_MS_MAX      (LENGTH_MINUTES_MAX * 60000u)
 #define SAMPLE_COUNT       40u
-#define LAST_FRAME_MS      1000u
 
 typedef enum FilmPass { PASS_MEASURE, PASS_SAMPLE, PASS_WRITE } FilmPass;
 
@@ -84,7 +83,7 @@ static bool show(Recorder *recorder, uint32_t ms)
         return error_set(&recorder->err,
                          "the film would be longer than %u minutes; choose a part with %s",
                          LENGTH_MINUTES_MAX,
-                         recorder->app->lesson.is_shown ? "--beat A..B" : "--from and --until");
+                         recorder->options->wants_moment ? "--from and --until" : "--beat A..B");
     if (recorder->pass == PASS_MEASURE) return true;
     if (recorder->pass == PASS_SAMPLE) {
         if (recorder->ms <= recorder->next_sample_ms) return true;
@@ -103,7 +102,7 @@ static bool show(Recorder *recorder, uint32_t ms)
 static void read_lesson(Recorder *recorder)
 {
     text_clear(&recorder->cue);
-    subtitles_of_lesson(&recorder->app->lesson.screen, recorder->app->live.screen.lab,
+    subtitles_of_lesson(&recorder->app->lesson.screen, recorder->app->run.screen.lab,
                         &recorder->cue);
 }
 
@@ -131,17 +130,17 @@ static bool play_shot(void *state)
  * because during playback the numbers in the caption change with each frame. */
 static void read_step(Recorder *recorder)
 {
-    WalkScreen *screen = &recorder->app->walk.screen;
+    RunScreen *screen = &recorder->app->run.screen;
     text_clear(&recorder->cue);
-    walk_caption_read(screen);
+    run_caption_read(screen);
     markup_plain(trace_text(text_chars(&screen->caption.event)), &recorder->cue);
 }
 
 /* Holds the still picture of a walkthrough step for its reading time, with its two-line caption as the subtitle. */
 static bool hold_step(Recorder *recorder, uint32_t step)
 {
-    const Text *effect = &recorder->app->walk.screen.caption.effect;
-    walkthrough_go_to(recorder->app, step, true);
+    const Text *effect = &recorder->app->run.screen.caption.effect;
+    run_go_to(recorder->app, step, true);
     read_step(recorder);
     if (effect->size > 0) text_append(&recorder->cue, "\n");
     markup_plain(trace_text(text_chars(effect)), &recorder->cue);
@@ -151,17 +150,17 @@ static bool hold_step(Recorder *recorder, uint32_t step)
 static bool play_step_of_walkthrough(Recorder *recorder, uint32_t step)
 {
     App *app = recorder->app;
-    const WalkScreen *screen = &app->walk.screen;
-    walkthrough_go_to(app, step, true);
+    const RunScreen *screen = &app->run.screen;
+    run_go_to(app, step, true);
     if (step + 1 == screen->steps.count) return hold_step(recorder, step);
     if (app->ui.question_open && !hold_step(recorder, step)) return false;
     read_step(recorder);
-    walkthrough_play_step(app, step);
+    run_play_step(app, step);
     while (screen->step == step) {
         play_pass_over(app);
-        if (walk_screen_slot(screen)) read_step(recorder);
+        if (run_screen_slot(screen)) read_step(recorder);
         if (!show(recorder, FFMPEG_FRAME_MS)) return false;
-        walkthrough_pass_time(app, FFMPEG_FRAME_MS, NULL);
+        run_pass_time(app, FFMPEG_FRAME_MS, NULL);
     }
     return true;
 }
@@ -175,39 +174,32 @@ static bool play_walkthrough(Recorder *recorder)
     return ok;
 }
 
-/* --- the dashboard --- */
+/* --- moments of a run --- */
 
-static void read_dashboard(Recorder *recorder)
-{
-    text_clear(&recorder->cue);
-    moments_describe(&recorder->moments, recorder->app, &recorder->cue);
-    /* Hide transient messages, such as that the trace has ended. */
-    recorder->app->ui.message[0] = '\0';
-}
-
-/* Films the dashboard as the window plays it: with slow motion for rare messages, and with time to read. */
-static bool play_dashboard(Recorder *recorder)
+/* Films a part of a run as the window plays it. */
+static bool play_moments(Recorder *recorder)
 {
     App *app = recorder->app;
     SimTime until = recorder->moments.until;
     array_clear(&app->answers);
-    app->seen_to = app->read_seq = app->told_seq = 0;
-    app->ended = true;
-    play_jump(app, recorder->moments.from);
-    director_set_pace(app);
-    while (app->time < until || app->ui.is_reading || app->ui.question_open) {
+    run_read_to(app, (Moment){trace_last_at(app->source.trace, until), until});
+    run_seek(app, recorder->moments.from);
+    for (bool is_last = false; !is_last;) {
+        is_last = app->time >= until && !app->ui.question_open;
         app->ui.paused = false;
-        read_dashboard(recorder);
-        if (!show(recorder, app->ui.question_open ? 2 * subtitles_reading_ms(&recorder->cue)
-                                                  : FFMPEG_FRAME_MS))
+        text_clear(&recorder->cue);
+        run_caption_read(&app->run.screen);
+        moments_describe(&recorder->moments, app, &recorder->cue);
+        uint32_t reading = subtitles_reading_ms(&recorder->cue);
+        if (!show(recorder, is_last                 ? reading
+                            : app->ui.question_open ? 2 * reading
+                                                    : FFMPEG_FRAME_MS))
             return false;
-        /* Skip an open question: it has been shown long enough to read its choices. */
-        play_pass_over(app);
-        app->span_max = until - app->time;
-        play_advance(app, FFMPEG_FRAME_MS);
+        play_pass_over(app); /* an open question has been shown long enough to read its choices */
+        run_pass_time(app, FFMPEG_FRAME_MS, NULL);
+        if (app->time > until) run_seek(app, until);
     }
-    read_dashboard(recorder);
-    return show(recorder, play_is_read(app) ? LAST_FRAME_MS : subtitles_reading_ms(&recorder->cue));
+    return true;
 }
 
 /* --- the passes --- */
@@ -218,8 +210,8 @@ static bool play(Recorder *recorder, FilmPass pass)
     recorder->ms = 0;
     recorder->painted = 0;
     recorder->progress = progress_begin();
-    if (!recorder->app->lesson.is_shown) return play_dashboard(recorder);
-    if (recorder->app->walk.is_open) return play_walkthrough(recorder);
+    if (recorder->options->wants_moment) return play_moments(recorder);
+    if (run_is_shown(recorder->app) && !recorder->app->lab) return play_walkthrough(recorder);
     return shots_walk(recorder->app, recorder->beats, pass == PASS_MEASURE, play_shot, recorder,
                       &recorder->err);
 }
@@ -229,7 +221,7 @@ static bool measure(Recorder *recorder)
     App *app = recorder->app;
     Error *err = &recorder->err;
     bool ok;
-    if (app->lesson.is_shown) {
+    if (!recorder->options->wants_moment) {
         recorder->beats = shots_range(app, recorder->options);
         ok = shots_check_script(app, recorder->options, err);
     } else {

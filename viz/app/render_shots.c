@@ -10,15 +10,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The virtual time after an event by which the dashboard's picture of the nodes has finished animating it. */
+/* The virtual time after an event by which its first effects are seen. */
 #define SETTLE_SPAN ((SimSpan)500 * SIM_MS)
 
 /* --- a lesson --- */
 
 static BeatRange range_of_steps(App *app, const Options *options)
 {
-    walkthrough_complete(app);
-    uint32_t last = app->walk.screen.steps.count - 1;
+    run_complete(app);
+    uint32_t last = app->run.screen.steps.count - 1;
     if (options->beat == CLI_END_CARD) return (BeatRange){last, last};
     return options->beat > 0 ? (BeatRange){options->beat - 1, options->last_beat - 1}
                              : (BeatRange){0, last};
@@ -26,7 +26,7 @@ static BeatRange range_of_steps(App *app, const Options *options)
 
 BeatRange shots_range(App *app, const Options *options)
 {
-    if (app->walk.is_open) return range_of_steps(app, options);
+    if (run_is_shown(app) && !app->lab) return range_of_steps(app, options);
     lesson_complete(app); /* run to the end, because the progress bar needs the number of beats */
     uint32_t count = app->lesson.screen.beats.count;
     RenderFormat format = options->pictures.format;
@@ -39,7 +39,7 @@ BeatRange shots_range(App *app, const Options *options)
 bool shots_check_script(const App *app, const Options *options, Error *err)
 {
     const char *failure = app->lesson.screen.failure;
-    if (app->walk.is_open && app->source.status == SCRIPT_FAILED)
+    if ((run_is_shown(app) && !app->lab) && app->source.status == SCRIPT_FAILED)
         failure = app->source.failure.text;
     bool needs_end = options->beat == 0 || options->beat == CLI_END_CARD;
     return !failure || !needs_end || error_set(err, "%s", failure);
@@ -132,7 +132,7 @@ bool shots_walk(App *app, BeatRange range, bool warns, ShotVisitor *visit, void 
     return ok;
 }
 
-/* --- the dashboard --- */
+/* --- moments of a run --- */
 
 static TraceRecord record_at(const App *app, uint64_t seq)
 {
@@ -165,8 +165,8 @@ static void find_narration(const App *app, uint64_t last, RecordNumbers *found)
 static void find_episodes(Moments *moments, App *app, uint64_t last)
 {
     uint32_t count;
-    walkthrough_read_to(app, (Moment){last, moments->until});
-    const Episode *episodes = episodes_list(app->walk.screen.episodes, &count);
+    run_read_to(app, (Moment){last, moments->until});
+    const Episode *episodes = episodes_list(app->run.screen.episodes, &count);
     for (uint32_t i = 0; i < count; i++) {
         if (episodes[i].shown.time >= moments->from)
             array_push(NULL, &moments->episodes, episodes[i].shown);
@@ -229,7 +229,6 @@ void moments_show(const Moments *moments, App *app, uint32_t index)
         Moment shown = moments->episodes.items[index];
         model_seek_moment(&app->model, shown.seq, shown.time);
         app->time = shown.time;
-        play_settle(app);
         return;
     }
     TraceRecord record = record_at(app, moments->records.items[index]);
@@ -241,16 +240,15 @@ void moments_show(const Moments *moments, App *app, uint32_t index)
     Records steps = records_between(&app->index.records, TRACE_STEP, record.seq, limit);
     if (steps.count > 0) limit = steps.seqs[0];
     SimTime next = limit == UINT64_MAX ? SIM_TIME_NEVER : record_at(app, limit).time;
-    if (record.type == TRACE_PREDICT) play_go_to_record(app, record.seq);
-    else if (next == record.time) play_go_to_record(app, limit - 1);
+    if (record.type == TRACE_PREDICT) run_seek_record(app, record.seq);
+    else if (next == record.time) run_seek_record(app, limit - 1);
     else play_jump(app, time < next ? time : next - 1);
 }
 
 void moments_describe(const Moments *moments, App *app, Text *out)
 {
     uint32_t count = array_until(&moments->records, app->model.state.seq);
-    const char *caption = moments->records.count == 0 ? walkthrough_caption(app) : NULL;
-    if (caption) markup_plain((TraceText){caption, (uint32_t)strcspn(caption, "\n")}, out);
+    if (moments->records.count == 0) markup_plain(live_text(&app->run.screen.caption.event), out);
     if (count == 0) return;
     TraceRecord record = record_at(app, moments->records.items[count - 1]);
     if (record.type == TRACE_SAY) markup_plain(record.u.SAY.text, out);

@@ -1,6 +1,6 @@
 /* render_shots.h -- This module lists what an export shows, so that slides and films have the same contents. A lesson
  * is a sequence of "shots", each of which becomes a slide or a scene. A sentence is one shot; a question, a task, a
- * goal or a case of an exercise is two, before and after its answer. A run in the dashboard is a sequence of "moments":
+ * goal or a case of an exercise is two, before and after its answer. A part of a run is a sequence of "moments":
  * the times of its narration, or else of its episodes. */
 #ifndef APP_RENDER_SHOTS_H
 #define APP_RENDER_SHOTS_H
@@ -28,7 +28,7 @@ bool shots_walk(App *app, BeatRange range, bool warns, ShotVisitor *visit, void 
 /* Returns false and sets *err if the script has failed in a try, or in a goal of a lab. */
 bool shots_check_try(const App *app, Error *err);
 
-/* --- the dashboard --- */
+/* --- moments of a run --- */
 
 typedef struct Moments {
     SimTime from, until;

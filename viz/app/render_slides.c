@@ -37,11 +37,11 @@ static bool add(Slides *slides, uint32_t index, uint32_t count)
     options_picture_name(slides->options->pictures.output, index, count, &name);
     bool ok = render_save(slides->painter, &app->list, background, slides->options, name.chars,
                           &slides->err);
-    if (ok && !app->lesson.is_shown)
+    if (ok && slides->options->wants_moment)
         report_print(stdout, "%s  t = %.6f s\n", name.chars, (double)app->time / 1e9);
-    else if (ok && app->walk.is_open)
-        report_print(stdout, "%s  beat %u  t = %.3f s  %s\n", name.chars, app->walk.screen.step + 1,
-                     (double)app->time / 1e9, walk_screen_episode(&app->walk.screen)->label);
+    else if (ok && run_is_shown(app) && !app->lab)
+        report_print(stdout, "%s  beat %u  t = %.3f s  %s\n", name.chars, app->run.screen.step + 1,
+                     (double)app->time / 1e9, run_screen_episode(&app->run.screen)->label);
     else if (ok && screen->beat == screen->beats.count)
         report_print(stdout, "%s  end card\n", name.chars);
     else if (ok) report_print(stdout, "%s  beat %u\n", name.chars, screen->beat + 1);
@@ -97,7 +97,7 @@ static bool add_steps(Slides *slides)
     BeatRange range = shots_range(app, options);
     uint32_t count = range.last - range.first + 1;
     if (options->beat_time != SIM_TIME_NEVER) {
-        walkthrough_seek(app, options->beat_time);
+        run_seek(app, options->beat_time);
         warnings_show_time(app, "--beat", options->beat_time);
         return render_check_script(app, app->time, &slides->err) && add(slides, 0, 1);
     }
@@ -108,19 +108,20 @@ static bool add_steps(Slides *slides)
                          options->file, count, MOMENTS_MAX);
     bool ok = shots_check_script(app, options, &slides->err);
     for (uint32_t step = range.first; ok && step <= range.last; step++) {
-        walkthrough_go_to(app, step, true);
+        run_go_to(app, step, true);
         ok = add(slides, step, count);
     }
     return ok;
 }
 
-/* --- the dashboard --- */
+/* --- moments of a run --- */
 
 static bool add_time(Slides *slides, SimTime wanted, uint32_t index, uint32_t count)
 {
     SimTime time = source_reach(&slides->app->source, wanted);
     if (!render_check_script(slides->app, time, &slides->err)) return false;
     play_jump(slides->app, time);
+    if (wanted == SIM_TIME_MAX) run_complete(slides->app);
     warnings_show_time(slides->app, "--at", wanted);
     render_frame(slides->app, slides->painter);
     return render_check_names(slides->app, &slides->err) && add(slides, index, count);
@@ -170,17 +171,11 @@ static bool add_moments(Slides *slides)
     return ok && render_check_names(app, &slides->err);
 }
 
-/* Hides all but the figure of a beat, or the dashboard's picture of the nodes, for an SVG export. Without --size, also
+/* Hides all but the figure of a beat, or of a run, for an SVG export. Without --size, also
  * fits the image to that figure. */
 static void keep_figure_only(App *app, Options *options)
 {
-    if (!app->lesson.is_shown) {
-        app->ui.is_bare = !options->app.has_tab;
-        if (app->ui.is_bare && !options->has_size) {
-            options->width = (int)LESSON_GRID.w;
-            options->height = (int)LESSON_GRID.h;
-        }
-    } else if (options->beat != CLI_END_CARD) {
+    if (options->beat != CLI_END_CARD && !options->app.has_tab) {
         lesson_set_bare(app, FIGURE_AREA);
         if (!options->has_size) {
             options->width = (int)ceilf(figure_frame(FIGURE_AREA).w);
@@ -199,10 +194,10 @@ int render_slides(App *app, const Options *given)
     if (!slides.painter) return render_fail(&slides.err);
     if (options.pictures.format == RENDER_PDF) slides.pdf = document_create_pdf(slides.painter);
     app->ui.paused = true;
-    bool ok = app->walk.is_open        ? add_steps(&slides)
-              : app->lesson.is_shown   ? add_beats(&slides)
-              : options.pictures.times ? add_times(&slides)
-                                       : add_moments(&slides);
+    bool ok = options.wants_moment
+                  ? (options.pictures.times ? add_times(&slides) : add_moments(&slides))
+              : run_is_shown(app) && !app->lab ? add_steps(&slides)
+                                               : add_beats(&slides);
     progress_clear(&slides.progress);
     if (ok && slides.pdf) {
         lesson_bind_screen(app);

@@ -3,7 +3,7 @@
 #ifndef APP_RENDER_SUBTITLES_H
 #define APP_RENDER_SUBTITLES_H
 
-#include "viz/screens/live/lab.h"
+#include "viz/screens/run/lab.h"
 
 /* The subtitles written so far. A zeroed struct is valid and empty. */
 typedef struct Subtitles {

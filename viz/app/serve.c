@@ -78,7 +78,7 @@ static bool looks_back(App *app)
 bool serve_frame(App *app, Gateway *gateway, uint32_t frame_ms, Error *err)
 {
     bool is_present = !looks_back(app);
-    if (interrupt_signal) app->quit = true;
+    if (interrupt_signal) app->shell->wants_quit = true;
     gateway_pause(gateway, app->ui.paused || app->ui.question_open);
     for (uint32_t passed = 0; passed < frame_ms; passed += TURN_MS)
         if (!gateway_turn(gateway, TURN_MS, err)) return false;
@@ -89,3 +89,18 @@ bool serve_frame(App *app, Gateway *gateway, uint32_t frame_ms, Error *err)
     app->served_to = app->time;
     return true;
 }
+
+/* Serves three times as long as the rest of the loop has taken, so that drawing cannot starve the clients. */
+static int work(void *self, Shell *shell)
+{
+    Serving *serving = self;
+    uint64_t busy =
+        serving->left_at ? shell->wall.milliseconds(shell->wall.state) - serving->left_at : 0;
+    uint32_t frame_ms = 3 * busy > FRAME_MS ? (uint32_t)(3 * busy) : FRAME_MS;
+    if (!serve_frame(serving->app, serving->gateway, frame_ms, &shell->problem))
+        shell->wants_quit = true;
+    serving->left_at = shell->wall.milliseconds(shell->wall.state);
+    return 0;
+}
+
+const ScreenKind serve_screen_kind = {.work = work};

@@ -29,9 +29,10 @@ static void mark_as_lab(Text *title)
     *title = marked;
 }
 
-void start_init(Start *start, uint64_t seed, ThemeName theme, const char *progress_path)
+void start_init(Start *start, Shell *shell, uint64_t seed, const char *progress_path)
 {
-    *start = (Start){.screen = {.theme = theme, .progress = progress_file_read(progress_path)},
+    *start = (Start){.screen = {.progress = progress_file_read(progress_path)},
+                     .shell = shell,
                      .seed = seed,
                      .window = START_GRID};
     text_append(&start->progress_path, "%s", progress_path);
@@ -45,23 +46,17 @@ void start_init(Start *start, uint64_t seed, ThemeName theme, const char *progre
         start->screen.titles[number] = text_chars(&scenario->title);
     }
     start_show_course(start, START_CONTINUE);
+    shell_push(shell, &start_screen_kind, start, &start->dirty);
 }
 
 void start_deinit(Start *start)
 {
+    start_close_screens(start, true);
     start_screen_deinit(&start->screen);
     scenarios_deinit(&start->scenarios);
     text_deinit(&start->progress_path);
     text_deinit(&start->path);
     draw_deinit(&start->list);
-}
-
-void start_frame(Start *start, float width, float height, const TextMetrics *metrics)
-{
-    start->window = (Rect){0, 0, width, height};
-    draw_clear(&start->list);
-    start_screen_frame(&start->list, &start->screen, start->window, metrics);
-    start->dirty = false;
 }
 
 /* --- pages --- */
@@ -94,7 +89,7 @@ void start_show_shipped(Start *start, StartPage page)
 /* --- choices --- */
 
 /* Shows the error on the start screen. Only two lines fit, so the path in the message is shortened to its file name. */
-Destination start_refuse(Start *start, const Error *err)
+bool start_refuse(Start *start, const Error *err)
 {
     const char *path = text_chars(&start->path), *rest = err->text;
     Text text = {0};
@@ -106,44 +101,66 @@ Destination start_refuse(Start *start, const Error *err)
     error_set(&start->screen.message, "%s", text_chars(&text));
     text_deinit(&text);
     start->dirty = true;
-    return DESTINATION_START;
+    return false;
 }
 
-static Destination choose(Start *start, const char *path)
+static void choose(Start *start, const char *path)
 {
     text_clear(&start->path);
     text_append(&start->path, "%s", path);
-    start->beat = 0;
     start->screen.message = (Error){{0}};
     start->dirty = true;
-    return DESTINATION_RUN;
-}
-
-Destination start_choose_lesson(Start *start, uint32_t number, uint32_t beat)
-{
-    if (!start->lessons[number]) {
-        error_set(&start->screen.message, "Lesson %u was not found; reinstall Slotscope.", number);
-        return DESTINATION_START;
-    }
-    choose(start, text_chars(&start->lessons[number]->path));
-    start->beat = beat;
-    return DESTINATION_RUN;
-}
-
-Destination start_choose_free_play(Start *start, const char *file)
-{
-    for (uint32_t i = 0; i < start->scenarios.count; i++) {
-        const char *path = text_chars(&start->scenarios.items[i].path);
-        if (strcmp(text_file_name(path), file) == 0) return choose(start, path);
-    }
-    error_set(&start->screen.message, "%s was not found; reinstall Slotscope.", file);
-    return DESTINATION_START;
 }
 
 static bool is_named_scenario(const char *path)
 {
     const char *dot = strrchr(path, '.');
     return dot && strcasecmp(dot, ".lua") == 0;
+}
+
+/* Opens start->path. A lesson opens at `beat`, or at its first one if it no longer has that many beats. */
+static bool open_run(Start *start, uint32_t beat)
+{
+    AppOptions options = {.source = {.seed = start->seed, .reads_lazily = true},
+                          .shell = start->shell};
+    Error err = {{0}};
+    const char *path = text_chars(&start->path);
+    App *app = app_create(path, &options, &err);
+    /* Unless the file is a trace or is named *.lua, say that it is not a run instead of reporting a Lua error. */
+    if (!app && !is_named_scenario(path) && access(path, R_OK) == 0 && !file_holds_trace(path))
+        error_set(&err, NOT_A_RUN, path);
+    if (!app) return start_refuse(start, &err);
+    LearnerStore store = work_folder_store(&start->progress_path);
+    const LessonScreen *screen = &app->lesson.screen;
+    app->log = start->log;
+    learner_attach(app, &store);
+    start_adopt_run(start, app);
+    app_present(app, beat);
+    if (app_shows(app, &lesson_screen_kind) && screen->beat == screen->beats.count)
+        lesson_go_to(app, 0);
+    return true;
+}
+
+bool start_choose_lesson(Start *start, uint32_t number, uint32_t beat)
+{
+    if (!start->lessons[number]) {
+        error_set(&start->screen.message, "Lesson %u was not found; reinstall Slotscope.", number);
+        return false;
+    }
+    choose(start, text_chars(&start->lessons[number]->path));
+    return open_run(start, beat);
+}
+
+bool start_choose_free_play(Start *start, const char *file)
+{
+    for (uint32_t i = 0; i < start->scenarios.count; i++) {
+        const char *path = text_chars(&start->scenarios.items[i].path);
+        if (strcmp(text_file_name(path), file) != 0) continue;
+        choose(start, path);
+        return open_run(start, 0);
+    }
+    error_set(&start->screen.message, "%s was not found; reinstall Slotscope.", file);
+    return false;
 }
 
 /* Rejects a file whose beginning shows that it is no scenario or trace. A .lua file may have NUL bytes (UTF-16). */
@@ -158,7 +175,7 @@ static bool check_contents(const char *path, Error *err)
             error_set(err, NOT_A_RUN, path));
 }
 
-Destination start_choose_file(Start *start, const char *path)
+bool start_choose_file(Start *start, const char *path)
 {
     struct stat about;
     Error err = {{0}};
@@ -168,38 +185,15 @@ Destination start_choose_file(Start *start, const char *path)
     if (stat(path, &about) != 0) {
         error_set(&err, "%s cannot be read: %s", path, strerror(errno));
     } else if (S_ISDIR(about.st_mode)) {
-        if (overview_is_folder(path)) return DESTINATION_FOLDER;
+        if (overview_is_folder(path))
+            return start_open_folder(start, &err) || start_refuse(start, &err);
         start_show_folder(start, path);
-        return DESTINATION_START;
+        return false;
     } else if (!S_ISREG(about.st_mode) || about.st_size == 0) {
         error_set(&err, "%s is %s; choose a scenario (.lua) or a trace", path,
                   S_ISREG(about.st_mode) ? "empty" : "not a regular file");
     } else if (check_contents(path, &err)) {
-        return DESTINATION_RUN;
+        return open_run(start, 0);
     }
     return start_refuse(start, &err);
-}
-
-bool start_open_run(Start *start, App *app)
-{
-    AppOptions options = {.source = {.seed = start->seed, .reads_lazily = true},
-                          .theme = start->screen.theme};
-    const LessonScreen *screen = &app->lesson.screen;
-    Error err = {{0}};
-    const char *path = text_chars(&start->path);
-    if (!app_open(app, path, &options, &err)) {
-        /* Unless the file is a trace or is named *.lua, say that it is not a run instead of reporting a Lua error. */
-        if (!is_named_scenario(path) && access(path, R_OK) == 0 && !file_holds_trace(path))
-            error_set(&err, NOT_A_RUN, path);
-        start_refuse(start, &err);
-        return false;
-    }
-    LearnerStore store = work_folder_store(&start->progress_path);
-    learner_attach(app, &store);
-    app->leads_back = true;
-    live_open_free_play(app, true);
-    if (screen->course.number == 0 && walkthrough_open(app)) return true;
-    /* Open the saved beat, or the first one if the lesson no longer has that many beats. */
-    if (lesson_show(app, start->beat) && screen->beat == screen->beats.count) lesson_go_to(app, 0);
-    return true;
 }

@@ -3,49 +3,56 @@
 #ifndef APP_START_H
 #define APP_START_H
 
-#include "viz/app/app.h"
+#include "viz/app/exam.h"
+#include "viz/app/overview.h"
 #include "viz/os/scenarios.h"
 #include "viz/screens/start/screen.h"
 
-/* What the window shows next. */
-typedef enum Destination {
-    DESTINATION_SAME,
-    DESTINATION_START,
-    DESTINATION_RUN,    /* the chosen run, which start_open_run opens */
-    DESTINATION_FOLDER, /* Start.path is the output folder of sweep, drill or odds */
-    DESTINATION_EXAM,
-    DESTINATION_QUIT
-} Destination;
-
 typedef struct Start {
     StartScreen screen;
+    Shell *shell;
     Scenarios scenarios;
     /* The scenario of each lesson, indexed by lesson number; NULL if its file is missing. */
     const Scenario *lessons[COURSE_NUMBER_MAX + 1];
     Text progress_path;
+    FILE *log;     /* receives the Lua lines of the actions in a run; may be NULL */
     uint64_t seed; /* the seed for every run that is opened */
 
-    Text path;     /* the chosen file or folder */
-    uint32_t beat; /* the beat at which the chosen lesson opens, from 0 */
+    Text path; /* the chosen file or folder */
+
+    /* The screens that it has opened; each may be NULL. */
+    App *run;
+    Overview *overview;
+    ExamPlayer *exam;
+    uint64_t exam_count; /* the number of finished exams */
 
     DrawList list;
     Rect window; /* the window's size at the last frame */
     bool dirty;
 } Start;
 
-/* Initializes the start screen. `progress_path`, the file of the course progress, is copied; "" keeps no progress. */
-void start_init(Start *start, uint64_t seed, ThemeName theme, const char *progress_path);
-void start_deinit(Start *start);
-void start_frame(Start *start, float width, float height, const TextMetrics *metrics);
+extern const ScreenKind start_screen_kind; /* its keys and clicks are in start_input.c */
 
-/* Each start_choose function selects what to open. On failure, it shows a message and returns DESTINATION_START. */
-Destination start_choose_lesson(Start *start, uint32_t number, uint32_t beat);
-Destination start_choose_free_play(Start *start, const char *file);
-Destination start_choose_file(Start *start, const char *path);
-/* Opens the chosen run. Returns false and shows a message if it cannot be read. */
-bool start_open_run(Start *start, App *app);
-/* Shows on the start screen why start->path cannot be opened, and returns DESTINATION_START. */
-Destination start_refuse(Start *start, const Error *err);
+/* Pushes the start screen; the shell closes it. `progress_path`, the file of the course progress, is copied; "" keeps no
+ * progress. */
+void start_init(Start *start, Shell *shell, uint64_t seed, const char *progress_path);
+void start_deinit(Start *start);
+
+/* Each of these opens a screen above the start screen. On failure, it shows a message and returns false. */
+bool start_choose_lesson(Start *start, uint32_t number, uint32_t beat);
+bool start_choose_free_play(Start *start, const char *file);
+bool start_choose_file(Start *start, const char *path);
+/* Shows on the start screen why start->path cannot be opened, and returns false. */
+bool start_refuse(Start *start, const Error *err);
+
+/* The screens above it, in start_screens.c. */
+void start_adopt_run(Start *start,
+                     App *app); /* takes over a run of app_create, as a part of the course */
+bool start_open_folder(Start *start,
+                       Error *err); /* start->path is the output of sweep, drill or odds */
+void start_open_exam(Start *start);
+void start_close_screens(Start *start, bool closes_exam); /* a finished exam is always closed */
+void start_follow_run(Start *start); /* saves the progress, and opens the next lesson on request */
 
 void start_show_course(Start *start, StartAction focus);
 void start_show_shipped(Start *start, StartPage page); /* lists the examples or the incidents */
@@ -58,8 +65,5 @@ void start_show_parent(Start *start);
 /* The page on which a learner hands in the saved work, in start_work.c. */
 void start_show_work(Start *start);
 void start_hand_in(Start *start);
-
-/* Handles a key or mouse event on the start screen, and returns the screen to show next. */
-Destination start_input(Start *start, const Input *input);
 
 #endif

@@ -2,7 +2,7 @@
 #include "viz/app/start.h"
 
 #include "viz/app/hand_in_form.h"
-#include "viz/app/keys.h"
+#include "viz/app/shell/bindings.h"
 #include "viz/draw/transform.h"
 #include "viz/ui/rect.h"
 
@@ -50,7 +50,7 @@ static bool search(StartScreen *screen, const Input *input)
     return true;
 }
 
-static Destination activate(Start *start)
+static void activate(Start *start)
 {
     StartScreen *screen = &start->screen;
     const CourseProgress *progress = &screen->progress;
@@ -58,11 +58,12 @@ static Destination activate(Start *start)
     end_search(screen);
     switch ((StartAction)control.action) {
     case START_CONTINUE:
-        return start_choose_lesson(start, start_screen_current_lesson(screen), progress->beat);
-    case START_LESSON: return start_choose_lesson(start, (uint32_t)control.argument, 0);
-    case START_FREE_PLAY: return start_choose_free_play(start, FREE_PLAY_FILE);
-    case START_EMPTY_NODES: return start_choose_free_play(start, EMPTY_NODES_FILE);
-    case START_EXAM: return DESTINATION_EXAM;
+        start_choose_lesson(start, start_screen_current_lesson(screen), progress->beat);
+        break;
+    case START_LESSON: start_choose_lesson(start, (uint32_t)control.argument, 0); break;
+    case START_FREE_PLAY: start_choose_free_play(start, FREE_PLAY_FILE); break;
+    case START_EMPTY_NODES: start_choose_free_play(start, EMPTY_NODES_FILE); break;
+    case START_EXAM: start_open_exam(start); break;
     case START_SHOW_INCIDENTS: start_show_shipped(start, START_INCIDENTS); break;
     case START_SHOW_EXAMPLES: start_show_shipped(start, START_EXAMPLES); break;
     case START_SHOW_FILES: start_show_folder(start, NULL); break;
@@ -73,49 +74,11 @@ static Destination activate(Start *start)
     case START_TURN_PAGE: turn_page(screen, (int)control.argument); break;
     case START_ENTRY: {
         const StartEntry *entry = &screen->entries.items[control.argument];
-        if (entry->kind != ENTRY_PARENT) return start_choose_file(start, text_chars(&entry->path));
-        start_show_parent(start);
+        if (entry->kind != ENTRY_PARENT) start_choose_file(start, text_chars(&entry->path));
+        else start_show_parent(start);
         break;
     }
     }
-    return DESTINATION_SAME;
-}
-
-/* Moves the focus by key. B and the full stop move it too, because a presenter's remote has few other keys. */
-static void move_focus(StartScreen *screen, const Input *input)
-{
-    uint32_t count = screen->controls.items.count;
-    uint32_t next = (screen->focus + 1) % count, previous = (screen->focus + count - 1) % count;
-    switch (input->key) {
-    case KEY_LEFT: start_screen_move_focus(screen, (Point){-1, 0}); break;
-    case KEY_RIGHT: start_screen_move_focus(screen, (Point){1, 0}); break;
-    case KEY_UP: start_screen_move_focus(screen, (Point){0, -1}); break;
-    case KEY_DOWN: start_screen_move_focus(screen, (Point){0, 1}); break;
-    case KEY_TAB: screen->focus = input->modifiers & MODIFIER_SHIFT ? previous : next; break;
-    case 'b':
-    case '.': screen->focus = next; break;
-    case KEY_PAGE_UP: screen->focus = previous; break;
-    case KEY_HOME: screen->focus = 0; break;
-    case KEY_END: screen->focus = count - 1; break;
-    default: break;
-    }
-}
-
-static Destination press(Start *start, const Input *input)
-{
-    StartScreen *screen = &start->screen;
-    uint32_t key = input->key;
-    bool has_ctrl = (input->modifiers & MODIFIER_CTRL) != 0;
-    if (key == 'q' || (has_ctrl && key == 'c')) return DESTINATION_QUIT;
-    if (has_ctrl) return DESTINATION_SAME;
-    screen->message = (Error){{0}};
-    if (key == KEY_RETURN || key == ' ' || key == KEY_PAGE_DOWN)
-        return input->is_repeat ? DESTINATION_SAME : activate(start);
-    if (key == KEY_ESCAPE) go_back(start);
-    if (key == KEY_BACKSPACE && screen->page == START_FILES) start_show_parent(start);
-    if (key == KEY_F10) screen->theme = (ThemeName)((screen->theme + 1) % THEME_COUNT);
-    move_focus(screen, input);
-    return DESTINATION_SAME;
 }
 
 /* Focuses the control under the pointer; false if there is none. */
@@ -133,7 +96,7 @@ static bool point(Start *start, Point at)
     return true;
 }
 
-static void scroll(StartScreen *screen, float notches)
+static void scroll(StartScreen *screen, int notches)
 {
     if (screen->page == START_COURSE || screen->page == START_WORK) return;
     if (notches > 0 && screen->first > 0) screen->first -= START_PAGE_SIZE;
@@ -142,33 +105,119 @@ static void scroll(StartScreen *screen, float notches)
     start_screen_arrange(screen, START_ENTRY, screen->first);
 }
 
-Destination start_input(Start *start, const Input *input)
+enum { OPEN = 1, SIDEWAYS, UP_DOWN, NEXT, EDGE, PARENT, SEARCH };
+
+/* B and the full stop move the focus too, because a presenter's remote has few other keys. */
+static const Binding keys[] = {
+    {{KEY_RETURN, ' ', KEY_PAGE_DOWN}, OPEN, 0, "Open the selection"},
+    {{KEY_RIGHT}, SIDEWAYS, 1, "Select to the right"},
+    {{KEY_LEFT}, SIDEWAYS, -1, "Select to the left"},
+    {{KEY_DOWN}, UP_DOWN, 1, "Select below"},
+    {{KEY_UP}, UP_DOWN, -1, "Select above"},
+    {{KEY_TAB, 'b', '.'}, NEXT, 1, "Select the next item"},
+    {{KEY_SHIFT | KEY_TAB, KEY_PAGE_UP}, NEXT, -1, "Select the previous item"},
+    {{KEY_HOME}, EDGE, 0, "Select the first item"},
+    {{KEY_END}, EDGE, 1, "Select the last item"},
+    {{'/', '#'}, SEARCH, 0, "Find a lesson; or type its number"},
+    {{KEY_BACKSPACE}, PARENT, 0, "Among files: go to the parent folder"},
+    {{0}, 0, 0, NULL}};
+
+static void act(void *self, Shell *shell, Hit hit)
 {
-    if (input->kind == INPUT_QUIT) return DESTINATION_QUIT;
-    if (input->kind == INPUT_MOUSE_MOVE) {
-        if (start->screen.page != START_WORK) point(start, input->at);
-        return DESTINATION_SAME;
+    Start *start = self;
+    StartScreen *screen = &start->screen;
+    uint32_t count = screen->controls.items.count;
+    (void)shell;
+    screen->message = (Error){{0}};
+    switch (hit.action) {
+    case OPEN: activate(start); break;
+    case SIDEWAYS: start_screen_move_focus(screen, (Point){(float)hit.argument, 0}); break;
+    case UP_DOWN: start_screen_move_focus(screen, (Point){0, (float)hit.argument}); break;
+    case NEXT: screen->focus = (screen->focus + count + (uint32_t)hit.argument) % count; break;
+    case EDGE: screen->focus = hit.argument ? count - 1 : 0; break;
+    case SEARCH: screen->is_searching = screen->page == START_COURSE; break;
+    default:
+        if (screen->page == START_FILES) start_show_parent(start);
+        break;
     }
-    start->dirty = true;
-    if (search(&start->screen, input) ||
-        hand_in_form_edit(start_screen_form(&start->screen), input))
-        return DESTINATION_SAME;
-    if (input->kind == INPUT_KEY) return press(start, input);
-    if (input->kind == INPUT_TEXT) {
-        Input typed = keys_typed(input);
-        return press(start, &typed);
-    }
-    if (input->kind == INPUT_WHEEL) scroll(&start->screen, input->by.y);
-    bool is_click = input->kind == INPUT_MOUSE_UP && input->button == BUTTON_LEFT;
+}
+
+static void click(Start *start, const Input *input)
+{
     Rect field = transform_rect(transform_fit(START_GRID, start->window), START_SEARCH);
-    if (is_click && start->screen.page == START_COURSE && rect_contains(field, input->at))
+    if (start->screen.page == START_COURSE && rect_contains(field, input->at))
         start->screen.is_searching = true;
-    if (!is_click || !point(start, input->at) || start_screen_form(&start->screen)->has_focus)
-        return DESTINATION_SAME;
+    if (!point(start, input->at) || start_screen_form(&start->screen)->has_focus) return;
     bool turns_page =
         start->screen.controls.items.items[start->screen.focus].action == START_TURN_PAGE;
     /* Ignore the second click of a double click: it would hit a control of the page that the first has opened. */
-    if (input->clicks == 2 && !turns_page) return DESTINATION_SAME;
-    start->screen.message = (Error){{0}};
-    return activate(start);
+    if (input->clicks != 2 || turns_page) act(start, start->shell, (Hit){.action = OPEN});
 }
+
+static bool input(void *self, Shell *shell, const Input *event)
+{
+    Start *start = self;
+    Binding binding;
+    (void)shell;
+    if (event->kind == INPUT_MOUSE_MOVE && start->screen.page != START_WORK)
+        point(start, event->at);
+    if (event->kind == INPUT_DROP) start_choose_file(start, event->pasted);
+    if (event->notches != 0) scroll(&start->screen, event->notches);
+    if (event->kind == INPUT_MOUSE_UP && event->button == BUTTON_LEFT) click(start, event);
+    if (event->kind != INPUT_KEY && event->kind != INPUT_TEXT) return false;
+    /* A key that is still held from the previous screen must not open anything. */
+    return search(&start->screen, event) ||
+           hand_in_form_edit(start_screen_form(&start->screen), event) ||
+           (event->is_repeat &&
+            binding_find((const Binding *[]){keys, NULL}, event->key, &binding) &&
+            binding.action == OPEN);
+}
+
+static bool back(void *self)
+{
+    Start *start = self;
+    start->screen.message = (Error){{0}};
+    go_back(start);
+    return true;
+}
+
+static void frame(void *self, Shell *shell)
+{
+    Start *start = self;
+    start->window = shell->window;
+    start->screen.theme = shell->theme;
+    draw_clear(&start->list);
+    start_screen_frame(&start->list, &start->screen, start->window, &shell->metrics);
+    shell->drawn =
+        (ScreenFrame){&start->list, NULL,
+                      transform_rect(transform_fit(START_GRID, shell->window), LESSON_MARGIN)};
+}
+
+static int work(void *start, Shell *shell)
+{
+    (void)shell;
+    start_follow_run(start);
+    return SHELL_IDLE;
+}
+
+static void resume(void *start, Shell *shell)
+{
+    start_close_screens(start, false);
+    text_append(&shell->title, "Slotscope");
+}
+
+static void close_all(void *start)
+{
+    start_deinit(start);
+}
+
+const ScreenKind start_screen_kind = {.title = "The start screen",
+                                      .keys = {keys, quit_keys},
+                                      .takes_files = true,
+                                      .frame = frame,
+                                      .input = input,
+                                      .act = act,
+                                      .back = back,
+                                      .work = work,
+                                      .resume = resume,
+                                      .close = close_all};

@@ -18,21 +18,6 @@ bool sweep_open(SweepScreen *cloud, const char *folder, Error *err)
     return error_set(err, "%s: nothing to plot, because no metric varies between the runs", folder);
 }
 
-static OverviewWish released(SweepScreen *cloud, const Input *input)
-{
-    const Hit *hit = hit_at(&cloud->hits, input->at);
-    if (input->is_drag) {
-        sweep_screen_choose_range(cloud, input->from, input->at);
-    } else if (hit && hit->action == SWEEP_SCREEN_MEASURE) {
-        sweep_screen_choose_measure(cloud, (uint32_t)hit->argument);
-    } else if (sweep_screen_point(cloud, input->at)) {
-        return WISH_OPEN;
-    } else {
-        sweep_screen_choose_range(cloud, input->at, input->at);
-    }
-    return WISH_NONE;
-}
-
 void sweep_reload(SweepScreen *cloud, const char *folder)
 {
     SweepScreen fresh;
@@ -43,30 +28,46 @@ void sweep_reload(SweepScreen *cloud, const char *folder)
     *cloud = fresh;
 }
 
-OverviewWish sweep_input(SweepScreen *cloud, const Input *input)
+enum { OPEN = SWEEP_SCREEN_MEASURE + 1, STEP, NEXT_FAILED, NEXT_MEASURE, COPY };
+
+static const Binding keys[] = {{{KEY_RETURN}, OPEN, 0, "Open the selected run"},
+                               {{KEY_RIGHT}, STEP, 1, "Next run"},
+                               {{KEY_LEFT}, STEP, -1, "Previous run"},
+                               {{'f'}, NEXT_FAILED, 0, "Next failed run"},
+                               {{'m'}, NEXT_MEASURE, 0, "Next metric"},
+                               {{'c'}, COPY, 0, "Copy the run's command"},
+                               {{0}, 0, 0, NULL}};
+
+static void act(void *self, Shell *shell, Hit hit)
 {
-    switch ((int)input->kind) {
-    case INPUT_QUIT: return WISH_CLOSE;
-    case INPUT_MOUSE_MOVE: sweep_screen_point(cloud, input->at); return WISH_NONE;
-    case INPUT_MOUSE_UP: return released(cloud, input);
-    case INPUT_RESIZE:
-    case INPUT_EXPOSE: cloud->dirty = true; return WISH_NONE;
-    case INPUT_KEY:
-    case INPUT_TEXT: break;
-    default: return WISH_NONE;
+    SweepScreen *cloud = &((Overview *)self)->cloud;
+    switch (hit.action) {
+    case OPEN: overview_push_run(self, false); break;
+    case STEP: sweep_screen_step(cloud, (int)hit.argument); break;
+    case NEXT_FAILED: sweep_screen_next_failed(cloud); break;
+    case NEXT_MEASURE: sweep_screen_next_measure(cloud); break;
+    case COPY: sweep_screen_command(cloud, &shell->copied); break;
+    default: sweep_screen_choose_measure(cloud, (uint32_t)hit.argument); break;
     }
-    switch (input->key) {
-    case KEY_RETURN: return WISH_OPEN;
-    case KEY_ESCAPE:
-    case 'q': return WISH_CLOSE;
-    case KEY_RIGHT: sweep_screen_step(cloud, 1); break;
-    case KEY_LEFT: sweep_screen_step(cloud, -1); break;
-    case 'f': sweep_screen_next_failed(cloud); break;
-    case 'c': return WISH_COPY;
-    case 'm': sweep_screen_next_measure(cloud); break;
-    case KEY_F10: cloud->theme = (cloud->theme + 1) % THEME_COUNT; break;
-    default: return WISH_NONE;
-    }
-    cloud->dirty = true;
-    return WISH_NONE;
 }
+
+static bool input(void *self, Shell *shell, const Input *event)
+{
+    SweepScreen *cloud = &((Overview *)self)->cloud;
+    (void)shell;
+    if (event->kind == INPUT_MOUSE_MOVE) sweep_screen_point(cloud, event->at);
+    if (event->kind != INPUT_MOUSE_UP || (!event->is_drag && hit_at(&cloud->hits, event->at)))
+        return false;
+    if (!event->is_drag && sweep_screen_point(cloud, event->at)) overview_push_run(self, false);
+    else sweep_screen_choose_range(cloud, event->is_drag ? event->from : event->at, event->at);
+    return true;
+}
+
+const ScreenKind sweep_screen_kind = {.title = "A sweep",
+                                      .keys = {keys, quit_keys},
+                                      .frame = overview_frame,
+                                      .input = input,
+                                      .act = act,
+                                      .work = overview_work,
+                                      .resume = overview_resume,
+                                      .close = overview_close_run};

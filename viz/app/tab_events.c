@@ -1,7 +1,7 @@
 /* tab_events.c -- the filter, the search and the input of the Events tab; see tabs.h. */
 #include "viz/app/app.h"
 
-#include "viz/app/keys.h"
+#include "viz/app/shell/bindings.h"
 #include "sim/trace/record.h"
 #include "viz/scene/traffic.h"
 
@@ -133,18 +133,17 @@ void tab_events_frame(App *app)
 
 /* --- input --- */
 
-/* Returns the record in the first visible row, or 0 if the list is empty. */
+/* Returns the record in the first visible row, or 0 if the list is empty. Input may have changed it since the frame. */
 static uint64_t first_shown(App *app)
 {
-    HitList hits = {0};
-    uint64_t seq = 0;
-    tabs_hits(app, &hits);
-    for (uint32_t i = 0; i < hits.items.count && seq == 0; i++) {
-        const Hit *hit = &hits.items.items[i];
-        if (hit->action == DOCK_ACTION_EVENT) seq = (uint64_t)hit->argument;
+    const PanelCanvas *canvas = &app->run.screen.canvas;
+    tab_events_frame(app);
+    details_draw_canvas(&app->run.screen, canvas->size.x, canvas->size.y);
+    for (uint32_t i = 0; i < canvas->hits.items.count; i++) {
+        const Hit *hit = &canvas->hits.items.items[i];
+        if (hit->action == DOCK_ACTION_EVENT) return (uint64_t)hit->argument;
     }
-    hit_deinit(&hits);
-    return seq;
+    return 0;
 }
 
 /* Jumps to a clicked event. The list does not scroll until the shown time changes, so the row stays under the mouse. */
@@ -160,7 +159,7 @@ void tab_events_choose(App *app, uint64_t seq)
     traffic_hop(app->source.trace, &record, &hop);
     app->ui.chosen_message = record.type == TRACE_MSG_FAULT ? record.cause : hop.message;
     app->ui.paused = true;
-    play_go_to_record(app, seq);
+    run_seek_record(app, seq);
 }
 
 void tab_events_scroll(App *app, int rows)
@@ -180,16 +179,6 @@ void tab_events_follow(App *app)
     app->tabs.clicked = 0;
 }
 
-bool tab_events_has_focus(const App *app)
-{
-    return app->tabs.ui.events.has_focus && tabs_is_shown(app, DOCK_EVENTS);
-}
-
-EditLine *tab_events_line(App *app)
-{
-    return tab_events_has_focus(app) ? &app->tabs.ui.events.filter : NULL;
-}
-
 /* Jumps to the previous (direction < 0) or the next event that matches the filter, for the keys Up and Down. */
 static void step(App *app, int direction)
 {
@@ -204,27 +193,20 @@ static void step(App *app, int direction)
     events->top = app->tabs.clicked = 0;
 }
 
-bool tab_events_key(App *app, const Input *input)
+bool tab_events_input(App *app, const Input *input)
 {
-    EditLine *line = tab_events_line(app);
+    EventsUi *events = &app->tabs.ui.events;
     EditOp op;
-    uint32_t key = input->key;
-    bool is_undo = (input->modifiers & MODIFIER_CTRL) && key == 'z';
-    if (!line || key >= KEY_F1 || is_undo || app->ui.show_keys) return false;
-    if (key == KEY_ESCAPE || key == KEY_RETURN || key == KEY_TAB)
-        app->tabs.ui.events.has_focus = false;
+    uint32_t key = input->kind == INPUT_KEY ? input->key : KEY_NONE;
+    if (input->kind == INPUT_MOUSE_DOWN) events->has_focus = false;
+    if (!events->has_focus || !tabs_is_shown(app, DOCK_EVENTS)) return false;
+    if (input->kind == INPUT_TEXT) edit_insert(&events->filter, input->text);
+    else if (key == KEY_PASTE) app_paste_line(app, &events->filter, input->pasted);
+    else if (key == KEY_ESCAPE || key == KEY_RETURN || key == KEY_TAB) events->has_focus = false;
     else if (key == KEY_UP || key == KEY_DOWN) step(app, key == KEY_UP ? -1 : 1);
     else if (key == KEY_PAGE_UP || key == KEY_PAGE_DOWN)
         tab_events_scroll(app, key == KEY_PAGE_UP ? -PAGE_ROWS : PAGE_ROWS);
-    else if (keys_edit_op(input, &op)) edit_do(line, op);
-    return true;
-}
-
-bool tab_events_text(App *app, const char *chars)
-{
-    EditLine *line = tab_events_line(app);
-    if (!line) return false;
-    edit_insert(line, chars);
-    app->dirty = true;
+    else if (key != KEY_NONE && keys_edit_op(input, &op)) edit_do(&events->filter, op);
+    else return false;
     return true;
 }

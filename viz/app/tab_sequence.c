@@ -132,7 +132,7 @@ void tab_sequence_step(App *app, int direction)
         Hop hop;
         if (!hop_at(app, search->found.items[at], &hop) || hop.kind == HOP_ARRIVED) continue;
         app->ui.paused = true;
-        play_go_to_record(app, search->found.items[at]);
+        run_seek_record(app, search->found.items[at]);
         return;
     }
     if (app->tabs.searched.count > 0 && !search->is_pending)

@@ -4,6 +4,7 @@
 #include "viz/app/app.h"
 
 #include "sim/analysis/diagnosis/diagnosis.h"
+#include "sim/base/hash/hash.h"
 #include "viz/scene/beats.h"
 #include "viz/scene/panel.h"
 
@@ -11,54 +12,76 @@
 
 #define INTERVAL_MS 100u /* the least time between two diagnoses */
 /* After a diagnosis that took t ms, the next one waits INTERVAL_MS + IDLE_FACTOR * t. */
-#define IDLE_FACTOR   5u
-#define SLOW_MS       15u /* if a diagnosis takes longer, the next one waits until playback is paused */
+#define IDLE_FACTOR 5u
+#define SLOW_MS     15u /* if a diagnosis takes longer, the next one waits until playback is paused */
+#define STABLE_REPEATS                                                                             \
+    3u /* during playback, repairs are tested once the findings have repeated this often */
 #define QUICK_RECORDS 300000u /* a replay of up to this many records causes no visible delay */
 
 struct Why {
-    Diagnosis diagnosis;
+    Diagnosis diagnosis, tested;
+    uint64_t findings; /* a hash of the diagnosis, without its times */
+    uint32_t repeats;  /* the number of diagnoses since the findings last changed */
     Moment moment;
-    /* A node of the diagnosed cluster; HOST_NONE picks the cluster with the most slots. */
     HostId subject;
     uint32_t actions; /* the number of user actions; not every action leaves a record */
     uint64_t due_ms;
 };
 
-/* Chooses the cluster to diagnose: returns the selected node if a cluster besides its own has slots, else HOST_NONE. */
+/* Returns the node whose cluster is diagnosed: the selected one, else the one that the user last acted on. */
 static HostId subject_of(const App *app)
 {
     const Model *model = &app->model;
     HostId selected = app->ui.selected;
-    if (selected >= model->hosts.count || model->hosts.items[selected].cluster == CLUSTER_NONE)
-        return HOST_NONE;
-    for (uint32_t i = 0; i < model->hosts.count; i++) {
-        const HostModel *host = &model->hosts.items[i];
-        if (host->slot_count > 0 && host->cluster != CLUSTER_NONE &&
-            host->cluster != model->hosts.items[selected].cluster)
-            return selected;
-    }
-    return HOST_NONE;
+    bool is_node =
+        selected < model->hosts.count && model->state.hosts.items[selected].status != PROCESS_NEVER;
+    return is_node ? selected : app->run.screen.figure.subject;
 }
 
-static const uint64_t *scope_of(const App *app, uint64_t *hosts)
+/* The scope is the drawn nodes of the subject's cluster or, for a standalone subject, all drawn standalone nodes. A node
+ * that has not joined a cluster with slots is diagnosed with all others. */
+void tab_why_scope(App *app, uint64_t *hosts)
 {
     const Model *model = &app->model;
-    HostId subject = app->tabs.why->subject;
-    if (subject == HOST_NONE) return NULL;
-    memset(hosts, 0, BITSET_WORDS_HOSTS * sizeof(*hosts));
-    for (uint32_t i = 0; i < model->hosts.count; i++) {
-        if (model->hosts.items[i].cluster == model->hosts.items[subject].cluster)
-            bitset_add(hosts, i);
+    const HostState *states = model->state.hosts.items;
+    HostId subject = subject_of(app);
+    bool has_slots = false, is_known = subject < model->hosts.count;
+    lesson_pause_hosts(app, hosts);
+    for (uint32_t host = 0; is_known && host < model->hosts.count; host++)
+        has_slots |= model->hosts.items[host].slot_count > 0 &&
+                     model->hosts.items[host].cluster == model->hosts.items[subject].cluster;
+    for (uint32_t host = 0; host < model->hosts.count; host++) {
+        bool is_apart = is_known && (state_in_cluster(&states[subject])
+                                         ? has_slots && model->hosts.items[host].cluster !=
+                                                            model->hosts.items[subject].cluster
+                                         : state_in_cluster(&states[host]));
+        if (is_apart || states[host].status == PROCESS_NEVER) bitset_remove(hosts, host);
     }
-    return hosts;
+}
+
+static uint64_t hash_findings(const Diagnosis *diagnosis, uint32_t changes)
+{
+    uint64_t hash =
+        hash_u64(hash_u64(hash_u64(HASH_START, changes), diagnosis->impact), diagnosis->outlook);
+    for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
+        const Cause *cause = &diagnosis->causes.items[i];
+        hash = hash_u64(hash, cause->kind);
+        for (uint32_t k = 0; k < cause->hosts.count; k++)
+            hash = hash_u64(hash, cause->hosts.items[k]);
+    }
+    return hash;
+}
+
+/* Returns the events that a branch for the outlook may simulate between two frames; 0 if the run allows none. */
+static uint64_t branch_budget(const App *app)
+{
+    return panel_has_few_nodes(&app->model) && !app->ui.is_served ? BRANCH_BUDGET_QUICK : 0;
 }
 
 /* Returns the live simulator if the view shows the latest moment of the run; otherwise NULL. */
 static Sim *present_sim(const App *app)
 {
-    bool is_present = app->source.script && app->time >= source_end(&app->source) &&
-                      app->model.state.seq == trace_count(app->source.trace);
-    return is_present ? script_sim(app->source.script) : NULL;
+    return app->source.script && run_is_at_present(app) ? script_sim(app->source.script) : NULL;
 }
 
 static bool is_current(const App *app)
@@ -74,55 +97,63 @@ static bool is_small(const App *app)
            (present_sim(app) || app->model.state.seq <= QUICK_RECORDS);
 }
 
+static void read_diagnosis(App *app, Diagnosis *diagnosis, Sim *sim, const uint64_t *scope)
+{
+    if (sim) diagnose_ahead(diagnosis, sim, scope, branch_budget(app));
+    else diagnose_trace(diagnosis, app->source.trace, app->model.state.seq, app->time, scope);
+}
+
 static void diagnose(App *app)
 {
     Tabs *tabs = &app->tabs;
-    uint64_t hosts[BITSET_WORDS_HOSTS];
+    uint64_t scope[BITSET_WORDS_HOSTS];
     if (!tabs->why) tabs->why = mem_alloc(NULL, sizeof(*tabs->why));
     Why *why = tabs->why;
-    Diagnosis *diagnosis = &why->diagnosis;
-    Sim *sim = present_sim(app);
     why->moment = (Moment){app->model.state.seq, app->time};
     why->subject = subject_of(app);
     why->actions = app->source.by_hand.count;
-    const uint64_t *scope = scope_of(app, hosts);
-    if (sim) diagnose_ahead(diagnosis, sim, scope, live_branch_budget(app));
-    else diagnose_trace(diagnosis, app->source.trace, why->moment.seq, app->time, scope);
-    tabs->ui.why.diagnosis = diagnosis;
-    if (!diagnosis_wants_repair(diagnosis)) {
-        tabs->ui.why.repairs = REPAIRS_NOT_NEEDED;
-    } else if (app->ui.is_served) {
-        diagnosis_suggest_repairs(diagnosis, app->source.trace, why->moment.seq, scope);
-        tabs->ui.why.repairs = REPAIRS_DONE;
-    } else {
-        tabs->ui.why.repairs = REPAIRS_ON_REQUEST;
-    }
+    tab_why_scope(app, scope);
+    read_diagnosis(app, &why->diagnosis, present_sim(app), scope);
+    tabs->ui.why.diagnosis = &why->diagnosis;
+    tabs->ui.why.tested = &why->tested;
+    /* During playback, the repairs stay as long as the findings do, so that their buttons can be clicked. */
+    uint64_t findings = hash_findings(&why->diagnosis, why->actions);
+    why->repeats = findings == why->findings && !app->ui.paused ? why->repeats + 1 : 0;
+    why->findings = findings;
+    if (why->repeats > 0) return;
+    tabs->ui.why.repairs = !diagnosis_wants_repair(&why->diagnosis) ? REPAIRS_NOT_NEEDED
+                           : app->ui.is_served                      ? REPAIRS_PENDING
+                                                                    : REPAIRS_ON_REQUEST;
 }
 
+/* While real clients are served, or if a trace cannot be replayed, the repairs are only suggested. */
 static void test_repairs(App *app)
 {
-    Why *why = app->tabs.why;
-    uint64_t hosts[BITSET_WORDS_HOSTS];
-    const uint64_t *scope = scope_of(app, hosts);
+    Diagnosis *tested = &app->tabs.why->tested;
+    uint64_t scope[BITSET_WORDS_HOSTS];
     Sim *sim = present_sim(app);
-    Sim *replayed = sim ? NULL : replay_until(app->source.trace, app->time, app->source.guard);
-    if (replayed) diagnose_ahead(&why->diagnosis, sim = replayed, scope, live_branch_budget(app));
-    if (sim) diagnosis_test_repairs(&why->diagnosis, sim, scope);
-    else diagnosis_suggest_repairs(&why->diagnosis, app->source.trace, why->moment.seq, scope);
+    Sim *replayed = sim || app->ui.is_served
+                        ? NULL
+                        : replay_until(app->source.trace, app->time, app->source.guard);
+    if (replayed) sim = replayed;
+    tab_why_scope(app, scope);
+    read_diagnosis(app, tested, sim, scope);
+    if (replayed) read_diagnosis(app, &app->tabs.why->diagnosis, sim, scope);
+    if (sim && !app->ui.is_served) diagnosis_test_repairs(tested, sim, scope);
+    else diagnosis_suggest_repairs(tested, app->source.trace, app->model.state.seq, scope);
     sim_destroy(replayed);
-    app->tabs.ui.why.repairs =
-        diagnosis_wants_repair(&why->diagnosis) ? REPAIRS_DONE : REPAIRS_NOT_NEEDED;
+    app->tabs.ui.why.repairs = diagnosis_wants_repair(tested) ? REPAIRS_DONE : REPAIRS_NOT_NEEDED;
 }
 
 static bool wants_test(const App *app)
 {
-    return app->tabs.ui.why.repairs == REPAIRS_ON_REQUEST && app->ui.paused && is_small(app);
+    return app->tabs.ui.why.repairs == REPAIRS_ON_REQUEST && is_small(app) &&
+           (app->ui.paused || (present_sim(app) && app->tabs.why->repeats >= STABLE_REPEATS));
 }
 
 bool tab_why_has_work(const App *app)
 {
-    if (app->ui.dock_follows || app->ui.question_open || !tabs_is_shown(app, DOCK_WHY))
-        return false;
+    if (app->ui.question_open || !tabs_is_shown(app, DOCK_WHY)) return false;
     if (!is_current(app)) return app->ui.paused || !app->tabs.why || !app->tabs.ui.why.is_slow;
     return app->tabs.ui.why.repairs == REPAIRS_PENDING || wants_test(app);
 }
@@ -131,8 +162,9 @@ bool tab_why_has_work(const App *app)
 void tab_why_work(App *app)
 {
     if (!tab_why_has_work(app)) return;
+    bool was_pending = app->tabs.ui.why.repairs == REPAIRS_PENDING;
     if (!is_current(app)) diagnose(app);
-    else if (app->tabs.ui.why.repairs == REPAIRS_PENDING) test_repairs(app);
+    if (was_pending && app->tabs.ui.why.repairs == REPAIRS_PENDING) test_repairs(app);
     if (wants_test(app)) app->tabs.ui.why.repairs = REPAIRS_PENDING;
     app->dirty = true;
 }
@@ -141,7 +173,7 @@ void tab_why_turn(App *app, const Wall *wall)
 {
     if (!tab_why_has_work(app)) return;
     uint64_t begun = wall->milliseconds(wall->state);
-    bool diagnoses = !is_current(app);
+    bool diagnoses = !is_current(app) && app->tabs.ui.why.repairs != REPAIRS_PENDING;
     if (app->tabs.why && begun < app->tabs.why->due_ms) return;
     tab_why_work(app);
     uint64_t ended = wall->milliseconds(wall->state), took = ended - begun;
@@ -161,6 +193,7 @@ void tab_why_forget(App *app)
 {
     Tabs *tabs = &app->tabs;
     if (tabs->why) diagnosis_deinit(&tabs->why->diagnosis);
+    if (tabs->why) diagnosis_deinit(&tabs->why->tested);
     mem_free(NULL, tabs->why, sizeof(*tabs->why));
     tabs->why = NULL;
     tabs->ui.why = (WhyUi){0};

@@ -1,23 +1,24 @@
 /* tabs.c -- see tabs.h. */
 #include "viz/app/app.h"
 
-#include "viz/app/actions.h"
-#include "viz/app/terminal.h"
-#include "viz/panels/dock/dock.h"
+#include "viz/app/lab.h"
+
+#include <math.h>
+#include <stdlib.h>
 
 #define WHEEL_ROWS 3
 
 bool tabs_is_shown(const App *app, DockTab tab)
 {
-    Layout layout = app_layout(app);
-    return !app->lesson.is_shown && !app->branches && scene_dock_rect(&app->ui, &layout).w > 0 &&
-           scene_dock_tab(&app->model, &app->ui) == tab;
+    return run_is_shown(app) && app->ui.has_panel && app->ui.dock == tab &&
+           !app->run.pending.action && !app->run.screen.is_loading;
 }
 
 uint64_t tabs_last_record(const App *app)
 {
     uint64_t now = app->model.state.seq;
     if (app->ui.question_open) return now;
+    if (app->run.screen.is_endless) return trace_count(app->source.trace);
     for (uint32_t i = 0; i < app->index.questions.count; i++) {
         const IndexQuestion *question = &app->index.questions.items[i];
         if (question->seq > now && question_answered(app, question->seq) == 0) return question->seq;
@@ -25,9 +26,20 @@ uint64_t tabs_last_record(const App *app)
     return trace_count(app->source.trace);
 }
 
+/* The timeline keeps its range until the time leaves it, and then moves on by three quarters. */
+static void follow_time(App *app)
+{
+    UiState *ui = &app->ui;
+    SimSpan span = ui->view_to - ui->view_from, unit = span > 4 * SIM_SEC ? SIM_SEC : span / 12 + 1;
+    if (app->time >= ui->view_from && app->time <= ui->view_to - span / 20) return;
+    SimTime from = app->time > span * 3 / 4 ? app->time - span * 3 / 4 : 0;
+    ui->view_from = from - from % unit;
+    ui->view_to = ui->view_from + span;
+}
+
 void tabs_frame(App *app)
 {
-    app->ui.tabs = &app->tabs.ui;
+    if (tabs_is_shown(app, DOCK_TIMELINE)) follow_time(app);
     if (tabs_is_shown(app, DOCK_SEQUENCE)) tab_sequence_frame(app);
     if (tabs_is_shown(app, DOCK_LOG)) tab_log_frame(app);
     if (tabs_is_shown(app, DOCK_EVENTS)) tab_events_frame(app);
@@ -61,24 +73,50 @@ void tabs_forget_run(App *app)
     tabs->ui.events.names = &app->model.state;
 }
 
-/* Scrolls the Why? tab by up to `steps` rows. It can scroll as long as it shows a button for that direction. */
-static void scroll_why(App *app, int direction, uint32_t steps)
+static void zoom_timeline(App *app, int notches)
 {
-    for (bool can_scroll = true; can_scroll && steps > 0; steps--) {
-        HitList hits = {0};
-        tabs_hits(app, &hits);
-        can_scroll = hit_find(&hits, DOCK_ACTION_SCROLL, direction) != NULL;
-        if (can_scroll) app->ui.dock_first += (uint32_t)direction;
-        hit_deinit(&hits);
-    }
+    UiState *ui = &app->ui;
+    double span = (double)(ui->view_to - ui->view_from) * pow(2.0 / 3, notches);
+    SimSpan wanted = (SimSpan)fmin(fmax(span, (double)SIM_MS), 3600.0 * (double)SIM_SEC);
+    ui->view_from = app->time > wanted / 2 ? app->time - wanted / 2 : 0;
+    ui->view_to = ui->view_from + wanted;
 }
 
-static void act(App *app, Hit hit)
+/* Scrolls the open tab. A positive direction is down, or later in time. */
+static void scroll(App *app, int direction)
+{
+    UiState *ui = &app->ui;
+    Content content = {0};
+    bool is_content = details_content(&app->run.screen, &content);
+    bool is_newest_last =
+        ui->dock == DOCK_COMMANDS || ui->dock == DOCK_LOG || ui->dock == DOCK_REQUESTS;
+    uint32_t rows = is_content ? 1 : WHEEL_ROWS,
+             end = is_content ? content.items.count : UINT32_MAX;
+    if (ui->dock == DOCK_SOURCE && ui->dock_first == 0) ui->dock_first = ui->source_line;
+    if (ui->dock == DOCK_SEQUENCE) tab_sequence_step(app, direction);
+    else if (ui->dock == DOCK_EVENTS) tab_events_scroll(app, WHEEL_ROWS * direction);
+    else if (ui->dock == DOCK_TIMELINE) zoom_timeline(app, -direction);
+    else if ((direction > 0) == is_newest_last)
+        ui->dock_first -= ui->dock_first < rows ? ui->dock_first : rows;
+    else if (ui->dock_first + rows < end) ui->dock_first += rows;
+    content_deinit(&content);
+}
+
+void tabs_turn_wheel(App *app, int notches)
+{
+    for (int i = 0; i < abs(notches) && tabs_is_shown(app, app->ui.dock); i++)
+        scroll(app, notches > 0 ? -1 : 1);
+}
+
+bool tabs_act(App *app, Hit hit)
 {
     TabsUi *ui = &app->tabs.ui;
-    switch ((DockAction)hit.action) {
-    case DOCK_ACTION_TAB: break; /* mouse.c handles it */
-    case DOCK_ACTION_TERMINAL: app_terminal_open_tab(app, false); break;
+    if (hit.action < DOCK_ACTION_TAB) return false;
+    ui->events.has_focus = hit.action == DOCK_ACTION_FILTER;
+    switch (hit.action) {
+    case DOCK_ACTION_TAB:
+        if (!lab_conceals(app)) run_show_panel(app, (DockTab)hit.argument);
+        break;
     case DOCK_ACTION_ROUTINE:
         ui->hides_routine = !ui->hides_routine;
         forget_searches(&app->tabs);
@@ -89,39 +127,20 @@ static void act(App *app, Hit hit)
         app->ui.chosen_message = (uint64_t)hit.argument;
         break;
     case DOCK_ACTION_STEP: tab_sequence_step(app, (int)hit.argument); break;
-    case DOCK_ACTION_FILTER: ui->events.has_focus = true; break;
     case DOCK_ACTION_EVENT: tab_events_choose(app, (uint64_t)hit.argument); break;
     case DOCK_ACTION_FOLLOW: tab_events_follow(app); break;
     case DOCK_ACTION_TEST: tab_why_test(app); break;
-    case DOCK_ACTION_SCROLL: scroll_why(app, (int)hit.argument, 3 * WHEEL_ROWS); break;
-    case DOCK_ACTION_FAULT: fault_message(app, (SimSpan)hit.argument); break;
+    case DOCK_ACTION_SCROLL: tabs_turn_wheel(app, -(int)hit.argument); break;
+    case DOCK_ACTION_FIRST: app->ui.dock_first = (uint32_t)hit.argument; break;
+    case DOCK_ACTION_HEAT:
+        app->ui.heat_chosen = true;
+        app->ui.heat = (uint8_t)hit.argument;
+        break;
+    case DOCK_ACTION_MOMENT:
+        app->ui.paused = true;
+        if (!lab_is_shown(app)) run_scrub(app, (SimTime)hit.argument);
+        break;
+    default: break;
     }
-}
-
-void tabs_click(App *app, Point at)
-{
-    HitList hits = {0};
-    tabs_hits(app, &hits);
-    const Hit *hit = hit_at(&hits, at);
-    if (hit) act(app, *hit);
-    hit_deinit(&hits);
-}
-
-/* Lists the clickable areas of the tabbed panel. It updates the tabs first, in case input has changed them. */
-void tabs_hits(App *app, HitList *hits)
-{
-    Layout layout = app_layout(app);
-    run_index_update(&app->index, app->source.trace);
-    app->ui.index = &app->index;
-    tabs_frame(app);
-    scene_dock_hits(&app->model, &app->ui, &layout, &app->metrics, hits);
-}
-
-bool tabs_wheel(App *app, int direction)
-{
-    if (app->ui.dock == DOCK_SEQUENCE) tab_sequence_step(app, direction);
-    else if (app->ui.dock == DOCK_EVENTS) tab_events_scroll(app, WHEEL_ROWS * direction);
-    else if (app->ui.dock == DOCK_WHY) scroll_why(app, direction, WHEEL_ROWS);
-    else return false;
     return true;
 }

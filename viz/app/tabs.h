@@ -1,4 +1,4 @@
-/* tabs.h -- This module drives the dock's tabs Sequence, Events, Why? and Log. They search the trace or replay the run,
+/* tabs.h -- This module drives the side panel's tabs Messages, Events, Why and Log. They search the trace or replay the run,
  * so their work is spread over frames here; viz/panels/dock only draws them. */
 #ifndef APP_TABS_H
 #define APP_TABS_H
@@ -28,10 +28,8 @@ void tabs_forget_run(App *app);
 bool tabs_is_shown(const App *app, DockTab tab);
 /* Returns the last record that the tabs may show. They show nothing past an unanswered question, to hide its answer. */
 uint64_t tabs_last_record(const App *app);
-void tabs_hits(App *app, HitList *hits); /* adds the clickable areas of the tabbed panel */
-void tabs_click(App *app, Point at);
-/* Scrolls the tab; direction 1 is later in time. Returns false if the tab has no scrolling of its own. */
-bool tabs_wheel(App *app, int direction);
+bool tabs_act(App *app, Hit hit); /* returns false unless the action is one of the side panel */
+void tabs_turn_wheel(App *app, int notches);
 
 /* The Sequence tab, in tab_sequence.c. */
 void tab_sequence_frame(App *app);
@@ -43,16 +41,15 @@ void tab_events_frame(App *app);
 void tab_events_choose(App *app, uint64_t seq);
 void tab_events_scroll(App *app, int rows);
 void tab_events_follow(App *app); /* toggles whether the list scrolls along with playback */
-bool tab_events_has_focus(const App *app);
-EditLine *tab_events_line(App *app); /* the filter field if it has the focus, or NULL */
-bool tab_events_key(App *app, const Input *input); /* edits the filter; false if it has no focus */
-bool tab_events_text(App *app, const char *chars);
+bool tab_events_input(App *app,
+                      const Input *input); /* edits the filter; false if it has no focus */
 
 /* The Log tab, in tab_log.c. */
 void tab_log_frame(App *app);
 void tab_log_forget(App *app);
 
 /* The Why? tab, which shows a diagnosis, in tab_why.c. */
+void tab_why_scope(App *app, uint64_t *hosts); /* fills in the nodes that the diagnosis covers */
 bool tab_why_has_work(const App *app);
 void tab_why_work(App *app); /* makes a diagnosis, or tests the repairs that it suggests */
 void tab_why_turn(App *app, const Wall *wall); /* diagnoses or tests repairs, at a limited rate */

@@ -1,10 +1,10 @@
 /* terminal.c -- see terminal.h. */
 #include "viz/app/terminal_state.h"
 
+#include "sim/trace/host_address.h"
 #include "sim/trace/record.h"
-#include "viz/app/keys.h"
+#include "viz/app/shell/bindings.h"
 #include "viz/app/lab.h"
-#include "viz/panels/dock/dock.h"
 #include "viz/terminal/complete.h"
 
 void app_terminal_create(App *app)
@@ -26,7 +26,6 @@ void app_terminal_destroy(App *app)
     text_deinit(&self->pending);
     text_deinit(&self->notice);
     text_deinit(&self->copied);
-    draw_deinit(&self->list);
     mem_free(NULL, self, sizeof(*self));
     app->terminal = NULL;
 }
@@ -43,7 +42,7 @@ TerminalModel *app_terminal_model(App *app)
 {
     AppTerminal *self = app->terminal;
     run_index_update(&app->index, app->source.trace);
-    self->options.conceals_roles = app->live.screen.figure.revealed_since != 0;
+    self->options.conceals_roles = app->run.screen.figure.revealed_since != 0;
     self->options.goal = lab_is_shown(app) && !lab_conceals(app) ? app->lab->screen.state.start : 0;
     terminal_update(self->model, &app->model, &app->index.records, self->options);
     return self->model;
@@ -72,75 +71,29 @@ bool app_terminal_is_empty(const App *app)
 
 bool app_terminal_is_open(const App *app)
 {
-    return app->terminal->is_open;
+    return run_is_shown(app) && run_screen_has_terminal(&app->run.screen);
 }
 
 void app_terminal_open(App *app)
 {
-    app->terminal->is_open = true;
+    run_show_panel(app, DOCK_CONSOLE);
     app_terminal_focus(app, true);
-}
-
-void app_terminal_close(App *app)
-{
-    app->terminal->is_open = false;
-    app_terminal_focus(app, false);
-    app_terminal_unmark(app);
-}
-
-void app_terminal_open_tab(App *app, bool is_enlarged)
-{
-    UiState *ui = &app->ui;
-    bool stays_empty = app_terminal_is_read_only(app) && app_terminal_is_empty(app);
-    if (stays_empty && ui->dock != DOCK_REQUESTS) {
-        keys_show_tab(app, DOCK_REQUESTS, is_enlarged);
-        return;
-    }
-    ui->dock_over = is_enlarged && !(ui->dock_over && ui->dock == DOCK_CONSOLE);
-    ui->dock = DOCK_CONSOLE;
-    ui->dock_follows = false;
-    app_terminal_focus(app, true);
-}
-
-bool app_terminal_close_tab(App *app)
-{
-    if (app_layout(app).full || !tabs_is_shown(app, DOCK_CONSOLE)) return false;
-    app->ui.dock = DOCK_INSPECTOR;
-    app->ui.dock_over = false;
-    return true;
-}
-
-static bool is_shown(const App *app)
-{
-    return app->lesson.is_shown ? live_has_terminal(app) : tabs_is_shown(app, DOCK_CONSOLE);
 }
 
 bool app_terminal_takes_input(const App *app)
 {
-    const LessonScreen *lesson = &app->lesson.screen;
-    const UiState *ui = &app->ui;
-    if (!is_shown(app)) return false;
-    if (!app->lesson.is_shown)
-        return !ui->is_bare && !ui->show_keys && !ui->menu_open && !ui->remark &&
-               !app->what_if.is_open;
-    return !lesson_screen_is_bare(lesson) && !lesson->is_blank && !lesson->shows_keys &&
-           !app->live.menu.is_open;
-}
-
-/* Commands cannot be entered for a trace file in the dashboard. Other screens convert the trace to a scenario first. */
-bool app_terminal_is_read_only(const App *app)
-{
-    return !app->lesson.is_shown && !app->source.script;
+    return app_terminal_is_open(app) && !lesson_screen_is_bare(&app->lesson.screen);
 }
 
 bool app_terminal_is_past(const App *app)
 {
-    return !app->lesson.is_shown && app->time < app->seen_to;
+    return (app->run.screen.is_endless || app->ui.is_served) &&
+           app->time < source_end(&app->source);
 }
 
 bool app_terminal_has_focus(const App *app)
 {
-    return app->terminal->has_focus && is_shown(app) && !app_terminal_is_read_only(app);
+    return app->terminal->has_focus && app_terminal_is_open(app);
 }
 
 void app_terminal_focus(App *app, bool has_focus)
@@ -230,7 +183,7 @@ bool app_terminal_toggle_fold(App *app, uint32_t row)
 
 bool app_terminal_click_inserts(App *app, bool has_line)
 {
-    return has_line || (lab_is_shown(app) && app->lesson.is_shown) ||
+    return has_line || lab_is_shown(app) ||
            app_terminal_status(app).context == TERMINAL_IN_QUESTION;
 }
 
@@ -254,4 +207,19 @@ void app_terminal_set_line(App *app, const char *text)
     app->terminal->history_back = 0;
     app_terminal_show_end(app);
     app_terminal_focus(app, true);
+}
+
+void app_terminal_connect(App *app, HostId host)
+{
+    const TraceState *state = &app->model.state;
+    if (host >= state->hosts.count) return;
+    TerminalStatus status = terminal_status(app_terminal_model(app));
+    bool is_busy = status.is_running || status.context == TERMINAL_IN_QUESTION;
+    Text lines = {0};
+    if (!is_busy && status.context == TERMINAL_IN_CLI) text_append(&lines, "quit\n");
+    host_append_cli(&lines, state, host, "redis-cli");
+    if (run_is_shown(app)) app_terminal_open(app);
+    if (is_busy) app_terminal_set_line(app, text_chars(&lines));
+    else app_terminal_submit(app, text_chars(&lines));
+    text_deinit(&lines);
 }

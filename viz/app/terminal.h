@@ -25,13 +25,10 @@ TerminalModel *app_terminal_model(App *app);
 TerminalOptions *app_terminal_options(App *app);
 bool app_terminal_is_empty(const App *app); /* true if the trace so far has no terminal output */
 
-/* Is the terminal open beside the figure of the live screen or walkthrough? The dashboard shows it in a tab instead. */
-bool app_terminal_is_open(const App *app);
-void app_terminal_open(App *app); /* opens the terminal, and gives it the keyboard focus */
-void app_terminal_close(App *app);
-void app_terminal_open_tab(App *app, bool is_enlarged);
-/* Closes the dashboard's Terminal tab, and returns true, if the tab is shown and the window uses the small layout. */
-bool app_terminal_close_tab(App *app);
+bool app_terminal_is_open(const App *app); /* the side panel shows it */
+void app_terminal_open(App *app);          /* opens the terminal, and gives it the keyboard focus */
+/* Starts redis-cli for `host`. If the terminal is busy, the command is only placed at the prompt. */
+void app_terminal_connect(App *app, HostId host);
 bool app_terminal_has_focus(const App *app); /* if so, keys are text and not shortcuts */
 void app_terminal_focus(App *app, bool has_focus);
 
@@ -50,7 +47,6 @@ void app_terminal_set_line(App *app, const char *text);
 /* Drawing the terminal, in terminal_frame.c. */
 /* Draws the terminal into app->list. `rect` is in the screen's coordinates, which `to_window` maps to the window. */
 void app_terminal_draw(App *app, Rect rect, Transform to_window, const ShardPalette *palette);
-void app_terminal_draw_tab(App *app); /* draws the dashboard's Terminal tab into app->ui.terminal */
 
 /* Entering commands, in terminal_run.c. */
 /* Enters one or more lines at the moment that is shown. If it returns false, app_terminal_notice has the reason. */
@@ -65,6 +61,8 @@ const char *app_terminal_notice(const App *app); /* the footer's message, such a
 
 /* The keyboard and clipboard, in terminal_keys.c. Each function returns false if the input is not for the terminal. */
 bool app_terminal_input(App *app, const Input *input);
+/* Collects what is typed while a lesson is being paused to open the terminal, so that it does not act as shortcuts. */
+bool app_terminal_type_ahead(App *app, const Input *input);
 bool app_terminal_paste(App *app, const char *text);
 /* Appends what the user has copied since the last call. */
 bool app_terminal_take_copied(App *app, Text *text);

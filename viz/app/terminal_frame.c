@@ -1,29 +1,19 @@
 /* terminal_frame.c -- what the panel of the terminal shows; see terminal.h. */
 #include "viz/app/terminal_state.h"
 
-#include "viz/panels/dock/dock.h"
-
-#define TAB_SCALE       0.875F /* the scale of the dashboard's Terminal tab: text of 14 px */
-#define TAB_SCALE_SMALL 0.72F  /* its scale in the small layout: text of 11.5 px */
-#define TAB_PADDING     8.0F
-
 /* Returns a sentence that says why typing does not work as usual, or NULL if it does. */
 static const char *obstacle(App *app, TerminalStatus status)
 {
-    if (app_terminal_is_read_only(app))
-        return "This is a recorded run. To type commands, open the scenario instead.";
     if (app_terminal_pending(app)[0]) return "Simulating up to this moment.";
     if (app->ui.question_open)
         return app_terminal_has_focus(app)
                    ? "Press Esc, and answer the question before you type commands."
                    : "Answer the question before you type commands.";
-    if (!app_terminal_has_focus(app))
-        return app->lesson.is_shown ? "Click here or press T to type."
-                                    : "Click here or press Enter to type.";
+    if (!app_terminal_has_focus(app)) return "Click here or press T to type.";
     if (app_terminal_is_past(app))
-        return app->ui.is_served
-                   ? "This is the past. End returns to the present."
-                   : "This is the past: a command starts a new branch. End returns to the present.";
+        return app->ui.is_served ? "This is the past. End returns to the present."
+                                 : "This is the past: a command replaces what followed. End "
+                                   "returns to the present.";
     if (status.is_running && app_terminal_is_stopped(app))
         return "The command waits for time to pass. Space starts the clock.";
     return NULL;
@@ -89,10 +79,10 @@ static void show_reply(App *app, TerminalStatus status)
     self->entered = TERMINAL_NO_ROW;
 }
 
-static void draw(App *app, DrawList *list, Rect rect, Transform to_window,
-                 const ShardPalette *palette)
+void app_terminal_draw(App *app, Rect rect, Transform to_window, const ShardPalette *palette)
 {
     AppTerminal *self = app->terminal;
+    DrawList *list = &app->list;
     TerminalStatus status = app_terminal_status(app);
     TerminalExplanation explanation = {0};
     bool is_pending = app_terminal_pending(app)[0] != '\0';
@@ -107,10 +97,7 @@ static void draw(App *app, DrawList *list, Rect rect, Transform to_window,
                            .has_focus = app_terminal_has_focus(app),
                            .is_running = status.is_running || is_pending,
                            .shows_full = self->options.shows_full,
-                           .is_export = app->ui.is_export || app->lesson.screen.is_export,
-                           .has_requests = !app->lesson.is_shown,
-                           .has_close = !app->lesson.is_shown && !app_layout(app).full};
-    if (app_terminal_is_read_only(app)) scene.prompt = NULL;
+                           .is_export = app->ui.is_export || app->lesson.screen.is_export};
     if (!is_pending) terminal_text_clear(&self->echo);
     show_reply(app, status);
     choose_footer(app, &scene, &explanation);
@@ -122,27 +109,4 @@ static void draw(App *app, DrawList *list, Rect rect, Transform to_window,
     if (scene.has_focus) list->caret = transform_rect(to_window, drawn->caret);
     self->rect = rect;
     self->to_window = to_window;
-}
-
-void app_terminal_draw(App *app, Rect rect, Transform to_window, const ShardPalette *palette)
-{
-    draw(app, &app->list, rect, to_window, palette);
-}
-
-void app_terminal_draw_tab(App *app)
-{
-    DrawList *list = &app->terminal->list;
-    draw_clear(list);
-    app->ui.terminal = list;
-    if (!tabs_is_shown(app, DOCK_CONSOLE)) return;
-    Layout layout = app_layout(app);
-    Rect rect = scene_dock_rect(&app->ui, &layout);
-    ShardPalette palette = shard_palette(&app->model, &app->ui);
-    float scale = layout.full ? TAB_SCALE : TAB_SCALE_SMALL;
-    if (layout.full || app->ui.dock_over) {
-        rect_take_top(&rect, DOCK_TAB_BAR);
-        rect = rect_inset(rect, TAB_PADDING, TAB_PADDING);
-    }
-    draw(app, list, (Rect){0, 0, rect.w / scale, rect.h / scale},
-         (Transform){scale, {rect.x, rect.y}}, &palette);
 }

@@ -1,7 +1,7 @@
 /* terminal_keys.c -- the keyboard and the clipboard of the terminal (docs/reference/keys.md). */
 #include "viz/app/terminal_state.h"
 
-#include "viz/app/keys.h"
+#include "viz/app/shell/bindings.h"
 #include "viz/app/lab.h"
 #include "viz/terminal/complete.h"
 #include "viz/ui/pasted.h"
@@ -31,8 +31,7 @@ static bool is_idle_in_past(App *app)
 static void press_enter(App *app)
 {
     AppTerminal *self = app->terminal;
-    if (self->line.size == 0 &&
-        (app_terminal_toggle_fold(app, self->chosen) || (app->lesson.is_shown && lab_enter(app))))
+    if (self->line.size == 0 && (app_terminal_toggle_fold(app, self->chosen) || lab_enter(app)))
         return;
     if (!is_idle_in_past(app) && app_terminal_submit(app, self->line.chars)) clear_line(self);
 }
@@ -81,8 +80,6 @@ static void type(App *app, const char *chars)
     bool starts_clock = line->size == 0 && strcmp(chars, " ") == 0 &&
                         app_terminal_is_stopped(app) && app_terminal_status(app).is_running;
     if (!starts_clock) edit_insert(line, chars);
-    else if (app->lesson.is_shown && app->live.is_open)
-        lesson_activate(app, (Hit){.action = LIVE_TOGGLE_CLOCK});
     else play_pause(app);
     app_terminal_unmark(app);
     app_terminal_show_end(app);
@@ -138,7 +135,7 @@ static void end_input(App *app)
 {
     TerminalStatus status = app_terminal_status(app);
     if (status.is_running || status.context != TERMINAL_IN_SHELL) app_terminal_end_input(app);
-    else if (!app->lesson.is_shown) app_terminal_focus(app, false);
+    else if (!app->lab) app_terminal_focus(app, false);
 }
 
 static bool press_control(App *app, const Input *input)
@@ -173,7 +170,7 @@ static void press(App *app, const Input *input)
     int page = self->panel.room > 1 ? (int)self->panel.room - 1 : 1;
     if ((input->modifiers & MODIFIER_CTRL) && press_control(app, input)) return;
     if (input->key == KEY_END && self->line.cursor == self->line.size && app_terminal_is_past(app))
-        play_jump(app, app->seen_to);
+        run_go_to(app, UINT32_MAX, false);
     switch (input->key) {
     case KEY_RETURN: press_enter(app); break;
     case KEY_TAB: complete(app); break;
@@ -194,20 +191,20 @@ static void press(App *app, const Input *input)
 /* Is a request to open the terminal waiting for the lesson's replay? Never in a web page, which has its own field. */
 static bool is_opening(const App *app)
 {
-    return live_action_opens_terminal(app->live.pending.action) &&
-           !lesson_screen_is_bare(&app->lesson.screen);
+    return lesson_pause_opens_terminal(app) && !lesson_screen_is_bare(&app->lesson.screen);
 }
 
 /* If the user has asked to connect to a node, enters that redis-cli command now, before what the user has typed. */
 static void connect_first(App *app)
 {
-    if (app->live.pending.action == LIVE_CONNECT) live_connect(app, app->live.pending.host);
+    if (app->pause.pending.action == RUN_CONNECT) app_terminal_connect(app, app->ui.selected);
 }
 
-/* Collects keys that are typed while the terminal is still opening, so that they do not act as shortcuts. */
-static bool type_ahead(App *app, const Input *input)
+bool app_terminal_type_ahead(App *app, const Input *input)
 {
     if (!is_opening(app)) return false;
+    if (input->kind == INPUT_KEY && input->key == KEY_PASTE)
+        return app_terminal_paste(app, input->pasted);
     bool edits = input->kind == INPUT_KEY &&
                  (input->key == KEY_RETURN || (input->key >= KEY_TAB && input->key <= KEY_END));
     if (edits) connect_first(app);
@@ -220,8 +217,9 @@ bool app_terminal_input(App *app, const Input *input)
 {
     uint32_t control =
         input->kind == INPUT_KEY && (input->modifiers & MODIFIER_CTRL) ? input->key : KEY_NONE;
-    if (!app_terminal_takes_input(app))
-        return (control == 'c' && live_has_terminal(app)) || type_ahead(app, input);
+    if (!app_terminal_takes_input(app)) return control == 'c' && app_terminal_is_open(app);
+    if (input->kind == INPUT_KEY && input->key == KEY_PASTE)
+        return app_terminal_paste(app, input->pasted);
     if (input->kind != INPUT_KEY && input->kind != INPUT_TEXT)
         return app_terminal_mouse(app, input);
     if (control == 'c' && copy(app)) return true;

@@ -1,7 +1,7 @@
 /* terminal_mouse.c -- the mouse in the terminal, and on the nodes beside it (docs/reference/keys.md). */
 #include "viz/app/terminal_state.h"
 
-#include "viz/app/keys.h"
+#include "viz/app/shell/bindings.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -77,8 +77,6 @@ static void follow(App *app, TerminalLink link)
     switch (link) {
     case TERMINAL_LINK_FULL: app_terminal_toggle_full(app); break;
     case TERMINAL_LINK_INTERRUPT: app_terminal_interrupt(app); break;
-    case TERMINAL_LINK_REQUESTS: keys_show_tab(app, DOCK_REQUESTS, false); break;
-    case TERMINAL_LINK_CLOSE: app_terminal_close_tab(app); break;
     case TERMINAL_LINK_END: app_terminal_show_end(app); break;
     }
 }
@@ -115,31 +113,21 @@ static bool insert_node(App *app, HostId host)
            app_terminal_insert_id(app, host);
 }
 
-/* Handles a click outside the dashboard's terminal: inserts a clicked node into the input line, or drops the focus. */
-static bool press_in_dashboard(App *app, const Input *input)
-{
-    bool is_on_stage = !app->ui.dock_over && rect_contains(app_layout(app).stage, input->at);
-    if (input->button == BUTTON_LEFT && is_on_stage &&
-        insert_node(app, stage_host_at(&app->plan, input->at)))
-        return true;
-    app_terminal_focus(app, false);
-    return false;
-}
-
+/* Inserts a clicked node into the line that is being typed. Any other click takes the focus from the terminal. */
 static bool click_on_screen(App *app, const Input *input)
 {
     const Hit *hit = hit_at(&app->lesson.screen.hits, input->at);
-    if (!hit || hit->action != LIVE_SELECT) return false;
-    if (input->button == BUTTON_LEFT) return insert_node(app, (HostId)hit->argument);
-    if (input->button == BUTTON_RIGHT) lesson_activate(app, *hit);
-    return true;
+    bool is_inserted = hit && hit->action == RUN_SELECT && input->button == BUTTON_LEFT &&
+                       !input->is_drag && insert_node(app, (HostId)hit->argument);
+    if (is_inserted) app->run.gesture = GESTURE_NONE;
+    else if (!app->lab) app_terminal_focus(app, false);
+    return is_inserted;
 }
 
 bool app_terminal_mouse(App *app, const Input *input)
 {
     AppTerminal *self = app->terminal;
-    Point at = {(input->at.x - self->to_window.offset.x) / self->to_window.scale,
-                (input->at.y - self->to_window.offset.y) / self->to_window.scale};
+    Point at = transform_invert(self->to_window, input->at);
     bool is_inside = rect_contains(self->rect, at);
     switch ((int)input->kind) {
     case INPUT_LEAVE: hover(app, TERMINAL_NO_ROW); return false;
@@ -153,9 +141,9 @@ bool app_terminal_mouse(App *app, const Input *input)
         return self->clicks > 0;
     case INPUT_MOUSE_DOWN:
         if (is_inside && input->button == BUTTON_LEFT) press(app, at, input->clicks);
-        return is_inside || (!app->lesson.is_shown && press_in_dashboard(app, input));
+        return is_inside;
     case INPUT_MOUSE_UP:
-        if (self->clicks == 0) return app->lesson.is_shown && click_on_screen(app, input);
+        if (self->clicks == 0) return click_on_screen(app, input);
         if (self->clicks == 1 && !input->is_drag) click(app, at);
         self->clicks = 0;
         return true;

@@ -28,7 +28,7 @@ const char *app_terminal_notice(const App *app)
 
 static bool is_replaying(const App *app)
 {
-    return app->walk.pending.action == LIVE_TERMINAL || app->live.pending.action == LIVE_TERMINAL ||
+    return app->run.pending.action == RUN_TERMINAL || app->pause.pending.action == RUN_TERMINAL ||
            lab_is_preparing(app) || learner_is_replaying(app);
 }
 
@@ -46,7 +46,7 @@ bool app_terminal_check_size(App *app, const char *text)
 
 bool app_terminal_is_stopped(const App *app)
 {
-    return app->lesson.is_shown && app->live.is_open ? app->live.screen.is_stopped : app->ui.paused;
+    return app->ui.paused;
 }
 
 HostId app_terminal_target(const App *app)
@@ -54,7 +54,7 @@ HostId app_terminal_target(const App *app)
     const TraceState *state = &app->model.state;
     HostId host = app->ui.selected;
     bool is_server = host < state->hosts.count && state->hosts.items[host].status != PROCESS_NEVER;
-    return is_server && !app->lesson.is_shown ? host : HOST_NONE;
+    return is_server && !lab_is_shown(app) ? host : HOST_NONE;
 }
 
 /* Simulates until the command has replied, even while the clock is stopped: every reply takes some virtual time. */
@@ -78,10 +78,10 @@ static bool enter(App *app, Slice text)
     if (!hand_enter(app, text, app_terminal_target(app)))
         return app_terminal_refuse(app, app->ui.message);
     app->ui.message[0] = '\0'; /* no message is needed, because the terminal shows the line */
-    text_clear(&app->live.screen.event); /* remove the message about the previous action */
+    text_clear(&app->run.screen.event); /* remove the message about the previous action */
     if (!before.is_running && !memchr(text.chars, '\n', text.size))
         app->terminal->entered = before.row_count;
-    if (app_terminal_is_stopped(app) || !app->lesson.is_shown) await_reply(app);
+    if (app_terminal_is_stopped(app)) await_reply(app);
     return true;
 }
 
@@ -104,11 +104,13 @@ static bool enter_after_replay(App *app, const char *text)
                           (Slice){text, size < EDIT_SIZE ? (uint32_t)size : EDIT_SIZE});
     }
     text_append(&self->pending, "%s\n", text);
-    if (!is_replaying(app)) live_command(app, (LiveCommand){LIVE_TERMINAL, HOST_NONE, 0});
+    if (!is_replaying(app) && run_is_shown(app))
+        run_command(app, (RunCommand){RUN_TERMINAL, HOST_NONE, 0});
+    else if (!is_replaying(app)) lesson_pause_for(app, (Hit){.action = RUN_TERMINAL});
     if (is_replaying(app) || self->pending.size == 0) return self->notice.size == 0;
     text_clear(&self->pending);
     return app_terminal_refuse(
-        app, app->walk.pending.action
+        app, app->run.pending.action
                  ? "Your last change is still being simulated. Enter the line again in a moment."
                  : "This run cannot be changed here. Type the line in free play instead.");
 }
@@ -120,11 +122,10 @@ bool app_terminal_submit(App *app, const char *text)
     app_terminal_unmark(app);
     app_terminal_show_end(app);
     if (is_replaying(app)) return enter_after_replay(app, text);
-    if (!app->lesson.is_shown)
-        return hand_stand_here(app) ? enter(app, slice_of(text))
-                                    : app_terminal_refuse(app, app->ui.message);
-    if (app->live.is_open) return enter(app, slice_of(text));
-    if (app->walk.is_open && app->source.script && !hand_can_change(app, app->time))
+    bool is_endless = run_is_shown(app) && app->run.screen.is_endless && !app->run.pending.action;
+    if (lab_is_shown(app) || (is_endless && run_is_at_present(app)))
+        return enter(app, slice_of(text));
+    if (run_is_shown(app) && !hand_can_change(app, app->time))
         return app_terminal_refuse(app, app->ui.message);
     return enter_after_replay(app, text);
 }
@@ -141,10 +142,6 @@ void app_terminal_end_input(App *app)
 
 void app_terminal_undo(App *app)
 {
-    if (learner_is_replaying(app)) return;
-    if (!app->lesson.is_shown) hand_undo(app);
-    else if (walkthrough_is_shown(app) && !app->ui.is_served)
-        lesson_activate(app, (Hit){.action = WALK_UNDO});
-    else if (app->lab) app_terminal_refuse(app, "A lab has no undo. Restart the goal instead.");
-    else if (!live_undo(app)) app_terminal_refuse(app, app->ui.message);
+    if (app->lab) app_terminal_refuse(app, "A lab has no undo. Restart the goal instead.");
+    else if (run_is_shown(app)) run_command(app, (RunCommand){.action = RUN_UNDO});
 }

@@ -10,7 +10,7 @@
 struct AppTerminal {
     TerminalModel *model;
     TerminalOptions options;
-    bool is_open, has_focus;
+    bool has_focus;
 
     EditLine line, draft; /* `draft` keeps the typed line while `line` shows one from the history */
     /* Which history entry the input line shows, counted back from the newest (1); 0 if it shows none. */
@@ -25,7 +25,6 @@ struct AppTerminal {
     uint32_t entered; /* the row of the command whose reply is awaited */
 
     TerminalPanel panel;
-    DrawList list; /* the drawing of the dashboard's Terminal tab */
     Rect rect;
     Transform to_window;
     uint32_t clicks; /* the click count of the current mouse press; 0 if the button is up */
@@ -33,10 +32,9 @@ struct AppTerminal {
 };
 
 TerminalStatus app_terminal_status(App *app);
-bool app_terminal_takes_input(const App *app); /* the terminal is shown, and nothing covers it */
-bool app_terminal_is_read_only(const App *app);
-bool app_terminal_is_past(const App *app); /* the dashboard shows a moment before the latest one */
-void app_terminal_unmark(App *app);        /* deselects the text, and the row that is explained */
+bool app_terminal_takes_input(const App *app); /* the terminal is shown in the window */
+bool app_terminal_is_past(const App *app);     /* a moment before the present is shown */
+void app_terminal_unmark(App *app); /* deselects the text, and the row that is explained */
 void app_terminal_show_end(App *app);
 void app_terminal_clear_footer(App *app); /* removes the message and the Tab completions */
 void app_terminal_toggle_full(App *app);

@@ -74,7 +74,7 @@ static void enter_try(App *app)
     bool plays = entrance == TRY_PLAYS || (entrance == TRY_PLAYS_SCENES && has_scenes);
     lesson_screen_replay(screen);
     turn->is_held = entrance == TRY_HELD;
-    if (!plays || app->lesson.is_still) lesson_screen_finish(screen);
+    if (!plays || app->shell->is_still) lesson_screen_finish(screen);
 }
 
 static void enter_when_ready(App *app, TryEntrance entrance)

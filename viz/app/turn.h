@@ -47,5 +47,7 @@ void turn_take_text(App *app);
 bool turn_input(App *app, const Input *input);
 /* Returns the text field of the learner's task if it has the focus; otherwise NULL. */
 EditLine *turn_field(App *app);
+/* Performs an action that has a meaning in the task on the screen. Returns false for any other. */
+bool turn_takes_action(App *app, Hit hit);
 
 #endif

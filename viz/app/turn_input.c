@@ -1,7 +1,7 @@
 /* turn_input.c -- the keys, the text field and the slider of a task for the learner (docs/reference/keys.md). */
 #include "viz/app/app.h"
 
-#include "viz/app/keys.h"
+#include "viz/app/shell/bindings.h"
 #include "viz/screens/lesson/slider.h"
 #include "viz/ui/rect.h"
 
@@ -11,7 +11,7 @@
 EditLine *turn_field(App *app)
 {
     LessonScreen *screen = &app->lesson.screen;
-    bool has_focus = app->lesson.is_shown && screen->turn.focus != FIELD_UNFOCUSED;
+    bool has_focus = screen->turn.focus != FIELD_UNFOCUSED;
     return has_focus ? &screen->turn.field : NULL;
 }
 
@@ -44,6 +44,7 @@ static bool edit_field(App *app, const Input *input)
     }
     if (input->kind == INPUT_TEXT && (is_editing || strcmp(input->text, " ") != 0))
         edit_insert(&turn->field, input->text);
+    else if (is_key && input->key == KEY_PASTE) app_paste_line(app, &turn->field, input->pasted);
     else if (is_key && keys_edit_op(input, &op) && (is_editing || op >= EDIT_CUT_BEFORE))
         edit_do(&turn->field, op);
     else return false;
@@ -64,22 +65,23 @@ static bool press_return(App *app)
     return true;
 }
 
-static bool press(App *app, uint32_t key)
+bool turn_takes_action(App *app, Hit hit)
 {
     TurnScreen *turn = &app->lesson.screen.turn;
     TurnKind kind = turn->turn.kind;
-    const char *digits = "1234567890-=",
-               *digit = key > 0 && key < 128 ? strchr(digits, (int)key) : NULL;
-    if (key == KEY_RETURN) return press_return(app);
-    if (kind == TURN_SLIDER && (key == '+' || key == '=' || key == '-'))
-        turn_act(app, TURN_PICK, key == '-' ? turn->choice - 1 : turn->choice + 1);
-    else if (turn->needs_forecast && digit)
-        turn_act(app, TURN_FORECAST, (uint32_t)(digit - digits));
-    else if (kind != TURN_SLIDER && digit) turn_act(app, TURN_PICK, (uint32_t)(digit - digits));
-    else if (key == 'w') turn_act(app, TURN_SOLVE, 0);
-    else if (key == 'p' && kind == TURN_CARDS && turn->answers[turn->card] > 0)
-        turn_act(app, TURN_REPLAY, 0);
-    else if (key == 't' && (kind == TURN_TEXT || kind == TURN_EXERCISE))
+    if (!lesson_screen_has_turn(&app->lesson.screen)) return false;
+    uint32_t index = hit.action == LESSON_CHOOSE ? (uint32_t)hit.argument - 1
+                     : hit.argument < 0          ? 10
+                                                 : 11;
+    bool is_number = hit.action == LESSON_CHOOSE || hit.action == LESSON_ADJUST;
+    if (hit.action == LESSON_CONFIRM) return press_return(app);
+    if (hit.action == LESSON_TURN)
+        turn_act(app, (TurnCommand)(hit.argument & 0xFF), (uint32_t)(hit.argument >> 8));
+    else if (hit.action == LESSON_ADJUST && kind == TURN_SLIDER)
+        turn_act(app, TURN_PICK, turn->choice + (uint32_t)hit.argument);
+    else if (is_number && turn->needs_forecast) turn_act(app, TURN_FORECAST, index);
+    else if (is_number && kind != TURN_SLIDER) turn_act(app, TURN_PICK, index);
+    else if (hit.action == RUN_TOGGLE_TERMINAL && (kind == TURN_TEXT || kind == TURN_EXERCISE))
         turn_act(app, TURN_FOCUS, 0);
     else return false;
     return true;
@@ -87,16 +89,12 @@ static bool press(App *app, uint32_t key)
 
 bool turn_input(App *app, const Input *input)
 {
-    const LessonScreen *screen = &app->lesson.screen;
     bool is_taken = false;
-    if (!lesson_screen_has_turn(screen) || screen->is_blank || screen->shows_keys) return false;
-    if (input->kind == INPUT_KEY || input->kind == INPUT_TEXT) {
+    if (!lesson_screen_has_turn(&app->lesson.screen)) return false;
+    if (input->kind == INPUT_KEY || input->kind == INPUT_TEXT)
         is_taken = turn_field(app) && edit_field(app, input);
-        if (!is_taken && !(input->modifiers & MODIFIER_CTRL))
-            is_taken = press(app, input->kind == INPUT_TEXT ? keys_typed(input).key : input->key);
-    } else if (input->kind >= INPUT_MOUSE_MOVE && input->kind <= INPUT_MOUSE_UP) {
+    else if (input->kind >= INPUT_MOUSE_MOVE && input->kind <= INPUT_MOUSE_UP)
         is_taken = drag_slider(app, input);
-    }
     app->dirty |= is_taken;
     return is_taken;
 }

@@ -4,13 +4,14 @@
 #include "sim/config/rules.h"
 #include "viz/app/app.h"
 
-#include "viz/app/keys.h"
+#include "viz/app/shell/bindings.h"
 #include "viz/scene/panel.h"
 
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
+#define GRID  ((Rect){0, 0, 853, 480})
 #define LATER SIM_SEC /* a fault is tried so much later */
 #define MEND  "10s"
 
@@ -192,7 +193,8 @@ void what_if_ask(App *app, SimTime at)
         app_message(app, "Answer the question first: press a number.");
         return;
     }
-    *what_if = (WhatIf){.is_open = true, .at = at};
+    *what_if = (WhatIf){.at = at};
+    shell_push(app->shell, &what_if_screen_kind, app, &app->dirty);
     panel_time(at, 3, time, sizeof(time));
     write(what_if->ask.title, sizeof(what_if->ask.title), "What if, at %s s, ...", time);
     list_answers(app);
@@ -202,7 +204,7 @@ void what_if_ask(App *app, SimTime at)
 static void begin(App *app, const FutureChange *change)
 {
     Error err = {{0}};
-    app->what_if.is_open = false;
+    shell_remove(app->shell, app, &what_if_screen_kind);
     if (app->branches) {
         what_if_variants(change, app->branches->variants);
         app->branches->variant = 0;
@@ -216,39 +218,11 @@ void what_if_answer(App *app, uint32_t row)
     if (row >= what_if->ask.count) return;
     app->dirty = true;
     FutureChange change = what_if->changes[row];
-    if (what_if->kinds[row] == WHAT_IF_KEY) {
-        what_if->is_open = false;
-        branch_press(app, what_if->keys[row]);
-    } else if (what_if->kinds[row] == WHAT_IF_CHANGE) begin(app, &change);
+    if (what_if->kinds[row] == WHAT_IF_CHANGE) begin(app, &change);
     else if (what_if->kinds[row] == WHAT_IF_RULES) list_rules(what_if);
     else {
         what_if->ask.is_typing = true;
         edit_clear(&what_if->ask.line);
-    }
-}
-
-/* The first three have the numbers of their own keys. */
-void what_if_list_keys(App *app)
-{
-    static const struct {
-        uint32_t key;
-        const char *words, *about;
-    } rows[] = {{'d', "Next difference", "D; with Shift the previous one"},
-                {'f', "Fork at this moment", "F"},
-                {' ', "Play or pause", "Space; + and -: faster, slower"},
-                {KEY_RETURN, "Keep only the selected branch", "Enter"},
-                {KEY_F10, "Change the theme", "F10; F9: text size"},
-                {KEY_ESCAPE, "Back to the run", "Esc"}};
-    WhatIf *what_if = &app->what_if;
-    *what_if = (WhatIf){.is_open = true};
-    write(what_if->ask.title, sizeof(what_if->ask.title), "Branch comparison: keys");
-    for (uint32_t i = 0; i < BRANCH_SCREEN_OTHERS + ARRAY_LENGTH(rows); i++) {
-        bool is_other = i < BRANCH_SCREEN_OTHERS;
-        const char *words =
-            is_other ? app->branches->picture.others[i] : rows[i - BRANCH_SCREEN_OTHERS].words;
-        ask_add(&what_if->ask, "%s%s", is_other ? "Instead: " : "", words);
-        add_answer(what_if, WHAT_IF_KEY, is_other ? "" : rows[i - BRANCH_SCREEN_OTHERS].about);
-        what_if->keys[i] = is_other ? '1' + i : rows[i - BRANCH_SCREEN_OTHERS].key;
     }
 }
 
@@ -273,50 +247,80 @@ static void typed(App *app)
     begin(app, &change);
 }
 
-static void typing_key(App *app, const Input *input)
+enum { ANSWER = 1, STEP, CONFIRM };
+
+static const Binding keys[] = {{{KEY_DIGITS}, ANSWER, 0, "Choose an answer"},
+                               {{KEY_DOWN}, STEP, 1, "Next answer"},
+                               {{KEY_UP}, STEP, -1, "Previous answer"},
+                               {{KEY_RETURN}, CONFIRM, 0, "Choose the answer, or run the line"},
+                               {{0}, 0, 0, NULL}};
+
+static void act(void *self, Shell *shell, Hit hit)
 {
+    App *app = self;
+    Ask *ask = &app->what_if.ask;
+    (void)shell;
+    if (hit.action == STEP) ask_step(ask, (int)hit.argument);
+    else if (ask->is_typing) typed(app);
+    else what_if_answer(app, hit.action == ANSWER ? (uint32_t)hit.argument - 1 : ask->chosen);
+}
+
+/* The dialog is drawn for a projector, on a grid of its own. */
+static Transform to_window(const Shell *shell)
+{
+    return transform_fit(GRID, shell->window);
+}
+
+static bool input(void *self, Shell *shell, const Input *event)
+{
+    App *app = self;
     Ask *ask = &app->what_if.ask;
     EditOp op;
-    if (input->kind == INPUT_TEXT) edit_insert(&ask->line, input->text);
-    else if (input->key == KEY_ESCAPE) ask->is_typing = false;
-    else if (input->key == KEY_RETURN) typed(app);
-    else if (keys_edit_op(input, &op)) edit_do(&ask->line, op);
-}
-
-static void choosing_key(App *app, uint32_t key)
-{
-    WhatIf *what_if = &app->what_if;
-    if (key >= '1' && key <= '9') what_if_answer(app, key - '1');
-    else if (key == KEY_RETURN) what_if_answer(app, what_if->ask.chosen);
-    else if (key == KEY_DOWN || key == KEY_UP) ask_step(&what_if->ask, key == KEY_DOWN ? 1 : -1);
-    else if (key == KEY_ESCAPE) what_if->is_open = false;
-}
-
-bool what_if_input(App *app, const Input *input)
-{
-    WhatIf *what_if = &app->what_if;
-    if (!what_if->is_open) return false;
-    bool projector = app->ui.projector && app->ui.scale >= 1.25f;
-    int row = ask_row_at(&what_if->ask, projector, app->ui.width, app->ui.height, input->at);
+    int row = ask_row_at(ask, true, GRID.w, GRID.h, transform_invert(to_window(shell), event->at));
     app->dirty = true;
-    switch ((int)input->kind) {
-    case INPUT_KEY:
-    case INPUT_TEXT:
-        if (what_if->ask.is_typing) typing_key(app, input);
-        else
-            choosing_key(app,
-                         input->kind == INPUT_TEXT ? (unsigned char)input->text[0] : input->key);
-        break;
-    case INPUT_MOUSE_MOVE:
-        if (row >= 0) what_if->ask.chosen = (uint32_t)row;
-        break;
-    case INPUT_MOUSE_DOWN:
-        if (row >= 0) what_if_answer(app, (uint32_t)row);
-        break;
-    default: break;
-    }
+    if (event->kind == INPUT_MOUSE_MOVE && row >= 0) ask->chosen = (uint32_t)row;
+    if (event->kind == INPUT_MOUSE_UP && row >= 0) what_if_answer(app, (uint32_t)row);
+    else if (event->kind == INPUT_MOUSE_UP && !ask->is_typing)
+        shell_remove(shell, app, &what_if_screen_kind);
+    else if (!ask->is_typing) return false;
+    else if (event->kind == INPUT_TEXT) edit_insert(&ask->line, event->text);
+    else if (event->kind != INPUT_KEY) return false;
+    else if (event->key == KEY_PASTE && !app_paste_line(app, &ask->line, event->pasted))
+        write(ask->wrong, sizeof(ask->wrong), "%s", app->ui.message);
+    else if (keys_edit_op(event, &op)) edit_do(&ask->line, op);
+    else return false;
     return true;
 }
+
+static void frame(void *self, Shell *shell)
+{
+    App *app = self;
+    DrawList list = {0};
+    Ui ui = {.list = &list,
+             .metrics = &app->metrics,
+             .theme = theme_get(shell->theme),
+             .projector = true};
+    ask_draw(&ui, &app->what_if.ask, GRID.w, GRID.h);
+    draw_copy(shell->drawn.list, &list, 0, list.items.count, to_window(shell), 1);
+    shell->drawn.hits = NULL;
+    draw_deinit(&list);
+}
+
+static bool back(void *self)
+{
+    Ask *ask = &((App *)self)->what_if.ask;
+    bool was_typing = ask->is_typing;
+    ask->is_typing = false;
+    return was_typing;
+}
+
+const ScreenKind what_if_screen_kind = {.title = "What if?",
+                                        .keys = {keys},
+                                        .is_overlay = true,
+                                        .frame = frame,
+                                        .input = input,
+                                        .act = act,
+                                        .back = back};
 
 /* --- others like it --- */
 

@@ -17,6 +17,17 @@ Point transform_point(Transform transform, Point point)
                    point.y * transform.scale + transform.offset.y};
 }
 
+Point transform_invert(Transform transform, Point point)
+{
+    return (Point){(point.x - transform.offset.x) / transform.scale,
+                   (point.y - transform.offset.y) / transform.scale};
+}
+
+Transform transform_then(Transform first, Transform second)
+{
+    return (Transform){first.scale * second.scale, transform_point(second, first.offset)};
+}
+
 Rect transform_rect(Transform transform, Rect rect)
 {
     Point at = transform_point(transform, (Point){rect.x, rect.y});

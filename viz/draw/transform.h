@@ -15,6 +15,9 @@ typedef struct Transform { /* p becomes p * scale + offset */
 /* Scales `from` uniformly to the largest size that fits into `into`, and centres it there. */
 Transform transform_fit(Rect from, Rect into);
 Point transform_point(Transform transform, Point point);
+/* Returns the point that the transform maps to `point`. */
+Point transform_invert(Transform transform, Point point);
+Transform transform_then(Transform first, Transform second);
 Rect transform_rect(Transform transform, Rect rect);
 
 /* Returns whether the item is a line, curve or polygon, whose `first` and `count` index DrawList.points. */

@@ -1,58 +1,105 @@
-/* actions.h -- These functions query the table of user actions (actions.def), such as crashing a node. Menus, keys and
- * key help all use them, so that they agree.
- *
- * viz/app/keys.c performs the actions of the dashboard, and viz/app/live_actions.c those of the live screen. */
+/* actions.h -- A ViewAction names what a key or a click does in a lesson or on the run screen. The functions query the
+ * table of the actions on a cluster (actions.def), so that menus, buttons and keys agree. */
 #ifndef SCENE_ACTIONS_H
 #define SCENE_ACTIONS_H
 
 #include "viz/scene/scene.h"
 
-typedef enum UserAction {
-#define USER_ACTION(NAME, ...) USER_##NAME,
+/* A comment after an action describes its argument. */
+typedef enum ViewAction {
+    LESSON_NEXT = 1,
+    LESSON_BACK,
+    LESSON_GO_TO,  /* the index of a beat or step; -1 for the end */
+    LESSON_CHOOSE, /* an answer to the question, or another numbered choice, from 1 */
+    LESSON_PLAY,   /* continues as free play */
+    LESSON_ALL_LESSONS,
+    LESSON_MOTION,        /* pauses, resumes or replays the beat's animation */
+    LESSON_MORE_SETTINGS, /* the first of the header's settings to show */
+    LESSON_OTHER_BRANCH,
+    LESSON_TURN, /* an input in the learner's task; packs a TurnCommand and an index */
+    LESSON_WORK, /* a CardCommand of the panel "Your work" */
+    LESSON_CONFIRM,
+    LESSON_SLOW_REPLAY,
+    LESSON_ADJUST, /* moves a slider by 1 or -1 */
+    LESSON_HANDS,
+    LESSON_STILL,
+
+    LAB_ACTION_HINT,
+    LAB_ACTION_USE_HINT, /* puts the hint's command into the prompt */
+    LAB_ACTION_EVIDENCE,
+    LAB_ACTION_RESTART_GOAL,
+    LAB_ACTION_NEXT_GOAL,
+
+/* The actions of actions.def apply to the selected host. Their argument is the node that completes the label. */
+#define USER_ACTION(NAME, ...) RUN_##NAME,
 #include "viz/scene/actions.def"
 #undef USER_ACTION
-    USER_ACTION_COUNT
-} UserAction;
+    RUN_CUT,           /* partitions the hosts in RunScreen.cut from the others */
+    RUN_GIVE_SLOTS,    /* the node that gets some slots of the selected one */
+    RUN_TAKE_SLOTS,    /* the node that gives some slots to the selected one */
+    RUN_MESSAGE_FAULT, /* the delay of the selected message in ms; 0 drops it */
+    RUN_REPAIR,        /* the index of a repair of the diagnosis */
+    RUN_TERMINAL,      /* enters the lines that are queued in the terminal */
+    RUN_UNDO,
 
-typedef enum ActionScreens {
-    ON_DASHBOARD = 1,
-    ON_WALKTHROUGH = 2, /* offered in a walkthrough, in addition to the ON_LIVE actions */
-    ON_LIVE = 4,        /* the action is offered in lessons and free play */
-    ON_RUN = ON_DASHBOARD | ON_WALKTHROUGH,
-    ON_ALL = ON_RUN | ON_LIVE
-} ActionScreens;
+    RUN_SELECT,      /* a host */
+    RUN_SELECT_NEXT, /* 1 or -1 */
+    RUN_TOGGLE_PAUSE,
+    RUN_SCRUB,
+    RUN_NUDGE, /* moves the time by this many ms */
+    RUN_EVENT, /* goes to the next (1) or previous (-1) important event */
+    RUN_REPLAY,
+    RUN_CONFIRM,
+    RUN_SPEED,  /* the speed in permille; 0 for Auto */
+    RUN_FASTER, /* 1 or -1 */
+    RUN_ZOOM,
+    RUN_TRUTH, /* ends one node's view */
+    RUN_TOGGLE_DATA,
+    RUN_TOGGLE_SCRIPT,
+    RUN_TOGGLE_TERMINAL,
+    RUN_TOGGLE_DETAILS,
+    RUN_MENU,     /* a MenuKind */
+    RUN_MENU_ROW, /* highlights the next (1) or previous (-1) row of the menu */
+    RUN_CUT_ZONE, /* a host of the zone */
+    RUN_CUT_ONE_WAY,
+    RUN_SETUP_CHOICE, /* packs a row of the setup and one of its choices */
+    RUN_SETUP_START,
+    RUN_NOTHING, /* a click that has no effect, such as on the background of a menu */
 
-/* The kinds of menu that list an action: that of a node, of a client, or of the cluster. */
+    DOCK_ACTION_TAB, /* a DockTab */
+    DOCK_ACTION_NEXT_TAB,
+    DOCK_ACTION_ROUTINE,
+    DOCK_ACTION_HOST,    /* a host to add to the Messages tab, or to remove */
+    DOCK_ACTION_MESSAGE, /* the MSG_SENT record of a message to select */
+    DOCK_ACTION_STEP,    /* goes to the next (1) or previous (-1) message */
+    DOCK_ACTION_FILTER,
+    DOCK_ACTION_EVENT, /* the record to seek to */
+    DOCK_ACTION_FOLLOW,
+    DOCK_ACTION_TEST,   /* tests the repairs that the Why tab proposes */
+    DOCK_ACTION_SCROLL, /* 1 is down, -1 up */
+    DOCK_ACTION_FIRST,  /* the first item of the panel to show */
+    DOCK_ACTION_HEAT,   /* a HeatMode of the slot map */
+    DOCK_ACTION_MOMENT, /* the virtual time to seek to */
+    VIEW_ACTION_COUNT
+} ViewAction;
+
+/* A host's actions are in its menu or below "More". Those of the cluster are buttons, or below "More". */
+typedef enum ActionPlace { IN_MENU = 1, IN_MORE } ActionPlace;
+
 typedef enum ActionTargets {
     FOR_NODE = 1,
     FOR_CLIENT = 2,
     FOR_CLUSTER = 4,
-    FOR_HOST = FOR_NODE | FOR_CLIENT,
-    FOR_ANY = FOR_HOST | FOR_CLUSTER
+    FOR_HOST = FOR_NODE | FOR_CLIENT
 } ActionTargets;
 
-/* Returns the action that a key triggers on this screen, or USER_ACTION_COUNT if there is none. */
-UserAction user_action_of_key(ActionScreens screen, uint32_t key);
-char user_action_key(UserAction action); /* returns the shortcut key in lower case, or 0 */
-ActionTargets user_action_targets(UserAction action);
-
-/* Returns true if the host's menu lists the action. Here and below, HOST_NONE stands for the whole cluster. */
-bool user_action_is_listed(UserAction action, ActionScreens screen, const Model *model,
-                           HostId host);
-/* Returns true if the action is possible now. `ui` is NULL outside the dashboard, such as in a lesson. */
-bool user_action_is_enabled(UserAction action, const Model *model, const UiState *ui, HostId host);
+char user_action_key(ViewAction action); /* returns the shortcut key in lower case, or 0 */
+bool user_action_needs_host(ViewAction action);
+/* Returns true if the host offers the action in this place. Here and below, HOST_NONE stands for the whole cluster. */
+bool user_action_is_listed(ViewAction action, ActionPlace place, const Model *model, HostId host);
+bool user_action_is_enabled(ViewAction action, const Model *model, const UiState *ui, HostId host);
 /* Returns true if the action's fault is active on the host, so that the action now ends it (Thaw instead of Freeze). */
-bool user_action_is_in_force(UserAction action, const Model *model, HostId host);
-const char *user_action_label(UserAction action, const Model *model, HostId host);
-
-typedef struct ActionHelp {
-    char keys[16]; /* the shortcut keys, such as "K R" */
-    char text[64]; /* what the keys do, such as "crash; restart" */
-} ActionHelp;
-
-/* Writes the help on the shortcut keys of the actions for `targets` (node, client or cluster), in lines of at most
- * `width` characters. Returns the number of lines. */
-uint32_t user_action_help(ActionScreens screen, ActionTargets targets, uint32_t width,
-                          ActionHelp lines[USER_ACTION_COUNT]);
+bool user_action_is_in_force(ViewAction action, const Model *model, HostId host);
+const char *user_action_label(ViewAction action, const Model *model, HostId host);
 
 #endif

@@ -41,7 +41,7 @@ const OperationModel *many_slots(const Model *model, const UiState *ui)
     const OperationModel *operation = &model->operation;
     if (operation->seq == 0 || !panel_is_truth(model, ui)) return NULL;
     if (operation->atomic.is_there) return is_at_once(model) ? operation : NULL;
-    if (operation->moved < 2 || ui->looks_closer) return NULL;
+    if (operation->moved < 2) return NULL;
     if (operation->ended && model->time > operation->ended + MANY_STAYS) return NULL;
     return is_fast(model, ui) ? operation : NULL;
 }

@@ -16,7 +16,6 @@ typedef struct Scene { /* what every panel needs */
     Ui draw;           /* the drawing context, which also collects the clickable areas */
     const Model *model;
     const UiState *ui;
-    const char *reason; /* why a node was selected automatically, or NULL */
 } Scene;
 
 /* Returns a drawing context that records the clickable areas in `hits`, unless that is NULL. */

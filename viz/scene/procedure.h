@@ -7,7 +7,6 @@
 #define SCENE_PROCEDURE_H
 
 #include "viz/scene/scene.h"
-#include "viz/ui/ui.h"
 
 /* How long a completed multi-step operation stays on screen. An interrupted one stays until the script's next step. */
 #define PROCEDURE_STAYS ((SimSpan)10 * SIM_SEC)
@@ -40,29 +39,7 @@ typedef struct ProcedureCount {
 } ProcedureCount;
 ProcedureCount procedure_count(const ProcedureModel *procedure);
 
-/* The actions of the buttons that control a multi-step operation, such as a rolling restart. */
-typedef enum ProcedureAct {
-    PROCEDURE_STOP,  /* pause after the current step */
-    PROCEDURE_GO,    /* resume after a pause */
-    PROCEDURE_KILL,  /* kill the simulated script that runs the operation */
-    PROCEDURE_AGAIN, /* run the operation again after its script was killed */
-    PROCEDURE_KILL_NODE,
-    PROCEDURE_START_NODE
-} ProcedureAct;
-typedef struct ProcedureButton {
-    ProcedureAct act;
-    HostId host;
-    char title[40];
-} ProcedureButton;
-#define PROCEDURE_BUTTONS 3u
-uint32_t procedure_buttons(const Model *model, const UiState *ui, const Layout *layout,
-                           ProcedureButton out[PROCEDURE_BUTTONS]);
 /* Returns true if the multi-step operation is paused, or will pause after the current step. */
 bool procedure_stands(const Model *model);
-/* Gets the area of the narration panel that lists all steps of the operation: its right part if the script is also
- * narrating. Returns false if the steps are not shown, for example because a question takes their place. */
-bool procedure_card_rect(const Model *model, const UiState *ui, const Layout *layout, Rect *rect);
-void procedure_draw_card(const Ui *draw, const Model *model, const UiState *ui,
-                         const Layout *layout, Rect rect);
 
 #endif

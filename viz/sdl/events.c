@@ -138,11 +138,11 @@ static bool on_button(EventState *state, const SDL_MouseButtonEvent *event, Inpu
     return true;
 }
 
+/* SDL has already applied the user's setting for natural scrolling. */
 static bool on_wheel(const SDL_MouseWheelEvent *event, Input *input)
 {
-    float sign = event->direction == SDL_MOUSEWHEEL_FLIPPED ? -1 : 1;
     input->kind = INPUT_WHEEL;
-    input->by = (Point){event->preciseX * sign, event->preciseY * sign};
+    input->by = (Point){event->preciseX, event->preciseY};
     return true;
 }
 
@@ -159,13 +159,18 @@ static bool on_key(EventState *state, const SDL_KeyboardEvent *event, Input *inp
 {
     uint32_t key = key_of(event->keysym.sym), held = event->keysym.mod;
     bool is_insert = event->keysym.sym == SDLK_INSERT && (held & KMOD_SHIFT) != 0;
-    bool is_v = key == 'v' || (key >= 0x80 && event->keysym.scancode == SDL_SCANCODE_V);
-    if (is_insert || (is_v && is_command(held)) || event->keysym.sym == SDLK_PASTE) key = KEY_PASTE;
+    SDL_Scancode position = event->keysym.scancode;
+    bool is_foreign = position >= SDL_SCANCODE_A && position <= SDL_SCANCODE_Z &&
+                      SDL_GetKeyFromScancode(SDL_SCANCODE_A) >= 0x80;
+    if (is_foreign) key = 'a' + (uint32_t)(position - SDL_SCANCODE_A);
+    if (is_insert || (key == 'v' && is_command(held)) || event->keysym.sym == SDLK_PASTE)
+        key = KEY_PASTE;
     state->key = key;
     state->held = held;
-    state->is_keypad = key < KEY_FIRST && (event->keysym.sym & SDLK_SCANCODE_MASK) != 0;
+    bool is_keypad = key < KEY_FIRST && (event->keysym.sym & SDLK_SCANCODE_MASK) != 0;
+    state->is_positional = is_keypad || is_foreign;
     bool is_character = key >= ' ' && key < KEY_FIRST;
-    bool types = !state->is_keypad || (held & KMOD_NUM) != 0;
+    bool types = !is_keypad || (held & KMOD_NUM) != 0;
     if (is_character && types && !is_command(held)) return false;
     input->kind = INPUT_KEY;
     input->key = key;
@@ -179,7 +184,7 @@ static bool on_text(const EventState *state, const SDL_TextInputEvent *event, In
     if (is_command(state->held)) return false;
     input->kind = INPUT_TEXT;
     input->key = state->key;
-    input->is_keypad = state->is_keypad;
+    input->is_positional = state->is_positional;
     SDL_strlcpy(input->text, event->text, sizeof(input->text));
     return input->text[0] != '\0';
 }

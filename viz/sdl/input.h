@@ -63,12 +63,16 @@ typedef struct Input {
     uint32_t buttons;   /* the BUTTON_* that are held after the event */
     uint32_t clicks;    /* 1 for a single click, 2 for a double click */
     bool is_repeat;     /* the key is held down */
-    bool is_keypad;     /* for INPUT_TEXT: typed on the numeric keypad */
+    /* For INPUT_TEXT: the shortcut is `key`, not the text. This holds on the numeric keypad, and for the letter keys of
+     * a keyboard without Latin letters. */
+    bool is_positional;
     bool is_drag;
-    Point at;      /* the mouse position; set for every kind */
-    Point by;      /* the mouse movement, or the wheel's notches */
-    Point from;    /* the mouse position when the held (or just released) button was pressed */
-    char text[32]; /* NUL-terminated */
+    Point at; /* the mouse position; set for every kind */
+    Point by; /* the mouse movement, or the wheel's notches */
+    int notches; /* for INPUT_WHEEL: the whole notches in by.y and in earlier fractions; set by the shell */
+    Point from;         /* the mouse position when the held (or just released) button was pressed */
+    const char *pasted; /* for KEY_PASTE: the clipboard's text; for INPUT_DROP: the path */
+    char text[32];      /* NUL-terminated */
 } Input;
 
 #endif

@@ -87,7 +87,7 @@ static void add_item(cJSON *items, const ContentItem *item, const Model *model,
     if (item->kind == CONTENT_TAKEAWAY)
         web_add_runs(json, "details", text_chars(&item->value), model, palette);
     cJSON_AddStringToObject(json, "value", text_chars(&item->value));
-    if (item->action == LIVE_TOGGLE_TERMINAL) cJSON_AddTrueToObject(json, "togglesTerminal");
+    if (item->action == RUN_TOGGLE_TERMINAL) cJSON_AddTrueToObject(json, "togglesTerminal");
     if (item->action == LESSON_WORK) cJSON_AddTrueToObject(json, "concernsWork");
     cJSON_AddNumberToObject(json, "action", item->action);
     cJSON_AddNumberToObject(json, "argument", (double)item->argument);
@@ -123,7 +123,7 @@ void web_add_figure(cJSON *object, const Diagram *still, const Model *model, Tra
     for (uint32_t i = 0; i < still->objects.count; i++) {
         const DiagramObject *drawn = &still->objects.items[i];
         if (!diagram_is_host(drawn) || drawn->host >= model->hosts.count ||
-            bitset_has(added, drawn->host) || (drawn->zoom != 0 && walkthrough_is_shown(web_app())))
+            bitset_has(added, drawn->host) || (drawn->zoom != 0 && run_is_shown(web_app())))
             continue;
         bitset_add(added, drawn->host);
         cJSON *host = cJSON_CreateObject();

@@ -16,8 +16,8 @@
 EXPORT uint32_t page_beat(void)
 {
     const LessonPlayer *lesson = &web_app()->lesson;
-    const Walkthrough *walk = &web_app()->walk;
-    if (walkthrough_is_shown(web_app()))
+    const RunPlayer *walk = &web_app()->run;
+    if (run_is_shown(web_app()))
         return walk->wanted > 0 && walk->wants_final ? walk->wanted : walk->screen.step + 1;
     return lesson->is_shown ? lesson_position(web_app()) + 1 : 0;
 }
@@ -28,12 +28,11 @@ EXPORT uint32_t page_show_beat(uint32_t beat)
 {
     App *app = web_app();
     const LessonScreen *screen = &app->lesson.screen;
-    if (app->live.is_open && !app->live.screen.has_lesson && !app->walk.is_open && !app->lab) {
+    if (app->live.is_open && !app->run.screen.has_lesson && !app->run.is_open && !app->lab) {
         if (!app->lesson.is_shown) lesson_toggle_dashboard(app);
-    } else if (!lesson_show(app, beat - 1) && !live_open_free_play(app, true) &&
-               walkthrough_open(app)) {
-        if (beat > 1) walkthrough_go_to(app, beat - 1, true);
-        else walkthrough_play_step(app, 0);
+    } else if (!lesson_show(app, beat - 1) && !live_open_free_play(app, true) && run_open(app)) {
+        if (beat > 1) run_go_to(app, beat - 1, true);
+        else run_play_step(app, 0);
     } else if (screen->beats.count > 0 && beat > screen->beats.count + 1 && !screen->failure) {
         lesson_go_to(app, 0);
     }
@@ -96,7 +95,7 @@ EXPORT LessonRequest page_take_request(void)
 /* Returns the figure's area for a layout: `shape` 0 is wide, 1 narrow, 2 portrait, and 3 a walkthrough on a phone. */
 static Rect area_of(uint32_t shape)
 {
-    if (shape == 3) return WALK_PHONE_AREA;
+    if (shape == 3) return RUN_PHONE_AREA;
     return shape == 0 ? FIGURE_AREA : shape == 1 ? FIGURE_NARROW : FIGURE_PORTRAIT;
 }
 
@@ -118,7 +117,7 @@ EXPORT void page_set_shape(uint32_t shape)
 EXPORT float page_fit_beside_terminal(float width, float height)
 {
     App *app = web_app();
-    LiveFigure *figure = &app->live.screen.figure;
+    LiveFigure *figure = &app->run.screen.figure;
     const float heights[] = {FIGURE_TERMINAL.h, FIGURE_TALL_PHONE, FIGURE_TERMINAL_PHONE.h,
                              FIGURE_ROW_LIMIT, FIGURE_TERMINAL_ROW.h};
     Rect area = FIGURE_TERMINAL, frame = figure_frame(area);
@@ -171,19 +170,19 @@ EXPORT const char *page_lesson(void)
 {
     App *app = web_app();
     LessonScreen *screen = &app->lesson.screen;
-    bool is_walkthrough = walkthrough_is_shown(app);
+    bool is_walkthrough = run_is_shown(app);
     bool is_live = app->live.is_open,
          has_figure = is_live || is_walkthrough || screen->beat < screen->beats.count;
     bool is_lab = is_live && app->lab;
-    LiveAction pending = app->live.pending.action;
+    ViewAction pending = app->live.pending.action;
     Content content = {0}, menu = {0};
     cJSON *json = cJSON_CreateObject();
-    if (is_live) live_screen_content(&app->live.screen, screen, &content);
-    else if (is_walkthrough) walk_screen_content(&app->walk.screen, &content);
+    if (is_live) live_screen_content(&app->run.screen, screen, &content);
+    else if (is_walkthrough) run_screen_content(&app->run.screen, &content);
     else lesson_screen_content(screen, &content);
     if (is_walkthrough) web_add_chapters(json);
-    node_menu_content(&app->live.menu, &app->model, &menu);
-    if (is_walkthrough && walk_screen_episode(&app->walk.screen)->kind == EPISODE_END)
+    node_menu_content(&app->menu, &app->model, &menu);
+    if (is_walkthrough && run_screen_episode(&app->run.screen)->kind == EPISODE_END)
         app->lesson.has_reached_end = true;
     web_add_work(json);
     add_header(json, screen, has_figure && !is_live && !is_walkthrough, is_lab);
@@ -196,15 +195,15 @@ EXPORT const char *page_lesson(void)
     cJSON_AddBoolToObject(json, "hasTerminal", content.has_terminal);
     /* Let the user type while the terminal is opening, except after "Connect": redis-cli would not be running yet. */
     cJSON_AddBoolToObject(json, "opensTerminal",
-                          live_action_opens_terminal(pending) && pending != LIVE_CONNECT);
+                          live_action_opens_terminal(pending) && pending != RUN_CONNECT);
     cJSON_AddBoolToObject(json, "isLong", content.is_long);
     cJSON_AddBoolToObject(json, "canSelect", is_live || live_can_pause(app));
-    cJSON_AddNumberToObject(json, "selected", app->live.menu.is_open ? app->live.menu.host : -1);
+    cJSON_AddNumberToObject(json, "selected", app->menu.is_open ? app->menu.host : -1);
     const Model *model = lesson_screen_source(screen)->model;
     web_add_items(json, "items", &content, model, &screen->page.palette);
     web_add_items(json, "menu", &menu, model, &screen->page.palette);
     if (has_figure)
-        web_add_figure(cJSON_AddObjectToObject(json, "figure"), live_still(app), model,
+        web_add_figure(cJSON_AddObjectToObject(json, "figure"), app_still(app), model,
                        screen->to_room);
     content_deinit(&content);
     content_deinit(&menu);
@@ -231,7 +230,7 @@ EXPORT void page_switch_branch(void)
 
 EXPORT void page_select_host(uint32_t host)
 {
-    page_activate(LIVE_SELECT, (int)host);
+    page_activate(RUN_SELECT, (int)host);
 }
 
 EXPORT void page_slide(uint32_t stop, bool is_released)

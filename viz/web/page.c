@@ -5,7 +5,7 @@
  * Input. Texts go in and out as UTF-8 bytes. */
 #include "viz/web/web.h"
 
-#include "viz/app/keys.h"
+#include "viz/app/shell/bindings.h"
 #include "viz/app/learner.h"
 #include "viz/screens/run/describe.h"
 #include "viz/screens/run/screen.h"
@@ -215,14 +215,12 @@ EXPORT double page_time(void)
 /* How far the run can be shown. */
 EXPORT double page_end(void)
 {
-    return (double)(walkthrough_is_shown(&app) ? app.walk.read.time : source_end(&app.source)) /
-           1e9;
+    return (double)(run_is_shown(&app) ? app.run.read.time : source_end(&app.source)) / 1e9;
 }
 
 EXPORT bool page_stands(void)
 {
-    return (app.lesson.is_shown && !walkthrough_is_shown(&app)) || app.ui.paused ||
-           app.ui.question_open;
+    return (app.lesson.is_shown && !run_is_shown(&app)) || app.ui.paused || app.ui.question_open;
 }
 
 EXPORT bool page_is_dirty(void)

@@ -4,13 +4,13 @@
 
 EXPORT bool page_is_walkthrough(void)
 {
-    return walkthrough_is_shown(web_app());
+    return run_is_shown(web_app());
 }
 
 /* Adds the label and start time of each episode to the JSON, as text that a screen reader reads for the time bar. */
 void web_add_chapters(cJSON *object)
 {
-    const WalkScreen *screen = &web_app()->walk.screen;
+    const RunScreen *screen = &web_app()->run.screen;
     uint32_t count;
     const Episode *episodes = episodes_list(screen->episodes, &count);
     Text text = {0};
@@ -25,28 +25,28 @@ void web_add_chapters(cJSON *object)
 
 EXPORT const DrawList *page_time_bar(float width)
 {
-    return time_bar_draw_alone(&web_app()->walk.screen, width);
+    return time_bar_draw_alone(&web_app()->run.screen, width);
 }
 
 /* Returns the virtual time in seconds at `x`, in px of the time bar that was drawn last. */
 EXPORT double page_time_at(float x)
 {
-    return (double)time_bar_time_at(&web_app()->walk.screen, x) / 1e9;
+    return (double)time_bar_time_at(&web_app()->run.screen, x) / 1e9;
 }
 
 EXPORT void page_seek(double seconds)
 {
     web_app()->ui.paused = true;
-    walkthrough_seek(web_app(), (SimTime)(seconds * 1e9 + 0.5));
+    run_seek(web_app(), (SimTime)(seconds * 1e9 + 0.5));
 }
 
 EXPORT void page_toggle_pause(void)
 {
-    lesson_activate(web_app(), (Hit){.action = WALK_TOGGLE_PAUSE});
+    lesson_activate(web_app(), (Hit){.action = RUN_TOGGLE_PAUSE});
 }
 
 EXPORT void page_click_figure(float x, float y)
 {
-    if (page_is_walkthrough()) walkthrough_click_figure(web_app(), (Point){x, y});
+    if (page_is_walkthrough()) run_click_figure(web_app(), (Point){x, y});
     web_app()->dirty = true;
 }

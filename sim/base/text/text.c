@@ -27,22 +27,28 @@ static inline void reserve(Text *text, uint32_t extra)
     if (text->size + extra + 1 > text->capacity) grow(text, extra);
 }
 
-void text_append(Text *text, const char *format, ...)
+void text_vappend(Text *text, const char *format, va_list args)
 {
     char buffer[FORMAT_BUFFER_SIZE];
-    va_list args;
-    va_start(args, format);
-    uint32_t size = (uint32_t)format_into_v(buffer, sizeof(buffer), format, args);
-    va_end(args);
+    va_list first;
+    va_copy(first, args);
+    uint32_t size = (uint32_t)format_into_v(buffer, sizeof(buffer), format, first);
+    va_end(first);
     if (size < sizeof(buffer)) {
         text_append_bytes(text, buffer, size);
         return;
     }
     reserve(text, size);
-    va_start(args, format);
     vsnprintf(text->chars + text->size, (size_t)size + 1, format, args);
-    va_end(args);
     text->size += size;
+}
+
+void text_append(Text *text, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    text_vappend(text, format, args);
+    va_end(args);
 }
 
 void text_append_bytes(Text *text, const void *bytes, uint32_t size)

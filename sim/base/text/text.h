@@ -7,6 +7,7 @@
 #include "sim/base/mem.h"
 #include "sim/base/time.h"
 
+#include <stdarg.h>
 #include <stdbool.h>
 #include <stdint.h>
 
@@ -19,6 +20,8 @@ typedef struct Text {
 } Text;
 
 void text_append(Text *text, const char *format, ...) __attribute__((format(printf, 2, 3)));
+void text_vappend(Text *text, const char *format, va_list args)
+    __attribute__((format(printf, 2, 0)));
 void text_append_bytes(Text *text, const void *bytes, uint32_t size);
 /* text_room reserves `size` more bytes and returns where to write them. text_wrote then adds them to the text. */
 char *text_room(Text *text, uint32_t size);

@@ -69,6 +69,15 @@ void symbol_cross(Diagram *diagram, Point center, float radius, Color color, flo
     draw_line(&diagram->list, (Point){right, top}, (Point){left, bottom}, stroke);
 }
 
+void symbol_chevron(Diagram *diagram, Point center, float direction, Color color)
+{
+    float x = center.x, y = center.y, half = 4 * direction;
+    Point sideways[] = {{x - half, y - 8}, {x + half, y}, {x - half, y + 8}};
+    Point down[] = {{x - 5, y - 2}, {x, y + 3}, {x + 5, y - 2}};
+    draw_polyline(&diagram->list, direction == 0 ? down : sideways, ARRAY_LENGTH(down),
+                  stroke_round(color, direction == 0 ? 2 : 3));
+}
+
 void symbol_diamond(Diagram *diagram, Point center, float radius, Color fill, Stroke stroke)
 {
     Point points[] = {{center.x, center.y - radius},

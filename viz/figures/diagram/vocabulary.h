@@ -203,6 +203,8 @@ DiagramObject *diagram_partition(Diagram *diagram, Rect rect);
 
 void symbol_tick(Diagram *diagram, Point center, float radius, Color color, float width);
 void symbol_cross(Diagram *diagram, Point center, float radius, Color color, float width);
+/* Draws an arrowhead that points left (`direction` -1), right (1) or down (0). */
+void symbol_chevron(Diagram *diagram, Point center, float direction, Color color);
 void symbol_diamond(Diagram *diagram, Point center, float radius, Color fill, Stroke stroke);
 /* These two draw the small dot for one request among many: a tick if it succeeded, a cross if it failed. */
 void symbol_success(Diagram *diagram, Point center, float radius);

@@ -44,16 +44,16 @@ void dock_routine_button(const Scene *scene, Rect *bar)
 static void draw_fault_buttons(const Scene *scene, Rect *bar)
 {
     static const SimSpan delays[] = {10 * SIM_SEC, SIM_SEC, 100 * SIM_MS};
-    bool can_change = scene->ui->live && !scene->ui->is_served;
+    bool can_change = !scene->ui->is_served;
     ControlState state = can_change ? CONTROL_NORMAL : CONTROL_DISABLED;
     for (size_t i = 0; i < ARRAY_LENGTH(delays); i++) {
         char title[48];
         snprintf(title, sizeof(title), "%s%s", i + 1 == ARRAY_LENGTH(delays) ? "Delay by " : "",
                  duration_text(delays[i], DURATION_EXACT).chars);
-        dock_button(scene, bar, title, state, (Action){DOCK_ACTION_FAULT, (int64_t)delays[i]});
+        dock_button(scene, bar, title, state, (Action){RUN_MESSAGE_FAULT, (int64_t)delays[i]});
     }
     rect_take_right(bar, 10);
-    dock_button(scene, bar, "Drop", state, (Action){DOCK_ACTION_FAULT, 0});
+    dock_button(scene, bar, "Drop", state, (Action){RUN_MESSAGE_FAULT, 0});
 }
 
 static void describe(const Scene *scene, const MessageView *view, Text *out)

@@ -1,5 +1,5 @@
-/* dock.h -- The dock is the tabbed panel of the dashboard. This header declares its entry points, and one function for
- * each tab. A tab draws into `rect`, the dock without its tab bar, and reads only the model and the UiState. */
+/* dock.h -- This header declares the tabs of the run screen's side panel that are drawn with the widgets of viz/ui. A tab
+ * draws into `rect`, and reads only the model and the UiState. */
 #ifndef PANELS_DOCK_DOCK_H
 #define PANELS_DOCK_DOCK_H
 
@@ -8,22 +8,17 @@
 #include "viz/ui/control.h"
 #include "viz/ui/table.h"
 
-/* If no host or message is selected, chooses the tab (unless the user has) that best shows the current events, and for
- * the inspector also a node. Returns a text that says why this node was chosen, or NULL. */
-const char *dock_follow(const Model *model, UiState *ui);
+void dock_draw(const Scene *scene, Rect rect); /* draws the open tab */
 
-/* Draws the whole dock with its tab bar into `rect`, which comes from scene_dock_rect. */
-void dock_draw(const Scene *scene, Rect rect);
-#define DOCK_TAB_BAR 40.0f
-
-void dock_inspector(const Scene *scene, Rect rect); /* the selected node's state and table */
+/* Converts a time of a node's own clock to seconds since the start of the run. */
+double dock_clock_seconds(const HostState *host, uint64_t node_ms);
+void dock_inspector(const Scene *scene, Rect rect); /* the selected node's CLUSTER NODES */
 /* Draws the details of the selected message, in place of the node inspector. */
 void dock_message(const Scene *scene, Rect rect, uint64_t seq);
 void dock_client(const Scene *scene, Rect rect, HostId client); /* details of a simulated client */
 void dock_program(const Scene *scene, Rect rect, HostId program); /* details of a real client */
-void dock_why(const Scene *scene, Rect rect);       /* the diagnosis, and one event's causes */
-void dock_agreement(const Scene *scene, Rect rect); /* which nodes believe what */
-void dock_metrics(const Scene *scene, Rect rect);   /* the Metrics tab */
+void dock_agreement(const Scene *scene, Rect rect);               /* which nodes believe what */
+void dock_metrics(const Scene *scene, Rect rect);                 /* the Metrics tab */
 #define DOCK_SERVICE_HEIGHT 180.0f /* height of the Metrics tab's charts of client results */
 /* Whether there are client results to chart: a workload in the last minute, a current outage, a discarded write, or a
  * large migration. */
@@ -41,10 +36,6 @@ void dock_sequence(const Scene *scene, Rect rect); /* the messages of the select
 void dock_events(const Scene *scene, Rect rect);   /* the trace's records, with a filter */
 void dock_log(const Scene *scene, Rect rect);      /* the selected node's server log */
 
-/* dock_chain draws the chain of causes of one event, and returns the y below it (chain.c). */
-#define CHAIN_HEIGHT_MAX 600.0f
-float dock_chain(const Scene *scene, Rect rect);
-
 /* Removes a bar for buttons from the bottom of *rect, and returns the bar's inside. */
 Rect dock_take_bottom_bar(Rect *rect);
 Rect dock_take_toolbar(Rect *rect);
@@ -61,28 +52,10 @@ void dock_sentence(const Scene *scene, Rect rect, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 /* Draws a table that fills a tab. */
 void dock_table(const Scene *scene, Rect rect, const TableColumn *columns, const TableTexts *texts);
-/* Appends the caption at the right of the tab bar, such as "n5 10.0.0.5:6379" or "2 factions". */
+/* Appends the caption of the open tab, such as "n5 10.0.0.5:6379" or "2 factions". */
 void dock_caption(const Scene *scene, Text *out);
 
 /* Returns the Greek letter that names a faction (nodes with the same slot table); "" after the sixth faction. */
 const char *dock_faction_letter(uint32_t faction);
-
-/* Draws the dock in its place in the layout, unless it is hidden or open over the other panels. */
-void scene_dock(DrawList *list, const Model *model, const UiState *ui, const Layout *layout,
-                const TextMetrics *metrics);
-/* Returns the tab whose title is under a point, or -1. */
-int scene_dock_tab_at(const UiState *ui, const Layout *layout, const TextMetrics *metrics,
-                      Point at);
-/* Returns the tab that is shown: the one that the user opened, or else the one that best shows the current events. */
-DockTab scene_dock_tab(const Model *model, const UiState *ui);
-/* Returns the dock's current rect, which is empty while the dock is hidden. */
-Rect scene_dock_rect(const UiState *ui, const Layout *layout);
-/* Returns true if the current tab enlarges the dock over the slot map panel. */
-bool scene_dock_is_tall(const UiState *ui);
-/* Returns the rectangle of the button that opens the hidden dock; empty if there is no such button. */
-Rect scene_dock_opener(const UiState *ui, const Layout *layout);
-/* Adds the dock's clickable areas to `hits`, each with its DockAction. */
-void scene_dock_hits(const Model *model, const UiState *ui, const Layout *layout,
-                     const TextMetrics *metrics, HitList *hits);
 
 #endif

@@ -38,7 +38,7 @@ static void draw_bar(const Scene *scene, Rect bar, uint32_t skipped)
     const TraceState *state = &scene->model->state;
     HostId host = scene->ui->selected;
     Text words = {0};
-    dock_button(scene, &bar, "Terminal", CONTROL_NORMAL, (Action){DOCK_ACTION_TERMINAL, 0});
+    dock_button(scene, &bar, "Terminal", CONTROL_NORMAL, (Action){DOCK_ACTION_TAB, DOCK_CONSOLE});
     if (host >= state->hosts.count) text_append(&words, "Requests to all nodes");
     else
         text_append(&words, "Requests %s %s",

@@ -1,9 +1,9 @@
-/* tabs.h -- This header defines the state of the tabs Sequence, Events, Why? and Log, and the actions of clicks in the
- * dock. The app owns the state and updates it before a frame (viz/app/tabs.h); the tabs only draw it. */
+/* tabs.h -- This header defines the state of the tabs Sequence, Events, Why? and Log.
+ * The app owns the state and updates it before a frame (viz/app/tabs.h); the tabs only draw it. */
 #ifndef PANELS_DOCK_TABS_H
 #define PANELS_DOCK_TABS_H
 
-#include "viz/scene/scene.h"
+#include "viz/scene/actions.h"
 #include "viz/scene/record_search.h"
 
 #define SEQUENCE_LANES_MAX 5u
@@ -49,6 +49,8 @@ typedef enum RepairStatus {
 
 typedef struct WhyUi {
     const struct Diagnosis *diagnosis; /* NULL if there is none yet */
+    /* The diagnosis with its repairs, once they are done. It may be older, as long as the findings are the same. */
+    const struct Diagnosis *tested;
     RepairStatus repairs;
     bool is_slow; /* the diagnosis takes long, so it is updated only while playback is paused */
 } WhyUi;
@@ -68,22 +70,6 @@ struct TabsUi {
     WhyUi why;
     LogUi log;
 };
-
-/* What a click in the dock does. The comments describe the argument that goes with an action. */
-typedef enum DockAction {
-    DOCK_ACTION_TAB = 1, /* opens a tab; the argument is its DockTab */
-    DOCK_ACTION_TERMINAL,
-    DOCK_ACTION_ROUTINE,
-    DOCK_ACTION_HOST,    /* toggles a host's selection; the argument is its HostId */
-    DOCK_ACTION_MESSAGE, /* selects a message; the argument is its MSG_SENT record */
-    DOCK_ACTION_STEP,    /* goes to the Sequence tab's next (1) or previous (-1) message */
-    DOCK_ACTION_FILTER,
-    DOCK_ACTION_EVENT, /* seeks to an event; the argument is its record's number */
-    DOCK_ACTION_FOLLOW,
-    DOCK_ACTION_TEST,   /* tests the repairs that the Why? tab proposes */
-    DOCK_ACTION_SCROLL, /* scroll the Why? tab: 1 is down, -1 up */
-    DOCK_ACTION_FAULT   /* delays the selected message by the argument; 0 drops it */
-} DockAction;
 
 /* The sentence of a record in the event list, without its time. */
 void dock_event_text(const TraceRecord *record, const TraceState *names, const RunIndex *index,

@@ -4,18 +4,10 @@
 #include "sim/trace/record.h"
 #include "viz/figures/chart/picture.h"
 #include "viz/figures/cluster/receipts.h"
-#include "viz/figures/motion/fit.h"
 #include "viz/figures/slots/pictures.h"
 #include "viz/scene/panel.h"
-#include "viz/ui/rect.h"
 
-#include <math.h>
-
-#define FALL_SPAN     ((SimSpan)2 * SIM_SEC) /* of the keys of picture.boxes */
-#define RECEIPTS      114.0f                 /* their height, in px of a figure */
-#define RECEIPTS_LOW  75.0f
-#define RECEIPTS_LINE 46.0f /* without the marks */
-#define STAGE_LEAST   250.0f
+#define FALL_SPAN ((SimSpan)2 * SIM_SEC) /* of the keys of picture.boxes */
 
 static bool hides_nodes(PictureKind kind)
 {
@@ -38,31 +30,6 @@ Picture picture_now(const Model *model, const UiState *state)
 bool picture_hides_nodes(const Model *model, const UiState *state)
 {
     return hides_nodes(picture_now(model, state).kind);
-}
-
-static FigureFit fit_stage(const UiState *state, Rect stage)
-{
-    return figure_fit(stage, panel_ui(NULL, state, NULL).projector);
-}
-
-/* A strip at the bottom of the stage, at the scale of the stage's figure. */
-static FigureFit fit_receipts(const UiState *state, Rect stage)
-{
-    FigureFit fit = fit_stage(state, stage);
-    fit.area.h = stage.h < STAGE_LEAST ? RECEIPTS_LINE
-                 : stage.h < STAGE_LOW ? RECEIPTS_LOW
-                                       : RECEIPTS;
-    fit.transform.offset.y = rect_bottom(stage) - rect_bottom(fit.area) * fit.transform.scale;
-    fit.area.h -= 6;
-    return fit;
-}
-
-Rect picture_room(const Model *model, const UiState *state, Rect stage)
-{
-    if (picture_now(model, state).kind != PICTURE_RECEIPTS) return stage;
-    FigureFit fit = fit_receipts(state, stage);
-    stage.h = fmaxf(floorf(transform_rect(fit.transform, fit.area).y) - stage.y, 0);
-    return stage;
 }
 
 static void draw_picture(Diagram *still, const FigureInput *input, Picture picture)
@@ -96,18 +63,4 @@ void picture_draw_still(Diagram *still, const Model *model, const UiState *state
     diagram_begin(still, metrics, &palette);
     draw_picture(still, &input, picture);
     diagram_finish(still);
-}
-
-void scene_picture(DrawList *list, const Model *model, const UiState *state, Rect stage,
-                   const TextMetrics *metrics)
-{
-    Picture picture = picture_now(model, state);
-    if (picture.kind == PICTURE_NONE) return;
-    bool is_whole = hides_nodes(picture.kind);
-    FigureFit fit = is_whole ? fit_stage(state, stage) : fit_receipts(state, stage);
-    Diagram still = {0};
-    picture_draw_still(&still, model, state, fit.area, metrics);
-    if (is_whole) draw_rect(list, stage, 0, theme_get(state->theme)->stage, STROKE_NONE);
-    figure_fit_draw(list, &still, fit);
-    diagram_deinit(&still);
 }

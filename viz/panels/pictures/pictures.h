@@ -19,13 +19,8 @@ typedef struct Picture {
 Picture picture_now(const Model *model, const UiState *state);
 /* Returns true if the script's current picture is drawn instead of the nodes, rather than below them. */
 bool picture_hides_nodes(const Model *model, const UiState *state);
-/* Returns the part of the panel `stage` that the script's current picture leaves free for the nodes. */
-Rect picture_room(const Model *model, const UiState *state, Rect stage);
 /* Draws the script's current picture into the diagram *still, replacing its contents. */
 void picture_draw_still(Diagram *still, const Model *model, const UiState *state, Rect area,
                         const TextMetrics *metrics);
-/* Draws the script's current picture in the panel `stage`, either instead of the nodes or below them. */
-void scene_picture(DrawList *list, const Model *model, const UiState *state, Rect stage,
-                   const TextMetrics *metrics);
 
 #endif

@@ -41,8 +41,6 @@ static void draw_header(TerminalPanel *panel, const TerminalScene *scene, Rect r
     diagram_text(page, (Point){bar.x, rect_center(bar).y + 1}, title, "Terminal");
     if (scene->is_export) return;
     rect_take_left(&bar, diagram_text_width(page, title, "Terminal") + LINK_GAP);
-    if (scene->has_close) draw_link(panel, &bar, "Close", TERMINAL_LINK_CLOSE);
-    if (scene->has_requests) draw_link(panel, &bar, "Requests", TERMINAL_LINK_REQUESTS);
     if (scene->is_running && scene->prompt)
         draw_link(panel, &bar, "Running \xC2\xB7 Ctrl+C interrupts", TERMINAL_LINK_INTERRUPT);
     else

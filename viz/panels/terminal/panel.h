@@ -15,8 +15,6 @@
 typedef enum TerminalLink {
     TERMINAL_LINK_FULL = 1,
     TERMINAL_LINK_INTERRUPT,
-    TERMINAL_LINK_REQUESTS,
-    TERMINAL_LINK_CLOSE,
     TERMINAL_LINK_END
 } TerminalLink;
 
@@ -57,7 +55,7 @@ typedef struct TerminalScene {
     const EditLine *line;
     const StyledText *footer;
     uint32_t highlighted; /* the index of the highlighted row of output, or TERMINAL_NO_ROW */
-    bool footer_is_hint, has_focus, is_running, shows_full, has_requests, has_close;
+    bool footer_is_hint, has_focus, is_running, shows_full;
     bool is_export; /* drawing for an exported slide or video, so links and hints are omitted */
 } TerminalScene;
 

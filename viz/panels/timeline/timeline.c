@@ -1,4 +1,4 @@
-/* timeline.c -- the strip at the bottom: axis, density of events, lanes, the handle, and the veil
+/* timeline.c -- the Timeline tab: axis, density of events, lanes, the handle, and the veil
  * over what lies ahead (view tokens §5).
  *
  * What has been seen stays right of the handle, pale; what has not is not shown, whether it is known
@@ -6,34 +6,28 @@
  * for they are state and no peek. A click at a label goes to the very moment that it stands for. */
 #include "viz/panels/timeline/timeline.h"
 
+#include "viz/scene/measured.h"
+#include "viz/scene/moving_slot.h"
+#include "viz/scene/secret.h"
 #include "viz/ui/axis.h"
 #include "viz/ui/label.h"
 #include "viz/ui/meter.h"
 
+#include <math.h>
 #include <stdio.h>
 
-#define LABEL_LEFT       24
-#define PLOT_LEFT        160
+#define LABEL_LEFT       14
+#define PLOT_LEFT        120
 #define MARGIN_RIGHT     24
-#define SMALL_LABELS     92 /* px for the names of the lanes */
-#define SMALL_MARGIN     24 /* device px */
 #define AXIS             36
-#define SMALL_AXIS       24
-#define ROW              24
-#define SMALL_ROW        20
+#define ROW              28
+#define BIN_PX           9.0f /* width of a column of the density of events */
 #define TICK_PX          84
 #define DENSITY_HIGH_MIN 6
 #define VEIL             0.72f
 #define SEEN             0.58f /* what lies ahead and was seen is so much paler */
 
 /* ---- geometry ---- */
-
-void scene_timeline_span(const Layout *layout, const UiState *ui, float *left, float *right)
-{
-    float margin = SMALL_MARGIN / (ui->scale > 1 ? ui->scale : 1);
-    *left = layout->full ? PLOT_LEFT : margin + SMALL_LABELS;
-    *right = layout->timeline.w - (layout->full ? MARGIN_RIGHT : margin);
-}
 
 float plot_x(const Plot *plot, SimTime time)
 {
@@ -49,24 +43,47 @@ Rect plot_row(const Plot *plot, uint32_t row)
                   plot->pitch};
 }
 
-static Plot plot_of(const Ui *ui, const Model *model, const UiState *state, const Layout *layout,
-                    const Lanes *lanes)
+static Plot plot_of(const Scene *scene, Rect rect)
 {
-    Plot plot = {.ui = *ui, .model = model, .state = state, .panel = layout->timeline};
-    scene_timeline_span(layout, state, &plot.left, &plot.right);
-    plot.label_left = layout->full ? LABEL_LEFT : plot.left - SMALL_LABELS;
+    const UiState *state = scene->ui;
+    Plot plot = {.ui = scene->draw, .model = scene->model, .state = state, .panel = rect};
+    plot.label_left = LABEL_LEFT;
+    plot.left = PLOT_LEFT;
+    plot.right = rect.w - MARGIN_RIGHT;
     plot.from = state->view_from;
     plot.to = state->view_to > state->view_from ? state->view_to : state->view_from + SIM_SEC;
-    plot.top = layout->timeline.y + (layout->full ? AXIS : SMALL_AXIS);
-    plot.pitch = layout->full ? ROW : SMALL_ROW;
-    plot.rows = layout->lanes;
-    plot.bins = lanes->density.count;
-    /* In the small form lanes come first; events have a row when one is left over. */
-    plot.has_density = plot.rows > 0 && lanes->lanes.count < plot.rows;
-    plot.now_x = plot_x(&plot, model->time);
-    plot.told = scene_told_to(model, state);
+    plot.top = rect.y + AXIS;
+    plot.pitch = ROW;
+    plot.rows = rect.h > AXIS + 2 * ROW ? (uint32_t)((rect.h - AXIS) / ROW) : 2;
+    plot.now_x = plot_x(&plot, scene->model->time);
+    plot.told = scene_told_to(scene->model, state);
     plot.told_x = plot_x(&plot, plot.told);
     return plot;
+}
+
+static void build_lanes(Plot *plot, Lanes *lanes)
+{
+    const Model *model = plot->model;
+    LaneOptions options = {.from = plot->from,
+                           .to = plot->to,
+                           .until = plot->told,
+                           .bins = (uint32_t)(fmaxf(plot->right - plot->left, 0) / BIN_PX) + 1,
+                           .slot = model->contest.count > 0 ? model->contest.first_slot : -1,
+                           .max_lanes = plot->rows - 1};
+    MovingSlot moving;
+    UiState truth = *plot->state; /* the run is the same, whoever looks at the cluster */
+    truth.lens = LENS_TRUTH;
+    if (moving_slot_find(model, &truth, &moving))
+        options.moving = (LaneMoving){.is_shown = true,
+                                      .hides_owner = secret_is_kept(model, plot->state),
+                                      .slot = moving.slot,
+                                      .source = moving.source,
+                                      .target = moving.target,
+                                      .since = model->migration.nodes.items[0].since};
+    lanes_build(lanes, model, &options);
+    measured_lanes(lanes, plot->state, &options, model->time);
+    plot->bins = lanes->density.count;
+    plot->has_density = lanes->lanes.count < plot->rows;
 }
 
 SimTime scene_told_to(const Model *model, const UiState *ui)
@@ -77,7 +94,7 @@ SimTime scene_told_to(const Model *model, const UiState *ui)
 void plot_label(const Plot *plot, Rect rect, SimTime moment)
 {
     if (moment < plot->from || moment > plot->to || plot->ui.hits == NULL) return;
-    hit_add(plot->ui.hits, rect, ACTION_MOMENT, (int64_t)moment);
+    hit_add(plot->ui.hits, rect, DOCK_ACTION_MOMENT, (int64_t)moment);
 }
 
 /* ---- axis ---- */
@@ -102,7 +119,7 @@ void plot_draw_axis(const Plot *plot, Rect handle)
                                  .format = format_time,
                                  .unit = " s",
                                  .avoid = handle,
-                                 .action = ACTION_MOMENT});
+                                 .action = DOCK_ACTION_MOMENT});
     for (uint32_t i = 0; i <= plot->rows; i++) {
         float y = plot->top + plot->pitch * (float)i;
         draw_line(plot->ui.list, (Point){plot->left, y}, (Point){plot->right, y},
@@ -202,8 +219,7 @@ static void draw_veil(const Plot *plot, const Lanes *lanes)
 /* Slow motion needs microseconds; else they would only flicker. */
 static void handle_words(const Plot *plot, char *out, size_t size)
 {
-    bool is_fine =
-        plot->state->speed_permille <= 10 || plot->state->slow_factor >= 100 || plot->state->paused;
+    bool is_fine = plot->state->paused;
     panel_time(plot->model->time, is_fine ? 6 : 3, out, size);
 }
 
@@ -269,11 +285,6 @@ static void draw_hover(const Plot *plot, Rect handle)
 
 static void draw_plot(const Plot *plot, const Lanes *lanes, Rect handle)
 {
-    DrawList *list = plot->ui.list;
-    Rect panel = plot->panel;
-    draw_rect(list, panel, 0, plot->ui.theme->panel, STROKE_NONE);
-    draw_line(list, (Point){0, panel.y + 0.5f}, (Point){panel.w, panel.y + 0.5f},
-              stroke_solid(plot->ui.theme->line, 1));
     plot_draw_axis(plot, handle);
     draw_known(plot);
     uint32_t first = plot->has_density ? 1 : 0;
@@ -288,32 +299,11 @@ static void draw_plot(const Plot *plot, const Lanes *lanes, Rect handle)
     if (is_visible) plot_draw_handle(plot, handle);
 }
 
-void scene_timeline(DrawList *list, const Model *model, const Lanes *lanes, const UiState *state,
-                    const Layout *layout, const TextMetrics *metrics)
+void timeline_draw(const Scene *scene, Lanes *lanes, Rect rect)
 {
-    HitList hits = {0};
-    Ui ui = panel_ui(list, state, metrics);
-    Plot plot = plot_of(&ui, model, state, layout, lanes);
+    Plot plot = plot_of(scene, rect);
+    build_lanes(&plot, lanes);
     Rect handle = plot_handle(&plot);
-    bool has_mouse = is_hovered(&plot);
-    if (has_mouse) plot.ui.hits = &hits;
     draw_plot(&plot, lanes, handle);
-    if (has_mouse) draw_hover(&plot, handle);
-    hit_deinit(&hits);
-}
-
-SimTime scene_timeline_moment_at(const Model *model, const Lanes *lanes, const UiState *state,
-                                 const Layout *layout, const TextMetrics *metrics, Point at)
-{
-    HitList hits = {0};
-    DrawList list = {0};
-    Ui ui = panel_ui(&list, state, metrics);
-    ui.hits = &hits;
-    Plot plot = plot_of(&ui, model, state, layout, lanes);
-    draw_plot(&plot, lanes, plot_handle(&plot));
-    const Hit *label = hit_at(&hits, at);
-    SimTime moment = label ? (SimTime)label->argument : SIM_TIME_NEVER;
-    draw_deinit(&list);
-    hit_deinit(&hits);
-    return moment;
+    if (plot.ui.hits && is_hovered(&plot)) draw_hover(&plot, handle);
 }

@@ -3,6 +3,7 @@
 #ifndef PANELS_TIMELINE_TIMELINE_H
 #define PANELS_TIMELINE_TIMELINE_H
 
+#include "viz/scene/actions.h"
 #include "viz/scene/panel.h"
 
 typedef struct Plot {
@@ -22,8 +23,7 @@ typedef struct Plot {
     float told_x;
 } Plot;
 
-/* The action code for a click on a label of the timeline. Its argument is the virtual time of the labelled event. */
-#define ACTION_MOMENT 1u
+/* Makes a label clickable, so that it leads to the exact time of its event. */
 void plot_label(const Plot *plot, Rect rect, SimTime moment);
 
 /* x of a time, clamped to the plot. */
@@ -44,15 +44,10 @@ void plot_lane_expected(const Plot *plot, const Lane *lane, uint32_t row);
 /* Returns true if this row of the timeline has no expected event (a timeout or a planned step) to draw. */
 bool plot_lane_is_clear(const Plot *plot, const Lane *lane);
 
-void scene_timeline(DrawList *list, const Model *model, const Lanes *lanes, const UiState *ui,
-                    const Layout *layout, const TextMetrics *metrics);
-/* Gets the x coordinates of both ends of the timeline's axis, for converting mouse positions to times. */
-void scene_timeline_span(const Layout *layout, const UiState *ui, float *left, float *right);
+/* Draws the tab. `lanes` is a cache, which must be zeroed at first. */
+void timeline_draw(const Scene *scene, Lanes *lanes, Rect rect);
 /* Returns the time up to which the timeline shows events: the latest time seen so far, or only the current time while a
  * question is open. */
 SimTime scene_told_to(const Model *model, const UiState *ui);
-/* Returns the time of the event whose timeline label lies under a point; SIM_TIME_NEVER if no label is there. */
-SimTime scene_timeline_moment_at(const Model *model, const Lanes *lanes, const UiState *ui,
-                                 const Layout *layout, const TextMetrics *metrics, Point at);
 
 #endif

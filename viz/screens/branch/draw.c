@@ -2,6 +2,8 @@
 #include "viz/screens/branch/screen.h"
 
 #include "sim/trace/record.h"
+#include "viz/figures/motion/figures.h"
+#include "viz/screens/run/live_figure.h"
 #include "viz/scene/panel.h"
 #include "viz/ui/control.h"
 #include "viz/ui/icon.h"
@@ -171,6 +173,26 @@ static void draw_head(const BranchScreen *futures, const Ui *ui, const BranchScr
 
 /* --- both sides --- */
 
+static void draw_figure(Branch *side, const Ui *ui, const UiState *state, Rect stage)
+{
+    FigureFit fit = figure_fit_dense(stage, ui->projector);
+    HostId observer = live_figure_observer(&side->model, state);
+    FigureInput input = {.model = &side->model,
+                         .index = &side->index,
+                         .kind = FIGURE_CLUSTER,
+                         .rows = trace_text("show\tservice\nhide\toperator\n"),
+                         .area = fit.area};
+    figure_input_follow(&input, side->model.state.seq);
+    figure_input_prepare(&input);
+    ShardPalette palette = shard_palette(&side->model, state);
+    Model *seen = observer == HOST_NONE ? NULL : live_figure_observe(&input, observer);
+    figure_draw_with(&side->still, &input, ui->metrics, &palette);
+    model_seen_destroy(seen);
+    figure_fit_draw(ui->list, &side->still, fit);
+    hit_clear(&side->hosts);
+    live_figure_mark(ui->list, &side->hosts, &side->still, state, fit.transform);
+}
+
 void branch_screen_draw_sides(BranchScreen *futures, const Ui *ui, const BranchScreenLayout *layout)
 {
     for (uint32_t i = 0; i < 2; i++) {
@@ -182,9 +204,7 @@ void branch_screen_draw_sides(BranchScreen *futures, const Ui *ui, const BranchS
         if (state.hovered != HOST_NONE) state.selected = state.hovered; /* marked on both sides */
         if (state.selected >= side->model.state.hosts.count) state.selected = HOST_NONE;
         model_look_at(&side->model, state.selected);
-        state.paused = false; /* tenths of a second are enough */
-        stage_plan(&side->plan, &side->model, &state, layout->stages[i], ui->metrics);
-        scene_stage(ui->list, &side->model, &state, &side->plan, layout->stages[i], ui->metrics);
+        draw_figure(side, ui, &state, layout->stages[i]);
         draw_head(futures, ui, layout, i);
         Color edge = futures->chosen == i ? ui->theme->ghost : ui->theme->line;
         draw_rect(ui->list, panel, 10, COLOR_NONE, stroke_solid(edge, 1));

@@ -3,7 +3,6 @@
 
 #include "sim/base/bitset.h"
 #include "viz/scene/panel.h"
-#include "viz/ui/ask.h"
 #include "viz/ui/label.h"
 #include "viz/ui/rect.h"
 
@@ -46,7 +45,8 @@ static void close_side(Branch *side)
     model_deinit(&side->model);
     model_deinit(&side->last);
     run_index_deinit(&side->index);
-    stage_plan_deinit(&side->plan);
+    diagram_deinit(&side->still);
+    hit_deinit(&side->hosts);
     array_deinit(NULL, &side->states);
     array_deinit(NULL, &side->errors);
 }
@@ -58,7 +58,7 @@ void branch_screen_open(BranchScreen *futures, const Trace *first, const Trace *
     open_side(&futures->sides[0], first, fork);
     open_side(&futures->sides[1], second, fork);
     UiState *ui = &futures->ui;
-    ui->selected = ui->hovered = ui->menu_host = HOST_NONE;
+    ui->selected = ui->hovered = HOST_NONE;
     ui->hovered_slot = -1;
     ui->mouse_gone = ui->paused = true;
     ui->speed_permille = 1000;
@@ -216,7 +216,6 @@ void branch_screen_frame(BranchScreen *futures, DrawList *list, const TextMetric
     branch_screen_draw_header(futures, &ui, &layout);
     branch_screen_draw_time(futures, &ui, &layout);
     draw_message(futures, &ui, &layout);
-    if (futures->ui.ask) ask_draw(&ui, futures->ui.ask, futures->ui.width, futures->ui.height);
 }
 
 /* --- the mouse --- */
@@ -230,6 +229,7 @@ void branch_screen_point(BranchScreen *futures, Point at)
     for (uint32_t i = 0; i < 2; i++) {
         if (!rect_contains(layout.panels[i], at)) continue;
         futures->chosen = i;
-        futures->ui.hovered = stage_host_at(&futures->sides[i].plan, at);
+        const Hit *host = hit_at(&futures->sides[i].hosts, at);
+        futures->ui.hovered = host ? (HostId)host->argument : HOST_NONE;
     }
 }

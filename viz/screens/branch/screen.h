@@ -7,7 +7,7 @@
 #define SCREENS_BRANCH_SCREEN_H
 
 #include "sim/analysis/branch/diff.h"
-#include "viz/panels/stage/plan.h"
+#include "viz/figures/motion/fit.h"
 #include "viz/scene/scene.h"
 #include "viz/scene/shard.h"
 #include "viz/ui/ui.h"
@@ -37,7 +37,8 @@ typedef struct Branch {
     SimTime known_to;
     Model model; /* at the moment shown */
     RunIndex index;
-    StagePlan plan;
+    Diagram still; /* its figure in the last frame */
+    HitList hosts; /* where that figure has each host */
     /* The following fields are valid once both branches have been simulated to their end. */
     Model last;             /* the cluster's state at the end of the branch */
     BranchStretches states; /* the intervals in which slots are not served */

@@ -12,22 +12,14 @@
 static const TextStyle label_style = {
     .weight = WEIGHT_SEMIBOLD, .align = ALIGN_CENTER, .width = 520};
 
-float button_width(const LessonScreen *screen, const char *label, LessonAction action)
+float button_width(const LessonScreen *screen, const char *label, ViewAction action)
 {
     return diagram_text_width(&screen->page, label_style, label) + 2 * PADDING +
            (action == LESSON_NEXT ? CHEVRON : 0);
 }
 
-static void draw_chevron(Diagram *page, Point at, float direction, Color color)
-{
-    Point points[] = {{at.x - 4 * direction, at.y - 8},
-                      {at.x + 4 * direction, at.y},
-                      {at.x - 4 * direction, at.y + 8}};
-    draw_polyline(&page->list, points, ARRAY_LENGTH(points), stroke_round(color, 3));
-}
-
 void button_draw(LessonScreen *screen, Rect rect, ButtonKind kind, const char *label,
-                 LessonAction action)
+                 ViewAction action)
 {
     Diagram *page = &screen->page;
     const Theme *colors = &page->colors;
@@ -44,11 +36,11 @@ void button_draw(LessonScreen *screen, Rect rect, ButtonKind kind, const char *l
                   ? STROKE_NONE
                   : stroke_solid(kind == BUTTON_DISABLED ? colors->line2 : colors->text3, 2));
     Point center = rect_center(rect);
-    if (action == LESSON_BACK) draw_chevron(page, center, -1, colors->text2);
+    if (action == LESSON_BACK) symbol_chevron(page, center, -1, colors->text2);
     if (action == LESSON_NEXT) {
         float half = diagram_text_width(page, style, label) / 2;
-        draw_chevron(page, (Point){center.x + half + (label[0] ? 6.0f : 0), center.y}, 1,
-                     style.color);
+        symbol_chevron(page, (Point){center.x + half + (label[0] ? 6.0f : 0), center.y}, 1,
+                       style.color);
         center.x -= CHEVRON / 2;
     }
     diagram_text(page, center, style, label);

@@ -1,6 +1,8 @@
 /* content.c -- lists the texts and controls of a lesson screen for the browser; see content.h. */
 #include "viz/screens/lesson/parts.h"
 
+#include <stdarg.h>
+
 ContentItem *content_add(Content *content, ContentKind kind, TraceText text)
 {
     array_push(NULL, &content->items, ((ContentItem){.kind = kind}));
@@ -14,6 +16,25 @@ ContentItem *content_add_button(Content *content, const char *label, int action,
     ContentItem *item = content_add(content, CONTENT_BUTTON, trace_text(label));
     item->action = action;
     item->argument = argument;
+    return item;
+}
+
+ContentItem *content_add_switch(Content *content, const char *label, int action, int64_t argument,
+                                bool is_on)
+{
+    ContentItem *item = content_add_button(content, label, action, argument);
+    item->kind = CONTENT_SWITCH;
+    item->mark = is_on ? CONTENT_CHOSEN : CONTENT_UNMARKED;
+    return item;
+}
+
+ContentItem *content_format(Content *content, ContentKind kind, const char *format, ...)
+{
+    ContentItem *item = content_add(content, kind, trace_text(""));
+    va_list arguments;
+    va_start(arguments, format);
+    text_vappend(&item->text, format, arguments);
+    va_end(arguments);
     return item;
 }
 

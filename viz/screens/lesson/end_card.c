@@ -243,7 +243,7 @@ static void draw_body(LessonScreen *screen)
     if (has_work(screen)) work_card_draw(screen, rect_bottom(room) + CARD_GAP);
 }
 
-static void add_button(LessonScreen *screen, float *x, const char *label, LessonAction action)
+static void add_button(LessonScreen *screen, float *x, const char *label, ViewAction action)
 {
     float width = button_width(screen, label, action);
     button_draw(screen, (Rect){*x, BUTTONS_TOP, width, BUTTON_HEIGHT}, BUTTON_OUTLINED, label,
@@ -256,9 +256,9 @@ static const char *play_label(const LessonScreen *screen)
     return screen->is_preparing ? "Preparing the cluster" : "Play with this cluster";
 }
 
-static LessonAction play_action(const LessonScreen *screen)
+static ViewAction play_action(const LessonScreen *screen)
 {
-    return screen->beats.count > 0 ? LESSON_PLAY : LESSON_DASHBOARD;
+    return screen->beats.count > 0 ? LESSON_PLAY : RUN_TOGGLE_DETAILS;
 }
 
 static void draw_buttons(LessonScreen *screen)

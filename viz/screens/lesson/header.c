@@ -13,12 +13,10 @@
 #define MIDDLE       40.0f
 #define NOTICE_AT    ((Point){MARGIN, MIDDLE})
 #define CLOCK_RIGHT  1062.0f
-#define TERMINAL_KEY ((Rect){946, 24, 136, 34})
 #define CLOCK_WIDTH  112.0f
 #define LONG_BEAT    (2 * SIM_SEC)
 #define TITLE_WIDTH  560.0f
-#define SEGMENTS_MAX 100u   /* with more beats, the progress bar is continuous */
-#define STATE_WIDTH  250.0f /* px for the beat number and a status such as "paused" */
+#define SEGMENTS_MAX 100u /* with more beats, the progress bar is continuous */
 
 FigureText lesson_screen_title(const LessonScreen *screen)
 {
@@ -124,14 +122,14 @@ static bool describe_failure(const LessonScreen *screen, char *text, size_t size
 static const char *state_of(const LessonScreen *screen)
 {
     if (screen->is_preparing && screen->beat < screen->beats.count) return "Pausing the lesson";
-    if (screen->shows_keys || !lesson_screen_has_turn(screen)) return NULL;
+    if (!lesson_screen_has_turn(screen)) return NULL;
     return screen->turn.turn.kind < TURN_EXERCISE ? "Your turn" : "Exercise";
 }
 
 void header_content(LessonScreen *screen, Content *content)
 {
     char failure[sizeof(content->clock)];
-    content->state = state_of(screen);
+    if (state_of(screen)) content->state = figure_text(trace_text(state_of(screen)));
     if (describe_failure(screen, failure, sizeof(failure)))
         markup_escape(failure, &content_add(content, CONTENT_WARNING, trace_text(""))->text);
     content->clock[0] = '\0';
@@ -164,13 +162,13 @@ static float draw_title(LessonScreen *screen, const char *state, float width)
     return draw_word(page, x, style, state);
 }
 
-static void draw_dashboard_key(LessonScreen *screen)
+static void draw_details_key(LessonScreen *screen)
 {
     TextStyle style = style_of(screen, ALIGN_RIGHT);
     style.color = screen->page.colors.text3;
-    keycap_draw(screen, (Point){1108, MIDDLE}, "V", COLOR_NONE);
-    diagram_text(&screen->page, (Point){MARGIN + CONTENT_WIDTH, MIDDLE}, style, "Dashboard");
-    hit_add(&screen->hits, (Rect){1088, 24, 160, 34}, LESSON_DASHBOARD, 0);
+    keycap_draw(screen, (Point){1146, MIDDLE}, "D", COLOR_NONE);
+    diagram_text(&screen->page, (Point){MARGIN + CONTENT_WIDTH, MIDDLE}, style, "Details");
+    hit_add(&screen->hits, (Rect){1126, 24, 122, 34}, RUN_TOGGLE_DETAILS, 0);
 }
 
 /* Draws the labels of the server settings in the header and, at their right, a note on the beat's virtual time. Room is
@@ -206,46 +204,21 @@ static void draw_title_and_state(LessonScreen *screen, bool has_beat)
 
 void header_draw(LessonScreen *screen)
 {
-    bool has_beat = screen->beat < screen->beats.count && !screen->shows_keys;
+    bool has_beat = screen->beat < screen->beats.count;
     draw_progress(screen);
     if (!work_notice_draw(screen, NOTICE_AT, CLOCK_RIGHT - 24))
         draw_title_and_state(screen, has_beat);
     if (screen->is_export || (screen->work && screen->work->is_early)) return;
     if (has_beat) motion_button_draw(screen, (Point){CLOCK_RIGHT + 5, MIDDLE});
-    draw_dashboard_key(screen);
+    draw_details_key(screen);
 }
 
-static void draw_terminal_key(LessonScreen *screen, uint32_t action)
-{
-    TextStyle style = {TEXT_SIZE_SMALL, .color = screen->page.colors.text3};
-    keycap_draw(screen, (Point){TERMINAL_KEY.x + 20, MIDDLE}, "T", COLOR_NONE);
-    diagram_text(&screen->page, (Point){TERMINAL_KEY.x + 46, MIDDLE}, style, "Terminal");
-    hit_add(&screen->hits, TERMINAL_KEY, action, 0);
-}
-
-Rect header_draw_paused(LessonScreen *screen, const char *state, const char *clock,
-                        uint32_t terminal_action)
-{
-    TextStyle style = style_of(screen, ALIGN_RIGHT);
-    style.is_mono = true;
-    float right = TERMINAL_KEY.x - 16, width = diagram_text_width(&screen->page, style, clock);
-    if (state) draw_progress(screen);
-    else diagram_object(&screen->page, OBJECT_SHAPE, HOST_NONE, "header");
-    if (!work_notice_draw(screen, NOTICE_AT, right - width))
-        draw_title(screen, state,
-                   fminf(TITLE_WIDTH, right - width - MARGIN - (state ? STATE_WIDTH : 0)));
-    diagram_text(&screen->page, (Point){right, MIDDLE}, style, clock);
-    draw_terminal_key(screen, terminal_action);
-    draw_dashboard_key(screen);
-    return (Rect){right - width - 8, 24, width + 16, 34};
-}
-
-void header_draw_lab(LessonScreen *screen, const char *clock, bool has_dashboard)
+void header_draw_lab(LessonScreen *screen, const char *clock, bool has_details)
 {
     TextStyle style = style_of(screen, ALIGN_RIGHT);
     draw_progress(screen);
     float right = CLOCK_RIGHT + 12;
-    if (has_dashboard && !screen->is_export) draw_dashboard_key(screen);
+    if (has_details && !screen->is_export) draw_details_key(screen);
     if (!screen->is_export)
         right = work_button_draw(screen, (Point){right, MIDDLE}, CARD_TITLE, CARD_OPEN) - 12;
     if (work_notice_draw(screen, NOTICE_AT, right)) return;

@@ -1,4 +1,4 @@
-/* parts.h -- These functions draw the parts of the lesson screen; the live screen and the walkthrough reuse them. Each
+/* parts.h -- These functions draw the parts of the lesson screen; the run screen reuses them. Each
  * draws into screen->page, in px of a fixed 1280 x 720 grid that is later scaled to the window. */
 #ifndef LESSON_PARTS_H
 #define LESSON_PARTS_H
@@ -29,10 +29,10 @@ float sentence_draw(LessonScreen *screen, TraceText text);
 
 typedef enum ButtonKind { BUTTON_OUTLINED, BUTTON_FILLED, BUTTON_DISABLED } ButtonKind;
 
-float button_width(const LessonScreen *screen, const char *label, LessonAction action);
+float button_width(const LessonScreen *screen, const char *label, ViewAction action);
 /* Draws a button. With the action LESSON_NEXT it has an arrow after its label, and with LESSON_BACK only an arrow. */
 void button_draw(LessonScreen *screen, Rect rect, ButtonKind kind, const char *label,
-                 LessonAction action);
+                 ViewAction action);
 void keycap_draw(LessonScreen *screen, Point center, const char *key, Color on);
 /* Draws the buttons Back and Next. Next is highlighted if `is_done`, that is, once the beat has finished. */
 void navigation_buttons_draw(LessonScreen *screen, bool is_done);
@@ -44,12 +44,17 @@ void option_draw(LessonScreen *screen, Rect rect, TraceText label, float size, b
 void content_add_navigation(const LessonScreen *screen, Content *content, const char *next,
                             bool is_done);
 
+/* Draws a Content's texts and buttons from item `first` on, as far as they fit into `room`, and buttons to scroll. */
+void content_draw_column(LessonScreen *screen, const Content *content, uint32_t first, Rect room);
+/* Draws a Content's buttons side by side at one end of *row, and removes their space from it. Buttons that do not fit
+ * are left out, except for the last one. */
+void content_draw_row(LessonScreen *screen, const Content *content, Rect *row, TextAlign align);
+float content_button_width(const LessonScreen *screen, const ContentItem *item);
+/* Draws a small button. An item without an action is dimmed, and a marked one is filled. */
+void content_draw_button(LessonScreen *screen, const ContentItem *item, Rect rect);
+
 void header_draw(LessonScreen *screen);
-/* Draws the header of the live screen, and returns the rectangle of its clock. `state` is the lesson's status, such as
- * "paused", or NULL for a run without beats. */
-Rect header_draw_paused(LessonScreen *screen, const char *state, const char *clock,
-                        uint32_t terminal_action);
-void header_draw_lab(LessonScreen *screen, const char *clock, bool has_dashboard);
+void header_draw_lab(LessonScreen *screen, const char *clock, bool has_details);
 void header_content(LessonScreen *screen, Content *content);
 
 /* Draws a question with its choices and, once answered, its result. Returns the y of the top of the text. */
@@ -123,13 +128,5 @@ float work_button_draw(LessonScreen *screen, Point right, const char *label, uin
 /* Draws a one-line message about the learner's answers or their storage. Returns false if there is no such message. */
 bool work_notice_draw(LessonScreen *screen, Point left, float right);
 void work_notice_content(const LessonScreen *screen, Content *content);
-
-typedef struct KeyHelp {
-    const char *keys, *action;
-} KeyHelp;
-
-/* Draws a list of keyboard shortcuts. An entry without `keys` stands for those of all user actions on `targets`. */
-void key_list_draw(LessonScreen *screen, const KeyHelp *list, size_t count, ActionTargets targets);
-void key_help_draw(LessonScreen *screen);
 
 #endif

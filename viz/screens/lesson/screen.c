@@ -144,8 +144,7 @@ static void begin_page(LessonScreen *screen)
     FigureInput input = {.model = screen->source.model};
     ShardPalette palette = figure_palette(&input, screen->source.theme);
     /* Node symbols in the text get the same colours as the nodes in the figure. */
-    if (screen->beat < screen->beats.count && !screen->shows_keys)
-        palette = screen->motion.to.palette;
+    if (screen->beat < screen->beats.count) palette = screen->motion.to.palette;
     diagram_begin(&screen->page, screen->source.metrics, &palette);
 }
 
@@ -154,7 +153,7 @@ static void draw_figure(LessonScreen *screen)
     const Beat *beat = &screen->beats.items[screen->beat];
     const MotionSource *source = lesson_screen_source(screen);
     plan(screen);
-    /* Even while the figure shows a try's branch, move the lesson's own model: the header and dashboard read it. */
+    /* Even while the figure shows a try's branch, move the lesson's own model: the header reads it. */
     if (source->model != screen->source.model)
         model_seek_moment(screen->source.model, beat->begin.seq, beat->begin.time);
     motion_draw(&screen->figure, &screen->motion, source, screen->elapsed);
@@ -190,11 +189,6 @@ static Transform draw_beat(LessonScreen *screen)
     if (folded)
         hit_add(&screen->hits, transform_rect(to_room, folded->bounds), LESSON_OTHER_BRANCH, 0);
     return to_room;
-}
-
-static Transform then(Transform first, Transform second)
-{
-    return (Transform){first.scale * second.scale, transform_point(second, first.offset)};
 }
 
 /* Copies to `list` the objects of the page that begin at draw items [from, to). A beat's sentence is faded in. */
@@ -242,14 +236,7 @@ void lesson_screen_frame(DrawList *list, LessonScreen *screen, float width, floa
         lesson_screen_copy_bare(list, screen, width, height);
         return;
     }
-    if (screen->is_blank) {
-        draw_rect(list, window, 0, (Color)0x000000FF, STROKE_NONE);
-        return;
-    }
-    if (screen->shows_keys) {
-        begin_page(screen);
-        key_help_draw(screen);
-    } else if (screen->beat < screen->beats.count) {
+    if (screen->beat < screen->beats.count) {
         to_room = draw_beat(screen);
     } else {
         begin_page(screen);
@@ -263,8 +250,8 @@ void lesson_screen_frame(DrawList *list, LessonScreen *screen, float width, floa
     /* The header comes first, so that a PDF has the text in reading order. */
     copy_page(list, screen, to_window, header, UINT32_MAX);
     if (to_room.scale > 0.2f)
-        draw_copy(list, &screen->figure, 0, screen->figure.items.count, then(to_room, to_window),
-                  1);
+        draw_copy(list, &screen->figure, 0, screen->figure.items.count,
+                  transform_then(to_room, to_window), 1);
     copy_page(list, screen, to_window, 0, header);
     for (uint32_t i = 0; i < screen->hits.items.count; i++)
         screen->hits.items.items[i].rect =

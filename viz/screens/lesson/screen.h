@@ -6,10 +6,12 @@
 #define LESSON_SCREEN_H
 
 #include "viz/draw/transform.h"
+#include "viz/scene/actions.h"
 #include "viz/screens/lesson/turn.h"
 #include "viz/ui/hit.h"
 
 #define LESSON_GRID    ((Rect){0, 0, 1280, 720})
+#define LESSON_MARGIN  ((Rect){0, 24, 40, 32}) /* left of the header's text */
 #define CHOICES_MAX    5u
 #define CHOICE_SKIPPED (-1)
 
@@ -20,21 +22,6 @@ typedef struct Prediction {
     bool has_hands;
     uint16_t hands[CHOICES_MAX];
 } Prediction;
-
-typedef enum LessonAction {
-    LESSON_NEXT = 1,
-    LESSON_BACK,
-    LESSON_GO_TO,  /* argument: the index of a beat */
-    LESSON_CHOOSE, /* answers the question; argument: the choice, from 1 */
-    LESSON_DASHBOARD,
-    LESSON_PLAY,
-    LESSON_ALL_LESSONS,
-    LESSON_MOTION,        /* pauses, resumes or replays the beat's animation */
-    LESSON_MORE_SETTINGS, /* scrolls the header's list of settings; argument: the first one to show */
-    LESSON_OTHER_BRANCH,
-    LESSON_TURN, /* an input in the learner's task; the argument packs a TurnCommand and an index */
-    LESSON_WORK  /* acts on the panel "Your work"; argument: a CardCommand */
-} LessonAction;
 
 /* Where a lesson stands in the course. All zero for a user's own scenario. */
 typedef struct CoursePlace {
@@ -64,7 +51,6 @@ typedef struct LessonScreen {
     ARRAY_OF(Prediction) predictions;
     uint32_t hands_at; /* the choice (from 1) whose votes of the class are being typed in, or 0 */
     TurnScreen turn;   /* the state of the learner's task; all zero in other beats */
-    bool is_blank, shows_keys;
     bool is_preparing; /* the cluster is being prepared for free play or the terminal */
 
     /* Results of drawing the last frame. Unless noted, coordinates are px of the 1280 x 720 layout grid. */

@@ -1,39 +1,115 @@
-/* screen.h -- These functions draw the dashboard of one run: they combine the panels with the header above and the
- * overlays on top, and find what lies under the pointer. */
+/* screen.h -- A RunScreen shows a run: a header, the stage with the cluster's figure, a caption, the transport, and a side
+ * panel. It serves scripted runs, traces, free play, paused lessons, labs and real clients (docs/internals/view.md).
+ *
+ * It borrows the drawing surface and the list of clickable areas from the LessonScreen. viz/app/run.c sets the moment
+ * that is shown. */
 #ifndef RUN_SCREEN_H
 #define RUN_SCREEN_H
 
-#include "viz/panels/stage/plan.h"
+#include "viz/screens/lesson/content.h"
+#include "viz/screens/run/cut.h"
+#include "viz/screens/run/live_figure.h"
+#include "viz/screens/run/steps.h"
 
-void scene_header(DrawList *list, const Model *model, const UiState *ui, const Layout *layout,
-                  const TextMetrics *metrics);
-/* Codes for those buttons of the header whose shortcut is a function key, which has no character code. */
-typedef enum HeaderKey {
-    HEADER_KEY_HELP = 1, /* F1 */
-    HEADER_KEY_SIZE,     /* F9 */
-    HEADER_KEY_THEME     /* F10 */
-} HeaderKey;
-/* Returns the key (a character or a HeaderKey) of the header's button under a point, or 0 if there is none. */
-uint32_t scene_header_key_at(const Model *model, const UiState *ui, const Layout *layout,
-                             const TextMetrics *metrics, Point at);
-/* Draws the overlays: the hover label, the list of keys, the menu and the message line. */
-void scene_overlay(DrawList *list, const Model *model, const UiState *ui, const Layout *layout,
-                   const TextMetrics *metrics);
+#define RUN_PHONE_AREA ((Rect){24, 46, 342, 424})
 
-/* The most rows of a context menu. Each row is a shortcut key (viz/app/keys.c) with its label. */
-#define MENU_ROWS_MAX 10
-typedef struct MenuRow {
-    char title[40];
-    char key_name[8];
-    uint32_t key;
-    bool enabled;
-} MenuRow;
-uint32_t scene_menu_rows(const Model *model, const UiState *ui, MenuRow *rows);
-/* Returns the row of the open menu under a point, or -1. */
-int scene_menu_at(const Model *model, const UiState *ui, Point at);
-/* Draws the whole dashboard. Updates the caller's `plan` (the positions of the nodes, for mouse input) and `lanes` (a
- * cache of the timeline). Both must be zeroed at first; the picture does not depend on their old contents. */
-void scene_frame(DrawList *list, const Model *model, const UiState *ui, StagePlan *plan,
-                 Lanes *lanes, const TextMetrics *metrics);
+typedef struct Chapter {
+    float x, width;
+    Stretch span;
+} Chapter;
+
+/* The tab of the side panel that is drawn with the widgets of viz/ui, at a scale of its own. */
+typedef struct PanelCanvas {
+    DrawList list;
+    HitList hits;
+    Lanes lanes;
+    Point size;
+    Rect map;          /* the slot map, in the canvas's px; empty if another tab is shown */
+    Transform to_grid; /* from the canvas's px to those of the screen's layout */
+} PanelCanvas;
+
+typedef struct RunScreen {
+    LessonScreen *lesson;
+    const UiState *ui;
+    const struct LabScreen *lab; /* NULL unless a goal of a lab is shown */
+    /* The run has no end, and is simulated only while the present is shown, as in free play. */
+    bool is_endless;
+    bool is_paused_lesson;
+    bool can_undo;
+    char setup[96]; /* the label of free play's setup; "" in any other run */
+    Text event;     /* a message about the user's last action, with markup */
+    bool is_still;  /* changes are not animated */
+
+    LiveFigure figure;
+    Text rows;       /* the options of the figure of the whole cluster */
+    bool shows_data; /* the figure is that of the script, with its keys and requests */
+    bool is_zoomed;
+    uint32_t zoom;
+    Cut cut;
+    bool is_carrying; /* the user is dragging the selected slots */
+
+    Episodes *episodes; /* NULL in a lab */
+    WalkSteps steps;
+    uint32_t step;
+    bool is_slide; /* the user jumped to this step, so the caption covers the whole episode */
+    /* The record of an unanswered question, or 0. The time bar hides later episodes, which would reveal the answer. */
+    uint64_t hidden_after;
+    /* The slot whose migration is shown after the user clicked on moving slots; followed.count is 0 if none. */
+    SlotWalk followed;
+    double speed;    /* virtual time per wall time; 0 while time is stopped */
+    char status[64]; /* the progress of work that the user waits for, or "" */
+    Error problem;   /* why the run has ended early, or "" */
+    /* The records of time 0 are still being read, so the state is incomplete, and is neither drawn nor described. */
+    bool is_loading;
+    bool is_frozen; /* the run is being replayed, so the last picture stays */
+
+    /* Results of the last frame. Rectangles are in the px of the layout, before it is scaled to the window. */
+    Rect grid, stage, panel;
+    Transform to_window;
+    ARRAY_OF(Chapter) chapters;
+    Caption caption;
+    Text note; /* a text that replaces the caption's third line */
+    PanelCanvas canvas;
+} RunScreen;
+
+/* Appends the frame for a window of this size. An upright window gets the layout of a phone. */
+void run_screen_frame(DrawList *list, RunScreen *screen, float width, float height);
+/* Lists the texts and controls of the last frame in an empty Content, so that a browser can show them as HTML. */
+void run_screen_content(RunScreen *screen, Content *content);
+void run_screen_deinit(RunScreen *screen);
+/* Returns the transform from the coordinates of the figure to those of the window. */
+Transform run_screen_figure_transform(const RunScreen *screen);
+bool run_screen_has_terminal(const RunScreen *screen);
+
+const Episode *run_screen_episode(const RunScreen *screen);
+/* Returns the slot whose migration the figure shows step by step, or NULL if it shows the whole cluster. */
+const SlotWalk *run_screen_slot(const RunScreen *screen);
+/* Returns the slot under a point of the window, in the figure's slot bar or in the slot map; -1 if there is none. */
+int run_screen_slot_at(const RunScreen *screen, Point at);
+
+/* Updates the texts below the figure (screen->caption and screen->note) for the moment that is shown. */
+void run_caption_read(RunScreen *screen);
+/* Returns the question whose correct answer the caption shows, or NULL. */
+const IndexQuestion *run_caption_answered(const RunScreen *screen);
+/* Writes the name of a playback speed in permille, such as "Auto", "Real time", "×10" or "1/10". */
+FigureText run_speed_name(int64_t permille);
+
+/* Draws only the time bar, for a browser. The list is valid until the next frame. */
+const DrawList *time_bar_draw_alone(RunScreen *screen, float width);
+SimTime time_bar_time_at(const RunScreen *screen, float x);
+
+/* The side panel, in details.c. */
+bool details_is_tab(DockTab tab); /* false for the script and the terminal */
+const char *details_tab_name(DockTab tab);
+/* Returns the tab at this place in the list of Details, or DOCK_COUNT after the last. */
+DockTab details_tab_at(uint32_t index);
+#define DETAILS_MAIN_TABS 5U /* the others are below "More" */
+void details_add_tabs(const RunScreen *screen, Content *content);
+/* Lists the contents of the open tab. Returns false if the tab is drawn on the canvas instead. */
+bool details_content(const RunScreen *screen, Content *content);
+/* Draws the open tab into screen->canvas, in this size. */
+void details_draw_canvas(RunScreen *screen, float width, float height);
+/* Returns the slot under a point of the canvas, or -1. */
+int details_slot_at(const RunScreen *screen, Point at);
 
 #endif

@@ -2,7 +2,6 @@
 #include "viz/screens/start/screen.h"
 
 #include "viz/figures/diagram/vocabulary.h"
-#include "viz/screens/start/exits.h"
 #include "viz/ui/rect.h"
 
 #include <stdio.h>
@@ -98,7 +97,7 @@ static void draw_continue(StartScreen *screen, Rect rect)
     draw_rect(&diagram->list, rect, rect.h / 2, style.on, STROKE_NONE);
     diagram_text(diagram, at, style, label);
     at.x += diagram_text_width(diagram, style, label) / 2 + 16;
-    exits_chevron(diagram, at, 1, style.color);
+    symbol_chevron(diagram, at, 1, style.color);
 }
 
 static void draw_search(StartScreen *screen)

@@ -4,7 +4,6 @@
 #include "sim/base/text/utf8.h"
 #include "viz/draw/transform.h"
 #include "viz/figures/diagram/vocabulary.h"
-#include "viz/screens/start/exits.h"
 #include "viz/ui/rect.h"
 
 #include <stdio.h>
@@ -153,6 +152,14 @@ static void draw_list_footer(StartScreen *screen)
 
 /* --- the frame --- */
 
+static void draw_button(Diagram *diagram, Rect rect, const char *label)
+{
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, label);
+    draw_rect(&diagram->list, rect, rect.h / 2, COLOR_NONE, stroke_solid(diagram->colors.text3, 2));
+    diagram_text(diagram, rect_center(rect),
+                 (TextStyle){.weight = WEIGHT_SEMIBOLD, .align = ALIGN_CENTER}, label);
+}
+
 static void draw_control(StartScreen *screen, const Hit *control)
 {
     Diagram *diagram = &screen->diagram;
@@ -162,17 +169,17 @@ static void draw_control(StartScreen *screen, const Hit *control)
     case START_LESSON:
     case START_NAME:
     case START_HAND_IN: break; /* drawn by chapters.c and work.c */
-    case START_SHOW_WORK: exits_button(diagram, rect, CARD_HAND_IN); break;
+    case START_SHOW_WORK: draw_button(diagram, rect, CARD_HAND_IN); break;
     case START_ENTRY: draw_entry(screen, rect, &screen->entries.items[control->argument]); break;
-    case START_FREE_PLAY: exits_button(diagram, rect, "Free play"); break;
-    case START_EMPTY_NODES: exits_button(diagram, rect, "Empty nodes"); break;
-    case START_SHOW_EXAMPLES: exits_button(diagram, rect, "Examples"); break;
-    case START_SHOW_INCIDENTS: exits_button(diagram, rect, "Incidents"); break;
-    case START_EXAM: exits_button(diagram, rect, "Exam"); break;
-    case START_SHOW_FILES: exits_button(diagram, rect, "Open a file"); break;
-    case START_BACK: exits_button(diagram, rect, "All lessons"); break;
+    case START_FREE_PLAY: draw_button(diagram, rect, "Free play"); break;
+    case START_EMPTY_NODES: draw_button(diagram, rect, "Empty nodes"); break;
+    case START_SHOW_EXAMPLES: draw_button(diagram, rect, "Examples"); break;
+    case START_SHOW_INCIDENTS: draw_button(diagram, rect, "Incidents"); break;
+    case START_EXAM: draw_button(diagram, rect, "Exam"); break;
+    case START_SHOW_FILES: draw_button(diagram, rect, "Open a file"); break;
+    case START_BACK: draw_button(diagram, rect, "All lessons"); break;
     case START_TURN_PAGE:
-        exits_button(diagram, rect, control->argument < 0 ? "Previous page" : "Next page");
+        draw_button(diagram, rect, control->argument < 0 ? "Previous page" : "Next page");
         break;
     }
 }

@@ -1,0 +1,164 @@
+/* free_play.c -- starts free play, and changes its setup; see free_play.h. */
+#include "viz/app/app.h"
+
+#include "lua/classroom/work/work.h"
+#include "viz/app/learner.h"
+#include "viz/app/terminal.h"
+
+#include <string.h>
+
+#define CHOICES     6U
+#define SMALL_HOSTS 40U /* the script of a larger cluster runs between frames */
+#define PAGE_SHARDS 5U  /* the number of sizes that a page offers, because it has less memory */
+
+typedef struct SetupRow {
+    const char *setting, *label;
+    uint32_t usual;                                /* the choice that is the scenario's default */
+    const char *values[CHOICES], *labels[CHOICES]; /* a missing label is the value */
+} SetupRow;
+
+enum { ROW_SHARDS, ROW_REPLICAS, ROW_ZONES, ROW_SERVER, ROW_TIMEOUT, ROW_START };
+
+static const SetupRow rows[SETUP_ROWS] = {
+    {"primaries", "Shards", 1, {"1", "3", "5", "12", "50", "500"}, {0}},
+    {"replicas", "Replicas each", 1, {"0", "1", "2"}, {0}},
+    {"zones", "Zones", 0, {"1", "2", "3"}, {"None"}},
+    {"profile",
+     "Server",
+     0,
+     {"redis-7.0", "redis-8.6", "valkey-9.1"},
+     {"Redis 7.0", "Redis 8.6", "Valkey 9.1"}},
+    {"node_timeout", "Node timeout", 1, {"1s", "5s", "15s"}, {"1 s", "5 s", "15 s"}},
+    {"start", "Start with", 0, {"cluster", "empty"}, {"A running cluster", "Empty nodes"}}};
+
+bool free_play_is_named(const char *scenario)
+{
+    Slice name = slice_of(scenario);
+    return slice_equal(name, work_scenario_name(FREE_PLAY_FILE)) ||
+           slice_equal(name, work_scenario_name(EMPTY_NODES_FILE));
+}
+
+/* --- the setup --- */
+
+static const char *value_of(const App *app, uint32_t row)
+{
+    const SourceOptions *options = &app->source.options;
+    for (uint32_t i = options->setting_count; i-- > 0;) {
+        if (strcmp(options->settings[i].name, rows[row].setting) == 0)
+            return options->settings[i].value;
+    }
+    return rows[row].values[rows[row].usual];
+}
+
+/* Returns CHOICES for a value that the setup does not offer, such as one of --set. */
+static uint32_t choice_of(uint32_t row, const char *value)
+{
+    uint32_t choice = 0;
+    while (choice < CHOICES &&
+           !(rows[row].values[choice] && strcmp(rows[row].values[choice], value) == 0))
+        choice++;
+    return choice;
+}
+
+static const char *label_of(uint32_t row, const char *value)
+{
+    uint32_t choice = choice_of(row, value);
+    return choice < CHOICES && rows[row].labels[choice] ? rows[row].labels[choice] : value;
+}
+
+static void write_label(App *app)
+{
+    const char *shards = value_of(app, ROW_SHARDS), *replicas = value_of(app, ROW_REPLICAS);
+    snprintf(app->run.screen.setup, sizeof(app->run.screen.setup),
+             "%.4s shard%s, %.2s replica%s each · %.12s · timeout %.8s", shards,
+             strcmp(shards, "1") ? "s" : "", replicas, strcmp(replicas, "1") ? "s" : "",
+             label_of(ROW_SERVER, value_of(app, ROW_SERVER)),
+             label_of(ROW_TIMEOUT, value_of(app, ROW_TIMEOUT)));
+}
+
+void free_play_read_setup(App *app)
+{
+    for (uint32_t row = 0; row < SETUP_ROWS; row++) app->setup[row] = value_of(app, row);
+}
+
+void free_play_add_setup(const App *app, Content *content)
+{
+    bool is_page = lesson_screen_is_bare(&app->lesson.screen);
+    for (uint32_t row = 0; row < SETUP_ROWS; row++) {
+        content_add(content, CONTENT_HEADING, trace_text(rows[row].label));
+        for (uint32_t i = 0; i < (is_page ? PAGE_SHARDS : CHOICES) && rows[row].values[i]; i++)
+            content_add_switch(content, label_of(row, rows[row].values[i]), RUN_SETUP_CHOICE,
+                               row * CHOICES + i, i == choice_of(row, app->setup[row]));
+    }
+    content_add(content, CONTENT_NOTE, trace_text("This starts a new run."));
+    content_add_button(content, "Start", RUN_SETUP_START, 0)->mark = CONTENT_PRIMARY;
+}
+
+void free_play_choose(App *app, uint32_t choice)
+{
+    uint32_t row = choice / CHOICES;
+    if (row < SETUP_ROWS && rows[row].values[choice % CHOICES])
+        app->setup[row] = rows[row].values[choice % CHOICES];
+}
+
+static bool is_usual(const App *app, uint32_t row)
+{
+    return choice_of(row, app->setup[row]) == rows[row].usual;
+}
+
+void free_play_append_settings(const App *app, Text *out)
+{
+    for (uint32_t row = 0; row < SETUP_ROWS; row++) {
+        if (!is_usual(app, row)) text_append(out, "%s=%s\n", rows[row].setting, app->setup[row]);
+    }
+}
+
+void free_play_start(App *app)
+{
+    SourceOptions options = app->source.options;
+    bool is_changed = false;
+    options.setting_count = 0;
+    for (uint32_t row = 0; row < SETUP_ROWS; row++) {
+        is_changed |= strcmp(app->setup[row], value_of(app, row)) != 0;
+        if (!is_usual(app, row))
+            options.settings[options.setting_count++] =
+                (ScriptSetting){rows[row].setting, app->setup[row]};
+    }
+    if (is_changed && lesson_screen_is_bare(&app->lesson.screen))
+        app->lesson.request = REQUEST_SETUP;
+    else if (!is_changed || app_reopen(app, &options)) learner_restart_free_play(app);
+}
+
+/* --- starting --- */
+
+void free_play_open(App *app)
+{
+    Source *source = &app->source;
+    const char *file = text_file_name(source->name);
+    bool has_setup = strcmp(file, FREE_PLAY_FILE) == 0;
+    if (!source->script || app->ui.is_served || (!has_setup && strcmp(file, EMPTY_NODES_FILE) != 0))
+        return;
+    if (has_setup) write_label(app);
+    app->run.opens_free_play = true;
+    while (source->status == SCRIPT_RUNNING && source_end(source) < SIM_SEC * 60 &&
+           sim_host_count(script_sim(source->script)) <= SMALL_HOSTS)
+        source_run_slice(source, source_end(source) + 10 * SIM_MS);
+    if (source->status != SCRIPT_RUNNING) free_play_begin(app);
+}
+
+void free_play_begin(App *app)
+{
+    Source *source = &app->source;
+    RunPlayer *run = &app->run;
+    run->opens_free_play = false;
+    if (source->status != SCRIPT_FINISHED) return;
+    /* Free play starts on a whole second. */
+    source_run(source, (source_end(source) + SIM_SEC - 1) / SIM_SEC * SIM_SEC);
+    learner_resume(app);
+    run_continue(app);
+    /* Empty nodes need commands, so their terminal is open. It takes the focus only when the user gives it. */
+    if (app->model.holder_host[0] == HOST_NONE && !app->ui.has_panel) {
+        app_terminal_open(app);
+        app_terminal_focus(app, false);
+    }
+}

@@ -1,0 +1,28 @@
+/* free_play.h -- Free play is a scenario whose run continues without end after its script. This module starts it, and
+ * offers its setup, whose choices are settings of the scenario (docs/howto/free-play.md). */
+#ifndef APP_FREE_PLAY_H
+#define APP_FREE_PLAY_H
+
+#include "viz/screens/lesson/content.h"
+
+#define FREE_PLAY_FILE   "free-play.lua"
+#define EMPTY_NODES_FILE "empty-nodes.lua" /* this scenario also opens as free play */
+#define SETUP_ROWS       6U
+
+typedef struct App App;
+
+bool free_play_is_named(const char *scenario); /* `scenario` has no folder or extension */
+/* If the scenario is one for free play, makes its run endless once the script has ended. That is at once for a small
+ * cluster. Call it after run_open. */
+void free_play_open(App *app);
+void free_play_begin(App *app); /* call when the script has ended: restores the saved actions */
+
+void free_play_read_setup(App *app); /* sets the choices of the setup to those of the run */
+void free_play_add_setup(const App *app, Content *content);
+void free_play_choose(App *app, uint32_t choice); /* handles RUN_SETUP_CHOICE */
+/* Appends the chosen settings that differ from the defaults, as lines of name=value. */
+void free_play_append_settings(const App *app, Text *out);
+/* Starts a new run with the chosen settings. A page is asked to do so instead, because its address has the settings. */
+void free_play_start(App *app);
+
+#endif

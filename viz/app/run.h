@@ -1,0 +1,140 @@
+/* run.h -- This module plays a run on the run screen, and carries out what the user does to it (docs/internals/view.md).
+ *
+ * A scripted run is simulated and read a little ahead of the moment that is shown, between frames, and is played as a
+ * sequence of episodes. An endless run, such as free play, is simulated only while its present is shown. In both, a
+ * change in the past first replays the run up to that moment. */
+#ifndef APP_RUN_H
+#define APP_RUN_H
+
+#include "viz/app/play.h"
+#include "viz/app/source.h"
+#include "viz/screens/run/screen.h"
+
+#define RUN_SEEK_RECORDS 50000U /* the records that a seek applies to the model per frame */
+
+/* The target of a seek that takes several frames, after a drag on the time bar or a request to play a step. */
+typedef struct SeekTarget {
+    bool is_set;
+    uint32_t step;
+    Moment moment;
+} SeekTarget;
+
+typedef struct RunCommand {
+    ViewAction action; /* 0 if there is no command */
+    HostId host;       /* the selected host */
+    int64_t argument;
+} RunCommand;
+
+/* What an action in the past has replaced, so that Undo can restore it. */
+typedef struct ReplacedRun {
+    Source source; /* a copy that has not begun, with all of the user's actions */
+    SimTime at, end;
+    uint32_t kept; /* the number of the user's actions before the one that replaced it */
+} ReplacedRun;
+
+typedef enum Gesture { GESTURE_NONE, GESTURE_SCRUB, GESTURE_CUT, GESTURE_SLOTS } Gesture;
+
+typedef struct RunPlayer {
+    RunScreen screen;
+    Moment read;    /* the trace has been divided into episodes up to this moment */
+    bool has_ended; /* the episodes have been read up to the end of the run */
+    SimSpan slice; /* the virtual time to simulate in the next slice of work; adapted to the load */
+    bool opens_free_play; /* the run becomes endless when its script has ended */
+    bool may_be_lesson;   /* a trace is shown before it has been read, so beats may yet be found */
+
+    uint32_t wanted;  /* the step to show once it is simulated, from 1; 0 if none */
+    bool wants_final; /* show the requested step only once the whole run is simulated */
+    bool is_seeking;  /* the requested step is simulated, and the model is seeking to it */
+    bool wants_time;  /* show wanted_time once it is simulated */
+    SimTime wanted_time;
+    uint32_t held_ms;  /* how long the current moment has been shown during playback */
+    uint32_t event_ms; /* how long the message about the user's action has been shown */
+    bool has_jumped;   /* the view has jumped, so the next frame is not animated */
+    SeekTarget target;
+    Gesture gesture;
+    DockTab details_tab; /* the tab that Details showed last */
+    /* The terminal was opened because the script uses it; that happens only once. */
+    bool has_opened_terminal;
+    Moment resume; /* where to return after showing the migration of one slot */
+
+    RunCommand pending; /* a user's command, held until the run is replayed up to its time */
+    SimTime pending_at;
+    uint32_t pending_ms; /* how long it has waited */
+    /* The Lua of a pending command that a replay would discard, with a NUL after each line, and its shell commands. */
+    Text lines, shell_lines;
+    Command message_fault;
+    ARRAY_OF(ReplacedRun) replaced;
+    uint32_t replayed;      /* the number of earlier user actions that have been replayed */
+    uint32_t warning_count; /* the number of the script's warnings that have been reported */
+    SimTime run_until; /* simulate at least up to here, so that the effects of a change are seen */
+    bool is_held_up;   /* playback has caught up with the simulation, and must wait */
+} RunPlayer;
+
+/* The run screen, and its variant for a goal of a lab. Their keys and clicks are in run_input.c and lab_input.c. */
+extern const ScreenKind run_screen_kind, lab_screen_kind;
+
+void run_open(App *app); /* shows the run screen at the model's moment */
+/* Makes the run endless, and shows its present. */
+void run_continue(App *app);
+void run_close(App *app);
+bool run_is_shown(const App *app); /* also true in a lab */
+void run_frame(App *app);
+/* Shows a message below the figure for some seconds. `format` has markup. */
+void run_notify(App *app, const char *format, ...) __attribute__((format(printf, 2, 3)));
+
+/* Shows the still picture of a step (the last one if there are fewer), and pauses. A step that is far away or not yet
+ * simulated is shown in a later frame. Episodes merge as a run proceeds, which renumbers the steps; so for a number
+ * that the user gave, set `is_final` to wait for the end of the run. */
+void run_go_to(App *app, uint32_t step, bool is_final);
+uint32_t run_step(const App *app);           /* the step that is shown or being sought */
+void run_play_step(App *app, uint32_t step); /* plays the step from its beginning */
+void run_seek(App *app, SimTime time);       /* jumps to `time`, or as far as the run is known */
+void run_seek_record(App *app, uint64_t seq);
+/* Jumps to `time` for a drag on the time bar. A long seek is spread over several frames. */
+void run_scrub(App *app, SimTime time);
+/* Simulates up to `time` over the next frames, showing the progress, and then jumps there. */
+void run_reach(App *app, SimTime time);
+void run_follow(App *app, uint16_t slot);
+void run_stop_following(App *app);
+bool run_is_at_present(const App *app); /* the latest simulated moment is shown */
+/* Advances playback by `wall_ms`, then simulates ahead in the spare time of `wall`; if `wall` is NULL, only briefly. */
+void run_pass_time(App *app, uint32_t wall_ms, const Wall *wall);
+bool run_is_busy(const App *app);
+
+/* Simulating the run and dividing it into episodes, in run_ahead.c. */
+void run_forget(App *app);
+void run_read_to(App *app, Moment moment); /* finds the episodes up to `moment` */
+void run_complete(App *app);               /* simulates to the end, and finds all episodes */
+/* Whether the trace has more records at time 0 than have been read. A ready cluster of 2,000 nodes has millions. */
+bool run_has_long_start(const App *app);
+/* Simulates the start of the run (time 0). If that is too much work, sets `is_loading` and continues later. */
+void run_begin(App *app);
+bool run_can_simulate(const App *app);
+bool run_has_work(const App *app);
+void run_work(App *app, const Wall *wall);
+
+/* Changing the run, in run_changes.c. */
+/* Carries out a user's command, or RUN_UNDO, at the shown moment. The replay up to there may take many frames. */
+void run_command(App *app, RunCommand command);
+void run_carry_out(App *app); /* call when the replay has reached the pending command */
+void run_forget_replaced(App *app);
+
+/* The actions on the cluster, in run_actions.c. */
+/* Keeps what the command needs of the present state, such as a repair. False, with a message, if it is impossible. */
+bool run_prepare(App *app, RunCommand *command, SimTime *time);
+void run_act(App *app, RunCommand command); /* performs the action at the end of the run */
+/* Shows a message if an operation, such as redis-cli --cluster, has failed since the last call. */
+void run_report_warnings(App *app);
+
+/* Input, in run_input.c and run_gestures.c. */
+extern const Binding fault_keys[], select_keys[], panel_keys[], presenter_keys[];
+void run_perform(App *app, Hit hit); /* performs the action of a key or click of the run screen */
+void run_show_panel(App *app, DockTab tab);
+bool run_use_mouse(App *app, const Input *input); /* handles hovering, dragging and the wheel */
+void run_click_figure(App *app, Point in_window); /* zooms in, or shows a slot's move */
+void run_screen_draw(void *app,
+                     Shell *shell); /* these three are those of both kinds of run screen */
+bool run_screen_input(void *app, Shell *shell, const Input *input);
+bool run_screen_back(void *app);
+
+#endif

@@ -1,0 +1,346 @@
+/* run_actions.c -- what the user can do to the cluster of the run screen; see run.h. Each action is recorded (hand.c), so
+ * it prints its line of Lua and can be undone. */
+#include "viz/app/app.h"
+
+#include "sim/analysis/diagnosis/diagnosis.h"
+#include "sim/base/text/quote.h"
+#include "sim/trace/address.h"
+#include "viz/app/action_commands.h"
+#include "viz/app/actions.h"
+#include "viz/draw/letters.h"
+#include "viz/scene/choice.h"
+#include "viz/scene/markup.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#define WARNING_MARK "warning: " /* precedes the text in a script's warning */
+#define REASON_MAX   160u        /* the most bytes of a failure's reason that are shown */
+
+static const char *name_of(const App *app, int64_t host)
+{
+    return app->model.state.hosts.items[host].name;
+}
+
+/* --- the text --- */
+
+static void report_failure(App *app, const char *summary, const char *reason)
+{
+    Text escaped = {0};
+    char line[sizeof(Error) + REASON_MAX];
+    uint32_t size = (uint32_t)strcspn(reason, "\n");
+    if (size > REASON_MAX) size = letters_whole(reason, REASON_MAX);
+    while (size > 0 && (reason[size - 1] == '.' || reason[size - 1] == ' ')) size--;
+    snprintf(line, sizeof(line), "%s: %.*s", summary, (int)size, reason);
+    line[0] = (char)toupper((unsigned char)line[0]);
+    markup_escape(line, &escaped);
+    run_notify(app, "%s.", text_chars(&escaped));
+    text_deinit(&escaped);
+}
+
+void run_report_warnings(App *app)
+{
+    uint32_t count;
+    const ScriptWarning *warnings = script_warnings(app->source.script, &count);
+    if (count > app->run.warning_count) {
+        const char *summary = warnings[count - 1].summary.text,
+                   *words = strstr(summary, WARNING_MARK);
+        report_failure(app, words ? words + strlen(WARNING_MARK) : summary,
+                       warnings[count - 1].reason.text);
+    }
+    app->run.warning_count = count;
+}
+
+/* --- faults --- */
+
+static bool run_line(App *app, const Text *line)
+{
+    bool ok = hand_do(app, text_chars(line));
+    if (!ok) report_failure(app, "That failed", app->ui.message);
+    return ok;
+}
+
+static bool is_down(const App *app, HostId host)
+{
+    return figure_node_look(&app->model, host).is_down;
+}
+
+/* Moves a host to another side of a partition. The new network rules are added before the old ones are removed, so that
+ * no packet slips through. */
+static void join_side(App *app, RunCommand command)
+{
+    const Model *model = &app->model;
+    uint16_t sides[HOSTS_MAX] = {0};
+    uint32_t hosts = model->hosts.count, islands = model->islands.count;
+    uint32_t old_rules = model->state.rules.count;
+    for (uint32_t host = 0; host < hosts; host++) sides[host] = model->hosts.items[host].island;
+    sides[command.host] = sides[command.argument];
+    for (uint32_t island = 0; island < islands; island++) {
+        Command cut = {0};
+        for (uint32_t host = 0; host < hosts; host++) {
+            if (sides[host] >= island)
+                bitset_add(sides[host] == island ? cut.u.rule.from : cut.u.rule.to, host);
+        }
+        if (bitset_count(cut.u.rule.from, BITSET_WORDS_HOSTS) > 0 &&
+            bitset_count(cut.u.rule.to, BITSET_WORDS_HOSTS) > 0)
+            fault_add_cut(app, &cut);
+    }
+    for (uint32_t i = old_rules; i-- > 0;) {
+        const NetRuleState *rule = &model->state.rules.items[i];
+        if (rule_cuts(rule))
+            hand_act(app, &(Command){
+                              .kind = CMD_RULE_REMOVE, .host = HOST_NONE, .u.rule.id = rule->rule});
+    }
+}
+
+/* --- administration --- */
+
+static void append_node(const App *app, int64_t host, Text *line)
+{
+    text_append(line, "find(");
+    quote_lua(line, slice_of(name_of(app, host)));
+    text_append(line, ")");
+}
+
+static void fail_over(App *app, RunCommand command, Text *line)
+{
+    text_append(line, "spawn(function() ");
+    append_node(app, command.argument, line);
+    text_append(line, ":failover() end)");
+    run_line(app, line);
+}
+
+static void replicate(App *app, RunCommand command, Text *line)
+{
+    Sim *sim = script_sim(app->source.script);
+    text_append(line, "spawn(function() ");
+    append_node(app, command.host, line);
+    text_append(line, ":admin(\"CLUSTER REPLICATE %s\") end)",
+                sim_node_id(sim, sim_host_node(sim, (HostId)command.argument)));
+    run_line(app, line);
+}
+
+/* Returns a running node of the cluster for redis-cli to connect to, or reports the reason and returns HOST_NONE. */
+static HostId find_entry(App *app)
+{
+    const Model *model = &app->model;
+    uint64_t hosts[BITSET_WORDS_HOSTS];
+    tab_why_scope(app, hosts);
+    if (model->operation.seq > 0 && model->operation.ended == 0) {
+        run_notify(app, "Another operation is still running.");
+        return HOST_NONE;
+    }
+    for (uint32_t host = 0; host < model->hosts.count; host++) {
+        if (bitset_has(hosts, host) && state_runs_node(&model->state.hosts.items[host]))
+            return (HostId)host;
+    }
+    run_notify(app, "That needs a running node in cluster mode.");
+    return HOST_NONE;
+}
+
+/* If several hosts share the IP of host `entry`, appends Lua fields that give a new node that IP and a new port. */
+static void append_shared_address(const TraceState *state, HostId entry, Text *line)
+{
+    const AddrState *address = &state->addrs.items[state->hosts.items[entry].addr];
+    uint32_t count = 0;
+    uint32_t highest = 0;
+    for (uint32_t host = 0; host < state->hosts.count; host++) {
+        const AddrState *other = &state->addrs.items[state->hosts.items[host].addr];
+        if (!addr_same_ip(address, other)) continue;
+        count++;
+        if (other->port > highest) highest = other->port;
+    }
+    if (count > 1)
+        text_append(line, ", ip = \"%s\", port = %u", addr_ip(address).chars, highest + 1);
+}
+
+static void add_node(App *app, HostId entry, Text *line)
+{
+    uint32_t count = app->model.hosts.count;
+    if (app->model.islands.count > 1) { /* a new node would be on all sides of the partition */
+        run_notify(app, "Heal the network before you add a node.");
+        return;
+    }
+    if (entry == HOST_NONE) return;
+    script_cluster_lua(app->source.script, entry, line);
+    text_append(line, ":add_node(node { node_timeout = \"%ums\", profile = ",
+                app->model.state.hosts.items[entry].node_timeout_ms);
+    append_node(app, entry, line);
+    text_append(line, ":version()");
+    append_shared_address(&app->model.state, entry, line);
+    text_append(line, " }, { background = true })");
+    if (run_line(app, line) && app->model.hosts.count > count)
+        run_notify(app,
+                   "You added *%s*. It has no slots yet: click Rebalance, or drag slots onto it.",
+                   name_of(app, count));
+}
+
+static void rebalance(App *app, HostId entry, Text *line)
+{
+    if (entry == HOST_NONE) return;
+    script_cluster_lua(app->source.script, entry, line);
+    text_append(line, ":rebalance { use_empty = true, background = true }");
+    run_line(app, line);
+}
+
+/* Selects up to MENU_MOVE_SLOTS slots from the start of the first range of `owner`, but not all that it has. */
+static void choose_slots_of(App *app, HostId owner)
+{
+    const HostId *owners = app->model.holder_host;
+    uint32_t most = (app->model.hosts.items[owner].slot_count + 1U) / 2, first = 0, count = 1;
+    while (first + 1 < SLOT_COUNT && owners[first] != owner) first++;
+    while (count < most && count < MENU_MOVE_SLOTS && first + count < SLOT_COUNT &&
+           owners[first + count] == owner)
+        count++;
+    app->ui.has_choice = true;
+    app->ui.choice_from = (uint16_t)first;
+    app->ui.choice_to = (uint16_t)(first + count - 1);
+}
+
+static bool prepare_move(App *app, RunCommand *command)
+{
+    Text why = {0};
+    bool gives = command->action == RUN_GIVE_SLOTS, is_dragged = command->action == RUN_MOVE_SLOTS;
+    if (!is_dragged) choose_slots_of(app, gives ? command->host : (HostId)command->argument);
+    if (gives) command->host = (HostId)command->argument;
+    command->action = RUN_MOVE_SLOTS;
+    bool fits = choice_fits(&app->model, &app->ui, command->host, &why);
+    if (!fits) app_message(app, "%s", text_chars(&why));
+    app->ui.has_choice &= fits;
+    text_deinit(&why);
+    return fits;
+}
+
+static bool prepare_repair(App *app, int64_t index)
+{
+    const WhyUi *why = &app->tabs.ui.why;
+    RunPlayer *run = &app->run;
+    if (why->repairs != REPAIRS_DONE || index >= why->tested->repairs.count) return false;
+    const Repair *repair = &why->tested->repairs.items[index];
+    text_clear(&run->lines);
+    text_clear(&run->shell_lines);
+    for (uint32_t i = 0; i < repair->steps.count; i++)
+        text_append_bytes(&run->lines, text_chars(&repair->steps.items[i].lua),
+                          repair->steps.items[i].lua.size + 1);
+    text_append(&run->shell_lines, "%s", text_chars(&repair->commands));
+    return true;
+}
+
+bool run_prepare(App *app, RunCommand *command, SimTime *time)
+{
+    ViewAction action = command->action;
+    const Model *model = &app->model;
+    if (action == RUN_MOVE_SLOTS || action == RUN_GIVE_SLOTS || action == RUN_TAKE_SLOTS)
+        return prepare_move(app, command);
+    if (action == RUN_REPAIR) return prepare_repair(app, command->argument);
+    if (action == RUN_CUT) return cut_is_ready(&app->run.screen.cut, model);
+    if (action == RUN_MESSAGE_FAULT) {
+        if (!fault_find_message(app, (SimSpan)command->argument, &app->run.message_fault))
+            return false;
+        *time = app->run.message_fault.u.message.after - 1;
+        return true;
+    }
+    HostId host = user_action_needs_host(action) ? command->host : HOST_NONE;
+    bool is_listed = user_action_is_listed(action, IN_MENU, model, host) ||
+                     user_action_is_listed(action, IN_MORE, model, host);
+    if (!user_action_label(action, model, host) ||
+        (is_listed && user_action_is_enabled(action, model, &app->ui, host)))
+        return true;
+    if (host == HOST_NONE)
+        run_notify(app,
+                   action == RUN_HEAL ? "The network has no fault." : "That is not possible now.");
+    else
+        run_notify(app, "%s does not apply to *%s* now.", user_action_label(action, model, host),
+                   name_of(app, host));
+    return false;
+}
+
+static void move_slots(App *app, HostId host, Text *line)
+{
+    ScriptMove move = {.to = host};
+    choice_slots(&app->ui, &move.first, &move.last);
+    app->ui.has_choice = false;
+    script_move_lua(app->source.script, &move, line);
+    run_line(app, line);
+}
+
+static void control_steps_of_operation(App *app, ViewAction action, Text *line)
+{
+    bool is_in_force = user_action_is_in_force(action, &app->model, HOST_NONE);
+    script_operation_lua(app->source.script,
+                         action == RUN_STOP_STEPS ? (is_in_force ? "go" : "stop_after_step")
+                                                  : (is_in_force ? "again" : "kill"),
+                         line);
+    run_line(app, line);
+}
+
+static bool inject_fault(App *app, RunCommand command)
+{
+    const Cut *cut = &app->run.screen.cut;
+    uint64_t alone[BITSET_WORDS_HOSTS] = {0};
+    bool is_frozen = user_action_is_in_force(RUN_FREEZE, &app->model, command.host);
+    switch ((int)command.action) {
+    case RUN_CRASH: fault_process(app, CMD_KILL, command.host); break;
+    case RUN_RESTART:
+        if (!is_down(app, command.host)) fault_process(app, CMD_KILL, command.host);
+        fault_process(app, CMD_START, command.host);
+        break;
+    case RUN_FREEZE: fault_process(app, is_frozen ? CMD_THAW : CMD_FREEZE, command.host); break;
+    case RUN_SLOW: fault_slow(app, command.host); break;
+    case RUN_FILL_DISK: fault_disk(app, command.host); break;
+    case RUN_ISOLATE:
+        bitset_add(alone, command.host);
+        fault_cut(app, alone, false);
+        break;
+    case RUN_CUT: fault_cut(app, cut->side, cut->is_one_way); break;
+    case RUN_JOIN_SIDE: join_side(app, command); break;
+    case RUN_HEAL: fault_heal(app); break;
+    case RUN_MESSAGE_FAULT: hand_act(app, &app->run.message_fault); break;
+    default: return false;
+    }
+    return true;
+}
+
+static void administer(App *app, RunCommand command)
+{
+    const Text *lines = &app->run.lines;
+    Text line = {0};
+    switch ((int)command.action) {
+    case RUN_FAIL_OVER: fail_over(app, command, &line); break;
+    case RUN_REPLICATE: replicate(app, command, &line); break;
+    case RUN_ADD_NODE: add_node(app, command.host, &line); break;
+    case RUN_REBALANCE: rebalance(app, command.host, &line); break;
+    case RUN_MOVE_SLOTS: move_slots(app, command.host, &line); break;
+    case RUN_STOP_STEPS:
+    case RUN_KILL_STEPS: control_steps_of_operation(app, command.action, &line); break;
+    case RUN_ADD_UNJOINED: hand_do(app, "node {}"); break;
+    case RUN_ADD_NOTE:
+        text_append(&line, "say ");
+        quote_lua(&line, slice_of(app->remark.chars));
+        run_line(app, &line);
+        break;
+    case RUN_REPAIR:
+        for (uint32_t at = 0; at < lines->size && hand_do(app, lines->chars + at);)
+            at += (uint32_t)strlen(lines->chars + at) + 1;
+        break;
+    default: break;
+    }
+    text_deinit(&line);
+}
+
+void run_act(App *app, RunCommand command)
+{
+    bool has_host = user_action_needs_host(command.action);
+    if (has_host && command.host >= app->model.hosts.count) return;
+    if (has_host && app->model.state.hosts.items[command.host].status != PROCESS_NEVER)
+        app->run.screen.figure.subject = command.host;
+    uint32_t earlier = app->source.by_hand.count;
+    bool was_down = has_host && is_down(app, command.host);
+    if (command.action == RUN_ADD_NODE || command.action == RUN_REBALANCE)
+        command.host = find_entry(app);
+    if (!inject_fault(app, command)) administer(app, command);
+    if (app->source.by_hand.count > earlier) action_commands_print(app, command, was_down);
+    cut_clear(&app->run.screen.cut);
+    if (!app->ui.has_panel && app->ui.lens == LENS_TRUTH && command.action == RUN_MOVE_SLOTS)
+        app_select(app, HOST_NONE);
+}

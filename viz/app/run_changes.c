@@ -1,0 +1,165 @@
+/* run_changes.c -- carries out the user's commands at the moment that is shown, and undoes them; see run.h.
+ *
+ * A change in the past replaces the run by a copy, which is replayed up to that moment between frames. */
+#include "viz/app/app.h"
+
+#include "viz/app/action_commands.h"
+#include "viz/app/actions.h"
+#include "viz/app/learner.h"
+#include "viz/app/terminal.h"
+#include "viz/terminal/terminal.h"
+
+#define AFTERMATH    ((SimSpan)45 * SIM_SEC)
+#define REPLACED_MAX 16U
+
+void run_forget_replaced(App *app)
+{
+    for (uint32_t i = 0; i < app->run.replaced.count; i++)
+        source_close(&app->run.replaced.items[i].source);
+    array_deinit(NULL, &app->run.replaced);
+}
+
+/* Enters the terminal lines that waited for a replay, and resumes playback unless their command ends at once. */
+static void enter_lines(App *app, bool was_paused)
+{
+    app->ui.paused = true;
+    app_terminal_flush(app);
+    run_seek_record(app, trace_count(app->source.trace));
+    run_seek(app, SIM_TIME_MAX);
+    app->ui.paused = was_paused && !terminal_status(app_terminal_model(app)).is_running;
+}
+
+void run_carry_out(App *app)
+{
+    RunPlayer *run = &app->run;
+    RunCommand command = run->pending;
+    Source *source = &app->source;
+    source_follow(source, run->pending_at, &run->replayed);
+    run_read_to(app, (Moment){trace_count(source->trace), source_end(source)});
+    run_seek(app, command.action == RUN_UNDO ? (SimTime)command.argument : run->pending_at);
+    bool was_paused = app->ui.paused;
+    play_pass_over(app);
+    run->pending.action = 0;
+    script_warnings(source->script, &run->warning_count);
+    app->ui.paused = command.action == RUN_UNDO;
+    if (command.action == LESSON_PLAY) run_continue(app);
+    else if (command.action == RUN_TERMINAL) enter_lines(app, was_paused);
+    else if (command.action == RUN_UNDO)
+        run_notify(app, "Your last action is undone. Press Play to continue.");
+    else run_act(app, command);
+    uint32_t count = source->by_hand.count;
+    run->run_until = count > 0 ? source->by_hand.items[count - 1].time + AFTERMATH : 0;
+}
+
+/* Makes a copy that has not begun the run of the App. The learner's answers up to `time` are kept. */
+static void take_copy(App *app, const Source *copy, SimTime time)
+{
+    uint64_t last = trace_last_at(app->source.trace, time);
+    uint32_t answered = 0;
+    source_close(&app->source);
+    app->source = *copy;
+    app->source.options.reads_lazily = true;
+    app->run.replayed = 0;
+    for (uint32_t i = 0; i < app->answers.count; i++) {
+        if (app->answers.items[i].seq <= last)
+            app->answers.items[answered++] = app->answers.items[i];
+    }
+    app->answers.count = 0;
+    hand_take_run(app, 0);
+    app->answers.count = answered;
+    run_begin(app);
+}
+
+/* Copies the run with the first `kept` of the user's actions. Returns false and shows the reason if that fails. */
+static bool copy_run(App *app, Source *copy, uint32_t kept)
+{
+    Source original = app->source;
+    Error err = {{0}};
+    original.by_hand.count = kept;
+    if (source_copy(copy, &original, SIM_TIME_MAX, &err)) return true;
+    source_close(copy);
+    app_message(app, "%s", err.text);
+    return false;
+}
+
+static bool rewind_run(App *app, SimTime time)
+{
+    RunPlayer *run = &app->run;
+    const Source *source = &app->source;
+    ReplacedRun replaced = {.at = time, .end = source_end(source)};
+    Source copy;
+    uint32_t count = source->by_hand.count;
+    while (replaced.kept < count && source->by_hand.items[replaced.kept].time <= time)
+        replaced.kept++;
+    if (!copy_run(app, &copy, replaced.kept)) return false;
+    if (replaced.kept < count) hand_log(app, time, "-- rewound: a new branch starts here");
+    /* A scripted run simulates its future again by itself, so only the replaced actions must be replayed. */
+    if (!run->screen.is_endless && replaced.kept < count)
+        replaced.end = source->by_hand.items[count - 1].time;
+    if ((run->screen.is_endless || replaced.kept < count) && copy_run(app, &replaced.source, count))
+        array_push(NULL, &run->replaced, replaced);
+    if (run->replaced.count > REPLACED_MAX) {
+        source_close(&run->replaced.items[0].source);
+        array_remove(&run->replaced, 0);
+    }
+    take_copy(app, &copy, time);
+    return true;
+}
+
+/* Returns the index of the first entry of the user's last action. Its entries end with its shell commands. */
+static uint32_t last_action(const Source *source)
+{
+    const HandCommand *entries = source->by_hand.items;
+    uint32_t first = source->by_hand.count - 1;
+    if (!action_commands_is_printed(&entries[first])) return first;
+    while (first > 0 && entries[first - 1].time == entries[first].time &&
+           !action_commands_is_shell(&entries[first - 1]))
+        first--;
+    return first;
+}
+
+static bool undo(App *app, RunCommand *command, SimTime *until)
+{
+    RunPlayer *run = &app->run;
+    Source copy;
+    if (!run->screen.can_undo || app->source.by_hand.count == 0) {
+        app_message(app, app->ui.is_served ? "Undo is not available while real clients are served."
+                                           : "There is nothing to undo.");
+        return false;
+    }
+    uint32_t kept = last_action(&app->source);
+    SimTime time = *until = app->source.by_hand.items[kept].time;
+    const ReplacedRun *last =
+        run->replaced.count > 0 ? &run->replaced.items[run->replaced.count - 1] : NULL;
+    if (last && last->kept == kept && last->at == time) {
+        copy = last->source;
+        *until = last->end;
+        run->replaced.count--;
+    } else if (!copy_run(app, &copy, kept)) {
+        return false;
+    }
+    hand_log(app, time, "-- the last action was undone");
+    command->argument = (int64_t)time;
+    take_copy(app, &copy, time);
+    return true;
+}
+
+void run_command(App *app, RunCommand command)
+{
+    RunPlayer *run = &app->run;
+    const Source *source = &app->source;
+    SimTime time = app->time;
+    bool is_undo = command.action == RUN_UNDO;
+    if (run->pending.action || learner_is_replaying(app)) return;
+    if (!is_undo && (!run_prepare(app, &command, &time) || !hand_can_change(app, time))) return;
+    bool is_present = source->script && time >= source_end(source) && !is_undo;
+    run->replayed = source->by_hand.count;
+    if (!is_present && !(is_undo ? undo(app, &command, &time) : rewind_run(app, time))) return;
+    text_clear(&run->screen.event);
+    run->pending = command;
+    run->pending_at = time;
+    run->pending_ms = 0;
+    run->wants_time = false;
+    if (!is_present) run_seek(app, 0);
+    else if (!run->screen.is_loading && !source_is_suspended(source)) run_carry_out(app);
+}

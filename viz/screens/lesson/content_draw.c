@@ -1,0 +1,166 @@
+/* content_draw.c -- draws a Content in the window, as a column of texts or a row of buttons; see parts.h. */
+#include "viz/screens/lesson/parts.h"
+
+#include "viz/ui/rect.h"
+
+#include <math.h>
+
+#define SMALL_BUTTON 32.0F /* the height of a small button */
+#define PADDING      14.0F
+#define ARROW_ROOM   18.0F
+#define GAP          8.0F
+#define TEXT_SIZE    18.0F
+
+static const TextStyle button_style = {
+    .size = 17, .weight = WEIGHT_SEMIBOLD, .align = ALIGN_CENTER, .width = 560};
+
+/* --- buttons --- */
+
+float content_button_width(const LessonScreen *screen, const ContentItem *item)
+{
+    return diagram_text_width(&screen->page, button_style, text_chars(&item->text)) + 2 * PADDING +
+           (item->kind == CONTENT_MENU ? ARROW_ROOM : 0);
+}
+
+void content_draw_button(LessonScreen *screen, const ContentItem *item, Rect rect)
+{
+    Diagram *page = &screen->page;
+    const Theme *colors = &page->colors;
+    bool is_filled = item->mark != CONTENT_UNMARKED, is_menu = item->kind == CONTENT_MENU;
+    TextStyle style = button_style;
+    Point center = rect_center(rect);
+    style.color = is_filled ? colors->ink : item->action ? colors->text : colors->text3;
+    style.on = is_filled ? colors->text : is_menu ? colors->raised : page->background;
+    diagram_object(page, OBJECT_SHAPE, HOST_NONE, text_chars(&item->text));
+    draw_rect(&page->list, rect, rect.h / 2, style.on,
+              is_filled || is_menu
+                  ? STROKE_NONE
+                  : stroke_solid(item->action ? colors->ghost : colors->line, 1.5F));
+    if (is_menu) symbol_chevron(page, (Point){rect_right(rect) - 18, center.y}, 0, style.color);
+    center.x -= is_menu ? ARROW_ROOM / 2 : 0;
+    diagram_text(page, center, style, text_chars(&item->text));
+    hit_add(&screen->hits, rect, item->action ? (uint32_t)item->action : RUN_NOTHING,
+            item->argument);
+}
+
+void content_draw_row(LessonScreen *screen, const Content *content, Rect *row, TextAlign align)
+{
+    const ContentItem *items = content->items.items;
+    uint32_t count = content->items.count, shown = 0;
+    if (count == 0) return;
+    float width = content_button_width(screen, &items[count - 1]) + GAP;
+    if (width > row->w + GAP) return;
+    for (; shown + 1 < count && width + content_button_width(screen, &items[shown]) <= row->w;
+         shown++)
+        width += content_button_width(screen, &items[shown]) + GAP;
+    Rect room = align == ALIGN_RIGHT ? rect_take_right(row, width) : rect_take_left(row, width);
+    if (align == ALIGN_RIGHT) room.x += room.w - width + GAP;
+    for (uint32_t i = 0; i <= shown; i++) {
+        const ContentItem *item = &items[i < shown ? i : count - 1];
+        room.w = content_button_width(screen, item);
+        content_draw_button(screen, item, room);
+        room.x += room.w + GAP;
+    }
+}
+
+/* --- a column --- */
+
+static bool is_button(const ContentItem *item)
+{
+    return item->kind == CONTENT_BUTTON || item->kind == CONTENT_SWITCH;
+}
+
+static TextStyle value_style(const LessonScreen *screen, const ContentItem *item)
+{
+    const Theme *colors = &screen->page.colors;
+    return (TextStyle){.size = TEXT_SIZE_DENSE,
+                       .align = ALIGN_RIGHT,
+                       .color = item->mark == CONTENT_WRONG ? colors->danger_text : colors->text2};
+}
+
+static Prose prose_of(const LessonScreen *screen, const ContentItem *item, float width)
+{
+    const Theme *colors = &screen->page.colors;
+    bool is_harm = item->kind == CONTENT_WARNING || item->mark == CONTENT_WRONG;
+    bool is_faint = item->kind == CONTENT_NOTE || item->kind == CONTENT_HEADING;
+    float size = item->kind == CONTENT_TITLE ? TEXT_SIZE_LABEL : TEXT_SIZE;
+    if (item->value.size > 0)
+        width -=
+            diagram_text_width(&screen->page, value_style(screen, item), item->value.chars) + GAP;
+    return (Prose){size, roundf(size * 1.3F),
+                   item->kind == CONTENT_CHOICE ? width - 2 * PADDING : width,
+                   item->kind == CONTENT_HEADING ? FONT_SANS_SEMIBOLD : FONT_SANS_MEDIUM,
+                   is_harm    ? colors->danger_text
+                   : is_faint ? colors->text2
+                              : colors->text};
+}
+
+static float item_height(LessonScreen *screen, const ContentItem *item, float width)
+{
+    Prose prose = prose_of(screen, item, width);
+    if (is_button(item)) return SMALL_BUTTON + GAP;
+    return (float)prose_lines(screen, prose, trace_text(text_chars(&item->text))) * prose.line +
+           (item->kind == CONTENT_CHOICE ? 3 * GAP : GAP);
+}
+
+static void draw_item(LessonScreen *screen, const ContentItem *item, Rect rect)
+{
+    Diagram *page = &screen->page;
+    Prose prose = prose_of(screen, item, rect.w);
+    Point at = {rect.x, rect.y + GAP / 2};
+    if (is_button(item)) {
+        content_draw_button(screen, item,
+                            (Rect){at.x, at.y, content_button_width(screen, item), SMALL_BUTTON});
+        return;
+    }
+    diagram_object(page, OBJECT_SHAPE, HOST_NONE, "item");
+    if (item->kind == CONTENT_CHOICE) {
+        draw_rect(&page->list, rect_inset(rect, 0, GAP / 2), 12, page->colors.raised,
+                  stroke_solid(page->colors.text3, 1.5F));
+        at = (Point){at.x + PADDING, at.y + GAP};
+    } else if (item->kind == CONTENT_ROW || item->kind == CONTENT_HEADING) {
+        draw_line(&page->list, (Point){rect.x, rect.y}, (Point){rect_right(rect), rect.y},
+                  stroke_solid(page->colors.line, 1));
+    }
+    prose_draw(screen, prose, at, trace_text(text_chars(&item->text)));
+    if (item->value.size > 0)
+        diagram_label(page, (Point){rect_right(rect), at.y + prose.line / 2},
+                      value_style(screen, item), "%s", item->value.chars);
+    if (item->action) hit_add(&screen->hits, rect, (uint32_t)item->action, item->argument);
+}
+
+/* Returns the index after the last item that fits into `room`. A choice stays together with the warnings after it. */
+static uint32_t page_end(LessonScreen *screen, const Content *content, uint32_t first, Rect room)
+{
+    const ContentItem *items = content->items.items;
+    uint32_t end = first;
+    for (; end < content->items.count; end++) {
+        room.h -= item_height(screen, &items[end], room.w);
+        if (room.h < 0) break;
+    }
+    while (end > first + 1 && end < content->items.count &&
+           (items[end].kind == CONTENT_WARNING || items[end - 1].kind == CONTENT_HEADING))
+        end--;
+    return end > first ? end : first + 1;
+}
+
+void content_draw_column(LessonScreen *screen, const Content *content, uint32_t first, Rect room)
+{
+    uint32_t count = content->items.count;
+    if (count == 0) return;
+    if (first >= count) first = count - 1;
+    uint32_t end = page_end(screen, content, first, room);
+    if (first > 0 || end < count) {
+        Content buttons = {0};
+        Rect row = rect_take_bottom(&room, SMALL_BUTTON);
+        end = page_end(screen, content, first, room);
+        content_add_button(&buttons, "Top", first > 0 ? DOCK_ACTION_FIRST : 0, 0);
+        content_add_button(&buttons, "Next page", end < count ? DOCK_ACTION_FIRST : 0, end);
+        if (!screen->is_export) content_draw_row(screen, &buttons, &row, ALIGN_RIGHT);
+        content_deinit(&buttons);
+    }
+    for (uint32_t i = first; i < end; i++) {
+        const ContentItem *item = &content->items.items[i];
+        draw_item(screen, item, rect_take_top(&room, item_height(screen, item, room.w)));
+    }
+}

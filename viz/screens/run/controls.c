@@ -1,0 +1,172 @@
+/* controls.c -- lists the buttons of the run screen and the texts beside them, for the window and the browser. */
+#include "viz/screens/run/parts.h"
+
+#include "sim/trace/record.h"
+#include "viz/figures/cluster/figure.h"
+#include "viz/screens/run/menu.h"
+
+#include <string.h>
+
+static const Model *model_of(const RunScreen *screen)
+{
+    return screen->lesson->source.model;
+}
+
+static ContentItem *add_menu(Content *content, const char *label, MenuKind kind)
+{
+    ContentItem *item = content_add_button(content, label, RUN_MENU, kind);
+    item->kind = CONTENT_MENU;
+    return item;
+}
+
+/* --- the header --- */
+
+void controls_add_setup(const RunScreen *screen, Content *content)
+{
+    if (screen->setup[0]) add_menu(content, screen->setup, MENU_SETUP);
+}
+
+void controls_add_panels(const RunScreen *screen, Content *content)
+{
+    const UiState *ui = screen->ui;
+    if (ui->source_text && !screen->lab)
+        content_add_switch(content, "Script", RUN_TOGGLE_SCRIPT, 0,
+                           ui->has_panel && ui->dock == DOCK_SOURCE);
+    if (!screen->lab)
+        content_add_switch(content, "Terminal", RUN_TOGGLE_TERMINAL, 0,
+                           run_screen_has_terminal(screen));
+    content_add_switch(content, "Details", RUN_TOGGLE_DETAILS, 0,
+                       ui->has_panel && details_is_tab(ui->dock));
+}
+
+FigureText controls_step_title(const RunScreen *screen)
+{
+    TraceRecord record;
+    const Model *model = model_of(screen);
+    if (model->state.step_seq == 0 || screen->is_endless) return (FigureText){""};
+    trace_get(model->trace, model->state.step_seq, &record);
+    return figure_text(record.u.STEP.text);
+}
+
+/* --- the stage --- */
+
+void controls_add_views(const RunScreen *screen, Content *content)
+{
+    const Diagram *still = &screen->figure.still;
+    uint32_t zoom;
+    if (cut_is_active(&screen->cut) || run_screen_is_end(screen)) return;
+    if (live_figure_observer(model_of(screen), screen->ui) != HOST_NONE)
+        content_add_button(content, "Back to the truth", RUN_TRUTH, 0)->mark = CONTENT_PRIMARY;
+    else if (screen->followed.count > 0 || cluster_zoom_title(still))
+        content_add_button(content, "Zoom out", RUN_ZOOM, 0)->mark = CONTENT_PRIMARY;
+    else if (cluster_zoom_default(still, &zoom))
+        content_add_button(content, "Zoom in", RUN_ZOOM, 0);
+    else if (screen->is_endless && !run_screen_has_terminal(screen))
+        content_add_switch(content, "Keys", RUN_TOGGLE_DATA, 0, screen->shows_data);
+}
+
+static bool has_zones(const Model *model)
+{
+    const HostState *hosts = model->state.hosts.items;
+    for (uint32_t host = 1; host < model->hosts.count; host++) {
+        if (hosts[host].status != PROCESS_NEVER && strcmp(hosts[host].zone, hosts[0].zone) != 0)
+            return true;
+    }
+    return false;
+}
+
+static void add_cut_buttons(const RunScreen *screen, Content *content)
+{
+    bool is_ready = cut_is_ready(&screen->cut, model_of(screen));
+    content_add_button(content, "Cancel", RUN_CUT_MODE, 0);
+    content_add_switch(content, "One direction", RUN_CUT_ONE_WAY, 0, screen->cut.is_one_way);
+    if (has_zones(model_of(screen))) add_menu(content, "Zone", MENU_ZONES);
+    content_add_button(content, "Cut now", is_ready ? RUN_CUT : 0, 0)->mark =
+        is_ready ? CONTENT_PRIMARY : CONTENT_UNMARKED;
+}
+
+void controls_add_actions(const RunScreen *screen, Content *content)
+{
+    const Model *model = model_of(screen);
+    if (screen->cut.is_choosing) {
+        add_cut_buttons(screen, content);
+        return;
+    }
+    for (ViewAction action = 0; action < VIEW_ACTION_COUNT && !run_screen_is_end(screen);
+         action++) {
+        if (!user_action_is_listed(action, IN_MENU, model, HOST_NONE)) continue;
+        bool is_enabled = user_action_is_enabled(action, model, screen->ui, HOST_NONE);
+        content_add_button(content, user_action_label(action, model, HOST_NONE),
+                           is_enabled ? (int)action : 0, 0);
+    }
+    content_add_button(content, "Undo", screen->can_undo ? RUN_UNDO : 0, 0);
+    add_menu(content, "More", MENU_CLUSTER);
+}
+
+/* --- the transport --- */
+
+FigureText run_speed_name(int64_t permille)
+{
+    FigureText name = {"Auto"};
+    if (permille == 1000) return (FigureText){"Real time"};
+    if (permille > 1000) snprintf(name.chars, sizeof(name.chars), "×%d", (int)(permille / 1000));
+    else if (permille > 0) snprintf(name.chars, sizeof(name.chars), "1/%d", (int)(1000 / permille));
+    return name;
+}
+
+void controls_add_speed(const RunScreen *screen, Content *content)
+{
+    int64_t speed = screen->ui->speed_permille;
+    if (!screen->ui->is_served)
+        add_menu(content, speed == 0 ? "Auto speed" : run_speed_name(speed).chars, MENU_SPEED);
+}
+
+void controls_add_steps(const RunScreen *screen, Content *content)
+{
+    ContentItem *next = NULL;
+    if (screen->is_paused_lesson) {
+        next = content_add_button(content,
+                                  screen->lesson->is_lab ? "Back to the lab" : "Back to the lesson",
+                                  LESSON_ALL_LESSONS, 0);
+    } else if (run_screen_is_end(screen)) {
+        content_add_button(content, "Replay", RUN_REPLAY, 0)->kind = CONTENT_BACK;
+        next = content_add_button(content, "Play with this cluster", LESSON_PLAY, 0);
+    } else if (!screen->is_endless) {
+        if (screen->step > 0)
+            content_add_button(content, "Back", LESSON_BACK, 0)->kind = CONTENT_BACK;
+        next = content_add_button(content, screen->ui->question_open ? "Skip" : "Next", LESSON_NEXT,
+                                  0);
+    }
+    if (!next) return;
+    next->kind = CONTENT_NEXT;
+    next->mark = CONTENT_PRIMARY;
+}
+
+FigureText controls_clock(const RunScreen *screen)
+{
+    const WalkStep *step = &screen->steps.items[screen->step];
+    int64_t speed = screen->ui->speed_permille;
+    bool is_short = step->end.time - step->begin.time < SIM_SEC / 2 && !run_screen_is_end(screen) &&
+                    !screen->is_endless;
+    bool is_exact = is_short || run_screen_slot(screen) || (speed > 0 && speed <= 100);
+    FigureText text;
+    snprintf(text.chars, sizeof(text.chars), "%.*f s",
+             is_exact && screen->grid.w > screen->grid.h ? 3 : 1,
+             (double)model_of(screen)->time / 1e9);
+    return text;
+}
+
+FigureText controls_status(const RunScreen *screen)
+{
+    FigureText text = {""};
+    const char *zoom = cluster_zoom_title(&screen->figure.still);
+    double speed = screen->speed, chosen = (double)screen->ui->speed_permille / 1000;
+    if (screen->status[0]) return figure_text(trace_text(screen->status));
+    if (zoom) return figure_text(trace_text(zoom));
+    if (screen->ui->paused || screen->ui->question_open) return text;
+    if (screen->ui->is_served) return (FigureText){"live"};
+    if (speed <= 0 || fabs(speed / (chosen > 0 ? chosen : 1) - 1) < 0.2) return text;
+    if (speed > 1) snprintf(text.chars, sizeof(text.chars), "%.*f× speed", speed < 10, speed);
+    else snprintf(text.chars, sizeof(text.chars), "slow motion, 1/%.*f", speed > 0.1, 1 / speed);
+    return text;
+}

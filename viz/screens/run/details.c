@@ -1,0 +1,164 @@
+/* details.c -- draws the side panel: its row of tabs, and the open tab as a Content or on a canvas; see screen.h. */
+#include "viz/screens/run/parts.h"
+
+#include "viz/panels/dock/dock.h"
+#include "viz/panels/timeline/timeline.h"
+#include "viz/screens/run/menu.h"
+
+#define NARROW  448.0F
+#define WIDE    748.0F
+#define TAB_ROW 44.0F
+#define PADDING 16.0F
+#define TEXT_SCALE                                                                                 \
+    0.8F /* of the canvas, relative to logical px; the result is kept within the next two */
+#define SCALE_MIN 0.95F
+#define SCALE_MAX 1.6F
+
+static const struct {
+    DockTab tab;
+    const char *name;
+} tabs[] = {{DOCK_INSPECTOR, "Node"},  {DOCK_WHY, "Why"},           {DOCK_SEQUENCE, "Messages"},
+            {DOCK_SLOTS, "Slots"},     {DOCK_LOG, "Log"},           {DOCK_TABLE, "CLUSTER NODES"},
+            {DOCK_EVENTS, "Events"},   {DOCK_TIMELINE, "Timeline"}, {DOCK_AGREEMENT, "Agreement"},
+            {DOCK_METRICS, "Metrics"}, {DOCK_REQUESTS, "Requests"}, {DOCK_COMMANDS, "Commands"}};
+
+bool details_is_tab(DockTab tab)
+{
+    return tab != DOCK_CONSOLE && tab != DOCK_SOURCE;
+}
+
+DockTab details_tab_at(uint32_t index)
+{
+    return index < ARRAY_LENGTH(tabs) ? tabs[index].tab : DOCK_COUNT;
+}
+
+const char *details_tab_name(DockTab tab)
+{
+    for (size_t i = 0; i < ARRAY_LENGTH(tabs); i++) {
+        if (tabs[i].tab == tab) return tabs[i].name;
+    }
+    return "";
+}
+
+void details_add_tabs(const RunScreen *screen, Content *content)
+{
+    DockTab open = screen->ui->dock;
+    bool is_main = false;
+    if (!details_is_tab(open)) return;
+    for (uint32_t i = 0; i < DETAILS_MAIN_TABS; i++) {
+        content_add_switch(content, tabs[i].name, DOCK_ACTION_TAB, tabs[i].tab,
+                           tabs[i].tab == open);
+        is_main |= tabs[i].tab == open;
+    }
+    content_add_switch(content, "More", RUN_MENU, MENU_TABS, !is_main);
+}
+
+/* The Node tab describes a message, a client or a real client with widgets. */
+static bool is_content(const RunScreen *screen)
+{
+    const UiState *ui = screen->ui;
+    const TraceState *state = &screen->lesson->source.model->state;
+    bool is_node = ui->selected < state->hosts.count &&
+                   state->hosts.items[ui->selected].status != PROCESS_NEVER;
+    return ui->dock == DOCK_WHY || (ui->dock == DOCK_INSPECTOR && !ui->chosen_message &&
+                                    (is_node || ui->selected == HOST_NONE));
+}
+
+float details_width(const RunScreen *screen)
+{
+    return is_content(screen) ? NARROW : WIDE;
+}
+
+bool details_content(const RunScreen *screen, Content *content)
+{
+    if (!is_content(screen)) return false;
+    if (screen->is_loading) return true;
+    if (screen->ui->dock == DOCK_WHY) details_add_why(screen, content);
+    else details_add_node(screen, content);
+    return true;
+}
+
+void details_draw_canvas(RunScreen *screen, float width, float height)
+{
+    PanelCanvas *canvas = &screen->canvas;
+    const MotionSource *source = &screen->lesson->source;
+    Rect rect = {0, 0, width, height};
+    UiState ui = *screen->ui;
+    ui.projector = false;
+    ui.mouse = transform_invert(transform_then(canvas->to_grid, screen->to_window), ui.mouse);
+    Scene scene = {panel_ui_with_hits(&canvas->list, &canvas->hits, &ui, source->metrics),
+                   source->model, &ui};
+    draw_clear(&canvas->list);
+    hit_clear(&canvas->hits);
+    canvas->map = (Rect){0};
+    canvas->size = (Point){width, height};
+    if (screen->is_loading) return;
+    draw_clip(&canvas->list, rect);
+    if (ui.dock == DOCK_SLOTS) canvas->map = details_draw_slots(screen, &scene.draw, rect);
+    else if (ui.dock == DOCK_TIMELINE) timeline_draw(&scene, &canvas->lanes, rect);
+    else dock_draw(&scene, rect);
+    draw_unclip(&canvas->list);
+}
+
+static void draw_canvas(RunScreen *screen, Rect rect)
+{
+    PanelCanvas *canvas = &screen->canvas;
+    LessonScreen *lesson = screen->lesson;
+    float scale = fminf(fmaxf(TEXT_SCALE / screen->to_window.scale, SCALE_MIN), SCALE_MAX);
+    if (rect.w < NARROW) scale = SCALE_MIN * rect.w / NARROW;
+    canvas->to_grid = (Transform){scale, {rect.x, rect.y}};
+    details_draw_canvas(screen, rect.w / scale, rect.h / scale);
+    diagram_object(&lesson->page, OBJECT_SHAPE, HOST_NONE, "tab")->bounds = rect;
+    draw_copy(&lesson->page.list, &canvas->list, 0, canvas->list.items.count, canvas->to_grid, 1);
+    for (uint32_t i = 0; i < canvas->hits.items.count; i++) {
+        Hit hit = canvas->hits.items.items[i];
+        hit_add(&lesson->hits, transform_rect(canvas->to_grid, hit.rect), hit.action, hit.argument);
+    }
+}
+
+/* The tabs stand at the right, so that they keep their places when the panel's width changes. */
+static void draw_tabs(RunScreen *screen, Rect row)
+{
+    Diagram *page = &screen->lesson->page;
+    Content content = {0};
+    TextStyle style = {.size = row.w < NARROW ? TEXT_SIZE_DENSE : 18, .weight = WEIGHT_SEMIBOLD};
+    float y = rect_center(row).y, gap = row.w < NARROW ? 6 : 10;
+    details_add_tabs(screen, &content);
+    row = rect_inset(row, PADDING - gap, 0);
+    for (uint32_t i = content.items.count; i-- > 0;) {
+        const ContentItem *item = &content.items.items[i];
+        Rect tab =
+            rect_take_right(&row, diagram_text_width(page, style, item->text.chars) + 2 * gap);
+        style.color = item->mark == CONTENT_CHOSEN ? page->colors.text : page->colors.text3;
+        diagram_label(page, (Point){tab.x + gap, y}, style, "%s", item->text.chars);
+        if (item->mark == CONTENT_CHOSEN)
+            draw_rect(&page->list, (Rect){tab.x + gap, rect_bottom(tab) - 5, tab.w - 2 * gap, 2}, 1,
+                      style.color, STROKE_NONE);
+        hit_add(&screen->lesson->hits, tab, (uint32_t)item->action, item->argument);
+    }
+    Text caption = {0};
+    dock_caption(&(Scene){.model = screen->lesson->source.model, .ui = screen->ui}, &caption);
+    style = (TextStyle){.size = style.size, .color = page->colors.text2, .width = row.w - gap};
+    if (row.w > 100)
+        diagram_label(
+            page, (Point){row.x + gap, y}, style, "%s%s%s", details_tab_name(screen->ui->dock),
+            caption.size > 0 && content.items.count > 0 ? ": " : "", text_chars(&caption));
+    text_deinit(&caption);
+    content_deinit(&content);
+}
+
+void details_draw(RunScreen *screen, Rect rect)
+{
+    Diagram *page = &screen->lesson->page;
+    Content content = {0};
+    diagram_object(page, OBJECT_SHAPE, HOST_NONE, "panel");
+    draw_rect(&page->list, rect, 12, page->colors.panel, stroke_solid(page->colors.line, 1));
+    page->background = page->colors.panel;
+    draw_tabs(screen, rect_take_top(&rect, TAB_ROW));
+    if (details_content(screen, &content))
+        content_draw_column(screen->lesson, &content, screen->ui->dock_first,
+                            rect_inset(rect, PADDING, 6));
+    else draw_canvas(screen, rect_inset(rect, 2, 4));
+    page->background = page->colors.stage;
+    content_deinit(&content);
+}

@@ -1,0 +1,256 @@
+/* end_details.c -- the charts in the lower half of a walkthrough's end card: which clients had an outage, which nodes
+ * lost data, and which slots changed their owner. */
+#include "viz/screens/run/parts.h"
+
+#include <ctype.h>
+
+#define HEADING_HEIGHT 54.0F
+#define HUE_NEW_OWNER  2 /* index of green in Theme.shard */
+#define AXIS_HEIGHT    30.0F
+#define CROSS_PITCH    11.6F
+
+typedef struct DetailRow {
+    Point left, right; /* the two ends of the row's heading */
+    Rect body;
+} DetailRow;
+
+static const TextStyle heading_style = {.size = TEXT_SIZE_SMALL, .weight = WEIGHT_SEMIBOLD};
+static const TextStyle value_style = {
+    .size = TEXT_SIZE_SMALL, .weight = WEIGHT_SEMIBOLD, .align = ALIGN_RIGHT};
+
+static DetailRow row_of(Rect room, uint32_t index, uint32_t count)
+{
+    float height = (room.h - AXIS_HEIGHT) / (float)count;
+    float top = room.y + (float)index * height, heading = fminf(HEADING_HEIGHT, height * 0.55F);
+    return (DetailRow){{room.x, top + heading * 0.54F},
+                       {rect_right(room), top + heading * 0.54F},
+                       {room.x, top + heading, room.w, height - heading}};
+}
+
+static void draw_axis(Diagram *diagram, Rect room, const char *first, const char *last)
+{
+    TextStyle style = {.size = TEXT_SIZE_DENSE, .color = diagram->colors.text3};
+    diagram_label(diagram, (Point){room.x, rect_bottom(room) - 12}, style, "%s", first);
+    style.align = ALIGN_RIGHT;
+    diagram_label(diagram, (Point){rect_right(room), rect_bottom(room) - 12}, style, "%s", last);
+}
+
+/* --- clients --- */
+
+static void draw_client(Diagram *diagram, const Metrics *metrics, const StripRow *client,
+                        DetailRow row)
+{
+    MetricsRow sums = metrics_row(
+        metrics, METRIC_CLIENT, requests_client(metrics, client->client).number, 0, SIM_TIME_NEVER);
+    char text[80];
+    if (client->is_rest)
+        sums.failed = metrics_row(metrics, METRIC_ALL, 0, 0, SIM_TIME_NEVER).failed - sums.failed;
+    if (client->is_rest || sums.outage == 0)
+        snprintf(text, sizeof(text), "%s failed", count_text(sums.failed).chars);
+    else
+        snprintf(text, sizeof(text), "%s s, %s failed", impact_seconds(sums.outage).chars,
+                 count_text(sums.failed).chars);
+    TextStyle style = heading_style;
+    style.width = row.body.w - diagram_text_width(diagram, value_style, text) - 12;
+    diagram_label(diagram, row.left, style, "%s", client->name);
+    diagram_label(diagram, row.right, value_style, "%s", text);
+}
+
+void end_draw_clients(Diagram *diagram, const RunScreen *screen, Rect room)
+{
+    const MotionSource *source = &screen->lesson->source;
+    StripRow clients[STRIP_ROWS_MAX];
+    uint32_t count = strip_rows(source->index->measure, clients);
+    char end[32];
+    for (uint32_t i = 0; i < count; i++) {
+        DetailRow row = row_of(room, i, count);
+        draw_client(diagram, source->index->measure, &clients[i], row);
+        diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "requests");
+        strip_draw(diagram, source, &clients[i], (Stretch){0, source->model->time}, row.body);
+    }
+    snprintf(end, sizeof(end), "%s s", impact_seconds(source->model->time).chars);
+    if (count == 0) return;
+    draw_axis(diagram, room, "0 s", end);
+    diagram_label(
+        diagram, (Point){rect_center(room).x, rect_bottom(room) - 12},
+        (TextStyle){TEXT_SIZE_DENSE, .align = ALIGN_CENTER, .color = diagram->colors.text3},
+        "requests by time sent");
+}
+
+/* --- lost writes --- */
+
+static uint32_t count_columns(Rect body)
+{
+    return (uint32_t)((body.w - 12) / CROSS_PITCH);
+}
+
+static void draw_loss(Diagram *diagram, DetailRow row, uint64_t lost, uint64_t unit,
+                      const char *noun)
+{
+    uint32_t columns = count_columns(row.body);
+    diagram_label(diagram, row.right, value_style, "%s %s%s", count_text(lost).chars, noun,
+                  lost == 1 ? "" : "s");
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "lost writes");
+    draw_rect(&diagram->list, row.body, 6, diagram->colors.danger_bg, STROKE_NONE);
+    for (uint32_t i = 0; i < (lost + unit - 1) / unit; i++) {
+        uint32_t line = i / columns;
+        Point center = {row.body.x + 13 + (float)(i % columns) * CROSS_PITCH,
+                        row.body.y + 13 + (float)line * CROSS_PITCH};
+        symbol_cross(diagram, center, 3, diagram->colors.danger_text, 1.8F);
+    }
+}
+
+static uint64_t writes_lost_by(const Discards *discards, HostId host)
+{
+    uint64_t count = 0;
+    for (uint32_t i = 0; i < discards->count; i++)
+        if (discards->items[i].holder == host) count += discards->items[i].count;
+    return count;
+}
+
+/* Draws a chart with one row for the node that has lost most data, and one for all other nodes. It counts keys if more
+ * keys than writes were lost, and otherwise writes. */
+void end_draw_losses(Diagram *diagram, const RunScreen *screen, Rect room)
+{
+    const MotionSource *source = &screen->lesson->source;
+    const Discards *discards = &source->index->facts->discards;
+    const Discards *keys = &source->index->facts->lost_keys;
+    Stretch so_far = {0, source->model->time + 1};
+    bool are_keys =
+        discards_within(keys, HOST_NONE, so_far) > discards_within(discards, HOST_NONE, so_far);
+    const char *noun = are_keys ? "key" : "write";
+    uint64_t losses[2] = {0};
+    HostId hosts[2] = {0};
+    uint32_t nodes = 0;
+    for (uint32_t host = 0; host < source->model->hosts.count; host++) {
+        uint64_t lost = are_keys ? source->model->state.hosts.items[host].observed.lost_keys
+                                 : writes_lost_by(discards, (HostId)host);
+        if (lost == 0) continue;
+        nodes++;
+        hosts[1] = lost > losses[0] ? hosts[0] : (HostId)host;
+        losses[1] += lost > losses[0] ? losses[0] : lost;
+        if (lost <= losses[0]) continue;
+        hosts[0] = (HostId)host;
+        losses[0] = lost;
+    }
+    if (nodes == 0) {
+        if (trace_has_reasons(source->model->trace) &&
+            discards_at_risk(keys, source->model->time) == 0 &&
+            discards_at_risk(discards, source->model->time) == 0)
+            symbol_tick(diagram, rect_center(room), 44, diagram->colors.text3, 10);
+        return;
+    }
+    uint32_t count = nodes > 1 ? 2 : 1;
+    Rect body = row_of(room, 0, count).body;
+    uint64_t capacity = (uint64_t)count_columns(body) * (uint64_t)((body.h - 12) / CROSS_PITCH);
+    uint64_t unit = (losses[losses[1] > losses[0]] - 1) / capacity + 1;
+    char scale[64];
+    for (uint32_t i = 0; i < count; i++) {
+        DetailRow row = row_of(room, i, count);
+        TextStyle style = heading_style;
+        style.width = room.w * 0.55F;
+        if (i == 1 && nodes > 2)
+            diagram_label(diagram, row.left, style, "on %u other nodes", nodes - 1);
+        else
+            diagram_label(diagram, row.left, style, are_keys ? "last copy on %s" : "on %s",
+                          source->model->state.hosts.items[hosts[i]].name);
+        draw_loss(diagram, row, losses[i], unit, noun);
+    }
+    snprintf(scale, sizeof(scale), "one cross is %s %s%s", count_text(unit).chars, noun,
+             unit == 1 ? "" : "s");
+    draw_axis(diagram, room, scale, "");
+}
+
+/* --- owners --- */
+
+/* Returns the shard that a host has founded, although it may have joined another one since; else its present shard. */
+static uint16_t first_shard_of(const Model *model, HostId host)
+{
+    for (uint32_t i = 0; i < model->shards.count; i++)
+        if (figure_host_of(model, model->shards.items[i].founder) == host) return (uint16_t)i;
+    return model_shard_of(model, host);
+}
+
+static void draw_owner(Diagram *diagram, const Model *model, HostId owner, bool is_first,
+                       Color highlight, Rect rect)
+{
+    bool is_new = highlight != COLOR_NONE;
+    const Theme *colors = &diagram->colors;
+    Color fill = diagram_fill(diagram, is_first ? first_shard_of(model, owner)
+                                                : model_shard_of(model, owner));
+    if (is_new && diagram->palette.by_position) fill = highlight;
+    TextStyle style = {.size = 18,
+                       .weight = is_new ? WEIGHT_BOLD : WEIGHT_MEDIUM,
+                       .align = ALIGN_CENTER,
+                       .color = is_new ? colors->ink : colors->text2,
+                       .on = is_new ? fill : color_mix(fill, colors->stage, 0.68F)};
+    const char *name = model->state.hosts.items[owner].name;
+    rect.w = rect.w > 5 ? rect.w - 1.5F : fmaxf(rect.w, 1);
+    draw_rect(&diagram->list, rect, 0, style.on, STROKE_NONE);
+    /* A cell that is too narrow for "n14" shows "14". */
+    if (diagram_text_width(diagram, style, name) + 4 >= rect.w && name[0] == 'n' &&
+        isdigit((unsigned char)name[1]))
+        name++;
+    if (diagram_text_width(diagram, style, name) + 4 < rect.w)
+        diagram_text(diagram, rect_center(rect), style, name);
+}
+
+/* Draws slot ranges with their `owners` in a bar. Given a `highlight` colour, it draws only the slots that have another
+ * owner in `others` (the owners at another time); given COLOR_NONE, only the slots that have the same owner. */
+static void draw_ranges(Diagram *diagram, const Model *model, const HostId *owners,
+                        const HostId *others, bool is_first, Color highlight, Rect bar)
+{
+    float unit = bar.w / SLOT_COUNT;
+    for (uint32_t first = 0, end = 0; first < SLOT_COUNT; first = end) {
+        bool is_new = owners[first] != others[first];
+        while (end < SLOT_COUNT && owners[end] == owners[first] &&
+               (owners[end] != others[end]) == is_new)
+            end++;
+        if (is_new == (highlight != COLOR_NONE) && owners[first] < model->hosts.count)
+            draw_owner(
+                diagram, model, owners[first], is_first, highlight,
+                (Rect){bar.x + (float)first * unit, bar.y, (float)(end - first) * unit, bar.h});
+    }
+}
+
+/* Names as many owners of the changed slots as fit: "n1, n8 and 6 more". */
+static void name_owners(Diagram *diagram, const Model *model, const HostId *owners,
+                        const HostId *others, DetailRow row)
+{
+    uint64_t seen[BITSET_WORDS_HOSTS] = {0};
+    uint32_t unnamed = 0;
+    Text text = {0};
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        HostId owner = owners[slot];
+        if (owner == others[slot] || owner >= model->hosts.count || bitset_has(seen, owner))
+            continue;
+        const char *name = model->state.hosts.items[owner].name;
+        bitset_add(seen, owner);
+        if (unnamed > 0 || diagram_text_width(diagram, value_style, text_chars(&text)) +
+                                   diagram_text_width(diagram, value_style, name) >
+                               row.body.w * 0.38F)
+            unnamed++;
+        else text_append(&text, "%s%s", text.size > 0 ? ", " : "", name);
+    }
+    if (unnamed > 0 && text.size > 0) text_append(&text, " and %u more", unnamed);
+    else if (unnamed > 0) text_append(&text, "%u node%s", unnamed, unnamed == 1 ? "" : "s");
+    diagram_text(diagram, row.right, value_style, text_chars(&text));
+    text_deinit(&text);
+}
+
+void end_draw_owners(Diagram *diagram, const RunScreen *screen, Rect room)
+{
+    HostId owners[2][SLOT_COUNT];
+    episodes_owners(screen->episodes, owners[0], owners[1]);
+    for (uint32_t i = 0; i < 2; i++) {
+        DetailRow row = row_of(room, i, 2);
+        diagram_label(diagram, row.left, heading_style, i == 0 ? "before" : "after");
+        name_owners(diagram, screen->lesson->source.model, owners[i], owners[1 - i], row);
+        diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "owners");
+        draw_ranges(diagram, screen->lesson->source.model, owners[i], owners[1 - i], i == 0,
+                    COLOR_NONE, row.body);
+        draw_ranges(diagram, screen->lesson->source.model, owners[i], owners[1 - i], i == 0,
+                    diagram->colors.shard[i == 0 ? HUE_AFFECTED : HUE_NEW_OWNER], row.body);
+    }
+    draw_axis(diagram, room, "slot 0", "16383");
+}

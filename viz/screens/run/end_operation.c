@@ -1,0 +1,163 @@
+/* end_operation.c -- the row above a walkthrough's end card. It says how far planned operations, such as migrations,
+ * have got, and what they have left behind, such as open slots. */
+#include "viz/screens/run/parts.h"
+
+#include <stdarg.h>
+
+#define ITEMS_MAX 10U
+#define ITEM_GAP  28.0F
+
+typedef struct OperationSummary {
+    struct {
+        char text[80];
+        bool is_problem;
+    } items[ITEMS_MAX];
+    uint32_t count;
+} OperationSummary;
+
+static __attribute__((format(printf, 3, 4))) void add_item(OperationSummary *summary,
+                                                           bool is_problem, const char *format, ...)
+{
+    va_list arguments;
+    if (summary->count == ITEMS_MAX) return;
+    va_start(arguments, format);
+    vsnprintf(summary->items[summary->count].text, sizeof(summary->items[0].text), format,
+              arguments);
+    va_end(arguments);
+    summary->items[summary->count++].is_problem = is_problem;
+}
+
+static const char *plural(uint64_t count)
+{
+    return count == 1 ? "" : "s";
+}
+
+static void add_procedure(OperationSummary *summary, const ProcedureModel *procedure)
+{
+    static const char *const verbs[] = {
+        [STEP_RESTART] = "restarted", [STEP_ADD] = "added", [STEP_REMOVE] = "removed"};
+    if (procedure->done)
+        add_item(summary, false, "%s%s finished in %s s", procedure->is_first ? "" : "last ",
+                 procedure->name, impact_seconds(procedure->ended - procedure->begun).chars);
+    else
+        add_item(summary, true, "%s %s: %u of %u step%s", procedure->name,
+                 procedure->ended ? "stopped" : "unfinished", procedure->now,
+                 procedure->steps.count, plural(procedure->steps.count));
+    for (StepKind kind = 0; kind < ARRAY_LENGTH(verbs); kind++) {
+        uint32_t count = 0;
+        for (uint32_t i = 0; i < (procedure->done ? procedure->steps.count : procedure->now); i++)
+            count += procedure->steps.items[i].kind == kind;
+        if (verbs[kind] && count > 0)
+            add_item(summary, false, "%u node%s %s", count, plural(count), verbs[kind]);
+    }
+}
+
+/* Adds the progress of the last migration to the summary. A migration of a single slot is passed over in favour of an
+ * earlier one, so that a one-slot repair does not make an unfinished resharding look complete. */
+static void add_migration(OperationSummary *summary, const MotionSource *source)
+{
+    const Migrations *migrations = &source->index->facts->migrations;
+    Moment now = {source->model->state.seq, source->model->time};
+    const SlotMigration *last = migrations_last(migrations, now.seq);
+    MigrationProgress progress = {0};
+    if (!last) return;
+    while (last > migrations->list.items && last->planned <= 1 && last->moves.count <= 1) last--;
+    migration_progress(last, now, &progress);
+    if (progress.status != MIGRATION_FINISHED && progress.moved < progress.planned) {
+        add_item(summary, true, "%s %s at %u%%", summary->count > 0 ? "migration" : last->name,
+                 progress.status == MIGRATION_STOPPED ? "stopped" : "unfinished",
+                 progress.moved * 100 / progress.planned);
+        add_item(summary, false, "%s of %s slot%s moved", count_text(progress.moved).chars,
+                 count_text(progress.planned).chars, plural(progress.planned));
+    } else if (progress.status == MIGRATION_FINISHED && progress.planned > 1 &&
+               last->operation > source->model->procedure.ended_seq &&
+               last->operation != source->model->procedure.seq) {
+        add_item(summary, false, "%s%s finished", last > migrations->list.items ? "last " : "",
+                 last->name);
+        add_item(summary, false, "%s slots with %s key%s moved", count_text(progress.moved).chars,
+                 count_text(progress.keys).chars, plural(progress.keys));
+    }
+    migration_progress_deinit(&progress);
+}
+
+static void add_open_slots(OperationSummary *summary, const TraceState *state)
+{
+    uint64_t seen[BITSET_WORDS(SLOT_COUNT)] = {0};
+    uint32_t count = 0;
+    for (uint32_t host = 0; host < state->hosts.count; host++) {
+        const OpenSlotStates *open = &state->hosts.items[host].open_slots;
+        for (uint32_t i = 0; i < open->count; i++) {
+            count += !bitset_has(seen, open->items[i].slot);
+            bitset_add(seen, open->items[i].slot);
+        }
+    }
+    if (count == 1)
+        add_item(summary, true, "slot %u is still open", bitset_next(seen, SLOT_COUNT, 0));
+    if (count > 1) add_item(summary, true, "%s slots are still open", count_text(count).chars);
+}
+
+static void add_versions(OperationSummary *summary, const Model *model)
+{
+    bool is_mixed = model_is_mixed(model);
+    if (!is_mixed && bitset_next(model->procedure.restarted, HOSTS_MAX, 0) == HOSTS_MAX) return;
+    for (uint32_t i = 0; i < model->versions.count; i++) {
+        const VersionModel *version = &model->versions.items[i];
+        if (version->running == 0) continue;
+        add_item(summary, false, "%s%u running node%s on %s",
+                 is_mixed || version->running == 1 ? "" : "all ", version->running,
+                 plural(version->running), version->name.chars);
+    }
+}
+
+static OperationSummary read_summary(const RunScreen *screen)
+{
+    const MotionSource *source = &screen->lesson->source;
+    OperationSummary summary = {0};
+    if (source->model->procedure.seq > 0) add_procedure(&summary, &source->model->procedure);
+    add_migration(&summary, source);
+    add_open_slots(&summary, &source->model->state);
+    add_versions(&summary, source->model);
+    return summary;
+}
+
+void end_draw_operation(Diagram *diagram, const RunScreen *screen, Rect *frame, bool is_wide)
+{
+    OperationSummary summary = read_summary(screen);
+    Point places[ITEMS_MAX];
+    TextStyle style = {.size = is_wide ? 22 : TEXT_SIZE_DENSE, .weight = WEIGHT_SEMIBOLD};
+    Rect room = is_wide ? rect_inset(*frame, 24, 10) : rect_inset(*frame, 12, 5);
+    float line = style.size + 5;
+    Point at = {room.x, room.y + line / 2};
+    uint32_t count = 0;
+    for (; count < summary.count; count++) {
+        float width = diagram_text_width(diagram, style, summary.items[count].text);
+        if (count > 0 && at.x + width > rect_right(room)) {
+            if (at.y > room.y + 3 * line) break; /* leave room for the result cards below */
+            at = (Point){room.x, at.y + line};
+        }
+        places[count] = at;
+        at.x += width + ITEM_GAP;
+    }
+    if (count == 0) return;
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "operation");
+    draw_rect(&diagram->list, rect_take_top(frame, at.y + line / 2 + room.y - 2 * frame->y), 12,
+              diagram->colors.panel, STROKE_NONE);
+    rect_take_top(frame, is_wide ? 10 : 3);
+    style.width = room.w;
+    for (uint32_t i = 0; i < count; i++) {
+        style.color =
+            summary.items[i].is_problem ? diagram->colors.danger_text : diagram->colors.text;
+        diagram_label(diagram, places[i], style, "%s", summary.items[i].text);
+        if (places[i].x > room.x)
+            draw_disc(&diagram->list, (Point){places[i].x - ITEM_GAP / 2, places[i].y}, 2,
+                      diagram->colors.text3, STROKE_NONE);
+    }
+}
+
+void end_operation_content(const RunScreen *screen, Content *content)
+{
+    OperationSummary summary = read_summary(screen);
+    for (uint32_t i = 0; i < summary.count; i++)
+        text_append(&content_add(content, CONTENT_ALTERNATIVE, trace_text(""))->text, "%s.",
+                    summary.items[i].text);
+}

@@ -1,0 +1,224 @@
+/* figure.c -- draws the stage of the run screen: the cluster, one host's view of it, one migrating slot, a picture of the
+ * script, or the end card. */
+#include "viz/screens/run/parts.h"
+
+#include "viz/figures/input/areas.h"
+#include "viz/figures/motion/figures.h"
+#include "viz/panels/pictures/pictures.h"
+#include "viz/scene/choice.h"
+#include "viz/scene/panel.h"
+#include "viz/screens/run/lab.h"
+
+#include <inttypes.h>
+
+/* The least heights of the layouts. In less room, the figure is scaled down. */
+#define CLUSTER_HEIGHT  420.0F
+#define END_HEIGHT      360.0F
+#define RECEIPTS_HEIGHT 75.0F
+#define VIEW_TITLE      44.0F
+
+#define SLOT_SCALE ((float)TEXT_SIZE_DENSE / TEXT_SIZE_SMALL)
+/* The smallest area in which the migration figure is drawn in portrait orientation. */
+#define SLOT_PORTRAIT ((Rect){40, 64, 434, 506})
+/* The figure of a slot's migration draws messages from this many records earlier, to include its first command. */
+#define COMMAND_RECORDS 100U
+
+/* Returns the migration figure's area in an upright window: as tall as possible while its text stays legible. */
+static Rect portrait_area(Rect room)
+{
+    Rect area = SLOT_PORTRAIT;
+    area.h += fmaxf(floorf(figure_frame(room).h / SLOT_SCALE - figure_frame(area).h), 0);
+    return area;
+}
+
+static void choose_slot(FigureInput *input, const SlotWalk *slot)
+{
+    uint64_t first = slot->steps[0].at.seq;
+    input->kind = FIGURE_MIGRATION;
+    input->area = figure_is_portrait(input) ? portrait_area(input->area)
+                  : figure_is_narrow(input) ? FIGURE_NARROW
+                                            : FIGURE_AREA;
+    input->rows = trace_text(slot->rows);
+    input->messages = first > COMMAND_RECORDS ? first - COMMAND_RECORDS : 0;
+    input->begin = slot->steps[0].at;
+    for (uint32_t i = 1; i < slot->count && slot->steps[i].at.seq <= input->end.seq; i++)
+        input->begin = slot->steps[i - 1].at;
+}
+
+static void choose_cluster(FigureInput *input, RunScreen *screen)
+{
+    const Episode *episode = run_screen_episode(screen);
+    Text *rows = &screen->rows;
+    text_clear(rows);
+    text_append(rows, "show\tservice\nhide\toperator\n");
+    if (episode->kind == EPISODE_MIGRATION && episode->record > 0 && !screen->ui->has_choice &&
+        !cut_is_active(&screen->cut))
+        text_append(rows, "migration\t%" PRIu64 "\n", episode->record);
+    if (screen->is_zoomed) text_append(rows, "zoom\t%" PRIu32 "\n", screen->zoom);
+    input->kind = FIGURE_CLUSTER;
+    input->rows = live_text(rows);
+    input->begin =
+        screen->is_slide ? episode->begin : episodes_begin_at(screen->episodes, input->end);
+    input->messages = input->end.seq;
+    if (!input->is_question) input->caption = &screen->caption;
+}
+
+static void draw_end_card(RunScreen *screen, const FigureInput *input)
+{
+    LessonScreen *lesson = screen->lesson;
+    LiveFigure *figure = &screen->figure;
+    ShardPalette palette = figure_palette(input, lesson->source.theme);
+    palette.by_position = !palette.all_have_hues;
+    diagram_begin(&figure->still, lesson->source.metrics, &palette);
+    run_end_draw(&figure->still, screen,
+                 screen->ui->has_panel ? input->area : figure_frame(input->area));
+    diagram_finish(&figure->still);
+    figure->change_ms = 0;
+    draw_copy(&lesson->figure, &figure->still.list, 0, figure->still.list.items.count,
+              TRANSFORM_NONE, 1);
+}
+
+static void copy_still(RunScreen *screen, const Diagram *still, float alpha)
+{
+    draw_copy(&screen->lesson->figure, &still->list, 0, still->list.items.count, TRANSFORM_NONE,
+              alpha);
+}
+
+/* Returns an area of the room's proportions that is at least this high. A page has chosen its area itself. */
+static Rect area_for(const RunScreen *screen, Rect room, float height)
+{
+    if (room.h >= height || room.h <= 0 || lesson_screen_is_bare(screen->lesson)) return room;
+    return (Rect){room.x, room.y, fminf(roundf(room.w * height / room.h), FIGURE_AREA.w), height};
+}
+
+static void draw_view(RunScreen *screen, FigureInput *input, HostId observer)
+{
+    Diagram *still = &screen->figure.still;
+    Rect frame = figure_frame(input->area), title = rect_take_top(&input->area, VIEW_TITLE);
+    const char *name = panel_host(input->model, observer);
+    input->kind = FIGURE_CLUSTER;
+    input->rows =
+        trace_text(panel_has_few_nodes(input->model) ? "hide\toperator\n" : "show\tservice\n");
+    figure_input_follow(input, input->end.seq);
+    figure_input_prepare(input);
+    ShardPalette palette = figure_palette(input, screen->lesson->source.theme);
+    Model *seen = live_figure_observe(input, observer);
+    figure_draw_with(still, input, screen->lesson->source.metrics, &palette);
+    diagram_label(still, (Point){title.x, title.y + 16}, (TextStyle){.weight = WEIGHT_BOLD},
+                  "As %s sees it", name);
+    draw_rect(&still->list, frame, 12, COLOR_NONE, stroke_dashed(still->colors.text2, 2, 8, 6));
+    model_seen_destroy(seen);
+    screen->figure.change_ms = 0;
+    copy_still(screen, still, 1);
+}
+
+static Rect draw_cluster(RunScreen *screen, FigureInput input, Rect room)
+{
+    LessonScreen *lesson = screen->lesson;
+    const SlotWalk *slot = run_screen_slot(screen);
+    Rect area = input.area;
+    if (!screen->lab && picture_now(input.model, screen->ui).kind == PICTURE_RECEIPTS) {
+        Diagram receipts = {0};
+        picture_draw_still(&receipts, input.model, screen->ui,
+                           rect_take_bottom(&input.area, RECEIPTS_HEIGHT), lesson->source.metrics);
+        rect_take_bottom(&input.area, FIGURE_BLEED);
+        copy_still(screen, &receipts, 1);
+        diagram_deinit(&receipts);
+    }
+    if (screen->lab || (screen->shows_data && !slot && !screen->is_zoomed)) {
+        area = area_for(screen, room, screen->figure.terminal ? FIGURE_TERMINAL.h : FIGURE_AREA.h);
+        input = live_figure_input(&screen->figure, &lesson->source, area);
+    } else {
+        if (slot) choose_slot(&input, slot);
+        else choose_cluster(&input, screen);
+        figure_input_prepare(&input);
+        if (slot) area = input.area;
+    }
+    live_figure_show(&lesson->figure, &screen->figure, &lesson->source, &input, screen->is_still);
+    return area;
+}
+
+/* --- selected slots --- */
+
+static bool is_bar(const DiagramObject *object)
+{
+    return object->kind == OBJECT_RANGE && object->bounds.w > 0;
+}
+
+int run_screen_slot_at(const RunScreen *screen, Point at)
+{
+    const Diagram *still = &screen->figure.still;
+    Point in_figure = transform_invert(run_screen_figure_transform(screen), at);
+    for (uint32_t i = 0; i < still->objects.count && !run_screen_slot(screen); i++) {
+        const DiagramObject *range = &still->objects.items[i];
+        if (!is_bar(range) || !rect_contains(rect_inset(range->bounds, -1, -4), in_figure))
+            continue;
+        float part = fminf(fmaxf((in_figure.x - range->bounds.x) / range->bounds.w, 0), 1);
+        return range->first_slot + (int)(part * (float)(range->last_slot - range->first_slot));
+    }
+    if (!screen->ui->has_panel || screen->ui->dock != DOCK_SLOTS || screen->panel.w <= 0) return -1;
+    return details_slot_at(
+        screen, transform_invert(transform_then(screen->canvas.to_grid, screen->to_window), at));
+}
+
+static void draw_choice(RunScreen *screen, Transform to_window)
+{
+    const Diagram *still = &screen->figure.still;
+    DrawList *list = &screen->lesson->figure;
+    Color color = still->palette.theme->text;
+    uint16_t first, last;
+    Point from = {0};
+    if (!choice_slots(screen->ui, &first, &last)) return;
+    for (uint32_t i = 0; i < still->objects.count; i++) {
+        const DiagramObject *range = &still->objects.items[i];
+        if (!is_bar(range) || range->last_slot < first || range->first_slot > last) continue;
+        float width = range->bounds.w / (float)(range->last_slot - range->first_slot + 1);
+        float left = fmaxf((float)(first - range->first_slot), 0) * width;
+        float right = fminf((float)(last - range->first_slot + 1) * width, range->bounds.w);
+        Rect rect = {range->bounds.x + left, range->bounds.y - 3, right - left,
+                     range->bounds.h + 6};
+        draw_rect(list, rect, 3, color_alpha(color, 0.45F), stroke_solid(color, 2));
+        from = (Point){rect_center(rect).x, rect_bottom(rect)};
+    }
+    if (screen->is_carrying && from.y > 0)
+        draw_line(list, from, transform_invert(to_window, screen->ui->mouse),
+                  stroke_dashed(color, 3, 10, 8));
+}
+
+Rect run_figure_draw(RunScreen *screen, Rect room)
+{
+    LessonScreen *lesson = screen->lesson;
+    Diagram *still = &screen->figure.still;
+    const Model *model = lesson->source.model;
+    HostId observer = live_figure_observer(model, screen->ui);
+    FigureInput input = {
+        .model = model,
+        .index = lesson->source.index,
+        .area = area_for(screen, room, run_screen_is_end(screen) ? END_HEIGHT : CLUSTER_HEIGHT),
+        .end = {model->state.seq, model->time},
+        .is_question = screen->ui->question_open};
+    Rect area = input.area;
+    draw_clear(&lesson->figure);
+    /* While a lab sets up a goal, the old drawing stays, because a new one could reveal the fault. */
+    if (screen->lab && screen->lab->is_preparing && still->objects.count > 0) {
+        copy_still(screen, still, 0.5F);
+    } else if (screen->is_loading || (screen->lab && screen->lab->is_preparing)) {
+        diagram_begin(still, lesson->source.metrics, &lesson->page.palette);
+    } else if (observer != HOST_NONE) {
+        draw_view(screen, &input, observer);
+    } else if (!screen->is_endless && picture_hides_nodes(model, screen->ui) &&
+               !run_screen_is_end(screen)) {
+        area = area_for(screen, room, FIGURE_AREA.h);
+        picture_draw_still(still, model, screen->ui, area, lesson->source.metrics);
+        copy_still(screen, still, 1);
+    } else if (run_screen_is_end(screen)) {
+        choose_cluster(&input, screen);
+        figure_input_prepare(&input);
+        draw_end_card(screen, &input);
+    } else {
+        area = draw_cluster(screen, input, room);
+    }
+    cut_draw(&lesson->figure, &screen->cut, still);
+    draw_choice(screen, run_screen_figure_transform(screen));
+    return area;
+}

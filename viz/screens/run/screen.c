@@ -1,0 +1,334 @@
+/* screen.c -- lays out the run screen, and draws its header and its transport; see screen.h. */
+#include "viz/screens/run/parts.h"
+
+#include "viz/figures/input/areas.h"
+#include "viz/screens/lesson/work_card.h"
+#include "viz/screens/run/lab.h"
+
+#define PHONE        ((Rect){0, 0, 390, 664})
+#define ROW          32.0F /* the height of a row of small buttons */
+#define STAGE_TOP    58.0F
+#define STAGE_BOTTOM 520.0F
+#define PANEL_GAP    24.0F /* includes the margin of the figure's background */
+
+typedef void ControlList(const RunScreen *screen, Content *content);
+
+typedef struct RunLayout {
+    bool is_phone;
+    Rect header, panels, figure, actions, caption, steps, bar, speed;
+    Point play, clock;
+} RunLayout;
+
+const Episode *run_screen_episode(const RunScreen *screen)
+{
+    uint32_t count;
+    return &episodes_list(screen->episodes, &count)[screen->steps.items[screen->step].episode];
+}
+
+const SlotWalk *run_screen_slot(const RunScreen *screen)
+{
+    if (screen->lab) return NULL;
+    const SlotWalk *slot = &screen->steps.items[screen->step].slot;
+    bool is_live = screen->is_endless || screen->ui->is_served;
+    if (screen->followed.count > 0) return &screen->followed;
+    return slot->count > 0 && (screen->is_slide || !is_live) ? slot : NULL;
+}
+
+bool run_screen_is_end(const RunScreen *screen)
+{
+    return !screen->lab && run_screen_episode(screen)->kind == EPISODE_END;
+}
+
+bool run_screen_has_terminal(const RunScreen *screen)
+{
+    return screen->ui->has_panel && screen->ui->dock == DOCK_CONSOLE;
+}
+
+/* --- layout --- */
+
+static float steps_width(const RunScreen *screen)
+{
+    if (screen->lesson->is_export) return 0;
+    if (screen->is_paused_lesson) return 264;
+    return run_screen_is_end(screen) ? 420.0F : screen->is_endless ? 0 : 204.0F;
+}
+
+static RunLayout wide_layout(RunScreen *screen)
+{
+    bool has_buttons = !screen->lesson->is_export;
+    float left = has_buttons ? 244 : MARGIN;
+    Rect stage = {MARGIN, STAGE_TOP, CONTENT_WIDTH, STAGE_BOTTOM - STAGE_TOP};
+    if (screen->ui->has_panel) {
+        float width = details_width(screen);
+        screen->panel =
+            (Rect){rect_right(stage) + FIGURE_BLEED - width, stage.y - 8, width, stage.h + 8};
+        stage.w = screen->panel.x - PANEL_GAP - stage.x;
+    }
+    Rect actions = rect_take_bottom(&stage, has_buttons ? ROW : 0);
+    stage.h -= 10;
+    return (RunLayout){.header = {MARGIN, 10, CONTENT_WIDTH + 8, ROW + 2},
+                       .figure = stage,
+                       .actions = rect_inset(actions, -8, 0),
+                       .caption = {MARGIN, 525, CONTENT_WIDTH - steps_width(screen), 91},
+                       .steps = {MARGIN, 542, CONTENT_WIDTH, BUTTON_HEIGHT},
+                       .bar = {left, 622, MARGIN + CONTENT_WIDTH + 8 - left, 90},
+                       .speed = {88, 664, 156, ROW},
+                       .play = {54, 664},
+                       .clock = {92, 640}};
+}
+
+/* In an upright window, the side panel is a sheet below the stage. */
+static RunLayout phone_layout(RunScreen *screen)
+{
+    bool has_buttons = !screen->lesson->is_export;
+    Rect room = rect_inset(screen->grid, 16, 6);
+    RunLayout layout = {.is_phone = true, .figure = RUN_PHONE_AREA};
+    layout.header = rect_inset(rect_take_top(&room, ROW), 12, 0);
+    layout.panels = rect_take_top(&room, has_buttons ? ROW : 0);
+    layout.steps = layout.speed = rect_take_bottom(&room, 46);
+    layout.bar = rect_take_bottom(&room, screen->ui->question_open ? 170 : 38);
+    layout.caption = rect_inset(rect_take_bottom(&room, 92), 0, 4);
+    if (screen->ui->has_panel)
+        screen->panel = rect_inset(rect_take_bottom(&room, room.h * 0.6F), -8, 4);
+    layout.actions = rect_take_bottom(&room, has_buttons ? ROW : 0);
+    layout.figure.y = room.y + 14;
+    layout.figure.h = rect_bottom(room) - 12 - layout.figure.y;
+    layout.play = (Point){38, rect_center(layout.steps).y};
+    layout.speed = (Rect){68, layout.play.y - ROW / 2, 146, ROW};
+    return layout;
+}
+
+/* --- the parts --- */
+
+static void draw_row(RunScreen *screen, ControlList *list, Rect *row, TextAlign align)
+{
+    Content content = {0};
+    if (!screen->lesson->is_export) list(screen, &content);
+    content_draw_row(screen->lesson, &content, row, align);
+    content_deinit(&content);
+}
+
+/* Draws a text at one end of *row, as far as it fits, and shortens *row by the text and a gap. */
+static void take_label(Diagram *page, Rect *row, TextStyle style, const char *text)
+{
+    style.width = row->w;
+    float width = diagram_text_width(page, style, text), y = rect_center(*row).y;
+    bool is_right = style.align == ALIGN_RIGHT;
+    if (!text[0] || row->w < 60) return;
+    diagram_label(page, (Point){is_right ? rect_right(*row) : row->x, y}, style, "%s", text);
+    (is_right ? rect_take_right : rect_take_left)(row, width + 16);
+}
+
+static void draw_header(RunScreen *screen, RunLayout *layout)
+{
+    LessonScreen *lesson = screen->lesson;
+    Diagram *page = &lesson->page;
+    Rect *row = &layout->header, *panels = layout->is_phone ? &layout->panels : row;
+    TextStyle style = {.size = layout->is_phone ? TEXT_SIZE_DENSE : TEXT_SIZE_SMALL,
+                       .align = ALIGN_RIGHT,
+                       .color = page->colors.text3};
+    char beat[32];
+    snprintf(beat, sizeof(beat), "Beat %u", screen->step + 1);
+    if (lesson->is_export) take_label(page, row, style, beat);
+    if (lesson->is_export || layout->is_phone)
+        take_label(page, row, (TextStyle){style.size, .is_mono = true, .align = ALIGN_RIGHT},
+                   controls_clock(screen).chars);
+    if (lesson->is_export && !layout->is_phone)
+        take_label(page, row, style, controls_status(screen).chars);
+    draw_row(screen, controls_add_panels, panels, ALIGN_RIGHT);
+    style.align = ALIGN_LEFT;
+    take_label(page, row, (TextStyle){style.size, .weight = WEIGHT_SEMIBOLD},
+               lesson_screen_title(lesson).chars);
+    draw_row(screen, controls_add_setup, row, ALIGN_LEFT);
+    take_label(page, row, style, screen->is_paused_lesson ? "Lesson paused" : "");
+    style.color = page->colors.text2;
+    take_label(page, row, style, controls_step_title(screen).chars);
+}
+
+static void draw_play_button(RunScreen *screen, Point at)
+{
+    Diagram *page = &screen->lesson->page;
+    Point triangle[] = {{at.x - 6, at.y - 10}, {at.x + 11, at.y}, {at.x - 6, at.y + 10}};
+    button_draw(screen->lesson, (Rect){at.x - 22, at.y - 22, 44, 44}, BUTTON_OUTLINED, "",
+                RUN_TOGGLE_PAUSE);
+    if (screen->ui->paused) draw_polygon(&page->list, triangle, 3, page->colors.text, STROKE_NONE);
+    for (int i = 0; i < 2 && !screen->ui->paused; i++)
+        draw_rect(&page->list, (Rect){at.x - 7 + 9 * (float)i, at.y - 8, 5, 16}, 1,
+                  page->colors.text, STROKE_NONE);
+}
+
+/* Draws the buttons for the steps from the right. Where they reach the speed, that is left out. */
+static void draw_steps(RunScreen *screen, RunLayout *layout)
+{
+    Content content = {0};
+    controls_add_steps(screen, &content);
+    for (uint32_t i = content.items.count; i-- > 0;) {
+        ViewAction action = (ViewAction)content.items.items[i].action;
+        const char *label = action == LESSON_BACK ? "" : text_chars(&content.items.items[i].text);
+        float width = label[0] ? button_width(screen->lesson, label, action) : layout->steps.h;
+        if (layout->is_phone && action == RUN_REPLAY) continue;
+        if (layout->is_phone && action == LESSON_NEXT) width -= 24;
+        button_draw(screen->lesson, rect_take_right(&layout->steps, width),
+                    i + 1 == content.items.count ? BUTTON_FILLED : BUTTON_OUTLINED, label, action);
+        rect_take_right(&layout->steps, layout->is_phone ? 6 : 12);
+    }
+    layout->speed.w = fminf(layout->speed.w, rect_right(layout->steps) - layout->speed.x);
+    content_deinit(&content);
+}
+
+static void draw_transport(RunScreen *screen, RunLayout *layout)
+{
+    draw_steps(screen, layout);
+    if (screen->ui->question_open) {
+        run_choices_draw(screen, layout->is_phone
+                                     ? layout->bar
+                                     : (Rect){MARGIN, layout->bar.y, CONTENT_WIDTH, 80});
+        return;
+    }
+    time_bar_draw(screen, layout->bar);
+    if (screen->lesson->is_export) return;
+    draw_play_button(screen, layout->play);
+    draw_row(screen, controls_add_speed, &layout->speed, ALIGN_LEFT);
+    if (!layout->is_phone)
+        diagram_label(&screen->lesson->page, layout->clock, (TextStyle){.is_mono = true}, "%s",
+                      controls_clock(screen).chars);
+}
+
+/* --- the screen --- */
+
+static void begin_page(RunScreen *screen, const ShardPalette *palette)
+{
+    diagram_begin(&screen->lesson->page, screen->lesson->source.metrics, palette);
+    screen->lesson->page.is_dense = true;
+}
+
+static void draw_stage(RunScreen *screen, Rect room)
+{
+    Rect area = run_figure_draw(screen, room);
+    screen->stage = figure_frame(room);
+    screen->lesson->to_room = transform_fit(figure_frame(area), screen->stage);
+    begin_page(screen, &screen->figure.still.palette);
+}
+
+static void draw_parts(RunScreen *screen, RunLayout layout)
+{
+    Diagram *page = &screen->lesson->page;
+    float more = run_caption_height(screen, layout.caption) - layout.caption.h;
+    layout.figure.h = fmaxf(layout.figure.h - more, 0);
+    layout.actions.y -= more;
+    screen->panel.h = fmaxf(screen->panel.h - more, 0);
+    draw_stage(screen, layout.figure);
+    draw_header(screen, &layout);
+    draw_row(screen, controls_add_views, &layout.actions, ALIGN_LEFT);
+    draw_row(screen, controls_add_actions, &layout.actions, ALIGN_RIGHT);
+    if (layout.actions.h > 0)
+        take_label(page, &layout.actions, (TextStyle){TEXT_SIZE_DENSE, .color = page->colors.text2},
+                   controls_status(screen).chars);
+    run_caption_draw(screen, layout.caption);
+    draw_transport(screen, &layout);
+}
+
+static void draw_all(RunScreen *screen, Rect window)
+{
+    LessonScreen *lesson = screen->lesson;
+    screen->panel = (Rect){0};
+    if (!screen->lab) run_caption_read(screen);
+    begin_page(screen, &(ShardPalette){.theme = theme_get(lesson->source.theme)});
+    if (lesson_screen_is_bare(lesson)) {
+        draw_stage(screen, lesson->bare_area);
+        lesson->to_room = transform_then(lesson->to_room, transform_fit(screen->stage, window));
+        screen->stage = window;
+    } else if (screen->lab) {
+        draw_stage(screen, FIGURE_TERMINAL);
+        screen->panel = lab_screen_draw(screen->lab, lesson);
+    } else {
+        draw_parts(screen, window.h > window.w ? phone_layout(screen) : wide_layout(screen));
+    }
+    if (screen->panel.h > 0 && !run_screen_has_terminal(screen))
+        details_draw(screen, screen->panel);
+    diagram_finish(&lesson->page);
+}
+
+/* Says over the last picture how far the replay is. */
+static void draw_progress(DrawList *list, RunScreen *screen)
+{
+    const Theme *theme = theme_get(screen->lesson->source.theme);
+    Rect stage = transform_rect(screen->to_window, screen->stage);
+    Point center = rect_center(stage);
+    float size = fminf(TEXT_SIZE_LABEL * screen->to_window.scale, stage.w / 24);
+    draw_rect(list, stage, 0, color_alpha(theme->stage, 0.85F), STROKE_NONE);
+    draw_text(list, center, ALIGN_CENTER, FONT_SANS_MEDIUM, size, theme->text, screen->status);
+}
+
+static Rect grid_of(const RunScreen *screen, Rect window)
+{
+    if (lesson_screen_is_bare(screen->lesson)) return window;
+    if (window.h <= window.w || screen->lab) return LESSON_GRID;
+    return (Rect){0, 0, PHONE.w, fmaxf(PHONE.h, PHONE.w * window.h / window.w)};
+}
+
+void run_screen_frame(DrawList *list, RunScreen *screen, float width, float height)
+{
+    LessonScreen *lesson = screen->lesson;
+    Rect window = {0, 0, width, height};
+    hit_clear(&lesson->hits);
+    if (!screen->is_frozen) screen->grid = grid_of(screen, window);
+    screen->to_window = transform_fit(screen->grid, window);
+    if (!screen->is_frozen) draw_all(screen, window);
+    Transform figure = run_screen_figure_transform(screen);
+    for (uint32_t i = 0; i < lesson->hits.items.count; i++)
+        lesson->hits.items.items[i].rect =
+            transform_rect(screen->to_window, lesson->hits.items.items[i].rect);
+    draw_rect(list, window, 0, lesson->page.colors.stage, STROKE_NONE);
+    draw_copy(list, &lesson->figure, 0, lesson->figure.items.count, figure, 1);
+    if (!screen->is_frozen && !lesson->is_export)
+        live_figure_mark(list, &lesson->hits, &screen->figure.still, screen->ui, figure);
+    draw_copy(list, &lesson->page.list, 0, lesson->page.list.items.count, screen->to_window, 1);
+    if (screen->is_frozen && screen->status[0]) draw_progress(list, screen);
+}
+
+Transform run_screen_figure_transform(const RunScreen *screen)
+{
+    return transform_then(screen->lesson->to_room, screen->to_window);
+}
+
+void run_screen_content(RunScreen *screen, Content *content)
+{
+    content->has_terminal = run_screen_has_terminal(screen);
+    work_notice_content(screen->lesson, content);
+    if (screen->lab) {
+        lab_screen_content(screen->lab, screen->lesson, content);
+        if (screen->lab->is_preparing) return;
+        content_add_button(content, CARD_TITLE, LESSON_WORK, CARD_OPEN);
+        if (!lab_state_is_concealed(&screen->lab->state)) controls_add_panels(screen, content);
+        return;
+    }
+    FigureText status = controls_status(screen);
+    snprintf(content->clock, sizeof(content->clock), "%.60s%s%.20s", status.chars,
+             status.chars[0] ? " · " : "", controls_clock(screen).chars);
+    content->state = screen->is_paused_lesson ? figure_text(trace_text("Lesson paused"))
+                                              : controls_step_title(screen);
+    run_caption_content(screen, content);
+    if (run_screen_is_end(screen)) run_end_content(screen, content);
+    else time_bar_content(screen, content);
+    static ControlList *const lists[] = {controls_add_views,  controls_add_actions,
+                                         controls_add_speed,  controls_add_setup,
+                                         controls_add_panels, controls_add_steps};
+    for (size_t i = 0; i < ARRAY_LENGTH(lists); i++) lists[i](screen, content);
+}
+
+void run_screen_deinit(RunScreen *screen)
+{
+    episodes_destroy(screen->episodes);
+    array_deinit(NULL, &screen->steps);
+    array_deinit(NULL, &screen->chapters);
+    caption_deinit(&screen->caption);
+    live_figure_deinit(&screen->figure);
+    cut_clear(&screen->cut);
+    text_deinit(&screen->note);
+    text_deinit(&screen->event);
+    text_deinit(&screen->rows);
+    draw_deinit(&screen->canvas.list);
+    hit_deinit(&screen->canvas.hits);
+    lanes_deinit(&screen->canvas.lanes);
+}

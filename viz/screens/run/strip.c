@@ -1,0 +1,82 @@
+/* strip.c -- draws the strip, a chart of client requests over time. Each column shows which shares of the requests sent
+ * in its interval were served, were delayed, or failed. */
+#include "viz/screens/run/parts.h"
+
+#define BINS_MAX     256U
+#define BIN_WIDTH    5.0F
+#define BIN_REQUESTS 40U /* requests per column, on average; with fewer, the shares are too noisy */
+#define SHARE_MIN    2.0F /* the least height in px of a column's failed or delayed part */
+
+uint32_t strip_rows(const Metrics *metrics, StripRow rows[STRIP_ROWS_MAX])
+{
+    uint32_t count = requests_client_count(metrics);
+    uint32_t worst = 0;
+    if (count == 0) return 0;
+    for (uint32_t i = 1; count > STRIP_ROWS_MAX && i < count; i++) {
+        if (requests_client(metrics, i).affected > requests_client(metrics, worst).affected)
+            worst = i;
+    }
+    rows[0] = (StripRow){.client = worst};
+    snprintf(rows[0].name, sizeof(rows[0].name), "%s", requests_client(metrics, worst).name);
+    if (count == 1) return 1;
+    rows[1] = (StripRow){.client = count > 2 ? worst : 1, .is_rest = count > 2};
+    if (count > 2) snprintf(rows[1].name, sizeof(rows[1].name), "%u others", count - 1);
+    else snprintf(rows[1].name, sizeof(rows[1].name), "%s", requests_client(metrics, 1).name);
+    return 2;
+}
+
+Color strip_served_color(const Diagram *diagram)
+{
+    return color_mix(diagram->colors.ghost, diagram->colors.shard[HUE_PLAIN], 0.18F);
+}
+
+static void fill_bins(const MotionSource *source, const StripRow *row, Stretch span,
+                      RequestBin *bins, uint32_t count)
+{
+    const Metrics *metrics = source->index->measure;
+    for (uint32_t i = 0; i < requests_client_count(metrics); i++) {
+        if ((i == row->client) != row->is_rest)
+            requests_add_bins(metrics, i, span, source->model->time, bins, count);
+    }
+}
+
+static float sum_of(const RequestBin *bin)
+{
+    uint64_t sum = 0;
+    for (int i = 0; i < REQUEST_CLASS_COUNT; i++) sum += bin->counts[i];
+    return (float)sum;
+}
+
+static void draw_bin(Diagram *diagram, const RequestBin *bin, Rect rect)
+{
+    float height = rect.h;
+    if (sum_of(bin) == 0) draw_rect(&diagram->list, rect, 0, diagram->colors.well, STROKE_NONE);
+    for (int i = 0; i < REQUESTS_SERVED; i++) {
+        if (bin->counts[i] == 0) continue;
+        Rect part =
+            rect_take_bottom(&rect, fmaxf(SHARE_MIN, height * (float)bin->counts[i] / sum_of(bin)));
+        if (i == REQUESTS_FAILED)
+            draw_rect(&diagram->list, part, 0, diagram->colors.danger, STROKE_NONE);
+        else
+            symbol_availability(diagram, part, i == REQUESTS_PAUSED ? RANGE_PAUSED : RANGE_WAITING,
+                                COLOR_NONE);
+    }
+}
+
+void strip_draw(Diagram *diagram, const MotionSource *source, const StripRow *row, Stretch span,
+                Rect rect)
+{
+    RequestBin all = {{0}};
+    RequestBin bins[BINS_MAX] = {{{0}}};
+    fill_bins(source, row, span, &all, 1);
+    float wanted = fminf(fminf(rect.w / BIN_WIDTH, BINS_MAX), sum_of(&all) / BIN_REQUESTS);
+    /* Real clients' requests are recorded only once a second, so a column must span more than that. */
+    if (metrics_program_count(source->index->measure) > 0)
+        wanted = fminf(wanted, (float)(span.to - span.from) / 1.2e9F);
+    uint32_t count = (uint32_t)fmaxf(wanted, 1);
+    fill_bins(source, row, span, bins, count);
+    draw_rect(&diagram->list, rect, 0, strip_served_color(diagram), STROKE_NONE);
+    for (uint32_t left = count; left > 0; left--) /* even px widths stay sharp at scale 1.5 */
+        draw_bin(diagram, &bins[count - left],
+                 rect_take_left(&rect, left == 1 ? rect.w : 2 * roundf(rect.w / (float)left / 2)));
+}
