@@ -206,7 +206,7 @@ static void draw_label(const Bands *self, const Segment *segment, TextStyle styl
                                                               : 18;
     style.weight = WEIGHT_SEMIBOLD;
     style.align = ALIGN_CENTER;
-    const char *label = bands_fitting(self, style,
+    const char *label = bands_fitting(self->diagram, style,
                                       rect.w - (has_texture   ? texture
                                                 : rect.w < 50 ? 2.0F
                                                               : 10.0F),

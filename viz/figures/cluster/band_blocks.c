@@ -239,12 +239,12 @@ static void draw_caption(const Bands *self, const Block *block, Rect rect, const
     bool is_harm = find_harm(self, block, notes) && !title, leads = is_harm || has_primary;
     TextStyle style = {rect.w < 300 ? TEXT_SIZE_DENSE : 18, leads ? WEIGHT_BOLD : WEIGHT_MEDIUM,
                        .color = leads ? COLOR_NONE : diagram->colors.text2};
-    const char *text = bands_fitting(self, style, rect.w, texts, ARRAY_LENGTH(texts));
+    const char *text = bands_fitting(self->diagram, style, rect.w, texts, ARRAY_LENGTH(texts));
     diagram_label(diagram, (Point){rect.x + 1, rect_center(rect).y}, style, "%s", text);
     rect_take_left(&rect, diagram_text_width(diagram, style, text) + 12);
     style = (TextStyle){TEXT_SIZE_DENSE, .color = diagram->colors.danger_text};
     if (is_harm) {
-        text = bands_fitting(self, style, rect.w, notes, ARRAY_LENGTH(notes));
+        text = bands_fitting(self->diagram, style, rect.w, notes, ARRAY_LENGTH(notes));
         diagram_label(diagram, (Point){rect.x, rect_center(rect).y}, style, "%s", text);
         rect_take_left(&rect, diagram_text_width(diagram, style, text) + 16);
     }
@@ -262,7 +262,7 @@ static void draw_caption(const Bands *self, const Block *block, Rect rect, const
         style.color = diagram->colors.text2;
     }
     diagram_label(diagram, (Point){rect_right(rect), rect_center(rect).y}, style, "%s",
-                  bands_fitting(self, style, rect.w, notes, ARRAY_LENGTH(notes)));
+                  bands_fitting(self->diagram, style, rect.w, notes, ARRAY_LENGTH(notes)));
 }
 
 /* --- blocks --- */

@@ -121,9 +121,11 @@ static void add_conditions(Bands *self)
     FigureText loss = bands_text("%s write%s lost", count_text(lost).chars, plural_s(lost));
     for (uint32_t i = 0; i < self->members.count; i++) {
         const Member *member = &self->members.items[i];
-        if (!self->shards.items[member->shard].is_featured)
+        Remarks conditions = bands_conditions(self, member);
+        for (uint32_t k = 0; k < conditions.count && !self->shards.items[member->shard].is_featured;
+             k++)
             add_condition(self, member->look.host, member->look.badge,
-                          bands_condition(self, member));
+                          conditions.items[k].forms[0]);
         if (self->sides.items[0].without_quorum == 1 && self->shards.count > BAND_FEW)
             add_condition(self, member->look.host, BADGE_LINK, bands_reach_text(self, member));
         add_condition(self, member->look.host,

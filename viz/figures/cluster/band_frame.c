@@ -178,7 +178,7 @@ static void find_titles(const Bands *self, const Band *band, FigureText titles[3
 static bool put_summary(const Bands *self, Rect *room, const FigureText texts[2], Point *symbol)
 {
     TextStyle style = {18, WEIGHT_BOLD, .color = self->diagram->colors.danger_text};
-    const char *text = bands_fitting(self, style, room->w - 34, texts, 2);
+    const char *text = bands_fitting(self->diagram, style, room->w - 34, texts, 2);
     if (text[0] == '\0') return false;
     *symbol = (Point){room->x + 11, rect_center(*room).y};
     diagram_label(self->diagram, (Point){room->x + 26, symbol->y}, style, "%s", text);
@@ -261,7 +261,7 @@ static void draw_header(Bands *self, const Band *band)
                        !band->is_folded && (!self->is_narrow || band_has_client(band));
     float width = room.w * (shares_line ? 0.34F : band->side_count == 1 ? 0.6F : 1);
     find_titles(self, band, titles);
-    const char *title = bands_fitting(self, style, width, titles, 2);
+    const char *title = bands_fitting(self->diagram, style, width, titles, 2);
     if (title[0] == '\0') title = titles[2].chars;
     diagram_label(self->diagram, (Point){room.x, rect_center(room).y}, style, "%s", title);
     rect_take_left(&room, diagram_text_width(self->diagram, style, title) + 14);
@@ -330,9 +330,10 @@ static void draw_zone(Bands *self, const Band *band, uint32_t zone)
                                                         : "no power");
         notes[1] = bands_text("%s", count.frozen > 0 ? "frozen" : "down");
     }
-    const char *note = rect.h >= 52 && (is_down || self->sides.count == 1)
-                           ? bands_fitting(self, small, self->left - band->header.x - 4, notes, 2)
-                           : "";
+    const char *note =
+        rect.h >= 52 && (is_down || self->sides.count == 1)
+            ? bands_fitting(self->diagram, small, self->left - band->header.x - 4, notes, 2)
+            : "";
     Point at = {band->header.x, rect_center(rect).y - (note[0] ? 12.0F : 0.0F)};
     diagram_text(diagram, at, style, label_of(self, zone).chars);
     diagram_text(diagram, (Point){at.x, at.y + 25}, small, note);
@@ -349,7 +350,7 @@ static void draw_opening(const Bands *self, Rect *bricks, const FigureText texts
 {
     TextStyle style = {TEXT_SIZE_DENSE, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER,
                        .on = self->diagram->colors.stage};
-    const char *text = bands_fitting(self, style, bricks->w * 0.55F, texts, 2);
+    const char *text = bands_fitting(self->diagram, style, bricks->w * 0.55F, texts, 2);
     if (text[0] == '\0') return;
     Rect gap = rect_take_right(bricks, diagram_text_width(self->diagram, style, text) + 24);
     diagram_label(self->diagram, rect_center(gap), style, "%s", text);

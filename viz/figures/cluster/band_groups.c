@@ -244,7 +244,8 @@ static void draw_shares(const Bands *self, const BandColumn *column, Rect rect, 
         style.color = self->diagram->colors.danger_text;
     }
     if (most > 0)
-        diagram_label(self->diagram, at, style, "%s", bands_fitting(self, style, rect.w, &text, 1));
+        diagram_label(self->diagram, at, style, "%s",
+                      bands_fitting(self->diagram, style, rect.w, &text, 1));
 }
 
 static void draw_title(const Bands *self, const BandColumn *column, Rect rect)
@@ -277,7 +278,7 @@ static void draw_title(const Bands *self, const BandColumn *column, Rect rect)
     TextStyle style = {self->is_narrow ? TEXT_SIZE_DENSE : 20, WEIGHT_BOLD,
                        .color = phase <= SHARD_IMPAIRED ? self->diagram->colors.danger_text
                                                         : COLOR_NONE};
-    const char *title = bands_fitting(self, style, rect.w, titles, ARRAY_LENGTH(titles));
+    const char *title = bands_fitting(self->diagram, style, rect.w, titles, ARRAY_LENGTH(titles));
     Rect line = rect_take_top(&rect, TITLE_LINE);
     diagram_label(self->diagram, (Point){line.x, rect_center(line).y}, style, "%s", title);
     rect_take_left(&line, diagram_text_width(self->diagram, style, title) + 16);
@@ -335,7 +336,7 @@ static void draw_absence(const Bands *self, const Block *blocks, Rect lane)
         if (blocks[row].count > 0) return;
     }
     diagram_label(self->diagram, rect_center(lane), style, "%s",
-                  bands_fitting(self, style, lane.w - 12, texts, ARRAY_LENGTH(texts)));
+                  bands_fitting(self->diagram, style, lane.w - 12, texts, ARRAY_LENGTH(texts)));
 }
 
 /* Gives each node an equal share of `room`, as its place with a note. They stand below each other if they fit, and

@@ -1,7 +1,6 @@
 /* band_notes.c -- writes short notes, such as "frozen", beside nodes in the layout for many nodes; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
-#include "sim/base/text/duration.h"
 #include "sim/trace/record.h"
 
 #include <math.h>
@@ -10,19 +9,6 @@
 
 #define LINE_HEIGHT  23.0F
 #define NOTED_COLUMN 175.0F /* a column this wide has room for a node and its version */
-#define TIMES        "\xC3\x97"
-
-typedef struct Remark {
-    FigureText text, brief; /* `brief` is a shorter wording, and may be empty */
-    bool is_harm, is_minor;
-} Remark;
-
-/* The most important things to say about a node. */
-typedef struct Remarks {
-    Remark items[3]; /* at most two remarks, of which the first can take two lines */
-    uint32_t count;
-    bool is_wrapped; /* the first two items are the lines of one wrapped remark */
-} Remarks;
 
 static const char *name_of(const Bands *self, HostId host)
 {
@@ -30,32 +16,12 @@ static const char *name_of(const Bands *self, HostId host)
                                            : "another node";
 }
 
-FigureText bands_condition(const Bands *self, const Member *member)
+Remarks bands_conditions(const Bands *self, const Member *member)
 {
-    static const char *const results[RESULT_COUNT] = {
-        [RESULT_NO_REPLY] = "blocked",     [RESULT_OOM] = "out of memory",
-        [RESULT_MISCONF] = "cannot save",  [RESULT_NOREPLICAS] = "too few replicas",
-        [RESULT_LOADING] = "loading data", [RESULT_BUSY] = "busy with a script"};
-    const HostState *process = bands_process(self, member);
-    if (member->look.is_frozen) return bands_text("frozen");
-    if (member->look.badge != BADGE_IMPAIRED && member->look.badge != BADGE_REFUSING)
-        return (FigureText){""};
-    const char *result = results[observed_result(process, ACCESS_WRITE)];
-    if (bands_reason(self, member, DECISION_BLOCK).id == REASON_MIGRATE)
-        result = "blocked in MIGRATE";
-    if (bands_reason(self, member, DECISION_BLOCK).id == REASON_DISK_WAIT)
-        result = "blocked by its disk";
-    if (process->disk_full) return bands_text("disk full");
-    if (result) return bands_text("%s", result);
-    if (process->slow_permille != 1000)
-        return bands_text("slowed " TIMES "%g", process->slow_permille / 1000.0);
-    if (process->disk_factor > 1)
-        return bands_text("disk slowed " TIMES "%u", process->disk_factor);
-    if (process->clock_ms == 0) return (FigureText){""};
-    int64_t ms = process->clock_ms;
-    return bands_text("clock %s %s",
-                      duration_text((SimSpan)(ms < 0 ? -ms : ms) * SIM_MS, DURATION_ELAPSED).chars,
-                      ms < 0 ? "behind" : "ahead");
+    Badge badge = member->look.badge;
+    bool is_hindered = badge == BADGE_FROZEN || badge == BADGE_IMPAIRED || badge == BADGE_REFUSING;
+    return remark_on_node(self->input, member->look.host,
+                          is_hindered ? ABOUT_PROCESS | ABOUT_OBSTACLE | ABOUT_MACHINE : 0);
 }
 
 FigureText bands_version(const Bands *self, const Member *member)
@@ -116,27 +82,9 @@ static bool has_room_for_all(const Bands *self)
            (self->shows_versions && self->columns[0].width >= NOTED_COLUMN);
 }
 
-static void add(Remarks *remarks, Remark remark)
+static void add_topic(const Bands *self, const Member *member, unsigned topic, Remarks *remarks)
 {
-    if (remarks->count < 2 && remark.text.chars[0]) remarks->items[remarks->count++] = remark;
-}
-
-static Remark exit_remark(const Bands *self, const Member *member)
-{
-    const Fault *fault = member->fault;
-    TraceRecord record;
-    if (!fault || fault->kind != FAULT_EXIT) return (Remark){{"down"}, .is_harm = true};
-    if (fault->planned == PLANNED_REMOVAL && self->detail != DETAIL_FULL) return (Remark){0};
-    if (fault->planned)
-        return (Remark){.text = bands_text("%s", planned_stop_label(fault->planned))};
-    trace_get(self->model->trace, fault->seq, &record);
-    ExitReason reason = record.u.PROCESS_EXITED.reason;
-    const char *verb = reason == EXIT_POWER      ? "lost power"
-                       : reason == EXIT_SHUTDOWN ? "stopped"
-                       : reason == EXIT_REFUSED  ? "failed to start"
-                                                 : "crashed";
-    return (Remark){bands_text("%s at %.1f s", verb, (double)fault->from / SIM_SEC),
-                    bands_text("%s", verb), .is_harm = true};
+    remark_add_all(remarks, remark_on_node(self->input, member->look.host, topic));
 }
 
 static Remark link_remark(const NetRuleState *rule)
@@ -144,8 +92,8 @@ static Remark link_remark(const NetRuleState *rule)
     Text full = {0}, brief = {0};
     fault_link_quality(rule, NAMES_SENTENCE, &full);
     fault_link_quality(rule, NAMES_LABEL, &brief);
-    Remark remark = {bands_text("%s", text_chars(&full)), bands_text("%s", text_chars(&brief)),
-                     .is_harm = true};
+    Remark remark = {TONE_HARM,
+                     {bands_text("%s", text_chars(&full)), bands_text("%s", text_chars(&brief))}};
     text_deinit(&full);
     text_deinit(&brief);
     return remark;
@@ -155,11 +103,10 @@ static Remark refusal_remark(const Bands *self, const Member *member)
 {
     FigureText why = bands_refusal_text(self, bands_reason(self, member, DECISION_STATE));
     bool reads = !observed_rejects(bands_process(self, member), ACCESS_READ);
-    if (why.chars[0])
-        return (Remark){bands_text("refuses%s: %s", reads ? " writes" : "", why.chars), why,
-                        .is_harm = true};
-    return (Remark){
-        bands_text("refuses %s", reads ? "writes" : "requests"), {"refuses"}, .is_harm = true};
+    if (!why.chars[0])
+        return remark_on_node(self->input, member->look.host, ABOUT_REFUSAL).items[0];
+    return (Remark){TONE_HARM,
+                    {bands_text("refuses%s: %s", reads ? " writes" : "", why.chars), why}};
 }
 
 /* Returns the recorded reason for which a replica has not replaced its primary. */
@@ -171,25 +118,27 @@ static Remark election_remark(const Bands *self, const Member *member)
     if (!sides_is_responsive(process) || member->look.role != NODE_REPLICATES) return (Remark){0};
     switch (reason.id) {
     case REASON_NO_FAILOVER:
-        return (Remark){{"failover is disabled"}, {"no failover"}, .is_harm = true};
+        return (Remark){TONE_HARM, {{"failover is disabled"}, {"no failover"}}};
     case REASON_NEVER_SYNCED:
-        return (Remark){{"never synchronized"}, {"never synced"}, .is_harm = true};
-    case REASON_STALE_DATA:
-        return (Remark){{"its data is too old"}, {"data too old"}, .is_harm = true};
+        return (Remark){TONE_HARM, {{"never synchronized"}, {"never synced"}}};
+    case REASON_STALE_DATA: return (Remark){TONE_HARM, {{"its data is too old"}, {"data too old"}}};
     case REASON_ELECTION_DELAY:
-        return (Remark){bands_text("asks for votes in %.1f s", seconds),
-                        .brief = bands_text("asks in %.1f s", seconds)};
+        return (Remark){TONE_PLAIN,
+                        {bands_text("asks for votes in %.1f s", seconds),
+                         bands_text("asks in %.1f s", seconds)}};
     case REASON_AWAITING_VOTES:
         return (Remark){
-            bands_text("has %u of %u votes needed", process->votes, sides_quorum(process->size)),
-            .brief = {"candidate"}};
+            TONE_PLAIN,
+            {bands_text("has %u of %u votes needed", process->votes, sides_quorum(process->size)),
+             {"candidate"}}};
     case REASON_ELECTION_LOST:
-        return (Remark){bands_text("lost the election, next in %.1f s", seconds),
-                        {"election lost"},
-                        .is_harm = true};
+        return (Remark){
+            TONE_HARM,
+            {bands_text("lost the election, next in %.1f s", seconds), {"election lost"}}};
     case REASON_ELECTION_MISSED:
-        return (Remark){bands_text("next election in %.1f s", seconds),
-                        bands_text("retry in %.1f s", seconds), .is_harm = true};
+        return (Remark){TONE_HARM,
+                        {bands_text("next election in %.1f s", seconds),
+                         bands_text("retry in %.1f s", seconds)}};
     default: return (Remark){0};
     }
 }
@@ -203,36 +152,49 @@ static void add_harm(const Bands *self, const Member *member, Remarks *remarks)
 {
     uint64_t at_risk = member->at_risk;
     CountText lost = count_text(member->lost), risked = count_text(at_risk);
-    if (member->look.is_down) add(remarks, exit_remark(self, member));
-    add(remarks, (Remark){bands_keys_text(self, member), .is_harm = bands_has_lost_keys(member)});
+    if (self->detail == DETAIL_FULL || !member->fault || member->fault->planned != PLANNED_REMOVAL)
+        add_topic(self, member, ABOUT_EXIT, remarks);
+    remark_add(remarks, (Remark){bands_has_lost_keys(member) ? TONE_HARM : TONE_PLAIN,
+                                 {bands_keys_text(self, member)}});
     if (member->lost > 0)
-        add(remarks, (Remark){bands_text("%s write%s lost", lost.chars, plural_s(member->lost)),
-                              bands_text("%s lost", lost.chars), .is_harm = true});
-    add(remarks, (Remark){bands_condition(self, member), .is_harm = true});
+        remark_add(remarks,
+                   (Remark){TONE_HARM,
+                            {bands_text("%s write%s lost", lost.chars, plural_s(member->lost)),
+                             bands_text("%s lost", lost.chars)}});
+    /* A condition is never shortened here; without room, it moves away from its node (draw_apart). */
+    Remarks conditions = bands_conditions(self, member);
+    for (uint32_t i = 0; i < conditions.count; i++)
+        remark_add(remarks, (Remark){TONE_HARM, {conditions.items[i].forms[0]}});
     if (member->is_refusing &&
         (is_detailed(self, member) || self->columns[0].width >= NOTED_COLUMN))
-        add(remarks, refusal_remark(self, member));
+        remark_add(remarks, refusal_remark(self, member));
     if (member->lacks_quorum)
-        add(remarks, (Remark){bands_reach_text(self, member),
-                              bands_text("reaches %u of %u", member->reached,
-                                         bands_voters(self, self->sides.items).all),
-                              .is_harm = true});
+        remark_add(remarks, (Remark){TONE_HARM,
+                                     {bands_reach_text(self, member),
+                                      bands_text("reaches %u of %u", member->reached,
+                                                 bands_voters(self, self->sides.items).all)}});
     if (at_risk > 0 && member->is_replaced && !member->shares_writes && !member->look.is_down &&
         !member->is_restarted)
-        add(remarks, (Remark){bands_text("%s write%s only here", risked.chars, plural_s(at_risk)),
-                              bands_text("%s only here", risked.chars), .is_harm = true});
+        remark_add(remarks,
+                   (Remark){TONE_HARM,
+                            {bands_text("%s write%s only here", risked.chars, plural_s(at_risk)),
+                             bands_text("%s only here", risked.chars)}});
     /* The primary has restarted without these writes, and only a replica still has them. */
     else if (at_risk > 0 && member->is_restarted && !member->is_silent &&
              member == self->shards.items[member->shard].members &&
              self->model->state.rules.count == 0)
-        add(remarks, (Remark){bands_text("lacks %s of its writes", risked.chars), .is_harm = true});
+        remark_add(remarks,
+                   (Remark){TONE_HARM, {bands_text("lacks %s of its writes", risked.chars)}});
     else if (at_risk > 0 && bands_keeps_writes(self, member))
-        add(remarks,
-            (Remark){bands_text("%s write%s not replicated", risked.chars, plural_s(at_risk)),
-                     bands_text("%s not replicated", risked.chars), .is_minor = true});
+        remark_add(remarks, (Remark){TONE_MINOR,
+                                     {bands_text("%s write%s not replicated", risked.chars,
+                                                 plural_s(at_risk)),
+                                      bands_text("%s not replicated", risked.chars)}});
     else if (at_risk > 0 && member != self->handover.from)
-        add(remarks, (Remark){bands_text("%s write%s at risk", risked.chars, plural_s(at_risk)),
-                              bands_text("%s at risk", risked.chars), .is_harm = true});
+        remark_add(remarks,
+                   (Remark){TONE_HARM,
+                            {bands_text("%s write%s at risk", risked.chars, plural_s(at_risk)),
+                             bands_text("%s at risk", risked.chars)}});
 }
 
 /* Compares the epochs of two replicas that were both promoted in place of the same primary. */
@@ -244,8 +206,9 @@ static Remark contest_remark(const Bands *self, const Member *member)
     CountText left = count_text(own), right = count_text(other);
     if (own == other) return (Remark){0};
     return (Remark){
-        bands_text("epoch %s %s %s", left.chars, own > other ? "beats" : "loses to", right.chars),
-        .brief = bands_text("epoch %s %c %s", left.chars, own > other ? '>' : '<', right.chars)};
+        TONE_PLAIN,
+        {bands_text("epoch %s %s %s", left.chars, own > other ? "beats" : "loses to", right.chars),
+         bands_text("epoch %s %c %s", left.chars, own > other ? '>' : '<', right.chars)}};
 }
 
 static void add_details(const Bands *self, const Member *member, Remarks *remarks)
@@ -255,98 +218,106 @@ static void add_details(const Bands *self, const Member *member, Remarks *remark
     const HostModel *host_model = &model->hosts.items[member->look.host];
     const Member *primary = self->shards.items[member->shard].members;
     if (member->voted_for != HOST_NONE)
-        add(remarks, (Remark){bands_text("voted for %s", name_of(self, member->voted_for)),
-                              .is_minor = true});
+        remark_add(
+            remarks,
+            (Remark){TONE_MINOR, {bands_text("voted for %s", name_of(self, member->voted_for))}});
     if (process->open_slots.count > 0 && !model->is_belief) {
         const OpenSlotState *open = process->open_slots.items;
-        FigureText brief =
-            bands_text("%s slot %u", open->importing ? "imports" : "migrates", open->slot);
-        add(remarks, (Remark){bands_text("%s %s %s", brief.chars, open->importing ? "from" : "to",
-                                         name_of(self, figure_host_of(model, open->peer))),
-                              brief, .is_minor = true});
+        FigureText brief = remark_on_open_slot(*open).forms[0];
+        remark_add(remarks,
+                   (Remark){TONE_MINOR,
+                            {bands_text("%s %s %s", brief.chars, open->importing ? "from" : "to",
+                                        name_of(self, figure_host_of(model, open->peer))),
+                             brief}});
     }
     bool is_replaced = member->is_replaced && !bands_has_lost_contest(self, member);
     if (member->is_rival)
-        add(remarks,
-            (Remark){bands_text("claims the slots of %s", primary->look.name), .is_minor = true});
+        remark_add(remarks, (Remark){TONE_MINOR,
+                                     {bands_text("claims the slots of %s", primary->look.name)}});
     else if (is_replaced && primary->predecessor != HOST_NONE &&
              primary->predecessor != member->look.host)
-        add(remarks, (Remark){{"replaced earlier"}, {"replaced"}, .is_minor = true});
+        remark_add(remarks, (Remark){TONE_MINOR, {{"replaced earlier"}, {"replaced"}}});
     else if (is_replaced)
-        add(remarks, (Remark){bands_text("replaced by %s", primary->look.name),
-                              {"replaced"},
-                              .is_minor = true});
+        remark_add(
+            remarks,
+            (Remark){TONE_MINOR, {bands_text("replaced by %s", primary->look.name), {"replaced"}}});
     if (member->shows_flag && member->flag == FLAG_FAIL)
-        add(remarks, (Remark){{"marked FAIL"}, .is_minor = true});
+        remark_add(remarks, (Remark){TONE_MINOR, {{"marked FAIL"}}});
     /* Without any majority, all running nodes suspect each other, and their marks say enough. */
     else if (member->shows_flag && (!self->has_no_majority || member->is_silent))
-        add(remarks, (Remark){bands_suspicion_text(self, member), {"suspected"}, .is_minor = true});
+        remark_add(remarks,
+                   (Remark){TONE_MINOR, {bands_suspicion_text(self, member), {"suspected"}}});
     bool follows_successor =
         primary->predecessor != HOST_NONE && primary->predecessor != member->look.host;
     if (member->is_demoted && (!follows_successor || is_detailed(self, member)))
-        add(remarks, (Remark){bands_text("now replicates %s",
-                                         name_of(self, figure_host_of(model, host_model->primary))),
-                              .is_minor = primary->predecessor != HOST_NONE});
+        remark_add(
+            remarks,
+            (Remark){primary->predecessor != HOST_NONE ? TONE_MINOR : TONE_PLAIN,
+                     {bands_text("now replicates %s",
+                                 name_of(self, figure_host_of(model, host_model->primary)))}});
     if (member->predecessor != HOST_NONE && !self->input->beats)
-        add(remarks, (Remark){bands_text("has epoch %s", count_text(host_model->epoch).chars),
-                              .is_minor = true});
+        remark_add(remarks,
+                   (Remark){TONE_MINOR,
+                            {bands_text("has epoch %s", count_text(host_model->epoch).chars)}});
     if (self->detail == DETAIL_GROUPED && member->side == 0 && primary->side > 0)
-        add(remarks, (Remark){{"its primary is cut off"}, {"primary cut off"}, .is_minor = true});
+        remark_add(remarks,
+                   (Remark){TONE_MINOR, {{"its primary is cut off"}, {"primary cut off"}}});
 }
 
 static Remarks remarks_of(const Bands *self, const Member *member)
 {
     Remarks remarks = {0};
-    if (member->predecessor == HOST_NONE) add(&remarks, contest_remark(self, member));
-    if (has_lost_election(self, member)) add(&remarks, election_remark(self, member));
+    if (member->predecessor == HOST_NONE) remark_add(&remarks, contest_remark(self, member));
+    if (has_lost_election(self, member)) remark_add(&remarks, election_remark(self, member));
     add_harm(self, member, &remarks);
-    if (bands_process(self, member)->repl == REPL_SYNC && !member->is_silent)
-        add(&remarks, (Remark){{"synchronizing"}, .brief = {"syncing"}});
-    if (member->slow_link) add(&remarks, link_remark(member->slow_link));
+    add_topic(self, member, ABOUT_SYNC, &remarks);
+    if (member->slow_link) remark_add(&remarks, link_remark(member->slow_link));
     for (uint32_t i = 0; i < self->faults.count; i++) {
         const FaultEntry *entry = &self->faults.items[i];
         if (entry->rule && entry->rule->port == PORT_BUS && fault_end_size(entry, 1) == 1 &&
             bitset_has(entry->ends[1], member->look.host))
-            add(&remarks, (Remark){entry->text, .is_harm = true});
+            remark_add(&remarks, (Remark){TONE_HARM, {entry->text}});
     }
-    if (is_detailed(self, member)) add(&remarks, (Remark){.text = bands_cause_text(self, member)});
+    if (is_detailed(self, member))
+        remark_add(&remarks, (Remark){TONE_PLAIN, {bands_cause_text(self, member)}});
     if (!has_lost_election(self, member) &&
         (is_detailed(self, member) || self->affected_shards <= BAND_FEATURED ||
          self->columns[0].width >= NOTED_COLUMN))
-        add(&remarks, election_remark(self, member));
+        remark_add(&remarks, election_remark(self, member));
     if (member->look.badge == BADGE_PAUSED) {
-        bool reads = observed_result(bands_process(self, member), ACCESS_READ) == RESULT_SERVED;
-        add(&remarks, (Remark){bands_text("pauses %s", reads ? "writes" : "all requests"),
-                               .brief = {"paused"}});
-        if (reads) add(&remarks, (Remark){{"still serves reads"}, .is_minor = true});
+        add_topic(self, member, ABOUT_PAUSE, &remarks);
+        if (observed_result(bands_process(self, member), ACCESS_READ) == RESULT_SERVED)
+            remark_add(&remarks, (Remark){TONE_MINOR, {{"still serves reads"}}});
     }
     if (member->predecessor != HOST_NONE)
-        add(&remarks,
-            (Remark){.text = bands_text("replaced %s", name_of(self, member->predecessor))});
-    if (member->predecessor != HOST_NONE) add(&remarks, contest_remark(self, member));
+        remark_add(
+            &remarks,
+            (Remark){TONE_PLAIN, {bands_text("replaced %s", name_of(self, member->predecessor))}});
+    if (member->predecessor != HOST_NONE) remark_add(&remarks, contest_remark(self, member));
     if (member->predecessor != HOST_NONE && member->skipped_election)
-        add(&remarks, (Remark){{"without a vote"}, .brief = {"no vote"}});
+        remark_add(&remarks, (Remark){TONE_PLAIN, {{"without a vote"}, {"no vote"}}});
     const BandShard *shard = &self->shards.items[member->shard];
     if (member == shard->members && shard->stale_entry != HOST_NONE && self->main_client)
-        add(&remarks,
-            (Remark){bands_text("%s still asks %s", self->main_client,
-                                name_of(self, shard->stale_entry)),
-                     bands_text("%s asks %s", self->main_client, name_of(self, shard->stale_entry)),
-                     .is_harm = true});
+        remark_add(&remarks, (Remark){TONE_HARM,
+                                      {bands_text("%s still asks %s", self->main_client,
+                                                  name_of(self, shard->stale_entry)),
+                                       bands_text("%s asks %s", self->main_client,
+                                                  name_of(self, shard->stale_entry))}});
     if (self->has_bar && !state_in_cluster(bands_process(self, member)))
-        add(&remarks, (Remark){{"standalone"}, .is_minor = true});
+        remark_add(&remarks, (Remark){TONE_MINOR, {{"standalone"}}});
     if (has_room_for_all(self))
-        add(&remarks, (Remark){bands_version(self, member), .is_minor = !member->is_rolled});
+        remark_add(&remarks, (Remark){member->is_rolled ? TONE_PLAIN : TONE_MINOR,
+                                      {bands_version(self, member)}});
     if (shard->phase == SHARD_RESTARTED && !member->flag) return remarks;
     if (member->has_new_id)
-        add(&remarks, (Remark){{"restarted with a new ID"}, .brief = {"new ID"}});
+        remark_add(&remarks, (Remark){TONE_PLAIN, {{"restarted with a new ID"}, {"new ID"}}});
     else if (member->is_restarted && !member->look.is_down)
-        add(&remarks, (Remark){.text = {"restarted"}});
+        remark_add(&remarks, (Remark){TONE_PLAIN, {{"restarted"}}});
     if (is_detailed(self, member) || remarks.count > 0 || member->shows_flag || member->is_demoted)
         add_details(self, member, &remarks);
     if (bands_process(self, member)->repl == REPL_CONNECTING && !member->is_silent &&
         !shard->members->is_silent && member->side == shard->members->side)
-        add(&remarks, (Remark){{"not in sync"}, .is_minor = true});
+        remark_add(&remarks, (Remark){TONE_MINOR, {{"not in sync"}}});
     return remarks;
 }
 
@@ -387,7 +358,8 @@ static bool displaces_warning(const Bands *self, const NodePlace *place, Rect re
     for (const NodePlace *other = self->places.items;
          other < self->places.items + self->places.count; other++)
         if (other->column != place->column && other->is_named && !other->is_gap &&
-            rect_meets(other->rect, left) && remarks_of(self, other->member).items[0].is_harm)
+            rect_meets(other->rect, left) &&
+            remarks_of(self, other->member).items[0].tone == TONE_HARM)
             return true;
     return false;
 }
@@ -418,61 +390,75 @@ static bool find_room(const Bands *self, const NodePlace *place, Rect *rect, Tex
     return false;
 }
 
-/* Draws the first `lines` texts beside a node, in short wording from index `brief_from` on. False without room. */
-static bool try_note(Bands *self, const NodePlace *place, const Remarks *remarks, uint32_t lines,
-                     uint32_t brief_from)
+/* A note shows the two most important remarks on a node, each in one of these ways. */
+typedef enum Wording { WORDING_OMITTED, WORDING_FULL, WORDING_BRIEF, WORDING_WRAPPED } Wording;
+
+typedef struct NoteLine {
+    FigureText text;
+    const Remark *remark;
+} NoteLine;
+
+/* Returns where to wrap a text: after its colon, or else at the space that is nearest to its middle; 0 without one. */
+static int wrap_point(const char *text)
+{
+    int size = (int)strlen(text), best = 0;
+    if (strstr(text, ": ")) return (int)(strstr(text, ": ") - text) + 1;
+    for (int i = 0; i < size; i++) {
+        if (text[i] == ' ' && abs(2 * i - size) < abs(2 * best - size)) best = i;
+    }
+    return best;
+}
+
+/* Writes the lines of a remark, and returns their number. */
+static uint32_t write_lines(const Remark *remark, Wording wording, NoteLine *lines)
+{
+    const char *text = remark->forms[wording == WORDING_BRIEF && remark->forms[1].chars[0]].chars;
+    int wrap = wording == WORDING_WRAPPED ? wrap_point(text) : 0;
+    if (wording == WORDING_OMITTED || !text[0]) return 0;
+    lines[0] = (NoteLine){bands_text("%.*s", wrap > 0 ? wrap : OBJECT_TEXT_SIZE, text), remark};
+    if (wrap > 0) lines[1] = (NoteLine){bands_text("%s", text + wrap + 1), remark};
+    return wrap > 0 ? 2 : 1;
+}
+
+/* Draws a note beside a node. Only the `first` remark may be wrapped. Returns false without room. */
+static bool try_note(Bands *self, const NodePlace *place, const Remarks *remarks, Wording first,
+                     Wording second)
 {
     Diagram *diagram = self->diagram;
-    TextStyle styles[ARRAY_LENGTH(remarks->items)];
-    const char *texts[ARRAY_LENGTH(remarks->items)];
-    Rect rect = {.h = (float)lines * LINE_HEIGHT};
+    NoteLine lines[3];
+    TextStyle styles[ARRAY_LENGTH(lines)];
+    uint32_t count = write_lines(&remarks->items[0], first, lines);
+    count += write_lines(&remarks->items[1], second, lines + count);
+    Rect rect = {.h = (float)count * LINE_HEIGHT};
     TextAlign align;
     bool is_large = self->detail == DETAIL_FULL ||
                     (self->detail == DETAIL_GROUPED && place->rect.h > BAND_NODE_LEAST);
     /* Choose text colours that are readable on the worst background, the yellow link from a slot range to its owner. */
     Color behind = color_mix(diagram_tinted(diagram), diagram->colors.text, 0.08F);
-    for (uint32_t i = 0; i < lines; i++) {
-        const Remark *remark = &remarks->items[i];
-        bool leads = (i == 0 || (i == 1 && remarks->is_wrapped)) && !remark->is_minor;
-        texts[i] =
-            i >= brief_from && remark->brief.chars[0] ? remark->brief.chars : remark->text.chars;
+    for (uint32_t i = 0; i < count; i++) {
+        Tone tone = lines[i].remark->tone;
+        bool leads = lines[i].remark == remarks->items && tone != TONE_MINOR;
         styles[i] = (TextStyle){!is_large ? TEXT_SIZE_DENSE
                                 : leads   ? 20
                                           : 18,
                                 leads ? WEIGHT_BOLD : WEIGHT_MEDIUM,
-                                .color = remark->is_harm ? diagram->colors.danger_text
-                                         : leads         ? COLOR_NONE
-                                                         : diagram->colors.text2,
+                                .color = tone == TONE_HARM ? diagram->colors.danger_text
+                                         : leads           ? COLOR_NONE
+                                                           : diagram->colors.text2,
                                 .on = behind};
-        rect.w = fmaxf(rect.w, diagram_text_width(diagram, styles[i], texts[i]));
+        rect.w = fmaxf(rect.w, diagram_text_width(diagram, styles[i], lines[i].text.chars));
     }
     if (!find_room(self, place, &rect, &align)) return false;
     array_push(NULL, &self->taken, rect);
     diagram_object(diagram, OBJECT_FLAG, place->member->look.host, "note");
-    for (uint32_t i = 0; i < lines; i++) {
+    for (uint32_t i = 0; i < count; i++) {
         styles[i].align = align;
         diagram_text(
             diagram,
             (Point){rect.x + rect.w * (float)align / 2, rect.y + ((float)i + 0.5F) * LINE_HEIGHT},
-            styles[i], texts[i]);
+            styles[i], lines[i].text.chars);
     }
     return true;
-}
-
-/* Splits a remark into two lines, after its colon, or else at the space that is nearest to its middle. */
-static Remarks wrapped(Remark remark)
-{
-    const char *text = remark.text.chars;
-    int size = (int)strlen(text), best = 0;
-    Remarks lines = {{remark, remark}, 2, true};
-    for (int i = 0; i < size; i++) {
-        if (text[i] == ' ' && abs(2 * i - size) < abs(2 * best - size)) best = i;
-    }
-    if (strstr(text, ": ")) best = (int)(strstr(text, ": ") - text) + 1;
-    if (best == 0) return (Remarks){{remark}, 1, false};
-    lines.items[0].text.chars[best] = '\0';
-    lines.items[1].text = bands_text("%s", text + best + 1);
-    return lines;
 }
 
 /* Draws a text for which there is no room next to its node: beside the node's row, with the node's name in front. If
@@ -487,31 +473,34 @@ static void draw_apart(Bands *self, const NodePlace *place, Remarks remarks)
         if (next->row == place->row) row.rect.w = rect_right(next->rect) - row.rect.x;
     }
     Remark *first = remarks.items;
-    first->text = bands_text("%s: %s", place->member->look.name, first->text.chars);
-    Remarks lines = wrapped(*first);
-    if (try_note(self, &row, &remarks, 1, 1) || try_note(self, &row, &lines, lines.count, 2) ||
-        !first->is_harm || place->member->look.is_down)
+    first->forms[0] = bands_text("%s: %s", place->member->look.name, first->forms[0].chars);
+    if (try_note(self, &row, &remarks, WORDING_FULL, WORDING_OMITTED) ||
+        try_note(self, &row, &remarks, WORDING_WRAPPED, WORDING_OMITTED) ||
+        first->tone != TONE_HARM || place->member->look.is_down)
         return;
-    if (!try_note(self, &foot, &remarks, remarks.count, 2)) try_note(self, &foot, &remarks, 1, 1);
+    if (!try_note(self, &foot, &remarks, WORDING_FULL, WORDING_FULL))
+        try_note(self, &foot, &remarks, WORDING_FULL, WORDING_OMITTED);
 }
 
 static void draw_note(Bands *self, const NodePlace *place)
 {
-    Remarks remarks = remarks_of(self, place->member), first = wrapped(remarks.items[0]);
-    if (remarks.count == 0) return;
-    if (remarks.count == 2 &&
-        (try_note(self, place, &remarks, 2, 2) || try_note(self, place, &remarks, 2, 1) ||
-         (!remarks.items[1].is_minor && try_note(self, place, &remarks, 2, 0))))
-        return;
-    first.items[2] = remarks.items[1];
-    if (remarks.count == 2 && first.is_wrapped && !remarks.items[1].is_minor &&
-        place->rect.h >= 3 * LINE_HEIGHT &&
-        (try_note(self, place, &first, 3, 3) || try_note(self, place, &first, 3, 2)))
-        return;
-    if (try_note(self, place, &remarks, 1, 1) || try_note(self, place, &first, first.count, 2))
-        return;
-    if (!try_note(self, place, &remarks, 1, 0) &&
-        (remarks.items[0].is_harm || place->member->is_demoted))
+    static const struct {
+        Wording first, second;
+    } choices[] = {{WORDING_FULL, WORDING_FULL},       {WORDING_FULL, WORDING_BRIEF},
+                   {WORDING_BRIEF, WORDING_BRIEF},     {WORDING_WRAPPED, WORDING_FULL},
+                   {WORDING_WRAPPED, WORDING_BRIEF},   {WORDING_FULL, WORDING_OMITTED},
+                   {WORDING_WRAPPED, WORDING_OMITTED}, {WORDING_BRIEF, WORDING_OMITTED}};
+    Remarks remarks = remarks_of(self, place->member);
+    /* The first remark makes room only for a second one that is not minor, and by wrapping only beside a tall node. */
+    bool yields = remarks.count > 1 && remarks.items[1].tone != TONE_MINOR;
+    for (size_t i = 0; i < ARRAY_LENGTH(choices); i++) {
+        Wording first = choices[i].first, second = choices[i].second;
+        if (first != WORDING_FULL && second != WORDING_OMITTED &&
+            (!yields || (first == WORDING_WRAPPED && place->rect.h < 3 * LINE_HEIGHT)))
+            continue;
+        if (try_note(self, place, &remarks, first, second)) return;
+    }
+    if (remarks.items[0].tone == TONE_HARM || place->member->is_demoted)
         draw_apart(self, place, remarks);
 }
 
@@ -552,11 +541,9 @@ static NoteRank rank_of(const Bands *self, const NodePlace *place)
     Remarks remarks = remarks_of(self, place->member);
     if (remarks.count == 0) return NOTE_NONE;
     if (has_lost_election(self, place->member)) return NOTE_ELECTION;
-    if (self->shards.items[place->member->shard].is_featured && !remarks.items[0].is_minor)
-        return NOTE_FEATURED;
-    return remarks.items[0].is_harm    ? NOTE_HARM
-           : remarks.items[0].is_minor ? NOTE_MINOR
-                                       : NOTE_MAJOR;
+    if (remarks.items[0].tone == TONE_MINOR) return NOTE_MINOR;
+    if (self->shards.items[place->member->shard].is_featured) return NOTE_FEATURED;
+    return remarks.items[0].tone == TONE_HARM ? NOTE_HARM : NOTE_MAJOR;
 }
 
 void bands_draw_notes(Bands *self)

@@ -130,7 +130,7 @@ float bands_draw_voters(const Bands *self, const BandSide *side, Rect room)
         voters.has_quorum = apply_own_counts(self, side, voters, texts);
     TextStyle style = {self->is_narrow ? TEXT_SIZE_DENSE : 18, WEIGHT_SEMIBOLD,
                        .align = ALIGN_CENTER};
-    const char *text = bands_fitting(self, style, room.w - 18, texts, ARRAY_LENGTH(texts));
+    const char *text = bands_fitting(self->diagram, style, room.w - 18, texts, ARRAY_LENGTH(texts));
     if (text[0] == '\0') return 0;
     Rect rect = {room.x, rect_center(room).y - 13, diagram_text_width(diagram, style, text) + 18,
                  26};

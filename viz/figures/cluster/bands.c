@@ -31,11 +31,11 @@ FigureText bands_text(const char *format, ...)
     return figure_text(trace_text(text));
 }
 
-const char *bands_fitting(const Bands *self, TextStyle style, float width, const FigureText *texts,
-                          size_t count)
+const char *bands_fitting(const Diagram *diagram, TextStyle style, float width,
+                          const FigureText *texts, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
-        if (texts[i].chars[0] && diagram_text_width(self->diagram, style, texts[i].chars) <= width)
+        if (texts[i].chars[0] && diagram_text_width(diagram, style, texts[i].chars) <= width)
             return texts[i].chars;
     }
     return "";

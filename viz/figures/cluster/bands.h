@@ -7,6 +7,7 @@
 #ifndef CLUSTER_BANDS_H
 #define CLUSTER_BANDS_H
 
+#include "viz/figures/cluster/remarks.h"
 #include "viz/figures/cluster/vantage.h"
 #include "viz/ui/rect.h"
 
@@ -263,8 +264,8 @@ bool bands_is_taken(const Bands *self, Rect rect);
 uint16_t bands_zoom_of(const Bands *self, const BandShard *shard); /* its DiagramObject.zoom */
 FigureText bands_text(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* Returns the first of the texts that is not empty and fits into `width`, or else "". */
-const char *bands_fitting(const Bands *self, TextStyle style, float width, const FigureText *texts,
-                          size_t count);
+const char *bands_fitting(const Diagram *diagram, TextStyle style, float width,
+                          const FigureText *texts, size_t count);
 
 /* --- band_members.c --- */
 
@@ -360,8 +361,8 @@ void bands_draw_key(const Bands *self);
 
 /* --- band_notes.c --- */
 
-/* Returns what hinders a live process, such as "frozen", or else "". */
-FigureText bands_condition(const Bands *self, const Member *member);
+/* Returns what hinders a live process, such as "frozen". */
+Remarks bands_conditions(const Bands *self, const Member *member);
 /* Returns the node's version if versions are mixed or an upgrade is running, else "". */
 FigureText bands_version(const Bands *self, const Member *member);
 /* Returns a text such as "last copy: 6,667 keys" after a restart without data, else "". */

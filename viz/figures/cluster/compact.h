@@ -6,6 +6,7 @@
 #define CLUSTER_COMPACT_H
 
 #include "viz/figures/cluster/cluster.h"
+#include "viz/figures/cluster/remarks.h"
 #include "viz/figures/input/terminal.h"
 
 #define COMPACT_LINE     19.0F /* height of a line of text beside a node */
@@ -26,13 +27,6 @@
 
 #define COMPACT_HOPS 2U /* most requests shown of one command; the last ones are kept */
 
-typedef enum Tone { TONE_PLAIN, TONE_HARM, TONE_NOTICE, TONE_FAIL } Tone;
-
-typedef struct Note {
-    Tone tone;
-    FigureText forms[3]; /* alternative wordings; the first that fits is drawn */
-} Note;
-
 typedef struct KeyCard {
     const SubjectKey *key;
     FigureText value; /* the key's value; empty if it is not shown */
@@ -42,9 +36,9 @@ typedef struct KeyCard {
 } KeyCard;
 
 typedef struct NodeLabels {
-    Note notes[3]; /* short texts on the node's state; the most important is first */
+    Remarks notes;
     KeyCard cards[SUBJECT_KEYS_MAX];
-    uint32_t note_count, card_count;
+    uint32_t card_count;
 } NodeLabels;
 
 /* A line of text and nodes below the cluster that counts nodes, such as "Can vote: n1 n2, 2 of 3 primaries". */
@@ -121,7 +115,6 @@ void compact_find_listers(const Cluster *cluster, HostId host,
 /* Whether the learner has yet to discover the node's role or a replica of it. It is then drawn between the two rows. */
 bool compact_hides_role(const Cluster *cluster, const NodeBox *node);
 void compact_find_notes(Compact *self, uint32_t index); /* call after compact_find_keys */
-void compact_add_note(NodeLabels *labels, Note note);
 
 /* --- compact_keys.c --- */
 

@@ -10,32 +10,24 @@
 
 static const TextStyle note_style = {TEXT_SIZE_DENSE, .weight = WEIGHT_SEMIBOLD};
 
-static const char *fitting_form(const Diagram *diagram, const Note *note, float width)
-{
-    for (size_t i = 0; i < ARRAY_LENGTH(note->forms) && note->forms[i].chars[0]; i++) {
-        if (diagram_text_width(diagram, note_style, note->forms[i].chars) <= width)
-            return note->forms[i].chars;
-    }
-    return NULL;
-}
-
 float compact_label_x(const Compact *self, HostId host, Rect room, float width)
 {
     if (self->style.is_flat) return room.x;
     return fmaxf(rect_center(cluster_node(self->cluster, host)->rect).x - width / 2, room.x);
 }
 
-static void draw_note(const Compact *self, HostId host, const Note *note, Rect line)
+static void draw_note(const Compact *self, HostId host, const Remark *note, Rect line)
 {
     Diagram *diagram = self->cluster->diagram;
     const Theme *colors = &diagram->colors;
-    const Color inks[] = {colors->text2, colors->danger_text, colors->ink, colors->danger_ink};
-    const Color plates[] = {COLOR_NONE, COLOR_NONE, colors->text, colors->danger};
-    const char *text = fitting_form(diagram, note, line.w);
+    const char *text = remark_fitting(diagram, note, note_style, line.w);
     TextStyle style = note_style;
-    style.color = inks[note->tone];
-    style.on = plates[note->tone];
-    if (!text) return;
+    style.color = note->tone == TONE_HARM ? colors->danger_text : colors->text2;
+    if (note->tone >= TONE_NOTICE) {
+        style.color = note->tone == TONE_ALARM ? colors->danger_ink : colors->ink;
+        style.on = note->tone == TONE_ALARM ? colors->danger : colors->text;
+    }
+    if (!text[0]) return;
     float x = compact_label_x(self, host, line, diagram_text_width(diagram, style, text));
     figure_draw_plate(diagram, host,
                       (Point){x + (self->style.is_flat ? 3.0F : 0), line.y + COMPACT_LINE / 2},
@@ -44,7 +36,7 @@ static void draw_note(const Compact *self, HostId host, const Note *note, Rect l
 
 static uint32_t note_count(const Compact *self, uint32_t index)
 {
-    uint32_t count = self->labels[index].note_count;
+    uint32_t count = self->labels[index].notes.count;
     return count < self->style.notes ? count : self->style.notes;
 }
 
@@ -61,10 +53,9 @@ static Rect label_room(const Compact *self, uint32_t index)
 /* Whether a node that is down has its short note on the same line as its port. */
 static bool shares_line(const Compact *self, uint32_t index)
 {
-    const Note *note = &self->labels[index].notes[0];
-    const char *form =
-        fitting_form(self->cluster->diagram, note, label_room(self, index).w - PORT_WIDTH);
-    return self->style.is_flat && form && self->cluster->nodes[index].look.is_down;
+    const char *form = remark_fitting(self->cluster->diagram, self->labels[index].notes.items,
+                                      note_style, label_room(self, index).w - PORT_WIDTH);
+    return self->style.is_flat && form[0] && self->cluster->nodes[index].look.is_down;
 }
 
 float compact_node_height(const Compact *self, uint32_t index)
@@ -121,7 +112,7 @@ static float draw_labelled(const Compact *self, uint32_t index)
     for (uint32_t i = 0; i < note_count(self, index); i++) {
         Rect line = room;
         if (i == 0 && shares_line(self, index)) rect_take_left(&line, PORT_WIDTH);
-        draw_note(self, host, &self->labels[index].notes[i], line);
+        draw_note(self, host, &self->labels[index].notes.items[i], line);
         room.y += COMPACT_LINE;
     }
     float bottom = compact_draw_keys(self, index, room);

@@ -84,61 +84,49 @@ bool compact_hides_role(const Cluster *cluster, const NodeBox *node)
 
 /* --- notes --- */
 
-static Note flag_note(uint16_t flags)
+static Remark flag_note(uint16_t flags)
 {
-    if (flags & FLAG_FAIL) return (Note){TONE_FAIL, {{"FAIL"}}};
-    return (Note){TONE_NOTICE, {{"PFAIL (fail?)"}, {"PFAIL"}}};
+    if (flags & FLAG_FAIL) return (Remark){TONE_ALARM, {{"FAIL"}}};
+    return (Remark){TONE_NOTICE, {{"PFAIL (fail?)"}, {"PFAIL"}}};
 }
 
-static Note open_slot_note(OpenSlotState open)
-{
-    return (Note){TONE_NOTICE,
-                  {bands_text("%s %u", open.importing ? "importing" : "migrating", open.slot),
-                   bands_text(open.importing ? "importing" : "migrating"),
-                   bands_text("%u %s", open.slot, open.importing ? "in" : "out")}};
-}
-
-static Note revealed_note(const RevealedNode *node, NodeLook look, bool shows_votes)
+static Remark revealed_note(const RevealedNode *node, NodeLook look, bool shows_votes)
 {
     if (node->flags & (FLAG_FAIL | FLAG_PFAIL)) return flag_note(node->flags);
-    if (look.is_down) return (Note){TONE_HARM, {{"down"}}};
-    if (node->has_open_slot) return open_slot_note(node->open_slot);
+    if (look.is_down) return (Remark){TONE_HARM, {{"down"}}};
+    if (node->has_open_slot) return remark_on_open_slot(node->open_slot);
     if (node->flags & FLAG_REPLICA) {
-        if (node->link == REVEALED_DOWN) return (Note){TONE_HARM, {{"link down"}, {"no link"}}};
-        if (node->link == REVEALED_UP) return (Note){TONE_PLAIN, {{"link up"}}};
-        if (shows_votes) return (Note){0};
-        return (Note){TONE_PLAIN, {{"link unknown"}, {"link?"}}};
+        if (node->link == REVEALED_DOWN) return (Remark){TONE_HARM, {{"link down"}, {"no link"}}};
+        if (node->link == REVEALED_UP) return (Remark){TONE_PLAIN, {{"link up"}}};
+        if (shows_votes) return (Remark){0};
+        return (Remark){TONE_PLAIN, {{"link unknown"}, {"link?"}}};
     }
-    if (look.role == NODE_OWNS_SLOTS) return (Note){0};
-    if (node->are_slots_known) return (Note){TONE_PLAIN, {{"no slots"}, {"empty"}}};
-    if (node->flags & FLAG_PRIMARY) return (Note){TONE_PLAIN, {{"primary"}}};
-    if (node->process == REVEALED_UP) return (Note){TONE_PLAIN, {{"running"}, {"up"}}};
-    return (Note){0};
+    if (look.role == NODE_OWNS_SLOTS) return (Remark){0};
+    if (node->are_slots_known) return (Remark){TONE_PLAIN, {{"no slots"}, {"empty"}}};
+    if (node->flags & FLAG_PRIMARY) return (Remark){TONE_PLAIN, {{"primary"}}};
+    if (node->process == REVEALED_UP) return (Remark){TONE_PLAIN, {{"running"}, {"up"}}};
+    return (Remark){0};
 }
 
 /* Returns the text beside a slot owner: a migrating slot, refused requests, or after a migration its slot count. */
-static Note owner_note(const Cluster *cluster, HostId host)
+static Remark owner_note(const Cluster *cluster, HostId host)
 {
     const HostState *process = cluster_process(cluster, host);
-    RequestResult write = observed_result(process, ACCESS_WRITE);
     uint16_t slots = cluster_host_model(cluster, host)->slot_count;
-    if (process->open_slots.count > 0) return open_slot_note(process->open_slots.items[0]);
-    if (observed_rejects(process, ACCESS_READ)) {
-        if (cluster->model->states_new > 0) return (Note){TONE_PLAIN, {{"starting"}}};
-        if (write == RESULT_CLUSTERDOWN)
-            return (Note){TONE_HARM, {{"CLUSTERDOWN"}, {"cluster down"}, {"errors"}}};
-        return (Note){TONE_HARM, {{"refuses clients"}, {"errors"}}};
-    }
-    if (write == RESULT_PAUSED) return (Note){TONE_PLAIN, {{"paused"}}};
-    if (write == RESULT_NO_REPLY) return (Note){TONE_HARM, {{"blocked"}}};
-    if (write != RESULT_SERVED) return (Note){TONE_HARM, {{"refuses writes"}, {"no writes"}}};
+    if (process->open_slots.count > 0) return remark_on_open_slot(process->open_slots.items[0]);
+    if (observed_rejects(process, ACCESS_READ) && cluster->model->states_new > 0)
+        return (Remark){TONE_PLAIN, {{"starting"}}};
+    if (observed_result(process, ACCESS_READ) == RESULT_CLUSTERDOWN) /* as the terminal prints it */
+        return (Remark){TONE_HARM, {{"CLUSTERDOWN"}, {"cluster down"}, {"errors"}}};
+    Remarks service = remark_on_node(cluster->input, host, ABOUT_SERVICE);
+    if (service.count > 0) return service.items[0];
     const FigureSubject *subject = &cluster->input->terminal->subject;
     if (cluster->model->migration.nodes.count == 0 || subject->shows_votes ||
         subject->shows_members || (subject->names_keys && !outcomes_exist(cluster->input)))
-        return (Note){0};
-    return (Note){TONE_PLAIN,
-                  {bands_text("%s slot%s", count_text(slots).chars, slots == 1 ? "" : "s"),
-                   bands_text("%s", count_text(slots).chars)}};
+        return (Remark){0};
+    return (Remark){TONE_PLAIN,
+                    {bands_text("%s slot%s", count_text(slots).chars, slots == 1 ? "" : "s"),
+                     bands_text("%s", count_text(slots).chars)}};
 }
 
 static bool is_new_replica(const Cluster *cluster, HostId host)
@@ -159,7 +147,7 @@ static bool has_bus_link(const Cluster *cluster, HostId host)
     return belief->up && !(belief->flags & (FLAG_FAIL | FLAG_PFAIL));
 }
 
-static Note note_of(const Compact *self, NodeLook look)
+static Remark note_of(const Compact *self, NodeLook look)
 {
     const Cluster *cluster = self->cluster;
     const RevealedNode *revealed = compact_revealed(cluster, look.host);
@@ -169,31 +157,25 @@ static Note note_of(const Compact *self, NodeLook look)
     bool is_outside = compact_is_outside(cluster, look.host);
     if (is_forgotten(cluster, look.host)) {
         if (look.role == NODE_WITHOUT_SLOTS || look.is_down)
-            return (Note){TONE_PLAIN, {{"removed"}, {"out"}}};
-        return (Note){TONE_PLAIN, {{"forgotten"}, {"out"}}};
+            return (Remark){TONE_PLAIN, {{"removed"}, {"out"}}};
+        return (Remark){TONE_PLAIN, {{"forgotten"}, {"out"}}};
     }
     if (flag != 0) return flag_note(flag);
-    if (look.is_down) return (Note){TONE_HARM, {{"down"}}};
-    if (look.is_frozen) return (Note){TONE_HARM, {{"frozen"}}};
+    if (look.is_down || look.is_frozen)
+        return remark_on_node(cluster->input, look.host, ABOUT_PROCESS).items[0];
     if (self->is_unformed || !state_in_cluster(cluster_process(cluster, look.host)))
-        return (Note){0};
-    if (is_outside) return (Note){TONE_PLAIN, {{"not joined"}, {"alone"}}};
+        return (Remark){0};
+    if (is_outside) return (Remark){TONE_PLAIN, {{"not joined"}, {"alone"}}};
     if (look.role == NODE_OWNS_SLOTS) return owner_note(cluster, look.host);
-    if (look.role == NODE_WITHOUT_SLOTS) return (Note){TONE_PLAIN, {{"no slots"}, {"empty"}}};
-    if (cluster_link_is_up(cluster, look.host)) return (Note){0};
+    if (look.role == NODE_WITHOUT_SLOTS) return (Remark){TONE_PLAIN, {{"no slots"}, {"empty"}}};
+    if (cluster_link_is_up(cluster, look.host)) return (Remark){0};
     ReplState link = cluster_process(cluster, look.host)->repl;
     if (link == REPL_CONNECTING && is_new_replica(cluster, look.host))
-        return (Note){TONE_PLAIN, {{"connecting"}, {"linking"}}};
-    if (link == REPL_SYNC) return (Note){TONE_PLAIN, {{"syncing"}, {"sync"}}};
+        return (Remark){TONE_PLAIN, {{"connecting"}, {"linking"}}};
+    if (link == REPL_SYNC) return remark_on_node(cluster->input, look.host, ABOUT_SYNC).items[0];
     if (has_bus_link(cluster, look.host))
-        return (Note){TONE_HARM, {{"bus link only"}, {"link down"}, {"no link"}}};
-    return (Note){TONE_HARM, {{"link down"}, {"no link"}}};
-}
-
-void compact_add_note(NodeLabels *labels, Note note)
-{
-    if (note.forms[0].chars[0] && labels->note_count < ARRAY_LENGTH(labels->notes))
-        labels->notes[labels->note_count++] = note;
+        return (Remark){TONE_HARM, {{"bus link only"}, {"link down"}, {"no link"}}};
+    return (Remark){TONE_HARM, {{"link down"}, {"no link"}}};
 }
 
 static bool never_fails_over(const Cluster *cluster, NodeLook look)
@@ -204,22 +186,23 @@ static bool never_fails_over(const Cluster *cluster, NodeLook look)
 }
 
 /* Returns a note on the node's drawn keys, such as "data lost" or "old value". */
-static Note data_note(const Cluster *cluster, NodeLook look, const NodeLabels *labels)
+static Remark data_note(const Cluster *cluster, NodeLook look, const NodeLabels *labels)
 {
     const FigureTerminal *terminal = cluster->input->terminal;
     for (uint32_t i = 0; i < labels->card_count; i++) {
         if (labels->cards[i].is_hidden) continue;
         if (labels->cards[i].style == KEY_AT_RISK)
-            return (Note){TONE_HARM, {{"key stranded"}, {"stranded"}}};
-        if (labels->cards[i].style == KEY_LOST) return (Note){TONE_HARM, {{"data lost"}, {"lost"}}};
+            return (Remark){TONE_HARM, {{"key stranded"}, {"stranded"}}};
+        if (labels->cards[i].style == KEY_LOST)
+            return (Remark){TONE_HARM, {{"data lost"}, {"lost"}}};
         if (labels->cards[i].style == KEY_STALE)
-            return (Note){TONE_HARM, {{"old value"}, {"stale"}}};
+            return (Remark){TONE_HARM, {{"old value"}, {"stale"}}};
     }
     if (!look.is_down || look.role != NODE_OWNS_SLOTS || terminal->revealed ||
         terminal->subject.key_count == 0 || !model_has_observations(cluster->model) ||
         cluster_process(cluster, look.host)->observed.condition & CONDITION_DATA_ON_DISK)
-        return (Note){0};
-    return (Note){TONE_PLAIN, {{"no data on disk"}, {"no data"}}};
+        return (Remark){0};
+    return (Remark){TONE_PLAIN, {{"no data on disk"}, {"no data"}}};
 }
 
 void compact_find_notes(Compact *self, uint32_t index)
@@ -228,23 +211,26 @@ void compact_find_notes(Compact *self, uint32_t index)
     NodeLook look = cluster->nodes[index].look;
     NodeLabels *labels = &self->labels[index];
     const RevealedNode *revealed = compact_revealed(cluster, look.host);
-    Note state = note_of(self, look), manual = {0};
-    if (never_fails_over(cluster, look)) manual = (Note){TONE_NOTICE, {{"nofailover"}, {"manual"}}};
+    Remark state = note_of(self, look), manual = {0};
+    if (never_fails_over(cluster, look))
+        manual = (Remark){TONE_NOTICE, {{"nofailover"}, {"manual"}}};
     bool is_cause =
         look.role == NODE_REPLICATES && (state.tone == TONE_PLAIN || state.tone == TONE_HARM);
-    compact_add_note(labels, is_cause ? manual : state);
-    compact_add_note(labels, is_cause ? state : manual);
+    remark_add(&labels->notes, is_cause ? manual : state);
+    remark_add(&labels->notes, is_cause ? state : manual);
+    if (!revealed)
+        remark_add_all(&labels->notes, remark_on_node(cluster->input, look.host, ABOUT_MACHINE));
     if (compact_hides_role(cluster, &cluster->nodes[index]))
-        compact_add_note(labels, (Note){TONE_PLAIN, {{"role?"}}});
+        remark_add(&labels->notes, (Remark){TONE_PLAIN, {{"role?"}}});
     HostId primary = cluster_primary_of(cluster, look.host);
     if (primary != HOST_NONE && !look.is_down && cluster_link_is_up(cluster, look.host) &&
         is_forgotten(cluster, look.host))
-        compact_add_note(
-            labels, (Note){TONE_HARM,
-                           {bands_text("still copies %s", cluster_process(cluster, primary)->name),
-                            {"still copies"},
-                            {"copies"}}});
-    compact_add_note(labels, data_note(cluster, look, labels));
+        remark_add(&labels->notes,
+                   (Remark){TONE_HARM,
+                            {bands_text("still copies %s", cluster_process(cluster, primary)->name),
+                             {"still copies"},
+                             {"copies"}}});
+    remark_add(&labels->notes, data_note(cluster, look, labels));
     if (revealed && look.is_down && revealed->flags & (FLAG_FAIL | FLAG_PFAIL))
-        compact_add_note(labels, (Note){TONE_HARM, {{"not running"}, {"down"}}});
+        remark_add(&labels->notes, (Remark){TONE_HARM, {{"not running"}, {"down"}}});
 }

@@ -6,7 +6,7 @@
 #define PATH_KEY   120.0F
 #define PATH_SLOT  92.0F
 #define PATH_ARROW 24.0F
-#define PATH_WORD  48.0F
+#define PATH_WORD  52.0F
 
 static bool has_key(const Cluster *cluster, const SubjectKey *key, HostId host)
 {
@@ -30,7 +30,8 @@ static void append_node(const Cluster *cluster, HostId host, const char *word, R
     NodeLook look = figure_node_look(cluster->model, host);
     float width = diagram_node_width(diagram, look, PATH_NODE);
     look.hides_badge = true; /* a status badge would cover the text above this row */
-    if (look.is_down || look.is_frozen) word = look.is_down ? "down" : "silent";
+    Remarks process = remark_on_node(cluster->input, host, ABOUT_PROCESS);
+    if (process.count > 0) word = process.items[0].forms[0].chars;
     if (PATH_ARROW + width + PATH_WORD > row->w) return;
     append_arrow(diagram, row);
     diagram_node(diagram, look, rect_center(rect_take_left(row, width)), PATH_NODE);

@@ -211,10 +211,10 @@ void compact_note_reshard(Compact *self)
         bool is_target = cluster->nodes[i].look.host == plan.target;
         uint32_t count = is_target ? plan.total : plan.given[i];
         if (count == 0) continue;
-        compact_add_note(
-            &self->labels[i],
-            (Note){TONE_NOTICE,
-                   {bands_text("%s %s", is_target ? "gets" : "gives", count_text(count).chars),
-                    bands_text("%s%s", is_target ? "+" : "-", count_text(count).chars)}});
+        remark_add(
+            &self->labels[i].notes,
+            (Remark){TONE_NOTICE,
+                     {bands_text("%s %s", is_target ? "gets" : "gives", count_text(count).chars),
+                      bands_text("%s%s", is_target ? "+" : "-", count_text(count).chars)}});
     }
 }

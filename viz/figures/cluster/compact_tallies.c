@@ -6,10 +6,10 @@
 
 #include <math.h>
 
-static void add_note(Compact *self, HostId host, Note note)
+static void add_note(Compact *self, HostId host, Remark note)
 {
     const NodeBox *node = cluster_node(self->cluster, host);
-    if (node) compact_add_note(&self->labels[node - self->cluster->nodes], note);
+    if (node) remark_add(&self->labels[node - self->cluster->nodes].notes, note);
 }
 
 static void add_tally(Compact *self, NodeTally tally)
@@ -55,9 +55,10 @@ static void note_bans(Compact *self, HostId host, const uint64_t *listers)
             cluster_process(cluster, record.host)->since > record.time)
             continue;
         double left = (double)(record.time + FORGET_SPAN - cluster->model->time) / SIM_SEC;
-        add_note(self, record.host,
-                 (Note){TONE_NOTICE,
-                        {bands_text("bans %s: %.0f s", name, left), bands_text("bans %s", name)}});
+        add_note(
+            self, record.host,
+            (Remark){TONE_NOTICE,
+                     {bands_text("bans %s: %.0f s", name, left), bands_text("bans %s", name)}});
     }
 }
 
@@ -100,8 +101,8 @@ static void note_first_contact(Compact *self, HostId host)
                 continue;
             const char *name = cluster_process(cluster, host)->name;
             add_note(self, other,
-                     (Note){TONE_NOTICE,
-                            {bands_text("met %s first", name), bands_text("met %s", name)}});
+                     (Remark){TONE_NOTICE,
+                              {bands_text("met %s first", name), bands_text("met %s", name)}});
             return;
         }
     }
@@ -116,9 +117,9 @@ static void note_peers(Compact *self, HostId host)
         count += i != state->hosts.items[host].node && state_belief(state, host, (NodeId)i)->known;
     if (count > 0)
         add_note(self, host,
-                 (Note){TONE_PLAIN,
-                        {bands_text("knows %u other%s", count, count == 1 ? "" : "s"),
-                         bands_text("knows %u", count)}});
+                 (Remark){TONE_PLAIN,
+                          {bands_text("knows %u other%s", count, count == 1 ? "" : "s"),
+                           bands_text("knows %u", count)}});
 }
 
 /* --- votes --- */
@@ -126,9 +127,9 @@ static void note_peers(Compact *self, HostId host)
 static void note_vote(Compact *self, HostId voter, HostId candidate)
 {
     add_note(self, voter,
-             (Note){TONE_NOTICE,
-                    {bands_text("voted for %s", cluster_process(self->cluster, candidate)->name),
-                     {"voted"}}});
+             (Remark){TONE_NOTICE,
+                      {bands_text("voted for %s", cluster_process(self->cluster, candidate)->name),
+                       {"voted"}}});
 }
 
 static void note_epoch(Compact *self, HostId host)
@@ -136,7 +137,8 @@ static void note_epoch(Compact *self, HostId host)
     const RevealedNode *revealed = compact_revealed(self->cluster, host);
     uint64_t epoch = revealed ? revealed->epoch : cluster_host_model(self->cluster, host)->epoch;
     if (epoch > 0 && figure_is_voter(self->cluster->model, host))
-        add_note(self, host, (Note){TONE_PLAIN, {bands_text("epoch %s", count_text(epoch).chars)}});
+        add_note(self, host,
+                 (Remark){TONE_PLAIN, {bands_text("epoch %s", count_text(epoch).chars)}});
 }
 
 /* Adds a summary line for each FAILOVER TAKEOVER after record `since`. Returns the record of the last one, or 0. */
@@ -165,9 +167,9 @@ static void note_winner(Compact *self, const TraceRecord *start)
     TraceRecord link = records_last_of(links, start->host);
     HostId old =
         link.seq > 0 ? figure_host_of(cluster->model, link.u.SELF_REPL.primary) : HOST_NONE;
-    add_note(self, start->host, (Note){TONE_NOTICE, {{"elected"}}});
+    add_note(self, start->host, (Remark){TONE_NOTICE, {{"elected"}}});
     if (old != HOST_NONE && !compact_is_down(cluster, old))
-        add_note(self, old, (Note){TONE_PLAIN, {{"old primary"}}});
+        add_note(self, old, (Remark){TONE_PLAIN, {{"old primary"}}});
 }
 
 /* Adds a summary line with the votes of the last election in `starts`. False if none, or if its candidate is down. */

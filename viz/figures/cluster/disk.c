@@ -2,6 +2,7 @@
 #include "viz/figures/cluster/disk.h"
 
 #include "sim/trace/record.h"
+#include "viz/figures/cluster/remarks.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -167,9 +168,8 @@ static void draw_card(const DiskFigure *self, HostId host, Rect card)
     const WatchedIndex *watched = &self->input->index->watched;
     uint64_t now = self->input->model->state.seq;
     NodeLook node = figure_node_look(self->input->model, host);
-    const char *role = node.role == NODE_REPLICATES ? "replica" : "primary";
     TraceText key;
-    diagram_card(self->diagram, node, card, node.is_down ? "down" : role, "");
+    diagram_card(self->diagram, node, card, remark_on_role(self->input, node).chars, "");
     for (uint32_t i = 0; i < self->key_count && figure_option(self->input, "key", i, &key); i++) {
         KeyState state = watched_state(watched, key, host, now), last;
         FigureText name = figure_text(key);

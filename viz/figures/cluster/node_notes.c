@@ -1,52 +1,46 @@
 /* node_notes.c -- chooses and draws the short texts below a node, such as its epoch; see node_notes.h. */
 #include "viz/figures/cluster/node_notes.h"
 
+#include "viz/figures/cluster/bands.h"
+
 #include <inttypes.h>
 #include <math.h>
-#include <stdio.h>
 #include <string.h>
 
 #define NOTES_MAX     3u
-#define LETTER_HEIGHT 11.0f /* height of lower-case letters in a text below a node */
+#define BOX_HEIGHT    (FLAG_HEIGHT + 4) /* of a ballot or a warning below a node */
+#define LETTER_HEIGHT 11.0f             /* height of lower-case letters in a text below a node */
 
-typedef enum NoteKind { NOTE_PLAIN, NOTE_HARM, NOTE_WARNING, NOTE_BALLOT, NOTE_UPGRADE } NoteKind;
-
-typedef struct Note {
-    NoteKind kind;
-    char text[32];
-} Note;
-
-/* The lines of text below a node, such as its epoch or version. */
+/* The lines of text below a node, such as its epoch or version. Each remark has only the form that fits. */
 typedef struct Notes {
-    Note items[NOTES_MAX];
-    uint32_t count;
+    bool has_ballot; /* a box that says whether the node votes comes first */
+    Remarks lines;
     float height;
 } Notes;
 
-/* Returns the note with a slot owner's epoch, if the epoch decides between two claims or the script asks for it. */
-static Note epoch_note(const Cluster *self, const NodeBox *node)
+static const TextStyle note_style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER};
+
+FigureText node_notes_epoch(const Cluster *self, const NodeBox *node)
 {
-    Note note = {NOTE_PLAIN, ""};
-    if (node->look.role == NODE_OWNS_SLOTS && !cluster_hides(self, "epochs") &&
-        (figure_lists(self->input, "show", "epochs") || node_has_rival(self, node)))
-        snprintf(note.text, sizeof(note.text), "epoch %" PRIu64,
-                 cluster_host_model(self, node->look.host)->epoch);
-    return note;
+    if (node->look.role != NODE_OWNS_SLOTS || cluster_hides(self, "epochs") ||
+        (!figure_lists(self->input, "show", "epochs") && !node_has_rival(self, node)))
+        return (FigureText){""};
+    return bands_text("epoch %" PRIu64, cluster_host_model(self, node->look.host)->epoch);
 }
 
 /* Returns a note such as "v7.0", which is highlighted if the run began with another version. */
-static Note version_note(const Cluster *self, const NodeBox *node)
+static Remark version_note(const Cluster *self, const NodeBox *node)
 {
     const Model *model = self->model;
     uint8_t index =
         model->versions.count > 0 ? cluster_host_model(self, node->look.host)->version : 0;
-    Note note = {index > 0 ? NOTE_UPGRADE : NOTE_PLAIN, ""};
-    if (!figure_lists(self->input, "show", "versions")) return note;
+    if (!figure_lists(self->input, "show", "versions")) return (Remark){0};
     const char *name =
         index > 0 ? model->versions.items[index].name.chars : trace_header(model->trace)->profile;
     name += strcspn(name, "0123456789");
-    if (name[0]) snprintf(note.text, sizeof(note.text), "v%.*s", (int)strcspn(name, " "), name);
-    return note;
+    if (!name[0]) return (Remark){0};
+    return (Remark){index > 0 ? TONE_NOTICE : TONE_PLAIN,
+                    {bands_text("v%.*s", (int)strcspn(name, " "), name)}};
 }
 
 static bool is_one_of_two_owners(const Model *model, HostId host)
@@ -59,44 +53,32 @@ static bool is_one_of_two_owners(const Model *model, HostId host)
     return false;
 }
 
-static bool refuses_requests(const Cluster *self, const NodeBox *node)
+static bool shows_service(const Cluster *self, const NodeBox *node)
 {
-    const HostState *process = cluster_process(self, node->look.host);
-    return node->look.role == NODE_OWNS_SLOTS && state_runs_node(process) &&
-           observed_rejects(process, ACCESS_READ) && !self->input->is_question &&
+    return node->look.role == NODE_OWNS_SLOTS && !self->input->is_question &&
            !cluster_hides(self, "flags");
 }
 
-/* Returns a note such as "blocked" or "paused" for a running owner that does not serve writes; else an empty note. */
-static Note condition_note(const Cluster *self, const NodeBox *node)
+static bool refuses_requests(const Cluster *self, const NodeBox *node)
 {
-    const HostState *process = cluster_process(self, node->look.host);
-    RequestResult read = observed_result(process, ACCESS_READ),
-                  write = observed_result(process, ACCESS_WRITE);
-    if (node->look.role != NODE_OWNS_SLOTS || !state_runs_node(process) ||
-        self->input->is_question || cluster_hides(self, "flags") || write == RESULT_SERVED ||
-        observed_rejects(process, ACCESS_READ))
-        return (Note){0};
-    if (read == RESULT_NO_REPLY) return (Note){NOTE_HARM, "blocked"};
-    if (read == RESULT_PAUSED) return (Note){NOTE_PLAIN, "paused"};
-    return write == RESULT_PAUSED ? (Note){NOTE_PLAIN, "writes paused"}
-                                  : (Note){NOTE_HARM, "refuses writes"};
+    return shows_service(self, node) &&
+           observed_rejects(cluster_process(self, node->look.host), ACCESS_READ);
 }
 
 /* Returns a note such as "port 16379 closed", if a firewall drops what some host sends to that port. */
-static Note firewall_note(const Cluster *self, const NodeBox *node, const char *prefix)
+static Remark firewall_note(const Cluster *self, const NodeBox *node)
 {
     const TraceState *state = &self->model->state;
     const AddrState *addr = &state->addrs.items[cluster_process(self, node->look.host)->addr];
-    Note note = {NOTE_HARM, ""};
-    for (uint32_t i = 0; i < state->rules.count && figure_lists(self->input, "show", "firewalls");
-         i++) {
+    for (uint32_t i = state->rules.count;
+         i-- > 0 && figure_lists(self->input, "show", "firewalls");) {
         const NetRuleState *rule = &state->rules.items[i];
+        int port = rule->port == PORT_BUS ? addr->bus_port : addr->port;
         if (rule->port != PORT_ANY && bitset_has(rule->to, node->look.host))
-            snprintf(note.text, sizeof(note.text), "%s%d closed", prefix,
-                     rule->port == PORT_BUS ? addr->bus_port : addr->port);
+            return (Remark){TONE_HARM,
+                            {bands_text("port %d closed", port), bands_text("%d closed", port)}};
     }
-    return note;
+    return (Remark){0};
 }
 
 /* Whether the slot bar is too fragmented to link ranges to owners, so that this owner shows its slot count instead. */
@@ -106,17 +88,9 @@ static bool is_scattered(const Cluster *self, const NodeBox *node)
            diagram_find(self->diagram, OBJECT_SHAPE, HOST_NONE, "fragmented slots");
 }
 
-static float note_height(Note note)
+static float note_height(Tone tone)
 {
-    return note.kind == NOTE_WARNING || note.kind == NOTE_BALLOT ? FLAG_HEIGHT + 4 : NOTE_HEIGHT;
-}
-
-static float note_width(const Cluster *self, Note note)
-{
-    if (note.kind == NOTE_WARNING)
-        return diagram_flag_width(self->diagram, FLAG_WARNING, note.text);
-    return diagram_text_width(
-        self->diagram, (TextStyle){.size = TEXT_SIZE_SMALL, .weight = WEIGHT_SEMIBOLD}, note.text);
+    return tone == TONE_ALARM ? BOX_HEIGHT : NOTE_HEIGHT;
 }
 
 /* Returns the room for text below a node, as far as the next node or its box of unreplicated writes. */
@@ -134,71 +108,76 @@ static Rect note_room(const Cluster *self, const NodeBox *node)
     return (Rect){rect_center(node->rect).x - width / 2, top, width, bottom - top};
 }
 
-/* Adds a line of text below a node. Returns false if there is no room for it. */
-static bool add_note(const Cluster *self, Notes *notes, Rect room, Note note)
+/* Whether a line of this size fits at the top of `room`, with its letters clear of flags and badges. */
+static bool has_room(const Cluster *self, Rect room, float width, float height)
 {
-    if (!note.text[0] || notes->count == NOTES_MAX || note_width(self, note) > room.w ||
-        notes->height + note_height(note) > room.h + 2)
-        return false;
-    float width = note_width(self, note), middle = room.y + notes->height + note_height(note) / 2;
-    Rect letters = {rect_center(room).x - width / 2, middle - LETTER_HEIGHT / 2, width,
+    Rect letters = {rect_center(room).x - width / 2, room.y + (height - LETTER_HEIGHT) / 2, width,
                     LETTER_HEIGHT};
-    if (cluster_mark_covers(self, letters)) return false;
-    notes->items[notes->count++] = note;
-    notes->height += note_height(note);
+    return width <= room.w && height <= room.h + 2 && !cluster_mark_covers(self, letters);
+}
+
+/* Adds a line of text below a node. Returns false if there is no room for it. */
+static bool add_note(const Cluster *self, Notes *notes, Rect room, Remark note)
+{
+    Diagram *diagram = self->diagram;
+    const char *text = remark_fitting(diagram, &note, note_style, room.w);
+    float height = note_height(note.tone),
+          width = note.tone == TONE_ALARM ? diagram_flag_width(diagram, FLAG_WARNING, text)
+                                          : diagram_text_width(diagram, note_style, text);
+    room = (Rect){room.x, room.y + notes->height, room.w, room.h - notes->height};
+    if (!text[0] || notes->has_ballot + notes->lines.count == NOTES_MAX ||
+        !has_room(self, room, width, height))
+        return false;
+    remark_add(&notes->lines, (Remark){note.tone, {bands_text("%s", text)}});
+    notes->height += height;
     return true;
 }
 
 /* Adds the warning "two owners", but leaves room for the epoch, which decides between the two claims. */
-static void add_two_owners(const Cluster *self, Notes *notes, Rect room, Note *epoch)
+static void add_two_owners(const Cluster *self, Notes *notes, Rect room, FigureText *epoch)
 {
     Rect rest = room;
-    if (epoch->text[0]) rest.h -= NOTE_HEIGHT;
-    if (add_note(self, notes, rest, (Note){NOTE_WARNING, "two owners"}) ||
-        add_note(self, notes, rest, (Note){NOTE_HARM, "two owners"}) || !epoch->text[0])
+    if (epoch->chars[0]) rest.h -= NOTE_HEIGHT;
+    if (add_note(self, notes, rest, (Remark){TONE_ALARM, {{"two owners"}}}) ||
+        add_note(self, notes, rest, (Remark){TONE_HARM, {{"two owners"}}}) || !epoch->chars[0])
         return;
-    Note both = {NOTE_WARNING, ""};
-    int size = snprintf(both.text, sizeof(both.text), "two owners, %s", epoch->text);
-    if ((size_t)size < sizeof(both.text) && add_note(self, notes, room, both))
-        epoch->text[0] = '\0';
+    if (add_note(self, notes, room,
+                 (Remark){TONE_ALARM, {bands_text("two owners, %s", epoch->chars)}}))
+        epoch->chars[0] = '\0';
 }
 
-static Notes collect_notes(const Cluster *self, const NodeBox *node, bool has_refusal)
+/* `omitted` has the topics that the figure states once for all nodes. */
+static Notes collect_notes(const Cluster *self, const NodeBox *node, unsigned omitted)
 {
     Notes notes = {0};
+    HostId host = node->look.host;
     Rect room = note_room(self, node);
     if (self->is_overview) return notes;
-    Note epoch = node->is_open ? (Note){NOTE_PLAIN, ""} : epoch_note(self, node);
-    if (cluster_has_ballot(self, node))
-        add_note(self, &notes, room,
-                 node->look.role == NODE_OWNS_SLOTS ? (Note){NOTE_BALLOT, "votes"}
-                                                    : (Note){NOTE_BALLOT, "no vote"});
-    if (is_one_of_two_owners(self->model, node->look.host))
-        add_two_owners(self, &notes, room, &epoch);
-    add_note(self, &notes, room, epoch);
+    FigureText epoch = node->is_open ? (FigureText){""} : node_notes_epoch(self, node);
+    float ballot = diagram_text_width(self->diagram, note_style,
+                                      node->look.role == NODE_OWNS_SLOTS ? "votes" : "no vote");
+    notes.has_ballot = cluster_has_ballot(self, node) && has_room(self, room, ballot, BOX_HEIGHT);
+    if (notes.has_ballot) notes.height = BOX_HEIGHT;
+    if (is_one_of_two_owners(self->model, host)) add_two_owners(self, &notes, room, &epoch);
+    add_note(self, &notes, room, (Remark){TONE_PLAIN, {epoch}});
     add_note(self, &notes, room, version_note(self, node));
-    if (!add_note(self, &notes, room, firewall_note(self, node, "port ")))
-        add_note(self, &notes, room, firewall_note(self, node, ""));
-    if (has_refusal && refuses_requests(self, node) &&
-        !add_note(self, &notes, room, (Note){NOTE_HARM, "refuses requests"}))
-        add_note(self, &notes, room, (Note){NOTE_HARM, "refuses"});
-    Note condition = condition_note(self, node);
-    if (condition.text[0] != '\0') add_note(self, &notes, room, condition);
-    if (node->writes.count > 0 && !node->writes.is_expected && !self->input->is_question) {
-        Note note = {NOTE_HARM, ""};
-        snprintf(note.text, sizeof(note.text), "%.15s %s", count_text(node->writes.count).chars,
-                 node->writes.is_lost      ? "lost"
-                 : node->writes.is_at_risk ? "at risk"
-                                           : "only here");
-        add_note(self, &notes, room, note);
-    }
-    if (is_scattered(self, node)) {
-        Note note = {NOTE_PLAIN, ""};
-        uint16_t slots = cluster_host_model(self, node->look.host)->slot_count;
-        snprintf(note.text, sizeof(note.text), "%.8s slot%s", count_text(slots).chars,
-                 slots == 1 ? "" : "s");
-        add_note(self, &notes, room, note);
-    }
+    add_note(self, &notes, room, firewall_note(self, node));
+    unsigned topics = ABOUT_MACHINE | (node->look.is_frozen ? ABOUT_PROCESS : 0) |
+                      (shows_service(self, node) ? ABOUT_SERVICE : 0);
+    Remarks states = remark_on_node(self->input, host, topics & ~omitted);
+    for (uint32_t i = 0; i < states.count; i++) add_note(self, &notes, room, states.items[i]);
+    const char *fate = node->writes.is_lost      ? "lost"
+                       : node->writes.is_at_risk ? "at risk"
+                                                 : "only here";
+    if (node->writes.count > 0 && !node->writes.is_expected && !self->input->is_question)
+        add_note(
+            self, &notes, room,
+            (Remark){TONE_HARM, {bands_text("%s %s", count_text(node->writes.count).chars, fate)}});
+    uint16_t slots = cluster_host_model(self, host)->slot_count;
+    if (is_scattered(self, node))
+        add_note(self, &notes, room,
+                 (Remark){TONE_PLAIN,
+                          {bands_text("%s slot%s", count_text(slots).chars, plural_s(slots))}});
     return notes;
 }
 
@@ -211,7 +190,8 @@ static bool place_common_refusal(const Cluster *self, Point *at)
     for (uint32_t i = 0; i < self->node_count; i++) {
         const NodeBox *node = &self->nodes[i];
         refusing += refuses_requests(self, node);
-        bottom = fmaxf(bottom, rect_bottom(node->rect) + collect_notes(self, node, false).height);
+        bottom = fmaxf(bottom,
+                       rect_bottom(node->rect) + collect_notes(self, node, ABOUT_REFUSAL).height);
         bottom = fmaxf(bottom, rect_bottom(node->writes.rect));
     }
     if (self->zone_count > 0) bottom += NOTE_HEIGHT;
@@ -222,8 +202,8 @@ static bool place_common_refusal(const Cluster *self, Point *at)
 static Notes notes_of(const Cluster *self, const NodeBox *node)
 {
     Point unused;
-    return collect_notes(self, node,
-                         refuses_requests(self, node) && !place_common_refusal(self, &unused));
+    bool is_common = refuses_requests(self, node) && place_common_refusal(self, &unused);
+    return collect_notes(self, node, is_common ? ABOUT_REFUSAL : 0);
 }
 
 void node_notes_draw_refusal(const Cluster *self)
@@ -242,43 +222,34 @@ void node_notes_draw(const Cluster *self, const NodeBox *node)
     Diagram *diagram = self->diagram;
     Notes notes = notes_of(self, node);
     Rect room = note_room(self, node);
-    for (uint32_t i = 0; i < notes.count; i++) {
-        Note note = notes.items[i];
-        Point at = {room.x + room.w / 2, room.y + note_height(note) / 2};
-        Rect line = rect_take_top(&room, note_height(note));
-        if (note.kind == NOTE_BALLOT) {
-            cluster_draw_ballot(self, node, line);
-            diagram_focus(diagram, cluster_in_focus(self, node->look.host));
+    if (notes.has_ballot) cluster_draw_ballot(self, node, rect_take_top(&room, BOX_HEIGHT));
+    diagram_focus(diagram, cluster_in_focus(self, node->look.host));
+    for (const Remark *note = notes.lines.items; note < notes.lines.items + notes.lines.count;
+         note++) {
+        const char *text = note->forms[0].chars;
+        Point at = rect_center(rect_take_top(&room, note_height(note->tone)));
+        if (note->tone == TONE_ALARM) {
+            diagram_flag(diagram, node->look.host, FLAG_WARNING, text, at, ALIGN_CENTER);
             continue;
         }
-        if (note.kind == NOTE_WARNING) {
-            diagram_flag(diagram, node->look.host, FLAG_WARNING, note.text, at, ALIGN_CENTER);
-            continue;
-        }
-        diagram_object(diagram, OBJECT_LABEL, node->look.host, note.text);
-        float width = note_width(self, note) + 12;
+        diagram_object(diagram, OBJECT_LABEL, node->look.host, text);
+        float width = diagram_text_width(diagram, note_style, text) + 12;
         if (self->zone_count > 0) /* a zone border may run behind the text, so cover it */
             draw_rect(&diagram->list, (Rect){at.x - width / 2, at.y - 12, width, 26}, 6,
                       diagram->background, STROKE_NONE);
-        TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER};
-        if (note.kind == NOTE_UPGRADE) {
+        TextStyle style = note_style;
+        if (note->tone == TONE_NOTICE) {
             style.on = diagram->colors.text;
             style.color = diagram->colors.stage;
             draw_rect(&diagram->list, (Rect){at.x - width / 2, at.y - 12, width, 24}, 6, style.on,
                       STROKE_NONE);
         }
-        if (note.kind == NOTE_HARM) style.color = diagram->colors.danger_text;
-        diagram_text(diagram, at, style, note.text);
+        if (note->tone == TONE_HARM) style.color = diagram->colors.danger_text;
+        diagram_text(diagram, at, style, text);
     }
 }
 
 float node_notes_height(const Cluster *self, const NodeBox *node)
 {
     return notes_of(self, node).height;
-}
-
-FigureText node_notes_epoch(const Cluster *self, const NodeBox *node)
-{
-    Note note = epoch_note(self, node);
-    return figure_text(trace_text(note.text));
 }

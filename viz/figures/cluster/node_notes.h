@@ -6,7 +6,8 @@
 #include "viz/figures/cluster/cluster.h"
 
 float node_notes_height(const Cluster *self, const NodeBox *node);
-FigureText node_notes_epoch(const Cluster *self, const NodeBox *node); /* "" if no epoch is shown */
+/* Returns a slot owner's epoch if it decides between two claims, or the script asks for it; else "". */
+FigureText node_notes_epoch(const Cluster *self, const NodeBox *node);
 void node_notes_draw(const Cluster *self, const NodeBox *node);
 /* Draws "Every node refuses requests" once, instead of a note at each node. */
 void node_notes_draw_refusal(const Cluster *self);

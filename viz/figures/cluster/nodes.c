@@ -2,6 +2,7 @@
 #include "viz/figures/cluster/cluster.h"
 
 #include "viz/figures/cluster/node_notes.h"
+#include "viz/figures/cluster/remarks.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -105,13 +106,11 @@ static void draw_node(const Cluster *self, const NodeBox *node)
         diagram_node(self->diagram, look, rect_center(node->rect), self->node_size);
         return;
     }
-    const char *role = look.is_down                   ? "crashed"
-                       : look.role == NODE_REPLICATES ? "replica"
-                                                      : "primary";
+    FigureText role = remark_on_role(self->input, look);
     if (!look.is_down &&
         (cluster_hides(self, "roles") || !state_in_cluster(cluster_process(self, look.host))))
-        role = "";
-    diagram_card(self->diagram, look, node->rect, role, node_notes_epoch(self, node).chars);
+        role.chars[0] = '\0';
+    diagram_card(self->diagram, look, node->rect, role.chars, node_notes_epoch(self, node).chars);
 }
 
 /* Places the label "claims A-B" beside a small node, or else above the node. Returns false if neither fits. */

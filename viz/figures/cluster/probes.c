@@ -6,6 +6,7 @@
 
 #include "sim/base/keyslot.h"
 #include "sim/trace/record.h"
+#include "viz/figures/cluster/remarks.h"
 #include "viz/scene/exchanges.h"
 #include "viz/scene/request.h"
 #include "viz/ui/rect.h"
@@ -89,11 +90,10 @@ static void draw_key(const Probes *self, NodeLook node, Rect card)
 static void draw_node(const Probes *self, uint32_t row)
 {
     NodeLook look = figure_node_look(self->input->model, self->nodes[row]);
-    const char *role = look.role == NODE_REPLICATES ? "replica" : "primary";
     FigureText note = note_of(self, row);
     diagram_focus(self->diagram,
                   row < MEMBERS || note.chars[0] || figure_in_focus(self->input, look.host));
-    diagram_card(self->diagram, look, self->cards[row], look.is_down ? "crashed" : role,
+    diagram_card(self->diagram, look, self->cards[row], remark_on_role(self->input, look).chars,
                  note.chars);
     diagram_focus(self->diagram, true);
     if (row < MEMBERS) draw_key(self, look, self->cards[row]);
