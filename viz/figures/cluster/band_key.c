@@ -60,18 +60,26 @@ static FigureText restart_text(const Bands *self)
     return bands_text("restarted with %s", version.chars);
 }
 
+static const char *meaning_of(Badge badge)
+{
+    switch (badge) {
+    case BADGE_NONE: break;
+    case BADGE_DOWN: return "down";
+    case BADGE_REFUSING: return "refusing";
+    case BADGE_FROZEN: return "frozen";
+    case BADGE_IMPAIRED: return "impaired";
+    case BADGE_LINK: return "faulty link";
+    case BADGE_LOSS: return "lost data";
+    case BADGE_SUSPECTED: return "suspected";
+    case BADGE_PAUSED: return "paused";
+    case BADGE_STOPPED: return "stopped by plan";
+    case BADGE_PROMOTED: return "promoted";
+    }
+    return "";
+}
+
 void bands_draw_key(const Bands *self)
 {
-    static const char *const meanings[] = {[BADGE_DOWN] = "down",
-                                           [BADGE_REFUSING] = "refusing",
-                                           [BADGE_IMPAIRED] = "impaired",
-                                           [BADGE_LINK] = "faulty link",
-                                           [BADGE_SUSPECTED] = "suspected",
-                                           [BADGE_PAUSED] = "paused",
-                                           [BADGE_STOPPED] = "stopped by plan",
-                                           [BADGE_FROZEN] = "frozen",
-                                           [BADGE_LOSS] = "lost data",
-                                           [BADGE_PROMOTED] = "promoted"};
     Diagram *diagram = self->diagram;
     Rect header = self->bands[0].header;
     Rect line = {header.x, rect_bottom(self->bands[0].body) - BAND_KEY_HEIGHT - 2, header.w,
@@ -125,8 +133,8 @@ void bands_draw_key(const Bands *self)
                   diagram_fill(diagram, self->target->look.shard), STROKE_NONE);
     if (self->sides.items[0].rolled > 0 && add_entry(diagram, &line, restart_text(self).chars, &at))
         symbol_success(diagram, at, 8);
-    for (Badge badge = BADGE_DOWN; badge <= BADGE_PROMOTED; badge++) {
-        if (badges & 1U << badge && add_entry(diagram, &line, meanings[badge], &at))
+    for (Badge badge = BADGE_DOWN; badges >> badge != 0; badge++) {
+        if (badges & 1U << badge && add_entry(diagram, &line, meaning_of(badge), &at))
             symbol_badge(diagram, badge, at, 8);
     }
     if (flags & FLAG_PFAIL && add_entry(diagram, &line, "suspected (PFAIL)", &at))
