@@ -67,30 +67,15 @@ bool cluster_zoom_at(const Diagram *still, Point at, uint32_t *zoom)
     return false;
 }
 
-/* Whether the object is the frame of a partition side. A cluster's first one stores the default zoom and zoom title. */
-static bool is_band(const DiagramObject *object)
-{
-    return object->kind == OBJECT_SHAPE && strcmp(object->name, "band") == 0;
-}
-
 bool cluster_zoom_default(const Diagram *still, uint32_t *zoom)
 {
-    for (uint32_t i = 0; i < still->objects.count; i++) {
-        const DiagramObject *object = &still->objects.items[i];
-        if (!is_band(object) || object->first_slot == 0) continue;
-        *zoom = object->first_slot - 1U;
-        return true;
-    }
-    return false;
+    if (still->default_zoom > 0) *zoom = still->default_zoom - 1U;
+    return still->default_zoom > 0;
 }
 
 const char *cluster_zoom_title(const Diagram *still)
 {
-    for (uint32_t i = 0; i < still->objects.count; i++) {
-        const DiagramObject *object = &still->objects.items[i];
-        if (is_band(object) && object->value[0]) return object->value;
-    }
-    return NULL;
+    return still->zoom_title[0] ? still->zoom_title : NULL;
 }
 
 static void clear_columns(Bands *self)
@@ -211,7 +196,7 @@ static void draw_cluster(Bands *self)
 {
     Diagram *diagram = self->diagram;
     FigureText title = {""};
-    uint32_t zoom, first = diagram->objects.count;
+    uint32_t zoom;
     if (!figure_number(self->input, "zoom", 2 * SLOT_COUNT - 1, &zoom) ||
         !fit_zoom(self, zoom, &title))
         fit_all(self);
@@ -223,8 +208,9 @@ static void draw_cluster(Bands *self)
     for (uint32_t i = 0; i < self->shards.count; i++) {
         if (self->shards.items[i].phase < worst->phase) worst = &self->shards.items[i];
     }
-    diagram->objects.items[first].first_slot = bands_zoom_of(self, worst);
-    memcpy(diagram->objects.items[first].value, title.chars, sizeof(title.chars));
+    /* Of several clusters, the first that has a default zoom or a title gives it to the figure. */
+    if (diagram->default_zoom == 0) diagram->default_zoom = bands_zoom_of(self, worst);
+    if (!diagram->zoom_title[0]) memcpy(diagram->zoom_title, title.chars, sizeof(title.chars));
     for (Band *band = self->bands; band < self->bands + self->band_count; band++) {
         bands_draw_bars(self, band);
         if (band->side_count > 1) bands_draw_shared(self, band);

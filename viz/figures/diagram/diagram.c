@@ -25,6 +25,8 @@ void diagram_begin(Diagram *diagram, const TextMetrics *metrics, const ShardPale
     array_clear(&diagram->paths);
     diagram->metrics = metrics;
     diagram->is_dense = false;
+    diagram->default_zoom = 0;
+    diagram->zoom_title[0] = '\0';
     diagram->palette = *palette;
     diagram->background = palette->theme->stage;
     diagram_focus(diagram, true);

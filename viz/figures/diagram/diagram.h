@@ -72,6 +72,8 @@ typedef struct Diagram {
     Color background; /* the colour behind the next objects drawn; initially colors.stage */
     bool in_focus;
     bool is_dense; /* nodes and clients are tighter, and text goes down to TEXT_SIZE_DENSE */
+    uint16_t default_zoom; /* the DiagramObject.zoom of the part that deserves it most; 0 if none */
+    char zoom_title[OBJECT_TEXT_SIZE]; /* what a zoomed figure shows; else "" */
 } Diagram;
 
 /* Empties the diagram but keeps its memory. An all-zero diagram may be passed. */
