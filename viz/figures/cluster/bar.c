@@ -341,12 +341,13 @@ static void draw_texture(const Cluster *self, const Side *side, const Bar *bar)
     }
 }
 
-void cluster_draw_bar(const Cluster *self, const Side *side)
+void cluster_draw_bar(const Cluster *self, Side *side)
 {
     Bar bar;
     Labels labels = {0};
     uint64_t named[BITSET_WORDS_HOSTS] = {0};
     cluster_find_runs(self, side, &bar);
+    side->is_fragmented = bar.is_texture;
     if (bar.is_texture) {
         draw_texture(self, side, &bar);
         return;

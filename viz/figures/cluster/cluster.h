@@ -98,6 +98,7 @@ typedef struct Side {
     Rect rect, bar;
     Rows rows;
     bool has_caption;
+    bool is_fragmented; /* the bar has too many ranges to link them to their owners */
     /* The number of rows for message labels between the clients and the slot bar; 0 if the labels are on the arrows. */
     uint32_t pill_rows;
     Request requests[CLUSTER_SHOWN_MAX];
@@ -251,7 +252,7 @@ bool cluster_reply_is_stale(const Cluster *self, const Exchange *read);
 
 /* --- bar.c --- */
 
-void cluster_draw_bar(const Cluster *self, const Side *side);
+void cluster_draw_bar(const Cluster *self, Side *side); /* sets side->is_fragmented */
 
 /* --- runs.c, and runs.h --- */
 

@@ -67,7 +67,7 @@ static void draw_footer(const Compact *self)
 }
 
 /* Draws the slot bar and marks refused slots, since under CLUSTERDOWN even a running owner does not serve its slots. */
-static void draw_bar(Cluster *cluster, const Side *side)
+static void draw_bar(Cluster *cluster, Side *side)
 {
     const FigureInput *input = cluster->input;
     FigureInput with_refusals = *input;
@@ -80,16 +80,16 @@ static void draw_bar(Cluster *cluster, const Side *side)
 
 static void draw_columns(const Compact *self)
 {
-    const Cluster *cluster = self->cluster;
+    Cluster *cluster = self->cluster;
     if (compact_draw_plan(self)) return;
     if (!compact_draw_mesh(self)) draw_command(self);
-    for (const Side *side = cluster->sides; side < cluster->sides + cluster->side_count; side++) {
+    for (Side *side = cluster->sides; side < cluster->sides + cluster->side_count; side++) {
         Rect gap = {side->rect.x - COMPACT_SIDE_GAP, side->rect.y, COMPACT_SIDE_GAP,
                     side->rect.h - 6};
         diagram_focus(cluster->diagram, true);
         if (side > cluster->sides && side->island != side[-1].island)
             diagram_partition(cluster->diagram, rect_inset(gap, 5, 0));
-        if (side->bar.h > 0) draw_bar(self->cluster, side);
+        if (side->bar.h > 0) draw_bar(cluster, side);
     }
     if (self->bar_title.w > 0) draw_caption(cluster->diagram, self->bar_title, "slots");
     cluster_draw_cuts(cluster);

@@ -18,7 +18,7 @@ static void find_keys(Cluster *self)
         self->key_count++;
 }
 
-static void draw_nodes_and_slots(const Cluster *self)
+static void draw_nodes_and_slots(Cluster *self)
 {
     cluster_draw_backgrounds(self);
     for (uint32_t i = 0; i < self->side_count && self->has_bar; i++)

@@ -81,13 +81,6 @@ static Remark firewall_note(const Cluster *self, const NodeBox *node)
     return (Remark){0};
 }
 
-/* Whether the slot bar is too fragmented to link ranges to owners, so that this owner shows its slot count instead. */
-static bool is_scattered(const Cluster *self, const NodeBox *node)
-{
-    return node->look.role == NODE_OWNS_SLOTS && self->has_bar &&
-           diagram_find(self->diagram, OBJECT_SHAPE, HOST_NONE, "fragmented slots");
-}
-
 static float note_height(Tone tone)
 {
     return tone == TONE_ALARM ? BOX_HEIGHT : NOTE_HEIGHT;
@@ -174,7 +167,7 @@ static Notes collect_notes(const Cluster *self, const NodeBox *node, unsigned om
             self, &notes, room,
             (Remark){TONE_HARM, {bands_text("%s %s", count_text(node->writes.count).chars, fate)}});
     uint16_t slots = cluster_host_model(self, host)->slot_count;
-    if (is_scattered(self, node))
+    if (node->look.role == NODE_OWNS_SLOTS && cluster_side(self, node)->is_fragmented)
         add_note(self, &notes, room,
                  (Remark){TONE_PLAIN,
                           {bands_text("%s slot%s", count_text(slots).chars, plural_s(slots))}});
