@@ -7,41 +7,53 @@
 #include <math.h>
 #include <string.h>
 
-#define SIDES_MAX    3U
-#define CELL_LEAST   56.0F
-#define CELL_EASY    72.0F /* with narrower columns, two shardless nodes share one */
-#define FLAT_ROOM    46.0F /* least width of the labels beside a node */
-#define NODE_GAP     18.0F
-#define PORT_ROOM    88.0F /* width beside a node that its port number and arrows need */
-#define PORT_SHIFT   22.0F
-#define PORT_DIGITS  4U
-#define BAR_TITLE    48.0F
-#define CAPTION      22.0F
-#define ARROW_MARGIN 20.0F /* clearance from the middle of a pair of arrows */
+#define SIDES_MAX     3U
+#define CELL_LEAST    56.0F
+#define CELL_EASY     72.0F /* with narrower columns, two shardless nodes share one */
+#define FLAT_ROOM     46.0F /* least width of the labels beside a node */
+#define NODE_GAP      18.0F
+#define PORT_ROOM     88.0F /* width beside a node that its port number and arrows need */
+#define PORT_SHIFT    22.0F
+#define PORT_DIGITS   4U
+#define BAR_TITLE     48.0F
+#define CAPTION       22.0F
+#define ARROW_MARGIN  20.0F /* clearance from the middle of a pair of arrows */
+#define LABELS_BESIDE true  /* the values of CompactStyle.is_flat */
+#define LABELS_BELOW  false
 
-/* The sets of sizes for the figure's parts, in order of preference; the first that fits is used. */
+/* The sizes of the figure's parts (CompactStyle), in order of preference; the first row that fits is used. */
+/* clang-format off */
 static const CompactStyle styles[] = {
-    {COMMAND_HIGH, PINS_HIGH, 32, 28, 50, 36, OUTCOMES_HEIGHT, 3, {4, 4}, true, false},
-    {COMMAND_LOW, PINS_HIGH, 32, 28, 46, 28, OUTCOMES_HEIGHT, 3, {4, 4}, true, false},
-    {COMMAND_LOW, PINS_LOW, 30, 24, 42, 24, 30, 3, {4, 2}, true, false},
-    {COMMAND_TIGHT, PINS_LOW, 28, 22, 38, 22, 30, 3, {4, 1}, true, false},
-    {COMMAND_TIGHT, PINS_HIGH, 26, 20, 32, 20, 0, 3, {4, 2}, true, true},
-    {COMMAND_TIGHT, PINS_HIGH, 26, 18, 32, 20, 0, 3, {4, 1}, true, true},
-    {COMMAND_LANES, PINS_HIGH, 26, 18, 32, 20, 0, 3, {4, 1}, true, true},
-    {COMMAND_TIGHT, PINS_LOW, 26, 18, 32, 20, 0, 3, {4, 2}, true, true},
-    {COMMAND_LANES, PINS_LOW, 26, 18, 34, 20, 0, 3, {4, 1}, true, false},
-    {COMMAND_LANES, PINS_LOW, 26, 18, 32, 20, 0, 3, {4, 1}, true, true},
-    {COMMAND_LANES, 0, 26, 18, 32, 20, 0, 2, {4, 1}, true, true},
-    {COMMAND_TIGHT, 0, 26, 17, 32, 20, 0, 2, {1, 1}, true, true},
-    {COMMAND_PILLS, PINS_HIGH, 28, 18, 36, 30, 0, 3, {4, 1}, true, true},
-    {COMMAND_PILLS, PINS_LOW, 26, 10, 32, 20, 0, 2, {4, 1}, true, true},
-    {COMMAND_PILLS, 0, 26, 8, 32, 18, 0, 2, {2, 1}, true, false},
-    {COMMAND_PILLS, 0, 26, 10, 32, 20, 0, 1, {2, 1}, true, true},
-    {COMMAND_PILLS, 0, 0, 6, 32, 20, 0, 1, {1, 1}, true, true},
-    {COMMAND_PILLS, 0, 0, 0, 32, 16, 0, 1, {1, 1}, true, false},
-    {COMMAND_PILLS, 0, 26, 10, 32, 20, 0, 1, {1, 1}, false, true},
-    {COMMAND_PILLS, 0, 26, 8, 32, 16, 0, 1, {1, 0}, false, false},
-    {COMMAND_PILLS, 0, 26, 8, 32, 16, 0, 1, {0, 0}, false, false}};
+  /* command        pins       bar funnel node link footer           notes cards   tallies  labels */
+    /* With a footer. */
+    {COMMAND_HIGH,  PINS_HIGH, 32, 28,    50,  36,  OUTCOMES_HEIGHT, 3,    {4, 4}, true,    LABELS_BELOW},
+    {COMMAND_LOW,   PINS_HIGH, 32, 28,    46,  28,  OUTCOMES_HEIGHT, 3,    {4, 4}, true,    LABELS_BELOW},
+    {COMMAND_LOW,   PINS_LOW,  30, 24,    42,  24,  30,              3,    {4, 2}, true,    LABELS_BELOW},
+    {COMMAND_TIGHT, PINS_LOW,  28, 22,    38,  22,  30,              3,    {4, 1}, true,    LABELS_BELOW},
+    /* Without a footer, and mostly with the labels beside the nodes. */
+    {COMMAND_TIGHT, PINS_HIGH, 26, 20,    32,  20,  0,               3,    {4, 2}, true,    LABELS_BESIDE},
+    {COMMAND_TIGHT, PINS_HIGH, 26, 18,    32,  20,  0,               3,    {4, 1}, true,    LABELS_BESIDE},
+    {COMMAND_LANES, PINS_HIGH, 26, 18,    32,  20,  0,               3,    {4, 1}, true,    LABELS_BESIDE},
+    {COMMAND_TIGHT, PINS_LOW,  26, 18,    32,  20,  0,               3,    {4, 2}, true,    LABELS_BESIDE},
+    {COMMAND_LANES, PINS_LOW,  26, 18,    34,  20,  0,               3,    {4, 1}, true,    LABELS_BELOW},
+    {COMMAND_LANES, PINS_LOW,  26, 18,    32,  20,  0,               3,    {4, 1}, true,    LABELS_BESIDE},
+    /* Without slot markers, to keep the arrows of the command. */
+    {COMMAND_LANES, 0,         26, 18,    32,  20,  0,               2,    {4, 1}, true,    LABELS_BESIDE},
+    {COMMAND_TIGHT, 0,         26, 17,    32,  20,  0,               2,    {1, 1}, true,    LABELS_BESIDE},
+    /* The command as one row of labels, without arrows. */
+    {COMMAND_PILLS, PINS_HIGH, 28, 18,    36,  30,  0,               3,    {4, 1}, true,    LABELS_BESIDE},
+    {COMMAND_PILLS, PINS_LOW,  26, 10,    32,  20,  0,               2,    {4, 1}, true,    LABELS_BESIDE},
+    {COMMAND_PILLS, 0,         26, 8,     32,  18,  0,               2,    {2, 1}, true,    LABELS_BELOW},
+    {COMMAND_PILLS, 0,         26, 10,    32,  20,  0,               1,    {2, 1}, true,    LABELS_BESIDE},
+    /* Without the slot bar, only to make room for tallies. */
+    {COMMAND_PILLS, 0,         0,  6,     32,  20,  0,               1,    {1, 1}, true,    LABELS_BESIDE},
+    {COMMAND_PILLS, 0,         0,  0,     32,  16,  0,               1,    {1, 1}, true,    LABELS_BELOW},
+    /* Without tallies, and at last without keys. */
+    {COMMAND_PILLS, 0,         26, 10,    32,  20,  0,               1,    {1, 1}, false,   LABELS_BESIDE},
+    {COMMAND_PILLS, 0,         26, 8,     32,  16,  0,               1,    {1, 0}, false,   LABELS_BELOW},
+    {COMMAND_PILLS, 0,         26, 8,     32,  16,  0,               1,    {0, 0}, false,   LABELS_BELOW},
+};
+/* clang-format on */
 
 /* --- columns --- */
 
