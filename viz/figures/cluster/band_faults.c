@@ -69,8 +69,7 @@ static void mark_end(Bands *self, const FaultEntry *entry, uint32_t end)
         Member *member = &self->members.items[i];
         if (!bitset_has(entry->ends[end], member->look.host)) continue;
         member->is_singled_out = true;
-        if (size <= MARKED_MAX && !rule_cuts(entry->rule) && entry->rule->port == PORT_ANY)
-            member->slow_link = entry->rule;
+        if (size <= MARKED_MAX && link_is_degraded(entry->rule)) member->slow_link = entry->rule;
     }
 }
 
@@ -182,8 +181,7 @@ static void find_words(const Bands *self, FaultEntry *entry)
     } else if (rule && rule->cut) {
         entry->text = bands_text("%s", rule->oneway ? "cut one way" : "cut");
     } else if (rule) {
-        fault_link_quality(rule, self->is_narrow ? NAMES_LABEL : NAMES_SENTENCE, &text);
-        entry->text = bands_text("%s", text_chars(&text));
+        entry->text = remark_on_link(rule).forms[self->is_narrow];
     }
     text_deinit(&text);
 }

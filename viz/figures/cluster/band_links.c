@@ -19,7 +19,7 @@ static void draw_arrow(const Bands *self, const NetRuleState *rule, const Point 
     diagram_arrow(diagram, 0, (Point[]){middle, points[1], points[0]}, 3, style);
     Rect bricks = {middle.x - 10, middle.y - 13, 20, 26};
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "link fault");
-    if (!rule_cuts(rule) && rule->port == PORT_ANY) {
+    if (link_is_degraded(rule)) {
         symbol_waiting(diagram, middle, 12);
         return;
     }

@@ -87,18 +87,6 @@ static void add_topic(const Bands *self, const Member *member, unsigned topic, R
     remark_add_all(remarks, remark_on_node(self->input, member->look.host, topic));
 }
 
-static Remark link_remark(const NetRuleState *rule)
-{
-    Text full = {0}, brief = {0};
-    fault_link_quality(rule, NAMES_SENTENCE, &full);
-    fault_link_quality(rule, NAMES_LABEL, &brief);
-    Remark remark = {TONE_HARM,
-                     {bands_text("%s", text_chars(&full)), bands_text("%s", text_chars(&brief))}};
-    text_deinit(&full);
-    text_deinit(&brief);
-    return remark;
-}
-
 static Remark refusal_remark(const Bands *self, const Member *member)
 {
     FigureText why = bands_refusal_text(self, bands_reason(self, member, DECISION_STATE));
@@ -271,7 +259,7 @@ static Remarks remarks_of(const Bands *self, const Member *member)
     if (has_lost_election(self, member)) remark_add(&remarks, election_remark(self, member));
     add_harm(self, member, &remarks);
     add_topic(self, member, ABOUT_SYNC, &remarks);
-    if (member->slow_link) remark_add(&remarks, link_remark(member->slow_link));
+    if (member->slow_link) remark_add(&remarks, remark_on_link(member->slow_link));
     for (uint32_t i = 0; i < self->faults.count; i++) {
         const FaultEntry *entry = &self->faults.items[i];
         if (entry->rule && entry->rule->port == PORT_BUS && fault_end_size(entry, 1) == 1 &&

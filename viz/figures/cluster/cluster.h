@@ -307,6 +307,8 @@ float cluster_zone_label_width(const Cluster *self); /* 0 unless each zone is dr
 bool cluster_client_crosses(const Cluster *self); /* some client reaches a node on another side */
 void cluster_draw_backgrounds(const Cluster *self);
 void cluster_draw_cuts(const Cluster *self);
+/* Draws the slow and lossy links. Call it last, because their lines and words avoid what is drawn. */
+void cluster_draw_degraded_links(const Cluster *self);
 
 /* --- routes.c --- */
 

@@ -97,6 +97,7 @@ static void draw_columns(const Compact *self)
     compact_draw_nodes(self);
     compact_draw_tallies(self);
     if (self->footer.h > 0) draw_footer(self);
+    if (!cluster->input->terminal->revealed) cluster_draw_degraded_links(cluster);
 }
 
 /* --- only nodes --- */

@@ -124,6 +124,7 @@ void cluster_figure_draw(Diagram *diagram, const FigureInput *input)
     cluster_draw_traffic(&self);
     for (uint32_t i = 0; i < self.side_count; i++) cluster_draw_requests(&self, &self.sides[i]);
     cluster_draw_flags(&self);
+    cluster_draw_degraded_links(&self);
 }
 
 void cluster_overview_draw(Diagram *diagram, const FigureInput *input, Rect rect)

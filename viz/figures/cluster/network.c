@@ -1,6 +1,7 @@
-/* network.c -- draws the sides of a partition, zones and cut links; see cluster.h. */
+/* network.c -- draws the sides of a partition, zones and faulty links; see cluster.h. */
 #include "viz/figures/cluster/cluster.h"
 
+#include "viz/figures/cluster/remarks.h"
 #include "viz/figures/cluster/zone_label.h"
 
 #include <math.h>
@@ -10,6 +11,7 @@
 #define ZONE_LABEL_WIDTH 132.0f
 #define ZONE_LABEL_LEAST 96.0f
 #define RADIUS           16.0f
+#define CLOCK_RADIUS     12.0F
 #define CUTS_MAX         3u /* most cut links drawn, other than between primary and replica */
 
 /* --- islands --- */
@@ -233,7 +235,7 @@ void cluster_draw_backgrounds(const Cluster *self)
     }
 }
 
-/* --- cut links --- */
+/* --- faulty links --- */
 
 /* Beside the terminal, a cut link is drawn this far above the replicas, to clear the labels below the primaries. */
 #define LOW_CUT 14.0F
@@ -247,8 +249,14 @@ static void draw_bricks(const Cluster *self, Point at, Point size)
     diagram_partition(self->diagram, rect);
 }
 
-/* Draws a cut link as a dashed line between the rows of nodes, with an arrowhead if only that direction is cut. */
-static void draw_cut(const Cluster *self, const NodeBox *from, const NodeBox *to, uint32_t number)
+/* The line of a faulty link, which runs between the rows of nodes. */
+typedef struct LinkLine {
+    Point points[4], symbol;
+    bool is_low;
+} LinkLine;
+
+static LinkLine line_between(const Cluster *self, const NodeBox *from, const NodeBox *to,
+                             uint32_t number)
 {
     const NodeBox *ends[] = {from, to};
     uint32_t row = from->row < to->row ? from->row : to->row;
@@ -262,30 +270,37 @@ static void draw_cut(const Cluster *self, const NodeBox *from, const NodeBox *to
     if (!has_gap) part = 0.6f; /* pass below the texts under the nodes */
     float y = below + room * part + 6 * (float)number,
           way = to->rect.x > from->rect.x ? 1.0f : -1.0f;
-    bool is_low = has_gap && self->input->terminal;
-    if (is_low) y = below + room - LOW_CUT - 3 * (float)number;
-    Point points[4];
+    LinkLine line = {.is_low = has_gap && self->input->terminal};
+    if (line.is_low) y = below + room - LOW_CUT - 3 * (float)number;
+    Point *points = line.points;
     for (size_t i = 0; i < 2; i++) {
         Rect rect = ends[i]->rect;
         float x = rect_center(rect).x + (i == 0 ? way : -way) * rect.w * 0.32f;
         points[3 * i] = (Point){x, rect.y < y ? rect_bottom(rect) + 2 : rect.y - 2};
         points[1 + i] = (Point){x, y};
     }
+    float length = fabsf(points[2].x - points[1].x);
+    line.symbol = (Point){points[2].x - way * fminf(length / 2, 70 + 40 * (float)number), y};
+    return line;
+}
+
+/* Draws a cut link as a dashed line, with an arrowhead if only that direction is cut. */
+static void draw_cut(const Cluster *self, const NodeBox *from, const NodeBox *to, uint32_t number)
+{
+    LinkLine line = line_between(self, from, to, number);
     ArrowStyle style = {.color = self->diagram->colors.text3,
                         .width = 2.5f,
                         .is_dashed = true,
                         .has_no_head =
                             !state_reachable(&self->model->state, to->look.host, from->look.host)};
-    diagram_arrow(self->diagram, 0, points, 4, style);
-    float length = fabsf(points[2].x - points[1].x),
-          x = points[2].x - way * fminf(length / 2, 70 + 40 * (float)number);
-    draw_bricks(self, (Point){x, y}, is_low ? (Point){48, 20} : (Point){24, 36});
+    diagram_arrow(self->diagram, 0, line.points, 4, style);
+    draw_bricks(self, line.symbol, line.is_low ? (Point){48, 20} : (Point){24, 36});
 }
 
-/* Draws a wall symbol on the replication link between two nodes of a shard. Returns false if there is no such link. */
-static bool draw_cut_in_column(const Cluster *self, const NodeBox *a, const NodeBox *b)
+/* Sets *part to the part of the replication link between two nodes that can take a symbol. False without a link. */
+static bool find_replication_link(const Cluster *self, const NodeBox *a, const NodeBox *b,
+                                  Rect *part)
 {
-    if (a->column != b->column) return false;
     const NodeBox *replica = cluster_primary_of(self, a->look.host) == b->look.host ? a : b;
     const NodeBox *other = replica == a ? b : a;
     Point from, to;
@@ -294,9 +309,54 @@ static bool draw_cut_in_column(const Cluster *self, const NodeBox *a, const Node
         return false;
     if (self->input->terminal && to.y - from.y > 2 * LOW_CUT)
         from = point_between(to, from, 2 * LOW_CUT / (to.y - from.y));
-    draw_bricks(self, (Point){(from.x + to.x) / 2, (from.y + to.y) / 2},
-                (Point){48, fabsf(to.y - from.y) > 56 ? 40 : 20});
+    *part = diagram_box(from, to, 0);
     return true;
+}
+
+/* Draws a clock on the link between two nodes, and sets *clock. Returns false if its line would cross a text or node. */
+static bool mark_link(const Cluster *self, const NetRuleState *rule, const NodeBox *from,
+                      const NodeBox *to, Rect *clock)
+{
+    const unsigned kinds = ~(1U << OBJECT_LINK | 1U << OBJECT_FUNNEL | 1U << OBJECT_SHAPE);
+    Diagram *diagram = self->diagram;
+    LinkLine line = line_between(self, from, to, 0);
+    Rect link;
+    bool is_replication = find_replication_link(self, from, to, &link);
+    Point at = is_replication ? rect_center(link) : line.symbol;
+    for (size_t i = 0; i < 3 && !is_replication; i++) {
+        if (diagram_covers(
+                diagram, kinds,
+                diagram_box(line.points[i], line.points[i + 1], i == 1 ? CLOCK_RADIUS : 1)))
+            return false;
+    }
+    if (!is_replication)
+        diagram_arrow(
+            diagram, 0, line.points, 4,
+            (ArrowStyle){diagram->colors.danger_text, .width = 2.5F, .has_no_head = !rule->oneway});
+    *clock = diagram_box(
+        at, at, is_replication ? fminf(CLOCK_RADIUS, fmaxf(link.w, link.h) / 2) : CLOCK_RADIUS);
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "link fault");
+    symbol_waiting(diagram, at, clock->w / 2);
+    return true;
+}
+
+/* Only a link between two single nodes has a line or a clock. The words for any other name its ends. */
+void cluster_draw_degraded_links(const Cluster *self)
+{
+    DegradedLinks links = callout_find_links(self->input);
+    diagram_focus(self->diagram, true);
+    for (DegradedLink *link = links.items; link < links.items + links.count; link++) {
+        const NetRuleState *rule = &link->rule;
+        const NodeBox *from = cluster_node(self, (HostId)bitset_next(rule->from, HOSTS_MAX, 0)),
+                      *to = cluster_node(self, (HostId)bitset_next(rule->to, HOSTS_MAX, 0));
+        if (from || to) link->anchor = (from ? from : to)->rect;
+        if (from && to && from != to && cluster_side(self, from) == cluster_side(self, to) &&
+            bitset_count(rule->from, BITSET_WORDS_HOSTS) +
+                    bitset_count(rule->to, BITSET_WORDS_HOSTS) ==
+                2)
+            link->is_marked = mark_link(self, rule, from, to, &link->anchor) && !rule->oneway;
+    }
+    callout_on_links(self->diagram, self->input, &links);
 }
 
 void cluster_draw_cuts(const Cluster *self)
@@ -310,9 +370,12 @@ void cluster_draw_cuts(const Cluster *self)
             if (cluster_side_of(self, a) != cluster_side_of(self, b) || a->look.is_down ||
                 b->look.is_down)
                 continue;
-            if (model_reachable(self->model, a->look.host, b->look.host) ||
-                draw_cut_in_column(self, a, b))
+            Rect link;
+            if (model_reachable(self->model, a->look.host, b->look.host)) continue;
+            if (find_replication_link(self, a, b, &link)) {
+                draw_bricks(self, rect_center(link), (Point){48, link.h > 56 ? 40 : 20});
                 continue;
+            }
             bool is_open = state_reachable(state, a->look.host, b->look.host);
             if (count < CUTS_MAX) draw_cut(self, is_open ? b : a, is_open ? a : b, count);
             count++;

@@ -100,6 +100,18 @@ Remark remark_on_open_slot(OpenSlotState open)
                      bands_text("%u %s", open.slot, open.importing ? "in" : "out")}};
 }
 
+Remark remark_on_link(const NetRuleState *rule)
+{
+    Text full = {0}, brief = {0};
+    fault_link_quality(rule, NAMES_SENTENCE, &full);
+    fault_link_quality(rule, NAMES_LABEL, &brief);
+    Remark remark = {TONE_HARM,
+                     {bands_text("%s", text_chars(&full)), bands_text("%s", text_chars(&brief))}};
+    text_deinit(&full);
+    text_deinit(&brief);
+    return remark;
+}
+
 Remarks remark_on_node(const FigureInput *input, HostId host, unsigned topics)
 {
     const HostState *process = &input->model->state.hosts.items[host];

@@ -30,14 +30,41 @@ enum {
     ABOUT_SERVICE = ABOUT_REFUSAL | ABOUT_OBSTACLE | ABOUT_PAUSE
 };
 
+static inline bool link_is_degraded(const NetRuleState *rule)
+{
+    return !rule_cuts(rule) && rule->port == PORT_ANY;
+}
+
 Remarks remark_on_node(const FigureInput *input, HostId host, unsigned topics);
 /* Returns the role in the header of an open node: "primary" or "replica", or how its process has ended. */
 FigureText remark_on_role(const FigureInput *input, NodeLook look);
 Remark remark_on_open_slot(OpenSlotState open);
+Remark remark_on_link(const NetRuleState *rule);  /* "loss 1%, latency +80 ms" */
 void remark_add(Remarks *remarks, Remark remark); /* unless it is empty, or the list is full */
 void remark_add_all(Remarks *remarks, Remarks more);
 /* Returns the longest form that fits into `width`, or else "". */
 const char *remark_fitting(const Diagram *diagram, const Remark *remark, TextStyle style,
                            float width);
+
+/* --- callouts.c --- */
+
+/* Draws a remark on these hosts, with their names, in the free part of the figure that is nearest to `anchor`. */
+void callout_on_hosts(Diagram *diagram, const FigureInput *input, const uint64_t *hosts,
+                      Remark remark, Rect anchor);
+
+typedef struct DegradedLink {
+    NetRuleState rule; /* with only the hosts that the figure draws */
+    Rect anchor;
+    bool is_marked; /* `anchor` is a symbol on the link, so words next to it need no names */
+} DegradedLink;
+
+typedef struct DegradedLinks {
+    DegradedLink items[4];
+    uint32_t count, omitted;
+} DegradedLinks;
+
+/* Finds the slow and lossy links between the figure's hosts. Their anchors are in the middle of the figure. */
+DegradedLinks callout_find_links(const FigureInput *input);
+void callout_on_links(Diagram *diagram, const FigureInput *input, const DegradedLinks *links);
 
 #endif

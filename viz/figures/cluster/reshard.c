@@ -2,6 +2,7 @@
 #include "viz/figures/cluster/reshard_parts.h"
 
 #include "sim/analysis/metrics/impact.h"
+#include "viz/figures/cluster/remarks.h"
 #include "viz/figures/cluster/vantage.h"
 #include "viz/figures/input/outcomes.h"
 
@@ -152,6 +153,27 @@ static void draw_header(const Reshard *self, Rect *room)
 
 /* --- the whole --- */
 
+/* Draws what hinders the nodes of a row. Nodes with the same first remark share it. */
+static void draw_remarks(Diagram *diagram, const FigureInput *input, const ReshardRow *row)
+{
+    const unsigned topics = ABOUT_SERVICE | ABOUT_MACHINE;
+    uint64_t done[BITSET_WORDS_HOSTS] = {0};
+    for (uint32_t i = 0; i < row->host_count; i++) {
+        Remark remark = remark_on_node(input, row->hosts[i], topics).items[0];
+        uint64_t hosts[BITSET_WORDS_HOSTS] = {0};
+        if (!remark.forms[0].chars[0] || bitset_has(done, row->hosts[i])) continue;
+        for (uint32_t k = i; k < row->host_count; k++) {
+            Remarks other = remark_on_node(input, row->hosts[k], topics);
+            if (strcmp(other.items[0].forms[0].chars, remark.forms[0].chars) != 0) continue;
+            bitset_add(hosts, row->hosts[k]);
+            bitset_add(done, row->hosts[k]);
+        }
+        const ReshardColumn *column = &row->columns[row->column_of[row->hosts[i]]];
+        callout_on_hosts(diagram, input, hosts, remark,
+                         (Rect){column->x, column->rect.y, 0, column->rect.h});
+    }
+}
+
 static void draw_all(Reshard *self)
 {
     Diagram *diagram = self->diagram;
@@ -171,6 +193,8 @@ static void draw_all(Reshard *self)
     }
     rect_take_top(&room, 8);
     rect_take_bottom(&room, 4);
+    FigureInput below_bars = *self->input;
+    below_bars.area = room;
     Rect gutter = rect_take_left(&room, is_narrow ? 0 : GUTTER);
     reshard_draw_arrows(self, reshard_draw_nodes(self, room));
     TextStyle style = {20, WEIGHT_BOLD, .width = gutter.w};
@@ -178,22 +202,36 @@ static void draw_all(Reshard *self)
                   "from");
     reshard_label(diagram, (Point){gutter.x, rect_center(self->targets.columns[0].rect).y}, style,
                   "to");
+    draw_remarks(diagram, &below_bars, &self->sources);
+    draw_remarks(diagram, &below_bars, &self->targets);
+    DegradedLinks links = callout_find_links(&below_bars);
+    callout_on_links(diagram, &below_bars, &links);
     diagram->background = background;
 }
 
-static bool uses_link(const SlotMigration *migration, const NetRuleState *rule)
+static bool touches(const Fault *fault, HostId host)
 {
+    return fault->rule ? bitset_has(fault->rule->from, host) || bitset_has(fault->rule->to, host)
+                       : fault->host == host;
+}
+
+/* Whether a fault is on a link that the migration uses. A narrow area has no room for remarks, so there any fault of a
+ * source or target counts. */
+static bool hinders(const FigureInput *input, const SlotMigration *migration, const Fault *fault)
+{
+    const NetRuleState *rule = fault->rule;
     for (uint32_t i = 0; i < migration->plan.count; i++) {
         HostId from = migration->plan.items[i].from, to = migration->plan.items[i].to;
-        if ((bitset_has(rule->from, from) && bitset_has(rule->to, to)) ||
-            (bitset_has(rule->from, to) && bitset_has(rule->to, from)))
+        if (figure_is_narrow(input) && (touches(fault, from) || touches(fault, to))) return true;
+        if (rule && ((bitset_has(rule->from, from) && bitset_has(rule->to, to)) ||
+                     (bitset_has(rule->from, to) && bitset_has(rule->to, from))))
             return true;
     }
     return false;
 }
 
-/* Whether an unplanned fault is active. A fault from before the migration counts only if it cuts a link, degrades one
- * that the migration uses, or stops a primary with slots. */
+/* Whether an unplanned fault is active. A fault from before the migration counts only if it cuts a link, hinders the
+ * migration, or stops a primary with slots. */
 static bool has_fault(const FigureInput *input, const SlotMigration *migration)
 {
     const FaultList *faults = &input->index->facts->faults;
@@ -201,7 +239,7 @@ static bool has_fault(const FigureInput *input, const SlotMigration *migration)
         const Fault *fault = &faults->all.items[i];
         if (fault->planned || !fault_is_active(fault, input->model->state.seq)) continue;
         if (fault->seq > migration->begin.seq || fault_is_cut(fault)) return true;
-        if (fault->rule && uses_link(migration, fault->rule)) return true;
+        if (hinders(input, migration, fault)) return true;
         if (figure_is_voter(input->model, fault->host) &&
             !state_runs_node(&input->model->state.hosts.items[fault->host]))
             return true;

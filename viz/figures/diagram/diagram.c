@@ -96,6 +96,33 @@ Rect diagram_item_bounds(const DrawList *list, const DrawItem *item, const TextM
     return bounds;
 }
 
+Rect diagram_box(Point a, Point b, float margin)
+{
+    return rect_inset(joined((Rect){a.x, a.y, 0, 0}, (Rect){b.x, b.y, 0, 0}), -margin, -margin);
+}
+
+bool diagram_covers(const Diagram *diagram, unsigned kinds, Rect rect)
+{
+    const DiagramObject *object = diagram->objects.items,
+                        *last = object + diagram->objects.count - 1;
+    for (uint32_t i = 0; i < diagram->list.items.count; i++) {
+        const DrawItem *item = &diagram->list.items.items[i];
+        while (object < last && object[1].first <= i) object++;
+        if (!(kinds >> object->kind & 1) || item->kind == DRAW_CLIP || item->kind == DRAW_UNCLIP)
+            continue;
+        for (uint32_t k = 1; item->kind == DRAW_LINE && k < item->count; k++) {
+            const Point *ends = &diagram->list.points.items[item->first + k - 1];
+            if (rect_meets(rect, diagram_box(ends[0], ends[1], 0))) return true;
+        }
+        Rect box = diagram_item_bounds(&diagram->list, item, diagram->metrics);
+        bool surrounds = object->kind == OBJECT_SHAPE &&
+                         rect_contains(box, (Point){rect.x, rect.y}) &&
+                         rect_contains(box, (Point){rect_right(rect), rect_bottom(rect)});
+        if (item->kind != DRAW_LINE && !surrounds && rect_meets(rect, box)) return true;
+    }
+    return false;
+}
+
 static Rect bounds_of(const Diagram *diagram, const DiagramObject *object)
 {
     Rect all = {0};

@@ -92,6 +92,11 @@ const DiagramObject *diagram_find(const Diagram *diagram, ObjectKind kind, HostI
 bool diagram_is_host(const DiagramObject *object);
 /* Returns the rectangle that an item covers. A text counts only with the height of its capitals. */
 Rect diagram_item_bounds(const DrawList *list, const DrawItem *item, const TextMetrics *metrics);
+/* Returns the rectangle with two opposite corners at these points, enlarged by `margin` on each side. */
+Rect diagram_box(Point a, Point b, float margin);
+/* Whether `rect` meets something drawn by an object whose kind is in `kinds`, a set of bits. A shape that surrounds
+ * `rect`, such as a panel, does not count. */
+bool diagram_covers(const Diagram *diagram, unsigned kinds, Rect rect);
 
 /* Sets whether the following objects are in focus or dimmed. Returns the previous setting. */
 bool diagram_focus(Diagram *diagram, bool in_focus);
