@@ -162,12 +162,6 @@ typedef struct CausePath {
     float cost;
 } CausePath;
 
-static Rect rect_around(Point a, Point b, float margin)
-{
-    return rect_inset((Rect){fminf(a.x, b.x), fminf(a.y, b.y), fabsf(b.x - a.x), fabsf(b.y - a.y)},
-                      -margin, -margin);
-}
-
 /* Writes the points from the edge of a node to the lane at `y`: straight from its top or bottom if nothing is in the
  * way, or else from its left side. `side` is -1 or 1, towards the other node. Returns their number, or 0. */
 static uint32_t find_exit(const Bands *self, const NodePlace *place, float y, float side,
@@ -183,13 +177,13 @@ static uint32_t find_exit(const Bands *self, const NodePlace *place, float y, fl
     points[0] = (Point){x, edge};
     points[1] = (Point){x, y};
     if (down * (y - edge) >= ARROW_STUB - 5 &&
-        !bands_is_taken(self, rect_around((Point){x, edge + down * 12}, points[1], 2)))
+        !bands_is_taken(self, diagram_box((Point){x, edge + down * 12}, points[1], 2)))
         return 2;
     x = node.x - ARROW_STUB - 5;
     points[0] = (Point){node.x - 5, center.y};
     points[1] = (Point){x, center.y};
     points[2] = (Point){x, y};
-    return x > self->left - 6 && !bands_is_taken(self, rect_around(points[1], points[2], 4)) ? 3
+    return x > self->left - 6 && !bands_is_taken(self, diagram_box(points[1], points[2], 4)) ? 3
                                                                                              : 0;
 }
 
@@ -217,7 +211,7 @@ static CausePath path_along(const Bands *self, const NodePlace *from, const Node
     if (leaving == 0 || arriving == 0) return path;
     Point a = path.points[leaving - 1], b = entry[arriving - 1];
     if (fabsf(b.x - a.x) < ARROW_STUB ||
-        rect_meets_any(rect_around(a, b, 4), self->taken.items + self->link_count,
+        rect_meets_any(diagram_box(a, b, 4), self->taken.items + self->link_count,
                        self->taken.count - self->link_count))
         return path;
     for (path.count = leaving; arriving > 0;) path.points[path.count++] = entry[--arriving];
@@ -254,7 +248,7 @@ static void draw_relation(Bands *self, const CauseLook *look, const NodePlace *f
                         .is_dashed = look->kind == PILL_ASK};
     diagram_arrow(diagram, 0, best.points, best.count, style);
     for (uint32_t i = 1; i < best.count; i++)
-        array_push(NULL, &self->taken, rect_around(best.points[i - 1], best.points[i], 3));
+        array_push(NULL, &self->taken, diagram_box(best.points[i - 1], best.points[i], 3));
     if (best.label.w <= 0) return;
     diagram_pill(diagram, pill, (Point){best.label.x, rect_center(best.label).y});
     array_push(NULL, &self->taken, best.label);

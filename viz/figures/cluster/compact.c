@@ -109,8 +109,7 @@ static uint32_t choose_nodes(const FigureInput *input, uint32_t places, HostId *
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < input->model->hosts.count; i++) {
-        if (figure_has_actor(input, (HostId)i) && !figure_is_client(input, (HostId)i))
-            hosts[count++] = (HostId)i;
+        if (figure_has_node(input, i)) hosts[count++] = (HostId)i;
     }
     *others = 0;
     if (count <= places || places == 0) return count;

@@ -169,7 +169,6 @@ void compact_draw_hops(const Cluster *cluster, Rect room, const Landing *landing
 /* Draws the typed command in one row without arrows: each node stands between its request and its reply. */
 void compact_draw_hop_pills(const Cluster *cluster, Rect row);
 void compact_land(Route *route, Landing landing, float x); /* extends an arrow down to its node */
-Rect compact_segment(const Point ends[2]);
 
 /* --- compact_fans.c --- */
 

@@ -182,12 +182,6 @@ static void route_message(Plan *plan, uint32_t index, Landing landing)
 
 /* --- pills --- */
 
-Rect compact_segment(const Point ends[2])
-{
-    Point a = ends[0], b = ends[1];
-    return (Rect){fminf(a.x, b.x), fminf(a.y, b.y), fabsf(b.x - a.x), fabsf(b.y - a.y)};
-}
-
 static float overlap_cost(const Plan *plan, uint32_t index, Rect pill)
 {
     Rect room = rect_inset(plan->room, -FIGURE_BLEED / 2, 0);
@@ -200,7 +194,8 @@ static float overlap_cost(const Plan *plan, uint32_t index, Rect pill)
         if (i < index && rect_meets(rect_inset(pill, -4, 0), other->pill))
             cost += 10 * COST_OVERLAP;
         for (uint32_t k = 0; i != index && k + 1 < other->route.count; k++) {
-            if (rect_meets(rect_inset(pill, -5, -2), compact_segment(&other->route.points[k])))
+            if (rect_meets(rect_inset(pill, -5, -2),
+                           diagram_box(other->route.points[k], other->route.points[k + 1], 0)))
                 cost += COST_OVERLAP / 2;
         }
     }
@@ -211,7 +206,7 @@ static float overlap_cost(const Plan *plan, uint32_t index, Rect pill)
 static void place_pill(Plan *plan, uint32_t index, float x)
 {
     Message *message = &plan->messages[index];
-    Rect lane = compact_segment(message->route.points);
+    Rect lane = diagram_box(message->route.points[0], message->route.points[1], 0);
     float width = message->pill.w, own = message->route.points[1].x > x ? 1.0F : -1.0F;
     float reach = own * (HALF_PAIR + 10 + width / 2), best = INFINITY;
     float outward = x > message->route.points[0].x ? 1.0F : -1.0F, y = row_y(plan, index % 2);

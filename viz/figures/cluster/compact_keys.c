@@ -184,9 +184,8 @@ static bool is_free(const Diagram *diagram, Rect rect)
         if (object->kind == OBJECT_FLAG && rect_meets(rect_inset(rect, -3, 0), object->bounds))
             return false;
         for (uint32_t i = 1; i < object->path_count; i++) {
-            if (rect_meets(rect_inset(rect, -4, 0),
-                           compact_segment(&diagram->paths.items[object->path_first + i - 1])))
-                return false;
+            const Point *ends = &diagram->paths.items[object->path_first + i - 1];
+            if (rect_meets(rect_inset(rect, -4, 0), diagram_box(ends[0], ends[1], 0))) return false;
         }
     }
     return true;

@@ -22,12 +22,6 @@ HostId cluster_primary_of(const Cluster *self, HostId host)
     return host_model->is_primary ? HOST_NONE : figure_host_of(self->model, host_model->primary);
 }
 
-static bool is_node(const Cluster *self, uint32_t host)
-{
-    return figure_has_actor(self->input, (HostId)host) &&
-           !figure_is_client(self->input, (HostId)host);
-}
-
 /* --- sides --- */
 
 static void add_slots(uint64_t *to, const uint64_t *slots)
@@ -125,7 +119,7 @@ static bool has_too_many(const Cluster *self)
     uint64_t shards[BITSET_WORDS_HOSTS] = {0};
     uint32_t nodes = 0;
     for (uint32_t host = 0; host < self->model->hosts.count; host++) {
-        if (!is_node(self, host)) continue;
+        if (!figure_has_node(self->input, host)) continue;
         nodes++;
         uint16_t shard = cluster_host_model(self, (HostId)host)->shard;
         if (shard < HOSTS_MAX) bitset_add(shards, shard);
@@ -248,7 +242,7 @@ bool cluster_find_members(Cluster *self, uint32_t most_sides)
     cluster_find_groups(self->input, self->group_of);
     for (uint32_t i = 0; i < self->model->hosts.count; i++) {
         HostId host = (HostId)i;
-        if (!is_node(self, host)) continue;
+        if (!figure_has_node(self->input, host)) continue;
         if (!need_side(self, cluster_host_model(self, host)->island, self->group_of[host],
                        most_sides))
             return false;

@@ -2,13 +2,9 @@
 #include "viz/figures/cluster/reshard_parts.h"
 
 #include "sim/analysis/metrics/impact.h"
-#include "viz/figures/cluster/remarks.h"
-#include "viz/figures/cluster/vantage.h"
 #include "viz/figures/input/outcomes.h"
 
 #include <math.h>
-#include <stdarg.h>
-#include <stdio.h>
 #include <string.h>
 
 #define HEIGHT_MIN  420.0F
@@ -16,19 +12,9 @@
 #define KEY_X       420.0F /* x of the legend, to the right of the migration's status text */
 #define CLICK_REACH 4.0F
 
-FigureText reshard_format(const char *format, ...)
-{
-    char text[2 * OBJECT_TEXT_SIZE];
-    va_list arguments;
-    va_start(arguments, format);
-    vsnprintf(text, sizeof(text), format, arguments);
-    va_end(arguments);
-    return figure_text(trace_text(text));
-}
-
 FigureText reshard_count(uint64_t count, const char *noun)
 {
-    return reshard_format("%s %s%s", count_text(count).chars, noun, count == 1 ? "" : "s");
+    return bands_text("%s %s%s", count_text(count).chars, noun, count == 1 ? "" : "s");
 }
 
 bool reshard_label(Diagram *diagram, Point at, TextStyle style, const char *text)
@@ -63,9 +49,9 @@ static FigureText title_of(const Reshard *self)
 {
     const MigrationProgress *progress = &self->progress;
     if (!self->has_plan)
-        return reshard_format("%s moved", reshard_count(progress->moved, "slot").chars);
-    return reshard_format("%s of %s moved", count_text(progress->moved).chars,
-                          reshard_count(progress->planned, "slot").chars);
+        return bands_text("%s moved", reshard_count(progress->moved, "slot").chars);
+    return bands_text("%s of %s moved", count_text(progress->moved).chars,
+                      reshard_count(progress->planned, "slot").chars);
 }
 
 static void put_progress(const Reshard *self, Rect *row, float meter_width)
@@ -75,7 +61,7 @@ static void put_progress(const Reshard *self, Rect *row, float meter_width)
     FigureText keys = reshard_count(progress->keys, "key");
     TextStyle style = {.size = figure_is_narrow(self->input) ? TEXT_SIZE_DENSE : 20};
     if (self->has_plan) {
-        keys = reshard_format("%u%%, %s", progress->moved * 100 / progress->planned, keys.chars);
+        keys = bands_text("%u%%, %s", progress->moved * 100 / progress->planned, keys.chars);
         if (progress->moved == 0 && self->copy.text.chars[0]) {
             put_text(diagram, row, style, self->copy.text.chars);
             return;
@@ -99,14 +85,14 @@ static void put_status(const Reshard *self, Rect *row)
     SimTime end =
         progress->status == MIGRATION_RUNNING ? self->input->model->time : self->last->end.time;
     const char *way = progress->is_atomic ? "Atomic migration" : "Migration";
-    FigureText text = reshard_format("%s %s %s s", way, states[progress->status],
-                                     impact_seconds(end - self->first->begin.time).chars);
-    if (end == self->first->begin.time) text = reshard_format("%s begins", way);
+    FigureText text = bands_text("%s %s %s s", way, states[progress->status],
+                                 impact_seconds(end - self->first->begin.time).chars);
+    if (end == self->first->begin.time) text = bands_text("%s begins", way);
     bool has_stopped = progress->status == MIGRATION_STOPPED;
     if (has_stopped && progress->open_slot < SLOT_COUNT)
-        text = reshard_format("Stopped; slot %u is open", progress->open_slot);
+        text = bands_text("Stopped; slot %u is open", progress->open_slot);
     FigureText stall = reshard_stall(self->input, self->last);
-    if (stall.chars[0]) text = reshard_format("%s: %s", way, stall.chars);
+    if (stall.chars[0]) text = bands_text("%s: %s", way, stall.chars);
     put_text(self->diagram, row,
              (TextStyle){18, .color = has_stopped || stall.chars[0] ? colors->danger_text
                                                                     : colors->text2},
@@ -124,8 +110,8 @@ static void draw_requests(const Reshard *self, Rect row)
     TextStyle style = {figure_is_narrow(self->input) ? TEXT_SIZE_DENSE : 18, .align = ALIGN_RIGHT,
                        .width = row.w,
                        .color = got.errors > 0 ? colors->danger_text : colors->text2};
-    FigureText text = reshard_format("%s, %s", reshard_count(got.redirects, "redirect").chars,
-                                     reshard_count(got.errors, "error").chars);
+    FigureText text = bands_text("%s, %s", reshard_count(got.redirects, "redirect").chars,
+                                 reshard_count(got.errors, "error").chars);
     reshard_label(self->diagram, (Point){rect_right(row), rect_center(row).y}, style, text.chars);
 }
 

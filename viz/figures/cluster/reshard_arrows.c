@@ -175,7 +175,7 @@ static void draw_arrow(const Reshard *self, const Flow *flow, Rect room)
     DiagramObject *object = diagram_object(diagram, OBJECT_ARROW, sum->to, RESHARD_MOVING);
     object->id += sum->from;
     object->first_slot = object->last_slot = first_slot(self, sum);
-    memcpy(object->value, reshard_format("%u/%u", sum->moved, sum->planned).chars,
+    memcpy(object->value, bands_text("%u/%u", sum->moved, sum->planned).chars,
            sizeof(object->value));
     if (sum->moved == 0 || sum->moved < sum->planned)
         draw_shape(&diagram->list, flow, room, 1, color_alpha(hue, 0.12F),
@@ -225,12 +225,12 @@ static void draw_label(const Reshard *self, const Flows *flows, Flow *flow)
         return;
     FigureText text = flows->room.w >= UNIT_ROOM * (float)flows->count
                           ? reshard_count(slots_of(sum), "slot")
-                          : reshard_format("%s", count_text(slots_of(sum)).chars);
+                          : bands_text("%s", count_text(slots_of(sum)).chars);
     if (sum->moved > 0 && sum->moved == sum->planned &&
         flows->room.w >= UNIT_ROOM * (float)flows->count)
-        text = reshard_format("%s moved", count_text(sum->moved).chars);
+        text = bands_text("%s moved", count_text(sum->moved).chars);
     if (sum->moved > 0 && sum->moved < sum->planned)
-        text = reshard_format("%s of %s", count_text(sum->moved).chars, text.chars);
+        text = bands_text("%s of %s", count_text(sum->moved).chars, text.chars);
     TextStyle style = {18, WEIGHT_BOLD, .align = ALIGN_CENTER,
                        .on = is_active(flow) ? colors->text : colors->stage,
                        .color = is_active(flow)  ? colors->ink

@@ -42,7 +42,7 @@ static void draw_panel(const Reshard *self, ReshardColumn *column, float width, 
 static bool draw_fitted(Diagram *diagram, Point at, TextStyle style, FigureText text,
                         const char *suffix)
 {
-    return reshard_label(diagram, at, style, reshard_format("%s%s", text.chars, suffix).chars) ||
+    return reshard_label(diagram, at, style, bands_text("%s%s", text.chars, suffix).chars) ||
            reshard_label(diagram, at, style, text.chars);
 }
 
@@ -66,11 +66,11 @@ static FigureText change_text(const Reshard *self, const HostId *hosts, uint32_t
         bool is_even = most - least <= most / 20;
         const char *prefix = is_even && least < most && !is_rounded ? "about " : "";
         is_rounded = prefix[0] != '\0';
-        ends[end] =
-            is_even ? reshard_format("%s%s", prefix, count_text((sum + count / 2) / count).chars)
-                    : reshard_format("%s–%s", count_text(least).chars, count_text(most).chars);
+        ends[end] = is_even
+                        ? bands_text("%s%s", prefix, count_text((sum + count / 2) / count).chars)
+                        : bands_text("%s–%s", count_text(least).chars, count_text(most).chars);
     }
-    return reshard_format("%s → %s", ends[0].chars, ends[1].chars);
+    return bands_text("%s → %s", ends[0].chars, ends[1].chars);
 }
 
 /* Draws the title of nodes that share a column, such as "40 sources, each about 410 → 328 slots". */
@@ -82,9 +82,9 @@ static void draw_title(const Reshard *self, const ReshardRow *row, Rect rect)
     FigureText count = reshard_count(row->host_count, row == &self->sources ? "source" : "target");
     FigureText change = change_text(self, row->hosts, row->host_count);
     FigureText title =
-        reshard_format("%s, %s%s", count.chars, row->host_count > 1 ? "each " : "", change.chars);
-    FigureText note = reshard_format(" slots; %u %s now", drained,
-                                     drained == 1 ? "is a replica" : "are replicas");
+        bands_text("%s, %s%s", count.chars, row->host_count > 1 ? "each " : "", change.chars);
+    FigureText note =
+        bands_text(" slots; %u %s now", drained, drained == 1 ? "is a replica" : "are replicas");
     TextStyle style = {figure_is_portrait(self->input) ? TEXT_SIZE_DENSE : 20, WEIGHT_BOLD,
                        .align = ALIGN_CENTER, .width = rect.w};
     if (!draw_fitted(self->diagram, rect_center(rect), style, title,
@@ -177,9 +177,8 @@ static void draw_source(const Reshard *self, ReshardColumn *column, bool has_not
         float x = column->x + width / 2 + 10;
         FigureText now =
             reshard_is_drained(self, host)
-                ? reshard_format("has become a replica")
-                : reshard_format("%s now",
-                                 reshard_count(self->shares[BAR_NOW][host], "slot").chars);
+                ? bands_text("has become a replica")
+                : bands_text("%s now", reshard_count(self->shares[BAR_NOW][host], "slot").chars);
         diagram_label(diagram, (Point){x, y - 13}, (TextStyle){20, .weight = WEIGHT_BOLD}, "%s",
                       change_text(self, &host, 1).chars);
         diagram_label(diagram, (Point){x, y + 13}, (TextStyle){17, .color = diagram->colors.text2},
@@ -212,7 +211,7 @@ static void draw_target(const Reshard *self, ReshardColumn *column, bool is_stac
                       diagram_stroke(diagram, self->shards[column->host]));
     style = (TextStyle){17, .color = diagram->colors.text2, .width = style.width};
     FigureText slots = reshard_count(self->shares[BAR_NOW][column->host], "slot");
-    FigureText both = reshard_format("%s, +%s", slots.chars, reshard_count(sum->keys, "key").chars);
+    FigureText both = bands_text("%s, +%s", slots.chars, reshard_count(sum->keys, "key").chars);
     Point at = {room.x, y + step};
     if (sum->keys == 0 || !reshard_label(diagram, at, style, both.chars))
         draw_fitted(diagram, at, style, slots, " now");

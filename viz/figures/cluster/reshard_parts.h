@@ -3,6 +3,7 @@
 #ifndef CLUSTER_RESHARD_PARTS_H
 #define CLUSTER_RESHARD_PARTS_H
 
+#include "viz/figures/cluster/bands.h"
 #include "viz/figures/cluster/reshard.h"
 #include "viz/ui/rect.h"
 
@@ -66,7 +67,6 @@ NodeLook reshard_look(const Reshard *self, HostId host);
 /* Has this source lost its last slot, and become a replica? */
 bool reshard_is_drained(const Reshard *self, HostId host);
 
-FigureText reshard_format(const char *format, ...) __attribute__((format(printf, 1, 2)));
 FigureText reshard_count(uint64_t count, const char *noun); /* "1 key", "3,125 keys" */
 /* Draws the label only if it fits into style.width. */
 bool reshard_label(Diagram *diagram, Point at, TextStyle style, const char *text);

@@ -26,8 +26,8 @@ ReshardCopy reshard_copy(const Model *model, const SlotMigration *migration)
     uint32_t keys =
         move.came > move.keys ? move.came : move.keys; /* clients add keys during the copy */
     return (ReshardCopy){move.source, move.target, move.set, (float)move.came / (float)keys,
-                         reshard_format("%s of %s copied", count_text(move.came).chars,
-                                        reshard_count(keys, "key").chars)};
+                         bands_text("%s of %s copied", count_text(move.came).chars,
+                                    reshard_count(keys, "key").chars)};
 }
 
 FigureText reshard_stall(const FigureInput *input, const SlotMigration *migration)
@@ -43,7 +43,7 @@ FigureText reshard_stall(const FigureInput *input, const SlotMigration *migratio
     }
     if (migration_status(migration, now) != MIGRATION_RUNNING || now.time < last + STALL_LEAST)
         return (FigureText){""};
-    return reshard_format("no progress for %u s", (unsigned)((now.time - last) / SIM_SEC));
+    return bands_text("no progress for %u s", (unsigned)((now.time - last) / SIM_SEC));
 }
 
 static void add_host(ReshardRow *row, HostId host, const PairProgress *pair)

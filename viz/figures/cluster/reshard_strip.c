@@ -53,8 +53,8 @@ static FigureText name_of(const FigureInput *input, const SlotMigration *migrati
         const Promotion *promotion = &failovers->promotions.items[i];
         is_replaced = promotion->replaced == first || (is_replaced && promotion->host != first);
     }
-    return reshard_format("%s%s", input->model->state.hosts.items[first].name,
-                          is_replaced ? " (replaced)" : "");
+    return bands_text("%s%s", input->model->state.hosts.items[first].name,
+                      is_replaced ? " (replaced)" : "");
 }
 
 static void draw_sentence(Diagram *diagram, const FigureInput *input,
@@ -65,25 +65,25 @@ static void draw_sentence(Diagram *diagram, const FigureInput *input,
                                          [MIGRATION_FINISHED] = " finished",
                                          [MIGRATION_STOPPED] = " stopped"};
     const char *state = states[progress->status];
-    FigureText way = reshard_format(
+    FigureText way = bands_text(
         "%s to %s",
         name_of(input, migration, progress->sources, progress->pairs.items[0].from).chars,
         name_of(input, migration, progress->targets, progress->pairs.items[0].to).chars);
     FigureText slots =
         reshard_count(progress->planned > 0 ? progress->planned : progress->moved, "slot");
     if (progress->planned > 0)
-        slots = reshard_format("%s of %s", count_text(progress->moved).chars, slots.chars);
-    FigureText full = reshard_format("%s and %s moved", slots.chars,
-                                     reshard_count(progress->keys, "key").chars),
-               brief = reshard_format("%s moved", slots.chars);
+        slots = bands_text("%s of %s", count_text(progress->moved).chars, slots.chars);
+    FigureText full = bands_text("%s and %s moved", slots.chars,
+                                 reshard_count(progress->keys, "key").chars),
+               brief = bands_text("%s moved", slots.chars);
     if (copy->text.chars[0]) {
-        full = reshard_format("%s, %s", copy->text.chars, brief.chars);
+        full = bands_text("%s, %s", copy->text.chars, brief.chars);
         brief = copy->text;
     }
-    FigureText forms[][2] = {{reshard_format("Migration from %s%s:", way.chars, state), full},
-                             {reshard_format("Migration from %s%s:", way.chars, state), brief},
-                             {reshard_format("%s%s:", way.chars, state), brief},
-                             {reshard_format("Migration%s:", state), slots}};
+    FigureText forms[][2] = {{bands_text("Migration from %s%s:", way.chars, state), full},
+                             {bands_text("Migration from %s%s:", way.chars, state), brief},
+                             {bands_text("%s%s:", way.chars, state), brief},
+                             {bands_text("Migration%s:", state), slots}};
     TextStyle plain = {.size = figure_is_narrow(input) || row.w < 800 ? TEXT_SIZE_DENSE : 20},
               bold = plain;
     bold.weight = WEIGHT_BOLD;
@@ -176,7 +176,7 @@ static bool draw_dead_end(Diagram *diagram, const Model *model, uint16_t slot, R
 static float draw_open_slot(Diagram *diagram, const FigureInput *input, uint32_t slot, Rect row,
                             float x)
 {
-    FigureText text = reshard_format("slot %u is open", slot);
+    FigureText text = bands_text("slot %u is open", slot);
     TextStyle style = {18, WEIGHT_BOLD, .align = ALIGN_CENTER, .color = diagram->colors.ink,
                        .on = diagram->colors.text};
     Rect plate = {x, row.y, diagram_text_width(diagram, style, text.chars) + 16, row.h};

@@ -132,17 +132,8 @@ static Route route_of(const Cluster *self, const Dot *dot)
 /* Returns the point at fraction `part` of an arrow's path, keeping clear of both ends. */
 static Point along(const Route *route, float part)
 {
-    float length = 0;
-    for (uint32_t i = 1; i < route->count; i++)
-        length += point_distance(route->points[i - 1], route->points[i]);
-    float rest = DOT_RADIUS + part * fmaxf(length - 2 * DOT_RADIUS - 14, 0);
-    for (uint32_t i = 1; i < route->count; i++) {
-        float step = point_distance(route->points[i - 1], route->points[i]);
-        if (step > 0 && rest <= step)
-            return point_between(route->points[i - 1], route->points[i], rest / step);
-        rest -= step;
-    }
-    return route->points[route->count - 1];
+    float length = fmaxf(path_length(route->points, route->count) - 2 * DOT_RADIUS - 14, 0);
+    return path_point(route->points, route->count, DOT_RADIUS + part * length);
 }
 
 static void draw_flow(const Cluster *self, const Dot *dot)

@@ -52,16 +52,6 @@ static bool is_watched(const Cluster *self, TraceText key)
     return false;
 }
 
-static uint32_t weight_of(const Cluster *self, HostId client)
-{
-    TraceRecord record;
-    Records records = figure_records(self->input, TRACE_WORKLOAD_WEIGHT, 0);
-    while (records_take_last(&records, &record)) {
-        if (record.host == client) return record.u.WORKLOAD_WEIGHT.weight;
-    }
-    return 1;
-}
-
 uint64_t cluster_count_writes(const Cluster *self, HostId host, uint64_t after, uint64_t until)
 {
     const RunIndex *index = self->input->index;
@@ -82,7 +72,8 @@ uint64_t cluster_count_writes(const Cluster *self, HostId host, uint64_t after, 
         if (operation->to != host || operation->end != CLIENT_OK || !operation->is_workload ||
             operation->is_read)
             continue;
-        if (event->client != client) weight = weight_of(self, client = event->client);
+        if (event->client != client)
+            weight = figure_client_weight(self->input, client = event->client);
         count += weight;
     }
     return count;

@@ -7,6 +7,7 @@
 
 #include <math.h>
 #include <stdio.h>
+#include <string.h>
 
 #define CORNER          24.0f
 #define CORNER_STEPS    6u
@@ -52,14 +53,27 @@ static uint32_t shorten(Point *path, uint32_t count, float length)
     return count;
 }
 
+float path_length(const Point *points, uint32_t count)
+{
+    float length = 0;
+    for (uint32_t i = 1; i < count; i++) length += point_distance(points[i - 1], points[i]);
+    return length;
+}
+
+Point path_point(const Point *points, uint32_t count, float length)
+{
+    Point path[ARROW_POINTS_MAX];
+    SIM_ASSERT(count >= 1 && count <= ARROW_POINTS_MAX);
+    memcpy(path, points, count * sizeof(*path));
+    return path[shorten(path, count, length) - 1];
+}
+
 void arrow_draw(DrawList *list, const Point *points, uint32_t count, ArrowStyle style, float part)
 {
     SIM_ASSERT(count >= 2 && count <= ARROW_POINTS_MAX);
     Point path[PATH_MAX_POINTS];
     uint32_t size = round_corners(points, count, path);
-    float length = 0;
-    for (uint32_t i = 1; i < size; i++) length += point_distance(path[i - 1], path[i]);
-    length *= part;
+    float length = path_length(path, size) * part;
     if (length < 1) return;
     size = shorten(path, size, length);
     Point tip = path[size - 1];

@@ -168,6 +168,8 @@ void symbol_contested(Diagram *diagram, Rect rect);
  * its path in the animation. If `message` is 0, the arrow is a fixed part of the figure and fades in. */
 DiagramObject *diagram_arrow(Diagram *diagram, uint64_t message, const Point *points,
                              uint32_t count, ArrowStyle style);
+float path_length(const Point *points, uint32_t count);
+Point path_point(const Point *points, uint32_t count, float length); /* at most the last point */
 /* Draws the first `part` of an arrow's length, from 0 to 1. The style's colour and width must be set. */
 void arrow_draw(DrawList *list, const Point *points, uint32_t count, ArrowStyle style, float part);
 

@@ -62,21 +62,6 @@ static bool path_meets(const Path *path, Rect rect)
     return false;
 }
 
-static Point path_at(const Path *path, float part)
-{
-    float length = 0;
-    for (uint32_t i = 1; i < path->count; i++)
-        length += point_distance(path->points[i - 1], path->points[i]);
-    length *= part;
-    for (uint32_t i = 1; i < path->count; i++) {
-        float step = point_distance(path->points[i - 1], path->points[i]);
-        if (step > 0 && length <= step)
-            return point_between(path->points[i - 1], path->points[i], length / step);
-        length -= step;
-    }
-    return path->points[path->count - 1];
-}
-
 static bool is_obstacle(const DiagramObject *object)
 {
     return object->kind == OBJECT_NODE || object->kind == OBJECT_FLAG ||
@@ -230,17 +215,6 @@ static void draw_shaft(Diagram *diagram, Arrow arrow, const Path *path)
     symbol_error(diagram, path->points[path->count - 1], 11);
 }
 
-static bool covers_link(const Diagram *diagram, Rect rect)
-{
-    for (uint32_t i = 0; i < diagram->objects.count; i++) {
-        const DiagramObject *link = &diagram->objects.items[i];
-        if (link->kind == OBJECT_LINK &&
-            rect_meets(rect, rect_inset(bounds_of(diagram, link), -6, 0)))
-            return true;
-    }
-    return false;
-}
-
 /* Finds a point on paths[own] where a label of this size covers nothing, and if possible no replication link either. */
 static bool find_place(const Diagram *diagram, const Path *paths, uint32_t count, uint32_t own,
                        Point size, Point *at)
@@ -248,10 +222,13 @@ static bool find_place(const Diagram *diagram, const Path *paths, uint32_t count
     static const float parts[] = {0.5f, 0.45f, 0.55f, 0.36f, 0.64f, 0.3f,
                                   0.7f, 0.25f, 0.75f, 0.18f, 0.82f};
     Point tip = paths[own].points[paths[own].count - 1];
+    float length = path_length(paths[own].points, paths[own].count);
     for (size_t i = 0; i < 2 * ARRAY_LENGTH(parts); i++) {
-        *at = path_at(&paths[own], parts[i % ARRAY_LENGTH(parts)]);
+        *at = path_point(paths[own].points, paths[own].count,
+                         length * parts[i % ARRAY_LENGTH(parts)]);
         Rect rect = {at->x - size.x / 2, at->y - size.y / 2, size.x, size.y};
-        bool is_free = (i >= ARRAY_LENGTH(parts) || !covers_link(diagram, rect)) &&
+        bool is_free = (i >= ARRAY_LENGTH(parts) ||
+                        !diagram_covers(diagram, 1U << OBJECT_LINK, rect_inset(rect, -6, 0))) &&
                        arrows_have_room(diagram, rect_inset(rect, -2, -2)) &&
                        !rect_contains(rect_inset(rect, -12, -12), tip);
         for (uint32_t k = 0; is_free && k < count; k++)

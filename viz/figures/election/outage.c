@@ -128,26 +128,19 @@ static Moment expiry(const FigureInput *input, const Failover *failover)
 /* Whether the candidate has lost an election before its latest one. */
 static bool has_lost_election(const FigureInput *input, const Failover *failover)
 {
-    TraceRecord record;
     Records records = records_between(&input->index->records, TRACE_ELECTION_EXPIRED,
                                       failover->failed.seq, failover->asked.seq);
-    while (records_take_last(&records, &record)) {
-        if (record.host == failover->candidate) return true;
-    }
-    return false;
+    return records_last_of(records, failover->candidate).seq > 0;
 }
 
 /* Returns how long the cut-off primary had waited for a PONG when it last suspected a node before `stop`, or 0. */
 static SimSpan own_silence(const FigureInput *input, const Failover *failover, Moment stop)
 {
     if (!stop.seq) return 0;
-    TraceRecord record;
     Records records =
         records_between(&input->index->records, TRACE_SUSPECTED, failover->begin.seq, stop.seq);
-    while (records_take_last(&records, &record)) {
-        if (record.host == failover->subject) return record.u.SUSPECTED.silence;
-    }
-    return 0;
+    TraceRecord last = records_last_of(records, failover->subject);
+    return last.seq > 0 ? last.u.SUSPECTED.silence : 0;
 }
 
 static Phases phases_of(const FigureInput *input, const Failover *failover)
@@ -307,26 +300,6 @@ static void draw_bar(Diagram *diagram, const FigureInput *input, const Failover 
 
 /* --- requests --- */
 
-static HostId find_client(const FigureInput *input)
-{
-    HostId actors[256];
-    uint32_t count = figure_actors(input, actors, ARRAY_LENGTH(actors));
-    for (uint32_t i = 0; i < count; i++) {
-        if (figure_is_client(input, actors[i])) return actors[i];
-    }
-    return HOST_NONE;
-}
-
-static uint32_t weight_of(const FigureInput *input, HostId client)
-{
-    TraceRecord record;
-    Records records = figure_records(input, TRACE_WORKLOAD_WEIGHT, 0);
-    while (records_take_last(&records, &record)) {
-        if (record.host == client) return record.u.WORKLOAD_WEIGHT.weight;
-    }
-    return 1;
-}
-
 typedef enum DotKind { DOT_NONE, DOT_SUCCESS, DOT_WAITING, DOT_ERROR } DotKind;
 
 static void mark_waiting(const FigureInput *input, HostId client, const TimeAxis *axis,
@@ -378,7 +351,7 @@ static void draw_requests(Diagram *diagram, const FigureInput *input, HostId cli
         if (dots[i] == DOT_ERROR) symbol_error(diagram, center, axis->scale.radius);
     }
     if (errors == 0) return;
-    errors *= weight_of(input, client);
+    errors *= figure_client_weight(input, client);
     TextStyle style = {.size = errors < 10000 ? 26 : TEXT_SIZE_SMALL,
                        .weight = WEIGHT_BOLD,
                        .align = ALIGN_RIGHT,
@@ -405,7 +378,7 @@ static void draw_requests(Diagram *diagram, const FigureInput *input, HostId cli
 
 void outage_draw(Diagram *diagram, const FigureInput *input, const Failover *failover, Rect *rect)
 {
-    HostId client = rect->h >= HEIGHT_FOR_ROW ? find_client(input) : HOST_NONE;
+    HostId client = rect->h >= HEIGHT_FOR_ROW ? figure_first_client(input) : HOST_NONE;
     Rect row = rect_take_bottom(rect, client != HOST_NONE ? CLIENT_ROW : 0), lane = row;
     Rect bar = rect_take_bottom(rect, TICKS_HEIGHT + BAR_HEIGHT);
     bool is_portrait = figure_is_portrait(input);

@@ -53,16 +53,6 @@ static float timer_of(const FigureInput *input, const Failover *failover, HostId
                  1);
 }
 
-static bool covers_range(const Diagram *diagram, Rect rect)
-{
-    for (uint32_t i = 0; i < diagram->objects.count; i++) {
-        const DiagramObject *object = &diagram->objects.items[i];
-        if (object->kind == OBJECT_RANGE && rect_meets(rect, rect_inset(object->bounds, 0, 6)))
-            return true;
-    }
-    return false;
-}
-
 /* Draws a PFAIL or FAIL flag to the right of the node's top corner, or on that corner if a neighbour is too near. */
 static void draw_flag(Diagram *diagram, HostId host, uint16_t flag, Rect node, Rect room)
 {
@@ -77,7 +67,8 @@ static void draw_flag(Diagram *diagram, HostId host, uint16_t flag, Rect node, R
         at = (Point){rect_right(node) + 12 - width,
                      node.y < rect_center(room).y ? node.y - 8 : rect_bottom(node) + 6};
     at.x = fmaxf(at.x, room.x - FIGURE_BLEED);
-    if (covers_range(diagram, (Rect){at.x, at.y - FLAG_HEIGHT / 2, width, FLAG_HEIGHT}))
+    if (diagram_covers(diagram, 1U << OBJECT_RANGE,
+                       (Rect){at.x, at.y - FLAG_HEIGHT / 2 + 6, width, FLAG_HEIGHT - 12}))
         at.y = rect_bottom(node) + 6;
     diagram_flag(diagram, host, kind, text, at, ALIGN_LEFT);
 }
@@ -187,7 +178,8 @@ static void draw_suspected(Diagram *diagram, const DiagramObject *node, Rect roo
     Rect place = {rect_center(node->bounds).x - width / 2, node->bounds.y - 8 - FLAG_HEIGHT / 2,
                   width, FLAG_HEIGHT};
     Rect above = {place.x, node->bounds.y - 12, width, 8};
-    if (place.x < room.x || rect_right(place) > rect_right(room) || covers_range(diagram, place) ||
+    if (place.x < room.x || rect_right(place) > rect_right(room) ||
+        diagram_covers(diagram, 1U << OBJECT_RANGE, rect_inset(place, 0, 6)) ||
         !arrows_have_room(diagram, above))
         return;
     diagram_flag(diagram, node->host, FLAG_NOTICE, text, rect_center(place), ALIGN_CENTER);

@@ -208,13 +208,9 @@ Voters voters_of_suspicions(const FigureInput *input, const Failover *failover)
 
 static HostId voted_for(const FigureInput *input, const TraceRecord *refusal)
 {
-    TraceRecord record;
-    Records records = records_between(&input->index->records, TRACE_VOTE_GRANTED, 0, refusal->seq);
-    while (records_take_last(&records, &record)) {
-        if (record.host == refusal->host)
-            return figure_host_of(input->model, record.u.VOTE_GRANTED.candidate);
-    }
-    return HOST_NONE;
+    Records votes = records_between(&input->index->records, TRACE_VOTE_GRANTED, 0, refusal->seq);
+    TraceRecord last = records_last_of(votes, refusal->host);
+    return last.seq > 0 ? figure_host_of(input->model, last.u.VOTE_GRANTED.candidate) : HOST_NONE;
 }
 
 static void explain_refusal(Voters *meter, const FigureInput *input, const Failover *failover,

@@ -285,9 +285,9 @@ static Point draw_counts(const Mesh *self, Point at)
     Diagram *diagram = self->diagram;
     uint32_t pairs = 0, sum = 0, hosts = self->model->hosts.count;
     for (uint32_t a = 0; a < hosts; a++) {
-        for (uint32_t b = a + 1; b < hosts && mesh_is_node(self, a); b++) {
+        for (uint32_t b = a + 1; b < hosts && figure_has_node(self->input, a); b++) {
             uint32_t count =
-                mesh_is_node(self, b) ? mesh_connections(self, (HostId)a, (HostId)b) : 0;
+                figure_has_node(self->input, b) ? mesh_connections(self, (HostId)a, (HostId)b) : 0;
             pairs += count > 0;
             sum += count;
         }

@@ -10,12 +10,6 @@ const HostState *mesh_process_of(const Mesh *self, HostId host)
     return &self->model->state.hosts.items[host];
 }
 
-bool mesh_is_node(const Mesh *self, uint32_t host)
-{
-    return figure_has_actor(self->input, (HostId)host) &&
-           !figure_is_client(self->input, (HostId)host);
-}
-
 static bool is_alive(const Mesh *self, HostId host)
 {
     ProcessStatus status = mesh_process_of(self, host)->status;
@@ -130,11 +124,11 @@ void mesh_choose_nodes(Mesh *self)
 {
     uint32_t hosts = self->model->hosts.count, named = 0;
     for (uint32_t host = 0; host < hosts; host++) {
-        self->total += mesh_is_node(self, host);
-        named += mesh_is_node(self, host) && bitset_has(self->input->named, host);
+        self->total += figure_has_node(self->input, host);
+        named += figure_has_node(self->input, host) && bitset_has(self->input->named, host);
     }
     for (uint32_t host = 0; host < hosts && self->count < MESH_PLACES_MAX; host++) {
-        if (!mesh_is_node(self, host)) continue;
+        if (!figure_has_node(self->input, host)) continue;
         if (bitset_has(self->input->named, host)) named--;
         else if (self->count + named >= MESH_PLACES_MAX) continue;
         self->hosts[self->count++] = (HostId)host;

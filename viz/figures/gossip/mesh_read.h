@@ -22,7 +22,6 @@ typedef struct Mesh {
 } Mesh;
 
 const HostState *mesh_process_of(const Mesh *self, HostId host);
-bool mesh_is_node(const Mesh *self, uint32_t host);
 bool mesh_is_cut(const Mesh *self, HostId a, HostId b);
 /* Counts the bus connections between two nodes, 0 to 2: each opens one. A cut link has none, even before its nodes
  * notice. */

@@ -35,11 +35,6 @@ typedef struct Ring {
 
 /* --- layout --- */
 
-static bool is_node(const FigureInput *input, uint32_t host)
-{
-    return figure_has_actor(input, (HostId)host) && !figure_is_client(input, (HostId)host);
-}
-
 /* Chooses the nodes on the ring, in host order. If not all fit, the node that the gossip is about, and the sender and
  * receiver of `heartbeat`, are preferred. */
 static void choose_nodes(Ring *ring, const TraceRecord *heartbeat)
@@ -47,14 +42,14 @@ static void choose_nodes(Ring *ring, const TraceRecord *heartbeat)
     const FigureInput *input = ring->input;
     uint32_t hosts = input->model->hosts.count, total = 0, chosen = 0;
     uint64_t shown[BITSET_WORDS_HOSTS] = {0};
-    for (uint32_t host = 0; host < hosts; host++) total += is_node(input, host);
+    for (uint32_t host = 0; host < hosts; host++) total += figure_has_node(input, host);
     uint32_t most = total <= PLACES_MAX ? total : PLACES_MAX - 1;
     for (int rank = 0; rank < 3; rank++) {
         for (uint32_t host = 0; host < hosts && chosen < most; host++) {
             bool is_essential =
                 host == ring->fact->subject ||
                 (heartbeat && (host == heartbeat->host || host == heartbeat->u.HEARTBEAT.from));
-            if (!is_node(input, host) || bitset_has(shown, host) ||
+            if (!figure_has_node(input, host) || bitset_has(shown, host) ||
                 (is_essential                     ? 0
                  : bitset_has(input->named, host) ? 1
                                                   : 2) != rank)
@@ -65,7 +60,7 @@ static void choose_nodes(Ring *ring, const TraceRecord *heartbeat)
     }
     for (uint32_t host = 0; host < hosts; host++) {
         if (bitset_has(shown, host)) ring->hosts[ring->count++] = (HostId)host;
-        else if (is_node(input, host))
+        else if (figure_has_node(input, host))
             ring->others_down += figure_node_look(input->model, (HostId)host).is_down;
     }
     ring->others = total - ring->count;

@@ -39,6 +39,27 @@ bool figure_is_client(const FigureInput *input, HostId host)
     return host < state->hosts.count && state->hosts.items[host].status == PROCESS_NEVER;
 }
 
+bool figure_has_node(const FigureInput *input, uint32_t host)
+{
+    return figure_has_actor(input, (HostId)host) && !figure_is_client(input, (HostId)host);
+}
+
+HostId figure_first_client(const FigureInput *input)
+{
+    HostId actors[256];
+    uint32_t count = figure_actors(input, actors, ARRAY_LENGTH(actors));
+    for (uint32_t i = 0; i < count; i++) {
+        if (figure_is_client(input, actors[i])) return actors[i];
+    }
+    return HOST_NONE;
+}
+
+uint32_t figure_client_weight(const FigureInput *input, HostId client)
+{
+    TraceRecord last = records_last_of(figure_records(input, TRACE_WORKLOAD_WEIGHT, 0), client);
+    return last.seq > 0 ? last.u.WORKLOAD_WEIGHT.weight : 1;
+}
+
 HostId figure_host_named(const FigureInput *input, TraceText name)
 {
     const TraceState *state = &input->model->state;

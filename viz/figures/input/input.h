@@ -87,6 +87,10 @@ bool figure_has_actor(const FigureInput *input, HostId host);
 /* Writes at most `most` actors in the script's order; returns how many were written. */
 uint32_t figure_actors(const FigureInput *input, HostId *actors, uint32_t most);
 bool figure_is_client(const FigureInput *input, HostId host);
+bool figure_has_node(const FigureInput *input, uint32_t host); /* an actor that is not a client */
+HostId figure_first_client(const FigureInput *input); /* among the actors; HOST_NONE if none */
+/* Returns how many requests each simulated request of a client stands for. */
+uint32_t figure_client_weight(const FigureInput *input, HostId client);
 HostId figure_host_named(const FigureInput *input, TraceText name); /* HOST_NONE: there is none */
 
 /* Whether a node is drawn undimmed: the beat's sentence names it, or names no node, or the beat's events involve it. */

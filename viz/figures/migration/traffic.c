@@ -177,16 +177,6 @@ static void chain_of_workload(const FigureInput *input, const Redirect *redirect
 
 /* --- who is drawn --- */
 
-static HostId first_client(const FigureInput *input)
-{
-    HostId actors[64];
-    uint32_t count = figure_actors(input, actors, ARRAY_LENGTH(actors));
-    for (uint32_t i = 0; i < count; i++) {
-        if (figure_is_client(input, actors[i])) return actors[i];
-    }
-    return HOST_NONE;
-}
-
 /* Returns a node that the beat's sentence names, other than the source and the target, or HOST_NONE. */
 static HostId named_third(const FigureInput *input, const Migration *migration)
 {
@@ -218,7 +208,7 @@ static void cast_lesson(const Wanted *clients, const Wanted *orders, Traffic *tr
     traffic->has_operator = commands > 0 || orders->migration->is_operator_down;
     traffic->client = requests > 0            ? request.client
                       : traffic->has_operator ? HOST_NONE
-                                              : first_client(input);
+                                              : figure_first_client(input);
 }
 
 void traffic_find(const FigureInput *input, const Migration *migration, Traffic *traffic)

@@ -18,11 +18,6 @@ typedef struct Sum {
 
 typedef ARRAY_OF(Sum) Sums;
 
-static bool is_drawn_node(const FigureInput *input, HostId host)
-{
-    return figure_has_actor(input, host) && !figure_is_client(input, host);
-}
-
 static void read_samples(const FigureInput *input, Sums *sums, Load *load)
 {
     TraceRecord record;
@@ -80,7 +75,7 @@ static void read_latency(const FigureInput *input, Load *load)
     for (uint32_t i = run_index_clients(input->index, model->state.seq, from, &end); i < end; i++) {
         const ClientEvent *event = &input->index->clients.items[i];
         if (!event->operation.is_workload || event->operation.end != CLIENT_OK ||
-            !is_drawn_node(input, event->operation.to))
+            !figure_has_node(input, event->operation.to))
             continue;
         sum += event->operation.took;
         count++;
@@ -100,7 +95,7 @@ static uint32_t pill_size(const FigureInput *input, const Load *load)
     double most = figure_number(input, "max", UINT32_MAX, &room) ? room : 0;
     for (uint32_t i = 0; i < load->row_count; i++) most = fmax(most, load->rows[i].waiting);
     for (uint32_t i = 0; i < PEAK_SAMPLES && records_take_last(&records, &record); i++) {
-        if (is_drawn_node(input, record.host)) most = fmax(most, record.u.LOAD_SAMPLED.waiting);
+        if (figure_has_node(input, record.host)) most = fmax(most, record.u.LOAD_SAMPLED.waiting);
     }
     return most <= 10 ? 1 : (uint32_t)fmax(axis_step(most / (QUEUE_PILLS + 2)), 10);
 }
@@ -113,11 +108,11 @@ Load queue_load(const FigureInput *input, uint32_t rows)
     uint32_t hosts = input->model->state.hosts.count;
     for (uint32_t host = 0; host < hosts; host++) {
         array_push(NULL, &sums, ((Sum){0}));
-        load.nodes += is_drawn_node(input, (HostId)host);
+        load.nodes += figure_has_node(input, host);
     }
     read_samples(input, &sums, &load);
     for (uint32_t host = 0; host < sums.count; host++) {
-        if (is_drawn_node(input, (HostId)host))
+        if (figure_has_node(input, host))
             add_row(&load, mean_of(input, &sums.items[host], (HostId)host),
                     load.nodes > rows ? rows - 1 : rows, &others);
     }
@@ -140,7 +135,7 @@ const ClientEvent *queue_followed_request(const FigureInput *input)
     for (uint32_t i = array_until(&index->clients, input->messages); i < end; i++) {
         const ClientEvent *event = &index->clients.items[i];
         if (event->operation.is_workload && event->operation.end == CLIENT_OK &&
-            event->operation.took > 0 && is_drawn_node(input, event->operation.to) &&
+            event->operation.took > 0 && figure_has_node(input, event->operation.to) &&
             clock_since(event->time, event->operation.took) >= input->begin.time)
             return event;
     }

@@ -167,13 +167,8 @@ static void draw_core(const Queue *self, const NodeLoad *node, Rect rect)
 
 static uint32_t cores_of(const FigureInput *input, HostId host)
 {
-    TraceRecord record;
-    Records records = figure_records(input, TRACE_MACHINE, 0);
-    while (records_take_last(&records, &record)) {
-        if (record.host == host && record.u.MACHINE.cores > 0) return record.u.MACHINE.cores;
-        if (record.host == host) break;
-    }
-    return 1;
+    TraceRecord last = records_last_of(figure_records(input, TRACE_MACHINE, 0), host);
+    return last.seq > 0 && last.u.MACHINE.cores > 0 ? last.u.MACHINE.cores : 1;
 }
 
 void queue_draw_machine(const Queue *self, const NodeLoad *node, Rect card)

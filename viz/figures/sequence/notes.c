@@ -81,11 +81,6 @@ static void find_obstacles(const Diagram *diagram, Obstacles *obstacles)
     }
 }
 
-static Rect box_between(Point a, Point b)
-{
-    return (Rect){fminf(a.x, b.x), fminf(a.y, b.y), fabsf(b.x - a.x), fabsf(b.y - a.y)};
-}
-
 /* The distance from a box to the line through two points; negative if the line passes through it. */
 static float clearance(Rect box, Point a, Point b)
 {
@@ -100,7 +95,7 @@ static float covering_cost(const Obstacles *obstacles, Rect box)
     float cost = 0;
     for (uint32_t i = 0; i < obstacles->count; i++) {
         const Obstacle *item = &obstacles->items[i];
-        if (rect_meets(box, box_between(item->from, item->to)) &&
+        if (rect_meets(box, diagram_box(item->from, item->to, 0)) &&
             (!item->is_line || clearance(box, item->from, item->to) < 0))
             cost += item->cost;
     }
@@ -111,7 +106,7 @@ static void find_in_row(const Obstacles *all, Rect row, Obstacles *found)
 {
     array_clear(found);
     for (uint32_t i = 0; i < all->count; i++) {
-        if (rect_meets(row, box_between(all->items[i].from, all->items[i].to)))
+        if (rect_meets(row, diagram_box(all->items[i].from, all->items[i].to, 0)))
             array_push(NULL, found, all->items[i]);
     }
 }
