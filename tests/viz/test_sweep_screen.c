@@ -1,4 +1,6 @@
 /* test_sweep_screen.c -- a sweep as dots: all runs have a place of their own, and keys lead to the right ones. */
+#include "sim/analysis/sweep/line.h"
+#include "tests/support/script_run.h"
 #include "tests/viz/draw_expect.h"
 #include "viz/screens/sweep/screen.h"
 #include "viz/ui/rect.h"
@@ -128,10 +130,52 @@ static void choice_lasts_while_runs_come_in(void)
     sweep_screen_close(&cloud);
 }
 
+/* Draws the sweep of two runs of `script`, which the `stored` line joins unless it is NULL. Returns whether the first
+ * measure is labelled as seconds. */
+static bool shows_seconds(const char *script, const char *stored)
+{
+    TextMetrics metrics = draw_metrics_plain();
+    SweepPlan plan;
+    SweepResults results = {0};
+    SweepScreen cloud;
+    plan_init(&plan, "units.lua");
+    for (uint64_t seed = 1; seed <= 2; seed++) {
+        ScriptRun run = script_run_whole(script, seed);
+        Text line = {0};
+        line_write(plan.groups.items, seed, sim_trace(script_sim(run.script)), &(RunEnd){0}, "",
+                   &line);
+        CU_ASSERT_TRUE(results_add(&results, text_chars(&line), plan.groups.items, 1));
+        text_deinit(&line);
+        script_run_close(&run);
+    }
+    if (stored) CU_ASSERT_TRUE(results_add(&results, stored, plan.groups.items, 1));
+    CU_ASSERT_TRUE_FATAL(sweep_screen_open(&cloud, &plan, &results));
+    sweep_screen_resize(&cloud, 1920, 1080, false);
+    sweep_screen_frame(&cloud, &metrics);
+    bool has_unit = draw_occurs(&cloud.list, " s\"") > 0;
+    sweep_screen_close(&cloud);
+    return has_unit;
+}
+
+static void only_recorded_seconds_are_labelled_as_seconds(void)
+{
+    const char *old = "{\"set\":{},\"seed\":\"3\",\"end\":\"held\",\"reports\":{\"x\":3}}";
+    CU_ASSERT_FALSE(shows_seconds("report('x', seed)", NULL));
+    CU_ASSERT_TRUE(shows_seconds("report('x', duration '8s' * seed)", NULL));
+    CU_ASSERT_TRUE(shows_seconds("report('x', duration '2h' * seed)", NULL));
+    CU_ASSERT_FALSE(shows_seconds("report('x', duration '8s' * seed) report('x', seed)", NULL));
+    CU_ASSERT_FALSE(shows_seconds("report('failover', seed)", NULL));
+    CU_ASSERT_FALSE(shows_seconds("report('x', duration '8s' * seed)", old));
+    CU_ASSERT_TRUE(shows_seconds("local c = cluster { primaries = 3, replicas = 1, formed = true, "
+                                 "node_timeout = '1s' } wait '1s' c.n1:kill() wait '5s'",
+                                 NULL));
+}
+
 void test_sweep_screen_suite(void)
 {
     CU_pSuite suite = CU_add_suite("view: a sweep as dots", NULL, NULL);
     CU_ADD_TEST(suite, every_run_has_its_dot);
     CU_ADD_TEST(suite, keys_go_from_run_to_run);
     CU_ADD_TEST(suite, choice_lasts_while_runs_come_in);
+    CU_ADD_TEST(suite, only_recorded_seconds_are_labelled_as_seconds);
 }

@@ -28,15 +28,18 @@ static void finish(cJSON *root, Text *out)
     cJSON_Delete(root);
 }
 
-/* The last number given for a name counts; a report may have the name of another one. */
-static void add_numbers(cJSON *to, const RunNumbers *numbers, bool are_reports)
+/* Adds the object `field` to a line, and the unit of each duration to its object "units". */
+static void add_numbers(cJSON *root, const char *field, const RunNumbers *numbers, bool are_reports)
 {
+    cJSON *to = cJSON_AddObjectToObject(root, field), *units = NULL;
     for (uint32_t i = 0; i < numbers->items.count; i++) {
         const RunNumber *number = &numbers->items.items[i];
         if (number->is_report != are_reports) continue;
         if (number->text)
             json_add_bytes(to, number->name, (Slice){number->text, number->text_size});
         else cJSON_AddNumberToObject(to, number->name, number->value);
+        if (number->is_duration && !units) units = cJSON_AddObjectToObject(root, "units");
+        if (number->is_duration) cJSON_AddStringToObject(units, number->name, "s");
     }
 }
 
@@ -79,8 +82,8 @@ void line_write(const SweepGroup *group, uint64_t seed, const Trace *trace, cons
     cJSON *root = begin_run(group, seed, trace, why,
                             numbers_find_exact(&numbers, "failed", false)->value > 0);
     cJSON_AddNumberToObject(root, "at", round((double)moment / 1e3) / 1e6);
-    add_numbers(cJSON_AddObjectToObject(root, "reports"), &numbers, true);
-    add_numbers(cJSON_AddObjectToObject(root, "measures"), &numbers, false);
+    add_numbers(root, "reports", &numbers, true);
+    add_numbers(root, "measures", &numbers, false);
     numbers_deinit(&numbers);
     finish(root, out);
 }
@@ -106,7 +109,7 @@ void line_write_drill(const SweepGroup *group, uint64_t seed, const Trace *trace
     }
     cJSON *root = begin_run(group, seed, trace, why, has_failed);
     cJSON_AddNumberToObject(root, "at", round((double)step / 1e3) / 1e6);
-    add_numbers(cJSON_AddObjectToObject(root, "reports"), &numbers, true);
+    add_numbers(root, "reports", &numbers, true);
     metrics_read(metrics, trace);
     ClientImpact impact = impact_since(metrics, step, failed_before);
     impact_add_json(&impact, cJSON_AddObjectToObject(root, "measures"));

@@ -54,13 +54,12 @@ void numbers_add_report(RunNumbers *numbers, const TraceRecord *record)
     int64_t integer;
     bool is_inexact = slice_integer((Slice){value.chars, value.size}, &integer) &&
                       (integer > JSON_INTEGER_MAX || integer < -JSON_INTEGER_MAX);
-    if (is_inexact || strlen(text_chars(&value)) < value.size)
-        add(numbers, text_chars(&name), number, &value, true);
-    else if (value.size > 0 && *rest == '\0' && isfinite(number))
-        add(numbers, text_chars(&name), number, NULL, true);
-    else if (text_parse_span(text_chars(&value), &span, &err))
-        add(numbers, text_chars(&name), (double)span / 1e9, NULL, true);
-    else add(numbers, text_chars(&name), 0, &value, true);
+    bool is_text = is_inexact || strlen(text_chars(&value)) < value.size;
+    bool is_number = !is_text && value.size > 0 && *rest == '\0' && isfinite(number);
+    bool is_duration = !is_text && !is_number && text_parse_span(text_chars(&value), &span, &err);
+    if (!is_text && !is_number) number = is_duration ? (double)span / 1e9 : 0;
+    add(numbers, text_chars(&name), number, is_number || is_duration ? NULL : &value, true);
+    numbers->items.items[numbers->items.count - 1].is_duration = is_duration;
     text_deinit(&name);
     text_deinit(&value);
 }

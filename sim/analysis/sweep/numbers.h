@@ -11,9 +11,9 @@
 typedef struct RunNumber {
     char *name;
     double value;
-    char *text;         /* the reported value if it is not a number; otherwise NULL */
-    uint32_t text_size; /* `text` may contain NUL */
-    bool is_report;
+    char *text;                  /* the reported value if it is not a number; otherwise NULL */
+    uint32_t text_size;          /* `text` may contain NUL */
+    bool is_report, is_duration; /* a reported duration has its value in seconds */
 } RunNumber;
 
 typedef struct RunNumbers {

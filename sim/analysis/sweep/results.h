@@ -1,7 +1,7 @@
 /* results.h -- This module stores the results of a sweep, one line of JSON for each run, and formats them as tables.
  *
  *     {"set":{"T":"1s"},"seed":"17","end":"held","why":"","at":12.3,
- *      "reports":{"took":1.6},"measures":{"failovers":1,...}}
+ *      "reports":{"took":1.6},"units":{"took":"s"},"measures":{"failovers":1,...}}
  *
  * `end` is held, failed (an expectation failed), mistake (an error of the script), crashed or endless. `at` is the
  * moment of the run that is most worth viewing. The lines arrive in any order. Once sorted by settings and seed, they

@@ -20,16 +20,18 @@ static Series *find(SeriesList *list, const char *name, bool is_report, uint32_t
     return &list->items.items[list->items.count - 1];
 }
 
-static void take(SeriesList *list, const cJSON *values, bool is_report, uint32_t group,
+static void take(SeriesList *list, const cJSON *line, bool is_report, uint32_t group,
                  uint32_t groups)
 {
-    const cJSON *value;
-    cJSON_ArrayForEach(value, values)
+    const cJSON *value, *units = is_report ? cJSON_GetObjectItemCaseSensitive(line, "units") : NULL;
+    cJSON_ArrayForEach(value,
+                       cJSON_GetObjectItemCaseSensitive(line, is_report ? "reports" : "measures"))
     {
         if (!cJSON_IsNumber(value)) continue;
         Series *series = find(list, value->string, is_report, groups);
         array_push(NULL, &series->values, value->valuedouble);
         series->ends[group] = series->values.count;
+        series->in_seconds += strcmp(json_text(units, value->string), "s") == 0;
     }
 }
 
@@ -57,8 +59,7 @@ void series_read(SeriesList *list, const SweepResults *sorted, uint32_t groups)
         for (uint32_t i = 0; i < sorted->lines.count; i++) {
             const SweepLine *line = &sorted->lines.items[i];
             cJSON *root = json_parse(line->chars);
-            const char *field = turn ? "reports" : "measures";
-            take(list, cJSON_GetObjectItemCaseSensitive(root, field), turn, line->group, groups);
+            take(list, root, turn, line->group, groups);
             cJSON_Delete(root);
         }
     }

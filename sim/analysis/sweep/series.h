@@ -9,7 +9,8 @@ typedef struct Series {
     char *name;
     bool is_report; /* the scenario's script reported this value; it is not built in */
     ARRAY_OF(double) values;
-    uint32_t *ends; /* by combination of settings: where its values end in Series.values */
+    uint32_t in_seconds; /* how many of the values have "s" as their recorded unit */
+    uint32_t *ends;      /* by combination of settings: where its values end in Series.values */
     uint32_t groups;
 } Series;
 

@@ -15,15 +15,10 @@
 
 /* --- for spreadsheets --- */
 
-static void put_cell(Text *out, const char *chars)
-{
-    quote_csv(out, slice_of(chars));
-}
-
 static void put_value(Text *out, const cJSON *value)
 {
     if (cJSON_IsNumber(value)) json_print(value, JSON_ONE_LINE, out);
-    else if (cJSON_IsString(value)) put_cell(out, value->valuestring);
+    else if (cJSON_IsString(value)) quote_csv(out, slice_of(value->valuestring));
 }
 
 static const char *const fields[2] = {"reports", "measures"};
@@ -50,14 +45,14 @@ void results_csv(const SweepResults *sorted, const SweepGroup *groups, Text *out
     cJSON *columns[2] = {cJSON_CreateObject(), cJSON_CreateObject()};
     find_columns(columns, sorted);
     for (uint32_t i = 0; i < groups[0].count; i++) {
-        put_cell(out, groups[0].items[i].name);
+        quote_csv(out, slice_of(groups[0].items[i].name));
         text_append(out, ",");
     }
     text_append(out, "seed,end,why");
     for (int kind = 0; kind < 2; kind++) {
         for (const cJSON *column = columns[kind]->child; column; column = column->next) {
             text_append(out, ",");
-            put_cell(out, column->string);
+            quote_csv(out, slice_of(column->string));
         }
     }
     text_append(out, "\n");
@@ -65,7 +60,7 @@ void results_csv(const SweepResults *sorted, const SweepGroup *groups, Text *out
         const SweepLine *line = &sorted->lines.items[i];
         cJSON *root = json_parse(line->chars);
         for (uint32_t k = 0; k < groups[line->group].count; k++) {
-            put_cell(out, groups[line->group].items[k].value);
+            quote_csv(out, slice_of(groups[line->group].items[k].value));
             text_append(out, ",");
         }
         put_value(out, cJSON_GetObjectItemCaseSensitive(root, "seed"));

@@ -60,6 +60,7 @@ static void line_tells_reports_and_measures(void)
     CU_ASSERT_PTR_NOT_NULL(strstr(chars, "\"seed\":\"18446744073709551615\",\"end\":\"failed\""));
     CU_ASSERT_PTR_NOT_NULL(strstr(chars, "\"why\":\"one that fails\""));
     CU_ASSERT_PTR_NOT_NULL(strstr(chars, "\"winner\":\"n5\",\"took again\":7}"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(chars, "},\"units\":{\"took\":\"s\"},\"measures\":{"));
     CU_ASSERT_PTR_NOT_NULL(strstr(chars, "\"failovers\":1,"));
     CU_ASSERT_PTR_NOT_NULL(
         strstr(chars, "\"events\":5,\"bus_bytes\":6,\"held\":0,\"failed\":1,\"broken\":0,"));

@@ -18,34 +18,18 @@ static const Series *measure_of(const SweepScreen *cloud)
     return &cloud->series.items.items[cloud->measures[cloud->measure]];
 }
 
-/* Seconds of durations are what most scripts report. */
+/* A report is in seconds if every run has recorded that unit. A built-in measure has its unit by definition
+ * (docs/howto/sweeps.md). */
 static bool is_seconds(const SweepScreen *cloud)
 {
-    static const char *const others[] = {"failovers",
-                                         "events",
-                                         "bus_bytes",
-                                         "held",
-                                         "failed",
-                                         "operations",
-                                         "operations_failed",
-                                         "p50_ms",
-                                         "p99_ms",
-                                         "lag_ms",
-                                         "broken",
-                                         "lost",
-                                         "moved",
-                                         "asked",
-                                         "outage_open",
-                                         "discarded",
-                                         "at_risk",
-                                         "lost_keys",
-                                         "keys_at_risk",
-                                         "operations_pending"};
+    static const char *const durations[] = {"failover", "down",       "simulated",
+                                            "outage_s", "unserved_s", "without_service_s"};
     const Series *measure = measure_of(cloud);
-    for (size_t i = 0; i < ARRAY_LENGTH(others); i++) {
-        if (!measure->is_report && strcmp(measure->name, others[i]) == 0) return false;
+    if (measure->is_report) return measure->in_seconds == measure->values.count;
+    for (size_t i = 0; i < ARRAY_LENGTH(durations); i++) {
+        if (strcmp(measure->name, durations[i]) == 0) return true;
     }
-    return !measure->is_report || cloud->axis.to < 1000;
+    return false;
 }
 
 static void write_value(const SweepScreen *cloud, double value, bool has_unit, char *out,
