@@ -7,7 +7,7 @@
 #define STEP      14.0F /* between the places that are tried */
 #define RINGS_MAX 80    /* enough steps to cross a figure */
 
-/* The places around an anchor are numbered 0, 1, -1, 2, -2, ... along each axis, and 1 is `clear` px from its middle. */
+/* The places around an anchor are numbered 0, 1, -1, 2, -2, ... along each axis; 1 is `clear` px from its middle. */
 static float offset_of(int index, float clear)
 {
     int steps = (index - 1) / 2;

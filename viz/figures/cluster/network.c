@@ -313,7 +313,7 @@ static bool find_replication_link(const Cluster *self, const NodeBox *a, const N
     return true;
 }
 
-/* Draws a clock on the link between two nodes, and sets *clock. Returns false if its line would cross a text or node. */
+/* Draws a clock on the link between two nodes, and sets *clock. Returns false if its line would cross something. */
 static bool mark_link(const Cluster *self, const NetRuleState *rule, const NodeBox *from,
                       const NodeBox *to, Rect *clock)
 {

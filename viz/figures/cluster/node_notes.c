@@ -146,7 +146,8 @@ static Notes collect_notes(const Cluster *self, const NodeBox *node, unsigned om
     HostId host = node->look.host;
     Rect room = note_room(self, node);
     if (self->is_overview) return notes;
-    FigureText epoch = node->is_open ? (FigureText){""} : node_notes_epoch(self, node);
+    FigureText epoch = {""};
+    if (!node->is_open) epoch = node_notes_epoch(self, node);
     float ballot = diagram_text_width(self->diagram, note_style,
                                       node->look.role == NODE_OWNS_SLOTS ? "votes" : "no vote");
     notes.has_ballot = cluster_has_ballot(self, node) && has_room(self, room, ballot, BOX_HEIGHT);
