@@ -52,7 +52,7 @@ static void address_caption(const Scene *scene, Text *out)
 void dock_caption(const Scene *scene, Text *out)
 {
     uint32_t factions = scene->model->opinions;
-    switch (scene->ui->dock) {
+    switch ((int)scene->ui->dock) {
     case DOCK_INSPECTOR:
     case DOCK_TABLE:
     case DOCK_LOG:
