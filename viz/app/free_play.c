@@ -154,6 +154,10 @@ void free_play_begin(App *app)
     if (source->status != SCRIPT_FINISHED) return;
     /* Free play starts on a whole second. */
     source_run(source, (source_end(source) + SIM_SEC - 1) / SIM_SEC * SIM_SEC);
+    if (source->by_hand.count == 0 && !(run->wants_time && run->wanted_time < source_end(source))) {
+        run->origin = (Moment){trace_count(source->trace), source_end(source)};
+        run_forget(app);
+    }
     learner_resume(app);
     run_continue(app);
     /* Empty nodes need commands, so their terminal is open. It takes the focus only when the user gives it. */

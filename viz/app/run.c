@@ -34,6 +34,9 @@ static const WalkStep *present_step(const App *app)
 static void settle(App *app)
 {
     RunScreen *screen = &app->run.screen;
+    Moment origin = app->run.origin;
+    if (moment_is_after(origin, now_of(app)) && !moment_is_after(origin, app->run.read))
+        model_seek_moment(&app->model, origin.seq, origin.time);
     run_read_to(app, now_of(app));
     screen->step = walk_steps_find(&screen->steps, now_of(app), screen->step);
     app->time = app->model.time;
@@ -177,6 +180,11 @@ void run_seek_record(App *app, uint64_t seq)
 
 void run_reach(App *app, SimTime time)
 {
+    if (time < app->run.origin.time) {
+        app->run.origin = (Moment){0};
+        run_forget(app);
+        settle(app);
+    }
     app->run.wants_time = app->dirty = true;
     app->run.wanted_time = time;
     if (time < SIM_TIME_MAX && time > app->run.run_until) app->run.run_until = time;
@@ -297,6 +305,13 @@ static uint64_t first_unanswered(const App *app)
     return 0;
 }
 
+/* The clock stands still while the user prepares an action. */
+static bool is_held(const App *app)
+{
+    return app->run.gesture != GESTURE_NONE || cut_is_active(&app->run.screen.cut) ||
+           app->ui.remark || app->ui.has_choice;
+}
+
 static void write_status(App *app)
 {
     const RunPlayer *run = &app->run;
@@ -316,6 +331,9 @@ static void write_status(App *app)
         snprintf(status, size, "%s: %.1f of %.1f s", work, read, (double)run->wanted_time / 1e9);
     else if (run->wanted > 0 || run->wants_time || run->is_held_up)
         snprintf(status, size, "%s: %.1f s so far", work, read);
+    else if (!run->pending.action && !app->ui.paused && !app->ui.is_served &&
+             (menu_is_open(app) || is_held(app)) && run->gesture != GESTURE_SCRUB)
+        snprintf(status, size, "The clock waits");
 }
 
 static void bind_screen(App *app)
@@ -440,9 +458,7 @@ static bool is_playing(const App *app)
 {
     const RunPlayer *run = &app->run;
     if (app->ui.is_served) return run->screen.followed.count > 0;
-    bool is_held =
-        run->gesture != GESTURE_NONE || cut_is_active(&run->screen.cut) || app->ui.remark;
-    return !app->ui.paused && !app->ui.question_open && !app_is_covered(app) && !is_held &&
+    return !app->ui.paused && !app->ui.question_open && !app_is_covered(app) && !is_held(app) &&
            !run->screen.is_loading && !run->pending.action && !run->target.is_set &&
            !run->wants_time && run->wanted == 0;
 }

@@ -40,6 +40,7 @@ typedef struct RunPlayer {
     bool has_ended; /* the episodes have been read up to the end of the run */
     SimSpan slice; /* the virtual time to simulate in the next slice of work; adapted to the load */
     bool opens_free_play; /* the run becomes endless when its script has ended */
+    Moment origin;        /* where free play begins; the time bar leaves out the setup before it */
     bool may_be_lesson;   /* a trace is shown before it has been read, so beats may yet be found */
 
     uint32_t wanted;  /* the step to show once it is simulated, from 1; 0 if none */

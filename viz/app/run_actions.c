@@ -341,6 +341,5 @@ void run_act(App *app, RunCommand command)
     if (!inject_fault(app, command)) administer(app, command);
     if (app->source.by_hand.count > earlier) action_commands_print(app, command, was_down);
     cut_clear(&app->run.screen.cut);
-    if (!app->ui.has_panel && app->ui.lens == LENS_TRUTH && command.action == RUN_MOVE_SLOTS)
-        app_select(app, HOST_NONE);
+    if (!app->ui.has_panel && app->ui.lens == LENS_TRUTH) app_select(app, HOST_NONE);
 }

@@ -70,6 +70,10 @@ void run_read_to(App *app, Moment moment)
     if (app->index.limit > 0 && app->index.limit < moment.seq) app->index.limit = moment.seq;
     run_index_update(&app->index, app->source.trace);
     open_terminal_of_script(app);
+    if (moment_is_after(run->origin, run->read) && !moment_is_after(run->origin, moment)) {
+        episodes_update(screen->episodes, run->origin, false);
+        episodes_restart(screen->episodes);
+    }
     episodes_update(screen->episodes, moment, has_ended);
     run->read = moment;
     run->has_ended = has_ended;

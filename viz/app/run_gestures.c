@@ -126,6 +126,7 @@ static bool release(App *app, const Input *input)
     HostId host = host_at(app, input->at);
     const DiagramObject *node =
         host == HOST_NONE ? NULL : diagram_find(app_still(app), OBJECT_NODE, host, NULL);
+    bool was_carrying = screen->is_carrying;
     app->run.gesture = GESTURE_NONE;
     screen->is_carrying = false;
     if (gesture == GESTURE_SCRUB) return true;
@@ -137,6 +138,10 @@ static bool release(App *app, const Input *input)
         release_cut(app, input);
     } else if (host != HOST_NONE && app->ui.has_choice) {
         run_command(app, (RunCommand){RUN_MOVE_SLOTS, host, 0});
+    } else if (was_carrying) {
+        app->ui.has_choice = false;
+        app_message(app, "No slots were moved: release them on a primary. To cut the network, "
+                         "begin beside the slot bar.");
     }
     return true;
 }

@@ -44,6 +44,13 @@ void episodes_destroy(Episodes *self)
     mem_free(NULL, self, sizeof(*self));
 }
 
+void episodes_restart(Episodes *self)
+{
+    array_clear(&self->events);
+    array_clear(&self->groups);
+    groups_add(self, VERB_START, HOST_NONE, HOST_NONE, 0);
+}
+
 /* --- reading --- */
 
 /* Moves the reading position to `time`, and runs the delayed checks that are due. Returns whether any has run. */
