@@ -127,7 +127,7 @@ bool host_try(lua_State *L, const Command *command, uint32_t *number, Error *err
     }
     if (script->by_hand) return script_submit(script, command, number, err);
     if (host_omits_command(L, command) || host_skips_fault(script, command)) return true;
-    if (command->kind != CMD_FORM || !host_can_suspend(L))
+    if ((command->kind != CMD_FORM && command->kind != CMD_KILL) || !host_can_suspend(L))
         return sim_submit(script->sim, command, number, err);
     sim_begin_slice(script->sim, script->slice_last_work); /* host_return_costly awaits the rest */
     bool is_accepted = sim_submit(script->sim, command, number, err);

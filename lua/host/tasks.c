@@ -93,7 +93,7 @@ int host_return_costly(lua_State *L, int results)
     Script *script = host_of(L);
     uint32_t work = sim_host_count(script->sim);
     if (!host_can_suspend(L)) return results;
-    if (script->slice_left > work && !sim_is_forming(script->sim)) {
+    if (script->slice_left > work && !sim_has_incomplete_command(script->sim)) {
         script->slice_left -= work;
         return results;
     }
@@ -516,12 +516,12 @@ static bool run_events(Script *script, SimTime until)
 }
 
 /* False if the slice ends first. */
-static bool complete_forming(Script *script)
+static bool complete_command(Script *script)
 {
     if (script->slice_left > 0) sim_begin_slice(script->sim, script->slice_last_work);
-    sim_continue_forming(script->sim);
+    sim_continue_command(script->sim);
     sim_end_slice(script->sim);
-    return !sim_is_forming(script->sim);
+    return !sim_has_incomplete_command(script->sim);
 }
 
 ScriptStatus script_run(Script *script, SimTime until, Error *err)
@@ -529,7 +529,7 @@ ScriptStatus script_run(Script *script, SimTime until, Error *err)
     if (!script_is_suspended(script)) script->round.follows_notice = false;
     if (until > NODE_RUN_MAX) until = NODE_RUN_MAX;
     script->lua_revision++; /* the caller may have run a line of the user */
-    if (sim_is_forming(script->sim) && !complete_forming(script)) return SCRIPT_RUNNING;
+    if (sim_has_incomplete_command(script->sim) && !complete_command(script)) return SCRIPT_RUNNING;
     if (script->round.awaits_events && !run_events(script, until)) return SCRIPT_RUNNING;
     while (!script->failed) {
         bool noticed = script->round.follows_notice;

@@ -151,32 +151,75 @@ static void get_value(ByteReader *in, Value *value, Mem *mem)
 
 /* --- keyspaces --- */
 
-/* The keys of a database other than 0 follow a record without a name and a value, which has the
- * database's number in place of an expiry. */
-static void put_database(const Keyspace *keys, ByteWriter *out)
+void image_progress_clear(ImageProgress *progress)
 {
-    if (keyspace_count(keys) == 0) return;
-    if (keyspace_number(keys) != 0) {
+    bytes_deinit(&progress->out);
+    *progress = (ImageProgress){0};
+}
+
+/* The keys of a database other than 0 follow a record without a name and a value, which has the
+ * database's number in place of an expiry. Returns how much of `most` is left. */
+static uint32_t put_database(ImageProgress *save, uint32_t most, ByteWriter *out)
+{
+    const Keyspace *keys = save->source;
+    if (!save->next && keyspace_count(keys) > 0 && keyspace_number(keys) != 0) {
         bytes_put_text(out, "", 0);
         bytes_put_varint(out, keyspace_number(keys));
         bytes_put_u8(out, VALUE_NONE);
     }
-    KeysAhead ahead = {0};
     const uint64_t *trimmed = keyspace_trimmed(keys);
-    for (const Key *key = keyspace_next(keys, NULL); key; key = keyspace_next(keys, key)) {
-        keyspace_prefetch_walk(keys, key, &ahead);
+    const Key *key = save->next;
+    if (!key && keyspace_count(keys) > 0) key = keyspace_next(keys, NULL);
+    for (; key && most > 0; key = keyspace_next(keys, key), most--) {
+        keyspace_prefetch_walk(keys, key, &save->ahead);
         if (trimmed && bitset_has(trimmed, key->slot)) continue;
         bytes_put_text(out, key->name, key->size);
         bytes_put_varint(out, key->expire_ms);
         put_value(&key->value, out);
     }
+    save->next = key;
+    if (!key) save->source = keyspace_next_database(keys);
+    return most;
+}
+
+static bool put_keys(ImageProgress *save, const Keyspace *keys, uint32_t most, ByteWriter *out)
+{
+    if (!save->keys) {
+        save->keys = save->source = keys;
+        bytes_put_varint(out, keyspace_total_count(keys) - keyspace_trimmed_count(keys));
+    }
+    while (save->source && most > 0) most = put_database(save, most, out);
+    return !save->source;
+}
+
+/* Slots can be trimmed without a visit of their keys, which changes the number of keys to save. */
+static bool is_save_current(const ImageProgress *save, const Keyspace *keys)
+{
+    Slice start = {(const char *)save->out.bytes, (uint32_t)save->out.size};
+    return save->keys == keys && start.size > 0 && save->visits == *keyspace_origin(keys)->visits &&
+           image_count(start) == keyspace_total_count(keys) - keyspace_trimmed_count(keys);
+}
+
+bool image_save_ahead(const Keyspace *keys, Mem *mem, uint32_t most)
+{
+    ImageProgress *save = keyspace_origin(keys)->progress;
+    if (!is_save_current(save, keys)) image_progress_clear(save);
+    save->out.mem = mem;
+    bool is_complete = put_keys(save, keys, most, &save->out);
+    save->visits = *keyspace_origin(keys)->visits;
+    return is_complete;
 }
 
 void image_save(const Keyspace *keys, ByteWriter *out)
 {
     size_t start = out->size;
-    bytes_put_varint(out, keyspace_total_count(keys) - keyspace_trimmed_count(keys));
-    for (const Keyspace *db = keys; db; db = keyspace_next_database(db)) put_database(db, out);
+    ImageProgress save = {0}, *begun = keyspace_origin(keys)->progress;
+    if (begun && is_save_current(begun, keys) && !out->bytes && out->mem == begun->out.mem) {
+        save = *begun;
+        *out = begun->out;
+        *begun = (ImageProgress){0};
+    }
+    put_keys(&save, keys, UINT32_MAX, out);
     bytes_put_varint(out, keyspace_library_count(keys));
     for (uint32_t i = 0; i < keyspace_library_count(keys); i++) {
         Slice source = keyspace_library(keys, i);
@@ -250,22 +293,54 @@ static bool load_libraries(Keyspace *keys, ByteReader *in)
     return !in->failed;
 }
 
-bool image_load(Keyspace *keys, Slice bytes, Mem *mem)
+static void begin_reading(ImageProgress *load, Keyspace *keys, Slice bytes)
 {
-    keyspace_clear_all(keys);
-    keyspace_clear_libraries(keys);
-    if (bytes.size < 9) return false;
+    load->target = keys;
+    load->in.failed = bytes.size < 9;
+    if (load->in.failed) return;
     const uint8_t *start = (const uint8_t *)bytes.chars;
     ByteReader sum = {.bytes = start + bytes.size - 8, .size = 8};
-    ByteReader in = {.bytes = start, .size = bytes.size - 8};
-    bool fine = bytes_get_u64(&sum) == hash_bytes(HASH_START, start, in.size);
-    uint64_t count = fine ? bytes_get_varint(&in) : 0;
-    Keyspace *db = keys;
-    for (uint64_t i = 0; i < count && fine; i++) {
-        db = get_database(db, &in);
-        fine = load_key(db, &in, mem);
+    load->in = (ByteReader){.bytes = start, .size = bytes.size - 8};
+    load->in.failed = bytes_get_u64(&sum) != hash_bytes(HASH_START, start, load->in.size);
+    load->left = bytes_get_varint(&load->in);
+}
+
+static bool get_keys(ImageProgress *load, Keyspace *keys, Slice bytes, Mem *mem, uint32_t most)
+{
+    if (!load->target) {
+        most -= keyspace_clear_part(keys, most);
+        if (most == 0) return false;
+        begin_reading(load, keys, bytes);
     }
-    fine = fine && load_libraries(keys, &in);
+    for (; load->left > 0 && !load->in.failed && most > 0; load->left--, most--) {
+        load->target = get_database(load->target, &load->in);
+        if (!keyspace_grow_ahead(load->target, most)) return false;
+        if (!load_key(load->target, &load->in, mem)) load->in.failed = true;
+    }
+    return load->left == 0 || load->in.failed;
+}
+
+bool image_load_ahead(Keyspace *keys, Slice bytes, Mem *mem, uint32_t most)
+{
+    ImageProgress *load = keyspace_origin(keys)->progress;
+    if (load->out.size > 0) image_progress_clear(load);
+    load->keys = keys;
+    return get_keys(load, keys, bytes, mem, most);
+}
+
+bool image_load(Keyspace *keys, Slice bytes, Mem *mem)
+{
+    ImageProgress load = {0}, *begun = keyspace_origin(keys)->progress;
+    if (begun && begun->keys == keys && begun->target) {
+        SIM_ASSERT(begun->in.bytes == (const uint8_t *)bytes.chars);
+        load = *begun;
+        image_progress_clear(begun);
+    }
+    get_keys(&load, keys, bytes, mem, UINT32_MAX);
+    keyspace_clear_libraries(keys);
+    if (bytes.size < 9) return false;
+    ByteReader in = load.in;
+    bool fine = !in.failed && load_libraries(keys, &in);
     keyspace_set_open_slots(keys, fine && in.at < in.size ? get_slice(&in) : (Slice){0});
     fine = fine && !in.failed && in.at == in.size;
     if (!fine) {

@@ -160,6 +160,11 @@ bool repl_take_replaced(Repl *repl)
     return is_replaced;
 }
 
+bool repl_is_replaced(const Repl *repl)
+{
+    return repl->is_replaced;
+}
+
 /* --- moments --- */
 
 ReplPoint repl_point(const Repl *repl)
@@ -431,6 +436,18 @@ bool repl_skip_tick(Repl *repl)
     repl->ticks++;
     repl->cron_loops += full;
     return true;
+}
+
+bool repl_tick_will_save(const Repl *repl, const NodeEnv *env)
+{
+    return repl->ticks % TICKS_PER_CRON == 0 && repl->cfg.repl_diskless && sync_is_due(repl, env);
+}
+
+bool repl_message_will_save(const Repl *repl, const ReplMsg *msg)
+{
+    return msg->kind == REPLMSG_PSYNC && repl->cfg.repl_diskless &&
+           repl->cfg.repl_diskless_delay_s == 0 &&
+           !primary_can_continue(repl, &msg->history, msg->offset);
 }
 
 void repl_on_cron(Repl *repl, NodeEnv *env)

@@ -144,6 +144,9 @@ bool repl_has_child(const Repl *repl);
 /* With repl-diskless-sync no: returns true if replicas wait for a BGSAVE, which the server must start now. The server
  * then calls repl_save_began, and at the end repl_save_done with the file, or with NULL if the child was stopped. */
 bool repl_wants_save(const Repl *repl);
+/* Whether the next tick, or this message, is likely to start a diskless synchronization, which saves the keys. */
+bool repl_tick_will_save(const Repl *repl, const NodeEnv *env);
+bool repl_message_will_save(const Repl *repl, const ReplMsg *msg);
 void repl_save_began(Repl *repl, NodeEnv *env);
 void repl_save_done(Repl *repl, const DiskRdb *rdb, NodeEnv *env);
 /* Gets the snapshot that a full sync has delivered to this replica. Returns false if none waits to be loaded. */
@@ -174,6 +177,7 @@ uint64_t repl_unread(const Repl *repl, LinkId link);
 bool repl_loaded_from_file(const Repl *repl); /* the last full sync was not a diskless load */
 /* Returns true if a full synchronization has replaced the data since the last call. */
 bool repl_take_replaced(Repl *repl);
+bool repl_is_replaced(const Repl *repl); /* the same, but does not reset it */
 void repl_set_config(Repl *repl, const NodeConfig *config, const NodeEnv *env);
 ReplStats repl_stats(const Repl *repl);
 void repl_reset_stats(Repl *repl);

@@ -225,6 +225,7 @@ void primary_adopt(Repl *repl, LinkId link, const Repl *replica, NodeEnv *env);
 /* Queues a replica whose PSYNC was refused for a full synchronization, which may start at once. */
 void sync_ask(Repl *repl, Attached *attached, NodeEnv *env);
 void sync_need_backlog(Repl *repl, NodeEnv *env); /* creates the backlog for the first replica */
+bool sync_is_due(const Repl *repl, const NodeEnv *env);
 void sync_start_if_due(Repl *repl, NodeEnv *env); /* Redis: replicationStartPendingFork */
 void sync_end_child_if_due(Repl *repl, const NodeEnv *env);
 /* Returns the lowest offset that some replica has yet to be sent, or UINT64_MAX if none needs the stream. The backlog

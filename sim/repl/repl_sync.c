@@ -149,14 +149,18 @@ static Waiting find_waiting(const Repl *repl, const NodeEnv *env)
 
 /* shouldStartChildReplication: not before the first in line has waited for the diskless delay, so
  * that others can join, unless enough have come. Whole seconds, looked at once a second. */
-void sync_start_if_due(Repl *repl, NodeEnv *env)
+bool sync_is_due(const Repl *repl, const NodeEnv *env)
 {
     Waiting waiting = find_waiting(repl, env);
     uint32_t enough = repl->cfg.repl_diskless_replicas;
-    if (waiting.count == 0 || repl->has_child || repl_has_child(repl)) return;
-    bool is_due = !repl->cfg.repl_diskless || (enough > 0 && waiting.count >= enough) ||
-                  waiting.longest_s >= repl->cfg.repl_diskless_delay_s;
-    if (is_due) start(repl, waiting.channels, env);
+    if (waiting.count == 0 || repl->has_child || repl_has_child(repl)) return false;
+    return !repl->cfg.repl_diskless || (enough > 0 && waiting.count >= enough) ||
+           waiting.longest_s >= repl->cfg.repl_diskless_delay_s;
+}
+
+void sync_start_if_due(Repl *repl, NodeEnv *env)
+{
+    if (sync_is_due(repl, env)) start(repl, find_waiting(repl, env).channels, env);
 }
 
 void sync_need_backlog(Repl *repl, NodeEnv *env)

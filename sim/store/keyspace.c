@@ -56,6 +56,7 @@ typedef struct Shared {
     FieldExpiry field_expiry;
     uint32_t used_slots; /* slots with keys, counted once for each database */
     DataOrigin origin;
+    uint64_t visits; /* unless origin.visits points elsewhere */
 } Shared;
 
 struct Keyspace {
@@ -69,6 +70,8 @@ struct Keyspace {
     uint8_t *
         filters; /* by place: has the filter_bit of each key there, so that a miss seldom reads a key */
     uint32_t places;
+    Key **old_table; /* while the table grows: the one of half the size */
+    uint32_t moved;  /* of its places */
     uint32_t count, expires;
     SlotTable *slots; /* &no_keys until there is one */
     ARRAY_OF(Key *) expiring_hashes;
@@ -98,6 +101,7 @@ Keyspace *keyspace_create(Mem *mem)
 {
     Shared *shared = mem_alloc(mem, sizeof(*shared));
     shared->database_count = 1;
+    shared->origin.visits = &shared->visits;
     shared->forks = (Forks){.mib = FORK_MIB, .mib_work = FORK_MIB};
     shared->first = new_database(mem, shared, 0);
     return shared->first;
@@ -338,6 +342,11 @@ static Slice name_of(const Key *key)
     return (Slice){key->name, key->size};
 }
 
+static void count_visit(const Keyspace *keyspace)
+{
+    ++*keyspace->shared->origin.visits;
+}
+
 static uint64_t hash_of(Slice name)
 {
     return hash_bytes(HASH_START, name.size ? name.chars : "", name.size);
@@ -372,6 +381,7 @@ static void insert_at(Keyspace *keyspace, Key **place, Key *key)
 
 static Key *find(const Keyspace *keyspace, Slice name, uint32_t hash)
 {
+    count_visit(keyspace);
     if (keyspace->places == 0 || !(*filter_of(keyspace, hash) & filter_bit(hash))) return NULL;
     for (Key *key = *place_of(keyspace, hash); key; key = key->table_next) {
         if (key->table_hash == hash && slice_equal(name_of(key), name)) return key;
@@ -434,24 +444,34 @@ static void insert_by_slot(Keyspace *keyspace, Key *key)
 
 /* Afterwards the keys of a place are in descending order of slots, and within a slot the newest is first, as it always
  * is. Expiry and eviction depend on that order. The old table is walked because its keys can be fetched ahead. */
-static void grow_table(Keyspace *keyspace)
+bool keyspace_grow_ahead(Keyspace *keyspace, uint32_t most)
 {
-    Key **old = keyspace->table;
-    uint32_t old_places = keyspace->places;
-    keyspace->places = old_places ? 2 * old_places : TABLE_MIN;
-    keyspace->table = mem_alloc(keyspace->mem, keyspace->places * sizeof(Key *));
-    mem_free(keyspace->mem, keyspace->filters, old_places);
-    keyspace->filters = mem_alloc(keyspace->mem, keyspace->places);
-    for (uint32_t i = 0; i < old_places; i++) {
+    if (keyspace->count >= keyspace->places) {
+        mem_free(keyspace->mem, keyspace->filters, keyspace->places);
+        keyspace->old_table = keyspace->table;
+        keyspace->moved = 0;
+        keyspace->places = keyspace->places ? 2 * keyspace->places : TABLE_MIN;
+        keyspace->table = mem_alloc(keyspace->mem, keyspace->places * sizeof(Key *));
+        keyspace->filters = mem_alloc(keyspace->mem, keyspace->places);
+    }
+    Key **old = keyspace->old_table;
+    if (!old) return true;
+    uint32_t old_places = keyspace->places / 2, i = keyspace->moved;
+    for (; i < old_places && most > 0; i++, most--) {
         for (uint32_t depth = 0; depth < PREFETCH_DEPTH; depth++)
             prefetch_in_chain(
                 old[(i + (PREFETCH_DEPTH - depth) * PREFETCH_PLACES) & (old_places - 1)], depth);
         for (Key *key = old[i], *next; key; key = next) {
             next = key->table_next;
+            count_visit(keyspace);
             insert_by_slot(keyspace, key);
         }
     }
+    keyspace->moved = i;
+    if (i < old_places) return false;
     mem_free(keyspace->mem, old, old_places * sizeof(Key *));
+    keyspace->old_table = NULL;
+    return true;
 }
 
 static void need_slots(Keyspace *keyspace)
@@ -484,7 +504,7 @@ Key *keyspace_add(Keyspace *keyspace, Slice name)
     uint64_t name_hash = hash_of(name);
     uint32_t hash = (uint32_t)name_hash;
     SIM_ASSERT(!find(keyspace, name, hash));
-    if (keyspace->count >= keyspace->places) grow_table(keyspace);
+    if (keyspace->count >= keyspace->places) keyspace_grow_ahead(keyspace, UINT32_MAX);
     Key *key = mem_alloc(keyspace->mem, key_block_size(name.size));
     key->table_hash = hash;
     key->size = name.size;
@@ -513,6 +533,7 @@ Key *keyspace_add(Keyspace *keyspace, Slice name)
 
 static void unlink_key(Keyspace *keyspace, Key *key)
 {
+    count_visit(keyspace);
     keyspace->shared->memory -= key->memory;
     keyspace->shared->used_slots -= !key->slot_prev && !key->slot_next;
     untrack_fields(keyspace, key);
@@ -592,7 +613,7 @@ void keyspace_remove_as(Keyspace *keyspace, Key *key, KeyChange change)
     if (entry) *entry = (JournalEntry){.key = entry->key, .change = change};
 }
 
-DataOrigin *keyspace_origin(Keyspace *keyspace)
+DataOrigin *keyspace_origin(const Keyspace *keyspace)
 {
     return &keyspace->shared->origin;
 }
@@ -615,6 +636,7 @@ const ValueLimits *keyspace_limits(const Keyspace *keyspace)
 
 void keyspace_touch(Keyspace *keyspace, Key *key)
 {
+    count_visit(keyspace);
     if (keyspace->shared->has_limits) key->value.limits = &keyspace->shared->limits;
     if (key->value.type == VALUE_LIST)
         list_update_encoding(key->value.u.list, value_list_limit(&key->value));
@@ -642,10 +664,11 @@ void keyspace_set_expiry(Keyspace *keyspace, Key *key, uint64_t expire_ms)
     key->expire_ms = expire_ms;
 }
 
-static void clear_slot(Keyspace *keyspace, uint32_t slot)
+/* Stops when the database has only `kept` keys. */
+static void clear_slot(Keyspace *keyspace, uint32_t slot, uint32_t kept)
 {
     uint64_t freed = keyspace->shared->freed_aside;
-    for (; keyspace->slots->first[slot]; freed++)
+    for (; keyspace->slots->first[slot] && keyspace->count > kept; freed++)
         keyspace_remove(keyspace, keyspace->slots->first[slot]);
     /* A thread gets the whole table, so small values count, too. */
     if (keyspace->shared->frees_aside) keyspace->shared->freed_aside = freed;
@@ -658,32 +681,48 @@ void keyspace_drop_slot(Keyspace *keyspace, uint16_t slot)
         for (const Key *key = db->slots->first[slot]; key && db->shared->origin.provenance;
              key = key->slot_next)
             provenance_remove(db, key, KEY_DROPPED);
-        clear_slot(db, slot);
+        clear_slot(db, slot, 0);
     }
     SIM_ASSERT(keyspace_slot_counts(keyspace)[slot] == 0);
 }
 
-void keyspace_clear(Keyspace *keyspace)
+static uint32_t clear_database(Keyspace *keyspace, uint32_t most)
 {
     bool wants_changes = keyspace->shared->wants_changes;
     keyspace->shared->changes.flushed |= wants_changes;
-    if (keyspace->count == 0) return;
+    if (keyspace->count == 0) return 0;
+    uint32_t count = most < keyspace->count ? most : keyspace->count,
+             kept = keyspace->count - count;
     keyspace->shared->wants_changes = false; /* it is told as a whole */
     Work before = keyspace->shared->work;
-    work_add(&keyspace->shared->work, WORK_KEY, keyspace->count);
-    for (uint32_t slot = 0; slot < SLOT_COUNT && keyspace->count > 0; slot++) {
-        if (keyspace->slots->first[slot]) clear_slot(keyspace, slot);
+    work_add(&keyspace->shared->work, WORK_KEY, count);
+    for (uint32_t slot = 0; slot < SLOT_COUNT && keyspace->count > kept; slot++) {
+        if (keyspace->slots->first[slot]) clear_slot(keyspace, slot, kept);
     }
-    SIM_ASSERT(keyspace->count == 0 && keyspace->expires == 0);
+    SIM_ASSERT(keyspace->count == kept && keyspace->expires <= kept);
     if (keyspace->shared->frees_aside)
         keyspace->shared->work = before; /* the tables go as a whole */
     keyspace->shared->wants_changes = wants_changes;
+    return count;
+}
+
+void keyspace_clear(Keyspace *keyspace)
+{
+    clear_database(keyspace, UINT32_MAX);
 }
 
 void keyspace_clear_all(Keyspace *keyspace)
 {
+    keyspace_clear_part(keyspace, UINT32_MAX);
+}
+
+uint32_t keyspace_clear_part(Keyspace *keyspace, uint32_t most)
+{
+    uint32_t count = 0;
     if (keyspace->shared->origin.tracker) keyspace->shared->origin.tracker->was_cleared = true;
-    for (Keyspace *db = keyspace->shared->first; db; db = db->next) keyspace_clear(db);
+    for (Keyspace *db = keyspace->shared->first; db; db = db->next)
+        count += clear_database(db, most - count);
+    return count;
 }
 
 uint64_t keyspace_freed_aside(const Keyspace *keyspace)
@@ -899,6 +938,7 @@ Key *keyspace_at_place(const Keyspace *keyspace, uint32_t place)
 
 Key *keyspace_next(const Keyspace *keyspace, const Key *key)
 {
+    count_visit(keyspace);
     if (key && key->slot_next) return key->slot_next;
     for (uint32_t slot = key ? key->slot + 1u : 0; slot < SLOT_COUNT; slot++) {
         if (keyspace->slots->first[slot]) return keyspace->slots->first[slot];

@@ -52,7 +52,7 @@ typedef struct Keyspace Keyspace; /* one database of a server; opaque */
 Keyspace *keyspace_create(Mem *mem);
 void keyspace_destroy(Keyspace *keyspace); /* NULL is allowed */
 
-/* The functions down to keyspace_clear_all act on the whole server, and accept any of its databases. */
+/* The functions down to keyspace_clear_part act on the whole server, and accept any of its databases. */
 void keyspace_set_database_count(Keyspace *keyspace, uint32_t count); /* the initial count is 1 */
 uint32_t keyspace_database_count(const Keyspace *keyspace);
 /* Returns the database with this number, and creates it on first use. */
@@ -63,6 +63,8 @@ uint32_t keyspace_total_count(const Keyspace *keyspace); /* keys in all database
 /* Keys with an expiry, in all databases. */
 uint32_t keyspace_total_expires(const Keyspace *keyspace);
 void keyspace_clear_all(Keyspace *keyspace);
+/* Deletes the first `most` keys, as keyspace_clear_all does. Returns how many it has deleted. */
+uint32_t keyspace_clear_part(Keyspace *keyspace, uint32_t most);
 
 /* Returns a hash of the key's name and database number, which identifies the key on every server. */
 uint64_t keyspace_key_id(const Keyspace *keyspace, const Key *key);
@@ -82,6 +84,9 @@ void keyspace_prefetch(Keyspace *keyspace, Slice name);
 void keyspace_prefetch_several(const Keyspace *keyspace, const Slice *names, uint32_t count);
 /* Creates a key without a value (VALUE_NONE), which the caller fills in. The name must not exist yet. */
 Key *keyspace_add(Keyspace *keyspace, Slice name);
+/* If the next keyspace_add would grow the hash table, moves `most` more of its buckets. Until this has returned true,
+ * no key of the database may be used. */
+bool keyspace_grow_ahead(Keyspace *keyspace, uint32_t most);
 void keyspace_remove(Keyspace *keyspace, Key *key); /* also frees the value */
 /* Removes a key for a reason other than the running command, such as expiry. `change` is the reason to record. */
 void keyspace_remove_as(Keyspace *keyspace, Key *key, KeyChange change);
@@ -92,6 +97,7 @@ typedef uint64_t Lineage;
 typedef ARRAY_OF(Lineage) Lineages;
 typedef struct Provenance Provenance;
 typedef struct KeyTracker KeyTracker;
+typedef struct ImageProgress ImageProgress;
 /* Which writes the server's data contains, and which command is changing it now; for tracing lost writes. */
 typedef struct DataOrigin {
     Lineage lineage;
@@ -111,8 +117,12 @@ typedef struct DataOrigin {
     bool is_restore;
     bool is_preloading;  /* the running commands import the keys of a file */
     KeyTracker *tracker; /* NULL if lost keys are not counted */
+    /* Counts each key that is looked up, added, changed, removed, rehashed or iterated over; never NULL. */
+    uint64_t *visits;
+    ImageProgress
+        *progress; /* a save or load that was begun ahead (sim/rdb/image.h); may be NULL */
 } DataOrigin;
-DataOrigin *keyspace_origin(Keyspace *keyspace);
+DataOrigin *keyspace_origin(const Keyspace *keyspace);
 /* Makes this copy of the key a tracked one, if lost keys are counted. keyspace_touch does so for a client's write. */
 void keyspace_track(Keyspace *keyspace, Key *key, KeyTracking tracking);
 /* Call after changing a key's value or expiry: makes a WATCH on the key fail, and updates the memory count. */

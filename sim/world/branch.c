@@ -15,11 +15,12 @@ void sim_mark_branch(Sim *sim)
     sim->tombstones.lists_creations = true;
 }
 
-static void mark_database(const Keyspace *keys, Mem *mem, KeyMarks *out)
+static void mark_database(const Keyspace *keys, uint32_t most, Mem *mem, KeyMarks *out)
 {
     if (keyspace_count(keys) == 0) return;
     array_reserve(mem, out, out->count + keyspace_count(keys));
-    for (const Key *key = keyspace_next(keys, NULL); key; key = keyspace_next(keys, key)) {
+    for (const Key *key = keyspace_next(keys, NULL); key && most-- > 0;
+         key = keyspace_next(keys, key)) {
         uint64_t expire_s = key->expire_ms / 1000;
         if (expire_s == 0 || expire_s > UINT32_MAX) expire_s = UINT32_MAX;
         array_push(mem, out,
@@ -36,8 +37,15 @@ void sim_mark_keys(const Sim *sim, HostId number, Mem *mem, KeyMarks *out)
             array_push(mem, out, host->keys_at_exit.items[i]);
         return;
     }
-    for (const Keyspace *keys = host->keys; keys; keys = keyspace_next_database(keys))
-        mark_database(keys, mem, out);
+    sim_mark_first_keys(sim, number, UINT32_MAX, mem, out);
+}
+
+void sim_mark_first_keys(const Sim *sim, HostId number, uint32_t most, Mem *mem, KeyMarks *out)
+{
+    uint32_t before = out->count;
+    for (const Keyspace *keys = sim->hosts.items[number].keys; keys;
+         keys = keyspace_next_database(keys))
+        mark_database(keys, most - (out->count - before), mem, out);
 }
 
 void sim_mark_saved_keys(const Sim *sim, HostId number, Mem *mem, KeyMarks *out)
@@ -51,7 +59,7 @@ void sim_mark_saved_keys(const Sim *sim, HostId number, Mem *mem, KeyMarks *out)
         Keyspace *saved = keyspace_create(NULL);
         bool is_loaded = image_load(saved, blob_slice(host->data->rdb.image), NULL);
         for (const Keyspace *keys = saved; is_loaded && keys; keys = keyspace_next_database(keys))
-            mark_database(keys, mem, out);
+            mark_database(keys, UINT32_MAX, mem, out);
         keyspace_destroy(saved);
     }
 }

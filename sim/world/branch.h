@@ -20,6 +20,8 @@ typedef ARRAY_OF(KeyMark) KeyMarks;
 
 /* Appends a fingerprint of each key in the host's memory or, if the host is down, of each that it held at exit. */
 void sim_mark_keys(const Sim *sim, HostId host, Mem *mem, KeyMarks *out);
+/* The same for only the first `most` keys in the memory of a host. */
+void sim_mark_first_keys(const Sim *sim, HostId host, uint32_t most, Mem *mem, KeyMarks *out);
 /* Appends a fingerprint of each key that a stopped node would load. An AOF is assumed to have all keys held at exit. */
 void sim_mark_saved_keys(const Sim *sim, HostId host, Mem *mem, KeyMarks *out);
 /* Returns the number of keys in the slot whose values differ between the two nodes. */

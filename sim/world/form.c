@@ -14,14 +14,16 @@
 #include "sim/trace/record.h"
 #include "sim/world/carry.h"
 #include "sim/world/form_plan.h"
+#include "sim/world/key_slices.h"
 #include "sim/world/routes.h"
+#include "sim/world/slices.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
 #define SLICE_PAIRS 4000U /* of members, that one slice handles */
-#define SLICE_KEYS  100U  /* few, because the first key of a node allocates its tables */
+#define SLICE_NAMES 100U  /* few, because the first key of a node allocates its tables */
 
 /* Who follows whom, so that a key gets to all replicas: chains of indexes, which end with count. */
 typedef struct Followers {
@@ -49,6 +51,8 @@ typedef struct Forming {
     FormKeys keys;
     Filling filling;
 } Forming;
+
+typedef void FormPhase(Sim *sim, Forming *forming, uint32_t index);
 
 /* --- checks --- */
 
@@ -284,6 +288,27 @@ static void prefetch_key(Sim *sim, const FormPlan *plan, const Followers *follow
         keyspace_prefetch(world_host(sim, plan->nodes.items[i].host)->keys, words);
 }
 
+/* Grows the tables that the next key of primary `index` would find full. False if the slice ends first. */
+static bool make_room(Sim *sim, const FormPlan *plan, const Followers *followers, uint32_t index)
+{
+    if (!sim->slice.is_on) return true;
+    bool has_room =
+        keyspace_grow_ahead(world_host(sim, plan->nodes.items[index].host)->keys, SLICE_KEYS);
+    for (uint32_t i = followers->first[index]; has_room && i < followers->count;
+         i = followers->next[i])
+        has_room =
+            keyspace_grow_ahead(world_host(sim, plan->nodes.items[i].host)->keys, SLICE_KEYS);
+    return has_room;
+}
+
+/* Could one of the next two keys of this node make a large table grow within a slice? */
+static bool is_nearly_full(Sim *sim, const FormNode *node)
+{
+    const Keyspace *keys = world_host(sim, node->host)->keys;
+    return sim->slice.is_on && keyspace_count(keys) > SLICE_KEYS &&
+           keyspace_count(keys) + 1 >= keyspace_places(keys);
+}
+
 /* A key that is named and prefetched, and is added after the next one is. */
 typedef struct NextKey {
     Text name;
@@ -336,6 +361,11 @@ static bool fill_plain(Sim *sim, FormPlan *plan, Filling *filling, uint32_t left
         text_append(&name, "key:%" PRIu32, ++filling->tried);
         uint16_t i = filling->owner[keyslot_of(text_chars(&name), name.size)];
         if (i == UINT16_MAX || plan->nodes.items[i].keys == 0) continue;
+        if (next.number > 0 ? is_nearly_full(sim, &plan->nodes.items[i])
+                            : !make_room(sim, plan, followers, i)) {
+            filling->tried--; /* the next slice begins with this name */
+            break;
+        }
         prefetch_key(sim, plan, followers, i, &name);
         if (next.number > 0) add_key(sim, plan, followers, next.index, &next.name, next.number);
         Text spare = next.name;
@@ -361,6 +391,7 @@ static bool fill_tagged(Sim *sim, FormPlan *plan, Filling *filling, uint32_t lef
             filling->slot = filling->lap = 0;
             continue;
         }
+        if (!make_room(sim, plan, &filling->followers, filling->index)) break;
         if (!filling->tags) filling->tags = list_tags();
         uint32_t slot = bitset_next(node->slots, SLOT_COUNT, filling->slot);
         if (slot >= SLOT_COUNT) {
@@ -382,7 +413,7 @@ static bool fill_tagged(Sim *sim, FormPlan *plan, Filling *filling, uint32_t lef
 /* False if the slice ends first. */
 static bool fill_keys(Sim *sim, Forming *forming)
 {
-    uint32_t most = sim->slice.is_on ? SLICE_KEYS : UINT32_MAX;
+    uint32_t most = sim->slice.is_on ? SLICE_NAMES : UINT32_MAX;
     return fill_plain(sim, &forming->plan, &forming->filling, most) &&
            fill_tagged(sim, &forming->plan, &forming->filling, most);
 }
@@ -404,6 +435,18 @@ static void persist_member(Sim *sim, Forming *forming, uint32_t index)
     if (!host->server || keyspace_total_count(host->keys) == 0) return;
     NodeEnv env = process_env(sim, host, &facts);
     persist_take_initial_keys(host->server, &env);
+}
+
+/* Saves the keys that the next phase of this member will put on its disk. False if the slice ends first. */
+static bool save_member(Sim *sim, const Forming *forming, FormPhase *phase, uint32_t index)
+{
+    const FormNode *node = &forming->plan.nodes.items[index];
+    const Host *host = world_host(sim, node->host);
+    bool saves = phase == replicate_member
+                     ? node->is_replica
+                     : phase == persist_member && forming->keys != FORM_KEYS_IN_MEMORY &&
+                           host->config.appendonly;
+    return !saves || key_slices_save(sim, node->host);
 }
 
 static void kill_dead_member(Sim *sim, Forming *forming, uint32_t index)
@@ -428,17 +471,19 @@ void form_release(Sim *sim)
 
 void form_continue(Sim *sim)
 {
-    static void (*const phases[])(Sim *, Forming *, uint32_t) = {name_member,    connect_member,
-                                                                 start_member,   replicate_member,
-                                                                 persist_member, kill_dead_member};
+    static FormPhase *const phases[] = {name_member,      connect_member, start_member,
+                                        replicate_member, persist_member, kill_dead_member};
     Forming *forming = sim->forming;
     SIM_ASSERT(forming);
     uint32_t count = forming->plan.nodes.count;
     uint32_t left = sim->slice.is_on ? SLICE_PAIRS / count + 1 : UINT32_MAX;
     for (; forming->step / count < ARRAY_LENGTH(phases); forming->step++, left--) {
         if (left == 0) return;
-        if (phases[forming->step / count] == replicate_member && !fill_keys(sim, forming)) return;
-        phases[forming->step / count](sim, forming, forming->step % count);
+        FormPhase *phase = phases[forming->step / count];
+        if (phase == replicate_member && !fill_keys(sim, forming)) return;
+        if (!save_member(sim, forming, phase, forming->step % count)) return;
+        phase(sim, forming, forming->step % count);
+        image_progress_clear(&sim->image);
     }
     form_release(sim);
 }

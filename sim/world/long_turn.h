@@ -29,11 +29,13 @@ static inline void long_turn_finish(Sim *sim, HostId host, TurnStep *finish)
     SIM_ASSERT(sim->long_turn.step_count == 0);
     if (sim->slice.is_in_event && !sim->light.queue && sim->effects.items.count > SLICE_EFFECTS &&
         !world_host(sim, host)->disk_trouble && !sim->effects.failed_assertion)
-        sim->long_turn = (LongTurn){.host = host, .steps = {finish}, .step_count = 1};
+        sim->long_turn =
+            (LongTurn){.host = host, .has_effects = true, .steps = {finish}, .step_count = 1};
     else finish(sim, host);
 }
 
-/* Carries out the next SLICE_EFFECTS effects of an interrupted turn. After the last, it makes the calls that waited. */
+/* Carries out the next SLICE_EFFECTS effects of an interrupted turn. After the last, it makes the calls that waited,
+ * which may suspend the turn again. */
 void long_turn_continue(Sim *sim);
 
 #endif

@@ -1,6 +1,6 @@
 /* submit.c -- the door: commands are checked, kept, and carried out at once, by their rows in
  * commands.def. */
-#include "sim/world/slices.h"
+#include "sim/world/long_turn.h"
 #include "sim/world/carry.h"
 #include "sim/world/workload/light.h"
 #include "sim/world/fast/refusals.h"
@@ -113,7 +113,7 @@ static void finish_command(Sim *sim, const Command *command)
 
 bool sim_submit(Sim *sim, const Command *command, uint32_t *number, Error *err)
 {
-    SIM_ASSERT(!sim->forming);
+    SIM_ASSERT(!sim_has_incomplete_command(sim));
     sim_continue_event(sim);
     if (!check_command(sim, command, err)) return false;
 
@@ -128,8 +128,14 @@ bool sim_submit(Sim *sim, const Command *command, uint32_t *number, Error *err)
     net_set_time(sim->net, sim->now);
     uint32_t given = rows[command->kind].carry_out(sim, command);
     if (number) *number = given;
-    if (!sim->forming) finish_command(sim, command);
+    sim->slice.is_in_command = sim->forming || sim_has_incomplete_turn(sim);
+    if (!sim->slice.is_in_command) finish_command(sim, command);
     return true;
+}
+
+bool sim_has_incomplete_command(const Sim *sim)
+{
+    return sim->slice.is_in_command;
 }
 
 bool sim_is_forming(const Sim *sim)
@@ -137,8 +143,11 @@ bool sim_is_forming(const Sim *sim)
     return sim->forming != NULL;
 }
 
-void sim_continue_forming(Sim *sim)
+void sim_continue_command(Sim *sim)
 {
-    form_continue(sim);
-    if (!sim->forming) finish_command(sim, &(Command){.kind = CMD_FORM, .host = HOST_NONE});
+    Command command = {.kind = sim->forming ? CMD_FORM : CMD_KILL, .host = sim->long_turn.host};
+    if (sim->forming) form_continue(sim);
+    else long_turn_continue(sim);
+    sim->slice.is_in_command = sim->forming || sim_has_incomplete_turn(sim);
+    if (!sim->slice.is_in_command) finish_command(sim, &command);
 }

@@ -29,6 +29,12 @@ bool shutdown_is_waiting(const Server *server)
     return server->persist.shutdown_ms != 0;
 }
 
+bool shutdown_is_due(const Server *server, uint64_t now_ms)
+{
+    return shutdown_is_waiting(server) &&
+           (now_ms >= server->persist.shutdown_ms || repl_all_acked(server->parts.repl));
+}
+
 /* Whoever asked for it is told, and writes go on. */
 static void cancel(Server *server, NodeEnv *env)
 {
@@ -157,9 +163,7 @@ void shutdown_cron(Server *server, NodeEnv *env)
         server->persist.has_sigterm = false;
         if (!shutdown_is_waiting(server)) prepare(server, sigterm_flags(server), now_ms, env);
     }
-    if (!shutdown_is_waiting(server)) return;
-    if (now_ms < server->persist.shutdown_ms && !repl_all_acked(server->parts.repl)) return;
-    finish(server, env);
+    if (shutdown_is_due(server, now_ms)) finish(server, env);
 }
 
 static bool read_flags(const Request *request, uint32_t *flags, bool *abort)

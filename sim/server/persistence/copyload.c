@@ -45,15 +45,30 @@ static void end_loading(Server *server, NodeEnv *env)
     slotstates_after_sync(server, env);
 }
 
+static SimSpan copy_span(const Server *server, Slice image, uint64_t data)
+{
+    if (repl_loading(server->parts.repl) != REPL_LOADS_NOTHING) return 0; /* loaded as it came */
+    return persist_image_span(server, image, data);
+}
+
+Slice server_instant_copy(const Server *server)
+{
+    Slice image;
+    uint64_t data;
+    if (server->copy_slice > 0 || !repl_copy(server->parts.repl, &image, &data)) return (Slice){0};
+    bool is_instant =
+        looks_within(server, image.size + data) == 0 || copy_span(server, image, data) == 0;
+    return is_instant ? image : (Slice){0};
+}
+
 SimSpan server_take_copy(Server *server, NodeEnv *env)
 {
     Slice image;
     uint64_t data;
     Persist *persist = &server->persist;
     if (server->copy_slice > 0 || !repl_copy(server->parts.repl, &image, &data)) return 0;
-    SimSpan span = persist_image_span(server, image, data);
+    SimSpan span = copy_span(server, image, data);
     uint64_t bytes = image.size + data, looks = looks_within(server, bytes);
-    if (repl_loading(server->parts.repl) != REPL_LOADS_NOTHING) span = 0; /* loaded as it came */
     if (persist->child.kind == CHILD_RDB)
         persist_stop_child(server); /* its file would be the older one */
     if (looks == 0 || span == 0) {
@@ -74,6 +89,14 @@ SimSpan server_take_copy(Server *server, NodeEnv *env)
 bool server_loads_copy(const Server *server)
 {
     return server->copy_slice > 0;
+}
+
+Slice server_due_copy(const Server *server)
+{
+    Slice image;
+    uint64_t data;
+    bool is_due = server_loads_copy(server) && server->copy_left == 0;
+    return is_due && repl_copy(server->parts.repl, &image, &data) ? image : (Slice){0};
 }
 
 SimSpan server_continue_copy(Server *server, NodeEnv *env)

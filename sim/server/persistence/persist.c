@@ -590,6 +590,24 @@ static bool rewrite_is_due(const Server *server)
     return size * 100 / base >= 100 + percentage;
 }
 
+bool persist_tick_will_save(const Server *server, const NodeEnv *env)
+{
+    const Persist *persist = &server->persist;
+    uint64_t now_ms = now_ms_of(server, env);
+    if (persist->has_sigterm || shutdown_is_due(server, now_ms))
+        return config_of(server)->save.count > 0;
+    bool rewrites = persist->rewrite_scheduled || rewrite_is_due(server);
+    return !persist_has_child(server) && (persist->save_scheduled || save_is_due(server, now_ms) ||
+                                          (rewrites && !persist->rewrite_failed));
+}
+
+bool persist_sleep_will_save(const Server *server)
+{
+    const Repl *repl = server->parts.repl;
+    return (repl_wants_save(repl) && !persist_has_child(server)) ||
+           (repl_is_replaced(repl) && config_of(server)->appendonly);
+}
+
 SimTime persist_quiet_until(const Server *server)
 {
     const Persist *persist = &server->persist;

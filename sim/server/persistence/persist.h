@@ -113,6 +113,10 @@ void persist_settle(Server *server, SimTime now);
 void persist_on_config(Server *server, NodeEnv *env);
 void persist_on_flushall(Server *server, NodeEnv *env);
 
+/* Whether the next tick, or the end of the present turn, is likely to save the keys. */
+bool persist_tick_will_save(const Server *server, const NodeEnv *env);
+bool persist_sleep_will_save(const Server *server);
+
 /* Is a child process running, to save, rewrite, synchronize replicas or migrate slots? Only one may run at a time. */
 bool persist_has_child(const Server *server);
 /* Is a child writing an RDB, to the disk or a socket? */
@@ -145,6 +149,8 @@ bool diskerror_delays_rewrite(Server *server, uint64_t now_s);
 SimSpan persist_load_span(const Server *server);
 uint64_t persist_load_bytes(const Server *server);
 void persist_load(Server *server, NodeEnv *env);
+/* Returns the serialized keyspace with which persist_load will begin; it is empty if there is none. */
+Slice persist_startup_image(const Server *server, const NodeEnv *env);
 /* Returns false if the data file has an RDB version that this server cannot read; loading it ends the process. */
 bool persist_can_load(const Server *server, const NodeEnv *env);
 /* Returns the time to load a serialized keyspace. The next functions time and load the RDB file and the AOF. */
@@ -157,6 +163,7 @@ void persist_read_aof(Server *server, NodeEnv *env);
 /* Called at each tick: completes a waiting SHUTDOWN when all replicas have caught up, or when its timeout expires. */
 void shutdown_cron(Server *server, NodeEnv *env);
 bool shutdown_is_waiting(const Server *server);
+bool shutdown_is_due(const Server *server, uint64_t now_ms); /* it waits, and need not any longer */
 
 void persist_info(const Server *server, uint64_t now_ms, SimTime now, Text *out);
 

@@ -57,6 +57,7 @@ uint64_t persist_load_bytes(const Server *server)
 static void drop_expired(Server *server, Keyspace *keys, uint64_t now_ms, Text *stream)
 {
     Key *next;
+    if (keyspace_expires_count(keys) == 0) return;
     for (Key *key = keyspace_next(keys, NULL); key; key = next) {
         next = keyspace_next(keys, key);
         if (!key_is_expired(key, now_ms)) continue;
@@ -183,6 +184,13 @@ static uint8_t unreadable_version(const Server *server, const NodeEnv *env)
 bool persist_can_load(const Server *server, const NodeEnv *env)
 {
     return unreadable_version(server, env) == 0;
+}
+
+Slice persist_startup_image(const Server *server, const NodeEnv *env)
+{
+    const DataDisk *disk = server->parts.disk;
+    if (!persist_can_load(server, env)) return (Slice){0};
+    return blob_slice(server->parts.node->cfg.appendonly ? disk->aof.base : disk->rdb.image);
 }
 
 /* protocol.md §13.7 */

@@ -336,6 +336,21 @@ void lost_keys_check(Sim *sim, HostId number)
     tracker->was_cleared = false;
 }
 
+void lost_keys_search_ahead(Sim *sim, HostId number, uint32_t first)
+{
+    RemovedKeys *removed = &world_host(sim, number)->tracker->removed;
+    if (first == removed->count) return;
+    KeySearch search = {.sim = sim,
+                        .host = number,
+                        .keys = {.items = removed->items + first, .count = removed->count - first}};
+    list_slots(&search);
+    search_memories(&search, true, false);
+    search_memories(&search, false, false);
+    sim->observer.keys.has_changed = true;
+    removed->count = first + search.keys.count;
+    if (removed->count == 0) array_deinit(sim->mem, removed);
+}
+
 void lost_keys_check_loaded(Sim *sim, HostId number)
 {
     KeyTracker *tracker = world_host(sim, number)->tracker;

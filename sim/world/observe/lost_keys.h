@@ -22,6 +22,10 @@ void lost_keys_check_loaded(Sim *sim, HostId host);
 /* The same, for the keys that were in transit or not acknowledged. Returns the number of keys that it has read. */
 uint64_t lost_keys_check_pending(Sim *sim, HostId host);
 
+/* Does the search in memories of the next lost_keys_check ahead, for the entries of KeyTracker.removed from `first` on.
+ * The host's process must have exited. */
+void lost_keys_search_ahead(Sim *sim, HostId host, uint32_t first);
+
 /* Returns the host's copy of the key, or NULL. If there is one, it is tracked from now on. */
 Key *lost_keys_track_on(Sim *sim, HostId host, const RemovedKey *key);
 /* Would clients miss this key of the host? They would not if it was deleted or has expired, or if they were never told
