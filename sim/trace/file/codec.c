@@ -10,8 +10,6 @@
 
 #include <string.h>
 
-#define RECORD_FIXED_MAX 160 /* four numbers of the head and up to twelve fields of ten bytes */
-
 /* --- numbers --- */
 
 uint64_t codec_get_long_varint(CodecReader *reader)

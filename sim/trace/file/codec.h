@@ -9,6 +9,8 @@
 
 #include "sim/trace/trace.h"
 
+#define RECORD_FIXED_MAX 160 /* four numbers of the head and up to twelve fields of ten bytes */
+
 /* A position in encoded bytes. `problem` is NULL until decoding fails, and then gives the reason. */
 typedef struct CodecReader {
     const uint8_t *at, *end;

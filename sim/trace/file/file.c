@@ -20,6 +20,7 @@ struct TraceFile {
     ByteWriter records, keyframe;         /* room for the content of a block */
 
     /* Only of an opened file: */
+    Mem *mem; /* of the log, which fills huge pages sooner than those of the heap */
     ByteWriter bytes;
     Text name;
     TraceRefusal *refuse;
@@ -36,6 +37,7 @@ void trace_file_destroy(TraceFile *file)
     bytes_deinit(&file->bytes);
     text_deinit(&file->name);
     array_deinit(NULL, &file->outlines);
+    mem_destroy(file->mem);
     mem_free(NULL, file, sizeof(*file));
 }
 
@@ -76,7 +78,15 @@ static bool read_records(TraceFile *file, const FileBlock *block)
     Trace *trace = file->check.trace;
     if (!file_block_read(&file->reader, block, &file->records)) return false;
     CodecReader codec = {file->records.bytes, file->records.bytes + file->records.size, NULL};
+    const FileBlocks *keyframes = &file->index.blocks[SECTION_KEYFRAMES];
     while (trace->log.count < block->last) {
+        if (trace->log.time == 0) {
+            uint64_t end = file->next_keyframe < keyframes->count
+                               ? keyframes->items[file->next_keyframe].last
+                               : UINT64_MAX;
+            trace->unread -=
+                file_check_peers(&file->check, &codec, end < block->last ? end : block->last);
+        }
         if (!file_check_record(&file->check, &codec, &reason))
             return refuse_block(file, block, reason.text);
         trace->unread--;
@@ -176,6 +186,9 @@ Trace *trace_open(ByteWriter *bytes, const char *name, TraceRefusal *refuse, Err
     file->bytes = *bytes;
     *bytes = (ByteWriter){0};
     file->refuse = refuse;
+    file->mem = mem_create();
+    log_deinit(&trace->log);
+    log_init(&trace->log, file->mem);
     text_append(&file->name, "%s", name);
     const FileBlocks *blocks = &file->index.blocks[SECTION_KEYFRAMES];
     for (uint32_t i = 0; i < blocks->count; i++) {

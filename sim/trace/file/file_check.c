@@ -25,6 +25,8 @@ void file_check_deinit(FileCheck *check)
 
 /* --- records --- */
 
+static const Belief only_known = {.known = true, .primary = NODE_NONE};
+
 static bool has_process(const HostState *host)
 {
     return host->status == PROCESS_RUNNING || host->status == PROCESS_IS_FROZEN;
@@ -48,7 +50,6 @@ static bool skip_reports(TraceState *state, const TraceRecord *record)
  * false if the record must be applied in full. */
 static bool skip_belief(TraceState *state, const TraceRecord *record)
 {
-    static const Belief known = {.known = true, .primary = NODE_NONE};
     NodeId peer = peer_runs_subject(record);
     if (record->time > 0 || peer >= state->nodes.count || record->host >= state->hosts.count)
         return false;
@@ -58,7 +59,7 @@ static bool skip_belief(TraceState *state, const TraceRecord *record)
         state_belief(state, record->host, peer)->known == adds ||
         !fold_fields_defined(state, record, NULL))
         return false;
-    if (adds) state_set_belief(state, record->host, peer, &known);
+    if (adds) state_set_belief(state, record->host, peer, &only_known);
     state->seq = record->seq;
     return true;
 }
@@ -76,6 +77,63 @@ bool file_check_record(FileCheck *check, CodecReader *reader, Error *err)
     if (!skipped && !state_apply(&check->folded, &record, err)) return false;
     log_append_encoded(log, &record, start, (size_t)(reader->at - start));
     return true;
+}
+
+/* Reads a number in its shortest form of at most three bytes. For any other it returns UINT32_MAX. */
+static inline uint32_t get_short_number(const uint8_t **at)
+{
+    const uint8_t *bytes = (*at)++;
+    if (bytes[0] < 0x80) return bytes[0];
+    uint32_t low = bytes[0] & 0x7FU, next = *(*at)++;
+    if (next < 0x80) return next > 0 ? low | next << 7 : UINT32_MAX;
+    uint32_t high = *(*at)++;
+    return high > 0 && high < 0x80 ? low | (next & 0x7F) << 7 | high << 14 : UINT32_MAX;
+}
+
+/* It must agree with codec_decode, skip_belief and peer_runs_take. Hosts and nodes are stored plus one. */
+uint32_t file_check_peers(FileCheck *check, CodecReader *reader, uint64_t end)
+{
+    Log *log = &check->trace->log;
+    PeerRun *run = &log->peer_runs.open;
+    if (run->first == 0 || check->depth != FILE_CHECK_OUTLINE) return 0;
+    TraceState *state = &check->folded;
+    const HostId host = run->host;
+    const uint32_t node_count = state->nodes.count, self = state->hosts.items[host].node;
+    /* The exclusive bound of the field after the peer. */
+    const uint32_t bounds[TRACE_PEER_UP + 1] = {
+        [TRACE_PEER_ADDED] = state->addrs.count, [TRACE_PEER_FLAGS] = UINT16_MAX + 1,
+        [TRACE_PEER_EPOCH] = UINT32_MAX,         [TRACE_PEER_SLOTS] = bitpool_count(state->slots),
+        [TRACE_PEER_PRIMARY] = node_count + 1,   [TRACE_PEER_UP] = 2};
+    size_t size, used = 0;
+    uint64_t seq = log->count + 1, room = log_room(log, &size);
+    if (end > seq + room) end = seq + room;
+    if (size > (size_t)(reader->end - reader->at)) size = (size_t)(reader->end - reader->at);
+    BeliefCell *cells = state->beliefs + (size_t)host * state->node_stride;
+    const BeliefCell *shared = NULL; /* the cell of a peer that is only known */
+    for (; seq < end && size - used >= RECORD_FIXED_MAX; seq++) {
+        const uint8_t *at = reader->at + used;
+        uint32_t type = get_short_number(&at);
+        if (type > TRACE_PEER_UP || get_short_number(&at) != host + 1U || *at++ != 0) break;
+        uint32_t distance = get_short_number(&at), peer = get_short_number(&at) - 1;
+        bool adds = type == TRACE_PEER_ADDED;
+        if (distance == UINT32_MAX || distance >= seq || peer >= node_count || peer == self ||
+            peer == log->peer_runs.node || state->nodes.items[peer].host == host ||
+            get_short_number(&at) >= bounds[type] || (adds && get_short_number(&at) > UINT16_MAX) ||
+            belief_pool_entry(&state->belief_pool, cells[peer])->known == adds)
+            break;
+        used = (size_t)(at - reader->at);
+        if (!adds) continue;
+        if (shared && cells[peer] == BELIEF_BLANK) cells[peer] = *shared;
+        else state_set_belief(state, host, (NodeId)peer, &only_known);
+        if (!(cells[peer] & BELIEF_PRIVATE)) shared = &cells[peer];
+        bitset_add(run->added, peer);
+        run->added_count++;
+    }
+    uint32_t count = (uint32_t)(seq - 1 - log->count);
+    log_append_peers(log, count, reader->at, used);
+    reader->at += used;
+    state->seq = run->last = log->count;
+    return count;
 }
 
 /* --- keyframes --- */

@@ -27,6 +27,9 @@ void file_check_deinit(FileCheck *check);
 
 /* Decodes the next record, checks it by applying it to the state so far, and appends it to the trace. */
 bool file_check_record(FileCheck *check, CodecReader *reader, Error *err);
+/* A shortcut of the partial check: takes some records before number `end` that continue a PeerRun, with the result of
+ * file_check_record, and returns their count. It stops before any other record, and so before a damaged one. */
+uint32_t file_check_peers(FileCheck *check, CodecReader *reader, uint64_t end);
 /* Checks that a keyframe equals the state after the records so far, and appends it. Not for the partial check. */
 bool file_check_keyframe(FileCheck *check, const uint8_t *bytes, size_t size, Error *err);
 

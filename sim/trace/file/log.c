@@ -155,6 +155,25 @@ void log_append_encoded(Log *log, const TraceRecord *record, const uint8_t *byte
     count_record(log, block, size, record);
 }
 
+/* The next record whose place is indexed must be appended alone. */
+uint32_t log_room(const Log *log, size_t *size)
+{
+    const LogBlock *last = &log->blocks.items[log->blocks.count - 1];
+    *size = last->capacity - last->size;
+    return LOG_INDEX_STEP - 1 - (last->count - 1) % LOG_INDEX_STEP;
+}
+
+void log_append_peers(Log *log, uint32_t count, const uint8_t *bytes, size_t size)
+{
+    LogBlock *last = &log->blocks.items[log->blocks.count - 1];
+    SIM_ASSERT(size <= last->capacity - last->size);
+    memcpy(last->bytes + last->size, bytes, size);
+    last->size += (uint32_t)size;
+    last->count += count;
+    log->size += size;
+    log->count += count;
+}
+
 /* --- reading --- */
 
 /* Decodes the record of its block that the cursor stands in front of, and moves past it. */

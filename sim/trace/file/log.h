@@ -68,6 +68,11 @@ void log_deinit(Log *log);
 void log_append(Log *log, const TraceRecord *record);
 /* Appends a record whose encoding is already available in `bytes`. */
 void log_append_encoded(Log *log, const TraceRecord *record, const uint8_t *bytes, size_t size);
+/* Returns how many records log_append_peers may append, and sets *size to the bytes that the last block has left. A
+ * record without text joins that block only if RECORD_FIXED_MAX are left. */
+uint32_t log_room(const Log *log, size_t *size);
+/* Appends `count` encoded records that continue the open PeerRun, which the caller updates. */
+void log_append_peers(Log *log, uint32_t count, const uint8_t *bytes, size_t size);
 void log_get(const Log *log, uint64_t seq, TraceRecord *record);
 uint64_t log_last_at(const Log *log, SimTime time);
 /* Returns the encoded records of a block, which it decompresses into the cache if necessary. */

@@ -4,6 +4,7 @@
 #include "sim/base/assert.h"
 #include "sim/trace/file/block.h"
 #include "sim/trace/record.h"
+#include "sim/trace/state/peer_runs.h"
 #include "tests/fuzz/trace_reseal.h"
 #include "tests/support/trace_random.h"
 
@@ -257,12 +258,13 @@ static void very_regular_block_can_be_read_again(void)
     mem_free(NULL, zeros, SIZE);
 }
 
-/* Checks that the record `belief` is refused with `words`, in a trace of two hosts of which only the first runs. */
-static void check_refused_belief(TraceRecord belief, const char *words)
+#define HOST_COUNT 200 /* some numbers of nodes take two bytes */
+
+/* Of its hosts, only the first runs. */
+static Trace *trace_with_one_process(void)
 {
-    Error err = {{0}};
     Trace *trace = trace_create(NULL, &(TraceHeader){.level = 1});
-    for (HostId i = 0; i < 2; i++) {
+    for (HostId i = 0; i < HOST_COUNT; i++) {
         char id[NODE_ID_SIZE + 1];
         snprintf(id, sizeof(id), "%040u", i + 1U);
         TraceRecord records[] = {
@@ -271,30 +273,93 @@ static void check_refused_belief(TraceRecord belief, const char *words)
              .u.ADDR_DEFINED = {.addr = i + 1U, .ip = i + 1U}},
             {.type = TRACE_HOST_ADDED,
              .host = i,
-             .u.HOST_ADDED = {.name = trace_text(i ? "b" : "a"), .addr = i + 1U}},
+             .u.HOST_ADDED = {.name = trace_text(id + NODE_ID_SIZE - 3), .addr = i + 1U}},
             {.type = TRACE_NODE_DEFINED,
              .host = i,
              .u.NODE_DEFINED = {.node = i, .id = trace_text(id)}}};
         for (size_t k = 0; k < ARRAY_LENGTH(records); k++) trace_append(trace, &records[k]);
     }
     trace_append(trace, &(TraceRecord){.type = TRACE_PROCESS_STARTED});
-    uint64_t last = trace_append(trace, &belief);
-    ByteWriter file = file_of(trace, TRACE_STORED);
-    Trace *opened = open_copy(&file, &err);
-    CU_ASSERT_FALSE(opened && trace_reach(opened, last, &err));
-    CU_ASSERT_TRUE(says(&err, words));
-    trace_destroy(opened);
-    trace_destroy(trace);
-    bytes_deinit(&file);
+    return trace;
+}
+
+/* The first host learns about the nodes from `first` to before `end`, as in a formed cluster. */
+static void add_peers(Trace *trace, NodeId first, NodeId end, uint32_t epochs)
+{
+    for (NodeId peer = first; peer < end; peer++) {
+        trace_append(trace, &(TraceRecord){.type = TRACE_PEER_ADDED,
+                                           .cause = 1,
+                                           .u.PEER_ADDED = {.peer = peer, .addr = peer + 1U}});
+        trace_append(trace, &(TraceRecord){.type = TRACE_PEER_UP, .u.PEER_UP = {peer, true}});
+        for (uint64_t i = 0; i < epochs; i++)
+            trace_append(trace, &(TraceRecord){.type = TRACE_PEER_EPOCH,
+                                               .cause = 1,
+                                               .u.PEER_EPOCH = {peer, i * i * i}});
+    }
+}
+
+/* Checks that the record `belief` is refused with `words`, after few and after many valid ones. */
+static void check_refused_belief(TraceRecord belief, const char *words)
+{
+    for (NodeId before = 3; before <= 100; before += 97) {
+        Error err = {{0}};
+        Trace *trace = trace_with_one_process();
+        add_peers(trace, 2, before, 1);
+        uint64_t last = trace_append(trace, &belief);
+        add_peers(trace, before, HOST_COUNT, 1);
+        ByteWriter file = file_of(trace, TRACE_STORED);
+        Trace *opened = open_copy(&file, &err);
+        CU_ASSERT_FALSE(opened && trace_reach(opened, last, &err));
+        CU_ASSERT_TRUE(says(&err, words) && is_refused(&file, err.text));
+        trace_destroy(opened);
+        trace_destroy(trace);
+        bytes_deinit(&file);
+    }
 }
 
 static void invalid_belief_of_time_zero_is_refused(void)
 {
     check_refused_belief((TraceRecord){.type = TRACE_PEER_UP, .u.PEER_UP.peer = 1}, "not known");
     check_refused_belief((TraceRecord){.type = TRACE_PEER_ADDED, .host = 1}, "no process runs");
+    check_refused_belief((TraceRecord){.type = TRACE_PEER_ADDED,
+                                       .u.PEER_ADDED = {.peer = 1, .addr = HOST_COUNT + 1}},
+                         "addr 201 is not defined");
+    check_refused_belief((TraceRecord){.type = TRACE_PEER_ADDED, .u.PEER_ADDED.peer = 2},
+                         "already known");
+    check_refused_belief((TraceRecord){.type = TRACE_PEER_ADDED, .u.PEER_ADDED.peer = HOST_COUNT},
+                         "peer 200 is not defined");
+    check_refused_belief((TraceRecord){.type = TRACE_PEER_SLOTS, .u.PEER_SLOTS = {2, 1}},
+                         "slots 1 is not defined");
     check_refused_belief(
-        (TraceRecord){.type = TRACE_PEER_ADDED, .u.PEER_ADDED = {.peer = 1, .addr = 9}},
-        "addr 9 is not defined");
+        (TraceRecord){.type = TRACE_PEER_PRIMARY, .u.PEER_PRIMARY = {2, HOST_COUNT}},
+        "primary 200 is not defined");
+}
+
+/* The records fill several blocks, and some epochs are too large for the shortcut that reads them (file_check.h). */
+static void peers_of_time_zero_are_read_unchanged(void)
+{
+    Trace *trace = trace_with_one_process();
+    add_peers(trace, 1, HOST_COUNT, 400);
+    uint64_t last = trace_count(trace);
+    trace_append(trace, &(TraceRecord){.type = TRACE_PEER_UP, .time = 1, .u.PEER_UP.peer = 1});
+    ByteWriter file = file_of(trace, TRACE_STORED);
+    Trace *opened = open_copy(&file, NULL);
+    CU_ASSERT_PTR_NOT_NULL_FATAL(opened);
+
+    const PeerRun *got = trace_peer_run(opened, last), *want = trace_peer_run(trace, last);
+
+    CU_ASSERT_TRUE_FATAL(got && want && file.size > 2 * (size_t)BLOCK_SIZE);
+    CU_ASSERT_TRUE(got->first == want->first && got->last == last);
+    CU_ASSERT_EQUAL(got->added_count, HOST_COUNT - 1);
+    CU_ASSERT_EQUAL(memcmp(got->added, want->added, sizeof(got->added)), 0);
+    CU_ASSERT_EQUAL(trace_last_at(opened, 0), last);
+    check_same_moments(opened, trace);
+    ByteWriter again = file_of(opened, TRACE_STORED);
+    CU_ASSERT_TRUE(again.size == file.size && memcmp(again.bytes, file.bytes, file.size) == 0);
+    trace_destroy(opened);
+    trace_destroy(trace);
+    bytes_deinit(&file);
+    bytes_deinit(&again);
 }
 
 void test_trace_open_suite(void)
@@ -305,5 +370,6 @@ void test_trace_open_suite(void)
     CU_ADD_TEST(suite, keyframe_that_no_records_could_make_is_refused);
     CU_ADD_TEST(suite, index_must_agree_with_the_blocks);
     CU_ADD_TEST(suite, invalid_belief_of_time_zero_is_refused);
+    CU_ADD_TEST(suite, peers_of_time_zero_are_read_unchanged);
     CU_ADD_TEST(suite, very_regular_block_can_be_read_again);
 }
