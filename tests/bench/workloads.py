@@ -30,6 +30,7 @@ class Workload:
 
 
 TRACE = "zone-loss.trace"
+LARGE_TRACE = "two-thousand.trace"
 ZONE_CUT = "../../scenarios/plain/zone-cut-300.lua"
 WORKLOADS = [
     Workload("empty", "An empty scenario", "run empty.lua --quiet"),
@@ -53,6 +54,19 @@ WORKLOADS = [
     Workload("idle-1000", "1,000 idle nodes, 60 s", "run idle.lua --quiet", is_long=True),
     Workload("partition", "1,000 nodes split 40/60 for 30 s, and heal", "run partition.lua --quiet", is_long=True),
     Workload("two-thousand", "2,000 nodes; 330 primaries crash", "run two-thousand.lua --quiet", is_long=True),
+    Workload(
+        "store-2000",
+        "The same with a trace",
+        f"run two-thousand.lua --quiet --trace {LARGE_TRACE}",
+        is_long=True,
+    ),
+    Workload(
+        "open-2000",
+        "The first picture of that trace",
+        f"render {LARGE_TRACE} --at 1 -o first.png",
+        is_long=True,
+        needs="store-2000",
+    ),
     Workload(
         "drill-200",
         "The default drill of 200 nodes",
