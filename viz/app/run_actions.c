@@ -14,8 +14,9 @@
 #include <ctype.h>
 #include <string.h>
 
-#define WARNING_MARK "warning: " /* precedes the text in a script's warning */
-#define REASON_MAX   160u        /* the most bytes of a failure's reason that are shown */
+#define WARNING_MARK "warning: "              /* precedes the text in a script's warning */
+#define STARTUP_SPAN ((SimSpan)2200 * SIM_MS) /* a new primary's delay, and two runs of its cron */
+#define REASON_MAX   160u /* the most bytes of a failure's reason that are shown */
 
 static const char *name_of(const App *app, int64_t host)
 {
@@ -226,12 +227,27 @@ static bool prepare_repair(App *app, int64_t index)
     return true;
 }
 
+/* A primary refuses keys for the first 2 s after its start (§5.7), so a migration to a node that has just been
+ * added would fail. Returns the time at which all such nodes accept keys. */
+static SimTime new_nodes_ready_at(const App *app)
+{
+    SimTime time = app->time;
+    for (uint32_t i = 0; i < app->model.hosts.count && !app->ui.is_served; i++) {
+        const HostState *host = &app->model.state.hosts.items[i];
+        if (state_runs_node(host) && host->state != STATE_OK &&
+            app->model.hosts.items[i].slot_count == 0 && host->since + STARTUP_SPAN > time)
+            time = host->since + STARTUP_SPAN;
+    }
+    return time;
+}
+
 bool run_prepare(App *app, RunCommand *command, SimTime *time)
 {
     ViewAction action = command->action;
     const Model *model = &app->model;
-    if (action == RUN_MOVE_SLOTS || action == RUN_GIVE_SLOTS || action == RUN_TAKE_SLOTS)
-        return prepare_move(app, command);
+    bool is_move = action == RUN_MOVE_SLOTS || action == RUN_GIVE_SLOTS || action == RUN_TAKE_SLOTS;
+    if (is_move || action == RUN_REBALANCE) *time = new_nodes_ready_at(app);
+    if (is_move) return prepare_move(app, command);
     if (action == RUN_REPAIR) return prepare_repair(app, command->argument);
     if (action == RUN_CUT) return cut_is_ready(&app->run.screen.cut, model);
     if (action == RUN_MESSAGE_FAULT) {

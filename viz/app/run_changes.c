@@ -153,6 +153,7 @@ void run_command(App *app, RunCommand command)
     if (run->pending.action || learner_is_replaying(app)) return;
     if (!is_undo && (!run_prepare(app, &command, &time) || !hand_can_change(app, time))) return;
     bool is_present = source->script && time >= source_end(source) && !is_undo;
+    bool is_due = time <= source_end(source) && !source_is_suspended(source);
     run->replayed = source->by_hand.count;
     if (!is_present && !(is_undo ? undo(app, &command, &time) : rewind_run(app, time))) return;
     text_clear(&run->screen.event);
@@ -161,5 +162,5 @@ void run_command(App *app, RunCommand command)
     run->pending_ms = 0;
     run->wants_time = false;
     if (!is_present) run_seek(app, 0);
-    else if (!run->screen.is_loading && !source_is_suspended(source)) run_carry_out(app);
+    else if (is_due && !run->screen.is_loading) run_carry_out(app);
 }

@@ -335,11 +335,17 @@ void source_pause(Source *source, ScriptPause pause)
     source_run(source, pause.time);
 }
 
+bool source_reset(Source *source, uint32_t kept, Error *err)
+{
+    if (!start_script(source, err)) return false;
+    while (source->by_hand.count > kept) forget_last(source);
+    return true;
+}
+
 bool source_again(Source *source, SimTime time, uint32_t kept, Error *err)
 {
     uint32_t done = 0;
-    if (!start_script(source, err)) return false;
-    while (source->by_hand.count > kept) forget_last(source);
+    if (!source_reset(source, kept, err)) return false;
     source_follow(source, time, &done);
     source_run(source, time);
     return true;

@@ -85,6 +85,8 @@ bool source_do(Source *source, const char *line, Error *err);
 bool source_diverge(Source *source, const char *lines, Error *err);
 /* Runs a lesson up to the given moment, and pauses its script there. */
 void source_pause(Source *source, ScriptPause pause);
+/* Replaces the run by one that has not begun, and keeps the first `kept` user actions. */
+bool source_reset(Source *source, uint32_t kept, Error *err);
 /* Runs the script again from the start up to `time`, with the first `kept` user actions. */
 bool source_again(Source *source, SimTime time, uint32_t kept, Error *err);
 
