@@ -67,7 +67,7 @@ static void draw_row(Menu *menu, uint32_t index, Rect row)
     if (is_highlighted) draw_rect(&page->list, button, 9, colors->text, STROKE_NONE);
     diagram_text(page, (Point){row.x, right.y}, style, text_chars(&item->text));
     if (item->mark == CONTENT_CHOSEN) symbol_tick(page, right, 8, style.color, 2.5F);
-    style = (TextStyle){TEXT_SIZE_DENSE, .align = ALIGN_CENTER, .on = style.on,
+    style = (TextStyle){row_style.size, .align = ALIGN_CENTER, .on = style.on,
                         .color = is_highlighted ? colors->ink : colors->text3};
     diagram_text(page, right, style, text_chars(&item->value));
     if (item->action) hit_add(&menu->surface.hits, button, (uint32_t)item->action, item->argument);
