@@ -49,7 +49,11 @@ static Color color_of(const SlotMap *self, HostId owner)
     if (owner == HOST_NONE) return self->draw->theme->stage;
     if (!panel_is_running(self->model, owner)) return self->draw->theme->danger;
     uint16_t shard = self->model->hosts.items[owner].shard;
-    if (shard_hue(&self->palette, shard, &fill, &ink)) return fill;
+    /* Where many shards share a hue, every second one is paler. */
+    if (shard_hue(&self->palette, shard, &fill, &ink))
+        return self->palette.by_position && shard % 2
+                   ? color_mix(fill, self->draw->theme->panel, 0.3F)
+                   : fill;
     return shard % 2 ? self->draw->theme->ghost : self->draw->theme->line2;
 }
 
@@ -148,8 +152,9 @@ static void add_owners(SlotMap *self)
     for (uint32_t host = 0; host < self->model->hosts.count && owners > 0; host++) {
         if (counts[host] == 0) continue;
         if (self->legend.h < 2 * LINE && owners > 1) break;
-        add_line(self, color_of(self, (HostId)host), "%s: %s slots%s",
+        add_line(self, color_of(self, (HostId)host), "%s: %s slot%s%s",
                  panel_host(self->model, (HostId)host), count_text(counts[host]).chars,
+                 counts[host] == 1 ? "" : "s",
                  panel_is_running(self->model, (HostId)host) ? "" : ", down");
         owners--;
     }
