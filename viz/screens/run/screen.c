@@ -50,7 +50,7 @@ static float steps_width(const RunScreen *screen)
 {
     if (screen->lesson->is_export) return 0;
     if (screen->is_paused_lesson) return 264;
-    return run_screen_is_end(screen) ? 420.0F : screen->is_endless ? 0 : 204.0F;
+    return run_screen_is_end(screen) ? 420.0F : screen->is_endless ? 0 : 220.0F;
 }
 
 static RunLayout wide_layout(RunScreen *screen)
