@@ -13,7 +13,7 @@
 
 /* The least heights of the layouts. In less room, the figure is scaled down. */
 #define CLUSTER_HEIGHT  420.0F
-#define END_HEIGHT      360.0F
+#define END_HEIGHT      350.0F
 #define RECEIPTS_HEIGHT 75.0F
 #define VIEW_TITLE      44.0F
 
