@@ -381,13 +381,15 @@ void dock_agreement(const Scene *scene, Rect rect)
     float *gaps = mem_alloc(NULL, (model->hosts.count + 1) * sizeof(float));
     uint32_t count = order_hosts(model, order, gaps);
     Rect inside = {rect.x + 24, rect.y + 10, rect.w - 48, rect.h - 18};
+    if (inside.h > inside.w / 3)
+        inside.h = inside.w / 3; /* the matrix leaves room for the factions */
     bool signs = count <= MATRIX_CELLS;
     float spread = count > 0 ? gaps[count - 1] : 0;
     float cell = count > 0 ? (inside.h - 24 - spread) / (float)count : 23;
     if (cell > 23) cell = 23;
     float width = signs ? 34 + cell * (float)count + spread : inside.h;
     Rect matrix = {rect_right(inside) - width, inside.y, width, inside.h};
-    float bars = inside.w < 700 ? BARS_NARROW : BARS_WIDTH;
+    float bars = inside.w < 800 ? BARS_NARROW : BARS_WIDTH;
     Rect thumbs = {inside.x + bars + (bars < BARS_WIDTH ? 20 : 34), inside.y, 0, inside.h};
     thumbs.w = matrix.x - (bars < BARS_WIDTH ? 8 : 28) - thumbs.x;
     uint32_t differ = draw_thumbs(scene, thumbs);

@@ -86,7 +86,7 @@ static void collect(const Scene *scene, HostId program, TableTexts *table)
 
 void dock_program(const Scene *scene, Rect rect, HostId program)
 {
-    bool is_narrow = rect.w < 700;
+    bool is_narrow = rect.w < 900;
     const TableColumn columns[COLUMNS] = {
         {.title = "node", .width = 56, .is_strong = true},
         {.title = "open", .width = 56},
