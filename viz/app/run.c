@@ -41,6 +41,8 @@ static void settle(App *app)
     screen->step = walk_steps_find(&screen->steps, now_of(app), screen->step);
     app->time = app->model.time;
     if (app->time > app->ui.seen_to) app->ui.seen_to = app->time;
+    if (run_screen_episode(screen)->kind == EPISODE_END && !lesson_is_available(app))
+        app->lesson.has_reached_end = true;
     if (app->time > 0) screen->is_loading = false; /* the initial state is now complete */
     question_settle(app);
     if (app->ui.question_open && run_screen_episode(screen)->kind != EPISODE_QUESTION) {
@@ -259,6 +261,10 @@ void run_open(App *app)
     lesson_bind_screen(app);
     run_begin(app);
     if (app->model.state.seq == 0 && !run->screen.is_loading) model_seek(&app->model, 0);
+    if (run->screen.is_paused_lesson && app->lesson.screen.beats.count > 0) {
+        jump_to(app, UINT32_MAX, now_of(app)); /* the moment of the beat, also at time 0 */
+        return;
+    }
     jump_to(app, app->model.time > 0 ? run->screen.step : 0, now_of(app));
     if (app->model.time == 0 && run->screen.step > 0) run_play_step(app, 0);
 }
