@@ -93,8 +93,7 @@ void dock_sequence(const Scene *scene, Rect rect)
     if (sequence->lanes.count == 0) {
         dock_sentence(scene, rect,
                       "Select a node to see its messages: click its name above.\n\nSelect up to %u "
-                      "nodes or clients to see only the messages between them. On the stage, hold "
-                      "Shift to add one.",
+                      "nodes or clients to see only the messages between them.",
                       SEQUENCE_LANES_MAX);
         return;
     }
