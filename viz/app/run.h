@@ -64,6 +64,7 @@ typedef struct RunPlayer {
     /* The Lua of a pending command that a replay would discard, with a NUL after each line, and its shell commands. */
     Text lines, shell_lines;
     Command message_fault;
+    uint64_t faulted_message; /* the MSG_SENT record of its message, which stays selected */
     ARRAY_OF(ReplacedRun) replaced;
     uint32_t replayed;      /* the number of earlier user actions that have been replayed */
     uint32_t warning_count; /* the number of the script's warnings that have been reported */

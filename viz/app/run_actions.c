@@ -94,6 +94,15 @@ static void join_side(App *app, RunCommand command)
     }
 }
 
+static void fault_message(App *app)
+{
+    SimTime sent = app->run.message_fault.u.message.after;
+    if (!hand_act(app, &app->run.message_fault)) return;
+    source_run(&app->source, sent);
+    play_jump(app, sent);
+    app->ui.chosen_message = app->run.faulted_message;
+}
+
 /* --- administration --- */
 
 static void append_node(const App *app, int64_t host, Text *line)
@@ -253,6 +262,7 @@ bool run_prepare(App *app, RunCommand *command, SimTime *time)
     if (action == RUN_MESSAGE_FAULT) {
         if (!fault_find_message(app, (SimSpan)command->argument, &app->run.message_fault))
             return false;
+        app->run.faulted_message = app->ui.chosen_message;
         *time = app->run.message_fault.u.message.after - 1;
         return true;
     }
@@ -311,7 +321,7 @@ static bool inject_fault(App *app, RunCommand command)
     case RUN_CUT: fault_cut(app, cut->side, cut->is_one_way); break;
     case RUN_JOIN_SIDE: join_side(app, command); break;
     case RUN_HEAL: fault_heal(app); break;
-    case RUN_MESSAGE_FAULT: hand_act(app, &app->run.message_fault); break;
+    case RUN_MESSAGE_FAULT: fault_message(app); break;
     default: return false;
     }
     return true;
