@@ -55,7 +55,8 @@ static void append_side(const App *app, Text *out)
     text_deinit(&names);
 }
 
-/* Appends the shell commands for a user's action. A network or hardware fault has none, so it becomes a # comment. */
+/* Appends the shell commands for a user's action. A network or hardware fault has none, so it becomes a # comment. Undo
+ * relies on this entry to find the end of an action. */
 static void append_commands(const App *app, RunCommand command, bool was_down, Text *out)
 {
     const Model *model = &app->model;
@@ -94,6 +95,13 @@ static void append_commands(const App *app, RunCommand command, bool was_down, T
         append_side(app, out);
         text_append(out, " %s the other hosts", app->run.screen.cut.is_one_way ? "to" : "and");
         break;
+    case RUN_ADD_UNJOINED: append_start(model, (HostId)(model->hosts.count - 1), out); break;
+    case RUN_MOVE_SLOTS:
+        text_append(out, "# redis-cli moves the selected slots to %s", name);
+        break;
+    case RUN_STOP_STEPS:
+    case RUN_KILL_STEPS: text_append(out, "# the operation is stopped or continued"); break;
+    case RUN_ADD_NOTE: text_append(out, "# %s", app->remark.chars); break;
     case RUN_HEAL: text_append(out, "# the network delivers all packets again"); break;
     default: append_administration(app, command, out); break;
     }
