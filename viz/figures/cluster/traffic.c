@@ -195,6 +195,7 @@ static bool has_flow(const Traffic *traffic, const Dot *dot)
 static void draw_waiting(const Cluster *self, const Traffic *traffic, const ClientBox *client)
 {
     HostId host = client->look.host;
+    if (self->model->is_belief) return; /* one host's view lacks the tables of the other nodes */
     if (host >= self->model->hosts.count || self->sides[client->side].request_count > 0 ||
         cluster_process(self, host)->observed.waiting == 0)
         return;
