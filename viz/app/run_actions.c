@@ -267,6 +267,7 @@ bool run_prepare(App *app, RunCommand *command, SimTime *time)
         return true;
     }
     HostId host = user_action_needs_host(action) ? command->host : HOST_NONE;
+    if (host != HOST_NONE && host >= model->hosts.count) return app->run.screen.is_loading;
     bool is_listed = user_action_is_listed(action, IN_MENU, model, host) ||
                      user_action_is_listed(action, IN_MORE, model, host);
     if (!user_action_label(action, model, host) ||
