@@ -60,6 +60,8 @@ bool hand_can_change(App *app, SimTime time)
     else if (app->ui.is_served && time < source_end(&app->source))
         app_message(app, "The past cannot be changed while real clients are served. End returns to "
                          "the present.");
+    else if (app->lab && time < source_end(&app->source))
+        app_message(app, "The past of a lab cannot be changed. End returns to the present.");
     else return true;
     return false;
 }

@@ -349,7 +349,7 @@ static void bind_screen(App *app)
     const Source *source = &app->source;
     bool has_terminal = run_screen_has_terminal(screen);
     screen->hidden_after = screen->is_endless ? 0 : first_unanswered(app);
-    screen->can_undo = source->by_hand.count > 0 && !app->ui.is_served;
+    screen->can_undo = source->by_hand.count > 0 && !app->ui.is_served && !app->lab;
     screen->problem =
         source->status == SCRIPT_FAILED ? source->failure : source_limit_label(source);
     screen->is_frozen = run->pending.action && app->lesson.screen.page.objects.count > 0;

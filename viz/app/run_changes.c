@@ -124,6 +124,7 @@ static bool undo(App *app, RunCommand *command, SimTime *until)
     Source copy;
     if (!run->screen.can_undo || app->source.by_hand.count == 0) {
         app_message(app, app->ui.is_served ? "Undo is not available while real clients are served."
+                         : app->lab        ? "A lab has no undo."
                                            : "There is nothing to undo.");
         return false;
     }
