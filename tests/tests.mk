@@ -125,7 +125,7 @@ format-check:
 .PHONY: golden
 golden: unit-packages
 	@$(MAKE) $(SUB) $(OUT)/tests
-	GOLDEN=write $(OUT)/tests test_golden
+	GOLDEN=write $(OUT)/tests test_golden test_key_tables
 
 .PHONY: cli-docs
 cli-docs: packages

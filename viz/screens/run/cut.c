@@ -45,6 +45,20 @@ static bool is_on_side(const Cut *cut, Point at, bool is_loop)
     return is_left != is_in_polygon(cut->path.items, cut->path.count, at);
 }
 
+/* A client is cut off only if the line itself passes it, and not by the line's continuation. */
+static void remove_distant_clients(Cut *cut, const Diagram *still)
+{
+    Point a = cut->path.items[0], b = cut->path.items[cut->path.count - 1];
+    for (uint32_t i = 0; i < still->objects.count; i++) {
+        const DiagramObject *object = &still->objects.items[i];
+        Point at = rect_center(object->bounds);
+        float along = (at.x - a.x) * (b.x - a.x) + (at.y - a.y) * (b.y - a.y);
+        if (object->kind == OBJECT_CLIENT && diagram_is_host(object) &&
+            (along < 0 || along > distance(a, b) * distance(a, b)))
+            bitset_remove(cut->side, object->host);
+    }
+}
+
 /* A replica that the figure does not draw stays with its primary. */
 static void add_hidden_replicas(Cut *cut, const uint64_t *drawn, const Model *model)
 {
@@ -77,6 +91,7 @@ void cut_extend(Cut *cut, Point at, const Diagram *still, const Model *model)
         2 * bitset_count(cut->side, BITSET_WORDS_HOSTS) > bitset_count(drawn, BITSET_WORDS_HOSTS);
     for (uint32_t i = 0; is_larger && !is_loop && i < BITSET_WORDS_HOSTS; i++)
         cut->side[i] ^= drawn[i];
+    if (!is_loop) remove_distant_clients(cut, still);
     add_hidden_replicas(cut, drawn, model);
 }
 
