@@ -1,7 +1,7 @@
 /* app_bench.c -- see app_bench.h. */
 #include "tests/viz/app_bench.h"
 
-#include "viz/app/shell/bindings.h"
+#include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>
 
@@ -36,6 +36,7 @@ void bench_open(Bench *bench, const char *source)
     bench->app.log = bench->log;
     app_start(&bench->app, &options);
     app_resize(&bench->app, 1920, 1080, 1);
+    run_open(&bench->app);
 }
 
 void bench_open_at(Bench *bench, const char *source, SimTime time)
@@ -72,9 +73,33 @@ void frame(Bench *bench)
 
 void go(Bench *bench, SimTime time)
 {
-    source_run(&bench->app.source, time);
-    play_jump(&bench->app, time);
+    App *app = &bench->app;
+    source_run(&app->source, time);
+    if (app_shows(app, &run_screen_kind)) {
+        run_read_to(app, (Moment){trace_count(app->source.trace), source_end(&app->source)});
+        run_seek(app, time);
+    } else {
+        play_jump(app, time);
+    }
     frame(bench);
+}
+
+void finish_command(Bench *bench)
+{
+    while (bench->app.run.pending.action) run_pass_time(&bench->app, 0, NULL);
+    frame(bench);
+}
+
+void act(Bench *bench, uint32_t action, int64_t argument)
+{
+    shell_act(bench->app.shell, (Hit){.action = action, .argument = argument});
+    frame(bench);
+}
+
+const Hit *find_hit(const Bench *bench, uint32_t action, int64_t argument)
+{
+    const HitList *hits = bench->app.shell->drawn.hits;
+    return hits ? hit_find(hits, action, argument) : NULL;
 }
 
 void press_with(Bench *bench, uint32_t key, uint32_t modifiers)
@@ -108,9 +133,47 @@ void click(Bench *bench, Point at, uint32_t button)
     frame(bench);
 }
 
+void click_on(Bench *bench, uint32_t action, int64_t argument)
+{
+    frame(bench);
+    const Hit *hit = find_hit(bench, action, argument);
+    CU_ASSERT_PTR_NOT_NULL_FATAL(hit);
+    click(bench, rect_center(hit->rect), BUTTON_LEFT);
+}
+
+void drag_along(Bench *bench, const Point *points, size_t count)
+{
+    Input input = {.kind = INPUT_MOUSE_DOWN,
+                   .button = BUTTON_LEFT,
+                   .buttons = BUTTON_LEFT,
+                   .at = points[0],
+                   .from = points[0]};
+    app_input(&bench->app, &input);
+    for (size_t i = 1; i < count; i++) {
+        input = (Input){.kind = INPUT_MOUSE_MOVE,
+                        .buttons = BUTTON_LEFT,
+                        .at = points[i],
+                        .from = points[0],
+                        .by = {points[i].x - points[i - 1].x, points[i].y - points[i - 1].y},
+                        .is_drag = true};
+        app_input(&bench->app, &input);
+        frame(bench);
+    }
+}
+
+void drop(Bench *bench, Point from, Point at)
+{
+    Input input = {
+        .kind = INPUT_MOUSE_UP, .button = BUTTON_LEFT, .at = at, .from = from, .is_drag = true};
+    app_input(&bench->app, &input);
+    frame(bench);
+}
+
 Point place(const Bench *bench, HostId host)
 {
-    return bench->app.plan.places.items[host].at;
+    const Hit *hit = hit_find(&bench->app.lesson.screen.hits, RUN_SELECT, host);
+    CU_ASSERT_PTR_NOT_NULL_FATAL(hit);
+    return rect_center(hit->rect);
 }
 
 const char *said(Bench *bench)

@@ -14,7 +14,7 @@ typedef struct Bench {
 /* A scenario for tests: it creates a cluster of six nodes, asks a question after 4 s, and ends 6 s later. */
 extern const char bench_lesson[];
 
-void bench_open(Bench *bench, const char *source); /* 1920x1080, seed 3 */
+void bench_open(Bench *bench, const char *source); /* the run screen at 1920x1080, seed 3 */
 void bench_open_at(Bench *bench, const char *source, SimTime time);
 void bench_close(Bench *bench);
 /* Writes the trace so far to a new file, and returns its size. `path` ends in XXXXXX, which is replaced as by
@@ -23,10 +23,19 @@ size_t bench_save(const Bench *bench, char *path);
 void frame(Bench *bench);
 /* Goes to a time that may not have been simulated yet. */
 void go(Bench *bench, SimTime time);
+/* Waits until the run has been replayed up to the user's last command, and that has been carried out. */
+void finish_command(Bench *bench);
+void act(Bench *bench, uint32_t action, int64_t argument); /* as a click with this action does */
+/* Returns the clickable area of the last frame with this action, or NULL. An open menu hides those below it. */
+const Hit *find_hit(const Bench *bench, uint32_t action, int64_t argument);
 void press(Bench *bench, uint32_t key);
 void press_with(Bench *bench, uint32_t key, uint32_t modifiers);
 void type(Bench *bench, const char *chars); /* sends one text event for each character */
 void click(Bench *bench, Point at, uint32_t button);
+void click_on(Bench *bench, uint32_t action, int64_t argument); /* the area must exist */
+/* Presses the left button at the first point, and moves along the others. `drop` releases it. */
+void drag_along(Bench *bench, const Point *points, size_t count);
+void drop(Bench *bench, Point from, Point at);
 Point place(const Bench *bench, HostId host); /* where the stage draws the host */
 const char *said(Bench *bench);               /* all that was printed so far */
 ProcessStatus status(const Bench *bench, HostId host);

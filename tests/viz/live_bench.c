@@ -1,11 +1,10 @@
-/* live_bench.c -- drives the live screen, a lab or a walkthrough in tests (live_bench.h). */
+/* live_bench.c -- drives the run screen, a lesson or a lab in tests (live_bench.h). */
 #include "tests/viz/live_bench.h"
 
 #include "tests/viz/legible.h"
 #include "viz/app/lab.h"
 #include "viz/app/terminal.h"
 #include "viz/terminal/terminal.h"
-#include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>
 
@@ -28,7 +27,7 @@ static void take_turn(App *app)
 void live_bench_pass(Bench *bench, uint32_t wall_ms)
 {
     App *app = &bench->app;
-    while (lab_is_preparing(app) || app->live.pending.action || app->run.pending.action)
+    while (lab_is_preparing(app) || app->pause.pending.action || app->run.pending.action)
         take_turn(app);
     for (uint32_t passed = 0; passed < wall_ms; passed += 100) take_turn(app);
     frame(bench);
@@ -37,15 +36,12 @@ void live_bench_pass(Bench *bench, uint32_t wall_ms)
 bool live_bench_offers(Bench *bench, uint32_t action)
 {
     frame(bench);
-    return hit_find(&bench->app.lesson.screen.hits, action, 0) != NULL;
+    return find_hit(bench, action, 0) != NULL;
 }
 
 void live_bench_click(Bench *bench, uint32_t action, int64_t argument)
 {
-    frame(bench);
-    const Hit *hit = hit_find(&bench->app.lesson.screen.hits, action, argument);
-    CU_ASSERT_PTR_NOT_NULL_FATAL(hit);
-    if (hit) click(bench, rect_center(hit->rect), BUTTON_LEFT);
+    click_on(bench, action, argument);
 }
 
 void live_bench_enter(Bench *bench, const char *line)

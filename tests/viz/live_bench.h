@@ -1,10 +1,10 @@
-/* live_bench.h -- These functions let tests drive the live screen, a lab or a walkthrough as a user does. */
+/* live_bench.h -- These functions let tests drive the run screen, a lesson or a lab as a user does. */
 #ifndef TESTS_LIVE_BENCH_H
 #define TESTS_LIVE_BENCH_H
 
 #include "tests/viz/app_bench.h"
 
-void live_bench_open(Bench *bench, const char *path); /* 1280x720, seed 1 */
+void live_bench_open(Bench *bench, const char *path); /* 1280x720, seed 1; shows no screen yet */
 void live_bench_pass(Bench *bench, uint32_t wall_ms); /* first finishes a pending replay */
 bool live_bench_offers(Bench *bench, uint32_t action);
 void live_bench_click(Bench *bench, uint32_t action, int64_t argument);
