@@ -1,6 +1,7 @@
 /* app_bench.c -- see app_bench.h. */
 #include "tests/viz/app_bench.h"
 
+#include "viz/scene/markup.h"
 #include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>
@@ -22,7 +23,7 @@ const char bench_lesson[] =
     "step 'The end'\n"
     "wait '1s'\n";
 
-void bench_open(Bench *bench, const char *source)
+void bench_load(Bench *bench, const char *source)
 {
     static const AppOptions options = {.source.seed = 3};
     Error err = {{0}};
@@ -36,6 +37,11 @@ void bench_open(Bench *bench, const char *source)
     bench->app.log = bench->log;
     app_start(&bench->app, &options);
     app_resize(&bench->app, 1920, 1080, 1);
+}
+
+void bench_open(Bench *bench, const char *source)
+{
+    bench_load(bench, source);
     run_open(&bench->app);
 }
 
@@ -88,6 +94,51 @@ void finish_command(Bench *bench)
 {
     while (bench->app.run.pending.action) run_pass_time(&bench->app, 0, NULL);
     frame(bench);
+}
+
+void bench_command(Bench *bench, uint32_t action, HostId host)
+{
+    app_select(&bench->app, host);
+    act(bench, action, 0);
+    finish_command(bench);
+}
+
+void bench_undo(Bench *bench)
+{
+    press_with(bench, 'z', MODIFIER_CTRL);
+    finish_command(bench);
+}
+
+void bench_play(Bench *bench, uint32_t wall_ms)
+{
+    for (uint32_t ms = 0; ms < wall_ms; ms += 10) {
+        while (run_has_work(&bench->app)) run_pass_time(&bench->app, 0, NULL);
+        run_pass_time(&bench->app, 10, NULL);
+    }
+    frame(bench);
+}
+
+void bench_paste(Bench *bench, const char *text)
+{
+    app_input(&bench->app, &(Input){.kind = INPUT_KEY, .key = KEY_PASTE, .pasted = text});
+}
+
+bool bench_says(Bench *bench, const char *words)
+{
+    RunScreen *screen = &bench->app.run.screen;
+    Content content = {0};
+    Text all = {0};
+    frame(bench);
+    run_screen_content(screen, &content);
+    if (bench->app.ui.has_panel) details_content(screen, &content);
+    for (uint32_t i = 0; i < content.items.count; i++) {
+        markup_plain(live_text(&content.items.items[i].text), &all);
+        text_append(&all, " %s\n", text_chars(&content.items.items[i].value));
+    }
+    bool is_found = strstr(text_chars(&all), words) != NULL;
+    content_deinit(&content);
+    text_deinit(&all);
+    return is_found;
 }
 
 void act(Bench *bench, uint32_t action, int64_t argument)

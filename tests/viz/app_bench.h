@@ -15,6 +15,7 @@ typedef struct Bench {
 extern const char bench_lesson[];
 
 void bench_open(Bench *bench, const char *source); /* the run screen at 1920x1080, seed 3 */
+void bench_load(Bench *bench, const char *source); /* the same, but runs and shows nothing */
 void bench_open_at(Bench *bench, const char *source, SimTime time);
 void bench_close(Bench *bench);
 /* Writes the trace so far to a new file, and returns its size. `path` ends in XXXXXX, which is replaced as by
@@ -25,6 +26,14 @@ void frame(Bench *bench);
 void go(Bench *bench, SimTime time);
 /* Waits until the run has been replayed up to the user's last command, and that has been carried out. */
 void finish_command(Bench *bench);
+/* Selects a host, or none, performs an action of actions.def, and waits until it has been carried out. */
+void bench_command(Bench *bench, uint32_t action, HostId host);
+void bench_undo(Bench *bench); /* presses Ctrl+Z, and waits for the replay */
+/* Lets wall time pass on the run screen, in frames of 10 ms, on a machine that simulates in no time. */
+void bench_play(Bench *bench, uint32_t wall_ms);
+void bench_paste(Bench *bench, const char *text);
+/* Returns whether the run screen's caption, buttons or open tab have these words, without their markup. */
+bool bench_says(Bench *bench, const char *words);
 void act(Bench *bench, uint32_t action, int64_t argument); /* as a click with this action does */
 /* Returns the clickable area of the last frame with this action, or NULL. An open menu hides those below it. */
 const Hit *find_hit(const Bench *bench, uint32_t action, int64_t argument);
