@@ -65,10 +65,44 @@ static void press_character(Monkey *monkey)
     else add_text(monkey, text, one_in(monkey, 8) ? MODIFIER_SHIFT : 0);
 }
 
+static void press_shortcut(Monkey *monkey, uint32_t key)
+{
+    uint32_t modifiers =
+        (key & KEY_SHIFT ? MODIFIER_SHIFT : 0) | (key & KEY_CTRL ? MODIFIER_CTRL : 0);
+    key &= ~(KEY_SHIFT | KEY_CTRL);
+    if (key == KEY_DIGITS) key = '0' + rng_below(&monkey->rng, one_in(monkey, 2) ? 4 : 10);
+    if (key == KEY_LETTERS) key = 'a' + rng_below(&monkey->rng, 10);
+    if (key < ' ' || key > '~' || modifiers & MODIFIER_CTRL) add_key(monkey, key, modifiers);
+    else add_text(monkey, (char[]){(char)key, '\0'}, modifiers);
+}
+
+/* Presses one of the keys that the screen or the shell binds. Each is equally likely. */
+static void press_binding(Monkey *monkey, const ScreenKind *screen)
+{
+    uint32_t chosen = KEY_NONE, count = 0;
+    for (size_t table = 0; table < BINDING_TABLES; table++) {
+        for (const Binding *row = screen->keys[table] ? screen->keys[table] : shell_keys;
+             row->action; row++) {
+            for (size_t i = 0; i < BINDING_KEYS && row->keys[i] != KEY_NONE; i++)
+                if (one_in(monkey, ++count)) chosen = row->keys[i];
+        }
+        if (!screen->keys[table]) break;
+    }
+    press_shortcut(monkey, chosen);
+}
+
+/* Moves the keyboard focus to a button, and presses that. */
+static void press_button(Monkey *monkey)
+{
+    uint32_t modifiers = one_in(monkey, 2) ? MODIFIER_SHIFT : 0;
+    for (uint32_t i = rng_below(&monkey->rng, 6); i < 6; i++) add_key(monkey, KEY_F6, modifiers);
+    add_key(monkey, KEY_RETURN, 0);
+}
+
 /* Opens a text field, types a line there, and usually presses Return. */
 static void type_line(Monkey *monkey)
 {
-    static const char *const openers[] = {"9", "9", "y", "f", "/"};
+    static const char *const openers[] = {"t", "t", "y", "f", "/"};
     static const char *const lines[] = {"CLUSTER NODES",
                                         "cluster reset hard",
                                         "CLUSTER FAILOVER TAKEOVER",
@@ -90,14 +124,14 @@ static void type_line(Monkey *monkey)
     const char *line = PICK(monkey, lines), *opener = PICK(monkey, openers);
     add_text(monkey, opener, 0);
     if (opener[0] == 'f') add_key(monkey, KEY_UP, 0); /* the fork dialog's last choice takes Lua */
-    if (opener[0] != 'y' && opener[0] != '/') add_key(monkey, KEY_RETURN, 0);
+    if (opener[0] == 'f') add_key(monkey, KEY_RETURN, 0);
     for (uint32_t i = one_in(monkey, 20) ? 60 : 1; i > 0; i--) add_text(monkey, line, 0);
     if (one_in(monkey, 4)) add_key(monkey, KEY_PASTE, 0);
     if (!one_in(monkey, 5)) add_key(monkey, KEY_RETURN, 0);
     if (one_in(monkey, 2)) add_key(monkey, KEY_ESCAPE, 0);
 }
 
-const char *monkey_clipboard(Monkey *monkey)
+static const char *clipboard(Monkey *monkey)
 {
     static const char *const texts[] = {"", "\n\n", "PING\r\n", "c.n1:restart()\n\twait '1s'\n",
                                         "\x1B[2J\xFF\x80"};
@@ -136,7 +170,7 @@ static void click_or_drag(Monkey *monkey, const HitList *hits)
          moves--) {
         input.kind = INPUT_MOUSE_MOVE;
         input.is_drag = true;
-        input.at = somewhere(monkey, NULL);
+        input.at = somewhere(monkey, one_in(monkey, 3) ? hits : NULL);
         if (one_in(monkey, 6))
             input.at = (Point){between(monkey, -3000, 9000), between(monkey, -3000, 9000)};
         add(monkey, input);
@@ -165,13 +199,30 @@ void monkey_plan_scrub(Monkey *monkey, Rect bar)
     add(monkey, input);
 }
 
+void monkey_plan_drag(Monkey *monkey, const Point *points, size_t count)
+{
+    Input input = {.kind = INPUT_MOUSE_MOVE, .button = BUTTON_LEFT, .clicks = 1, .at = points[0]};
+    add(monkey, input);
+    input.kind = INPUT_MOUSE_DOWN;
+    add(monkey, input);
+    input.kind = INPUT_MOUSE_MOVE;
+    input.is_drag = true;
+    for (size_t i = 1; i < count; i++) {
+        input.at = points[i];
+        add(monkey, input);
+    }
+    input.kind = INPUT_MOUSE_UP;
+    add(monkey, input);
+}
+
 /* Tab opens the menu of the next node. Shift-Tab goes backwards, and so reaches the nodes that a scale-out adds. */
 void monkey_plan_fault(Monkey *monkey)
 {
-    static const char *const keys[] = {"k", "k", "k", "r", "c", "c", "u", "z"};
+    static const char *const keys[] = {"k", "k", "k", "r", "c", "c", "u", "p", "i"};
     uint32_t modifiers = one_in(monkey, 2) ? MODIFIER_SHIFT : 0;
     for (uint32_t i = rng_below(&monkey->rng, 4); i < 4; i++) add_key(monkey, KEY_TAB, modifiers);
     add_text(monkey, PICK(monkey, keys), 0);
+    if (one_in(monkey, 6)) add_key(monkey, 'z', MODIFIER_CTRL);
 }
 
 static void turn_wheel(Monkey *monkey)
@@ -207,25 +258,28 @@ static void resize(Monkey *monkey)
     monkey->scale = way == 3 ? 1 : PICK(monkey, scales);
 }
 
-static void plan(Monkey *monkey, const HitList *hits)
+static void plan(Monkey *monkey, const ScreenKind *screen, const HitList *hits)
 {
     uint32_t draw = rng_below(&monkey->rng, 100);
-    if (draw < 36) press_character(monkey);
-    else if (draw < 58) press_key(monkey);
-    else if (draw < 78) click_or_drag(monkey, hits);
+    if (draw < 30) press_binding(monkey, screen);
+    else if (draw < 35) press_character(monkey);
+    else if (draw < 45) press_key(monkey);
+    else if (draw < 47) press_button(monkey);
+    else if (draw < 81) click_or_drag(monkey, hits);
     else if (draw < 84)
         add(monkey, (Input){.kind = INPUT_MOUSE_MOVE, .at = somewhere(monkey, hits)});
     else if (draw < 88) turn_wheel(monkey);
-    else if (draw < 92) type_line(monkey);
+    else if (draw < 93) type_line(monkey);
     else if (draw < 98) add_resize(monkey);
     else add(monkey, (Input){.kind = one_in(monkey, 2) ? INPUT_LEAVE : INPUT_EXPOSE});
 }
 
-Input monkey_next(Monkey *monkey, const HitList *hits)
+Input monkey_next(Monkey *monkey, const ScreenKind *screen, const HitList *hits)
 {
-    if (monkey->queue.count == 0) plan(monkey, hits);
+    if (monkey->queue.count == 0) plan(monkey, screen, hits);
     Input input = monkey->queue.items[--monkey->queue.count];
     if (input.kind == INPUT_RESIZE) resize(monkey);
+    if (input.key == KEY_PASTE) input.pasted = clipboard(monkey);
     if (input.kind == INPUT_LEAVE) monkey->at = (Point){-1, -1};
     if (input.kind == INPUT_MOUSE_MOVE) {
         input.by = (Point){input.at.x - monkey->at.x, input.at.y - monkey->at.y};
@@ -240,9 +294,11 @@ Input monkey_next(Monkey *monkey, const HitList *hits)
     input.from = monkey->from;
     input.buttons = monkey->buttons;
     if (monkey->is_logging)
-        fprintf(stderr, "input %d key %#x modifiers %u text \"%s\" at %.0f,%.0f in %dx%d at %.2f\n",
-                (int)input.kind, input.key, input.modifiers, input.text, (double)input.at.x,
-                (double)input.at.y, monkey->width, monkey->height, (double)monkey->scale);
+        fprintf(stderr,
+                "%s: input %d key %#x modifiers %u text \"%s\" at %.0f,%.0f in %dx%d at %.2f\n",
+                screen->title, (int)input.kind, input.key, input.modifiers, input.text,
+                (double)input.at.x, (double)input.at.y, monkey->width, monkey->height,
+                (double)monkey->scale);
     return input;
 }
 

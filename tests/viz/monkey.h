@@ -4,8 +4,7 @@
 #define TESTS_MONKEY_H
 
 #include "sim/base/rng.h"
-#include "viz/sdl/input.h"
-#include "viz/ui/hit.h"
+#include "viz/app/shell/shell.h"
 
 typedef struct Monkey {
     Rng rng;
@@ -19,12 +18,14 @@ typedef struct Monkey {
 
 Monkey monkey_begin(uint64_t seed, const char *screen);
 void monkey_end(Monkey *monkey);
-/* Returns the next random input; an INPUT_RESIZE also sets the monkey's size. `hits` (or NULL) are places to click. */
-Input monkey_next(Monkey *monkey, const HitList *hits);
-/* These add a gesture to the queue: a drag along a time bar, and a fault of a node through its menu. */
+/* Returns the next random input; an INPUT_RESIZE also sets the monkey's size. Most keys are those of the
+ * top screen's bindings, and most clicks are on `hits`, which may be NULL. */
+Input monkey_next(Monkey *monkey, const ScreenKind *screen, const HitList *hits);
+/* These add a gesture to the queue: a drag along a time bar, a drag through these points, and a fault of a node
+ * through its menu. */
 void monkey_plan_scrub(Monkey *monkey, Rect bar);
+void monkey_plan_drag(Monkey *monkey, const Point *points, size_t count);
 void monkey_plan_fault(Monkey *monkey);
-const char *monkey_clipboard(Monkey *monkey); /* for KEY_PASTE */
 /* Returns whether every number in the draw list is finite, and every DRAW_CLIP has its DRAW_UNCLIP. */
 bool monkey_is_drawable(const DrawList *list);
 

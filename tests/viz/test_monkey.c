@@ -2,16 +2,15 @@
  * be drawn. It is meant for the sanitizers (docs/internals/hacking.md).
  *
  *   MONKEY_SEEDS=200      seeds 1 to 200; also plays the shipped scenarios
- *   MONKEY_SEEDS=17..17   one seed again
- *   MONKEY_SCREEN=exam    one screen only; `walkthrough` acts while a reshard or a partition is being simulated
+ *   MONKEY_SEEDS=17..40   from the first seed to the last
+ *   MONKEY_SCREEN=exam    one screen only; `long run` acts while a reshard or a partition is being simulated
  *   MONKEY_LOG=1          prints each input */
 #include "sim/trace/record.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/monkey.h"
-#include "viz/app/exam.h"
-#include "viz/app/shell/bindings.h"
-#include "viz/app/navigation.h"
-#include "viz/app/overview.h"
+#include "viz/app/lab.h"
+#include "viz/app/start.h"
+#include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>
 
@@ -62,6 +61,7 @@ static const char lesson[] =
 
 typedef struct MonkeyTest {
     Monkey monkey;
+    Shell shell;
     const char *screen;
     uint64_t seed, clock_ms;
     uint32_t bad_frames;
@@ -69,12 +69,23 @@ typedef struct MonkeyTest {
 
 typedef void Play(MonkeyTest *test);
 
+static uint64_t read_clock(void *state)
+{
+    MonkeyTest *test = state;
+    return test->clock_ms += 1 + rng_below(&test->monkey.rng, 14);
+}
+
 static void play_seed(const char *screen, Play *play, uint64_t seed)
 {
     MonkeyTest test = {.monkey = monkey_begin(seed, screen), .screen = screen, .seed = seed};
+    test.shell = (Shell){.wall = {.milliseconds = read_clock, .state = &test, .stood = true},
+                         .metrics = draw_metrics_plain(),
+                         .scale = 1,
+                         .has_buttons = true};
     if (getenv("MONKEY_SEEDS")) fprintf(stderr, "monkey: %s, seed %" PRIu64 "\n", screen, seed);
     play(&test);
     CU_ASSERT_EQUAL(test.bad_frames, 0);
+    shell_deinit(&test.shell);
     monkey_end(&test.monkey);
 }
 
@@ -98,64 +109,141 @@ static void check_frame(MonkeyTest *test, const DrawList *list)
             test->screen, test->seed, test->monkey.width, test->monkey.height);
 }
 
-/* Several inputs may come between two frames; a resize is drawn at once, as in the window. */
-static bool wants_frame(MonkeyTest *test, const Input *input)
+/* --- the window's loop --- */
+
+static void draw(MonkeyTest *test)
 {
-    return input->kind == INPUT_RESIZE || rng_below(&test->monkey.rng, 4) > 0;
+    const Monkey *monkey = &test->monkey;
+    Shell *shell = &test->shell;
+    shell->scale = monkey->scale;
+    shell->window =
+        (Rect){0, 0, (float)monkey->width / monkey->scale, (float)monkey->height / monkey->scale};
+    check_frame(test, shell_frame(shell));
+}
+
+static App *shown_run(const MonkeyTest *test)
+{
+    Screen top = shell_top(&test->shell);
+    return top.kind == &run_screen_kind ? top.self : NULL;
+}
+
+static Point anywhere_in(Rng *rng, Rect rect)
+{
+    return (Point){rect.x + rect.w * (float)rng_below(rng, 1000) / 1000,
+                   rect.y + rect.h * (float)rng_below(rng, 1000) / 1000};
+}
+
+static void plan_slot_drag(MonkeyTest *test, const App *app)
+{
+    Rng *rng = &test->monkey.rng;
+    const Hit *node = hit_find(&app->lesson.screen.hits, RUN_SELECT, rng_below(rng, 4));
+    for (int i = 0; node && i < 200; i++) {
+        Point points[] = {anywhere_in(rng, test->shell.window), rect_center(node->rect)};
+        if (run_screen_slot_at(&app->run.screen, points[0]) < 0) continue;
+        monkey_plan_drag(&test->monkey, points, ARRAY_LENGTH(points));
+        return;
+    }
+}
+
+/* Adds the gestures of the run screen that random input would rarely complete. */
+static void plan_gesture(MonkeyTest *test, const App *app)
+{
+    Monkey *monkey = &test->monkey;
+    const RunScreen *screen = &app->run.screen;
+    const Hit *bar = hit_find(&app->lesson.screen.hits, RUN_SCRUB, 0);
+    uint32_t choice = rng_below(&monkey->rng, 30);
+    Point path[5];
+    for (size_t i = 0; i < ARRAY_LENGTH(path); i++)
+        path[i] = anywhere_in(&monkey->rng, transform_rect(screen->to_window, screen->stage));
+    if (choice < 4 && bar) monkey_plan_scrub(monkey, bar->rect);
+    else if (choice < 6) monkey_plan_fault(monkey);
+    else if (choice == 6) monkey_plan_drag(monkey, path, 2 + rng_below(&monkey->rng, 4));
+    else if (choice == 7) plan_slot_drag(test, app);
+}
+
+/* The file chooser can reach any folder, so its entries are never opened. */
+static bool opens_a_file(const Start *start, const Input *input)
+{
+    uint32_t key = binding_key(input) & ~KEY_SHIFT;
+    return start && start->screen.page == START_FILES &&
+           (input->kind == INPUT_MOUSE_UP || key == KEY_RETURN || key == ' ' ||
+            key == KEY_PAGE_DOWN);
+}
+
+/* Gives one random input, and returns whether a frame follows. Several inputs may come between two frames, except
+ * where the window's loop draws at once. */
+static bool give_input(MonkeyTest *test)
+{
+    Monkey *monkey = &test->monkey;
+    Shell *shell = &test->shell;
+    Screen top = shell_top(shell);
+    const Start *start = top.kind == &start_screen_kind ? top.self : NULL;
+    const HitList *hits = shell->shows_keys ? &shell->hits
+                          : start           ? &start->screen.controls
+                                            : shell->drawn.hits;
+    if (monkey->queue.count == 0 && shown_run(test)) plan_gesture(test, shown_run(test));
+    Input input = monkey_next(monkey, top.kind, hits);
+    if (!opens_a_file(start, &input)) shell_input(shell, &input);
+    return input.kind == INPUT_RESIZE || input.kind == INPUT_MOUSE_UP || !shell->drawn.list ||
+           rng_below(&monkey->rng, 4) > 0;
+}
+
+/* A pass of the window's loop does from one slice of work to a few dozen, as on machines of any speed. The window draws
+ * both before and after it. */
+static void work_and_draw(MonkeyTest *test)
+{
+    Rng *rng = &test->monkey.rng;
+    if (rng_below(rng, 2) == 0) draw(test);
+    if (rng_below(rng, 8) == 0) test->clock_ms += 400;
+    test->shell.wall.spare_ms = rng_below(rng, 3) == 0 ? rng_below(rng, 300) : 0;
+    shell_work(&test->shell);
+    for (uint32_t turns = rng_below(rng, 30);
+         turns > 0 && shown_run(test) && shown_run(test)->run.pending.action; turns--)
+        shell_work(&test->shell);
+    draw(test);
+}
+
+static void play_inputs(MonkeyTest *test, uint32_t count)
+{
+    draw(test);
+    for (uint32_t i = 0; i < count; i++)
+        if (give_input(test)) work_and_draw(test);
 }
 
 /* --- a run --- */
 
-static uint64_t read_clock(void *state)
+static AppOptions window_options(MonkeyTest *test)
 {
-    MonkeyTest *test = state;
-    return test->clock_ms += 1 + rng_below(&test->monkey.rng, 14);
+    return (AppOptions){.source = {.seed = test->seed, .reads_lazily = true},
+                        .shell = &test->shell};
 }
 
-static void draw_app(MonkeyTest *test, App *app)
+static void open_script(MonkeyTest *test, App *app, const char *source)
 {
-    TextMetrics metrics = draw_metrics_plain();
-    app_resize(app, test->monkey.width, test->monkey.height, test->monkey.scale);
-    app_frame(app, &metrics);
-    check_frame(test, &app->list);
+    AppOptions options = window_options(test);
+    Error err = {{0}};
+    memset(app, 0, sizeof(*app));
+    CU_ASSERT_TRUE_FATAL(
+        source_open_script(&app->source, "try.lua", source, strlen(source), &options.source, &err));
+    app_start(app, &options);
 }
 
-/* Gives the app one random input. Returns whether the app should now work and draw a frame. */
-static bool give_input(MonkeyTest *test, App *app)
+static void open_file(MonkeyTest *test, App *app, const char *path)
 {
-    Monkey *monkey = &test->monkey;
-    const HitList *hits = app->lesson.is_shown ? &app->lesson.screen.hits
-                          : app->branches      ? &app->branches->picture.hits
-                                               : NULL;
-    HitList dock = {0};
-    if (!hits && monkey->queue.count == 0 && rng_below(&monkey->rng, 2) == 0) tabs_hits(app, &dock);
-    Input input = monkey_next(monkey, hits ? hits : &dock);
-    hit_deinit(&dock);
-    if (input.key == KEY_PASTE) app_paste(app, monkey_clipboard(monkey));
-    else app_input(app, &input);
-    app->quit = false;
-    return wants_frame(test, &input);
-}
-
-static void play_app(MonkeyTest *test, App *app, uint32_t inputs)
-{
-    Wall wall = {.milliseconds = read_clock, .state = test};
-    wall_start(&wall, app);
-    draw_app(test, app);
-    for (uint32_t i = 0; i < inputs; i++) {
-        if (!give_input(test, app)) continue;
-        if (rng_below(&test->monkey.rng, 8) == 0) test->clock_ms += 400;
-        play_turn(app, &wall);
-        draw_app(test, app);
-    }
+    AppOptions options = window_options(test);
+    Error err = {{0}};
+    CU_ASSERT_TRUE_FATAL(app_open(app, path, &options, &err));
 }
 
 static void play_script(MonkeyTest *test, const char *source, SimTime time)
 {
-    Bench bench;
-    bench_open_at(&bench, source, time);
-    play_app(test, &bench.app, INPUTS);
-    bench_close(&bench);
+    static App app;
+    open_script(test, &app, source);
+    app_present(&app, 0);
+    if (time > 0) run_reach(&app, time);
+    while (app.run.wants_time) shell_work(&test->shell);
+    play_inputs(test, 2 * INPUTS);
+    app_close(&app);
 }
 
 static void play_run(MonkeyTest *test)
@@ -170,47 +258,77 @@ static void play_empty_run(MonkeyTest *test)
     play_script(test, sources[test->seed % ARRAY_LENGTH(sources)], 0);
 }
 
-/* The key V leaves lesson mode, so each round enters it again. */
-static void play_lesson(MonkeyTest *test)
+/* Leaves whatever the last round has opened, and shows a beat. */
+static void show_beat(MonkeyTest *test, App *app, uint32_t beat)
 {
-    Bench bench;
-    bench_open(&bench, lesson);
-    for (uint32_t round = 0; round < 5; round++) {
-        CU_ASSERT_TRUE(lesson_show(&bench.app, (uint32_t)rng_below(&test->monkey.rng, 11)));
-        play_app(test, &bench.app, INPUTS / 3);
-        if (bench.app.branches) branch_close(&bench.app);
-    }
-    lesson_show(&bench.app, UINT32_MAX);
-    CU_ASSERT_PTR_NULL(bench.app.lesson.screen.failure);
-    bench_close(&bench);
+    if (app->branches) branch_close(app);
+    if (app->pause.lesson) lesson_return(app);
+    test->shell.shows_keys = test->shell.is_blank = false;
+    CU_ASSERT_TRUE(lesson_show(app, beat));
+    draw(test);
 }
 
-/* Each round begins with a fault in a beat, or in free play. */
-static void play_live_screen(MonkeyTest *test)
+static void play_lesson(MonkeyTest *test)
 {
     static App app;
-    Bench bench;
-    Error err = {{0}};
-    bench_open(&bench, lesson);
-    for (uint32_t round = 0; round < 4; round++) {
-        CU_ASSERT_TRUE(lesson_show(&bench.app, (uint32_t)rng_below(&test->monkey.rng, 9)));
-        frame(&bench);
-        run_command(&bench.app, (RunCommand){round % 2 ? RUN_CRASH : RUN_ISOLATE, 0, 0});
-        while (bench.app.live.pending.action) lesson_pass_time(&bench.app, 16);
-        CU_ASSERT_TRUE(bench.app.live.is_open);
-        play_app(test, &bench.app, INPUTS / 6);
-        if (bench.app.branches) branch_close(&bench.app);
+    open_script(test, &app, lesson);
+    for (uint32_t round = 0; round < 5; round++) {
+        show_beat(test, &app, rng_below(&test->monkey.rng, 11));
+        play_inputs(test, INPUTS / 3);
     }
-    bench_close(&bench);
-    CU_ASSERT_TRUE_FATAL(app_open(&app, "scenarios/drills/free-play.lua",
-                                  &(AppOptions){.source.seed = test->seed}, &err));
-    CU_ASSERT_TRUE_FATAL(live_open_free_play(&app, true));
-    for (uint32_t round = 0; round < 6; round++) {
-        play_app(test, &app, INPUTS / 6);
-        if (app.branches) branch_close(&app);
-        if (!app.lesson.is_shown) lesson_toggle_dashboard(&app);
+    show_beat(test, &app, UINT32_MAX);
+    CU_ASSERT_PTR_NULL(app.lesson.screen.failure);
+    app_close(&app);
+}
+
+/* Each round begins with a fault in a beat. */
+static void play_paused_lesson(MonkeyTest *test)
+{
+    static App app;
+    open_script(test, &app, lesson);
+    for (uint32_t round = 0; round < 4; round++) {
+        show_beat(test, &app, rng_below(&test->monkey.rng, 9));
+        app_select(&app, 1);
+        lesson_pause_for(&app, (Hit){.action = round % 2 ? RUN_CRASH : RUN_ISOLATE});
+        while (app.pause.pending.action) shell_work(&test->shell);
+        CU_ASSERT_PTR_NOT_NULL(app.pause.lesson);
+        play_inputs(test, INPUTS / 3);
     }
     app_close(&app);
+}
+
+static void play_free_play(MonkeyTest *test)
+{
+    static App app;
+    open_file(test, &app,
+              test->seed % 4 ? "scenarios/drills/free-play.lua"
+                             : "scenarios/drills/empty-nodes.lua");
+    app_present(&app, 0);
+    CU_ASSERT_TRUE(app.run.screen.is_endless);
+    /* The setup can start a cluster of 1,000 nodes, which would take minutes under the sanitizers. */
+    for (uint32_t i = 0; i < 2 * INPUTS && app.model.hosts.count < 200; i += 10)
+        play_inputs(test, 10);
+    app_close(&app);
+}
+
+/* Whatever the learner does, a goal shows the present, and no panel that gives its answer away. */
+static void play_lab(MonkeyTest *test)
+{
+    static App app;
+    glob_t found;
+    CU_ASSERT_EQUAL_FATAL(glob("scenarios/labs/*.lua", 0, NULL, &found), 0);
+    open_file(test, &app, found.gl_pathv[test->seed % found.gl_pathc]);
+    app_present(&app, rng_below(&test->monkey.rng, 3));
+    if (test->seed % 2) lab_finish_preparing(&app);
+    for (uint32_t i = 0; i < INPUTS; i++) {
+        play_inputs(test, 1);
+        if (!lab_is_shown(&app) || lab_is_preparing(&app)) continue;
+        CU_ASSERT_EQUAL(app.time, source_end(&app.source));
+        CU_ASSERT_FALSE(app.ui.has_panel && (app.ui.dock == DOCK_SOURCE ||
+                                             (lab_conceals(&app) && app.ui.dock != DOCK_CONSOLE)));
+    }
+    app_close(&app);
+    globfree(&found);
 }
 
 static void write_trace(const char *source, SimTime time, ByteWriter *bytes)
@@ -224,14 +342,16 @@ static void write_trace(const char *source, SimTime time, ByteWriter *bytes)
 static void play_trace(MonkeyTest *test)
 {
     static App app;
+    AppOptions options = window_options(test);
     ByteWriter bytes = {0};
     Error err = {{0}};
     write_trace(busy, 6 * SIM_SEC, &bytes);
     memset(&app, 0, sizeof(app));
     CU_ASSERT_TRUE_FATAL(
         source_open_trace(&app.source, "busy.trace", (const char *)bytes.bytes, bytes.size, &err));
-    app_start(&app, &(AppOptions){0});
-    play_app(test, &app, INPUTS);
+    app_start(&app, &options);
+    app_present(&app, 0);
+    play_inputs(test, 2 * INPUTS);
     app_close(&app);
     bytes_deinit(&bytes);
 }
@@ -240,20 +360,21 @@ static void play_trace(MonkeyTest *test)
 static void play_two_futures(MonkeyTest *test)
 {
     static const char *const lines[] = {"c.n2:kill()", "node {}", "error 'no'", "reseed(2)"};
-    Bench bench;
+    static App app;
     Error err = {{0}};
-    bench_open_at(&bench, busy, SIM_SEC);
+    open_script(test, &app, busy);
+    app_present(&app, 0);
+    run_complete(&app);
     for (uint32_t round = 0; round < 3; round++) {
         FutureChange change = {.at = round * SIM_SEC};
         snprintf(change.lua, sizeof(change.lua), "%s",
                  lines[(test->seed + round) % ARRAY_LENGTH(lines)]);
-        if (!bench.app.branches)
-            CU_ASSERT_TRUE(branch_open(&bench.app, &change, 6 * SIM_SEC, &err));
-        while (round != 1 && branch_works(&bench.app) && bench.app.branches->until < SIM_TIME_MAX)
-            branch_work(&bench.app);
-        play_app(test, &bench.app, INPUTS / 3);
+        if (!app.branches) CU_ASSERT_TRUE(branch_open(&app, &change, 6 * SIM_SEC, &err));
+        while (round != 1 && branch_works(&app) && app.branches->until < SIM_TIME_MAX)
+            branch_work(&app);
+        play_inputs(test, INPUTS / 3);
     }
-    bench_close(&bench);
+    app_close(&app);
 }
 
 static void play_shipped_scenario(MonkeyTest *test)
@@ -264,20 +385,24 @@ static void play_shipped_scenario(MonkeyTest *test)
     CU_ASSERT_EQUAL_FATAL(glob("scenarios/*/*.lua", 0, NULL, &found), 0);
     const char *path = found.gl_pathv[test->seed % found.gl_pathc];
     fprintf(stderr, "monkey: %s\n", path);
-    AppOptions options = {.source = {.seed = 1, .settings = {{"shards", "16"}, {"crashes", "7"}}}};
+    AppOptions options = {.source = {.seed = 1,
+                                     .settings = {{"shards", "16"}, {"crashes", "7"}},
+                                     .reads_lazily = true},
+                          .shell = &test->shell};
     if (strstr(path, "/experiments/")) options.source.setting_count = 2; /* not at full size */
     CU_ASSERT_TRUE_FATAL(app_open(&app, path, &options, &err));
     SimTime time = rng_below(&test->monkey.rng, 90) * SIM_SEC;
-    for (uint32_t i = 0; source_end(&app.source) < time && trace_count(app.source.trace) < 30000;
-         i++)
-        source_run(&app.source, i * 100 * SIM_MS);
-    play_jump(&app, source_end(&app.source));
-    play_app(test, &app, INPUTS);
+    app_present(&app, rng_below(&test->monkey.rng, 8));
+    while (shown_run(test) && app.run.read.time < time && app.run.read.seq < 30000 &&
+           run_has_work(&app))
+        run_work(&app, NULL);
+    if (shown_run(test) && !app.run.screen.is_loading) run_seek(&app, time);
+    play_inputs(test, INPUTS);
     app_close(&app);
     globfree(&found);
 }
 
-/* --- a walkthrough, while its run is being simulated or read --- */
+/* --- a long run, while it is being simulated or read --- */
 
 /* Odd seeds move slots, and even ones cut the network. Most clusters are small, because those are cheap. */
 static void write_long_run(MonkeyTest *test, Text *out)
@@ -314,10 +439,8 @@ static void write_long_run(MonkeyTest *test, Text *out)
 /* Opens a random long run as the window does. Every seventh run is read from its trace. */
 static void open_long_run(MonkeyTest *test, App *app)
 {
-    AppOptions options = {.source = {.seed = test->seed, .reads_lazily = true}};
     char path[] = "/tmp/slotscope-monkey-XXXXXX";
     Text script = {0};
-    Error err = {{0}};
     write_long_run(test, &script);
     if (test->monkey.is_logging) fputs(text_chars(&script), stderr);
     if (test->seed % 7 == 0) {
@@ -326,58 +449,31 @@ static void open_long_run(MonkeyTest *test, App *app)
         source_run_script(&bench.app.source, 20 * SIM_SEC);
         bench_save(&bench, path);
         bench_close(&bench);
-        CU_ASSERT_TRUE_FATAL(app_open(app, path, &options, &err));
+        open_file(test, app, path);
         unlink(path);
     } else {
-        memset(app, 0, sizeof(*app));
-        CU_ASSERT_TRUE_FATAL(source_open_script(&app->source, "long.lua", text_chars(&script),
-                                                script.size, &options.source, &err));
-        app_start(app, &options);
+        open_script(test, app, text_chars(&script));
     }
-    CU_ASSERT_TRUE_FATAL(run_open(app));
+    app_present(app, 0);
     text_deinit(&script);
 }
 
-static void plan_gesture(MonkeyTest *test, App *app)
-{
-    Monkey *monkey = &test->monkey;
-    const Hit *bar = hit_find(&app->lesson.screen.hits, RUN_SCRUB, 0);
-    uint32_t draw = rng_below(&monkey->rng, 10);
-    if (run_is_shown(app)) {
-        if (draw < 4 && bar) monkey_plan_scrub(monkey, bar->rect);
-        else if (draw == 4) monkey_plan_fault(monkey);
-    } else if (draw < 3) {
-        if (app->branches) branch_close(app);
-        if (app->live.is_open) live_return(app);
-        else walkthrough_toggle_dashboard(app);
-    }
-}
-
-/* A pass of the window's loop does from one slice of work to a few dozen, as on machines of any speed.
- *
- * The index falls behind the trace only after SOURCE_FIRST_RECORDS. Two of three seeds lower that limit, so that a
+/* The index falls behind the trace only after SOURCE_FIRST_RECORDS. Two of three seeds lower that limit, so that a
  * cheap run has the states of a long one. */
 static void play_long_run(MonkeyTest *test)
 {
     static App app;
-    Rng *rng = &test->monkey.rng;
-    Wall wall = {.milliseconds = read_clock, .state = test};
     open_long_run(test, &app);
-    wall_start(&wall, &app);
-    SimTime first_input = rng_below(rng, 5000) * SIM_MS;
+    SimTime first_input = rng_below(&test->monkey.rng, 5000) * SIM_MS;
     while (app.run.read.time < first_input && app.run.read.seq < 2 * SOURCE_FIRST_RECORDS &&
            run_has_work(&app))
         run_work(&app, NULL);
-    draw_app(test, &app);
+    draw(test);
     for (uint32_t i = 0; i < INPUTS; i++) {
-        if (test->monkey.queue.count == 0) plan_gesture(test, &app);
-        if (!give_input(test, &app)) continue;
+        if (!give_input(test)) continue;
         if (test->seed % 3 > 0 && app.index.limit > app.index.seq && app.index.seq > 0)
             app.index.limit = app.index.seq;
-        wall.spare_ms = rng_below(rng, 3) == 0 ? rng_below(rng, 300) : 0;
-        for (uint32_t turns = app.run.pending.action ? 8 : 1; turns > 0; turns--)
-            play_turn(&app, &wall);
-        draw_app(test, &app);
+        work_and_draw(test);
         CU_ASSERT(app.index.seq >= app.model.state.seq);
         CU_ASSERT_NOT_EQUAL(app.source.status, SCRIPT_FAILED);
         CU_ASSERT_FALSE(app.lesson.screen.is_complete); /* lesson mode got no input */
@@ -387,38 +483,14 @@ static void play_long_run(MonkeyTest *test)
 
 /* --- folders --- */
 
-static const HitList *hits_of(const Overview *overview)
-{
-    return overview->kind == OVERVIEW_SWEEP   ? &overview->cloud.hits
-           : overview->kind == OVERVIEW_DRILL ? &overview->board.hits
-                                              : &overview->curve.hits;
-}
-
 static void play_folder(MonkeyTest *test, const char *folder)
 {
     static Overview overview;
-    static App app;
-    Monkey *monkey = &test->monkey;
-    TextMetrics metrics = draw_metrics_plain();
     Error err = {{0}};
-    uint32_t runs = 0;
-    CU_ASSERT_TRUE_FATAL(overview_open(&overview, folder, 0, &err));
-    overview_frame(&overview, 1920, 1080, &metrics);
-    for (uint32_t i = 0; i < INPUTS; i++) {
-        Input input = monkey_next(monkey, hits_of(&overview));
-        OverviewWish wish = overview_input(&overview, &input);
-        Text command = {0};
-        if (wish == WISH_COPY) overview_command(&overview, &command);
-        text_deinit(&command);
-        bool opens = (wish == WISH_OPEN || wish == WISH_WITHOUT) && runs++ % 16 == 0;
-        if (opens && overview_open_run(&overview, wish, &app, &err)) {
-            play_app(test, &app, 10);
-            app_close(&app);
-        }
-        if (i % 100 == 99) overview_reload(&overview);
-        if (!wants_frame(test, &input)) continue;
-        check_frame(test, overview_frame(&overview, (float)monkey->width / monkey->scale,
-                                         (float)monkey->height / monkey->scale, &metrics));
+    CU_ASSERT_TRUE_FATAL(overview_open(&overview, folder, &test->shell, &err));
+    for (uint32_t round = 0; round < 5; round++) {
+        play_inputs(test, INPUTS / 5);
+        shell_return_to(&test->shell, &overview);
     }
     overview_close(&overview);
 }
@@ -478,79 +550,48 @@ static void play_odds(MonkeyTest *test)
 
 /* --- the start screen --- */
 
-static void play_chosen_run(MonkeyTest *test, Start *start)
-{
-    static App app;
-    Monkey *monkey = &test->monkey;
-    TextMetrics metrics = draw_metrics_plain();
-    if (!start_open_run(start, &app)) return;
-    Navigation navigation = navigation_begin(start, &app);
-    for (uint32_t i = 0; i < 10 && navigation_turn(&navigation) == DESTINATION_SAME; i++) {
-        app_resize(&app, monkey->width, monkey->height, monkey->scale);
-        navigation_frame(&navigation, &metrics);
-        check_frame(test, &app.list);
-        Input input = monkey_next(monkey, &navigation.exits.hits);
-        navigation_input(&navigation, &input);
-    }
-    navigation_end(&navigation);
-    app_close(&app);
-}
-
-/* The file chooser can reach any folder, so only free play is opened. No progress is kept. */
+/* Each round begins on another page, or in free play. No progress is kept. */
 static void play_start_screen(MonkeyTest *test)
 {
     static Start start;
-    Monkey *monkey = &test->monkey;
-    TextMetrics metrics = draw_metrics_plain();
-    start_init(&start, 1, THEME_DARK, "");
-    for (uint32_t i = 0; i < 3 * INPUTS; i++) {
-        if (i == INPUTS) start_show_shipped(&start, START_INCIDENTS);
-        if (i == 2 * INPUTS) start_show_folder(&start, NULL);
-        if (i % INPUTS == 0 && start_choose_free_play(&start, FREE_PLAY_FILE) == DESTINATION_RUN)
-            play_chosen_run(test, &start);
-        Input input = monkey_next(monkey, &start.screen.controls);
-        start_input(&start, &input);
-        if (!wants_frame(test, &input)) continue;
-        start_frame(&start, (float)monkey->width / monkey->scale,
-                    (float)monkey->height / monkey->scale, &metrics);
-        check_frame(test, &start.list);
+    start_init(&start, &test->shell, 1, "");
+    for (uint32_t round = 0; round < 8; round++) {
+        shell_return_to(&test->shell, &start);
+        start_show_course(&start, START_CONTINUE);
+        if (round % 4 == 1) start_show_shipped(&start, START_INCIDENTS);
+        if (round % 4 == 2) start_show_folder(&start, NULL);
+        if (round % 4 == 3) CU_ASSERT_TRUE(start_choose_free_play(&start, FREE_PLAY_FILE));
+        play_inputs(test, INPUTS / 5);
     }
-    start_deinit(&start);
 }
 
 /* --- the exam --- */
 
 static void play_exam(MonkeyTest *test)
 {
-    static ExamScreen desk;
-    Monkey *monkey = &test->monkey;
-    TextMetrics metrics = draw_metrics_plain();
+    static ExamPlayer player;
     Error err = {{0}};
-    CU_ASSERT_TRUE_FATAL(exam_screen_open(&desk, test->seed, &err));
-    for (uint32_t i = 0; i < INPUTS; i++) {
-        exam_screen_resize(&desk, (float)monkey->width / monkey->scale,
-                           (float)monkey->height / monkey->scale);
-        exam_screen_frame(&desk, &metrics);
-        check_frame(test, &desk.list);
-        Input input = monkey_next(monkey, &desk.hits);
-        if (input.key == KEY_PASTE) exam_screen_paste(&desk, monkey_clipboard(monkey));
-        else exam_input(&desk, &input);
-    }
-    exam_screen_close(&desk);
+    CU_ASSERT_TRUE_FATAL(exam_screen_open(&player.desk, test->seed, &err));
+    exam_push(&player, &test->shell);
+    play_inputs(test, INPUTS);
+    while (test->shell.stack.count > 0) shell_pop(&test->shell);
+    exam_screen_close(&player.desk);
 }
 
 /* --- crashes that users have met --- */
 
 static void a_fault_key_works_at_time_0(void)
 {
-    for (const char *key = "ldkrpcg"; *key; key++) {
+    for (const char *key = "krpc"; *key; key++) {
         Bench bench;
         bench_open_at(&bench, "local c = cluster { primaries = 3, formed = true }", SIM_SEC);
+        go(&bench, 0);
         press(&bench, KEY_TAB);
-        press(&bench, KEY_HOME);
         press(&bench, (uint32_t)*key);
+        finish_command(&bench);
         CU_ASSERT_EQUAL(bench.app.model.state.hosts.count, 3);
-        CU_ASSERT_EQUAL(bench.app.source.by_hand.count, *key != 'r' && *key != 'g');
+        CU_ASSERT(bench.app.source.by_hand.count > 0 &&
+                  bench.app.source.by_hand.items[0].time == 0);
         bench_close(&bench);
     }
 }
@@ -558,34 +599,37 @@ static void a_fault_key_works_at_time_0(void)
 /* Seeds 1 and 11 draw a reshard while its metrics are still being collected. Seed 6 cuts a cluster of 100 nodes. */
 static void a_run_is_drawn_while_it_is_simulated(void)
 {
-    play_seed("walkthrough", play_long_run, 6);
-    play_seed("walkthrough", play_long_run, 11);
+    play_seed("long run", play_long_run, 6);
+    play_seed("long run", play_long_run, 11);
 }
 
 static void a_low_exam_window_can_be_drawn(void)
 {
-    static ExamScreen desk;
-    TextMetrics metrics = draw_metrics_plain();
+    static ExamPlayer player;
+    Shell shell = {.metrics = draw_metrics_plain(), .window = {0, 0, 1280, 720}, .scale = 1};
     Error err = {{0}};
-    CU_ASSERT_TRUE_FATAL(exam_screen_open(&desk, 1, &err));
-    exam_input(&desk, &(Input){.kind = INPUT_TEXT, .key = '1', .text = "1"});
+    CU_ASSERT_TRUE_FATAL(exam_screen_open(&player.desk, 1, &err));
+    exam_push(&player, &shell);
+    shell_input(&shell, &(Input){.kind = INPUT_TEXT, .key = '1', .text = "1"});
     for (int height = 1; height <= 720; height += 7) {
-        exam_screen_resize(&desk, 1280, (float)height);
-        exam_screen_frame(&desk, &metrics);
-        CU_ASSERT_TRUE(monkey_is_drawable(&desk.list));
+        shell.window.h = (float)height;
+        CU_ASSERT_TRUE(monkey_is_drawable(shell_frame(&shell)));
     }
-    exam_screen_close(&desk);
+    shell_deinit(&shell);
+    exam_screen_close(&player.desk);
 }
 
 /* clang-format off */
 static void on_a_run(void)          { each_seed("run", play_run); }
 static void on_an_empty_run(void)   { each_seed("empty run", play_empty_run); }
 static void on_a_lesson(void)       { each_seed("lesson", play_lesson); }
-static void on_the_live_screen(void) { each_seed("live", play_live_screen); }
+static void on_a_paused_lesson(void) { each_seed("paused lesson", play_paused_lesson); }
+static void on_free_play(void)      { each_seed("free play", play_free_play); }
+static void on_a_lab(void)          { each_seed("lab", play_lab); }
 static void on_the_start_screen(void) { each_seed("start", play_start_screen); }
 static void on_a_trace(void)        { each_seed("trace", play_trace); }
 static void on_two_futures(void)    { each_seed("two futures", play_two_futures); }
-static void on_a_walkthrough(void)  { each_seed("walkthrough", play_long_run); }
+static void on_a_long_run(void)     { each_seed("long run", play_long_run); }
 static void on_a_sweep(void)        { each_seed("sweep", play_sweep); }
 static void on_a_drill(void)        { each_seed("drill", play_drill); }
 static void on_odds(void)           { each_seed("odds", play_odds); }
@@ -604,11 +648,13 @@ void test_monkey_suite(void)
     CU_add_test(suite, "on a run", on_a_run);
     CU_add_test(suite, "on an empty run", on_an_empty_run);
     CU_add_test(suite, "on a lesson", on_a_lesson);
-    CU_add_test(suite, "on the live screen", on_the_live_screen);
+    CU_add_test(suite, "on a paused lesson", on_a_paused_lesson);
+    CU_add_test(suite, "on free play", on_free_play);
+    CU_add_test(suite, "on a lab", on_a_lab);
     CU_add_test(suite, "on the start screen", on_the_start_screen);
     CU_add_test(suite, "on a trace", on_a_trace);
     CU_add_test(suite, "on two futures", on_two_futures);
-    CU_add_test(suite, "on a walkthrough", on_a_walkthrough);
+    CU_add_test(suite, "on a long run", on_a_long_run);
     CU_add_test(suite, "on a sweep", on_a_sweep);
     CU_add_test(suite, "on a drill", on_a_drill);
     CU_add_test(suite, "on odds", on_odds);
