@@ -14,7 +14,7 @@ static void open_cluster(Bench *bench, const char *script)
 {
     bench_open(bench, script);
     source_run(&bench->app.source, SIM_SEC);
-    live_open_present(&bench->app);
+    run_continue(&bench->app);
 }
 
 static void run_on(App *app)
@@ -69,9 +69,9 @@ static void compare(const char *script, const RunCommand *commands, size_t count
 static void faults_and_failovers_on_one_ip_address(void)
 {
     static const RunCommand commands[] = {{RUN_CRASH, N4, 0},      {RUN_RESTART, N4, 0},
-                                           {RUN_RESTART, N4, 0},    {RUN_FREEZE, N6, 0},
-                                           {RUN_FREEZE, N6, 0},     {RUN_ADD_NODE, HOST_NONE, 0},
-                                           {RUN_REPLICATE, N7, N1}, {RUN_FAIL_OVER, N1, N7}};
+                                          {RUN_RESTART, N4, 0},    {RUN_FREEZE, N6, 0},
+                                          {RUN_FREEZE, N6, 0},     {RUN_ADD_NODE, HOST_NONE, 0},
+                                          {RUN_REPLICATE, N7, N1}, {RUN_FAIL_OVER, N1, N7}};
     compare("local c = cluster { primaries = 3, replicas = 1, formed = true, ip = '127.0.0.1', "
             "port = 7000 }",
             commands, ARRAY_LENGTH(commands), 5461);
@@ -89,10 +89,11 @@ static void a_refused_action_prints_nothing_and_undo_takes_one_step(void)
 {
     Bench bench;
     open_cluster(&bench, "local c = cluster { primaries = 3, formed = true }");
-    run_act(&bench.app, (RunCommand){RUN_CRASH, N1, 0});
-    run_act(&bench.app, (RunCommand){RUN_CRASH, N1, 0});
+    bench_command(&bench, RUN_CRASH, N1);
+    bench_command(&bench, RUN_CRASH, N1);
+    CU_ASSERT_EQUAL(status(&bench, N1), PROCESS_DEAD);
 
-    CU_ASSERT(live_undo(&bench.app));
+    bench_undo(&bench);
 
     CU_ASSERT_EQUAL(bench.app.source.by_hand.count, 0);
     bench_close(&bench);

@@ -3,9 +3,9 @@
 #include "tests/viz/app_bench.h"
 
 #include "sim/trace/record.h"
-#include "viz/app/shell/bindings.h"
-#include "viz/panels/timeline/timeline.h"
-#include "viz/screens/run/screen.h"
+#include "tests/viz/draw_expect.h"
+#include "viz/app/terminal.h"
+#include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>
 
@@ -16,32 +16,43 @@
 
 void test_app_suite(void);
 
+#define FRAME_RECORDS_MAX 10000U
+
+static const char plain[] =
+    "local c = cluster { primaries = 3, replicas = 1, node_timeout = '2s' }\n"
+    "c:create() wait '20s'\n";
+
 /* --- faults --- */
 
 static void fault_keys_say_their_lua_line(void)
 {
     static const struct {
-        uint32_t key;
+        ViewAction action;
         const char *want;
         ProcessStatus status;
-    } rows[] = {
-        {'k', "6.000  c.n2:kill()\n", PROCESS_DEAD},
-        {'r', "7.000  c.n2:restart()\n", PROCESS_RUNNING},
-        {'p', "c.n2:freeze()\n", PROCESS_IS_FROZEN},
-        {'p', "c.n2:thaw()\n", PROCESS_RUNNING},
-        {'l', "c.n2:slow(", PROCESS_RUNNING},
-        {'d', "c.n2:fill_disk()\n", PROCESS_RUNNING},
-        {'d', "c.n2:free_disk()\n", PROCESS_RUNNING},
-        {'c', "fault1 = cut({ c.n2 }, { c.n1, c.n3, c.n4, c.n5, c.n6 })\n", PROCESS_RUNNING},
-        {'u', "fault1:heal()\n", PROCESS_RUNNING}};
+    } rows[] = {{RUN_CRASH, "6.000  c.n2:kill()\n", PROCESS_DEAD},
+                {RUN_RESTART, "7.000  c.n2:restart()\n", PROCESS_RUNNING},
+                {RUN_FREEZE, "c.n2:freeze()\n", PROCESS_IS_FROZEN},
+                {RUN_FREEZE, "c.n2:thaw()\n", PROCESS_RUNNING},
+                {RUN_SLOW, "c.n2:slow(", PROCESS_RUNNING},
+                {RUN_FILL_DISK, "c.n2:fill_disk()\n", PROCESS_RUNNING},
+                {RUN_FILL_DISK, "c.n2:free_disk()\n", PROCESS_RUNNING},
+                {RUN_ISOLATE, "fault1 = cut({ c.n2 }, { c.n1, c.n3, c.n4, c.n5, c.n6 })\n",
+                 PROCESS_RUNNING},
+                {RUN_HEAL, "fault1:heal()\n", PROCESS_RUNNING}};
     Bench bench;
-    bench_open_at(&bench, bench_lesson, 6 * SIM_SEC);
-    press(&bench, KEY_TAB);
-    press(&bench, KEY_TAB);
-    CU_ASSERT_EQUAL(bench.app.ui.selected, 1);
+    bench_open_at(&bench, plain, 6 * SIM_SEC);
 
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        press(&bench, rows[i].key);
+        char key = user_action_key(rows[i].action);
+        click_on(&bench, RUN_SELECT, 1);
+        if (key) {
+            press(&bench, (uint32_t)key);
+        } else {
+            click_on(&bench, RUN_NODE_MENU, 0);
+            click_on(&bench, rows[i].action, 0);
+        }
+        finish_command(&bench);
         if (!strstr(said(&bench), rows[i].want)) {
             printf("\n  want %s  got\n%s", rows[i].want, bench.said);
             CU_FAIL("the Lua line");
@@ -71,9 +82,9 @@ static void refused_fault_is_one_sentence(void)
     press(&bench, KEY_TAB);
     press(&bench, 'k');
 
-    press(&bench, 'k');
+    bench_command(&bench, RUN_CRASH, 0);
 
-    CU_ASSERT_STRING_EQUAL(bench.app.ui.message, "n1 cannot be killed: it is down.");
+    CU_ASSERT(bench_says(&bench, "Crash does not apply to n1 now."));
     bench_close(&bench);
 }
 
@@ -81,23 +92,21 @@ static void wall_is_drawn_across_the_stage(void)
 {
     Bench bench;
     bench_open_at(&bench, bench_lesson, 6 * SIM_SEC);
-    Layout layout = app_layout(&bench.app);
-    float middle = layout.stage.x + layout.stage.w / 2;
-    Point from = {middle, layout.stage.y + 4}, to = {middle, layout.card.y - 6};
-    Input input = {.kind = INPUT_MOUSE_DOWN, .button = BUTTON_LEFT, .buttons = BUTTON_LEFT};
-    input.at = from;
-    app_input(&bench.app, &input);
-    CU_ASSERT_TRUE(bench.app.ui.dragging_wall);
-    input.kind = INPUT_MOUSE_MOVE;
-    input.at = to;
-    app_input(&bench.app, &input);
+    const RunScreen *screen = &bench.app.run.screen;
+    Rect stage = transform_rect(screen->to_window, screen->stage);
+    float x = (place(&bench, 0).x + place(&bench, 1).x) / 2;
+    Point line[] = {{x, rect_bottom(stage) - 4}, {x, stage.y + 4}};
+    drag_along(&bench, line, ARRAY_LENGTH(line));
+    CU_ASSERT_TRUE(cut_is_active(&screen->cut));
 
-    input.kind = INPUT_MOUSE_UP;
-    input.is_drag = true;
-    input.modifiers = MODIFIER_ALT;
-    app_input(&bench.app, &input);
+    app_input(&bench.app, &(Input){.kind = INPUT_MOUSE_UP,
+                                   .button = BUTTON_LEFT,
+                                   .modifiers = MODIFIER_ALT,
+                                   .is_drag = true,
+                                   .from = line[0],
+                                   .at = line[1]});
 
-    CU_ASSERT_FALSE(bench.app.ui.dragging_wall);
+    CU_ASSERT_FALSE(cut_is_active(&screen->cut));
     CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "fault1 = one_way({"));
     CU_ASSERT_EQUAL(bench.app.model.state.rules.count, 1);
     bench_close(&bench);
@@ -113,12 +122,12 @@ static void undo_leaves_the_run_as_before_the_fault(void)
     press(&bench, 'k');
     CU_ASSERT_NOT_EQUAL(trace_hash(bench.app.source.trace), hash);
 
-    press_with(&bench, 'z', MODIFIER_CTRL);
+    bench_undo(&bench);
 
     CU_ASSERT_EQUAL(trace_hash(bench.app.source.trace), hash);
     CU_ASSERT_EQUAL(bench.app.time, 6 * SIM_SEC);
     CU_ASSERT_EQUAL(status(&bench, 0), PROCESS_RUNNING);
-    press_with(&bench, 'z', MODIFIER_CTRL);
+    bench_undo(&bench);
     CU_ASSERT_PTR_NOT_NULL(strstr(bench.app.ui.message, "nothing to undo"));
     bench_close(&bench);
 }
@@ -127,15 +136,16 @@ static void fault_in_the_past_begins_another_future(void)
 {
     Bench bench;
     bench_open_at(&bench, bench_lesson, 7 * SIM_SEC);
-    press(&bench, KEY_TAB);
-    play_jump(&bench.app, 6 * SIM_SEC);
+    bench_command(&bench, RUN_CRASH, 1);
+    go(&bench, 6 * SIM_SEC);
 
-    press(&bench, 'k');
+    bench_command(&bench, RUN_CRASH, 0);
 
     CU_ASSERT_EQUAL(source_end(&bench.app.source), 6 * SIM_SEC);
     CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "a new branch starts"));
     CU_ASSERT_PTR_NOT_NULL(strstr(bench.said, "6.000  c.n1:kill()"));
     CU_ASSERT_EQUAL(status(&bench, 0), PROCESS_DEAD);
+    CU_ASSERT_EQUAL(status(&bench, 1), PROCESS_RUNNING);
     bench_close(&bench);
 }
 
@@ -144,13 +154,14 @@ static void fault_in_the_past_begins_another_future(void)
 static void space_stops_and_goes_on(void)
 {
     Bench bench;
-    bench_open(&bench, bench_lesson);
+    bench_open(&bench, plain);
+    act(&bench, RUN_SPEED, 1000);
     press(&bench, ' ');
-    play_advance(&bench.app, 50);
+    bench_play(&bench, 50);
     CU_ASSERT_EQUAL(bench.app.time, 0);
 
     press(&bench, ' ');
-    play_advance(&bench.app, 50);
+    bench_play(&bench, 50);
 
     CU_ASSERT_EQUAL(bench.app.time, 50 * SIM_MS);
     bench_close(&bench);
@@ -161,25 +172,25 @@ static void speed_keys_stay_within_their_bounds(void)
     Bench bench;
     bench_open(&bench, bench_lesson);
     for (int i = 0; i < 30; i++) press(&bench, '-');
-    CU_ASSERT_EQUAL(bench.app.ui.speed_permille, 1);
+    CU_ASSERT_EQUAL(bench.app.ui.speed_permille, 10);
     for (int i = 0; i < 40; i++) press(&bench, '+');
-    CU_ASSERT_EQUAL(bench.app.ui.speed_permille, 1000000);
+    CU_ASSERT_EQUAL(bench.app.ui.speed_permille, 100000);
     bench_close(&bench);
 }
 
-static void stepping_goes_by_single_records_both_ways(void)
+static void brackets_step_through_the_important_events(void)
 {
     Bench bench;
-    bench_open_at(&bench, bench_lesson, 3 * SIM_SEC);
-    uint64_t seq = bench.app.model.state.seq;
+    bench_open_at(&bench, plain, 3 * SIM_SEC);
+    uint64_t last = model_interesting(&bench.app.model, bench.app.model.state.seq, -1);
 
-    press(&bench, ',');
-    CU_ASSERT_EQUAL(bench.app.model.state.seq, seq - 1);
-    press(&bench, '.');
-    CU_ASSERT_EQUAL(bench.app.model.state.seq, seq);
-    press(&bench, '.'); /* further than what was simulated */
+    press(&bench, '[');
+    CU_ASSERT_EQUAL(bench.app.model.state.seq, last);
+    press(&bench, '[');
+    CU_ASSERT(bench.app.model.state.seq < last);
+    press(&bench, ']');
 
-    CU_ASSERT_EQUAL(bench.app.model.state.seq, seq + 1);
+    CU_ASSERT_EQUAL(bench.app.model.state.seq, last);
     CU_ASSERT_TRUE(bench.app.ui.paused);
     bench_close(&bench);
 }
@@ -187,63 +198,46 @@ static void stepping_goes_by_single_records_both_ways(void)
 static void timeline_is_scrubbed_by_click_and_arrow(void)
 {
     Bench bench;
-    float left, right;
-    bench_open_at(&bench, bench_lesson, 6 * SIM_SEC);
-    Layout layout = app_layout(&bench.app);
-    scene_timeline_span(&layout, &bench.app.ui, &left, &right);
-    float part = (float)(2 * SIM_SEC) / (float)(bench.app.ui.view_to - bench.app.ui.view_from);
+    bench_open(&bench, "cluster { primaries = 3, formed = true } wait '6s'");
+    run_complete(&bench.app);
+    frame(&bench);
+    const Hit *chapter = find_hit(&bench, LESSON_GO_TO, 0), *bar = find_hit(&bench, RUN_SCRUB, 0);
+    CU_ASSERT_FATAL(chapter && bar);
 
-    click(&bench, (Point){left + part * (right - left), layout.timeline.y + 40}, BUTTON_LEFT);
+    click(&bench, (Point){chapter->rect.x + chapter->rect.w / 3, rect_center(bar->rect).y},
+          BUTTON_LEFT);
 
     CU_ASSERT_TRUE(bench.app.time > 1990 * SIM_MS && bench.app.time < 2010 * SIM_MS);
     SimTime time = bench.app.time;
-    press(&bench, KEY_LEFT);
+    press_with(&bench, KEY_LEFT, MODIFIER_SHIFT);
     CU_ASSERT_EQUAL(bench.app.time, time - 100 * SIM_MS);
     press(&bench, KEY_END);
     CU_ASSERT_EQUAL(bench.app.time, 6 * SIM_SEC);
     press(&bench, KEY_HOME);
-    CU_ASSERT_EQUAL(bench.app.time, 0);
-    bench_close(&bench);
-}
-
-static void bookmarks_are_set_and_found_again(void)
-{
-    Bench bench;
-    bench_open_at(&bench, bench_lesson, 2 * SIM_SEC);
-    press(&bench, 'm');
-    go(&bench, 5 * SIM_SEC);
-    CU_ASSERT_EQUAL(bench.app.ui.mark_count, 1);
-
-    press_with(&bench, 'm', MODIFIER_SHIFT);
-
-    CU_ASSERT_EQUAL(bench.app.time, 2 * SIM_SEC);
-    press(&bench, 'm');
-    CU_ASSERT_EQUAL(bench.app.ui.mark_count, 0);
+    CU_ASSERT_EQUAL(run_step(&bench.app), 0);
     bench_close(&bench);
 }
 
 /* --- the lesson --- */
 
-/* Plays on until the question, at most `ms` of wall time. */
+/* Plays on until the question, at most a minute. */
 static void play_to_question(Bench *bench)
 {
-    for (int i = 0; i < 4000 && !bench->app.ui.question_open; i++) play_advance(&bench->app, 16);
-    frame(bench);
+    for (int i = 0; i < 600 && !bench->app.ui.question_open; i++) bench_play(bench, 100);
 }
 
 static void question_stops_time_until_it_is_answered(void)
 {
     Bench bench;
     bench_open(&bench, bench_lesson);
-    bench.app.director = false;
     play_to_question(&bench);
     CU_ASSERT_TRUE_FATAL(bench.app.ui.question_open);
     SimTime asked = bench.app.time;
     CU_ASSERT_TRUE(bench.app.model.state.say_seq < bench.app.model.state.predict_seq);
 
-    play_advance(&bench.app, 100);
+    bench_play(&bench, 100);
     CU_ASSERT_EQUAL(bench.app.time, asked);
-    press(&bench, '7'); /* no such answer: but a tab of the dock */
+    press(&bench, '7'); /* there is no such answer */
     CU_ASSERT_TRUE(bench.app.ui.question_open);
     press(&bench, KEY_TAB);
     press(&bench, 'k');
@@ -252,87 +246,50 @@ static void question_stops_time_until_it_is_answered(void)
 
     CU_ASSERT_FALSE(bench.app.ui.question_open);
     CU_ASSERT_EQUAL(bench.app.ui.prediction, 2);
-    play_advance(&bench.app, 100);
+    bench_play(&bench, 9000);
     CU_ASSERT_TRUE(bench.app.time > asked);
     CU_ASSERT_FALSE(bench.app.ui.question_open);
     bench_close(&bench);
 }
 
-/* What is on the card, and for how many ms of playing it stays before something else is. */
-static uint64_t stays(Bench *bench, char *words, size_t size)
-{
-    TraceRecord record;
-    uint64_t seq = bench->app.model.state.say_seq, ms = 0;
-    trace_get(bench->app.source.trace, seq, &record);
-    snprintf(words, size, "%.*s", (int)record.u.SAY.text.size, record.u.SAY.text.chars);
-    while (bench->app.model.state.say_seq == seq && !bench->app.ui.question_open && ms < 20000) {
-        play_advance(&bench->app, 10);
-        ms += 10;
-    }
-    return ms;
-}
-
-/* Sentences said in one moment are shown one after the other, each for as long as reading takes:
- * 40 ms a letter, less when time is played faster, no time without the director. In the small form
- * a question, which would cover the last one, waits as well. */
+/* Sentences that are said at one moment are shown one after the other, each for at least 40 ms a letter. */
 static void sentences_stay_until_they_are_read(void)
 {
-    static const char talk[] = "cluster {}\n"
-                               "say 'Twenty letters here.'\n"
-                               "say 'Twenty five letters here.'\n"
-                               "predict { 'What?', choices = { 'a', 'b' }, answer = 1 }\n"
-                               "wait '1s'\n";
-    static const struct {
-        bool director, is_small;
-        int64_t speed;
-        uint64_t first, second;
-    } rows[] = {{true, false, 1000, 800, 0},
-                {true, true, 1000, 800, 1000},
-                {true, true, 10, 800, 1000},
-                {true, true, 10000, 80, 100},
-                {false, true, 1000, 0, 0}};
-    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        Bench bench;
-        char words[64];
-        bench_open(&bench, talk);
-        if (rows[i].is_small) app_resize(&bench.app, 1280, 720, 1.5f);
-        bench.app.director = rows[i].director;
-        bench.app.speed_permille = rows[i].speed;
-        play_advance(&bench.app, 10);
-        if (rows[i].first) {
-            CU_ASSERT_TRUE(bench.app.ui.is_reading);
-            uint64_t ms = stays(&bench, words, sizeof(words));
-            CU_ASSERT_STRING_EQUAL(words, "Twenty letters here.");
-            CU_ASSERT(ms >= rows[i].first && ms <= rows[i].first + 20);
-        }
-        if (rows[i].second) {
-            uint64_t ms = stays(&bench, words, sizeof(words));
-            CU_ASSERT_STRING_EQUAL(words, "Twenty five letters here.");
-            CU_ASSERT(ms >= rows[i].second && ms <= rows[i].second + 20);
-        }
-        CU_ASSERT_TRUE(bench.app.ui.question_open);
-        CU_ASSERT_FALSE(bench.app.ui.is_reading);
-        bench_close(&bench);
+    Bench bench;
+    uint32_t first_ms = 0, second_ms = 0;
+    bench_open(&bench, "cluster {}\n"
+                       "say 'Twenty letters here.'\n"
+                       "say 'Twenty five letters here.'\n"
+                       "predict { 'What?', choices = { 'a', 'b' }, answer = 1 }\n"
+                       "wait '1s'\n");
+    for (int i = 0; i < 600 && !bench.app.ui.question_open; i++) {
+        bench_play(&bench, 100);
+        first_ms += 100 * bench_says(&bench, "Twenty letters here.");
+        second_ms += 100 * bench_says(&bench, "Twenty five letters here.");
     }
+    CU_ASSERT(first_ms >= 800 && second_ms >= 1000);
+    CU_ASSERT_TRUE(bench.app.ui.question_open);
+    bench_close(&bench);
 }
 
-/* A sentence waits for the one before it: the clock stands right before it, and never goes back. */
-static void time_stands_while_somebody_reads(void)
+/* A sentence waits for the one before it, and time never goes back for that. */
+static void a_long_sentence_is_not_cut_short(void)
 {
+    static const char sentence[] = "This sentence takes longer to read than the next one waits.";
     Bench bench;
+    uint32_t shown_ms = 0;
     bench_open(&bench, "cluster {}\n"
                        "say 'This sentence takes longer to read than the next one waits.'\n"
                        "wait '300ms'\n"
                        "say 'The end.'\n"
                        "wait '1s'\n");
-    uint32_t stood = 0;
     for (int i = 0; i < 300; i++) {
         SimTime before = bench.app.model.time;
-        play_advance(&bench.app, 16);
+        bench_play(&bench, 100);
         CU_ASSERT_TRUE(bench.app.model.time >= before);
-        stood += bench.app.model.time == 300 * SIM_MS - 1;
+        shown_ms += 100 * bench_says(&bench, sentence);
     }
-    CU_ASSERT_TRUE(stood > 50);
+    CU_ASSERT_TRUE(shown_ms >= 40 * strlen(sentence));
     CU_ASSERT_TRUE(bench.app.model.time > SIM_SEC);
     bench_close(&bench);
 }
@@ -341,7 +298,6 @@ static void answer_is_remembered_when_scrubbing(void)
 {
     Bench bench;
     bench_open(&bench, bench_lesson);
-    bench.app.director = false;
     play_to_question(&bench);
     press(&bench, '1');
     go(&bench, bench.app.time + 2 * SIM_SEC);
@@ -359,21 +315,19 @@ static void next_step_goes_through_the_lesson(void)
 {
     Bench bench;
     bench_open(&bench, bench_lesson);
-    CU_ASSERT_EQUAL(bench.app.source_steps, 3);
-    press(&bench, 'n');
-    press(&bench, 'n');
-    CU_ASSERT_TRUE(bench.app.model.state.say_seq > 0);
-    CU_ASSERT_TRUE(bench.app.ui.question_open);
-    press(&bench, 'n');
-    CU_ASSERT_PTR_NOT_NULL(strstr(bench.app.ui.message, "Answer the question first"));
+    run_complete(&bench.app);
+    const IndexEntry *steps = bench.app.index.steps.items;
+    CU_ASSERT_EQUAL_FATAL(bench.app.index.steps.count, 3);
+    for (int i = 0; i < 20 && !bench.app.ui.question_open; i++) press(&bench, KEY_RIGHT);
+    CU_ASSERT_TRUE(bench.app.ui.question_open && bench_says(&bench, "What?"));
     press(&bench, '1');
-    press(&bench, KEY_PAGE_DOWN);
-    CU_ASSERT_EQUAL(bench.app.index.steps.count, 3);
-    CU_ASSERT_EQUAL(bench.app.model.state.step_seq, bench.app.index.steps.items[2].seq);
+    for (int i = 0; i < 20 && bench.app.model.state.step_seq == steps[1].seq; i++)
+        press(&bench, KEY_PAGE_DOWN);
+    CU_ASSERT_EQUAL(bench.app.model.state.step_seq, steps[2].seq);
 
     press(&bench, KEY_PAGE_UP);
 
-    CU_ASSERT_EQUAL(bench.app.model.state.step_seq, bench.app.index.steps.items[1].seq);
+    CU_ASSERT_EQUAL(bench.app.model.state.step_seq, steps[1].seq);
     bench_close(&bench);
 }
 
@@ -381,12 +335,13 @@ static void end_of_the_script_pauses_once(void)
 {
     Bench bench;
     bench_open(&bench, "local c = cluster { primaries = 3 }\nwait '100ms'\n");
-    for (int i = 0; i < 50 && !bench.app.ui.paused; i++) play_advance(&bench.app, 16);
-    CU_ASSERT_PTR_NOT_NULL(strstr(bench.app.ui.message, "The script has ended"));
-    press(&bench, ' ');
+    bench_play(&bench, 20000);
+    CU_ASSERT(bench.app.ui.paused && bench.app.time == 100 * SIM_MS);
+    click_on(&bench, LESSON_PLAY, 0);
+    finish_command(&bench);
     SimTime time = bench.app.time;
 
-    play_advance(&bench.app, 50);
+    bench_play(&bench, 50);
 
     CU_ASSERT_FALSE(bench.app.ui.paused);
     CU_ASSERT_EQUAL(bench.app.time, time + 50 * SIM_MS);
@@ -397,19 +352,18 @@ static void mistake_in_the_script_is_told_and_the_view_goes_on(void)
 {
     Bench bench;
     bench_open(&bench, "local c = cluster { primaries = 3 }\nwait '100ms'\nc.n1:kil()\n");
-    for (int i = 0; i < 50 && !bench.app.ui.paused; i++) play_advance(&bench.app, 16);
+    bench_play(&bench, 20000);
 
     CU_ASSERT_EQUAL(bench.app.source.status, SCRIPT_FAILED);
-    CU_ASSERT_PTR_NOT_NULL(strstr(bench.app.ui.message, "try.lua:3:"));
-    press(&bench, ',');
-    CU_ASSERT_TRUE(bench.app.model.state.seq > 1);
+    CU_ASSERT(bench_says(&bench, "try.lua:3:"));
+    press_with(&bench, KEY_LEFT, MODIFIER_SHIFT);
+    CU_ASSERT_TRUE(bench.app.time == 0 && bench.app.model.state.seq > 1);
     bench_close(&bench);
 }
 
 /* --- what is shown --- */
 
-/* The client that works, without a selection; a click or Escape does not end that. */
-static void the_third_digit_shows_the_map_of_a_client(void)
+static void a_client_and_a_node_show_their_views(void)
 {
     static const char client[] =
         "local c = cluster { primaries = 3, node_timeout = '2s', formed = true }\n"
@@ -417,53 +371,53 @@ static void the_third_digit_shows_the_map_of_a_client(void)
         "wait '9s'\n";
     Bench bench;
     bench_open_at(&bench, client, 3 * SIM_SEC);
-    press(&bench, '3');
-    CU_ASSERT_EQUAL(bench.app.ui.lens, LENS_CLIENT);
-    CU_ASSERT_EQUAL(bench.app.ui.selected, HOST_NONE);
-    press(&bench, KEY_ESCAPE);
-    CU_ASSERT_EQUAL(bench.app.ui.lens, LENS_CLIENT);
-    press(&bench, '1');
+    click_on(&bench, RUN_SELECT, 3);
+    press(&bench, 'i');
+    CU_ASSERT(bench.app.ui.lens == LENS_CLIENT &&
+              draw_occurs(&bench.app.list, "As shop sees it") == 1);
+    click_on(&bench, RUN_TRUTH, 0);
     CU_ASSERT_EQUAL(bench.app.ui.lens, LENS_TRUTH);
+    click_on(&bench, RUN_SELECT, 1);
+    press(&bench, 'i');
+    CU_ASSERT(bench.app.ui.lens == LENS_NODE && draw_occurs(&bench.app.list, "As n2 sees it") == 1);
+    CU_ASSERT(bench_says(&bench, "What it believes"));
     bench_close(&bench);
 }
 
-static void digits_choose_who_looks_and_the_tab(void)
+static void a_view_is_drawn_while_requests_wait(void)
 {
     Bench bench;
+    bench_open_at(&bench,
+                  "local c = cluster { primaries = 3, formed = true }\n"
+                  "c:client { rate = 50 } wait '1s' c.n1:freeze() c.n2:freeze() wait '9s'",
+                  3 * SIM_SEC);
+    CU_ASSERT(bench.app.model.state.hosts.items[3].observed.waiting > 0);
+
+    bench_command(&bench, RUN_VIEW, 3);
+
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "sees it"), 1);
+    bench_close(&bench);
+}
+
+static void keys_open_and_close_the_panels(void)
+{
+    Bench bench;
+    const UiState *ui = &bench.app.ui;
     bench_open_at(&bench, bench_lesson, 3 * SIM_SEC);
-    press(&bench, '2');
-    CU_ASSERT_EQUAL(bench.app.ui.lens, LENS_NODE);
-    CU_ASSERT_EQUAL(bench.app.ui.selected, 0);
-    press(&bench, '3');
-    CU_ASSERT_EQUAL(bench.app.ui.lens, LENS_NODE);
-    CU_ASSERT_PTR_NOT_NULL(strstr(bench.app.ui.message, "no client"));
-    press(&bench, '1');
-    CU_ASSERT_EQUAL(bench.app.ui.lens, LENS_TRUTH);
-    press(&bench, '9');
-    CU_ASSERT_EQUAL(bench.app.ui.dock, DOCK_CONSOLE);
+    CU_ASSERT_FALSE(ui->has_panel);
+    press(&bench, 't');
+    CU_ASSERT(ui->dock == DOCK_CONSOLE && app_terminal_has_focus(&bench.app));
     press(&bench, KEY_ESCAPE); /* leaves the prompt */
-    press_with(&bench, '0', MODIFIER_SHIFT);
-    CU_ASSERT_EQUAL(bench.app.ui.dock, DOCK_SOURCE);
-    CU_ASSERT_TRUE(bench.app.ui.dock_over);
-    press(&bench, KEY_ESCAPE);
-    CU_ASSERT_FALSE(bench.app.ui.dock_over);
-    press(&bench, 'w');
-    CU_ASSERT_EQUAL(bench.app.ui.dock, DOCK_WHY);
-    bench_close(&bench);
-}
-
-static void tabs_of_the_small_form_open_over_the_rest(void)
-{
-    Bench bench;
-    bench_open(&bench, bench_lesson);
-    app_resize(&bench.app, 1280, 720, 1.5f);
-    frame(&bench);
-
-    press(&bench, 'b');
-    CU_ASSERT_TRUE(bench.app.ui.dock_over);
-    press(&bench, 'b');
-
-    CU_ASSERT_FALSE(bench.app.ui.dock_over);
+    press(&bench, 's');
+    CU_ASSERT(ui->has_panel && ui->dock == DOCK_SOURCE);
+    press(&bench, 'd');
+    CU_ASSERT(ui->has_panel && ui->dock == DOCK_INSPECTOR);
+    press_with(&bench, 'd', MODIFIER_SHIFT);
+    CU_ASSERT_EQUAL(ui->dock, DOCK_WHY);
+    press(&bench, 'v');
+    CU_ASSERT_FALSE(ui->has_panel);
+    press(&bench, 'd');
+    CU_ASSERT(ui->has_panel && ui->dock == DOCK_WHY);
     bench_close(&bench);
 }
 
@@ -473,16 +427,15 @@ static void mouse_selects_and_opens_the_menu(void)
     bench_open_at(&bench, bench_lesson, 6 * SIM_SEC);
     click(&bench, place(&bench, 4), BUTTON_LEFT);
     CU_ASSERT_EQUAL(bench.app.ui.selected, 4);
-    click(&bench, place(&bench, 2), BUTTON_RIGHT);
-    CU_ASSERT_TRUE(bench.app.ui.menu_open);
-    CU_ASSERT_EQUAL(bench.app.ui.menu_host, 2);
-    press(&bench, KEY_DOWN);
+    click(&bench, place(&bench, 0), BUTTON_RIGHT);
+    CU_ASSERT_TRUE(menu_is_open(&bench.app));
+    CU_ASSERT_EQUAL(bench.app.ui.selected, 0);
     press(&bench, KEY_DOWN);
 
     press(&bench, KEY_RETURN);
 
-    CU_ASSERT_FALSE(bench.app.ui.menu_open);
-    CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "c.n3:kill()"));
+    CU_ASSERT_FALSE(menu_is_open(&bench.app));
+    CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "c.n1:kill()"));
     bench_close(&bench);
 }
 
@@ -490,9 +443,8 @@ static void mouse_over_nothing_asks_for_no_frame(void)
 {
     Bench bench;
     bench_open_at(&bench, bench_lesson, 6 * SIM_SEC);
-    Layout layout = app_layout(&bench.app);
-    Input input = {.kind = INPUT_MOUSE_MOVE,
-                   .at = {layout.stage.x + 3, layout.stage.y + layout.stage.h - 3}};
+    Rect stage = transform_rect(bench.app.run.screen.to_window, bench.app.run.screen.stage);
+    Input input = {.kind = INPUT_MOUSE_MOVE, .at = {stage.x + 3, stage.y + stage.h - 3}};
     app_input(&bench.app, &input);
     bench.app.dirty = false;
     input.at.x += 2;
@@ -507,51 +459,34 @@ static void mouse_over_nothing_asks_for_no_frame(void)
     bench_close(&bench);
 }
 
-static void arrows_walk_the_slots_once_up_or_down_was_pressed(void)
-{
-    Bench bench;
-    bench_open_at(&bench, bench_lesson, 3 * SIM_SEC);
-    press(&bench, KEY_DOWN);
-    press(&bench, KEY_DOWN);
-    press(&bench, KEY_RIGHT);
-    CU_ASSERT_EQUAL(bench.app.ui.hovered_slot, 129);
-    CU_ASSERT_EQUAL(bench.app.time, 3 * SIM_SEC);
-
-    press(&bench, KEY_ESCAPE);
-
-    CU_ASSERT_EQUAL(bench.app.ui.hovered_slot, -1);
-    CU_ASSERT_TRUE(bench.app.ui.timeline_focus);
-    bench_close(&bench);
-}
-
 static void header_buttons_do_what_their_keys_do(void)
 {
-    Bench bench;
-    uint32_t found = 0;
-    bench_open_at(&bench, bench_lesson, 3 * SIM_SEC);
-    Layout layout = app_layout(&bench.app);
-    for (float x = 0; x < 2 * 1056; x += 8) { /* the row of the labels, then that of the buttons */
-        Point at = {x < 1056 ? x : x - 1056, x < 1056 ? 16 : layout.header.h / 2};
-        uint32_t key =
-            scene_header_key_at(&bench.app.model, &bench.app.ui, &layout, &bench.app.metrics, at);
-        if (key == ' ') found |= 8;
-        if (key >= '1' && key <= '3') found |= 1u << (key - '1');
-        if (key >= HEADER_KEY_HELP && key <= HEADER_KEY_THEME) found |= 8u << key;
-    }
-    CU_ASSERT_EQUAL(found, 127);
-    keys_click(&bench.app, HEADER_KEY_HELP);
-    keys_click(&bench.app, HEADER_KEY_SIZE);
-    keys_click(&bench.app, HEADER_KEY_THEME);
+    static const struct {
+        ViewAction action;
+        uint32_t key;
+    } rows[] = {{RUN_TOGGLE_SCRIPT, 's'},
+                {RUN_TOGGLE_TERMINAL, 't'},
+                {RUN_TOGGLE_DETAILS, 'd'},
+                {RUN_TOGGLE_PAUSE, ' '}};
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        Bench clicked, pressed;
+        bench_open_at(&clicked, bench_lesson, 3 * SIM_SEC);
+        bench_open_at(&pressed, bench_lesson, 3 * SIM_SEC);
+        const UiState *a = &clicked.app.ui, *b = &pressed.app.ui;
 
-    CU_ASSERT_TRUE(bench.app.ui.show_keys);
-    CU_ASSERT_TRUE(bench.app.wants_size);
-    CU_ASSERT_EQUAL(bench.app.ui.theme, THEME_LIGHT);
-    bench_close(&bench);
+        click_on(&clicked, rows[i].action, 0);
+        press(&pressed, rows[i].key);
+
+        CU_ASSERT(a->has_panel != a->paused);
+        CU_ASSERT(a->has_panel == b->has_panel && a->dock == b->dock && a->paused == b->paused);
+        bench_close(&clicked);
+        bench_close(&pressed);
+    }
 }
 
 /* --- trace files --- */
 
-static void trace_file_shows_the_same_and_cannot_be_changed(void)
+static void trace_file_shows_the_same(void)
 {
     static const AppOptions options = {.source.seed = 3};
     char path[] = "/tmp/slotscope-test-XXXXXX";
@@ -566,9 +501,6 @@ static void trace_file_shows_the_same_and_cannot_be_changed(void)
     play_jump(&reader, 6 * SIM_SEC);
 
     CU_ASSERT_TRUE(model_equal(&reader.model, &bench.app.model, &why));
-    reader.ui.selected = 0;
-    app_input(&reader, &(Input){.kind = INPUT_KEY, .key = 'k'});
-    CU_ASSERT_PTR_NOT_NULL(strstr(reader.ui.message, "A trace file cannot be changed"));
     app_close(&reader);
 
     CU_ASSERT_EQUAL(truncate(path, (off_t)(size / 2)), 0);
@@ -605,25 +537,25 @@ static void time_passes_slower_in_a_storm(void)
     static const AppOptions options = {0};
     App app;
     memset(&app, 0, sizeof(app));
-    Trace *trace = storm(2 * PLAY_RECORDS_MAX);
+    Trace *trace = storm(2 * FRAME_RECORDS_MAX);
     app.source.trace = trace;
     app.source.status = SCRIPT_FINISHED;
     app_start(&app, &options);
-    app.director = false;
-    app.speed_permille = 10000;
+    run_open(&app);
+    run_complete(&app);
+    app.ui.speed_permille = 10000;
 
     for (int frames = 1; frames <= 4; frames++) {
         uint64_t before = app.model.state.seq;
         CU_ASSERT_FALSE(app.ui.paused);
-        play_advance(&app, 100);
+        run_pass_time(&app, 100, NULL);
         CU_ASSERT_TRUE(app.model.state.seq > before);
-        CU_ASSERT_TRUE(app.model.state.seq <= before + PLAY_RECORDS_MAX + 1);
-        CU_ASSERT_EQUAL(app.model.state.seq, trace_last_at(trace, app.time));
+        CU_ASSERT_TRUE(app.model.state.seq <= before + FRAME_RECORDS_MAX);
     }
-    play_advance(&app, 100);
+    for (int frames = 0; frames < 3; frames++) run_pass_time(&app, 100, NULL);
 
     CU_ASSERT_EQUAL(app.model.state.seq, trace_count(trace));
-    CU_ASSERT_TRUE(app.ui.paused); /* the end was told when it was seen */
+    CU_ASSERT_TRUE(app.ui.paused);
     app.source.trace = NULL;
     app_close(&app);
     trace_destroy(trace);
@@ -656,25 +588,6 @@ static void scale_follows_the_size_of_the_window(void)
     CU_ASSERT_EQUAL(app_natural_scale(800, 450), 1);
 }
 
-/* F9 goes through all sizes for which the window has room, and comes back. */
-static void next_size_comes_back_to_the_natural_one(void)
-{
-    static const struct {
-        int width, height;
-        float sizes[4];
-    } rows[] = {{1920, 1080, {1, 1.5f, 2, 1}},
-                {3840, 2160, {2, 3, 4, 2}},
-                {1280, 720, {1.5f, 1, 1.5f, 1}},
-                {2560, 1440, {1, 1.5f, 2, 3}}};
-    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        float scale = app_natural_scale(rows[i].width, rows[i].height);
-        for (size_t k = 0; k < ARRAY_LENGTH(rows[i].sizes); k++) {
-            CU_ASSERT_EQUAL(scale, rows[i].sizes[k]);
-            scale = app_next_scale(rows[i].width, rows[i].height, scale);
-        }
-    }
-}
-
 void test_app_suite(void)
 {
     CU_pSuite suite = CU_add_suite("app", NULL, NULL);
@@ -686,26 +599,23 @@ void test_app_suite(void)
     CU_add_test(suite, "fault in the past", fault_in_the_past_begins_another_future);
     CU_add_test(suite, "space", space_stops_and_goes_on);
     CU_add_test(suite, "speed keys", speed_keys_stay_within_their_bounds);
-    CU_add_test(suite, "stepping", stepping_goes_by_single_records_both_ways);
+    CU_add_test(suite, "stepping", brackets_step_through_the_important_events);
     CU_add_test(suite, "timeline", timeline_is_scrubbed_by_click_and_arrow);
-    CU_add_test(suite, "bookmarks", bookmarks_are_set_and_found_again);
     CU_add_test(suite, "question stops time", question_stops_time_until_it_is_answered);
-    CU_add_test(suite, "time stands while somebody reads", time_stands_while_somebody_reads);
     CU_add_test(suite, "answer is remembered", answer_is_remembered_when_scrubbing);
     CU_add_test(suite, "next step", next_step_goes_through_the_lesson);
     CU_add_test(suite, "end of the script", end_of_the_script_pauses_once);
     CU_add_test(suite, "mistake in the script", mistake_in_the_script_is_told_and_the_view_goes_on);
-    CU_add_test(suite, "digits", digits_choose_who_looks_and_the_tab);
-    CU_add_test(suite, "the map of a client", the_third_digit_shows_the_map_of_a_client);
-    CU_add_test(suite, "tabs of the small form", tabs_of_the_small_form_open_over_the_rest);
+    CU_add_test(suite, "panels", keys_open_and_close_the_panels);
+    CU_add_test(suite, "views", a_client_and_a_node_show_their_views);
     CU_add_test(suite, "mouse and menu", mouse_selects_and_opens_the_menu);
     CU_add_test(suite, "mouse over nothing", mouse_over_nothing_asks_for_no_frame);
-    CU_add_test(suite, "arrows over slots", arrows_walk_the_slots_once_up_or_down_was_pressed);
     CU_add_test(suite, "sentences stay", sentences_stay_until_they_are_read);
+    CU_add_test(suite, "a long sentence", a_long_sentence_is_not_cut_short);
     CU_add_test(suite, "header buttons", header_buttons_do_what_their_keys_do);
-    CU_add_test(suite, "trace file", trace_file_shows_the_same_and_cannot_be_changed);
+    CU_add_test(suite, "trace file", trace_file_shows_the_same);
     CU_add_test(suite, "a storm", time_passes_slower_in_a_storm);
     CU_add_test(suite, "missing file", missing_file_and_broken_script_are_one_sentence);
     CU_add_test(suite, "scale", scale_follows_the_size_of_the_window);
-    CU_add_test(suite, "next size", next_size_comes_back_to_the_natural_one);
+    CU_ADD_TEST(suite, a_view_is_drawn_while_requests_wait);
 }

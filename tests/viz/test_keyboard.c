@@ -16,15 +16,15 @@ static void keys_are_read_as_text_on_every_keyboard(void)
     static const struct {
         const char *text;
         uint32_t key, modifiers;
-        bool is_keypad;
+        bool is_positional;
         uint32_t want, want_modifiers;
     } rows[] = {
         {"[", '8', MODIFIER_ALT, false, '[', 0},
         {"]", ']', 0, false, ']', 0},
         {"+", '=', MODIFIER_SHIFT, false, '+', 0},
         {"+", '+', 0, false, '+', 0},
-        {"M", 'm', MODIFIER_SHIFT, false, 'm', MODIFIER_SHIFT},
-        {"%", '5', MODIFIER_SHIFT, false, '5', MODIFIER_SHIFT}, /* Inspector over everything */
+        {"D", 'd', MODIFIER_SHIFT, false, 'd', MODIFIER_SHIFT},
+        {"?", '/', MODIFIER_SHIFT, false, KEY_F1, 0},
         {"5", '(', MODIFIER_SHIFT, false, '5', 0},
         {",", '.', 0, true, '.', 0},
         {"1", '1', 0, true, '1', 0},
@@ -34,7 +34,7 @@ static void keys_are_read_as_text_on_every_keyboard(void)
         Bench typed, pressed;
         Text a = {0}, b = {0};
         Input text = {.kind = INPUT_TEXT, .key = rows[i].key, .modifiers = rows[i].modifiers};
-        text.is_keypad = rows[i].is_keypad;
+        text.is_positional = rows[i].is_positional;
         strcpy(text.text, rows[i].text);
         bench_open(&typed, bench_lesson);
         bench_open(&pressed, bench_lesson);

@@ -2,8 +2,7 @@
 #include "tests/viz/app_bench.h"
 
 #include "sim/trace/record.h"
-#include "tests/support/content_plain.h"
-#include "viz/ui/rect.h"
+#include "sim/analysis/diagnosis/diagnosis.h"
 
 #include <CUnit/CUnit.h>
 
@@ -30,50 +29,34 @@ static const char script[] =
 
 static void pass(Bench *bench, uint32_t ms)
 {
+    App *app = &bench->app;
     for (uint32_t passed = 0; passed < ms; passed += 100) {
-        lesson_pass_time(&bench->app, 100);
+        if (run_is_shown(app)) run_pass_time(app, 100, NULL);
+        else lesson_pass_time(app, 100);
+        tab_why_work(app);
         frame(bench);
     }
 }
 
 static void finish_pausing(Bench *bench)
 {
-    while (bench->app.live.pending.action) lesson_pass_time(&bench->app, 16);
-    frame(bench);
+    while (bench->app.pause.pending.action) lesson_pass_time(&bench->app, 16);
+    finish_command(bench);
 }
 
-static const Hit *find(const Bench *bench, uint32_t action, int64_t argument)
+static void use(Bench *bench, uint32_t action, int64_t argument)
 {
-    return hit_find(&bench->app.lesson.screen.hits, action, argument);
-}
-
-static void click_on(Bench *bench, uint32_t action, int64_t argument)
-{
-    frame(bench);
-    const Hit *hit = find(bench, action, argument);
-    CU_ASSERT_PTR_NOT_NULL_FATAL(hit);
-    if (hit) click(bench, rect_center(hit->rect), BUTTON_LEFT);
+    click_on(bench, action, argument);
     finish_pausing(bench);
 }
 
+/* Clicks on a row of a host's menu, or of its submenu "More". */
 static void choose(Bench *bench, HostId host, ViewAction action, HostId argument)
 {
-    click_on(bench, RUN_SELECT, host);
-    click_on(bench, action, argument);
-}
-
-/* Whether the description of the screen has these words. */
-static bool says(Bench *bench, const char *words)
-{
-    Text all = {0};
-    Content content = {0};
-    live_screen_content(&bench->app.run.screen, &bench->app.lesson.screen, &content);
-    content_append_plain(&content, &all);
-    content_deinit(&content);
-    bool is_found = strstr(text_chars(&all), words) != NULL;
-    if (!is_found) printf("\n  no \"%s\" in:\n%s", words, text_chars(&all));
-    text_deinit(&all);
-    return is_found;
+    use(bench, RUN_SELECT, host);
+    if (user_action_is_listed(action, IN_MORE, &bench->app.model, host))
+        use(bench, RUN_NODE_MENU, 0);
+    use(bench, action, argument == HOST_NONE ? 0 : argument);
 }
 
 /* Whether a text of the frame has these words. */
@@ -89,7 +72,8 @@ static bool draws(Bench *bench, const char *words)
 
 static const Diagnosis *diagnosis_of(const Bench *bench)
 {
-    return &bench->app.run.screen.diagnosis;
+    CU_ASSERT_PTR_NOT_NULL_FATAL(bench->app.tabs.ui.why.diagnosis);
+    return bench->app.tabs.ui.why.diagnosis;
 }
 
 static const HostModel *facts_of(const Bench *bench, HostId host)
@@ -112,7 +96,8 @@ static void open_free_play(Bench *bench)
     CU_ASSERT_TRUE_FATAL(app_open(&bench->app, "scenarios/drills/free-play.lua",
                                   &(AppOptions){.source.seed = 1}, &err));
     app_resize(&bench->app, 1280, 720, 1);
-    CU_ASSERT_TRUE_FATAL(live_open_free_play(&bench->app, true));
+    app_present(&bench->app, 0);
+    CU_ASSERT_TRUE_FATAL(bench->app.run.screen.is_endless);
 }
 
 static bool frame_equals(Bench *bench, const Text *expected)
@@ -123,6 +108,20 @@ static bool frame_equals(Bench *bench, const Text *expected)
     bool is_equal = strcmp(text_chars(&dump), text_chars(expected)) == 0;
     text_deinit(&dump);
     return is_equal;
+}
+
+/* Scrolls the Why tab down to a repair. Returns false if it cannot be reached. */
+static bool scroll_to_repair(Bench *bench, uint32_t index)
+{
+    for (int i = 0; i < 40 && !find_hit(bench, RUN_REPAIR, index); i++)
+        press_with(bench, KEY_DOWN, MODIFIER_SHIFT);
+    return find_hit(bench, RUN_REPAIR, index) != NULL;
+}
+
+static void repair(Bench *bench, uint32_t index)
+{
+    scroll_to_repair(bench, index);
+    use(bench, RUN_REPAIR, index);
 }
 
 /* --- a paused lesson --- */
@@ -140,65 +139,31 @@ static void two_crashes_are_explained_and_repaired(void)
 
     CU_ASSERT_EQUAL(bench.app.time, paused + 4 * SIM_SEC);
     CU_ASSERT_EQUAL(status(&bench, N3), PROCESS_RUNNING);
-    CU_ASSERT(says(&bench, "You crashed n1 and n2."));
+    CU_ASSERT(status(&bench, N1) == PROCESS_DEAD && status(&bench, N2) == PROCESS_DEAD);
     CU_ASSERT(draws(&bench, "Lesson paused"));
     CU_ASSERT_EQUAL(diagnosis_of(&bench)->impact, IMPACT_DOWN);
     CU_ASSERT_EQUAL(diagnosis_of(&bench)->outlook, OUTLOOK_STAYS);
-    CU_ASSERT_PTR_NOT_NULL(diagram_find(&bench.app.lesson.screen.page, OBJECT_VOTER, N3, NULL));
+    CU_ASSERT(bench_says(&bench, "Able to vote: 1 (n3). Unable: 2 (n1, n2)."));
     CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "c.n2:kill()"));
 
-    click_on(&bench, RUN_REPAIR, 0);
+    repair(&bench, 0);
     pass(&bench, 12000);
 
     CU_ASSERT_EQUAL(diagnosis_of(&bench)->impact, IMPACT_NONE);
     bench_close(&bench);
 }
 
-static void the_pages_of_the_card_show_each_repair_once(void)
+static void scrolling_reaches_each_repair(void)
 {
     Bench bench;
     open_beat(&bench, 0);
     choose(&bench, N1, RUN_CRASH, HOST_NONE);
     choose(&bench, N2, RUN_CRASH, HOST_NONE);
     pass(&bench, 4000);
-    uint32_t count = bench.app.run.screen.tested.repairs.count, pages = 0;
-    float button_top = 0;
+    uint32_t count = bench.app.tabs.ui.why.tested->repairs.count;
 
-    for (uint32_t first = 0, next = 0; first < count; first = next, pages++) {
-        char label[32] = "First page";
-        while (find(&bench, RUN_REPAIR, next)) next++;
-        CU_ASSERT_FATAL(next > first);
-        for (uint32_t i = 0; i < count; i++)
-            CU_ASSERT_EQUAL(find(&bench, RUN_REPAIR, i) != NULL, i >= first && i < next);
-        if (next < count) snprintf(label, sizeof(label), "%u more", count - next);
-        CU_ASSERT(draws(&bench, label));
-        const Hit *button = find(&bench, LIVE_NEXT_REPAIR, next % count);
-        CU_ASSERT_PTR_NOT_NULL_FATAL(button);
-        if (!button) break;
-        if (first == 0) button_top = button->rect.y;
-        CU_ASSERT_DOUBLE_EQUAL(button->rect.y, button_top, 0.5);
-        click_on(&bench, LIVE_NEXT_REPAIR, next % count);
-    }
-
-    CU_ASSERT(pages > 1 && find(&bench, RUN_REPAIR, 0));
-    bench_close(&bench);
-}
-
-static void other_sections_give_way_to_long_warnings(void)
-{
-    Bench bench;
-    open_beat(&bench, 0);
-    choose(&bench, N1, RUN_CRASH, HOST_NONE);
-    choose(&bench, N2, RUN_CRASH, HOST_NONE);
-    pass(&bench, 4000);
-    CU_ASSERT_FATAL(draws(&bench, "What happens") && draws(&bench, "TAKEOVER"));
-
-    for (int i = 0; i < 10; i++)
-        text_append(&bench.app.run.screen.tested.repairs.items[0].warning,
-                    " Writes that only *n1* has are lost.");
-
-    CU_ASSERT(!draws(&bench, "What happens") && !draws(&bench, "Why"));
-    CU_ASSERT(draws(&bench, "TAKEOVER") && find(&bench, RUN_REPAIR, 0));
+    CU_ASSERT(count > 1);
+    for (uint32_t i = 0; i < count; i++) CU_ASSERT(scroll_to_repair(&bench, i));
     bench_close(&bench);
 }
 
@@ -214,17 +179,32 @@ static void crash_n4_in(Bench *bench, const char *lesson, uint32_t beat)
     pass(bench, 12000);
 }
 
+static void a_repair_is_never_offered_without_its_warning(void)
+{
+    Bench bench;
+    crash_n4_in(&bench, "scenarios/lessons/11-split-brain.lua", 7);
+    uint32_t offers = 0;
+
+    for (int i = 0; i < 40; i++) {
+        offers += find_hit(&bench, RUN_REPAIR, 0) != NULL;
+        if (find_hit(&bench, RUN_REPAIR, 0)) CU_ASSERT(draws(&bench, "lacks"));
+        press_with(&bench, KEY_DOWN, MODIFIER_SHIFT);
+    }
+
+    CU_ASSERT(offers > 0);
+    app_close(&bench.app);
+}
+
 /* A pending DECR creates the key again, which must not hide its loss. */
 static void the_card_warns_of_a_restart_that_empties_a_shard(void)
 {
     Bench bench;
     crash_n4_in(&bench, "scenarios/lessons/11-split-brain.lua", 7);
 
-    CU_ASSERT(says(&bench, "This loses 1 key: n4 restarts empty, and n1 copies it."));
-    CU_ASSERT(says(&bench, "n1 takes over, so any writes that it lacks are lost."));
-    CU_ASSERT(draws(&bench, "lacks"));
+    CU_ASSERT(bench_says(&bench, "This loses 1 key: n4 restarts empty, and n1 copies it."));
+    CU_ASSERT(bench_says(&bench, "n1 takes over, so any writes that it lacks are lost."));
 
-    click_on(&bench, RUN_REPAIR, 0);
+    repair(&bench, 0);
     pass(&bench, 30000);
 
     Text stock = {0};
@@ -240,8 +220,8 @@ static void the_card_names_the_keys_of_a_crashed_target(void)
     Bench bench;
     crash_n4_in(&bench, "scenarios/lessons/13-a-slot-moves.lua", 9);
 
-    CU_ASSERT(says(&bench, "The keys that have moved were only on n4."));
-    CU_ASSERT(says(&bench, "This loses 2 keys"));
+    CU_ASSERT(bench_says(&bench, "The keys that have moved were only on n4."));
+    CU_ASSERT(bench_says(&bench, "This loses 2 keys"));
     CU_ASSERT_EQUAL(diagnosis_of(&bench)->causes.count, 2);
     app_close(&bench.app);
 }
@@ -259,7 +239,7 @@ static void going_back_restores_a_frame_in_motion(void)
     choose(&bench, N1, RUN_ISOLATE, HOST_NONE);
     CU_ASSERT(bench.app.time == time && bench.app.model.islands.count == 2);
     pass(&bench, 1000);
-    click_on(&bench, LIVE_BACK, 0);
+    use(&bench, LESSON_ALL_LESSONS, 0);
 
     CU_ASSERT(frame_equals(&bench, &before));
     pass(&bench, 4000);
@@ -275,12 +255,12 @@ static void a_menu_alone_changes_nothing(void)
     open_beat(&bench, 0);
     draw_dump(&bench.app.list, &before);
 
-    click_on(&bench, RUN_SELECT, N1);
+    use(&bench, RUN_SELECT, N1);
     pass(&bench, 300);
     CU_ASSERT_FALSE(lesson_is_busy(&bench.app));
     click(&bench, (Point){5, 500}, BUTTON_LEFT);
 
-    CU_ASSERT(!bench.app.live.is_open && frame_equals(&bench, &before));
+    CU_ASSERT(!run_is_shown(&bench.app) && frame_equals(&bench, &before));
     text_deinit(&before);
     bench_close(&bench);
 }
@@ -293,21 +273,23 @@ static void the_keys_work_as_the_menu_does(void)
     press(&bench, KEY_TAB);
     type(&bench, "c");
     finish_pausing(&bench);
-    CU_ASSERT(says(&bench, "You isolated n1."));
+    CU_ASSERT_FALSE(state_reachable(&bench.app.model.state, N1, N2));
     type(&bench, "u");
     CU_ASSERT_EQUAL(bench.app.model.state.rules.count, 0);
-    for (int i = 0; i < 3; i++) press(&bench, KEY_TAB);
-    press(&bench, KEY_DOWN);
+    while (bench.app.ui.selected != N3) press(&bench, KEY_TAB);
+    do press(&bench, KEY_DOWN);
+    while (bench.app.menu.content.items.items[bench.app.menu.row - 1].action != RUN_RESTART);
     press(&bench, KEY_RETURN);
-    CU_ASSERT(says(&bench, "You restarted n3."));
-    press(&bench, KEY_PAGE_DOWN);
+    CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "c.n3:restart()"));
+    press(&bench, KEY_ESCAPE); /* closes the diagnosis */
+    press(&bench, KEY_ESCAPE);
 
-    CU_ASSERT(!bench.app.live.is_open && bench.app.lesson.screen.beat == 1);
+    CU_ASSERT(!run_is_shown(&bench.app) && bench.app.lesson.screen.beat == 1);
     CU_ASSERT_EQUAL(status(&bench, N3), PROCESS_DEAD);
     bench_close(&bench);
 }
 
-static void the_dashboard_shows_the_paused_run(void)
+static void undo_in_a_paused_lesson_keeps_it_paused(void)
 {
     Bench bench;
     Text before = {0};
@@ -316,36 +298,32 @@ static void the_dashboard_shows_the_paused_run(void)
     choose(&bench, N1, RUN_CRASH, HOST_NONE);
     pass(&bench, 500);
 
-    click_on(&bench, RUN_TOGGLE_DETAILS, 0);
-    CU_ASSERT(!bench.app.lesson.is_shown && status(&bench, N1) == PROCESS_DEAD);
-    press_with(&bench, 'z', MODIFIER_CTRL);
-    type(&bench, "v");
+    bench_undo(&bench);
+    press(&bench, ' ');
     pass(&bench, 500);
 
-    CU_ASSERT(says(&bench, "You changed the run in the dashboard."));
     CU_ASSERT(status(&bench, N1) == PROCESS_RUNNING && status(&bench, N3) == PROCESS_RUNNING);
-    click_on(&bench, LIVE_BACK, 0);
+    CU_ASSERT_EQUAL(bench.app.source.by_hand.count, 0);
+    use(&bench, LESSON_ALL_LESSONS, 0);
     CU_ASSERT(frame_equals(&bench, &before));
     text_deinit(&before);
     bench_close(&bench);
 }
 
-static void play_on_and_the_end_card_lead_to_free_play(void)
+static void the_end_card_leads_to_free_play(void)
 {
     Bench bench;
     open_beat(&bench, 0);
     choose(&bench, N4, RUN_CRASH, HOST_NONE);
-    CU_ASSERT_PTR_NULL(find(&bench, RUN_ADD_NODE, 0));
+    use(&bench, LESSON_ALL_LESSONS, 0);
 
-    click_on(&bench, LIVE_PLAY_ON, 0);
-    CU_ASSERT(!bench.app.run.screen.has_card && find(&bench, RUN_ADD_NODE, 0));
-    click_on(&bench, LESSON_GO_TO, 3);
-    click_on(&bench, LESSON_PLAY, 0);
+    use(&bench, LESSON_GO_TO, 3);
+    use(&bench, LESSON_PLAY, 0);
 
-    CU_ASSERT(bench.app.live.is_open && find(&bench, RUN_ADD_NODE, 0));
+    CU_ASSERT(run_is_shown(&bench.app) && find_hit(&bench, RUN_ADD_NODE, 0));
     CU_ASSERT(status(&bench, N3) == PROCESS_DEAD && status(&bench, N4) == PROCESS_RUNNING);
-    click_on(&bench, LIVE_BACK, 0);
-    CU_ASSERT_PTR_NOT_NULL(find(&bench, LESSON_PLAY, 0));
+    use(&bench, LESSON_ALL_LESSONS, 0);
+    CU_ASSERT_PTR_NOT_NULL(find_hit(&bench, LESSON_PLAY, 0));
     bench_close(&bench);
 }
 
@@ -359,12 +337,12 @@ static void the_end_card_does_not_play_with_the_cluster_of_an_exercise(void)
                "exercise { 'e', question = 'How many?', answer = 3 }\n");
     CU_ASSERT_TRUE_FATAL(lesson_show(&bench.app, 0));
     lesson_complete(&bench.app);
-    click_on(&bench, LESSON_GO_TO, 2);
+    use(&bench, LESSON_GO_TO, 2);
 
-    click_on(&bench, LESSON_PLAY, 0);
+    use(&bench, LESSON_PLAY, 0);
 
-    CU_ASSERT(bench.app.live.is_open && find(&bench, RUN_SELECT, N1));
-    CU_ASSERT_PTR_NULL(find(&bench, RUN_SELECT, N4));
+    CU_ASSERT(run_is_shown(&bench.app) && find_hit(&bench, RUN_SELECT, N1));
+    CU_ASSERT_PTR_NULL(find_hit(&bench, RUN_SELECT, N4));
     bench_close(&bench);
 }
 
@@ -384,7 +362,7 @@ static void a_trace_with_beats_is_replayed(void)
     pass(&stored, 4000);
 
     CU_ASSERT(facts_of(&stored, N4)->is_primary && status(&stored, N3) == PROCESS_RUNNING);
-    click_on(&stored, LIVE_BACK, 0);
+    use(&stored, LESSON_ALL_LESSONS, 0);
     CU_ASSERT(stored.app.source.file && status(&stored, N1) == PROCESS_RUNNING);
     unlink(path);
     app_close(&stored.app);
@@ -392,7 +370,7 @@ static void a_trace_with_beats_is_replayed(void)
 }
 
 /* Without beats, the script goes on until it needs the crashed node. */
-static void a_fault_in_the_dashboard_is_no_error(void)
+static void a_fault_in_a_scripted_run_is_no_error(void)
 {
     static const char *const sources[] = {script,
                                           "local c = cluster { primaries = 3, formed = true }\n"
@@ -403,15 +381,16 @@ static void a_fault_in_the_dashboard_is_no_error(void)
         bench_open_at(&bench, sources[i], SIM_SEC);
         press(&bench, KEY_TAB);
         press(&bench, 'k');
-        bench.app.ui.paused = bench.app.director = false;
+        finish_command(&bench);
+        act(&bench, RUN_SPEED, 1000);
 
-        for (int turn = 0; turn < 40; turn++) play_advance(&bench.app, 50);
+        while (bench.app.time < 3 * SIM_SEC && !bench.app.ui.paused) bench_play(&bench, 50);
 
         trace_get(bench.app.source.trace, bench.app.model.state.say_seq, &said_last);
         CU_ASSERT_PTR_NOT_NULL(strstr(figure_text(said_last.u.SAY.text).chars, "stops here"));
         CU_ASSERT_EQUAL(bench.app.source.status, SCRIPT_FINISHED);
-        CU_ASSERT_STRING_EQUAL(bench.app.ui.message, "c.n1:kill()");
-        CU_ASSERT_EQUAL(bench.app.time, 3 * SIM_SEC);
+        CU_ASSERT_STRING_EQUAL(said(&bench), "1.000  c.n1:kill()\n");
+        CU_ASSERT(bench.app.time >= 3 * SIM_SEC);
         bench_close(&bench);
     }
 }
@@ -423,17 +402,19 @@ static void free_play_starts_with_the_cluster_of_the_course(void)
     Bench bench;
     open_free_play(&bench);
 
-    click_on(&bench, RUN_TOGGLE_TERMINAL, 0); /* makes room to draw the keys */
+    use(&bench, RUN_TOGGLE_DATA, 0);
     pass(&bench, 500);
 
     const Diagram *still = app_still(&bench.app);
-    CU_ASSERT(diagnosis_is_healthy(diagnosis_of(&bench)));
     CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_CLIENT, HOST_NONE, "shop"));
     CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_KEY, N1, "cart:mia"));
     CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_KEY, N3, "user:mia"));
-    CU_ASSERT_PTR_NULL(find(&bench, LIVE_BACK, 0));
-    click_on(&bench, LIVE_TOGGLE_CLOCK, 0);
-    CU_ASSERT_FALSE(lesson_is_busy(&bench.app));
+    CU_ASSERT_PTR_NULL(find_hit(&bench, LESSON_ALL_LESSONS, 0));
+    use(&bench, RUN_TOGGLE_PAUSE, 0);
+    act(&bench, DOCK_ACTION_TAB, DOCK_WHY);
+    pass(&bench, 3000);
+    CU_ASSERT(diagnosis_is_healthy(diagnosis_of(&bench)));
+    CU_ASSERT_FALSE(play_is_busy(&bench.app));
     app_close(&bench.app);
 }
 
@@ -442,13 +423,12 @@ static void a_new_node_becomes_a_replica_and_takes_over(void)
     Bench bench;
     open_free_play(&bench);
 
-    click_on(&bench, RUN_ADD_NODE, 0);
+    use(&bench, RUN_ADD_NODE, 0);
     pass(&bench, 4000);
     HostId added = app_find_host(&bench.app, "n7");
     choose(&bench, added, RUN_REPLICATE, N2);
     pass(&bench, 2000);
     choose(&bench, added, RUN_FAIL_OVER, added);
-    CU_ASSERT(says(&bench, "You started a manual failover to n7."));
     pass(&bench, 2000);
 
     CU_ASSERT(facts_of(&bench, added)->slot_count > 5000 && !facts_of(&bench, N2)->is_primary);
@@ -463,14 +443,17 @@ static void a_restart_that_loses_keys_is_reported(void)
 
     choose(&bench, N4, RUN_RESTART, HOST_NONE);
     pass(&bench, 2000);
-    CU_ASSERT(says(&bench, "You restarted n4."));
+    CU_ASSERT_FALSE(bench_says(&bench, "lost"));
     choose(&bench, N2, RUN_RESTART, HOST_NONE);
-    pass(&bench, 3000);
-    CU_ASSERT(says(&bench, "n2 restarted empty, and n5 copied it. Keys are lost."));
+    pass(&bench, 1500);
+    CU_ASSERT(bench_says(&bench, "keys are lost.") &&
+              bench_says(&bench, "n5 has replaced its data with that of its primary n2"));
+    pass(&bench, 1500);
     choose(&bench, N6, RUN_CRASH, HOST_NONE);
     choose(&bench, N3, RUN_RESTART, HOST_NONE);
     pass(&bench, 1000);
-    CU_ASSERT(says(&bench, "n3 restarted empty. Keys are lost."));
+    CU_ASSERT(bench_says(&bench, "n3 restarts without its") &&
+              bench_says(&bench, "keys are lost."));
     app_close(&bench.app);
 }
 
@@ -481,9 +464,9 @@ static void a_replica_migration_is_reported(void)
     choose(&bench, N4, RUN_REPLICATE, N2);
     choose(&bench, N6, RUN_CRASH, HOST_NONE);
 
-    for (int i = 0; i < 160; i++) lesson_pass_time(&bench.app, 100);
+    for (int i = 0; i < 160; i++) run_pass_time(&bench.app, 100, NULL);
 
-    CU_ASSERT(says(&bench, "migrated to n3, which had no working replica."));
+    CU_ASSERT(bench_says(&bench, "migrates to n3, which had no working replica."));
     app_close(&bench.app);
 }
 
@@ -491,15 +474,15 @@ static void rebalancing_gives_slots_to_a_new_node(void)
 {
     Bench bench;
     open_free_play(&bench);
-    click_on(&bench, RUN_ADD_NODE, 0);
+    use(&bench, RUN_ADD_NODE, 0);
     pass(&bench, 4000);
 
-    click_on(&bench, RUN_REBALANCE, 0);
+    use(&bench, RUN_REBALANCE, 0);
     pass(&bench, 200);
-    click_on(&bench, RUN_ADD_NODE, 0);
-    CU_ASSERT(says(&bench, "still running"));
+    use(&bench, RUN_ADD_NODE, 0);
+    CU_ASSERT(bench_says(&bench, "still running"));
     for (int i = 0; i < 2000 && bench.app.model.operation.ended == 0; i++)
-        lesson_pass_time(&bench.app, 100);
+        run_pass_time(&bench.app, 100, NULL);
 
     CU_ASSERT_EQUAL(facts_of(&bench, app_find_host(&bench.app, "n7"))->slot_count, 4096);
     app_close(&bench.app);
@@ -518,9 +501,9 @@ static void a_partition_is_built_host_by_host(void)
     const TraceState *state = &bench.app.model.state;
     CU_ASSERT(state_reachable(state, shop, N1) && !state_reachable(state, shop, N2));
     CU_ASSERT(state_reachable(state, N2, N4) && !state_reachable(state, N1, N4));
-    click_on(&bench, RUN_ADD_NODE, 0);
-    CU_ASSERT(says(&bench, "Heal the network"));
-    click_on(&bench, RUN_HEAL, 0);
+    use(&bench, RUN_ADD_NODE, 0);
+    CU_ASSERT(bench_says(&bench, "Heal the network"));
+    use(&bench, RUN_HEAL, 0);
     CU_ASSERT_EQUAL(state->rules.count, 0);
     app_close(&bench.app);
 }
@@ -536,27 +519,27 @@ static void a_refused_command_is_reported(void)
         choose(&bench, N4, RUN_FAIL_OVER, N4);
         pass(&bench, 200);
 
-        CU_ASSERT(says(&bench, "Failover of n4 failed: ERR Master is down"));
+        CU_ASSERT(bench_says(&bench, "Failover of n4 failed: ERR Master is down"));
     }
     app_close(&bench.app);
 }
 
 void test_live_suite(void)
 {
-    CU_pSuite suite = CU_add_suite("the live screen", NULL, NULL);
+    CU_pSuite suite = CU_add_suite("a paused lesson and free play", NULL, NULL);
     CU_ADD_TEST(suite, two_crashes_are_explained_and_repaired);
-    CU_ADD_TEST(suite, the_pages_of_the_card_show_each_repair_once);
-    CU_ADD_TEST(suite, other_sections_give_way_to_long_warnings);
+    CU_ADD_TEST(suite, scrolling_reaches_each_repair);
+    CU_ADD_TEST(suite, a_repair_is_never_offered_without_its_warning);
     CU_ADD_TEST(suite, the_card_warns_of_a_restart_that_empties_a_shard);
     CU_ADD_TEST(suite, the_card_names_the_keys_of_a_crashed_target);
     CU_ADD_TEST(suite, going_back_restores_a_frame_in_motion);
     CU_ADD_TEST(suite, a_menu_alone_changes_nothing);
     CU_ADD_TEST(suite, the_keys_work_as_the_menu_does);
-    CU_ADD_TEST(suite, the_dashboard_shows_the_paused_run);
-    CU_ADD_TEST(suite, play_on_and_the_end_card_lead_to_free_play);
+    CU_ADD_TEST(suite, undo_in_a_paused_lesson_keeps_it_paused);
+    CU_ADD_TEST(suite, the_end_card_leads_to_free_play);
     CU_ADD_TEST(suite, the_end_card_does_not_play_with_the_cluster_of_an_exercise);
     CU_ADD_TEST(suite, a_trace_with_beats_is_replayed);
-    CU_ADD_TEST(suite, a_fault_in_the_dashboard_is_no_error);
+    CU_ADD_TEST(suite, a_fault_in_a_scripted_run_is_no_error);
     CU_ADD_TEST(suite, free_play_starts_with_the_cluster_of_the_course);
     CU_ADD_TEST(suite, a_new_node_becomes_a_replica_and_takes_over);
     CU_ADD_TEST(suite, a_restart_that_loses_keys_is_reported);

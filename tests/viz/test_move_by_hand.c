@@ -1,9 +1,6 @@
-/* test_move_by_hand.c -- slots that a person drags from the map onto a node, or gives it by keys. */
+/* test_move_by_hand.c -- slots that a person drags from the map or the bar onto a node, or gives it by its menu. */
 #include "tests/viz/app_bench.h"
-#include "tests/viz/draw_expect.h"
-#include "viz/app/actions.h"
-#include "viz/app/shell/bindings.h"
-#include "viz/panels/slots/panel.h"
+#include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>
 
@@ -17,36 +14,25 @@ void test_move_by_hand_suite(void);
 static const char script[] = "c = cluster { primaries = 3, replicas = 1, formed = true }\n"
                              "node { name = 'n7' }\n"
                              "client { name = 'shop', zone = '' }\n"
-                             "wait '2s'\n";
+                             "wait '5s'\n";
 
-static Point slot_point(const Bench *bench, uint16_t slot)
+/* Opens the slot map, and returns the middle of a slot's cell. */
+static Point slot_point(Bench *bench, uint16_t slot)
 {
-    Layout layout = app_layout(&bench->app);
-    for (float y = layout.map.y; y < layout.map.y + 128 * layout.cell; y += layout.cell) {
-        for (float x = layout.map.x; x < rect_right(layout.slots); x += layout.cell) {
-            Point at = {x + layout.cell / 2, y + layout.cell / 2};
-            if (scene_slot_at(&layout, &bench->app.ui, &bench->app.model, at) == slot) return at;
-        }
-    }
-    CU_FAIL("the slot is not on the map");
-    return (Point){0, 0};
+    const RunScreen *screen = &bench->app.run.screen;
+    if (!bench->app.ui.has_panel) act(bench, DOCK_ACTION_TAB, DOCK_SLOTS);
+    Rect map = transform_rect(transform_then(screen->canvas.to_grid, screen->to_window),
+                              screen->canvas.map);
+    uint32_t row = slot / 128;
+    return (Point){map.x + map.w * ((float)(slot % 128) + 0.5F) / 128,
+                   map.y + map.h * ((float)row + 0.5F) / 128};
 }
 
-/* From one point to another with the left button held, as the window reports it. */
 static void drag(Bench *bench, Point from, Point to)
 {
-    Input input = {.kind = INPUT_MOUSE_DOWN, .button = BUTTON_LEFT, .buttons = BUTTON_LEFT};
-    input.at = input.from = from;
-    app_input(&bench->app, &input);
-    input.kind = INPUT_MOUSE_MOVE;
-    input.at = to;
-    input.is_drag = true;
-    app_input(&bench->app, &input);
-    frame(bench);
-    input.kind = INPUT_MOUSE_UP;
-    input.buttons = 0;
-    app_input(&bench->app, &input);
-    frame(bench);
+    drag_along(bench, (Point[]){from, to}, 2);
+    drop(bench, from, to);
+    finish_command(bench);
 }
 
 static void choose(Bench *bench, uint16_t first, uint16_t last)
@@ -64,20 +50,19 @@ static HostId owner(const Bench *bench, uint16_t slot)
 static void slots_are_dragged_onto_a_node(void)
 {
     Bench bench;
-    bench_open_at(&bench, script, SIM_SEC);
+    bench_open_at(&bench, script, 4 * SIM_SEC);
 
     choose(&bench, 5499, 5450); /* backwards is as good */
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"5450–5499: 50 slots\""), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"drag them onto a node\""), 1);
+    CU_ASSERT(bench_says(&bench, "5450–5499: 50 slots"));
+    CU_ASSERT(bench_says(&bench, "Drag them onto a primary"));
     CU_ASSERT_STRING_EQUAL(said(&bench), "");
     drag(&bench, slot_point(&bench, 5470), place(&bench, 2));
 
-    const char *line = "1.000  c:reshard { slots = \"5450-5499\", to = c.n3, pace = \"20ms\", "
+    const char *line = "4.000  c:reshard { slots = \"5450-5499\", to = c.n3, pace = \"20ms\", "
                        "background = true }";
     CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), line));
-    CU_ASSERT_STRING_EQUAL(bench.app.ui.message, line + 7);
     CU_ASSERT_FALSE(bench.app.ui.has_choice);
-    go(&bench, 3 * SIM_SEC);
+    go(&bench, 6 * SIM_SEC);
     CU_ASSERT_EQUAL(bench.app.source.status, SCRIPT_FINISHED);
     CU_ASSERT(bench.app.model.operation.moved > 0 && bench.app.model.operation.moved < 50);
     CU_ASSERT_EQUAL(bench.app.model.operation.parts.count, 2);
@@ -90,60 +75,89 @@ static void slots_are_dragged_onto_a_node(void)
     bench_close(&bench);
 }
 
-/* The label is a handle, too: one slot is a few px wide. Before the release the mouse says to whom
- * they would go, or why not. */
-static void label_is_a_handle_and_tells_the_target(void)
+static void one_slot_is_dragged_from_the_map(void)
 {
     Bench bench;
     bench_open_at(&bench, script, 3 * SIM_SEC);
-    click(&bench, slot_point(&bench, 1179), BUTTON_LEFT);
-    Point label = draw_text_at(&bench.app.list, "drag it onto a node");
-    Input input = {.kind = INPUT_MOUSE_DOWN, .button = BUTTON_LEFT, .buttons = BUTTON_LEFT};
-    input.at = label;
-    app_input(&bench.app, &input);
-    input.kind = INPUT_MOUSE_MOVE;
+    Point slot = slot_point(&bench, 1179);
 
-    input.at = place(&bench, 1);
-    app_input(&bench.app, &input);
-    frame(&bench);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"Slot 1179\""), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"to n2\""), 1);
-    input.at = place(&bench, 3);
-    app_input(&bench.app, &input);
-    frame(&bench);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"n4 is a replica. Only primaries"), 1);
-    input.at = place(&bench, 1);
-    input.kind = INPUT_MOUSE_UP;
-    input.is_drag = true;
-    app_input(&bench.app, &input);
+    drag(&bench, slot, place(&bench, 1));
 
     CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "c:move_slot(1179, c.n2, { pace = \"500ms\""));
+    go(&bench, 20 * SIM_SEC);
+    CU_ASSERT(owner(&bench, 1178) == 0 && owner(&bench, 1179) == 1 && owner(&bench, 1180) == 0);
     bench_close(&bench);
 }
 
-static void keys_choose_and_give(void)
+/* Returns a point of the figure's slot bar, near a slot. */
+static Point bar_point(const Bench *bench, int slot)
+{
+    for (float y = 0; y < 540; y += 8) {
+        for (float x = 0; x < 1920; x++) {
+            int found = run_screen_slot_at(&bench->app.run.screen, (Point){x, y});
+            if (found >= slot && found < slot + 30) return (Point){x, y};
+        }
+    }
+    CU_FAIL("the slot is not on the bar");
+    return (Point){0, 0};
+}
+
+/* Checks in the nodes' own tables that exactly these slots have gone from their first owners to a node. */
+static void check_moved(Bench *bench, uint32_t first, uint32_t last, HostId to)
+{
+    uint32_t wrong = 0;
+    while (!bench->app.model.operation.ended && bench->app.time < 200 * SIM_SEC)
+        go(bench, bench->app.time + 5 * SIM_SEC);
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        HostId before = slot < 5461 ? 0 : slot < 10923 ? 1 : 2;
+        wrong += owner(bench, (uint16_t)slot) != (slot >= first && slot <= last ? to : before);
+    }
+    CU_ASSERT_EQUAL(wrong, 0);
+}
+
+static void a_range_of_the_bar_arrives_at_the_node(void)
+{
+    Bench bench;
+    bench_open_at(&bench, script, SIM_SEC);
+    Point path[] = {bar_point(&bench, 5300), bar_point(&bench, 5600), place(&bench, 2)};
+    drag_along(&bench, path, ARRAY_LENGTH(path));
+    uint32_t first = bench.app.ui.choice_from, last = bench.app.ui.choice_to;
+    CU_ASSERT(first / 100 == 53 && last / 100 == 56);
+
+    drop(&bench, path[0], path[2]);
+
+    check_moved(&bench, first, last, 2);
+    bench_close(&bench);
+}
+
+static void the_menu_gives_slots(void)
 {
     Bench bench;
     bench_open_at(&bench, script, 3 * SIM_SEC);
-    press(&bench, 'g');
-    CU_ASSERT_STRING_EQUAL(bench.app.ui.message, "Select slots first: drag over the slot map.");
-    press(&bench, KEY_DOWN);
-    press(&bench, KEY_DOWN);
-    press_with(&bench, KEY_RIGHT, MODIFIER_SHIFT);
-    press_with(&bench, KEY_DOWN, MODIFIER_SHIFT);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"128–257: 130 slots\""), 1);
-    press(&bench, 'g');
-    CU_ASSERT_STRING_EQUAL(bench.app.ui.message, "Select a node first: click it or press Tab.");
-    press(&bench, KEY_TAB);
-    press(&bench, KEY_TAB);
-
-    press(&bench, 'g');
-
-    CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "c:reshard { slots = \"128-257\", to = c.n2, "));
-    click(&bench, slot_point(&bench, 9000), BUTTON_LEFT);
-    CU_ASSERT_TRUE(bench.app.ui.has_choice);
+    choose(&bench, 128, 257);
     press(&bench, KEY_ESCAPE);
     CU_ASSERT_FALSE(bench.app.ui.has_choice);
+
+    click_on(&bench, RUN_SELECT, 1);
+    CU_ASSERT_PTR_NULL(find_hit(&bench, RUN_MOVE_SLOTS, 0));
+    click_on(&bench, RUN_MOVE_MENU, 0);
+    click_on(&bench, RUN_GIVE_SLOTS, 0);
+    finish_command(&bench);
+
+    check_moved(&bench, 5461, 5460 + MENU_MOVE_SLOTS, 0);
+    bench_close(&bench);
+}
+
+static void the_menu_takes_the_selected_slots(void)
+{
+    Bench bench;
+    bench_open_at(&bench, script, 3 * SIM_SEC);
+    choose(&bench, 128, 257);
+
+    click_on(&bench, RUN_SELECT, 1);
+    click_on(&bench, RUN_MOVE_SLOTS, 0);
+
+    check_moved(&bench, 128, 257, 1);
     bench_close(&bench);
 }
 
@@ -165,21 +179,17 @@ static void who_cannot_take_slots_is_told(void)
     };
     Bench bench;
     bench_open_at(&bench, script, 3 * SIM_SEC);
-    bench.app.ui.selected = 2;
-    press(&bench, 'k');
+    bench_command(&bench, RUN_CRASH, 2);
     uint64_t hash = trace_hash(bench.app.source.trace);
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         choose(&bench, rows[i].first, rows[i].last);
-        if (rows[i].first == rows[i].last) move_choose(&bench.app, rows[i].first, rows[i].last);
-        bench.app.ui.selected = rows[i].to;
 
-        press(&bench, 'g');
+        bench_command(&bench, RUN_MOVE_SLOTS, rows[i].to);
 
         if (strcmp(bench.app.ui.message, rows[i].want) != 0)
             printf("\n  got  %s\n  want %s\n", bench.app.ui.message, rows[i].want);
         CU_ASSERT_STRING_EQUAL(bench.app.ui.message, rows[i].want);
         CU_ASSERT_EQUAL(trace_hash(bench.app.source.trace), hash);
-        press(&bench, KEY_ESCAPE);
     }
     bench_close(&bench);
 }
@@ -192,14 +202,12 @@ static void refusal_of_redis_cli_is_told(void)
                   "c = cluster { primaries = 3, formed = true }\n"
                   "c.n1:setslot(5, 'migrating', c.n2)\n"
                   "wait '2s'\n"
-                  "c.n1:setslot(5, 'stable')\n",
+                  "c.n1:setslot(5, 'stable') wait '9s'\n",
                   SIM_SEC);
     choose(&bench, 10, 20);
     drag(&bench, slot_point(&bench, 15), place(&bench, 1));
-    for (int i = 0; i < 60; i++) play_advance(&bench.app, 16);
-    CU_ASSERT_STRING_EQUAL(
-        bench.app.ui.message,
-        "redis-cli has stopped: Please fix your cluster problems before resharding.");
+    bench_play(&bench, 1000);
+    CU_ASSERT(bench_says(&bench, "Please fix your cluster problems before resharding."));
 
     go(&bench, 3 * SIM_SEC);
     choose(&bench, 10, 20);
@@ -222,25 +230,23 @@ static void moves_begin_in_the_past_and_are_taken_back(void)
     choose(&bench, 0, 9);
     drag(&bench, slot_point(&bench, 5), place(&bench, 1));
     CU_ASSERT_EQUAL(source_end(&bench.app.source), 1500 * SIM_MS);
-    CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "a new branch starts"));
     go(&bench, 20 * SIM_SEC);
     CU_ASSERT_EQUAL(owner(&bench, 9), 1);
     uint64_t hash = trace_hash(bench.app.source.trace);
-    bench.app.ui.selected = 2;
-    press(&bench, 'k');
+    bench_command(&bench, RUN_CRASH, 2);
     CU_ASSERT_NOT_EQUAL(trace_hash(bench.app.source.trace), hash);
 
-    press_with(&bench, 'z', MODIFIER_CTRL);
+    bench_undo(&bench);
     CU_ASSERT_EQUAL(trace_hash(bench.app.source.trace), hash);
-    press_with(&bench, 'z', MODIFIER_CTRL);
+    bench_undo(&bench);
 
-    CU_ASSERT_PTR_NOT_NULL(strstr(bench.app.ui.message, "Undone: c:reshard {"));
+    CU_ASSERT_EQUAL(bench.app.source.by_hand.count, 0);
     go(&bench, 20 * SIM_SEC);
     CU_ASSERT_EQUAL(owner(&bench, 9), 0);
     bench_close(&bench);
 }
 
-static void trace_file_says_why_not(void)
+static void a_trace_file_is_replayed_for_a_move(void)
 {
     static const AppOptions options = {.source.seed = 3};
     char path[] = "/tmp/slotscope-test-XXXXXX";
@@ -251,14 +257,13 @@ static void trace_file_says_why_not(void)
     App live = bench.app;
     CU_ASSERT_TRUE_FATAL(app_open(&bench.app, path, &options, &err));
     app_resize(&bench.app, 1920, 1080, 1);
-    play_jump(&bench.app, 3 * SIM_SEC);
-    frame(&bench);
+    run_open(&bench.app);
+    go(&bench, SIM_SEC);
 
     choose(&bench, 0, 9);
     drag(&bench, slot_point(&bench, 5), place(&bench, 1));
 
-    CU_ASSERT_STRING_EQUAL(bench.app.ui.message,
-                           "A trace file cannot be changed; open the scenario instead.");
+    check_moved(&bench, 0, 9, 1);
     app_close(&bench.app);
     bench.app = live;
     remove(path);
@@ -269,10 +274,12 @@ void test_move_by_hand_suite(void)
 {
     CU_pSuite suite = CU_add_suite("app: slots by hand", NULL, NULL);
     CU_ADD_TEST(suite, slots_are_dragged_onto_a_node);
-    CU_ADD_TEST(suite, label_is_a_handle_and_tells_the_target);
-    CU_ADD_TEST(suite, keys_choose_and_give);
+    CU_ADD_TEST(suite, one_slot_is_dragged_from_the_map);
+    CU_ADD_TEST(suite, a_range_of_the_bar_arrives_at_the_node);
+    CU_ADD_TEST(suite, the_menu_gives_slots);
+    CU_ADD_TEST(suite, the_menu_takes_the_selected_slots);
     CU_ADD_TEST(suite, who_cannot_take_slots_is_told);
     CU_ADD_TEST(suite, refusal_of_redis_cli_is_told);
     CU_ADD_TEST(suite, moves_begin_in_the_past_and_are_taken_back);
-    CU_ADD_TEST(suite, trace_file_says_why_not);
+    CU_ADD_TEST(suite, a_trace_file_is_replayed_for_a_move);
 }

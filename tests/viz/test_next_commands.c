@@ -2,7 +2,6 @@
 #include "sim/trace/record.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
-#include "viz/app/shell/bindings.h"
 #include "viz/panels/dock/next_commands.h"
 
 #include <CUnit/CUnit.h>
@@ -40,7 +39,7 @@ static void next_command_is_the_next_one(void)
 {
     Bench bench;
     bench_open(&bench, moves);
-    keys_show_tab(&bench.app, DOCK_COMMANDS, false);
+    run_show_panel(&bench.app, DOCK_COMMANDS);
     go(&bench, 12 * SIM_SEC);
     App *app = &bench.app;
     uint32_t compared = 0, named = 0;
@@ -91,7 +90,7 @@ static void command_without_a_reply_says_why(void)
                        "wait '1s'\n"
                        "c.n3:kill()\n"
                        "wait '1s'\n");
-    keys_show_tab(&bench.app, DOCK_COMMANDS, false);
+    run_show_panel(&bench.app, DOCK_COMMANDS);
     go(&bench, 2 * SIM_SEC);
     frame(&bench);
     CU_ASSERT_TRUE(draw_occurs(&bench.app.list, "\"connection closed\"") > 0);

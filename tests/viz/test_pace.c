@@ -12,46 +12,55 @@ static const char script[] = "local c = cluster { primaries = 3, formed = true }
                              "pace(1)\n"
                              "wait '20s'\n";
 
-/* Plays on for so much wall time, in frames of 20 ms. */
-static SimTime play(Bench *bench, uint64_t wall_ms)
-{
-    bench->app.ui.paused = false;
-    for (uint64_t ms = 0; ms < wall_ms; ms += 20) {
-        play_advance(&bench->app, 20);
-        bench->app.span_max = 60 * SIM_SEC; /* of a machine that is fast enough */
-    }
-    return bench->app.time;
-}
-
 static void ten_minutes_take_six_seconds(void)
 {
     Bench bench;
-    bench_open_at(&bench, script, SIM_SEC);
-    bench.app.span_max = 60 * SIM_SEC;
-    SimTime time = play(&bench, 2000); /* a second as ever, then one a hundred times as fast */
-    CU_ASSERT(time > 90 * SIM_SEC && time < 110 * SIM_SEC);
-    CU_ASSERT_EQUAL(bench.app.ui.speed_permille, 100000);
-    time = play(&bench, 6000);
+    bench_open(&bench, script);
+    run_complete(&bench.app);
+    run_seek(&bench.app, 2 * SIM_SEC);
+    bench_play(&bench, 1000);
+    CU_ASSERT(bench.app.time > 92 * SIM_SEC && bench.app.time < 112 * SIM_SEC);
+    CU_ASSERT_DOUBLE_EQUAL(bench.app.run.screen.speed, 100, 0);
+    bench_play(&bench, 6000);
     /* It does not run past the end of the fast part: what comes then is seen from its beginning. */
-    CU_ASSERT(time > 602 * SIM_SEC && time < 604 * SIM_SEC);
-    CU_ASSERT_EQUAL(bench.app.ui.speed_permille, 1000);
+    CU_ASSERT(bench.app.time > 602 * SIM_SEC && bench.app.time < 604 * SIM_SEC);
+    CU_ASSERT_DOUBLE_EQUAL(bench.app.run.screen.speed, 1, 0);
     bench_close(&bench);
 }
 
-/* Without the director time passes as it is. */
-static void director_off(void)
+static void a_chosen_speed_overrides_the_pace(void)
 {
     Bench bench;
     bench_open_at(&bench, script, SIM_SEC);
-    bench.app.director = false;
-    SimTime time = play(&bench, 3000);
-    CU_ASSERT(time > 3900 * SIM_MS && time < 4100 * SIM_MS);
+    act(&bench, RUN_SPEED, 1000);
+    bench_play(&bench, 3000);
+    CU_ASSERT(bench.app.time > 3900 * SIM_MS && bench.app.time < 4100 * SIM_MS);
     bench_close(&bench);
+}
+
+static void each_speed_of_the_menu_is_kept(void)
+{
+    static const int64_t speeds[] = {10, 100, 250, 500, 1000, 2000, 5000, 10000, 100000};
+    for (int is_endless = 0; is_endless < 2; is_endless++) {
+        Bench bench;
+        bench_open_at(&bench, "cluster { primaries = 3, formed = true } wait '5min'", SIM_SEC);
+        if (is_endless) run_continue(&bench.app);
+        for (size_t i = 0; i < ARRAY_LENGTH(speeds); i++) {
+            SimTime before = bench.app.time;
+            click_on(&bench, RUN_MENU, MENU_SPEED);
+            click_on(&bench, RUN_SPEED, speeds[i]);
+            bench_play(&bench, 1000);
+            CU_ASSERT_DOUBLE_EQUAL((double)(bench.app.time - before) / SIM_MS, (double)speeds[i],
+                                   0.001);
+        }
+        bench_close(&bench);
+    }
 }
 
 void test_pace_suite(void)
 {
     CU_pSuite suite = CU_add_suite("pace of a script", NULL, NULL);
     CU_add_test(suite, "ten_minutes_take_six_seconds", ten_minutes_take_six_seconds);
-    CU_add_test(suite, "director_off", director_off);
+    CU_add_test(suite, "a_chosen_speed_overrides_the_pace", a_chosen_speed_overrides_the_pace);
+    CU_ADD_TEST(suite, each_speed_of_the_menu_is_kept);
 }

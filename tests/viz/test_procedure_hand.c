@@ -23,6 +23,13 @@ static uint32_t later(Bench *bench, SimTime *time)
     return procedure_count(&bench->app.model.procedure).done;
 }
 
+static void choose(Bench *bench, ViewAction action)
+{
+    click_on(bench, RUN_MENU, MENU_CLUSTER);
+    click_on(bench, action, 0);
+    finish_command(bench);
+}
+
 static void it_stops_after_this_node_and_goes_on(void)
 {
     Bench bench;
@@ -32,7 +39,7 @@ static void it_stops_after_this_node_and_goes_on(void)
     uint32_t before = procedure_count(&bench.app.model.procedure).done;
     CU_ASSERT_FALSE(procedure_stands(&bench.app.model));
 
-    press(&bench, '1');
+    choose(&bench, RUN_STOP_STEPS);
     CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "shop:operation():stop_after_step()"));
     CU_ASSERT_TRUE(procedure_stands(&bench.app.model)); /* it will: the button says "Resume" */
     later(&bench, &time);
@@ -41,7 +48,7 @@ static void it_stops_after_this_node_and_goes_on(void)
     CU_ASSERT_TRUE(stopped == before + 1 || stopped == before);
     CU_ASSERT_EQUAL(later(&bench, &time), stopped);
 
-    press(&bench, '1');
+    choose(&bench, RUN_STOP_STEPS);
     CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "shop:operation():go()"));
     later(&bench, &time);
     later(&bench, &time);
@@ -56,13 +63,13 @@ static void a_killed_one_is_gone_on_with(void)
     bench_open_at(&bench, script, time);
     frame(&bench);
 
-    press(&bench, '3');
+    choose(&bench, RUN_KILL_STEPS);
     uint32_t done = later(&bench, &time);
     const ProcedureModel *procedure = &bench.app.model.procedure;
     CU_ASSERT_TRUE(procedure->ended > 0 && !procedure->done);
     CU_ASSERT_TRUE(done > 0 && done < 6);
 
-    press(&bench, '1'); /* the only button now: Go on */
+    choose(&bench, RUN_KILL_STEPS); /* it now starts the operation again */
     CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "shop:operation():again()"));
     for (int i = 0; i < 12; i++) later(&bench, &time);
     CU_ASSERT_TRUE(procedure->done);
@@ -71,28 +78,13 @@ static void a_killed_one_is_gone_on_with(void)
     bench_close(&bench);
 }
 
-static void the_second_button_kills_the_node(void)
-{
-    Bench bench;
-    bench_open_at(&bench, script, 3 * SIM_SEC + 500 * SIM_MS);
-    frame(&bench);
-    const ProcedureModel *procedure = &bench.app.model.procedure;
-    HostId host = procedure->steps.items[procedure->now].host;
-    ProcessStatus before = status(&bench, host);
-
-    press(&bench, '2');
-
-    CU_ASSERT_EQUAL(status(&bench, host), before == PROCESS_DEAD ? PROCESS_RUNNING : PROCESS_DEAD);
-    bench_close(&bench);
-}
-
-/* Without an operation the digits are those of the lens again. */
-static void digits_choose_the_lens_when_no_operation_works(void)
+static void the_menu_has_no_such_rows_without_an_operation(void)
 {
     Bench bench;
     bench_open_at(&bench, script, SIM_SEC / 2);
-    press(&bench, '2');
-    CU_ASSERT_EQUAL(bench.app.ui.lens, LENS_NODE);
+    click_on(&bench, RUN_MENU, MENU_CLUSTER);
+    CU_ASSERT(find_hit(&bench, RUN_ADD_NOTE, 0) && !find_hit(&bench, RUN_STOP_STEPS, 0) &&
+              !find_hit(&bench, RUN_KILL_STEPS, 0));
     bench_close(&bench);
 }
 
@@ -101,6 +93,5 @@ void test_procedure_hand_suite(void)
     CU_pSuite suite = CU_add_suite("app: buttons of an operation", NULL, NULL);
     CU_ADD_TEST(suite, it_stops_after_this_node_and_goes_on);
     CU_ADD_TEST(suite, a_killed_one_is_gone_on_with);
-    CU_ADD_TEST(suite, the_second_button_kills_the_node);
-    CU_ADD_TEST(suite, digits_choose_the_lens_when_no_operation_works);
+    CU_ADD_TEST(suite, the_menu_has_no_such_rows_without_an_operation);
 }

@@ -1,11 +1,10 @@
-/* test_tabs.c -- the tabs Sequence and Events, and messages that are dropped or delayed by hand. */
+/* test_tabs.c -- the tabs Messages and Events, and messages that are dropped or delayed by hand. */
 #include "sim/trace/record.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/legible.h"
-#include "viz/app/shell/bindings.h"
-#include "viz/panels/dock/dock.h"
 #include "viz/scene/message.h"
+#include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>
 
@@ -33,25 +32,23 @@ static void finish_search(Bench *bench)
     while (tabs_are_busy(&bench->app)) frame(bench);
 }
 
-static void click_hit(Bench *bench, DockAction action, int64_t argument)
+static void click_hit(Bench *bench, ViewAction action, int64_t argument)
 {
-    HitList hits = {0};
-    tabs_hits(&bench->app, &hits);
+    HitList hits = bench->app.lesson.screen.hits;
     Point at = {-1, -1};
     for (uint32_t i = 0; i < hits.items.count; i++) {
         const Hit *top = hit_at(&hits, rect_center(hits.items.items[i].rect));
         if (top && top->action == action && top->argument == argument)
             at = rect_center(hits.items.items[i].rect);
     }
-    hit_deinit(&hits);
     CU_ASSERT_TRUE_FATAL(at.x >= 0);
     click(bench, at, BUTTON_LEFT);
 }
 
 static void turn_wheel(Bench *bench, float notches)
 {
-    Layout layout = app_layout(&bench->app);
-    Point at = rect_center(scene_dock_rect(&bench->app.ui, &layout));
+    const RunScreen *screen = &bench->app.run.screen;
+    Point at = transform_point(screen->to_window, rect_center(screen->panel));
     app_input(&bench->app, &(Input){.kind = INPUT_WHEEL, .at = at, .by = {0, notches}});
     frame(bench);
 }
@@ -76,7 +73,8 @@ static TraceRecord first_vote(const Bench *bench)
 
 static void filter_by(Bench *bench, const char *filter)
 {
-    type(bench, "/");
+    act(bench, DOCK_ACTION_TAB, DOCK_EVENTS);
+    click_on(bench, DOCK_ACTION_FILTER, 0);
     press_with(bench, 'u', MODIFIER_CTRL);
     type(bench, filter);
     finish_search(bench);
@@ -97,17 +95,14 @@ static void sequence_shows_the_messages_of_the_selected_nodes(void)
     const SequenceUi *sequence = &bench.app.tabs.ui.sequence;
     go(&bench, vote.time);
 
-    click_text(&bench, "Sequence");
+    click_text(&bench, "Details");
+    click_text(&bench, "Messages");
     CU_ASSERT_TRUE(shows(&bench, "Select a node to see its messages"));
 
     click_hit(&bench, DOCK_ACTION_HOST, vote.u.MSG_SENT.to);
     CU_ASSERT_TRUE(host_list_has(&sequence->lanes, vote.host));
 
-    app_input(&bench.app, &(Input){.kind = INPUT_MOUSE_DOWN,
-                                   .button = BUTTON_LEFT,
-                                   .modifiers = MODIFIER_SHIFT,
-                                   .at = place(&bench, vote.host)});
-    frame(&bench);
+    click_hit(&bench, DOCK_ACTION_HOST, vote.host);
     CU_ASSERT_EQUAL(sequence->lanes.count, 2);
     click_hit(&bench, DOCK_ACTION_MESSAGE, (int64_t)vote.seq);
     CU_ASSERT_EQUAL(bench.app.ui.chosen_message, vote.seq);
@@ -124,8 +119,8 @@ static void sequence_steps_through_its_messages(void)
     bench_open_at(&bench, CLUSTER CRASH, END);
     TraceRecord vote = first_vote(&bench);
     TraceRecord request = first_of(&bench, TRACE_MSG_SENT, MSG_AUTH_REQUEST, 0);
-    play_go_to_record(&bench.app, vote.seq);
-    type(&bench, "x");
+    run_seek_record(&bench.app, vote.seq);
+    act(&bench, DOCK_ACTION_TAB, DOCK_SEQUENCE);
     click_hit(&bench, DOCK_ACTION_HOST, vote.host);
     click_hit(&bench, DOCK_ACTION_HOST, vote.u.MSG_SENT.to);
     click_text(&bench, "Hide routine");
@@ -145,7 +140,7 @@ static void sequence_shows_requests_of_clients(void)
                   CLUSTER "local shop = c:client { rate = 0 } wait '1s'\n"
                           "shop:call 'SET milk 7' wait '1s'",
                   2 * SIM_SEC);
-    type(&bench, "x");
+    act(&bench, DOCK_ACTION_TAB, DOCK_SEQUENCE);
     click_hit(&bench, DOCK_ACTION_HOST, 6);
     CU_ASSERT_TRUE(shows(&bench, "\"SET milk 7\""));
     CU_ASSERT_TRUE(shows(&bench, "\"OK\""));
@@ -155,23 +150,17 @@ static void sequence_shows_requests_of_clients(void)
 static void check_legible(Bench *bench, int width, int height, DockTab tab)
 {
     App *app = &bench->app;
-    DrawList list = {0};
     app_resize(app, width, height, app_natural_scale(width, height));
-    app->ui.dock_over = !app_layout(app).full;
-    app->ui.dock = tab;
-    app->ui.dock_follows = false;
-    frame(bench);
-    Layout layout = app_layout(app);
-    Scene scene = {panel_ui(&list, &app->ui, &app->metrics), &app->model, &app->ui, NULL};
-    dock_draw(&scene, scene_dock_rect(&app->ui, &layout));
-    Legible legible = {.row = "tab",
-                       .list = &list,
+    act(bench, DOCK_ACTION_TAB, tab);
+    const RunScreen *screen = &app->run.screen;
+    float to_device = screen->canvas.to_grid.scale * screen->to_window.scale * app->shell->scale;
+    Legible legible = {.row = details_tab_name(tab),
+                       .list = &app->run.screen.canvas.list,
                        .metrics = &app->metrics,
-                       .size_least = type_least(scene.draw.projector)};
+                       .size_least = type_least(false) / to_device};
     CU_ASSERT_EQUAL(legible_small(&legible), 0);
     CU_ASSERT_EQUAL(legible_cut(&legible), 0);
     CU_ASSERT_EQUAL(legible_covered(&legible), 0);
-    draw_deinit(&list);
 }
 
 static void tabs_are_legible_throughout_a_failover(void)
@@ -196,7 +185,7 @@ static void the_log_follows_the_cursor_and_a_change_of_the_past(void)
     Bench bench;
     bench_open_at(&bench, CLUSTER CRASH, END);
     bench.app.ui.selected = 1;
-    press_with(&bench, 'i', MODIFIER_SHIFT);
+    act(&bench, DOCK_ACTION_TAB, DOCK_LOG);
     finish_search(&bench);
     CU_ASSERT_TRUE(shows(&bench, "Failover auth granted to"));
 
@@ -205,6 +194,7 @@ static void the_log_follows_the_cursor_and_a_change_of_the_past(void)
     CU_ASSERT_FALSE(shows(&bench, "Failover auth granted to"));
 
     type(&bench, "k");
+    finish_command(&bench);
     go(&bench, END);
     finish_search(&bench);
     CU_ASSERT_TRUE(shows(&bench, "Ready to accept connections"));
@@ -219,6 +209,7 @@ static void a_small_window_opens_the_tabs_with_the_mouse(void)
     app_resize(&bench.app, 1280, 720, 1.5f);
     go(&bench, 2 * SIM_SEC);
     click_text(&bench, "Details");
+    click_on(&bench, RUN_MENU, MENU_TABS);
     click_text(&bench, "Events");
     CU_ASSERT_TRUE(tabs_is_shown(&bench.app, DOCK_EVENTS));
     bench_close(&bench);
@@ -230,12 +221,12 @@ static void the_filter_takes_letters_and_selects_events(void)
 {
     Bench bench;
     bench_open_at(&bench, CLUSTER CRASH, END);
-    click_text(&bench, "Events");
+    act(&bench, DOCK_ACTION_TAB, DOCK_EVENTS);
     click_text(&bench, "Filter, such as");
     bench.app.ui.selected = 1;
 
     type(&bench, "KILL q");
-    CU_ASSERT_FALSE(bench.app.quit);
+    CU_ASSERT_FALSE(bench.app.shell->wants_quit);
     CU_ASSERT_STRING_EQUAL(said(&bench), "");
     finish_search(&bench);
     CU_ASSERT_TRUE(shows(&bench, "No event matches"));
@@ -251,6 +242,7 @@ static void the_filter_takes_letters_and_selects_events(void)
 
     press(&bench, KEY_ESCAPE);
     type(&bench, "k");
+    finish_command(&bench);
     CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "c.n2:kill()"));
     bench_close(&bench);
 }
@@ -299,7 +291,9 @@ static void a_frame_examines_a_bounded_number_of_records(void)
     Bench bench;
     bench_open_at(&bench, CLUSTER "c.n6:kill() c:client { rate = 1000 } wait '8s'", 8 * SIM_SEC);
     const RecordSearch *search = &bench.app.tabs.ui.events.search;
-    type(&bench, "/killed");
+    act(&bench, DOCK_ACTION_TAB, DOCK_EVENTS);
+    click_on(&bench, DOCK_ACTION_FILTER, 0);
+    type(&bench, "killed");
     CU_ASSERT_TRUE(search->to - search->from < 10000);
     CU_ASSERT_TRUE(tabs_are_busy(&bench.app) && shows(&bench, "Searching"));
     finish_search(&bench);
@@ -357,15 +351,16 @@ static void a_dropped_vote_loses_the_election(void)
     choose_first_vote(&bench);
 
     click_text(&bench, "Drop");
+    finish_command(&bench);
 
-    CU_ASSERT_EQUAL(strncmp(bench.app.ui.message, "drop_message { from = c.n", 25), 0);
+    CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "  drop_message { from = c.n"));
     CU_ASSERT_TRUE(shows(&bench, ", dropped"));
     check_reproduction(&bench, CRASH);
     CU_ASSERT_TRUE(message_view(&bench.app.model, vote.seq, &view));
     CU_ASSERT_EQUAL(view.outcome, MESSAGE_LOST);
     CU_ASSERT_TRUE(first_of(&bench, TRACE_ELECTION_WON, 0, 0).time > won.time + 2 * SIM_SEC);
 
-    press_with(&bench, 'z', MODIFIER_CTRL);
+    bench_undo(&bench);
     go(&bench, END);
     CU_ASSERT_EQUAL(first_of(&bench, TRACE_ELECTION_WON, 0, 0).time, won.time);
     bench_close(&bench);
@@ -378,9 +373,10 @@ static void a_delayed_vote_arrives_so_much_later(void)
     bench_open_at(&bench, CLUSTER CRASH, END);
     TraceRecord vote = first_vote(&bench);
     choose_first_vote(&bench);
-    click_text(&bench, "Inspector");
+    click_on(&bench, DOCK_ACTION_TAB, DOCK_INSPECTOR);
 
-    click_hit(&bench, DOCK_ACTION_FAULT, SIM_SEC);
+    click_hit(&bench, RUN_MESSAGE_FAULT, SIM_SEC);
+    finish_command(&bench);
 
     check_reproduction(&bench, CRASH);
     CU_ASSERT_TRUE(message_view(&bench.app.model, vote.seq, &view));
@@ -403,7 +399,8 @@ static void any_message_can_be_dropped(void)
         TraceRecord sent = first_of(&bench, TRACE_MSG_SENT, i % 2 ? MSG_REPL : MSG_PONG, after);
         bench.app.ui.chosen_message = sent.seq;
 
-        press(&bench, KEY_DELETE);
+        act(&bench, RUN_MESSAGE_FAULT, 0);
+        finish_command(&bench);
 
         go(&bench, 8 * SIM_SEC);
         TraceRecord fault = first_of(&bench, TRACE_MSG_FAULT, 0, 0);
@@ -419,11 +416,11 @@ static void the_past_of_a_served_run_is_not_changed(void)
 {
     Bench bench;
     bench_open_at(&bench, CLUSTER CRASH, END);
-    press(&bench, KEY_DELETE);
+    act(&bench, RUN_MESSAGE_FAULT, 0);
     CU_ASSERT_PTR_NOT_NULL(strstr(bench.app.ui.message, "Select a message first"));
     bench.app.ui.is_served = true;
     bench.app.ui.chosen_message = first_vote(&bench).seq;
-    press(&bench, KEY_DELETE);
+    act(&bench, RUN_MESSAGE_FAULT, 0);
     CU_ASSERT_PTR_NOT_NULL(strstr(bench.app.ui.message, "The past cannot be changed"));
     CU_ASSERT_EQUAL(bench.app.time, END);
     bench_close(&bench);

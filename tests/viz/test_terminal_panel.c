@@ -1,7 +1,6 @@
 /* test_terminal_panel.c -- the terminal beside the figure, in free play and in a walkthrough. */
 #include "tests/viz/terminal_bench.h"
 
-#include "viz/app/shell/bindings.h"
 #include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>
@@ -19,8 +18,8 @@ static App *const app = &bench.app;
 static void open_free_play(void)
 {
     bench_open_at(&bench, CLUSTER, 3 * SIM_SEC);
-    live_open_present(app);
-    app->lesson.is_shown = app->run.screen.is_stopped = true;
+    run_continue(app);
+    app->ui.paused = true;
     type(&bench, "t");
     enter_line(&bench, "redis-cli -c -h 10.0.0.1");
 }
@@ -63,12 +62,13 @@ static void the_line_has_history_completion_and_node_ids(void)
     press(&bench, KEY_TAB);
     CU_ASSERT_STRING_EQUAL(typed_line(&bench), "cluster forget ");
     click_node(4, BUTTON_LEFT);
-    CU_ASSERT_TRUE(strstr(typed_line(&bench), node_id_of(&bench, 4)) && !app->menu.is_open);
+    CU_ASSERT_TRUE(strstr(typed_line(&bench), node_id_of(&bench, 4)) && !menu_is_open(app));
     click_node(4, BUTTON_RIGHT);
-    CU_ASSERT_TRUE(app->menu.is_open);
+    CU_ASSERT_TRUE(menu_is_open(app));
     type(&bench, "k");
     CU_ASSERT_EQUAL(status(&bench, 4), PROCESS_DEAD);
 
+    type(&bench, "t");
     press_control(&bench, 'u');
     type(&bench, "cluster s");
     press(&bench, KEY_TAB);
@@ -76,7 +76,7 @@ static void the_line_has_history_completion_and_node_ids(void)
                    panel_count(&bench, "\"shards\"") == 1);
     press_control(&bench, 'c');
     click_node(3, BUTTON_LEFT);
-    CU_ASSERT_TRUE(app->menu.is_open);
+    CU_ASSERT_TRUE(menu_is_open(app));
     bench_close(&bench);
 }
 
@@ -157,19 +157,19 @@ static void pasting_enters_only_several_lines(void)
 {
     static char megabyte[1 << 20];
     open_free_play();
-    app_paste(app, "set a \n");
+    bench_paste(&bench, "set a \n");
     CU_ASSERT_STRING_EQUAL(typed_line(&bench), "set a ");
-    app_paste(app, "40\r\nincr a\r\nincr ");
+    bench_paste(&bench, "40\r\nincr a\r\nincr ");
     enter_line(&bench, "a");
-    app_paste(app, "incr a\nincr a\n");
+    bench_paste(&bench, "incr a\nincr a\n");
     frame(&bench);
     CU_ASSERT_EQUAL(panel_count(&bench, "(integer) 44"), 1);
 
     memset(megabyte, 'x', sizeof(megabyte) - 1);
-    app_paste(app, megabyte);
+    bench_paste(&bench, megabyte);
     frame(&bench);
     CU_ASSERT_EQUAL(panel_count(&bench, "at most 64 KiB"), 1);
-    app_paste(app, megabyte + sizeof(megabyte) - 2000);
+    bench_paste(&bench, megabyte + sizeof(megabyte) - 2000);
     frame(&bench);
     CU_ASSERT_EQUAL(panel_count(&bench, "Nothing was pasted"), 1);
     CU_ASSERT_TRUE(app->source.by_hand.count == 4 && typed_line(&bench)[0] == '\0');
@@ -185,7 +185,7 @@ static void typed_work_is_reproduced_by_its_scenario(void)
     open_free_play();
     enter_line(&bench, "set a \"]] \\\" tea\"");
     enter_line(&bench, "del a");
-    press_control(&bench, 'z');
+    bench_undo(&bench);
     enter_line(&bench, "strlen a");
     enter_line(&bench, "blpop list 0");
     press_control(&bench, 'c');
@@ -216,7 +216,6 @@ static void finish_work(void)
 static void a_walkthrough_echoes_before_its_replay(void)
 {
     bench_open(&bench, CLUSTER "wait '5s'");
-    CU_ASSERT_TRUE_FATAL(run_open(app));
     finish_work();
     run_seek(app, 4 * SIM_SEC);
     app->ui.paused = true;
@@ -242,9 +241,9 @@ static void typing_waits_while_a_lesson_is_paused(void)
     type(&bench, "t");
     enter_line(&bench, "redis-cli -h n1 ping");
     type(&bench, "q");
-    CU_ASSERT_FALSE(app->live.is_open || app->quit);
-    for (int i = 0; i < 30; i++) lesson_pass_time(app, 16);
-    frame(&bench);
+    CU_ASSERT_FALSE(run_is_shown(app) || app->shell->wants_quit);
+    while (app->pause.pending.action) lesson_pass_time(app, 16);
+    bench_play(&bench, 100);
     CU_ASSERT_EQUAL(panel_count(&bench, "PONG"), 1);
     CU_ASSERT_STRING_EQUAL(typed_line(&bench), "q");
     bench_close(&bench);

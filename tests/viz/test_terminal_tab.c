@@ -1,9 +1,8 @@
-/* test_terminal_tab.c -- the terminal in the dashboard's Console tab. */
+/* test_terminal_tab.c -- the terminal in the side panel of a scripted run. */
 #include "tests/viz/terminal_bench.h"
 
 #include "tests/viz/draw_expect.h"
-#include "viz/app/shell/bindings.h"
-#include "viz/panels/dock/dock.h"
+#include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>
 
@@ -17,44 +16,45 @@ void test_terminal_tab_suite(void);
 static Bench bench;
 static App *const app = &bench.app;
 
-/* Opens the Console tab, paused at 4 s, with n1 selected. n1 owns user:1000. */
+/* Opens the terminal, paused at 4 s, with n1 selected. n1 owns user:1000. */
 static void open_tab(void)
 {
     bench_open(&bench, "local c = cluster { primaries = 3, node_timeout = '2s' } c:create()\n"
                        "function terminal() error 'its own' end wait '30s'");
     app->ui.paused = true;
     go(&bench, 4 * SIM_SEC);
-    press(&bench, KEY_TAB);
-    press(&bench, '9');
+    app_select(app, 0);
+    press(&bench, 't');
 }
 
 static void press_shortcut(uint32_t key)
 {
     press(&bench, KEY_ESCAPE);
     press(&bench, key);
-    press(&bench, KEY_RETURN);
+    finish_command(&bench);
+    press(&bench, 't');
+}
+
+static void enter(const char *line)
+{
+    enter_line(&bench, line);
+    finish_command(&bench);
+}
+
+static Rect panel_rect(void)
+{
+    return transform_rect(app->run.screen.to_window, app->run.screen.panel);
 }
 
 static void an_empty_line_in_the_past_keeps_later_commands(void)
 {
     open_tab();
-    enter_line(&bench, "PING");
+    enter("PING");
     go(&bench, 3 * SIM_SEC);
 
     press(&bench, KEY_RETURN);
 
     CU_ASSERT(app->source.by_hand.count == 1 && app->source.by_hand.items[0].time == 4 * SIM_SEC);
-    bench_close(&bench);
-}
-
-static void the_option_shows_requests_if_nothing_was_typed(void)
-{
-    open_tab();
-    app->want_dock = true;
-
-    frame(&bench);
-
-    CU_ASSERT_EQUAL(app->ui.dock, DOCK_REQUESTS);
     bench_close(&bench);
 }
 
@@ -75,7 +75,7 @@ static void bare_commands_go_to_the_selected_node(void)
     };
     open_tab();
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        enter_line(&bench, rows[i].line);
+        enter(rows[i].line);
         if (panel_count(&bench, rows[i].reply) == 1) continue;
         printf("\n  %s: no %s", rows[i].line, rows[i].reply);
         CU_FAIL("the reply");
@@ -87,7 +87,7 @@ static void bare_commands_go_to_the_selected_node(void)
                    app->time < 4 * SIM_SEC + 20 * SIM_MS);
 
     press_shortcut(KEY_TAB);
-    enter_line(&bench, "GET user:1000");
+    enter("GET user:1000");
     CU_ASSERT_EQUAL(panel_count(&bench, "MOVED 1649"), 1);
     CU_ASSERT_STRING_EQUAL(shown_prompt(&bench), "10.0.0.2:6379> ");
     bench_close(&bench);
@@ -96,11 +96,11 @@ static void bare_commands_go_to_the_selected_node(void)
 static void bare_commands_share_a_connection(void)
 {
     open_tab();
-    enter_line(&bench, "multi");
+    enter("multi");
     CU_ASSERT_STRING_EQUAL(shown_prompt(&bench), "10.0.0.1:6379(TX)> ");
-    enter_line(&bench, "SET user:1000 x");
+    enter("SET user:1000 x");
     CU_ASSERT_EQUAL(panel_count(&bench, "\"QUEUED\""), 1);
-    enter_line(&bench, "EXEC");
+    enter("EXEC");
     CU_ASSERT_STRING_EQUAL(shown_prompt(&bench), "10.0.0.1:6379> ");
     CU_ASSERT_EQUAL(panel_count(&bench, "\"10.0.0.1:6379(TX)> \""), 2);
     press_control(&bench, 'd');
@@ -115,20 +115,20 @@ static void keys_are_text_while_it_has_the_focus(void)
     open_tab();
     type(&bench, "k q1n.p");
     press(&bench, KEY_HOME);
-    CU_ASSERT_TRUE(!app->quit && app->ui.paused && app->time == 4 * SIM_SEC);
+    CU_ASSERT_TRUE(!app->shell->wants_quit && app->ui.paused && app->time == 4 * SIM_SEC);
     CU_ASSERT_EQUAL(app->source.by_hand.count, 0);
     press(&bench, KEY_ESCAPE);
     type(&bench, "k");
     CU_ASSERT_EQUAL(status(&bench, 0), PROCESS_DEAD);
     CU_ASSERT_STRING_EQUAL(typed_line(&bench), "k q1n.p");
     press_control(&bench, 'c');
-    CU_ASSERT_TRUE(!app->quit && typed_line(&bench)[0] == '\0');
+    CU_ASSERT_TRUE(!app->shell->wants_quit && typed_line(&bench)[0] == '\0');
 
-    click(&bench, rect_center(app_layout(app).dock), BUTTON_LEFT);
+    click(&bench, rect_center(panel_rect()), BUTTON_LEFT);
     CU_ASSERT_TRUE(app_terminal_has_focus(app));
     click(&bench, place(&bench, 1), BUTTON_LEFT);
     CU_ASSERT_TRUE(!app_terminal_has_focus(app) && app->ui.selected == 1);
-    type(&bench, "9cluster forget "); /* 9 opens the tab; no frame is drawn before the text */
+    type(&bench, "tcluster forget "); /* T gives the focus; no frame is drawn before the text */
     click(&bench, place(&bench, 2), BUTTON_LEFT);
     CU_ASSERT_PTR_NOT_NULL(strstr(typed_line(&bench), node_id_of(&bench, 2)));
     CU_ASSERT_EQUAL(app->ui.selected, 1);
@@ -138,14 +138,15 @@ static void keys_are_text_while_it_has_the_focus(void)
 static void a_blocked_command_waits_for_time_or_an_interrupt(void)
 {
     open_tab();
-    enter_line(&bench, "BLPOP user:1000 0");
+    run_continue(app);
+    app->ui.paused = true;
+    enter("BLPOP user:1000 0");
     CU_ASSERT_EQUAL(panel_count(&bench, "Space starts the clock"), 1);
     press_control(&bench, 'c');
     CU_ASSERT_EQUAL(panel_count(&bench, "^C"), 1);
-    enter_line(&bench, "BLPOP user:1000 2");
+    enter("BLPOP user:1000 2");
     type(&bench, " ");
-    for (int i = 0; i < 30; i++) play_advance(app, 100);
-    frame(&bench);
+    bench_play(&bench, 3000);
     CU_ASSERT_EQUAL(panel_count(&bench, "\"(nil)\""), 1);
     bench_close(&bench);
 }
@@ -153,17 +154,17 @@ static void a_blocked_command_waits_for_time_or_an_interrupt(void)
 static void it_connects_again_after_a_restart(void)
 {
     open_tab();
-    enter_line(&bench, "MULTI");
+    enter("MULTI");
     press_shortcut('k');
-    enter_line(&bench, "PING");
+    enter("PING");
     CU_ASSERT_EQUAL(panel_count(&bench, ERROR_INK "\"Error: Server closed the connection"), 1);
-    enter_line(&bench, "PING");
+    enter("PING");
     CU_ASSERT_EQUAL(panel_count(&bench, ERROR_INK "\"Could not connect to Redis at 10.0.0.1:6379"),
                     1);
     CU_ASSERT_STRING_EQUAL(shown_prompt(&bench), "not connected> ");
     press_shortcut('r');
     go(&bench, app->time + SIM_SEC);
-    enter_line(&bench, "PING");
+    enter("PING");
     CU_ASSERT_EQUAL(panel_count(&bench, "\"PONG\""), 1);
     CU_ASSERT_STRING_EQUAL(shown_prompt(&bench), "10.0.0.1:6379> ");
     bench_close(&bench);
@@ -172,24 +173,26 @@ static void it_connects_again_after_a_restart(void)
 static void the_past_branches_and_undo_takes_a_line_back(void)
 {
     open_tab();
-    enter_line(&bench, "SET user:1000 first");
-    enter_line(&bench, "SET user:1000 second");
-    press_control(&bench, 'z');
-    enter_line(&bench, "GET user:1000");
+    run_continue(app);
+    app->ui.paused = true;
+    enter("SET user:1000 first");
+    enter("SET user:1000 second");
+    bench_undo(&bench);
+    enter("GET user:1000");
     CU_ASSERT_TRUE(panel_count(&bench, "\"\"first\"\"") == 1 && panel_count(&bench, "second") == 0);
 
     SimTime end = app->time;
     go(&bench, 3 * SIM_SEC);
-    CU_ASSERT_TRUE(panel_count(&bench, "starts a new branch") == 1 &&
-                   panel_count(&bench, "first") == 0);
+    CU_ASSERT_TRUE(panel_count(&bench, "replaces") == 1 && panel_count(&bench, "first") == 0);
     press(&bench, KEY_END);
     CU_ASSERT_EQUAL(app->time, end);
     go(&bench, 3 * SIM_SEC);
     app->ui.is_served = true;
-    enter_line(&bench, "GET user:1000");
+    enter("GET user:1000");
     CU_ASSERT_EQUAL(panel_count(&bench, "The past cannot be changed"), 1);
     app->ui.is_served = false;
-    press(&bench, KEY_RETURN);
+    app->ui.paused = true;
+    enter("");
     CU_ASSERT_EQUAL(app->source.by_hand.count, 1);
     CU_ASSERT_EQUAL(panel_count(&bench, "\"(nil)\""), 1);
     bench_close(&bench);
@@ -206,29 +209,29 @@ static void reopen_as_trace(void)
         source_open_trace(&app->source, "a.trace", (const char *)file.bytes, file.size, &err));
     app_start(app, &(AppOptions){0});
     app_resize(app, 1920, 1080, 1);
+    run_open(app);
     go(&bench, source_end(&app->source));
-    press(&bench, '9');
     bytes_deinit(&file);
 }
 
-static void a_trace_is_read_only_and_has_its_requests(void)
+static void a_trace_shows_its_terminal_and_its_requests(void)
 {
     open_tab();
-    enter_line(&bench, "CLUSTER KEYSLOT x");
+    enter("CLUSTER KEYSLOT x");
     reopen_as_trace();
-    CU_ASSERT_FALSE(app_terminal_has_focus(app));
-    CU_ASSERT_EQUAL(panel_count(&bench, "This is a recorded run"), 1);
+    CU_ASSERT(app_terminal_is_open(app) && !app_terminal_has_focus(app));
     CU_ASSERT_EQUAL(panel_count(&bench, "\"(integer) 16287\""), 1);
-    click(&bench, panel_text_at(&bench, "Requests"), BUTTON_LEFT);
-    CU_ASSERT_EQUAL(app->ui.dock, DOCK_REQUESTS);
+    click_on(&bench, RUN_TOGGLE_DETAILS, 0);
+    click_on(&bench, RUN_MENU, MENU_TABS);
+    click_on(&bench, DOCK_ACTION_TAB, DOCK_REQUESTS);
     CU_ASSERT_EQUAL(draw_occurs(&app->list, "\"(integer) 16287\""), 1);
-    click(&bench, draw_text_at(&app->list, "Terminal"), BUTTON_LEFT);
+    click_on(&bench, RUN_TOGGLE_TERMINAL, 0);
     CU_ASSERT_EQUAL(app->ui.dock, DOCK_CONSOLE);
     bench_close(&bench);
 
     open_tab();
     reopen_as_trace();
-    CU_ASSERT_EQUAL(app->ui.dock, DOCK_REQUESTS);
+    CU_ASSERT_FALSE(app->ui.has_panel);
     bench_close(&bench);
 }
 
@@ -236,22 +239,22 @@ static void it_never_covers_the_stage_and_keeps_the_cursor_in_view(void)
 {
     static const int sizes[][2] = {{1920, 1080}, {1600, 900}, {1280, 720}};
     open_tab();
-    for (int i = 0; i < 8; i++) enter_line(&bench, "CLUSTER NODES");
+    for (int i = 0; i < 8; i++) enter("CLUSTER NODES");
     for (int i = 0; i < 20; i++) type(&bench, "01234567890123456789012345678901234567890123456789");
     for (size_t i = 0; i < 2 * ARRAY_LENGTH(sizes); i++) {
         const int *size = sizes[i / 2];
         app_resize(app, size[0], size[1], app_natural_scale(size[0], size[1]));
         press(&bench, i % 2 ? KEY_HOME : KEY_END);
-        Layout layout = app_layout(app);
-        Rect dock = scene_dock_rect(&app->ui, &layout);
-        CU_ASSERT_FALSE(rect_meets(dock, layout.stage) || rect_meets(dock, layout.card));
-        CU_ASSERT_TRUE(rect_contains(layout.stage, place(&bench, 2)));
+        Rect dock = panel_rect(),
+             stage = transform_rect(app->run.screen.to_window, app->run.screen.stage);
+        CU_ASSERT_FALSE(rect_meets(dock, stage));
+        CU_ASSERT_TRUE(rect_contains(stage, place(&bench, 2)));
         CU_ASSERT_TRUE(rect_contains(dock, rect_center(app->list.caret)));
         CU_ASSERT_TRUE(panel_count(&bench, "0123456789") >= 25 &&
                        panel_count(&bench, "connected") > 0);
     }
-    click(&bench, panel_text_at(&bench, "Close"), BUTTON_LEFT);
-    CU_ASSERT_TRUE(app_layout(app).slots.w > 0 && !app_terminal_has_focus(app));
+    click_on(&bench, RUN_TOGGLE_TERMINAL, 0);
+    CU_ASSERT_TRUE(!app->ui.has_panel && !app_terminal_has_focus(app));
     bench_close(&bench);
 }
 
@@ -264,8 +267,7 @@ void test_terminal_tab_suite(void)
     CU_ADD_TEST(suite, a_blocked_command_waits_for_time_or_an_interrupt);
     CU_ADD_TEST(suite, it_connects_again_after_a_restart);
     CU_ADD_TEST(suite, the_past_branches_and_undo_takes_a_line_back);
-    CU_ADD_TEST(suite, a_trace_is_read_only_and_has_its_requests);
+    CU_ADD_TEST(suite, a_trace_shows_its_terminal_and_its_requests);
     CU_ADD_TEST(suite, it_never_covers_the_stage_and_keeps_the_cursor_in_view);
     CU_ADD_TEST(suite, an_empty_line_in_the_past_keeps_later_commands);
-    CU_ADD_TEST(suite, the_option_shows_requests_if_nothing_was_typed);
 }

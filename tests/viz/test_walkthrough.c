@@ -6,7 +6,6 @@
 #include "sim/analysis/metrics/requests.h"
 #include "sim/trace/state/peer_runs.h"
 #include "sim/trace/record.h"
-#include "viz/app/shell/bindings.h"
 #include "viz/figures/cluster/reshard.h"
 #include "viz/ui/rect.h"
 
@@ -35,7 +34,6 @@ static void work(void)
 static void open_run(const char *script)
 {
     bench_open(&bench, script);
-    CU_ASSERT_TRUE_FATAL(run_open(app));
     app_resize(app, 1280, 720, 1);
     frame(&bench);
 }
@@ -46,11 +44,6 @@ static Rect rect_of(uint32_t action, int64_t argument)
     const Hit *hit = hit_find(&app->lesson.screen.hits, action, argument);
     CU_ASSERT_PTR_NOT_NULL_FATAL(hit);
     return hit ? hit->rect : (Rect){0};
-}
-
-static void click_on(uint32_t action, int64_t argument)
-{
-    click(&bench, rect_center(rect_of(action, argument)), BUTTON_LEFT);
 }
 
 static EpisodeKind kind(void)
@@ -81,8 +74,8 @@ static void keys_step_and_dragging_scrubs(void)
     CU_ASSERT(kind() == EPISODE_FAULT && app->ui.paused);
     press(&bench, KEY_END);
     CU_ASSERT_EQUAL(kind(), EPISODE_END);
-    click_on(LESSON_GO_TO, 1);
-    click_on(LESSON_BACK, 0);
+    click_on(&bench, LESSON_GO_TO, 1);
+    click_on(&bench, LESSON_BACK, 0);
     CU_ASSERT_EQUAL(kind(), EPISODE_START);
 
     Point at = rect_center(rect_of(RUN_SCRUB, 0));
@@ -93,7 +86,7 @@ static void keys_step_and_dragging_scrubs(void)
     CU_ASSERT_EQUAL(app->time, SIM_SEC);
     type(&bench, "v");
     frame(&bench);
-    CU_ASSERT(!app->lesson.is_shown && strstr(app->ui.caption, "3 primaries") != NULL);
+    CU_ASSERT(app->ui.has_panel && bench_says(&bench, "3 primaries"));
     type(&bench, "v ");
     CU_ASSERT(run_is_shown(app) && app->time == SIM_SEC && !app->ui.paused);
     bench_close(&bench);
@@ -105,22 +98,21 @@ static void a_crash_in_the_past_changes_the_run_and_is_undone(void)
     work();
     uint64_t records = trace_count(app->source.trace);
     run_seek(app, 15 * SIM_SEC);
-    click_on(RUN_SELECT, 1);
-    click_on(RUN_CRASH, HOST_NONE);
+    click_on(&bench, RUN_SELECT, 1);
+    click_on(&bench, RUN_CRASH, 0);
     work();
     CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "15.000  c.n2:kill()"));
     CU_ASSERT(kind() == EPISODE_FAULT && app->time == 15 * SIM_SEC);
     CU_ASSERT_EQUAL(episodes_result(screen->episodes).failovers, 2);
-    type(&bench, "z");
+    bench_undo(&bench);
     work();
     CU_ASSERT_EQUAL(trace_count(app->source.trace), records);
 
     press(&bench, KEY_END);
-    click_on(LESSON_PLAY, 0);
-    lesson_pass_time(app, 100);
-    click_on(LIVE_BACK, 0);
-    work();
-    CU_ASSERT(kind() == EPISODE_END && app->time == 22100 * SIM_MS);
+    click_on(&bench, LESSON_PLAY, 0);
+    finish_command(&bench);
+    bench_play(&bench, 100);
+    CU_ASSERT(screen->is_endless && app->time == 22100 * SIM_MS);
     bench_close(&bench);
 }
 
@@ -137,14 +129,14 @@ static void a_stored_trace_is_replayed_for_a_crash(void)
     CU_ASSERT_TRUE_FATAL(
         source_open_trace(&app->source, "crash.trace", (const char *)file.bytes, file.size, &err));
     app_start(app, &options);
-    CU_ASSERT_TRUE_FATAL(run_open(app));
+    run_open(app);
     app_resize(app, 1280, 720, 1);
     work();
     CU_ASSERT_EQUAL(episodes_result(screen->episodes).failovers, 1);
 
     run_seek(app, 15 * SIM_SEC);
-    click_on(RUN_SELECT, 1);
-    click_on(RUN_CRASH, HOST_NONE);
+    click_on(&bench, RUN_SELECT, 1);
+    click_on(&bench, RUN_CRASH, 0);
     work();
 
     CU_ASSERT_EQUAL(episodes_result(screen->episodes).failovers, 2);
@@ -160,7 +152,7 @@ static void a_question_waits_and_hides_later_chapters(void)
     CU_ASSERT_EQUAL(screen->chapters.count, 2);
     for (int i = 0; i < 200; i++) run_pass_time(app, 100, NULL);
     CU_ASSERT(kind() == EPISODE_QUESTION && status(&bench, 0) == PROCESS_RUNNING);
-    click_on(LESSON_CHOOSE, 1);
+    click_on(&bench, LESSON_CHOOSE, 1);
     press(&bench, KEY_END);
     frame(&bench);
     CU_ASSERT_EQUAL(screen->chapters.count, screen->steps.count);
@@ -182,7 +174,10 @@ static void a_migration_has_four_steps_and_a_click_follows_a_slot(void)
     const Diagram *still = app_still(app);
     for (uint32_t i = 0; i < still->objects.count && !run_screen_slot(screen); i++) {
         if (strcmp(still->objects.items[i].name, RESHARD_MOVING) == 0)
-            click(&bench, rect_center(still->objects.items[i].bounds), BUTTON_LEFT);
+            click(&bench,
+                  transform_point(run_screen_figure_transform(screen),
+                                  rect_center(still->objects.items[i].bounds)),
+                  BUTTON_LEFT);
     }
     CU_ASSERT(screen->followed.count >= 4);
     for (int i = 0; i < 300; i++) run_pass_time(app, 100, NULL);
@@ -193,12 +188,12 @@ static void a_migration_has_four_steps_and_a_click_follows_a_slot(void)
 static void a_large_cluster_zooms(void)
 {
     open_run("cluster { primaries = 40, replicas = 1, formed = true } wait '10ms'");
-    type(&bench, "+");
-    click_on(WALK_ZOOM_OUT, 0);
+    type(&bench, "z");
+    click_on(&bench, RUN_ZOOM, 0);
     CU_ASSERT_FALSE(screen->is_zoomed);
-    click_on(RUN_SELECT, 30); /* the node is too small for a menu, so the click zooms */
+    click_on(&bench, RUN_SELECT, 30); /* the node is too small for a menu, so the click zooms */
     CU_ASSERT(screen->is_zoomed && rect_of(RUN_SELECT, 30).w >= 40);
-    type(&bench, "-");
+    type(&bench, "z");
     CU_ASSERT_FALSE(screen->is_zoomed);
     bench_close(&bench);
 }
@@ -212,8 +207,8 @@ static void a_stored_trace_is_read_between_frames(void)
     uint32_t steps = screen->steps.count;
     bench_save(&bench, path);
     app_close(app);
-    CU_ASSERT_TRUE_FATAL(app_open(app, path, &(AppOptions){.source.reads_lazily = true}, &err) &&
-                         run_open(app));
+    CU_ASSERT_TRUE_FATAL(app_open(app, path, &(AppOptions){.source.reads_lazily = true}, &err));
+    run_open(app);
     app_resize(app, 1280, 720, 1);
     frame(&bench);
     CU_ASSERT(app->index.seq < trace_count(app->source.trace));
@@ -449,9 +444,9 @@ static const char forming[] = "spawn(function() report('other task', 1) end)\n"
 
 static void open_within_forming(void)
 {
-    bench_open(&bench, forming);
+    bench_load(&bench, forming);
     app->source.options.reads_lazily = true;
-    CU_ASSERT_TRUE_FATAL(run_open(app));
+    run_open(app);
     while (trace_count(app->source.trace) < 10000) {
         run_pass_time(app, 16, NULL);
         frame(&bench);
@@ -481,26 +476,15 @@ static void forming_is_sliced_without_changing_the_run(void)
 
     open_within_forming();
     uint64_t records = trace_count(app->source.trace);
-    walkthrough_toggle_dashboard(app);
+    type(&bench, "d");
     CU_ASSERT_EQUAL(trace_count(app->source.trace), records);
-    while (run_is_shown(app)) run_pass_time(app, 16, NULL);
-    CU_ASSERT_EQUAL(app->model.states_ok, 200);
-    walkthrough_toggle_dashboard(app);
+    while (screen->is_loading) run_pass_time(app, 16, NULL);
+    CU_ASSERT(app->model.states_ok == 200 && bench_says(&bench, "n1: primary"));
     work();
     CU_ASSERT_EQUAL(close_with_hash(), hash);
 
     open_within_forming();
     bench_close(&bench); /* the sanitizers look for leaks */
-}
-
-static void a_second_v_cancels_the_dashboard(void)
-{
-    open_within_forming();
-    walkthrough_toggle_dashboard(app);
-    walkthrough_toggle_dashboard(app);
-    work();
-    CU_ASSERT(run_is_shown(app));
-    bench_close(&bench);
 }
 
 static void keys_are_added_in_slices(void)
@@ -510,7 +494,7 @@ static void keys_are_added_in_slices(void)
     open_run(script);
     run_complete(app);
     uint64_t hash = close_with_hash();
-    bench_open(&bench, script);
+    bench_load(&bench, script);
     uint32_t slices = 0;
     while (app->source.status == SCRIPT_RUNNING) {
         source_run_slice(&app->source, SIM_SEC);
@@ -567,7 +551,7 @@ static void a_far_step_is_reached_over_several_turns(void)
             CU_ASSERT_EQUAL(run_step(app), step);
             frame(&bench);
             run_pass_time(app, 16, NULL);
-            CU_ASSERT(app->model.state.seq <= before + WALK_SEEK_RECORDS);
+            CU_ASSERT(app->model.state.seq <= before + RUN_SEEK_RECORDS);
         }
         CU_ASSERT(screen->step == step && screen->is_slide && !screen->is_loading);
         CU_ASSERT_EQUAL(app->model.state.seq, screen->steps.items[step].shown.seq);
@@ -595,7 +579,7 @@ static void later_clusters_are_formed_without_changing_the_run(void)
 
 static uint64_t hash_after_crash_at_start(void)
 {
-    run_command(app, (RunCommand){RUN_CRASH, 5, HOST_NONE});
+    run_command(app, (RunCommand){RUN_CRASH, 5, 0});
     while (app->run.pending.action) run_pass_time(app, 0, NULL);
     CU_ASSERT_EQUAL(app->model.state.hosts.items[5].status, PROCESS_DEAD);
     source_run(&app->source, 20 * SIM_MS);
@@ -644,8 +628,8 @@ static void a_long_start_is_loaded_past_its_peer_tables(void)
     }
     bench_save(&bench, path);
     app_close(app);
-    CU_ASSERT_TRUE_FATAL(app_open(app, path, &(AppOptions){.source.reads_lazily = true}, NULL) &&
-                         run_open(app));
+    CU_ASSERT_TRUE_FATAL(app_open(app, path, &(AppOptions){.source.reads_lazily = true}, NULL));
+    run_open(app);
     app_resize(app, 1280, 720, 1);
     CU_ASSERT_TRUE(screen->is_loading);
     work();
@@ -691,7 +675,6 @@ void test_walkthrough_suite(void)
     CU_ADD_TEST(suite, keyframes_are_sliced_without_changing_the_run);
     CU_ADD_TEST(suite, a_slice_ends_after_many_events);
     CU_ADD_TEST(suite, forming_is_sliced_without_changing_the_run);
-    CU_ADD_TEST(suite, a_second_v_cancels_the_dashboard);
     CU_ADD_TEST(suite, keys_are_added_in_slices);
     CU_ADD_TEST(suite, long_turns_are_sliced_without_changing_the_run);
     CU_ADD_TEST(suite, a_far_step_is_reached_over_several_turns);
