@@ -237,12 +237,13 @@ static bool prepare_repair(App *app, int64_t index)
 }
 
 /* A primary refuses keys for the first 2 s after its start (§5.7), so a migration to a node that has just been
- * added would fail. Returns the time at which all such nodes accept keys. */
-static SimTime new_nodes_ready_at(const App *app)
+ * added would fail. Returns the time at which `target` accepts keys; for HOST_NONE, all such nodes. */
+static SimTime new_nodes_ready_at(const App *app, HostId target)
 {
     SimTime time = app->time;
     for (uint32_t i = 0; i < app->model.hosts.count && !app->ui.is_served; i++) {
         const HostState *host = &app->model.state.hosts.items[i];
+        if (target != HOST_NONE && i != target) continue;
         if (state_runs_node(host) && host->state != STATE_OK &&
             app->model.hosts.items[i].slot_count == 0 && host->since + STARTUP_SPAN > time)
             time = host->since + STARTUP_SPAN;
@@ -255,7 +256,9 @@ bool run_prepare(App *app, RunCommand *command, SimTime *time)
     ViewAction action = command->action;
     const Model *model = &app->model;
     bool is_move = action == RUN_MOVE_SLOTS || action == RUN_GIVE_SLOTS || action == RUN_TAKE_SLOTS;
-    if (is_move || action == RUN_REBALANCE) *time = new_nodes_ready_at(app);
+    HostId target = action == RUN_GIVE_SLOTS ? (HostId)command->argument : command->host;
+    if (is_move || action == RUN_REBALANCE)
+        *time = new_nodes_ready_at(app, is_move ? target : HOST_NONE);
     if (is_move) return prepare_move(app, command);
     if (action == RUN_REPAIR) return prepare_repair(app, command->argument);
     if (action == RUN_CUT) return cut_is_ready(&app->run.screen.cut, model);
