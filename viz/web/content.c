@@ -66,18 +66,30 @@ static void add_run(void *state, RichFace face, const char *chars)
 void web_add_runs(cJSON *object, const char *name, const char *markup, const Model *model,
                   const ShardPalette *palette)
 {
-    rich_read(markup, add_run, &(Runs){cJSON_AddArrayToObject(object, name), model, palette});
+    Runs runs = {cJSON_AddArrayToObject(object, name), model, palette};
+    if (model) rich_read(markup, add_run, &runs);
+    else add_run(&runs, RICH_PLAIN, markup);
 }
 
 /* --- items --- */
+
+/* Returns the part of the run screen that a control belongs to, unless that is the row below the stage. */
+static const char *place_of(const ContentItem *item)
+{
+    if (item->action == RUN_MENU && item->argument == MENU_SPEED) return "transport";
+    if (item->action == RUN_MENU && item->argument == MENU_SETUP) return "setup";
+    if (item->action == RUN_TOGGLE_SCRIPT || item->action == RUN_TOGGLE_TERMINAL) return "editor";
+    if (item->action == RUN_TOGGLE_DETAILS) return "details";
+    return item->action == LESSON_WORK ? "work" : "";
+}
 
 static void add_item(cJSON *items, const ContentItem *item, const Model *model,
                      const ShardPalette *palette)
 {
     static const char *const kinds[CONTENT_KIND_COUNT] = {
-        "sentence", "premise",  "question", "heading", "title",  "text",   "note",
-        "warning",  "takeaway", "choice",   "move",    "button", "slider", "field",
-        "goal",     "hint",     "line",     "back",    "next",   "unseen"};
+        "sentence", "premise", "question", "heading", "title",  "text",  "note",  "warning",
+        "takeaway", "choice",  "move",     "button",  "slider", "field", "goal",  "hint",
+        "line",     "row",     "switch",   "menu",    "back",   "next",  "unseen"};
     static const char *const marks[CONTENT_MARK_COUNT] = {"", "primary", "chosen", "right",
                                                           "wrong"};
     cJSON *json = cJSON_CreateObject();
@@ -87,8 +99,8 @@ static void add_item(cJSON *items, const ContentItem *item, const Model *model,
     if (item->kind == CONTENT_TAKEAWAY)
         web_add_runs(json, "details", text_chars(&item->value), model, palette);
     cJSON_AddStringToObject(json, "value", text_chars(&item->value));
-    if (item->action == RUN_TOGGLE_TERMINAL) cJSON_AddTrueToObject(json, "togglesTerminal");
-    if (item->action == LESSON_WORK) cJSON_AddTrueToObject(json, "concernsWork");
+    cJSON_AddStringToObject(json, "place", place_of(item));
+    if (item->action == RUN_MENU) cJSON_AddTrueToObject(json, "opensMenu");
     cJSON_AddNumberToObject(json, "action", item->action);
     cJSON_AddNumberToObject(json, "argument", (double)item->argument);
     cJSON_AddNumberToObject(json, "number", item->number);

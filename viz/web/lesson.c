@@ -1,8 +1,7 @@
-/* lesson.c -- lesson mode in a browser. The C code draws only the figure, and describes the texts and controls as JSON,
- * which viz/web/player/lesson.ts turns into HTML. */
+/* lesson.c -- a lesson or the run screen in a browser. The C code draws only the figure, and describes the texts and
+ * controls as JSON, which viz/web/player/lesson.ts turns into HTML. */
 #include "viz/web/web.h"
 
-#include "viz/app/lab.h"
 #include "viz/figures/input/areas.h"
 #include "viz/screens/lesson/settings_strip.h"
 
@@ -12,27 +11,25 @@
 
 /* --- beats --- */
 
-/* Returns the number of the beat shown, from 1; the end card counts as one more beat. Returns 0 in the dashboard. */
+/* Returns the number of the beat shown, from 1; the end card counts as one more beat, and free play has only one.
+ * Returns 0 while a run plays by itself, because only a time can name its moment. */
 EXPORT uint32_t page_beat(void)
 {
-    const LessonPlayer *lesson = &web_app()->lesson;
-    const RunPlayer *walk = &web_app()->run;
-    if (run_is_shown(web_app()))
-        return walk->wanted > 0 && walk->wants_final ? walk->wanted : walk->screen.step + 1;
-    return lesson->is_shown ? lesson_position(web_app()) + 1 : 0;
+    const App *app = web_app();
+    bool is_live = app->lab || app->run.screen.is_endless || app->run.opens_free_play;
+    return app_shows(app, &lesson_screen_kind) || is_live ? lesson_position(app) + 1 : 0;
 }
 
 /* Shows a lesson's beat (from 1) or its closing page; the first beat if the number is too large. A run without beats
- * opens as free play or as a walkthrough instead. Returns the number of the lesson's beats that are known so far. */
+ * opens on the run screen instead, at that step. Returns the number of the lesson's beats that are known so far. */
 EXPORT uint32_t page_show_beat(uint32_t beat)
 {
     App *app = web_app();
     const LessonScreen *screen = &app->lesson.screen;
-    if (app->live.is_open && !app->run.screen.has_lesson && !app->run.is_open && !app->lab) {
-        if (!app->lesson.is_shown) lesson_toggle_dashboard(app);
-    } else if (!lesson_show(app, beat - 1) && !live_open_free_play(app, true) && run_open(app)) {
-        if (beat > 1) run_go_to(app, beat - 1, true);
-        else run_play_step(app, 0);
+    if (!lesson_show(app, beat - 1)) {
+        if (!run_is_shown(app)) app_present(app, 0);
+        if (page_beat() == 0 && beat > 1) run_go_to(app, beat - 1, true);
+        else if (page_beat() == 0) run_play_step(app, 0);
     } else if (screen->beats.count > 0 && beat > screen->beats.count + 1 && !screen->failure) {
         lesson_go_to(app, 0);
     }
@@ -40,38 +37,9 @@ EXPORT uint32_t page_show_beat(uint32_t beat)
     return screen->beats.count;
 }
 
-EXPORT void page_show_dashboard(void)
-{
-    App *app = web_app();
-    if (!app->lesson.is_shown) return;
-    lesson_toggle_dashboard(app);
-    app->ui.message[0] = '\0';
-}
-
-/* Returns true if a lab is hiding the cluster's true state, which the dashboard would give away. */
-EXPORT bool page_conceals(void)
-{
-    return lab_conceals(web_app());
-}
-
-/* Returns the name of the view to which the user can switch from the dashboard, as of the dashboard's last frame. */
-EXPORT const char *page_other_view(void)
-{
-    return web_app()->ui.other_view;
-}
-
-/* Switches from the dashboard to the same moment in the walkthrough, or to that moment's beat in a lesson. */
-EXPORT void page_leave_dashboard(void)
-{
-    App *app = web_app();
-    if (app->branches) branch_close(app);
-    if (!app->lesson.is_shown) lesson_toggle_dashboard(app);
-    web_restart_clock();
-}
-
 EXPORT void page_set_still(bool is_still)
 {
-    web_app()->lesson.is_still = is_still;
+    web_app()->own_shell.is_still = is_still;
 }
 
 /* Marks the lesson as part of a course website; call it after page_open. `next_title` is "" in the last lesson. */
@@ -92,10 +60,9 @@ EXPORT LessonRequest page_take_request(void)
 
 /* --- the figure --- */
 
-/* Returns the figure's area for a layout: `shape` 0 is wide, 1 narrow, 2 portrait, and 3 a walkthrough on a phone. */
+/* Returns the figure's area for a layout: `shape` 0 is wide, 1 narrow, and 2 portrait. */
 static Rect area_of(uint32_t shape)
 {
-    if (shape == 3) return RUN_PHONE_AREA;
     return shape == 0 ? FIGURE_AREA : shape == 1 ? FIGURE_NARROW : FIGURE_PORTRAIT;
 }
 
@@ -165,58 +132,62 @@ static void add_header(cJSON *json, LessonScreen *screen, bool has_beat, bool is
     array_deinit(NULL, &chips);
 }
 
+bool web_draws_screen(void)
+{
+    const ScreenKind *kind = shell_top(web_app()->shell).kind;
+    return kind && kind != &lesson_screen_kind && kind != &run_screen_kind &&
+           kind != &lab_screen_kind && kind != &menu_screen_kind;
+}
+
+static void add_menu(cJSON *json, const App *app)
+{
+    cJSON *menu = cJSON_AddObjectToObject(json, "menu");
+    cJSON_AddNumberToObject(menu, "kind", app->menu.kind);
+    cJSON_AddNumberToObject(menu, "host", app->menu.kind <= MENU_MOVE ? app->ui.selected : -1);
+    cJSON_AddBoolToObject(menu, "isForm", app->menu.kind == MENU_SETUP);
+    web_add_items(menu, "items", &app->menu.content, NULL, NULL);
+}
+
 /* Returns, as JSON, the texts and controls that accompany the figure of the last frame. */
 EXPORT const char *page_lesson(void)
 {
     App *app = web_app();
     LessonScreen *screen = &app->lesson.screen;
-    bool is_walkthrough = run_is_shown(app);
-    bool is_live = app->live.is_open,
-         has_figure = is_live || is_walkthrough || screen->beat < screen->beats.count;
-    bool is_lab = is_live && app->lab;
-    ViewAction pending = app->live.pending.action;
-    Content content = {0}, menu = {0};
+    bool is_drawn = web_draws_screen(), is_run = run_is_shown(app) && !is_drawn;
+    bool has_beat = !is_run && !is_drawn && screen->beat < screen->beats.count;
+    bool is_lab = is_run && app->run.screen.lab;
+    Content content = {0};
     cJSON *json = cJSON_CreateObject();
-    if (is_live) live_screen_content(&app->run.screen, screen, &content);
-    else if (is_walkthrough) run_screen_content(&app->run.screen, &content);
+    if (is_drawn) content_add_button(&content, "Back", SHELL_BACK, 0);
+    else if (is_run) run_screen_content(&app->run.screen, &content);
     else lesson_screen_content(screen, &content);
-    if (is_walkthrough) web_add_chapters(json);
-    node_menu_content(&app->menu, &app->model, &menu);
-    if (is_walkthrough && run_screen_episode(&app->run.screen)->kind == EPISODE_END)
-        app->lesson.has_reached_end = true;
+    if (is_run) web_add_run(json);
+    if (menu_is_open(app)) add_menu(json, app);
     web_add_work(json);
-    add_header(json, screen, has_figure && !is_live && !is_walkthrough, is_lab);
+    add_header(json, screen, has_beat, is_lab);
     cJSON_AddStringToObject(json, "title", lesson_screen_title(screen).chars);
-    cJSON_AddStringToObject(json, "state", content.state ? content.state : "");
+    cJSON_AddStringToObject(json, "state", content.state.chars);
     cJSON_AddStringToObject(json, "clock", content.clock);
-    cJSON_AddNumberToObject(json, "beats", lesson_screen_beat_count(screen));
-    cJSON_AddBoolToObject(json, "isLive", is_live);
+    cJSON_AddNumberToObject(json, "beats", page_beat() > 0 ? lesson_screen_beat_count(screen) : 0);
+    cJSON_AddBoolToObject(json, "isDrawn", is_drawn);
     cJSON_AddBoolToObject(json, "isLab", is_lab);
     cJSON_AddBoolToObject(json, "hasTerminal", content.has_terminal);
     /* Let the user type while the terminal is opening, except after "Connect": redis-cli would not be running yet. */
     cJSON_AddBoolToObject(json, "opensTerminal",
-                          live_action_opens_terminal(pending) && pending != RUN_CONNECT);
+                          lesson_pause_opens_terminal(app) &&
+                              app->pause.pending.action != RUN_CONNECT);
     cJSON_AddBoolToObject(json, "isLong", content.is_long);
-    cJSON_AddBoolToObject(json, "canSelect", is_live || live_can_pause(app));
-    cJSON_AddNumberToObject(json, "selected", app->menu.is_open ? app->menu.host : -1);
-    const Model *model = lesson_screen_source(screen)->model;
+    cJSON_AddBoolToObject(json, "canSelect", is_run || lesson_can_pause(app));
+    const Model *model = is_run ? &app->model : lesson_screen_source(screen)->model;
     web_add_items(json, "items", &content, model, &screen->page.palette);
-    web_add_items(json, "menu", &menu, model, &screen->page.palette);
-    if (has_figure)
+    if (has_beat || is_run)
         web_add_figure(cJSON_AddObjectToObject(json, "figure"), app_still(app), model,
                        screen->to_room);
     content_deinit(&content);
-    content_deinit(&menu);
     return web_json(json);
 }
 
 /* --- input --- */
-
-/* Performs the action of a button or other control that the page shows as HTML. Action 0 only closes a node's menu. */
-EXPORT void page_activate(int action, int argument)
-{
-    lesson_activate(web_app(), (Hit){.action = action, .argument = argument});
-}
 
 EXPORT void page_control_motion(void)
 {

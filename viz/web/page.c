@@ -5,10 +5,7 @@
  * Input. Texts go in and out as UTF-8 bytes. */
 #include "viz/web/web.h"
 
-#include "viz/app/shell/bindings.h"
 #include "viz/app/learner.h"
-#include "viz/screens/run/describe.h"
-#include "viz/screens/run/screen.h"
 
 #include "sim/base/bytes.h"
 #include "sim/trace/trace.h"
@@ -39,15 +36,17 @@ static App app;
 static bool is_open, has_watchdog;
 static Error problem;
 static AppOptions options;
-static Text setting_texts, words;
+static Text setting_texts;
+static struct {
+    bool is_set, is_paused;
+    SimTime time;
+} linked; /* the moment that a link names, until the run can seek it */
 
 static uint64_t milliseconds(void *state)
 {
     (void)state;
     return (uint64_t)emscripten_get_now();
 }
-
-static Wall wall = {.milliseconds = milliseconds, .spare_ms = 10};
 
 /* How wide the player's font makes a text; proportional to the size. */
 EM_JS(float, js_text_width, (int face, float size, const char *chars, int count),
@@ -88,7 +87,7 @@ TextMetrics web_metrics(void)
 
 void web_restart_clock(void)
 {
-    wall_start(&wall, &app);
+    wall_start(&app.shell->wall, &app);
 }
 
 /* --- opening --- */
@@ -118,7 +117,8 @@ EXPORT void page_set_watchdog(bool is_on)
     has_watchdog = is_on;
 }
 
-/* A scenario or a trace. False: page_problem() says why, and what was open stays. */
+/* A scenario or a trace. False: page_problem() says why, and what was open stays. No screen is
+ * shown until page_show_beat or page_reach. */
 EXPORT bool page_open(const char *name, const char *bytes, uint32_t size)
 {
     static App next;
@@ -132,19 +132,18 @@ EXPORT bool page_open(const char *name, const char *bytes, uint32_t size)
         source_close(&next.source);
         return false;
     }
-    ThemeName theme = is_open ? app.ui.theme : THEME_DARK;
-    next.lesson.is_still = app.lesson.is_still;
+    Shell shell = app.own_shell;
     next.lesson.screen.bare_area = app.lesson.screen.bare_area;
-    next.ui = (UiState){.width = app.ui.width,
-                        .height = app.ui.height,
-                        .scale = app.ui.scale,
-                        .projector = app.ui.projector};
     if (is_open) app_close(&app);
     memcpy(&app, &next, sizeof(app));
-    options.theme = theme;
+    options.theme = shell.theme;
     app_start(&app, &options);
-    app.metrics = web_metrics();
-    wall_start(&wall, &app);
+    app.shell->is_still = shell.is_still;
+    app.shell->window = shell.window;
+    app.shell->metrics = app.metrics = web_metrics();
+    app.shell->wall = (Wall){.milliseconds = milliseconds, .spare_ms = 10};
+    web_restart_clock();
+    linked.is_set = false;
     is_open = true;
     return true;
 }
@@ -174,37 +173,40 @@ EXPORT const char *page_script(void)
 
 /* --- time --- */
 
-/* A part of the way to a moment, in seconds; false when it is reached. So a page can be used, and left,
- * while a long run is on its way. */
-EXPORT bool page_reach(double seconds)
+/* Free play must first have begun, and have restored the saved actions. */
+static void seek_linked_moment(void)
 {
-    if (learner_is_replaying(&app)) {
-        play_turn(&app, &wall);
-        return true;
-    }
-    page_show_dashboard();
-    source_run_script(&app.source, 0);
-    SimTime time = (SimTime)(seconds * 1e9 + 0.5), end = source_end(&app.source);
-    bool goes_on = app.source.script && end < time;
-    if (goes_on) source_run(&app.source, end + app.span_max < time ? end + app.span_max : time);
-    if (goes_on && source_end(&app.source) < time) return true;
-    play_jump(&app, time);
-    wall_start(&wall, &app);
-    return false;
+    if (!linked.is_set || app.run.opens_free_play || learner_is_replaying(&app)) return;
+    linked.is_set = false;
+    if (!app_shows(&app, &run_screen_kind)) return;
+    app.ui.paused = linked.is_paused;
+    run_reach(&app, linked.time);
 }
 
-/* One turn between two pictures, as the window's loop has it (viz/app/loop_run.c). */
+/* Shows a moment, in seconds, on the run screen. The run gets there over the next frames. */
+EXPORT void page_reach(double seconds, bool is_paused)
+{
+    if (app.lab) return; /* a lab that has begun cannot move in time */
+    lesson_pause_end(&app);
+    if (lesson_is_available(&app)) run_open(&app);
+    else if (!run_is_shown(&app)) app_present(&app, 0);
+    linked.is_set = true;
+    linked.is_paused = is_paused;
+    linked.time = (SimTime)(seconds * 1e9 + 0.5);
+    seek_linked_moment();
+    web_restart_clock();
+}
+
+/* One turn between two pictures, as the window's loop has it (viz/app/loop.c). */
 EXPORT void page_turn(void)
 {
-    play_turn(&app, &wall);
+    seek_linked_moment();
+    shell_work(app.shell);
 }
 
 EXPORT void page_set_paused(bool is_paused)
 {
     if (app.ui.paused != is_paused) play_pause(&app);
-    if (!is_paused) play_pass_over(&app);
-    app.ui.message[0] = '\0';
-    app.dirty = true;
 }
 
 EXPORT double page_time(void)
@@ -220,12 +222,17 @@ EXPORT double page_end(void)
 
 EXPORT bool page_stands(void)
 {
-    return (app.lesson.is_shown && !run_is_shown(&app)) || app.ui.paused || app.ui.question_open;
+    return !run_is_shown(&app) || app.ui.paused || app.ui.question_open;
 }
 
 EXPORT bool page_is_dirty(void)
 {
-    return app.dirty;
+    return shell_is_dirty(app.shell);
+}
+
+EXPORT bool page_has_screen(void)
+{
+    return app.own_shell.stack.count > 0;
 }
 
 /* Runs a script to its end, and gives the trace as `slotscope run --trace` writes it: *size bytes, until the next
@@ -246,8 +253,6 @@ EXPORT const uint8_t *page_trace(uint32_t *size)
 EXPORT void page_resize(int width, int height, float scale)
 {
     app_resize(&app, width, height, scale);
-    if (app.lesson.is_shown)
-        app.ui.height = (float)height / scale; /* a figure may be a single row */
 }
 
 EXPORT float page_natural_scale(int width, int height)
@@ -255,92 +260,31 @@ EXPORT float page_natural_scale(int width, int height)
     return app_natural_scale(width, height);
 }
 
-EXPORT float page_next_scale(int width, int height, float scale)
-{
-    app.wants_size = false;
-    return app_next_scale(width, height, scale);
-}
-
-EXPORT bool page_wants_size(void)
-{
-    return app.wants_size;
-}
-
 /* The draw list: four arrays of {items, count, capacity}: items, points, characters, colours. */
 EXPORT const DrawList *page_frame(void)
 {
     TextMetrics metrics = web_metrics();
     app_frame(&app, &metrics);
-    app.dirty = false;
-    return &app.list;
+    return app.shell->drawn.list;
 }
 
 EXPORT uint32_t page_stage_color(void)
 {
-    return theme_get(app.ui.theme)->stage;
+    return theme_get(app.own_shell.theme)->stage;
 }
 
 EXPORT uint32_t page_panel_color(void)
 {
-    return theme_get(app.ui.theme)->panel;
+    return theme_get(app.own_shell.theme)->panel;
 }
 
 EXPORT ThemeName page_theme(void)
 {
-    return app.ui.theme;
+    return app.own_shell.theme;
 }
 
 EXPORT void page_set_theme(ThemeName theme)
 {
-    app.ui.theme = theme;
+    app.own_shell.theme = theme;
     app.dirty = true;
-}
-
-/* The dashboard in words, a line each: what a person reads who does not see the picture. */
-EXPORT const char *page_words(void)
-{
-    text_clear(&words);
-    scene_describe(&app.model, &app.ui, &words);
-    return text_chars(&words);
-}
-
-/* --- nodes by their names --- */
-
-/* Chooses a node as a click does. */
-EXPORT bool page_choose(const char *name)
-{
-    HostId host = app_find_host(&app, name);
-    if (host == HOST_NONE) return false;
-    app.ui.selected = host;
-    app.dirty = true;
-    return true;
-}
-
-/* Where a node stood in the last picture, in logical px; NULL when there is none of the name. */
-EXPORT const Point *page_place(const char *name)
-{
-    HostId host = app_find_host(&app, name);
-    bool is_drawn = host < app.plan.places.count && app.plan.places.items[host].radius > 0;
-    return is_drawn ? &app.plan.places.items[host].at : NULL;
-}
-
-/* --- input --- */
-
-EXPORT void page_input(int kind, uint32_t key, uint32_t modifiers, uint32_t button,
-                       uint32_t buttons, uint32_t flags, float x, float y, float by_x, float by_y,
-                       float from_x, float from_y, const char *text)
-{
-    Input input = {.kind = (InputKind)kind,
-                   .key = key,
-                   .modifiers = modifiers,
-                   .button = button,
-                   .buttons = buttons,
-                   .clicks = flags & 1 ? 2 : 1,
-                   .is_repeat = (flags & 2) != 0,
-                   .is_drag = (flags & 4) != 0,
-                   .at = {x, y},
-                   .by = {by_x, by_y},
-                   .from = {from_x, from_y}};
-    if (text) snprintf(input.text, sizeof(input.text), "%s", text);
-    app_input(&app, &input);
 }

@@ -227,22 +227,3 @@ EXPORT const char *page_terminal_node_word(const char *before, HostId host)
     terminal_node_word(terminal(), slice_of(before), host, word);
     return text_chars(word);
 }
-
-/* --- the dashboard, which draws its terminal as the window does --- */
-
-EXPORT bool page_terminal_has_focus(void)
-{
-    return app_terminal_has_focus(web_app());
-}
-
-EXPORT void page_terminal_paste(const char *text)
-{
-    app_terminal_paste(web_app(), text);
-}
-
-EXPORT const char *page_terminal_take_copied(void)
-{
-    Text *text = empty_result();
-    app_terminal_take_copied(web_app(), text);
-    return text_chars(text);
-}

@@ -17,14 +17,15 @@ TextMetrics web_metrics(void);
 /* Call this after work whose duration must not count as playback time. */
 void web_restart_clock(void);
 
-void page_show_dashboard(void);
 void page_activate(int action, int argument);
 
 /* Adds the learner's results to a JSON object: whether the scenario is done, and the card with the points. */
 void web_add_work(cJSON *object);
 
-/* Adds the label and start time of each episode of a walkthrough to a JSON object, as text for screen readers. */
-void web_add_chapters(cJSON *object);
+/* Adds what only the run screen has to a JSON object: its chapters, and its side panel. */
+void web_add_run(cJSON *object);
+/* Whether the top screen has no Content, as two branches have none. The page then shows it as the window draws it. */
+bool web_draws_screen(void);
 
 const char *web_json(cJSON *json); /* returns the JSON as text, and frees `json` */
 /* Adds the colours of a node's symbol to `run`, the JSON object for a piece of text that names the node. */
@@ -32,6 +33,7 @@ void web_add_glyph(cJSON *run, NodeLook look, const ShardPalette *palette);
 /* Adds marked-up text as a JSON array of pieces in one style each. Names of nodes get their colours from `palette`. */
 void web_add_runs(cJSON *object, const char *name, const char *markup, const Model *model,
                   const ShardPalette *palette);
+/* Without a `model`, the texts of the items are plain, as those of a menu are. */
 void web_add_items(cJSON *object, const char *name, const Content *content, const Model *model,
                    const ShardPalette *palette);
 /* Adds a figure's description for screen readers to a JSON object, and each host's position after `transform`. */

@@ -198,13 +198,13 @@ static bool add_script(Page *page, const CommandLine *line, Error *err)
     return fine && add_text(page, err);
 }
 
-/* Without "beat", the page opens in the dashboard. */
+/* Without "beat", the page opens on the run screen. */
 static bool add_beat(Page *page, const CommandLine *line, Error *err)
 {
     uint32_t beat = page->beat;
     bool has_from = line->values[OPTION_FROM].given;
     if (beat > 0 && has_from)
-        return error_set(err, "--beat cannot be combined with --from, which shows the dashboard");
+        return error_set(err, "--beat cannot be combined with --from, which opens the run screen");
     if (!has_from) cJSON_AddNumberToObject(page->run, "beat", beat > 0 ? beat : 1);
     return true;
 }

@@ -69,10 +69,10 @@ export function withBeat(hash: string, beat: number): string {
 
 export const withoutWork = (hash: string): string => hash.replace(/(^#|&)work=[^&]*/, "").replace(/^[#&]?/, "#");
 
-export function setAddress(address: string, isNewEntry: boolean, state: string | null = null): void {
+export function setAddress(address: string, isNewEntry: boolean): void {
   try {
-    if (isNewEntry) history.pushState(state, "", address);
-    else history.replaceState(state, "", address);
+    if (isNewEntry) history.pushState(null, "", address);
+    else history.replaceState(null, "", address);
   } catch {
     // Ignore the error: browsers limit how often the URL may change, and a sandboxed frame cannot change it.
   }

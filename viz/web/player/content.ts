@@ -1,4 +1,4 @@
-// content.ts -- the texts and controls of lesson mode (viz/screens/lesson/content.h) as HTML.
+// content.ts -- the texts and controls of a screen (viz/screens/lesson/content.h) as HTML.
 //
 // Elements are reused from frame to frame, so that the focus, a drag, a selection and a browser's translation survive.
 import { element, setChildren, setText } from "./dom";
@@ -8,10 +8,10 @@ import { Painter } from "./painter";
 import { runElements, type TextRun } from "./runs";
 
 type TextKind = "sentence" | "premise" | "question" | "heading" | "title" | "text" | "note" | "warning" | "unseen";
-type ButtonKind = "choice" | "move" | "button" | "back" | "next";
+type ButtonKind = "choice" | "move" | "button" | "switch" | "menu" | "back" | "next";
 
 export interface Item {
-  kind: TextKind | ButtonKind | "takeaway" | "slider" | "field" | "goal" | "hint" | "line";
+  kind: TextKind | ButtonKind | "takeaway" | "slider" | "field" | "goal" | "hint" | "line" | "row";
   mark: "" | "primary" | "chosen" | "right" | "wrong";
   runs: TextRun[];
   details?: TextRun[];
@@ -19,8 +19,9 @@ export interface Item {
   action: number;
   argument: number;
   number: number;
-  togglesTerminal?: true;
-  concernsWork?: true; // the button shows the learner's work, or starts it again
+  /** Where a control belongs. The playground leaves out those for the "editor", because it has both panels itself. */
+  place: "" | "transport" | "setup" | "editor" | "details" | "work";
+  opensMenu?: true; // `argument` is the kind of the menu
 }
 
 interface Part {
@@ -39,12 +40,19 @@ const markSigns: Partial<Record<Item["mark"], [string, string]>> = {
 
 const goalStates: Partial<Record<Item["mark"], string>> = { right: " (met)", wrong: " (failed)" };
 
+/** The text at the right of a row, such as a time, or the key of a menu's row. */
+function valueElements({ value, kind }: Item): HTMLElement[] {
+  const made = element("span", "value", value);
+  made.ariaHidden = String(kind === "button");
+  return value === "" ? [] : [made];
+}
+
 function textPart(kind: Item["kind"]): Part {
   const root = element(kind === "title" || kind === "heading" ? "h2" : "p", kind);
   root.dir = "auto";
   const update = (item: Item): void => {
     root.classList.toggle("harm", item.mark === "wrong");
-    root.replaceChildren(...runElements(item.runs));
+    root.replaceChildren(...runElements(item.runs), ...valueElements(item));
     root.classList.toggle("good", item.mark === "right");
     if (kind === "hint") root.prepend(element("b", "", `Hint ${item.number}: `));
   };
@@ -60,7 +68,10 @@ function buttonPart(slotscope: Slotscope): Part {
       [sign, meaning] = markSigns[item.mark] ?? [item.number > 0 ? String(item.number) : "", ""];
     label.append(...runElements(item.runs));
     root.className = `${item.kind} ${item.mark}`;
-    root.replaceChildren(label);
+    root.replaceChildren(label, ...valueElements(item));
+    root.dataset.menu = item.opensMenu ? String(item.argument) : "";
+    root.ariaHasPopup = item.opensMenu ? "true" : null;
+    if (item.kind === "switch") root.ariaPressed = String(item.mark === "chosen");
     root.setAttribute("aria-disabled", String(item.action === 0));
     act = () => item.action !== 0 && slotscope._page_activate(item.action, item.argument);
     if (item.kind !== "choice" && item.kind !== "move") return;
@@ -153,13 +164,16 @@ function takeawayPart(slotscope: Slotscope): Part {
   return { root, update };
 }
 
-function createPart(slotscope: Slotscope, kind: Item["kind"]): Part {
+function createPart(slotscope: Slotscope, { kind, action }: Item): Part {
+  if (kind === "row" && action !== 0) return buttonPart(slotscope);
   if (kind === "goal") return goalPart();
   if (kind === "line") return linePart();
   if (kind === "slider") return sliderPart(slotscope);
   if (kind === "field") return fieldPart(slotscope);
   if (kind === "takeaway") return takeawayPart(slotscope);
-  return ["choice", "move", "button", "back", "next"].includes(kind) ? buttonPart(slotscope) : textPart(kind);
+  return ["choice", "move", "button", "switch", "menu", "back", "next"].includes(kind)
+    ? buttonPart(slotscope)
+    : textPart(kind);
 }
 
 /** Shows items as the children of an element. */
@@ -178,9 +192,9 @@ export class ItemList {
       theme = this.slotscope._page_stage_color();
     for (const item of items) {
       const place = counts.get(item.kind) ?? 0,
-        key = `${item.kind} ${place}`,
+        key = `${item.kind} ${place} ${item.kind === "row" && item.action !== 0}`,
         shown = theme + JSON.stringify(item);
-      const part: Part & { shown?: string } = this.parts.get(key) ?? createPart(this.slotscope, item.kind);
+      const part: Part & { shown?: string } = this.parts.get(key) ?? createPart(this.slotscope, item);
       if (!part.shown && AUTHORED.includes(item.kind)) part.root.lang = document.documentElement.lang;
       if (part.shown !== shown) part.update(item);
       part.shown = shown;

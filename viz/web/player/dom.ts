@@ -22,6 +22,21 @@ export function link(text: string, address: string): HTMLAnchorElement {
   return Object.assign(element("a", "button", text), { href: address });
 }
 
+/** Shows a long text over the page, until the user closes it. */
+export function showDialog(title: string, text: HTMLElement): void {
+  const dialog = element("dialog", "text-dialog");
+  dialog.setAttribute("aria-label", title);
+  text.tabIndex = 0;
+  dialog.append(
+    element("h2", "", title),
+    button("Close", () => dialog.close()),
+    text,
+  );
+  dialog.addEventListener("close", () => dialog.remove());
+  document.body.append(dialog);
+  dialog.showModal();
+}
+
 const lastTexts = new WeakMap<Element, string>();
 
 /** Sets an element's text only if it has changed, so that a translation by the browser is not overwritten. */

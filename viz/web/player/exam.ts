@@ -9,7 +9,7 @@ import { readJson, type Slotscope, withText } from "./module";
 import { Progress } from "./progress";
 import { keepStudent, readStudent } from "./student";
 
-/** Shows a trace in the dashboard, from a virtual time. */
+/** Shows a trace on the run screen, from a virtual time. */
 export type Replay = (trace: Uint8Array, from: number) => void;
 
 const part = <T extends HTMLElement = HTMLButtonElement>(id: string): T => document.getElementById(id) as T;

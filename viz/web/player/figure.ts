@@ -1,6 +1,7 @@
 // figure.ts -- shows a figure: its canvas, its description for screen readers, and a button over each node, client and
 // collapsed branch of the run.
 import { element, setText } from "./dom";
+import { Pointer } from "./input";
 import type { Slotscope } from "./module";
 import { Painter } from "./painter";
 
@@ -9,14 +10,17 @@ export enum Shape {
   Wide,
   Narrow,
   Portrait,
-  Phone, // a walkthrough on a phone
   Terminal, // a figure beside the terminal; its area follows the size of the canvas
+  Stage, // the figure of the run screen; its area follows the size of the canvas too
+  Screen, // a whole screen as the window draws it
 }
 
 export interface Size {
   width: number;
   height: number;
 }
+
+const SCREEN_WIDTH_MIN = 420; // LAYOUT_WIDTH_MIN in viz/app/app.h
 
 type Box = [number, number, number, number];
 
@@ -44,8 +48,10 @@ export class Figure {
   private readonly folded = element("button", "folded");
   private readonly painter: Painter;
   private readonly hosts = new Map<number, HTMLButtonElement>();
-  private scale = 1; // CSS px per px of the figure's unscaled layout
+  readonly pointer: Pointer;
+  scale = 1; // CSS px per px of the figure's unscaled layout
   private fitted = "";
+  private shape = Shape.Wide;
 
   constructor(
     private readonly slotscope: Slotscope,
@@ -56,14 +62,19 @@ export class Figure {
     this.canvas.setAttribute("aria-label", "Figure");
     this.description.id = "figure-description";
     this.canvas.setAttribute("aria-describedby", this.description.id);
-    this.canvas.addEventListener("click", ({ offsetX, offsetY }) =>
-      slotscope._page_click_figure(offsetX / this.scale, offsetY / this.scale),
-    );
+    this.pointer = new Pointer(slotscope, (event) => this.place(event));
+    this.pointer.listen(this.root, () => this.shape === Shape.Screen);
     this.folded.addEventListener("click", () => slotscope._page_switch_branch());
     this.root.append(this.canvas, this.description);
   }
 
-  /** Makes the next fit() send the canvas's size to the C code again. Call it after another view has sent its own. */
+  /** Converts a position in the browser's window to the px of the C code. */
+  place({ clientX, clientY }: { clientX: number; clientY: number }): { x: number; y: number } {
+    const { left, top } = this.canvas.getBoundingClientRect();
+    return { x: (clientX - left) / this.scale, y: (clientY - top) / this.scale };
+  }
+
+  /** Makes the next fit() send the canvas's size to the C code again. Call it when another run has opened. */
   forgetSize(): void {
     this.fitted = "";
   }
@@ -76,12 +87,16 @@ export class Figure {
     const fitted = `${shape} ${width} ${height} ${ratio}`;
     if (fitted === this.fitted) return false;
     this.fitted = fitted;
-    if (shape !== Shape.Terminal) slotscope._page_set_shape(shape);
+    this.shape = shape;
+    if (shape <= Shape.Portrait) slotscope._page_set_shape(shape);
     if (width === 0 || height === 0) return true;
     const frame = frameOf(slotscope, shape);
     this.root.style.setProperty("--aspect", String(frame.height / frame.width));
-    this.scale =
-      shape === Shape.Terminal ? slotscope._page_fit_beside_terminal(width, height) : scaleToFit(frame, width, height);
+    if (shape === Shape.Terminal) this.scale = slotscope._page_fit_beside_terminal(width, height);
+    else if (shape === Shape.Stage) this.scale = slotscope._page_fit_stage(width, height);
+    else if (shape === Shape.Screen)
+      this.scale = Math.min(slotscope._page_natural_scale(width, height), width / SCREEN_WIDTH_MIN);
+    else this.scale = scaleToFit(frame, width, height);
     canvas.width = Math.round(width * ratio);
     canvas.height = Math.round(height * ratio);
     slotscope._page_resize(canvas.width, canvas.height, this.scale * ratio);

@@ -1,5 +1,5 @@
-// input.ts -- translates keyboard and pointer events on the canvas to the view's Input (viz/sdl/input.h).
-import { copyText } from "./dom";
+// input.ts -- translates keyboard and pointer events to the view's Input (viz/sdl/input.h).
+import { showKeys } from "./keys";
 import { type Slotscope, withText } from "./module";
 
 enum Kind {
@@ -12,198 +12,150 @@ enum Kind {
   Leave = 10,
 }
 enum Flag {
-  DoubleClick = 1,
-  Repeat = 2,
-  Drag = 4,
+  Repeat = 1,
+  Drag = 2,
+  Positional = 4,
 }
 
 const KEY_FIRST = 0x110000;
 const special = [
-  "Tab",
-  "Backspace",
-  "Delete",
-  "ArrowLeft",
-  "ArrowRight",
-  "ArrowUp",
-  "ArrowDown",
-  "Home",
-  "End",
-  "PageUp",
-  "PageDown",
-  "F1",
-  "F2",
-  "F3",
-  "F4",
-  "F5",
-  "F6",
-  "F7",
-  "F8",
-  "F9",
-  "F10",
-  "F11",
-  "F12",
+  ..."Tab Backspace Delete ArrowLeft ArrowRight ArrowUp ArrowDown Home End PageUp PageDown".split(" "),
+  ...Array.from({ length: 12 }, (_, i) => `F${i + 1}`),
 ];
+const KEY_PASTE = KEY_FIRST + 1 + special.length;
 const keys = new Map<string, number>([
   ["Enter", 13],
   ["Escape", 27],
   ...special.map((name, i): [string, number] => [name, KEY_FIRST + 1 + i]),
 ]);
 
-/** Keys that are left to the browser. Tab must move the focus on, so that keyboard users are not trapped in the
- * canvas. */
-const ofBrowser = new Set(["Tab", "F5", "F11", "F12"]);
+/** Keys that are left to the browser. Tab must move the focus on, so that keyboard users are not trapped. */
+const ofBrowser = new Set(["Tab", "F5", "F6", "F11", "F12"]);
 const DRAG_PX = 4;
 const WHEEL_NOTCH = 100;
+const FINGER_NOTCH = 50;
 
 interface Point {
   x: number;
   y: number;
 }
 
-/** Sends a key to the C code. Returns false if the key is left to the browser. */
-export function sendKey(slotscope: Slotscope, event: KeyboardEvent): boolean {
-  const special = keys.get(event.key);
-  const completes = event.key === "Tab" && !event.shiftKey && slotscope._page_terminal_has_focus();
-  if (event.isComposing || (ofBrowser.has(event.key) && !completes) || event.metaKey) return false;
-  if (special === undefined && [...event.key].length !== 1) return false;
-  const isText = special === undefined && !(event.ctrlKey && !event.getModifierState("AltGraph"));
-  const key = special ?? event.key.toLowerCase().codePointAt(0)!,
-    flags = event.repeat && !isText ? Flag.Repeat : 0;
-  withText(slotscope, isText ? event.key : "", (text) =>
-    slotscope._page_input(isText ? Kind.Text : Kind.Key, key, modifiersOf(event), 0, 0, flags, 0, 0, 0, 0, 0, 0, text),
+function send(slotscope: Slotscope, kind: Kind, key: number, modifiers: number, flags: number, text: string): boolean {
+  return (
+    withText(slotscope, text, (at) => slotscope._page_input(kind, key, modifiers, 0, flags, 0, 0, 0, 0, 0, 0, at)) > 0
   );
-  return true;
 }
 
-export class InputSource {
-  scale = 1; // CSS px for one logical px of the view
+/** Sends a key to the C code. Returns false if the key is left to the browser. */
+export function sendKey(slotscope: Slotscope, event: KeyboardEvent): boolean {
+  const special = keys.get(event.key),
+    hasAltGraph = event.getModifierState("AltGraph"),
+    hasControl = event.ctrlKey && !hasAltGraph;
+  if (event.isComposing || ofBrowser.has(event.key) || event.metaKey || (event.altKey && !hasAltGraph)) return false;
+  if (special === undefined && [...event.key].length !== 1) return false;
+  // On a keyboard without Latin letters, a shortcut is the letter at the same place of a US keyboard.
+  const latin = /^(?![a-z])[\p{L}\p{M}]$/iu.test(event.key) ? /^Key([A-Z])$/.exec(event.code)?.[1] : undefined,
+    character = (latin ?? event.key).toLowerCase();
+  if (hasControl && character === "v") return false; // the browser then sends a paste event
+  const isText = special === undefined && !hasControl,
+    flags = (event.repeat && !isText ? Flag.Repeat : 0) | (latin && isText ? Flag.Positional : 0),
+    key = special ?? character.codePointAt(0)!;
+  const isTaken = send(slotscope, isText ? Kind.Text : Kind.Key, key, modifiersOf(event), flags, event.key);
+  if (slotscope._page_wants_keys()) showKeys(slotscope);
+  return isTaken;
+}
+
+export function sendPaste(slotscope: Slotscope, text: string): void {
+  send(slotscope, Kind.Key, KEY_PASTE, 0, 0, text);
+}
+
+/** Sends the events of a mouse or a finger to the C code, which makes clicks, cuts and moves of slots of them. */
+export class Pointer {
+  isEnabled = false;
+  /** Whether a finger drags as a mouse does. Otherwise it only taps and scrolls. */
+  fingerDrags = false;
   private at: Point = { x: -1, y: -1 };
   private from: Point = { x: 0, y: 0 };
-  private buttons = 0;
+  private down: PointerEvent | null = null;
   private isDrag = false;
-  private lastUp = { time: 0, at: { x: 0, y: 0 } };
-  private readonly fingers = new Map<number, Point>();
 
+  /** `place` returns the position of an event in the C code's px. */
   constructor(
     private readonly slotscope: Slotscope,
-    private readonly canvas: HTMLCanvasElement,
-    private readonly changed: () => void,
-  ) {
-    canvas.addEventListener("keydown", (event) => this.onKey(event));
-    document.addEventListener("paste", (event) => this.onPaste(event));
-    canvas.addEventListener("pointerdown", (event) => this.onDown(event));
-    canvas.addEventListener("pointermove", (event) => this.onMove(event));
-    canvas.addEventListener("pointerup", (event) => this.onUp(event));
-    canvas.addEventListener("pointercancel", (event) => this.onUp(event));
-    canvas.addEventListener("pointerleave", () => this.onLeave());
-    canvas.addEventListener("wheel", (event) => this.onWheel(event), { passive: false });
-    canvas.addEventListener("contextmenu", (event) => event.preventDefault());
+    private readonly place: (event: MouseEvent) => Point,
+  ) {}
+
+  /** `scrolls` returns whether the wheel, and a finger that does not drag, go to the C code instead of the browser. */
+  listen(area: HTMLElement, scrolls: () => boolean): void {
+    area.addEventListener("pointerdown", (event) => this.onDown(event));
+    area.addEventListener("pointermove", (event) => this.onMove(event, area, scrolls()));
+    area.addEventListener("pointerup", (event) => this.onUp(event));
+    area.addEventListener("pointercancel", (event) => this.cancel(event));
+    area.addEventListener("pointerleave", (event) => this.down || this.send(Kind.Leave, event));
+    area.addEventListener("wheel", (event) => scrolls() && this.onWheel(event), { passive: false });
   }
 
-  private send(kind: Kind, event: { modifiers?: number; button?: number; flags?: number; by?: Point }): void {
-    const { at, from } = this,
-      by = event.by ?? { x: 0, y: 0 };
-    this.slotscope._page_input(
-      kind,
-      0,
-      event.modifiers ?? 0,
-      event.button ?? 0,
-      this.buttons,
-      event.flags ?? 0,
-      at.x,
-      at.y,
-      by.x,
-      by.y,
-      from.x,
-      from.y,
-      0,
-    );
-    this.changed();
+  private send(kind: Kind, event: MouseEvent, wheel?: Point): void {
+    const at = this.place(event),
+      by = wheel ?? { x: at.x - this.at.x, y: at.y - this.at.y };
+    const state = [modifiersOf(event), Number(this.down !== null), this.isDrag ? Flag.Drag : 0] as const;
+    this.at = at;
+    if (this.isEnabled)
+      this.slotscope._page_input(kind, 0, ...state, at.x, at.y, by.x, by.y, this.from.x, this.from.y, 0);
   }
 
-  private onPaste({ clipboardData }: ClipboardEvent): void {
-    if (document.activeElement === this.canvas && clipboardData)
-      withText(this.slotscope, clipboardData.getData("text/plain"), (text) =>
-        this.slotscope._page_terminal_paste(text),
-      );
-  }
-
-  private onKey(event: KeyboardEvent): void {
-    const { slotscope } = this,
-      isPaste = event.ctrlKey && event.key.toLowerCase() === "v";
-    if (isPaste || !sendKey(slotscope, event)) return;
-    const copied = slotscope.UTF8ToString(slotscope._page_terminal_take_copied());
-    if (copied !== "") void copyText(copied);
-    event.preventDefault();
-    event.stopPropagation();
-    this.changed();
-  }
-
-  private place(event: MouseEvent): Point {
-    const rect = this.canvas.getBoundingClientRect();
-    return { x: (event.clientX - rect.left) / this.scale, y: (event.clientY - rect.top) / this.scale };
+  private drags(event: PointerEvent): boolean {
+    return event.pointerType !== "touch" || this.fingerDrags;
   }
 
   private onDown(event: PointerEvent): void {
-    this.canvas.focus({ preventScroll: true });
-    this.canvas.setPointerCapture(event.pointerId);
-    this.fingers.set(event.pointerId, this.place(event));
-    if (this.fingers.size > 1) return; // a second finger is for scrolling, and does not click
-    this.at = this.from = this.place(event);
+    if (!this.isEnabled || !event.isPrimary || event.button !== 0) return;
+    this.down = event;
     this.isDrag = false;
-    const button = [1, 2, 4][event.button] ?? 0;
-    const isDouble = event.timeStamp - this.lastUp.time < 400 && distance(this.at, this.lastUp.at) < DRAG_PX;
-    this.buttons |= button;
-    this.send(Kind.MouseDown, { button, modifiers: modifiersOf(event), flags: isDouble ? Flag.DoubleClick : 0 });
-    event.preventDefault();
+    this.at = this.from = this.place(event);
+    if (this.drags(event)) this.send(Kind.MouseDown, event);
   }
 
-  private onMove(event: PointerEvent): void {
-    const at = this.place(event),
-      before = this.fingers.get(event.pointerId);
-    if (before) this.fingers.set(event.pointerId, at);
-    if (this.fingers.size > 1) {
-      if (before) this.send(Kind.Wheel, { by: { x: 0, y: (at.y - before.y) / 20 } });
-      return;
+  private onMove(event: PointerEvent, area: HTMLElement, scrolls: boolean): void {
+    if (!event.isPrimary) return;
+    if (this.down && event.buttons === 0) this.cancel(event);
+    const { down } = this;
+    if (down && !this.isDrag && Math.hypot(event.clientX - down.clientX, event.clientY - down.clientY) > DRAG_PX) {
+      this.isDrag = true;
+      // Not earlier, because a node's button gets no click from a captured pointer.
+      if (this.drags(event)) area.setPointerCapture(event.pointerId);
     }
-    const by = this.at.x < 0 && this.buttons === 0 ? { x: 0, y: 0 } : { x: at.x - this.at.x, y: at.y - this.at.y };
-    this.at = at;
-    if (this.buttons !== 0 && distance(at, this.from) > DRAG_PX) this.isDrag = true;
-    this.send(Kind.MouseMove, { by, modifiers: modifiersOf(event), flags: this.isDrag ? Flag.Drag : 0 });
+    if (this.drags(event)) this.send(Kind.MouseMove, event);
+    else if (scrolls) this.send(Kind.Wheel, event, { x: 0, y: (this.place(event).y - this.at.y) / FINGER_NOTCH });
   }
 
   private onUp(event: PointerEvent): void {
-    const wasAlone = this.fingers.size === 1;
-    this.fingers.delete(event.pointerId);
-    if (!wasAlone || this.buttons === 0) return;
-    const button = [1, 2, 4][Math.max(0, event.button)] ?? 1;
-    this.at = this.place(event);
-    this.buttons &= ~button;
-    this.lastUp = { time: event.timeStamp, at: this.at };
-    this.send(Kind.MouseUp, { button, modifiers: modifiersOf(event), flags: this.isDrag ? Flag.Drag : 0 });
-    this.isDrag = false;
-    if (event.pointerType !== "mouse") this.onLeave(); // a lifted finger does not hover
+    if (event.pointerId !== this.down?.pointerId) return;
+    // A button handles its own click, and a finger that has scrolled has not tapped.
+    const isUsed = this.isDrag ? this.drags(event) : !(event.target as Element).matches("button");
+    if (isUsed) {
+      if (!this.drags(event)) this.send(Kind.MouseDown, event);
+      this.down = null;
+      this.send(Kind.MouseUp, event);
+    }
+    this.cancel(event);
   }
 
-  private onLeave(): void {
-    if (this.buttons !== 0) return; // a drag continues outside the canvas
-    this.at = { x: -1, y: -1 };
-    this.send(Kind.Leave, {});
+  /** A move without a button ends any gesture without an effect. */
+  private cancel(event: PointerEvent): void {
+    this.down = null;
+    this.isDrag = false;
+    this.send(Kind.MouseMove, event);
   }
 
   private onWheel(event: WheelEvent): void {
-    if (event.ctrlKey) return; // leave Ctrl+wheel to the browser, which zooms the page
+    if (event.ctrlKey || event.deltaY === 0) return; // the browser zooms, or scrolls sideways
     const notch = event.deltaMode === WheelEvent.DOM_DELTA_PIXEL ? WHEEL_NOTCH : 3;
-    this.at = this.place(event);
-    this.send(Kind.Wheel, { by: { x: event.deltaX / notch, y: -event.deltaY / notch }, modifiers: modifiersOf(event) });
+    this.send(Kind.Wheel, event, { x: 0, y: -event.deltaY / notch });
     event.preventDefault();
   }
 }
 
 function modifiersOf(event: KeyboardEvent | MouseEvent): number {
   return (event.shiftKey ? 1 : 0) | (event.ctrlKey ? 2 : 0) | (event.altKey ? 4 : 0);
-}
-
-function distance(a: Point, b: Point): number {
-  return Math.max(Math.abs(a.x - b.x), Math.abs(a.y - b.y));
 }

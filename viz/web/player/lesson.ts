@@ -1,4 +1,4 @@
-// lesson.ts -- lesson mode in a page: a beat, a turn, the end card, a paused lesson, free play, a lab or a walkthrough.
+// lesson.ts -- the screen of a page: a beat, a turn or the end card of a lesson, a lab, or the run screen.
 // Only the figure is a canvas. viz/web/lesson.c describes the rest, and lesson.css lays it out.
 import { type Item, ItemList } from "./content";
 import { element } from "./dom";
@@ -12,16 +12,17 @@ import {
   followKeyboard,
   type Layout,
 } from "./lesson_layout";
+import { Menu, type MenuFacts } from "./menu";
 import { readJson, type Slotscope } from "./module";
-import { NodeMenu } from "./node_menu";
-import type { Session, View } from "./session";
+import { Panel, type PanelFacts } from "./panel";
+import type { Session } from "./session";
 import { Terminal } from "./terminal";
 import { TimeBar } from "./time_bar";
 import { WorkCard, type WorkFacts } from "./work_card";
 
 /** The texts and controls of a lesson, from the JSON of page_lesson. */
 export interface LessonFacts extends HeaderFacts {
-  isLive: boolean;
+  isDrawn: boolean; // the canvas shows the whole screen, such as two branches
   isLab: boolean;
   hasTerminal: boolean;
   opensTerminal: boolean; // the terminal opens as soon as the lesson is paused
@@ -29,25 +30,30 @@ export interface LessonFacts extends HeaderFacts {
   isDone: boolean;
   work?: WorkFacts;
   canSelect: boolean;
-  selected: number; // the host whose menu is open, or -1
   items: Item[];
-  menu: Item[];
+  menu?: MenuFacts;
   figure?: FigureFacts;
-  chapters?: string; // the labels and times of a walkthrough's episodes, for screen readers
+  panel?: PanelFacts;
+  /** Only on the run screen, and not in a lab. `chapters` describes the episodes for screen readers, and
+   * `step` is 0 in the run of a lesson. */
+  run?: { chapters: string; step: number; isCutting: boolean };
 }
 
 const isShort = matchMedia("(max-height: 780px)"); // must match the media query in lesson.css
-const PHONE_WIDTH = 480;
 const KEYBOARD_HEIGHT = 520; // CSS px; on a phone, a smaller height means that the on-screen keyboard is open
 
-export class LessonView implements View {
+export class LessonView {
   readonly root = element("main", "lesson");
   private readonly slotscope: Slotscope;
   private readonly header: LessonHeader;
   private readonly figure: Figure;
   private readonly content: ItemList;
   private readonly navigation: ItemList;
-  private readonly menu: NodeMenu;
+  private readonly menu: Menu;
+  private readonly panel: Panel;
+  private readonly setup: ItemList;
+  private readonly panelSwitches: ItemList;
+  private readonly actions: ItemList;
   private readonly timeBar: TimeBar;
   private readonly goals: ItemList;
   private readonly terminal: Terminal;
@@ -58,8 +64,7 @@ export class LessonView implements View {
   private dock: HTMLElement | null = null;
   isLab = false;
   private advice = ""; // a lab's task, hints and feedback as last shown, to find new ones and scroll to them
-  private isLong = false;
-  private drawsCommands = false; // there is a terminal, so the figure animates the commands typed into it
+  private facts: LessonFacts | null = null; // of the last frame
   private shown = ""; // identifies the last screen shown, so that a new one starts scrolled to the top
 
   constructor(
@@ -70,7 +75,11 @@ export class LessonView implements View {
     this.slotscope = slotscope;
     this.workTools = new ItemList(slotscope, element("div", "rows"));
     this.terminal = new Terminal(slotscope, () => this.root.focus());
+    this.setup = new ItemList(slotscope, element("div", "setup controls"));
+    this.panelSwitches = new ItemList(slotscope, element("div", "panel-switches controls"));
+    this.actions = new ItemList(slotscope, element("div", "actions controls"));
     this.header = new LessonHeader(
+      [this.setup.root, this.panelSwitches.root],
       [this.workTools.root, this.terminal.menuRow, ...tools],
       (beat) => session.showBeat(beat),
       () => slotscope._page_control_motion(),
@@ -79,7 +88,8 @@ export class LessonView implements View {
     this.goals = new ItemList(slotscope, Object.assign(element("ol", "goals"), { ariaLabel: "Goals" }));
     this.content = new ItemList(slotscope, element("div", "content"));
     this.navigation = new ItemList(slotscope, element("nav", ""));
-    this.menu = new NodeMenu(slotscope, this.figure, this.root);
+    this.menu = new Menu(slotscope, this.figure, this.root);
+    this.panel = new Panel(slotscope, this.figure);
     this.timeBar = new TimeBar(slotscope);
     this.work = new WorkCard(slotscope);
     this.root.tabIndex = -1;
@@ -89,6 +99,7 @@ export class LessonView implements View {
       this.content.root,
       this.navigation.root,
       this.figure.root,
+      this.actions.root,
       this.menu.root,
       this.typeAhead,
     );
@@ -101,7 +112,7 @@ export class LessonView implements View {
     this.root.addEventListener("click", (event) => this.onClick(event));
     // A button must not take the focus: the keyboard would close, and the button would move away under the finger.
     this.root.addEventListener("mousedown", (event) => {
-      if ((event.target as Element).closest(".with-terminal.short button")) event.preventDefault();
+      if ((event.target as Element).closest(".with-panel.short button")) event.preventDefault();
     });
     followKeyboard();
     listenToSwipes(this.root);
@@ -109,6 +120,7 @@ export class LessonView implements View {
   }
 
   enter(): void {
+    this.facts = null;
     this.figure.forgetSize();
     this.terminal.reset();
     this.paint();
@@ -135,24 +147,31 @@ export class LessonView implements View {
 
   /** Paints a frame. Its text can change the space left for the figure, which is then laid out again. */
   paint(): void {
-    if (this.session.beat === 0) return; // no beat to draw: a seek is under way, or the dashboard is about to open
+    if (!this.slotscope._page_has_screen()) return;
     const hadFocus = this.root.contains(document.activeElement);
     this.fit();
     let list = this.slotscope._page_frame(),
       facts = this.readFacts();
-    this.placeTerminal(facts);
+    this.facts = facts;
+    this.placePanel(facts);
     this.showText(facts);
     this.showTimeBar(facts);
     if (this.fit()) {
       list = this.slotscope._page_frame();
       facts = this.readFacts();
     }
-    if (facts.figure) {
-      this.figure.paint(list);
-      this.figure.describe(facts.figure, facts.canSelect, facts.selected, !facts.isLab);
-    }
+    if (facts.figure || facts.isDrawn) this.figure.paint(list);
+    this.figure.describe(
+      facts.figure ?? { description: "", hosts: [] },
+      facts.canSelect,
+      facts.menu?.host ?? -1,
+      !facts.isLab,
+    );
+    this.figure.pointer.isEnabled = facts.run !== undefined || facts.isLab || facts.isDrawn;
+    this.figure.pointer.fingerDrags = facts.run?.isCutting ?? false;
+    if (facts.panel) this.panel.show(facts.panel);
     if (this.terminal.root.isConnected) this.terminal.show();
-    this.menu.show(facts.menu, facts.selected);
+    this.menu.show(facts.menu);
     const { root } = this.content;
     if (root.scrollHeight > root.clientHeight + 1) root.tabIndex = 0;
     else root.removeAttribute("tabindex");
@@ -160,12 +179,13 @@ export class LessonView implements View {
     if (hadFocus && !this.root.contains(document.activeElement)) this.root.focus({ preventScroll: true });
   }
 
-  private placeTerminal({ hasTerminal, opensTerminal }: LessonFacts): void {
+  private placePanel({ hasTerminal, opensTerminal, panel }: LessonFacts): void {
     const { root } = this.terminal,
       parent = this.dock ?? (hasTerminal ? this.root : opensTerminal ? this.typeAhead : null);
-    this.drawsCommands = hasTerminal;
+    this.root.classList.toggle("with-panel", parent === this.root || panel !== undefined);
+    if (!panel) this.panel.root.remove();
+    else if (!this.panel.root.parentElement) this.actions.root.after(this.panel.root);
     if (root.parentElement === parent) return;
-    this.root.classList.toggle("with-terminal", parent === this.root);
     if (parent === this.root) this.figure.root.before(root);
     else if (parent) parent.append(root);
     else root.remove();
@@ -173,19 +193,20 @@ export class LessonView implements View {
     if (parent === this.typeAhead) this.terminal.prompt.offerFocus();
   }
 
-  private get hasTerminal(): boolean {
-    return this.terminal.root.parentElement === this.root;
+  private get hasRunLayout(): boolean {
+    return this.root.matches(".with-panel, .run-screen");
   }
 
-  private showTimeBar({ chapters }: LessonFacts): void {
+  private showTimeBar({ run, clock, items }: LessonFacts): void {
     const { root } = this.timeBar;
-    this.root.classList.toggle("walkthrough", chapters !== undefined);
-    if (chapters === undefined) {
-      root.remove();
-      return;
-    }
-    if (!root.parentElement) this.navigation.root.before(root);
-    this.timeBar.show(chapters);
+    if (!run) root.remove();
+    else if (!root.parentElement) this.navigation.root.before(root);
+    if (run)
+      this.timeBar.show(
+        run.chapters,
+        clock.split(" \u00b7 ").at(-1)!,
+        items.filter(({ place }) => place === "transport"),
+      );
   }
 
   private readFacts(): LessonFacts {
@@ -193,65 +214,79 @@ export class LessonView implements View {
   }
 
   private get layout(): [Layout, Shape] {
-    return chooseLayout(this.slotscope, this.root.clientWidth, this.root.clientHeight, this.isLong);
+    return chooseLayout(this.slotscope, this.root.clientWidth, this.root.clientHeight, this.facts?.isLong ?? false);
   }
 
-  private fitBesideTerminal(): boolean {
+  private fitRun(): boolean {
     const { root } = this,
       layout = chooseTerminalLayout({ width: root.clientWidth, height: root.clientHeight });
     if (root.dataset.layout !== layout) root.dataset.layout = layout;
     root.classList.toggle("short", root.clientHeight < KEYBOARD_HEIGHT);
-    return this.figure.fit(Shape.Terminal);
+    return this.figure.fit(this.facts?.hasTerminal || this.isLab ? Shape.Terminal : Shape.Stage);
   }
 
   private fit(): boolean {
-    if (this.hasTerminal) return this.fitBesideTerminal();
+    if (this.hasRunLayout) return this.fitRun();
     const [layout, shape] = this.layout;
     if (this.root.dataset.layout !== layout) this.root.dataset.layout = layout;
-    if (shape === Shape.Portrait && this.root.matches(".choosing") && isShort.matches && !this.drawsCommands)
+    if (shape === Shape.Portrait && this.root.matches(".choosing") && isShort.matches)
       return this.figure.fit(chooseShapeAboveChoices(this.slotscope, this.figure.root.getBoundingClientRect()));
-    const isPhone = shape === Shape.Portrait && this.session.isWalkthrough && this.root.clientWidth < PHONE_WIDTH;
-    return this.figure.fit(this.drawsCommands ? Shape.Terminal : isPhone ? Shape.Phone : shape);
+    return this.figure.fit(this.facts?.isDrawn ? Shape.Screen : this.facts?.hasTerminal ? Shape.Terminal : shape);
   }
 
   /** Returns whether buttons are placed beside Next, so that they stay in view when the text scrolls. In a turn with a
    * text field, they stay beside the field. */
   private pinsButtons(facts: LessonFacts): boolean {
-    if (!facts.figure || this.session.isWalkthrough || facts.isLab || this.hasTerminal) return true;
-    return this.layout[0] !== "below" && !facts.isLive && !facts.items.some((item) => item.kind === "field");
+    if (!facts.figure || facts.isLab || this.hasRunLayout) return true;
+    return this.layout[0] !== "below" && !facts.items.some((item) => item.kind === "field");
+  }
+
+  /** Shows the controls that have a place of their own, and returns the other items. */
+  private showControls({ items, run, isLab }: LessonFacts): Item[] {
+    const take = (wanted: (item: Item) => boolean): Item[] => {
+      const taken = items.filter(wanted);
+      items = items.filter((item) => !wanted(item));
+      return taken;
+    };
+    take(({ kind, place }) => kind === "goal" || place === "transport" || (this.dock !== null && place === "editor"));
+    const switches = take(({ kind, place }) => kind === "switch" && (place === "editor" || place === "details")),
+      hasRoom = !isLab || this.root.dataset.layout === "wide";
+    this.panelSwitches.show(hasRoom ? switches : []);
+    this.workTools.show([...(hasRoom ? [] : switches), ...take(({ place }) => place === "work")]);
+    this.setup.show(take(({ place }) => place === "setup"));
+    this.actions.show(take(({ kind }) => run !== undefined && ["button", "switch", "menu"].includes(kind)));
+    return items;
   }
 
   private showText(facts: LessonFacts): void {
-    this.isLong = facts.isLong;
+    const isRun = facts.run !== undefined,
+      items = this.showControls(facts);
     this.isLab = facts.isLab;
-    // The buttons about the learner's work go into the menu, except in free play, which has room for them.
-    const tools = facts.items.filter((item) => item.concernsWork && (facts.isLab || !facts.isLive));
-    this.workTools.show(tools);
-    const items = facts.items.filter(
-      (item) => item.kind !== "goal" && !tools.includes(item) && !(this.dock && item.togglesTerminal),
-    );
+    this.root.classList.toggle("run-screen", isRun);
+    this.root.classList.toggle("cutting", facts.run?.isCutting ?? false);
+    this.root.classList.toggle("drawn", facts.isDrawn);
     const { beat, isEdited, nameInCourse, progress } = this.session,
       pinsButtons = this.pinsButtons(facts);
     const isNavigation = ({ kind }: Item): boolean =>
       kind === "back" || kind === "next" || (kind === "button" && pinsButtons);
     const offersChoice = facts.items.some((item) => item.action !== 0 && ["choice", "move"].includes(item.kind));
-    const screen = `${beat} ${facts.isLive || offersChoice}`;
-    if (nameInCourse !== "")
-      progress?.record(nameInCourse, beat, {
+    const screen = `${beat} ${isRun || offersChoice}`;
+    const place = beat || (facts.run?.step ?? 0);
+    if (nameInCourse !== "" && !facts.isDrawn && place > 0)
+      progress?.record(nameInCourse, place, {
         isDone: facts.isDone,
-        isAtEnd: !facts.figure || (facts.isDone && this.session.isWalkthrough),
+        isAtEnd: !facts.figure || (facts.isDone && beat === 0),
       });
     const showsAnswer = facts.items.some(({ kind, mark }) => kind === "choice" && mark === "right");
-    this.root.classList.toggle(
-      "choosing",
-      (offersChoice || showsAnswer) && !facts.isLive && !this.hasTerminal && !this.session.isWalkthrough,
-    );
+    this.root.classList.toggle("choosing", (offersChoice || showsAnswer) && !this.hasRunLayout);
     this.root.classList.toggle("lab", facts.isLab);
-    this.root.classList.toggle("end", !facts.figure);
-    this.root.classList.toggle("diagnosed", facts.isLong && facts.isLive);
-    this.header.show({ ...facts, state: facts.state || (isEdited ? "Edited" : "") }, beat);
-    // The diagnosis of a running cluster changes too often to be read aloud.
-    const isQuiet = !facts.isLab && (facts.isLive || !this.slotscope._page_stands());
+    this.root.classList.toggle("end", !facts.figure && !facts.isDrawn);
+    // In a wide run screen, the time stands beside the time bar, and the header keeps what is said before it.
+    const clock =
+      isRun && this.root.dataset.layout === "wide" ? facts.clock.replace(/( \u00b7 )?[\d.]+ s$/, "") : facts.clock;
+    this.header.show({ ...facts, clock, state: facts.state || (isEdited ? "Edited" : "") }, beat);
+    // The caption of a running cluster changes too often to be read aloud.
+    const isQuiet = isRun && !this.slotscope._page_stands();
     this.content.root.setAttribute("aria-live", isQuiet ? "off" : "polite");
     this.goals.show(facts.items.filter(({ kind }) => kind === "goal"));
     this.showContent(

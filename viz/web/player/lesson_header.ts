@@ -23,7 +23,13 @@ export class LessonHeader {
   private readonly clock = element("span", "clock");
   private readonly more = element("details", "more");
 
-  constructor(tools: HTMLElement[], showBeat: (beat: number) => void, controlMotion: () => void) {
+  /** The run screen's `setup` and `panels` are shown among its own parts. */
+  constructor(
+    [setup, panels]: [HTMLElement, HTMLElement],
+    tools: HTMLElement[],
+    showBeat: (beat: number) => void,
+    controlMotion: () => void,
+  ) {
     const summary = element("summary", "", "\u2022\u2022\u2022"),
       list = element("div", "popup");
     summary.setAttribute("aria-label", "Menu");
@@ -42,11 +48,13 @@ export class LessonHeader {
     this.root.append(
       this.progress,
       this.title,
+      setup,
       this.place,
       this.state,
       this.settings.root,
       this.clock,
       this.motion,
+      panels,
       this.more,
     );
   }

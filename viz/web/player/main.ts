@@ -42,7 +42,14 @@ function play(slotscope: Slotscope, session: Session): void {
 
 function replayExam(slotscope: Slotscope, trace: Uint8Array, from: number): void {
   const seed = String(readAddress(location.hash).seed),
-    session = new Session(slotscope, { name: "exam", title: "The night of the exam", seed, settings: {}, from });
+    session = new Session(slotscope, {
+      name: "exam",
+      title: "The night of the exam",
+      seed,
+      settings: {},
+      from,
+      plays: true,
+    });
   session.run.trace = trace;
   play(slotscope, session);
 }

@@ -20,18 +20,14 @@ export interface Slotscope {
   _page_problem(): number;
   _page_script(): number;
   _page_set_paused(isPaused: number): void;
-  _page_is_walkthrough(): number;
   _page_time_bar(width: number): number;
   _page_time_at(x: number): number;
   _page_seek(seconds: number): void;
   _page_toggle_pause(): void;
-  _page_click_figure(x: number, y: number): void;
-  _page_leave_dashboard(): void;
   _page_twin(pasted: number): number;
   _page_explain(): number;
   _page_beat(): number;
   _page_show_beat(beat: number): number;
-  _page_show_dashboard(): void;
   _page_set_still(isStill: number): void;
   _page_hide_numbers(): void;
   _page_set_course(nextTitle: number): void;
@@ -50,7 +46,6 @@ export interface Slotscope {
   _page_panel_color(): number;
   _page_theme(): number;
   _page_set_theme(theme: number): void;
-  _page_other_view(): number;
   _page_work_attach(linked: number): void;
   _page_work_save(): void;
   _page_work_target(): number;
@@ -58,7 +53,15 @@ export interface Slotscope {
   _page_work_set_name(name: number): void;
   _page_work_hand_in(): void;
   _page_work_finish(row: number): void;
-  _page_reach(seconds: number): number;
+  _page_reach(seconds: number, isPaused: number): void;
+  _page_has_screen(): number;
+  _page_fit_stage(width: number, height: number): number;
+  _page_panel(x: number, y: number, width: number, height: number, scale: number): number;
+  _page_setup(): number;
+  _page_restart_free_play(): void;
+  _page_is_typing(): number;
+  _page_wants_keys(): number;
+  _page_keys(): number;
   _page_trace(size: number): number;
   _page_turn(): void;
   _page_time(): number;
@@ -66,16 +69,10 @@ export interface Slotscope {
   _page_is_dirty(): number;
   _page_resize(width: number, height: number, scale: number): void;
   _page_natural_scale(width: number, height: number): number;
-  _page_next_scale(width: number, height: number, scale: number): number;
-  _page_wants_size(): number;
   _page_frame(): number;
   _page_stage_color(): number;
-  _page_words(): number;
   _page_end(): number;
-  _page_choose(name: number): number;
-  _page_place(name: number): number;
   _page_fit_beside_terminal(width: number, height: number): number;
-  _page_conceals(): number;
   _page_terminal(): number;
   _page_terminal_rows(first: number, end: number): number;
   _page_terminal_show_script(showsScript: number): void;
@@ -91,9 +88,6 @@ export interface Slotscope {
   _page_terminal_suggest(before: number): number;
   _page_terminal_click_inserts(hasLine: number): number;
   _page_terminal_node_word(before: number, host: number): number;
-  _page_terminal_has_focus(): number;
-  _page_terminal_paste(text: number): void;
-  _page_terminal_take_copied(): number;
   _page_exam_open(record: number): number;
   _page_exam_act(action: number, argument: number): number;
   _page_exam_set_name(name: number): number;
@@ -104,7 +98,6 @@ export interface Slotscope {
     kind: number,
     key: number,
     modifiers: number,
-    button: number,
     buttons: number,
     flags: number,
     x: number,
@@ -114,7 +107,7 @@ export interface Slotscope {
     fromX: number,
     fromY: number,
     text: number,
-  ): void;
+  ): number;
 }
 
 /** What the module gets when it is created: a callback that measures text, and its WebAssembly code. */

@@ -1,16 +1,14 @@
-// player.ts -- chooses the view that a page shows, runs the frame loop, and keeps the URL and the run consistent.
+// player.ts -- runs the frame loop of a page, and keeps the URL and the run consistent.
 import { type Address, readAddress, setAddress, unpackText, withBeat, withoutWork, writeAddress } from "./address";
-import { Dashboard } from "./dashboard";
-import { DashboardHistory } from "./dashboard_history";
 import { button, element, link } from "./dom";
 import { loadEditor } from "./editor_loader";
+import { showKeys } from "./keys";
 import { LessonView } from "./lesson";
 import { isModuleFailure, isSameRun, readJson, restartModule } from "./module";
 import { showNotices } from "./notices";
 import { Playground } from "./playground";
 import { titleOf } from "./script_name";
-import { Seeker } from "./seek";
-import type { Session, View } from "./session";
+import type { Session } from "./session";
 import { copyLink } from "./share";
 import { withCarried } from "./site_links";
 import { readStored, removeStored, store } from "./site_storage";
@@ -20,42 +18,39 @@ import { type ImportResult, type ImportTarget, importButton } from "./work_impor
 /** Requests of the C code to open another page. The values must match LessonRequest in viz/app/lesson.h. */
 const NEXT_LESSON = 1;
 const ALL_LESSONS = 2;
+const SETUP = 3;
 const MESSAGE_MS = 8000;
 const MESSAGE_KEY = "message"; // storage key of a message to show after a reload
 const NOT_SAVED = "Answers to an edited script are not saved, and cannot be handed in.";
 const STOPPED = "The simulator has stopped, probably for lack of memory. Use fewer nodes or a shorter run.";
 
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
-/** A phone or an upright tablet, which has no room for the dashboard. */
-const isSmall = matchMedia("(max-width: 900px), (max-height: 480px), (orientation: portrait) and (pointer: coarse)");
 const isFramed = window.parent !== window;
 
 export class Player {
-  readonly dashboard: Dashboard;
   private readonly lesson: LessonView;
-  private readonly dashboardButton: HTMLElement;
   private readonly importButton = importButton(
     () => this.prepareImport(),
     (result) => this.finishImport(result),
   );
-  private readonly seeker: Seeker;
   private playground: Playground | null = null; // created when it is first opened
   private isWaiting = false; // frames pause while the editor loads, a script is unpacked, or WebAssembly restarts
   private readonly message = element("p", "message");
   private messageTimer = 0;
-  private view: View | null = null;
   private addressedBeat = 0;
   private theme = -1; // the theme that was last sent to the C code
-  private readonly dashboardHistory: DashboardHistory | null;
 
   constructor(readonly session: Session) {
     const { slotscope } = session;
-    this.dashboardButton = button("Dashboard", () => slotscope._page_show_dashboard());
-    this.seeker = new Seeker(slotscope);
-    this.lesson = new LessonView(session, [this.dashboardButton, ...this.actions("Copy link"), ...this.tools()]);
-    this.dashboard = new Dashboard(session, this.actions("Copy link to this moment"));
+    const edit = session.data.text === undefined ? [] : [button("Edit the script", () => this.setEditing(true))],
+      copy = button("Copy link", () => void this.copyLink());
+    this.lesson = new LessonView(session, [
+      ...edit,
+      copy,
+      button("Keyboard shortcuts", () => showKeys(slotscope)),
+      ...this.tools(),
+    ]);
     this.message.setAttribute("role", "status");
-    this.dashboardHistory = isFramed || !session.data.beat ? null : new DashboardHistory(slotscope);
     slotscope.work.onSave = () => this.followWork();
   }
 
@@ -64,7 +59,7 @@ export class Player {
     reducedMotion.addEventListener("change", () => this.obeyMotion());
     this.obeyMotion();
     document.title = `${session.data.title} - Slotscope`;
-    document.body.append(this.message, this.seeker.root);
+    document.body.append(this.message);
     window.addEventListener("error", (event) => void this.recover(event, event.error));
     window.addEventListener("unhandledrejection", (event) => void this.recover(event, event.reason));
     // A page may have been saved with an error in its script, which the playground then shows.
@@ -88,20 +83,14 @@ export class Player {
     if (!isModuleFailure(error)) return;
     event.preventDefault();
     this.isWaiting = true;
-    this.seeker.cancel();
     await restartModule(this.session.slotscope);
     this.theme = -1;
     this.obeyMotion();
     this.session.openEmpty();
     this.isWaiting = false;
-    this.show(this.chooseView(), true);
+    this.play(1);
     if (this.isEditing) this.playground?.showProblem(STOPPED);
     else this.announce(STOPPED);
-  }
-
-  private actions(copyLabel: string): HTMLElement[] {
-    const edit = button("Edit the script", () => this.setEditing(true));
-    return [...(this.session.data.text === undefined ? [] : [edit]), button(copyLabel, () => void this.copyLink())];
   }
 
   private tools(): HTMLElement[] {
@@ -154,7 +143,7 @@ export class Player {
   /** Opens or closes the playground. The run is unchanged, unless the playground has a saved draft of another
    * script. */
   private setEditing(isEditing: boolean): void {
-    const { lessonBeat: beat, run, original, shared, isShared, isEdited, data } = this.session,
+    const { beat, run, original, shared, isShared, isEdited, data } = this.session,
       { seed, settings } = run;
     const linked = shared && isShared ? shared.address : readAddress("");
     const hasOptions = !isEditing && run.text === original.text;
@@ -192,9 +181,8 @@ export class Player {
 
   /** Shows a newly opened run from a beat. */
   private play(beat: number): void {
-    this.seeker.cancel();
     this.session.showBeat(Math.max(beat, 1));
-    this.show(this.chooseView(), true);
+    this.show(true);
   }
 
   // --- the address ---
@@ -214,15 +202,13 @@ export class Player {
     }
     const beat = address.time === null ? address.beat || data.beat || Number(this.isEditing) : 0;
     if (beat === 0) {
-      session.slotscope._page_set_paused(Number(address.time !== null));
-      this.seeker.reach(address.time ?? data.from);
+      session.slotscope._page_reach(address.time ?? data.from, Number(!data.plays));
     } else {
-      this.seeker.cancel();
       const problem = session.showBeat(beat);
       if (problem !== "") this.announce(problem);
     }
     this.addressedBeat = session.beat;
-    if (session.run !== run && this.view) this.show(this.chooseView(), true);
+    if (session.run !== run && this.lesson.root.isConnected) this.show(true);
   }
 
   private async openLinked(address: Address): Promise<void> {
@@ -256,6 +242,21 @@ export class Player {
     else document.title = `${isShared ? titleOf(run) : session.data.title} - Slotscope`;
   }
 
+  /** Opens free play afresh with the settings of its setup, and puts them into the address. */
+  private startSetup(): void {
+    const { session } = this,
+      { slotscope } = session,
+      lines = slotscope.UTF8ToString(slotscope._page_setup()).matchAll(/^(\w+)=(.*)$/gm),
+      settings = new Map([...lines].map(([, name = "", value = ""]) => [name, value]));
+    const problem = session.open({ ...session.run, settings });
+    this.announce(problem);
+    if (problem !== "") return;
+    setAddress(writeAddress({ ...readAddress(location.hash), time: null, work: null, settings }), !isFramed);
+    session.showBeat(1);
+    slotscope._page_restart_free_play();
+    this.show(true);
+  }
+
   /** Removes the actions of a shared link from the URL once newer work is saved, so that a reload restores that. */
   private followWork(): void {
     const { progress, nameInCourse } = this.session;
@@ -266,8 +267,8 @@ export class Player {
   /** Puts the beat into the address. Each beat gets a history entry, except in the playground, in a lab, and in a
    * frame, which shares the history of its parent. */
   private followBeat(): void {
-    const beat = this.session.lessonBeat;
-    if (beat === 0 || beat === this.addressedBeat || this.dashboardHistory?.isLeaving) return;
+    const beat = this.session.beat;
+    if (beat === 0 || beat === this.addressedBeat) return;
     this.addressedBeat = beat;
     setAddress(withBeat(location.hash, beat), !isFramed && !this.isEditing && !this.lesson.isLab);
   }
@@ -278,20 +279,19 @@ export class Player {
 
   // --- frames ---
 
-  /** One iteration of the frame loop, like that of the window (viz/app/loop_run.c). */
+  /** One iteration of the frame loop, like that of the window (viz/app/loop.c). */
   private turn(): void {
     requestAnimationFrame(() => this.turn());
     const { slotscope, next, index } = this.session;
     if (this.isWaiting) return;
-    // Advance the playback, unless a seek is under way or the first frame is still to be shown.
-    if (!this.seeker.advance() && this.view) slotscope._page_turn();
+    if (this.lesson.root.isConnected) slotscope._page_turn(); // playback starts after the first frame
     const request = slotscope._page_take_request();
     const target = request === NEXT_LESSON ? next : request === ALL_LESSONS ? index : null;
     if (target) location.assign(withCarried(target.href));
+    if (request === SETUP) this.startSetup();
     this.followTheme();
-    this.show(this.chooseView());
+    this.show();
     if (slotscope._page_is_dirty()) this.paint();
-    this.dashboardHistory?.follow(this.view === this.dashboard);
     this.followBeat();
   }
 
@@ -305,32 +305,21 @@ export class Player {
     slotscope._page_set_theme(this.theme);
   }
 
-  private chooseView(): View {
-    const hasDashboard = !this.isEditing && !isSmall.matches;
-    this.dashboardButton.style.display = hasDashboard && !this.session.slotscope._page_conceals() ? "" : "none";
-    if (!hasDashboard && !this.seeker.isUnderWay && this.session.beat === 0)
-      this.session.slotscope._page_leave_dashboard();
-    return this.session.beat > 0 || !hasDashboard ? this.lesson : this.dashboard;
-  }
-
-  private show(view: View, isNewRun = false): void {
-    const parent = this.playground?.root.isConnected ? this.playground.pane : document.body,
-      isInPlace = view === this.view && view.root.parentElement === parent;
-    this.lesson.setDock(this.playground?.terminalDock ?? null);
+  private show(isNewRun = false): void {
+    const { lesson } = this,
+      parent = this.playground?.root.isConnected ? this.playground.pane : document.body,
+      isInPlace = lesson.root.parentElement === parent;
+    lesson.setDock(this.playground?.terminalDock ?? null);
     this.session.slotscope._page_terminal_show_script(Number(this.isEditing));
-    if (!isInPlace) {
-      this.view?.root.remove();
-      parent.prepend(view.root);
-    }
-    this.view = view;
     if (isInPlace && !isNewRun) return;
-    view.enter();
+    if (!isInPlace) parent.prepend(lesson.root);
+    lesson.enter();
     this.importButton.style.display = this.importTargets().length > 0 ? "" : "none";
     if (this.isEditing) this.playground?.refresh();
   }
 
   private paint(): void {
-    this.view?.paint();
+    this.lesson.paint();
     if (this.isEditing) this.playground?.refresh();
   }
 

@@ -56,7 +56,7 @@ export class Playground {
     private readonly owner: PlaygroundOwner,
     more: HTMLElement[],
   ) {
-    const run = (): void => this.run(session.lessonBeat),
+    const run = (): void => this.run(session.beat),
       tabs = element("nav", "tabs own-keys"),
       footer = element("footer", "");
     const tools = [

@@ -1,4 +1,4 @@
-// session.ts -- the run of a page, which all of its views show.
+// session.ts -- the run of a page.
 import type { Address } from "./address";
 import { bytesOf, isSameRun, openRun, type Run, type Slotscope, withText } from "./module";
 import { Progress } from "./progress";
@@ -13,18 +13,11 @@ export interface RunData {
   seed: string;
   settings: Record<string, string>;
   from: number;
-  beat?: number; // the beat at which the page opens; if absent, it opens in the dashboard
+  beat?: number; // the beat at which the page opens; if absent, it opens on the run screen, paused at `from`
+  plays?: true; // it is not paused at `from`
   guide?: string;
   numbered?: false; // set in a teacher's own course, which hides lesson numbers
   examples?: { title: string; name: string; text: string }[]; // if set, the page opens in the playground
-}
-
-/** One way to show the run, such as a lesson or the dashboard. It is painted whenever the C code has a new frame. */
-export interface View {
-  readonly root: HTMLElement;
-  /** Called after `root` has been put into the document. */
-  enter(): void;
-  paint(): void;
 }
 
 export class Session {
@@ -89,24 +82,15 @@ export class Session {
     this.open({ ...this.run, text: "", trace: undefined });
   }
 
-  /** The current beat, from 1; 0 in the dashboard. */
+  /** The current beat, from 1; 0 while a run plays by itself. */
   get beat(): number {
     return this.slotscope._page_beat();
-  }
-
-  get isWalkthrough(): boolean {
-    return this.slotscope._page_is_walkthrough() !== 0;
-  }
-
-  /** The current beat, from 1; 0 in the dashboard, and in a walkthrough, whose steps advance by themselves. */
-  get lessonBeat(): number {
-    return this.isWalkthrough ? 0 : this.beat;
   }
 
   /** Shows a beat. Returns an error message if there is no such beat, or else "". */
   showBeat(beat: number): string {
     const count = this.slotscope._page_show_beat(beat);
-    if (this.isWalkthrough) return ""; // a walkthrough checks the number itself, once its run has ended
+    if (count === 0 || this.beat === 0) return ""; // the run screen checks the number itself, once its run has ended
     return this.beat < beat ? `There is no beat ${beat}: this lesson has ${count}.` : "";
   }
 }

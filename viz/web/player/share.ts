@@ -16,10 +16,10 @@ export async function copyLink(session: Session, playground: Playground | null):
   const { text = "", seed, settings } = run,
     name = isEditing || session.isShared ? run.name : fileNameOf(run, original);
   const actions = isEditing ? "" : slotscope.UTF8ToString(slotscope._page_work_link()),
-    beat = isEditing ? session.lessonBeat : session.beat;
+    { beat } = session;
   const hasScript = isEditing || data.examples !== undefined || text !== (original.text ?? "");
   // A shared lesson opens at its beginning: a later beat may reveal an answer, which then earns the student no point.
-  const isForStudents = hasScript && !isEditing && session.lessonBeat > 0;
+  const isForStudents = hasScript && !isEditing && beat > 0;
   const hasMoment = playground?.isRunning !== false && actions === "" && !isForStudents,
     moment = hasMoment ? { time: slotscope._page_time(), beat } : {};
   const script = hasScript ? { script: await packText(text), name: name === original.name ? null : name } : {};

@@ -1,5 +1,6 @@
-// time_bar.ts -- the bar below a walkthrough: a button for play and pause, and a canvas with the episodes and requests.
+// time_bar.ts -- the bar below a run: play and pause, the clock, the speed, and a canvas with the episodes and requests.
 // The keyboard and screen readers use an invisible slider that lies over the canvas.
+import { type Item, ItemList } from "./content";
 import { button, element, setText } from "./dom";
 import type { Slotscope } from "./module";
 import { Painter } from "./painter";
@@ -14,6 +15,8 @@ export class TimeBar {
   private readonly canvas = element("canvas", "");
   private readonly slider = Object.assign(element("input", ""), { type: "range", min: "0", step: "any" });
   private readonly chapters = element("p", "chapters unseen");
+  private readonly clock = element("span", "clock");
+  private readonly speed: ItemList;
   private readonly painter: Painter;
   private scale = 1; // CSS px for one px of the bar
 
@@ -25,6 +28,7 @@ export class TimeBar {
         slotscope._page_seek(slotscope._page_time_at(event.offsetX / this.scale));
     };
     this.play = button("", () => slotscope._page_toggle_pause());
+    this.speed = new ItemList(slotscope, element("div", "pace controls"));
     this.painter = new Painter(slotscope, canvas.getContext("2d", { alpha: false })!);
     slider.setAttribute("aria-label", "Virtual time");
     slider.addEventListener("input", () => slotscope._page_seek(slider.valueAsNumber));
@@ -35,10 +39,10 @@ export class TimeBar {
       scrub(event);
     });
     track.append(canvas, slider);
-    this.root.append(this.play, track, this.chapters);
+    this.root.append(this.play, this.speed.root, track, this.chapters);
   }
 
-  show(chapters: string): void {
+  show(chapters: string, clock: string, speed: Item[]): void {
     const { slotscope, slider } = this,
       time = slotscope._page_time(),
       stands = slotscope._page_stands() !== 0;
@@ -48,6 +52,8 @@ export class TimeBar {
     slider.valueAsNumber = time;
     slider.setAttribute("aria-valuetext", `${time.toFixed(1)} s`);
     setText(this.chapters, chapters);
+    setText(this.clock, clock);
+    this.speed.show(speed, { root: this.clock, index: 0 });
     if (this.canvas.clientWidth > 0) this.paint(this.canvas.clientWidth);
   }
 
@@ -55,8 +61,10 @@ export class TimeBar {
     const { slotscope, canvas } = this,
       ratio = window.devicePixelRatio || 1;
     this.scale = Math.max(1, width / WIDE.most);
+    const list = slotscope._page_time_bar(width / this.scale);
+    if (list === 0) return;
     canvas.width = Math.round(width * ratio);
     canvas.height = Math.round((width < WIDE.least ? NARROW_HEIGHT : WIDE.height) * this.scale * ratio);
-    this.painter.paint(slotscope._page_time_bar(width / this.scale), slotscope._page_stage_color(), this.scale * ratio);
+    this.painter.paint(list, slotscope._page_stage_color(), this.scale * ratio);
   }
 }
