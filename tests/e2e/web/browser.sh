@@ -8,7 +8,7 @@ pictures=${2:-}
 [ -z "$pictures" ] || pictures=$(mkdir -p "$pictures" && realpath "$pictures")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-cat >"$work/dashboard.lua" <<'END'
+cat >"$work/failover.lua" <<'END'
 -- A scenario without beats.
 title "A failover"
 local c = cluster { primaries = 3, replicas = 1, formed = true, node_timeout = "5s" }
@@ -17,7 +17,7 @@ c.n1:kill()
 predict { "Which node takes over?", choices = { "Its replica", "No node" }, answer = 1 }
 wait "20s"
 END
-"$out/slotscope" page "$work/dashboard.lua" -o "$work/lesson.html" >/dev/null
+"$out/slotscope" page "$work/failover.lua" -o "$work/lesson.html" >/dev/null
 # What a scenario says is text, wherever it stands.
 cat >"$work/hostile.lua" <<'END'
 title '</title></script><img src=x onerror="document.body.dataset.broken=1">'
@@ -59,7 +59,7 @@ END
 "$out/slotscope" page "$work/beats.lua" --beat 2 -o "$work/second.html" >/dev/null
 "$out/slotscope" page "$work/beats.lua" --from 0.15 -o "$work/from.html" >/dev/null
 "$out/slotscope" page "$work/hostile.lua" -o "$work/hostile.html" >/dev/null
-"$out/slotscope" run "$work/dashboard.lua" --quiet --until 20s --trace "$work/run.trace" >/dev/null
+"$out/slotscope" run "$work/failover.lua" --quiet --until 20s --trace "$work/run.trace" >/dev/null
 "$out/slotscope" page "$work/run.trace" -o "$work/trace.html" >/dev/null
 "$out/slotscope" page free-play -o "$work/free-play.html" >/dev/null
 cp scenarios/examples/nodes.txt "$work"

@@ -3,7 +3,6 @@
 // ONLY=touch runs one test.
 import { launch } from "./chromium";
 import { testCourse } from "./course_test";
-import { testDashboard } from "./dashboard_test";
 import { testDiagnosis } from "./diagnosis_test";
 import { testExam } from "./exam_test";
 import { testHomework } from "./homework_test";
@@ -12,6 +11,7 @@ import { testFrames, testKeyboard, testOldPages, testTouch, testTurns } from "./
 import { testOwnCourse } from "./own_course_test";
 import { testPlayground, testWalkthrough } from "./playground_test";
 import { testRestore } from "./restore_test";
+import { testRun } from "./run_test";
 import { testSite } from "./site_test";
 import type { Setup } from "./tab";
 import { testTerminal } from "./terminal_test";
@@ -19,7 +19,7 @@ import { testLocalStorage, testTheme } from "./theme_test";
 import { testWork } from "./work_test";
 
 const tests: Record<string, (setup: Setup) => Promise<void>> = {
-  dashboard: testDashboard,
+  run: testRun,
   playground: testPlayground,
   diagnosis: testDiagnosis,
   walkthrough: testWalkthrough,

@@ -83,7 +83,7 @@ async function checkChanges(setup: Setup, tab: Tab, nodes: string): Promise<void
   await explainScript("is healthy");
   await compare(page, SIMULATED, explain(setup, "twin.lua", script));
   await seek(page, 10);
-  await press(page, "Back"); // from the end card
+  await page.keyboard.press("PageUp"); // from the end card
   await shows(page, ".sentence", /^3 primaries share all/);
   await page.getByLabel("Actions for n3").click();
   await page.getByRole("button", { name: "Crash", exact: true }).click();

@@ -93,7 +93,7 @@ async function giveEvidence(setup: Setup): Promise<void> {
   await tab.load(`file://${setup.build}/site/27-read-and-repair.html`);
   await page.getByRole("button", { name: "This line proves it", disabled: true }).waitFor();
   await page.getByLabel("Menu").click();
-  assert.equal(await page.getByRole("button", { name: "Dashboard" }).count(), 0, "it would reveal the fault");
+  assert.equal(await page.getByRole("button", { name: "Details" }).count(), 0, "it would reveal the fault");
   await page.locator("h1").click();
   await page.keyboard.type("redis-cli -p 7000 cluster nodes\n");
   await row(page, "slave").click();

@@ -48,11 +48,15 @@ export async function testKeyboard(setup: Setup): Promise<void> {
   await buttonNamed(page, "Crash").waitFor();
   await tab.checkAccessibility("the menu of a node");
   await page.keyboard.press("Enter");
-  await says(page, /You crashed n2.*What happens/s);
+  await says(page, /n2.*crash/s);
+  await page.locator(".panel", { hasText: "What happens" }).waitFor();
+  await buttonNamed(page, "Pause and test repairs").click();
   await buttonNamed(page, /Restart n2/).waitFor();
   await tab.checkAccessibility("a paused lesson");
   await page.keyboard.press("Escape");
-  await says(page, /Three primaries share/);
+  await page.locator(".panel").waitFor({ state: "detached" });
+  await page.keyboard.press("Escape");
+  await says(page, /Three primaries share the slots/);
 
   // Each beat has an address, and an entry in the history.
   await page.keyboard.press("PageDown");
@@ -73,19 +77,17 @@ export async function testKeyboard(setup: Setup): Promise<void> {
   await says(page, /Not quite\. The replica wins the election/);
   await tab.checkAccessibility("a verdict");
 
-  // V opens the dashboard. V, Back and a button return, and leave no entry in the history.
+  // V opens Details on the run screen. Esc and a button return, and leave no entry in the history.
   await page.keyboard.press("PageDown");
   await says(page, /serves all slots again/);
   for (const leave of [
-    () => page.keyboard.press("v"),
-    () => page.goBack(),
-    () => buttonNamed(page, "Back to lesson").click(),
+    () => page.keyboard.press("Escape").then(() => page.keyboard.press("Escape")),
+    () => buttonNamed(page, "Back to the lesson").click(),
   ]) {
     await page.keyboard.press("v");
-    await page.locator("canvas.picture").waitFor();
+    await page.locator(".run-screen .panel").waitFor();
     await leave();
     await says(page, /serves all slots again/);
-    await page.waitForFunction(() => history.state === null);
   }
   await page.goBack();
   await isAt(page, 3);
@@ -167,11 +169,11 @@ export async function testTouch(setup: Setup): Promise<void> {
   await buttonNamed(page, "Isolate").waitFor();
   await tab.checkTouchTargets("the menu of a node");
   await buttonNamed(page, "Isolate").tap();
-  await says(page, /You isolated n3/);
+  await says(page, /n3.*(cut off|isolated)/s);
   await tab.checkTouchTargets("a paused lesson");
   await tab.checkAccessibility("a paused lesson on a phone");
   await buttonNamed(page, "Back to the lesson").tap();
-  await says(page, /Three primaries/);
+  await says(page, /Three primaries share the slots/);
   await page.getByLabel("Menu").tap();
   await tab.checkTouchTargets("the menu of the page");
   await tab.open("free-play");
@@ -225,7 +227,10 @@ export async function testOldPages(setup: Setup): Promise<void> {
     { page } = tab;
   const opensAt = async (name: string, hash: string, seconds: number): Promise<void> => {
     await tab.open(name, hash);
-    await page.waitForFunction((at) => window.slotscope._page_time() === at, seconds);
+    await page.waitForFunction(
+      (at) => window.slotscope._page_time() === at && window.slotscope._page_stands(),
+      seconds,
+    );
     await isAt(page, 0);
   };
   await opensAt("old", "#t=19.5&seed=3&set=T:2s", 19.5);
@@ -235,14 +240,6 @@ export async function testOldPages(setup: Setup): Promise<void> {
   });
   assert.deepEqual([seed, settings], ["3", [["T", "2s"]]]);
   await opensAt("beats", "#t=3.25", 3.25);
-  // A page made with --from plays at once, so it is paused as soon as it has started.
-  await page.addInitScript(() => {
-    const set = (value: Window["slotscope"]): void => {
-      value._page_set_paused(1);
-      Object.defineProperty(window, "slotscope", { value });
-    };
-    Object.defineProperty(window, "slotscope", { configurable: true, set });
-  });
   await opensAt("from", "", 0.15);
   await tab.close();
 }

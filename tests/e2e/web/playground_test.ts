@@ -203,7 +203,7 @@ export async function testPlayground(setup: Setup): Promise<void> {
   server.close();
 }
 
-/** A link opens a step; the time bar is dragged; V opens the dashboard and returns. */
+/** A link opens a step; the time bar is dragged; V opens Details and closes it. */
 async function checkSteps(setup: Setup): Promise<void> {
   const tab = await Tab.create(setup, { viewport: { width: 1280, height: 720 } }),
     { page } = tab;
@@ -215,9 +215,9 @@ async function checkSteps(setup: Setup): Promise<void> {
   await shows(page, ".sentence", "3 primaries");
   const before = await time(page);
   await page.keyboard.press("v");
-  await page.locator("canvas.picture").waitFor();
+  await page.locator(".panel").waitFor();
   await page.keyboard.press("v");
-  await page.locator(".walkthrough").waitFor();
+  await page.locator(".panel").waitFor({ state: "detached" });
   assert.equal(await time(page), before);
   await page.keyboard.press("End");
   await shows(page, ".content", "Slots with a new owner: 5,461");
@@ -250,7 +250,7 @@ export async function testWalkthrough(setup: Setup): Promise<void> {
   await page.getByLabel("Actions for n2").tap();
   await tab.checkTouchTargets("the menu of a node");
   await page.getByRole("button", { name: "Crash", exact: true }).tap();
-  await shows(page, ".note", "You crashed n2.");
+  await shows(page, ".sentence", /n2.*crash/);
   await shows(page, ".chapters", /n2 .* at 2\.0 s/);
   await tab.picture("walkthrough-phone");
   await page.getByRole("button", { name: "Undo" }).tap();

@@ -108,13 +108,13 @@ async function checkLimits(page: Page): Promise<void> {
   assert.ok((await page.locator(".terminal *").count()) < ELEMENTS_MAX);
 }
 
-/** The dashboard draws the same terminal on its canvas. */
-async function checkDashboard(page: Page): Promise<void> {
+/** The terminal keeps its rows while another panel is open. */
+async function checkOtherPanel(page: Page): Promise<void> {
+  await enter(page, "redis-cli -h n1 echo kept");
   for (const key of ["Escape", "v"]) await page.keyboard.press(key);
-  await page.locator("canvas.picture").press("9");
-  await paste(page, "redis-cli -h n1 echo dashboard");
-  for (const key of ["Enter", "Escape", "v"]) await page.keyboard.press(key);
-  await row(page, '"dashboard"').waitFor();
+  await page.locator(".terminal").waitFor({ state: "detached" });
+  await page.keyboard.press("t");
+  await row(page, '"kept"').waitFor();
 }
 
 async function checkScreens(setup: Setup, tab: Tab): Promise<void> {
@@ -148,7 +148,7 @@ async function checkTypeAhead(tab: Tab): Promise<void> {
   await paste(page, "redis-cli -h n2 echo ");
   await page.keyboard.type("above");
   await turn.evaluate((it) => void Object.assign(window.slotscope, { _page_turn: it }));
-  await page.locator(".with-terminal textarea:focus").waitFor();
+  await page.locator(".with-panel textarea:focus").waitFor();
   await tab.picture("terminal-typed-ahead");
   await page.keyboard.press("Enter");
   await row(page, '"above"').waitFor();
@@ -158,6 +158,7 @@ async function checkPhone(setup: Setup): Promise<void> {
   const tab = await Tab.create(setup, PHONE),
     { page } = tab;
   await tab.open("free-play");
+  await press(page, "Terminal");
   await enter(page, "redis-cli -h n1 cluster nodes", "myself");
   assert.doesNotMatch(await row(page, "myself").innerText(), /[0-9a-f]{40}/);
   await useMenu(page, "Show full IDs and times");
@@ -171,11 +172,12 @@ export async function testTerminal(setup: Setup): Promise<void> {
   const tab = await Tab.create(setup, CLIPBOARD),
     { page } = tab;
   await tab.open("free-play");
+  await press(page, "Terminal");
   await checkKeys(page);
   await checkNodes(tab);
   await checkText(tab);
   await checkLimits(page);
-  await checkDashboard(page);
+  await checkOtherPanel(page);
   await checkTypeAhead(tab);
   await checkScreens(setup, tab);
   await tab.close();

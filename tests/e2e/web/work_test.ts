@@ -152,23 +152,23 @@ async function checkFreePlay(setup: Setup): Promise<void> {
     friend = await Tab.create(setup),
     { page } = tab;
   await tab.open("free-play");
+  await press(page, "Terminal");
   await enter(page, "redis-cli -c -h n1 set drink tea", "OK");
   await press(page, "Actions for n5");
   await press(page, "Crash");
   await shows(page, "#figure-description", "n5 is down");
   await page.reload();
   await shows(page, "#figure-description", "n5 is down");
-  await useMenu(page, "Dashboard");
-  await page.getByRole("button", { name: "Back to free play" }).waitFor();
-  await page.goBack();
   await useMenu(page, "Copy link");
   await shows(page, ".message", "It contains your actions");
   const link = page.url();
   await tab.close();
   await friend.load(link);
   await shows(friend.page, "#figure-description", "n5 is down");
+  await press(friend.page, "Terminal");
   await enter(friend.page, "redis-cli -c -h n1 get drink", '"tea"');
   await friend.page.reload();
+  await press(friend.page, "Terminal");
   await row(friend.page, '"tea"').waitFor();
   await friend.load(link.slice(0, -9));
   await shows(friend.page, ".message", "damaged or incomplete");

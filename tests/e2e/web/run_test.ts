@@ -1,0 +1,252 @@
+// run_test.ts -- the run screen in a page: mouse, finger and keys do what they do in the window.
+import assert from "node:assert/strict";
+import type { Page } from "playwright-core";
+import { press, shows } from "./playground_test";
+import { PHONE, type Setup, Tab } from "./tab";
+import { CLIPBOARD, enter, paste } from "./terminal_steps";
+
+type Point = { x: number; y: number };
+
+const time = (page: Page): Promise<number> => page.evaluate(() => window.slotscope._page_time());
+const describes = (page: Page, text: string | RegExp) => shows(page, "#figure-description", text);
+const canHeal = (page: Page, can: boolean) => page.getByRole("button", { name: "Heal", disabled: !can }).waitFor();
+const nextFrames = (page: Page) =>
+  page.evaluate(async () => {
+    for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame);
+  });
+
+async function reach(page: Page, seconds: number): Promise<void> {
+  await page.evaluate((at) => location.assign(`#t=${at}`), seconds);
+  await page.waitForFunction((at) => window.slotscope._page_time() === at && window.slotscope._page_stands(), seconds);
+}
+
+async function centerOf(page: Page, name: string): Promise<Point> {
+  const box = (await page.getByLabel(`Actions for ${name}`).boundingBox())!;
+  return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+}
+
+/** Returns the ends of a line that passes between the first shard of free play and the second. */
+async function lineAfterFirstShard(page: Page): Promise<[Point, Point]> {
+  const [n1, n2, n4] = [await centerOf(page, "n1"), await centerOf(page, "n2"), await centerOf(page, "n4")],
+    x = (n1.x + n2.x) / 2;
+  return [
+    { x, y: n4.y + 40 },
+    { x, y: n1.y - 20 },
+  ];
+}
+
+/** Drags the mouse through the points, and keeps its button pressed. */
+async function drag(page: Page, [first, ...others]: Point[]): Promise<void> {
+  await page.mouse.move(first!.x, first!.y);
+  await page.mouse.down();
+  for (const { x, y } of others) await page.mouse.move(x, y, { steps: 5 });
+}
+
+async function checkFaults(tab: Tab): Promise<void> {
+  const { page } = tab;
+  await tab.open("lesson");
+  await reach(page, 11);
+  await tab.checkAccessibility("the run screen");
+  for (const [key, state] of [
+    ["k", "n2 is down"],
+    ["r", /^(?!.*n2 is down)/s],
+  ] as const) {
+    await page.getByLabel("Actions for n2").click();
+    await page.keyboard.press(key);
+    await describes(page, state);
+  }
+  await page.keyboard.press("t");
+  await enter(page, "redis-cli -h n2 cluster myid", /^"[0-9a-f]/);
+  await page.keyboard.press("Escape");
+  const before = await time(page);
+  await page.keyboard.press("Home");
+  await page.waitForFunction((at) => window.slotscope._page_time() < at, before);
+
+  // Texts of a scenario are texts.
+  await tab.open("hostile");
+  assert.match(await page.title(), /^<\/title><\/script><img/);
+  await page.getByRole("button", { name: "Next" }).click();
+  await shows(page, ".sentence", "</script><img");
+  assert.equal(await page.evaluate(() => document.body.dataset.broken), undefined);
+
+  // A trace plays, and has no script.
+  await tab.open("trace");
+  await reach(page, 15);
+  await page.getByLabel("Menu").click();
+  await page.getByRole("button", { name: "Copy link" }).waitFor();
+  assert.equal(await page.getByRole("button", { name: "Edit the script" }).count(), 0);
+}
+
+async function checkGestures(tab: Tab): Promise<void> {
+  const { page } = tab;
+  await tab.open("free-play");
+  await canHeal(page, false);
+  await drag(page, await lineAfterFirstShard(page));
+  await shows(page, ".sentence", /Cut off .*n1.* and .*n4/);
+  await tab.picture("cut");
+  await page.mouse.up();
+  await canHeal(page, true);
+  await page.keyboard.press("Control+z");
+  await canHeal(page, false);
+
+  // A loop that begins and ends on the button of a node does not open its menu.
+  const [n3, n6] = [await centerOf(page, "n3"), await centerOf(page, "n6")];
+  await drag(page, [n3, { x: n6.x - 90, y: n6.y }, { x: n6.x, y: n6.y + 70 }, { x: n6.x + 90, y: n6.y }, n3]);
+  await shows(page, ".sentence", /Cut off .*n6/);
+  await page.mouse.up();
+  await canHeal(page, true);
+  assert.equal(await page.locator(".run-menu button").count(), 0);
+  await press(page, "Undo");
+  await canHeal(page, false);
+
+  // Slots are carried from the bar above the nodes onto a node.
+  const n2 = (await page.getByLabel("Actions for n2").boundingBox())!;
+  await drag(page, [{ x: n2.x + n2.width / 2, y: n2.y - n2.height * 0.7 }, await centerOf(page, "n3")]);
+  await shows(page, ".content", "Drag them onto a primary");
+  await page.keyboard.press("Escape");
+  await page.mouse.up();
+
+  // Slots are carried from the map of Details onto a node.
+  await press(page, "Details");
+  await press(page, "Slots");
+  const map = (await page.locator(".panel canvas").boundingBox())!;
+  await nextFrames(page);
+  await drag(page, [
+    { x: map.x + 60, y: map.y + 30 },
+    { x: map.x + 100, y: map.y + 36 },
+  ]);
+  await page.mouse.up();
+  await shows(page, ".content", "Drag them onto a primary");
+  await drag(page, [{ x: map.x + 80, y: map.y + 33 }, await centerOf(page, "n3")]);
+  await page.mouse.up();
+  await page.getByRole("button", { name: "Undo", disabled: false }).waitFor();
+  await shows(page, ".chapters", /move|migrat|reshard/i);
+}
+
+async function checkSetup(tab: Tab): Promise<void> {
+  const { page } = tab;
+  const start = async (shards: string): Promise<void> => {
+    await page.getByRole("button", { name: /shards, 1 replica/ }).click();
+    await page.getByRole("button", { name: shards, exact: true }).first().click();
+    await tab.checkAccessibility("the setup");
+    await press(page, "Start");
+    await shows(page, ".setup", `${shards} shards`);
+  };
+  await tab.open("free-play");
+  await press(page, "Add a node");
+  await page.getByLabel("Actions for n7").waitFor();
+  await start("5");
+  await page.getByLabel("Actions for n10").waitFor();
+  assert.match(page.url(), /set=primaries:5$/);
+  await page.reload();
+  await page.getByLabel("Actions for n10").waitFor();
+  await start("3");
+  assert.doesNotMatch(page.url(), /set=/);
+  await page.waitForFunction((at) => window.slotscope._page_time() > at + 3, await time(page));
+  assert.equal(await page.getByLabel("Actions for n7").count(), 0, "the earlier actions are replayed");
+}
+
+async function checkDetails(tab: Tab): Promise<void> {
+  const { page } = tab,
+    picture = () => nextFrames(page).then(() => page.locator(".panel canvas").screenshot());
+  await tab.open("lesson", "#t=11");
+  await shows(page, ".clock", "11.0 s");
+  await press(page, "Details");
+  await page.locator(".panel button.row", { hasText: /^n3/ }).click();
+  await shows(page, ".panel .title", /n3 primary/);
+  await shows(page, ".panel .row", /^n1 +primary.*answered/);
+  await tab.checkAccessibility("Details");
+  await page.locator(".panel").getByRole("button", { name: "More" }).click();
+  await press(page, "Timeline");
+  await page.getByRole("img", { name: "Timeline" }).hover();
+
+  // Fractions of the wheel add up to a notch, and a sideways turn does nothing.
+  const before = await picture();
+  for (let i = 0; i < 5; i++) await page.mouse.wheel(100, 0);
+  for (let i = 0; i < 3; i++) await page.mouse.wheel(0, -25);
+  assert.ok(before.equals(await picture()), "less than a notch zooms the timeline");
+  await page.mouse.wheel(0, -25);
+  assert.ok(!before.equals(await picture()), "a notch does not zoom the timeline");
+
+  // A click on an event goes to its time.
+  await page.locator(".panel").getByRole("button", { name: "More" }).click();
+  await press(page, "Events");
+  await page.getByRole("img", { name: "Events" }).waitFor();
+  await nextFrames(page);
+  await page.locator(".panel canvas").click({ position: { x: 200, y: 90 } });
+  await page.waitForFunction(() => window.slotscope._page_time() !== 11);
+
+  await press(page, "Script");
+  await page.getByRole("img", { name: "The script" }).waitFor();
+  await page.keyboard.press("Escape");
+  await page.locator(".panel").waitFor({ state: "detached" });
+}
+
+async function checkKeys(tab: Tab): Promise<void> {
+  const { page } = tab;
+  await tab.open("beats");
+  await page.keyboard.press("F1");
+  await shows(page, "dialog", /Keys: A lesson.*Previous beat/);
+  await tab.open("lesson", "#t=11");
+  await shows(page, ".clock", "11.0 s");
+  await page.keyboard.press("F1");
+  await shows(page, "dialog", /Keys: A run.*Ctrl\+ZUndo.*EscGo back one level/);
+  assert.doesNotMatch(await page.locator("dialog").innerText(), /Quit|Blank/);
+  await tab.checkAccessibility("the keys");
+  await page.keyboard.press("Escape");
+
+  // The key of D on a Russian keyboard.
+  await page.locator("main").dispatchEvent("keydown", { key: "\u0432", code: "KeyD" });
+  await page.getByRole("region", { name: "Details" }).waitFor();
+
+  // A note takes letters that are otherwise keys, and pasted text.
+  await page.keyboard.type("yqab ");
+  await paste(page, "pasted");
+  await shows(page, ".sentence", "Note: qab pasted");
+  await page.keyboard.press("Escape");
+
+  // The question for a branch is drawn as in the window.
+  await page.keyboard.press("f");
+  await page.locator(".drawn").waitFor();
+  await tab.picture("what-if");
+  await press(page, "Back");
+  await page.locator(".run-screen").waitFor();
+}
+
+/** A finger draws a cut only after Cut has been pressed. */
+async function checkPhone(setup: Setup): Promise<void> {
+  const tab = await Tab.create(setup, PHONE),
+    { page } = tab,
+    touch = await page.context().newCDPSession(page);
+  const draw = async (): Promise<void> => {
+    const [from, to] = await lineAfterFirstShard(page);
+    await touch.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [from] });
+    for (const y of [(from.y + to.y) / 2, to.y])
+      await touch.send("Input.dispatchTouchEvent", { type: "touchMove", touchPoints: [{ x: to.x, y }] });
+    await page.waitForTimeout(150);
+    await touch.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
+    await nextFrames(page);
+  };
+  await tab.open("free-play");
+  await draw();
+  await canHeal(page, false);
+  await page.getByRole("button", { name: "More" }).tap();
+  await page.locator(".run-menu").getByRole("button", { name: "Cut" }).tap();
+  await page.locator(".cutting").waitFor();
+  await draw();
+  await canHeal(page, true);
+  await page.getByRole("button", { name: "Details" }).tap();
+  const [sheet, stage] = [await page.locator(".panel").boundingBox(), await page.locator(".figure").boundingBox()];
+  assert.ok(sheet!.y >= stage!.y + stage!.height, "Details is not below the stage");
+  await tab.checkTouchTargets("Details on a phone");
+  await tab.close();
+}
+
+export async function testRun(setup: Setup): Promise<void> {
+  for (const check of [checkFaults, checkGestures, checkSetup, checkDetails, checkKeys]) {
+    const tab = await Tab.create(setup, { ...CLIPBOARD, reducedMotion: "no-preference" });
+    await check(tab);
+    await tab.close();
+  }
+  await checkPhone(setup);
+}
