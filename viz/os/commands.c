@@ -41,10 +41,10 @@
 #define SCENARIO_OUTPUT OPTION(OUTPUT, TEXT, "-o", "FILE", "write the scenario to this file, not to standard output")
 /* Options for what the window shows. Their choices must stay in the order of the enums Lens, DockTab and ThemeName. */
 #define FOCUS \
-    OPTION(SELECT, TEXT, "--select", "NODE", "show this node in the inspector"), \
+    OPTION(SELECT, TEXT, "--select", "NODE", "select this node, and show its details"), \
     OPTION(AS, TEXT, "--as", "NODE", "show the cluster as this node sees it"), \
     OPTION(LENS, CHOICE, "--lens", "NAME", "point of view", .choices = "truth, node, client"), \
-    OPTION(TAB, CHOICE, "--tab", "NAME", "tab", \
+    OPTION(TAB, CHOICE, "--tab", "NAME", "side panel", \
            .choices = "inspector, why, agreement, metrics, console, source, commands, sequence, events, log, requests")
 #define APPEARANCE \
     OPTION(SIZE, TEXT, "--size", "WxH", "the size in pixels", .fallback = "1920x1080"), \

@@ -312,7 +312,7 @@ static bool take_name(Sitting *sitting, const OptionValue *name, const ExamRecor
 static void append_replay(const Sitting *sitting, const char *path, const char *trace, Text *out)
 {
     if (!path && !sitting->stream.stream) path = sitting->output;
-    text_append(out, "\nTo replay the night in the dashboard%s:\n",
+    text_append(out, "\nTo replay the night in a window%s:\n",
                 path || trace ? "" : ", without your commands (-o records them)");
     if (!trace) {
         text_append(out, "  slotscope exam ");
