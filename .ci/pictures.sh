@@ -62,7 +62,8 @@ END
 
     for name in drill outages odds; do "$slotscope" render "$folder/$name" -o "$folder/$name.png"; done
     "$out/slotscope-view" --exam "$folder/exam.txt" --render -o "$folder/exam.png"
-    "$slotscope" render 9 --at "$asked" --select n4 -o "$folder/failover.png"
+    "$slotscope" render crash --at 11 --select n2 -o "$folder/failover.png"
+    "$slotscope" render add-shards --beat 32.7s --size 1280x720 -o "$folder/reshard.png"
     "$slotscope" render upgrade --at 30.6 --size 1280x720 --scale 1 -o "$folder/upgrade.png"
     "$slotscope" fork 9 --at 15s --until 28s --do 'c.n2:kill()' -o "$folder/futures.png"
     "$slotscope" plot "$folder/careful.lua" "$folder/careless.lua" --title "Two ways to restart six nodes" --size 1280x720 -o "$folder/plot.png"
@@ -77,8 +78,8 @@ END
         publish "incident-${each%:*}" 1280
     done
     for name in exam outages drill futures odds; do publish $name 1920; done
-    for name in upgrade plot; do publish $name 1280; done
-    label failover run 270,15 300,60 200,432 720,130 925,425 115,470
+    for name in upgrade reshard plot; do publish $name 1280; done
+    label failover run 300,20 530,320 780,320 150,378 770,425 170,485
     label drill drill 600,85 560,270 290,480 720,420
     label exam exam 400,50 330,76 420,230 300,385 800,100 800,425 500,490
     label futures branch 380,55 300,97 470,370 800,360 115,490
