@@ -1,7 +1,7 @@
 #!/bin/sh
 # `make run`: the start screen or a scenario in a window; without a display, narrated text and pictures under build/run.
 #   .packaging/demo.sh BUILD SCENARIO         a file, the number or name of a lesson, or "" for the start screen
-# The pictures show every beat. Without beats, or with AT=4,19.5,end, they show the dashboard at those times.
+# The pictures show every beat. Without beats, or with AT=4,19.5,end, they show the run at those times.
 set -eu
 out=$1
 scenario=${2:-13}

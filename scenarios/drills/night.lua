@@ -1,6 +1,6 @@
 -- An exam: something is broken, and you have fifteen minutes to find and repair it. The seed decides what it is.
 --
---   slotscope view night --seed 7                       look as a node (2) or a client (3), not at the truth (1); type in the terminal
+--   slotscope view night --seed 7                       look as a node or a client does (Tab, then I); type in the terminal (T)
 --   slotscope run night --seed 7 --set solve=true       one way to repair it, for the teacher
 title "Three in the morning"
 
@@ -14,7 +14,7 @@ local a, b = c[first], c[first % 3 + 1]
 local replica = c:replicas_of(a)[1]
 local slot = ({ 2000, 8000, 13000 })[first]
 
--- Some faults are commands from another machine: the dashboard lists them among the requests to the node.
+-- Some faults are commands from another machine: the Requests tab lists them for the node.
 local admin = client { name = "admin" }
 local function command(node, line)
   local conn = admin:connect(node)
