@@ -194,7 +194,8 @@ static void check_episode(BandCheck *self, Model *model, const Episode *episode)
         report(self->checker, "the replay fails: %s", err.text);
     if (self->replay) sim_run_until(self->replay, time);
     for (size_t i = 0; i < THEME_COUNT * ARRAY_LENGTH(areas); i++) {
-        self->checker->app->ui.theme = (ThemeName)(i % THEME_COUNT);
+        self->checker->app->shell->theme = self->checker->app->ui.theme =
+            (ThemeName)(i % THEME_COUNT);
         self->input.area = areas[i / THEME_COUNT];
         check_area(self, episode, i == 0 && self->replay);
     }

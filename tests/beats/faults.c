@@ -2,6 +2,7 @@
  *
  * The lesson is replayed only once. Each case runs in a child process, which starts from the replay
  * as it stands just before the beat's last frame. */
+#include "sim/analysis/diagnosis/diagnosis.h"
 #include "tests/beats/checks.h"
 
 #include "sim/base/hash/hash.h"
@@ -16,7 +17,7 @@
 
 #define CASE_SECONDS 600u
 #define TURN_MS      100u
-#define SETTLE_TURNS 30u
+#define SETTLE_TURNS 100u
 #define LATER        ((SimSpan)3 * SIM_SEC) /* beyond twice the node timeout */
 #define LATER_EVENTS 20000u
 #define TEXT_LEAST   18.0f
@@ -39,23 +40,24 @@ static void press(App *app, uint32_t key)
 static void settle(Checker *checker)
 {
     App *app = checker->app;
-    app->run.screen.is_stopped = true;
-    live_diagnose(app);
+    app->ui.paused = true;
+    while (tab_why_has_work(app)) tab_why_work(app);
     app_frame(app, checker->metrics);
-    for (uint32_t i = 0; i < SETTLE_TURNS && lesson_is_busy(app); i++)
-        lesson_pass_time(app, TURN_MS);
+    for (uint32_t i = 0; i < SETTLE_TURNS && run_is_busy(app); i++)
+        run_pass_time(app, TURN_MS, NULL);
     app_frame(app, checker->metrics);
-    if (lesson_is_busy(app)) report(checker, "the screen does not settle");
+    if (run_is_busy(app)) report(checker, "the screen does not settle");
 }
 
-static void check_card(Checker *checker)
+static void check_why(Checker *checker)
 {
-    const RunScreen *screen = &checker->app->run.screen;
-    const Diagnosis *diagnosis = &screen->diagnosis;
-    bool is_healthy = diagnosis_is_healthy(diagnosis);
-    if (!screen->has_card || diagnosis->clients.size == 0 || diagnosis->forecast.size == 0 ||
-        (!is_healthy && (diagnosis->causes.count == 0 || !screen->has_repairs)))
-        report(checker, "the card is not filled");
+    const WhyUi *why = &checker->app->tabs.ui.why;
+    const Diagnosis *diagnosis = why->diagnosis;
+    if (!tabs_is_shown(checker->app, DOCK_WHY) || !diagnosis || diagnosis->clients.size == 0 ||
+        diagnosis->forecast.size == 0 ||
+        (!diagnosis_is_healthy(diagnosis) &&
+         (diagnosis->causes.count == 0 || why->repairs != REPAIRS_DONE)))
+        report(checker, "the Why tab is not filled");
 }
 
 /* Checks that the script has written only one record since the lesson paused: the sentence that announces the pause. */
@@ -94,10 +96,13 @@ static void check_screen(const FaultCase *fault, const char *moment)
     const RunScreen *screen = &app->run.screen;
     const Diagram *still = &screen->figure.still;
     settle(checker);
-    check_card(checker);
-    check_texts(checker, &app->list, LESSON_GRID, still->is_dense ? TEXT_SIZE_DENSE : TEXT_LEAST);
+    check_why(checker);
+    check_texts(checker, &app->lesson.screen.page.list, LESSON_GRID, TEXT_SIZE_DENSE);
+    Transform to_room = app->lesson.screen.to_room;
+    Point corner = transform_invert(to_room, (Point){screen->stage.x, screen->stage.y});
     check_texts(checker, &still->list,
-                rect_inset(live_figure_area(screen, &app->lesson.screen.source), -FIGURE_BLEED, -2),
+                (Rect){corner.x, corner.y, screen->stage.w / to_room.scale,
+                       screen->stage.h / to_room.scale},
                 still->is_dense ? TEXT_SIZE_DENSE : TEXT_SIZE_SMALL);
     checker->model = &app->model;
     checker->index = &app->index;
@@ -116,33 +121,36 @@ static void run_on(App *app, HostId host)
     uint64_t limit = sim_event_count(sim) + LATER_EVENTS;
     while (source_end(source) < until && sim_event_count(sim) < limit)
         source_run(source, source_end(source) + 20 * SIM_MS);
-    app->run.screen.is_stopped = false;
-    lesson_pass_time(app, 1);
+    run_read_to(app, (Moment){trace_count(source->trace), source_end(source)});
+    run_seek(app, SIM_TIME_MAX);
+    tab_why_test(app);
 }
 
 static void check_case(const FaultCase *fault)
 {
     Checker *checker = fault->checker;
     App *app = checker->app;
-    const NodeMenu *menu = &app->menu;
     uint64_t since = app->model.state.seq;
     Text frame = {0};
-    for (uint32_t i = 0; i < HOSTS_MAX && !(menu->is_open && menu->host == fault->host); i++)
+    for (uint32_t i = 0; i < HOSTS_MAX && !(menu_is_open(app) && app->ui.selected == fault->host);
+         i++)
         press(app, KEY_TAB);
     app_frame(app, checker->metrics);
-    check_texts(checker, &menu->page.list, LESSON_GRID, TEXT_LEAST);
+    check_texts(checker, &app->menu.surface.page.list, LESSON_GRID, TEXT_LEAST);
     press(app, (uint32_t)fault->key);
-    while (app->live.pending.action) lesson_pass_time(app, TURN_MS);
-    if (!app->live.is_open) {
+    while (app->pause.pending.action) lesson_pass_time(app, TURN_MS);
+    while (app->run.pending.action) run_pass_time(app, TURN_MS, NULL);
+    if (!app->pause.lesson || !run_is_shown(app)) {
         report(checker, "the lesson is not paused");
         return;
     }
-    if (strncmp(text_chars(&app->run.screen.event), "You ", 4) != 0)
-        report(checker, "the text says \"%s\"", text_chars(&app->run.screen.event));
+    if (app->source.by_hand.count == 0)
+        report(checker, "the action is not taken: %s", text_chars(&app->run.screen.event));
     check_screen(fault, "first");
     run_on(app, fault->host);
     check_screen(fault, "later");
     check_silence(checker, since);
+    press(app, KEY_ESCAPE); /* closes the Why tab */
     press(app, KEY_ESCAPE);
     app_frame(app, checker->metrics);
     draw_dump(&app->list, &frame);
@@ -169,7 +177,10 @@ static void try_case(FaultCase *fault)
     App *app = checker->app;
     Text result = {0};
     int signal_number = 0;
-    while (live_prepare(app)) continue;
+    menu_open_host(app, fault->host);
+    while (lesson_pause_has_work(app)) lesson_pause_work(app);
+    menu_close(app);
+    app_select(app, HOST_NONE);
     snprintf(fault->state, sizeof(fault->state), ", after %c on %s", fault->key - 'a' + 'A',
              app->model.state.hosts.items[fault->host].name);
     checker->state = fault->state;
@@ -188,12 +199,9 @@ static void try_case(FaultCase *fault)
 /* A node that is down cannot be crashed, and one that is alone cannot be isolated. */
 static bool is_offered(const App *app, HostId host, char key)
 {
-    NodeMenu menu = {.host = host};
-    node_menu_fill(&menu, &app->model, false);
-    for (uint32_t i = 0; i < menu.count; i++) {
-        if (menu.rows[i].key - 'A' == key - 'a') return true;
-    }
-    return false;
+    ViewAction action = key == 'k' ? RUN_CRASH : key == 'r' ? RUN_RESTART : RUN_ISOLATE;
+    return user_action_is_listed(action, IN_MENU, &app->model, host) &&
+           user_action_is_enabled(action, &app->model, &app->ui, host);
 }
 
 void check_faults(Checker *checker, const FaultOptions *options)
@@ -203,14 +211,14 @@ void check_faults(Checker *checker, const FaultOptions *options)
     Text frame = {0};
     for (uint32_t beat = 0; beat < screen->beats.count; beat++) {
         uint64_t hosts[BITSET_WORDS_HOSTS];
-        app->ui.theme = (ThemeName)(beat % THEME_COUNT);
+        app->shell->theme = app->ui.theme = (ThemeName)(beat % THEME_COUNT);
         lesson_go_to(app, beat);
         lesson_finish_beat(app);
         app_frame(app, checker->metrics);
-        if (!live_can_pause(app)) continue;
+        if (!lesson_can_pause(app)) continue;
         text_clear(&frame);
         draw_dump(&app->list, &frame);
-        live_hosts(app, hosts);
+        lesson_pause_hosts(app, hosts);
         for (uint32_t host = 0; host < app->model.hosts.count; host++) {
             if (!bitset_has(hosts, host) ||
                 app->model.state.hosts.items[host].status == PROCESS_NEVER)

@@ -355,7 +355,7 @@ void check_labels(Checker *checker)
     self->truth.sim = create_replay(app);
     state_init(&self->truth.state, NULL);
     checker->state = self->state;
-    app->lesson.is_still = true;
+    app->shell->is_still = true;
     for (uint32_t step = 0; step < app->run.screen.steps.count; step++) {
         SimTime shown = app->run.screen.steps.items[step].shown.time;
         for (; next < shown; next += FRAME_STEP) {

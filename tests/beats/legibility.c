@@ -119,6 +119,12 @@ static void check_surroundings(Checker *checker, const DrawList *list, uint32_t 
     }
 }
 
+/* The label of a menu's row ends in an ellipsis if the row opens another menu. */
+static bool opens_menu(const char *text)
+{
+    return strcmp(text, "More" ELLIPSIS) == 0 || strcmp(text, "Move slots" ELLIPSIS) == 0;
+}
+
 void check_texts(Checker *checker, const DrawList *list, Rect room, float least)
 {
     Color stage = theme_get(checker->app->ui.theme)->stage;
@@ -128,8 +134,9 @@ void check_texts(Checker *checker, const DrawList *list, Rect room, float least)
         const char *text = chars_of(list, item), *cut = strstr(text, ELLIPSIS);
         Rect box = diagram_item_bounds(list, item, checker->metrics);
         if (item->size < least - TOLERANCE) report(checker, "\"%s\" is too small", text);
-        if ((cut && strcmp(cut, ELLIPSIS) == 0) || box.x < room.x || box.y < room.y ||
-            rect_right(box) > rect_right(room) || rect_bottom(box) > rect_bottom(room))
+        if ((cut && strcmp(cut, ELLIPSIS) == 0 && !opens_menu(text)) || box.x < room.x ||
+            box.y < room.y || rect_right(box) > rect_right(room) ||
+            rect_bottom(box) > rect_bottom(room))
             report(checker, "\"%s\" is clipped", text);
         uint32_t base = UINT32_MAX;
         for (int part = 0; part <= 2; part++) {

@@ -69,8 +69,9 @@ void report(Checker *checker, const char *format, ...)
     va_start(arguments, format);
     vsnprintf(text, sizeof(text), format, arguments);
     va_end(arguments);
-    uint32_t beat = (checker->app->run.is_open ? checker->app->run.screen.step
-                                                : checker->app->lesson.screen.beat) +
+    uint32_t beat = (run_is_shown(checker->app) && !checker->app->pause.lesson
+                         ? checker->app->run.screen.step
+                         : checker->app->lesson.screen.beat) +
                     1;
     uint64_t hash = hash_u64(hash_bytes(HASH_START, text, strlen(text)),
                              (uint64_t)beat * AREA_COUNT + checker->area);
@@ -250,7 +251,7 @@ static void check_lesson(Checker *checker)
     checker->state = "";
     if (screen->failure) report(checker, "%s", screen->failure);
     for (int theme = 0; theme < (lesson_screen_is_bare(screen) ? 1 : THEME_COUNT); theme++) {
-        app->ui.theme = (ThemeName)theme;
+        app->shell->theme = app->ui.theme = (ThemeName)theme;
         for (uint32_t beat = 0; beat < screen->beats.count; beat++)
             check_beat(checker, beat, theme == 0);
         lesson_go_to(app, screen->beats.count);
@@ -260,7 +261,7 @@ static void check_lesson(Checker *checker)
     checker->state = "";
     if (app->model.state.expect_failed > 0)
         report(checker, "an expectation of the script has failed");
-    app->ui.theme = (ThemeName)0;
+    app->shell->theme = app->ui.theme = (ThemeName)0;
     for (uint32_t area = 0; use_area(checker, area); area++) check_remote(checker);
 }
 
@@ -390,13 +391,13 @@ int main(int argc, char **argv)
             continue;
         }
         use_area(&checker, 0);
-        if (run_open(&app)) {
+        if (!lesson_show(&app, 0)) {
+            run_open(&app);
             if (labels > 0) check_labels(&checker);
             else check_walkthrough(&checker, &options);
             app_close(&app);
             continue;
         }
-        if (!lesson_show(&app, 0)) return refuse("the scenario has no beats");
         lesson_complete(&app);
         if (prefix && !write_strip(&checker, painter, strip, prefix))
             return refuse("a picture cannot be written");

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#define FRAME_MS 97u
+#define TURN_MS 97u
 
 static void press(App *app, uint32_t key)
 {
@@ -44,7 +44,7 @@ void check_remote(Checker *checker)
 static void play(Checker *checker)
 {
     while (lesson_is_busy(checker->app)) {
-        lesson_pass_time(checker->app, FRAME_MS);
+        lesson_pass_time(checker->app, TURN_MS);
         app_frame(checker->app, checker->metrics);
     }
 }
@@ -61,9 +61,11 @@ void check_playback(Checker *checker, uint32_t beat)
 
     press(app, 'v');
     app_frame(app, checker->metrics);
-    press(app, 'v');
+    press(app, KEY_ESCAPE); /* closes Details */
+    press(app, KEY_ESCAPE);
     app_frame(app, checker->metrics);
-    if (!looks_same(&app->list, &sought)) report(checker, "V twice leads to another frame");
+    if (!looks_same(&app->list, &sought))
+        report(checker, "returning from the run screen leads to another frame");
 
     press(app, 'm');
     lesson_go_to(app, 0);

@@ -5,7 +5,7 @@
 
 #include <stdio.h>
 
-#define FRAME_MS 20u
+#define TURN_MS 20u
 
 typedef struct Length {
     uint32_t ms, words;
@@ -17,8 +17,8 @@ static void play(App *app, Length *length)
     LessonScreen *screen = &app->lesson.screen;
     Text text = {0};
     turn_complete(app);
-    for (; !lesson_screen_has_ended(screen); length->ms += FRAME_MS)
-        lesson_screen_pass_time(screen, FRAME_MS);
+    for (; !lesson_screen_has_ended(screen); length->ms += TURN_MS)
+        lesson_screen_pass_time(screen, TURN_MS);
     Content content = {0};
     lesson_screen_content(screen, &content);
     content_append_plain(&content, &text);

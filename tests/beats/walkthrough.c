@@ -15,7 +15,7 @@ static void check_slide(Checker *checker, uint32_t step)
     for (ThemeName theme = THEME_COUNT; theme-- > 0;) {
         for (size_t i = 0; i < ARRAY_LENGTH(windows); i++) {
             checker->state = i == 0 ? ", on a phone" : "";
-            app->ui.theme = theme;
+            app->shell->theme = theme;
             app_resize(app, (int)windows[i].w, (int)windows[i].h, 1);
             run_go_to(app, step, true);
             app_frame(app, checker->metrics);
@@ -121,10 +121,11 @@ void check_walkthrough(Checker *checker, const AppOptions *options)
     static App truncated;
     App *app = checker->app;
     Error err = {{0}};
-    if (!app_open(&truncated, checker->file, options, &err) || !run_open(&truncated)) {
+    if (!app_open(&truncated, checker->file, options, &err)) {
         report(checker, "it does not open again: %s", err.text);
         return;
     }
+    run_open(&truncated);
     app_resize(&truncated, 1280, 720, 1);
     run_complete(app);
     for (uint32_t step = 0; step < app->run.screen.steps.count; step++) {

@@ -4,7 +4,8 @@
  *     build/bench_frame [N ...]        default 12 60 300 1000
  *
  * One run is made: a node dies, the others suspect it and agree that it fails, then the network is
- * cut in two. Of this run 60 frames each are drawn with the inspector and with the agreement open:
+ * cut in two. Of this run 60 frames each of the run screen are drawn with the tabs Node
+ * (named inspector in the rows) and Agreement:
  *
  *     quiet    time goes on, and nobody learns anything
  *     failure  the news of the dead node spreads
@@ -239,7 +240,7 @@ static void show(const Run *run, const Trace *trace, Phase first, Phase end)
                             is_move ? DOCK_COMMANDS : DOCK_AGREEMENT};
     Error err = {{0}};
     App app;
-    AppOptions options = {.tab = DOCK_INSPECTOR};
+    AppOptions options = {.tab = DOCK_INSPECTOR, .has_tab = true};
     Painter *painter = painter_create(SIZE_FULL, 1, &err);
     if (!painter) {
         printf("no painter: %s\n", err.text);
@@ -250,6 +251,9 @@ static void show(const Run *run, const Trace *trace, Phase first, Phase end)
     app.source.status = SCRIPT_FINISHED;
     app_start(&app, &options);
     app_resize(&app, SIZE_FULL, 1);
+    run_open(&app);
+    run_complete(&app);
+    app.shell->is_still = true; /* no wall time passes, so a transition would never end */
     app.ui.selected = 1;
     if (is_move) app.ui.selected = HOST_NONE;
     for (uint32_t i = first; i < end; i++) {

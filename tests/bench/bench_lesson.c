@@ -10,7 +10,7 @@
  *
  * The exit status is 1 if a beat that waits after the end of the script still asks for frames. */
 #include "tests/bench/measure.h"
-#include "viz/app/navigation.h"
+#include "viz/app/start.h"
 #include "viz/sdl/painter.h"
 
 #include <glob.h>
@@ -21,17 +21,14 @@
 
 #define WIDTH           1920
 #define HEIGHT          1080
-#define FRAME_MS        16u
 #define FRAME_TARGET_MS 8
 #define FIRST_TARGET_MS 500
 #define TRY_TARGET_MS   100
 
 typedef struct Player {
+    Shell shell;
     Start start;
-    App app;
-    Navigation navigation;
     Painter *painter;
-    TextMetrics metrics;
 } Player;
 
 typedef struct Frame {
@@ -51,30 +48,30 @@ static bool player_open(Player *player, const char *path)
 {
     Error err = {{0}};
     player->painter = painter_create(WIDTH, HEIGHT, 1, &err);
-    if (!player->painter || !app_open(&player->app, path, &(AppOptions){.source.seed = 1}, &err)) {
+    AppOptions options = {.source.seed = 1, .shell = &player->shell};
+    App *app = player->painter ? app_create(path, &options, &err) : NULL;
+    if (!app) {
         printf("%s\n", err.text);
         exit(1);
     }
-    player->metrics = painter_metrics(player->painter);
-    start_init(&player->start, 1, THEME_DARK, "");
-    player->navigation = navigation_begin(&player->start, &player->app);
-    app_resize(&player->app, WIDTH, HEIGHT, 1);
-    return lesson_show(&player->app, 0);
+    player->shell = (Shell){.metrics = painter_metrics(player->painter), .has_buttons = true};
+    start_init(&player->start, &player->shell, 1, "");
+    start_adopt_run(&player->start, app);
+    app_resize(app, WIDTH, HEIGHT, 1);
+    return lesson_show(app, 0);
 }
 
 static void player_close(Player *player)
 {
-    navigation_end(&player->navigation);
-    app_close(&player->app);
-    start_deinit(&player->start);
+    shell_deinit(&player->shell);
     painter_destroy(player->painter);
 }
 
 static Frame paint(Player *player)
 {
-    App *app = &player->app;
+    App *app = player->start.run;
     double begun = cpu_ms();
-    navigation_frame(&player->navigation, &player->metrics);
+    shell_frame(&player->shell);
     double laid_out = cpu_ms();
     painter_paint(player->painter, &app->list, theme_get(app->ui.theme)->stage);
     app->dirty = false;
@@ -137,7 +134,7 @@ static double run_ahead(App *app)
 /* Plays the motion of the current beat. Returns whether the app is then idle and asks for no more frames. */
 static bool play_motion(Player *player, Frames *starts, Frames *frames)
 {
-    App *app = &player->app;
+    App *app = player->start.run;
     Frame first = paint(player);
     array_push(NULL, starts, first);
     turn_complete(app);
@@ -155,17 +152,17 @@ static bool play_motion(Player *player, Frames *starts, Frames *frames)
 static void bench_try(Player *player)
 {
     double begun = cpu_ms();
-    turn_act(&player->app, TURN_SOLVE, 0);
+    turn_act(player->start.run, TURN_SOLVE, 0);
     paint(player);
     figure("  try, first frame", cpu_ms() - begun, TRY_TARGET_MS);
-    turn_complete(&player->app);
+    turn_complete(player->start.run);
     paint(player);
     figure("  try, computed", cpu_ms() - begun, 0);
 }
 
 static bool bench(Player *player, const char *path)
 {
-    App *app = &player->app;
+    App *app = player->start.run;
     LessonScreen *screen = &app->lesson.screen;
     Frames starts = {0}, frames = {0};
     bool rests = true;

@@ -1,18 +1,18 @@
-/* bench_play.c -- plays a scenario or a trace in the dashboard, from start to end, and times every frame.
+/* bench_play.c -- plays a scenario or a trace on the run screen, from start to end, and times every frame.
  *
- *     build/bench_play [FILE] [--small] [--director] [--walkthrough] [--keys] [NAME=VALUE ...]
+ *     build/bench_play [FILE] [--small] [--walkthrough] [--keys] [NAME=VALUE ...]
  *
  * Without a file, a third of the primaries crash at once; nodes=N sets the size of the cluster (default 400).
  *
  * A frame is one turn of the window's loop: the simulator and the model move on (turn), the draw list is made (list),
  * and it is painted (paint). The size is 1920x1080, or 1280x720 with --small. The clock is the processor's; a frame
- * that is early waits for the next thirtieth of a second without using it. Questions are skipped. The director, which
- * slows time down for rare messages, is off unless --director is given.
+ * that is early waits for the next thirtieth of a second without using it. Questions are skipped. The run is played in
+ * real time, with the Node tab open.
  *
- * With --walkthrough it plays that screen instead. Input waits for at most the slowest frame. The window also
+ * With --walkthrough, at the speed Auto and without a panel. Input waits for at most the slowest frame. The window also
  * works ahead instead of waiting for the next frame (Wall.spare_ms), so it needs fewer frames for a simulated run.
  *
- * With --keys it does not play the walkthrough, but presses the keys that cause the most work. */
+ * With --keys it does not play the run, but presses the keys that cause the most work. */
 #include "tests/bench/measure.h"
 #include "viz/app/app.h"
 #include "viz/app/shell/bindings.h"
@@ -21,8 +21,8 @@
 #include <math.h>
 #include <sys/resource.h>
 
-#define FRAME_MS (1000.0 / 30)
-#define SECTION  (5 * SIM_SEC) /* the virtual time that one line of output covers */
+#define FRAME_GAP_MS (1000.0 / 30)
+#define SECTION      (5 * SIM_SEC) /* the virtual time that one line of output covers */
 
 static const char mass_failure[] =
     "local count = setting('nodes', 400) // 2\n"
@@ -75,7 +75,7 @@ static void print_times(const char *label, Times *times)
         qsort(values, count, sizeof(*values), by_size);
         printf("   %s %5.1f %6.1f", names[part], values[count / 2], values[count - 1]);
     }
-    for (uint32_t i = 0; i < count; i++) late += times->of[PART_FRAME].items[i] > FRAME_MS;
+    for (uint32_t i = 0; i < count; i++) late += times->of[PART_FRAME].items[i] > FRAME_GAP_MS;
     printf("   p99 %5.1f   late %u\n", times->of[PART_FRAME].items[count * 99 / 100], late);
     fflush(stdout);
     for (uint32_t part = 0; part < PART_COUNT; part++) array_deinit(NULL, &times->of[part]);
@@ -122,13 +122,13 @@ static void play(Player *player)
     figure("seconds until the first picture", cpu_seconds(), 0);
     figure("ms until the first frame begins", opening, 0);
     figure("ms of the slowest frame until the first picture", slowest, 0);
-    printf("ms of a frame: median and slowest; late: above %.1f\n", FRAME_MS);
+    printf("ms of a frame: median and slowest; late: above %.1f\n", FRAME_GAP_MS);
     wall_start(&wall, app);
-    player->waited_ms += FRAME_MS;
+    player->waited_ms += FRAME_GAP_MS;
     for (SimTime next = SECTION; !app->ui.paused;) {
         if (app->ui.question_open) play_pass_over(app);
         double took = frame(player, &wall, parts);
-        if (took < FRAME_MS) player->waited_ms += FRAME_MS - took;
+        if (took < FRAME_GAP_MS) player->waited_ms += FRAME_MS - took;
         for (uint32_t part = 0; part < PART_COUNT; part++) {
             array_push(NULL, &player->section.of[part], parts[part]);
             array_push(NULL, &player->all.of[part], parts[part]);
@@ -156,8 +156,8 @@ static void press(Player *player, const char *name, uint32_t key)
     app_input(app, &(Input){.kind = INPUT_KEY, .key = key});
     frame(player, &wall, parts);
     double slowest = cpu_ms() - start;
-    while (run_is_shown(app) && (app->run.wanted > 0 || app->run.target.is_set ||
-                                         app->run.wants_dashboard || app->run.screen.is_loading))
+    while (run_is_shown(app) &&
+           (app->run.wanted > 0 || app->run.target.is_set || app->run.screen.is_loading))
         slowest = fmax(slowest, frame(player, &wall, parts));
     printf("%-16s slowest frame %6.1f ms   shows %4.1f s after %5.0f ms\n", name, slowest,
            (double)app->time / 1e9, cpu_ms() - start);
@@ -180,7 +180,7 @@ static void press_keys(Player *player)
 
 typedef struct Arguments {
     const char *file; /* NULL: the built-in script mass_failure */
-    bool is_small, has_director, is_walkthrough, presses_keys;
+    bool is_small, is_walkthrough, presses_keys;
     AppOptions options;
 } Arguments;
 
@@ -191,8 +191,6 @@ static bool read_arguments(int argc, char **argv, Arguments *arguments, Error *e
         char *value = strchr(argv[i], '=');
         if (strcmp(argv[i], "--small") == 0) {
             arguments->is_small = true;
-        } else if (strcmp(argv[i], "--director") == 0) {
-            arguments->has_director = true;
         } else if (strcmp(argv[i], "--walkthrough") == 0) {
             arguments->is_walkthrough = source->reads_lazily = true;
         } else if (strcmp(argv[i], "--keys") == 0) {
@@ -204,7 +202,7 @@ static bool read_arguments(int argc, char **argv, Arguments *arguments, Error *e
             arguments->file = argv[i];
         } else {
             return error_set(err,
-                             "%s is not expected; the arguments are [FILE] [--small] [--director] "
+                             "%s is not expected; the arguments are [FILE] [--small] "
                              "[--walkthrough] [--keys] [NAME=VALUE ...]",
                              argv[i]);
         }
@@ -226,9 +224,11 @@ static bool open_player(Player *player, const Arguments *arguments, Error *err)
     if (!is_open) return false;
     app_start(app, &arguments->options);
     app_resize(app, width, height, scale);
-    app->director = arguments->has_director;
-    return !arguments->is_walkthrough || run_open(app) ||
-           error_set(err, "a lesson has no walkthrough");
+    run_open(app);
+    if (arguments->is_walkthrough) return true;
+    app->ui.speed_permille = 1000;
+    run_show_panel(app, DOCK_INSPECTOR);
+    return true;
 }
 
 int main(int argc, char **argv)

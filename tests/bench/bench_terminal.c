@@ -6,10 +6,9 @@
 #include "viz/app/terminal_state.h"
 #include "viz/sdl/painter.h"
 
-#define WIDTH    1920
-#define HEIGHT   1080
-#define ROUNDS   50
-#define FRAME_MS 16
+#define WIDTH  1920
+#define HEIGHT 1080
+#define ROUNDS 50
 
 static App app;
 static Painter *painter;
@@ -43,7 +42,7 @@ static double echo(const char *line)
 static double await_prompt(void)
 {
     double begun = cpu_seconds();
-    while (app_terminal_status(&app).is_running) lesson_pass_time(&app, FRAME_MS);
+    while (app_terminal_status(&app).is_running) run_pass_time(&app, FRAME_MS, NULL);
     return (cpu_seconds() - begun) * 1e3;
 }
 
@@ -78,7 +77,8 @@ int main(void)
                                 &(AppOptions){.source.seed = 1}, &err),
             err.text);
     app_resize(&app, WIDTH, HEIGHT, 1);
-    require(live_open_free_play(&app, true), "free play does not open");
+    app_present(&app, 0);
+    require(app.run.screen.is_endless, "free play does not open");
     app_terminal_open(&app);
     press(KEY_END);
     figure("the first echo, which loads the interpreter", echo("redis-cli -h n1"), FRAME_MS);
