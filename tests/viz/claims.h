@@ -20,13 +20,7 @@ bool claim_read(const char *text, const char *pattern, Claim *claim);
 /* The context while the sentences of a frame are judged: those seen so far, and what "it" in a sentence refers to. */
 typedef struct Reading {
     Facts facts;
-    HostId observer;  /* whose beliefs the frame shows; HOST_NONE: the truth */
-    HostId subject;   /* the host that the last title named */
-    HostId candidate; /* the candidate whose votes the frame reports */
-    int place;        /* the group of the island or zone named last, or -1 */
-    HostId owner;     /* named last in the list of owners */
-    bool is_reach;    /* the next numbers are those of "Reachable voters" */
-    bool is_count;    /* the next numbers are those of "votes received" */
+    HostId observer; /* whose beliefs the frame shows; HOST_NONE: the truth */
     char said[CLAIMS_SAID_MAX][CLAIM_WORDS_SIZE];
     uint32_t said_count;
 } Reading;

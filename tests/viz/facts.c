@@ -34,11 +34,6 @@ HostId fact_host(const Facts *facts, const char *name)
     return HOST_NONE;
 }
 
-const char *fact_name(const Facts *facts, HostId host)
-{
-    return host < facts->state->hosts.count ? facts->state->hosts.items[host].name : "nobody";
-}
-
 /* What the process of the host believes of itself; NULL when it is dead. */
 static const Belief *self_of(const Facts *facts, HostId host)
 {
@@ -207,17 +202,6 @@ uint32_t fact_doubts(const Facts *facts, HostId host, uint16_t flag)
     return count;
 }
 
-bool fact_is_known(const Facts *facts, HostId host)
-{
-    NodeId node = facts->state->hosts.items[host].node;
-    for (uint32_t i = 0; i < facts->state->hosts.count && node != NODE_NONE; i++) {
-        bool knows = i != host && fact_runs(facts, (HostId)i) &&
-                     state_belief(facts->state, (HostId)i, node)->known;
-        if (knows) return true;
-    }
-    return false;
-}
-
 /* A fault, the end of one, or a command. */
 static bool interferes(const TraceRecord *record)
 {
@@ -239,14 +223,6 @@ SimTime fact_stops_at(const Facts *facts, HostId host, SimTime due)
         if (record.time > due + 2 * SIM_SEC) return record.time;
     }
     return SIM_TIME_NEVER;
-}
-
-uint32_t fact_states(const Facts *facts, ClusterState state)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < facts->state->hosts.count; i++)
-        count += fact_runs(facts, (HostId)i) && facts->state->hosts.items[i].state == state;
-    return count;
 }
 
 /* --- who reaches whom --- */
@@ -331,40 +307,6 @@ int fact_group(const Facts *facts, const char *name)
     return -1;
 }
 
-uint32_t fact_group_runs(const Facts *facts, uint16_t group)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < facts->state->hosts.count; i++)
-        count += facts->group_of[i] == group && fact_runs(facts, (HostId)i);
-    return count;
-}
-
-QuorumFacts fact_quorum(const Facts *facts, HostId observer)
-{
-    QuorumFacts quorum = {0, 0};
-    for (uint32_t node = 0; node < facts->state->nodes.count; node++) {
-        const Belief *belief = state_belief(facts->state, observer, (NodeId)node);
-        if (!belief->known || !(belief->flags & FLAG_PRIMARY) || belief->slots == SLOTS_EMPTY)
-            continue;
-        HostId host = facts->state->nodes.items[node].host;
-        bool is_it = facts->state->hosts.items[host].node == node;
-        quorum.size++;
-        quorum.voters +=
-            is_it && fact_runs(facts, host) && facts->group_of[host] == facts->group_of[observer];
-    }
-    return quorum;
-}
-
-bool fact_counts_majority(const Facts *facts, uint16_t group, bool wanted)
-{
-    for (uint32_t i = 0; i < facts->state->hosts.count; i++) {
-        if (facts->group_of[i] != group || !fact_runs(facts, (HostId)i)) continue;
-        QuorumFacts quorum = fact_quorum(facts, (HostId)i);
-        if ((quorum.voters > quorum.size / 2) == wanted) return true;
-    }
-    return fact_group_runs(facts, group) == 0 && !wanted;
-}
-
 /* --- votes --- */
 
 static void read_steps(Facts *facts, const TraceRecord *record)
@@ -385,34 +327,6 @@ static void read_steps(Facts *facts, const TraceRecord *record)
         if (steps_at(list.u.OPERATION_STEPS.steps, i, &step) && step.kind == STEP_RESTART)
             bitset_add(facts->restarted, step.host);
     }
-}
-
-uint32_t fact_restarted(const Facts *facts)
-{
-    return (uint32_t)bitset_count(facts->restarted, BITSET_WORDS_HOSTS);
-}
-
-uint32_t fact_to_restart(const Facts *facts, bool *hands_over)
-{
-    uint32_t count = 0;
-    OperationStep step, other;
-    TraceRecord list;
-    *hands_over = true;
-    if (facts->steps_seq == 0) return 0;
-    trace_get(facts->trace, facts->steps_seq, &list);
-    TraceText steps = list.u.OPERATION_STEPS.steps;
-    for (uint32_t i = facts->step; steps_at(steps, i, &step); i++) {
-        if (step.kind != STEP_RESTART) continue;
-        bool serves = false, is_replaced = false;
-        for (uint32_t slot = 0; slot < SLOT_COUNT; slot++)
-            serves |= facts->holder[slot] == step.host;
-        for (uint32_t k = facts->step; k < i; k++)
-            is_replaced |= steps_at(steps, k, &other) && other.kind == STEP_PROMOTE &&
-                           other.other == step.host;
-        if (serves && !is_replaced) *hands_over = false;
-        count++;
-    }
-    return count;
 }
 
 static void read_ballots(Facts *facts, const Trace *trace)
@@ -438,39 +352,6 @@ static void read_ballots(Facts *facts, const Trace *trace)
         ballot.node = facts->node_of[record.host];
         array_push(NULL, &facts->ballots, ballot);
     }
-}
-
-bool fact_is_asking(const Facts *facts, HostId host, uint64_t epoch)
-{
-    return fact_runs(facts, host) && !fact_is_primary(facts, host) &&
-           facts->state->hosts.items[host].auth_sent &&
-           facts->state->hosts.items[host].auth_epoch == epoch &&
-           facts->asked[host] > facts->changed[host];
-}
-
-uint32_t fact_votes(const Facts *facts, HostId candidate)
-{
-    uint32_t count = 0;
-    for (uint32_t i = facts->ballots.count; i > 0; i--) {
-        const Ballot *ballot = &facts->ballots.items[i - 1];
-        if (ballot->candidate == NODE_NONE && ballot->host == candidate) break;
-        count += ballot->candidate == facts->state->hosts.items[candidate].node;
-    }
-    return count;
-}
-
-bool fact_voted_twice(const Facts *facts, uint64_t epoch)
-{
-    for (uint32_t i = 0; i < facts->ballots.count; i++) {
-        const Ballot *one = &facts->ballots.items[i];
-        if (one->epoch != epoch || one->candidate == NODE_NONE) continue;
-        for (uint32_t k = 0; k < i; k++) {
-            const Ballot *other = &facts->ballots.items[k];
-            if (other->epoch == epoch && other->candidate != NODE_NONE && other->node == one->node)
-                return true;
-        }
-    }
-    return false;
 }
 
 void facts_free(Facts *facts)

@@ -48,8 +48,7 @@ bool fact_is_node(const Facts *facts, HostId host); /* false for a client machin
 bool fact_runs(const Facts *facts, HostId host);
 bool fact_lives(const Facts *facts, HostId host);
 HostId fact_host(const Facts *facts, const char *name); /* HOST_NONE if no host has this name */
-const char *fact_name(const Facts *facts, HostId host);
-bool fact_is_primary(const Facts *facts, HostId host); /* as it believes itself */
+bool fact_is_primary(const Facts *facts, HostId host);  /* as it believes itself */
 bool fact_takes_writes(const Facts *facts, HostId host, uint32_t slot);
 uint32_t fact_contested(const Facts *facts); /* counts the slots with several writers */
 
@@ -60,33 +59,11 @@ SimTime fact_stops_at(const Facts *facts, HostId host, SimTime due);
 /* Counts the other running processes that flag this host's node FAIL (FLAG_FAIL), or PFAIL but not FAIL
  * (FLAG_PFAIL). */
 uint32_t fact_doubts(const Facts *facts, HostId host, uint16_t flag);
-bool fact_is_known(const Facts *facts, HostId host);          /* to another running process */
-uint32_t fact_states(const Facts *facts, ClusterState state); /* counts running nodes in `state` */
 
 /* Writes the name of a group of connected nodes: its zones if it consists of whole ones, else "n1's side";
  * without zones, "Island 1". */
 void fact_group_name(const Facts *facts, uint16_t group, char out[FACT_NAME_SIZE]);
 /* Returns the group of connected nodes that has this name, or that contains the zone of this name; else -1. */
 int fact_group(const Facts *facts, const char *name);
-uint32_t fact_group_runs(const Facts *facts, uint16_t group); /* counts its running processes */
-/* By one node's table: how many primaries have slots (`size`), and how many of them run on its side (`voters`). */
-typedef struct QuorumFacts {
-    uint32_t voters, size;
-} QuorumFacts;
-QuorumFacts fact_quorum(const Facts *facts, HostId observer);
-/* Returns whether a running node of the group sees a majority in it; if not `wanted`: one does not, or none runs. */
-bool fact_counts_majority(const Facts *facts, uint16_t group, bool wanted);
-
-/* Returns whether the host is a running replica that asked for votes in this epoch, and has kept its role since. */
-bool fact_is_asking(const Facts *facts, HostId host, uint64_t epoch);
-/* Counts the votes that the candidate has been granted since its last request for votes. */
-uint32_t fact_votes(const Facts *facts, HostId candidate);
-/* Has a node given two votes in that epoch? */
-bool fact_voted_twice(const Facts *facts, uint64_t epoch);
-
-/* These count the nodes that an operation has restarted, and those that it will still restart. *hands_over says whether
- * a replica will first take over from each of the latter that serves slots. */
-uint32_t fact_restarted(const Facts *facts);
-uint32_t fact_to_restart(const Facts *facts, bool *hands_over);
 
 #endif

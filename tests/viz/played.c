@@ -14,7 +14,6 @@ void script_view_open(ScriptView *played, const char *script)
 void script_view_follow(ScriptView *played, const char *script)
 {
     script_view_open(played, script);
-    played->view.ui.dock_follows = true;
     played->view.ui.known_to = played->view.ui.view_to = trace_end(played->view.trace);
 }
 
@@ -38,7 +37,7 @@ void cluster_view_close(ClusterView *played)
     fixture_close(&played->fixture);
 }
 
-void cluster_view_draw(ClusterView *played, ScenePanel *panel)
+void cluster_view_draw(ClusterView *played, DockTab tab)
 {
-    story_view_draw(&played->view, panel, sim_now(played->fixture.sim));
+    story_view_tab(&played->view, tab, sim_now(played->fixture.sim));
 }

@@ -13,7 +13,7 @@ typedef struct ScriptView {
 } ScriptView;
 
 void script_view_open(ScriptView *played, const char *script);
-/* Opens the script as the app would show it: the dock follows the run, and the timeline spans all of it. */
+/* Opens the script with a timeline that spans all of the run. */
 void script_view_follow(ScriptView *played, const char *script);
 void script_view_close(ScriptView *played);
 
@@ -25,7 +25,7 @@ typedef struct ClusterView {
 
 void cluster_view_open(ClusterView *played);
 void cluster_view_close(ClusterView *played);
-/* Draws the panel at the simulator's current time. */
-void cluster_view_draw(ClusterView *played, ScenePanel *panel);
+/* Draws the tab at the simulator's current time. */
+void cluster_view_draw(ClusterView *played, DockTab tab);
 
 #endif

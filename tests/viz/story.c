@@ -3,8 +3,8 @@
 
 #include "sim/base/assert.h"
 #include "sim/trace/record.h"
+#include "viz/figures/input/areas.h"
 #include "viz/model/internal.h"
-#include "viz/screens/run/screen.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -310,10 +310,9 @@ void story_view_open(StoryView *view, const Trace *trace, float width, float hei
     view->ui = (UiState){.width = width,
                          .height = height,
                          .scale = 1,
-                         .projector = width < 1600,
+                         .tabs = &view->tabs,
                          .selected = HOST_NONE,
                          .hovered = HOST_NONE,
-                         .menu_host = HOST_NONE,
                          .hovered_slot = -1,
                          .mouse_gone = true};
     model_init(&view->model, trace);
@@ -323,38 +322,71 @@ void story_view_seek(StoryView *view, SimTime time)
 {
     run_index_update(&view->index, view->trace);
     view->ui.index = &view->index;
-    view->layout = scene_layout(&view->ui, SCENE_LANES);
     model_seek(&view->model, time);
     draw_clear(&view->list);
 }
 
 void story_view_frame(StoryView *view, SimTime time)
 {
-    StagePlan plan = {0};
-    Lanes lanes = {0};
+    RunScreen *screen = &view->screen;
     story_view_seek(view, time);
-    scene_frame(&view->list, &view->model, &view->ui, &plan, &lanes, &view->metrics);
-    stage_plan_deinit(&plan);
-    lanes_deinit(&lanes);
+    view->lesson.source =
+        (MotionSource){&view->model,   &view->index, &view->lesson.beats, &view->metrics,
+                       view->ui.theme, FIGURE_AREA,  FIGURE_AREA,         false};
+    view->lesson.file_name = "story.lua";
+    screen->lesson = &view->lesson;
+    screen->ui = &view->ui;
+    screen->is_still = true;
+    screen->figure.subject = screen->figure.pointed = HOST_NONE;
+    if (!screen->episodes) screen->episodes = episodes_create(view->trace);
+    episodes_update(screen->episodes, (Moment){trace_count(view->trace), trace_end(view->trace)},
+                    false);
+    walk_steps_read(&screen->steps, screen->episodes, &view->index);
+    screen->step = walk_steps_find(&screen->steps,
+                                   (Moment){view->model.state.seq, view->model.time}, UINT32_MAX);
+    run_screen_frame(&view->list, screen, view->ui.width, view->ui.height);
+}
+
+static void keep_only(StoryView *view, const DrawList *part)
+{
+    draw_clear(&view->list);
+    draw_copy(&view->list, part, 0, part->items.count, TRANSFORM_NONE, 1);
 }
 
 void story_view_stage(StoryView *view, SimTime time)
 {
-    StagePlan plan = {0};
-    story_view_seek(view, time);
-    stage_plan(&plan, &view->model, &view->ui, view->layout.stage, &view->metrics);
-    scene_stage(&view->list, &view->model, &view->ui, &plan, view->layout.stage, &view->metrics);
-    stage_plan_deinit(&plan);
+    view->ui.has_panel = false;
+    story_view_frame(view, time);
+    keep_only(view, &view->lesson.figure);
 }
 
-void story_view_draw(StoryView *view, ScenePanel *panel, SimTime time)
+static void add_text(StoryView *view, const Text *text)
 {
-    story_view_seek(view, time);
-    panel(&view->list, &view->model, &view->ui, &view->layout, &view->metrics);
+    if (text->size > 0)
+        draw_text(&view->list, (Point){0}, ALIGN_LEFT, FONT_SANS_MEDIUM, TEXT_SIZE_LABEL,
+                  theme_get(view->ui.theme)->text, text_chars(text));
+}
+
+void story_view_tab(StoryView *view, DockTab tab, SimTime time)
+{
+    Content content = {0};
+    view->ui.has_panel = true;
+    view->ui.dock = tab;
+    draw_clear(&view->screen.canvas.list);
+    story_view_frame(view, time);
+    keep_only(view, &view->screen.canvas.list);
+    details_content(&view->screen, &content);
+    for (uint32_t i = 0; i < content.items.count; i++) {
+        add_text(view, &content.items.items[i].text);
+        add_text(view, &content.items.items[i].value);
+    }
+    content_deinit(&content);
 }
 
 void story_view_close(StoryView *view)
 {
+    run_screen_deinit(&view->screen);
+    lesson_screen_deinit(&view->lesson);
     model_deinit(&view->model);
     run_index_deinit(&view->index);
     draw_deinit(&view->list);

@@ -9,7 +9,8 @@
 #include "sim/trace/record.h"
 #include "sim/trace/state/state.h"
 #include "sim/trace/trace.h"
-#include "viz/scene/scene.h"
+#include "viz/panels/dock/tabs.h"
+#include "viz/screens/run/screen.h"
 
 #define STORY_SETS_MAX 32
 
@@ -74,26 +75,27 @@ void story_asks(Story *story, const char *question, const char *choices, uint8_t
 /* Returns the model of the records so far, at this time. The caller frees it with model_deinit. */
 Model story_model(const Story *story, uint64_t ms);
 
-/* All that is needed to draw the panels of a trace: the model at one moment, the screen, and the draw list. */
+/* All that is needed to draw the run screen of a trace: the model at one moment, the screen, and the draw list. */
 typedef struct StoryView {
     const Trace *trace;
     Model model;
     UiState ui; /* nothing selected, no mouse */
     RunIndex index;
     TextMetrics metrics;
-    Layout layout;
+    TabsUi tabs;
+    LessonScreen lesson;
+    RunScreen screen;
     DrawList list;
 } StoryView;
 
 void story_view_open(StoryView *view, const Trace *trace, float width, float height);
-/* Moves the model to a time, clears the draw list, and lays out the screen at its current size. */
+/* Moves the model to a time, and clears the draw list. */
 void story_view_seek(StoryView *view, SimTime time);
-/* Moves to a time and draws the whole window, the stage, or one panel (scene_dock, scene_slots, ...). */
+/* These move to a time and draw the run screen. The list then has the whole window, the stage, or a tab of the side
+ * panel. A tab that is a Content gives one text for each item and each value, however long it is. */
 void story_view_frame(StoryView *view, SimTime time);
 void story_view_stage(StoryView *view, SimTime time);
-typedef void ScenePanel(DrawList *list, const Model *model, const UiState *ui, const Layout *layout,
-                        const TextMetrics *metrics);
-void story_view_draw(StoryView *view, ScenePanel *panel, SimTime time);
+void story_view_tab(StoryView *view, DockTab tab, SimTime time);
 void story_view_close(StoryView *view);
 
 #endif

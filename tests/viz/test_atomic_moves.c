@@ -99,13 +99,13 @@ static void the_stage_tells_stream_pause_and_owner(void)
     story_view_frame(&play.view, copied + 1);
     snprintf(words, sizeof(words), " of %u keys", play.view.model.operation.atomic.keys);
     CU_ASSERT_TRUE(draw_occurs(&play.view.list, words) > 0);
-    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "still serves them") > 0);
+    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "It still serves every key.") > 0);
     story_view_frame(&play.view, paused + 1);
-    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "n1 pauses all writes") > 0);
-    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "Write pause") > 0);
+    CU_ASSERT_TRUE(draw_occurs(&play.view.list, ", and pauses writes.") > 0);
+    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "Writes wait for the switch.") > 0);
     story_view_frame(&play.view, taken + SIM_SEC);
-    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "old owner") > 0);
-    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "300 slots have moved to n2 atomically") > 0);
+    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "5,161 slots now") > 0);
+    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "Atomic migration finished") > 0);
     script_view_close(&play);
 }
 
@@ -114,8 +114,8 @@ static void a_failed_move_says_so(void)
     ScriptView play;
     script_view_follow(&play, in_vain);
     story_view_frame(&play.view, trace_end(play.view.model.trace));
-    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "It is down.") > 0);
-    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "old owner"), 0);
+    CU_ASSERT_TRUE(draw_occurs(&play.view.list, " is still down.") > 0);
+    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "Atomic migration finished"), 0);
     script_view_close(&play);
 }
 

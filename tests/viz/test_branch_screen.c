@@ -37,7 +37,7 @@ static void fork_by_keys(Bench *bench, const char *keys)
     bench_open_at(bench, one_dies, 5 * SIM_SEC);
     bench->app.ui.selected = 1;
     press(bench, 'f');
-    CU_ASSERT_TRUE(bench->app.what_if.is_open);
+    CU_ASSERT_TRUE(shell_top(bench->app.shell).kind == &what_if_screen_kind);
     CU_ASSERT_TRUE(draw_occurs(&bench->app.list, "n2 is killed") == 1);
     type(bench, keys);
     CU_ASSERT_PTR_NOT_NULL_FATAL(bench->app.branches);
@@ -169,14 +169,14 @@ static void keys_lead_through_both(void)
     fork_by_keys(&bench, "1");
     BranchScreen *picture = &bench.app.branches->picture;
     press(&bench, KEY_HOME);
-    type(&bench, "d");
+    press(&bench, KEY_RIGHT);
     CU_ASSERT_TRUE(picture->time > picture->fork);
     CU_ASSERT_EQUAL(picture->difference, 1);
     CU_ASSERT_EQUAL(picture->sides[0].model.time, picture->sides[1].model.time);
-    type(&bench, "D");
+    press(&bench, KEY_LEFT);
     CU_ASSERT_EQUAL(picture->time, picture->fork);
     SimTime before = picture->time;
-    press(&bench, KEY_RIGHT);
+    press_with(&bench, KEY_RIGHT, MODIFIER_SHIFT);
     CU_ASSERT_EQUAL(picture->time, before + 100 * SIM_MS);
 
     CU_ASSERT_STRING_EQUAL(picture->others[1], "n2 restarts after 10 s");
@@ -187,14 +187,12 @@ static void keys_lead_through_both(void)
     press(&bench, KEY_END);
     CU_ASSERT_EQUAL(picture->sides[1].model.state.hosts.items[1].status, PROCESS_RUNNING);
 
-    press(&bench, KEY_F1); /* the same as a list; its numbers are those of the keys */
-    CU_ASSERT_TRUE(draw_occurs(&bench.app.list, "Instead: n2 is killed") >= 1);
     type(&bench, "1");
     finish(&bench);
     CU_ASSERT_STRING_EQUAL(picture->sides[1].title, "n2 is killed");
 
     press(&bench, KEY_HOME); /* another fork: its own others */
-    press(&bench, KEY_RIGHT);
+    press_with(&bench, KEY_RIGHT, MODIFIER_SHIFT);
     type(&bench, "f2");
     finish(&bench);
     CU_ASSERT_EQUAL(picture->fork, 5100 * SIM_MS);
@@ -217,6 +215,7 @@ static void one_future_is_kept(void)
     CU_ASSERT_EQUAL(bench.app.time, 5 * SIM_SEC);
     CU_ASSERT_EQUAL(status(&bench, 1), PROCESS_DEAD);
     press_with(&bench, 'z', MODIFIER_CTRL);
+    finish_command(&bench);
     CU_ASSERT_EQUAL(status(&bench, 1), PROCESS_RUNNING);
     bench_close(&bench);
 }
@@ -246,12 +245,12 @@ static void a_mistake_is_asked_again(void)
     press(&bench, KEY_RETURN);
     while (bench.app.branches) branch_work(&bench.app);
     frame(&bench);
-    CU_ASSERT_TRUE(bench.app.what_if.is_open);
+    CU_ASSERT_TRUE(shell_top(bench.app.shell).kind == &what_if_screen_kind);
     CU_ASSERT_PTR_NOT_NULL(strstr(bench.app.what_if.ask.wrong, "n22"));
     CU_ASSERT_STRING_EQUAL(bench.app.what_if.ask.line.chars, "c.n22:kill()");
     press(&bench, KEY_ESCAPE);
     press(&bench, KEY_ESCAPE);
-    CU_ASSERT_FALSE(bench.app.what_if.is_open);
+    CU_ASSERT_FALSE(shell_top(bench.app.shell).kind == &what_if_screen_kind);
     bench_close(&bench);
 }
 
@@ -295,11 +294,12 @@ static void look_at(App *app, const char *row)
         app_frame(app, &metrics);
         snprintf(name, sizeof(name), "%s, %dx%d", row, width, height);
         BranchScreenLayout layout = branch_screen_layout(&app->branches->picture);
-        Legible frame = {.row = name,
-                         .list = &app->list,
-                         .metrics = &metrics,
-                         .size_least = type_least(app->ui.projector && app->ui.scale >= 1.25f),
-                         .may_cut = layout.timeline};
+        Legible frame = {
+            .row = name,
+            .list = &app->list,
+            .metrics = &metrics,
+            .size_least = type_least(app->branches->picture.ui.projector && app->ui.scale >= 1.25f),
+            .may_cut = layout.timeline};
         CU_ASSERT_EQUAL(legible_small(&frame), 0);
         CU_ASSERT_EQUAL(legible_cut(&frame), 0);
         CU_ASSERT_EQUAL(legible_covered(&frame), 0);
@@ -312,7 +312,7 @@ static void expect_all_nodes(const BranchScreen *picture)
         const Branch *branch = &picture->sides[side];
         for (uint32_t i = 0; i < branch->model.hosts.count; i++)
             CU_ASSERT(!state_in_cluster(&branch->model.state.hosts.items[i]) ||
-                      branch->plan.places.items[i].radius > 0);
+                      hit_find(&branch->hosts, RUN_SELECT, i));
     }
 }
 
@@ -325,6 +325,7 @@ static void look_at_futures(const char *primaries, const char *lua)
     CU_ASSERT_TRUE_FATAL(source_open_script(&app.source, "one-dies.lua", one_dies,
                                             sizeof(one_dies) - 1, &options.source, &err));
     app_start(&app, &options);
+    run_open(&app);
     FutureChange change = {.at = 5 * SIM_SEC};
     snprintf(change.lua, sizeof(change.lua), "%s", lua);
     change_words(lua, change.words, sizeof(change.words));
@@ -379,10 +380,6 @@ static void the_questions_can_be_read(void)
     type(&bench, "5");
     look_at_question(&bench.app, "rules");
     press(&bench, KEY_ESCAPE);
-    type(&bench, "f1");
-    finish(&bench);
-    press(&bench, KEY_F1);
-    look_at_question(&bench.app, "what can be done");
     bench_close(&bench);
 }
 

@@ -1,7 +1,7 @@
 /* test_claims.c -- every sentence of the view about votes, agreement, reach, majorities, owners and
  * writers is true: it is read from the frame's draw list and worked out again (facts.h).
  *
- * Every lesson is looked at in both forms of the screen, at each keyframe and right after each
+ * Every lesson is looked at with and without a panel, at each keyframe and right after each
  * record that can change such a sentence. CLAIMS_SEEDS=N tries N seeds, CLAIMS_FIRST=K begins at
  * seed K, CLAIMS_LESSON=02 looks at that lesson alone, CLAIMS_LARGE=1 adds clusters of 300 and 1,000
  * nodes. A new sentence of that kind gets
@@ -10,14 +10,12 @@
 #include "tests/support/depth.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/claims.h"
-#include "viz/scene/film.h"
 #include "viz/text/narrate.h"
 
 #include <CUnit/CUnit.h>
 
 #include <ctype.h>
 #include <glob.h>
-#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -36,8 +34,7 @@ typedef struct Claims {
     uint64_t seen[2][ROWS_MAX]; /* by table: truth, belief */
     App app;
     Reading reading;
-    ARRAY_OF(uint64_t) steps, words; /* the records STEP and SAY */
-    ARRAY_OF(SimTime) moments;       /* to look at */
+    ARRAY_OF(SimTime) moments; /* to look at */
 } Claims;
 
 static void complain(Claims *claims, const char *sentence, const char *why)
@@ -59,20 +56,13 @@ static void read_sentence(Claims *claims, const char *chars, size_t size)
     if (!is_true) complain(claims, sentence, "is false");
 }
 
-static bool is_in(Rect rect, const DrawItem *item)
+/* A sentence that is cut off says nothing. */
+static void read_list(Claims *claims, const DrawList *list)
 {
-    return item->rect.x >= rect.x && item->rect.x <= rect.x + rect.w && item->rect.y >= rect.y &&
-           item->rect.y <= rect.y + rect.h;
-}
-
-/* What the script says is its own affair; a sentence that is cut off says nothing. */
-static void read_frame(Claims *claims)
-{
-    const DrawList *list = &claims->app.list;
-    Rect card = app_layout(&claims->app).card;
+    reading_begin(&claims->reading);
     for (uint32_t i = 0; i < list->items.count; i++) {
         const DrawItem *item = &list->items.items[i];
-        if (item->kind != DRAW_TEXT || is_in(card, item)) continue;
+        if (item->kind != DRAW_TEXT) continue;
         char text[400];
         snprintf(text, sizeof(text), "%.*s", (int)item->count, list->chars.items + item->first);
         if (strstr(text, "…")) continue;
@@ -84,57 +74,17 @@ static void read_frame(Claims *claims)
     }
 }
 
-/* --- the card --- */
-
-/* The last words said in the step of that number, up to now; without their marks. */
-static void words_of_step(const Claims *claims, uint32_t number, char *out, size_t size)
+/* Reads the stage and the open tab. The caption has its own tests, in tests/sentences. */
+static void read_frame(Claims *claims)
 {
-    TraceRecord record;
-    out[0] = '\0';
-    if (number == 0 || number > claims->steps.count) return;
-    uint64_t from = claims->steps.items[number - 1], last = 0;
-    uint64_t to = number < claims->steps.count ? claims->steps.items[number] : UINT64_MAX;
-    if (to > claims->app.model.state.seq) to = claims->app.model.state.seq + 1;
-    for (uint32_t i = 0; i < claims->words.count; i++) {
-        if (claims->words.items[i] > from && claims->words.items[i] < to)
-            last = claims->words.items[i];
-    }
-    if (last == 0) return;
-    trace_get(claims->app.source.trace, last, &record);
-    size_t used = 0;
-    for (uint32_t i = 0; i < record.u.SAY.text.size && used + 1 < size; i++) {
-        char c = record.u.SAY.text.chars[i];
-        if (c != '*' && c != '`') out[used++] = c;
-    }
-    out[used] = '\0';
-}
-
-/* "Step 5: the vote", and under it the beginning of what was said in that step. */
-static void read_card(Claims *claims)
-{
-    const DrawList *list = &claims->app.list;
-    Rect card = app_layout(&claims->app).card;
-    char text[CLAIM_WORDS_SIZE], said[2000];
-    const DrawItem *heading = NULL;
-    for (uint32_t i = 0; i < list->items.count; i++) {
-        const DrawItem *item = &list->items.items[i];
-        if (item->kind != DRAW_TEXT || !is_in(card, item)) continue;
-        snprintf(text, sizeof(text), "%.*s", (int)item->count, list->chars.items + item->first);
-        if (strncmp(text, "Step ", 5) == 0 && strchr(text, ':')) {
-            heading = item;
-            words_of_step(claims, (uint32_t)strtoul(text + 5, NULL, 10), said, sizeof(said));
-        } else if (heading && fabsf(item->rect.x - heading->rect.x) < 1) {
-            claims->read++;
-            if (strncmp(said, text, strlen(text)) != 0)
-                complain(claims, text, "was not said in the step over it");
-            return;
-        }
-    }
+    const App *app = &claims->app;
+    read_list(claims, &app_still(app)->list);
+    if (app->ui.has_panel) read_list(claims, &app->run.screen.canvas.list);
 }
 
 /* --- the moments --- */
 
-/* As one node believes, in the full form and in the small one by turns. */
+/* Reads the view of one node. */
 static void look_as_node(Claims *claims, HostId observer)
 {
     TextMetrics metrics = draw_metrics_plain();
@@ -142,9 +92,7 @@ static void look_as_node(Claims *claims, HostId observer)
     HostId selected = app->ui.selected;
     app->ui.selected = claims->reading.observer = observer;
     app->ui.lens = LENS_NODE;
-    reading_begin(&claims->reading);
-    if (claims->looks % 2 == 0) app_resize(app, 1920, 1080, 1);
-    else app_resize(app, 1280, 720, 1.5f);
+    app->ui.has_panel = false;
     app_frame(app, &metrics);
     read_frame(claims);
     app->ui.selected = selected;
@@ -154,20 +102,16 @@ static void look_as_node(Claims *claims, HostId observer)
 
 static void look(Claims *claims, SimTime time)
 {
-    static const struct {
-        int width, height;
-        float scale;
-    } screens[] = {{1920, 1080, 1}, {1280, 720, 1.5f}};
+    static const DockTab tabs[] = {DOCK_SLOTS, DOCK_AGREEMENT, DOCK_TIMELINE};
     TextMetrics metrics = draw_metrics_plain();
     App *app = &claims->app;
     play_jump(app, time);
     facts_read(&claims->reading.facts, app->source.trace, &app->model.state);
-    for (size_t i = 0; i < sizeof(screens) / sizeof(*screens); i++) {
-        reading_begin(&claims->reading);
-        app_resize(app, screens[i].width, screens[i].height, screens[i].scale);
+    app->ui.dock = tabs[claims->looks / BELIEF_STRIDE % ARRAY_LENGTH(tabs)];
+    for (int has_panel = 0; has_panel < 2; has_panel++) {
+        app->ui.has_panel = has_panel;
         app_frame(app, &metrics);
         read_frame(claims);
-        read_card(claims);
     }
     HostId observer = (HostId)(claims->looks / BELIEF_STRIDE % app->model.hosts.count);
     if (claims->looks % BELIEF_STRIDE == 0 && fact_is_node(&claims->reading.facts, observer))
@@ -198,13 +142,9 @@ static void plan_looks(Claims *claims)
     TraceRecord record;
     SimTime last = SIM_TIME_NEVER;
     uint32_t keyframe = 0;
-    array_clear(&claims->steps);
-    array_clear(&claims->words);
     array_clear(&claims->moments);
     for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
         trace_get(trace, seq, &record);
-        if (record.type == TRACE_STEP) array_push(NULL, &claims->steps, seq);
-        if (record.type == TRACE_SAY) array_push(NULL, &claims->words, seq);
         bool is_keyframe = false;
         for (; keyframe < trace_keyframe_count(trace); keyframe++) {
             if (trace_keyframe_seq(trace, keyframe) > seq) break;
@@ -240,7 +180,10 @@ static uint64_t look_at_run(Claims *claims, const Run *run, uint64_t seed)
     CU_ASSERT_TRUE_FATAL(app_open(&claims->app, run->path, &options, &err));
     Source *source = &claims->app.source;
     while (source->status == SCRIPT_RUNNING) source_run(source, source_end(source) + 10 * SIM_SEC);
-    claims->app.ui.paused = true; /* else a frame may be the start of a transition */
+    app_resize(&claims->app, 1920, 1080, 1);
+    run_open(&claims->app);
+    run_complete(&claims->app);
+    claims->app.shell->is_still = true;
     plan_looks(claims);
     uint32_t stride = run->stride ? run->stride : 1;
     /* thousands of slots that move are thousands of moments that look alike */
@@ -256,8 +199,6 @@ static uint64_t look_at_run(Claims *claims, const Run *run, uint64_t seed)
 
 static void claims_end(Claims *claims)
 {
-    array_deinit(NULL, &claims->steps);
-    array_deinit(NULL, &claims->words);
     array_deinit(NULL, &claims->moments);
     if (getenv("CLAIMS_SEEDS"))
         printf("\n  %d sentences at %d moments", (int)claims->read, (int)claims->looks);
@@ -331,47 +272,19 @@ static void what_large_clusters_show_is_true(void)
     claims_end(&claims);
 }
 
-/* --- the director --- */
-
-/* It slows down for what is worth a look: the first of each thing that happens to a slot that moves.
- * No commit is an alarm. */
-static void ordinary_moves_are_played_at_their_pace(void)
-{
-    static const AppOptions options = {.source.seed = 1};
-    App app = {0};
-    Error err = {{0}};
-    uint32_t moving = 0, firsts = 0, slow = 0;
-    CU_ASSERT_TRUE_FATAL(
-        app_open(&app, "tests/scenarios/scripts/good/reshard.lua", &options, &err));
-    app_resize(&app, 1920, 1080, 1);
-    for (uint32_t i = 0; i < 4000 && !app.ended; i++) {
-        play_passed(&app, 20, false);
-        if (app.model.open_slots.count == 0) continue;
-        moving++;
-        bool is_first = app.ui.slow_factor == 1000000 / FILM_SLOW_PACE;
-        firsts += is_first;
-        slow += app.ui.slow_factor > 0 && !is_first;
-    }
-    CU_ASSERT(app.ended);
-    CU_ASSERT(moving > 2 * firsts);
-    CU_ASSERT(firsts * 20 > 2000 && firsts * 20 < 2500); /* ms: seats, slot, key */
-    CU_ASSERT_EQUAL(slow, 0);
-    app_close(&app);
-}
-
 /* --- counters --- */
 
-/* The texts of the dock, one a line. */
+/* The texts of the side panel, one a line. */
 static void read_panels(App *app, Text *out)
 {
     TextMetrics metrics = draw_metrics_plain();
-    Layout layout = app_layout(app);
+    const DrawList *list = &app->run.screen.canvas.list;
     app_frame(app, &metrics);
     text_clear(out);
-    for (uint32_t i = 0; i < app->list.items.count; i++) {
-        const DrawItem *item = &app->list.items.items[i];
-        if (item->kind != DRAW_TEXT || !is_in(layout.dock, item)) continue;
-        text_append(out, "%.*s\n", (int)item->count, app->list.chars.items + item->first);
+    for (uint32_t i = 0; i < list->items.count; i++) {
+        const DrawItem *item = &list->items.items[i];
+        if (item->kind != DRAW_TEXT) continue;
+        text_append(out, "%.*s\n", (int)item->count, list->chars.items + item->first);
     }
 }
 
@@ -390,6 +303,7 @@ static void open_silent(App *app, uint8_t level)
     CU_ASSERT_TRUE_FATAL(source_open_script(&app->source, "silent.lua", script, strlen(script),
                                             &options.source, &err));
     app_start(app, &options);
+    run_open(app);
     app_resize(app, 1920, 1080, 1);
     source_run(&app->source, 10 * SIM_SEC);
 }
@@ -498,8 +412,6 @@ void test_claims_suite(void)
     CU_pSuite suite = CU_add_suite("claims", NULL, NULL);
     CU_add_test(suite, "what lessons show is true", what_lessons_show_is_true);
     CU_add_test(suite, "what large clusters show is true", what_large_clusters_show_is_true);
-    CU_add_test(suite, "ordinary moves are played at their pace",
-                ordinary_moves_are_played_at_their_pace);
     CU_add_test(suite, "counters count what was sent", counters_count_what_was_sent);
     CU_add_test(suite, "who learns of slots is told how many",
                 who_learns_of_slots_is_told_how_many);

@@ -86,8 +86,7 @@ static void errors_of_clients_have_a_lane_beside_many_slots(void)
 static void draw_metrics(ScriptView *play, SimTime time)
 {
     StoryView *view = &play->view;
-    view->ui.dock = DOCK_METRICS;
-    story_view_draw(view, scene_dock, time);
+    story_view_tab(view, DOCK_METRICS, time);
 }
 
 /* What ended in the second before a time. */
@@ -160,27 +159,21 @@ static void metrics_tell_of_a_failover(void)
 
 /* --- the lens "Client" --- */
 
-/* The whole picture is that of the client's own map, which says whose it is and what is old in it. */
+/* The Slots tab then shows the client's own map, which is stale until a MOVED corrects it. */
 static void the_lens_shows_the_map_of_a_client(void)
 {
     ScriptView play;
     script_view_open(&play, reads);
     const RunIndex *index = &play.view.index;
     const Redirect *moved = &index->redirects.items[index->redirects.count - 1];
-    const struct {
-        SimTime at;
-        const char *title, *news, *list;
-    } rows[] = {{moved->time - SIM_US, "Slot map of client cart",
-                 "slot 1179 is stale: n2 owns it now", "1179: n2 owns it now"},
-                {moved->time + SIM_MS, "Slot map of client cart", "up to date", NULL}};
     play.view.ui.lens = LENS_CLIENT;
-    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        story_view_frame(&play.view, rows[i].at);
-        CU_ASSERT_TRUE(says(&play, rows[i].title));
-        CU_ASSERT_TRUE(says(&play, rows[i].news));
-        CU_ASSERT_TRUE(!rows[i].list || says(&play, rows[i].list));
-        /* What it does not know is not there: marks of open slots, steps, keys. */
-        CU_ASSERT_TRUE(!says(&play, "M") && !says(&play, "MIGRATING"));
+    play.view.ui.hovered_slot = 1179;
+    for (int is_told = 0; is_told < 2; is_told++) {
+        SimTime at = is_told ? moved->time + SIM_MS : moved->time - SIM_US;
+        story_view_stage(&play.view, at);
+        CU_ASSERT_TRUE(says(&play, "As cart sees it") && !says(&play, "MIGRATING"));
+        story_view_tab(&play.view, DOCK_SLOTS, at);
+        CU_ASSERT_TRUE(says(&play, is_told ? "Slot 1179: n2" : "Slot 1179: n1"));
     }
     script_view_close(&play);
 }
@@ -206,8 +199,7 @@ static void the_lens_follows_the_selected_client(void)
     CU_ASSERT_EQUAL(panel_client(&view.model, &view.ui), HOST_NONE);
     CU_ASSERT_TRUE(panel_is_truth(&view.model, &view.ui));
     view.ui.lens = LENS_CLIENT;
-    story_view_stage(&view, 0);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"No client has a slot map yet\""), 1);
+    story_view_seek(&view, 0);
     CU_ASSERT_TRUE(panel_is_truth(&view.model, &view.ui));
 
     story_view_seek(&view, SIM_SEC);
@@ -225,21 +217,17 @@ static void the_lens_follows_the_selected_client(void)
 
 static void expect_lanes(ScriptView *play, SimTime time, const char *want)
 {
-    StagePlan plan = {0};
-    Lanes lanes = {0};
+    Lanes *lanes = &play->view.screen.canvas.lanes;
     Text got = {0};
     StoryView *view = &play->view;
     view->ui.view_from = 0;
     view->ui.view_to = 40 * SIM_SEC;
-    story_view_seek(view, time);
-    scene_frame(&view->list, &view->model, &view->ui, &plan, &lanes, &view->metrics);
-    for (uint32_t i = 0; i < lanes.lanes.count; i++) array_clear(&lanes.lanes.items[i].values);
-    array_clear(&lanes.density);
-    lanes_dump(&lanes, &got);
+    story_view_tab(view, DOCK_TIMELINE, time);
+    for (uint32_t i = 0; i < lanes->lanes.count; i++) array_clear(&lanes->lanes.items[i].values);
+    array_clear(&lanes->density);
+    lanes_dump(lanes, &got);
     EXPECT_TEXT_IN("lanes", text_chars(&got), want);
     text_deinit(&got);
-    lanes_deinit(&lanes);
-    stage_plan_deinit(&plan);
 }
 
 /* What the nodes say of the slot, and not when the view was told: the times are those of the records. */

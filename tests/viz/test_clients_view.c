@@ -1,10 +1,9 @@
-/* test_clients_view.c -- machines of clients on the stage and in the console: where they stand, and
- * that what they got is told by shape and word. */
+/* test_clients_view.c -- where clients stand on the stage, and what the Requests tab lists of them. */
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
+#include "tests/viz/figure_bench.h"
 #include "tests/viz/story.h"
 #include "viz/panels/dock/dock.h"
-#include "viz/panels/stage/stage.h"
 #include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>
@@ -32,72 +31,6 @@ static HostId shop_asks(Story *story, HostId to, const char *command, const char
     return shop;
 }
 
-static void a_note_describes_the_last_second(void)
-{
-    static const struct {
-        const char *reply, *box;
-    } rows[] = {
-        {"+OK", "\"1/s\""},
-        {"$value", "\"1/s\""},
-        {"-MOVED 1649 10.0.0.1:6379", "\"1 redir.\""},
-        {"-ASK 324 10.0.0.2:6379", "\"1 redir.\""},
-        {"-CLUSTERDOWN The cluster is down", "\"1 error/s\""},
-        {"connection refused", "\"1 error/s\""},
-    };
-    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        Story story = served(15);
-        StoryView view;
-        shop_asks(&story, 1, "GET a", rows[i].reply);
-        story_view_open(&view, story.trace, 1920, 1080);
-        story_view_stage(&view, SIM_SEC);
-        CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"shop\""), 1);
-        bool fits = draw_occurs(&view.list, rows[i].box) == 1;
-        if (!fits) CU_FAIL(rows[i].reply);
-        bool is_danger = draw_occurs(&view.list, "FF8A45FF") > 0;
-        CU_ASSERT_EQUAL(is_danger, strcmp(rows[i].box, "\"1 error/s\"") == 0);
-
-        story_at(&story, 3000); /* two seconds later it is no news */
-        story_view_stage(&view, 3 * SIM_SEC);
-        CU_ASSERT_EQUAL(draw_occurs(&view.list, rows[i].box), 0);
-        story_view_close(&view);
-        story_close(&story);
-    }
-}
-
-/* What is not answered yet is not shown, and going back shows less. */
-static void nothing_is_shown_before_the_client_knows_it(void)
-{
-    Story story = served(6);
-    StoryView view;
-    HostId shop = shop_asks(&story, 0, "SET a b", "");
-    story_at(&story, 1500);
-    story_request(&story, shop, 1, "GET a", "-CLUSTERDOWN x");
-    story_view_open(&view, story.trace, 1920, 1080);
-    story_view_stage(&view, 1500 * SIM_MS);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "CLUSTERDOWN"), 1);
-    story_view_stage(&view, 1200 * SIM_MS);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "CLUSTERDOWN"), 0);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "1/s"), 0);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"shop\""), 1);
-    story_view_close(&view);
-    story_close(&story);
-}
-
-/* As seen by a node there are no clients' lines: it knows its own replies only. */
-static void belief_shows_no_lines_of_clients(void)
-{
-    Story story = served(6);
-    StoryView view;
-    shop_asks(&story, 1, "GET a", "-MOVED 1 10.0.0.1:6379");
-    story_view_open(&view, story.trace, 1920, 1080);
-    view.ui.selected = 2;
-    view.ui.lens = LENS_NODE;
-    story_view_stage(&view, SIM_SEC);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "MOVED"), 0);
-    story_view_close(&view);
-    story_close(&story);
-}
-
 /* A client has no table of its own: there is no view as it believes. */
 static void client_has_no_belief_to_look_through(void)
 {
@@ -108,8 +41,8 @@ static void client_has_no_belief_to_look_through(void)
     view.ui.selected = shop;
     view.ui.lens = LENS_NODE;
     story_view_stage(&view, 0);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "unknown to"), 0);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"All six agree on the slots\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.list, " sees it"), 0);
+    CU_ASSERT_EQUAL(still_count(&view.screen.figure.still, OBJECT_NODE), 6);
     story_view_close(&view);
     story_close(&story);
 }
@@ -125,27 +58,20 @@ static void boxes_cover_nothing_in_any_form(void)
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Story story = story_open_plain(rows[i].nodes, 5000);
         StoryView view;
-        StagePlan plan = {0};
         for (int k = 0; k < 4; k++) story_client(&story, "shop", "");
         story_view_open(&view, story.trace, rows[i].width, rows[i].height);
-        story_view_seek(&view, 0);
-        stage_plan(&plan, &view.model, &view.ui, view.layout.stage, &view.metrics);
-        CU_ASSERT_EQUAL_FATAL(plan.places.count, rows[i].nodes + 4);
-        for (uint32_t c = rows[i].nodes; c < plan.places.count; c++) {
-            Rect box = plan.places.items[c].body;
-            CU_ASSERT_TRUE(box.x >= view.layout.stage.x);
-            CU_ASSERT_TRUE(rect_right(box) <= rect_right(view.layout.stage));
-            CU_ASSERT_TRUE(rect_bottom(box) <= rect_bottom(view.layout.stage));
-            CU_ASSERT_EQUAL(stage_host_at(&plan, rect_center(box)), c);
-            for (uint32_t n = 0; n < plan.places.count; n++) {
-                if (n != c && rect_meets(box, plan.places.items[n].body)) {
-                    printf("\n  %u nodes at %g: client %u lies on host %u", rows[i].nodes,
-                           (double)rows[i].width, c, n);
-                    CU_FAIL("a box covers something");
-                }
-            }
+        story_view_frame(&view, 0);
+        const HitList *hits = &view.lesson.hits;
+        Rect stage = transform_rect(view.screen.to_window, view.screen.stage);
+        for (uint32_t client = rows[i].nodes; client < rows[i].nodes + 4; client++) {
+            const Hit *box = hit_find(hits, RUN_SELECT, client);
+            CU_ASSERT_PTR_NOT_NULL_FATAL(box);
+            CU_ASSERT(rect_contains(stage, (Point){box->rect.x, box->rect.y}) &&
+                      rect_contains(stage, (Point){rect_right(box->rect), rect_bottom(box->rect)}));
+            for (uint32_t k = 0; k < hits->items.count; k++)
+                CU_ASSERT(&hits->items.items[k] == box ||
+                          !rect_meets(box->rect, hits->items.items[k].rect));
         }
-        stage_plan_deinit(&plan);
         story_view_close(&view);
         story_close(&story);
     }
@@ -159,15 +85,14 @@ static void console_shows_the_talk_from_both_sides(void)
     HostId shop = shop_asks(&story, 1, "GET a", "-MOVED 15495 10.0.0.3:6379");
     story_request(&story, shop, 2, "GET a", "$blue");
     story_view_open(&view, story.trace, 1920, 1080);
-    view.ui.dock = DOCK_REQUESTS;
     view.ui.selected = shop;
-    story_view_draw(&view, scene_dock, SIM_SEC);
+    story_view_tab(&view, DOCK_REQUESTS, SIM_SEC);
     CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"n2 10.0.0.2:6379> \""), 1);
     CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"(error) MOVED 15495 10.0.0.3:6379\""), 1);
     CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"\"blue\"\""), 1);
 
     view.ui.selected = 2;
-    story_view_draw(&view, scene_dock, SIM_SEC);
+    story_view_tab(&view, DOCK_REQUESTS, SIM_SEC);
     CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"shop at 10.0.0.3:6379> \""), 1);
     CU_ASSERT_EQUAL(draw_occurs(&view.list, "MOVED"), 0);
     story_view_close(&view);
@@ -215,9 +140,6 @@ static void clients_have_no_seat_among_nodes(void)
 void test_clients_view_suite(void)
 {
     CU_pSuite suite = CU_add_suite("clients: view", NULL, NULL);
-    CU_add_test(suite, "the last second", a_note_describes_the_last_second);
-    CU_add_test(suite, "not before", nothing_is_shown_before_the_client_knows_it);
-    CU_add_test(suite, "belief", belief_shows_no_lines_of_clients);
     CU_add_test(suite, "no belief of a client", client_has_no_belief_to_look_through);
     CU_add_test(suite, "boxes cover nothing", boxes_cover_nothing_in_any_form);
     CU_add_test(suite, "no seat among nodes", clients_have_no_seat_among_nodes);

@@ -1,4 +1,4 @@
-/* test_conditions.c -- what the dashboard says about servers that run but do not serve, and about their clients. */
+/* test_conditions.c -- what the run screen says about servers that run but do not serve, and about their clients. */
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
 
@@ -15,23 +15,20 @@ static void frames_say_what_requests_get(void)
     static const struct {
         const char *script, *said, *not_said;
     } rows[] = {
-        {CLUSTER "wait '9s'", "every slot is served", "paused"},
-        {CLUSTER "c.n1:call 'CLIENT PAUSE 9000' wait '9s'", "n1 has paused its clients",
-         "every slot is served"},
-        {CLUSTER "c.n1:call 'CONFIG SET maxmemory 1' wait '9s'", "n1 replies OOM to writes",
-         "every slot is served"},
-        {CLUSTER "c.n1:call 'DEBUG SLEEP 9' wait '9s'", "n1 does not reply",
-         "every slot is served"},
-        {CLUSTER TAKEOVER, "both writable", "refuses writes"},
-        {CLUSTER "c.n1:call 'CONFIG SET min-replicas-to-write 2' " TAKEOVER, "Network partition",
-         "both writable"},
+        {CLUSTER "wait '9s'", "100% of slots served", "paused"},
+        {CLUSTER "c.n1:call 'CLIENT PAUSE 9000' wait '9s'", "paused by n1", "100% of slots served"},
+        {CLUSTER "c.n1:call 'CONFIG SET maxmemory 1' wait '9s'", "out of memory",
+         "100% of slots served"},
+        {CLUSTER "c.n1:call 'DEBUG SLEEP 9' wait '9s'", "waiting for n1", "100% of slots served"},
+        {CLUSTER TAKEOVER, "still accepts writes", "refuses writes"},
+        {CLUSTER "c.n1:call 'CONFIG SET min-replicas-to-write 2' " TAKEOVER, "1 node, cut off",
+         "still accepts writes"},
         {CLUSTER "link(c.n1, { c.n2, c.n3, c.n4, c.n5, c.n6 }, { loss = '100%' }) wait '9s'",
-         "Network partition", "every slot is served"},
+         "1 node, cut off", "100% of slots served"},
         {CLUSTER
          "c:client { policy = 'ioredis' } wait '1s' c.n1:call 'CLIENT PAUSE 9000' wait '9s'",
-         " waiting\"", "every slot is served"},
-        {CLUSTER "node {} wait '9s'", "1 new", "seen by 1"},
-        {CLUSTER "node {} wait '9s'", "cluster_state", "partly fail"},
+         " waiting\"", "100% of slots served"},
+        {CLUSTER "node {} wait '9s'", "1 new node", "refused"},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Bench bench;

@@ -108,19 +108,36 @@ static void remove_folder(const Folder *folder)
     rmdir(folder->path);
 }
 
-static OverviewWish press_at(Overview *overview, uint32_t key)
+static Shell shell;
+
+static void open_curve(Overview *overview, const Folder *folder, ThemeName theme)
 {
-    return overview_input(overview, &(Input){.kind = INPUT_KEY, .key = key});
+    Error err = {{0}};
+    shell = (Shell){
+        .theme = theme, .metrics = draw_metrics_plain(), .window = {0, 0, 1920, 1080}, .scale = 1};
+    CU_ASSERT_TRUE_FATAL(overview_open(overview, folder->path, &shell, &err));
+}
+
+static void close_curve(Overview *overview)
+{
+    overview_close(overview);
+    shell_deinit(&shell);
+}
+
+/* Presses a key, and returns the run that is then open, or NULL. */
+static App *press_at(Overview *overview, uint32_t key)
+{
+    shell_input(&shell, &(Input){.kind = INPUT_KEY, .key = key});
+    return overview->run;
 }
 
 static void steps_have_words_and_keys(void)
 {
     Folder folder;
     Overview overview;
-    Error err = {{0}};
     make_folder(&folder, NULL);
     CU_ASSERT_TRUE(overview_is_folder(folder.path));
-    CU_ASSERT_TRUE_FATAL(overview_open(&overview, folder.path, THEME_DARK, &err));
+    open_curve(&overview, &folder, THEME_DARK);
     const Curve *curve = &overview.curve;
     CU_ASSERT_EQUAL_FATAL(curve->steps.count, 3);
     CU_ASSERT_STRING_EQUAL(curve_chosen(curve)->what, "n1 is killed (kill -9)");
@@ -132,17 +149,17 @@ static void steps_have_words_and_keys(void)
     CU_ASSERT_STRING_EQUAL(curve_chosen(curve)->what, "n4 freezes (SIGSTOP)");
     press_at(&overview, KEY_RIGHT);
     CU_ASSERT_EQUAL(curve_chosen(curve)->time, folder.won_at);
-    CU_ASSERT_EQUAL(press_at(&overview, '2'), WISH_NONE); /* no fault */
+    CU_ASSERT_PTR_NULL(press_at(&overview, '2')); /* no fault */
     CU_ASSERT_PTR_NOT_NULL(strstr(curve->message, "not an injected fault"));
     press_at(&overview, KEY_RIGHT);
     CU_ASSERT_EQUAL(curve_chosen(curve)->time, 4 * SIM_SEC);
     press_at(&overview, KEY_LEFT);
     CU_ASSERT_EQUAL(curve_chosen(curve)->time, folder.won_at);
-    CU_ASSERT_EQUAL(press_at(&overview, '3'), WISH_NONE);
+    CU_ASSERT_PTR_NULL(press_at(&overview, '3'));
     CU_ASSERT_PTR_NOT_NULL(strstr(curve->message, "slotscope shrink"));
-    CU_ASSERT_EQUAL(press_at(&overview, '1'), WISH_OPEN);
-    CU_ASSERT_EQUAL(press_at(&overview, KEY_ESCAPE), WISH_CLOSE);
-    overview_close(&overview);
+    CU_ASSERT_PTR_NOT_NULL(press_at(&overview, '1'));
+    CU_ASSERT_PTR_NULL(press_at(&overview, KEY_ESCAPE));
+    close_curve(&overview);
     remove_folder(&folder);
 }
 
@@ -151,35 +168,33 @@ static void the_run_goes_on_without_its_fault(void)
 {
     Folder folder;
     Overview overview;
-    App app;
-    Error err = {{0}};
     make_folder(&folder, NULL);
-    CU_ASSERT_TRUE_FATAL(overview_open(&overview, folder.path, THEME_DARK, &err));
-    CU_ASSERT_TRUE_FATAL(overview_open_run(&overview, WISH_OPEN, &app, &err));
-    CU_ASSERT_EQUAL(app.time, 3500 * SIM_MS);
-    CU_ASSERT_PTR_NULL(app.branches);
-    app_close(&app);
+    open_curve(&overview, &folder, THEME_DARK);
+    CU_ASSERT_PTR_NOT_NULL_FATAL(press_at(&overview, '1'));
+    while (run_is_busy(overview.run)) run_pass_time(overview.run, 100, NULL);
+    CU_ASSERT_EQUAL(overview.run->time, 3500 * SIM_MS);
+    CU_ASSERT_PTR_NULL(overview.run->branches);
+    shell_return_to(&shell, &overview);
 
-    CU_ASSERT_EQUAL(press_at(&overview, '2'), WISH_WITHOUT);
-    CU_ASSERT_TRUE_FATAL(overview_open_run(&overview, WISH_WITHOUT, &app, &err));
-    CU_ASSERT_PTR_NOT_NULL_FATAL(app.branches);
-    while (branch_works(&app)) branch_work(&app);
-    const Branch *sides = app.branches->picture.sides;
+    CU_ASSERT_PTR_NOT_NULL_FATAL(press_at(&overview, '2'));
+    CU_ASSERT_PTR_NOT_NULL_FATAL(overview.run->branches);
+    while (branch_works(overview.run)) branch_work(overview.run);
+    const Branch *sides = overview.run->branches->picture.sides;
     CU_ASSERT_EQUAL(sides[0].last.state.hosts.items[0].status, PROCESS_DEAD);
     CU_ASSERT_EQUAL(sides[1].last.state.hosts.items[0].status, PROCESS_RUNNING);
     CU_ASSERT_EQUAL(sides[1].last.time, 16 * SIM_SEC);
-    app_close(&app);
+    shell_return_to(&shell, &overview);
 
     press_at(&overview, KEY_RIGHT); /* n4 stands still; its thaw must not break the script */
-    CU_ASSERT_TRUE_FATAL(overview_open_run(&overview, WISH_WITHOUT, &app, &err));
-    while (branch_works(&app)) branch_work(&app);
-    branch_screen_seek(&app.branches->picture, 5 * SIM_SEC);
-    sides = app.branches->picture.sides;
+    CU_ASSERT_PTR_NOT_NULL_FATAL(press_at(&overview, '2'));
+    while (branch_works(overview.run)) branch_work(overview.run);
+    branch_screen_seek(&overview.run->branches->picture, 5 * SIM_SEC);
+    sides = overview.run->branches->picture.sides;
     CU_ASSERT_EQUAL(sides[0].model.state.hosts.items[3].status, PROCESS_IS_FROZEN);
     CU_ASSERT_EQUAL(sides[1].model.state.hosts.items[3].status, PROCESS_RUNNING);
-    CU_ASSERT_TRUE(app.branches->runs[1].source.status != SCRIPT_FAILED);
-    app_close(&app);
-    overview_close(&overview);
+    CU_ASSERT_TRUE(overview.run->branches->runs[1].source.status != SCRIPT_FAILED);
+    shell_return_to(&shell, &overview);
+    close_curve(&overview);
     remove_folder(&folder);
 }
 
@@ -190,19 +205,17 @@ static void the_curve_can_be_read(void)
     } screens[] = {{1920, 1080, 1}, {1600, 900, 1}, {853, 480, 1.5f}};
     Folder folder;
     Overview overview;
-    Error err = {{0}};
-    TextMetrics metrics = draw_metrics_plain();
     make_folder(&folder, NULL);
-    CU_ASSERT_TRUE_FATAL(overview_open(&overview, folder.path, THEME_LIGHT, &err));
+    open_curve(&overview, &folder, THEME_LIGHT);
     for (size_t i = 0; i < ARRAY_LENGTH(screens); i++) {
         for (int step = 0; step < 3; step++) {
             char row[60];
-            const DrawList *list =
-                overview_frame(&overview, screens[i].width, screens[i].height, &metrics);
+            shell.window = (Rect){0, 0, screens[i].width, screens[i].height};
+            const DrawList *list = shell_frame(&shell);
             snprintf(row, sizeof(row), "curve %.0f, step %d", (double)screens[i].width, step);
             Legible frame = {.row = row,
                              .list = list,
-                             .metrics = &metrics,
+                             .metrics = &shell.metrics,
                              .size_least = type_least(screens[i].scale > 1)};
             CU_ASSERT_EQUAL(legible_small(&frame), 0);
             CU_ASSERT_EQUAL(legible_cut(&frame), 0);
@@ -211,7 +224,7 @@ static void the_curve_can_be_read(void)
             press_at(&overview, KEY_RIGHT);
         }
     }
-    overview_close(&overview);
+    close_curve(&overview);
     remove_folder(&folder);
 }
 
@@ -250,17 +263,14 @@ static void a_curve_without_steps_says_so(void)
         "{\"at\":5,\"hits\":4},{\"at\":10,\"hits\":8}],\"steps\":[]}";
     Folder folder;
     Overview overview;
-    App app;
-    Error err = {{0}};
-    TextMetrics metrics = draw_metrics_plain();
     make_folder(&folder, drift);
-    CU_ASSERT_TRUE_FATAL(overview_open(&overview, folder.path, THEME_DARK, &err));
-    const DrawList *list = overview_frame(&overview, 1920, 1080, &metrics);
+    open_curve(&overview, &folder, THEME_DARK);
+    const DrawList *list = shell_frame(&shell);
     CU_ASSERT_EQUAL(draw_occurs(list, "No single moment decided the outcome"), 1);
-    CU_ASSERT_EQUAL(press_at(&overview, '1'), WISH_NONE);
-    CU_ASSERT_EQUAL(press_at(&overview, '2'), WISH_NONE);
-    CU_ASSERT_FALSE(overview_open_run(&overview, WISH_OPEN, &app, &err));
-    overview_close(&overview);
+    CU_ASSERT_PTR_NULL(press_at(&overview, '1'));
+    CU_ASSERT_PTR_NULL(press_at(&overview, '2'));
+    CU_ASSERT_PTR_NULL(press_at(&overview, KEY_RETURN));
+    close_curve(&overview);
     remove_folder(&folder);
 }
 
@@ -280,8 +290,6 @@ static void every_kind_of_fault_can_be_left_out(void)
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Folder folder;
         Overview overview;
-        App app;
-        Error err = {{0}};
         char script[300];
         snprintf(
             script, sizeof(script),
@@ -289,23 +297,22 @@ static void every_kind_of_fault_can_be_left_out(void)
             "wait '4s' c.n1:kill() wait '500ms' %s wait '12s'",
             rows[i].lua);
         make_folder_of(&folder, script, rows[i].type, NULL);
-        CU_ASSERT_TRUE_FATAL(overview_open(&overview, folder.path, THEME_DARK, &err));
+        open_curve(&overview, &folder, THEME_DARK);
 
         press_at(&overview, KEY_RIGHT);
-        CU_ASSERT_EQUAL(press_at(&overview, '2'), WISH_WITHOUT);
-        CU_ASSERT_TRUE_FATAL(overview_open_run(&overview, WISH_WITHOUT, &app, &err));
-        while (branch_works(&app)) branch_work(&app);
+        CU_ASSERT_PTR_NOT_NULL_FATAL(press_at(&overview, '2'));
+        while (branch_works(overview.run)) branch_work(overview.run);
 
         for (int side = 0; side < 2; side++) {
-            const TraceState *state = &app.branches->picture.sides[side].last.state;
+            const TraceState *state = &overview.run->branches->picture.sides[side].last.state;
             const HostState *n6 = &state->hosts.items[5];
             bool has_fault = state->rules.count > 0 || n6->clock_ms != 0 ||
                              n6->slow_permille != 1000 || n6->disk_full;
             CU_ASSERT_EQUAL(has_fault, side == 0);
             CU_ASSERT_EQUAL(state->hosts.items[0].status, PROCESS_DEAD);
         }
-        app_close(&app);
-        overview_close(&overview);
+        shell_return_to(&shell, &overview);
+        close_curve(&overview);
         remove_folder(&folder);
     }
 }

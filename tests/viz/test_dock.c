@@ -1,4 +1,5 @@
-/* test_dock.c -- the tabs of the dock on a real run: a failover, and a cluster cut in two. */
+/* test_dock.c -- the tabs of the side panel on a real run: a failover, and a cluster cut in two. */
+#include "sim/analysis/diagnosis/diagnosis.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/played.h"
 #include "viz/panels/dock/dock.h"
@@ -9,25 +10,20 @@
 
 void test_dock_suite(void);
 
-static void view_draw(ClusterView *view, DockTab tab)
-{
-    view->view.ui.dock = tab;
-    cluster_view_draw(view, scene_dock);
-}
-
 static void inspector_shows_the_nodes_own_table(void)
 {
     ClusterView view;
     cluster_view_open(&view);
     view.view.ui.selected = 3;
 
-    view_draw(&view, DOCK_INSPECTOR);
+    cluster_view_draw(&view, DOCK_TABLE);
 
     CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "\"myself,slave\""), 1);
     CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "\"master\""), 3);
     CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "\"connected\""), 6);
     CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "\"10.0.0.2:6379\""), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "replica of "), 1);
+    cluster_view_draw(&view, DOCK_INSPECTOR);
+    CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "\"*n4* replica of "), 1);
     cluster_view_close(&view);
 }
 
@@ -40,7 +36,7 @@ static void inspector_marks_a_failed_peer(void)
     fixture_kill(&view.fixture, 0, false);
     fixture_run(&view.fixture, 4 * SIM_SEC);
 
-    view_draw(&view, DOCK_INSPECTOR);
+    cluster_view_draw(&view, DOCK_TABLE);
 
     CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "FF8A45FF \"master,fail\""), 1);
     CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "FF8A45FF \"disconnected\""), 1);
@@ -53,51 +49,9 @@ static void inspector_says_what_is_wrong_without_a_table(void)
     cluster_view_open(&view);
     fixture_kill(&view.fixture, 0, false);
     view.view.ui.selected = 0;
-    view_draw(&view, DOCK_INSPECTOR);
+    cluster_view_draw(&view, DOCK_INSPECTOR);
 
     CU_ASSERT_TRUE(draw_occurs(&view.view.list, "has been down since") >= 1);
-    cluster_view_close(&view);
-}
-
-/* What the dock shows while nobody has chosen, and that a choice stays. */
-static void dock_follows_the_story_until_somebody_chooses(void)
-{
-    ClusterView view;
-    cluster_view_open(&view);
-    StoryView *on = &view.view;
-    on->ui.dock_follows = true;
-    fixture_call(&view.fixture, 2, "GET hello");
-    view_draw(&view, DOCK_INSPECTOR);
-    CU_ASSERT_EQUAL(scene_dock_tab(&on->model, &on->ui), DOCK_REQUESTS);
-    CU_ASSERT_EQUAL(draw_occurs(&on->list, "\"GET hello\""), 1);
-
-    fixture_kill(&view.fixture, 0, false);
-    while (!on->model.election.active && sim_now(view.fixture.sim) < 60 * SIM_SEC) {
-        fixture_run(&view.fixture, 200 * SIM_US);
-        model_seek(&on->model, sim_now(view.fixture.sim));
-    }
-    view_draw(&view, DOCK_INSPECTOR);
-    HostId candidate = on->model.election.candidate;
-    Text words = {0};
-    text_append(&words, "\"election: n%u", candidate + 1u);
-    CU_ASSERT_EQUAL(draw_occurs(&on->list, text_chars(&words)), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&on->list, "\"auth_epoch\""), 1);
-    CU_ASSERT_EQUAL(on->ui.selected, HOST_NONE);
-
-    fixture_run(&view.fixture, 10 * SIM_SEC);
-    fixture_fault(&view.fixture, 2, 1 | 4 | 8 | 16 | 32, (NetRule){.cut = true});
-    fixture_run(&view.fixture, SIM_SEC);
-    view_draw(&view, DOCK_INSPECTOR);
-    CU_ASSERT_EQUAL(scene_dock_tab(&on->model, &on->ui), DOCK_AGREEMENT);
-
-    on->ui.dock_follows = false; /* a tab was opened */
-    view_draw(&view, DOCK_METRICS);
-    CU_ASSERT_EQUAL(draw_occurs(&on->list, "\"Bytes sent by all\""), 1);
-    on->ui.dock_follows = true; /* a node was clicked */
-    on->ui.selected = 3;
-    view_draw(&view, DOCK_INSPECTOR);
-    CU_ASSERT_EQUAL(draw_occurs(&on->list, "\"n4  10.0.0.4:6379\""), 1);
-    text_deinit(&words);
     cluster_view_close(&view);
 }
 
@@ -110,22 +64,28 @@ static void dock_shows_who_moves_a_slot(void)
     story_at(&story, 20000);
     story_opens(&story, 1, 7000, 0, false);
     story_view_open(&view, story.trace, 1920, 1080);
-    view.ui.dock_follows = true;
-    story_view_draw(&view, scene_dock, 20 * SIM_SEC);
-
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"migrating: n2"), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"7000 → n1\""), 1);
+    view.ui.selected = 1;
+    story_view_tab(&view, DOCK_INSPECTOR, 20 * SIM_SEC);
+    CU_ASSERT_EQUAL(draw_occurs(&view.list, "It is migrating slot 7000 to *n1*."), 1);
     story_view_close(&view);
     story_close(&story);
+}
+
+/* The Why tab lists the causes of the latest decision below a diagnosis, which is empty here. */
+static void open_why(ClusterView *view)
+{
+    static const Diagnosis diagnosis;
+    cluster_view_open(view);
+    view->view.tabs.why.diagnosis = &diagnosis;
 }
 
 static void why_follows_causes_back_to_the_vote(void)
 {
     ClusterView view;
-    cluster_view_open(&view);
+    open_why(&view);
     fixture_kill(&view.fixture, 0, false);
     fixture_run(&view.fixture, 8 * SIM_SEC);
-    view_draw(&view, DOCK_WHY);
+    cluster_view_draw(&view, DOCK_WHY);
     HostId heir = view.view.model.hosts.items[0].shard == SHARD_NONE ? HOST_NONE : 0;
     for (uint32_t i = 0; i < view.view.model.hosts.count; i++) {
         if (view.view.model.hosts.items[i].epoch > 3 && view.view.model.hosts.items[i].is_primary)
@@ -133,7 +93,7 @@ static void why_follows_causes_back_to_the_vote(void)
     }
     view.view.ui.selected = heir;
 
-    view_draw(&view, DOCK_WHY);
+    cluster_view_draw(&view, DOCK_WHY);
 
     CU_ASSERT_TRUE(draw_occurs(&view.view.list, "won the election") >= 1);
     CU_ASSERT_TRUE(draw_occurs(&view.view.list, "sends AUTH_ACK to") >= 1);
@@ -151,19 +111,18 @@ static void why_names_the_fault_behind_a_suspicion(void)
                 {false, "\"the network is cut: n1 on one side, n2-n6 on the other\""}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         ClusterView view;
-        cluster_view_open(&view);
+        open_why(&view);
         if (rows[i].kill) fixture_kill(&view.fixture, 0, false);
         else fixture_fault(&view.fixture, 1, 2 | 4 | 8 | 16 | 32, (NetRule){.cut = true});
         while (draw_occurs(&view.view.list, " suspects n1 ") == 0 &&
                sim_now(view.fixture.sim) < 60 * SIM_SEC) {
             fixture_run(&view.fixture, 10 * SIM_MS);
             view.view.ui.selected = 1;
-            view_draw(&view, DOCK_WHY);
+            cluster_view_draw(&view, DOCK_WHY);
         }
 
         CU_ASSERT_EQUAL(draw_occurs(&view.view.list, " suspects n1 "), 1);
         CU_ASSERT_EQUAL(draw_occurs(&view.view.list, rows[i].because), 1);
-        CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "No recorded cause"), 0);
         cluster_view_close(&view);
     }
 }
@@ -172,16 +131,16 @@ static void agreement_counts_factions_and_who_suspects_whom(void)
 {
     ClusterView view;
     cluster_view_open(&view);
-    view_draw(&view, DOCK_AGREEMENT);
-    CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "\"1 faction\""), 1);
+    cluster_view_draw(&view, DOCK_AGREEMENT);
+    CU_ASSERT_EQUAL(draw_occurs(&view.view.lesson.page.list, "\"Agreement: 1 faction\""), 1);
     CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "\"!\""), 0);
 
     fixture_fault(&view.fixture, 1, 2 | 4 | 8 | 16 | 32, (NetRule){.cut = true});
     fixture_run(&view.fixture, 8 * SIM_SEC);
-    view_draw(&view, DOCK_AGREEMENT);
+    cluster_view_draw(&view, DOCK_AGREEMENT);
 
     CU_ASSERT_TRUE(draw_occurs(&view.view.list, "\"!\"") >= 4);
-    CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "factions\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.view.lesson.page.list, "factions\""), 1);
     CU_ASSERT_TRUE(draw_lines(&view.view.list, "cells") >= 2);
     cluster_view_close(&view);
 }
@@ -197,8 +156,7 @@ static void agreement_names_all_members_or_counts_them(void)
         Story story = story_open_plain(rows[i].hosts, 5000);
         StoryView view;
         story_view_open(&view, story.trace, 1920, 1080);
-        view.ui.dock = DOCK_AGREEMENT;
-        story_view_draw(&view, scene_dock, trace_end(story.trace));
+        story_view_tab(&view, DOCK_AGREEMENT, trace_end(story.trace));
         CU_ASSERT_EQUAL(draw_occurs(&view.list, rows[i].words), 1);
         story_view_close(&view);
         story_close(&story);
@@ -217,8 +175,7 @@ static void a_cell_of_the_folded_matrix_tells_the_worst(void)
     story_exit(&story, 40); /* whoever does not run has no opinion */
     story_exit(&story, 41);
     story_view_open(&view, story.trace, 1920, 1080);
-    view.ui.dock = DOCK_AGREEMENT;
-    story_view_draw(&view, scene_dock, trace_end(story.trace));
+    story_view_tab(&view, DOCK_AGREEMENT, trace_end(story.trace));
 
     const Theme *theme = theme_get(view.ui.theme);
     uint32_t first = UINT32_MAX;
@@ -247,7 +204,7 @@ static void metrics_time_a_failure_from_its_first_moment(void)
     fixture_kill(&view.fixture, 0, false);
     fixture_run(&view.fixture, 8 * SIM_SEC);
 
-    view_draw(&view, DOCK_METRICS);
+    cluster_view_draw(&view, DOCK_METRICS);
 
     CU_ASSERT_EQUAL(view.view.index.facts->failovers.failures.count, 1);
     const NodeFailure *story = view.view.index.facts->failovers.failures.items;
@@ -266,7 +223,7 @@ static void console_shows_calls_of_the_selected_node_only(void)
     fixture_call(&view.fixture, 1, "CLUSTER NONSENSE");
     view.view.ui.selected = 1;
 
-    view_draw(&view, DOCK_REQUESTS);
+    cluster_view_draw(&view, DOCK_REQUESTS);
 
     CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "CLUSTER NONSENSE"), 1);
     CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "CLUSTER MYID"), 0);
@@ -279,37 +236,16 @@ static void source_marks_the_line_now_executing(void)
 {
     ClusterView view;
     cluster_view_open(&view);
-    view_draw(&view, DOCK_SOURCE);
+    cluster_view_draw(&view, DOCK_SOURCE);
     CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "A trace does not contain its script"), 1);
     view.view.ui.source_text = "-- a comment\nc:create()\nwait \"5s\"\n";
     view.view.ui.source_line = 2;
 
-    view_draw(&view, DOCK_SOURCE);
+    cluster_view_draw(&view, DOCK_SOURCE);
 
     CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "ECEFF3FF \"c:create()\""), 1);
     CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "7D8794FF \"-- a comment\""), 1);
     cluster_view_close(&view);
-}
-
-static void tabs_are_found_under_the_mouse_and_the_dock_may_lie_over_all(void)
-{
-    UiState ui = {.width = 1920, .height = 1080, .scale = 1};
-    TextMetrics metrics = draw_metrics_plain();
-    Layout layout = scene_layout(&ui, SCENE_LANES);
-    Rect dock = scene_dock_rect(&ui, &layout);
-    CU_ASSERT_EQUAL(scene_dock_tab_at(&ui, &layout, &metrics, (Point){dock.x + 30, dock.y + 20}),
-                    0);
-    CU_ASSERT_EQUAL(scene_dock_tab_at(&ui, &layout, &metrics, (Point){dock.x + 30, dock.y + 90}),
-                    -1);
-
-    ui.width = 1280;
-    ui.height = 720;
-    ui.projector = true;
-    layout = scene_layout(&ui, SCENE_LANES);
-    CU_ASSERT_EQUAL(scene_dock_rect(&ui, &layout).w, 0);
-    ui.dock_over = true;
-
-    CU_ASSERT_TRUE(scene_dock_rect(&ui, &layout).w > 1000);
 }
 
 /* Scrubbing back shows less, never something of the future. */
@@ -336,7 +272,6 @@ void test_dock_suite(void)
     CU_add_test(suite, "inspector: own table", inspector_shows_the_nodes_own_table);
     CU_add_test(suite, "inspector: failed peer", inspector_marks_a_failed_peer);
     CU_add_test(suite, "inspector: sentences", inspector_says_what_is_wrong_without_a_table);
-    CU_add_test(suite, "follows the story", dock_follows_the_story_until_somebody_chooses);
     CU_add_test(suite, "who moves a slot", dock_shows_who_moves_a_slot);
     CU_add_test(suite, "why: back to the vote", why_follows_causes_back_to_the_vote);
     CU_add_test(suite, "why names the fault", why_names_the_fault_behind_a_suspicion);
@@ -347,7 +282,5 @@ void test_dock_suite(void)
     CU_add_test(suite, "metrics: times of a failure", metrics_time_a_failure_from_its_first_moment);
     CU_add_test(suite, "console: calls of a node", console_shows_calls_of_the_selected_node_only);
     CU_add_test(suite, "source: line now executing", source_marks_the_line_now_executing);
-    CU_add_test(suite, "tabs under the mouse",
-                tabs_are_found_under_the_mouse_and_the_dock_may_lie_over_all);
     CU_add_test(suite, "index is cut at the present", index_lists_are_cut_at_the_present_record);
 }

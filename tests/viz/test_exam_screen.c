@@ -20,6 +20,24 @@ static void open_desk(ExamScreen *desk, uint64_t seed, ExamRules rules)
     exam_screen_resize(desk, 1280, 720);
 }
 
+static SimTime replayed_to; /* the end of the run that the last event has opened, or 0 */
+
+/* Shows the desk on a shell, and passes it one event. */
+static void give(ExamScreen *desk, Input input)
+{
+    ExamPlayer player = {*desk, NULL, NULL};
+    Shell shell = {
+        .metrics = draw_metrics_plain(), .window = {0, 0, desk->width, desk->height}, .scale = 1};
+    exam_push(&player, &shell);
+    shell_frame(&shell);
+    shell_input(&shell, &input);
+    CU_ASSERT_FALSE(shell.wants_quit);
+    replayed_to =
+        player.replay && run_is_shown(player.replay) ? source_end(&player.replay->source) : 0;
+    *desk = player.desk;
+    shell_deinit(&shell);
+}
+
 static void show(ExamScreen *desk)
 {
     TextMetrics metrics = draw_metrics_plain();
@@ -31,14 +49,14 @@ static void click(ExamScreen *desk, uint32_t action, int64_t argument)
     show(desk);
     const Hit *hit = hit_find(&desk->hits, action, argument);
     CU_ASSERT_PTR_NOT_NULL_FATAL(hit);
-    Input input = {.kind = INPUT_MOUSE_UP, .at = rect_center(hit->rect)};
-    CU_ASSERT_TRUE(exam_input(desk, &input));
+    Input input = {.kind = INPUT_MOUSE_UP, .button = BUTTON_LEFT, .at = rect_center(hit->rect)};
+    give(desk, input);
 }
 
 static void press(ExamScreen *desk, uint32_t key)
 {
     Input input = {.kind = INPUT_KEY, .key = key};
-    CU_ASSERT_TRUE(exam_input(desk, &input));
+    give(desk, input);
 }
 
 static void type(ExamScreen *desk, const char *text)
@@ -46,7 +64,7 @@ static void type(ExamScreen *desk, const char *text)
     for (; *text; text++) {
         Input input = {.kind = INPUT_TEXT, .key = (uint32_t)*text, .text = {*text}};
         if (*text == '\n') press(desk, KEY_RETURN);
-        else CU_ASSERT_TRUE(exam_input(desk, &input));
+        else give(desk, input);
     }
 }
 
@@ -139,9 +157,7 @@ static void draw_at_every_size(ExamScreen *desk)
 /* The right cause is removed, but the replica does not take over by itself. */
 static void a_failed_repair_is_explained_and_replayed(void)
 {
-    static App app;
     ExamScreen desk;
-    Error err = {{0}};
     open_desk(&desk, 3, EXAM_RULES_1);
     CU_ASSERT_TRUE(shows(&desk, "CLUSTERDOWN"));
     type(&desk, "1rab");
@@ -158,10 +174,7 @@ static void a_failed_repair_is_explained_and_replayed(void)
     draw_at_every_size(&desk);
     CU_ASSERT_TRUE(shows(&desk, "FAILOVER"));
     click(&desk, EXAM_SCREEN_REPLAY, 0);
-    CU_ASSERT_TRUE(desk.wants_replay);
-    CU_ASSERT_TRUE_FATAL(exam_open_replay(&desk, &app, &err));
-    CU_ASSERT_TRUE(source_end(&app.source) > EXAM_ARRIVAL + 60 * SIM_SEC);
-    app_close(&app);
+    CU_ASSERT_TRUE(replayed_to > EXAM_ARRIVAL + 60 * SIM_SEC);
     exam_screen_close(&desk);
 }
 

@@ -62,7 +62,7 @@ static void play_open(Play *play, const char *source)
 
 static void play_close(Play *play)
 {
-    live_screen_deinit(&play->live);
+    live_figure_deinit(&play->live.figure);
     terminal_destroy(play->terminal);
     run_index_deinit(&play->index);
     model_deinit(&play->model);
@@ -74,7 +74,8 @@ static const Diagram *draw(Play *play, Rect area)
     DrawList list = {0};
     MotionSource source = {&play->model, &play->index, .metrics = &play->metrics, .area = area};
     const Diagram *still = &play->live.figure.still;
-    live_figure_draw(&list, &play->live, &source);
+    FigureInput input = live_figure_input(&play->live.figure, &source, area);
+    live_figure_show(&list, &play->live.figure, &source, &input, play->live.is_still);
     draw_deinit(&list);
     Legible frame = {"terminal", &still->list, &play->metrics, .size_least = TEXT_SIZE_DENSE};
     CU_ASSERT_EQUAL(legible_small(&frame) + legible_cut(&frame) + legible_covered(&frame), 0);

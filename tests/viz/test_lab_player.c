@@ -35,7 +35,7 @@ static App *const app = &bench.app;
 static void open_goal(uint32_t goal)
 {
     bench_open(&bench, script);
-    app->lesson.is_still = true;
+    app->shell->is_still = true;
     CU_ASSERT_TRUE_FATAL(lesson_show(app, goal));
     live_bench_pass(&bench, 0);
     CU_ASSERT_PTR_NULL_FATAL(app->lesson.screen.failure);
@@ -148,9 +148,9 @@ static void only_the_terminal_reveals_a_concealed_fault(void)
     press(&bench, KEY_TAB);
     type(&bench, "wv");
 
-    CU_ASSERT(app->lesson.is_shown && !app->menu.is_open && !app->run.screen.has_card);
+    CU_ASSERT(lab_is_shown(app) && !menu_is_open(app) && run_screen_has_terminal(&app->run.screen));
     CU_ASSERT(app->run.screen.figure.revealed_since > 0);
-    CU_ASSERT(draws("Redis 7.0") && !draws("no-failover") && !draws("Dashboard"));
+    CU_ASSERT(draws("Redis 7.0") && !draws("no-failover") && !draws("Details"));
     bench_close(&bench);
 }
 
@@ -170,9 +170,10 @@ static void a_line_is_evidence_and_the_end_card_follows(void)
     choose(LAB_ACTION_NEXT_GOAL);
     CU_ASSERT(draws("End of the lab") && draws("Remember.") && app->lesson.has_reached_end);
     choose(LESSON_PLAY);
+    press(&bench, 't');
     live_bench_enter(&bench, "redis-cli -c -p 7000 incrby first 41");
     CU_ASSERT(live_bench_has_output(&bench, "(integer) 42"));
-    choose(LIVE_BACK);
+    choose(LESSON_ALL_LESSONS);
     CU_ASSERT(draws("Remember."));
     bench_close(&bench);
 }
@@ -201,11 +202,11 @@ static void sleep_passes_faster_and_an_idle_clock_stops(void)
     CU_ASSERT(app->time > 60 * SIM_SEC && app->time < 62 * SIM_SEC);
 
     live_bench_pass(&bench, 3600000);
-    CU_ASSERT(app->time < 92 * SIM_SEC && !lesson_is_busy(app) && draws("paused until you type"));
+    CU_ASSERT(app->time < 92 * SIM_SEC && !run_is_busy(app) && draws("paused until you type"));
 
     live_bench_enter(&bench, "sleep 3000");
     live_bench_pass(&bench, 3600000);
-    CU_ASSERT(app->time > 600 * SIM_SEC && app->time < 720 * SIM_SEC && !lesson_is_busy(app));
+    CU_ASSERT(app->time > 600 * SIM_SEC && app->time < 720 * SIM_SEC && !run_is_busy(app));
 
     press_with(&bench, 'c', MODIFIER_CTRL);
     live_bench_enter(&bench, "redis-cli -c -p 7000 set first 1");
@@ -213,7 +214,7 @@ static void sleep_passes_faster_and_an_idle_clock_stops(void)
     bench_close(&bench);
 }
 
-static void an_undo_in_the_dashboard_reopens_the_goal(void)
+static void a_lab_offers_no_undo(void)
 {
     open_goal(1);
     live_bench_enter(&bench, "redis-cli -c -p 7000 set second 1");
@@ -222,7 +223,7 @@ static void an_undo_in_the_dashboard_reopens_the_goal(void)
     press_with(&bench, 'z', MODIFIER_CTRL);
     type(&bench, "v");
 
-    CU_ASSERT(draws("Store-second") && !draws("Explanation."));
+    CU_ASSERT(draws("Explanation.") && !live_bench_offers(&bench, RUN_UNDO));
     bench_close(&bench);
 }
 
@@ -241,7 +242,7 @@ static void the_goals_of_the_course_are_legible(void)
                                         "scenarios/labs/26-scale-out-and-in.lua"};
     for (size_t i = 0; i < test_depth(2, 3); i++) {
         live_bench_open(&bench, paths[i]);
-        app->lesson.is_still = true;
+        app->shell->is_still = true;
         lesson_show(app, 0);
         live_bench_pass(&bench, 0);
         while (lab_is_shown(app)) {
@@ -269,7 +270,7 @@ void test_lab_player_suite(void)
     CU_ADD_TEST(suite, a_line_is_evidence_and_the_end_card_follows);
     CU_ADD_TEST(suite, a_suspicion_slows_the_clock_for_a_limited_time);
     CU_ADD_TEST(suite, sleep_passes_faster_and_an_idle_clock_stops);
-    CU_ADD_TEST(suite, an_undo_in_the_dashboard_reopens_the_goal);
+    CU_ADD_TEST(suite, a_lab_offers_no_undo);
     CU_ADD_TEST(suite, an_error_of_the_script_is_shown);
     CU_ADD_TEST(suite, the_goals_of_the_course_are_legible);
 }

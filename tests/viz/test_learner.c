@@ -84,7 +84,7 @@ static void attach(App *to, const char *name, const char *script, uint64_t seed)
         source_open_script(&to->source, name, script, strlen(script), &options.source, &err));
     app_start(to, &options);
     app_resize(to, 1280, 720, 1);
-    to->lesson.is_still = true;
+    to->shell->is_still = true;
     learner_attach(to, &(LearnerStore){NULL, "saved in memory", load, save, deliver});
 }
 
@@ -175,7 +175,7 @@ static void the_end_key_marks_nothing_and_finish_leads_back(void)
     type(&bench, "2");
 
     CU_ASSERT(card_says("1 of 3 points"));
-    type(&bench, "f");
+    type(&bench, "o");
     CU_ASSERT_EQUAL(app->lesson.screen.beat, KNOB);
     end();
 }
@@ -216,13 +216,13 @@ static void a_try_counts_if_the_learner_does_not_wait(void)
     }
 }
 
-static void the_dashboard_takes_and_reveals_answers_too(void)
+static void the_run_screen_takes_and_reveals_answers_too(void)
 {
     for (int skips = 0; skips < 2; skips++) {
         restart(LESSON, PREDICTION);
         type(&bench, skips ? "v " : "v2");
-        for (int i = 0; i < 20; i++) {
-            play_advance(app, 100);
+        for (int i = 0; i < 200; i++) {
+            run_pass_time(app, 100, NULL);
             frame(&bench);
         }
 
@@ -410,8 +410,9 @@ static void a_skipped_goal_can_be_finished_later(void)
     restart(lab, 0);
     CU_ASSERT(draws("2 of 3 points") && !learner_is_done(app));
     live_bench_click(&bench, LESSON_PLAY, 0);
+    press(&bench, 't');
     live_bench_enter(&bench, "echo afterwards");
-    live_bench_click(&bench, LIVE_BACK, 0);
+    live_bench_click(&bench, LESSON_ALL_LESSONS, 0);
 
     live_bench_click(&bench, LESSON_WORK, CARD_FINISH_ROW);
     live_bench_pass(&bench, 0);
@@ -432,8 +433,9 @@ static uint32_t restart_free_play(const char *link)
     uint32_t turns = 0;
     attach(app, FREE_PLAY_FILE, CLUSTER, 1);
     if (link) learner_read_link(app, link);
-    CU_ASSERT_TRUE_FATAL(live_open_free_play(app, true));
-    for (; learner_is_replaying(app); turns++) lesson_pass_time(app, 16);
+    app_present(app, 0);
+    CU_ASSERT_TRUE_FATAL(app->run.screen.is_endless);
+    for (; learner_is_replaying(app); turns++) run_pass_time(app, 16, NULL);
     return turns;
 }
 
@@ -442,11 +444,13 @@ static void free_play_resumes_in_turns_and_starts_again(void)
     Text link = {0};
     restart_free_play(NULL);
     run_command(app, (RunCommand){RUN_ISOLATE, 0, 0});
-    source_run(&app->source, 120 * SIM_SEC);
+    go(&bench, 120 * SIM_SEC);
+    press(&bench, 't');
     live_bench_enter(&bench, "redis-cli -p 7001 echo kept");
     run_command(app, (RunCommand){RUN_CRASH, 2, 0});
     frame(&bench);
-    press_with(&bench, 'z', MODIFIER_CTRL);
+    act(&bench, RUN_UNDO, 0);
+    finish_command(&bench);
 
     CU_ASSERT(restart_free_play(NULL) > 3);
 
@@ -454,39 +458,13 @@ static void free_play_resumes_in_turns_and_starts_again(void)
     run_command(app, (RunCommand){RUN_ISOLATE, 1, 0});
     CU_ASSERT_EQUAL(app->model.islands.count, 3);
     learner_write_link(app, &link);
-    live_bench_click(&bench, LIVE_START_AGAIN, 0);
+    live_bench_click(&bench, RUN_MENU, MENU_SETUP);
+    shell_act(app->shell, (Hit){.action = RUN_SETUP_START});
     CU_ASSERT(!has_output("echo kept") && app->model.state.rules.count == 0);
     restart_free_play(text_chars(&link));
     CU_ASSERT_EQUAL(app->model.islands.count, 3);
     CU_ASSERT_EQUAL(restart_free_play(NULL), 0);
     text_deinit(&link);
-    end();
-}
-
-static void restart_in_dashboard(SimTime from)
-{
-    attach(app, FREE_PLAY_FILE, CLUSTER "wait '2s'", 1);
-    play_jump(app, source_reach(&app->source, from));
-    CU_ASSERT_TRUE_FATAL(live_open_free_play(app, false));
-    frame(&bench);
-}
-
-static void free_play_in_the_dashboard_is_saved_and_restored(void)
-{
-    restart_in_dashboard(0);
-    CU_ASSERT_EQUAL(app->time, 0);
-    CU_ASSERT(app_terminal_submit(app, "redis-cli -p 7000 echo first"));
-    frame(&bench);
-
-    restart_in_dashboard(5 * SIM_SEC);
-    CU_ASSERT(app->time == 5 * SIM_SEC && has_output("\"first\""));
-    CU_ASSERT(app_terminal_submit(app, "redis-cli -p 7000 echo second"));
-    frame(&bench);
-
-    restart_in_dashboard(0);
-    CU_ASSERT(!app->lesson.is_shown && has_output("\"first\"") && has_output("\"second\""));
-    lesson_toggle_dashboard(app);
-    CU_ASSERT(live_bench_is_legible(&bench));
     end();
 }
 
@@ -497,7 +475,11 @@ static void a_restored_action_is_undone_with_its_printed_command(void)
     frame(&bench);
     restart_free_play(NULL);
 
-    CU_ASSERT(live_undo(app) && app->source.by_hand.count == 0);
+    frame(&bench);
+    CU_ASSERT(app->source.by_hand.count > 0);
+    press_with(&bench, 'z', MODIFIER_CTRL);
+    live_bench_pass(&bench, 0);
+    CU_ASSERT_EQUAL(app->source.by_hand.count, 0);
     end();
 }
 
@@ -508,7 +490,7 @@ void test_learner_suite(void)
     CU_ADD_TEST(suite, the_end_key_marks_nothing_and_finish_leads_back);
     CU_ADD_TEST(suite, a_revealed_answer_gives_no_point);
     CU_ADD_TEST(suite, a_try_counts_if_the_learner_does_not_wait);
-    CU_ADD_TEST(suite, the_dashboard_takes_and_reveals_answers_too);
+    CU_ADD_TEST(suite, the_run_screen_takes_and_reveals_answers_too);
     CU_ADD_TEST(suite, cards_resume_at_the_first_open_one);
     CU_ADD_TEST(suite, asking_again_keeps_the_first_answer);
     CU_ADD_TEST(suite, other_editions_and_seeds_keep_their_own_work);
@@ -520,6 +502,5 @@ void test_learner_suite(void)
     CU_ADD_TEST(suite, an_edited_lab_resumes_only_if_its_goals_are_still_met);
     CU_ADD_TEST(suite, a_skipped_goal_can_be_finished_later);
     CU_ADD_TEST(suite, free_play_resumes_in_turns_and_starts_again);
-    CU_ADD_TEST(suite, free_play_in_the_dashboard_is_saved_and_restored);
     CU_ADD_TEST(suite, a_restored_action_is_undone_with_its_printed_command);
 }

@@ -104,7 +104,7 @@ static void use_button(Bench *bench, ViewAction action)
     frame(bench);
     while (at < hits->items.count && (ViewAction)hits->items.items[at].action != action) at++;
     CU_ASSERT_FATAL(at < hits->items.count);
-    lesson_activate(&bench->app, hits->items.items[at]);
+    shell_act(bench->app.shell, hits->items.items[at]);
     frame(bench);
 }
 
@@ -270,24 +270,26 @@ static void a_key_after_a_blank_screen_only_restores_it(void)
     press(&bench, KEY_PAGE_DOWN);
     press(&bench, KEY_ESCAPE);
 
-    CU_ASSERT(shows(&bench, "First.") && screen->beat == 0 && !bench.app.quit);
+    CU_ASSERT(shows(&bench, "First.") && screen->beat == 0 && !bench.app.shell->wants_quit);
     bench_close(&bench);
 }
 
-static void the_dashboard_shows_the_same_moment_and_its_faults_are_discarded(void)
+static void the_run_screen_shows_the_same_moment_and_its_faults_are_discarded(void)
 {
     Bench bench;
     const LessonScreen *screen = open_at_beat(&bench, script, 1);
 
     type(&bench, "v");
-    CU_ASSERT(!bench.app.lesson.is_shown && bench.app.time == 7 * SIM_SEC);
+    CU_ASSERT(run_is_shown(&bench.app) && bench.app.time == 7 * SIM_SEC);
     bench.app.ui.selected = 1;
     go(&bench, 6500 * SIM_MS);
     type(&bench, "k");
+    finish_command(&bench);
     CU_ASSERT_EQUAL(status(&bench, 1), PROCESS_DEAD);
-    type(&bench, "v");
-
-    CU_ASSERT(bench.app.lesson.is_shown && screen->beat == 1 && bench.app.time == 7 * SIM_SEC);
+    press(&bench, KEY_ESCAPE); /* closes Details */
+    press(&bench, KEY_ESCAPE);
+    CU_ASSERT(app_shows(&bench.app, &lesson_screen_kind) && screen->beat == 1 &&
+              bench.app.time == 7 * SIM_SEC);
     CU_ASSERT_EQUAL(status(&bench, 1), PROCESS_RUNNING);
     bench_close(&bench);
 }
@@ -383,7 +385,7 @@ static void a_script_without_beats_stays_in_the_dashboard(void)
 
         CU_ASSERT_FALSE(lesson_show(&bench.app, 0));
 
-        CU_ASSERT(!bench.app.lesson.is_shown && source_end(&bench.app.source) == 0);
+        CU_ASSERT(run_is_shown(&bench.app) && source_end(&bench.app.source) == 0);
         bench_close(&bench);
     }
 }
@@ -413,7 +415,7 @@ void test_lesson_mode_suite(void)
     CU_ADD_TEST(suite, hands_are_counted_and_the_question_stays_open);
     CU_ADD_TEST(suite, the_mouse_answers_and_goes_on);
     CU_ADD_TEST(suite, a_key_after_a_blank_screen_only_restores_it);
-    CU_ADD_TEST(suite, the_dashboard_shows_the_same_moment_and_its_faults_are_discarded);
+    CU_ADD_TEST(suite, the_run_screen_shows_the_same_moment_and_its_faults_are_discarded);
     CU_ADD_TEST(suite, a_trace_plays_like_its_script);
     CU_ADD_TEST(suite, errors_and_failed_checks_are_shown);
     CU_ADD_TEST(suite, an_endless_task_does_not_keep_a_lesson_from_ending);

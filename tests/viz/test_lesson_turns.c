@@ -176,10 +176,11 @@ static void a_field_takes_letters_but_not_page_down(void)
 
     type(&bench, "vq");
     settle(&bench);
-    CU_ASSERT(bench.app.lesson.is_shown && !bench.app.quit && says(&bench, "reached. Typed xvq."));
+    CU_ASSERT(app_shows(&bench.app, &lesson_screen_kind) && !bench.app.shell->wants_quit &&
+              says(&bench, "reached. Typed xvq."));
     press(&bench, KEY_LEFT);
     press(&bench, KEY_BACKSPACE);
-    app_paste(&bench.app, "é");
+    app_input(&bench.app, &(Input){.kind = INPUT_KEY, .key = KEY_PASTE, .pasted = "é"});
     settle(&bench);
     CU_ASSERT(says(&bench, "Typed xéq."));
     press(&bench, KEY_PAGE_DOWN);
@@ -377,7 +378,6 @@ static void a_recording_shows_its_first_try_and_makes_no_other(void)
     CU_ASSERT_TRUE_FATAL(app_open(&recording.app, path, &(AppOptions){0}, &err));
     unlink(path);
     app_resize(&recording.app, 1280, 720, 1);
-    frame(&recording);
     lesson_show(&recording.app, SLIDER);
     settle(&recording);
     CU_ASSERT(says(&recording, "It is 2"));

@@ -6,27 +6,24 @@
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
 
-#include "viz/panels/card/card.h"
-
 #include <CUnit/CUnit.h>
 
+#include <ctype.h>
 #include <glob.h>
 #include <stdio.h>
 #include <string.h>
 
 void test_lessons_played_suite(void);
 
-#define TURN_MS     50
-#define THINKING_MS 15000 /* of the class, about a question */
-#define STAND_MS    16000 /* longer than the longest sentence takes to read */
-#define TURNS_MAX   60000
+#define TURN_MS   50
+#define STAND_MS  16000 /* longer than the longest sentence takes to read */
+#define TURNS_MAX 60000
 
 typedef struct Player {
     App app;
     const char *lesson;
     bool wrongly;
     uint32_t asked, told;
-    uint64_t mute; /* the last step that was found without words */
 } Player;
 
 static void complain(const Player *player, const char *what, const char *detail)
@@ -44,22 +41,25 @@ static void draw(Player *player, float width, float height, float scale)
     app_frame(&player->app, &metrics);
 }
 
-/* Every word of the choices is drawn, in each of the usual sizes. */
+/* The last word of each choice is drawn, in each of the usual sizes. */
 static void look_at_choices(Player *player)
 {
     static const struct {
         float width, height, scale;
     } sizes[] = {{1280, 720, 1.5f}, {1024, 768, 1.5f}, {3840, 2160, 2}, {1920, 1080, 1}};
-    CardQuestion question;
+    LessonQuestion question =
+        lesson_question(&player->app.lesson.screen, player->app.model.state.predict_seq);
     for (size_t i = 0; i < ARRAY_LENGTH(sizes); i++) {
         draw(player, sizes[i].width, sizes[i].height, sizes[i].scale);
-        if (!card_question(&player->app.model, &player->app.ui, &question)) continue;
         for (uint32_t choice = 0; choice < question.count; choice++) {
-            char last[CHOICE_SIZE];
-            const char *blank = strrchr(question.choices[choice], ' ');
-            snprintf(last, sizeof(last), "%s\"", blank ? blank + 1 : question.choices[choice]);
+            char last[64];
+            TraceText text = question.choices[choice];
+            while (text.size > 1 && !isalnum((unsigned char)text.chars[text.size - 1])) text.size--;
+            uint32_t from = text.size;
+            while (from > 0 && isalnum((unsigned char)text.chars[from - 1])) from--;
+            snprintf(last, sizeof(last), "%.*s", (int)(text.size - from), text.chars + from);
             if (draw_occurs(&player->app.list, last) == 0)
-                complain(player, "a choice is cut off", question.choices[choice]);
+                complain(player, "a choice is cut off", last);
         }
     }
 }
@@ -72,40 +72,28 @@ static void answer(Player *player)
     trace_get(app->source.trace, app->model.state.predict_seq, &record);
     /* Of some questions only the run knows the answer, later. */
     int right = record.u.PREDICT.answer ? record.u.PREDICT.answer : 1;
-    play_passed(app, THINKING_MS, true);
     play_answer(app, !player->wrongly ? right : right == 1 ? 2 : 1);
     player->asked++;
-    uint64_t seq = app->model.state.seq;
-    SimTime time = app->time;
-    for (int i = 0; i < 10; i++) play_passed(app, TURN_MS, false);
-    if (app->model.state.seq == seq && app->time == time)
-        complain(player, "it stands still after an answer", "half a second");
+    if (app->ui.question_open || app->ui.paused)
+        complain(player, "it stands still after an answer", "");
 }
 
-/* An answer on the card was told by the trace, and not later than now. */
+/* An answer in the caption was told by the trace, and not later than now. */
 static void look_at_answer(Player *player)
 {
     App *app = &player->app;
-    CardQuestion question;
+    const IndexQuestion *question = run_caption_answered(&app->run.screen);
     TraceRecord record = {0};
-    if (!card_question(&app->model, &app->ui, &question) || !question.is_told) return;
-    if (question.since <= app->model.state.seq)
-        trace_get(app->source.trace, question.since, &record);
+    if (!question) return;
+    if (question->told > 0 && question->told <= app->model.state.seq)
+        trace_get(app->source.trace, question->told, &record);
     if (record.type != TRACE_OUTCOME || !record.u.OUTCOME.known)
-        complain(player, "an answer is told before its time", question.words);
+        complain(player, "an answer is told before its time", "");
 }
 
-/* A step that has begun says something before the words of the last one are gone. */
-static void look_at_words(Player *player)
+static bool has_ended(const App *app)
 {
-    const TraceState *state = &player->app.model.state;
-    TraceRecord step;
-    if (state->step_seq == 0 || state->say_seq > state->step_seq || player->mute == state->step_seq)
-        return;
-    trace_get(player->app.source.trace, state->step_seq, &step);
-    if (player->app.time - step.time < WORDS_STAY) return;
-    player->mute = state->step_seq;
-    complain(player, "the card is empty", "a step without words");
+    return run_screen_episode(&app->run.screen)->kind == EPISODE_END;
 }
 
 static void play(const char *path, bool wrongly)
@@ -116,21 +104,22 @@ static void play(const char *path, bool wrongly)
     Error err = {{0}};
     CU_ASSERT_TRUE_FATAL(app_open(app, path, &options, &err));
     app_resize(app, 1920, 1080, 1);
+    run_open(app);
+    run_complete(app);
     uint32_t stood = 0, turns = 0;
-    for (; !app->ended && turns < TURNS_MAX; turns++) {
+    for (; !has_ended(app) && turns < TURNS_MAX; turns++) {
         SimTime time = app->time;
         uint64_t seq = app->model.state.seq;
-        play_passed(app, TURN_MS, false);
+        run_pass_time(app, TURN_MS, NULL);
         if (app->ui.question_open) answer(&player);
         look_at_answer(&player);
-        look_at_words(&player);
         stood = app->time == time && app->model.state.seq == seq ? stood + TURN_MS : 0;
         if (stood > STAND_MS) {
             complain(&player, "it stands still", "");
             break;
         }
     }
-    if (!app->ended) complain(&player, "it does not end", "");
+    if (!has_ended(app)) complain(&player, "it does not end", "");
     if (app->source.status != SCRIPT_FINISHED) complain(&player, "it fails", err.text);
     for (uint32_t i = 0; i < app->index.questions.count; i++)
         player.told += app->index.questions.items[i].told != 0;

@@ -2,8 +2,7 @@
 #include "sim/trace/record.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/played.h"
-#include "viz/panels/slots/slots.h"
-#include "viz/panels/stage/plan.h"
+#include "viz/scene/many.h"
 
 #include <CUnit/CUnit.h>
 
@@ -60,97 +59,6 @@ static void slots_are_many_as_they_are_played(void)
     CU_ASSERT_PTR_NOT_NULL(many_slots(&play.view.model, &play.view.ui));
     model_seek(&play.view.model, ended + MANY_STAYS + SIM_SEC);
     CU_ASSERT_PTR_NULL(many_slots(&play.view.model, &play.view.ui));
-    script_view_close(&play);
-}
-
-/* --- the map --- */
-
-static void the_map_has_dots_for_what_waits_and_bright_cells_for_what_has_just_gone(void)
-{
-    ScriptView play;
-    open_reshard(&play);
-    Layout layout = scene_layout(&play.view.ui, 0);
-    SlotView view;
-    static Color before[SLOT_COUNT], after[SLOT_COUNT];
-    model_seek(&play.view.model, middle());
-    slots_view_init(&view, &play.view.model, &play.view.ui, &layout);
-    CU_ASSERT_PTR_NOT_NULL_FATAL(view.many);
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++)
-        before[slot] = after[slot] = slots_cell_color(&view, slot);
-    slots_color_moving(&view, after);
-    uint32_t dots = 0, bright = 0, others = 0;
-    const OperationModel *operation = view.many;
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
-        bool changed = memcmp(&before[slot], &after[slot], sizeof(Color)) != 0;
-        bool waits =
-            bitset_has(operation->planned_slots, slot) && !bitset_has(operation->moved_slots, slot);
-        if (changed && waits) dots++;
-        else if (changed && bitset_has(operation->recent_slots, slot)) bright++;
-        else if (changed) others++;
-    }
-    uint32_t waiting = operation->planned - operation->moved;
-    CU_ASSERT_TRUE(dots > waiting / 8 && dots < waiting / 2);
-    CU_ASSERT_EQUAL(bright, operation->recent);
-    CU_ASSERT_EQUAL(others, 0);
-    slots_view_deinit(&view);
-    script_view_close(&play);
-}
-
-/* --- who has heard --- */
-
-/* The map of the shop, asked slot by slot; the table of each node, too. */
-static uint32_t unknown_to(const Model *model, HostId host)
-{
-    const TraceState *state = &model->state;
-    const OperationModel *operation = &model->operation;
-    HostId to = operation->parts.items[0].to;
-    uint32_t count = 0;
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
-        if (!bitset_has(operation->moved_slots, slot)) continue;
-        if (state->hosts.items[host].status == PROCESS_NEVER) {
-            count += clientmap_host(&state->hosts.items[host].client_map, (uint16_t)slot) != to;
-        } else {
-            const Belief *belief = state_belief(state, host, state->hosts.items[to].node);
-            count += !bitset_has(bitpool_words(state->slots, belief->slots), slot);
-        }
-    }
-    return count;
-}
-
-static void everybody_is_behind_by_what_his_own_table_lacks(void)
-{
-    ScriptView play;
-    open_reshard(&play);
-    uint32_t behind[HOSTS_MAX], most = 0;
-    for (uint32_t part = 1; part < 8; part++) {
-        model_seek(&play.view.model, begun + (ended - begun) / 8 * part);
-        model_unheard(&play.view.model, behind);
-        for (uint32_t i = 0; i < play.view.model.state.hosts.count; i++) {
-            CU_ASSERT_EQUAL(behind[i], unknown_to(&play.view.model, (HostId)i));
-            if (behind[i] > most) most = behind[i];
-        }
-    }
-    CU_ASSERT_TRUE(most > 50); /* the shop asks for few keys of each slot, and has no new map */
-    script_view_close(&play);
-}
-
-static void the_list_tells_now_and_then_and_who_is_behind(void)
-{
-    ScriptView play;
-    open_reshard(&play);
-    char words[64];
-    uint32_t behind[HOSTS_MAX];
-    story_view_frame(&play.view, middle());
-    const OperationModel *operation = &play.view.model.operation;
-    HostId to = operation->parts.items[0].to, shop = to + 1;
-    model_unheard(&play.view.model, behind);
-    snprintf(words, sizeof(words), " → %u\"", operation->planned);
-    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, words), 1);
-    snprintf(words, sizeof(words), "\"−%u\"", behind[shop]);
-    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, words), 1);
-    story_view_frame(&play.view, ended + SIM_SEC); /* now is then */
-    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, " → "),
-                    draw_occurs(&play.view.list, "now → planned"));
     script_view_close(&play);
 }
 
@@ -216,7 +124,7 @@ static void the_metrics_tell_the_last_whole_second(void)
         if (record.type == TRACE_OPERATION_MOVED) keys += record.u.OPERATION_MOVED.keys;
     }
     CU_ASSERT_TRUE(writes + reads > 100 && moved > 0);
-    story_view_frame(&play.view, time + SIM_SEC / 3);
+    story_view_tab(&play.view, DOCK_METRICS, time + SIM_SEC / 3);
     uint32_t metrics[] = {writes + reads, moved, asked, keys};
     for (size_t i = 0; i < ARRAY_LENGTH(metrics); i++) {
         snprintf(words, sizeof(words), "\"%u\"", metrics[i]);
@@ -226,56 +134,12 @@ static void the_metrics_tell_the_last_whole_second(void)
     script_view_close(&play);
 }
 
-/* --- the stage --- */
-
-/* Nothing jumps from one frame to the next. */
-static void the_stage_shows_all_slots_and_does_not_flicker(void)
-{
-    ScriptView play;
-    open_reshard(&play);
-    SimTime time = middle();
-    for (uint32_t frame = 0; frame < 60; frame++) { /* a second, during which 50 slots open */
-        story_view_frame(&play.view, time + frame * 16 * SIM_MS);
-        CU_ASSERT_EQUAL(stage_choose_figure(&play.view.model, &play.view.ui), FIGURE_SLOTS);
-        CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"p99 latency\""), 1);
-    }
-    script_view_close(&play);
-}
-
-/* --- words --- */
-
-static void the_title_tells_how_far_it_is(void)
-{
-    ScriptView play;
-    open_reshard(&play);
-    char head[64];
-    story_view_frame(&play.view, middle());
-    snprintf(head, sizeof(head), "\"%u slots move to n4\"", play.view.model.operation.planned);
-    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, head), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, " per second, "), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "dots: planned"), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, ", open\""), 0); /* no picture of one slot */
-    story_view_frame(&play.view, ended + SIM_SEC);
-    snprintf(head, sizeof(head), "\"%u slots have moved to n4\"",
-             play.view.model.operation.planned);
-    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, head), 1);
-    script_view_close(&play);
-}
-
 void test_many_slots_suite(void)
 {
     CU_pSuite suite = CU_add_suite("view: many slots that move", NULL, NULL);
     CU_add_test(suite, "slots are many as they are played", slots_are_many_as_they_are_played);
-    CU_add_test(suite, "the map: dots for what waits, bright cells for what has just gone",
-                the_map_has_dots_for_what_waits_and_bright_cells_for_what_has_just_gone);
-    CU_add_test(suite, "everybody is behind by what his own table lacks",
-                everybody_is_behind_by_what_his_own_table_lacks);
-    CU_add_test(suite, "the list tells now and then, and who is behind",
-                the_list_tells_now_and_then_and_who_is_behind);
     CU_add_test(suite, "the timeline has sources, arrivals and redirects",
                 the_timeline_has_sources_arrivals_and_redirects);
     CU_add_test(suite, "the metrics tell the last whole second",
                 the_metrics_tell_the_last_whole_second);
-    CU_ADD_TEST(suite, the_stage_shows_all_slots_and_does_not_flicker);
-    CU_add_test(suite, "the title tells how far it is", the_title_tells_how_far_it_is);
 }

@@ -43,7 +43,9 @@ static void open_interrupted(Bench *bench)
         app_open(&bench->app, "tests/viz/scenarios/interrupted-migration.lua", &options, &err));
     app_resize(&bench->app, 1920, 1080, 1);
     play_jump(&bench->app, source_reach(&bench->app.source, SIM_TIME_MAX));
-    bench->app.ui.view_from = 0;
+    run_open(&bench->app);
+    run_show_panel(&bench->app, DOCK_TIMELINE);
+    bench->app.ui.view_to = 2 * bench->app.time;
     frame(bench);
 }
 
@@ -53,8 +55,8 @@ static void lanes_name_the_owner_of_each_time(void)
     Bench bench;
     uint32_t lanes = 0;
     open_interrupted(&bench);
-    for (uint32_t i = 0; i < bench.app.lanes.lanes.count; i++) {
-        const Lane *lane = &bench.app.lanes.lanes.items[i];
+    for (uint32_t i = 0; i < bench.app.run.screen.canvas.lanes.lanes.count; i++) {
+        const Lane *lane = &bench.app.run.screen.canvas.lanes.lanes.items[i];
         if (strcmp(lane->label, "Slot 1179") != 0 && strcmp(lane->label, "Believed owner") != 0)
             continue;
         lanes++;
@@ -90,7 +92,7 @@ static void selecting_a_new_node_keeps_the_slot_map(void)
     bench_close(&bench);
 }
 
-/* n5 owns one slot, and n4 owns three ranges that are each too short for a label in the small layout. */
+/* n5 owns one slot, and n4 owns three ranges that are each short. */
 static void every_owner_has_a_label_on_the_map(void)
 {
     static const char script[] = "local c = cluster { primaries = 3, formed = true }\n"
@@ -100,10 +102,10 @@ static void every_owner_has_a_label_on_the_map(void)
                                  "wait '60s'\n";
     Bench bench;
     bench_open_at(&bench, script, 50 * SIM_SEC);
-    app_resize(&bench.app, 1280, 720, 1.5f);
+    run_show_panel(&bench.app, DOCK_SLOTS);
     frame(&bench);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"D n4\""), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"E n5\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"n4: 899 slots\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"n5: 1 slot\""), 1);
     bench_close(&bench);
 }
 

@@ -2,6 +2,7 @@
 #include "sim/trace/record.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
+#include "tests/viz/figure_bench.h"
 #include "tests/viz/story.h"
 #include "viz/panels/pictures/pictures.h"
 
@@ -49,8 +50,9 @@ static void key_to_owner(void)
     CU_ASSERT_EQUAL(shown(&bench, 5 * SIM_SEC, "\"44950\""), 2); /* only the tag is hashed */
     CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"12182\""), 0);
     CU_ASSERT_EQUAL(shown(&bench, 15 * SIM_SEC, "\"12182\""), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"foo: slot 12182\""), 1); /* in the slot map */
     CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"slot 12182\""), 1);
+    run_show_panel(&bench.app, DOCK_SLOTS);
+    CU_ASSERT_EQUAL(shown(&bench, 15 * SIM_SEC, "\"foo: slot 12182\""), 1);
     bench_close(&bench);
 }
 
@@ -67,21 +69,21 @@ static void keys_in_boxes(void)
     bench_close(&bench);
 }
 
-/* A picture hides the nodes, for the mouse too; the lens "Node" and the next picture bring them back. */
+/* A picture hides the nodes, for the mouse too; a node's view and the next picture bring them back. */
 static void nodes_come_back(void)
 {
     Bench bench;
     bench_open(&bench, script);
     CU_ASSERT_EQUAL(shown(&bench, 55 * SIM_SEC, "\"14 keys\""), 1);
-    CU_ASSERT_EQUAL(bench.app.plan.places.count, 0);
+    CU_ASSERT_EQUAL(still_count(app_still(&bench.app), OBJECT_NODE), 0);
     bench.app.ui.selected = 0;
-    press(&bench, '2');
+    press(&bench, 'i');
     frame(&bench);
     CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"14 keys\""), 0);
-    CU_ASSERT_EQUAL(bench.app.plan.places.count, 3);
-    press(&bench, '1');
+    CU_ASSERT_EQUAL(still_count(app_still(&bench.app), OBJECT_NODE), 3);
+    press(&bench, KEY_ESCAPE);
     CU_ASSERT_EQUAL(shown(&bench, 65 * SIM_SEC, "\"14 keys\""), 0);
-    CU_ASSERT_EQUAL(bench.app.plan.places.count, 3);
+    CU_ASSERT_EQUAL(still_count(app_still(&bench.app), OBJECT_NODE), 3);
     bench_close(&bench);
 }
 
@@ -140,12 +142,11 @@ static void broken_rows(void)
             story_record(&story, TRACE_PICTURE, HOST_NONE, record);
             run_index_update(&index, story.trace);
             model_seek_record(&model, trace_count(story.trace));
-            DrawList list = {0};
-            scene_picture(&list, &model, &ui, (Rect){0, 50, 900, 600}, &metrics);
+            Diagram still = {0};
+            picture_draw_still(&still, &model, &ui, (Rect){0, 50, 900, 600}, &metrics);
             bool hides = kind != PICTURE_NONE && kind != PICTURE_RECEIPTS;
             CU_ASSERT_EQUAL(picture_hides_nodes(&model, &ui), hides);
-            CU_ASSERT_TRUE(!hides || list.items.count > 0); /* at least the empty stage */
-            draw_deinit(&list);
+            diagram_deinit(&still);
         }
     }
     run_index_deinit(&index);

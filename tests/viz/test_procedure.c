@@ -1,9 +1,7 @@
-/* test_procedure.c -- an operation in steps: what the model knows of it, and how it is shown. */
+/* test_procedure.c -- what the model knows of an operation in steps, and the hues of its shards. */
 #include "sim/trace/record.h"
-#include "tests/viz/draw_expect.h"
 #include "tests/viz/story.h"
 #include "viz/model/internal.h"
-#include "viz/panels/card/card.h"
 #include "viz/scene/procedure.h"
 #include "viz/scene/shard.h"
 
@@ -98,7 +96,6 @@ static void time_left_is_guessed_from_steps_of_the_same_kind(void)
     CU_ASSERT_TRUE(bitset_has(procedure->restarted, 3) && bitset_has(procedure->restarted, 0));
     CU_ASSERT_FALSE(bitset_has(procedure->restarted, 4));
     CU_ASSERT_TRUE(procedure->is_left_known);
-    CU_ASSERT_EQUAL(model_step_left(&model), 9 * SIM_SEC); /* 11 on average, less 2 */
     CU_ASSERT_EQUAL(procedure->left, (9 + 3 * 11 + 2 * 1) * SIM_SEC);
     ProcedureCount count = procedure_count(procedure);
     CU_ASSERT_EQUAL(count.done, 2); /* nodes, not steps */
@@ -120,7 +117,7 @@ static void slots_that_move_count_by_their_number(void)
 
     model_seek(&model, 10 * SIM_SEC);
 
-    CU_ASSERT_EQUAL(model_step_left(&model), 30 * SIM_SEC);
+    CU_ASSERT_EQUAL(model.procedure.steps.items[1].guess, 30 * SIM_SEC);
     CU_ASSERT_FALSE(model.procedure.is_left_known); /* nobody has left yet */
     CU_ASSERT_EQUAL(model.procedure.steps.items[1].shard, 2);
     model_deinit(&model);
@@ -153,37 +150,6 @@ static void another_one_goes_on_where_a_killed_one_was(void)
     story_close(&story);
 }
 
-static void draw(StoryView *view, uint64_t ms)
-{
-    view->ui.view_to = 60 * SIM_SEC;
-    view->ui.speed_permille = 1000;
-    view->ui.live = true;
-    story_view_frame(view, ms * SIM_MS);
-}
-
-static void steps_are_told_with_what_is_waited_for(void)
-{
-    Story story = half_way();
-    StoryView view;
-    story_view_open(&view, story.trace, 1920, 1080);
-    draw(&view, 26000);
-
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"Rolling restart of 6 nodes\""), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"shard 2 of 3; a replica takes over before its"), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"Shard C\""), 1); /* comes next */
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"is stopped\""), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"about 10 s\""), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"2 of 6 done, 45 s left\""), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"n5 to replace n2\""), 1);
-
-    view.ui.lens = LENS_NODE; /* which knows nothing of operators */
-    view.ui.selected = 1;
-    draw(&view, 26000);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"Rolling restart of 6 nodes\""), 0);
-    story_view_close(&view);
-    story_close(&story);
-}
-
 static void only_the_shard_under_way_has_its_hue(void)
 {
     Story story = half_way();
@@ -202,61 +168,11 @@ static void only_the_shard_under_way_has_its_hue(void)
     story_close(&story);
 }
 
-static void broken_operation_says_why_until_the_lesson_goes_on(void)
-{
-    Story story = half_way();
-    StoryView view;
-    ends(&story, operation_of(story.trace), false, "n5 does not answer after its start.");
-    story_at(&story, 90000);
-    story_note(&story, TRACE_STEP, "Another thing");
-    story_at(&story, 91000);
-    story_view_open(&view, story.trace, 1920, 1080);
-
-    draw(&view, 80000);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"Stopped at\""), 1);
-    CU_ASSERT_TRUE(draw_occurs(&view.list, "does not answer after its") >= 1);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"Resume\""), 1);
-
-    draw(&view, 91000);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"Stopped at\""), 0);
-    story_view_close(&view);
-    story_close(&story);
-}
-
-/* Where a button is drawn the mouse finds it, on large screens and small ones. */
-static void buttons_are_where_they_are_drawn(void)
-{
-    static const float sizes[][2] = {{1920, 1080}, {853, 480}};
-    static const char *const titles[] = {"Stop after this node", "Kill n5 now",
-                                         "Kill the operator"};
-    for (size_t i = 0; i < ARRAY_LENGTH(sizes); i++) {
-        Story story = half_way();
-        story_start(&story, 4);
-        story_at(&story, 27000);
-        StoryView view;
-        story_view_open(&view, story.trace, sizes[i][0], sizes[i][1]);
-        draw(&view, 27000);
-        for (int k = 0; k < 3; k++) {
-            Point at = draw_text_at(&view.list, titles[k]);
-            CU_ASSERT_EQUAL(scene_procedure_at(&view.model, &view.ui, &view.layout, at), k + 1);
-        }
-        view.ui.live = false; /* a file cannot be changed */
-        CU_ASSERT_EQUAL(scene_procedure_at(&view.model, &view.ui, &view.layout,
-                                           draw_text_at(&view.list, titles[0])),
-                        0);
-        story_view_close(&view);
-        story_close(&story);
-    }
-}
-
 void test_procedure_suite(void)
 {
     CU_pSuite suite = CU_add_suite("view: operations in steps", NULL, NULL);
     CU_ADD_TEST(suite, time_left_is_guessed_from_steps_of_the_same_kind);
     CU_ADD_TEST(suite, slots_that_move_count_by_their_number);
     CU_ADD_TEST(suite, another_one_goes_on_where_a_killed_one_was);
-    CU_ADD_TEST(suite, steps_are_told_with_what_is_waited_for);
     CU_ADD_TEST(suite, only_the_shard_under_way_has_its_hue);
-    CU_ADD_TEST(suite, broken_operation_says_why_until_the_lesson_goes_on);
-    CU_ADD_TEST(suite, buttons_are_where_they_are_drawn);
 }

@@ -1,5 +1,5 @@
 /* test_start.c -- the start screen, the ways between it and a run, and the saved progress. */
-#include "viz/app/navigation.h"
+#include "viz/app/start.h"
 #include "lua/classroom/work/hand_in.h"
 #include "viz/app/progress_file.h"
 #include "viz/os/files.h"
@@ -25,10 +25,9 @@ static const char without_beats[] = "local c = cluster { primaries = 3, formed =
 /* A window without a display, whose files are in a temporary folder. */
 typedef struct Desktop {
     char folder[40], path[200], progress[80];
-    TextMetrics metrics;
+    uint64_t ms; /* the wall clock */
+    Shell shell;
     Start start;
-    App app;
-    Navigation navigation;
 } Desktop;
 
 static Desktop desktop;
@@ -53,18 +52,35 @@ static const char *put(const char *name, const char *text)
     return put_bytes(name, text, strlen(text));
 }
 
+static uint64_t clock_ms(void *state)
+{
+    (void)state;
+    return desktop.ms++;
+}
+
+static void open_window(void)
+{
+    desktop.shell = (Shell){.metrics = draw_metrics_plain(),
+                            .window = {0, 0, 1280, 720},
+                            .scale = 1,
+                            .is_still = true,
+                            .has_buttons = true,
+                            .wall.milliseconds = clock_ms};
+    start_init(&desktop.start, &desktop.shell, 1, desktop.progress);
+}
+
 static void begin(void)
 {
-    desktop = (Desktop){.folder = "/tmp/slotscope-start-XXXXXX", .metrics = draw_metrics_plain()};
+    desktop = (Desktop){.folder = "/tmp/slotscope-start-XXXXXX"};
     CU_ASSERT_PTR_NOT_NULL_FATAL(mkdtemp(desktop.folder));
     snprintf(desktop.progress, sizeof(desktop.progress), "%s/state/progress", desktop.folder);
-    start_init(&desktop.start, 1, THEME_DARK, desktop.progress);
+    open_window();
 }
 
 static void end(void)
 {
     static const char *const patterns[] = {"*/*/*", "*/*", "*"};
-    start_deinit(&desktop.start);
+    shell_deinit(&desktop.shell);
     for (size_t i = 0; i < ARRAY_LENGTH(patterns); i++) {
         glob_t found;
         if (glob(path_of(patterns[i]), 0, NULL, &found) != 0) continue;
@@ -76,9 +92,31 @@ static void end(void)
 
 /* --- the start screen --- */
 
-static Destination key(uint32_t code)
+/* Lets the screens work for this many frames of 100 ms. */
+static void pass(uint32_t frames)
 {
-    return start_input(&desktop.start, &(Input){.kind = INPUT_KEY, .key = code});
+    for (uint32_t i = 0; i < frames; i++) {
+        desktop.ms += 100;
+        shell_work(&desktop.shell);
+    }
+}
+
+/* Passes an event to the window, and returns whether a run is shown afterwards. */
+static bool give(Input input)
+{
+    shell_input(&desktop.shell, &input);
+    shell_work(&desktop.shell);
+    return desktop.start.run && shell_shown(&desktop.shell).self == desktop.start.run;
+}
+
+static bool key(uint32_t code)
+{
+    return give((Input){.kind = INPUT_KEY, .key = code});
+}
+
+static void close_run(void)
+{
+    shell_return_to(&desktop.shell, &desktop.start);
 }
 
 static Hit focus(void)
@@ -86,19 +124,13 @@ static Hit focus(void)
     return desktop.start.screen.controls.items.items[desktop.start.screen.focus];
 }
 
-static bool list_has(const DrawList *list, const char *part)
+static bool shows(const char *part)
 {
     Text dump = {0};
-    draw_dump(list, &dump);
+    draw_dump(shell_frame(&desktop.shell), &dump);
     bool has = strstr(text_chars(&dump), part) != NULL;
     text_deinit(&dump);
     return has;
-}
-
-static bool shows(const char *part)
-{
-    start_frame(&desktop.start, 1280, 720, &desktop.metrics);
-    return list_has(&desktop.start.list, part);
 }
 
 static uint32_t chosen_lesson(void)
@@ -110,7 +142,7 @@ static uint32_t done_marks(void)
 {
     const Diagram *diagram = &desktop.start.screen.diagram;
     uint32_t count = 0;
-    start_frame(&desktop.start, 1280, 720, &desktop.metrics);
+    shell_frame(&desktop.shell);
     for (uint32_t i = 0; i < diagram->objects.count; i++)
         count += strcmp(diagram->objects.items[i].name, "done") == 0;
     return count;
@@ -136,11 +168,10 @@ static void a_search_finds_a_title_or_a_number(void)
     begin();
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         for (const char *at = rows[i].typed; *at; at++)
-            CU_ASSERT_EQUAL(
-                start_input(&desktop.start, &(Input){.kind = INPUT_TEXT, .text = {*at}}),
-                DESTINATION_SAME);
+            CU_ASSERT_FALSE(give((Input){.kind = INPUT_TEXT, .text = {*at}}));
 
-        CU_ASSERT_EQUAL(key(KEY_RETURN) == DESTINATION_RUN ? chosen_lesson() : 0, rows[i].number);
+        CU_ASSERT_EQUAL(key(KEY_RETURN) ? chosen_lesson() : 0, rows[i].number);
+        close_run();
     }
     end();
 }
@@ -168,7 +199,7 @@ static void arrows_follow_the_grid(void)
         {KEY_LEFT, START_EXAM, 0},   {KEY_UP, START_LESSON, 27},   {KEY_ESCAPE, START_CONTINUE, 0}};
     begin();
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        CU_ASSERT_EQUAL(key(rows[i].key), DESTINATION_SAME);
+        CU_ASSERT_FALSE(key(rows[i].key));
 
         CU_ASSERT_EQUAL(focus().action, rows[i].action);
         CU_ASSERT_EQUAL(focus().argument, rows[i].argument);
@@ -183,7 +214,7 @@ static void a_remote_opens_an_incident(void)
     key(KEY_PAGE_DOWN);
     key('b');
 
-    CU_ASSERT_EQUAL(key(KEY_PAGE_DOWN), DESTINATION_RUN);
+    CU_ASSERT_TRUE(key(KEY_PAGE_DOWN));
     CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&desktop.start.path), "incidents/closed-bus-port"));
     end();
 }
@@ -194,7 +225,7 @@ static void a_remote_opens_an_example(void)
     for (int i = 0; i < 4; i++) key(KEY_PAGE_UP);
     key(KEY_PAGE_DOWN);
 
-    CU_ASSERT_EQUAL(key(KEY_PAGE_DOWN), DESTINATION_RUN);
+    CU_ASSERT_TRUE(key(KEY_PAGE_DOWN));
     CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&desktop.start.path), "examples/add-shards"));
     end();
 }
@@ -202,11 +233,12 @@ static void a_remote_opens_an_example(void)
 static void a_click_hits_in_a_window_of_any_shape(void)
 {
     begin();
-    start_frame(&desktop.start, 640, 1000, &desktop.metrics);
+    desktop.shell.window = (Rect){0, 0, 640, 1000};
+    shell_frame(&desktop.shell);
     Point at = rect_center(hit_find(&desktop.start.screen.controls, START_LESSON, 13)->rect);
     Input click = {.kind = INPUT_MOUSE_UP, .button = BUTTON_LEFT, .at = {at.x / 2, at.y / 2 + 320}};
 
-    CU_ASSERT_EQUAL(start_input(&desktop.start, &click), DESTINATION_RUN);
+    CU_ASSERT_TRUE(give(click));
     CU_ASSERT_EQUAL(chosen_lesson(), 13);
     end();
 }
@@ -227,8 +259,9 @@ static void the_chooser_pages_and_returns_to_the_parent(void)
     key(KEY_RETURN);
     CU_ASSERT_TRUE(shows("29.lua"));
     key(KEY_HOME);
-    CU_ASSERT_EQUAL(key(KEY_RETURN), DESTINATION_RUN);
+    CU_ASSERT_TRUE(key(KEY_RETURN));
     CU_ASSERT_STRING_EQUAL(text_chars(&desktop.start.path), path_of("many/23.lua"));
+    close_run();
 
     key(KEY_BACKSPACE);
 
@@ -254,8 +287,7 @@ static void a_wrong_file_gets_a_sentence(void)
         const char *path = rows[i].bytes ? put_bytes(rows[i].name, rows[i].bytes, rows[i].size)
                                          : path_of(rows[i].name);
 
-        CU_ASSERT_FALSE(start_choose_file(&desktop.start, path) == DESTINATION_RUN &&
-                        start_open_run(&desktop.start, &desktop.app));
+        CU_ASSERT_FALSE(start_choose_file(&desktop.start, path));
 
         CU_ASSERT_TRUE(shows(rows[i].want));
         CU_ASSERT_FALSE(shows(desktop.folder));
@@ -265,58 +297,42 @@ static void a_wrong_file_gets_a_sentence(void)
 
 /* --- runs --- */
 
-/* Opens a script under the file name of a lesson. */
+/* Puts a script in the place of a lesson, and opens it. */
 static void open_as(uint32_t number, const char *script, uint32_t beat)
 {
-    const char *name = text_file_name(text_chars(&desktop.start.lessons[number]->path));
-    CU_ASSERT_EQUAL_FATAL(start_choose_file(&desktop.start, put(name, script)), DESTINATION_RUN);
-    desktop.start.beat = beat;
-    CU_ASSERT_TRUE_FATAL(start_open_run(&desktop.start, &desktop.app));
-    app_resize(&desktop.app, 1280, 720, 1);
-    desktop.app.lesson.is_still = true;
-    desktop.app.lesson.screen.elapsed = MOTION_MS_MAX;
-    desktop.navigation = navigation_begin(&desktop.start, &desktop.app);
+    Scenarios *scenarios = &desktop.start.scenarios;
+    Text *path = &scenarios->items[desktop.start.lessons[number] - scenarios->items].path;
+    put(text_file_name(text_chars(path)), script);
+    text_clear(path);
+    text_append(path, "%s", desktop.path);
+    CU_ASSERT_TRUE_FATAL(start_choose_lesson(&desktop.start, number, beat));
+    desktop.start.run->lesson.screen.elapsed = MOTION_MS_MAX;
+    shell_work(&desktop.shell);
 }
 
-static void close_run(void)
+static bool click_back(void)
 {
-    navigation_end(&desktop.navigation);
-    app_close(&desktop.app);
-}
-
-static Destination run_key(uint32_t code)
-{
-    navigation_input(&desktop.navigation, &(Input){.kind = INPUT_KEY, .key = code});
-    return navigation_turn(&desktop.navigation);
-}
-
-static Destination run_click(Exit target)
-{
-    navigation_frame(&desktop.navigation, &desktop.metrics);
-    const Hit *hit = hit_find(&desktop.navigation.exits.hits, target, 0);
-    if (!hit) return DESTINATION_SAME;
-    Point at = rect_center(hit->rect);
-    navigation_input(&desktop.navigation,
-                     &(Input){.kind = INPUT_MOUSE_UP, .button = BUTTON_LEFT, .at = at, .from = at});
-    return navigation_turn(&desktop.navigation);
+    shell_frame(&desktop.shell);
+    const Hit *hit = hit_find(&desktop.shell.hits, SHELL_BACK, 0);
+    CU_ASSERT_PTR_NOT_NULL_FATAL(hit);
+    return give(
+        (Input){.kind = INPUT_MOUSE_UP, .button = BUTTON_LEFT, .at = rect_center(hit->rect)});
 }
 
 static void continue_resumes_lesson_and_beat(void)
 {
     begin();
     open_as(13, with_beats, 0);
-    run_key(KEY_PAGE_DOWN);
-    CU_ASSERT_EQUAL(run_click(EXIT_TO_START), DESTINATION_START);
-    close_run();
-    start_deinit(&desktop.start);
+    key(KEY_PAGE_DOWN);
+    CU_ASSERT_FALSE(click_back());
+    shell_deinit(&desktop.shell);
 
-    start_init(&desktop.start, 1, THEME_DARK, desktop.progress);
+    open_window();
 
     CU_ASSERT_TRUE(shows("Continue: Moving one slot"));
-    CU_ASSERT_EQUAL(key(KEY_RETURN), DESTINATION_RUN);
+    CU_ASSERT_TRUE(key(KEY_RETURN));
     CU_ASSERT_EQUAL(chosen_lesson(), 13);
-    open_as(13, with_beats, desktop.start.beat);
-    CU_ASSERT_EQUAL(desktop.app.lesson.screen.beat, 1);
+    CU_ASSERT_EQUAL(desktop.start.run->lesson.screen.beat, 1);
     close_run();
     end();
 }
@@ -326,9 +342,7 @@ static void a_saved_beat_beyond_the_end_does_not_finish_the_lesson(void)
     begin();
     open_as(13, with_beats, 50);
 
-    navigation_turn(&desktop.navigation);
-
-    CU_ASSERT_EQUAL(desktop.app.lesson.screen.beat, 0);
+    CU_ASSERT_EQUAL(desktop.start.run->lesson.screen.beat, 0);
     CU_ASSERT_FALSE(desktop.start.screen.progress.is_done[13]);
     close_run();
     end();
@@ -342,11 +356,10 @@ static void page_down_finishes_a_lesson_and_opens_the_next(void)
         open_as(number, with_beats, 0);
         for (int i = 0; i < 3; i++) {
             CU_ASSERT_FALSE(progress_file_read(desktop.progress).is_done[number]);
-            CU_ASSERT_EQUAL(run_key(KEY_PAGE_DOWN), DESTINATION_SAME);
+            CU_ASSERT_TRUE(key(KEY_PAGE_DOWN));
         }
         CU_ASSERT_TRUE(progress_file_read(desktop.progress).is_done[number]);
-        CU_ASSERT_EQUAL(run_key(KEY_PAGE_DOWN),
-                        number != last->number ? DESTINATION_RUN : DESTINATION_START);
+        CU_ASSERT_EQUAL(key(KEY_PAGE_DOWN), number != last->number);
         CU_ASSERT_EQUAL(chosen_lesson(), last->number);
         close_run();
     }
@@ -355,27 +368,21 @@ static void page_down_finishes_a_lesson_and_opens_the_next(void)
     end();
 }
 
-static void a_lesson_without_beats_ends_with_the_next_one(void)
+static void a_lesson_without_beats_is_done_at_its_end(void)
 {
     begin();
     open_as(5, without_beats, 0);
-    navigation_turn(&desktop.navigation);
     CU_ASSERT_FALSE(progress_file_read(desktop.progress).is_done[5]);
 
-    play_advance(&desktop.app, 50);
-    CU_ASSERT_TRUE(desktop.app.ui.question_open);
-    run_key(KEY_PAGE_DOWN);
-    for (int i = 0; i < 100 && !desktop.app.ui.paused; i++) play_advance(&desktop.app, 50);
-    navigation_turn(&desktop.navigation);
-
+    pass(60);
+    CU_ASSERT_TRUE(desktop.start.run->ui.question_open);
+    key('1');
+    key(KEY_END);
+    pass(20);
     CU_ASSERT_TRUE(progress_file_read(desktop.progress).is_done[5]);
-    CU_ASSERT_EQUAL(run_click(EXIT_TO_NEXT_LESSON), DESTINATION_RUN);
-    CU_ASSERT_EQUAL(chosen_lesson(), 6);
-    CU_ASSERT_TRUE(list_has(&desktop.app.list, desktop.start.screen.titles[6]));
-    CU_ASSERT_EQUAL(run_key(KEY_PAGE_DOWN), DESTINATION_RUN);
-    CU_ASSERT_EQUAL(run_key(KEY_ESCAPE), DESTINATION_START);
-    CU_ASSERT_EQUAL(run_key('q'), DESTINATION_QUIT);
-    close_run();
+    CU_ASSERT_FALSE(key(KEY_ESCAPE));
+    key('q');
+    CU_ASSERT_TRUE(desktop.shell.wants_quit);
     end();
 }
 
@@ -390,12 +397,12 @@ static void a_lab_saves_its_goal_and_its_end(void)
             0);
     for (uint32_t goal = 0; goal < 2; goal++) {
         CU_ASSERT_EQUAL(progress_file_read(desktop.progress).beat, goal);
-        for (int i = 0; i < 3; i++) lesson_pass_time(&desktop.app, 100);
-        run_key(KEY_RETURN);
+        pass(4);
+        key(KEY_RETURN);
     }
 
     CU_ASSERT_TRUE(progress_file_read(desktop.progress).is_done[25]);
-    CU_ASSERT_EQUAL(run_key(KEY_PAGE_DOWN), DESTINATION_RUN);
+    CU_ASSERT_TRUE(key(KEY_PAGE_DOWN));
     CU_ASSERT_EQUAL(chosen_lesson(), course_next(25));
     close_run();
     end();
@@ -404,17 +411,12 @@ static void a_lab_saves_its_goal_and_its_end(void)
 static void free_play_keeps_running_and_is_no_lesson(void)
 {
     begin();
-    start_choose_free_play(&desktop.start, FREE_PLAY_FILE);
-    CU_ASSERT_TRUE_FATAL(start_open_run(&desktop.start, &desktop.app));
-    app_resize(&desktop.app, 1280, 720, 1);
-    desktop.navigation = navigation_begin(&desktop.start, &desktop.app);
-
-    for (int i = 0; i < 40; i++) lesson_pass_time(&desktop.app, 100);
-
-    CU_ASSERT_EQUAL(desktop.app.source.status, SCRIPT_FINISHED);
-    CU_ASSERT(desktop.app.live.is_open && desktop.app.time > 5 * SIM_SEC);
-    CU_ASSERT_EQUAL(run_key(KEY_ESCAPE), DESTINATION_SAME); /* leaves the terminal */
-    CU_ASSERT_EQUAL(run_key('l'), DESTINATION_START);
+    CU_ASSERT_TRUE_FATAL(start_choose_free_play(&desktop.start, FREE_PLAY_FILE));
+    const App *app = desktop.start.run;
+    pass(40);
+    CU_ASSERT_EQUAL(app->source.status, SCRIPT_FINISHED);
+    CU_ASSERT(app->run.screen.is_endless && app->time > 5 * SIM_SEC);
+    CU_ASSERT_FALSE(key(KEY_ESCAPE));
     CU_ASSERT_NOT_EQUAL(access(desktop.progress, F_OK), 0);
     close_run();
     end();
@@ -426,10 +428,10 @@ static void answer_lesson(uint32_t number)
             "cluster { primaries = 3 } beat 'One.'\n"
             "predict { 'Which?', choices = { 'a', 'b' }, answer = 1 } wait '10ms'",
             0);
-    run_key(KEY_END);
+    key(KEY_END);
     CU_ASSERT_FALSE(progress_file_read(desktop.progress).is_done[number]);
-    run_key('f');
-    run_key('1');
+    key('o');
+    key('1');
     CU_ASSERT_TRUE(progress_file_read(desktop.progress).is_done[number]);
     close_run();
 }
@@ -450,7 +452,7 @@ static void all_work_is_handed_in_under_a_new_name(void)
     CU_ASSERT(shows("2 of 2 points") && shows("broken.json"));
 
     CU_ASSERT_FATAL(getcwd(folder, sizeof(folder)) && chdir(desktop.folder) == 0);
-    start_input(&desktop.start, &(Input){.kind = INPUT_TEXT, .text = "Q"});
+    give((Input){.kind = INPUT_TEXT, .text = "Q"});
     key(KEY_RETURN);
     CU_ASSERT_EQUAL_FATAL(chdir(folder), 0);
 
@@ -509,7 +511,7 @@ static void an_unwritable_file_is_no_error(void)
     put("state", "a file where the folder should be");
     open_as(13, with_beats, 0);
 
-    for (int i = 0; i < 3; i++) CU_ASSERT_EQUAL(run_key(KEY_PAGE_DOWN), DESTINATION_SAME);
+    for (int i = 0; i < 3; i++) CU_ASSERT_TRUE(key(KEY_PAGE_DOWN));
 
     close_run();
     CU_ASSERT_EQUAL(done_marks(), 1);
@@ -545,8 +547,7 @@ void test_start_suite(void)
                 a_saved_beat_beyond_the_end_does_not_finish_the_lesson);
     CU_add_test(suite, "page down finishes a lesson and opens the next",
                 page_down_finishes_a_lesson_and_opens_the_next);
-    CU_add_test(suite, "a lesson without beats ends with the next one",
-                a_lesson_without_beats_ends_with_the_next_one);
+    CU_ADD_TEST(suite, a_lesson_without_beats_is_done_at_its_end);
     CU_add_test(suite, "a lab saves its goal and its end", a_lab_saves_its_goal_and_its_end);
     CU_add_test(suite, "free play keeps running and is no lesson",
                 free_play_keeps_running_and_is_no_lesson);

@@ -2,40 +2,50 @@
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/view_run.h"
 #include "viz/panels/timeline/timeline.h"
+#include "viz/scene/panel.h"
 
 #include <CUnit/CUnit.h>
 
 void test_timeline_view_suite(void);
 
+#define TAB ((Rect){0, 0, 1920, 440}) /* wide enough for every label */
+
+static HitList hits;
+
+static void draw_in(ViewRun *run, SimTime at, Rect rect)
+{
+    Scene scene = {panel_ui_with_hits(&run->list, &hits, &run->ui, &run->metrics), &run->model,
+                   &run->ui};
+    model_seek(&run->model, at);
+    draw_clear(&run->list);
+    hit_clear(&hits);
+    timeline_draw(&scene, &run->lanes, rect);
+}
+
 static void draw(ViewRun *run, SimTime at)
 {
-    model_seek(&run->model, at);
-    Layout layout = scene_layout(&run->ui, SCENE_LANES);
-    LaneOptions options = {.from = run->ui.view_from,
-                           .to = run->ui.view_to,
-                           .until = scene_told_to(&run->model, &run->ui),
-                           .bins = 100,
-                           .slot = -1,
-                           .max_lanes = SCENE_LANES};
-    lanes_build(&run->lanes, &run->model, &options);
-    draw_clear(&run->list);
-    scene_timeline(&run->list, &run->model, &run->lanes, &run->ui, &layout, &run->metrics);
+    draw_in(run, at, TAB);
+}
+
+static SimTime moment_at(Point at)
+{
+    const Hit *hit = hit_at(&hits, at);
+    return hit && hit->action == DOCK_ACTION_MOMENT ? (SimTime)hit->argument : SIM_TIME_NEVER;
+}
+
+static int free_hits(void)
+{
+    hit_deinit(&hits);
+    return 0;
 }
 
 static void span_and_x_agree(void)
 {
-    ViewRun run;
-    view_run_open(&run, 3, 1);
-    Layout layout = scene_layout(&run.ui, SCENE_LANES);
-    float left, right;
-    scene_timeline_span(&layout, &run.ui, &left, &right);
-    CU_ASSERT_EQUAL(left, 160);
-    CU_ASSERT_EQUAL(right, 1896);
+    const float left = 160, right = 1896;
     Plot plot = {.left = left, .right = right, .from = 10 * SIM_SEC, .to = 20 * SIM_SEC};
     CU_ASSERT_EQUAL(plot_x(&plot, 0), left);
     CU_ASSERT_EQUAL(plot_x(&plot, 15 * SIM_SEC), (left + right) / 2);
     CU_ASSERT_EQUAL(plot_x(&plot, 99 * SIM_SEC), right);
-    view_run_close(&run);
 }
 
 /* Nothing of what comes is shown; while a question is open the veil says why. */
@@ -99,22 +109,15 @@ static void label_stands_for_its_very_moment(void)
     ViewRun run;
     view_run_open(&run, 3, 1);
     SimTime end = trace_end(run.model.trace);
-    Layout layout = scene_layout(&run.ui, SCENE_LANES);
     run.ui.view_from = 0;
     run.ui.view_to = end;
     draw(&run, end);
     Point label = draw_text_at(&run.list, "n1 killed"), axis = draw_text_at(&run.list, "2");
 
-    CU_ASSERT_EQUAL(
-        scene_timeline_moment_at(&run.model, &run.lanes, &run.ui, &layout, &run.metrics, label),
-        run.killed);
-    CU_ASSERT_EQUAL(
-        scene_timeline_moment_at(&run.model, &run.lanes, &run.ui, &layout, &run.metrics, axis),
-        2 * SIM_SEC);
-    Point empty = {layout.timeline.w - 30, layout.timeline.y + layout.timeline.h - 10};
-    CU_ASSERT_EQUAL(
-        scene_timeline_moment_at(&run.model, &run.lanes, &run.ui, &layout, &run.metrics, empty),
-        SIM_TIME_NEVER);
+    CU_ASSERT_EQUAL(moment_at(label), run.killed);
+    CU_ASSERT_EQUAL(moment_at(axis), 2 * SIM_SEC);
+    Point empty = {TAB.w - 30, TAB.h - 10};
+    CU_ASSERT_EQUAL(moment_at(empty), SIM_TIME_NEVER);
     view_run_close(&run);
 }
 
@@ -122,15 +125,13 @@ static void handle_stands_at_the_moment(void)
 {
     ViewRun run;
     view_run_open(&run, 3, 1);
-    Layout layout = scene_layout(&run.ui, SCENE_LANES);
     run.ui.view_from = 0;
     run.ui.view_to = 2 * run.killed;
     draw(&run, run.killed);
     Text line = {0};
-    float middle = (160.0f + 1896) / 2;
+    float middle = (120 + TAB.w - 24) / 2;
     text_append(&line, "line %.0f", (double)middle);
     CU_ASSERT_TRUE(draw_lines(&run.list, text_chars(&line)) >= 1);
-    CU_ASSERT_TRUE(layout.timeline.h > 0);
     text_deinit(&line);
 
     run.ui.view_to = run.killed / 2; /* scrolled away: no handle */
@@ -144,24 +145,22 @@ static void handle_stands_at_the_moment(void)
 /* At every tenth of a second of a failover, at five zooms and four sizes. */
 static void words_never_lie_on_each_other(void)
 {
-    static const float sizes[][3] = {
-        {1920, 1080, 1}, {1600, 900, 1}, {1280, 720, 1.5f}, {960, 600, 1}};
+    static const Rect sizes[] = {
+        {0, 0, 780, 480}, {0, 0, 780, 300}, {0, 0, 620, 380}, {0, 0, 470, 290}};
     static const SimSpan windows[] = {400 * SIM_MS, 2 * SIM_SEC, 5 * SIM_SEC, 12 * SIM_SEC,
                                       60 * SIM_SEC};
     ViewRun run;
     view_run_open(&run, 3, 1);
     for (uint32_t i = 0; i < ARRAY_LENGTH(sizes); i++) {
-        view_run_resize(&run, sizes[i][0], sizes[i][1], sizes[i][2]);
         for (uint32_t w = 0; w < ARRAY_LENGTH(windows); w++) {
             for (SimSpan after = 0; after < 8 * SIM_SEC; after += 190 * SIM_MS) {
                 SimTime at = run.killed + after;
                 run.ui.view_from = at > windows[w] * 3 / 4 ? at - windows[w] * 3 / 4 : 0;
                 run.ui.view_to = run.ui.view_from + windows[w];
                 run.ui.question_open = after % (380 * SIM_MS) == 0;
-                draw(&run, at);
+                draw_in(&run, at, sizes[i]);
                 CU_ASSERT_EQUAL_FATAL(texts_overlapping(&run.list, &run.metrics, "timeline"), 0);
-                Rect window = {0, 0, run.ui.width, run.ui.height};
-                CU_ASSERT_EQUAL_FATAL(texts_outside(&run.list, &run.metrics, window, "timeline"),
+                CU_ASSERT_EQUAL_FATAL(texts_outside(&run.list, &run.metrics, sizes[i], "timeline"),
                                       0);
             }
         }
@@ -171,7 +170,7 @@ static void words_never_lie_on_each_other(void)
 
 void test_timeline_view_suite(void)
 {
-    CU_pSuite suite = CU_add_suite("scene: timeline", NULL, NULL);
+    CU_pSuite suite = CU_add_suite("scene: timeline", NULL, free_hits);
     CU_ADD_TEST(suite, span_and_x_agree);
     CU_ADD_TEST(suite, future_is_hidden_while_a_question_is_open);
     CU_ADD_TEST(suite, what_was_seen_stays_when_somebody_goes_back);

@@ -24,9 +24,10 @@ static void clusters_are_no_rivals(void)
     CU_ASSERT_EQUAL(model->contest.total, 0);
     CU_ASSERT_EQUAL(model->opinions, 1);
     CU_ASSERT_EQUAL(model->factions.count, 2);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"Split-brain"), 0);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"All six agree on the slots\""), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"one owner per slot\""), 1);
+    run_show_panel(&bench.app, DOCK_SLOTS);
+    frame(&bench);
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "slots: both"), 0);
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"a1: 5,461 slots\""), 1);
     bench_close(&bench);
 }
 
@@ -45,9 +46,7 @@ static void slots_are_those_of_the_chosen_cluster(void)
     CU_ASSERT_EQUAL(bench.app.model.owner_host[0], 10); /* b5 has taken over */
     CU_ASSERT_EQUAL(bench.app.model.hosts.items[0].failed_by, 5);
     CU_ASSERT_EQUAL(bench.app.model.hosts.items[6].failed_by, 5);
-    /* Both have had an election in epoch 7. */
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"one vote per epoch\""), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"one owner per slot\""), 1);
+    CU_ASSERT_EQUAL(bench.app.model.contest.total, 0);
     bench_close(&bench);
 }
 

@@ -1,4 +1,4 @@
-/* test_wording.c -- the dashboard does not depend on how a scenario spells or words things. */
+/* test_wording.c -- the Commands tab does not depend on how a scenario spells its commands. */
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
 
@@ -21,6 +21,7 @@ static uint32_t count_in(const char *source, const char *text)
 {
     Bench bench;
     bench_open_at(&bench, source, 2 * SIM_SEC);
+    run_show_panel(&bench.app, DOCK_COMMANDS);
     frame(&bench);
     uint32_t count = draw_occurs(&bench.app.list, text);
     bench_close(&bench);
@@ -37,23 +38,8 @@ static void commands_count_in_any_case(void)
     }
 }
 
-static void options_of_the_figure_show_epochs(void)
-{
-    const char *label = "\"epoch 2\"";
-    CU_ASSERT_EQUAL(count_in(CLUSTER "say 'Look.' wait '3s'", label), 0);
-    CU_ASSERT_EQUAL(count_in(CLUSTER "say 'Three epochs.' wait '3s'", label), 1);
-    CU_ASSERT_EQUAL(
-        count_in(CLUSTER "figure { 'cluster', c, show = 'epochs' } say 'Look.' wait '3s'", label),
-        1);
-    CU_ASSERT_EQUAL(count_in(CLUSTER
-                             "figure { 'cluster', c, hide = 'epochs' } say 'No epochs.' wait '3s'",
-                             label),
-                    0);
-}
-
 void test_wording_suite(void)
 {
     CU_pSuite suite = CU_add_suite("wording", NULL, NULL);
     CU_add_test(suite, "commands count in any case", commands_count_in_any_case);
-    CU_add_test(suite, "the options of the figure show epochs", options_of_the_figure_show_epochs);
 }

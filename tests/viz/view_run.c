@@ -9,15 +9,6 @@
 
 #define NODE_TIMEOUT_MS 2000
 
-void view_run_resize(ViewRun *run, float width, float height, float scale)
-{
-    UiState *ui = &run->ui;
-    ui->width = width / scale;
-    ui->height = height / scale;
-    ui->scale = scale;
-    ui->projector = ui->width < 1600 || ui->height < 900;
-}
-
 void view_run_open(ViewRun *run, uint32_t primaries, uint32_t replicas)
 {
     memset(run, 0, sizeof(*run));
@@ -33,7 +24,10 @@ void view_run_open(ViewRun *run, uint32_t primaries, uint32_t replicas)
     model_init(&run->model, trace);
     model_seek(&run->model, trace_end(trace));
     run->metrics = draw_metrics_plain();
-    run->ui = (UiState){.selected = HOST_NONE,
+    run->ui = (UiState){.width = 1920,
+                        .height = 1080,
+                        .scale = 1,
+                        .selected = HOST_NONE,
                         .hovered = HOST_NONE,
                         .hovered_slot = -1,
                         .speed_permille = 1000,
@@ -41,7 +35,6 @@ void view_run_open(ViewRun *run, uint32_t primaries, uint32_t replicas)
                         .known_to = trace_end(trace),
                         .view_from = run->killed - SIM_SEC,
                         .view_to = trace_end(trace) + 2 * SIM_SEC};
-    view_run_resize(run, 1920, 1080, 1);
 }
 
 void view_run_close(ViewRun *run)

@@ -20,8 +20,6 @@ typedef struct ViewRun {
  * when a successor serves. The screen is 1920x1080 and dark, and shows the truth rather than one node's beliefs. */
 void view_run_open(ViewRun *run, uint32_t primaries, uint32_t replicas);
 void view_run_close(ViewRun *run);
-/* Sets the size of the window in device px, and its scale, as the app does. */
-void view_run_resize(ViewRun *run, float width, float height, float scale);
 
 /* How many pairs of texts in the list cover each other; the first one is printed. */
 uint32_t texts_overlapping(const DrawList *list, const TextMetrics *metrics, const char *row);
