@@ -43,8 +43,7 @@ static void draw_text_keeps_its_bytes_and_formats(void)
     DrawList list = {0};
 
     draw_text(&list, (Point){40, 86}, ALIGN_LEFT, FONT_SANS_MEDIUM, 12, 0x7D8794FF, "Virtual time");
-    draw_textf(&list, (Point){1.25f, -0.04f}, ALIGN_RIGHT, FONT_MONO, 12.5f, 0xFFFFFFFF, "%d of %s",
-               2, "α");
+    draw_text(&list, (Point){1.25f, -0.04f}, ALIGN_RIGHT, FONT_MONO, 12.5f, 0xFFFFFFFF, "2 of α");
 
     CU_ASSERT_TRUE(draw_is("text", &list,
                            "text 40 86 left sans-medium 12 7D8794FF \"Virtual time\"\n"

@@ -221,8 +221,6 @@ static void interesting_records_come_in_order_both_ways(void)
     CU_ASSERT_EQUAL(model_interesting(&model, second, -1), first);
     CU_ASSERT_TRUE(model_interesting(&model, first, -1) <= quiet);
     CU_ASSERT_EQUAL(model_interesting(&model, 0, -1), 0);
-    model_seek_record(&model, second - 1);
-    CU_ASSERT_EQUAL(model_last_interesting(&model), first);
 
     uint64_t seen = 0, back = 0;
     for (uint64_t seq = 0; (seq = model_interesting(&model, seq, 1)) != 0;) seen++;

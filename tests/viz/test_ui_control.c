@@ -84,36 +84,11 @@ static void segments_lie_side_by_side_and_one_is_inverted(void)
     bench_deinit(&bench);
 }
 
-static void tabs_underline_the_chosen_one(void)
-{
-    static const char *const titles[] = {"Inspector", "Why?"};
-    UiBench bench;
-    bench_init(&bench);
-    float width = label_width(&bench.ui, TYPE_BODY_STRONG, "Inspector");
-
-    control_tabs(&bench.ui, (Rect){1056, 640, 856, 40}, 0, titles, 2, 0, ACTION_PRESS);
-
-    const DrawItem *line = &bench.list.items.items[2]; /* divider, title, line */
-    CU_ASSERT_EQUAL(line->kind, DRAW_RECT);
-    CU_ASSERT_DOUBLE_EQUAL(line->rect.x, 1080, 0.001);
-    CU_ASSERT_DOUBLE_EQUAL(line->rect.w, width, 0.001);
-    CU_ASSERT_DOUBLE_EQUAL(rect_bottom(line->rect), 680, 0.001);
-    const Hit *second = hit_at(&bench.hits, (Point){1080 + width + 28 + 4, 660});
-    CU_ASSERT_PTR_NOT_NULL_FATAL(second);
-    CU_ASSERT_EQUAL(second->argument, 1);
-    bench_deinit(&bench);
-}
-
-static void pill_and_filter_are_as_wide_as_they_say(void)
+static void a_filter_is_as_wide_as_it_says(void)
 {
     UiBench bench;
     bench_init(&bench);
 
-    float pill =
-        control_pill(&bench.ui, (Point){10, 50}, 22, 0xFF, 0xFFFFFFFF, TYPE_BODY_STRONG, "n244");
-    CU_ASSERT_DOUBLE_EQUAL(bench.list.items.items[0].rect.w, pill, 0.001);
-    CU_ASSERT_DOUBLE_EQUAL(pill, control_pill_width(&bench.ui, 22, TYPE_BODY_STRONG, "n244"),
-                           0.001);
     float filter = control_filter(&bench.ui, (Point){10, 90}, "F FAIL", "0", CONTROL_CHOSEN,
                                   (Action){ACTION_PRESS, 4});
     CU_ASSERT_DOUBLE_EQUAL(bench.hits.items.items[0].rect.w, filter, 0.001);
@@ -173,8 +148,7 @@ void test_ui_control_suite(void)
     CU_ADD_TEST(suite, button_is_brighter_under_the_mouse);
     CU_ADD_TEST(suite, button_without_a_hit_list_is_only_a_picture);
     CU_ADD_TEST(suite, segments_lie_side_by_side_and_one_is_inverted);
-    CU_ADD_TEST(suite, tabs_underline_the_chosen_one);
-    CU_ADD_TEST(suite, pill_and_filter_are_as_wide_as_they_say);
+    CU_ADD_TEST(suite, a_filter_is_as_wide_as_it_says);
     CU_ADD_TEST(suite, lamp_tells_trouble_by_shape_and_colour);
     CU_ADD_TEST(suite, hover_note_stays_inside_its_bounds);
     CU_ADD_TEST(suite, every_icon_draws_inside_its_square);

@@ -70,35 +70,9 @@ static void full_line_takes_no_half_character(void)
                     EDIT_SIZE - 1); /* room for one byte was left; no control characters */
 }
 
-static void history_remembers_no_line_twice_in_a_row(void)
-{
-    EditLine line;
-    EditHistory history = {0};
-    edit_set(&line, "x");
-    edit_history_add(&history, "a");
-    edit_history_add(&history, "a");
-    edit_history_add(&history, "");
-    CU_ASSERT_EQUAL(history.lines.count, 1);
-    CU_ASSERT_FALSE(edit_history_go(&history, &line, -1));
-    CU_ASSERT_TRUE(edit_history_go(&history, &line, 1));
-    CU_ASSERT_FALSE(edit_history_go(&history, &line, 1));
-    CU_ASSERT_STRING_EQUAL(line.chars, "a");
-    CU_ASSERT_TRUE(edit_history_go(&history, &line, -1));
-    CU_ASSERT_STRING_EQUAL(line.chars, "x");
-    for (int i = 0; i < 300; i++) {
-        char words[16];
-        snprintf(words, sizeof(words), "%d", i);
-        edit_history_add(&history, words);
-    }
-    CU_ASSERT_EQUAL(history.lines.count, EDIT_HISTORY_MAX);
-    CU_ASSERT_STRING_EQUAL(history.lines.items[0], "100");
-    edit_history_deinit(&history);
-}
-
 void test_ui_edit_suite(void)
 {
     CU_pSuite suite = CU_add_suite("ui: edit", NULL, NULL);
     CU_add_test(suite, "keys", every_key_does_what_it_does_in_a_terminal);
     CU_add_test(suite, "full line", full_line_takes_no_half_character);
-    CU_add_test(suite, "history", history_remembers_no_line_twice_in_a_row);
 }

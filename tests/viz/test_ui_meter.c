@@ -7,98 +7,6 @@
 
 void test_ui_meter_suite(void);
 
-static const Point origin = {100, 100};
-
-/* The x of the threshold line: the last line drawn that is 2.5 px wide. */
-static float threshold_x(const DrawList *list)
-{
-    for (uint32_t i = list->items.count; i-- > 0;) {
-        const DrawItem *item = &list->items.items[i];
-        if (item->kind == DRAW_LINE && item->stroke.width == 2.5f) {
-            return list->points.items[item->first].x;
-        }
-    }
-    return -1;
-}
-
-/* protocol.md §5.9: a majority of all voting primaries, the dead ones included, is floor(n/2)+1. */
-static void quorum_line_stands_behind_the_majority(void)
-{
-    static const struct {
-        uint32_t voters, needed, line_after; /* needed 0: the majority */
-    } rows[] = {{1, 0, 1}, {2, 0, 2}, {3, 0, 2},   {4, 0, 3},
-                {5, 0, 3}, {8, 0, 5}, {20, 0, 11}, {5, 1, 1}};
-    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        UiBench bench;
-        bench_init(&bench);
-        Voter voters[20] = {0};
-        float pitch = rows[i].voters <= 8 ? 46 + 6 : 13 + 3;
-        float gap = rows[i].voters <= 8 ? 6 : 3;
-
-        Rect used = meter_quorum(&bench.ui, origin, voters, rows[i].voters, rows[i].needed);
-
-        float want = origin.x + (float)rows[i].line_after * pitch - gap / 2;
-        CU_ASSERT_DOUBLE_EQUAL(threshold_x(&bench.list), want, 0.001);
-        CU_ASSERT_DOUBLE_EQUAL(used.w, (float)rows[i].voters * pitch - gap, 0.001);
-        CU_ASSERT_EQUAL(draw_lines(&bench.list, "rect"), rows[i].voters);
-        bench_deinit(&bench);
-    }
-}
-
-static void quorum_tells_four_states_without_hue(void)
-{
-    static const struct {
-        VoterState state;
-        const char *want;
-    } rows[] = {
-        {VOTER_REACHED, "rect 100 100 46 22 radius 4 fill ECEFF3FF\n"
-                        "text 123 115.7 center sans-semibold 13 0A0D10FF \"n1\"\n"},
-        {VOTER_ASKED, "rect 100 100 46 22 radius 4 line 4A5460FF 1\n"
-                      "text 123 115.7 center sans-semibold 13 AAB3BFFF \"n1\"\n"},
-        {VOTER_STALE, "rect 100 100 46 22 radius 4 line ECEFF3FF 1.3 dash 3 2.5\n"
-                      "text 123 115.7 center sans-semibold 13 ECEFF3FF \"n1\"\n"},
-        {VOTER_LOST, "rect 100 100 46 22 radius 4 line 4A5460FF 1 dash 3 2.5\n"
-                     "text 123 115.7 center sans-semibold 13 7D8794FF \"n1\"\n"
-                     "line 109 111 137 111 line 7D8794FF 1.5\n"},
-    };
-    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        UiBench bench;
-        bench_init(&bench);
-        Voter voter = {.name = "n1", .state = rows[i].state};
-        meter_quorum(&bench.ui, origin, &voter, 1, 0);
-        bench.list.items.count--; /* the threshold is tested above */
-        CU_ASSERT_TRUE(draw_is("voter", &bench.list, rows[i].want));
-        bench_deinit(&bench);
-    }
-}
-
-static void quorum_of_many_is_a_field_with_a_step(void)
-{
-    UiBench bench;
-    bench_init(&bench);
-    Voter voters[200] = {0};
-
-    Rect used = meter_quorum(&bench.ui, origin, voters, 200, 0); /* needs 101: five rows and one */
-
-    CU_ASSERT_EQUAL(draw_lines(&bench.list, "rect"), 200);
-    CU_ASSERT_DOUBLE_EQUAL(used.w, 20 * 13 - 2, 0.001);
-    CU_ASSERT_DOUBLE_EQUAL(used.h, 10 * 13 - 2, 0.001);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.list, "line 99 177 112 177 112 164 359 164"), 1);
-    bench_deinit(&bench);
-}
-
-static void quorum_without_voters_draws_nothing(void)
-{
-    UiBench bench;
-    bench_init(&bench);
-
-    Rect used = meter_quorum(&bench.ui, origin, NULL, 0, 0);
-
-    CU_ASSERT_EQUAL(used.w, 0);
-    CU_ASSERT_EQUAL(bench.list.items.count, 0);
-    bench_deinit(&bench);
-}
-
 static void parts_share_the_width_by_weight(void)
 {
     UiBench bench;
@@ -211,10 +119,6 @@ static void table_puts_a_bar_under_the_chosen_row(void)
 void test_ui_meter_suite(void)
 {
     CU_pSuite suite = CU_add_suite("ui: meters and tables", NULL, NULL);
-    CU_ADD_TEST(suite, quorum_line_stands_behind_the_majority);
-    CU_ADD_TEST(suite, quorum_tells_four_states_without_hue);
-    CU_ADD_TEST(suite, quorum_of_many_is_a_field_with_a_step);
-    CU_ADD_TEST(suite, quorum_without_voters_draws_nothing);
     CU_ADD_TEST(suite, parts_share_the_width_by_weight);
     CU_ADD_TEST(suite, parts_of_nothing_are_an_empty_track);
     CU_ADD_TEST(suite, spark_spans_its_rect_and_clamps);

@@ -227,21 +227,3 @@ void draw_text(DrawList *list, Point at, TextAlign align, FontFace face, float s
     add_text(list, (DrawItem){.face = face, .size = size, .align = align, .fill = color}, at, first,
              bytes);
 }
-
-void draw_textf(DrawList *list, Point at, TextAlign align, FontFace face, float size, Color color,
-                const char *format, ...)
-{
-    va_list args;
-    va_start(args, format);
-    int bytes = vsnprintf(NULL, 0, format, args);
-    va_end(args);
-    SIM_ASSERT(bytes >= 0);
-
-    uint32_t first = list->chars.count;
-    array_reserve(NULL, &list->chars, first + (uint32_t)bytes + 1);
-    va_start(args, format);
-    vsnprintf(list->chars.items + first, (size_t)bytes + 1, format, args);
-    va_end(args);
-    add_text(list, (DrawItem){.face = face, .size = size, .align = align, .fill = color}, at, first,
-             (uint32_t)bytes);
-}

@@ -146,8 +146,6 @@ void draw_curve(DrawList *list, Point a, Point control, Point b, Stroke stroke);
 void draw_polygon(DrawList *list, const Point *points, uint32_t count, Color fill, Stroke stroke);
 void draw_text(DrawList *list, Point at, TextAlign align, FontFace face, float size, Color color,
                const char *chars);
-void draw_textf(DrawList *list, Point at, TextAlign align, FontFace face, float size, Color color,
-                const char *format, ...) __attribute__((format(printf, 7, 8)));
 void draw_pattern(DrawList *list, Rect rect, float radius, Pattern pattern, Color color,
                   float period, float weight);
 void draw_cells(DrawList *list, Point at, uint16_t columns, uint16_t rows, float cell,

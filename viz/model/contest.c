@@ -145,23 +145,3 @@ void model_derive_contest(Model *model)
     }
     model->contest = contest;
 }
-
-SlotResult model_find_unserved(const Model *model)
-{
-    SlotResult found = {RESULT_SERVED, HOST_NONE};
-    uint64_t asked[BITSET_WORDS_HOSTS] = {0};
-    for (uint32_t slot = 0; slot < SLOT_COUNT && found.result == RESULT_SERVED; slot++) {
-        HostId holder = model->holder_host[slot];
-        if (holder == HOST_NONE) return (SlotResult){RESULT_NO_OWNER, HOST_NONE};
-        if (bitset_has(asked, holder)) continue;
-        bitset_add(asked, holder);
-        found =
-            (SlotResult){observed_result(&model->state.hosts.items[holder], ACCESS_WRITE), holder};
-    }
-    for (uint32_t i = 0; i < model->open_slots.count && found.result == RESULT_SERVED; i++) {
-        uint16_t slot = model->open_slots.items[i].slot;
-        found = service_through(&model->state, (SlotRequest){HOST_NONE, slot, ACCESS_WRITE},
-                                model->holder_host[slot]);
-    }
-    return found;
-}

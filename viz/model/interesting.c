@@ -32,8 +32,3 @@ uint64_t model_interesting(Model *model, uint64_t seq, int direction)
     history_extend(history, seq <= end ? seq : end);
     return preceding(history, seq - 1);
 }
-
-uint64_t model_last_interesting(const Model *model)
-{
-    return preceding(&model->cache->history, model->state.seq);
-}

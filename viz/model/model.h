@@ -287,12 +287,6 @@ typedef struct Opinion {
     const uint64_t *known, *suspected, *failed; /* bit sets of nodes; valid until the model seeks */
 } Opinion;
 Opinion model_opinion(const Model *model, HostId host);
-/* Counts, for each host, the slots that the last reshard or similar operation has moved, but whose new owner is not yet
- * in the host's slot table (for a client, its slot map). */
-void model_unheard(const Model *model, uint32_t behind[HOSTS_MAX]);
-/* Finds a slot for which a write would fail, at its owner or after a redirect, and returns the result of that write.
- * Returns RESULT_SERVED if every slot is served. */
-SlotResult model_find_unserved(const Model *model);
 
 /* Returns the shard that a primary had at the earlier record `seq`, or SHARD_NONE. */
 uint16_t model_shard_at(const Model *model, HostId host, uint64_t seq);
@@ -301,12 +295,6 @@ AtomicModel model_atomic_move(const Model *model, const SlotMigration *migration
 
 /* Do running nodes have different versions now? */
 bool model_is_mixed(const Model *model);
-/* Returns true if this replica cannot load its primary's RDB file, because the primary runs a later version. */
-bool model_refuses_copy(const Model *model, HostId host);
-/* Returns true if the host's process has exited with an error, for example on a file from a later version. */
-bool model_ended_badly(const Model *model, HostId host);
-/* Estimates the time left in a multi-step operation's current step, from earlier steps; 0 if unknown or overdue. */
-SimSpan model_step_left(const Model *model);
 /* Returns true if two hosts can really reach each other in both directions, whatever the nodes believe. */
 bool model_reachable(const Model *model, HostId a, HostId b);
 /* model_zone_name turns a one-character name into "zone a", and leaves longer names such as "room 1" unchanged. */
@@ -329,14 +317,9 @@ static inline bool model_open_slot_seen(const OpenSlotModel *entry, HostId obser
 bool model_slot_is_open(const Model *model, uint16_t slot, HostId observer, OpenSlotModel *found);
 /* The last recorded number of keys that a host has in a migrating slot, even after the slot has been closed there. */
 uint32_t model_slot_keys(const Model *model, uint16_t slot, HostId host);
-/* Returns when a node or client learned the new owner of MigrationModel.slot. Returns SIM_TIME_NEVER if it has not, or
- * if it is not among the first few nodes, whose times are kept. */
-SimTime model_heard(const Model *model, HostId host);
 /* Returns the next (direction +1) or previous (-1) notable record from `seq`, or 0: a fault, PFAIL, FAIL, an election,
  * a change of role or cluster_state, or a step or question of the script. */
 uint64_t model_interesting(Model *model, uint64_t seq, int direction);
-/* Returns the last notable record, such as a fault or an election, at or before the model's moment; 0 if none. */
-uint64_t model_last_interesting(const Model *model);
 /* Returns the record of the fault behind a past SUSPECTED record, such as a crash, a freeze or a partition; 0 if no
  * fault affected the two nodes. */
 uint64_t model_fault_behind(const Model *model, const TraceRecord *suspicion);
@@ -449,14 +432,6 @@ static inline bool model_has_observations(const Model *model)
 static inline uint16_t model_shard_of(const Model *model, uint32_t host)
 {
     return host < model->hosts.count ? model->hosts.items[host].shard : SHARD_NONE;
-}
-
-/* True while slots migrate, and for MIGRATION_PAUSE afterwards, which bridges the gap between two slots. */
-static inline bool model_is_migrating(const Model *model)
-{
-    const MigrationModel *migration = &model->migration;
-    return migration->nodes.count > 0 &&
-           (migration->ended == SIM_TIME_NEVER || model->time < migration->ended + MIGRATION_PAUSE);
 }
 
 #endif

@@ -156,11 +156,6 @@ static SimSpan step_left(const ProcedureModel *procedure, SimTime now)
     return step->guess > since ? step->guess - since : 0;
 }
 
-SimSpan model_step_left(const Model *model)
-{
-    return step_left(&model->procedure, model->time);
-}
-
 void procedure_at(const Model *model, uint64_t seq, SimTime time, ProcedureModel *procedure)
 {
     const OperationTrack *track = history_procedure(&model->cache->history, seq);

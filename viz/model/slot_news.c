@@ -162,17 +162,3 @@ uint32_t model_slot_keys(const Model *model, uint16_t slot, HostId host)
     }
     return 0;
 }
-
-SimTime model_heard(const Model *model, HostId host)
-{
-    const History *history = &model->cache->history;
-    const MigrationModel *migration = &model->migration;
-    SimTime since = migration->imported;
-    for (uint32_t i = array_until(&history->slot_news, model->state.seq); i-- > 0;) {
-        const SlotNews *news = &history->slot_news.items[i];
-        if (news->time < since) break;
-        if (news->host != host || news->slot != migration->slot) continue;
-        if (news->kind == NEWS_HEARD || news->kind == NEWS_LEARNT) return news->time;
-    }
-    return SIM_TIME_NEVER;
-}

@@ -60,30 +60,3 @@ bool model_is_mixed(const Model *model)
         versions += model->versions.items[i].running > 0;
     return versions > 1;
 }
-
-/* --- what goes wrong between versions --- */
-
-static const Mark *last_mark(const Model *model, MarkKind kind, HostId host)
-{
-    if (!model->cache) return NULL; /* a model without a history */
-    const Marks *marks = &model->cache->history.marks[kind];
-    for (uint32_t i = array_until(marks, model->state.seq); i-- > 0;) {
-        if (marks->items[i].host == host) return &marks->items[i];
-    }
-    return NULL;
-}
-
-bool model_refuses_copy(const Model *model, HostId host)
-{
-    const HostState *state = &model->state.hosts.items[host];
-    if (state->repl_primary == NODE_NONE || state->repl == REPL_CONNECTED) return false;
-    const Mark *mark = last_mark(model, MARK_COPY_REFUSED, host);
-    return mark && mark->time >= state->since && mark->other == state->repl_primary;
-}
-
-bool model_ended_badly(const Model *model, HostId host)
-{
-    if (model->state.hosts.items[host].status != PROCESS_DEAD) return false;
-    const Mark *mark = last_mark(model, MARK_EXITED, host);
-    return mark && (mark->value == EXIT_FAILED || mark->value == EXIT_REFUSED);
-}

@@ -8,12 +8,6 @@
 
 #define ATOMIC_PAUSE ((SimSpan)10 * SIM_SEC) /* so long a source waits for its target at most */
 
-SimSpan many_took(const Model *model)
-{
-    SimTime until = model->operation.ended ? model->operation.ended : model->time;
-    return until - model->operation.begun + 1;
-}
-
 /* The pace of the whole operation, up to its last slot: that of one second would change at each large
  * key, and one up to now between two slots. Of a few slots more is needed: each may be worth a look. */
 static bool is_fast(const Model *model, const UiState *ui)
@@ -66,14 +60,4 @@ void many_clients(const Model *model, const UiState *ui, uint64_t clients[BITSET
     for (uint32_t i = 0; i < model->state.hosts.count; i++) {
         if (model->state.hosts.items[i].client_map.count == 0) bitset_remove(clients, i);
     }
-}
-
-MoveForm move_form(const Model *model, const UiState *ui)
-{
-    const MigrationModel *migration = &model->migration;
-    if (migration->nodes.count == 0) return MOVE_NONE;
-    bool goes_on = migration->ended == SIM_TIME_NEVER;
-    if (!goes_on && model->time >= migration->ended + MIGRATION_PAUSE) return MOVE_NONE;
-    bool are_many = many_slots(model, ui) || model->open_slots.count > MANY_SLOTS;
-    return are_many ? MOVE_MANY_SLOTS : MOVE_ONE_SLOT;
 }

@@ -14,22 +14,11 @@
 /* How long the combined picture of many migrating slots stays after the migration has ended. */
 #define MANY_STAYS ((SimSpan)5 * SIM_SEC)
 
-typedef enum MoveForm {
-    MOVE_NONE,      /* no slot is moving, or in the state MIGRATING or IMPORTING */
-    MOVE_ONE_SLOT,  /* slots move slowly enough to be shown one by one */
-    MOVE_MANY_SLOTS /* all migrating slots are drawn together in one picture */
-} MoveForm;
-
-/* Returns how to draw the slots that are moving, or have just moved. */
-MoveForm move_form(const Model *model, const UiState *ui);
-
 /* Returns the migration whose slots are drawn together instead of one by one. Returns NULL if there is none, or if the
  * view shows one node's beliefs or one client's slot map. */
 const OperationModel *many_slots(const Model *model, const UiState *ui);
 /* Returns true if the last migration has ended, and moved this slot too fast for it to be shown individually. */
 bool many_had(const Model *model, const UiState *ui, uint16_t slot);
-/* Returns how long the latest migration has run so far, or in total if it has ended; never 0. */
-SimSpan many_took(const Model *model);
 
 /* A client is drawn as active if it has a slot map, and got a result or a redirect at most this long ago. */
 #define MANY_LATELY ((SimSpan)10 * SIM_SEC)

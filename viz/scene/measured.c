@@ -77,20 +77,6 @@ ClientImpact measured_impact(const UiState *ui, const Model *model)
     return kept->impact;
 }
 
-bool measured_rate(const UiState *ui, HostId client, SimTime to, uint32_t *rate)
-{
-    const RunIndex *index = ui->index;
-    if (!index || !index->measure || !index->measured || to < SIM_SEC) return false;
-    Kept *kept = &index->measured->rates;
-    if (is_new(kept, to - SIM_SEC, to, 0))
-        metrics_table(index->measure, METRIC_CLIENT, to - SIM_SEC, to, &kept->rows);
-    *rate = 0;
-    for (uint32_t i = 0; i < kept->rows.count; i++) {
-        if (kept->rows.items[i].number == client) *rate = (uint32_t)kept->rows.items[i].operations;
-    }
-    return true;
-}
-
 /* Each bin has the numbers of the whole seconds in which its middle lies: bins themselves are no multiple of
  * the time in which requests are counted. */
 static void fill_lane(Lane *lane, const Kept *kept, const LaneOptions *options)

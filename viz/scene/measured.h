@@ -13,8 +13,6 @@ const MetricsRows *measured_series(const UiState *ui, SimTime from, SimTime to, 
 /* Returns one row for each client, node or slot, the busiest first; NULL if there are no metrics. */
 const MetricsRows *measured_table(const UiState *ui, MetricKind kind, SimTime from, SimTime to);
 
-/* Sets *rate to a client's successful operations in the second before `to`. Returns false if there are no metrics. */
-bool measured_rate(const UiState *ui, HostId client, SimTime to, uint32_t *rate);
 /* Returns the outage, the failed requests and the discarded writes of the run up to the model's moment. */
 ClientImpact measured_impact(const UiState *ui, const Model *model);
 /* Fills in the timeline's curves of requests and p99 latency, up to `now` or options->until, whichever is later. */

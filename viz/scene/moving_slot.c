@@ -4,36 +4,6 @@
 #include "viz/scene/many.h"
 #include "viz/scene/panel.h"
 
-HostId moving_slot_owner(const Model *model, HostId observer, uint16_t slot)
-{
-    const TraceState *state = &model->state;
-    if (observer >= state->host_stride) return HOST_NONE;
-    for (uint32_t i = 0; i < state->nodes.count && i < state->node_stride; i++) {
-        const Belief *belief = state_belief(state, observer, (NodeId)i);
-        if (!belief->known || belief->slots == SLOTS_EMPTY) continue;
-        if (bitset_has(bitpool_words(state->slots, belief->slots), slot))
-            return state->nodes.items[i].host;
-    }
-    return HOST_NONE;
-}
-
-/* Looks at what each believes of this one alone: that is quick among a thousand nodes, too. */
-uint32_t moving_slot_believers(const Model *model, uint16_t slot, HostId owner, uint32_t *running)
-{
-    const TraceState *state = &model->state;
-    NodeId node = owner < state->hosts.count ? state->hosts.items[owner].node : NODE_NONE;
-    uint32_t count = 0;
-    *running = 0;
-    for (uint32_t i = 0; i < state->hosts.count; i++) {
-        if (!state_runs_node(&state->hosts.items[i])) continue;
-        (*running)++;
-        if (i >= state->host_stride || node >= state->node_stride) continue;
-        SlotsId slots = state_belief(state, (HostId)i, node)->slots;
-        count += slots != SLOTS_EMPTY && bitset_has(bitpool_words(state->slots, slots), slot);
-    }
-    return count;
-}
-
 bool moving_slot_find(const Model *model, const UiState *ui, MovingSlot *out)
 {
     const MigrationModel *migration = &model->migration;

@@ -18,10 +18,5 @@ typedef struct MovingSlot {
 /* Fills in *out. Returns false if no slot is migrating, if many migrating slots are drawn together (many.h), or if the
  * view shows one node's beliefs or one client's slot map. */
 bool moving_slot_find(const Model *model, const UiState *ui, MovingSlot *out);
-/* Returns the owner of a slot according to the running server on `observer`, or HOST_NONE. */
-HostId moving_slot_owner(const Model *model, HostId observer, uint16_t slot);
-/* Returns how many running processes believe that `owner` owns the slot. *running gets the number of all running
- * processes. */
-uint32_t moving_slot_believers(const Model *model, uint16_t slot, HostId owner, uint32_t *running);
 
 #endif

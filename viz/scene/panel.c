@@ -77,23 +77,6 @@ bool panel_is_truth(const Model *model, const UiState *ui)
     return !panel_is_belief(model, ui) && panel_client(model, ui) == HOST_NONE;
 }
 
-VoterState panel_vote(const Model *model, HostId voter)
-{
-    const HostModel *row = &model->hosts.items[voter];
-    const HostState *candidate = &model->state.hosts.items[model->election.candidate];
-    if (row->voted) return row->voted_for == candidate->node ? VOTER_REACHED : VOTER_LOST;
-    bool runs = model->state.hosts.items[voter].status == PROCESS_RUNNING;
-    return runs ? VOTER_ASKED : VOTER_LOST;
-}
-
-void panel_vote_count(const Model *model, char *out, size_t size)
-{
-    const ElectionModel *election = &model->election;
-    if (election->given >= election->needed && election->votes < election->given)
-        snprintf(out, size, "%u granted, %u received", election->given, election->votes);
-    else snprintf(out, size, "%u granted, %u needed", election->given, election->needed);
-}
-
 Ui panel_ui_with_hits(DrawList *list, HitList *hits, const UiState *ui, const TextMetrics *metrics)
 {
     Ui draw = panel_ui(list, ui, metrics);
@@ -142,17 +125,4 @@ bool panel_has_few_nodes(const Model *model)
     for (uint32_t i = 0; i < model->state.hosts.count; i++)
         nodes += model->state.hosts.items[i].status != PROCESS_NEVER;
     return nodes <= FIGURE_NODES_MAX;
-}
-
-void panel_append_service(const Model *model, Text *out)
-{
-    SlotResult found = model_find_unserved(model);
-    if (found.result == RESULT_SERVED) {
-        text_append(out, model_has_observations(model) ? "every slot is served"
-                                                       : "every slot has a running owner");
-    } else if (found.host == HOST_NONE) {
-        text_append(out, "some slots have no owner");
-    } else {
-        text_append(out, "%s %s", panel_host(model, found.host), service_predicate(found.result));
-    }
 }

@@ -25,12 +25,6 @@ Ui panel_ui_with_hits(DrawList *list, HitList *hits, const UiState *ui, const Te
 void panel_time(SimTime time, uint32_t decimals, char *out, size_t size);
 /* Formats a playback speed: "×1", "×10", "×1/1000". */
 void panel_speed(int64_t permille, char *out, size_t size);
-/* Returns a voter's state in the current election: VOTER_REACHED if it voted for the candidate, VOTER_ASKED if it has
- * not voted yet, and VOTER_LOST if it voted for another replica or does not run. */
-VoterState panel_vote(const Model *model, HostId voter);
-/* Formats the votes: "2 granted, 2 needed", or "2 granted, 1 received" while enough votes are granted but some are in
- * flight. */
-void panel_vote_count(const Model *model, char *out, size_t size);
 /* Returns true if the view shows the beliefs of one existing node instead of the true state. */
 bool panel_is_belief(const Model *model, const UiState *ui);
 /* Returns the client whose slot map is shown: the selected one, or else the first that has a map, preferring active
@@ -47,8 +41,6 @@ const char *panel_host(const Model *model, HostId host); /* such as "n5"; "none"
 void panel_node_name(const Model *model, NodeId node, Text *out); /* such as "n5" or "n5#2" */
 void panel_address(const Model *model, HostId host,
                    Text *out); /* appends an address such as "10.0.0.5:6379", if the host has one */
-/* Appends "every slot is served", or else the reason why a slot is not, such as "n1 has paused its clients". */
-void panel_append_service(const Model *model, Text *out);
 HostId panel_node_host(const Model *model, NodeId node);
 bool panel_is_running(const Model *model, HostId host); /* a frozen process counts as running */
 const Belief *panel_belief(const Model *model, HostId host, NodeId node);

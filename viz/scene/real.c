@@ -6,9 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define READABLE      20u /* requests a second of which one is told with its text */
-#define REQUEST_STAYS (5 * SIM_SEC)
-#define LOST_LASTS    (10 * SIM_SEC) /* so long it is told that connections were lost */
+#define LOST_LASTS (10 * SIM_SEC) /* so long it is told that connections were lost */
 
 /* --- the index --- */
 
@@ -91,78 +89,4 @@ bool real_now(const Model *model, const UiState *ui, uint32_t i, RealNow *now)
     while (count > 0 && pair->told.items[count - 1].time + LOST_LASTS > model->time)
         now->lost += pair->told.items[--count].lost;
     return now->connections + now->answers + now->lost > 0;
-}
-
-RealNow real_sum(const Model *model, const UiState *ui, HostId program)
-{
-    RealNow sum = {.program = program, .to = HOST_NONE}, now;
-    for (uint32_t i = 0; i < real_pairs(ui); i++) {
-        if (!real_now(model, ui, i, &now) || now.program != program) continue;
-        sum.connections += now.connections;
-        sum.answers += now.answers;
-        sum.redirects += now.redirects;
-        sum.errors += now.errors;
-        sum.lost += now.lost;
-        sum.waiting += now.waiting;
-        if (now.waits > sum.waits) sum.waits = now.waits;
-    }
-    return sum;
-}
-
-/* What is told is right to a quarter, so two digits are enough. */
-void real_rate(uint32_t rate, char *out, size_t size)
-{
-    uint32_t unit = 1;
-    while (rate / unit >= 100) unit *= 10;
-    rate = (rate + unit / 2) / unit * unit;
-    if (rate < 1000) snprintf(out, size, "%u/s", rate);
-    else snprintf(out, size, "%u %03u/s", rate / 1000, rate % 1000);
-}
-
-void real_pace(const RealNow *sum, uint32_t length, char *out, size_t size)
-{
-    char rate[24];
-    real_rate(sum->answers, rate, sizeof(rate));
-    out[0] = '\0';
-    if (length == 0 && sum->answers > 0 && sum->connections > 0)
-        snprintf(out, size, "%u open, %s", sum->connections, rate);
-    else if (length == 2 && sum->answers >= 10000)
-        snprintf(out, size, "%uk/s", sum->answers / 1000);
-    else if (sum->answers > 0) snprintf(out, size, "%s", rate);
-    else if (sum->connections > 0 && length < 2) snprintf(out, size, "%u open", sum->connections);
-    else if (sum->connections == 0 && length == 0) snprintf(out, size, "not connected");
-}
-
-/* The last request of the pair that was told with its text, since `from`; NULL. */
-static const RealTold *last_request(const RealPair *pair, uint64_t seq, SimTime from)
-{
-    uint32_t count = array_until(&pair->told, seq);
-    while (count > 0 && pair->told.items[count - 1].answers == 0) count--;
-    return count > 0 && pair->told.items[count - 1].time >= from ? &pair->told.items[count - 1]
-                                                                 : NULL;
-}
-
-uint64_t real_last_request(const Model *model, const UiState *ui, HostId node)
-{
-    SimTime from = model->time > REQUEST_STAYS ? model->time - REQUEST_STAYS : 0;
-    uint64_t last = 0;
-    for (uint32_t i = 0; i < real_pairs(ui); i++) {
-        const RealPair *pair = &ui->index->real.pairs.items[i];
-        const RealTold *told = pair->to == node ? last_request(pair, model->state.seq, from) : NULL;
-        if (told && told->answers <= READABLE && told->seq > last) last = told->seq;
-    }
-    return last;
-}
-
-HostId real_busiest(const Model *model, const UiState *ui)
-{
-    HostId found = HOST_NONE;
-    uint32_t most = 0;
-    for (uint32_t i = 0; i < real_count(ui, model->state.seq); i++) {
-        RealNow sum = real_sum(model, ui, (HostId)(REAL_FIRST + i));
-        if (sum.connections <= most) continue;
-        most = sum.connections;
-        found = sum.program;
-    }
-    return found;
 }

@@ -33,13 +33,5 @@ typedef struct RealNow {
  * recent activity. */
 bool real_now(const Model *model, const UiState *ui, uint32_t i, RealNow *now);
 uint32_t real_pairs(const UiState *ui); /* the number of (real client, node) pairs */
-RealNow real_sum(const Model *model, const UiState *ui, HostId program);
-void real_rate(uint32_t rate, char *out, size_t size); /* formats a rate such as "20 000/s" */
-/* Formats a real client's activity, such as "30 open, 120/s". `length` 1 or 2 selects a shorter form, possibly "". */
-void real_pace(const RealNow *sum, uint32_t length, char *out, size_t size);
-/* Returns the record of the real clients' last request to a node; 0 if it is over 5 s old, or one of over 20 per s. */
-uint64_t real_last_request(const Model *model, const UiState *ui, HostId node);
-/* Returns the real client program with the most connections, or HOST_NONE. */
-HostId real_busiest(const Model *model, const UiState *ui);
 
 #endif

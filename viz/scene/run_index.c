@@ -206,11 +206,6 @@ static void add_stream(RunIndex *index, const TraceRecord *record)
     array_push(NULL, &index->stream, mark);
 }
 
-uint32_t run_index_stream(const RunIndex *index, uint64_t seq)
-{
-    return array_until(&index->stream, seq);
-}
-
 /* What people ask "why?" about: decisions, and what happens to processes. */
 static bool is_reason(const TraceRecord *record)
 {

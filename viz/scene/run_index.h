@@ -15,8 +15,6 @@
 #include "viz/scene/watched.h"
 
 #define TRAFFIC_BIN ((SimSpan)250 * SIM_MS)
-/* Bytes of the PING that a primary adds to the replication stream every ten seconds. */
-#define STREAM_PING 14u
 
 typedef struct IndexEntry {
     uint64_t seq;
@@ -180,8 +178,6 @@ void run_index_cool(RunIndex *index);
 void run_index_keep(RunIndex *index);
 void run_index_drop(RunIndex *index);
 
-/* Returns how many changes of replication offsets (RunIndex.stream) lie at or before record `seq`. */
-uint32_t run_index_stream(const RunIndex *index, uint64_t seq);
 /* Finds the client operations that ended from time `from` up to record `seq`. Returns the index of the first in
  * RunIndex.clients, and sets *end to the index after the last. */
 uint32_t run_index_clients(const RunIndex *index, uint64_t seq, SimTime from, uint32_t *end);

@@ -9,9 +9,6 @@
 #define BUTTON_RADIUS   7
 #define SEGMENT_RADIUS  5.5f
 #define SEGMENT_PADDING 14
-#define TAB_PADDING     24
-#define TAB_GAP         28
-#define TAB_GAP_MIN     8
 #define FILTER_HEIGHT   28
 #define HOVER_MIX       0.07f /* how far a fill moves towards the text when the mouse is over it */
 
@@ -98,40 +95,6 @@ float control_segments(const Ui *ui, Point top_left, const char *const *titles, 
         ui_hit(ui, segment, act);
     }
     return width;
-}
-
-/* ---- tabs ---- */
-
-static float tab_gap(const Ui *ui, float room, const char *const *titles, uint32_t count)
-{
-    for (uint32_t i = 0; i < count; i++) room -= label_width(ui, TYPE_BODY_STRONG, titles[i]);
-    return fminf(fmaxf(floorf(room / (float)count), TAB_GAP_MIN), TAB_GAP);
-}
-
-float control_tabs(const Ui *ui, Rect rect, float spare, const char *const *titles, uint32_t count,
-                   uint32_t chosen, uint32_t action)
-{
-    const Theme *theme = ui->theme;
-    float gap = tab_gap(ui, rect.w - TAB_PADDING - spare, titles, count);
-    float bottom = rect_bottom(rect);
-    ui_divider_h(ui, rect.x, bottom - 1, rect.w);
-    float x = rect.x + TAB_PADDING;
-    for (uint32_t i = 0; i < count; i++) {
-        float width = label_width(ui, TYPE_BODY_STRONG, titles[i]);
-        Rect tab = {x - gap / 2, rect.y, width + gap, rect.h};
-        Action act = {.id = action, .argument = i};
-        bool is_hovered = action != HIT_NONE && ui_is_hovered(ui, tab);
-        bool is_bright = i == chosen || is_hovered;
-        Point at = {x, label_middle(ui, rect, TYPE_BODY_STRONG)};
-        label_draw(ui, at, ALIGN_LEFT, TYPE_BODY_STRONG, is_bright ? theme->text : theme->text3,
-                   titles[i]);
-        if (i == chosen) {
-            draw_rect(ui->list, (Rect){x, bottom - 2, width, 2}, 0, theme->text, STROKE_NONE);
-        }
-        ui_hit(ui, tab, act);
-        x += width + gap;
-    }
-    return x;
 }
 
 /* ---- filters ---- */

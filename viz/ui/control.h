@@ -27,42 +27,16 @@ float control_segments(const Ui *ui, Point top_left, const char *const *titles, 
                        uint32_t chosen, uint32_t action);
 float control_segments_width(const Ui *ui, const char *const *titles, uint32_t count);
 
-/* Draws a tab bar that fills `rect` (40 px high), and underlines the chosen tab. Each tab's action has its index as
- * argument. The tabs move closer together to keep `spare` px free at the right. Returns the x at which the free space
- * begins. */
-float control_tabs(const Ui *ui, Rect rect, float spare, const char *const *titles, uint32_t count,
-                   uint32_t chosen, uint32_t action);
-
 /* Draws the small square in a shard's colour that precedes the shard's name: 20 px in lists, 12 px in pills. */
 void control_chip(const Ui *ui, Rect rect, Color hue);
-
-/* Draws a pill: a text on a filled shape with round ends. Returns its width. */
-float control_pill(const Ui *ui, Point left_middle, float height, Color fill, Color ink,
-                   TypeRole role, const char *chars);
-float control_pill_width(const Ui *ui, float height, TypeRole role, const char *chars);
-/* Draws a label with round ends, outlined if `is_hollow` and otherwise filled, centred on a point. */
-void control_pill_at(const Ui *ui, Point center, float height, bool is_hollow, const char *chars);
 
 /* Draws a filter button, 28 px high: a title followed by a count, bright if it is chosen. Returns its width. */
 float control_filter(const Ui *ui, Point left_middle, const char *title, const char *count,
                      ControlState state, Action action);
 
-typedef enum BadgeKind {
-    BADGE_SUSPECT, /* "P?" for a node flagged PFAIL, in inverted colours */
-    BADGE_FAIL,    /* "F!" for a node flagged FAIL, in the danger colour */
-} BadgeKind;
-
-/* Draws a centred badge, and returns its width. `height` is 21 px on nodes and 18 px in lists; the badge grows if its
- * letters would be too small to read. It has a 2 px border of the colour `edge`, unless that is COLOR_NONE. */
-float control_badge(const Ui *ui, Point center, float height, BadgeKind kind, const char *chars,
-                    Color edge);
-
 /* Draws a status text after a check mark if `holds`, or else in the danger colour after a warning triangle. `at` is on
  * the baseline. Returns the width. */
 float control_lamp(const Ui *ui, Point at, bool holds, const char *words);
-
-/* Draws the progress of a lesson as `count` dots, of which `done` are filled. */
-void control_steps(const Ui *ui, Point left_middle, uint32_t done, uint32_t count);
 
 /* Draws a tooltip of one or two lines near a point, inside `bounds`. `second` may be NULL. */
 void control_hover(const Ui *ui, Point near, Rect bounds, const char *first, const char *second);

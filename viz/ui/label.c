@@ -119,34 +119,6 @@ float label_cut(const Ui *ui, Point at, float width, TypeRole role, Color color,
     return width_of(ui, style, line);
 }
 
-/* Where the last fact of a list begins; NULL when there is only one. */
-static char *last_fact(char *chars)
-{
-    char *last = NULL;
-    for (char *c = chars; (c = strstr(c, "; ")) != NULL; c++) last = c;
-    return last;
-}
-
-float label_facts(const Ui *ui, Point at, TextAlign align, float width, TypeRole role, Color color,
-                  const char *chars)
-{
-    TypeStyle style = type_style(role, ui->projector);
-    char facts[LINE_SIZE_MAX], line[LINE_SIZE_MAX], *last;
-    snprintf(facts, sizeof(facts), "%s", chars);
-    while (width_of(ui, style, facts) > width && (last = last_fact(facts)) != NULL) *last = '\0';
-    label_fit(ui->metrics, style.face, style.size, facts, width, line, sizeof(line));
-    draw_text(ui->list, at, align, style.face, style.size, color, line);
-    return width_of(ui, style, line);
-}
-
-TypeRole label_role_for(const Ui *ui, const TypeRole *roles, uint32_t count, float width,
-                        const char *chars)
-{
-    uint32_t i = 0;
-    while (i + 1 < count && label_width(ui, roles[i], chars) > width) i++;
-    return roles[i];
-}
-
 /* ---- boxes and pairs ---- */
 
 float label_middle(const Ui *ui, Rect rect, TypeRole role)

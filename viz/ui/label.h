@@ -17,13 +17,6 @@ float label_width(const Ui *ui, TypeRole role, const char *chars);
 /* Draws at most `width` px of a line, left aligned; what does not fit ends in an ellipsis. Returns
  * the width drawn. */
 float label_cut(const Ui *ui, Point at, float width, TypeRole role, Color color, const char *chars);
-/* Draws a list of phrases joined by "; ", the most important first, in at most `width` px. A phrase that does not fit
- * is omitted entirely. */
-float label_facts(const Ui *ui, Point at, TextAlign align, float width, TypeRole role, Color color,
-                  const char *chars);
-/* Returns the largest of these text styles in which the line fits into `width`, or the last one if it fits in none. */
-TypeRole label_role_for(const Ui *ui, const TypeRole *roles, uint32_t count, float width,
-                        const char *chars);
 /* Copies as much of `chars` to `out` as fits into `width` px, and appends "…" if something was omitted. The result is
  * "" if not even "…" fits. Only the first word is ever cut in the middle. Returns true if the whole text fits. */
 bool label_fit(const TextMetrics *metrics, FontFace face, float size, const char *chars,

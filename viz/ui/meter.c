@@ -67,20 +67,6 @@ void meter_parts(const Ui *ui, Rect rect, const MeterPart *parts, uint32_t count
     }
 }
 
-void meter_bar(const Ui *ui, Rect rect, float value, Color color, float tick)
-{
-    draw_track(ui, rect, rect.h / 2);
-    float width = rect.w * clamp01(value);
-    if (width > 0) {
-        if (width < rect.h) width = rect.h; /* a little is still to be seen */
-        draw_rect(ui->list, (Rect){rect.x, rect.y, width, rect.h}, rect.h / 2, color, STROKE_NONE);
-    }
-    if (tick < 0) return;
-    float x = rect.x + rect.w * clamp01(tick);
-    draw_line(ui->list, (Point){x, rect.y - 3}, (Point){x, rect_bottom(rect) + 3},
-              stroke_solid(ui->theme->text, 2));
-}
-
 /* ---- lines and columns ---- */
 
 void meter_spark(const Ui *ui, Rect rect, const float *values, uint32_t count, float low,
