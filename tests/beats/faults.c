@@ -56,7 +56,8 @@ static void check_why(Checker *checker)
     if (!tabs_is_shown(checker->app, DOCK_WHY) || !diagnosis || diagnosis->clients.size == 0 ||
         diagnosis->forecast.size == 0 ||
         (!diagnosis_is_healthy(diagnosis) &&
-         (diagnosis->causes.count == 0 || why->repairs != REPAIRS_DONE)))
+         (diagnosis->causes.count == 0 || why->repairs == REPAIRS_PENDING ||
+          why->repairs == REPAIRS_ON_REQUEST)))
         report(checker, "the Why tab is not filled");
 }
 

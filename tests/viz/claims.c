@@ -77,6 +77,7 @@ static uint32_t legend_count(Reading *r, const Claim *c, bool is_down)
 {
     HostId host = fact_host(&r->facts, c->word[0]);
     uint32_t said = 0, count = 0;
+    if (!r->is_slots_tab) return CLAIM_MANY; /* other panels count other slots in this form */
     for (const char *at = c->word[1]; *at; at++) {
         if (*at != ',') said = said * 10 + (uint32_t)(*at - '0');
     }

@@ -20,7 +20,8 @@ bool claim_read(const char *text, const char *pattern, Claim *claim);
 /* The context while the sentences of a frame are judged: those seen so far, and what "it" in a sentence refers to. */
 typedef struct Reading {
     Facts facts;
-    HostId observer; /* whose beliefs the frame shows; HOST_NONE: the truth */
+    HostId observer;   /* whose beliefs the frame shows; HOST_NONE: the truth */
+    bool is_slots_tab; /* the texts are those of the Slots tab */
     char said[CLAIMS_SAID_MAX][CLAIM_WORDS_SIZE];
     uint32_t said_count;
 } Reading;

@@ -78,7 +78,9 @@ static void read_list(Claims *claims, const DrawList *list)
 static void read_frame(Claims *claims)
 {
     const App *app = &claims->app;
+    claims->reading.is_slots_tab = false;
     read_list(claims, &app_still(app)->list);
+    claims->reading.is_slots_tab = app->ui.dock == DOCK_SLOTS;
     if (app->ui.has_panel) read_list(claims, &app->run.screen.canvas.list);
 }
 
