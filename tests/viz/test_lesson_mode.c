@@ -1,4 +1,4 @@
-/* test_lesson_mode.c -- the lesson player: beats, keys, questions, and the way to the dashboard. */
+/* test_lesson_mode.c -- the lesson player: beats, keys, questions, and the way to the run screen. */
 #include "tests/viz/app_bench.h"
 
 #include "viz/screens/lesson/settings_strip.h"
@@ -375,7 +375,7 @@ static void a_long_sentence_takes_room_from_the_figure(void)
     bench_close(&bench);
 }
 
-static void a_script_without_beats_stays_in_the_dashboard(void)
+static void a_script_without_beats_stays_on_the_run_screen(void)
 {
     static const char *const scripts[] = {CLUSTER "wait '9s'\n",
                                           CLUSTER "if false then beat 'Never.' end\nwait '9s'\n"};
@@ -421,7 +421,7 @@ void test_lesson_mode_suite(void)
     CU_ADD_TEST(suite, an_endless_task_does_not_keep_a_lesson_from_ending);
     CU_ADD_TEST(suite, a_cluster_in_a_figure_includes_nodes_that_join_later);
     CU_ADD_TEST(suite, a_long_sentence_takes_room_from_the_figure);
-    CU_ADD_TEST(suite, a_script_without_beats_stays_in_the_dashboard);
+    CU_ADD_TEST(suite, a_script_without_beats_stays_on_the_run_screen);
     CU_ADD_TEST(suite, motion_waits_for_the_reader_and_obeys_its_button);
     CU_ADD_TEST(suite, a_question_has_a_back_button);
     CU_ADD_TEST(suite, the_strip_has_what_differs_from_the_defaults);

@@ -52,7 +52,9 @@ Painter *render_begin(App *app, const Options *options, Error *err)
     app->lesson.screen.is_planned = false;
     if (app->lab || options->pictures.format < RENDER_MP4)
         app->shell->is_still = run_is_shown(app) || app->lab;
-    app->ui.is_export = app->lesson.screen.is_export = options->pictures.format != RENDER_PNG;
+    /* An image, and any export with --tab, shows the screen as the window does, with its buttons. */
+    app->ui.is_export = options->pictures.format != RENDER_PNG;
+    app->lesson.screen.is_export = app->ui.is_export && !options->app.has_tab;
     return painter;
 }
 

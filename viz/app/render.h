@@ -23,10 +23,10 @@ int render_overview(const Options *options);
 int render_exam(const Options *options);
 int render_futures(App *app, const Options *options);
 
-/* Exports PNG, SVG or PDF: of the lesson if it is shown, and otherwise of the dashboard. */
+/* Exports PNG, SVG or PDF: of the lesson if it is shown, and otherwise of the run screen. */
 int render_slides(App *app, const Options *options);
 
-/* Exports the lesson, walkthrough or dashboard as MP4, WebM or GIF, with subtitles. */
+/* Exports the lesson or the run as MP4, WebM or GIF, with subtitles. */
 int render_film(App *app, const Options *options);
 
 /* Writes the image of `slotscope plot`, and returns the exit status. */

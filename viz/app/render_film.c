@@ -1,4 +1,4 @@
-/* render_film.c -- a film of a lesson's beats, of a walkthrough, or of the dashboard between two times.
+/* render_film.c -- a film of a lesson's beats, of the steps of a run, or of a run between two times.
  *
  * The run is played once without painting, which gives the length of the film, and once more for its
  * frames. A GIF has a pass between these, for samples of its colours. */
@@ -26,7 +26,7 @@ typedef struct Recorder {
     const Options *options;
     Painter *painter;
     BeatRange beats; /* the first and last beat (or walkthrough step) that the video shows */
-    Moments moments; /* the time range and narration that a video of the dashboard shows */
+    Moments moments; /* the time range and narration that a video between two times shows */
 
     FilmPass pass;
     uint32_t ms, length_ms; /* the video's length so far in this playthrough, and its total */

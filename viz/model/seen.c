@@ -11,6 +11,8 @@ static void copy_without_faults(const Model *truth, HostId observer, Model *seen
     memset(&seen->hosts, 0, sizeof(seen->hosts));
     memset(&seen->state.hosts, 0, sizeof(seen->state.hosts));
     seen->state.slots = bitpool_create(NULL, SLOT_COUNT);
+    /* The beliefs are shared with the true model, and refer to its sets of slots. */
+    bitpool_assign(seen->state.slots, truth->state.slots, bitpool_count(truth->state.slots));
     seen->state.rules.count = seen->open_slots.count = 0;
     if (seen->islands.count > 1) seen->islands.count = 1;
     seen->contest = (Contest){.a = HOST_NONE, .b = HOST_NONE};

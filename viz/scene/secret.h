@@ -1,4 +1,4 @@
-/* secret.h -- This module decides when the dashboard must hide information that would give away the answer to a
+/* secret.h -- This module decides when the run screen must hide information that would give away the answer to a
  * lesson's question. */
 #ifndef SCENE_SECRET_H
 #define SCENE_SECRET_H

@@ -5,8 +5,6 @@
 
 #include <stdio.h>
 
-#define LETTERS 26u
-
 void shard_pin(ShardPalette *palette, uint16_t shard)
 {
     if (palette->by_position && shard < HOSTS_MAX) bitset_add(palette->affected, shard);
@@ -75,11 +73,4 @@ bool shard_hue(const ShardPalette *palette, uint16_t shard, Color *fill, Color *
     *fill = theme->neutral[2];
     *ink = theme->name == THEME_LIGHT ? theme->text : theme->white;
     return false;
-}
-
-void shard_name(const ShardPalette *palette, uint16_t shard, char out[SHARD_NAME_SIZE])
-{
-    if (shard == SHARD_NONE) snprintf(out, SHARD_NAME_SIZE, "-");
-    else if (palette->count <= LETTERS) snprintf(out, SHARD_NAME_SIZE, "%c", 'A' + shard);
-    else snprintf(out, SHARD_NAME_SIZE, "%u", shard + 1u);
 }

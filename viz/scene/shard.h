@@ -12,7 +12,6 @@
 
 #define SHARD_PINS_MAX    3u
 #define SHARD_TARGETS_MAX 4U
-#define SHARD_NAME_SIZE   8u
 #define HUE_PLAIN         0 /* index of blue, the default colour of a shard */
 #define HUE_AFFECTED      5 /* index of sky blue, the colour of a faulty or selected shard */
 
@@ -38,7 +37,5 @@ void shard_pin(ShardPalette *palette, uint16_t shard);
 
 /* Gets a shard's hue, and the colour of text on it. If the shard has no hue, this gets grey and returns false. */
 bool shard_hue(const ShardPalette *palette, uint16_t shard, Color *fill, Color *ink);
-/* Writes a shard's name: "A", or a number such as "27" if there are more than 26 shards; "-" for SHARD_NONE. */
-void shard_name(const ShardPalette *palette, uint16_t shard, char out[SHARD_NAME_SIZE]);
 
 #endif

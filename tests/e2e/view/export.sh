@@ -33,7 +33,7 @@ holds "a correct lesson has warnings" test ! -s err
 pdftotext slides.pdf all
 holds "the number of slides is not reported" grep -qx "slides.pdf  $(($(tr -cd '\f' <all | wc -c))) slides" out
 for text in "Pick moves, in order" "A solution" "1. On n4: mark it IMPORTING" "Answer: TRYAGAIN" "End of lesson 13"; do says all "$text"; done
-lacks all "Dashboard|^Next|^Skip|Show me|Try again|Play with this"
+lacks all "Details|^Next|^Skip|Show me|Try again|Play with this"
 holds "a font is not embedded" test "$(pdffonts slides.pdf | awk 'NR > 2 { print $(NF - 4) }' | sort -u)" = yes
 holds "a slide has a bitmap" test "$(pdfimages -list slides.pdf | wc -l)" -eq 2
 
@@ -95,7 +95,7 @@ wants 0 render said.lua --at 0.5,end -o times.pdf
 has_pages times.pdf 2
 
 # Patterns, cells, clips and dashes: below the header, no 16 x 16 px of a slide differ much from those of the image.
-for ending in png pdf; do wants 0 render crash --at 11.5 --size 1600x900 -o "same.$ending"; done
+for ending in png pdf; do wants 0 render crash --at 11.5 --tab slots --size 1600x900 -o "same.$ending"; done
 pdftoppm -r 96 -png -singlefile same.pdf slide
 holds "a slide differs from the image of the same moment" python3 "$root/tests/e2e/view/same_picture.py" same.png slide.png 64
 

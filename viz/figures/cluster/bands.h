@@ -15,7 +15,7 @@
 #define BAND_ROWS_MAX    6U
 #define BAND_COLUMNS_MAX 64U
 #define BAND_NODE_LEAST  40.0F /* least size of a node that is drawn with its name */
-#define BAND_MARK_PITCH  10.0F /* spacing of unnamed nodes 6 px wide on the smallest dashboard */
+#define BAND_MARK_PITCH  10.0F /* spacing of unnamed nodes 6 px wide in the smallest panel */
 #define BAND_KEY_HEIGHT  28.0F
 #define BAND_FEW         8U    /* at most this many nodes get the same note or badge */
 #define BAND_NAMED_MAX   24U   /* a larger group of nodes is drawn without names */

@@ -79,7 +79,7 @@ static void read_conversation(const Cluster *self, Conversation *conversation, C
         if (exchange->end == CLIENT_ERROR && figure_lists(self->input, "hide", "codes"))
             snprintf(exchange->reply, sizeof(exchange->reply), "error");
     }
-    /* The dashboard draws the last request, and the redirect that has led to it. */
+    /* A panel draws the last request, and the redirect that has led to it. */
     if (!self->input->beats && conversation->count == 2 &&
         conversation->exchanges[0].redirect_to != conversation->exchanges[1].node)
         conversation->exchanges[0] = conversation->exchanges[--conversation->count];

@@ -1,4 +1,4 @@
-/* fit.h -- This module scales a figure into a panel of the dashboard, which can have any size, so that its text stays
+/* fit.h -- This module scales a figure into a panel, which can have any size, so that its text stays
  * legible. */
 #ifndef MOTION_FIT_H
 #define MOTION_FIT_H
@@ -12,7 +12,7 @@ typedef struct FigureFit {
 } FigureFit;
 
 /* Fits a figure and its margins into `room`. In a small room the figure gets a smaller area, so that its text is no
- * smaller than the dashboard's own. For a projector, that least text size is larger. */
+ * smaller than the panel's own. For a projector, that least text size is larger. */
 FigureFit figure_fit(Rect room, bool is_projector);
 FigureFit figure_fit_dense(Rect room, bool is_projector); /* fits a figure with small text */
 /* Appends the figure's picture to the draw list, scaled and moved as `fit` says. */

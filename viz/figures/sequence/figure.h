@@ -1,5 +1,5 @@
 /* figure.h -- The sequence figure shows messages and values over time, with a lane for each client and node
- * (docs/internals/figures.md). Lessons draw it through motion/figures.c, and the dashboard has its own form. */
+ * (docs/internals/figures.md). Lessons draw it through motion/figures.c, and the Messages tab has its own form. */
 #ifndef SEQUENCE_FIGURE_H
 #define SEQUENCE_FIGURE_H
 
@@ -9,7 +9,7 @@
 void sequence_figure_draw(Diagram *diagram, const FigureInput *input);
 Cue sequence_figure_cue(const FigureInput *input, const TraceRecord *record);
 
-/* The input of the sequence figure in the dashboard, which shows as many messages as fit around the model's moment. */
+/* The input of the sequence figure in the Messages tab, which shows as many messages as fit around the model's moment. */
 typedef struct SequenceTraffic {
     Records records; /* the records to choose from (viz/scene/traffic.h) */
     uint64_t chosen; /* the MSG_SENT to highlight; 0: none */

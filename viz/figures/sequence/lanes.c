@@ -216,7 +216,7 @@ static void draw_role(const Sequence *self, const Track *track, RoleChange role,
     TextStyle style = diagram_card_text(diagram, look);
     Color edge = role.is_down ? diagram->colors.ghost : diagram_stroke(diagram, look.shard);
     diagram_object(diagram, OBJECT_SHAPE, track->host, word);
-    if (self->detail == DETAIL_TRAFFIC) { /* in the dashboard, message labels stand on the lane */
+    if (self->detail == DETAIL_TRAFFIC) { /* in the Messages tab, labels stand on the lane */
         rect = rect_inset(rect, 0, (BAND_HEIGHT - THIN_BAND) / 2);
         draw_rect(&diagram->list, rect, 2, style.on,
                   role.is_down ? stroke_dashed(edge, 2, 6, 6) : stroke_solid(edge, 2));

@@ -1,4 +1,4 @@
-/* traffic.c -- draws all messages between the actors near the present moment, for the dashboard; see sequence.h.
+/* traffic.c -- draws all messages between the actors near the present moment, for a tab; see sequence.h.
  *
  * A message takes microseconds, and the pause between two heartbeats takes seconds, so the axis shows only their order.
  * Each message is a label on its sender's lane with an arrow to its receiver. */

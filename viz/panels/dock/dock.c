@@ -62,7 +62,7 @@ void dock_caption(const Scene *scene, Text *out)
         break;
     case DOCK_SOURCE:
         if (scene->ui->source_text && scene->ui->source_name)
-            text_append(out, "%s", scene->ui->source_name);
+            text_append(out, "%s", text_file_name(scene->ui->source_name));
         break;
     case DOCK_METRICS:
         if (dock_has_service(scene)) dock_service_caption(scene, out);

@@ -62,6 +62,10 @@ void dock_requests(const Scene *scene, Rect rect)
     uint32_t shown = transcript.rows.count < room ? transcript.rows.count : room;
     uint32_t skipped = transcript.rows.count - shown;
     if (skipped > scene->ui->dock_first) skipped = scene->ui->dock_first;
+    if (transcript.rows.count == 0)
+        dock_sentence(scene, rect,
+                      "No script or terminal has sent a request here. For the requests of a "
+                      "workload, select its client.");
     for (uint32_t i = shown; i-- > 0;)
         draw_row(&scene->draw, rect_take_top(&inside, line), &transcript,
                  &transcript.rows.items[skipped + i]);

@@ -12,31 +12,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#define BRIEF_PART       400u /* of the timeline: a shorter time is not seen */
-#define SAME_WITHIN      SIM_SEC /* the same thing happens a little earlier or later in the other run */
-#define ONE_MOMENT       (100 * SIM_MS)
-#define SHARD_WORDS      BITSET_WORDS(HOSTS_MAX)
-#define NAMED_BY_LETTERS 26u /* shards; more have numbers, which need a word */
+#define BRIEF_PART  400u    /* of the timeline: a shorter time is not seen */
+#define SAME_WITHIN SIM_SEC /* the same thing happens a little earlier or later in the other run */
+#define ONE_MOMENT  (100 * SIM_MS)
 
 /* --- slots that nobody serves --- */
-
-void branch_screen_shard_names(const ShardPalette *palette, const uint64_t *shards, uint32_t count,
-                               Text *out)
-{
-    uint32_t told = 0, all = bitset_count(shards, SHARD_WORDS);
-    char name[SHARD_NAME_SIZE];
-    if (all > 3) {
-        text_append(out, "%u of %u shards", all, count);
-        return;
-    }
-    if (palette->count > NAMED_BY_LETTERS) text_append(out, all == 1 ? "shard " : "shards ");
-    for (uint32_t i = bitset_next(shards, HOSTS_MAX, 0); i < HOSTS_MAX;
-         i = bitset_next(shards, HOSTS_MAX, i + 1)) {
-        shard_name(palette, (uint16_t)i, name);
-        text_append(out, "%s%s", told == 0 ? "" : told + 1 == all ? " and " : ", ", name);
-        told++;
-    }
-}
 
 /* A short time belongs to the one before it. */
 static void add_stretch(BranchStretches *stretches, SimTime from, SimTime to, SimSpan brief,
@@ -52,30 +32,15 @@ static void add_stretch(BranchStretches *stretches, SimTime from, SimTime to, Si
     array_push(NULL, stretches, stretch);
 }
 
-/* Shards are those of the end of that future. */
-static void outage_words(const BranchScreen *futures, const Branch *side,
-                         const UnservedPeriod *outage, Text *out)
+static void outage_words(const UnservedPeriod *outage, Text *out)
 {
-    const Model *model = &side->last;
-    ShardPalette palette = shard_palette(model, &futures->ui);
-    uint64_t shards[SHARD_WORDS] = {0};
     uint32_t count = bitset_count(outage->slots, UNSERVED_WORDS);
-    bool are_whole = true;
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
-        if (!bitset_has(outage->slots, slot)) continue;
-        if (model->owner_shard[slot] < HOSTS_MAX) bitset_add(shards, model->owner_shard[slot]);
-        else are_whole = false;
-    }
-    for (uint32_t slot = 0; slot < SLOT_COUNT && are_whole; slot++) {
-        uint16_t shard = model->owner_shard[slot];
-        are_whole =
-            shard >= HOSTS_MAX || bitset_has(shards, shard) == bitset_has(outage->slots, slot);
-    }
-    text_append(out, count == SLOT_COUNT ? "no slot is served" : "not served: ");
-    if (count == SLOT_COUNT) return;
-    if (are_whole) branch_screen_shard_names(&palette, shards, model->shards.count, out);
-    else if (count == 1) text_append(out, "slot %u", bitset_next(outage->slots, SLOT_COUNT, 0));
-    else text_append(out, "%u slots", count);
+    uint32_t first = bitset_next(outage->slots, SLOT_COUNT, 0);
+    bool is_range = bitset_next(outage->slots, SLOT_COUNT, first + count) == SLOT_COUNT;
+    if (count == SLOT_COUNT) text_append(out, "no slot is served");
+    else if (count == 1) text_append(out, "not served: slot %u", first);
+    else if (is_range) text_append(out, "not served: %u–%u", first, first + count - 1);
+    else text_append(out, "not served: %u slots", count);
 }
 
 static void tell_states(const BranchScreen *futures, Branch *side, const UnservedSlots *outages)
@@ -90,7 +55,7 @@ static void tell_states(const BranchScreen *futures, Branch *side, const Unserve
         if (outage->to <= at) continue;
         if (outage->from > at) add_stretch(&side->states, at, outage->from, brief, served, false);
         text_clear(&words);
-        outage_words(futures, side, outage, &words);
+        outage_words(outage, &words);
         add_stretch(&side->states, outage->from > at ? outage->from : at, outage->to, brief,
                     text_chars(&words), true);
         at = outage->to;

@@ -56,17 +56,13 @@ static bool explain_side(const BranchScreen *futures, uint32_t side, Text *out)
 static bool tell_owners(const BranchScreen *futures, Text *out)
 {
     const Model *first = &futures->sides[0].last, *second = &futures->sides[1].last;
-    ShardPalette palette = shard_palette(first, &futures->ui);
     for (uint16_t shard = 0; shard < first->shards.count && shard < second->shards.count; shard++) {
         HostId a = first->shards.items[shard].owner, b = second->shards.items[shard].owner;
-        uint64_t one[BITSET_WORDS(HOSTS_MAX)] = {0};
         bool are_known = a < first->state.hosts.count && b < second->state.hosts.count;
         if (a == b || !are_known) continue;
-        bitset_add(one, shard);
-        text_append(out, "The slots of ");
-        branch_screen_shard_names(&palette, one, first->shards.count, out);
-        text_append(out, " belong to *%s* at the end of branch 1, and to *%s* in branch 2. ",
-                    first->state.hosts.items[a].name, second->state.hosts.items[b].name);
+        text_append(
+            out, "The same slots belong to *%s* at the end of branch 1, and to *%s* in branch 2. ",
+            first->state.hosts.items[a].name, second->state.hosts.items[b].name);
         return true;
     }
     return false;

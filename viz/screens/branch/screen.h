@@ -130,8 +130,5 @@ void branch_screen_draw_sides(BranchScreen *futures, const Ui *ui,
 void branch_screen_draw_table(BranchScreen *futures, const Ui *ui,
                               const BranchScreenLayout *layout);
 void branch_screen_draw_time(BranchScreen *futures, const Ui *ui, const BranchScreenLayout *layout);
-/* Appends the names of shards: "A", "A and C" or "A, B and C". For more than three, a count: "4 of 9 shards". */
-void branch_screen_shard_names(const ShardPalette *palette, const uint64_t *shards, uint32_t count,
-                               Text *out);
 
 #endif

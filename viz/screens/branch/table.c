@@ -128,9 +128,9 @@ static void draw_reason(const BranchScreen *futures, const Ui *ui, Rect rect)
                            futures->others[i], CONTROL_NORMAL, (Action){BRANCH_SCREEN_OTHER, i});
         }
     }
-    label_cut(
-        ui, (Point){others.x, rect_bottom(others) - 16}, others.w, TYPE_BODY, theme->text2,
-        "F: fork at this moment   D: next difference   Enter: keep only this branch   Esc: back");
+    label_cut(ui, (Point){others.x, rect_bottom(others) - 16}, others.w, TYPE_BODY, theme->text2,
+              "F: fork at this moment   Right: next difference   Enter: keep only this branch   "
+              "Esc: back");
 }
 
 void branch_screen_draw_table(BranchScreen *futures, const Ui *ui, const BranchScreenLayout *layout)

@@ -43,7 +43,7 @@ typedef struct ExamScreen {
     char letter;   /* the letter key just pressed to select a cause, or 0; twice submits it */
     Debriefing debriefing;
     bool is_debriefed;
-    /* Asks the caller to replay the exam in the dashboard; the caller resets it. */
+    /* Asks the caller to replay the exam on the run screen; the caller resets it. */
     bool wants_replay;
     Error message; /* why the last action was refused, or "" */
 

@@ -1,4 +1,4 @@
-/* header.c -- draws a lesson's header: progress bar, title, settings, clock and dashboard button; see parts.h. */
+/* header.c -- draws a lesson's header: progress bar, title, settings, clock and Details button; see parts.h. */
 #include "viz/screens/lesson/parts.h"
 
 #include "sim/base/text/duration.h"

@@ -62,7 +62,7 @@ void controls_add_views(const RunScreen *screen, Content *content)
     else if (cluster_zoom_default(still, &zoom))
         content_add_button(content, "Zoom in", RUN_ZOOM, 0);
     else if (screen->is_endless && !run_screen_has_terminal(screen))
-        content_add_switch(content, "Keys", RUN_TOGGLE_DATA, 0, screen->shows_data);
+        content_add_switch(content, "Stored keys", RUN_TOGGLE_DATA, 0, screen->shows_data);
 }
 
 static bool has_zones(const Model *model)
