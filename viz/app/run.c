@@ -332,6 +332,8 @@ static void write_status(App *app)
     else if (learner_is_replaying(app))
         snprintf(status, size, "Restoring the earlier actions: %u%%",
                  learner_replayed_percent(app));
+    else if (app->ui.is_served && app->ui.paused)
+        snprintf(status, size, "Paused: the real clients wait");
     else if (is_seeking(run) || run->target.is_set) snprintf(status, size, "Seeking");
     else if (run->wants_time && run->wanted_time < SIM_TIME_MAX)
         snprintf(status, size, "%s: %.1f of %.1f s", work, read, (double)run->wanted_time / 1e9);
@@ -455,7 +457,7 @@ static void play(App *app, uint32_t wall_ms)
                                       : ms / fmin(fmax(ms, STEP_MS_MIN), STEP_MS_MAX);
         if (moment_is_after(step->end, now_of(app)))
             advance(app, (SimSpan)(run->screen.speed * wall_ms * SIM_MS), step->end);
-        else play_next(app);
+        if (!moment_is_after(step->end, now_of(app))) play_next(app);
     }
 }
 

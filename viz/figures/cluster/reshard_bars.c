@@ -264,6 +264,7 @@ static void draw_axis(Diagram *diagram, Rect row)
         draw_line(&diagram->list, (Point){x, y - 6}, (Point){x, rect_bottom(row)},
                   stroke_solid(diagram->colors.line2, 1));
     }
+    if (row.w / 4 < diagram_text_width(diagram, style, "12288 16383") + 5) return;
     style.align = ALIGN_RIGHT;
     diagram_label(diagram, (Point){rect_right(row), y}, style, "%u", SLOT_COUNT - 1U);
 }

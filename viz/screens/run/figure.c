@@ -2,6 +2,8 @@
  * script, or the end card. */
 #include "viz/screens/run/parts.h"
 
+#include "sim/trace/narration/picture.h"
+#include "sim/trace/record.h"
 #include "viz/figures/input/areas.h"
 #include "viz/figures/motion/figures.h"
 #include "viz/panels/pictures/pictures.h"
@@ -10,6 +12,7 @@
 #include "viz/screens/run/lab.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 /* The least heights of the layouts. In less room, the figure is scaled down. */
 #define CLUSTER_HEIGHT  420.0F
@@ -45,12 +48,29 @@ static void choose_slot(FigureInput *input, const SlotWalk *slot)
         input->begin = slot->steps[i - 1].at;
 }
 
+/* Appends the options `show` and `hide` of the script's last figure, if that is a cluster. */
+static void append_script_options(const FigureInput *input, Text *rows)
+{
+    Records figures = records_between(&input->index->records, TRACE_FIGURE, 0, input->end.seq);
+    TraceRecord last;
+    PictureRow row;
+    if (figures.count == 0) return;
+    trace_get(input->model->trace, figures.seqs[figures.count - 1], &last);
+    if (last.u.FIGURE.kind != FIGURE_CLUSTER) return;
+    for (uint32_t i = 0; picture_row(last.u.FIGURE.rows, i, &row); i++) {
+        FigureText name = figure_text(row.cells[0]);
+        if (row.count > 1 && (strcmp(name.chars, "show") == 0 || strcmp(name.chars, "hide") == 0))
+            text_append(rows, "%s\t%s\n", name.chars, figure_text(row.cells[1]).chars);
+    }
+}
+
 static void choose_cluster(FigureInput *input, RunScreen *screen)
 {
     const Episode *episode = run_screen_episode(screen);
     Text *rows = &screen->rows;
     text_clear(rows);
     text_append(rows, "show\tservice\nhide\toperator\n");
+    append_script_options(input, rows);
     if (episode->kind == EPISODE_MIGRATION && episode->record > 0 && !screen->ui->has_choice &&
         !cut_is_active(&screen->cut))
         text_append(rows, "migration\t%" PRIu64 "\n", episode->record);
