@@ -45,6 +45,8 @@ def read_public_headers() -> set[Path]:
 
 def layer_of(layers: Layers, path: Path) -> str:
     """The nearest folder around the file that is a layer, or an empty string."""
+    if path.match("viz/screens/*/control/*"):
+        return "viz/app"
     return next((str(folder) for folder in path.parents if str(folder) in layers), "")
 
 

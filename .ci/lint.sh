@@ -87,7 +87,7 @@ words '#include <assert\.h>' "assert.h is not used here; SIM_ASSERT is" $sources
 # shellcheck disable=SC2086
 words '(^|[^a-z_])(sprintf|strcpy|strcat|gets|alloca|setjmp|longjmp)\(' "this function is not allowed" $sources
 # shellcheck disable=SC2086
-words '(^|[^a-z_])(malloc|calloc|realloc|free)\(' "allocation goes through mem.h" $(printf '%s\n' $sources | grep -vE '^sim/base/mem\.c$|^viz/sdl/|^viz/app/|^viz/cli/|^viz/os/(files|options|pool|scenarios)\.c$')
+words '(^|[^a-z_])(malloc|calloc|realloc|free)\(' "allocation goes through mem.h" $(printf '%s\n' $sources | grep -vE '^sim/base/mem\.c$|^viz/sdl/|^viz/app/|^viz/screens/[a-z]*/control/|^viz/cli/|^viz/os/(files|options|pool|scenarios)\.c$')
 # shellcheck disable=SC2086
 words 'T''ODO|F''IXME|(^|[^X])X''XX([^X]|$)' "unfinished work without an issue" $sources # not a template of mkstemp
 # shellcheck disable=SC2086

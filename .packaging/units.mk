@@ -56,7 +56,8 @@ MORE_INLINING = $(call if_accepted,inlining,--param max-inline-insns-auto=45)
 # LEVEL has the flags for the file or unit $*, which follow those of the mode.
 ifeq ($(BUILD_KIND),hot)
 # These folders handle commands and input, and their speed does not matter.
-UNOPTIMISED_FOLDERS := sim/twin sim/analysis/report lua/classroom lua/codegen lua/shrink viz/app viz/cli viz/os
+UNOPTIMISED_FOLDERS := sim/twin sim/analysis/report lua/classroom lua/codegen lua/shrink viz/app viz/cli viz/os \
+  $(CONTROL_FOLDERS)
 HOT_LEVEL = $(if $(filter sim/%,$*),$(NO_STRING_INSTRUCTIONS) $(MORE_INLINING))
 # A level in the user's CFLAGS applies to all files.
 COLD_LEVEL = $(if $(filter -O%,$(CFLAGS)),,$(if $(filter $(addsuffix /%,$(UNOPTIMISED_FOLDERS)),$*),-O0,-Og))

@@ -10,7 +10,7 @@
  *
  * The exit status is 1 if a beat that waits after the end of the script still asks for frames. */
 #include "tests/bench/measure.h"
-#include "viz/app/start.h"
+#include "viz/screens/start/control/start.h"
 #include "viz/sdl/painter.h"
 
 #include <glob.h>

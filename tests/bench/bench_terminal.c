@@ -3,7 +3,7 @@
  * The exit status is 1 if the frame after Enter lacks the echo, or if the long reply is incomplete. */
 #include "tests/bench/measure.h"
 #include "viz/app/shell/bindings.h"
-#include "viz/app/terminal_state.h"
+#include "viz/screens/run/control/terminal_state.h"
 #include "viz/sdl/painter.h"
 
 #define WIDTH  1920

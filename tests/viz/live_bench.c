@@ -2,8 +2,8 @@
 #include "tests/viz/live_bench.h"
 
 #include "tests/viz/legible.h"
-#include "viz/app/lab.h"
-#include "viz/app/terminal.h"
+#include "viz/screens/run/control/lab.h"
+#include "viz/screens/run/control/terminal.h"
 #include "viz/terminal/terminal.h"
 
 #include <CUnit/CUnit.h>

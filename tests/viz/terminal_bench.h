@@ -3,7 +3,7 @@
 #define TESTS_TERMINAL_BENCH_H
 
 #include "tests/viz/app_bench.h"
-#include "viz/app/terminal_state.h"
+#include "viz/screens/run/control/terminal_state.h"
 
 void enter_line(Bench *bench, const char *line);
 void press_control(Bench *bench, uint32_t key);

@@ -4,7 +4,7 @@
 
 #include "sim/trace/record.h"
 #include "tests/viz/draw_expect.h"
-#include "viz/app/terminal.h"
+#include "viz/screens/run/control/terminal.h"
 #include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>

@@ -1,8 +1,8 @@
 /* test_exam_screen.c -- the exam in the window: what clicks and keys do, and that the picture does not tell the truth
- * (viz/screens/exam, viz/app/exam.c). */
+ * (viz/screens/exam, viz/screens/exam/control/exam.c). */
 #include "viz/app/app.h"
 
-#include "viz/app/exam.h"
+#include "viz/screens/exam/control/exam.h"
 #include "viz/screens/exam/facts.h"
 
 #include <CUnit/CUnit.h>

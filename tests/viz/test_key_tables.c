@@ -1,9 +1,9 @@
 /* test_key_tables.c -- checks the tables of keys of all screens, and the manual page that is generated from them. */
 #include "tests/viz/app_bench.h"
 
-#include "viz/app/exam.h"
+#include "viz/screens/exam/control/exam.h"
 #include "viz/app/overview.h"
-#include "viz/app/start.h"
+#include "viz/screens/start/control/start.h"
 #include "viz/os/files.h"
 #include "viz/ui/rect.h"
 

@@ -4,7 +4,7 @@
 #include "lua/classroom/work/hand_in.h"
 #include "viz/app/learner.h"
 #include "viz/app/live_run.h"
-#include "viz/app/terminal.h"
+#include "viz/screens/run/control/terminal.h"
 
 #include <CUnit/CUnit.h>
 

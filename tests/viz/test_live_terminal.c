@@ -1,7 +1,7 @@
 /* test_live_terminal.c -- the terminal beside the figure of free play, a paused lesson and a walkthrough. */
 #include "tests/viz/live_bench.h"
 
-#include "viz/app/terminal.h"
+#include "viz/screens/run/control/terminal.h"
 
 #include <CUnit/CUnit.h>
 

@@ -8,8 +8,8 @@
 #include "sim/trace/record.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/monkey.h"
-#include "viz/app/lab.h"
-#include "viz/app/start.h"
+#include "viz/screens/run/control/lab.h"
+#include "viz/screens/start/control/start.h"
 #include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>

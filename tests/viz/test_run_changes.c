@@ -1,8 +1,8 @@
 /* test_run_changes.c -- changing a run on the run screen: cuts, going back, Undo, the setup, and what a lab forbids. */
 #include "tests/viz/live_bench.h"
 
-#include "viz/app/lab.h"
-#include "viz/app/terminal.h"
+#include "viz/screens/run/control/lab.h"
+#include "viz/screens/run/control/terminal.h"
 #include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>

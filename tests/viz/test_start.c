@@ -1,5 +1,5 @@
 /* test_start.c -- the start screen, the ways between it and a run, and the saved progress. */
-#include "viz/app/start.h"
+#include "viz/screens/start/control/start.h"
 #include "lua/classroom/work/hand_in.h"
 #include "viz/app/progress_file.h"
 #include "viz/os/files.h"

@@ -2,9 +2,9 @@
 #include "viz/app/app.h"
 
 #include "sim/trace/record.h"
-#include "viz/app/lab.h"
+#include "viz/screens/run/control/lab.h"
 #include "viz/app/learner.h"
-#include "viz/app/terminal.h"
+#include "viz/screens/run/control/terminal.h"
 #include "viz/course/course.h"
 #include "viz/scene/markup.h"
 #include "viz/scene/real.h"

@@ -6,13 +6,13 @@
 #ifndef APP_APP_H
 #define APP_APP_H
 
-#include "viz/app/branch.h"
+#include "viz/screens/branch/control/branch.h"
 #include "viz/app/free_play.h"
-#include "viz/app/lesson.h"
-#include "viz/app/lesson_pause.h"
-#include "viz/app/menu_input.h"
+#include "viz/screens/lesson/control/lesson.h"
+#include "viz/screens/lesson/control/lesson_pause.h"
+#include "viz/screens/run/control/menu_input.h"
 #include "viz/app/question.h"
-#include "viz/app/tabs.h"
+#include "viz/screens/run/control/tabs.h"
 
 #include <stdio.h>
 

@@ -3,7 +3,7 @@
 
 #include "lua/classroom/work/work.h"
 #include "viz/app/learner.h"
-#include "viz/app/terminal.h"
+#include "viz/screens/run/control/terminal.h"
 
 #include <string.h>
 

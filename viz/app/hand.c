@@ -6,9 +6,9 @@
 #include "lua/classroom/work/actions.h"
 #include "sim/base/text/quote.h"
 #include "viz/app/actions.h"
-#include "viz/app/lab.h"
+#include "viz/screens/run/control/lab.h"
 #include "viz/app/learner.h"
-#include "viz/app/terminal.h"
+#include "viz/screens/run/control/terminal.h"
 
 #include <stdio.h>
 

@@ -2,7 +2,7 @@
 #include "viz/app/learner_state.h"
 
 #include "sim/trace/record.h"
-#include "viz/app/lab.h"
+#include "viz/screens/run/control/lab.h"
 
 /* The answer to a skipped question counts as revealed once the animation after the question has run this long. */
 #define REVEAL_MS 1000U

@@ -3,7 +3,7 @@
 
 #include "sim/trace/record.h"
 #include "viz/app/actions.h"
-#include "viz/app/lab.h"
+#include "viz/screens/run/control/lab.h"
 #include "viz/app/live_run.h"
 
 #include <string.h>

@@ -1,9 +1,9 @@
 /* learner_input.c -- This file handles the buttons and keys of a lesson's final summary (docs/reference/keys.md). */
 #include "viz/app/learner_state.h"
 
-#include "viz/app/hand_in_form.h"
+#include "viz/screens/lesson/control/hand_in_form.h"
 #include "viz/app/shell/bindings.h"
-#include "viz/app/lab.h"
+#include "viz/screens/run/control/lab.h"
 
 void learner_set_name(App *app, const char *name)
 {

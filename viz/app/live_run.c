@@ -2,7 +2,7 @@
 #include "viz/app/live_run.h"
 
 #include "viz/app/actions.h"
-#include "viz/app/terminal.h"
+#include "viz/screens/run/control/terminal.h"
 #include "viz/terminal/terminal.h"
 
 /* The virtual time that a live run simulates between two checks of how much work the frame has done. */

@@ -5,7 +5,7 @@
 #include "viz/app/progress_file.h"
 #include "viz/app/render.h"
 #include "viz/app/serve.h"
-#include "viz/app/start.h"
+#include "viz/screens/start/control/start.h"
 #include "viz/app/warnings.h"
 #include "viz/app/work_folder.h"
 #include "viz/os/files.h"

@@ -1,7 +1,7 @@
 /* render.c -- what all exports share, and the screens that are a single picture; see render.h. */
 #include "viz/app/app.h"
 
-#include "viz/app/exam.h"
+#include "viz/screens/exam/control/exam.h"
 #include "viz/app/overview.h"
 #include "viz/app/render.h"
 #include "viz/app/warnings.h"

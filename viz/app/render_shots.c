@@ -3,7 +3,7 @@
 
 #include "sim/base/text/duration.h"
 #include "sim/trace/record.h"
-#include "viz/app/lab.h"
+#include "viz/screens/run/control/lab.h"
 #include "viz/app/warnings.h"
 #include "viz/scene/markup.h"
 

@@ -2,10 +2,10 @@
 #include "viz/app/app.h"
 
 #include "sim/trace/record.h"
-#include "viz/app/lab.h"
+#include "viz/screens/run/control/lab.h"
 #include "viz/app/learner.h"
 #include "viz/app/live_run.h"
-#include "viz/app/terminal.h"
+#include "viz/screens/run/control/terminal.h"
 
 #include <math.h>
 #include <stdarg.h>

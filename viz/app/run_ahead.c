@@ -4,7 +4,7 @@
 #include "sim/trace/state/peer_runs.h"
 #include "sim/trace/record.h"
 #include "viz/app/learner.h"
-#include "viz/app/terminal.h"
+#include "viz/screens/run/control/terminal.h"
 
 #define WORK_MS        2U   /* the least wall time per frame for simulating ahead */
 #define HOSTS_PER_MS   600U /* a frame simulates for 1 ms longer per this many hosts */

@@ -6,7 +6,7 @@
 #include "viz/app/action_commands.h"
 #include "viz/app/actions.h"
 #include "viz/app/learner.h"
-#include "viz/app/terminal.h"
+#include "viz/screens/run/control/terminal.h"
 #include "viz/terminal/terminal.h"
 
 #define AFTERMATH    ((SimSpan)45 * SIM_SEC)

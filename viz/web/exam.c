@@ -6,7 +6,7 @@
 #include "lua/classroom/work/hand_in.h"
 #include "sim/base/bytes.h"
 #include "sim/trace/trace.h"
-#include "viz/app/exam.h"
+#include "viz/screens/exam/control/exam.h"
 #include "viz/screens/exam/facts.h"
 
 #include <inttypes.h>

@@ -2,8 +2,8 @@
  * text selection. Wherever a function has a parameter `before`, it is the field's text before the cursor. */
 #include "viz/web/web.h"
 
-#include "viz/app/lab.h"
-#include "viz/app/terminal_state.h"
+#include "viz/screens/run/control/lab.h"
+#include "viz/screens/run/control/terminal_state.h"
 #include "viz/figures/input/badge.h"
 #include "viz/terminal/complete.h"
 

@@ -25,11 +25,11 @@ WEB_LINK := $(if $(SMALLEST),-O2,-O1) -s ALLOW_MEMORY_GROWTH=1 -s TOTAL_STACK=41
   -s EXPORTED_FUNCTIONS=_malloc,_free -s EXPORTED_RUNTIME_METHODS=UTF8ToString,stringToUTF8,lengthBytesUTF8
 WEB_OS := child.c files.c interrupt.c output.c place.c progress.c report.c
 # A page has no command line, folders or start screen.
-WEB_APP_OMITTED := options warnings overview sweep drill curve start start_files start_input start_screens progress_file \
-  start_work work_folder
+WEB_APP_OMITTED := $(patsubst %,viz/app/%.c,options warnings overview progress_file work_folder) \
+  $(addsuffix /%,viz/screens/start viz/screens/sweep viz/screens/drill) viz/screens/branch/control/curve.c
 WEB_SRC := $(SIM_SRC) $(filter-out viz/screens/start/%,$(VIZ_SRC)) $(filter-out %.a,$(LUA_SRC)) $(call under,viz/web) \
   $(addprefix viz/os/,$(WEB_OS)) $(TEXT_SRC) \
-  $(filter-out $(WEB_APP_OMITTED:%=viz/app/%.c),$(APP_LOGIC_SRC))
+  $(filter-out $(WEB_APP_OMITTED),$(APP_LOGIC_SRC))
 WEB_OBJ := $(call objects,$(WEB_SRC),$(WEB)/obj)
 NOTICES := LICENSE docs/notices/program.txt docs/notices/player.txt
 PLAYER := viz/web/player

@@ -1,5 +1,5 @@
 /* tabs.h -- This header defines the state of the tabs Sequence, Events, Why? and Log.
- * The app owns the state and updates it before a frame (viz/app/tabs.h); the tabs only draw it. */
+ * The app owns the state and updates it before a frame (viz/screens/run/control/tabs.h); the tabs only draw it. */
 #ifndef PANELS_DOCK_TABS_H
 #define PANELS_DOCK_TABS_H
 

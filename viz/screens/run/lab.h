@@ -1,5 +1,5 @@
 /* lab.h -- A LabScreen shows one goal of a lab on the run screen, with its task, feedback and hints. The goal that is
- * shown is the beat of the lesson screen. viz/app/lab.c runs the lab. */
+ * shown is the beat of the lesson screen. viz/screens/run/control/lab.c runs the lab. */
 #ifndef LIVE_LAB_H
 #define LIVE_LAB_H
 

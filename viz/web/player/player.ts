@@ -15,7 +15,7 @@ import { readStored, removeStored, store } from "./site_storage";
 import { chooseTheme, currentTheme, themeButton } from "./theme";
 import { type ImportResult, type ImportTarget, importButton } from "./work_import";
 
-/** Requests of the C code to open another page. The values must match LessonRequest in viz/app/lesson.h. */
+/** Requests of the C code to open another page. The values must match LessonRequest in viz/screens/lesson/control/lesson.h. */
 const NEXT_LESSON = 1;
 const ALL_LESSONS = 2;
 const SETUP = 3;

@@ -3,7 +3,7 @@
 #ifndef APP_START_H
 #define APP_START_H
 
-#include "viz/app/exam.h"
+#include "viz/screens/exam/control/exam.h"
 #include "viz/app/overview.h"
 #include "viz/os/scenarios.h"
 #include "viz/screens/start/screen.h"

@@ -1,11 +1,11 @@
 /* lab.c -- advances a lab to a goal, and runs its clock; see lab.h. */
-#include "viz/app/lab.h"
+#include "viz/screens/run/control/lab.h"
 
 #include "lua/host/lab.h"
 #include "viz/app/actions.h"
 #include "viz/app/learner.h"
 #include "viz/app/live_run.h"
-#include "viz/app/terminal_state.h"
+#include "viz/screens/run/control/terminal_state.h"
 #include "viz/terminal/terminal.h"
 
 /* A lab's virtual time pauses IDLE_SPAN after the last activity, or UNATTENDED_SPAN after the learner's last input. */

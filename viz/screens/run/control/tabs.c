@@ -1,7 +1,7 @@
 /* tabs.c -- see tabs.h. */
 #include "viz/app/app.h"
 
-#include "viz/app/lab.h"
+#include "viz/screens/run/control/lab.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 /* start.c -- see start.h. */
-#include "viz/app/start.h"
+#include "viz/screens/start/control/start.h"
 
 #include "viz/app/overview.h"
 #include "viz/app/progress_file.h"

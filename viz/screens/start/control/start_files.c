@@ -1,5 +1,5 @@
 /* start_files.c -- the file chooser of the start screen; see start.h. */
-#include "viz/app/start.h"
+#include "viz/screens/start/control/start.h"
 
 #include "viz/app/overview.h"
 

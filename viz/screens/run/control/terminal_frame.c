@@ -1,5 +1,5 @@
 /* terminal_frame.c -- what the panel of the terminal shows; see terminal.h. */
-#include "viz/app/terminal_state.h"
+#include "viz/screens/run/control/terminal_state.h"
 
 /* Returns a sentence that says why typing does not work as usual, or NULL if it does. */
 static const char *obstacle(App *app, TerminalStatus status)

@@ -1,6 +1,6 @@
 /* start_screens.c -- opens the screens that lie above the start screen, and saves the progress of the course while a
  * lesson is one of them; see start.h. */
-#include "viz/app/start.h"
+#include "viz/screens/start/control/start.h"
 
 #include "viz/app/learner.h"
 #include "viz/app/progress_file.h"

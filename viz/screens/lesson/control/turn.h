@@ -3,7 +3,7 @@
 #ifndef APP_TURN_H
 #define APP_TURN_H
 
-#include "viz/app/try_branch.h"
+#include "viz/screens/lesson/control/try_branch.h"
 #include "viz/screens/lesson/turn.h"
 #include "viz/sdl/input.h"
 

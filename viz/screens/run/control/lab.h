@@ -4,7 +4,7 @@
 #ifndef APP_LAB_H
 #define APP_LAB_H
 
-#include "viz/app/lab_standby.h"
+#include "viz/screens/run/control/lab_standby.h"
 #include "viz/screens/run/lab.h"
 
 struct LabPlayer {

@@ -1,10 +1,10 @@
 /* terminal.c -- see terminal.h. */
-#include "viz/app/terminal_state.h"
+#include "viz/screens/run/control/terminal_state.h"
 
 #include "sim/trace/host_address.h"
 #include "sim/trace/record.h"
 #include "viz/app/shell/bindings.h"
-#include "viz/app/lab.h"
+#include "viz/screens/run/control/lab.h"
 #include "viz/terminal/complete.h"
 
 void app_terminal_create(App *app)

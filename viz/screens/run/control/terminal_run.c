@@ -1,8 +1,8 @@
 /* terminal_run.c -- submits the lines typed in the terminal to the simulation; see terminal.h. */
-#include "viz/app/terminal_state.h"
+#include "viz/screens/run/control/terminal_state.h"
 
 #include "viz/app/actions.h"
-#include "viz/app/lab.h"
+#include "viz/screens/run/control/lab.h"
 #include "viz/app/learner.h"
 #include "viz/app/live_run.h"
 

@@ -1,7 +1,7 @@
 /* start_input.c -- keys, a presenter's remote and the mouse on the start screen (docs/reference/keys.md). */
-#include "viz/app/start.h"
+#include "viz/screens/start/control/start.h"
 
-#include "viz/app/hand_in_form.h"
+#include "viz/screens/lesson/control/hand_in_form.h"
 #include "viz/app/shell/bindings.h"
 #include "viz/draw/transform.h"
 #include "viz/ui/rect.h"

@@ -4,7 +4,7 @@
 
 #include "lua/classroom/exam/record.h"
 #include "lua/syntax/source_text.h"
-#include "viz/app/exam.h"
+#include "viz/screens/exam/control/exam.h"
 #include "viz/app/play.h"
 #include "viz/os/files.h"
 #include "viz/os/output.h"

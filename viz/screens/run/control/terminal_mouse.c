@@ -1,5 +1,5 @@
 /* terminal_mouse.c -- the mouse in the terminal, and on the nodes beside it (docs/reference/keys.md). */
-#include "viz/app/terminal_state.h"
+#include "viz/screens/run/control/terminal_state.h"
 
 #include "viz/app/shell/bindings.h"
 #include "viz/ui/rect.h"

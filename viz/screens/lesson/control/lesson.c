@@ -3,9 +3,9 @@
 
 #include "sim/trace/record.h"
 #include "viz/app/actions.h"
-#include "viz/app/lab.h"
+#include "viz/screens/run/control/lab.h"
 #include "viz/app/learner.h"
-#include "viz/app/terminal.h"
+#include "viz/screens/run/control/terminal.h"
 
 /* The virtual time simulated between two checks of the trace. */
 #define SLICE ((SimSpan)50 * SIM_MS)

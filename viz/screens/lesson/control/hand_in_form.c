@@ -1,5 +1,5 @@
 /* hand_in_form.c -- This file handles the form in which a student enters a name and saves work for grading. */
-#include "viz/app/hand_in_form.h"
+#include "viz/screens/lesson/control/hand_in_form.h"
 
 #include "lua/classroom/work/hand_in.h"
 #include "viz/app/shell/bindings.h"

@@ -1,9 +1,9 @@
 /* run_input.c -- the keys and the buttons of the run screen; see run.h. */
 #include "viz/app/app.h"
 
-#include "viz/app/lab.h"
+#include "viz/screens/run/control/lab.h"
 #include "viz/app/learner.h"
-#include "viz/app/terminal.h"
+#include "viz/screens/run/control/terminal.h"
 #include "viz/figures/cluster/figure.h"
 #include "viz/scene/panel.h"
 

@@ -1,7 +1,7 @@
 /* menu_input.c -- the keys and clicks of a menu; see menu_input.h. */
 #include "viz/app/app.h"
 
-#include "viz/app/terminal.h"
+#include "viz/screens/run/control/terminal.h"
 #include "viz/ui/rect.h"
 
 bool menu_is_open(const App *app)

@@ -1,8 +1,8 @@
 /* terminal_keys.c -- the keyboard and the clipboard of the terminal (docs/reference/keys.md). */
-#include "viz/app/terminal_state.h"
+#include "viz/screens/run/control/terminal_state.h"
 
 #include "viz/app/shell/bindings.h"
-#include "viz/app/lab.h"
+#include "viz/screens/run/control/lab.h"
 #include "viz/terminal/complete.h"
 #include "viz/ui/pasted.h"
 

@@ -1,5 +1,5 @@
 /* try_branch.c -- see try_branch.h. */
-#include "viz/app/try_branch.h"
+#include "viz/screens/lesson/control/try_branch.h"
 
 #define SLICE         ((SimSpan)20 * SIM_MS)
 #define SLICES_A_TURN 4000u

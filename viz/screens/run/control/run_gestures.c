@@ -2,7 +2,7 @@
  * slots to a node, zooming by a click, and the wheel; see run.h. */
 #include "viz/app/app.h"
 
-#include "viz/app/lab.h"
+#include "viz/screens/run/control/lab.h"
 #include "viz/figures/cluster/figure.h"
 #include "viz/figures/cluster/reshard.h"
 #include "viz/scene/choice.h"

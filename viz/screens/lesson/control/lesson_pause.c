@@ -4,7 +4,7 @@
 #include "sim/trace/record.h"
 #include "viz/app/actions.h"
 #include "viz/app/live_run.h"
-#include "viz/app/terminal.h"
+#include "viz/screens/run/control/terminal.h"
 
 #include <string.h>
 

@@ -1,8 +1,8 @@
 /* start_work.c -- the page of the start screen on which a learner exports all saved work for a teacher; see start.h. */
-#include "viz/app/start.h"
+#include "viz/screens/start/control/start.h"
 
 #include "lua/classroom/work/work.h"
-#include "viz/app/hand_in_form.h"
+#include "viz/screens/lesson/control/hand_in_form.h"
 #include "viz/app/work_folder.h"
 
 static void add_row(Start *start, const WorkRecord *record)

@@ -1,5 +1,5 @@
 /* lab_standby.c -- This file replays a lab in a second run, so that "Restart goal" is instant (lab_standby.h). */
-#include "viz/app/lab_standby.h"
+#include "viz/screens/run/control/lab_standby.h"
 
 #include "lua/host/lab.h"
 #include "viz/app/actions.h"

@@ -4,7 +4,7 @@
 #define APP_LESSON_H
 
 #include "viz/app/shell/shell.h"
-#include "viz/app/turn.h"
+#include "viz/screens/lesson/control/turn.h"
 #include "viz/screens/lesson/screen.h"
 
 /* A user's request to leave the lesson. The code that acts on the request resets it. */

@@ -4,7 +4,7 @@
 #define APP_TERMINAL_STATE_H
 
 #include "viz/app/app.h"
-#include "viz/app/terminal.h"
+#include "viz/screens/run/control/terminal.h"
 #include "viz/panels/terminal/panel.h"
 
 struct AppTerminal {

@@ -1,10 +1,10 @@
 /* lab_input.c -- the buttons and keys of a lab; see lab.h. */
-#include "viz/app/lab.h"
+#include "viz/screens/run/control/lab.h"
 
 #include "lua/classroom/work/actions.h"
 #include "viz/app/actions.h"
 #include "viz/app/learner.h"
-#include "viz/app/terminal.h"
+#include "viz/screens/run/control/terminal.h"
 #include "viz/terminal/terminal.h"
 
 #include <string.h>

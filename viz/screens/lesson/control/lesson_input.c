@@ -1,9 +1,9 @@
 /* lesson_input.c -- keys, a presenter's remote and the mouse in lesson mode (docs/reference/keys.md). */
 #include "viz/app/app.h"
 
-#include "viz/app/lab.h"
+#include "viz/screens/run/control/lab.h"
 #include "viz/app/learner.h"
-#include "viz/app/terminal.h"
+#include "viz/screens/run/control/terminal.h"
 
 #define HANDS_MAX 999u
 
