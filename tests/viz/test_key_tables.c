@@ -238,7 +238,7 @@ static void every_action_has_a_button_that_the_keyboard_reaches(void)
                        "wait '3s'\n"
                        "spawn(function() c:rolling_restart { pause = '1s' } end)\n"
                        "wait '0.2s'\n"
-                       "c:primaries()[3]:isolate()\n"
+                       "isolate { c.n3 }\n"
                        "wait '2s'\n");
     go(&bench, 2 * SIM_SEC);
     bench.app.ui.has_choice = true;
