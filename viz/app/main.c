@@ -126,7 +126,8 @@ static int open_run(Options *options, Start *start)
 {
     Error err = {{0}};
     if (options->port > 0) serve_options(options);
-    options->app.source.reads_lazily = !options->render && !options->has_beat;
+    bool shows_times = options->pictures.times && !options->has_fork;
+    options->app.source.reads_lazily = (!options->render || shows_times) && !options->has_beat;
     App *app = app_create(options->file, &options->app, &err);
     if (!app) return loop_refuse(err.text);
     if (!options->render || options->has_fork) app->log = stdout;

@@ -120,6 +120,7 @@ static bool add_time(Slides *slides, SimTime wanted, uint32_t index, uint32_t co
 {
     SimTime time = source_reach(&slides->app->source, wanted);
     if (!render_check_script(slides->app, time, &slides->err)) return false;
+    slides->app->run.screen.is_loading = false;
     play_jump(slides->app, time);
     if (wanted == SIM_TIME_MAX) run_complete(slides->app);
     warnings_show_time(slides->app, "--at", wanted);

@@ -66,8 +66,6 @@ void web_add_run(cJSON *object)
     add_chapters(run, screen);
     cJSON_AddNumberToObject(run, "step", screen->is_paused_lesson ? 0 : screen->step + 1);
     cJSON_AddBoolToObject(run, "isCutting", screen->cut.is_choosing);
-    if (!screen->is_paused_lesson && run_screen_episode(screen)->kind == EPISODE_END)
-        app->lesson.has_reached_end = true;
 }
 
 /* Draws the open tab of the side panel; call it after page_frame. The rectangle is that of the tab's canvas in the
