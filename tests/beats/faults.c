@@ -42,6 +42,8 @@ static void settle(Checker *checker)
     App *app = checker->app;
     app->ui.paused = true;
     while (tab_why_has_work(app)) tab_why_work(app);
+    if (tabs_is_shown(app, DOCK_WHY)) tab_why_test(app); /* a large run has a button for this */
+    while (tab_why_has_work(app)) tab_why_work(app);
     app_frame(app, checker->metrics);
     for (uint32_t i = 0; i < SETTLE_TURNS && run_is_busy(app); i++)
         run_pass_time(app, TURN_MS, NULL);

@@ -110,9 +110,9 @@ static void manual_has_the_tables(void)
     for (size_t i = 0; i < ARRAY_LENGTH(screens); i++)
         append_section(&rest, screens[i]->title, screens[i]->keys, &want);
     text_append(&want, "%s", rest);
-    if (mode && strcmp(mode, "write") == 0)
-        CU_ASSERT_TRUE(file_write(MANUAL, want.chars, want.size, &err))
-    else CU_ASSERT_STRING_EQUAL(manual, text_chars(&want))
+    bool is_written =
+        mode && strcmp(mode, "write") == 0 && file_write(MANUAL, want.chars, want.size, &err);
+    CU_ASSERT_TRUE(is_written || strcmp(manual, text_chars(&want)) == 0);
     bytes_deinit(&file);
     text_deinit(&want);
 }

@@ -113,6 +113,17 @@ void free_play_append_settings(const App *app, Text *out)
     }
 }
 
+uint32_t free_play_settings(const App *app, ScriptSetting settings[SETUP_ROWS])
+{
+    uint32_t count = 0;
+    for (uint32_t row = 0; row < SETUP_ROWS; row++) {
+        uint32_t choice = choice_of(row, value_of(app, row));
+        if (choice < CHOICES && choice != rows[row].usual)
+            settings[count++] = (ScriptSetting){rows[row].setting, rows[row].values[choice]};
+    }
+    return count;
+}
+
 void free_play_start(App *app)
 {
     SourceOptions options = app->source.options;

@@ -22,6 +22,9 @@ void free_play_add_setup(const App *app, Content *content);
 void free_play_choose(App *app, uint32_t choice); /* handles RUN_SETUP_CHOICE */
 /* Appends the chosen settings that differ from the defaults, as lines of name=value. */
 void free_play_append_settings(const App *app, Text *out);
+/* Gets the run's settings that are choices of the setup other than the default, and returns their number. Their texts
+ * outlive the run. */
+uint32_t free_play_settings(const App *app, ScriptSetting settings[SETUP_ROWS]);
 /* Starts a new run with the chosen settings. A page is asked to do so instead, because its address has the settings. */
 void free_play_start(App *app);
 

@@ -102,7 +102,7 @@ LivePace live_run_for(App *app, uint32_t wall_ms, SimTime waits_until, const Wal
     if (is_fast) until += (waits_until - until) / WAIT_DECAY_MS * wall_ms;
     do live_run_towards(&app->source, until);
     while (wall && source_end(&app->source) < until && !app->source.limit.text[0] &&
-           wall->milliseconds(wall->state) < wall->last + wall->spare_ms / 2);
+           wall->milliseconds(wall->state) < wall->last + wall->spare_ms * 3 / 4);
     live_show_present(app);
     return is_fast ? PACE_FAST : is_slow ? PACE_SLOW : PACE_REAL;
 }

@@ -318,6 +318,27 @@ static bool is_held(const App *app)
            app->ui.remark || app->ui.has_choice;
 }
 
+/* A formed cluster starts its nodes one by one, and then their tables are read from the trace. */
+static void write_loading(const App *app, char *status, size_t size)
+{
+    const Source *source = &app->source;
+    const Sim *sim = source->script ? script_sim(source->script) : NULL;
+    uint32_t started = 0;
+    for (uint32_t host = 0; sim && host < sim_host_count(sim); host++)
+        started += sim_host_status(sim, (HostId)host) == PROCESS_RUNNING;
+    if (source_end(source) == 0 && source_is_suspended(source))
+        snprintf(status, size, "Starting the nodes: %s of %s", count_text(started).chars,
+                 count_text(sim ? sim_host_count(sim) : 0).chars);
+    else if (!sim)
+        snprintf(status, size, "Reading the trace: %s records so far.",
+                 count_text(app->index.seq).chars);
+    else
+        snprintf(status, size, "Reading the tables of %s nodes: %.0f%%", count_text(started).chars,
+                 fmin(50.0 * (double)(app->run.read.seq + app->model.state.seq) /
+                          (double)(trace_last_at(source->trace, 0) + 1),
+                      99));
+}
+
 static void write_status(App *app)
 {
     const RunPlayer *run = &app->run;
@@ -329,6 +350,7 @@ static void write_status(App *app)
     if (run->pending.action && run->pending_ms >= PATIENCE_MS)
         snprintf(status, size, "Replaying up to your change: %.0f%%",
                  100 * read / fmax((double)run->pending_at / 1e9, 1e-9));
+    else if (run->screen.is_loading) write_loading(app, status, size);
     else if (learner_is_replaying(app))
         snprintf(status, size, "Restoring the earlier actions: %u%%",
                  learner_replayed_percent(app));
@@ -428,7 +450,7 @@ static void play_present(App *app, uint32_t wall_ms, const Wall *wall)
 {
     RunScreen *screen = &app->run.screen;
     SimTime before = app->time;
-    live_run_for(app, wall_ms, 0, wall);
+    screen->is_lagging = live_run_for(app, wall_ms, 0, wall) == PACE_REAL;
     double speed = (double)(app->time - before) / SIM_MS / wall_ms;
     screen->speed = screen->speed > 0 ? 0.9 * screen->speed + 0.1 * speed : speed;
     screen->is_slide = false;
@@ -446,6 +468,7 @@ static void play(App *app, uint32_t wall_ms)
     double fixed = fixed_speed(app), ms = (double)span / SIM_MS; /* the last step may still grow */
     run->held_ms += (uint32_t)(wall_ms * fmax(fixed, 1));
     run->screen.speed = 0;
+    run->screen.is_lagging = false;
     if (slot) {
         play_slot(app, slot);
     } else if (span < INSTANT && !run->screen.is_endless) {

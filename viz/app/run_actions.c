@@ -43,7 +43,10 @@ void run_report_warnings(App *app)
 {
     uint32_t count;
     const ScriptWarning *warnings = script_warnings(app->source.script, &count);
-    if (count > app->run.warning_count) {
+    const OperationModel *operation = &app->model.operation;
+    /* The caption says itself that a migration has stopped, and why. */
+    if (count > app->run.warning_count &&
+        (operation->moved == 0 || operation->moved >= operation->planned)) {
         const char *summary = warnings[count - 1].summary.text,
                    *words = strstr(summary, WARNING_MARK);
         report_failure(app, words ? words + strlen(WARNING_MARK) : summary,

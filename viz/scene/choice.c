@@ -1,10 +1,12 @@
-/* choice.c -- see choice.h. What only redis-cli finds out is told when it has ended (viz/app/move.c).
+/* choice.c -- see choice.h. What only redis-cli finds out is told when it has ended (viz/app/run_actions.c).
  */
 #include "viz/scene/choice.h"
 
+#include "sim/base/text/count.h"
 #include "viz/scene/panel.h"
 
-bool choice_slots(const UiState *ui, uint16_t *first, uint16_t *last)
+    bool
+    choice_slots(const UiState *ui, uint16_t *first, uint16_t *last)
 {
     bool is_forward = ui->choice_from <= ui->choice_to;
     *first = is_forward ? ui->choice_from : ui->choice_to;
@@ -17,7 +19,7 @@ void choice_name(const UiState *ui, Text *out)
     uint16_t first, last;
     if (!choice_slots(ui, &first, &last)) return;
     if (first == last) text_append(out, "Slot %u", first);
-    else text_append(out, "%u–%u: %u slots", first, last, last - first + 1u);
+    else text_append(out, "%u–%u: %s slots", first, last, count_text(last - first + 1u).chars);
 }
 
 /* The node itself: is it one that can have slots? */

@@ -115,7 +115,10 @@ static bool has_present_host(const TraceState *state, const uint8_t *roles, cons
 static bool append_without(const Captioning *self, Sentence sentence, HostBits hosts,
                            const HostBits *omitted, Text *out)
 {
-    hosts_remove_all(&hosts, omitted->words);
+    HostBits others = hosts;
+    hosts_remove_all(&others, omitted->words);
+    /* Many hosts are given as a number, which a reader takes for all of them. */
+    if (hosts_count(&others) <= CLAUSE_NAMES_MAX) hosts = others;
     return append_if_any(self, sentence, &(Clause){.who = hosts, .names_zones = true}, out);
 }
 

@@ -77,7 +77,7 @@ async function checkErrors(tab: Tab): Promise<void> {
 
   await write(page, 'cluster { primaries = 3 } wait "1s" expect(false, "all is well") wait "1s"');
   await seek(page, 1.5);
-  await shows(page, ".note", "Check failed: all is well");
+  await shows(page, ".note", 'check has failed: "all is well"');
 
   await write(page, MISSPELT);
   await press(page, "Change to heal");

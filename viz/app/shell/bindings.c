@@ -66,7 +66,7 @@ static void append_key(uint32_t key, Text *out)
     else if (key == KEY_RETURN || key == KEY_ESCAPE)
         text_append(out, key == KEY_RETURN ? "Enter" : "Esc");
     else if (key == ' ' || key == '.') text_append(out, key == ' ' ? "Space" : "full stop");
-    else text_append(out, "%c", toupper((int)key));
+    else text_append(out, "%c", toupper((unsigned char)key));
 }
 
 void binding_append_keys(const Binding *binding, Text *out)

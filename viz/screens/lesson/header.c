@@ -100,7 +100,8 @@ static void describe_time(const LessonScreen *screen, char *text, size_t size)
         snprintf(text, size, "%s× slower", count_text(rounded(shown / span)).chars);
 }
 
-bool describe_failed_check(const RunIndex *index, const Model *model, char *text, size_t size)
+static bool describe_failed_check(const RunIndex *index, const Model *model, char *text,
+                                  size_t size)
 {
     TraceRecord record;
     Records checks = records_between(&index->records, TRACE_EXPECT, 0, model->state.seq);

@@ -102,8 +102,6 @@ bool lesson_screen_has_turn(const LessonScreen *screen);
 void lesson_screen_drop_turn(LessonScreen *screen);
 const Diagram *lesson_screen_still(const LessonScreen *screen); /* the figure of the last frame */
 
-/* Describes the first expectation that has failed up to the model's moment. Returns false if none has. */
-bool describe_failed_check(const RunIndex *index, const Model *model, char *text, size_t size);
 FigureText lesson_screen_title(const LessonScreen *screen);
 FigureText
 lesson_screen_place(const LessonScreen *screen); /* "#10.7" for beat 7 of lesson 10, or "Beat 7" */

@@ -1,6 +1,7 @@
 /* caption.c -- the text below the figure, and the choices of a question. */
 #include "viz/screens/run/parts.h"
 
+#include "sim/trace/record.h"
 #include "viz/scene/choice.h"
 #include "viz/scene/markup.h"
 #include "viz/screens/lesson/work_card.h"
@@ -41,6 +42,22 @@ static void append_answer(RunScreen *screen)
                      &screen->note);
 }
 
+/* A failed check is named for the rest of its episode. */
+static void append_failed_check(RunScreen *screen)
+{
+    const MotionSource *source = &screen->lesson->source;
+    Records checks =
+        records_between(&source->index->records, TRACE_EXPECT,
+                        run_screen_episode(screen)->begin.seq, source->model->state.seq);
+    TraceRecord record;
+    while (screen->note.size == 0 && records_take_first(&checks, &record)) {
+        if (record.u.EXPECT.held) continue;
+        text_append(&screen->note, "The script's check has failed: \"");
+        markup_escape(figure_text(record.u.EXPECT.text).chars, &screen->note);
+        text_append(&screen->note, "\".");
+    }
+}
+
 static bool has_only_empty_nodes(const Model *model)
 {
     bool has_node = false;
@@ -79,13 +96,10 @@ static void read_note(RunScreen *screen)
     const WorkCard *work = screen->lesson->work;
     Text *note = &screen->note;
     bool is_end = run_screen_is_end(screen);
-    char check[OBJECT_TEXT_SIZE + 16] = "";
     if (is_end || model->time >= screen->ui->known_to) markup_escape(screen->problem.text, note);
     if (note->size == 0) text_append(note, "%s", text_chars(&screen->event));
     if (note->size == 0) append_answer(screen);
-    if (note->size == 0 && !is_end &&
-        describe_failed_check(screen->lesson->source.index, model, check, sizeof(check)))
-        markup_escape(check, note);
+    if (note->size == 0 && !is_end) append_failed_check(screen);
     if (note->size == 0 && work && work->notice && !lesson_screen_is_bare(screen->lesson))
         markup_escape(work->notice, note);
     if (note->size > 0 || !screen->is_endless || screen->is_loading) return;
@@ -106,8 +120,7 @@ void run_caption_read(RunScreen *screen)
     if (screen->is_loading) {
         text_clear(&caption->event);
         text_clear(&caption->effect);
-        text_append(&caption->event, "Loading the start of the run: %s records so far.",
-                    count_text(screen->lesson->source.index->seq).chars);
+        text_append(&caption->event, "%s", screen->status);
     } else if (slot) slot_walk_caption(slot, model, &caption->event, &caption->effect);
     else if ((screen->is_slide || episode->kind == EPISODE_END) &&
              model->state.seq == episode->shown.seq && model->time == episode->shown.time)

@@ -61,8 +61,13 @@ void controls_add_views(const RunScreen *screen, Content *content)
         content_add_button(content, "Zoom out", RUN_ZOOM, 0)->mark = CONTENT_PRIMARY;
     else if (cluster_zoom_default(still, &zoom))
         content_add_button(content, "Zoom in", RUN_ZOOM, 0);
-    else if (screen->is_endless && !run_screen_has_terminal(screen))
+    else if (screen->is_endless && !screen->ui->has_panel)
         content_add_switch(content, "Stored keys", RUN_TOGGLE_DATA, 0, screen->shows_data);
+    const Model *model = model_of(screen);
+    bool is_left_open = model->open_slots.count > 0 && model->operation.ended > 0;
+    if ((screen->caption.is_harmful || is_left_open) && !screen->ui->has_panel &&
+        !screen->ui->question_open && screen->grid.w > screen->grid.h)
+        content_add_button(content, "Why?", DOCK_ACTION_TAB, DOCK_WHY);
 }
 
 static bool has_zones(const Model *model)
@@ -131,7 +136,7 @@ void controls_add_steps(const RunScreen *screen, Content *content)
     } else if (run_screen_is_end(screen)) {
         content_add_button(content, "Replay", RUN_REPLAY, 0)->kind = CONTENT_BACK;
         next = content_add_button(content, "Play with this cluster", LESSON_PLAY, 0);
-    } else if (!screen->is_endless) {
+    } else if (!screen->is_endless && !screen->setup[0]) {
         if (screen->step > 0)
             content_add_button(content, "Back", LESSON_BACK, 0)->kind = CONTENT_BACK;
         next = content_add_button(content, screen->ui->question_open ? "Skip" : "Next", LESSON_NEXT,
@@ -167,6 +172,9 @@ FigureText controls_status(const RunScreen *screen)
     if (screen->ui->is_served) return (FigureText){"live"};
     if (speed <= 0 || fabs(speed / (chosen > 0 ? chosen : 1) - 1) < 0.2) return text;
     if (speed > 1) snprintf(text.chars, sizeof(text.chars), "%.*f× speed", speed < 10, speed);
-    else snprintf(text.chars, sizeof(text.chars), "slow motion, 1/%.*f", speed > 0.1, 1 / speed);
+    else
+        snprintf(text.chars, sizeof(text.chars),
+                 screen->is_lagging ? "CPU limit: 1/%.*f speed" : "slow motion, 1/%.*f",
+                 speed > 0.1, 1 / speed);
     return text;
 }

@@ -142,7 +142,7 @@ void cut_describe(const Cut *cut, const Model *model, Text *who, Text *voters)
     uint32_t all = 0, own = 0;
     if (!cut_is_ready(cut, model)) {
         text_append(who, cut->is_choosing
-                             ? "Click the nodes and clients of one side."
+                             ? "Click the nodes of one side, or cut at once by a line or a loop."
                              : "Draw a line between the nodes, or a loop around some.");
         text_append(voters, "Esc cancels the cut.");
         return;

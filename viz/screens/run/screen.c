@@ -46,11 +46,22 @@ bool run_screen_has_terminal(const RunScreen *screen)
 
 /* --- layout --- */
 
-static float steps_width(const RunScreen *screen)
+static float step_button_width(RunScreen *screen, const ContentItem *item, float height)
 {
-    if (screen->lesson->is_export) return 0;
-    if (screen->is_paused_lesson) return 264;
-    return run_screen_is_end(screen) ? 420.0F : screen->is_endless ? 0 : 220.0F;
+    if (item->action == LESSON_BACK) return height;
+    return button_width(screen->lesson, text_chars(&item->text), (ViewAction)item->action);
+}
+
+/* Returns the width that the caption leaves to the buttons for the steps. */
+static float steps_width(RunScreen *screen)
+{
+    Content content = {0};
+    float width = 0;
+    if (!screen->lesson->is_export) controls_add_steps(screen, &content);
+    for (uint32_t i = 0; i < content.items.count; i++)
+        width += step_button_width(screen, &content.items.items[i], BUTTON_HEIGHT) + 16;
+    content_deinit(&content);
+    return width;
 }
 
 static RunLayout wide_layout(RunScreen *screen)
@@ -165,7 +176,7 @@ static void draw_steps(RunScreen *screen, RunLayout *layout)
     for (uint32_t i = content.items.count; i-- > 0;) {
         ViewAction action = (ViewAction)content.items.items[i].action;
         const char *label = action == LESSON_BACK ? "" : text_chars(&content.items.items[i].text);
-        float width = label[0] ? button_width(screen->lesson, label, action) : layout->steps.h;
+        float width = step_button_width(screen, &content.items.items[i], layout->steps.h);
         if (layout->is_phone && action == RUN_REPLAY) continue;
         if (layout->is_phone && action == LESSON_NEXT) width -= 24;
         button_draw(screen->lesson, rect_take_right(&layout->steps, width),
@@ -221,7 +232,7 @@ static void draw_parts(RunScreen *screen, RunLayout layout)
     draw_header(screen, &layout);
     draw_row(screen, controls_add_views, &layout.actions, ALIGN_LEFT);
     draw_row(screen, controls_add_actions, &layout.actions, ALIGN_RIGHT);
-    if (layout.actions.h > 0)
+    if (layout.actions.h > 0 && !screen->is_loading)
         take_label(page, &layout.actions, (TextStyle){TEXT_SIZE_DENSE, .color = page->colors.text2},
                    controls_status(screen).chars);
     run_caption_draw(screen, layout.caption);

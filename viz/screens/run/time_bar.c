@@ -78,6 +78,23 @@ static float list_chapters(RunScreen *screen, bool is_wide)
     return used;
 }
 
+/* In an endless run, the oldest consequences give up their labels before any action does. Returns the new total. */
+static float drop_consequences(RunScreen *screen, float used, float room)
+{
+    uint32_t count;
+    const Episode *episodes = episodes_list(screen->episodes, &count);
+    for (uint32_t i = 0; screen->is_endless && i + 1 < screen->chapters.count && used > room; i++) {
+        Chapter *chapter = &screen->chapters.items[i];
+        EpisodeKind kind = episodes[i].kind;
+        if (kind == EPISODE_FAULT || kind == EPISODE_HEALING || kind == EPISODE_JOIN ||
+            kind == EPISODE_MIGRATION || kind == EPISODE_HANDOVER)
+            continue;
+        used -= chapter->width - BARE_WIDTH;
+        chapter->width = BARE_WIDTH;
+    }
+    return used;
+}
+
 /* Narrows the time bar's sections to a short label (with `drops`, a number) until their total width `used` fits `room`.
  * The widest go first; those of faults and losses count with half their width. Returns the new total. */
 static float shorten_labels(RunScreen *screen, float used, float room, bool drops)
@@ -120,6 +137,7 @@ static float find_scale(const RunScreen *screen, float room)
  * nothing moves while the user drags the time cursor. */
 static void place_chapters(RunScreen *screen, Rect room, float used)
 {
+    used = drop_consequences(screen, used, room.w);
     used = shorten_labels(screen, used, room.w, false);
     used = shorten_labels(screen, used, room.w, true);
     float scale = used < room.w ? find_scale(screen, room.w) : 0;
@@ -154,15 +172,16 @@ static const Chapter *present_chapter(const RunScreen *screen)
                 .items[index < screen->chapters.count ? index : screen->chapters.count - 1];
 }
 
-static void draw_tab(RunScreen *screen, const Episode *episode, Rect rect, bool is_wide)
+static void draw_tab(RunScreen *screen, const Episode *episode, Rect rect, bool is_wide,
+                     bool is_present)
 {
     Diagram *page = &screen->lesson->page;
     const Theme *colors = &page->colors;
-    bool is_present = episode == run_screen_episode(screen);
     uint32_t count;
     CountText number =
         count_text((uint64_t)(episode - episodes_list(screen->episodes, &count)) + 1);
-    const char *forms[] = {episode->label, short_labels[episode->kind], number.chars};
+    const char *forms[] = {episode->label, short_labels[episode->kind],
+                           screen->is_endless ? "" : number.chars};
     TextStyle style = label_style;
     style.on = is_present ? colors->text : is_wide ? colors->raised : colors->line2;
     style.color = is_present ? colors->ink : colors->text2;
@@ -177,14 +196,18 @@ static void draw_tab(RunScreen *screen, const Episode *episode, Rect rect, bool 
     }
 }
 
-/* Draws a tab for each episode. The current one gets room for its whole label; the others may shrink to a number. */
+/* Draws a tab for each episode. The current one gets room for its whole label; the others may shrink to a number,
+ * and show their label under the pointer. */
 static void draw_tabs(RunScreen *screen, Rect row, bool is_wide)
 {
     uint32_t count;
     const Episode *episodes = episodes_list(screen->episodes, &count);
     const Chapter *present = present_chapter(screen);
+    Point mouse = transform_invert(screen->to_window, screen->ui->mouse);
     float front = is_wide ? tab_width(screen, run_screen_episode(screen)->label) : 0, taken = row.x;
-    float unit = is_wide ? fminf(NUMBER_WIDTH, (row.w - front) / (float)screen->chapters.count) : 0;
+    float unit = is_wide ? fminf(screen->is_endless ? BARE_WIDTH : NUMBER_WIDTH,
+                                 (row.w - front) / (float)screen->chapters.count)
+                         : 0;
     for (uint32_t i = 0, step = 0; i < screen->chapters.count; i++) {
         const Chapter *chapter = &screen->chapters.items[i];
         float least =
@@ -198,7 +221,14 @@ static void draw_tabs(RunScreen *screen, Rect row, bool is_wide)
                      row.h};
         if (rect.w <= 0) continue;
         taken = rect_right(rect) + GAP;
-        draw_tab(screen, &episodes[i], rect, is_wide);
+        draw_tab(screen, &episodes[i], rect, is_wide, &episodes[i] == run_screen_episode(screen));
+        float width = tab_width(screen, episodes[i].label);
+        if (is_wide && !screen->ui->mouse_gone && !lesson_screen_is_bare(screen->lesson) &&
+            width > rect.w && rect_contains(rect, mouse))
+            draw_tab(
+                screen, &episodes[i],
+                (Rect){fminf(rect.x, rect_right(row) - width), rect.y - rect.h - 2, width, rect.h},
+                true, true);
         while (screen->steps.items[step].episode < i) step++;
         hit_add(&screen->lesson->hits, rect, LESSON_GO_TO, step);
     }

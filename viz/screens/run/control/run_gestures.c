@@ -14,6 +14,7 @@
 /* A drag that leaves the slot bar before it has covered SWEEP_MIN slots takes GRAB_SLOTS slots of one owner. */
 #define SWEEP_MIN  200
 #define GRAB_SLOTS 1000
+#define CARRY_PX   12.0F /* a drag that leaves the bar sideways still selects */
 
 static Point in_figure(const App *app, Point at)
 {
@@ -77,7 +78,7 @@ static void drag_slots(App *app, const Input *input)
     if (!ui->has_choice) ui->choice_from = ui->choice_to = (uint16_t)from;
     ui->has_choice = true;
     if (to >= 0) ui->choice_to = (uint16_t)to;
-    screen->is_carrying = to < 0 && fabsf(input->at.y - input->from.y) > fabsf(input->by.x);
+    screen->is_carrying = to < 0 && fabsf(input->at.y - input->from.y) > CARRY_PX;
     if (screen->is_carrying && abs(ui->choice_to - ui->choice_from) < SWEEP_MIN &&
         screen->canvas.map.w <= 0)
         grab_slots(app, from);
@@ -153,8 +154,9 @@ static void hover(App *app, const Input *input)
     bool is_gone = input->kind == INPUT_LEAVE;
     HostId host = is_gone || app->run.gesture == GESTURE_CUT ? HOST_NONE : host_at(app, input->at);
     Rect panel = transform_rect(screen->to_window, screen->panel);
-    app->dirty |=
-        host != ui->hovered || rect_contains(panel, input->at) || rect_contains(panel, ui->mouse);
+    const HitList *hits = &app->lesson.screen.hits;
+    app->dirty |= hit_at(hits, input->at) != hit_at(hits, ui->mouse) || host != ui->hovered ||
+                  rect_contains(panel, input->at) || rect_contains(panel, ui->mouse);
     ui->hovered = host;
     ui->hovered_slot = rect_contains(panel, input->at) ? run_screen_slot_at(screen, input->at) : -1;
     ui->mouse = input->at;

@@ -125,6 +125,10 @@ static bool open_run(Start *start, uint32_t beat)
                           .shell = start->shell};
     Error err = {{0}};
     const char *path = text_chars(&start->path);
+    if (strcmp(text_file_name(path), FREE_PLAY_FILE) == 0) {
+        memcpy(options.source.settings, start->setup, sizeof(start->setup));
+        options.source.setting_count = start->setup_count;
+    }
     App *app = app_create(path, &options, &err);
     /* Unless the file is a trace or is named *.lua, say that it is not a run instead of reporting a Lua error. */
     if (!app && !is_named_scenario(path) && access(path, R_OK) == 0 && !file_holds_trace(path))

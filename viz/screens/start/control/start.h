@@ -18,6 +18,9 @@ typedef struct Start {
     FILE *log;     /* receives the Lua lines of the actions in a run; may be NULL */
     uint64_t seed; /* the seed for every run that is opened */
 
+    ScriptSetting setup[SETUP_ROWS]; /* the settings of the last free play */
+    uint32_t setup_count;
+
     Text path; /* the chosen file or folder */
 
     /* The screens that it has opened; each may be NULL. */

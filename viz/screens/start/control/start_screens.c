@@ -50,6 +50,8 @@ void start_open_exam(Start *start)
 void start_close_screens(Start *start, bool closes_exam)
 {
     if (start->run && place_of(start)->number > 0) start_show_course(start, START_CONTINUE);
+    if (start->run && start->run->run.screen.setup[0])
+        start->setup_count = free_play_settings(start->run, start->setup);
     app_destroy(&start->run);
     if (start->overview) {
         overview_close(start->overview);
