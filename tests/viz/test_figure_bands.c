@@ -439,6 +439,21 @@ static void writes_are_lost_where_their_last_copy_was(void)
     bench_close(&bench);
 }
 
+static void migrated_writes_are_lost_at_the_crashed_target(void)
+{
+    Bench bench;
+    open_at(&bench,
+            SIX "local added = node { name = 'n7' } c:add_node(added) wait '3s' "
+                "c:reshard { slots = 3000, from = c.n2, to = added } added:kill() wait '9s'",
+            14 * SIM_SEC);
+    const Discards *discards = &bench.app.index.facts->discards;
+    CU_ASSERT(discards_within(discards, 1, (Stretch){0, SIM_TIME_NEVER}) > 0);
+    for (const Discard *loss = discards->items; loss < discards->items + discards->count; loss++)
+        if (loss->count > 0)
+            CU_ASSERT_STRING_EQUAL(bench.app.model.state.hosts.items[loss->holder].name, "n7");
+    bench_close(&bench);
+}
+
 static void a_cut_between_two_of_three_zones_lies_between_their_rows(void)
 {
     Bench bench;
@@ -475,6 +490,7 @@ void test_figure_bands_suite(void)
     CU_ADD_TEST(suite, a_minority_stays_below_after_a_takeover);
     CU_ADD_TEST(suite, an_interrupted_migration_points_to_its_target);
     CU_ADD_TEST(suite, writes_are_lost_where_their_last_copy_was);
+    CU_ADD_TEST(suite, migrated_writes_are_lost_at_the_crashed_target);
     CU_ADD_TEST(suite, a_cut_between_two_of_three_zones_lies_between_their_rows);
     CU_ADD_TEST(suite, new_nodes_share_columns);
     CU_ADD_TEST(suite, writes_at_risk_are_shown_where_they_are);

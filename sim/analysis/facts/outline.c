@@ -43,7 +43,8 @@ static bool affects_requests(const TraceState *outline, const TraceRecord *recor
 bool state_apply_outline(TraceState *outline, const TraceRecord *record)
 {
     bool affects = affects_requests(outline, record);
-    if (!affects && !record_is_definition(record) && !trace_type_is_observation(record->type))
+    if (!affects && record->type != TRACE_SELF_REPL && !record_is_definition(record) &&
+        !trace_type_is_observation(record->type))
         return false;
     outline->seq = record->seq - 1;
     /* The records of a process whose start the caller has skipped are rejected here, and leave the state unchanged. */

@@ -1,6 +1,6 @@
 /* outline.h -- An *outline* is a reduced TraceState, in which each process knows only itself and not its peers. It has
- * the hosts, network rules, open slots and observations, which is all that service_of_slot needs, and it is much
- * cheaper to update than a full state. */
+ * the hosts, network rules, replication links, open slots and observations, which is all that service_of_slot and
+ * holders_find need, and it is much cheaper to update than a full state. */
 #ifndef ANALYSIS_FACTS_OUTLINE_H
 #define ANALYSIS_FACTS_OUTLINE_H
 
