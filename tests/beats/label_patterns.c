@@ -143,6 +143,7 @@ static const LabelPattern patterns[] = {
     HEADER("all refuse", all_refuse, 0),
     {"no majority", PLACE_NODE, EACH, fails_because, REASON_MINORITY, NULL},
     REASON("@ is FAIL|old @ is FAIL|a primary is FAIL", fails_because, REASON_FAILED_OWNER),
+    HEADER("# primaries are FAIL", has_failed_owners, 0),
     REASON("unassigned slots", fails_because, REASON_UNCOVERED),
     REASON("waits # s|the last waits # s", waits, 0),
     {"# node|# nodes|# nodes on # more sides", PLACE_HEADER, EXACTLY, is_member, 0, NULL},

@@ -620,6 +620,21 @@ bool all_refuse(const Claim *claim)
     return count_hosts(claim, is_refusing_voter) == count_hosts(claim, is_voter);
 }
 
+/* Whether that many slot owners are marked FAIL, and a failed owner is the reason of each voter that refuses. */
+bool has_failed_owners(const Claim *claim)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < claim->state->hosts.count; i++) {
+        HostId host = (HostId)i;
+        if (hosts_has(&claim->label->hosts, host) && is_refusing_voter(claim, host) &&
+            process_of(claim, host)->observed.reasons[DECISION_STATE].id != REASON_FAILED_OWNER)
+            return false;
+        count += claim->truth->past[host].has_owned &&
+                 truth_count_flags(claim->truth, host, FLAG_FAIL, false) > 0;
+    }
+    return claim->numbers[0] <= count;
+}
+
 /* Whether no node of the label reaches, in both directions, a running voter that is not one of them. */
 bool are_cut_off(const Claim *claim)
 {

@@ -47,8 +47,8 @@ HostPredicate is_down, is_frozen, has_condition, is_silent, has_exited, has_rest
     is_refusing_voter, is_replaced_claimant, is_replica, is_primary, is_promoted, is_demoted,
     reaches_no_majority, counts_no_majority;
 
-LabelPredicate counts_voters, has_regained_majority, all_refuse, are_cut_off, matches_bar,
-    has_waiting_requests, reaches_two_sides, has_isolated_client, has_zones, has_stalled,
-    lists_members;
+LabelPredicate counts_voters, has_regained_majority, all_refuse, has_failed_owners, are_cut_off,
+    matches_bar, has_waiting_requests, reaches_two_sides, has_isolated_client, has_zones,
+    has_stalled, lists_members;
 
 #endif

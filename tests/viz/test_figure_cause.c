@@ -114,6 +114,8 @@ static void a_refusing_node_has_its_recorded_reason(void)
     } rows[] = {
         {CLUSTER("primaries = 3") "c.n2:kill() wait '6s'", "n2 is FAIL"},
         {CLUSTER("primaries = 12") "c.n2:kill() wait '6s'", "all refuse: n2 is FAIL"},
+        {CLUSTER("primaries = 12") "c.n2:kill() c.n5:kill() wait '6s'",
+         "all refuse: 2 primaries are FAIL"},
         {CLUSTER("primaries = 3") "isolate(c.n2) wait '6s'", "refuses: no majority"},
         {"local c = cluster { formed = true, node_timeout = '1s', primaries = 5, replicas = 1 } "
          "firewall(c.n2, { port = 'bus' }) wait '1s' c.n1:kill() c.n4:kill() wait '6s'",

@@ -210,11 +210,16 @@ static void draw_refusal(Bands *self, uint32_t side, Rect *room)
 {
     Reason common = {0};
     Point symbol;
-    uint32_t count = count_refusals(self, side, &common);
+    uint32_t count = count_refusals(self, side, &common), failed = 0;
     bool are_all = count > BAND_FEW && count == self->sides.items[side].owners;
     FigureText why = bands_refusal_text(self, common),
                texts[2] = {{""}, bands_text("%s", are_all ? "all refuse" : "")};
     if (common.id == REASON_REJOIN_DELAY) why = bands_text("the last %s", why.chars);
+    /* A node records only one of the failed owners as its reason. */
+    for (uint32_t i = 0; i < self->owning_shards && side == 0; i++)
+        failed += self->shards.items[i].members->flag == FLAG_FAIL;
+    if (common.id == REASON_FAILED_OWNER && failed > 1)
+        why = bands_text("%u primaries are FAIL", failed);
     bool is_said =
         common.id == REASON_MINORITY &&
         bands_voters(self, &self->sides.items[side]).has_quorum; /* by the voters' label */
