@@ -7,7 +7,8 @@
 #define GROUPS_MAX     5U
 #define GROUP_WIDTH    170.0F /* least width of the column of a group of shards */
 #define GROUP_GAP      8.0F
-#define BLOCK_LEAST    46.0F /* least height of a set of nodes with its caption */
+#define LARGE_GROUP    150.0F /* from this many nodes, the width of a group grows faster */
+#define BLOCK_LEAST    46.0F  /* least height of a set of nodes with its caption */
 #define TITLED_BODY    230.0F
 #define SMALL_SIDE     0.7F /* a partition side's least relative share of spare height */
 #define TITLE_LINE     28.0F
@@ -79,10 +80,13 @@ void bands_find_groups(Bands *self)
 
 /* --- places --- */
 
-/* Returns the relative width of a group of shards. Groups with a fault or change get more, for their nodes' names. */
+/* Returns the relative width of a group of shards. Groups with a fault or change get more, for their nodes' names. So does
+ * a large group, whose symbols would otherwise shrink. */
 static float weight_of(const Bands *self, const BandColumn *column)
 {
-    return sqrtf((float)column->nodes) * (bands_is_bystander(self, column->shard) ? 1.0F : 1.6F);
+    float nodes = (float)column->nodes;
+    return sqrtf(nodes) *
+           fmaxf(bands_is_bystander(self, column->shard) ? 1.0F : 1.6F, nodes / LARGE_GROUP);
 }
 
 static void place_groups(Bands *self)
