@@ -221,7 +221,7 @@ static void draw_label(const Reshard *self, const Flows *flows, Flow *flow)
     const Theme *colors = &diagram->colors;
     const PairProgress *sum = &flow->sum;
     if (slots_of(sum) == 0 || flows->room.h < LABELLED_MIN ||
-        (flows->by_pair && flows->count > RESHARD_COLUMNS_MAX && !is_active(flow)))
+        (flows->count > RESHARD_COLUMNS_MAX && !is_active(flow)))
         return;
     FigureText text = flows->room.w >= UNIT_ROOM * (float)flows->count
                           ? reshard_count(slots_of(sum), "slot")
