@@ -5,7 +5,8 @@
 #include <ctype.h>
 
 #define HEADING_HEIGHT 54.0F
-#define HUE_NEW_OWNER  2 /* index of green in Theme.shard */
+#define HUE_NEW_OWNER  2  /* index of green in Theme.shard */
+#define NAMED_SHARDS   8U /* with more shards, every cell of the owners shows "14" for "n14" */
 #define AXIS_HEIGHT    30.0F
 #define CROSS_PITCH    11.6F
 
@@ -187,9 +188,7 @@ static void draw_owner(Diagram *diagram, const Model *model, HostId owner, bool 
     const char *name = model->state.hosts.items[owner].name;
     rect.w = rect.w > 5 ? rect.w - 1.5F : fmaxf(rect.w, 1);
     draw_rect(&diagram->list, rect, 0, style.on, STROKE_NONE);
-    /* A cell that is too narrow for "n14" shows "14". */
-    if (diagram_text_width(diagram, style, name) + 4 >= rect.w && name[0] == 'n' &&
-        isdigit((unsigned char)name[1]))
+    if (model->shards.count > NAMED_SHARDS && name[0] == 'n' && isdigit((unsigned char)name[1]))
         name++;
     if (diagram_text_width(diagram, style, name) + 4 < rect.w)
         diagram_text(diagram, rect_center(rect), style, name);
