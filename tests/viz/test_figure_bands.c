@@ -454,6 +454,20 @@ static void migrated_writes_are_lost_at_the_crashed_target(void)
     bench_close(&bench);
 }
 
+static void a_stopped_migration_keeps_the_hues_of_its_targets(void)
+{
+    Bench bench;
+    const Diagram *still = open_at(&bench,
+                                   CLUSTER("primaries = 8") "c:rebalance { weights = { [c.n2] = 3, "
+                                                            "[c.n5] = 3 }, background = true } "
+                                                            "wait '800ms' c.n5:kill() wait '1s'",
+                                   1500 * SIM_MS);
+    CU_ASSERT(still_has_text(still, "Migration from 6 sources to 2 targets stopped"));
+    CU_ASSERT(still->palette.target_count == 2 && still->palette.targets[0] == 1);
+    CU_ASSERT(!still_has_text(still, "affected shard"));
+    bench_close(&bench);
+}
+
 static void a_cut_between_two_of_three_zones_lies_between_their_rows(void)
 {
     Bench bench;
@@ -491,6 +505,7 @@ void test_figure_bands_suite(void)
     CU_ADD_TEST(suite, an_interrupted_migration_points_to_its_target);
     CU_ADD_TEST(suite, writes_are_lost_where_their_last_copy_was);
     CU_ADD_TEST(suite, migrated_writes_are_lost_at_the_crashed_target);
+    CU_ADD_TEST(suite, a_stopped_migration_keeps_the_hues_of_its_targets);
     CU_ADD_TEST(suite, a_cut_between_two_of_three_zones_lies_between_their_rows);
     CU_ADD_TEST(suite, new_nodes_share_columns);
     CU_ADD_TEST(suite, writes_at_risk_are_shown_where_they_are);

@@ -102,6 +102,7 @@ void bands_draw_key(const Bands *self)
         has_counts &= !place->member->look.is_down && !place->member->is_replaced;
     }
     uint32_t primaries = roles[NODE_OWNS_SLOTS], replicas = roles[NODE_REPLICATES];
+    uint32_t targets = diagram->palette.target_count;
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "key");
     if (primaries > 0 &&
         add_entry(diagram, &line,
@@ -122,15 +123,18 @@ void bands_draw_key(const Bands *self)
                   &at))
         draw_rect(&diagram->list, (Rect){at.x - 6, at.y - 6, 12, 12}, 2, COLOR_NONE,
                   stroke_solid(diagram->colors.text3, 2));
-    if (diagram->palette.by_position && self->sides.items[0].rolled == 0 &&
+    if (diagram->palette.by_position && self->sides.items[0].rolled == 0 && targets < 2 &&
         bitset_count(diagram->palette.affected, BITSET_WORDS_HOSTS) > 0 &&
         add_entry(diagram, &line, "affected shard", &at))
         draw_rect(&diagram->list, (Rect){at.x - 7, at.y - 7, 14, 14}, 2,
                   diagram->colors.shard[HUE_AFFECTED], STROKE_NONE);
-    if (self->target && diagram->palette.target_count > 0 &&
-        add_entry(diagram, &line, "target", &at))
-        draw_rect(&diagram->list, (Rect){at.x - 7, at.y - 7, 14, 14}, 2,
-                  diagram_fill(diagram, self->target->look.shard), STROKE_NONE);
+    if (targets > 0 && add_entry(diagram, &line, targets > 1 ? "targets" : "target", &at)) {
+        for (uint32_t i = 0; i < targets; i++)
+            draw_rect(&diagram->list,
+                      rect_column((Rect){at.x - 7, at.y - 7, 14, 14}, i, targets, 0),
+                      targets > 1 ? 0 : 2, diagram_fill(diagram, diagram->palette.targets[i]),
+                      STROKE_NONE);
+    }
     if (self->sides.items[0].rolled > 0 && add_entry(diagram, &line, restart_text(self).chars, &at))
         symbol_success(diagram, at, 8);
     for (Badge badge = BADGE_DOWN; badges >> badge != 0; badge++) {

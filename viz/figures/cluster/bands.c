@@ -203,6 +203,7 @@ static void draw_cluster(Bands *self)
     if (self->detail == DETAIL_GROUPED && self->name.chars[0] == '\0')
         diagram->palette.by_position = true;
     if (self->detail == DETAIL_GROUPED) diagram->palette.target_count = 0;
+    else if (self->strip_height > 0) reshard_strip_color_targets(&diagram->palette, self->input);
     bands_draw_frames(self);
     const BandShard *worst = self->shards.items;
     for (uint32_t i = 0; i < self->shards.count; i++) {

@@ -18,6 +18,8 @@ int reshard_slot_at(const Diagram *still, Point at);
 float reshard_strip_height(const FigureInput *input);
 /* Returns the node that receives all planned slots of the migration shown above the slot bar, or else HOST_NONE. */
 HostId reshard_strip_target(const FigureInput *input);
+/* If that migration has several targets, gives them the hues that they have in the picture of reshard_draw. */
+void reshard_strip_color_targets(ShardPalette *palette, const FigureInput *input);
 /* Draws a migration's progress strip into `room`, as wide as the slot bar and directly above it, and returns the filled
  * part. If `bar_height` is 0, the slot bar is not in slot order, and the strip is a plain progress bar. */
 Rect reshard_strip_draw(Diagram *diagram, const FigureInput *input, Rect room, float bar_height);

@@ -1,8 +1,11 @@
 /* reshard_strip.c -- a migration as a sentence and a strip above a slot bar; see reshard.h. */
 #include "viz/figures/cluster/reshard_parts.h"
 
+#include "viz/figures/input/targets.h"
+
 #include <math.h>
 #include <stdio.h>
+#include <string.h>
 
 #define LINE_HEIGHT  26.0F
 #define STRIP_HEIGHT 26.0F
@@ -40,13 +43,27 @@ HostId reshard_strip_target(const FigureInput *input)
     return migration->plan.items[0].to;
 }
 
+void reshard_strip_color_targets(ShardPalette *palette, const FigureInput *input)
+{
+    const SlotMigration *migration = find_shown(input);
+    MigrationProgress progress = {0};
+    if (!migration || migration->planned == 0 || !palette->by_position) return;
+    migration_progress(migration, (Moment){input->model->state.seq, input->model->time}, &progress);
+    /* The second target has the hue of affected shards, so the targets replace that highlight. */
+    if (progress.targets > 1 && progress.targets <= SHARD_TARGETS_MAX) {
+        memset(palette->affected, 0, sizeof(palette->affected));
+        figure_list_targets(palette, input->model, &progress);
+    }
+    migration_progress_deinit(&progress);
+}
+
 /* Names the sources or targets. A single one is called replaced if a failover has done so since the migration began. */
 static FigureText name_of(const FigureInput *input, const SlotMigration *migration, uint32_t count,
-                          HostId first)
+                          const char *noun, HostId first)
 {
     const Failovers *failovers = &input->index->facts->failovers;
     bool is_replaced = false;
-    if (count > 1) return reshard_count(count, "node");
+    if (count > 1) return reshard_count(count, noun);
     for (uint32_t i = array_until(&failovers->promotions, migration->begin.seq),
                   end = array_until(&failovers->promotions, input->model->state.seq);
          i < end; i++) {
@@ -67,8 +84,8 @@ static void draw_sentence(Diagram *diagram, const FigureInput *input,
     const char *state = states[progress->status];
     FigureText way = bands_text(
         "%s to %s",
-        name_of(input, migration, progress->sources, progress->pairs.items[0].from).chars,
-        name_of(input, migration, progress->targets, progress->pairs.items[0].to).chars);
+        name_of(input, migration, progress->sources, "source", progress->pairs.items[0].from).chars,
+        name_of(input, migration, progress->targets, "target", progress->pairs.items[0].to).chars);
     FigureText slots =
         reshard_count(progress->planned > 0 ? progress->planned : progress->moved, "slot");
     if (progress->planned > 0)

@@ -22,18 +22,29 @@ static uint16_t last_remaining_shard(const Model *model, const MigrationProgress
     return last;
 }
 
+void figure_list_targets(ShardPalette *palette, const Model *model,
+                         const MigrationProgress *progress)
+{
+    uint64_t hosts[BITSET_WORDS_HOSTS] = {0};
+    for (uint32_t i = 0; i < progress->pairs.count; i++)
+        bitset_add(hosts, progress->pairs.items[i].to);
+    for (uint32_t host = 0; host < model->hosts.count; host++) {
+        uint16_t shard =
+            bitset_has(hosts, host) ? figure_node_look(model, (HostId)host).shard : SHARD_NONE;
+        if (shard >= HOSTS_MAX || bitset_has(palette->affected, shard)) continue;
+        bitset_add(palette->affected, shard);
+        if (shard >= SHARD_HUES) palette->by_position = true;
+        if (palette->target_count < SHARD_TARGETS_MAX)
+            palette->targets[palette->target_count] = shard;
+        palette->target_count++;
+    }
+}
+
 void figure_color_targets(Diagram *diagram, const Model *model, const MigrationProgress *progress)
 {
     ShardPalette palette = {.theme = diagram->palette.theme, .count = model->shards.count};
     palette.by_position = palette.count > SHARD_HUES;
-    for (uint32_t i = 0; i < progress->pairs.count; i++) {
-        uint16_t shard = figure_node_look(model, progress->pairs.items[i].to).shard;
-        if (shard >= HOSTS_MAX || bitset_has(palette.affected, shard)) continue;
-        bitset_add(palette.affected, shard);
-        if (shard >= SHARD_HUES) palette.by_position = true;
-        if (palette.target_count < SHARD_TARGETS_MAX) palette.targets[palette.target_count] = shard;
-        palette.target_count++;
-    }
+    figure_list_targets(&palette, model, progress);
     uint16_t last = last_remaining_shard(model, progress);
     if (palette.by_position && last < SHARD_HUES) {
         palette.by_position = false;
