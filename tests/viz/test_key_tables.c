@@ -89,7 +89,7 @@ static void append_section(const char **rest, const char *title, const Binding *
     snprintf(heading, sizeof(heading), "\n## %s\n", title);
     const char *section = strstr(*rest, heading);
     const char *table = section ? strstr(section, TABLE_HEAD) : NULL;
-    CU_ASSERT_PTR_NOT_NULL_FATAL(table);
+    SIM_ASSERT(table);
     table += strlen(TABLE_HEAD);
     text_append_bytes(out, *rest, (uint32_t)(table - *rest));
     shell_append_keys(tables, out);
@@ -127,7 +127,7 @@ static void send(Shell *shell, Input input)
 
 static void click_area(Shell *shell, const Hit *hit)
 {
-    CU_ASSERT_PTR_NOT_NULL_FATAL(hit);
+    SIM_ASSERT(hit);
     Point at = rect_center(hit->rect);
     send(shell, (Input){.kind = INPUT_MOUSE_UP, .button = BUTTON_LEFT, .at = at, .from = at});
 }

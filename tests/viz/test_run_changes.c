@@ -38,8 +38,8 @@ static void check_partition(uint32_t side, bool is_one_way)
     const TraceState *state = &app->model.state;
     finish_command(&bench);
     CU_ASSERT_FALSE(cut_is_active(&screen->cut));
-    for (HostId from = 0; from <= SHOP; from++) {
-        for (HostId to = 0; to <= SHOP; to++) {
+    for (HostId from = 0; from <= (HostId)SHOP; from++) {
+        for (HostId to = 0; to <= (HostId)SHOP; to++) {
             bool leaves = side & BIT(from) && !(side & BIT(to)),
                  enters = side & BIT(to) && !(side & BIT(from));
             CU_ASSERT_EQUAL(state_reachable(state, from, to), !(leaves || (enters && !is_one_way)));
@@ -111,7 +111,7 @@ static void a_zone_is_cut_off_as_a_whole(void)
     bench_open_at(&bench, zoned, 30 * SIM_SEC);
     go(&bench, SIM_SEC);
     const HostState *hosts = app->model.state.hosts.items;
-    for (HostId host = 0; host <= SHOP; host++)
+    for (HostId host = 0; host <= (HostId)SHOP; host++)
         zone |= strcmp(hosts[host].zone, "b") == 0 ? BIT(host) : 0;
     CU_ASSERT(zone & BIT(N2) && zone != BIT(N2));
 

@@ -314,7 +314,7 @@ static bool click_back(void)
 {
     shell_frame(&desktop.shell);
     const Hit *hit = hit_find(&desktop.shell.hits, SHELL_BACK, 0);
-    CU_ASSERT_PTR_NOT_NULL_FATAL(hit);
+    SIM_ASSERT(hit);
     return give(
         (Input){.kind = INPUT_MOUSE_UP, .button = BUTTON_LEFT, .at = rect_center(hit->rect)});
 }
