@@ -23,7 +23,8 @@ static ContentItem *add_menu(Content *content, const char *label, MenuKind kind)
 
 void controls_add_setup(const RunScreen *screen, Content *content)
 {
-    if (screen->setup[0]) add_menu(content, screen->setup, MENU_SETUP);
+    bool is_narrow = screen->grid.h > screen->grid.w && !lesson_screen_is_bare(screen->lesson);
+    if (screen->setup[0]) add_menu(content, is_narrow ? "Setup" : screen->setup, MENU_SETUP);
 }
 
 void controls_add_panels(const RunScreen *screen, Content *content)

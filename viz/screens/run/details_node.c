@@ -144,7 +144,7 @@ static void add_peers(const Model *model, HostId host, Content *content)
     uint32_t count = 0;
     bool is_sorted = state->nodes.count > ROWS_MAX;
     text_append(&content_format(content, CONTENT_HEADING, "What it believes")->value, "Its ping");
-    for (int turn = 0; turn <= is_sorted; turn++) {
+    for (int turn = 0; turn < (is_sorted ? 2 : 1); turn++) {
         for (uint32_t peer = 0; peer < state->nodes.count; peer++) {
             const Belief *belief = panel_belief(model, host, (NodeId)peer);
             if (!belief->known || belief->flags & FLAG_MYSELF ||

@@ -95,13 +95,16 @@ static RunLayout phone_layout(RunScreen *screen)
     Rect room = rect_inset(screen->grid, 16, 6);
     RunLayout layout = {.is_phone = true, .figure = RUN_PHONE_AREA};
     layout.header = rect_inset(rect_take_top(&room, ROW), 12, 0);
-    layout.panels = rect_take_top(&room, has_buttons ? ROW : 0);
+    /* One slot's migration and the end card need the whole height to stay legible. */
+    bool is_tall = (run_screen_slot(screen) || run_screen_is_end(screen)) && !screen->ui->has_panel;
+    layout.panels = rect_take_top(&room, has_buttons && !is_tall ? ROW : 0);
     layout.steps = layout.speed = rect_take_bottom(&room, 46);
     layout.bar = rect_take_bottom(&room, screen->ui->question_open ? 170 : 38);
     layout.caption = rect_inset(rect_take_bottom(&room, 92), 0, 4);
     if (screen->ui->has_panel)
         screen->panel = rect_inset(rect_take_bottom(&room, room.h * 0.6F), -8, 4);
-    layout.actions = rect_take_bottom(&room, has_buttons ? ROW : 0);
+    layout.actions =
+        rect_take_bottom(&room, has_buttons && (!is_tall || screen->followed.count > 0) ? ROW : 0);
     layout.figure.y = room.y + 14;
     layout.figure.h = rect_bottom(room) - 12 - layout.figure.y;
     layout.play = (Point){38, rect_center(layout.steps).y};
@@ -114,7 +117,7 @@ static RunLayout phone_layout(RunScreen *screen)
 static void draw_row(RunScreen *screen, ControlList *list, Rect *row, TextAlign align)
 {
     Content content = {0};
-    if (!screen->lesson->is_export) list(screen, &content);
+    if (!screen->lesson->is_export && row->h > 0) list(screen, &content);
     content_draw_row(screen->lesson, &content, row, align);
     content_deinit(&content);
 }
@@ -141,8 +144,10 @@ static void draw_header(RunScreen *screen, RunLayout *layout)
     char beat[32];
     snprintf(beat, sizeof(beat), "Beat %u", screen->step + 1);
     if (lesson->is_export) take_label(page, row, style, beat);
-    if (lesson->is_export || layout->is_phone)
-        take_label(page, row, (TextStyle){style.size, .is_mono = true, .align = ALIGN_RIGHT},
+    if (lesson->is_export || (layout->is_phone && panels->h > 0))
+        take_label(page, lesson->is_export ? row : panels,
+                   (TextStyle){style.size, .is_mono = true,
+                               .align = lesson->is_export ? ALIGN_RIGHT : ALIGN_LEFT},
                    controls_clock(screen).chars);
     if (lesson->is_export && !layout->is_phone)
         take_label(page, row, style, controls_status(screen).chars);
