@@ -51,17 +51,25 @@ static void add_range(SlotMigration *migration, PlannedRange range)
     migration->planned += range.last - range.first + 1U;
 }
 
-/* Returns the last migration that plans to move the slot to the host `to`, or NULL. */
+/* Returns the last migration that plans to move the slot to the host `to`, or NULL. Concurrent plans can overlap, so it
+ * prefers a running one that has come to this slot. */
 static SlotMigration *find_planned(const Migrations *migrations, uint32_t slot, HostId to)
 {
+    SlotMigration *last = NULL;
     for (uint32_t i = migrations->list.count; i-- > 0;) {
         SlotMigration *migration = &migrations->list.items[i];
-        for (uint32_t k = 0; k < migration->plan.count; k++) {
+        if (last && migration->status != MIGRATION_RUNNING) continue;
+        for (uint32_t k = 0, before = 0; k < migration->plan.count; k++) {
             const PlannedRange *range = &migration->plan.items[k];
-            if (range->to == to && range->first <= slot && slot <= range->last) return migration;
+            if (range->to == to && range->first <= slot && slot <= range->last) {
+                bool is_next = before + slot - range->first == migration->moves.count;
+                if (is_next && migration->status == MIGRATION_RUNNING) return migration;
+                if (!last) last = migration;
+            }
+            before += range->last - range->first + 1U;
         }
     }
-    return NULL;
+    return last;
 }
 
 /* --- operations --- */
@@ -282,12 +290,16 @@ static void add_transfer(SlotMigration *migration, SlotTransfer transfer, const 
     array_push(NULL, &migration->moves, move);
 }
 
-/* Counts a slot as moved when the target takes it. */
+/* Counts a slot as moved when the target takes it. Another operation can close a slot that a running plan has opened:
+ * a concurrent plan reports that move itself, and `--cluster fix` gets a migration of its own. */
 static void take_assigned(Migrations *migrations, SlotTransfer transfer, const TraceRecord *record)
 {
     SlotMigration *migration = of_open_slot(migrations, transfer.slot);
     if (migration->planned > 0 && has_moved(migration, &transfer)) return;
-    if (migration->status != MIGRATION_RUNNING) migration = need_unplanned(migrations, record);
+    const RunningOperation *fix = running_fix(migrations);
+    if (migration->status != MIGRATION_RUNNING || (fix && fix->seq > transfer.opened.seq))
+        migration = need_unplanned(migrations, record);
+    if (migration->planned > 0 && transfer.to != record->host) return;
     transfer.to = record->host;
     add_transfer(migration, transfer, record);
     if (migration->open == 0 && is_series(migration)) end(migration, true, record);
