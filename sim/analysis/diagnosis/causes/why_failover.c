@@ -119,13 +119,14 @@ static void find_no_replica(Findings *findings, NodeId primary, bool has_voters)
 {
     const Survey *survey = findings->survey;
     Nodes named = {0};
-    bool has_one = false, some_run = false, all_frozen = true;
+    bool has_one = false, some_run = false, all_frozen = true, all_down = true;
     array_push(NULL, &named, primary);
     for (EACH_REPLICA(replica, survey, primary)) {
         bool runs = survey->nodes[replica].runs;
         has_one |= has_voters ? survey_is_on_main_side(survey, replica) : runs;
         some_run |= runs;
         all_frozen &= survey_state(survey, replica)->status == PROCESS_IS_FROZEN;
+        all_down &= !state_runs_node(input_host(survey->input, survey->nodes[replica].host));
         array_push(NULL, &named, replica);
     }
     Nodes replicas = {.items = named.items + 1, .count = named.count - 1};
@@ -143,7 +144,8 @@ static void find_no_replica(Findings *findings, NodeId primary, bool has_voters)
                      LIST(survey, &replicas), VERB(&replicas, "is", "are"),
                      some_run     ? "cut off from the majority"
                      : all_frozen ? "frozen"
-                                  : "down too");
+                     : all_down   ? "down too"
+                                  : "unavailable");
     }
     array_deinit(NULL, &named);
 }

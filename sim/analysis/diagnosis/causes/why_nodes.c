@@ -231,16 +231,10 @@ static void find_lost_replica(Findings *findings, NodeId primary)
         else array_push(NULL, &named, replica);
     }
     Nodes lost = {.items = named.items + 1, .count = named.count - 1};
-    if (lost.count > 0 && left == 0) {
-        findings_add(findings, CAUSE_LOST_REPLICA, LASTS, &named,
-                     "%s has lost its %s %s. If it crashes now, no node can take over.",
-                     NAME(survey, primary), VERB(&lost, "replica", "replicas"),
-                     LIST(survey, &lost));
-    } else if (lost.count > 0) {
-        findings_add(findings, CAUSE_LOST_REPLICA, LASTS, &named,
-                     "%s has lost its %s %s, and has %s left.", NAME(survey, primary),
-                     VERB(&lost, "replica", "replicas"), LIST(survey, &lost),
-                     words_number(left).chars);
+    if (lost.count > 0) {
+        findings_add(findings, CAUSE_LOST_REPLICA, LASTS, &named, "%s has lost its %s %s.%s",
+                     NAME(survey, primary), VERB(&lost, "replica", "replicas"), LIST(survey, &lost),
+                     left == 0 ? " If it crashes now, no node can take over." : "");
     } else if (left == 0 && may_have_replaced_any(survey, primary)) {
         findings_add(findings, CAUSE_LOST_REPLICA, LASTS, &named,
                      "%s has no replica. If it crashes now, no node can take over.",

@@ -98,8 +98,13 @@ static CauseForm form_of_suspect(const CauseQuery *query, const Detection *detec
                                  const Suspect *suspect, Clause *data)
 {
     const Belief *belief = query_belief(query, suspect->node);
-    bool is_primary =
-        state_own_entry(query->state, host_of(query, suspect->node))->flags & FLAG_PRIMARY;
+    HostId host = host_of(query, suspect->node);
+    /* A node without a process has no table, and can have exited before the witness has heard of its promotion. */
+    const Promotion *won = query->facts && !state_runs_node(query_host(query, host))
+                               ? failovers_last(&query->facts->failovers, query->state->seq, host)
+                               : NULL;
+    bool is_primary = state_own_entry(query->state, host)->flags & FLAG_PRIMARY ||
+                      (won && won->replaced == host_of(query, belief->primary));
     if (!sides_is_voter(belief) && belief->flags & FLAG_REPLICA && !is_primary)
         return RECORDED_REPLICA;
     if (suspect->isolated > 0) {
@@ -117,9 +122,9 @@ static CauseForm form_of_suspect(const CauseQuery *query, const Detection *detec
         data->other = suspecting_replicas(query->state, suspect->node);
     if (hosts_count(&data->other) > 0) return RECORDED_REPLICA_SUSPECTS;
     /* CauseQuery.majority also counts a primary that has been replaced and does not know it. */
-    bool is_connected = is_with_majority(query, suspect->node) &&
-                        sides_reaches_quorum(query->state, host_of(query, suspect->node),
-                                             detection->voters.words, (uint32_t)data->k);
+    bool is_connected =
+        is_with_majority(query, suspect->node) &&
+        sides_reaches_quorum(query->state, host, detection->voters.words, (uint32_t)data->k);
     if (!sides_is_voter(belief)) return RECORDED_NONE;
     return is_connected ? RECORDED_CONNECTED : RECORDED_UNSUSPECTED;
 }
@@ -172,8 +177,8 @@ static void offer_refusal(const CauseQuery *query, Reason refusal, RecordedCause
         [REASON_VOTED_RECENTLY] = "a primary votes for a shard only once in two node timeouts",
         [REASON_NEWER_OWNER] = "one of the slots had an owner with a newer epoch",
         [REASON_VOTER_STARTING] = "a primary does not vote for 2 s after its start"};
-    Clause data = {
-        .who = hosts_one(host_of(query, refusal.peer)), .t = refusal.at, .text = texts[refusal.id]};
+    Clause data = {.who = hosts_one(host_of(query, refusal.peer)), .text = texts[refusal.id]};
+    data.t = refusal.at + SIM_MS / 2; /* the clock of a node truncates to milliseconds */
     for (uint32_t i = 0; i < query->state->hosts.count; i++)
         if (is_same_refusal(query, (HostId)i, refusal)) bitset_add(data.other.words, i);
     if (data.text) recorded_offer(best, RECORDED_VOTE_REFUSED, &data);

@@ -213,7 +213,7 @@ void recorded_open_slot(const CauseQuery *query, RecordedCause *best)
     for (uint32_t i = 0; i < state->hosts.count; i++) {
         const HostState *source = query_host(query, (HostId)i);
         if (!hosts_has(&query->subjects, i) ||
-            observed_result(source, ACCESS_READ) != RESULT_SERVED)
+            observed_result(source, ACCESS_WRITE) != RESULT_SERVED)
             continue;
         for (uint32_t k = 0; k < source->open_slots.count && best->form == RECORDED_NONE; k++) {
             const OpenSlotState *open = &source->open_slots.items[k];
