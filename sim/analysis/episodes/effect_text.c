@@ -171,19 +171,20 @@ uint32_t effect_text_slots(const Captioning *self, Text *out)
 
 /* --- the data --- */
 
-/* Reports the writes and keys at risk. Writes that an owner on the majority side has are left out, since it keeps them
- * even if they are not replicated. */
+/* Reports the writes and keys at risk. Writes that an owner on the majority side has are only counted beside others at
+ * risk, since it keeps them even if they are not replicated. */
 static bool say_at_risk(const Captioning *self)
 {
     Clause writes = {0}, keys = {0};
-    bool has_others = false, is_replaced = true;
+    uint64_t kept = 0;
+    bool is_replaced = true;
     for (uint32_t i = 0; i < self->state->hosts.count; i++) {
         const Observed *observed = &self->state->hosts.items[i].observed;
         keys.n += observed->keys_at_risk;
         if (observed->at_risk == 0) continue;
         HostId primary = holders_find(self->episodes->facts, self->state, (HostId)i).primary;
         if (self->roles[primary] == HOST_OWNER && hosts_has(&self->query.majority, primary)) {
-            has_others = true;
+            kept += observed->at_risk;
             continue;
         }
         writes.n += observed->at_risk;
@@ -191,10 +192,11 @@ static bool say_at_risk(const Captioning *self)
         is_replaced &=
             self->roles[primary] == HOST_REPLACED || self->roles[primary] == HOST_REPLICA;
     }
+    if (!is_replaced) writes.n += kept;
     if (writes.n > 0)
         captioning_say(self, is_replaced ? SENTENCE_LACKING : SENTENCE_AT_RISK, writes,
                        &self->out->effect);
-    bool has_keys = keys.n > writes.n && !has_others;
+    bool has_keys = keys.n > writes.n && kept == 0;
     if (has_keys) captioning_say(self, SENTENCE_KEYS_AT_RISK, keys, &self->out->effect);
     return writes.n > 0 || has_keys;
 }

@@ -153,8 +153,8 @@ static void write_verbs(Captioning *self, const VerbList *list, IndexRange event
         } else {
             template_sentence(episodes, clause.seq, text, values, out);
         }
-        bool can_continue =
-            (has_subject || list->items[i] == VERB_SUSPECT) && clause.more_links == 0;
+        bool can_continue = (has_subject || list->items[i] == VERB_SUSPECT) &&
+                            list->items[i] != VERB_COVERAGE && clause.more_links == 0;
         previous = can_continue ? values->who : (HostBits){{0}};
         template_suffix(episodes, SENTENCE_REPEATED, clause.times, out);
         template_suffix(episodes, SENTENCE_IN_ALL, clause.total, out);

@@ -16,17 +16,18 @@ static bool is_outage_open(const Episodes *self, HostId client)
     return since != SIM_TIME_NEVER;
 }
 
-/* Returns whether each node in the client's slot map serves or redirects its requests. RESULT_NO_OWNER counts as a
- * redirect, because the state used here lacks the node tables from which MOVED would follow. */
+/* Returns whether each node in the client's slot map serves its requests, or redirects them to one that does.
+ * RESULT_NO_OWNER counts as a redirect, because the state used here lacks the tables from which MOVED would follow. */
 static bool map_works(const Episodes *self, HostId client)
 {
     const ClientMap *map = &self->hosts.items[client].map;
     for (uint32_t i = 0; i < map->count; i++) {
         SlotRequest request = {client, map->items[i].first, ACCESS_WRITE};
         SlotResult found = service_through(&self->facts->outline, request, map->items[i].host);
-        if (found.host == map->items[i].host && found.result != RESULT_SERVED &&
-            found.result != RESULT_NO_OWNER)
-            return false;
+        if (found.result == RESULT_NO_OWNER)
+            found = service_of_slot(&self->facts->outline, request);
+        else if (found.host != map->items[i].host) continue;
+        if (found.result != RESULT_SERVED) return false;
     }
     return true;
 }

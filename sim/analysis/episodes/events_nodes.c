@@ -327,12 +327,6 @@ void node_events_read_conditions(Episodes *self)
 
 /* --- failovers --- */
 
-static RunEvent *add_handover(Episodes *self, HostId replica, HostId primary)
-{
-    uint32_t slots = bitpool_members(self->facts->outline.slots, self->hosts.items[primary].claim);
-    return groups_add(self, VERB_HANDOVER, replica, primary, slots);
-}
-
 static void begin_handover(Episodes *self, HostId replica, bool is_forced)
 {
     HostId primary = self->hosts.items[replica].primary;
@@ -342,7 +336,7 @@ static void begin_handover(Episodes *self, HostId replica, bool is_forced)
     track->successor = replica;
     track->is_forced = is_forced;
     set_timer(self, TIMER_HANDOVER, self->now.time + FAILOVER_MANUAL_TIMEOUT);
-    if (!is_forced) add_handover(self, replica, primary);
+    if (!is_forced) groups_add(self, VERB_HANDOVER, replica, primary, 0);
 }
 
 void node_events_expire_handovers(Episodes *self)
@@ -382,14 +376,15 @@ static void take_promotion(Episodes *self, const Promotion *promotion)
         RunEvent *event = NULL, *all = self->events.items;
         for (uint32_t i = groups_last(self)->first; i < self->events.count; i++)
             if (all[i].verb == VERB_HANDOVER && all[i].host == promotion->host) event = &all[i];
-        if (!event) event = add_handover(self, promotion->host, old);
+        if (!event) event = groups_add(self, VERB_HANDOVER, promotion->host, old, 0);
         event->done = promotion->seq;
         if (groups_last(self)->handover.seq == 0) groups_last(self)->handover = self->now;
     } else {
         self->hosts.items[old].handover_at = SIM_TIME_NEVER;
         Verb verb = promotion->kind == FAILOVER_FORCE && is_requested ? VERB_FORCE : VERB_PROMOTE;
         if (promotion->kind == FAILOVER_TAKEOVER) verb = VERB_TAKEOVER;
-        RunEvent *event = groups_add(self, verb, promotion->host, old, 0);
+        uint32_t voters = self->facts->outline.hosts.items[promotion->host].size;
+        RunEvent *event = groups_add(self, verb, promotion->host, old, voters);
         if (promotion->began != SIM_TIME_NEVER) event->since = promotion->began;
         for (RunEvent *rival = self->events.items + groups_last(self)->first; rival < event;
              rival++)

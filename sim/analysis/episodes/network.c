@@ -158,10 +158,15 @@ void clause_of_network(const Episodes *self, Verb verb, IndexRange events, Event
         if (fault->end_seq < first_end) first_end = fault->end_seq;
     }
     SIM_ASSERT(net->rules.count > 0);
+    const FaultList *faults = &self->facts->faults;
+    bool has_earlier = false; /* an earlier network fault can split the sides further */
+    for (uint32_t i = 0; i < faults->all.count; i++)
+        has_earlier |=
+            faults->all.items[i].rule && fault_is_active(&faults->all.items[i], clause->seq);
     uint32_t sides = verb == VERB_CUT ? find_sides(net) : 1;
     if (later > 0 && verb != VERB_RELINK) {
         clause->full = clause->brief = template_text(SENTENCE_CUT_SERIES);
-    } else if (sides > 2) {
+    } else if (sides > 2 && !has_earlier) {
         clause->values.n = sides;
         clause->full = clause->brief = template_text(SENTENCE_CUT_SIDES);
     } else if (sides == 2) {
@@ -171,7 +176,7 @@ void clause_of_network(const Episodes *self, Verb verb, IndexRange events, Event
     } else {
         describe_rule(net, verb, clause);
         if (verb == VERB_RELINK)
-            omit_still_cut(&self->facts->faults, self->events.items[events.end - 1].at.seq, clause);
+            omit_still_cut(faults, self->events.items[events.end - 1].at.seq, clause);
     }
     array_deinit(NULL, &net->rules);
     mem_free(NULL, net, sizeof(*net));

@@ -52,8 +52,9 @@ static bool say_rule(const Captioning *self, Sentence rule, const RunEvent *even
     Clause clause = {.who = hosts_one(event->host), .other = hosts_one(event->other)};
     if (self->query.witness != HOST_NONE) {
         const HostState *witness = &self->state->hosts.items[self->query.witness];
-        clause.n = sides_quorum(witness->size);
-        clause.m = witness->size;
+        bool is_won = event->verb == VERB_PROMOTE || event->verb == VERB_FORCE;
+        clause.m = is_won ? event->number : witness->size; /* a failover can change that number */
+        clause.n = sides_quorum((uint32_t)clause.m);
         clause.t = witness->node_timeout_ms * SIM_MS;
     }
     if (clause.m < 2 && strstr(template_text(rule), "{m}")) return false;

@@ -47,6 +47,14 @@ static bool append_if_any(const Captioning *self, Sentence sentence, const Claus
     return hosts_count(&clause->who) > 0 && append_item(self, sentence, clause, out);
 }
 
+/* Replication does not use the cluster bus, so a firewall on that port does not count. */
+static bool is_linked(const TraceState *state, HostId replica, HostId primary)
+{
+    return state_runs_node(&state->hosts.items[replica]) && primary != HOST_NONE &&
+           !rules_cut_path(state->rules.items, state->rules.count, replica, primary) &&
+           !rules_cut_path(state->rules.items, state->rules.count, primary, replica);
+}
+
 bool state_text_exposed(const Captioning *self, Text *out)
 {
     const TraceState *state = self->state;
@@ -58,15 +66,13 @@ bool state_text_exposed(const Captioning *self, Text *out)
     for (uint32_t i = 0; i < state->hosts.count; i++) {
         const HostState *host = &state->hosts.items[i];
         HostId primary = state_host_of(state, host->repl_primary);
-        if (state_runs_node(host) && primary != HOST_NONE && host->repl == REPL_CONNECTED &&
-            state_reachable_both_ways(state, (HostId)i, primary))
+        if (host->repl == REPL_CONNECTED && is_linked(state, (HostId)i, primary))
             bitset_remove(clause.who.words, primary);
     }
     for (uint32_t i = 0; i < state->hosts.count; i++) {
         HostId primary = state_host_of(state, state->hosts.items[i].repl_primary);
-        if (hosts_has(&clause.who, primary) && state_runs_node(&state->hosts.items[i]) &&
-            state_runs_node(&state->hosts.items[primary]) &&
-            state_reachable_both_ways(state, (HostId)i, primary))
+        if (hosts_has(&clause.who, primary) && is_linked(state, (HostId)i, primary) &&
+            state_runs_node(&state->hosts.items[primary]))
             bitset_add(unsynced.who.words, i);
     }
     bool has_any = append_if_any(
@@ -200,6 +206,7 @@ static void say_critical_zone(const Captioning *self, Text *out)
             if (!state_in_cluster(&hosts[k]) || hosts[k].node == NODE_NONE) continue;
             bool is_inside = strcmp(hosts[k].zone, hosts[i].zone) == 0;
             bool votes = sides_is_voter(state_belief(state, self->query.witness, hosts[k].node));
+            if (votes != (self->roles[k] == HOST_OWNER)) return; /* the nodes disagree on them */
             if (is_inside) bitset_add(zone.who.words, k);
             has_other_zone |= !is_inside && state_runs_node(&hosts[k]);
             zone.n += votes && is_inside;

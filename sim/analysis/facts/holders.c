@@ -30,6 +30,17 @@ void holders_take(DataSources *sources, const TraceState *outline, const TraceRe
         if (!(record->u.SERVER_CONDITION.flags & CONDITION_DATA_ON_DISK)) return;
         entry.source = entry_of(sources, record->host, record->seq).source;
         break;
+    case TRACE_KEYS_AT_RISK:
+        /* If a replica has keys that its primary lacks after a restart, the primary has lost its last writes. */
+        entry = entry_of(sources, record->host, record->seq);
+        if (record->u.KEYS_AT_RISK.count == 0 || entry.source == HOST_NONE ||
+            !state_runs_node(&outline->hosts.items[entry.source]) ||
+            state_own_entry(outline, record->host)->primary !=
+                outline->hosts.items[entry.source].node ||
+            entry.seq >= entry_of(sources, entry.source, record->seq).seq)
+            return;
+        entry = (DataSource){record->seq, entry.source, entry.source, true};
+        break;
     case TRACE_PROCESS_EXITED:
         entry.source = entry_of(sources, record->host, record->seq).source;
         entry.is_lost = true;
