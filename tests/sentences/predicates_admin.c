@@ -196,6 +196,7 @@ static bool contains(const Claim *claim, const char *text, Slice part)
     snprintf(plain, sizeof(plain), "%.*s", (int)part.size, part.chars ? part.chars : "");
     if (!part.chars || (part.size > 0 && strstr(text, plain))) return true;
     char *last = strrchr(plain, ' ');
+    if (last) last[strcspn(last, "\"")] = '\0'; /* the name can end a quoted reply */
     for (EACH_HOST(host, last ? claim->now.nodes : 0)) {
         if (strcmp(last + 1, sim_host_name(claim->log->sim, host)) != 0) continue;
         snprintf(last + 1, sizeof(plain) - (size_t)(last + 1 - plain), "%.16s",
@@ -590,13 +591,21 @@ SENTENCE_HOLDS(NONE_LEFT_OPEN)
     return sum.is_atomic;
 }
 
-/* No source has got a slot back by itself, and the tool has exited. */
+static bool undoes_move(const RunLog *log, const LoggedMove *move)
+{
+    for (const LoggedMove *earlier = log->moves.items; earlier < move; earlier++)
+        if (earlier->slot == move->slot && earlier->from == move->to && earlier->to == move->from)
+            return true;
+    return false;
+}
+
+/* No source has got a slot back, and the tool has exited. A concurrent plan can move other slots the opposite way. */
 SENTENCE_HOLDS(RULE_INTERRUPT)
 {
     Progress sum = sum_plans(claim, PLAN_STOPS);
     for (uint32_t i = 0; i < claim->log->moves.count; i++) {
         const LoggedMove *move = &claim->log->moves.items[i];
-        if (claim_covers(claim, move->at) && move->from != HOST_NONE &&
+        if (claim_covers(claim, move->at) && undoes_move(claim->log, move) &&
             sum.sources & ~sum.targets & mask_of(move->to) && sum.targets & mask_of(move->from))
             return false;
     }

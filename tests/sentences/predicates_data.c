@@ -41,9 +41,11 @@ static bool is_lost_write(const Claim *claim, const CountedKey *key)
     return subjects_of(claim) & mask_of(key->writer) && (key->appliers == 0 || key->is_repeated);
 }
 
+/* A replica that the others have forgotten keeps its copy until it is reset. */
 static bool is_lost_for_certain(const Claim *claim, const CountedKey *key)
 {
-    return is_lost_write(claim, key) && key->appliers == 0;
+    return is_lost_write(claim, key) && key->appliers == 0 &&
+           !(key->holders & cluster_removed(&claim->now));
 }
 
 static bool has_discarded(const HostSample *before, const HostSample *after)

@@ -503,11 +503,13 @@ static bool has_won(const HostSample *before, const HostSample *after)
     return change_is_promotion(before, after) && after->elections_won > before->elections_won;
 }
 
-/* If its primary has failed, it does not matter whether an operator had asked for the election too. */
+/* If its primary has failed, it does not matter whether an operator had asked for the election too. Nor does a request
+ * that has timed out, which the node forgets only at its next tick. */
 static bool is_elected(const HostSample *before, const HostSample *after)
 {
     return has_won(before, after) &&
-           (!before->election.mf_can_start || before->table.failed & mask_of(before->primary));
+           (!before->election.mf_can_start || before->table.failed & mask_of(before->primary) ||
+            runlog_time_of(before, before->election.mf_end_ms) <= after->at.last.time);
 }
 
 static bool is_forced(const HostSample *before, const HostSample *after)
@@ -516,9 +518,15 @@ static bool is_forced(const HostSample *before, const HostSample *after)
            !before->election.mf_offset_known;
 }
 
+/* A second request during the election makes the replica forget its primary's offset. */
 static bool is_handed_over(const HostSample *before, const HostSample *after)
 {
-    return has_won(before, after) && before->election.mf_offset_known;
+    const HostSample *asked = before;
+    while (asked->before && asked->before->election.sent &&
+           asked->before->election.epoch == before->election.epoch)
+        asked = asked->before;
+    return has_won(before, after) &&
+           (before->election.mf_offset_known || asked->election.mf_offset_known);
 }
 
 static bool is_takeover(const HostSample *before, const HostSample *after)
@@ -573,17 +581,6 @@ VERB_HOLDS(FORCE)    { return has_replaced(claim, is_forced); }
 VERB_HOLDS(TAKEOVER) { return has_replaced(claim, is_takeover); }
 /* clang-format on */
 
-/* Counts the slots of the primaries, by the tables of their replicas before the changes. */
-static uint64_t count_primary_slots(const Claim *claim, Changes changes)
-{
-    uint64_t slots = 0;
-    for (uint32_t i = 0; i < changes.samples.count; i++) {
-        const HostSample *before = changes.samples.items[i]->before;
-        slots += sim_slot_count(claim->log->sim, before->table.slots[before->primary]);
-    }
-    return slots;
-}
-
 static bool is_handover_request(const HostSample *before, const HostSample *after)
 {
     return change_is_failover_request(before, after) && !after->election.mf_can_start;
@@ -591,18 +588,14 @@ static bool is_handover_request(const HostSample *before, const HostSample *afte
 
 SENTENCE_HOLDS(HANDOVER_ASKED)
 {
-    Changes changes = claim_find(claim, is_handover_request);
-    return pairs_with_primaries(claim, changes, true) &&
-           count_is(claim->text.m, count_primary_slots(claim, changes));
+    return pairs_with_primaries(claim, claim_find(claim, is_handover_request), true);
 }
 
 VERB_HOLDS(HANDOVER)
 {
     if (!claim->text.who.is_given && sentence_holds_HANDOVER_ASKED(claim))
         return true; /* the label */
-    Changes changes = claim_find(claim, is_handed_over);
-    return pairs_with_primaries(claim, changes, true) &&
-           count_is(claim->text.m, count_primary_slots(claim, changes));
+    return pairs_with_primaries(claim, claim_find(claim, is_handed_over), true);
 }
 
 SENTENCE_HOLDS(HANDOVER_FIRST)
@@ -722,7 +715,7 @@ SENTENCE_HOLDS(RULE_HANDOVER)
     for (uint32_t i = 0; i < changes.samples.count; i++) {
         const HostSample *after = changes.samples.items[i],
                          *old = claim->now.hosts[after->before->primary];
-        while (old && !(old->condition & CONDITION_WRITES_PAUSED &&
+        while (old && !(old->condition & (CONDITION_WRITES_PAUSED | CONDITION_ALL_PAUSED) &&
                         old->at.last.time <= after->at.last.time))
             old = old->before;
         if (!old) return false;

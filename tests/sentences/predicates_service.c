@@ -85,6 +85,16 @@ static bool is_hindered(const HostSample *host)
            host->blocker != BY_NOTHING || host->status == PROCESS_IS_FROZEN;
 }
 
+/* A node that was blocked updates its cluster_state only afterwards, in its first turns. */
+static bool has_resumed(const HostSample *after)
+{
+    const HostSample *past = after;
+    if (is_hindered(after) || !after->is_ok) return false;
+    while (past->before && !past->before->is_ok && !is_hindered(past->before)) past = past->before;
+    return past->before && is_hindered(past->before) &&
+           past->at.last.time + SAMPLE_SPACING >= after->at.last.time;
+}
+
 /* A condition counts when it has lasted for a moment, so the change may precede the episode. */
 VERB_HOLDS(RESUME)
 {
@@ -93,7 +103,7 @@ VERB_HOLDS(RESUME)
         for (const HostSample *after = claim->now.hosts[number];
              after->before && after->at.last.time + SAMPLE_SPACING >= claim->begin.time;
              after = after->before) {
-            if (!is_hindered(after->before) || is_hindered(after) || !after->is_ok) continue;
+            if (!has_resumed(after)) continue;
             hosts |= mask_of(number);
             claim->most++;
         }

@@ -186,7 +186,7 @@ typedef struct CountedKey {
     HostMask savers;  /* the running hosts that have it in a file */
     HostMask last_holders; /* the holders and savers when there last were any */
     HostMask appliers;     /* the holders that have the value of that write */
-    HostMask servers;      /* the owner, and the primaries that import its slot */
+    HostMask servers; /* the owner, and an importing primary unless the owner sends no ASK there */
 } CountedKey;
 
 typedef struct KeyCensus {

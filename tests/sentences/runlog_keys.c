@@ -102,6 +102,13 @@ static void read_file(RunLog *log, const Host *host, HostId number, bool is_save
     mem_destroy(mem);
 }
 
+static bool has_lost_slots(const HostSample *now)
+{
+    for (const HostSample *past = now; past && now->is_primary; past = past->before)
+        if (past->slot_count > now->slot_count) return true;
+    return false;
+}
+
 void runlog_count_keys(RunLog *log, const ClusterSample *cluster, bool is_kept)
 {
     KeyCensus *census = &log->keys,
@@ -116,8 +123,9 @@ void runlog_count_keys(RunLog *log, const ClusterSample *cluster, bool is_kept)
         const Host *host = world_host(log->sim, number);
         bool has_memory = host_has_process(host) && !host->loading;
         if (has_memory) read_keyspace(log, host->keys, number, false);
-        /* An append-only file has further keys only if its node has dropped its data, as CLUSTER RESET does. */
-        if (!has_memory || !host->config.appendonly || keyspace_count(host->keys) == 0)
+        /* An append-only file has further keys only if its node has dropped data, at a reset or with lost slots. */
+        if (!has_memory || !host->config.appendonly || keyspace_count(host->keys) == 0 ||
+            has_lost_slots(cluster->hosts[number]))
             read_file(log, host, number, has_memory);
     }
     if (is_kept) cluster_owners(cluster, owners);
@@ -129,9 +137,12 @@ void runlog_count_keys(RunLog *log, const ClusterSample *cluster, bool is_kept)
         key->owner = owners[key->slot];
         key->appliers &= key->holders & members;
         key->servers = mask_of(key->owner);
+        const HostSample *owner = key->owner == HOST_NONE ? NULL : cluster->hosts[key->owner];
         for (EACH_HOST(host, key->holders & ~key->servers))
             if (cluster->hosts[host]->is_primary &&
-                sample_open_peer(cluster->hosts[host], key->slot, true) != HOST_NONE)
+                sample_open_peer(cluster->hosts[host], key->slot, true) != HOST_NONE &&
+                (!owner || !sample_has_process(owner) ||
+                 sample_open_peer(owner, key->slot, false) == host))
                 key->servers |= mask_of(host);
         array_push(NULL, &copy.keys, *key);
     }
