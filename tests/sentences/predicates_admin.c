@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "sim/config/rule.h"
+#include "sim/world/world.h"
 
 #define EACH_INPUT(input, claim)                                                                   \
     const LoggedInput *input = (claim)->log->inputs.items;                                         \
@@ -276,6 +277,8 @@ SENTENCE_HOLDS(STILL_OPEN)
 /* The sum of some plans, and of the slots that their targets have taken. */
 typedef struct Progress {
     uint32_t plans, planned, moved, reported;
+    uint32_t
+        undone; /* the moved slots that a concurrent plan took away before they were reported */
     uint32_t finished; /* like `planned`, but with the moved slots of a plan that has succeeded */
     HostMask sources, targets;
     uint64_t most_keys,
@@ -316,6 +319,13 @@ static bool is_reported_by(const LoggedInput *plan, const LoggedMove *move)
     return move->reporters[0] == number || move->reporters[1] == number;
 }
 
+static bool is_undone(const Claim *claim, const LoggedMove *move, Moment at)
+{
+    const HostSample *target = cluster_at(claim->log, at, true).hosts[move->to];
+    return sample_has_process(target) && target->is_primary &&
+           !bitpool_has(claim->log->sim->slots, target->slots, move->slot);
+}
+
 /* Counts the moves until the operation ends or plans again. One with steps may move other slots than it has planned. */
 static Progress progress_of(const Claim *claim, const LoggedInput *input)
 {
@@ -337,6 +347,7 @@ static Progress progress_of(const Claim *claim, const LoggedInput *input)
         bitset_add(moved, move->slot);
         plan.moved++;
         plan.reported += is_reported_by(input, move) && move->reported_at <= to;
+        plan.undone += end && !is_reported_by(input, move) && is_undone(claim, move, end->at.last);
         plan.most_keys += move->keys;
         plan.sources |= has_steps ? mask_of(move->from) : 0;
         plan.last_move = move->at.last.time;
@@ -386,6 +397,7 @@ static Progress sum_plans(Claim *claim, PlanEvent event)
         sum.plans++;
         sum.planned += plan.planned;
         sum.moved += plan.moved;
+        sum.undone += plan.undone;
         sum.finished += plan.finished;
         sum.sources |= plan.sources;
         sum.targets |= plan.targets;
@@ -516,7 +528,7 @@ VERB_HOLDS(INTERRUPT)
     Progress sum = sum_plans(claim, PLAN_STOPS);
     if (!claim->text.n.is_given && sentence_holds_INTERRUPT_UNPLANNED(claim))
         return true; /* the label */
-    return sum.plans > 0 && count_is(claim->text.n, sum.moved) &&
+    return sum.plans > 0 && count_is_within(claim->text.n, sum.moved - sum.undone, sum.moved) &&
            count_is(claim->text.m, sum.planned);
 }
 
@@ -543,7 +555,8 @@ SENTENCE_HOLDS(UNFINISHED)
     for (EACH_INPUT(input, claim)) {
         if (!is_news(input, OPERATION_PLANS)) continue;
         Progress plan = progress_of(claim, input);
-        if (plan.has_stopped && count_is(claim->text.n, plan.moved) &&
+        if (plan.has_stopped &&
+            count_is_within(claim->text.n, plan.moved - plan.undone, plan.moved) &&
             count_is(claim->text.m, plan.planned))
             return true;
     }
