@@ -100,11 +100,12 @@ static CauseForm form_of_suspect(const CauseQuery *query, const Detection *detec
     const Belief *belief = query_belief(query, suspect->node);
     HostId host = host_of(query, suspect->node);
     /* A node without a process has no table, and can have exited before the witness has heard of its promotion. */
-    const Promotion *won = query->facts && !state_runs_node(query_host(query, host))
-                               ? failovers_last(&query->facts->failovers, query->state->seq, host)
-                               : NULL;
+    const Failovers *all =
+        query->facts && !state_runs_node(query_host(query, host)) ? &query->facts->failovers : NULL;
+    const Promotion *won = all ? failovers_last(all, query->state->seq, host) : NULL;
     bool is_primary = state_own_entry(query->state, host)->flags & FLAG_PRIMARY ||
-                      (won && won->replaced == host_of(query, belief->primary));
+                      (won && won->replaced == host_of(query, belief->primary) &&
+                       failovers_successor(all, host, query->state->seq) == HOST_NONE);
     if (!sides_is_voter(belief) && belief->flags & FLAG_REPLICA && !is_primary)
         return RECORDED_REPLICA;
     if (suspect->isolated > 0) {
