@@ -102,9 +102,8 @@ static bool leads_back(const Shell *shell, uint32_t count)
 
 /* --- actions --- */
 
-static void go_back(Shell *shell)
+static void go_back(Shell *shell, Screen screen)
 {
-    Screen screen = shell_top(shell);
     if (screen.kind->back && screen.kind->back(screen.self)) return;
     if (screen.kind->is_overlay || leads_back(shell, shell->stack.count)) shell_pop(shell);
 }
@@ -134,10 +133,11 @@ void shell_act(Shell *shell, Hit hit)
 {
     Screen screen = shell_top(shell);
     Hit focus = shell->focus;
+    SIM_ASSERT(screen.kind);
     shell->is_dirty = true;
     shell->focus = (Hit){0};
     switch (hit.action) {
-    case SHELL_BACK: go_back(shell); break;
+    case SHELL_BACK: go_back(shell, screen); break;
     case SHELL_KEYS: shell->shows_keys = true; break;
     case SHELL_FOCUS: move_focus(shell, focus, hit.argument > 0); break;
     case SHELL_THEME: shell->theme = (ThemeName)((shell->theme + 1) % THEME_COUNT); break;

@@ -94,7 +94,7 @@ static RunLayout phone_layout(RunScreen *screen)
     bool has_buttons = !screen->lesson->is_export;
     Rect room = rect_inset(screen->grid, 16, 6);
     RunLayout layout = {.is_phone = true, .figure = RUN_PHONE_AREA};
-    layout.header = rect_inset(rect_take_top(&room, ROW), 12, 0);
+    layout.header = rect_inset(rect_take_top(&room, screen->setup[0] ? ROW : 28), 12, 0);
     /* One slot's migration and the end card need the whole height to stay legible. */
     bool is_tall = (run_screen_slot(screen) || run_screen_is_end(screen)) && !screen->ui->has_panel;
     layout.panels = rect_take_top(&room, has_buttons && !is_tall ? ROW : 0);
@@ -105,8 +105,8 @@ static RunLayout phone_layout(RunScreen *screen)
         screen->panel = rect_inset(rect_take_bottom(&room, room.h * 0.6F), -8, 4);
     layout.actions =
         rect_take_bottom(&room, has_buttons && (!is_tall || screen->followed.count > 0) ? ROW : 0);
-    layout.figure.y = room.y + 14;
-    layout.figure.h = rect_bottom(room) - 12 - layout.figure.y;
+    layout.figure.y = room.y + 12;
+    layout.figure.h = rect_bottom(room) - 10 - layout.figure.y;
     layout.play = (Point){38, rect_center(layout.steps).y};
     layout.speed = (Rect){68, layout.play.y - ROW / 2, 146, ROW};
     return layout;
