@@ -279,11 +279,7 @@ void fact_group_name(const Facts *facts, uint16_t group, char out[FACT_NAME_SIZE
         if (!first) first = host;
         zone_name(host->zone, zone);
         size_t size = strlen(out);
-        if (host->zone[0] == '\0') {
-            snprintf(out, FACT_NAME_SIZE, "Island %u", group + 1u);
-            return;
-        }
-        if (zone_side(facts, host->zone, group) != 1) {
+        if (host->zone[0] == '\0' || zone_side(facts, host->zone, group) != 1) {
             snprintf(out, FACT_NAME_SIZE, "%s's side", first->name);
             return;
         }

@@ -60,8 +60,7 @@ SimTime fact_stops_at(const Facts *facts, HostId host, SimTime due);
  * (FLAG_PFAIL). */
 uint32_t fact_doubts(const Facts *facts, HostId host, uint16_t flag);
 
-/* Writes the name of a group of connected nodes: its zones if it consists of whole ones, else "n1's side";
- * without zones, "Island 1". */
+/* Writes the name of a group of connected nodes: its zones if it consists of whole ones, else "n1's side". */
 void fact_group_name(const Facts *facts, uint16_t group, char out[FACT_NAME_SIZE]);
 /* Returns the group of connected nodes that has this name, or that contains the zone of this name; else -1. */
 int fact_group(const Facts *facts, const char *name);

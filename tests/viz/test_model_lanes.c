@@ -103,19 +103,20 @@ static void a_failover_is_told_as_it_goes(void)
                  "cluster_state: 0.000-0.500 'fail'! 0.500-1.500 'ok'>\n");
     expect_lanes(&told, 3350, options,
                  "Faults: 1.000-3.350 'n1 killed'> ~3.000 'node timeout (2 s)'\n"
-                 "Flags for n1: 3.200 'P? n2' 3.300 'n4'\n"
+                 "Flags for n1: 3.200 'PFAIL n2' 3.300 'n4'\n"
                  "cluster_state: 0.000-0.500 'fail'! 0.500-3.350 'ok'>\n");
     expect_lanes(&told, 4050, options,
                  "Faults: 1.000-4.050 'n1 killed'> ~3.000 'node timeout (2 s)'\n"
-                 "Flags for n1: 3.200 'P? n2' 3.300 'n4' 3.400 'n3' 3.400 'F!'!\n"
+                 "Flags for n1: 3.200 'PFAIL n2' 3.300 'n4' 3.400 'n3' 3.400 'FAIL'!\n"
                  "cluster_state: 0.000-0.500 'fail'! 0.500-3.400 'ok' 3.400-4.050 'fail'!>\n"
                  "Roles: 4.000-4.050 'n4 candidate, epoch 4'>\n");
-    expect_lanes(&told, 6000, options,
-                 "Faults: 1.000-5.000 'n1 killed' ~3.000 'node timeout (2 s)'\n"
-                 "Flags for n1: 3.200 'P? n2' 3.300 'n4' 3.400 'n3' 3.400 'F!'! 5.200 'ok n2'\n"
-                 "cluster_state: 0.000-0.500 'fail'! 0.500-3.400 'ok' 3.400-4.100 'fail'! "
-                 "4.100-5.000 'ok' 5.000-5.200 'partly fail'! 5.200-6.000 'ok'>\n"
-                 "Roles: 4.000-4.100 'n4 candidate, epoch 4' 4.100 'n4 primary'\n");
+    expect_lanes(
+        &told, 6000, options,
+        "Faults: 1.000-5.000 'n1 killed' ~3.000 'node timeout (2 s)'\n"
+        "Flags for n1: 3.200 'PFAIL n2' 3.300 'n4' 3.400 'n3' 3.400 'FAIL'! 5.200 'ok n2'\n"
+        "cluster_state: 0.000-0.500 'fail'! 0.500-3.400 'ok' 3.400-4.100 'fail'! "
+        "4.100-5.000 'ok' 5.000-5.200 'partly fail'! 5.200-6.000 'ok'>\n"
+        "Roles: 4.000-4.100 'n4 candidate, epoch 4' 4.100 'n4 primary'\n");
     told_close(&told);
 }
 
@@ -170,15 +171,15 @@ static void a_partition_has_a_lane_for_each_island_and_slot(void)
 
     expect_lanes(&told, 2000, options,
                  "Faults: 1.000-2.000 'cut: n1 | n2-n4'> ~3.000 'node timeout (2 s)'\n"
-                 "Island 1 state: 0.000-2.000 'ok (not detected yet)'> "
+                 "n1's side state: 0.000-2.000 'ok (not detected yet)'> "
                  "~3.700 'n1 stops writes (timer due 3.70)'\n"
-                 "Island 2 state: 0.000-2.000 'ok'>\n"
+                 "n2's side state: 0.000-2.000 'ok'>\n"
                  "Slot 866: 0.000-2.000 'n1'>(0)\n");
     expect_lanes(&told, 5500, options,
                  "Faults: 1.000-5.000 'cut: n1 | n2-n4' ~3.000 'node timeout (2 s)'\n"
-                 "Island 1 state: 0.000-3.700 'ok' 3.500 'P? n2' 3.700-5.500 'fail'!> "
-                 "3.700 'P? n3'\n"
-                 "Island 2 state: 0.000-5.500 'ok'>\n"
+                 "n1's side state: 0.000-3.700 'ok' 3.500 'PFAIL n2' 3.700-5.500 'fail'!> "
+                 "3.700 'PFAIL n3'\n"
+                 "n2's side state: 0.000-5.500 'ok'>\n"
                  "Slot 866: 0.000-3.600 'n1'(0) 3.600-3.700 'n1 n4'!(0) "
                  "3.700-5.500 'n4'>(0)\n"
                  "Roles: 3.600 'n4 primary'\n");

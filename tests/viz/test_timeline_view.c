@@ -78,13 +78,13 @@ static void what_was_seen_stays_when_somebody_goes_back(void)
     run.ui.view_from = run.killed - SIM_SEC;
     run.ui.view_to = end;
     draw(&run, end);
-    uint32_t ticks = draw_occurs(&run.list, "\"F!\"");
+    uint32_t ticks = draw_occurs(&run.list, "\"FAIL\"");
     CU_ASSERT_TRUE(ticks > 0);
 
     run.ui.seen_to = run.killed + 10 * SIM_MS;
     draw(&run, before);
     CU_ASSERT_EQUAL(draw_occurs(&run.list, "n1 killed"), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&run.list, "\"F!\""), 0); /* never seen */
+    CU_ASSERT_EQUAL(draw_occurs(&run.list, "\"FAIL\""), 0); /* never seen */
     const Theme *theme = theme_get(run.ui.theme);
     Text pale = {0};
     text_append(&pale, "%08X", color_alpha(theme->panel, 0.58f));
@@ -93,7 +93,7 @@ static void what_was_seen_stays_when_somebody_goes_back(void)
 
     run.ui.seen_to = end;
     draw(&run, before);
-    CU_ASSERT_EQUAL(draw_occurs(&run.list, "\"F!\""), ticks);
+    CU_ASSERT_EQUAL(draw_occurs(&run.list, "\"FAIL\""), ticks);
     draw(&run, 0); /* before there was any host */
     CU_ASSERT_EQUAL(draw_occurs(&run.list, "n1 killed"), 1);
 

@@ -107,8 +107,8 @@ void islands_name(const TraceState *state, const uint16_t *island_of, uint16_t i
             used && style == NAMES_LABEL ? after_shared_word(host->zone, first->zone) : zone);
     }
     if (used > 0 && !parted && used < ISLAND_NAME_SIZE) return;
-    if (first && first->zone[0] != '\0') snprintf(out, ISLAND_NAME_SIZE, "%s's side", first->name);
-    else snprintf(out, ISLAND_NAME_SIZE, "Island %u", island + 1u);
+    if (first) snprintf(out, ISLAND_NAME_SIZE, "%s's side", first->name);
+    else snprintf(out, ISLAND_NAME_SIZE, "Side %u", island + 1u);
 }
 
 void model_island_name(const Model *model, uint16_t island, char out[ISLAND_NAME_SIZE])

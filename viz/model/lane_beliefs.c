@@ -58,14 +58,14 @@ static void fill_lane(LaneWork *work, Lane *lane, NodeId node)
         if (at_s == UINT64_MAX && at_f == UINT64_MAX && at_c == UINT64_MAX) break;
         if (at_s < at_f && at_s < at_c) {
             const Mark *mark = &suspected.items[s++];
-            lane_tick(work, lane, mark->time, last == 'P' ? "%s" : "P? %s",
+            lane_tick(work, lane, mark->time, last == 'P' ? "%s" : "PFAIL %s",
                       lane_host(work, mark->host));
             last = 'P';
             ticks++;
         } else if (at_f < at_c) {
             const Mark *mark = &failed.items[f++];
             if (last == 'F') continue;
-            LaneSpan *span = lane_tick(work, lane, mark->time, "F!");
+            LaneSpan *span = lane_tick(work, lane, mark->time, "FAIL");
             if (span) span->danger = true;
             last = 'F';
             ticks++;

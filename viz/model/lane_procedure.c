@@ -5,8 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define LETTERS 26u
-#define LATE    (250 * SIM_MS) /* what takes longer than guessed moves the plan so far at once */
+#define LATE (250 * SIM_MS) /* what takes longer than guessed moves the plan so far at once */
 
 /* It is seen when a part of it lies in the window; a new step, a new plan, or a delay changes it. */
 static const OperationTrack *visible(const LaneWork *work)
@@ -45,15 +44,6 @@ typedef struct Group {
     char text[48];
 } Group;
 
-static void name_shard(const LaneWork *work, Group *group)
-{
-    uint32_t shards = work->model->shards.count;
-    if (group->shard == SHARD_NONE) snprintf(group->text, sizeof(group->text), "others");
-    else if (shards <= LETTERS)
-        snprintf(group->text, sizeof(group->text), "shard %c", 'A' + group->shard);
-    else snprintf(group->text, sizeof(group->text), "shard %u", group->shard + 1u);
-}
-
 static const char *host_of(const LaneWork *work, HostId host)
 {
     return host < work->history->hosts.count ? lane_host(work, host) : "a new node";
@@ -77,14 +67,17 @@ static void name_step(const LaneWork *work, const ProcedureStep *step, Group *gr
     }
 }
 
-static Group group_at(const LaneWork *work, const ProcedureModel *procedure, uint32_t first,
+static Group group_at(LaneWork *work, const ProcedureModel *procedure, uint32_t first,
                       bool by_shard)
 {
     const ProcedureStep *steps = procedure->steps.items;
     Group group = {.first = first, .end = first + 1, .shard = steps[first].shard};
     while (by_shard && group.end < procedure->steps.count && steps[group.end].shard == group.shard)
         group.end++;
-    if (by_shard) name_shard(work, &group);
+    if (by_shard && group.shard == SHARD_NONE) snprintf(group.text, sizeof(group.text), "others");
+    else if (by_shard)
+        snprintf(group.text, sizeof(group.text), "%s's shard",
+                 lane_node(work, work->model->shards.items[group.shard].founder));
     else name_step(work, &steps[first], &group);
     return group;
 }

@@ -185,12 +185,12 @@ static void add_suspicions(LaneWork *work, Lane *lane, const Group *group)
         count++;
     }
     if (count > SUSPICIONS_TOLD) {
-        lane_tick(work, lane, firsts[0].time, "P? %s and %u more", lane_node(work, firsts[0].other),
-                  count - 1);
+        lane_tick(work, lane, firsts[0].time, "PFAIL %s and %u more",
+                  lane_node(work, firsts[0].other), count - 1);
         return;
     }
     for (i = 0; i < count; i++) {
-        lane_tick(work, lane, firsts[i].time, "P? %s", lane_node(work, firsts[i].other));
+        lane_tick(work, lane, firsts[i].time, "PFAIL %s", lane_node(work, firsts[i].other));
     }
 }
 

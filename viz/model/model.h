@@ -301,7 +301,7 @@ bool model_reachable(const Model *model, HostId a, HostId b);
 #define ZONE_NAME_SIZE 32
 void model_zone_name(const char *zone, char out[ZONE_NAME_SIZE]);
 /* model_island_name names one side of a partition after its zones ("zone a + zone b"), or after its first node ("n1's
- * side") if it splits a zone. Without zones, the names are "Island 1" and so on. */
+ * side") if it splits a zone or there are no zones. */
 #define ISLAND_NAME_SIZE 48
 void model_island_name(const Model *model, uint16_t island, char out[ISLAND_NAME_SIZE]);
 /* Returns when the oldest network cut or firewall rule still in force began; SIM_TIME_NEVER if there is none. */

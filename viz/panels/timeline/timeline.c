@@ -84,6 +84,10 @@ static void build_lanes(Plot *plot, Lanes *lanes)
     measured_lanes(lanes, plot->state, &options, model->time);
     plot->bins = lanes->density.count;
     plot->has_density = lanes->lanes.count < plot->rows;
+    if (!plot->has_density) return;
+    /* Few lanes share the whole height. */
+    plot->pitch = fminf(plot->pitch * (float)plot->rows / (float)(lanes->lanes.count + 1), 2 * ROW);
+    plot->rows = lanes->lanes.count + 1;
 }
 
 SimTime scene_told_to(const Model *model, const UiState *ui)

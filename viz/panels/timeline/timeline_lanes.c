@@ -150,7 +150,7 @@ static void draw_moment(const Plot *plot, Rect row, const LaneSpan *span, LaneLo
     float left = x - width / 2;
     if (left < end->words + 2) left = end->words + 2; /* a plate may begin at its moment */
     if (left + width > right) left = right - width;
-    bool fits = span->text[0] != '\0' && left >= end->words && left <= x;
+    bool fits = span->text[0] != '\0' && left >= end->words && left <= x + 2 * TICK_WIDTH;
     if (fits) {
         Rect plate = {left, row.y, width, row.h};
         draw_rect(plot->ui.list, plate, BAR_RADIUS, look.fill, STROKE_NONE);
@@ -175,7 +175,7 @@ static bool is_seen(const Plot *plot, const LaneSpan *span)
 static Rect band_of(const Plot *plot, uint32_t row_number)
 {
     Rect row = plot_row(plot, row_number);
-    float height = plot->pitch - 6 > 16 ? 16 : plot->pitch - 6;
+    float height = plot->pitch * 0.6f;
     return (Rect){row.x, row.y + (row.h - height) / 2, row.w, height};
 }
 
@@ -186,6 +186,17 @@ static float next_after(const Plot *plot, const Lane *lane, uint32_t index)
         const LaneSpan *span = &lane->spans.items[i];
         if (span->from > plot->told) break;
         if (is_seen(plot, span)) return plot_x(plot, span->from);
+    }
+    return plot->told_x;
+}
+
+/* Where the plate of a moment must end: it leaves room for the next dangerous moment, such as FAIL after PFAIL. */
+static float plate_limit(const Plot *plot, const Lane *lane, uint32_t index)
+{
+    for (uint32_t i = index + 1; i < lane->spans.count && !lane->spans.items[index].danger; i++) {
+        const LaneSpan *span = &lane->spans.items[i];
+        if (span->mark == LANE_TICK && span->danger && span->from <= plot->told)
+            return plot_x(plot, span->from);
     }
     return plot->told_x;
 }
@@ -321,7 +332,8 @@ void plot_lane(const Plot *plot, const Lane *lane, uint32_t row_number)
         LaneLook look = look_of(plot, &palette, span);
         float next = next_after(plot, lane, i);
         if (span->mark == LANE_EXPECTED) draw_passed(plot, band, span, &end);
-        else if (span->mark == LANE_TICK) draw_moment(plot, band, span, look, &end, plot->told_x);
+        else if (span->mark == LANE_TICK)
+            draw_moment(plot, band, span, look, &end, plate_limit(plot, lane, i));
         else draw_bar_word(plot, band, span, look, &end, next);
     }
 }
