@@ -125,9 +125,8 @@ static uint32_t lane_of_island(Reading *r, const Claim *c)
 
 const ClaimRow claim_rows[] = {
     {"refuses requests", primaries_refuse, false},
-    /* The first lines of two sentences that the Agreement tab wraps. */
-    {"$ and $ both $", contested_label, false},
-    {"All running $", one_table, false},
+    {"$ and $ both accept writes.", contested_label, false},
+    {"All running nodes agree on every slot.", one_table, false},
     {"# slots: both $ and $", contested_label, false},
     {"$: $ slots, down", owner_is_down, false},
     {"$: $ slots", owner_lives, false},

@@ -81,7 +81,14 @@ static void read_frame(Claims *claims)
     claims->reading.is_slots_tab = false;
     read_list(claims, &app_still(app)->list);
     claims->reading.is_slots_tab = app->ui.dock == DOCK_SLOTS;
-    if (app->ui.has_panel) read_list(claims, &app->run.screen.canvas.list);
+    if (!app->ui.has_panel) return;
+    Content content = {0};
+    if (details_content(&app->run.screen, &content)) reading_begin(&claims->reading);
+    else read_list(claims, &app->run.screen.canvas.list);
+    for (uint32_t i = 0; i < content.items.count; i++)
+        read_sentence(claims, text_chars(&content.items.items[i].text),
+                      content.items.items[i].text.size);
+    content_deinit(&content);
 }
 
 /* --- the moments --- */
@@ -277,17 +284,20 @@ static void what_large_clusters_show_is_true(void)
 /* --- counters --- */
 
 /* The texts of the side panel, one a line. */
-static void read_panels(App *app, Text *out)
+/* Lists the rows of the open tab that have a number, each between two line breaks. */
+static void read_numbers(App *app, Text *out)
 {
     TextMetrics metrics = draw_metrics_plain();
-    const DrawList *list = &app->run.screen.canvas.list;
+    Content content = {0};
     app_frame(app, &metrics);
+    details_content(&app->run.screen, &content);
     text_clear(out);
-    for (uint32_t i = 0; i < list->items.count; i++) {
-        const DrawItem *item = &list->items.items[i];
-        if (item->kind != DRAW_TEXT) continue;
-        text_append(out, "%.*s\n", (int)item->count, list->chars.items + item->first);
+    for (uint32_t i = 0; i < content.items.count; i++) {
+        const ContentItem *item = &content.items.items[i];
+        if (isdigit((unsigned char)*text_chars(&item->value)))
+            text_append(out, "\n%s: %s\n", text_chars(&item->text), text_chars(&item->value));
     }
+    content_deinit(&content);
 }
 
 static void open_silent(App *app, uint8_t level)
@@ -310,14 +320,11 @@ static void open_silent(App *app, uint8_t level)
     source_run(&app->source, 10 * SIM_SEC);
 }
 
-/* A trace of a lower level has fewer messages: a number of them must be that of the whole trace. Both
- * sides of the tab are read; at level 0 nobody knows that a client works, so it has no side there. */
+/* A trace of a lower level has fewer messages: each number that it shows must be that of the whole trace. */
 static void counters_count_what_was_sent(void)
 {
     Text whole = {0}, part = {0};
-    for (uint8_t i = 0; i < 3; i++) {
-        const uint8_t level = i > 0;
-        const uint32_t rows_skipped = i < 2 ? 6 : 0; /* the cluster's side, then the clients' */
+    for (uint8_t level = 0; level < 2; level++) {
         App all, some;
         uint32_t numbers = 0;
         open_silent(&all, 2);
@@ -325,24 +332,19 @@ static void counters_count_what_was_sent(void)
         for (SimTime time = 0; time < 10 * SIM_SEC; time += 20 * SIM_MS + 100 * SIM_US) {
             play_jump(&all, time);
             play_jump(&some, time);
-            all.ui.dock_first = some.ui.dock_first = rows_skipped;
-            read_panels(&all, &whole);
-            read_panels(&some, &part);
-            const char *a = text_chars(&whole), *b = text_chars(&part);
-            while (*a != '\0' && *b != '\0') {
-                size_t a_size = strcspn(a, "\n"), b_size = strcspn(b, "\n");
-                bool is_same = a_size == b_size && strncmp(a, b, a_size) == 0;
-                numbers += isdigit((unsigned char)*b) != 0;
-                if (isdigit((unsigned char)*b) && !is_same) {
-                    printf("\n  level %d, %.3f s: %.*s, and not %.*s", level, (double)time / 1e9,
-                           (int)b_size, b, (int)a_size, a);
+            read_numbers(&all, &whole);
+            read_numbers(&some, &part);
+            for (const char *at = text_chars(&part); *at != '\0'; numbers++) {
+                char row[160];
+                size_t size = strcspn(at + 1, "\n") + 2;
+                snprintf(row, sizeof(row), "%.*s", (int)size, at);
+                if (!strstr(text_chars(&whole), row)) {
+                    printf("\n  level %d, %.3f s:%s", level, (double)time / 1e9, row);
                     CU_FAIL("a counter of messages");
                     time = 10 * SIM_SEC;
                 }
-                a += a_size + 1;
-                b += b_size + 1;
+                at += size;
             }
-            CU_ASSERT(*a == '\0' && *b == '\0');
         }
         CU_ASSERT(numbers > 0 || level == 0); /* at level 0 there are none to count */
         app_close(&all);

@@ -6,7 +6,7 @@
 #include "tests/viz/played.h"
 #include "viz/panels/dock/dock.h"
 #include "viz/scene/panel.h"
-#include "viz/screens/run/screen.h"
+#include "viz/screens/run/parts.h"
 
 #include <CUnit/CUnit.h>
 
@@ -119,19 +119,9 @@ static void metrics_count_all_operations(void)
     snprintf(words, sizeof(words), "%u",
              count_events(&play, 4 * SIM_SEC, false) - count_events(&play, 4 * SIM_SEC, true));
     CU_ASSERT_TRUE(says(&play, "Served requests") && says(&play, "p99 latency"));
-    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"Cluster bus"), 0);
     CU_ASSERT_TRUE(says(&play, words));
-
-    play.view.ui.dock_first = 3; /* the wheel was turned: each client, node and slot */
-    draw_metrics(&play, 4500 * SIM_MS);
-    CU_ASSERT_FALSE(says(&play, "Requests"));
-    CU_ASSERT_TRUE(says(&play, "client") && says(&play, "node") && says(&play, "slot"));
-    CU_ASSERT_TRUE(says(&play, "shop") && says(&play, "n1"));
-
-    play.view.ui.dock_first = 6;
-    draw_metrics(&play, 4500 * SIM_MS);
-    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"Cluster bus"), 1);
-    CU_ASSERT_FALSE(says(&play, "shop"));
+    CU_ASSERT_TRUE(says(&play, "*shop*") && says(&play, "*n1*"));
+    CU_ASSERT_TRUE(says(&play, "The busiest slots in the last 4 s") && says(&play, "Cluster bus"));
     script_view_close(&play);
 }
 
@@ -154,6 +144,29 @@ static void metrics_tell_of_a_failover(void)
     snprintf(words, sizeof(words), "\"%u\"", errors);
     CU_ASSERT_TRUE(says(&play, "Served writes") && says(&play, "Failed requests"));
     CU_ASSERT_TRUE(draw_occurs(&play.view.list, words) > 0);
+    script_view_close(&play);
+}
+
+/* A request that still waits has not failed, in this tab as in the time bar. */
+static void metrics_count_failures_as_the_time_bar_does(void)
+{
+    ScriptView play;
+    script_view_open(
+        &play,
+        "local c = cluster { primaries = 3, replicas = 0, node_timeout = '1s', formed = true }\n"
+        "c:client { name = 'shop', rate = 20, keys = 'k:{1..50}' }\n"
+        "wait '3s' c.n1:freeze() wait '9s'\n");
+    Content bar = {0}, tab = {0};
+    char words[48];
+    draw_metrics(&play, 11500 * SIM_MS);
+    time_bar_content(&play.view.screen, &bar);
+    details_content(&play.view.screen, &tab);
+    CU_ASSERT_STRING_EQUAL_FATAL(text_chars(&tab.items.items[2].text), "Failed requests");
+    snprintf(words, sizeof(words), " waiting, %s failed.", text_chars(&tab.items.items[2].value));
+    CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&bar.items.items[0].text), words));
+    CU_ASSERT_PTR_NULL(strstr(text_chars(&bar.items.items[0].text), " 0 waiting"));
+    content_deinit(&bar);
+    content_deinit(&tab);
     script_view_close(&play);
 }
 
@@ -257,6 +270,7 @@ void test_client_side_suite(void)
     CU_add_test(suite, "which client", the_lens_follows_the_selected_client);
     CU_add_test(suite, "one slot on the timeline", one_slot_has_four_lanes);
     CU_add_test(suite, "errors on the timeline", errors_of_clients_have_a_lane_beside_many_slots);
+    CU_add_test(suite, "metrics: failures", metrics_count_failures_as_the_time_bar_does);
     CU_add_test(suite, "metrics: operations", metrics_count_all_operations);
     CU_add_test(suite, "metrics: a failover", metrics_tell_of_a_failover);
 }

@@ -132,16 +132,18 @@ static void agreement_counts_factions_and_who_suspects_whom(void)
     ClusterView view;
     cluster_view_open(&view);
     cluster_view_draw(&view, DOCK_AGREEMENT);
-    CU_ASSERT_EQUAL(draw_occurs(&view.view.lesson.page.list, "\"Agreement: 1 faction\""), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "\"!\""), 0);
+    CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "All running nodes agree on every slot."), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "FAIL on"), 0);
 
     fixture_fault(&view.fixture, 1, 2 | 4 | 8 | 16 | 32, (NetRule){.cut = true});
     fixture_run(&view.fixture, 8 * SIM_SEC);
     cluster_view_draw(&view, DOCK_AGREEMENT);
 
-    CU_ASSERT_TRUE(draw_occurs(&view.view.list, "\"!\"") >= 4);
-    CU_ASSERT_EQUAL(draw_occurs(&view.view.lesson.page.list, "factions\""), 1);
-    CU_ASSERT_TRUE(draw_lines(&view.view.list, "cells") >= 2);
+    CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "*n1* is FAIL on n2, n3, n4, n5, n6"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "*n2* is PFAIL on n1"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "The nodes have 2 different slot tables"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "Slots 0-5460: owned by n1 in epoch 1"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "Slots 0-5460: owned by n4 in epoch"), 1);
     cluster_view_close(&view);
 }
 
@@ -151,7 +153,7 @@ static void agreement_names_all_members_or_counts_them(void)
     static const struct {
         uint32_t hosts;
         const char *words;
-    } rows[] = {{7, "\"n1 n2 n3 n4 n5 n6 n7\""}, {30, "\"30 nodes\""}};
+    } rows[] = {{7, "\"n1, n2, n3, n4, n5, n6, n7\""}, {30, "\"30 nodes\""}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Story story = story_open_plain(rows[i].hosts, 5000);
         StoryView view;
@@ -163,36 +165,23 @@ static void agreement_names_all_members_or_counts_them(void)
     }
 }
 
-/* 70 hosts are too many for a sign each: a cell tells the worst that two look at two others. */
-static void a_cell_of_the_folded_matrix_tells_the_worst(void)
+static void agreement_lists_the_flags_of_running_nodes(void)
 {
-    enum { HOSTS = 70, ROWS = 35 };
+    enum { HOSTS = 70 };
     Story story = story_open_plain(HOSTS, 5000);
     StoryView view;
     story_suspected(&story, 10, 20);
     story_failed(&story, 11, 21);
     story_suspected(&story, 30, 5);
-    story_exit(&story, 40); /* whoever does not run has no opinion */
-    story_exit(&story, 41);
+    story_suspected(&story, 40, 5);
+    story_exit(&story, 40); /* a node that is down has no opinion */
     story_view_open(&view, story.trace, 1920, 1080);
     story_view_tab(&view, DOCK_AGREEMENT, trace_end(story.trace));
 
-    const Theme *theme = theme_get(view.ui.theme);
-    uint32_t first = UINT32_MAX;
-    for (uint32_t i = 0; i < view.list.items.count; i++) {
-        const DrawItem *item = &view.list.items.items[i];
-        if (item->kind == DRAW_CELLS && item->columns == ROWS) first = item->first;
-    }
-    CU_ASSERT_FATAL(first != UINT32_MAX);
-    const Color *cells = view.list.colors.items + first;
-    for (uint32_t i = 0; i < ROWS * ROWS; i++) {
-        uint32_t row = i / ROWS, column = i % ROWS;
-        Color want = theme->raised;
-        if (row == 5 && column == 10) want = theme->danger;
-        if (row == 15 && column == 2) want = theme->ghost;
-        if (row == 20) want = theme->panel;
-        CU_ASSERT_EQUAL(cells[i], want);
-    }
+    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"*n21* is PFAIL on n11\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"*n22* is FAIL on n12\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"*n6* is PFAIL on n31\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.list, "FAIL on"), 3);
     story_view_close(&view);
     story_close(&story);
 }
@@ -211,7 +200,9 @@ static void metrics_time_a_failure_from_its_first_moment(void)
     CU_ASSERT_EQUAL(story->host, 0);
     CU_ASSERT_TRUE(story->down < story->suspect && story->suspect <= story->failed);
     CU_ASSERT_TRUE(story->failed < story->asked && story->asked < story->replaced);
-    CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "no client in this scenario"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "No requests of a workload"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "\"after "), 4);
+    CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "Replaced by *n4*"), 1);
     cluster_view_close(&view);
 }
 
@@ -278,7 +269,7 @@ void test_dock_suite(void)
     CU_add_test(suite, "agreement: members", agreement_names_all_members_or_counts_them);
     CU_add_test(suite, "agreement: factions, suspicion",
                 agreement_counts_factions_and_who_suspects_whom);
-    CU_add_test(suite, "agreement: folded matrix", a_cell_of_the_folded_matrix_tells_the_worst);
+    CU_add_test(suite, "agreement: flags", agreement_lists_the_flags_of_running_nodes);
     CU_add_test(suite, "metrics: times of a failure", metrics_time_a_failure_from_its_first_moment);
     CU_add_test(suite, "console: calls of a node", console_shows_calls_of_the_selected_node_only);
     CU_add_test(suite, "source: line now executing", source_marks_the_line_now_executing);

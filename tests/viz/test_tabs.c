@@ -157,7 +157,7 @@ static void check_legible(Bench *bench, int width, int height, DockTab tab)
     Legible legible = {.row = details_tab_name(tab),
                        .list = &app->run.screen.canvas.list,
                        .metrics = &app->metrics,
-                       .size_least = type_least(false) / to_device};
+                       .size_least = 14 / to_device};
     CU_ASSERT_EQUAL(legible_small(&legible), 0);
     CU_ASSERT_EQUAL(legible_cut(&legible), 0);
     CU_ASSERT_EQUAL(legible_covered(&legible), 0);
@@ -292,6 +292,10 @@ static void a_frame_examines_a_bounded_number_of_records(void)
     bench_open_at(&bench, CLUSTER "c.n6:kill() c:client { rate = 1000 } wait '8s'", 8 * SIM_SEC);
     const RecordSearch *search = &bench.app.tabs.ui.events.search;
     act(&bench, DOCK_ACTION_TAB, DOCK_EVENTS);
+    finish_search(&bench);
+    CU_ASSERT_FALSE(shows(&bench, " wrote "));
+    click_text(&bench, "Hide routine");
+    CU_ASSERT_TRUE(shows(&bench, " wrote "));
     click_on(&bench, DOCK_ACTION_FILTER, 0);
     type(&bench, "killed");
     CU_ASSERT_TRUE(search->to - search->from < 10000);

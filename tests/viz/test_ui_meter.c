@@ -1,4 +1,4 @@
-/* test_ui_meter.c -- quorum, parts, tables: geometry that carries meaning. */
+/* test_ui_meter.c -- tables: geometry that carries meaning. */
 #include "tests/viz/draw_expect.h"
 #include "viz/ui/meter.h"
 #include "viz/ui/table.h"
@@ -6,46 +6,6 @@
 #include <CUnit/CUnit.h>
 
 void test_ui_meter_suite(void);
-
-static void parts_share_the_width_by_weight(void)
-{
-    UiBench bench;
-    bench_init(&bench);
-    const MeterPart parts[] = {
-        {.weight = 1, .color = 0x11}, {.weight = 0, .color = 0x22}, {.weight = 3, .color = 0x33}};
-
-    meter_parts(&bench.ui, (Rect){10, 0, 202, 8}, parts, 3);
-
-    CU_ASSERT_TRUE(draw_is("parts", &bench.list,
-                           "rect 10 0 50 8 radius 2 fill 00000011\n"
-                           "rect 62 0 150 8 radius 2 fill 00000033\n"));
-    bench_deinit(&bench);
-}
-
-static void parts_of_nothing_are_an_empty_track(void)
-{
-    UiBench bench;
-    bench_init(&bench);
-    const MeterPart part = {.weight = 0, .color = 0x11};
-
-    meter_parts(&bench.ui, (Rect){10, 0, 200, 8}, &part, 1);
-
-    CU_ASSERT_TRUE(draw_is("none", &bench.list, "rect 10 0 200 8 radius 2 fill 0A0D10FF\n"));
-    bench_deinit(&bench);
-}
-
-static void spark_spans_its_rect_and_clamps(void)
-{
-    UiBench bench;
-    bench_init(&bench);
-    const float values[] = {0, 5, 20, -3};
-
-    meter_spark(&bench.ui, (Rect){0, 0, 30, 10}, values, 4, 0, 10, 0xFF);
-
-    CU_ASSERT_EQUAL(draw_lines(&bench.list, "line 0 10 10 5 20 0 30 10"), 1);
-    CU_ASSERT_EQUAL(draw_lines(&bench.list, "disc 30 10 3"), 1);
-    bench_deinit(&bench);
-}
 
 static const TableColumn columns[] = {{.title = "id", .width = 60},
                                       {.title = "flags", .width = 0, .is_strong = true},
@@ -119,9 +79,6 @@ static void table_puts_a_bar_under_the_chosen_row(void)
 void test_ui_meter_suite(void)
 {
     CU_pSuite suite = CU_add_suite("ui: meters and tables", NULL, NULL);
-    CU_ADD_TEST(suite, parts_share_the_width_by_weight);
-    CU_ADD_TEST(suite, parts_of_nothing_are_an_empty_track);
-    CU_ADD_TEST(suite, spark_spans_its_rect_and_clamps);
     CU_ADD_TEST(suite, table_aligns_colours_and_cuts_its_cells);
     CU_ADD_TEST(suite, table_shows_only_rows_that_fit);
     CU_ADD_TEST(suite, table_puts_a_bar_under_the_chosen_row);

@@ -52,5 +52,7 @@ bool traffic_is_routine(const Trace *trace, const TraceRecord *record)
     return trace_type_level((TraceType)record->type) == 2 || record->type == TRACE_WRITE_ENDED ||
            record->type == TRACE_WRITES_ENDED || record->type == TRACE_READ_ENDED ||
            record->type == TRACE_REPLICA_BEHIND || record->type == TRACE_HEARTBEAT ||
-           record->type == TRACE_LOAD_SAMPLED || record->type == TRACE_REAL_REPLIES;
+           record->type == TRACE_LOAD_SAMPLED || record->type == TRACE_REAL_REPLIES ||
+           record->type == TRACE_CONN_OPENED || record->type == TRACE_CONN_ENDED ||
+           record->type == TRACE_REQUESTS_WAITING;
 }

@@ -22,7 +22,7 @@ typedef struct Hop {
 /* Fills in *hop with a record's sender and receiver. Returns false unless it is traffic or a process or role change. */
 bool traffic_hop(const Trace *trace, const TraceRecord *record, Hop *hop);
 /* Returns true for routine records: heartbeats, replication traffic, the times and offsets that they change, and the
- * operations of workloads. */
+ * connections and operations of workloads. */
 bool traffic_is_routine(const Trace *trace, const TraceRecord *record);
 
 #endif

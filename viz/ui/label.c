@@ -165,16 +165,6 @@ void label_header(const Ui *ui, Rect rect, const HeaderField *fields, uint32_t c
     }
 }
 
-float label_metric(const Ui *ui, Point at, const char *label, const char *value, const char *unit)
-{
-    float above = label_draw(ui, at, ALIGN_LEFT, TYPE_LABEL, ui->theme->text3, label);
-    Point under = {at.x, at.y + LABEL_GAP_METRIC};
-    float number = label_draw(ui, under, ALIGN_LEFT, TYPE_METRIC, ui->theme->text, value);
-    under.x += number + 6;
-    float rest = label_draw(ui, under, ALIGN_LEFT, TYPE_BODY, ui->theme->text2, unit);
-    return wider(above, number + 6 + rest);
-}
-
 float label_clock(const Ui *ui, Point at, const char *seconds, const char *rest)
 {
     const Theme *theme = ui->theme;

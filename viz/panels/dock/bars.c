@@ -7,12 +7,14 @@
 
 #include <stdio.h>
 
-#define BAR_HEIGHT    38.0f
+#define MARGIN_X      12.0f
+#define LINE_HEIGHT   20.0f
+#define BAR_HEIGHT    34.0f
 #define BUTTON_HEIGHT 26.0f
 
 static Rect inside_of(Rect bar)
 {
-    return rect_inset(bar, 16, (BAR_HEIGHT - BUTTON_HEIGHT) / 2);
+    return rect_inset(bar, MARGIN_X, (BAR_HEIGHT - BUTTON_HEIGHT) / 2);
 }
 
 Rect dock_take_toolbar(Rect *rect)
@@ -28,16 +30,15 @@ Rect dock_take_bottom_bar(Rect *rect)
 void dock_button(const Scene *scene, Rect *bar, const char *title, ControlState state,
                  Action action)
 {
-    float width = label_width(&scene->draw, TYPE_TITLE, title) + 20;
+    float width = label_width(&scene->draw, TYPE_TITLE, title) + 17;
     if (width > bar->w) return;
     control_button(&scene->draw, rect_take_right(bar, width), title, state, action);
-    rect_take_right(bar, 6);
+    rect_take_right(bar, 4);
 }
 
-void dock_routine_button(const Scene *scene, Rect *bar)
+void dock_routine_button(const Scene *scene, Rect *bar, bool is_hidden)
 {
-    dock_button(scene, bar, "Hide routine",
-                scene->ui->tabs->hides_routine ? CONTROL_CHOSEN : CONTROL_NORMAL,
+    dock_button(scene, bar, "Hide routine", is_hidden ? CONTROL_CHOSEN : CONTROL_NORMAL,
                 (Action){DOCK_ACTION_ROUTINE, 0});
 }
 
@@ -68,10 +69,11 @@ static void describe(const Scene *scene, const MessageView *view, Text *out)
     else text_append(out, ", delayed by %s", duration_text(delay, DURATION_EXACT).chars);
 }
 
-void dock_message_bar(const Scene *scene, Rect *rect, const RecordSearch *search, const char *hint)
+Rect dock_message_bar(const Scene *scene, Rect *rect, const RecordSearch *search, const char *hint)
 {
     const Theme *theme = scene->draw.theme;
     Rect bar = dock_take_bottom_bar(rect);
+    Rect line = rect_take_bottom(rect, LINE_HEIGHT);
     MessageView view;
     Text text = {0};
     bool has_message = message_view(scene->model, scene->ui->chosen_message, &view);
@@ -85,7 +87,8 @@ void dock_message_bar(const Scene *scene, Rect *rect, const RecordSearch *search
     } else {
         text_append(&text, "%s", hint);
     }
-    label_in(&scene->draw, bar, ALIGN_LEFT, 8, has_message ? TYPE_BODY_STRONG : TYPE_BODY,
+    label_in(&scene->draw, line, ALIGN_LEFT, MARGIN_X, has_message ? TYPE_BODY_STRONG : TYPE_BODY,
              has_message ? theme->text : theme->text2, text_chars(&text));
     text_deinit(&text);
+    return bar;
 }

@@ -49,9 +49,9 @@ static void collect(const Scene *scene, HostId client, TableTexts *table)
 void dock_client(const Scene *scene, Rect rect, HostId client)
 {
     static const TableColumn columns[COLUMNS] = {
-        {.title = "time", .width = 84},
-        {.title = "request", .width = 250, .is_strong = true},
-        {.title = "node", .width = 60},
+        {.title = "time", .width = 72},
+        {.title = "request", .width = 180, .is_strong = true},
+        {.title = "node", .width = 48},
         {.title = "reply"},
         {.title = "latency", .width = 80}};
     TableTexts *table = mem_alloc(NULL, sizeof(*table));

@@ -8,13 +8,6 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-const char *dock_faction_letter(uint32_t faction)
-{
-    static const char *const letters[] = {"\xCE\xB1", "\xCE\xB2", "\xCE\xB3",
-                                          "\xCE\xB4", "\xCE\xB5", "\xCE\xB6"};
-    return faction < ARRAY_LENGTH(letters) ? letters[faction] : "";
-}
-
 void dock_sentence(const Scene *scene, Rect rect, const char *format, ...)
 {
     char sentence[512];
@@ -32,7 +25,7 @@ void dock_sentence(const Scene *scene, Rect rect, const char *format, ...)
 void dock_table(const Scene *scene, Rect rect, const TableColumn *columns, const TableTexts *texts)
 {
     Table table = {columns, texts->columns, texts->cells, texts->rows, .chosen_row = -1};
-    table_draw(&scene->draw, rect_inset(rect, 24, 8), &table);
+    table_draw(&scene->draw, rect_inset(rect, 12, 8), &table);
 }
 
 /* --- the bar --- */
@@ -45,27 +38,21 @@ static void address_caption(const Scene *scene, Text *out)
     if (scene->ui->chosen_message || host >= model->state.hosts.count) return;
     const HostState *state = &model->state.hosts.items[host];
     text_append(out, "%s", state->name);
+    if (scene->ui->dock == DOCK_LOG) return; /* the narrow panel has no room for the address */
     if (state->addr != ADDR_NONE) text_append(out, "  ");
     panel_address(model, host, out);
 }
 
 void dock_caption(const Scene *scene, Text *out)
 {
-    uint32_t factions = scene->model->opinions;
     switch ((int)scene->ui->dock) {
     case DOCK_INSPECTOR:
     case DOCK_TABLE:
     case DOCK_LOG:
     case DOCK_REQUESTS: address_caption(scene, out); break;
-    case DOCK_AGREEMENT:
-        if (factions > 0) text_append(out, "%u faction%s", factions, factions == 1 ? "" : "s");
-        break;
     case DOCK_SOURCE:
         if (scene->ui->source_text && scene->ui->source_name)
             text_append(out, "%s", text_file_name(scene->ui->source_name));
-        break;
-    case DOCK_METRICS:
-        if (dock_has_service(scene)) dock_service_caption(scene, out);
         break;
     default: break;
     }
@@ -75,7 +62,6 @@ void dock_draw(const Scene *scene, Rect rect)
 {
     static void (*const tabs[DOCK_COUNT])(const Scene *, Rect) = {
         [DOCK_INSPECTOR] = dock_inspector, [DOCK_TABLE] = dock_inspector,
-        [DOCK_AGREEMENT] = dock_agreement, [DOCK_METRICS] = dock_metrics,
         [DOCK_REQUESTS] = dock_requests,   [DOCK_SOURCE] = dock_source,
         [DOCK_COMMANDS] = dock_commands,   [DOCK_SEQUENCE] = dock_sequence,
         [DOCK_EVENTS] = dock_events,       [DOCK_LOG] = dock_log};

@@ -17,18 +17,6 @@ void dock_inspector(const Scene *scene, Rect rect); /* the selected node's CLUST
 void dock_message(const Scene *scene, Rect rect, uint64_t seq);
 void dock_client(const Scene *scene, Rect rect, HostId client); /* details of a simulated client */
 void dock_program(const Scene *scene, Rect rect, HostId program); /* details of a real client */
-void dock_agreement(const Scene *scene, Rect rect);               /* which nodes believe what */
-void dock_metrics(const Scene *scene, Rect rect);                 /* the Metrics tab */
-#define DOCK_SERVICE_HEIGHT 180.0f /* height of the Metrics tab's charts of client results */
-/* Whether there are client results to chart: a workload in the last minute, a current outage, a discarded write, or a
- * large migration. */
-bool dock_has_service(const Scene *scene);
-void dock_service(const Scene *scene, Rect rect);
-/* Rows that one notch of the mouse wheel scrolls. In the Metrics tab, this many rows count as one page. */
-#define DOCK_PAGE_ROWS 3u
-void dock_service_caption(const Scene *scene, Text *out);
-/* Draws the metrics of each client, node and slot. */
-void dock_measures(const Scene *scene, Rect rect);
 void dock_requests(const Scene *scene, Rect rect); /* requests and replies, as in redis-cli */
 void dock_source(const Scene *scene, Rect rect);   /* the script, with its current line */
 void dock_commands(const Scene *scene, Rect rect); /* what operators have sent to the nodes */
@@ -42,20 +30,18 @@ Rect dock_take_toolbar(Rect *rect);
 /* Draws a button at the right end of *bar, and removes its space from *bar. */
 void dock_button(const Scene *scene, Rect *bar, const char *title, ControlState state,
                  Action action);
-void dock_routine_button(const Scene *scene, Rect *bar);
-/* Draws the selected message and its buttons in a bar taken from the bottom of *rect. If no message is selected, the
- * bar shows the progress of `search` (may be NULL), or else the hint. */
-void dock_message_bar(const Scene *scene, Rect *rect, const RecordSearch *search, const char *hint);
+void dock_routine_button(const Scene *scene, Rect *bar, bool is_hidden);
+/* Takes a line and a bar from the bottom of *rect, and returns the bar's free part. The line describes the selected
+ * message, and the bar has its buttons. If no message is selected, the line shows the progress of `search` (may be
+ * NULL), or else the hint. */
+Rect dock_message_bar(const Scene *scene, Rect *rect, const RecordSearch *search, const char *hint);
 
 /* Draws a sentence in the middle of a tab that has nothing to show. */
 void dock_sentence(const Scene *scene, Rect rect, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 /* Draws a table that fills a tab. */
 void dock_table(const Scene *scene, Rect rect, const TableColumn *columns, const TableTexts *texts);
-/* Appends the caption of the open tab, such as "n5 10.0.0.5:6379" or "2 factions". */
+/* Appends the caption of the open tab, such as "n5 10.0.0.5:6379". */
 void dock_caption(const Scene *scene, Text *out);
-
-/* Returns the Greek letter that names a faction (nodes with the same slot table); "" after the sixth faction. */
-const char *dock_faction_letter(uint32_t faction);
 
 #endif

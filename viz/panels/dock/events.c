@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-#define TIME_WIDTH 104.0f
+#define TIME_WIDTH 72.0f
 
 void dock_event_text(const TraceRecord *record, const TraceState *names, const RunIndex *index,
                      Text *out)
@@ -38,9 +38,7 @@ void dock_event_text(const TraceRecord *record, const TraceState *names, const R
 static void draw_toolbar(const Scene *scene, Rect bar)
 {
     const EventsUi *events = &scene->ui->tabs->events;
-    dock_button(scene, &bar, "Follow the cursor", events->top ? CONTROL_NORMAL : CONTROL_CHOSEN,
-                (Action){DOCK_ACTION_FOLLOW, 0});
-    dock_routine_button(scene, &bar);
+    dock_routine_button(scene, &bar, !events->shows_routine);
     field_draw(&scene->draw, bar, &events->filter, events->has_focus,
                "Filter, such as: n2 vote -denies");
     ui_hit(&scene->draw, bar, (Action){DOCK_ACTION_FILTER, 0});
@@ -77,7 +75,7 @@ static void draw_rows(const Scene *scene, Rect rect)
     for (uint32_t i = 0; i < rows && first + i < events->search.found.count; i++) {
         TraceRecord record;
         trace_get(scene->model->trace, events->search.found.items[first + i], &record);
-        panel_time(record.time, 6, times[i], sizeof(times[i]));
+        panel_time(record.time, 3, times[i], sizeof(times[i]));
         dock_event_text(&record, events->names, scene->ui->index, &words[i]);
         bool is_fault =
             fault_started_by(&record) != FAULT_NONE &&
@@ -105,8 +103,12 @@ void dock_events(const Scene *scene, Rect rect)
 {
     const RecordSearch *search = &scene->ui->tabs->events.search;
     draw_toolbar(scene, dock_take_toolbar(&rect));
-    dock_message_bar(scene, &rect, search,
-                     "Click an event to go to it. A message can then be dropped or delayed.");
-    if (search->found.count > 0) draw_rows(scene, rect_inset(rect, 24, 2));
+    Rect bar =
+        dock_message_bar(scene, &rect, search,
+                         "Click an event to go to it. A message can then be dropped or delayed.");
+    dock_button(scene, &bar, "Follow the cursor",
+                scene->ui->tabs->events.top ? CONTROL_NORMAL : CONTROL_CHOSEN,
+                (Action){DOCK_ACTION_FOLLOW, 0});
+    if (search->found.count > 0) draw_rows(scene, rect_inset(rect, 12, 2));
     else if (!search->is_pending) dock_sentence(scene, rect, "No event matches the filter.");
 }

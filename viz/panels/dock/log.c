@@ -9,10 +9,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#define PADDING_X    24.0f
+#define PADDING_X    12.0f
 #define PADDING_Y    10.0f
-#define TIME_WIDTH   74.0f
-#define MARKS_WIDTH  34.0f
+#define TIME_WIDTH   66.0f
+#define MARKS_WIDTH  30.0f
 #define MESSAGE_SIZE 1024u
 #define ID_DIGITS    8u
 #define COLUMNS_MIN  20u

@@ -88,12 +88,12 @@ void dock_program(const Scene *scene, Rect rect, HostId program)
 {
     bool is_narrow = rect.w < 900;
     const TableColumn columns[COLUMNS] = {
-        {.title = "node", .width = 56, .is_strong = true},
-        {.title = "open", .width = 56},
-        {.title = "requests/s", .width = 96},
-        {.title = "redirects", .width = 76},
-        {.title = "errors", .width = 68},
-        {.title = "request", .width = is_narrow ? 160 : 240, .is_strong = true},
+        {.title = "node", .width = 42, .is_strong = true},
+        {.title = "open", .width = 42},
+        {.title = "req/s", .width = 50},
+        {.title = "redirects", .width = 66},
+        {.title = "errors", .width = 48},
+        {.title = "request", .width = is_narrow ? 112 : 240, .is_strong = true},
         {.title = "reply"}};
     TableTexts *table = mem_alloc(NULL, sizeof(*table));
     table->columns = COLUMNS;

@@ -39,13 +39,13 @@ static void draw_bar(const Scene *scene, Rect bar, uint32_t skipped)
     HostId host = scene->ui->selected;
     Text words = {0};
     dock_button(scene, &bar, "Terminal", CONTROL_NORMAL, (Action){DOCK_ACTION_TAB, DOCK_CONSOLE});
-    if (host >= state->hosts.count) text_append(&words, "Requests to all nodes");
-    else
-        text_append(&words, "Requests %s %s",
-                    state->hosts.items[host].status == PROCESS_NEVER ? "from" : "to",
-                    panel_host(scene->model, host));
+    bool is_client = host < state->hosts.count && state->hosts.items[host].status == PROCESS_NEVER;
+    text_append(&words, "Only scripts and the terminal%s",
+                skipped > 0 ? ""
+                : is_client ? "; the Node tab has this client's workload"
+                            : "; a workload is in its client's Node tab");
     if (skipped > 0) text_append(&words, "; more rows below: %u", skipped);
-    label_in(&scene->draw, bar, ALIGN_LEFT, 8, TYPE_BODY, scene->draw.theme->text3,
+    label_in(&scene->draw, bar, ALIGN_LEFT, 8, TYPE_BODY, scene->draw.theme->text2,
              text_chars(&words));
     text_deinit(&words);
 }
@@ -63,9 +63,7 @@ void dock_requests(const Scene *scene, Rect rect)
     uint32_t skipped = transcript.rows.count - shown;
     if (skipped > scene->ui->dock_first) skipped = scene->ui->dock_first;
     if (transcript.rows.count == 0)
-        dock_sentence(scene, rect,
-                      "No script or terminal has sent a request here. For the requests of a "
-                      "workload, select its client.");
+        dock_sentence(scene, rect, "No script or terminal has sent a request here.");
     for (uint32_t i = shown; i-- > 0;)
         draw_row(&scene->draw, rect_take_top(&inside, line), &transcript,
                  &transcript.rows.items[skipped + i]);

@@ -9,7 +9,7 @@ static bool draw_host(const Scene *scene, Rect *bar, HostId host)
 {
     const char *name = panel_host(scene->model, host);
     bool is_selected = host_list_has(&scene->ui->tabs->sequence.selected, host);
-    float width = label_width(&scene->draw, TYPE_TITLE, name) + 18;
+    float width = label_width(&scene->draw, TYPE_TITLE, name) + 17;
     if (width > bar->w) return false;
     control_button(&scene->draw, rect_take_left(bar, width), name,
                    is_selected ? CONTROL_CHOSEN : CONTROL_NORMAL, (Action){DOCK_ACTION_HOST, host});
@@ -22,13 +22,10 @@ static void draw_toolbar(const Scene *scene, Rect bar)
 {
     const HostList *lanes = &scene->ui->tabs->sequence.lanes;
     uint32_t count = scene->model->state.hosts.count;
-    ControlState state = lanes->count > 0 ? CONTROL_NORMAL : CONTROL_DISABLED;
-    dock_button(scene, &bar, "Later", state, (Action){DOCK_ACTION_STEP, 1});
-    dock_button(scene, &bar, "Earlier", state, (Action){DOCK_ACTION_STEP, -1});
-    dock_routine_button(scene, &bar);
+    dock_routine_button(scene, &bar, scene->ui->tabs->sequence.hides_routine);
     float needed = 0;
     for (uint32_t i = 0; i < count && needed <= bar.w; i++)
-        needed += label_width(&scene->draw, TYPE_TITLE, panel_host(scene->model, (HostId)i)) + 22;
+        needed += label_width(&scene->draw, TYPE_TITLE, panel_host(scene->model, (HostId)i)) + 21;
     bool all_fit = needed <= bar.w;
     for (uint32_t i = 0; !all_fit && i < lanes->count; i++) draw_host(scene, &bar, lanes->items[i]);
     for (uint32_t i = 0; i < count; i++) {
@@ -81,9 +78,9 @@ static const char *hint_of(const Scene *scene)
 {
     const SequenceUi *sequence = &scene->ui->tabs->sequence;
     if (trace_header(scene->model->trace)->level < 2)
-        return "This run does not record heartbeats and replication; --level 2 does.";
+        return "Only --level 2 records heartbeats and replication.";
     if (sequence->search.found.count == 0) return "These hosts have exchanged no such messages.";
-    return "Click a message to drop or delay it. The axis shows the order, not to scale.";
+    return "Click a message to drop or delay it. The axis is not to scale.";
 }
 
 void dock_sequence(const Scene *scene, Rect rect)
@@ -97,6 +94,8 @@ void dock_sequence(const Scene *scene, Rect rect)
                       SEQUENCE_LANES_MAX);
         return;
     }
-    dock_message_bar(scene, &rect, &sequence->search, hint_of(scene));
-    draw_figure(scene, rect_inset(rect, 8, 0));
+    Rect bar = dock_message_bar(scene, &rect, &sequence->search, hint_of(scene));
+    dock_button(scene, &bar, "Later", CONTROL_NORMAL, (Action){DOCK_ACTION_STEP, 1});
+    dock_button(scene, &bar, "Earlier", CONTROL_NORMAL, (Action){DOCK_ACTION_STEP, -1});
+    draw_figure(scene, rect_inset(rect, 4, 0));
 }

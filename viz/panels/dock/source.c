@@ -59,10 +59,10 @@ static void draw_code_line(const Scene *scene, Rect row, uint32_t number, const 
                          {row.x - 4, row.y + row.h / 2 + 4}};
         draw_polygon(draw->list, arrow, 3, theme->text, STROKE_NONE);
     }
-    label_drawf(draw, (Point){row.x + 36, y}, ALIGN_RIGHT, TYPE_TABLE,
+    label_drawf(draw, (Point){row.x + 28, y}, ALIGN_RIGHT, TYPE_TABLE,
                 now ? theme->text : theme->text3, "%u", number);
     Color ink = now ? theme->text : is_comment(line) ? theme->text3 : theme->text2;
-    label_cut(draw, (Point){row.x + 52, y}, row.w - 52, TYPE_TABLE, ink, line);
+    label_cut(draw, (Point){row.x + 38, y}, row.w - 38, TYPE_TABLE, ink, line);
 }
 
 void dock_source(const Scene *scene, Rect rect)
@@ -74,7 +74,7 @@ void dock_source(const Scene *scene, Rect rect)
                       "while it runs.");
         return;
     }
-    Rect inside = rect_inset(rect, 24, 10);
+    Rect inside = rect_inset(rect, 12, 10);
     float height = type_style(TYPE_TABLE, scene->draw.projector).line;
     uint32_t room = (uint32_t)(inside.h / height), total = count_lines(ui->source_text);
     uint32_t first = 1;

@@ -28,13 +28,15 @@ typedef struct SequenceUi {
     /* The hosts in the sequence figure: those selected, both ends of the selected message, and the peers of a node that
      * is selected alone. */
     HostList lanes;
+    bool hides_routine; /* hide heartbeats, replication traffic and the requests of workloads */
     RecordSearch search;
 } SequenceUi;
 
 typedef struct EventsUi {
     EditLine filter;
     bool has_focus;
-    uint64_t top; /* the record in the event list's first row; 0: the list follows playback */
+    bool shows_routine; /* unlike the sequence, the list hides routine traffic at first */
+    uint64_t top;       /* the record in the event list's first row; 0: the list follows playback */
     const TraceState *names; /* supplies the names of hosts, nodes and slot sets in the list */
     RecordSearch search;
 } EventsUi;
@@ -64,7 +66,6 @@ typedef struct LogUi {
 } LogUi;
 
 struct TabsUi {
-    bool hides_routine; /* hide heartbeats, replication traffic and the requests of workloads */
     SequenceUi sequence;
     EventsUi events;
     WhyUi why;

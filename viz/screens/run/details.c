@@ -5,14 +5,13 @@
 #include "viz/panels/timeline/timeline.h"
 #include "viz/screens/run/menu.h"
 
-#define NARROW  448.0F
+#define NARROW  548.0F /* leaves room for all buttons below the figure */
 #define WIDE    748.0F
 #define TAB_ROW 44.0F
 #define PADDING 16.0F
-#define TEXT_SCALE                                                                                 \
-    0.8F /* of the canvas, relative to logical px; the result is kept within the next two */
-#define SCALE_MIN 0.95F
-#define SCALE_MAX 1.6F
+/* The scale of the canvas. The widgets' smallest text, of 11.5 px, then has 14 px in a window of 1280x720. */
+#define SCALE            1.22F
+#define CANVAS_WIDTH_MIN 440.0F /* in a narrower panel, the canvas shrinks */
 
 static const struct {
     DockTab tab;
@@ -60,13 +59,16 @@ static bool is_content(const RunScreen *screen)
     const TraceState *state = &screen->lesson->source.model->state;
     bool is_node = ui->selected < state->hosts.count &&
                    state->hosts.items[ui->selected].status != PROCESS_NEVER;
-    return ui->dock == DOCK_WHY || (ui->dock == DOCK_INSPECTOR && !ui->chosen_message &&
-                                    (is_node || ui->selected == HOST_NONE));
+    if (ui->dock == DOCK_INSPECTOR)
+        return !ui->chosen_message && (is_node || ui->selected == HOST_NONE);
+    return ui->dock == DOCK_WHY || ui->dock == DOCK_AGREEMENT || ui->dock == DOCK_METRICS;
 }
 
 float details_width(const RunScreen *screen)
 {
-    return is_content(screen) ? NARROW : WIDE;
+    DockTab tab = screen->ui->dock;
+    bool is_narrow = tab == DOCK_SEQUENCE || tab == DOCK_SLOTS || tab == DOCK_LOG;
+    return is_narrow || is_content(screen) ? NARROW : WIDE;
 }
 
 bool details_content(const RunScreen *screen, Content *content)
@@ -74,6 +76,8 @@ bool details_content(const RunScreen *screen, Content *content)
     if (!is_content(screen)) return false;
     if (screen->is_loading) return true;
     if (screen->ui->dock == DOCK_WHY) details_add_why(screen, content);
+    else if (screen->ui->dock == DOCK_AGREEMENT) details_add_agreement(screen, content);
+    else if (screen->ui->dock == DOCK_METRICS) details_add_metrics(screen, content);
     else details_add_node(screen, content);
     return true;
 }
@@ -84,10 +88,10 @@ void details_draw_canvas(RunScreen *screen, float width, float height)
     const MotionSource *source = &screen->lesson->source;
     Rect rect = {0, 0, width, height};
     UiState ui = *screen->ui;
-    ui.projector = false;
     ui.mouse = transform_invert(transform_then(canvas->to_grid, screen->to_window), ui.mouse);
     Scene scene = {panel_ui_with_hits(&canvas->list, &canvas->hits, &ui, source->metrics),
                    source->model, &ui};
+    scene.draw.projector = false; /* the canvas is scaled as a whole */
     draw_clear(&canvas->list);
     hit_clear(&canvas->hits);
     canvas->map = (Rect){0};
@@ -104,8 +108,7 @@ static void draw_canvas(RunScreen *screen, Rect rect)
 {
     PanelCanvas *canvas = &screen->canvas;
     LessonScreen *lesson = screen->lesson;
-    float scale = fminf(fmaxf(TEXT_SCALE / screen->to_window.scale, SCALE_MIN), SCALE_MAX);
-    if (rect.w < NARROW) scale = SCALE_MIN * rect.w / NARROW;
+    float scale = fminf(SCALE, rect.w / CANVAS_WIDTH_MIN);
     canvas->to_grid = (Transform){scale, {rect.x, rect.y}};
     details_draw_canvas(screen, rect.w / scale, rect.h / scale);
     diagram_object(&lesson->page, OBJECT_SHAPE, HOST_NONE, "tab")->bounds = rect;
@@ -121,8 +124,9 @@ static void draw_tabs(RunScreen *screen, Rect row)
 {
     Diagram *page = &screen->lesson->page;
     Content content = {0};
-    TextStyle style = {.size = row.w < NARROW ? TEXT_SIZE_DENSE : 18, .weight = WEIGHT_SEMIBOLD};
-    float y = rect_center(row).y, gap = row.w < NARROW ? 6 : 10;
+    TextStyle style = {.size = row.w < CANVAS_WIDTH_MIN ? TEXT_SIZE_DENSE : 18,
+                       .weight = WEIGHT_SEMIBOLD};
+    float y = rect_center(row).y, gap = row.w < CANVAS_WIDTH_MIN ? 6 : 10;
     details_add_tabs(screen, &content);
     row = rect_inset(row, PADDING - gap, 0);
     for (uint32_t i = content.items.count; i-- > 0;) {
@@ -138,11 +142,16 @@ static void draw_tabs(RunScreen *screen, Rect row)
     }
     Text caption = {0};
     dock_caption(&(Scene){.model = screen->lesson->source.model, .ui = screen->ui}, &caption);
-    style = (TextStyle){.size = style.size, .color = page->colors.text2, .width = row.w - gap};
-    if (row.w > 100)
-        diagram_label(
-            page, (Point){row.x + gap, y}, style, "%s%s%s", details_tab_name(screen->ui->dock),
-            caption.size > 0 && content.items.count > 0 ? ": " : "", text_chars(&caption));
+    style = (TextStyle){.size = style.size, .color = page->colors.text2};
+    const char *name = details_tab_name(screen->ui->dock);
+    Text title = {0};
+    text_append(&title, "%s%s%s", name, caption.size > 0 && content.items.count > 0 ? ": " : "",
+                text_chars(&caption));
+    if (diagram_text_width(page, style, text_chars(&title)) <= row.w - gap)
+        name = text_chars(&title);
+    if (diagram_text_width(page, style, name) <= row.w - gap)
+        diagram_label(page, (Point){row.x + gap, y}, style, "%s", name);
+    text_deinit(&title);
     text_deinit(&caption);
     content_deinit(&content);
 }

@@ -69,7 +69,7 @@ add_line(SlotMap *self, Color chip, const char *format, ...)
     Rect line = rect_take_top(&self->legend, LINE);
     if (chip != COLOR_NONE)
         control_chip(self->draw, rect_inset(rect_take_left(&line, LINE), 4, 4), chip);
-    label_in(self->draw, line, ALIGN_LEFT, 2, TYPE_ANNOTATION, self->draw->theme->text, text);
+    label_in(self->draw, line, ALIGN_LEFT, 2, TYPE_BODY_STRONG, self->draw->theme->text, text);
 }
 
 static void mark(const SlotMap *self, uint32_t slot, Color color)
@@ -113,8 +113,7 @@ static void add_slots(SlotMap *self, const Model *truth)
         heat_mode(truth, self->ui) == HEAT_REQUESTS ? heat_now(truth, self->ui, NULL) : NULL;
     int hovered = self->ui->hovered_slot;
     PictureRow row;
-    if (hovered < 0) add_line(self, COLOR_NONE, "Drag slots onto a node to move them.");
-    else
+    if (hovered >= 0)
         add_line(self, COLOR_NONE, "Slot %d: %s", hovered,
                  panel_host(model, model->holder_host[hovered]));
     for (uint32_t i = 1; picture.kind == PICTURE_KEY && picture_row(picture.rows, i, &row); i++) {
@@ -170,12 +169,14 @@ Rect details_draw_slots(const RunScreen *screen, const Ui *draw, Rect rect)
     Model *seen = observer == HOST_NONE ? NULL : model_seen_create(truth, observer);
     SlotMap self = {draw, screen->ui, seen ? seen : truth, screen->figure.still.palette,
                     .legend = rect_inset(rect, MARGIN_X, 4)};
-    self.map = rect_take_left(&self.legend, fminf(self.legend.h, self.legend.w * 0.56F));
-    self.map.h = self.map.w;
-    rect_take_left(&self.legend, MARGIN_X);
     control_segments(draw, (Point){self.legend.x, self.legend.y}, modes, ARRAY_LENGTH(modes),
                      heat_mode(truth, screen->ui), DOCK_ACTION_HEAT);
     rect_take_top(&self.legend, CONTROL_SEGMENTS_HEIGHT + 8);
+    label_in(draw, rect_take_bottom(&self.legend, LINE), ALIGN_LEFT, 0, TYPE_BODY,
+             draw->theme->text2, "Drag slots onto a node to move them.");
+    self.map = rect_take_left(&self.legend, fminf(self.legend.h, self.legend.w * 0.5F));
+    self.map.h = self.map.w;
+    rect_take_left(&self.legend, MARGIN_X / 2);
     draw_cells_of(&self, truth);
     add_slots(&self, truth);
     add_owners(&self);

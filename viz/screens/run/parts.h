@@ -33,6 +33,8 @@ float details_width(const RunScreen *screen); /* the width that the open tab nee
 void details_draw(RunScreen *screen, Rect rect);
 void details_add_node(const RunScreen *screen, Content *content);
 void details_add_why(const RunScreen *screen, Content *content);
+void details_add_agreement(const RunScreen *screen, Content *content);
+void details_add_metrics(const RunScreen *screen, Content *content);
 void details_add_causes(const RunScreen *screen, Content *content); /* of the latest decision */
 /* Draws the map of all slots and its legend, and returns the map's rectangle. */
 Rect details_draw_slots(const RunScreen *screen, const Ui *draw, Rect rect);

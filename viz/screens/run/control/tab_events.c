@@ -72,7 +72,8 @@ static bool matches(const TraceRecord *record, void *context)
     Matcher *matcher = context;
     const App *app = matcher->app;
     const TabsUi *ui = &app->tabs.ui;
-    if (!is_event(record) || (ui->hides_routine && traffic_is_routine(app->source.trace, record)))
+    if (!is_event(record) ||
+        (!ui->events.shows_routine && traffic_is_routine(app->source.trace, record)))
         return false;
     if (ui->events.filter.size == 0) return true;
     dock_event_text(record, ui->events.names, &app->index, &matcher->text);

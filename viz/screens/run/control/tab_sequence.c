@@ -52,7 +52,7 @@ static bool matches(const TraceRecord *record, void *context)
     if (!traffic_hop(app->source.trace, record, &hop)) return false;
     bool from = host_list_has(hosts, hop.from), to = host_list_has(hosts, hop.to);
     return (hosts->count == 1 ? from || to : from && to) &&
-           !(app->tabs.ui.hides_routine && traffic_is_routine(app->source.trace, record));
+           !(app->tabs.ui.sequence.hides_routine && traffic_is_routine(app->source.trace, record));
 }
 
 static bool hop_at(const App *app, uint64_t seq, Hop *hop)

@@ -118,7 +118,8 @@ bool tabs_act(App *app, Hit hit)
         if (!lab_conceals(app)) run_show_panel(app, (DockTab)hit.argument);
         break;
     case DOCK_ACTION_ROUTINE:
-        ui->hides_routine = !ui->hides_routine;
+        if (app->ui.dock == DOCK_EVENTS) ui->events.shows_routine = !ui->events.shows_routine;
+        else ui->sequence.hides_routine = !ui->sequence.hides_routine;
         forget_searches(&app->tabs);
         break;
     case DOCK_ACTION_HOST: tab_sequence_toggle(app, (HostId)hit.argument); break;
