@@ -10,16 +10,18 @@
 #include "sim/trace/record.h"
 #include "viz/panels/dock/next_commands.h"
 #include "viz/scene/request.h"
+#include "viz/draw/letters.h"
 #include "viz/ui/label.h"
 
+#include <math.h>
 #include <stdio.h>
 #include <string.h>
 
 #define ROWS_MAX   64u
-#define PADDING_X  24.0f
+#define PADDING_X  12.0f
 #define PADDING_Y  10.0f
-#define TIME_WIDTH 74.0f
-#define HOST_WIDTH 44.0f
+#define TIME_WIDTH 62.0f
+#define HOST_WIDTH 42.0f
 #define REPLIES    256u /* remembered until their command is found */
 #define LINE_SIZE  160u
 
@@ -191,11 +193,20 @@ static void draw_row(const Scene *scene, Rect line, const CommandRow *row, bool 
     label_in(ui, host, ALIGN_LEFT, 0, TYPE_TABLE, theme->text3, prompt);
     float reply = label_width(ui, TYPE_TABLE, words);
     if (reply > rest.w / 2) reply = rest.w / 2;
+    /* Until its reply comes, a long command gets the room of the word "pending". */
+    if (!row->reply && label_width(ui, TYPE_TABLE, row->line) > rest.w) reply = 0;
     label_in(ui, rect_take_right(&rest, reply), ALIGN_LEFT, 0, TYPE_TABLE,
              is_error ? theme->danger_text : theme->text2, words);
-    rest.w -= 12;
+    rest.w -= 8;
+    /* A long command is cut inside a word, so that as much of it as possible is seen. */
+    char shown[LINE_SIZE + 4];
+    uint32_t size = (uint32_t)strlen(row->line);
+    uint32_t room = (uint32_t)fmaxf(rest.w / label_width(ui, TYPE_TABLE, "0"), 1);
+    snprintf(shown, sizeof(shown), "%.*s%s",
+             (int)(size > room ? letters_whole(row->line, room - 1) : size), row->line,
+             size > room ? "…" : "");
     label_in(ui, rest, ALIGN_LEFT, 0, TYPE_TABLE, row->count > 1 ? theme->text2 : theme->text,
-             row->line);
+             shown);
 }
 
 /* What will be sent is faint, and has no time. */
