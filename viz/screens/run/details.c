@@ -143,9 +143,11 @@ static void draw_tabs(RunScreen *screen, Rect row)
     Text caption = {0};
     dock_caption(&(Scene){.model = screen->lesson->source.model, .ui = screen->ui}, &caption);
     style = (TextStyle){.size = style.size, .color = page->colors.text2};
-    const char *name = details_tab_name(screen->ui->dock);
+    bool is_under_more =
+        content.items.count > 0 && content.items.items[DETAILS_MAIN_TABS].mark == CONTENT_CHOSEN;
+    const char *name = is_under_more ? details_tab_name(screen->ui->dock) : "";
     Text title = {0};
-    text_append(&title, "%s%s%s", name, caption.size > 0 && content.items.count > 0 ? ": " : "",
+    text_append(&title, "%s%s%s", name, caption.size > 0 && is_under_more ? ": " : "",
                 text_chars(&caption));
     if (diagram_text_width(page, style, text_chars(&title)) <= row.w - gap)
         name = text_chars(&title);

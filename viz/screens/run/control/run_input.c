@@ -111,6 +111,11 @@ void run_show_panel(App *app, DockTab tab)
     UiState *ui = &app->ui;
     if (ui->dock != tab) ui->dock_first = 0;
     if (details_is_tab(tab)) app->run.details_tab = tab;
+    /* These tabs are about one node, so they begin with the one that the user has changed last. */
+    HostId subject = app->run.screen.figure.subject;
+    if ((tab == DOCK_LOG || tab == DOCK_SEQUENCE || tab == DOCK_TABLE) &&
+        ui->selected == HOST_NONE && !app->want_select && subject < app->model.hosts.count)
+        app_select(app, subject);
     ui->dock = tab;
     ui->has_panel = app->dirty = true;
 }
