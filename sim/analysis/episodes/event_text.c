@@ -146,6 +146,9 @@ static void write_verbs(Captioning *self, const VerbList *list, IndexRange event
         add_statement(self, list->items[i], values);
         const char *text = list->count == 1 ? clause.full : clause.brief;
         bool has_subject = strncmp(text, SUBJECT, strlen(SUBJECT)) == 0;
+        /* An empty restart is recorded only once the node has loaded, so it can precede an earlier record. */
+        if (i > 0 && list->items[i] == VERB_EMPTY && list->items[i - 1] > VERB_ABORT)
+            previous = (HostBits){{0}};
         if (has_subject && hosts_count(&previous) > 0 && hosts_equal(&previous, &values->who)) {
             text_cut(out, out->size - 1);
             text_append(out, ", then");
