@@ -277,8 +277,7 @@ SENTENCE_HOLDS(STILL_OPEN)
 /* The sum of some plans, and of the slots that their targets have taken. */
 typedef struct Progress {
     uint32_t plans, planned, moved, reported;
-    uint32_t
-        undone; /* the moved slots that a concurrent plan took away before they were reported */
+    uint32_t disputed; /* the moved slots that another operation has finished or taken away */
     uint32_t finished; /* like `planned`, but with the moved slots of a plan that has succeeded */
     HostMask sources, targets;
     uint64_t most_keys,
@@ -319,6 +318,13 @@ static bool is_reported_by(const LoggedInput *plan, const LoggedMove *move)
     return move->reporters[0] == number || move->reporters[1] == number;
 }
 
+static bool is_fixed(const Claim *claim, const LoggedMove *move)
+{
+    const LoggedInput *begun =
+        claim_operation(claim, move->reporters[0], OPERATION_BEGINS, claim->end);
+    return move->reporters[0] && begun && strcmp(begun->text, "fix") == 0;
+}
+
 static bool is_undone(const Claim *claim, const LoggedMove *move, Moment at)
 {
     const HostSample *target = cluster_at(claim->log, at, true).hosts[move->to];
@@ -342,12 +348,13 @@ static Progress progress_of(const Claim *claim, const LoggedInput *input)
         if (move->at.last.time < from || move->at.last.time > to ||
             !(plan.targets & mask_of(move->to)) ||
             !(has_steps || bitset_has(planned, move->slot)) || bitset_has(moved, move->slot) ||
-            (move->reporters[0] && !is_reported_by(input, move)))
+            (move->reporters[0] && !is_reported_by(input, move) && !is_fixed(claim, move)))
             continue;
         bitset_add(moved, move->slot);
         plan.moved++;
         plan.reported += is_reported_by(input, move) && move->reported_at <= to;
-        plan.undone += end && !is_reported_by(input, move) && is_undone(claim, move, end->at.last);
+        plan.disputed += end && !is_reported_by(input, move) &&
+                         (is_fixed(claim, move) || is_undone(claim, move, end->at.last));
         plan.most_keys += move->keys;
         plan.sources |= has_steps ? mask_of(move->from) : 0;
         plan.last_move = move->at.last.time;
@@ -397,7 +404,7 @@ static Progress sum_plans(Claim *claim, PlanEvent event)
         sum.plans++;
         sum.planned += plan.planned;
         sum.moved += plan.moved;
-        sum.undone += plan.undone;
+        sum.disputed += plan.disputed;
         sum.finished += plan.finished;
         sum.sources |= plan.sources;
         sum.targets |= plan.targets;
@@ -528,7 +535,7 @@ VERB_HOLDS(INTERRUPT)
     Progress sum = sum_plans(claim, PLAN_STOPS);
     if (!claim->text.n.is_given && sentence_holds_INTERRUPT_UNPLANNED(claim))
         return true; /* the label */
-    return sum.plans > 0 && count_is_within(claim->text.n, sum.moved - sum.undone, sum.moved) &&
+    return sum.plans > 0 && count_is_within(claim->text.n, sum.moved - sum.disputed, sum.moved) &&
            count_is(claim->text.m, sum.planned);
 }
 
@@ -556,7 +563,7 @@ SENTENCE_HOLDS(UNFINISHED)
         if (!is_news(input, OPERATION_PLANS)) continue;
         Progress plan = progress_of(claim, input);
         if (plan.has_stopped &&
-            count_is_within(claim->text.n, plan.moved - plan.undone, plan.moved) &&
+            count_is_within(claim->text.n, plan.moved - plan.disputed, plan.moved) &&
             count_is(claim->text.m, plan.planned))
             return true;
     }

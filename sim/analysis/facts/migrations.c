@@ -290,15 +290,12 @@ static void add_transfer(SlotMigration *migration, SlotTransfer transfer, const 
     array_push(NULL, &migration->moves, move);
 }
 
-/* Counts a slot as moved when the target takes it. Another operation can close a slot that a running plan has opened:
- * a concurrent plan reports that move itself, and `--cluster fix` gets a migration of its own. */
+/* Counts a slot as moved when the target takes it. A concurrent plan with another target reports its own move. */
 static void take_assigned(Migrations *migrations, SlotTransfer transfer, const TraceRecord *record)
 {
     SlotMigration *migration = of_open_slot(migrations, transfer.slot);
     if (migration->planned > 0 && has_moved(migration, &transfer)) return;
-    const RunningOperation *fix = running_fix(migrations);
-    if (migration->status != MIGRATION_RUNNING || (fix && fix->seq > transfer.opened.seq))
-        migration = need_unplanned(migrations, record);
+    if (migration->status != MIGRATION_RUNNING) migration = need_unplanned(migrations, record);
     if (migration->planned > 0 && transfer.to != record->host) return;
     transfer.to = record->host;
     add_transfer(migration, transfer, record);
