@@ -472,6 +472,28 @@ static void escape_goes_back_one_level_each_time(void)
     bench_close(&bench);
 }
 
+/* Started at once, it would fail: the new node refuses keys, or an owner has not heard of it yet. */
+static void rebalance_waits_for_a_new_node(void)
+{
+    for (uint32_t ms = 0; ms <= 3000; ms += 750) {
+        bench_open_at(
+            &bench,
+            "cluster { primaries = 6, formed = true, node_timeout = '15s', keys = 300 } wait '2s'",
+            SIM_SEC);
+        run_continue(&bench.app);
+        type(&bench, "e");
+        finish_command(&bench);
+        bench_play(&bench, ms);
+        type(&bench, "g");
+        finish_command(&bench);
+        source_run(&bench.app.source, source_end(&bench.app.source) + 20 * SIM_SEC);
+        play_jump(&bench.app, SIM_TIME_MAX);
+        const OperationModel *operation = &bench.app.model.operation;
+        CU_ASSERT_TRUE(operation->planned > 2000 && operation->moved == operation->planned);
+        bench_close(&bench);
+    }
+}
+
 void test_run_changes_suite(void)
 {
     CU_pSuite suite = CU_add_suite("changing a run", NULL, NULL);
@@ -488,4 +510,5 @@ void test_run_changes_suite(void)
     CU_ADD_TEST(suite, a_concealing_goal_opens_no_details);
     CU_ADD_TEST(suite, escape_goes_back_one_level_each_time);
     CU_ADD_TEST(suite, free_play_after_a_lab_keeps_its_past);
+    CU_ADD_TEST(suite, rebalance_waits_for_a_new_node);
 }

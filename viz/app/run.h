@@ -124,6 +124,8 @@ void run_forget_replaced(App *app);
 /* The actions on the cluster, in run_actions.c. */
 /* Keeps what the command needs of the present state, such as a repair. False, with a message, if it is impossible. */
 bool run_prepare(App *app, RunCommand *command, SimTime *time);
+/* Would the command fail now, because slots would move to a node that is still joining the cluster? */
+bool run_must_wait(const App *app, RunCommand command);
 void run_act(App *app, RunCommand command); /* performs the action at the end of the run */
 /* Shows a message if an operation, such as redis-cli --cluster, has failed since the last call. */
 void run_report_warnings(App *app);

@@ -16,6 +16,7 @@
 
 #define WARNING_MARK "warning: "              /* precedes the text in a script's warning */
 #define STARTUP_SPAN ((SimSpan)2200 * SIM_MS) /* a new primary's delay, and two runs of its cron */
+#define JOIN_SPAN    ((SimSpan)20 * SIM_SEC)  /* the longest wait for a new node */
 #define REASON_MAX   160u /* the most bytes of a failure's reason that are shown */
 
 static const char *name_of(const App *app, int64_t host)
@@ -45,6 +46,7 @@ void run_report_warnings(App *app)
     const ScriptWarning *warnings = script_warnings(app->source.script, &count);
     const OperationModel *operation = &app->model.operation;
     /* The caption says itself that a migration has stopped, and why. */
+    if (count > app->run.warning_count) text_clear(&app->run.screen.event);
     if (count > app->run.warning_count &&
         (operation->moved == 0 || operation->moved >= operation->planned)) {
         const char *summary = warnings[count - 1].summary.text,
@@ -239,30 +241,48 @@ static bool prepare_repair(App *app, int64_t index)
     return true;
 }
 
-/* A primary refuses keys for the first 2 s after its start (§5.7), so a migration to a node that has just been
- * added would fail. Returns the time at which `target` accepts keys; for HOST_NONE, all such nodes. */
-static SimTime new_nodes_ready_at(const App *app, HostId target)
+static bool knows(const TraceState *state, HostId host, HostId other)
 {
-    SimTime time = app->time;
-    for (uint32_t i = 0; i < app->model.hosts.count && !app->ui.is_served; i++) {
-        const HostState *host = &app->model.state.hosts.items[i];
-        if (target != HOST_NONE && i != target) continue;
-        if (state_runs_node(host) && host->state != STATE_OK &&
-            app->model.hosts.items[i].slot_count == 0 && host->since + STARTUP_SPAN > time)
-            time = host->since + STARTUP_SPAN;
+    const Belief *belief = state_belief(state, host, state->hosts.items[other].node);
+    return belief->known && !(belief->flags & FLAG_HANDSHAKE);
+}
+
+/* A new primary refuses keys for 2 s (§5.7), and an owner refuses to migrate to it until gossip has introduced them. */
+static bool is_joining(const App *app, HostId host)
+{
+    const TraceState *state = &app->model.state;
+    const HostState *process = &state->hosts.items[host];
+    uint32_t owners = 0, met = 0;
+    if (!state_runs_node(process) || app->model.hosts.items[host].slot_count > 0 ||
+        app->time >= process->since + JOIN_SPAN)
+        return false;
+    if (process->state != STATE_OK && app->time < process->since + STARTUP_SPAN) return true;
+    for (uint32_t i = 0; i < app->model.hosts.count; i++) {
+        if (!state_runs_node(&state->hosts.items[i]) || app->model.hosts.items[i].slot_count == 0)
+            continue;
+        owners++;
+        met += knows(state, (HostId)i, host) && knows(state, host, (HostId)i);
     }
-    return time;
+    return met > 0 && met < owners;
+}
+
+bool run_must_wait(const App *app, RunCommand command)
+{
+    if (app->ui.is_served || app->model.islands.count > 1) return false;
+    if (command.action == RUN_MOVE_SLOTS)
+        return command.host < app->model.hosts.count && is_joining(app, command.host);
+    for (uint32_t i = 0; command.action == RUN_REBALANCE && i < app->model.hosts.count; i++) {
+        if (is_joining(app, (HostId)i)) return true;
+    }
+    return false;
 }
 
 bool run_prepare(App *app, RunCommand *command, SimTime *time)
 {
     ViewAction action = command->action;
     const Model *model = &app->model;
-    bool is_move = action == RUN_MOVE_SLOTS || action == RUN_GIVE_SLOTS || action == RUN_TAKE_SLOTS;
-    HostId target = action == RUN_GIVE_SLOTS ? (HostId)command->argument : command->host;
-    if (is_move || action == RUN_REBALANCE)
-        *time = new_nodes_ready_at(app, is_move ? target : HOST_NONE);
-    if (is_move) return prepare_move(app, command);
+    if (action == RUN_MOVE_SLOTS || action == RUN_GIVE_SLOTS || action == RUN_TAKE_SLOTS)
+        return prepare_move(app, command);
     if (action == RUN_REPAIR) return prepare_repair(app, command->argument);
     if (action == RUN_CUT) return cut_is_ready(&app->run.screen.cut, model);
     if (action == RUN_MESSAGE_FAULT) {

@@ -10,6 +10,7 @@
 #include "viz/terminal/terminal.h"
 
 #define AFTERMATH    ((SimSpan)45 * SIM_SEC)
+#define WAIT_STEP    ((SimSpan)100 * SIM_MS)
 #define REPLACED_MAX 16U
 
 void run_forget_replaced(App *app)
@@ -37,6 +38,10 @@ void run_carry_out(App *app)
     source_follow(source, run->pending_at, &run->replayed);
     run_read_to(app, (Moment){trace_count(source->trace), source_end(source)});
     run_seek(app, command.action == RUN_UNDO ? (SimTime)command.argument : run->pending_at);
+    if (run_must_wait(app, command)) {
+        run->pending_at += WAIT_STEP;
+        return;
+    }
     bool was_paused = app->ui.paused;
     play_pass_over(app);
     run->pending.action = 0;
@@ -154,7 +159,6 @@ void run_command(App *app, RunCommand command)
     if (run->pending.action || learner_is_replaying(app)) return;
     if (!is_undo && (!run_prepare(app, &command, &time) || !hand_can_change(app, time))) return;
     bool is_present = source->script && time >= source_end(source) && !is_undo;
-    bool is_due = time <= source_end(source) && !source_is_suspended(source);
     run->replayed = source->by_hand.count;
     if (!is_present && !(is_undo ? undo(app, &command, &time) : rewind_run(app, time))) return;
     text_clear(&run->screen.event);
@@ -163,5 +167,5 @@ void run_command(App *app, RunCommand command)
     run->pending_ms = 0;
     run->wants_time = false;
     if (!is_present) run_seek(app, 0);
-    else if (is_due && !run->screen.is_loading) run_carry_out(app);
+    else if (!run->screen.is_loading && !source_is_suspended(source)) run_carry_out(app);
 }

@@ -461,6 +461,10 @@ static void take_lost_keys(Episodes *self, const TraceRecord *record)
     Sentence rule = rules[lost->reason_id];
     if (rule == SENTENCE_OVERWRITTEN && lost->peer == HOST_NONE) rule = SENTENCE_NO_MERGE;
     if (rule != SENTENCE_OVERWRITTEN && awaited_fsync(self, record->host)) rule = SENTENCE_EVERYSEC;
+    /* A lagging replica can delete the last copies of keys that have migrated to a node that has just crashed. */
+    for (uint32_t i = groups_last(self)->first; i < self->events.count && rule == SENTENCE_DROPPED;
+         i++)
+        if (self->events.items[i].rule == SENTENCE_ONLY_MEMORY) rule = SENTENCE_ONLY_MEMORY;
     groups_add(self, VERB_ERASE, record->host, lost->peer, lost->count)->rule = rule;
 }
 

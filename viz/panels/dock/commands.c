@@ -180,7 +180,7 @@ static void draw_row(const Scene *scene, Rect line, const CommandRow *row, bool 
     const Theme *theme = ui->theme;
     char words[80];
     bool is_error = tell_reply(scene->model, row, words, sizeof(words));
-    if (row->count > 1) snprintf(words, sizeof(words), "%u nodes", row->count);
+    if (row->count > 1) snprintf(words, sizeof(words), "%u times", row->count);
     if (is_last) draw_rect(ui->list, rect_inset(line, -8, 0), 4, theme->raised, STROKE_NONE);
     Rect rest = line;
     char time[24];

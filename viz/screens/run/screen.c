@@ -237,9 +237,11 @@ static void draw_parts(RunScreen *screen, RunLayout layout)
     draw_header(screen, &layout);
     draw_row(screen, controls_add_views, &layout.actions, ALIGN_LEFT);
     draw_row(screen, controls_add_actions, &layout.actions, ALIGN_RIGHT);
-    if (layout.actions.h > 0 && !screen->is_loading)
-        take_label(page, &layout.actions, (TextStyle){TEXT_SIZE_DENSE, .color = page->colors.text2},
-                   controls_status(screen).chars);
+    TextStyle style = {TEXT_SIZE_DENSE, .color = page->colors.text2};
+    FigureText status = controls_status(screen);
+    if (layout.actions.h > 0 && !screen->is_loading &&
+        diagram_text_width(page, style, status.chars) <= layout.actions.w)
+        take_label(page, &layout.actions, style, status.chars);
     run_caption_draw(screen, layout.caption);
     draw_transport(screen, &layout);
 }

@@ -78,7 +78,7 @@ static float list_chapters(RunScreen *screen, bool is_wide)
     return used;
 }
 
-/* In an endless run, the oldest consequences give up their labels before any action does. Returns the new total. */
+/* In an endless run, the oldest consequences give up their labels before any action or loss. Returns the new total. */
 static float drop_consequences(RunScreen *screen, float used, float room)
 {
     uint32_t count;
@@ -87,7 +87,7 @@ static float drop_consequences(RunScreen *screen, float used, float room)
         Chapter *chapter = &screen->chapters.items[i];
         EpisodeKind kind = episodes[i].kind;
         if (kind == EPISODE_FAULT || kind == EPISODE_HEALING || kind == EPISODE_JOIN ||
-            kind == EPISODE_MIGRATION || kind == EPISODE_HANDOVER)
+            kind == EPISODE_MIGRATION || kind == EPISODE_HANDOVER || kind == EPISODE_LOSS)
             continue;
         used -= chapter->width - BARE_WIDTH;
         chapter->width = BARE_WIDTH;
