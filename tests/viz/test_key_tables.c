@@ -196,8 +196,8 @@ static void every_key_has_a_way_by_mouse(void)
     }
 }
 
-/* Checks that F6 reaches each clickable area of the frame, and marks their actions in `seen`. Tab selects the hosts, and
- * the arrows move along the time bar. */
+/* Checks that F6 reaches each clickable area of the frame, and marks their actions in `seen`. Tab selects the hosts,
+ * and the arrows move along the time bar. */
 static void check_focus(Bench *bench, bool *seen)
 {
     Shell *shell = bench->app.shell;

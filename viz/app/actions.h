@@ -29,7 +29,8 @@ void fault_add_cut(App *app,
 void fault_cut(App *app, const uint64_t *side,
                bool is_one_way); /* cuts these hosts off from all others */
 void fault_heal(App *app);
-/* Builds the command that delays the selected message, or drops it for a delay of 0. False, with a message, if it cannot. */
+/* Builds the command that delays the selected message, or drops it for a delay of 0. False, with a message, if it
+ * cannot. */
 bool fault_find_message(App *app, SimSpan delay, Command *command);
 
 #endif

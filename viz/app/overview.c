@@ -149,15 +149,6 @@ int overview_work(void *self, Shell *shell)
 
 /* --- one run --- */
 
-void overview_command(const Overview *overview, Text *out)
-{
-    switch (overview->kind) {
-    case OVERVIEW_SWEEP: sweep_screen_command(&overview->cloud, out); break;
-    case OVERVIEW_DRILL: drill_screen_command(&overview->board, out); break;
-    case OVERVIEW_CURVE: curve_command(&overview->curve, out); break;
-    }
-}
-
 typedef struct Chosen { /* a run of the plan */
     const SweepPlan *plan;
     uint32_t group;

@@ -23,11 +23,9 @@ bool overview_is_folder(const char *path);
 /* Reads the folder, and pushes its screen. */
 bool overview_open(Overview *overview, const char *folder, Shell *shell, Error *err);
 void overview_close(Overview *overview);
-/* Opens the chosen run above the screen, at its most interesting moment. With `without`, an odds curve compares it with a
- * branch that lacks the chosen fault. */
+/* Opens the chosen run above the screen, at its most interesting moment. With `without`, an odds curve compares it
+ * with a branch that lacks the chosen fault. */
 void overview_push_run(Overview *overview, bool without);
-/* Appends the command that plays the chosen run. */
-void overview_command(const Overview *overview, Text *out);
 /* The three kinds of screen share these functions. */
 void overview_frame(void *overview, Shell *shell);
 int overview_work(void *overview,

@@ -1,5 +1,5 @@
-/* run_actions.c -- what the user can do to the cluster of the run screen; see run.h. Each action is recorded (hand.c), so
- * it prints its line of Lua and can be undone. */
+/* run_actions.c -- what the user can do to the cluster of the run screen; see run.h. Each action is recorded
+ * (hand.c), so it prints its line of Lua and can be undone. */
 #include "viz/app/app.h"
 
 #include "sim/analysis/diagnosis/diagnosis.h"
@@ -247,7 +247,8 @@ static bool knows(const TraceState *state, HostId host, HostId other)
     return belief->known && !(belief->flags & FLAG_HANDSHAKE);
 }
 
-/* A new primary refuses keys for 2 s (§5.7), and an owner refuses to migrate to it until gossip has introduced them. */
+/* A new primary refuses keys for 2 s (§5.7), and an owner refuses to migrate to it until gossip has introduced
+ * them. */
 static bool is_joining(const App *app, HostId host)
 {
     const TraceState *state = &app->model.state;

@@ -45,8 +45,8 @@
     OPTION(AS, TEXT, "--as", "NODE", "show the cluster as this node sees it"), \
     OPTION(LENS, CHOICE, "--lens", "NAME", "point of view", .choices = "truth, node, client"), \
     OPTION(TAB, CHOICE, "--tab", "NAME", "side panel", \
-           .choices = "inspector, why, agreement, metrics, console, source, commands, sequence, events, log, requests, " \
-                      "slots, timeline")
+           .choices = "inspector, why, agreement, metrics, console, source, commands, sequence, events, log, " \
+                      "requests, slots, timeline")
 #define APPEARANCE \
     OPTION(SIZE, TEXT, "--size", "WxH", "the size in pixels", .fallback = "1920x1080"), \
     OPTION(SCALE, TEXT, "--scale", "F", "text scale from 0.5 to 4 (default: depends on the size)"), \

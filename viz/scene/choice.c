@@ -5,8 +5,7 @@
 #include "sim/base/text/count.h"
 #include "viz/scene/panel.h"
 
-    bool
-    choice_slots(const UiState *ui, uint16_t *first, uint16_t *last)
+bool choice_slots(const UiState *ui, uint16_t *first, uint16_t *last)
 {
     bool is_forward = ui->choice_from <= ui->choice_to;
     *first = is_forward ? ui->choice_from : ui->choice_to;

@@ -100,11 +100,6 @@ void panel_address(const Model *model, HostId host, Text *out)
     if (port != 0) text_append(out, ":%u", port); /* a client has none */
 }
 
-HostId panel_node_host(const Model *model, NodeId node)
-{
-    return node < model->state.nodes.count ? model->state.nodes.items[node].host : HOST_NONE;
-}
-
 bool panel_is_running(const Model *model, HostId host)
 {
     if (host >= model->state.hosts.count) return false;

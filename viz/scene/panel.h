@@ -41,7 +41,6 @@ const char *panel_host(const Model *model, HostId host); /* such as "n5"; "none"
 void panel_node_name(const Model *model, NodeId node, Text *out); /* such as "n5" or "n5#2" */
 void panel_address(const Model *model, HostId host,
                    Text *out); /* appends an address such as "10.0.0.5:6379", if the host has one */
-HostId panel_node_host(const Model *model, NodeId node);
 bool panel_is_running(const Model *model, HostId host); /* a frozen process counts as running */
 const Belief *panel_belief(const Model *model, HostId host, NodeId node);
 

@@ -69,8 +69,8 @@ void web_add_run(cJSON *object)
 }
 
 /* Draws the open tab of the side panel; call it after page_frame. The rectangle is that of the tab's canvas in the
- * figure's px, of which `scale` make one px of the tab. So a pointer's events on both canvases can go to page_input, and
- * a drag can lead from the slot map to a node. */
+ * figure's px, of which `scale` make one px of the tab. So a pointer's events on both canvases can go to page_input,
+ * and a drag can lead from the slot map to a node. */
 EXPORT const DrawList *page_panel(float x, float y, float width, float height, float scale)
 {
     RunScreen *screen = &web_app()->run.screen;

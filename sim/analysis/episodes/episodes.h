@@ -83,7 +83,8 @@ void episodes_read_next(Episodes *self, TraceRecord *record);
 /* Reads the new records up to `until`, and updates the list. If the run has ended, its last episode is EPISODE_END. */
 void episodes_update(Episodes *self, Moment until, bool has_ended);
 
-/* Drops the episodes so far, so that the first one begins at the moment that has been read. Nothing may be under way. */
+/* Drops the episodes so far, so that the first one begins at the moment that has been read. Nothing may be under
+ * way. */
 void episodes_restart(Episodes *self);
 
 /* Returns the episodes in order; there is at least one. They are valid until the next update, which can merge them. */

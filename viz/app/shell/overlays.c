@@ -1,5 +1,5 @@
-/* overlays.c -- draws what the shell adds to every screen: the buttons for going back and for the keys, the list of keys,
- * and the keyboard focus; see shell.h. */
+/* overlays.c -- draws what the shell adds to every screen: the buttons for going back and for the keys, the list of
+ * keys, and the keyboard focus; see shell.h. */
 #include "viz/app/shell/shell.h"
 
 #include "viz/draw/transform.h"

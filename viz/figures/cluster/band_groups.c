@@ -80,8 +80,8 @@ void bands_find_groups(Bands *self)
 
 /* --- places --- */
 
-/* Returns the relative width of a group of shards. Groups with a fault or change get more, for their nodes' names. So does
- * a large group, whose symbols would otherwise shrink. */
+/* Returns the relative width of a group of shards. Groups with a fault or change get more, for their nodes' names. So
+ * does a large group, whose symbols would otherwise shrink. */
 static float weight_of(const Bands *self, const BandColumn *column)
 {
     float nodes = (float)column->nodes;

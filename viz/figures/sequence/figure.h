@@ -9,7 +9,8 @@
 void sequence_figure_draw(Diagram *diagram, const FigureInput *input);
 Cue sequence_figure_cue(const FigureInput *input, const TraceRecord *record);
 
-/* The input of the sequence figure in the Messages tab, which shows as many messages as fit around the model's moment. */
+/* The input of the sequence figure in the Messages tab, which shows as many messages as fit around the model's
+ * moment. */
 typedef struct SequenceTraffic {
     Records records; /* the records to choose from (viz/scene/traffic.h) */
     uint64_t chosen; /* the MSG_SENT to highlight; 0: none */

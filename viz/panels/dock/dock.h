@@ -1,5 +1,5 @@
-/* dock.h -- This header declares the tabs of the run screen's side panel that are drawn with the widgets of viz/ui. A tab
- * draws into `rect`, and reads only the model and the UiState. */
+/* dock.h -- This header declares the tabs of the run screen's side panel that are drawn with the widgets of viz/ui. A
+ * tab draws into `rect`, and reads only the model and the UiState. */
 #ifndef PANELS_DOCK_DOCK_H
 #define PANELS_DOCK_DOCK_H
 

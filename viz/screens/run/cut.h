@@ -1,5 +1,5 @@
-/* cut.h -- A Cut is a network partition that the user is preparing, by drawing a line or a loop across the figure, or by
- * clicking on hosts. It holds the hosts of one side, so that the preview and the fault cannot differ. */
+/* cut.h -- A Cut is a network partition that the user is preparing, by drawing a line or a loop across the figure, or
+ * by clicking on hosts. It holds the hosts of one side, so that the preview and the fault cannot differ. */
 #ifndef RUN_CUT_H
 #define RUN_CUT_H
 

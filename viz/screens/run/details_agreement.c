@@ -1,5 +1,5 @@
-/* details_agreement.c -- lists the Agreement tab: which nodes have the same slot table, where the tables differ, and who
- * has flagged whom as PFAIL or FAIL. */
+/* details_agreement.c -- lists the Agreement tab: which nodes have the same slot table, where the tables differ, and
+ * who has flagged whom as PFAIL or FAIL. */
 #include "viz/screens/run/parts.h"
 
 #include "sim/base/bitset.h"

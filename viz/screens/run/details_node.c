@@ -1,5 +1,5 @@
-/* details_node.c -- lists the Node tab: what the selected node knows of itself, and what it believes of each peer. Without
- * a selection, it lists the hosts to choose from. */
+/* details_node.c -- lists the Node tab: what the selected node knows of itself, and what it believes of each peer.
+ * Without a selection, it lists the hosts to choose from. */
 #include "viz/screens/run/parts.h"
 
 #include "sim/analysis/facts/sides.h"

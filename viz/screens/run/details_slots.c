@@ -1,5 +1,5 @@
-/* details_slots.c -- draws the Slots tab: all 16,384 slots in rows of 128, in the colours of their owners, and beside them
- * the owners, the slots that need attention, and the busiest slots. */
+/* details_slots.c -- draws the Slots tab: all 16,384 slots in rows of 128, in the colours of their owners, and beside
+ * them the owners, the slots that need attention, and the busiest slots. */
 #include "viz/screens/run/parts.h"
 
 #include "sim/base/keyslot.h"

@@ -1,5 +1,5 @@
-/* figure.c -- draws the stage of the run screen: the cluster, one host's view of it, one migrating slot, a picture of the
- * script, or the end card. */
+/* figure.c -- draws the stage of the run screen: the cluster, one host's view of it, one migrating slot, a picture of
+ * the script, or the end card. */
 #include "viz/screens/run/parts.h"
 
 #include "sim/trace/narration/picture.h"

@@ -1,5 +1,6 @@
-/* menu.h -- A Menu offers a list of actions over a lesson or the run screen: those on one host, those on the cluster, the
- * speeds, the tabs of Details, or the setup of free play. Its rows are a Content, for the window and the browser. */
+/* menu.h -- A Menu offers a list of actions over a lesson or the run screen: those on one host, those on the cluster,
+ * the speeds, the tabs of Details, or the setup of free play. Its rows are a Content, for the window and the
+ * browser. */
 #ifndef RUN_MENU_H
 #define RUN_MENU_H
 

@@ -13,7 +13,8 @@
 
 bool run_screen_is_end(const RunScreen *screen); /* the end card is shown */
 
-/* Draws the figure into lesson->figure, and returns the area in which it is laid out. That may be larger than `room`. */
+/* Draws the figure into lesson->figure, and returns the area in which it is laid out. That may be larger than
+ * `room`. */
 Rect run_figure_draw(RunScreen *screen, Rect room);
 
 /* These functions of controls.c list the buttons of one part of the screen. */

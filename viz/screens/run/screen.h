@@ -1,5 +1,6 @@
-/* screen.h -- A RunScreen shows a run: a header, the stage with the cluster's figure, a caption, the transport, and a side
- * panel. It serves scripted runs, traces, free play, paused lessons, labs and real clients (docs/internals/view.md).
+/* screen.h -- A RunScreen shows a run: a header, the stage with the cluster's figure, a caption, the transport, and a
+ * side panel. It serves scripted runs, traces, free play, paused lessons, labs and real clients
+ * (docs/internals/view.md).
  *
  * It borrows the drawing surface and the list of clickable areas from the LessonScreen. viz/app/run.c sets the moment
  * that is shown. */

@@ -1,8 +1,8 @@
 /* screen.h -- A StartScreen lets the user choose what to open: a lesson of the course, with its progress, an example,
  * an incident or a file.
  *
- * It has the grid and the fonts of lesson mode (docs/internals/figures.md). viz/screens/start/control/start.c fills it and handles the
- * input. */
+ * It has the grid and the fonts of lesson mode (docs/internals/figures.md). viz/screens/start/control/start.c fills
+ * it and handles the input. */
 #ifndef START_SCREEN_H
 #define START_SCREEN_H
 

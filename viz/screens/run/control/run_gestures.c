@@ -68,7 +68,8 @@ static void grab_slots(App *app, int slot)
     app->ui.choice_to = (uint16_t)last;
 }
 
-/* Within the bar or the map, a drag selects slots. Once it has left, or if it began on the selection, it carries them. */
+/* Within the bar or the map, a drag selects slots. Once it has left, or if it began on the selection, it carries
+ * them. */
 static void drag_slots(App *app, const Input *input)
 {
     RunScreen *screen = &app->run.screen;

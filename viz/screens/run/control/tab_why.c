@@ -38,8 +38,8 @@ static HostId subject_of(const App *app)
     return is_node ? selected : app->run.screen.figure.subject;
 }
 
-/* The scope is the drawn nodes of the subject's cluster or, for a standalone subject, all drawn standalone nodes. A node
- * that has not joined a cluster with slots is diagnosed with all others. */
+/* The scope is the drawn nodes of the subject's cluster or, for a standalone subject, all drawn standalone nodes. A
+ * node that has not joined a cluster with slots is diagnosed with all others. */
 void tab_why_scope(App *app, uint64_t *hosts)
 {
     const Model *model = &app->model;

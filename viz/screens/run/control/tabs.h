@@ -1,5 +1,5 @@
-/* tabs.h -- This module drives the side panel's tabs Messages, Events, Why and Log. They search the trace or replay the run,
- * so their work is spread over frames here; viz/panels/dock only draws them. */
+/* tabs.h -- This module drives the side panel's tabs Messages, Events, Why and Log. They search the trace or replay
+ * the run, so their work is spread over frames here; viz/panels/dock only draws them. */
 #ifndef APP_TABS_H
 #define APP_TABS_H
 

@@ -36,8 +36,8 @@ typedef struct Start {
 
 extern const ScreenKind start_screen_kind; /* its keys and clicks are in start_input.c */
 
-/* Pushes the start screen; the shell closes it. `progress_path`, the file of the course progress, is copied; "" keeps no
- * progress. */
+/* Pushes the start screen; the shell closes it. `progress_path`, the file of the course progress, is copied; "" keeps
+ * no progress. */
 void start_init(Start *start, Shell *shell, uint64_t seed, const char *progress_path);
 void start_deinit(Start *start);
 
