@@ -59,7 +59,7 @@ typedef struct RunScreen {
     SlotWalk followed;
     double speed;    /* virtual time per wall time; 0 while time is stopped */
     bool is_lagging; /* that speed is as fast as the machine can simulate */
-    char status[64]; /* the progress of work that the user waits for, or "" */
+    char status[96]; /* the progress of work that the user waits for, or "" */
     Error problem;   /* why the run has ended early, or "" */
     /* The records of time 0 are still being read, so the state is incomplete, and is neither drawn nor described. */
     bool is_loading;
