@@ -88,7 +88,8 @@ static void append_section(const char **rest, const char *title, const Binding *
     char heading[64];
     snprintf(heading, sizeof(heading), "\n## %s\n", title);
     const char *section = strstr(*rest, heading);
-    const char *table = section ? strstr(section, TABLE_HEAD) : NULL;
+    SIM_ASSERT(section);
+    const char *table = strstr(section, TABLE_HEAD);
     SIM_ASSERT(table);
     table += strlen(TABLE_HEAD);
     text_append_bytes(out, *rest, (uint32_t)(table - *rest));
