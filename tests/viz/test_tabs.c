@@ -188,6 +188,7 @@ static void the_log_follows_the_cursor_and_a_change_of_the_past(void)
     act(&bench, DOCK_ACTION_TAB, DOCK_LOG);
     finish_search(&bench);
     CU_ASSERT_TRUE(shows(&bench, "Failover auth granted to"));
+    CU_ASSERT_TRUE(shows(&bench, "[n1]"));
 
     go(&bench, SIM_SEC / 2);
     CU_ASSERT_TRUE(shows(&bench, "Ready to accept connections"));

@@ -3,6 +3,8 @@
 #include "viz/panels/dock/dock.h"
 
 #include "sim/cluster/log/serverlog.h"
+#include "viz/scene/panel.h"
+#include "viz/terminal/nodes.h"
 #include "viz/ui/label.h"
 
 #include <ctype.h>
@@ -18,15 +20,22 @@
 #define COLUMNS_MIN  20u
 #define COLUMNS_MAX  255u
 
-/* Copies the message of a log entry to `chars`. IDs of nodes, shards and replication histories are abbreviated. */
-static Slice message_of(const ServerLog *log, const LogEntry *entry, char chars[MESSAGE_SIZE])
+/* Copies the message of a log entry to `chars`. IDs of nodes, shards and replication histories are abbreviated, and
+ * the name of a node follows its ID. */
+static Slice message_of(const Model *model, const ServerLog *log, const LogEntry *entry,
+                        char chars[MESSAGE_SIZE])
 {
     const char *line = log->text.chars + entry->start;
     uint32_t size = 0, digits = 0;
     for (uint32_t i = entry->message; i < entry->size && size < MESSAGE_SIZE; i++) {
         chars[size++] = (char)((unsigned char)line[i] < ' ' ? ' ' : line[i]);
         digits = isxdigit((unsigned char)line[i]) ? digits + 1 : 0;
-        if (digits == NODE_ID_SIZE) size -= NODE_ID_SIZE - ID_DIGITS;
+        if (digits != NODE_ID_SIZE) continue;
+        HostId host = terminal_host_with_id(model, (Slice){chars + size - digits, digits});
+        size -= NODE_ID_SIZE - ID_DIGITS;
+        if (host != HOST_NONE)
+            size += (uint32_t)snprintf(chars + size, NODE_ID_SIZE - ID_DIGITS, " [%.24s]",
+                                       panel_host(model, host));
     }
     return (Slice){chars, size};
 }
@@ -53,21 +62,23 @@ static uint32_t count_rows(Slice message, uint32_t columns)
 }
 
 /* Goes back from log entry `end` while the entries fit into `rows` rows, at least by one. Returns the index reached. */
-static uint32_t first_fitting(const ServerLog *log, uint32_t end, uint32_t rows, uint32_t columns)
+static uint32_t first_fitting(const Model *model, const ServerLog *log, uint32_t end, uint32_t rows,
+                              uint32_t columns)
 {
     uint32_t first = end;
     char chars[MESSAGE_SIZE];
     for (uint32_t used = 0; first > 0; first--) {
-        used += count_rows(message_of(log, &log->entries.items[first - 1], chars), columns);
+        used += count_rows(message_of(model, log, &log->entries.items[first - 1], chars), columns);
         if (used > rows && first < end) break;
     }
     return first;
 }
 
 /* Draws an entry from *row downwards, and moves *row below it. */
-static void draw_entry(const Ui *ui, Rect *row, const ServerLog *log, const LogEntry *entry,
+static void draw_entry(const Scene *scene, Rect *row, const ServerLog *log, const LogEntry *entry,
                        uint32_t columns)
 {
+    const Ui *ui = &scene->draw;
     const Theme *theme = ui->theme;
     Color ink = entry->level == LL_WARNING  ? theme->text
                 : entry->level == LL_NOTICE ? theme->text2
@@ -78,7 +89,7 @@ static void draw_entry(const Ui *ui, Rect *row, const ServerLog *log, const LogE
     label_drawf(ui, (Point){row->x + TIME_WIDTH, y}, ALIGN_LEFT, TYPE_TABLE, ink, "%c %c",
                 entry->role, SERVERLOG_MARKS[entry->level]);
     char whole[MESSAGE_SIZE];
-    Slice message = message_of(log, entry, whole);
+    Slice message = message_of(scene->model, log, entry, whole);
     do {
         Slice part = take_row(&message, columns);
         char chars[COLUMNS_MAX + 1];
@@ -101,10 +112,10 @@ static void draw_log(const Scene *scene, Rect inside, const ServerLog *log, uint
                                            : COLUMNS_MIN;
     uint32_t rows = inside.h > pitch ? (uint32_t)(inside.h / pitch) : 1;
     uint32_t end = count > scene->ui->dock_first ? count - scene->ui->dock_first : 1;
-    while (end < count && first_fitting(log, end + 1, rows, columns) == 0) end++;
+    while (end < count && first_fitting(scene->model, log, end + 1, rows, columns) == 0) end++;
     Rect row = {inside.x, inside.y, inside.w, pitch};
-    for (uint32_t i = first_fitting(log, end, rows, columns); i < end; i++)
-        draw_entry(ui, &row, log, &log->entries.items[i], columns);
+    for (uint32_t i = first_fitting(scene->model, log, end, rows, columns); i < end; i++)
+        draw_entry(scene, &row, log, &log->entries.items[i], columns);
 }
 
 void dock_log(const Scene *scene, Rect rect)
