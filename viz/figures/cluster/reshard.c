@@ -142,12 +142,14 @@ static void draw_header(const Reshard *self, Rect *room)
 /* Draws what hinders the nodes of a row. Nodes with the same first remark share it. */
 static void draw_remarks(Diagram *diagram, const FigureInput *input, const ReshardRow *row)
 {
-    const unsigned topics = ABOUT_SERVICE | ABOUT_MACHINE;
+    const unsigned topics = ABOUT_EXIT | ABOUT_SERVICE | ABOUT_MACHINE;
     uint64_t done[BITSET_WORDS_HOSTS] = {0};
     for (uint32_t i = 0; i < row->host_count; i++) {
         Remark remark = remark_on_node(input, row->hosts[i], topics).items[0];
         uint64_t hosts[BITSET_WORDS_HOSTS] = {0};
-        if (!remark.forms[0].chars[0] || bitset_has(done, row->hosts[i])) continue;
+        bool has_left = figure_node_look(input->model, row->hosts[i]).is_down &&
+                        !figure_is_voter(input->model, row->hosts[i]);
+        if (!remark.forms[0].chars[0] || has_left || bitset_has(done, row->hosts[i])) continue;
         for (uint32_t k = i; k < row->host_count; k++) {
             Remarks other = remark_on_node(input, row->hosts[k], topics);
             if (strcmp(other.items[0].forms[0].chars, remark.forms[0].chars) != 0) continue;
@@ -216,6 +218,22 @@ static bool hinders(const FigureInput *input, const SlotMigration *migration, co
     return false;
 }
 
+/* Whether the option `crash` allows this fault, and it is the end of a source's or a target's process. */
+static bool is_shown_crash(const FigureInput *input, const SlotMigration *migration,
+                           const Fault *fault)
+{
+    uint32_t since;
+    if (!figure_number(input, "crash", UINT32_MAX, &since) || fault->seq < since || fault->rule ||
+        !figure_node_look(input->model, fault->host).is_down)
+        return false;
+    for (uint32_t i = 0; i < migration->plan.count; i++) {
+        if (touches(fault, migration->plan.items[i].from) ||
+            touches(fault, migration->plan.items[i].to))
+            return true;
+    }
+    return false;
+}
+
 /* Whether an unplanned fault is active. A fault from before the migration counts only if it cuts a link, hinders the
  * migration, or stops a primary with slots. */
 static bool has_fault(const FigureInput *input, const SlotMigration *migration)
@@ -224,6 +242,7 @@ static bool has_fault(const FigureInput *input, const SlotMigration *migration)
     for (uint32_t i = 0; i < faults->all.count; i++) {
         const Fault *fault = &faults->all.items[i];
         if (fault->planned || !fault_is_active(fault, input->model->state.seq)) continue;
+        if (is_shown_crash(input, migration, fault)) continue;
         if (fault->seq > migration->begin.seq || fault_is_cut(fault)) return true;
         if (hinders(input, migration, fault)) return true;
         if (figure_is_voter(input->model, fault->host) &&

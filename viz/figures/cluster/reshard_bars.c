@@ -235,7 +235,9 @@ static void draw_names(const Bar *bar)
     const HostId *owners = self->owners[bar->which];
     for (uint32_t slot = 0, end; slot < SLOT_COUNT; slot = end) {
         end = end_of_owner(owners, slot, SLOT_COUNT);
-        if (owners[slot] == HOST_NONE) continue;
+        if (owners[slot] == HOST_NONE ||
+            (bar->which == BAR_NOW && reshard_look(self, owners[slot]).is_down))
+            continue;
         bool is_named =
             is_subject(self, owners[slot]) ? bar->names_subjects : bar->names_bystanders;
         if (slot_x(bar->rect, end) - slot_x(bar->rect, slot) < 20) continue;
@@ -267,6 +269,23 @@ static void draw_axis(Diagram *diagram, Rect row)
     if (row.w / 4 < diagram_text_width(diagram, style, "12288 16383") + 5) return;
     style.align = ALIGN_RIGHT;
     diagram_label(diagram, (Point){rect_right(row), y}, style, "%u", SLOT_COUNT - 1U);
+}
+
+/* Marks the slots of owners that are down, as the slot bar of the other layouts does. */
+static void draw_unserved(const Bar *bar)
+{
+    const Reshard *self = bar->reshard;
+    const HostId *owners = self->owners[BAR_NOW];
+    for (uint32_t slot = 0, end; slot < SLOT_COUNT; slot = end) {
+        end = end_of_owner(owners, slot, SLOT_COUNT);
+        if (owners[slot] == HOST_NONE || !reshard_look(self, owners[slot]).is_down) continue;
+        float x = slot_x(bar->rect, slot);
+        diagram_object(self->diagram, OBJECT_SHAPE, owners[slot], "unserved")->id += slot;
+        symbol_availability(
+            self->diagram,
+            (Rect){x, bar->rect.y, fmaxf(slot_x(bar->rect, end) - x, 2), bar->rect.h},
+            RANGE_REFUSED, COLOR_NONE);
+    }
 }
 
 static void draw_cursor(const Bar *bar)
@@ -333,6 +352,7 @@ void reshard_draw_bars(const Reshard *self, Rect *room, float gutter)
         diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, names[bar.which]);
         draw_runs(&bar, false);
         draw_runs(&bar, true);
+        if (is_now) draw_unserved(&bar);
         draw_borders(&bar);
         draw_names(&bar);
         if (is_now) draw_cursor(&bar);

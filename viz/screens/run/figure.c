@@ -64,6 +64,18 @@ static void append_script_options(const FigureInput *input, Text *rows)
     }
 }
 
+/* Selects the layout of a migration during its episode, and during that of a crash that interrupts it. */
+static void append_migration(const FigureInput *input, const Episode *episode, Text *rows)
+{
+    const Episode *shown = episode->kind == EPISODE_FAULT ? episode - 1 : episode;
+    if (shown->kind != EPISODE_MIGRATION || shown->record == 0) return;
+    const SlotMigration *last = migrations_last(&input->index->facts->migrations, shown->end.seq);
+    if (shown != episode && (!last || migration_status(last, shown->end) != MIGRATION_RUNNING))
+        return;
+    text_append(rows, "migration\t%" PRIu64 "\n", shown->record);
+    if (shown != episode) text_append(rows, "crash\t%" PRIu64 "\n", episode->begin.seq);
+}
+
 static void choose_cluster(FigureInput *input, RunScreen *screen)
 {
     const Episode *episode = run_screen_episode(screen);
@@ -71,9 +83,8 @@ static void choose_cluster(FigureInput *input, RunScreen *screen)
     text_clear(rows);
     text_append(rows, "show\tservice\nhide\toperator\n");
     append_script_options(input, rows);
-    if (episode->kind == EPISODE_MIGRATION && episode->record > 0 && !screen->ui->has_choice &&
-        !cut_is_active(&screen->cut))
-        text_append(rows, "migration\t%" PRIu64 "\n", episode->record);
+    if (!screen->ui->has_choice && !cut_is_active(&screen->cut))
+        append_migration(input, episode, rows);
     if (screen->is_zoomed) text_append(rows, "zoom\t%" PRIu32 "\n", screen->zoom);
     input->kind = FIGURE_CLUSTER;
     input->rows = live_text(rows);
